@@ -199,9 +199,9 @@ describe('links', () => {
 
   it('carry the largest page of the log', async () => {
     const { one, two } = await linkDirectly();
-    const commands = Array.from({ length: 2_000 }, (_, index) => buy(`k1:${index}`, '2 match', { clerk: '\u5238'.repeat(64) }));
-    const entries = [{ slot: 1, ballot: ballot(1), value: batch(...commands) }];
-    const page: Message = { t: 'log-page', commitIndex: 1, entries };
+    const commands = Array.from({ length: 250 }, (_, index) => buy(`k1:${index}`, '2 match', { clerk: '\u5238'.repeat(64) }));
+    const entries = Array.from({ length: 8 }, (_, index) => ({ slot: index + 1, ballot: ballot(1), value: batch(...commands) }));
+    const page: Message = { t: 'log-page', commitIndex: 8, entries };
     expect(Buffer.byteLength(JSON.stringify(page))).toBeGreaterThan(2 * 256 * 1024);
     two.mesh.send(1, page);
     await one.waitForMessages(1);
