@@ -131,10 +131,10 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
   });
 
   const listBackups = async () => (await readdir(path.join(venue.stick, BACKUPS_FOLDER))).filter((name) => name.endsWith(BACKUP_EXTENSION));
-  const expectReady = async (count: number) => {
+  const expectReady = async (count: number, verdict = 'everything is ready') => {
     await goToScreen(office, 'Kiosks', tap);
     await tapButtons(office, 'Ready for tonight?');
-    await expect(office.getByTestId('ready-site')).toContainText(new RegExp(`everything is ready.*with ${count} of ${count} kiosk`));
+    await expect(office.getByTestId('ready-site')).toContainText(new RegExp(`${verdict}.*with ${count} of ${count} kiosk`));
     await expect(office.locator('.ready-kiosk')).toHaveCount(count);
   };
 
@@ -173,7 +173,7 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
     await sellTicket(2, 6);
   });
 
-  await test.step('a closed shift is backed up, the reset code is renewed, and four kiosks are ready', async () => {
+  await test.step('a closed shift is backed up, the reset code is renewed, and only the stolen shift is left over', async () => {
     const backupCount = (await listBackups()).length;
     const page = await kiosk(2);
     await goToScreen(page, 'Shift', tap);
@@ -190,7 +190,8 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
     await expect(office.getByTestId('sheet-resetCode')).toBeVisible();
     await tapButtons(office.getByRole('dialog', { name: 'Emergency sheet' }), 'Close');
     await tapButtons(office.getByRole('dialog', { name: 'Backups' }), 'Close');
-    await expectReady(4);
+    await expectReady(4, '1 thing needs attention');
+    await expect(office.getByTestId('ready-site')).toContainText('is still open at kiosk 4, which is out of service');
   });
 
   await test.step('the leader dies, and the others sell on', async () => {
