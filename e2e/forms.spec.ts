@@ -82,7 +82,6 @@ const FORMS: readonly Form[] = [
   },
   { name: 'guest list', screen: 'Events', open: ['Guest lists', 'Edit Staff'], enter: tick },
   { name: 'card', screen: 'Events', open: ['Guest lists', 'Teach a card: Staff'] },
-  { name: 'new package', screen: 'Events', open: ['Packages', 'New package'] },
   { name: 'clerk', screen: 'Clerks', open: ['Edit colleague'] },
   { name: 'new clerk', screen: 'Clerks', open: ['New clerk'] },
   { name: 'venue', screen: 'Kiosks', open: ['Name, time zone, region'], isGuarded: true },

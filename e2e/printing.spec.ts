@@ -5,7 +5,7 @@ import type { PageRequest } from '../shared/api/requests';
 import { formatId } from '../shared/i18n/ticketText';
 import { type Cluster, expect, test } from './harness/cluster';
 import { call, execute } from './helpers/api';
-import { eventTile, goToScreen, openSoloKiosk, press, printDialog, resultPanel, sell } from './helpers/clerk';
+import { createManager, enterPin, eventTile, goToScreen, openSoloKiosk, press, printDialog, resultPanel, sell } from './helpers/clerk';
 import { auditScreen } from './helpers/looks';
 import { readPrintedTickets } from './helpers/paper';
 import { readTickets } from './helpers/receiptPrinter';
@@ -222,14 +222,18 @@ test('a receipt printer is added in the window, and its drawer opens once for ea
   await expect(page.getByTestId('printer').first()).toContainText(/Ready.*Selected.*Tells the kiosk/);
   printer.setPaperLow(true);
   await expect(page.getByText('Paper is low: Receipt printer')).toBeVisible();
-  /** Returns how often the drawer opens for a request. It opens before the next page, so a test page marks the end. */
-  const countPulses = async (request: PageRequest) => {
+  /** Returns how often the drawer opens during `action`. It opens before the next page, so a test page marks the end. */
+  const countPulsesDuring = async (action: () => Promise<unknown>) => {
     const before = printer.pulses;
-    expect(await call(page, 'execute', request)).toMatchObject({ ok: true });
-    await call(page, 'acknowledge', (request as { id: string }).id);
+    await action();
     await call(page, 'testReceiptPrinter', { name: (await call(page, 'printQueue')).choice.printer!, language: 'en' });
     return printer.pulses - before;
   };
+  const countPulses = (request: PageRequest) =>
+    countPulsesDuring(async () => {
+      expect(await call(page, 'execute', request)).toMatchObject({ ok: true });
+      await call(page, 'acknowledge', (request as { id: string }).id);
+    });
   const cashSale: PageRequest = { op: 'buy', id: 'cash', items: [{ n: 1 }], payment: { kind: 'cash', given: 2_000 } };
   expect(await countPulses(cashSale)).toBe(1);
   expect(await countPulses(cashSale)).toBe(0);
@@ -252,6 +256,14 @@ test('a receipt printer is added in the window, and its drawer opens once for ea
   printer.setFault('paper', false);
   await expect(page.getByTestId('print-row')).toHaveAttribute('data-progress', 'printed');
   expect(printer.pieces).toHaveLength(piecesBefore + 1);
+  // A count opens the drawer when it begins, and not again when its form returns after a lock.
+  await createManager(page, 'Maria', '4711');
+  await goToScreen(page, 'Shift');
+  const waitForCount = () => expect(page.getByRole('dialog')).toContainText('Counted');
+  expect(await countPulsesDuring(() => press(page, 'Count and close').then(waitForCount))).toBe(1);
+  await call(page, 'lock');
+  expect(await countPulsesDuring(() => enterPin(page, 'Maria', '4711').then(waitForCount))).toBe(0);
+  await press(page.getByRole('dialog'), 'Cancel');
   await goToScreen(page, 'Printing');
   await press(page, 'Edit Receipt printer', 'Remove', 'Remove');
   await expect(page.getByTestId('printer').filter({ hasText: 'Receipt printer' })).toBeHidden();

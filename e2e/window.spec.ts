@@ -36,6 +36,11 @@ test('the keyboard is enough to sell and print, but a scanner sells nothing; the
   await page.keyboard.press('Enter');
   await expect(resultPanel(page)).toContainText('Tickets 1-12');
   await print(page);
+  // Escape empties the cart. The last result must not come back, as if this cart had been sold.
+  await page.keyboard.type('3', HUMAN_PACE);
+  await expect(page.getByTestId('cart')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(resultPanel(page)).toHaveAttribute('data-state', 'idle');
   // The console's code must not be loaded until that screen is opened. Each loaded module has an element in the page's <head>.
   const script = (name: string) => page.locator(`head [src*="/${name}-"], head [href*="/${name}-"]`).first();
   await expect(script('index')).toBeAttached();
