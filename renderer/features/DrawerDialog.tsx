@@ -60,7 +60,11 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
   const Frame = step === 'open' ? Dialog : OnlineDialog;
   return (
     <Frame title={texts.title} onClose={onClose}>
-      <p>{step !== 'open' && shift !== null ? messages.shift.owner(view.kiosk.name, shift.shift) : messages.shift.floatHint}</p>
+      <p>
+        {step !== 'open' && shift !== null
+          ? messages.shift.owner(view.kiosk.name, correctedShift ?? shift.shift)
+          : messages.shift.floatHint}
+      </p>
       {step === 'float' && report && <p className="semibold">{messages.shift.floatNow(money(report.float))}</p>}
       {!isCashMovement && lastCount !== null && (
         <p className={floatWarning === null ? undefined : 'text-warn'} role="status">
