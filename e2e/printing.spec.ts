@@ -197,6 +197,9 @@ test('a ticket that was refunded meanwhile is not printed, and the others are', 
   expect(await readPrinted(cups)).toEqual(['2', '3']);
   await press(resultPanel(page), 'Reprint');
   await expect(printDialog(page)).toContainText('2 tickets · 1 refunded');
+  await execute(page, { op: 'void', sale });
+  await expect(printDialog(page)).toContainText('no longer has tickets');
+  await expect(printDialog(page).getByRole('button', { name: 'Ticket 2: not selected' })).toBeDisabled();
 });
 
 test('a receipt printer is added in the window, and its drawer opens once for each movement of cash', async ({ soloSite }) => {

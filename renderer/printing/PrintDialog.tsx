@@ -153,6 +153,7 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
         tickets={tickets}
         frozenSvgs={frozenSvgs}
         selection={selection}
+        isRefunded={isRefunded}
         hasFailed={error !== null}
         isStalled={isStalled}
         showsPrintedLabels={!isWaitingForMajority}
@@ -271,6 +272,8 @@ interface PreviewsProps {
   readonly tickets: readonly TicketPreview[] | null;
   readonly frozenSvgs: ReadonlyMap<string, string>;
   readonly selection: readonly TicketPreview[];
+  /** Whether the whole sale is refunded, so that no ticket can be selected. */
+  readonly isRefunded: boolean;
   readonly hasFailed: boolean;
   /** Whether the jobs are held up by the printer, for example because it has no paper. */
   readonly isStalled: boolean;
@@ -287,7 +290,17 @@ function scrollIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: 'nearest' });
 }
 
-function Previews({ tickets, frozenSvgs, selection, hasFailed, isStalled, showsPrintedLabels, findJobs, onToggle }: PreviewsProps) {
+function Previews({
+  tickets,
+  frozenSvgs,
+  selection,
+  isRefunded,
+  hasFailed,
+  isStalled,
+  showsPrintedLabels,
+  findJobs,
+  onToggle,
+}: PreviewsProps) {
   // Memoize the image URLs, because a sale can have a hundred previews.
   const images = useMemo(
     () =>
@@ -312,6 +325,7 @@ function Previews({ tickets, frozenSvgs, selection, hasFailed, isStalled, showsP
               type="button"
               className="preview"
               ref={ticket === waitingTickets[0] ? scrollIntoView : undefined}
+              disabled={isRefunded}
               aria-pressed={selected}
               aria-label={messages.print.choose(ticket.number, selected)}
               onClick={() => onToggle(ticket, !selected)}
