@@ -5,7 +5,18 @@ import type { PageRequest } from '../shared/api/requests';
 import { formatId } from '../shared/i18n/ticketText';
 import { type Cluster, expect, test } from './harness/cluster';
 import { call, execute } from './helpers/api';
-import { createManager, enterPin, eventTile, goToScreen, openSoloKiosk, press, printDialog, resultPanel, sell } from './helpers/clerk';
+import {
+  button,
+  createManager,
+  enterPin,
+  eventTile,
+  goToScreen,
+  openSoloKiosk,
+  press,
+  printDialog,
+  resultPanel,
+  sell,
+} from './helpers/clerk';
 import { auditScreen } from './helpers/looks';
 import { readPrintedTickets } from './helpers/paper';
 import { readTickets } from './helpers/receiptPrinter';
@@ -148,16 +159,25 @@ test('the print dialog asks for nothing, and remembers another printer and paper
   await expect(dialog).toContainText('PDF to a folder · 58 mm roll');
   await expect(printButton(page)).toBeFocused();
   await auditScreen(page, 'remembered');
-  await printAndClose();
+  await printButton(page).click();
+  await expect(button(dialog, 'Print copies')).toBeEnabled();
+  // The tap shows before any response, because the copy may be finished before its job is seen.
+  const isDisabledAtOnce = await button(dialog, 'Print copies').evaluate(async (element: HTMLButtonElement) => {
+    element.click();
+    await Promise.resolve();
+    return element.disabled;
+  });
+  expect(isDisabledAtOnce).toBe(true);
+  await expect(button(dialog, 'Print copies')).toBeEnabled();
   expect(await readPrinted(cups)).toEqual([]);
 });
 
 test('a double tap sells once, prints once, and makes one copy', async ({ soloSite, cups }) => {
   const page = await openWithPrinter(soloSite);
   /** Taps twice before the page can show the result of the first tap. */
-  const doubleTap = async (button: ReturnType<typeof printButton>) => {
-    await expect(button).toBeEnabled();
-    await button.evaluate((element) => {
+  const doubleTap = async (target: ReturnType<typeof printButton>) => {
+    await expect(target).toBeEnabled();
+    await target.evaluate((element) => {
       for (const _ of [1, 2]) (element as HTMLButtonElement).click();
     });
   };

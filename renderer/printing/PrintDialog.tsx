@@ -70,6 +70,8 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
   const mainButton = useRef<HTMLButtonElement>(null);
   /** Guards against a double tap while a print request is in flight. */
   const isSubmitting = useRef(false);
+  /** Shows that request. A PDF can be finished before its job is seen, and then nothing else would change on screen. */
+  const [isBusy, setBusy] = useState(false);
   const showError = (cause: unknown) => setPrintError(toDisplayError(cause));
 
   const jobs = queue.jobs.filter(({ id }) => jobIds.includes(id));
@@ -91,7 +93,7 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
   // biome-ignore lint/correctness/useExhaustiveDependencies: move the focus whenever the main button changes, or the focused one goes
   useLayoutEffect(() => {
     mainButton.current?.focus();
-  }, [tickets === null, stage, isChoosing]);
+  }, [tickets === null, stage, isChoosing, isBusy]);
 
   const isOnPaper = stage === 'finished' && jobs.every((job) => job.printer !== null) && countTickets(jobs) === tickets?.length;
   useLayoutEffect(() => {
@@ -105,6 +107,7 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
   const submitJobs = async (content: { readonly receipt: true } | { readonly tickets: { event: string; number: number }[] }) => {
     if (isSubmitting.current) return;
     isSubmitting.current = true;
+    setBusy(true);
     setPrintError(null);
     try {
       const newJobIds = await call('print', { sale, printer, paper, ...content });
@@ -117,6 +120,7 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
       showError(failure);
     } finally {
       isSubmitting.current = false;
+      setBusy(false);
     }
   };
   const print = () => {
@@ -206,7 +210,7 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
           <>
             {isWaitingForMajority && <Button onClick={cancelJobs}>{messages.common.cancel}</Button>}
             {stage !== 'in_progress' && (
-              <Button disabled={selection.length === 0} onClick={print}>
+              <Button disabled={selection.length === 0 || isBusy} onClick={print}>
                 {messages.print.again}
               </Button>
             )}
