@@ -1,13 +1,13 @@
 import { mkdir, readdir, rename } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterEach, describe, expect, it } from 'vitest';
-import { BUILD_FOLDER } from '../../e2e/harness/process';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { Site } from '../../e2e/harness/site';
 import type { Request } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
 import { COMMANDS_VERSION, PERMISSIONS } from '../../shared/constants';
+import { skipBecause } from '../../shared/testing/skip';
 import { unwrap } from '../cli/command';
 import { audit } from '../operator/audit';
 import { openSource } from '../operator/source';
@@ -15,8 +15,9 @@ import { NO_TRUST_ANCHOR } from '../operator/trustAnchor';
 import { APP_VERSION } from '../version';
 import { bundleCli } from './testing/bundle';
 import { runOfficeDay } from './testing/officeDay';
+import { buildCommit, findReleaseCommit, RELEASES } from './testing/releases';
 
-/** Updates a selling site from the current sources to an imagined next release. */
+/** Updates a selling site from the last release, built from its commit, to the current sources as the next release. */
 
 const KIOSKS = [1, 2, 3];
 const NEXT_VERSIONS = { app: '99.0.0', commands: COMMANDS_VERSION + 1 };
@@ -108,13 +109,21 @@ async function enabledVersions(kiosk: number) {
     .map(({ version }) => version);
 }
 
-describe('this version', () => {
+describe('the last release', () => {
+  beforeEach(() => {
+    site = new Site();
+  });
   afterEach(() => site.remove());
 
-  it('sells together with the next one, kiosk by kiosk, until all have that', { timeout: 400_000 }, async () => {
-    site = await Site.create({ events: ['match=100000:1200'] });
-    const oldProgram = BUILD_FOLDER;
-    const nextProgram = await buildNextRelease(path.join(site.folder, 'next'));
+  it('sells together with the next one, kiosk by kiosk, until all have that', { timeout: 400_000 }, async (context) => {
+    const commit = await findReleaseCommit(RELEASES.at(-1)!);
+    if (commit === null) return skipBecause(context, 'this checkout lacks the commit of the last release');
+    const [oldProgram, nextProgram] = await Promise.all([
+      buildCommit(commit, path.join(site.folder, 'old')),
+      buildNextRelease(path.join(site.folder, 'next')),
+    ]);
+    site.programs = oldProgram;
+    await site.createFiles({ events: ['match=100000:1200'] });
     await start(oldProgram);
     const owner = { target: 'owner', name: 'Owner', permissions: [...PERMISSIONS], pin: '7294' };
     await site.askUntilOk(1, { op: 'clerk', action: { kind: 'add', ...owner, first: true }, id: 'owner' });

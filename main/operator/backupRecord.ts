@@ -17,7 +17,7 @@ const verifiedBackupSchema = z.object({ file: z.string(), at: z.int() });
 /** A backup that this kiosk has written and verified. `at` is in ms since 1970. */
 export type VerifiedBackup = z.infer<typeof verifiedBackupSchema>;
 
-const recordSchema = z.object({
+export const recordSchema = z.object({
   target: z.string().nullable(),
   isOnOwnDisk: z.boolean(),
   /**

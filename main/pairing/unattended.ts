@@ -34,7 +34,7 @@ const JOIN_RETRY_MS = 2_000;
 const TRANSIENT_ERRORS: readonly MessageCode[] = ['join_unreachable', 'join_nobody_found', 'join_no_majority'];
 
 /** The format of unattended.json. A relative `codeFile` path is resolved against the folder that contains unattended.json. */
-const unattendedSchema = z.strictObject({
+export const unattendedSchema = z.strictObject({
   codeFile: z.string().min(1),
   /** The inviter's address. Without it, the site is found by mDNS. */
   join: z.string().nullable().default(null),

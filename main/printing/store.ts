@@ -26,7 +26,7 @@ const compareIds = (a: string, b: string) => a.localeCompare(b, 'en', { numeric:
 const paperSchema = z.enum(PAPER_TYPES);
 
 /** A job as it is saved on disk. `PrintJob` describes the fields. */
-const jobSchema = z.object({
+export const jobSchema = z.object({
   id: z.string().regex(/^[a-z0-9-]{1,60}$/),
   kind: z.enum(['tickets', 'receipt', 'report']),
   sale: saleIdSchema.or(z.literal(NO_SALE)),
@@ -43,7 +43,7 @@ const jobSchema = z.object({
   file: z.string().nullable(),
   at: z.number(),
 });
-const choiceSchema = z.object({ printer: z.string().nullable(), paper: paperSchema });
+export const choiceSchema = z.object({ printer: z.string().nullable(), paper: paperSchema });
 
 export const receiptPrinterNameSchema = z.string().max(40).startsWith(RECEIPT_PRINTER_PREFIX);
 export const receiptPrinterFormSchema = z.strictObject({
@@ -52,7 +52,7 @@ export const receiptPrinterFormSchema = z.strictObject({
   paper: z.enum(['roll80', 'roll58']),
   hasDrawer: z.boolean(),
 });
-const receiptPrintersSchema = z
+export const receiptPrintersSchema = z
   .array(
     receiptPrinterFormSchema.strip().extend({
       name: receiptPrinterNameSchema,

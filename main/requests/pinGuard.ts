@@ -16,7 +16,7 @@ const EXCUSED_MAX = 15;
 /** How often the passing of time is saved. A power cut lengthens a wait by at most this. */
 const SAVE_INTERVAL_MS = 60_000;
 
-const backOffSchema = z.object({
+export const backOffSchema = z.object({
   clerk: z.string(),
   /** Identifies the PIN that was guessed at. A new PIN starts without a back-off. */
   salt: z.string(),

@@ -15,7 +15,7 @@ import { deleteAllKeys, type KioskFiles } from './keyFiles';
 import { type Result, toFailure, unreadableFileFailure } from './load';
 
 /** Records how this machine was set up for this user, including which kiosk to start if the command line names none. */
-const installationSchema = z.object({
+export const installationSchema = z.object({
   version: z.literal(DATA_FORMAT),
   site: siteIdSchema,
   kiosk: kioskIdSchema,

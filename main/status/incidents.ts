@@ -24,7 +24,7 @@ const ADDRESS_CHARS_MAX = 64;
 
 type KioskRow = IncidentRow & { readonly at: KioskId };
 
-const fileSchema = z
+export const fileSchema = z
   .object({ serial: z.int().min(0), rows: incidentRowsSchema, received: z.array(z.tuple([kioskIdSchema, incidentRowsSchema])) })
   .readonly();
 export type IncidentFile = StateFile<z.infer<typeof fileSchema>>;

@@ -9,7 +9,7 @@ import { exists, writeDurably } from './files';
 
 const FILE = 'fences.json';
 
-const fileSchema = z.partialRecord(z.enum(FENCE_KINDS), fenceSchema);
+export const fileSchema = z.partialRecord(z.enum(FENCE_KINDS), fenceSchema);
 
 /**
  * Reads the fences (stored reasons not to sell) in a data folder. If the file is damaged, the damage is itself returned as a fence.

@@ -11,7 +11,7 @@ import { findReplacement, isDebianPackage } from './debianPackage';
 const POLL_MS = 1_000;
 
 /** What a kiosk that restarts for an update hands over to its next run. It is used once, and only within `TURN_MS`. */
-const handOverSchema = z
+export const handOverSchema = z
   .object({
     at: z.number(),
     choices: pageChoicesSchema,

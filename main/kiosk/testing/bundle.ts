@@ -7,16 +7,16 @@ const ROOT = path.resolve(import.meta.dirname, '../../..');
 /** A source patch that replaces `from` with `to` in `file`. */
 export type SourcePatch = readonly [file: string, from: string, to: string];
 
-/** Bundles the command-line program of the current sources into `folder`, as one minified file, cli.js, that needs nothing else. */
-export async function bundleCli(folder: string, changes: readonly SourcePatch[] = []): Promise<void> {
+/** Bundles the command-line program of the sources in `root` into `folder`, as one minified file, cli.js, that needs nothing else. */
+export async function bundleCli(folder: string, changes: readonly SourcePatch[] = [], root = ROOT): Promise<void> {
   const unappliedChanges = new Set(changes);
   await build({
     configFile: false,
     logLevel: 'error',
-    root: ROOT,
+    root,
     ssr: { noExternal: true },
     build: {
-      ssr: path.join(ROOT, 'main/cli/index.ts'),
+      ssr: path.join(root, 'main/cli/index.ts'),
       outDir: folder,
       emptyOutDir: false,
       target: 'node20.18',
@@ -31,7 +31,7 @@ export async function bundleCli(folder: string, changes: readonly SourcePatch[] 
           let patchedCode = code;
           for (const change of changes) {
             const [file, from, to] = change;
-            if (path.relative(ROOT, id) !== file || !patchedCode.includes(from)) continue;
+            if (path.relative(root, id) !== file || !patchedCode.includes(from)) continue;
             patchedCode = patchedCode.replace(from, to);
             unappliedChanges.delete(change);
           }

@@ -1,0 +1,57 @@
+import path from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { Site } from '../../e2e/harness/site';
+import { DEPTH } from '../../shared/testing/depth';
+import { tempPath } from '../../shared/testing/folder';
+import { unwrap } from '../cli/command';
+import type { AppliedEntry } from '../log/appliedEntry';
+import { audit } from '../operator/audit';
+import { openSource } from '../operator/source';
+import { loadTrustAnchor } from '../operator/trustAnchor';
+import { readKeys } from '../site/keyFiles';
+import { readArchive, SnapshotFolder } from '../storage';
+import { Tickets } from '../tickets';
+import { APP_VERSION } from '../version';
+import { recordSample } from './testing/recordSample';
+import { BACKUP_FILE, RELEASES, RELEASES_FOLDER, readResponses, SAMPLE_KIOSK, unpackSample } from './testing/releases';
+
+/** If one of these tests fails, sites that run a release can't be updated: change the code, not the sample. */
+
+async function expectToContinue(sample: string): Promise<void> {
+  const site = new Site();
+  onTestFinished(() => site.remove());
+  const { code, ...responses } = await unpackSample(sample, site);
+  const { slot, hash } = responses;
+  const data = site.dataFolder(SAMPLE_KIOSK);
+
+  // An audit applies the log from its first entry, and compares each result and each hash with the recorded one.
+  const { backupCode } = unwrap(readKeys(site.siteFolder, SAMPLE_KIOSK));
+  const anchor = loadTrustAnchor(site.siteFolder, await site.readSite());
+  for (const source of [data, path.join(site.folder, BACKUP_FILE)])
+    expect(await audit([unwrap(await openSource(source, backupCode))], anchor)).toMatchObject([
+      { finding: null, problems: [], totals: { slots: slot, hash } },
+    ]);
+
+  const tickets = new Tickets(await new SnapshotFolder(data).read());
+  expect(tickets.applied).toBeGreaterThan(slot / 2);
+  for await (const entry of readArchive(data) as AsyncGenerator<AppliedEntry>)
+    if (entry.slot > tickets.applied) tickets.apply(entry.slot, entry.value);
+  expect(tickets).toMatchObject({ applied: slot, hash });
+
+  await site.start(SAMPLE_KIOSK);
+  expect(await readResponses(site)).toMatchObject({ events: responses.events, queries: responses.queries });
+  await site.askUntilOk(SAMPLE_KIOSK, { op: 'admit', code, gate: 'match' });
+  expect(await site.ask(SAMPLE_KIOSK, { op: 'admit', code, gate: 'match' })).toMatchObject({ reason: 'already_used' });
+  await site.askUntilOk(SAMPLE_KIOSK, { op: 'buy', items: [{ n: 1, event: 'match' }], id: 'today' });
+  expect(site.stderr(SAMPLE_KIOSK)).not.toContain('aside');
+}
+
+it.for(RELEASES)('a kiosk continues with the data of release %s', (version) => expectToContinue(path.join(RELEASES_FOLDER, version)));
+
+const isSaving = process.env.QK_SAVE_SAMPLE !== undefined;
+if (isSaving || DEPTH === 'nightly')
+  it('a sample of this version is recorded', async () => {
+    const sample = isSaving ? path.join(RELEASES_FOLDER, APP_VERSION) : tempPath('sample');
+    await recordSample(sample);
+    await expectToContinue(sample);
+  });
