@@ -7,6 +7,12 @@ export const QUARTER_HOUR_MS = 15 * MINUTE_MS;
 export const HOUR_MS = 60 * MINUTE_MS;
 export const DAY_MS = 24 * HOUR_MS;
 
+/** The end of the year 9999, in ms since 1970. No request or import may have a later time, and a later one in the log is shown as this. */
+export const LATEST_TIME = 253_402_300_799_999;
+
+/** The highest slot, or other count of what has happened, that a request or an import may name. */
+export const SLOT_MAX = 999_999_999_999;
+
 export const KIOSK_ID_MAX = 255;
 
 /** Checks a kiosk id without zod, for code that runs before the schemas are loaded. */
@@ -44,7 +50,9 @@ export const PROTOCOL_VERSION = 16;
 export const DATA_FORMAT = 18;
 
 /** The newest command version that this program supports. The site may be using an older one; the log records which. */
-export const COMMANDS_VERSION = 1;
+export const COMMANDS_VERSION = 2;
+/** The first release that has each command version, from 1 on. */
+export const FIRST_RELEASES: readonly string[] = ['0.4.0', '0.5.0'];
 
 /** The maximum number of tickets for one event. */
 export const MAX_CAPACITY = 1_000_000;

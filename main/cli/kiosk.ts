@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
 import { type KioskArguments, type RunningKiosk, startKiosk } from '../kiosk';
-import { armShutdownWatchdog, attachLogFile, flushLog, HEALING, installFailStop, log } from '../kiosk/failStop';
+import { armShutdownWatchdog, attachLogFile, FATAL_STATUS, flushLog, HEALING, installFailStop, log } from '../kiosk/failStop';
 import { LogFile } from '../status/logFile';
 import { FAILURE_STATUS, print, printError, UsageError, unwrap } from './command';
 import { addKioskOptions, findJoinedKiosk, type KioskOptions, resolveKioskOptions } from './kioskArguments';
@@ -53,5 +53,5 @@ async function startOrExit(args: KioskArguments, healCount: number): Promise<Run
   if (startResult.ok) return startResult.kiosk;
   printError(startResult.message);
   flushLog();
-  process.exit(FAILURE_STATUS);
+  process.exit(startResult.said.code === 'entry_failed' ? FATAL_STATUS : FAILURE_STATUS);
 }

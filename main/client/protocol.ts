@@ -55,8 +55,8 @@ export class LineReader {
   }
 }
 
-/** The largest request is the import of a guest list. */
-export const REQUEST_LINE_MAX_BYTES = 16 * 1024 * 1024;
+/** The largest request is the import of a guest list: 100,000 codes of 256 characters, each of which JSON may have to escape. */
+export const REQUEST_LINE_MAX_BYTES = 50 * 1024 * 1024;
 
 /** A request from a client to its kiosk, sent as one line of JSON. The reply carries the same sequence number (`seq`). */
 export const endpointRequestSchema = z.strictObject({ seq: z.int().min(0), request: requestSchema });

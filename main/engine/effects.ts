@@ -118,6 +118,8 @@ export type Outcome =
    * the kiosk has halted.
    */
   | { readonly kind: 'no_majority' | 'faulty' }
+  /** The command has not passed the door, so this attempt never takes effect; see `checkAtDoor`. */
+  | { readonly kind: 'refused'; readonly reason: 'bad_request' | 'no_majority'; readonly why: LocalizedMessage }
   /** The outcome is unknown. The command may still take effect. */
   | { readonly kind: 'timeout' };
 

@@ -6,7 +6,7 @@ import type { TicketCode } from '../../shared/domain/codes';
 import type { FencesByKind } from '../../shared/domain/fences';
 import type { RequestId } from '../../shared/domain/ids';
 import type { ShiftView } from '../../shared/domain/shifts';
-import { appError, type LocalizedMessage, localized } from '../../shared/i18n/messages';
+import { appError, type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { mayStartEpoch } from '../log/epochs';
@@ -14,12 +14,13 @@ import type { PersistedState } from '../log/journal';
 import { isPaxosMessage, type Message } from '../log/messages';
 import type { Snapshot } from '../log/snapshot';
 import { commandsIn, type Shop, type Value } from '../log/values';
-import { type Entry, type Envelope, type Input, type Lsn, type Millis, type Ready, Replica, type RoundTripEstimate } from '../paxos';
+import { type Entry, type Envelope, type Input, type Lsn, type Millis, NO_OP, type Ready, Replica, type RoundTripEstimate } from '../paxos';
 import { Tickets, toShiftView } from '../tickets';
 import { Batcher } from './batcher';
 import type { EngineConfig } from './config';
 import { buildEngineView, type EngineView } from './consensus';
 import { HASH_INTERVAL_SLOTS } from './divergence';
+import { checkAtDoor } from './door';
 import type { Effect, EngineDeps, Event, LogInput, RequestEvent, StopReason } from './effects';
 import { Escrow } from './escrow';
 import { Fences } from './fences';
@@ -147,7 +148,8 @@ export class Engine {
   /**
    * Handles events in order, and returns the effects, which the caller must execute in order.
    * @param now the current time on a monotonic clock
-   * @throws InvariantError if the kiosk is in a state that should be impossible; the engine must not be used again
+   * @throws InvariantError if the kiosk is in a state that should be impossible, or AppError if an entry can't be applied. The engine must
+   * not be used again
    */
   step(now: Millis, ...events: readonly Event[]): readonly Effect[] {
     this.now = now;
@@ -256,6 +258,20 @@ export class Engine {
     return buildEngineView(this.deps, this.requests.listUndecided(), now);
   }
 
+  /**
+   * Applies the undecided entries to a copy of the state, because a recovery would commit them. One of them may have stopped the other kiosks.
+   * @throws AppError if an entry can't be applied
+   */
+  rehearseRecovery(): void {
+    const entries = this.replica.listEntries(this.application.applied + 1);
+    if (entries.length === 0) return;
+    const copy = new Tickets(this.application.snapshot());
+    for (const { slot, value } of entries) {
+      while (copy.applied < slot - 1) copy.apply(copy.applied + 1, NO_OP);
+      applyOrExplain(copy, slot, value);
+    }
+  }
+
   /** Returns the votes that this kiosk has seen from a peer. They are sent in the handshake, so that the peer can detect lost votes. */
   observedVotes(kiosk: KioskId): ReturnType<Replica<Shop>['observedVotes']> {
     return this.replica.observedVotes(kiosk);
@@ -272,8 +288,10 @@ export class Engine {
   private startRequest(request: RequestEvent): void {
     const { command, handle } = request;
     const isBarredSale = command.op === 'buy' && this.guard.otherLog !== null;
+    const refusal = checkAtDoor(command, this.application);
+    if (refusal !== null) this.effects.push({ type: 'response', handle, outcome: refusal });
     // A repeated request must still learn what became of it.
-    if (isBarredSale && this.requests.mayRefuse(command) && !this.wasServedOffline(command.requestId))
+    else if (isBarredSale && this.requests.mayRefuse(command) && !this.wasServedOffline(command.requestId))
       this.effects.push({ type: 'response', handle, outcome: { kind: 'faulty' } });
     else this.requests.start(request);
   }
@@ -357,7 +375,7 @@ export class Engine {
   private stepLog(...inputs: readonly LogInput[]): void {
     const { forwarder } = this;
     const replicaInputs = inputs.map((input): Input<Shop> => {
-      if (input.type === 'propose') forwarder.propose(input.command);
+      if (input.type === 'propose') this.propose(input.command);
       else if (input.type === 'withdraw') forwarder.withdraw(input.requestId);
       else return input;
       return { type: 'activity' };
@@ -371,6 +389,13 @@ export class Engine {
     if (forwarder.advance()) this.stepReplica([]);
     this.reads.advance();
     this.progress.update(forwarder.oldestCommand);
+  }
+
+  /** Every command of this kiosk gets to the forwarder through here, also those that it makes or changes by itself. */
+  private propose(command: Command): void {
+    const refusal = checkAtDoor(command, this.application);
+    if (refusal === null) this.forwarder.propose(command);
+    else this.effects.push({ type: 'log', line: `${command.op} ${command.requestId} is not sent: ${toEnglish(refusal.why)}` });
   }
 
   private stepReplica(inputs: readonly Input<Shop>[]): void {
@@ -553,7 +578,7 @@ export class Engine {
       this.stop({ kind: 'too_old', version });
       return false;
     }
-    const results = this.application.apply(slot, value);
+    const results = applyOrExplain(this.application, slot, value);
     this.commandsSinceSnapshot += commandsIn(value).length;
     const entry = new LazyAppliedEntry(slot, ballot, value, results, this.application.lazyHash());
     this.effects.push({ type: 'applied', entry });
@@ -580,6 +605,15 @@ export class Engine {
     // Another kiosk's snapshot is installed only once it is saved. Otherwise this kiosk could answer for slots that a crash takes from it.
     this.activeSave = { snapshot, installs: toInstall !== null };
     this.effects.push({ type: 'save-snapshot', snapshot });
+  }
+}
+
+/** Applies an entry. @throws AppError if that fails. It names the slot and the remedies, and its `cause` is the original error */
+function applyOrExplain(tickets: Tickets, slot: Slot, value: Value): readonly CommandResult[] {
+  try {
+    return tickets.apply(slot, value);
+  } catch (cause) {
+    throw Object.assign(appError('entry_failed', slot, (cause as Error).message), { cause });
   }
 }
 

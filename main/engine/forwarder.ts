@@ -1,5 +1,6 @@
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
+import { PAGE_BYTES } from '../../shared/constants';
 import type { RequestId } from '../../shared/domain/ids';
 import type { JournalRecord } from '../log/journal';
 import type { Message } from '../log/messages';
@@ -12,7 +13,7 @@ import type { PendingRequests } from './pendingRequests';
 import type { Mark } from './progress';
 import { isSameRoute, Retry } from './retry';
 
-/** The maximum number of commands in one `forward` message. This keeps the message much smaller than a page of the log. */
+/** The maximum number of commands in one `forward` message. */
 const FORWARD_COMMANDS_MAX = 16;
 
 interface Outgoing {
@@ -122,10 +123,8 @@ export class Forwarder {
       return due.length > 0;
     }
     for (const outgoing of due) this.markInFlight(outgoing);
-    for (let offset = 0; offset < due.length; offset += FORWARD_COMMANDS_MAX) {
-      const commands = due.slice(offset, offset + FORWARD_COMMANDS_MAX).map(({ command }) => command);
+    for (const commands of toPages(due.map(({ command }) => command)))
       emit({ type: 'send', to: route.via, message: { t: 'forward', commands, applied } });
-    }
     return false;
   }
 
@@ -210,6 +209,21 @@ export class Forwarder {
     this.requests.onInFlight(command.requestId);
     this.requests.journal(command, !resumesAfterRestart(command) && !mustJournalBeforeSending(command));
   }
+}
+
+/** Divides commands among messages. A message that is too large would close the link, again at every retry. */
+function toPages(commands: readonly Command[]): Command[][] {
+  const pages: Command[][] = [];
+  let bytes = 0;
+  for (const command of commands) {
+    const { length } = JSON.stringify(command);
+    const page = pages.at(-1);
+    const fits = page !== undefined && page.length < FORWARD_COMMANDS_MAX && bytes + length <= PAGE_BYTES;
+    if (fits) page.push(command);
+    else pages.push([command]);
+    bytes = fits ? bytes + length : length;
+  }
+  return pages;
 }
 
 /** Returns the ids of a committed value's commands. A cancellation also decides the outcome of its target, even if it fails. */

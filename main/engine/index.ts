@@ -2,6 +2,7 @@ export { TICK_MS } from '../paxos';
 export { AUTO_ID_PREFIX, type CommandBody } from './automatic';
 export type { EngineConfig } from './config';
 export type { EngineView } from './consensus';
+export { checkAtDoor } from './door';
 export type { Effect, Event, Outcome, StopReason } from './effects';
 export { Engine } from './engine';
 export { NO_MAJORITY_MS } from './pendingRequests';

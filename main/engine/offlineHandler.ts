@@ -4,7 +4,8 @@ import type { BuyCommand } from '../../shared/commands/buy';
 import type { CancelCommand } from '../../shared/commands/cancel';
 import type { RequestId } from '../../shared/domain/ids';
 import type { LocalReserveView, Reserve, ReserveSale } from '../../shared/domain/reserves';
-import type { LedgerRecord, OfflineCommand } from '../log/ledger';
+import { describeIssue } from '../../shared/domain/site';
+import { type LedgerRecord, ledgerRecordSchema, type OfflineCommand } from '../log/ledger';
 import { deriveSubject, formatSaleId, type Ledger, type Refused, refuse } from '../tickets';
 import type { EngineDeps } from './effects';
 import type { Fences } from './fences';
@@ -256,7 +257,10 @@ export class OfflineHandler {
    * Withdraws a command from the replica and responds with its offline outcome. A successful outcome is a ledger record, which is made
    * durable before the response is sent.
    */
-  private finish(command: Command, outcome: LedgerRecord | Refused): void {
+  private finish(command: Command, plan: LedgerRecord | Refused): void {
+    // A record that breaks the ledger's schema would keep this kiosk from starting.
+    const issue = 'ok' in plan ? undefined : ledgerRecordSchema.safeParse(plan).error?.issues[0];
+    const outcome = issue === undefined ? plan : refuse(command.op, 'not_allowed', 'misunderstood', describeIssue(issue));
     this.deps.enqueueInput({ type: 'withdraw', requestId: command.requestId });
     if (!('ok' in outcome)) this.writer.write(outcome);
     this.writer.respond(command, 'ok' in outcome ? outcome : this.ledger.findKnownResult(command)!);

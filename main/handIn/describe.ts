@@ -1,8 +1,10 @@
 import { formatPlainAmount } from '../../shared/domain/money';
+import { toDate } from '../../shared/i18n/formatters';
 import { formatId } from '../../shared/i18n/ticketText';
 import { formatSaleId, selectTickets, type Tickets, toSoldItems } from '../tickets';
+import { TEXT_LENGTH_MAX } from './handIn';
 
-export const formatTime = (at: number) => `${new Date(at).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
+export const formatTime = (at: number) => `${toDate(at).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 
 /**
  * Describes the parts of a state that a hand-in does not enter: events, holds, packages, clerks, shifts, corrected payments and replacements.
@@ -12,7 +14,8 @@ export const formatTime = (at: number) => `${new Date(at).toISOString().slice(0,
 export function describeState({ inventory, packages, clerks, shifts, sales, venueSettings }: Tickets): Map<string, string> {
   const money = (cents: number) => formatPlainAmount(cents, venueSettings!.currency);
   const texts = new Map<string, string>();
-  const add = (name: string, ...parts: readonly (string | false | undefined)[]) => texts.set(name, parts.filter(Boolean).join(', '));
+  const add = (name: string, ...parts: readonly (string | false | undefined)[]) =>
+    texts.set(name, parts.filter(Boolean).join(', ').slice(0, TEXT_LENGTH_MAX));
   for (const { spec, categories, holds, isCancelled, isPostponed, revalidation } of inventory.pools) {
     add(
       `event ${spec.id}`,

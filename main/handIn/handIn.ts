@@ -1,60 +1,107 @@
 import { setImmediate } from 'node:timers/promises';
 import { z } from 'zod';
 import { kioskIdSchema } from '../../shared/ballot';
-import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
+import { admit } from '../../shared/commands/admit';
+import { confirm } from '../../shared/commands/confirm';
+import { countSchema } from '../../shared/commands/fields';
+import { print } from '../../shared/commands/print';
+import { shift } from '../../shared/commands/shift';
+import { LATEST_TIME, MAX_PRICE_CENTS, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { HANDED_IN_KEYS_MAX, saleHistorySchema } from '../../shared/domain/handIn';
-import { saleIdSchema, shiftNumberSchema } from '../../shared/domain/ids';
+import { newClerkSchema, saleIdSchema, shiftNumberSchema, splitId } from '../../shared/domain/ids';
 import { keyRecordSchema } from '../../shared/domain/keys';
-import { reserveSaleSchema } from '../../shared/domain/reserves';
+import { isPossibleSale, reserveSaleSchema, ticketNumberSchema } from '../../shared/domain/reserves';
 import { nameIdSchema } from '../../shared/domain/site';
 import { ledgerRecordSchema } from '../log/ledger';
 
+// A hand-in becomes new commands, so everything in it has a bound, also where the log's and the ledger's schemas have none.
+
+/** The longest path or description. */
+export const TEXT_LENGTH_MAX = 10_000;
+/** The highest position in the id of a sale: the last sale of a reserve that the last command of a batch has lent. */
+const SALE_INDEX_MAX = 999_999;
+
+const textSchema = z.string().max(TEXT_LENGTH_MAX);
+const timeSchema = z.int().min(0).max(LATEST_TIME);
+const listOf = <Item extends z.ZodType>(item: Item) => z.array(item).max(10_000_000);
+
+const saleSchema = reserveSaleSchema
+  .extend({
+    sale: saleIdSchema.refine((id) => splitId(id).index <= SALE_INDEX_MAX, 'is not the id of a sale'),
+    clerk: newClerkSchema,
+    at: timeSchema,
+    payment: reserveSaleSchema.shape.payment.extend({ rounding: z.int().min(-MAX_PRICE_CENTS).max(MAX_PRICE_CENTS) }),
+  })
+  .refine(isPossibleSale, `a sale has at most ${MAX_TICKETS_PER_BUY} tickets, and none twice`);
+const reversalSchema = saleHistorySchema.shape.reversals.element.extend({ at: timeSchema });
+const admissionSchema = saleHistorySchema.shape.admissions.element.extend({ at: timeSchema, leftAt: timeSchema.optional() });
+
 const handedInSaleSchema = z.strictObject({
   /** The sale, with the id that is on its tickets. */
-  sale: reserveSaleSchema,
-  history: saleHistorySchema,
+  sale: saleSchema,
+  history: z.strictObject({
+    reversals: z.array(reversalSchema).max(MAX_TICKETS_PER_BUY),
+    admissions: z.array(admissionSchema).max(MAX_TICKETS_PER_BUY),
+  }),
   /** How many times each ticket was claimed for printing. */
-  claims: z.array(z.int().min(0)).max(MAX_TICKETS_PER_BUY),
+  claims: z.array(countSchema).max(MAX_TICKETS_PER_BUY),
 });
 export type HandedInSale = z.infer<typeof handedInSaleSchema>;
 
-const logSchema = z.strictObject({
+export const handedInLogSchema = z.strictObject({
   /** The uid of its site. */
-  uid: z.string(),
+  uid: textSchema,
   /** In log order. */
-  sales: z.array(handedInSaleSchema),
+  sales: listOf(handedInSaleSchema),
   /** The admissions of tickets whose sales that log lacks. */
-  admissions: z.array(
-    saleHistorySchema.shape.admissions.element.omit({ ticketIndex: true }).extend({ event: nameIdSchema, number: z.int().min(1) }),
-  ),
+  admissions: listOf(admissionSchema.omit({ ticketIndex: true }).extend({ event: nameIdSchema, number: ticketNumberSchema })),
   /** Two logs may use one number for different shifts. These fields tell them apart. */
-  shifts: z.array(z.strictObject({ shift: shiftNumberSchema, kiosk: kioskIdSchema, openedAt: z.int().min(0) })),
+  shifts: listOf(z.strictObject({ shift: shiftNumberSchema, kiosk: kioskIdSchema, openedAt: timeSchema })),
   /** The rest of the state, as `describeState` returns it. */
-  descriptions: z.array(z.tuple([z.string(), z.string()])),
+  descriptions: listOf(z.tuple([textSchema, textSchema])),
 });
-export type HandedInLog = z.infer<typeof logSchema>;
+export type HandedInLog = z.infer<typeof handedInLogSchema>;
 
-const ledgerSchema = z.strictObject({
+const stampFields = { issued: countSchema, at: timeSchema };
+const { tickets, missing } = confirm.requestSchema.shape;
+const digests = print.commandSchema.shape.digests.unwrap().max(MAX_TICKETS_PER_BUY).optional();
+const gate = z.union([nameIdSchema, z.strictObject({ from: timeSchema, to: timeSchema })]);
+const commandSchema = z.discriminatedUnion('op', [
+  print.commandSchema.safeExtend({ ...stampFields, tickets, digests }),
+  confirm.commandSchema.safeExtend({ ...stampFields, tickets, missing }),
+  admit.commandSchema.safeExtend({ ...stampFields, number: countSchema.min(1), gate }),
+  shift.commandSchema.safeExtend(stampFields),
+]);
+const [begun, ended, sale, command, ...otherRecords] = ledgerRecordSchema.options;
+const recordSchema = z.discriminatedUnion('t', [
+  begun.extend({ uid: textSchema }),
+  ended,
+  sale.extend({ sale: saleSchema }),
+  command.extend({ command: commandSchema }),
+  ...otherRecords,
+]);
+
+export const handedInLedgerSchema = z.strictObject({
   /** Its path on the machine that it comes from. */
-  file: z.string(),
+  file: textSchema,
   /** Without the sales and commands that the handed-in log has. */
-  records: z.array(ledgerRecordSchema),
+  records: listOf(recordSchema),
   /** The numbers of the records that damage has destroyed, and the sales that are known to be among them. */
-  missingRecords: z.array(z.int()),
-  missingSales: z.array(saleIdSchema),
+  missingRecords: listOf(countSchema),
+  missingSales: listOf(saleIdSchema),
 });
-export type HandedInLedger = z.infer<typeof ledgerSchema>;
+export type HandedInLedger = z.infer<typeof handedInLedgerSchema>;
 
 /** What a machine has sold, refunded and admitted, for a site whose log may lack it. It is plain JSON, and holds the tickets' secrets. */
 export const handInSchema = z.strictObject({
   /** The applied entries. It is null if there are none, or if only ledgers are handed in. */
-  log: logSchema.nullable(),
+  log: handedInLogSchema.nullable(),
   /** Oldest first. */
-  ledgers: z.array(ledgerSchema),
+  ledgers: listOf(handedInLedgerSchema),
   /** The keys that may have signed its tickets. */
   keys: z.array(keyRecordSchema).max(HANDED_IN_KEYS_MAX),
-  /** The paths of the files and folders that could not be read, or only in part. */
-  unread: z.array(z.string()),
+  /** What could not be read, or only in part: the paths of files and folders, and the sales that are beyond the bounds. */
+  unread: listOf(textSchema),
 });
 export type HandIn = z.infer<typeof handInSchema>;
 

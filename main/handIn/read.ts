@@ -1,20 +1,32 @@
 import path from 'node:path';
 import { usesDrawer } from '../../shared/domain/clerks';
+import { HANDED_IN_KEYS_MAX } from '../../shared/domain/handIn';
 import { type KeyRecord, mergeKeys } from '../../shared/domain/keys';
 import type { ReserveSale } from '../../shared/domain/reserves';
+import { pickExtras } from '../../shared/domain/saleExtras';
 import type { ShiftView } from '../../shared/domain/shifts';
+import { formatId } from '../../shared/i18n/ticketText';
 import { InvariantError } from '../../shared/invariant';
 import { countCommonEpochs } from '../log/epochs';
 import type { LedgerRecord } from '../log/ledger';
 import { readArchive, SnapshotFolder, StorageError } from '../storage';
+import { impossibleDataError, isNewerData } from '../storage/errors';
 import { exists, nullIfNoSuchPath } from '../storage/files';
-import { readOwner, requireFolderFormat } from '../storage/format';
+import { readOwner, requireFolderFormat, requireKnownCommands } from '../storage/format';
 import { readChosenValues } from '../storage/journal';
 import { LEDGER_FILE, listQuarantinedLedgers } from '../storage/ledgerFile';
 import { listQuarantinedFolders } from '../storage/quarantine';
 import { findVisit, formatSaleId, Ledger, listUnreportedAdmissions, type Sale, Tickets, toReserveItem, toTicketSaleId } from '../tickets';
 import { describeState } from './describe';
-import { type HandedInLedger, type HandedInLog, type HandedInSale, type HandIn, visitAll } from './handIn';
+import {
+  type HandedInLedger,
+  type HandedInLog,
+  type HandedInSale,
+  type HandIn,
+  handedInLedgerSchema,
+  handedInLogSchema,
+  visitAll,
+} from './handIn';
 import { readLedgerIfRegularFile } from './ledgers';
 
 export interface ReadOptions {
@@ -31,19 +43,20 @@ export interface ReadOptions {
  */
 export async function readHandIn(dataFolder: string, { ledgersOnly = false, keys }: ReadOptions = {}): Promise<HandIn> {
   await requireFolderFormat(dataFolder).catch(nullIfNoSuchPath);
+  await requireKnownCommands(dataFolder);
   const { uid, tickets, unread } = ledgersOnly ? { uid: '', tickets: new Tickets(), unread: [] } : await readLongestLog(dataFolder);
   const handIn = await toHandIn(uid, tickets, keys);
-  handIn.unread.push(...unread);
+  handIn.unread = [...unread, ...handIn.unread];
   const current = path.join(dataFolder, LEDGER_FILE);
   for (const file of [...(await listQuarantinedLedgers(dataFolder)), ...((await exists(current)) ? [current] : [])]) {
-    const ledger = await readLedger(file, tickets).catch(() => null);
+    const ledger = await readLedger(file, tickets).catch((error: unknown) => (isNewerData(error) ? Promise.reject(error) : null));
     if (ledger === null) handIn.unread.push(file);
     else handIn.ledgers.push(ledger);
   }
   return handIn;
 }
 
-/** Reads a single ledger file as a hand-in. Returns null if it is none. @throws StorageError if it has another version's format */
+/** Reads a single ledger file as a hand-in. Returns null if it is none. @throws StorageError if it has another version's format, or is beyond the bounds */
 export async function readLedgerHandIn(file: string): Promise<HandIn | null> {
   const ledger = await readLedger(file, new Tickets()).catch((error: unknown) =>
     error instanceof StorageError ? Promise.reject(error) : null,
@@ -63,7 +76,19 @@ export async function toHandIn(
 ): Promise<HandIn> {
   const log = tickets.applied === 0 ? null : await toLog(uid, tickets);
   for (const sale of offlineSales) log?.sales.push({ sale, history: { reversals: [], admissions: [] }, claims: [] });
-  return { log, ledgers: [], keys: [...mergeKeys(tickets.roster.keys, keyring)], unread: [] };
+  const handIn: HandIn = { log, ledgers: [], keys: mergeKeys(tickets.roster.keys, keyring).slice(0, HANDED_IN_KEYS_MAX), unread: [] };
+  if (log === null) return handIn;
+  // A log has what it was given, also beyond the bounds. That must not keep the rest from being handed in.
+  const { sales, admissions, shifts } = handedInLogSchema.shape;
+  const possibleSales: HandedInSale[] = [];
+  await visitAll(log.sales, (item) => {
+    if (sales.element.safeParse(item).success) possibleSales.push(item);
+    else handIn.unread.push(`sale ${formatId(item.sale.sale)}`);
+  });
+  log.sales = possibleSales;
+  log.admissions = log.admissions.filter((item) => admissions.element.safeParse(item).success);
+  log.shifts = log.shifts.filter((item) => shifts.element.safeParse(item).success);
+  return handIn;
 }
 
 /**
@@ -120,12 +145,14 @@ async function readLedger(file: string, tickets: Tickets): Promise<HandedInLedge
   const isLogged = (record: LedgerRecord) =>
     (record.t === 'sale' && tickets.sales.findReported(record.sale) !== null) ||
     (record.t === 'command' && tickets.findKnownResult(record.command) !== null);
-  return {
+  const { data, error } = handedInLedgerSchema.safeParse({
     file,
     records: contents.records.filter((record) => !isLogged(record)),
     missingRecords: contents.missing,
     missingSales: [...new Ledger(() => tickets, contents.records).missingSales()],
-  };
+  });
+  if (error !== undefined) throw impossibleDataError(file, error);
+  return data;
 }
 
 async function toLog(uid: string, tickets: Tickets): Promise<HandedInLog> {
@@ -153,7 +180,7 @@ async function toLog(uid: string, tickets: Tickets): Promise<HandedInLog> {
 
 /** @param shifts newest first */
 export function toHandedInSale(tickets: Tickets, sale: Sale, shifts: readonly ShiftView[], gaveUp: boolean): HandedInSale {
-  const { row, requestId, kiosk, clerk, at, shift, secret, payment, remaining, comp, heldFor, packages } = sale;
+  const { row, requestId, kiosk, clerk, at, shift, secret, payment, remaining } = sale;
   const items = sale.items.map(toReserveItem);
   const reversals = tickets.reversals.findBySale(row).map(({ sale: _, afterClose: __, slot, ticketIndexes, ...reversal }) => {
     const drawer = shifts.find((other) => other.kiosk === reversal.kiosk && other.openedSlot <= slot);
@@ -179,9 +206,7 @@ export function toHandedInSale(tickets: Tickets, sale: Sale, shifts: readonly Sh
       remaining,
       items,
       confirmed: [...sale.confirmed],
-      ...(comp && { comp }),
-      ...(heldFor !== undefined && { heldFor }),
-      ...(packages && { packages }),
+      ...pickExtras(sale),
       ...(gaveUp && { gaveUp }),
     },
     history: { reversals, admissions },

@@ -7,7 +7,7 @@ import type { FencesByKind } from '../../shared/domain/fences';
 import type { SeenMark } from '../../shared/domain/incidents';
 import { listKiosksIn } from '../../shared/domain/keys';
 import type { KioskSpec } from '../../shared/domain/site';
-import { appError, describeError, localized, toEnglish } from '../../shared/i18n/messages';
+import { AppError, appError, describeError, localized, toEnglish } from '../../shared/i18n/messages';
 import { type Endpoint, startEndpoint } from '../client/endpoint';
 import { Driver, type DriverListener, type KioskEffect } from '../driver/driver';
 import { Links } from '../driver/links';
@@ -139,6 +139,7 @@ class Kiosk implements DriverListener {
   private housekeepingTimer: NodeJS.Timeout | undefined;
   private periodicTasksTimer: NodeJS.Timeout | undefined;
   private hasFailed = false;
+  private fatalError: Error | null = null;
   private beforeStopTask: (limitMs: number) => Promise<void> = () => Promise.resolve();
   private stopPromise: Promise<void> | null = null;
   private isStopRequested = false;
@@ -298,11 +299,13 @@ class Kiosk implements DriverListener {
     this.beforeStopTask = work;
   }
 
-  /** Opens the links to other kiosks, the socket for local clients, and the metrics server. @throws if the kiosk can't listen */
+  /** Opens the links to other kiosks, the socket for local clients, and the metrics server. @throws if the kiosk can't listen, or can't apply its log */
   async open(): Promise<void> {
     const { driver } = this;
     // The first tick starts the engine, which must be running before the links open.
     driver.dispatch({ type: 'tick' });
+    // An entry that can't be applied fails every start. An installed kiosk's window then says why, until it has another package.
+    if (this.fatalError instanceof AppError) throw this.fatalError;
     void this.runPeriodicTasks();
     this.status.onOpen();
     try {
@@ -381,7 +384,9 @@ class Kiosk implements DriverListener {
   }
 
   onFatal(error: Error): void {
-    this.options.log(`kiosk ${this.options.kiosk} stops after an internal error: ${error.stack ?? error.message}`);
+    const cause = error.cause instanceof Error ? `\ncaused by ${error.cause.stack}` : '';
+    this.options.log(`kiosk ${this.options.kiosk} stops after an internal error: ${error.stack ?? error.message}${cause}`);
+    this.fatalError = error;
     this.resolveStopped(FATAL_STATUS);
   }
 

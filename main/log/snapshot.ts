@@ -35,7 +35,7 @@ const openShiftSchema = z.strictObject({
   /** The cash in the drawer when the shift was opened. */
   float: centsSchema,
   lastCount: centsSchema.nullable(),
-  clerks: z.array(z.string().min(1).max(64)).readonly(),
+  clerks: z.array(z.string().max(64)).readonly(),
   totals: z.strictObject({
     sold: byPaymentSchema,
     /** The refunds made in this shift. */
@@ -211,3 +211,9 @@ export const snapshotHeaderSchema = z.strictObject({
   /** The number of the oldest row in each table. */
   firstRows: z.record(z.enum(SNAPSHOT_PART_KINDS).exclude(['head']), rowSchema),
 });
+
+/** Returns the JSON of a snapshot's header, which may be divided among several parts. */
+export function readHeaderText({ parts }: Snapshot): string {
+  const decoder = new TextDecoder();
+  return parts.flatMap(({ kind, bytes }) => (kind === 'head' ? decoder.decode(bytes, { stream: true }) : [])).join('');
+}

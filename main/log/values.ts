@@ -5,7 +5,7 @@ import { incarnationSchema, type KioskId, kioskIdSchema } from '../../shared/bal
 import { type Command, commandSchema } from '../../shared/commands';
 import { type ChangeCommand, change } from '../../shared/commands/change';
 import { unseenSchema } from '../../shared/commands/recover';
-import { MEMBERS_MAX } from '../../shared/constants';
+import { COMMANDS_VERSION, MEMBERS_MAX } from '../../shared/constants';
 import { enrolmentSchema } from '../../shared/domain/enrolment';
 import { logTagSchema, requestIdSchema } from '../../shared/domain/ids';
 import { KNOWN_KEYS_MAX, keyListSchema } from '../../shared/domain/keys';
@@ -125,6 +125,12 @@ export const SHOP_SCHEMAS: paxos.AppSchemas<Shop> = {
   bootstrap: bootstrapSchema,
   partKind: z.enum(SNAPSHOT_PART_KINDS),
 };
+
+/** Reports whether an entry's value or a snapshot's header turns on commands that this program lacks. It need not fit its schema. */
+export function needsNewerProgram(data: unknown): boolean {
+  const version = (data as { readonly version?: unknown } | null | undefined)?.version;
+  return typeof version === 'number' && version > COMMANDS_VERSION;
+}
 
 /** Returns the commands in a value, in the order in which they are applied. */
 export function commandsIn(value: Value): readonly Command[] {

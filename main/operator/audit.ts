@@ -1,6 +1,6 @@
 import type { ReserveSale } from '../../shared/domain/reserves';
 import { formatMoney } from '../../shared/i18n/formatters';
-import { toEnglish } from '../../shared/i18n/messages';
+import { localized, toEnglish } from '../../shared/i18n/messages';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import { escapeControls } from '../terminal';
 import type { HistoryEnd } from './backupFile';
@@ -40,14 +40,14 @@ export function audit(sources: readonly HistorySource[], anchor: TrustAnchor): P
   return compare(sources.map((source) => new HistoryReader(source, anchor)));
 }
 
-/** Verifies one history. Besides the result, it returns the offline sales to restore, and what the history records about the site. */
+/** Verifies one history. Besides the result, it returns the offline sales to restore, what it records about the site, and whether it is newer. */
 export async function auditOne(
   source: HistorySource,
   anchor: TrustAnchor,
-): Promise<{ result: AuditResult; offlineSales: readonly ReserveSale[]; metadata: SiteMetadata | null }> {
+): Promise<{ result: AuditResult; offlineSales: readonly ReserveSale[]; metadata: SiteMetadata | null; isNewer: boolean }> {
   const reader = new HistoryReader(source, anchor);
   const [result] = await compare([reader]);
-  return { result: result!, offlineSales: reader.offlineSales, metadata: reader.verifier.metadata };
+  return { result: result!, offlineSales: reader.offlineSales, metadata: reader.verifier.metadata, isNewer: reader.isNewer };
 }
 
 async function compare(readers: readonly HistoryReader[]): Promise<readonly AuditResult[]> {
@@ -67,6 +67,8 @@ class HistoryReader {
   /** The entry read by the last call to `readSlot`. Undefined if this history has ended, or diverged at an earlier slot. */
   currentEntry: { readonly hash: unknown } | undefined;
   isReading = true;
+  /** Whether the reading has ended at an entry that needs a newer program. */
+  isNewer = false;
   offlineSales: readonly ReserveSale[] = [];
   readonly verifier = new HistoryVerifier();
   private finding: InvalidEntry | null = null;
@@ -88,7 +90,7 @@ class HistoryReader {
   result(longest: HistoryReader): AuditResult {
     const { verifier, offline, notes, finding, problems, signature, signer } = this;
     const slots = longest.verifier.slots - verifier.slots;
-    const behind = finding !== null || slots === 0 ? null : { source: longest.source.name, slots };
+    const behind = finding !== null || this.isNewer || slots === 0 ? null : { source: longest.source.name, slots };
     return { source: this.source.name, totals: verifier.totals, offline, notes, finding, problems, behind, signature, signer };
   }
 
@@ -103,7 +105,9 @@ class HistoryReader {
     }
     const finding = this.verifier.verify(next.value);
     if (finding !== null) {
-      this.finding ??= finding;
+      if (finding.isNewer) this.problems.push(toEnglish(localized('data_newer', this.source.name)));
+      else this.finding ??= finding;
+      this.isNewer = finding.isNewer ?? false;
       this.isReading = false;
       await this.source.entries.return({ kind: 'whole', trailer: null, offline: [] });
       return;

@@ -13,8 +13,8 @@ import { LineReader } from '../client/protocol';
 import { tryParseJson } from '../json';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { isSignedBy } from '../site/keys';
-import type { Result } from '../site/load';
-import { checkFormat } from '../storage/errors';
+import { type Result, toFailure } from '../site/load';
+import { checkFormat, hasUnknownParts } from '../storage/errors';
 import { fileSize, writeDurably } from '../storage/files';
 import { ignoreFileInGit } from '../storage/gitignore';
 import { DecryptionError, decryptFile, encrypt, isEncryptedFile } from './encryptedFile';
@@ -167,7 +167,8 @@ export async function openBackupFile(file: string, code: string | null): Promise
   const refusal = label.success ? checkFormat(file, label.data.format) : null;
   if (refusal !== null) return createOpenFailure(toEnglish(refusal), refusal);
   const header = headerSchema.safeParse(tryParseJson(firstLine.value));
-  if (!header.success) return createOpenFailure(notABackup);
+  if (!header.success)
+    return label.success && hasUnknownParts(header.error) ? toFailure(localized('data_newer', file)) : createOpenFailure(notABackup);
   digest.update(`${firstLine.value}\n`);
   async function* readEntries(): AsyncGenerator<unknown, HistoryEnd> {
     const offline: ReserveSale[] = [];

@@ -8,13 +8,13 @@ import type { KeyRecord } from '../../shared/domain/keys';
 import type { ReconciliationNote, ReserveSale } from '../../shared/domain/reserves';
 import type { VenueSettings } from '../../shared/domain/site';
 import { NO_SITE, type SiteFormat } from '../../shared/i18n/formatters';
-import type { LocalizedMessage } from '../../shared/i18n/messages';
+import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { formatLogEntry } from '../client/showText';
 import { canonicalJson } from '../hash';
 import { toLogEntryView } from '../history/logEntryView';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { appliedEntrySchema } from '../log/appliedEntry';
-import type { Bootstrap, Member } from '../log/values';
+import { type Bootstrap, type Member, needsNewerProgram } from '../log/values';
 import { chainHash, INITIAL_HASH, Tickets } from '../tickets';
 import { withoutMessage } from '../tickets/hashChain';
 import { filterUnreported, planImports } from './offlineSales';
@@ -26,6 +26,8 @@ export interface InvalidEntry {
   readonly what: string;
   /** The entry as one line of text, or as JSON if it is invalid. */
   readonly entry: string;
+  /** Set if the entry turns on newer commands. It may be valid, but only a newer program can tell. */
+  readonly isNewer?: true;
 }
 
 export interface Totals {
@@ -79,6 +81,8 @@ export class HistoryVerifier {
    * Checks the next entry. Returns null if it is valid, and otherwise what is wrong with it. Don't call it again after an invalid entry.
    */
   verify(input: unknown): InvalidEntry | null {
+    if (needsNewerProgram((input as { readonly value?: unknown } | null | undefined)?.value))
+      return { ...this.createFinding(input, toEnglish(localized('data_newer', 'the rest of the log'))), isNewer: true };
     const parsed = appliedEntrySchema.safeParse(input);
     if (!parsed.success) return this.createFinding(input, 'this is not an entry of a log');
     const entry = parsed.data;

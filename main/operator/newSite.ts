@@ -57,7 +57,8 @@ export async function inspectBackup(
   const { uid, header } = source.value;
   const anchor = localAnchor.uid === uid ? localAnchor : { ...NO_TRUST_ANCHOR, fingerprint: localAnchor.fingerprint };
   if (anchor.problem !== null) return toFailure(anchor.problem);
-  const { result, offlineSales, metadata } = await auditOne(source.value, anchor);
+  const { result, offlineSales, metadata, isNewer } = await auditOne(source.value, anchor);
+  if (isNewer) return toFailure(localized('data_newer', backup));
   const problem = result.finding?.what ?? result.problems.find((text) => text !== NO_TRUST_ANCHOR_MESSAGE);
   if (problem !== undefined || metadata === null) return toFailure(localized('backup_not_verified', escapeControls(problem ?? '')));
 

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { type HandIn, handInSchema, readHandIn, readLedgerHandIn, toHandIn } from '../handIn';
 import { StorageError } from '../storage';
-import { HistoryVerifier } from './historyVerifier';
+import { HistoryVerifier, type InvalidEntry } from './historyVerifier';
 import { type HistorySource, openSourceWithSiteCode } from './source';
 
 /**
@@ -32,11 +32,15 @@ async function readFileHandIn(file: string, code: string | null, siteCode: strin
   return backup.said === undefined || backup.said.code === 'backup_unreadable' ? readLedgerHandIn(file) : backup.said;
 }
 
-async function readBackup({ uid, header, entries }: HistorySource): Promise<HandIn | null> {
+async function readBackup({ name, uid, header, entries }: HistorySource): Promise<HandIn | LocalizedMessage | null> {
   const verifier = new HistoryVerifier();
   let next = await entries.next();
-  while (!next.done && verifier.verify(next.value) === null) next = await entries.next();
+  let finding: InvalidEntry | null = null;
+  for (; !next.done; next = await entries.next()) {
+    finding = verifier.verify(next.value);
+    if (finding !== null) break;
+  }
   if (next.done) return next.value.kind === 'whole' ? toHandIn(uid, verifier.tickets, header!.keys, next.value.offline) : null;
   await entries.return({ kind: 'broken', what: '' });
-  return null;
+  return finding?.isNewer ? localized('data_newer', name) : null;
 }

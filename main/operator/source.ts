@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import { type Failure, type Result, toFailure } from '../site/load';
 import { readArchive, SnapshotFolder } from '../storage';
-import { StorageError } from '../storage/errors';
+import { isNewerData, StorageError } from '../storage/errors';
 import { exists } from '../storage/files';
 import { readOwner, requireFolderFormat } from '../storage/format';
 import { isSetAside } from '../storage/quarantine';
@@ -51,7 +51,7 @@ export async function openSource(name: string, code: string | null = null): Prom
     });
     return { ok: true, value: { name, ...owner, header: null, snapshot, entries: readFolderEntries(name, owner.uid) } };
   } catch (error) {
-    return createOpenFailure((error as Error).message);
+    return isNewerData(error) ? toFailure(error.said) : createOpenFailure((error as Error).message);
   }
 }
 

@@ -113,7 +113,7 @@ it('reports the intact sales of a damaged ledger, and names the ledgers that it 
   const damaged = await setAside(3);
   await writeFile(damaged, (await readFile(damaged, 'utf8')).replace('begun', 'xxxxx').replace('"b"', '"x"'));
   expect((await start()).warnings).toEqual([
-    { code: 'old_ledger_unread', values: [otherFormat] },
+    { code: 'data_newer', values: [otherFormat] },
     { code: 'old_ledger_unread', values: [otherSite] },
     { code: 'old_ledger_in_part', values: [damaged, sales[1]!.sale] },
   ]);

@@ -4,6 +4,7 @@ import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/m
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import { AUTO_ID_PREFIX } from '../engine';
 import { importRecords, isOfSite, readLedgerIfRegularFile } from '../handIn';
+import { isNewerData } from '../storage/errors';
 import { listQuarantinedLedgers } from '../storage/ledgerFile';
 import { deriveReserveId, findSignerStanding, Ledger } from '../tickets';
 import type { HandlerDeps } from './handlers/handler';
@@ -45,8 +46,9 @@ export class OldLedgers {
       return null;
     };
     for (const file of (await listQuarantinedLedgers(dataFolder).catch(logError(dataFolder))) ?? []) {
-      const contents = await readLedgerIfRegularFile(file).catch(logError(file));
-      if (contents === null) this.warn(localized('old_ledger_unread', file));
+      const contents = await readLedgerIfRegularFile(file).catch((error: Error) => (isNewerData(error) ? error : logError(file)(error)));
+      if (contents instanceof Error) this.warn(contents.said);
+      else if (contents === null) this.warn(localized('old_ledger_unread', file));
       else this.ledgers = [...this.ledgers, { file, contents, ledger: new Ledger(() => engine.tickets, contents.records) }];
     }
   }

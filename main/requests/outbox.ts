@@ -4,6 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { ZodError } from 'zod';
 import { type ActionsView, DELAY_THRESHOLD_MS } from '../../shared/api/actions';
 import { toCommandView } from '../../shared/api/log';
 import { isFinal, type ProgressListener, type ProgressResponse, type Refusal, type Response } from '../../shared/api/responses';
@@ -14,7 +15,8 @@ import type { CommandResult } from '../../shared/commands/results';
 import { OPERATOR, usesDrawer } from '../../shared/domain/clerks';
 import type { RequestId } from '../../shared/domain/ids';
 import { describeError, type LocalizedMessage, localized, messageFields, toMessageFields } from '../../shared/i18n/messages';
-import { NO_MAJORITY_MS, type Outcome } from '../engine';
+import { checkAtDoor, NO_MAJORITY_MS, type Outcome } from '../engine';
+import { hasUnknownParts } from '../storage/errors';
 import { writeDurably } from '../storage/files';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { commandFingerprint } from '../tickets';
@@ -218,7 +220,7 @@ export class Outbox extends EventEmitter<{ change: [] }> {
       return commandSchema.array().parse(JSON.parse(readFileSync(this.file, 'utf8')));
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === 'ENOENT' && !hasQuarantinedActions(this.file)) return [];
-      this.warning = localized('actions_lost');
+      this.warning = error instanceof ZodError && hasUnknownParts(error) ? localized('data_newer', this.file) : localized('actions_lost');
       this.log(`${this.file} can't be read: ${(error as Error).message}`);
       return [];
     }
@@ -281,13 +283,10 @@ export class Submitter {
   /** Returns a refusal if a command must not be sent now. It comes before the outbox's write, which a broken disk would hold up. */
   async check(command: Command): Promise<Refusal | null> {
     const { op, requestId } = command;
-    const { tickets } = this.deps.engine;
     // A theft is reported even by a kiosk that must not sell, and a kiosk may ask to be added before it has a log.
     const refusal = op === 'stolen' || op === 'change' ? null : await this.checkReady(op, requestId);
-    if (refusal !== null || !tickets.requiresNewerVersion(command) || tickets.findKnownResult(command) !== null) return refusal;
-    // The command needs a newer log version than this kiosk has applied. This kiosk may just be behind, and the request may already be in
-    // the log. So refuse with `no_majority`, which is not final.
-    return refusalFactory(op, requestId)('no_majority', messageFields('not_yet'));
+    const atDoor = refusal === null ? checkAtDoor(command, this.deps.engine.tickets) : null;
+    return atDoor === null ? refusal : refusalFactory(op, requestId)(atDoor.reason, toMessageFields(atDoor.why));
   }
 
   /** Returns a refusal if the kiosk can't submit commands. It first waits briefly in case the kiosk is still reading its log at startup. */

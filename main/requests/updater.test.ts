@@ -176,3 +176,16 @@ it('a turn is overdue once the time has been set back to long before it', () => 
   engine.siteTime = engine.tickets.now - 2 * TURN_MS;
   expect(updaters[0]!.view().turn).toEqual({ kiosk: 2, isOverdue: true });
 });
+
+it.each([
+  ['restarts with the package of 0.4.0 until the update is finished', 1, { restarts: [1], oldPackage: undefined }],
+  ['does not restart with it afterwards, and reports it', 2, { restarts: [], oldPackage: '0.4.0' }],
+])('a kiosk %s', async (_, version, expected) => {
+  const { engine, updaters } = openSite();
+  const [updater, restarts] = [updaters[0]!, [] as number[]];
+  engine.tickets = new Tickets();
+  engine.tickets.apply(1, { ...bootstrap(), members: listMembers(3), version });
+  updater.setInstalled('0.4.0-1', { isBusy: () => false, restart: () => restarts.push(1) });
+  for (let step = 0; step < 3; step += 1) await updater.step({ isIdle: true, choices: {} });
+  expect({ restarts: [...new Set(restarts)], oldPackage: updater.oldPackage }).toEqual(expected);
+});

@@ -2,14 +2,16 @@ import { randomUUID } from 'node:crypto';
 import type { KioskService, KioskView } from '../../shared/api/service';
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { UpdateRequest } from '../../shared/commands/update';
-import { COMMANDS_VERSION, SYSTEM_CLERK } from '../../shared/constants';
+import { COMMANDS_VERSION, FIRST_RELEASES, SYSTEM_CLERK } from '../../shared/constants';
 import { isOverdue, type PageChoices, type UpdateView } from '../../shared/domain/updates';
+import { isOlderVersion } from '../../shared/domain/versions';
 import { appError } from '../../shared/i18n/messages';
 import { isNonVoter } from '../../shared/readiness/members';
 import { assessSwitchOff } from '../../shared/readiness/switchOff';
-import { assessRestart, isTooOld } from '../../shared/readiness/updates';
+import { assessRestart, isTooOld, toAppVersion } from '../../shared/readiness/updates';
 import { AUTO_ID_PREFIX, type Engine } from '../engine';
 import { readUpdates } from '../tickets';
+import { APP_VERSION } from '../version';
 
 /** A page that takes no step for this many ticks is broken. */
 export const SILENT_TICKS_MAX = 30;
@@ -39,7 +41,8 @@ export class Updater {
   /** Whether a customer's cart is open. It stays open behind a locked screen, where the page does not see it. */
   hasCart = false;
   resumedChoices: PageChoices = {};
-  private installed: { readonly version: string; readonly machine: UpdaterMachine } | null = null;
+  /** The package that has replaced the running one. */
+  private replacement: { readonly version: string; readonly machine: UpdaterMachine } | null = null;
   /** The turn that this kiosk may use. It is forgotten before the kiosk asks to end it, because that may take effect at any time. */
   private grantedTurn: Slot | null = null;
   private isSending = false;
@@ -48,6 +51,22 @@ export class Updater {
   private silentTicks = 0;
 
   constructor(private readonly deps: UpdaterDeps) {}
+
+  /** The oldest release that can run the site's log. */
+  get neededVersion(): string {
+    return FIRST_RELEASES[this.deps.engine.tickets.commandsVersion - 1] ?? APP_VERSION;
+  }
+
+  /** The version that is installed, if it is too old for the site's log. The kiosk goes on with the program that is running. */
+  get oldPackage(): string | undefined {
+    const version = this.replacement && toAppVersion(this.replacement.version);
+    return version !== null && isOlderVersion(version, this.neededVersion) ? version : undefined;
+  }
+
+  /** The package to restart with, or null. */
+  private get installed() {
+    return this.oldPackage === undefined ? this.replacement : null;
+  }
 
   view(): UpdateView {
     const { tickets, siteTime } = this.deps.engine;
@@ -65,8 +84,8 @@ export class Updater {
 
   /** Sets the package that has replaced the running one. `version` is null if there is none, or while dpkg is at work. */
   setInstalled(version: string | null, machine: UpdaterMachine): void {
-    if (version === (this.installed?.version ?? null)) return;
-    this.installed = version === null ? null : { version, machine };
+    if (version === (this.replacement?.version ?? null)) return;
+    this.replacement = version === null ? null : { version, machine };
     this.deps.onChange();
   }
 

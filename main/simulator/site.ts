@@ -58,8 +58,10 @@ export interface SiteOptions {
   readonly pageBytes?: number;
   /** How many batches may be in flight. The default is the whole window (ALPHA), so that runs exercise it. */
   readonly batchesInFlight?: number;
-  /** The newest command version that each kiosk supports. The default is COMMANDS_VERSION, at which every log starts. */
+  /** The newest command version that each kiosk supports. The default is COMMANDS_VERSION. */
   readonly supports?: ReadonlyMap<KioskId, number>;
+  /** The command version at which the log starts. The default is COMMANDS_VERSION. */
+  readonly version?: number;
   readonly priorities?: ReadonlyMap<KioskId, number>;
   readonly trace?: (line: string) => void;
   /** An initial member whose site file gives the event a different capacity from the other members' files. */
@@ -466,8 +468,9 @@ export class Site implements World {
     if (outcome.kind === 'applied') request.result = outcome.result;
     else {
       request.failure = outcome.kind;
-      // A kiosk that must not sell refuses at once, so time would stand still without a delay.
-      const delayMs = outcome.kind === 'faulty' ? TICK_MS : 0;
+      if (outcome.kind === 'refused' && outcome.reason === 'bad_request') return;
+      // These refusals come at once, so time would stand still without a delay.
+      const delayMs = outcome.kind === 'faulty' || outcome.kind === 'refused' ? TICK_MS : 0;
       this.afterStep(kiosk, () => request.retries && this.attempt(kiosk, request, Number.POSITIVE_INFINITY), delayMs);
     }
   }
@@ -508,7 +511,7 @@ export class Site implements World {
       // Swiss francs exercise cash rounding.
       venueSettings: { ...VENUE_SETTINGS, currency: 'CHF' },
       supports,
-      bootstrapVersion: COMMANDS_VERSION,
+      bootstrapVersion: this.options.version ?? COMMANDS_VERSION,
       dataFolder: `data${id}`,
       keptSlots: options.keptSlots ?? KEPT_SLOTS,
       pageBytes: options.pageBytes ?? PAGE_BYTES,

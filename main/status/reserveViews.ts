@@ -31,9 +31,12 @@ function getIncidentTime({ note, at }: Tickets['reserves']['alarms'][number]): n
 
 /** Returns the unresolved problems with offline sales and scans, oldest first, followed by overbooked events and lost reserves. */
 export function listReserveAlarms(tickets: Tickets, reserves: readonly ReserveView[]): readonly LocalizedMessage[] {
+  // All alarms may be about one large sale.
+  const sales = new Map<string, SaleView | null>();
+  const findSale = (id: string) => sales.get(id) ?? sales.set(id, tickets.sale(id)).get(id)!;
   return [
     ...tickets.reserves.alarms
-      .filter((alarm) => isUnresolved(tickets, alarm.note, tickets.reserves.isRecent(alarm, tickets.now)))
+      .filter((alarm) => isUnresolved(tickets, findSale, alarm.note, tickets.reserves.isRecent(alarm, tickets.now)))
       .sort((a, b) => getIncidentTime(a) - getIncidentTime(b))
       .map(({ note }) => ('scan' in note ? withNames(note, tickets) : note))
       .map((note) => describeReconciliationNote(note, tickets.venueSettings ?? undefined)),
@@ -69,10 +72,10 @@ export function findLostHoldsWarning({ inventory, now }: Tickets): LocalizedMess
   return pools.length === 0 ? null : localized('holds_lost', pools.map(({ spec }) => spec.name).join(', '));
 }
 
-function isUnresolved(tickets: Tickets, note: ReconciliationNote, isRecent: boolean): boolean {
+function isUnresolved(tickets: Tickets, findSale: Tickets['sale'], note: ReconciliationNote, isRecent: boolean): boolean {
   const { now, inventory } = tickets;
   if ('scan' in note) return isRecent;
-  const sales = () => [note.sale, ...('other' in note ? [note.other] : [])].map((id) => tickets.sale(id));
+  const sales = () => [note.sale, ...('other' in note ? [note.other] : [])].map(findSale);
   if (note.kind === 'event_lost') return isRecent && sales().includes(null);
   if (note.kind !== 'sold_twice') return isRecent && sales().every((sale) => sale?.status === 'live');
   const isRefunded = ({ event, tickets: numbers, states }: SaleView['items'][number]) =>

@@ -4,8 +4,11 @@ import type { KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import { MINUTE_MS } from '../../shared/constants';
 import type { Failure, Fault } from '../../shared/domain/faults';
+import { listKiosksIn } from '../../shared/domain/keys';
 import type { ListView } from '../../shared/domain/lists';
+import { isTimeZone } from '../../shared/domain/region';
 import { type KioskSpec, pickVenueSettings, type VenueSettings } from '../../shared/domain/site';
+import { isOlderVersion } from '../../shared/domain/versions';
 import { describeError, type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import type { Driver } from '../driver/driver';
 import type { Links } from '../driver/links';
@@ -60,7 +63,7 @@ export interface StatusDeps {
 /** What the parts that handle requests add to the status. */
 interface RequestsStatus {
   readonly session: { view(): KioskView['session'] };
-  readonly updater: { view(): KioskView['update'] };
+  readonly updater: { view(): KioskView['update']; readonly neededVersion: string; readonly oldPackage: string | undefined };
   readonly outbox: { readonly warning: LocalizedMessage | null };
   readonly oldLedgers: {
     readonly unreportedCount: number;
@@ -142,6 +145,7 @@ export class Status {
     links.reports.announce({
       version: APP_VERSION,
       awaitsRestart: this.requests.updater.view().installed !== null,
+      oldPackage: this.requests.updater.oldPackage,
       isSelling: engine.isOnline && engine.otherLog === null,
       hasHistory: history.firstSlot <= 1,
       clockOffMs: Math.round(clockOffMs / MINUTE_MS) * MINUTE_MS,
@@ -259,6 +263,16 @@ export class Status {
       .map((id) => localized('link_missing', id));
   }
 
+  /** Names each kiosk that can't start, or won't after its next restart, because its package is too old for the site's log. */
+  private listVersionWarnings(): readonly LocalizedMessage[] {
+    const { neededVersion } = this.requests.updater;
+    return listKiosksIn(this.deps.files.keyring.keys, 'known').flatMap((kiosk) => {
+      const report = this.deps.links.reports.get(kiosk);
+      const installed = report?.oldPackage ?? report?.version ?? neededVersion;
+      return isOlderVersion(installed, neededVersion) ? localized('needs_version', kiosk, installed, neededVersion) : [];
+    });
+  }
+
   private findClockWarning(): LocalizedMessage | null {
     const { self, engine, driver } = this.deps;
     const { timeZone, region } = getVenueSettings(this.deps);
@@ -268,6 +282,7 @@ export class Status {
   private listWarnings(): readonly LocalizedMessage[] {
     const { files, engine, driver } = this.deps;
     const { lostReserve } = engine.escrow;
+    const { timeZone } = getVenueSettings(this.deps);
     const stalledFile = findStalledWrite(WRITE_STALLED_MS);
     const reserves = listReserves(driver);
     // The gaps in an old ledger matter until its reserve is written off.
@@ -277,12 +292,14 @@ export class Status {
       ...(awaitsWriteOff ? this.requests.oldLedgers.warnings : []),
       ...listMissingReserveWarnings(engine.tickets),
       ...this.listLinkWarnings(),
+      ...this.listVersionWarnings(),
       lostReserve === null ? null : localized('own_reserve_lost', lostReserve.id),
       stalledFile === null ? null : localized('write_stalled', stalledFile),
       files.isKeyringSaved ? null : localized('keyring_not_saved'),
       this.requests.outbox.warning,
       this.findClockWarning(),
       findLostHoldsWarning(engine.tickets),
+      isTimeZone(timeZone) ? null : localized('time_zone_unknown', timeZone),
       checkCurrency(files.site, engine.tickets.venueSettings),
     ].filter((warning) => warning !== null);
   }

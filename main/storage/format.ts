@@ -4,10 +4,13 @@ import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { z } from 'zod';
 import { tryParseJson } from '../json';
-import { requireFormat } from './errors';
+import { readHeaderText } from '../log/snapshot';
+import { needsNewerProgram } from '../log/values';
+import { isNewerData, newerFormatError, requireFormat } from './errors';
 import { nullIfMissing } from './files';
-import { SEGMENT_NAME } from './journal';
-import { decodeLine } from './line';
+import { listSegments, SEGMENT_NAME, segmentFile } from './journal';
+import { decodeLine, salvage } from './line';
+import { SnapshotFolder } from './snapshots';
 
 /** The file that distinguishes a new data folder from one that has lost its journal. */
 export const MARKER_FILE = 'journal.exists';
@@ -32,6 +35,21 @@ export async function requireFolderFormat(folder: string): Promise<void> {
   }
   const marker = markerSchema.safeParse(tryParseJson(await read(MARKER_FILE))).data;
   if (marker !== undefined) requireFormat(folder, marker.version);
+}
+
+/**
+ * Refuses a data folder whose log has a newer version of the commands, by its snapshot or its journal. Whatever else seems wrong with such
+ * a folder, only the newer program can judge it. This only reads, and skips what is damaged.
+ * @throws StorageError
+ */
+export async function requireKnownCommands(folder: string): Promise<void> {
+  const snapshot = await new SnapshotFolder(folder).read().catch((error: unknown) => (isNewerData(error) ? Promise.reject(error) : null));
+  let isNewer = snapshot !== null && needsNewerProgram(tryParseJson(readHeaderText(snapshot)));
+  for (const number of await listSegments(folder).catch(() => [])) {
+    const payloads = await readFile(segmentFile(folder, number)).then(salvage, () => []);
+    isNewer ||= payloads.some((payload) => needsNewerProgram((tryParseJson(payload) as { r?: { value?: unknown } } | undefined)?.r?.value));
+  }
+  if (isNewer) throw newerFormatError(folder);
 }
 
 /**

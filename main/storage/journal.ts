@@ -15,7 +15,7 @@ import { tryParseJson } from '../json';
 import { type JournalRecord, journalRecordSchema } from '../log/journal';
 import { bootstrapSchema, type Value } from '../log/values';
 import { type DataFile, openAppendOnlyFile } from './dataFile';
-import { newerFormatError, requireFormat, StorageError } from './errors';
+import { newerFormatError, requireFormat, StorageError, schemaError } from './errors';
 import { backUpAndTruncate, syncFolder } from './files';
 import { scan, scanWholeGroups } from './line';
 
@@ -218,7 +218,7 @@ export class JournalReader {
 
   private loadRecord(file: string, value: unknown): void {
     const parsed = journalRecordSchema.safeParse(value);
-    if (!parsed.success) throw newerFormatError(file);
+    if (!parsed.success) throw schemaError(file, parsed.error);
     this.records.push(parsed.data);
     this.summary.add(parsed.data);
     const segment = this.segments.at(-1)!;

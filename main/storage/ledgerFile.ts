@@ -3,7 +3,7 @@ import path from 'node:path';
 import { DATA_FORMAT } from '../../shared/constants';
 import { findLedgerFault, type LedgerOnDisk, type LedgerRecord, ledgerRecordSchema } from '../log/ledger';
 import { appendDocuments, type DataFile, type Document, openAppendOnlyFile } from './dataFile';
-import { ioError, newerFormatError, requireFormat, StorageError } from './errors';
+import { ioError, requireFormat, StorageError, schemaError } from './errors';
 import { backUpAndTruncate, exists, nullIfNoSuchPath, syncFolder, writeDurably } from './files';
 import { createMark, type MarkOptions, markPaths, readMark } from './highWaterMark';
 import { decodeLine, encodeLines, salvage, scan } from './line';
@@ -18,7 +18,7 @@ const DAMAGED_FAULT = { reason: 'is damaged', discards: 'folder' } as const;
  * Reads all intact records of a ledger. It does not use NeDB, because NeDB would rewrite the file, which a running kiosk may be using.
  * @returns the records, and in `missing` the 1-based numbers of any lost records. Damage at the end of the file counts as one lost record,
  * because the real number is unknown
- * @throws the system's error, or a StorageError for a record in an unknown format
+ * @throws the system's error, or a StorageError for a record that its schema does not accept
  */
 export async function readLedger(file: string) {
   const bytes = await readFile(file);
@@ -55,7 +55,7 @@ function parseRecords(file: string, documents: readonly Document[]): LedgerRecor
   return documents.map(({ version, record }) => {
     requireFormat(file, version);
     const parsed = ledgerRecordSchema.safeParse(record);
-    if (!parsed.success) throw newerFormatError(file);
+    if (!parsed.success) throw schemaError(file, parsed.error);
     return parsed.data;
   });
 }

@@ -16,7 +16,7 @@ import { Archive } from './archive';
 import { appendDocuments, type DataFile, type Document, openAppendOnlyFile } from './dataFile';
 import { ioError, StorageError } from './errors';
 import { exists, FOLDER_MODE, makeFolder, syncFolder, writeDurably } from './files';
-import { MARKER_FILE, requireFolderFormat } from './format';
+import { MARKER_FILE, requireFolderFormat, requireKnownCommands } from './format';
 import { ignoreFolderInGit } from './gitignore';
 import { HighWaterMark, hasSalesMarker, type MarkOptions, type MarkReading, writeSalesMarker } from './highWaterMark';
 import {
@@ -256,6 +256,7 @@ async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
   } catch (error) {
     // The damaged data may have held a vote, so this incarnation must never vote again.
     if (!(error instanceof StorageError) || error.fault !== 'damaged') throw error;
+    await requireKnownCommands(folder);
     await condemn(folder, error.message);
     return setAside(options, lock, error.message);
   }

@@ -3,6 +3,7 @@ import type { BuyCommand } from '../../shared/commands/buy';
 import type { ChangeCommand } from '../../shared/commands/change';
 import { COMMANDS_VERSION } from '../../shared/constants';
 import type { KeyRecord, KeyState } from '../../shared/domain/keys';
+import type { ReserveSale } from '../../shared/domain/reserves';
 import type { EventSpec } from '../../shared/domain/site';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import type { Bootstrap, Recovery, Value } from '../log/values';
@@ -75,6 +76,17 @@ export function buy(requestId: string, items: string, origin: Origin = {}): BuyC
       return { event: name, category, n: Number(n) };
     }),
   };
+}
+
+/** Builds an offline sale of kiosk 1, with these adult tickets for the event `match`. */
+export function offlineSale(sale: string, tickets: readonly number[]): ReserveSale {
+  const line = { event: 'match', category: 'adult', categoryName: 'Adult', price: 1_200 };
+  const items = Array.from({ length: Math.ceil(tickets.length / 100) }, (_, index) => ({
+    ...line,
+    tickets: tickets.slice(index * 100, (index + 1) * 100),
+  }));
+  const payment = { kind: 'card', given: 0, change: 0, rounding: 0 } as const;
+  return { sale, requestId: `offline-${sale}`, kiosk: 1, clerk: 'ann', at: 0, shift: null, secret: 1, payment, remaining: 0, items };
 }
 
 export function change(

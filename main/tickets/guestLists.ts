@@ -53,7 +53,7 @@ export class GuestLists {
 
   /** Returns the list with this name that is not erased. Case does not matter. */
   findByName(name: string): GuestList | undefined {
-    return this.current.find((list) => list.name.toLowerCase() === name.toLowerCase());
+    return this.current.find((list) => toLowerCase(list.name) === toLowerCase(name));
   }
 
   /** Adds a list, or replaces the one with its id. */
@@ -136,6 +136,15 @@ export class GuestLists {
   private writeFlags(number: number, flags: number): void {
     if (flags !== this.readFlags(number)) this.rows.setByte(number - 1, FLAGS_OFFSET, flags);
   }
+}
+
+/** Matches every capital letter of Unicode 15.1, and none that was added later. */
+const SETTLED_CHARACTERS =
+  /[\0-\u1c88\u1c90-\ua7ca\ua7d0\ua7d6\ua7d8\ua7f5\uff21-\uff3a\u{10400}-\u{10595}\u{10c80}-\u{10cb2}\u{118a0}-\u{118bf}\u{16e40}-\u{16e5f}\u{1e900}-\u{1e921}]+/gu;
+
+/** Unlike the runtime's own, this gives the same at every kiosk, whichever version of Unicode it has. */
+function toLowerCase(text: string): string {
+  return text.replace(SETTLED_CHARACTERS, (characters) => characters.toLowerCase());
 }
 
 export { listEventIds };

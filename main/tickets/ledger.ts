@@ -10,6 +10,7 @@ import { usesDrawer } from '../../shared/domain/clerks';
 import type { SignedTicket } from '../../shared/domain/codes';
 import type { RequestId } from '../../shared/domain/ids';
 import type { Reserve, ReserveSale, SalePrintState } from '../../shared/domain/reserves';
+import { pickExtras } from '../../shared/domain/saleExtras';
 import { invariant } from '../../shared/invariant';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
 import { deriveDigestKey, digestCode, toDigestKey } from './codeDigests';
@@ -256,7 +257,7 @@ export class Ledger {
       payment,
       remaining,
       items,
-      ...(order.comp && { comp: order.comp }),
+      ...pickExtras(order.extras),
     };
     const opening = this.unreportedOpening;
     return { t: 'sale', sale, ...(opening !== null && usesDrawer(clerk, opening) && { opening: opening.requestId }) };

@@ -62,6 +62,8 @@ export class Pool {
   listPlaces = 0;
   /** The number of people who are inside the venue; see `countInside`. */
   insideCount = 0;
+  /** Whether release 0.4.0 has let in a sale of this event that no kiosk can make; see `isPossibleSale`. `Sales` keeps this up to date. */
+  hasImpossibleSale = false;
   /** Whether a gate has ever accepted a scan for the event. */
   hasScans = false;
   /** False if a manager has closed or cancelled the event. The time never changes this. */
@@ -504,11 +506,17 @@ export class Pool {
     this.soldByCategory[categoryIndex] = (this.soldByCategory[categoryIndex] ?? 0) + n;
   }
 
-  /** Adds a range to the free numbers. It throws InvariantError if a number is already free or does not exist. */
+  /**
+   * Adds a range to the free numbers. It throws InvariantError if a number is already free or does not exist. An impossible sale can return a
+   * number twice, so after one such a number is skipped.
+   */
   private add([first, count]: Range): void {
     const isInPool = first >= 1 && first + count - 1 <= this.highestNumber;
-    invariant(isInPool && insertRange(this.freeRanges, [first, count]), `ticket ${first} of ${this.spec.id} is returned but was not sold`);
-    this.freeCount += count;
+    if (isInPool && insertRange(this.freeRanges, [first, count])) this.freeCount += count;
+    else {
+      invariant(this.hasImpossibleSale, `ticket ${first} of ${this.spec.id} is returned but was not sold`);
+      if (count > 1) for (const number of expandRange([first, count])) this.add([number, 1]);
+    }
   }
 
   private remove(first: number, last: number): void {

@@ -3,7 +3,7 @@ import { SNAPSHOT_PART_BYTES } from '../log/snapshot';
 
 /** The size of each row's length prefix. */
 const LENGTH_BYTES = 2;
-const ROW_BYTES_MAX = 0xffff;
+export const ROW_BYTES_MAX = 0xffff;
 
 interface Chunk {
   /** The row number of this chunk's first row. */
@@ -177,7 +177,8 @@ function copyToFullSizeBuffer(bytes: Uint8Array): Uint8Array {
   return buffer;
 }
 
-const writeBuffer = new Uint8Array(ROW_BYTES_MAX);
+/** It has room for the largest sale that the log's schema accepts, so that a writer can tell whether it fits a row. */
+const writeBuffer = new Uint8Array(3 * ROW_BYTES_MAX);
 const writeView = toDataView(writeBuffer);
 
 /** Writes the fields of one row. All writers share one buffer, so a row must be added to its table before the next one is begun. */
@@ -232,6 +233,10 @@ export class RowWriter {
     return this;
   }
 
+  get fits(): boolean {
+    return this.position <= ROW_BYTES_MAX;
+  }
+
   addTo(rows: Rows): number {
     return rows.add(writeBuffer, this.position);
   }
@@ -239,6 +244,11 @@ export class RowWriter {
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
+
+/** Returns how many bytes a text takes in a row, with its length. */
+export function measureText(text: string): number {
+  return LENGTH_BYTES + encoder.encode(text).length;
+}
 
 /** Reads the fields of a row in the order they were written. */
 export class RowReader {

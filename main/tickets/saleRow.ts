@@ -2,9 +2,10 @@ import type { SaleStatus } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
 import type { PaymentDetails } from '../../shared/domain/payment';
-import { hasName, type NamedSale } from '../../shared/domain/sales';
+import type { SaleExtras } from '../../shared/domain/saleExtras';
+import { hasName } from '../../shared/domain/sales';
 import { invariant } from '../../shared/invariant';
-import type { Row } from './rows';
+import type { Row, RowReader, RowWriter } from './rows';
 
 /** The status of a row. `never` marks a request that was cancelled before it made a sale. */
 export type RowStatus = SaleStatus | 'never';
@@ -28,18 +29,52 @@ export function unpackReceiptClaims(byte: number): number {
 /**
  * Byte offsets of the fields in a sale's row. These fields come first, with their sizes in bytes: slot (8), index (2), kiosk (1), status
  * and receipt claims (1), time (8), remaining (4), kind of payment (1), cash given (4), shift (4) and secret (4). They are followed by the
- * request id, the clerk, one byte of print claims per ticket, and the line items. The row of an offline sale continues with its sale id,
- * that of a sale with comps with their guest and approver, that of a collected hold with the customer's name, and that of a sale
- * with packages with these.
+ * request id, the clerk, one byte of print claims per ticket, and the line items. The row of an offline sale continues with its sale id.
+ * The optional fields come last; see `EXTRAS`.
  */
 export const ROW_OFFSETS = { index: 8, kiosk: 10, status: 11, at: 12, payment: 24, shift: 29, id: 37 } as const;
 
-/** A flag in a row's index field. It marks a sale with complimentary tickets. */
-export const COMP_FLAG = 0x2000;
-/** A flag in a row's index field. It marks a sale that collected a hold. */
-export const HOLD_FLAG = 0x1000;
-/** A flag in a row's index field. It marks a sale with packages. */
-export const PACKAGES_FLAG = 0x0400;
+/** How an optional field of a sale is stored. If `flag` is set in the row's index field, the field's value follows the line items. */
+interface StoredExtra<Value> {
+  readonly flag: number;
+  write(writer: RowWriter, value: Value): void;
+  read(reader: RowReader): Value;
+}
+
+/** In the order of the row. The compiler checks that no field is missing. */
+const EXTRAS: { readonly [Name in keyof SaleExtras]-?: StoredExtra<NonNullable<SaleExtras[Name]>> } = {
+  comp: {
+    flag: 0x2000,
+    write: (writer, { guest, approver }) => writer.text(guest).text(approver ?? ''),
+    read: (reader) => ({ guest: reader.text(), approver: reader.text() || null }),
+  },
+  heldFor: { flag: 0x1000, write: (writer, name) => writer.text(name), read: (reader) => reader.text() },
+  packages: {
+    flag: 0x0400,
+    write(writer, packages) {
+      writer.u8(packages.length);
+      for (const { id, name, lines } of packages) writer.ascii(id).text(name).u8(lines);
+    },
+    read: (reader) => Array.from({ length: reader.u8() }, () => ({ id: reader.ascii(), name: reader.text(), lines: reader.u8() })),
+  },
+};
+const EXTRA_LIST = Object.entries(EXTRAS) as [keyof SaleExtras, StoredExtra<unknown>][];
+export const EXTRA_FLAGS = EXTRA_LIST.reduce((flags, [, { flag }]) => flags | flag, 0);
+
+/** Returns the flags of the optional fields that a sale has. */
+export function flagExtras(sale: SaleExtras): number {
+  return EXTRA_LIST.reduce((flags, [name, { flag }]) => (sale[name] === undefined ? flags : flags | flag), 0);
+}
+
+export function writeExtras(writer: RowWriter, sale: SaleExtras): void {
+  for (const [name, { write }] of EXTRA_LIST) if (sale[name] !== undefined) write(writer, sale[name]);
+}
+
+export function readExtras(reader: RowReader, flags: number): SaleExtras {
+  const extras: Record<string, unknown> = {};
+  for (const [name, { flag, read }] of EXTRA_LIST) if (flags & flag) extras[name] = read(reader);
+  return extras;
+}
 
 /** Search criteria for sales. A sale matches if it meets all criteria that are given. */
 export interface SaleCriteria {
@@ -82,7 +117,7 @@ export class SaleMatcher {
     const { status: wantedStatus, kiosk, shift, from, to, event, ticket, name } = this.criteria;
     const status = unpackStatus(view.getUint8(start + ROW_OFFSETS.status));
     if (status === 'never' || (wantedStatus !== undefined && status !== wantedStatus)) return false;
-    if (name !== undefined && (view.getUint16(start + ROW_OFFSETS.index) & (COMP_FLAG | HOLD_FLAG)) === 0) return false;
+    if (name !== undefined && (view.getUint16(start + ROW_OFFSETS.index) & (EXTRAS.comp.flag | EXTRAS.heldFor.flag)) === 0) return false;
     if (kiosk !== undefined && view.getUint8(start + ROW_OFFSETS.kiosk) !== kiosk) return false;
     if (this.payment !== -1 && view.getUint8(start + ROW_OFFSETS.payment) !== this.payment) return false;
     if (shift !== undefined && view.getUint32(start + ROW_OFFSETS.shift) !== shift) return false;
@@ -97,7 +132,7 @@ export class SaleMatcher {
   }
 
   /** Checks the name of a sale whose row `matches`. Few sales have a name, so these can be decoded first. */
-  matchesName(sale: NamedSale): boolean {
+  matchesName(sale: SaleExtras): boolean {
     return this.criteria.name === undefined || hasName(sale, this.criteria.name);
   }
 }
@@ -175,8 +210,8 @@ export function readSaleReportFields({ view, start }: Row): SaleReportFields | n
     offset += NAME_HEAD_BYTES + view.getUint16(offset + 1);
     return { event, categoryIndex, categoryName, tickets, cents: price * tickets };
   });
-  const hasComps = (view.getUint16(start + ROW_OFFSETS.index) & COMP_FLAG) !== 0;
-  const hasPackages = (view.getUint16(start + ROW_OFFSETS.index) & PACKAGES_FLAG) !== 0;
+  const hasComps = (view.getUint16(start + ROW_OFFSETS.index) & EXTRAS.comp.flag) !== 0;
+  const hasPackages = (view.getUint16(start + ROW_OFFSETS.index) & EXTRAS.packages.flag) !== 0;
   const [kiosk, at] = [view.getUint8(start + ROW_OFFSETS.kiosk), view.getFloat64(start + ROW_OFFSETS.at)];
   return { kiosk, clerk, at, payment, hasComps, hasPackages, lines };
 }

@@ -6,8 +6,9 @@ import { joinId, type RequestId, splitId } from '../../shared/domain/ids';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import { groupByPackage } from '../../shared/domain/packages';
 import type { PaymentDetails } from '../../shared/domain/payment';
-import type { ReserveSale } from '../../shared/domain/reserves';
-import type { Admission, ItemTickets, NamedSale, SoldItem } from '../../shared/domain/sales';
+import { isPossibleSale, type ReserveSale } from '../../shared/domain/reserves';
+import { pickExtras, type SaleExtras } from '../../shared/domain/saleExtras';
+import type { Admission, ItemTickets, SoldItem } from '../../shared/domain/sales';
 import type { CategorySpec } from '../../shared/domain/site';
 import { computePaymentDetails } from '../../shared/domain/takings';
 import { invariant } from '../../shared/invariant';
@@ -18,20 +19,23 @@ import { RequestIndex } from './requestIndex';
 import type { Reversal } from './reversals';
 import { RowReader, type Rows, RowWriter } from './rows';
 import {
-  COMP_FLAG,
-  HOLD_FLAG,
-  PACKAGES_FLAG,
+  EXTRA_FLAGS,
+  flagExtras,
   packStatus,
   RECEIPT_CLAIMS_MAX,
   ROW_OFFSETS,
   type RowStatus,
+  readExtras,
   readSaleReportFields,
   type SaleMatcher,
   type SaleReportFields,
   unpackReceiptClaims,
   unpackStatus,
+  writeExtras,
 } from './saleRow';
 
+/** With names of so many characters, every sale that a kiosk can make fits a row. */
+const SHORT_NAME_LENGTH = 60;
 /** The count of a ticket's print claims saturates at this value. */
 const CLAIMS_MAX = 63;
 /** A flag in a ticket's claims byte. It marks a ticket that was refunded or cancelled. */
@@ -44,7 +48,7 @@ const OFFLINE_FLAG = 0x8000;
 const OWNED_FLAG = 0x4000;
 /** A flag in a row's index field; see `Sale.isHandedIn`. */
 const HANDED_IN_FLAG = 0x0800;
-const FLAGS = OFFLINE_FLAG | OWNED_FLAG | COMP_FLAG | HOLD_FLAG | HANDED_IN_FLAG | PACKAGES_FLAG;
+const FLAGS = OFFLINE_FLAG | OWNED_FLAG | HANDED_IN_FLAG | EXTRA_FLAGS;
 
 /** The part of `Sales` that the `print` and `confirm` commands use. */
 export type PrintClaimTable = Pick<Sales, 'find' | 'claim' | 'unclaim' | 'confirm' | 'claimReceipt' | 'unclaimReceipt'>;
@@ -66,7 +70,7 @@ export interface SaleItem {
 }
 
 /** The fields of a sale that are fixed when it is made. */
-export interface NewSale extends NamedSale {
+export interface NewSale extends SaleExtras {
   readonly requestId: RequestId;
   readonly slot: Slot;
   /** The position of the sale's command in its batch, starting at 1. */
@@ -179,6 +183,7 @@ export class Sales {
   private indexOfflineSale(sale: Sale): void {
     this.offlineById.set(formatSaleId(sale), sale.row);
     this.offlineByRequest.set(sale.requestId, sale.row);
+    if (!isPossibleSale({ items: toSoldItems(sale) })) for (const { pool } of sale.items) pool.hasImpossibleSale = true;
     const id = toTicketSaleId(formatSaleId(sale), sale.secret);
     if (id !== formatSaleId(sale)) this.renamedById.set(id, [...(this.renamedById.get(id) ?? []), sale.row]);
   }
@@ -346,16 +351,29 @@ export class Sales {
     this.rows.setByte(sale.row, sale.claimsOffset + ticketIndex, bits | claims);
   }
 
+  /** Reports whether a sale can be added. Only one with thousands of scattered tickets can't, which no kiosk can make. */
+  hasRoomFor(sale: NewSale): boolean {
+    return this.encodeToFit(sale, 'live').fits;
+  }
+
   private write(sale: NewSale, status: RowStatus): void {
+    this.index.add(sale.requestId, this.encodeToFit(sale, status).addTo(this.rows));
+    for (const { pool, tickets, price } of sale.items) pool.addPaid(tickets.length, price);
+  }
+
+  /** If a row has no room for the names of a sale's categories and packages, it keeps the beginning of each. */
+  private encodeToFit(sale: NewSale, status: RowStatus): RowWriter {
+    const writer = this.encode(sale, status);
+    if (writer.fits) return writer;
+    const shorten = (name: string) => [...name].slice(0, SHORT_NAME_LENGTH).join('');
+    const items = sale.items.map((item) => ({ ...item, categoryName: shorten(item.categoryName) }));
+    return this.encode({ ...sale, items, packages: sale.packages?.map((sold) => ({ ...sold, name: shorten(sold.name) })) }, status);
+  }
+
+  private encode(sale: NewSale, status: RowStatus): RowWriter {
     const ticketCount = countTickets(sale);
     const writer = new RowWriter();
-    const index =
-      sale.index |
-      (sale.offlineId === undefined ? 0 : OFFLINE_FLAG) |
-      (sale.own ? OWNED_FLAG : 0) |
-      (sale.comp ? COMP_FLAG : 0) |
-      (sale.heldFor ? HOLD_FLAG : 0) |
-      (sale.packages ? PACKAGES_FLAG : 0);
+    const index = sale.index | (sale.offlineId === undefined ? 0 : OFFLINE_FLAG) | (sale.own ? OWNED_FLAG : 0) | flagExtras(sale);
     writer.u53(sale.slot).u16(index).u8(sale.kiosk).u8(packStatus(status, 0)).u53(sale.at).u32(sale.remaining);
     writer
       .u8(PAYMENT_KINDS.indexOf(sale.payment.kind))
@@ -370,12 +388,8 @@ export class Sales {
       writer.u8(isComp ? 1 : 0).text(categoryName);
     }
     if (sale.offlineId !== undefined) writer.ascii(sale.offlineId);
-    if (sale.comp !== undefined) writer.text(sale.comp.guest).text(sale.comp.approver ?? '');
-    if (sale.heldFor) writer.text(sale.heldFor);
-    if (sale.packages) writer.u8(sale.packages.length);
-    for (const { id, name, lines } of sale.packages ?? []) writer.ascii(id).text(name).u8(lines);
-    this.index.add(sale.requestId, writer.addTo(this.rows));
-    for (const { pool, tickets, price } of sale.items) pool.addPaid(tickets.length, price);
+    writeExtras(writer, sale);
+    return writer;
   }
 
   /** Decodes a row. @throws InvariantError if there is no such row */
@@ -419,12 +433,7 @@ export class Sales {
       index,
       tag: this.logTags.find(slot),
       offlineId: indexWithFlags & OFFLINE_FLAG ? reader.ascii() : undefined,
-      comp: indexWithFlags & COMP_FLAG ? { guest: reader.text(), approver: reader.text() || null } : undefined,
-      heldFor: indexWithFlags & HOLD_FLAG ? reader.text() : undefined,
-      packages:
-        indexWithFlags & PACKAGES_FLAG
-          ? Array.from({ length: reader.u8() }, () => ({ id: reader.ascii(), name: reader.text(), lines: reader.u8() }))
-          : undefined,
+      ...readExtras(reader, indexWithFlags),
       own: (indexWithFlags & OWNED_FLAG) !== 0,
       isHandedIn: (indexWithFlags & HANDED_IN_FLAG) !== 0,
       kiosk,
@@ -604,9 +613,7 @@ export function toSaleView(
     total: computeTotal(sale),
     payment,
     shift,
-    ...(sale.comp && { comp: sale.comp }),
-    ...(sale.heldFor && { heldFor: sale.heldFor }),
-    ...(sale.packages && { packages: sale.packages }),
+    ...pickExtras(sale),
     receipts,
     reversals: reversals.map(({ ticketIndexes, at, slot, kiosk, clerk, approver, reason }) => {
       const part = selectTickets(sale, ticketIndexes);

@@ -8,8 +8,11 @@ import { computeTakings, type Takings } from '../../shared/domain/takings';
 import { formatZNumber } from '../../shared/i18n/ticketText';
 import type { OpenShift } from '../log/snapshot';
 import { type Refused, refuse } from './refusals';
-import { RowReader, type Rows, RowWriter } from './rows';
+import { measureText, ROW_BYTES_MAX, RowReader, type Rows, RowWriter } from './rows';
 import { computeTotal, countTickets, type NewSale } from './sales';
+
+/** If a closed shift's row has no room for all who sold in it, it lists only so many. Each sale still names its clerk. */
+const CLERKS_LISTED_MAX = 100;
 
 const ZERO_SUMS: PaymentTotals = { sales: 0, tickets: 0, cents: 0 };
 const ZERO_SUMS_BY_KIND: TotalsByPaymentKind = { cash: ZERO_SUMS, card: ZERO_SUMS, free: ZERO_SUMS };
@@ -212,7 +215,10 @@ export class Shifts {
     const number = { z: this.closed.count + 1, ...(tag === undefined ? {} : { tag }) };
     const difference = counted - expected;
     const stored: StoredShift = { ...view, expected, closed: { ...number, at, slot, clerk, counted, difference } };
-    this.indexClosedShift(new RowWriter().text(JSON.stringify(stored)).addTo(this.closed));
+    const json = JSON.stringify(stored);
+    const fitting =
+      measureText(json) <= ROW_BYTES_MAX ? json : JSON.stringify({ ...stored, clerks: stored.clerks.slice(0, CLERKS_LISTED_MAX) });
+    this.indexClosedShift(new RowWriter().text(fitting).addTo(this.closed));
     this.open.delete(shift.shift);
     return { ok: true, op: 'shift', shift: shift.shift, expected, closed: { ...number, expected, counted, difference }, slot };
   }

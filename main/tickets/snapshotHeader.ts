@@ -1,8 +1,16 @@
 import { DATA_FORMAT } from '../../shared/constants';
 import { describeIssue, type VenueSettings } from '../../shared/domain/site';
+import { appError } from '../../shared/i18n/messages';
 import { InvariantError, invariant } from '../../shared/invariant';
-import { type MembershipEntry, SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart, snapshotHeaderSchema } from '../log/snapshot';
-import { SNAPSHOT_PART_KINDS } from '../log/values';
+import {
+  type MembershipEntry,
+  readHeaderText,
+  SNAPSHOT_PART_BYTES,
+  type Snapshot,
+  type SnapshotPart,
+  snapshotHeaderSchema,
+} from '../log/snapshot';
+import { needsNewerProgram, SNAPSHOT_PART_KINDS } from '../log/values';
 
 /**
  * The header of a snapshot, which holds all state except the row tables. `locality` is null only before slot 1 is applied, and that empty
@@ -31,11 +39,9 @@ export function packHeader(header: SnapshotHeader): SnapshotPart[] {
   return parts;
 }
 
-/** Decodes the header of a snapshot. @throws InvariantError if it is invalid, or has a format that this version does not know */
+/** Decodes the header of a snapshot. @throws InvariantError if it is invalid or has another format, or AppError if it is newer */
 export function unpackHeader(snapshot: Snapshot): SnapshotHeader {
-  const pieces = snapshot.parts.filter(({ kind }) => kind === 'head').map(({ bytes }) => bytes);
-  const decoder = new TextDecoder();
-  const { format, ...header } = parseHeader(pieces.map((bytes) => decoder.decode(bytes, { stream: true })).join(''));
+  const { format, ...header } = parseHeader(readHeaderText(snapshot));
   invariant(format === DATA_FORMAT, `the snapshot of slot ${header.slot} has format ${format}: update this kiosk`);
   invariant(
     header.slot === snapshot.slot && header.hash === snapshot.hash,
@@ -53,6 +59,7 @@ function parseHeader(text: string): SnapshotHeader & { readonly format: number }
   }
   const parsed = snapshotHeaderSchema.safeParse(value);
   if (parsed.success) return parsed.data;
+  if (needsNewerProgram(value)) throw appError('too_old', (value as SnapshotHeader).version);
   throw new InvariantError(
     `this program does not understand the header of a snapshot (${parsed.error.issues.map(describeIssue).join('; ')}): update this kiosk`,
   );

@@ -60,7 +60,7 @@ import {
   unknownEventMessage,
 } from './refusals';
 import { Reserves } from './reserves';
-import { canStore, ResultTable, type StoredResult } from './resultTable';
+import { canStore, hasFingerprint, ResultTable, type StoredResult } from './resultTable';
 import { Reversals } from './reversals';
 import { Roster } from './roster';
 import { Rows } from './rows';
@@ -68,6 +68,7 @@ import { findTicketIndex, formatSaleId, hasSameItems, listSecrets, type Sale, Sa
 import { Scans } from './scans';
 import { Shifts, toTransaction } from './shifts';
 import { mapTables, packHeader, type SnapshotHeader, TABLE_KINDS, type TableKind, unpackHeader } from './snapshotHeader';
+import { mayStopVersion1 } from './version1';
 
 /** How long the result of a command is kept, in slots. The results of sales and membership changes are kept permanently. */
 export const RESULTS_KEPT_SLOTS = 100_000;
@@ -136,7 +137,10 @@ export type ResolvedItems =
 
 /**
  * The replicated state machine, which applies the log. The same log must give the same state, results and hash at every kiosk, so this
- * class uses no clock, random numbers or locale, except in the wording of refusals, which is not hashed.
+ * class uses no clock, random numbers or locale, except in the wording of refusals, which is not hashed and decides nothing.
+ *
+ * Applying is total: every command that the log's schema accepts ends in a result or a refusal, in every state. A throw would stop all
+ * kiosks alike. `total.test.ts` checks this with generated commands.
  *
  * The state includes the results of earlier requests, so that each request takes effect at most once (Ongaro's dissertation, section 6.3).
  */
@@ -368,7 +372,7 @@ export class Tickets implements State {
   /** Reports whether a command requires a newer commands version than the log has enabled. Some kiosks may not understand it. */
   requiresNewerVersion(command: Command): boolean {
     const { getMinVersion } = findLoggedDefinition(command.op);
-    return getMinVersion !== undefined && getMinVersion(command as never) > this.version;
+    return (getMinVersion?.(command as never) ?? 1) > this.version || (this.version === 1 && mayStopVersion1(this, command));
   }
 
   events(): readonly EventState[] {
@@ -539,8 +543,8 @@ export class Tickets implements State {
     const request = toOriginalRequest(command);
     if (request !== null) return this.applyReport(command, request, slot, index);
     const result = this.isExpired(command) ? refuseExpired(command) : this.applyCommand(command, slot, index);
-    // The notes on a hand-in of a large package may not fit into a row. Repeating a hand-in is harmless.
-    if (result.ok && result.op === 'import' && !canStore(result)) return result;
+    // Repeating a hand-in is harmless. Its result is not kept if it has very many notes, or if its sale has taken the command's id.
+    if (result.ok && result.op === 'import' && (!canStore(result) || this.sales.findByRequest(command.requestId) !== null)) return result;
     // Store the result, with two exceptions. A successful buy is already recorded in `sales`. A `lent` refusal (the tickets are in
     // reserves) is not final, because the request will be retried.
     if (result.ok ? result.op !== 'buy' : result.reason !== 'lent') this.storeResult(command, result);
@@ -576,7 +580,7 @@ export class Tickets implements State {
     }
     const stored = this.findStoredResult(command.requestId);
     if (stored === null) return null;
-    return stored.fingerprint === commandFingerprint(command) ? stored.result : refuseReusedId(command);
+    return hasFingerprint(stored, commandFingerprint(command)) ? stored.result : refuseReusedId(command);
   }
 
   /** Stores the result of a command. It throws InvariantError if the request already has one. */

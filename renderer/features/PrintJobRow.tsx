@@ -142,7 +142,7 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
             event?.name,
             job.kind !== 'report' && messages.result.sale(job.sale),
             progress !== 'savedPdf' && findPrinterName(job.printer, printers),
-            formatTime(new Date(job.at), view.site.timeZone),
+            formatTime(job.at, view.site.timeZone),
           ]
             .filter(Boolean)
             .join(' · ')}

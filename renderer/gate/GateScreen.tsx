@@ -358,7 +358,7 @@ export function GateScreen({ view }: { view: KioskView }) {
                         )}
                         {idPrompt !== null && <span className="gate-row-check">{idPrompt}</span>}
                       </span>
-                      <span className="gate-time quiet">{formatTime(new Date(at), view.site.timeZone)}</span>
+                      <span className="gate-time quiet">{formatTime(at, view.site.timeZone)}</span>
                     </li>
                   );
                 })}

@@ -109,7 +109,7 @@ function ActivityList({ activity, timeZone }: { activity: readonly KioskActivity
       <ol>
         {activity.map(({ kind, kiosk, at }) => (
           <li key={`${at} ${kind} ${kiosk}`} data-kind={kind}>
-            {messages.kiosks.activity[kind](kiosk)} <span className="quiet">{formatTime(new Date(at), timeZone)}</span>
+            {messages.kiosks.activity[kind](kiosk)} <span className="quiet">{formatTime(at, timeZone)}</span>
           </li>
         ))}
       </ol>

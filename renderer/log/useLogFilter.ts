@@ -102,7 +102,7 @@ function hasWords(command: LoggedCommand, search: string, site: SiteContext): bo
   const text = [
     describeLoggedCommand(command, site),
     describeOutcome(command, site),
-    formatTime(new Date(at), site.timeZone),
+    formatTime(at, site.timeZone),
     ...[clerk, approver, ...('sellers' in command ? command.sellers : [])]
       .filter((id) => id !== SYSTEM_CLERK)
       .map((id) => findName(site.clerks, id)),

@@ -1,5 +1,7 @@
 import { useMemo, useRef } from 'react';
 import uPlot from 'uplot';
+import { toKnownTimeZone } from '../../shared/domain/region';
+import { toDate } from '../../shared/i18n/formatters';
 import 'uplot/dist/uPlot.min.css';
 import type { SalesReport } from '../../shared/api/reports';
 import { currentSettings } from '../api/useSettings';
@@ -110,7 +112,7 @@ function createChartOptions(
     height: HEIGHT_PX,
     padding: [2 * LINE_HEIGHT_PX, 0, 0, 0],
     hooks: { draw: [(chart) => drawBarLabels(chart, currency, style)] },
-    tzDate: (seconds) => uPlot.tzDate(new Date(seconds * 1_000), timeZone),
+    tzDate: (seconds) => uPlot.tzDate(toDate(seconds * 1_000), toKnownTimeZone(timeZone)),
     cursor: { show: false },
     legend: { show: false },
     scales: {

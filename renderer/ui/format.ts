@@ -113,7 +113,7 @@ export function formatTimeZone(timeZone: string): string {
   return formatters.nameTimeZone(timeZone, messages.languageCode);
 }
 
-export function formatTime(at: Date, timeZone: string): string {
+export function formatTime(at: formatters.Moment, timeZone: string): string {
   return formatDateTime(at, 'time', timeZone);
 }
 

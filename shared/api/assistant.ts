@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { KIOSK_NAME_LENGTH_MAX } from '../constants';
 import { clerkIdSchema, clerkNameSchema, pinSchema } from '../domain/clerks';
 import { PAPER_TYPES } from '../domain/paper';
-import { eventSchema, siteIdSchema, venueSettingsSchema } from '../domain/site';
+import { newEventSchema, newVenueSettingsSchema, siteIdSchema } from '../domain/site';
 import { isTrivialPin } from '../domain/trivialPin';
 import type { Language } from '../i18n/languages';
 import type { EmergencySheet } from './backups';
@@ -27,7 +27,7 @@ export type MachineChoices = z.infer<typeof machineChoicesSchema>;
 
 export const newSiteSchema = z.strictObject({
   site: siteIdSchema,
-  ...venueSettingsSchema.shape,
+  ...newVenueSettingsSchema.shape,
   /** The name of the first kiosk. If it is empty, the kiosk is called by its number. */
   kioskName: z.string().trim().max(KIOSK_NAME_LENGTH_MAX),
   manager: z.strictObject({
@@ -35,7 +35,7 @@ export const newSiteSchema = z.strictObject({
     name: clerkNameSchema,
     pin: pinSchema.refine((pin) => !isTrivialPin(pin), 'is too easy to guess'),
   }),
-  events: z.array(eventSchema).min(1).max(200),
+  events: z.array(newEventSchema).min(1).max(200),
 });
 export type NewSite = z.infer<typeof newSiteSchema>;
 
@@ -45,11 +45,11 @@ export type NewSite = z.infer<typeof newSiteSchema>;
  */
 export const siteTemplateSchema = z.object({
   site: siteIdSchema,
-  ...venueSettingsSchema.shape,
+  ...newVenueSettingsSchema.shape,
   /** Without it, the assistant guesses the region from the time zone. */
-  region: venueSettingsSchema.shape.region.optional(),
-  place: venueSettingsSchema.shape.place.default(''),
-  events: z.array(eventSchema).max(200).default([]),
+  region: newVenueSettingsSchema.shape.region.optional(),
+  place: newVenueSettingsSchema.shape.place.default(''),
+  events: z.array(newEventSchema).max(200).default([]),
   counter: counterSettingsSchema.partial().default({}),
 });
 export type SiteTemplate = z.infer<typeof siteTemplateSchema>;

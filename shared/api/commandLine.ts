@@ -3,8 +3,9 @@ import { COMMANDS, changesState } from '../commands/index';
 import { ParseError, REQUEST_OPTIONS, UnknownOptionError } from '../commands/parsing';
 import { breakLine, findClosestName, quote } from '../commands/typedText';
 import { requestIdSchema } from '../domain/ids';
+import { describeIssue } from '../domain/site';
 import type { MoneyFormat } from '../i18n/formatters';
-import type { Request } from './requests';
+import { type Request, requestSchema } from './requests';
 import type { Response } from './responses';
 
 export type ParsedLine =
@@ -69,12 +70,14 @@ export function respondToHelp(command: string | undefined): Response {
 export function parseLine(line: string, site: MoneyFormat | null): ParsedLine | null {
   const [op, ...words] = line.split(/\s+/).filter(Boolean);
   if (op === undefined) return null;
-  if (words[0] === '--help') return { ok: true, request: { op: 'help', command: op } };
+  if (words[0] === '--help') return parseLine(`help ${op.replace(/^-+/, '')}`, site);
   try {
     const command = PARSEABLE_COMMANDS.find((definition) => definition.op === op);
     if (command?.parse === undefined) throw new ParseError(describeUnknownCommand(op));
     // Round-trip the request through JSON to remove undefined fields, so that omitted options leave no key behind.
-    return { ok: true, request: JSON.parse(JSON.stringify(command.parse(words, site))) as Request };
+    const { data: request, error } = requestSchema.safeParse(JSON.parse(JSON.stringify(command.parse(words, site))));
+    if (error !== undefined) throw new ParseError(describeIssue(error.issues[0]!));
+    return { ok: true, request };
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
     const id = changesState(op) ? findRequestId(words) : undefined;

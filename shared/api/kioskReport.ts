@@ -13,6 +13,8 @@ export const kioskReportSchema = z.object({
   version: z.string().max(40),
   /** True if the kiosk's package has been replaced, and it still runs the previous one. */
   awaitsRestart: z.boolean(),
+  /** The version that is installed there instead, if it is too old for the site's log. The kiosk does not restart with it. */
+  oldPackage: z.string().max(80).optional(),
   /** Whether the kiosk can sell as part of a majority. Selling offline from its reserve does not count. */
   isSelling: z.boolean(),
   /** Whether the kiosk's log begins at the first slot. The kiosk may still lack the newest entries. */

@@ -1,6 +1,6 @@
 import type { EventState } from '../domain/events';
 import { groupBy } from '../domain/groupBy';
-import type { NamedSale } from '../domain/sales';
+import type { SaleExtras } from '../domain/saleExtras';
 import type { Catalogue } from '../i18n/catalogue';
 import { formatTicketRanges } from '../i18n/ticketText';
 import type { CartLine } from './checkout';
@@ -66,7 +66,7 @@ export function formatSoldItems(items: readonly NamedItem[], messages: Catalogue
 }
 
 /** Lists the packages of a sale, for example "2 × Family ticket". */
-export function listPackageCounts({ packages = [] }: Pick<NamedSale, 'packages'>): string[] {
+export function listPackageCounts({ packages = [] }: Pick<SaleExtras, 'packages'>): string[] {
   return groupBy(packages, ({ name }) => name).map((group) => `${group.length} × ${isolateBidi(group[0]!.name)}`);
 }
 

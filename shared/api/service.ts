@@ -13,7 +13,8 @@ import type { PackageSpec } from '../domain/packageSpec';
 import type { PaymentDetails } from '../domain/payment';
 import type { Remedy } from '../domain/remedy';
 import type { HeldBackView, LocalReserveView, ReserveView } from '../domain/reserves';
-import type { NamedSale, ReplacementView, SoldItem } from '../domain/sales';
+import type { SaleExtras } from '../domain/saleExtras';
+import type { ReplacementView, SoldItem } from '../domain/sales';
 import type { PaymentCorrection } from '../domain/shifts';
 import type { UpdateView } from '../domain/updates';
 import type { SiteFormat } from '../i18n/formatters';
@@ -169,7 +170,7 @@ export type SaleStatus = 'live' | 'cancelled' | 'void';
 export type TicketState = 'good' | 'used' | 'void';
 
 /** A sale that is recorded in the replicated log, or in this kiosk's local ledger of offline sales. */
-export interface SaleView extends NamedSale {
+export interface SaleView extends SaleExtras {
   readonly sale: string;
   readonly requestId: string;
   readonly slot: Slot;

@@ -7,7 +7,7 @@ import { listIdSchema } from '../domain/lists';
 import { nameIdSchema } from '../domain/site';
 import { formatId } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type NameEvent, type ResponseTo } from './definition';
-import { codeSchema, commandFields, offlineFields, requestFields } from './fields';
+import { codeSchema, commandFields, countSchema, offlineFields, requestFields } from './fields';
 import {
   type Options,
   ParseError,
@@ -33,12 +33,12 @@ const manualTicketRefSchema = z
   .strictObject({
     sale: saleIdSchema.optional(),
     event: nameIdSchema.optional(),
-    number: z.int().min(1).optional(),
+    number: countSchema.min(1).optional(),
     /**
      * The replacement number printed on the ticket, or 0 (the default) for the original. It must match the ticket's latest replacement, so
      * that a replaced ticket can't be admitted by typing its number.
      */
-    replacement: z.int().min(0).optional(),
+    replacement: countSchema.optional(),
   })
   .refine(({ sale, number }) => (sale ?? number) !== undefined, 'give a sale or a ticket number');
 /** The two ways to identify a ticket. A request has exactly one of these fields; see `hasCodeOrTicket`. */

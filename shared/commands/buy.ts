@@ -11,7 +11,7 @@ import { nameIdSchema } from '../domain/site';
 import { formatMoney, type MoneyFormat } from '../i18n/formatters';
 import { formatId, formatTickets } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
-import { commandFields, recallFields, requestFields } from './fields';
+import { commandFields, countSchema, recallFields, requestFields } from './fields';
 import {
   type Options,
   ParseError,
@@ -67,6 +67,7 @@ const requestSchema = z
       .max(MAX_ITEMS_PER_BUY)
       .refine((items) => countTickets(items) <= MAX_TICKETS_PER_BUY, `take at most ${MAX_TICKETS_PER_BUY} tickets in all`),
     ...optionalFields,
+    expectsTickets: countSchema.min(1).optional(),
     ...requestFields,
   })
   .refine(...hasLines);

@@ -3,20 +3,28 @@ import { MAX_TICKETS_PER_BUY } from '../constants';
 import { saleIdSchema } from '../domain/ids';
 import { formatId } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
-import { commandFields, offlineFields, printTargetFields, requestFields, ticketsOrReceiptRefinement } from './fields';
+import {
+  commandFields,
+  countSchema,
+  loggedPrintTargetFields,
+  offlineFields,
+  printTargetFields,
+  requestFields,
+  ticketsOrReceiptRefinement,
+} from './fields';
 
-const fields = {
-  op: z.literal('confirm'),
-  sale: saleIdSchema,
-  ...printTargetFields,
-  /**
-   * Set only if printing failed. It identifies the print claims to release, by the copy number that was granted for each ticket. A claim is
-   * not released if its ticket has since been claimed again.
-   */
-  missing: z.array(z.int().min(0)).max(MAX_TICKETS_PER_BUY).optional(),
-};
-const requestSchema = z.strictObject({ ...fields, ...requestFields }).refine(...ticketsOrReceiptRefinement);
-const commandSchema = z.strictObject({ ...fields, ...commandFields, ...offlineFields }).refine(...ticketsOrReceiptRefinement);
+const fields = { op: z.literal('confirm'), sale: saleIdSchema };
+/**
+ * Set only if printing failed. It identifies the print claims to release, by the copy number that was granted for each ticket. A claim is
+ * not released if its ticket has since been claimed again.
+ */
+const buildMissingSchema = (copy: z.ZodInt) => z.array(copy).max(MAX_TICKETS_PER_BUY).optional();
+const requestSchema = z
+  .strictObject({ ...fields, ...printTargetFields, missing: buildMissingSchema(countSchema), ...requestFields })
+  .refine(...ticketsOrReceiptRefinement);
+const commandSchema = z
+  .strictObject({ ...fields, ...loggedPrintTargetFields, missing: buildMissingSchema(z.int().min(0)), ...commandFields, ...offlineFields })
+  .refine(...ticketsOrReceiptRefinement);
 
 export type ConfirmRequest = z.infer<typeof requestSchema>;
 export type ConfirmCommand = z.infer<typeof commandSchema>;

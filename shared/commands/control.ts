@@ -16,7 +16,7 @@ export const exit = {
 
 export const help = {
   op: 'help',
-  requestSchema: z.strictObject({ op: z.literal('help'), command: z.string().optional() }),
+  requestSchema: z.strictObject({ op: z.literal('help'), command: z.string().max(64).optional() }),
   help: [{ usage: 'help [command]', description: 'list the commands, or explain one' }],
   // Further words are ignored, so that `help change remove` explains `change`.
   parse: ([command]) => ({ op: 'help', command }),

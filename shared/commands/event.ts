@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { MAX_CAPACITY, MAX_RESERVE_PER_EVENT } from '../constants';
-import { categorySchema, eventSchema, nameIdSchema } from '../domain/site';
+import { categorySchema, eventSchema, nameIdSchema, newEventSchema, newIsoTimeSchema } from '../domain/site';
 import type { MoneyFormat } from '../i18n/formatters';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
@@ -24,57 +24,58 @@ import {
 } from './parsing';
 import { quote } from './typedText';
 
-const timeChangeSchema = eventSchema.shape.starts.unwrap().nullable().optional();
+const buildActionSchema = (event: typeof eventSchema) =>
+  z.discriminatedUnion('kind', [
+    z.strictObject({ kind: z.literal('create'), event }),
+    z.strictObject({ kind: z.literal('open'), event: nameIdSchema }),
+    /** Stops selling. Sold tickets stay valid. */
+    z.strictObject({ kind: z.literal('close'), event: nameIdSchema }),
+    /** Pauses sales and entry until the event gets a start, or is opened. Sold tickets stay valid. `uid` links it to a calendar's entry. */
+    z.strictObject({ kind: z.literal('postpone'), event: nameIdSchema, uid: eventSchema.shape.uid }),
+    /** Makes the event's used tickets valid again, for example after a game was abandoned. */
+    z.strictObject({ kind: z.literal('revalidate'), event: nameIdSchema }),
+    /** Cancels the event permanently. Sold tickets become invalid, and `refunds` lists them. */
+    z.strictObject({ kind: z.literal('cancel'), event: nameIdSchema }),
+    z.strictObject({
+      kind: z.literal('change'),
+      event: nameIdSchema,
+      name: eventSchema.shape.name.optional(),
+      /** Set `starts`, `ends` or `salesEnd` to null to clear its current value. A new `starts` moves the other two, unless they are given. */
+      starts: event.shape.starts.unwrap().nullable().optional(),
+      ends: event.shape.ends.unwrap().nullable().optional(),
+      salesEnd: event.shape.salesEnd.unwrap().nullable().optional(),
+      /** Set if the new `starts` is only a date, because the time is not known yet. It is ignored unless `starts` is given. */
+      allDay: eventSchema.shape.allDay,
+      /** Links the event to an entry of a calendar. */
+      uid: eventSchema.shape.uid,
+      /** The new capacity. It must cover all sold and held tickets, but is allowed to be lower than the highest ticket number. */
+      capacity: eventSchema.shape.capacity.optional(),
+      reentry: eventSchema.shape.reentry,
+      keep: eventSchema.shape.keep,
+      /** Replaces the categories on sale. */
+      categories: eventSchema.shape.categories.optional(),
+      /** New prices for the listed categories. Other categories keep their prices. */
+      prices: z
+        .array(z.strictObject({ category: nameIdSchema, price: categorySchema.shape.price }))
+        .min(1)
+        .max(20)
+        .optional(),
+      /** New quotas for the listed categories. A null quota removes the category's limit. */
+      quotas: z
+        .array(z.strictObject({ category: nameIdSchema, quota: categorySchema.shape.quota.unwrap().nullable() }))
+        .min(1)
+        .max(20)
+        .optional(),
+      /** The categories that require an ID check at the gate. The check is turned off for all other categories on sale. */
+      idChecks: z.array(nameIdSchema).max(20).optional(),
+    }),
+  ]);
 
-export const eventActionSchema = z.discriminatedUnion('kind', [
-  z.strictObject({ kind: z.literal('create'), event: eventSchema }),
-  z.strictObject({ kind: z.literal('open'), event: nameIdSchema }),
-  /** Stops selling. Sold tickets stay valid. */
-  z.strictObject({ kind: z.literal('close'), event: nameIdSchema }),
-  /** Pauses sales and entry until the event gets a start, or is opened. Sold tickets stay valid. `uid` links it to a calendar's entry. */
-  z.strictObject({ kind: z.literal('postpone'), event: nameIdSchema, uid: eventSchema.shape.uid }),
-  /** Makes the event's used tickets valid again, for example after a game was abandoned. */
-  z.strictObject({ kind: z.literal('revalidate'), event: nameIdSchema }),
-  /** Cancels the event permanently. Sold tickets become invalid, and `refunds` lists them. */
-  z.strictObject({ kind: z.literal('cancel'), event: nameIdSchema }),
-  z.strictObject({
-    kind: z.literal('change'),
-    event: nameIdSchema,
-    name: eventSchema.shape.name.optional(),
-    /** Set `starts`, `ends` or `salesEnd` to null to clear its current value. A new `starts` moves the other two, unless they are given. */
-    starts: timeChangeSchema,
-    ends: timeChangeSchema,
-    salesEnd: timeChangeSchema,
-    /** Set if the new `starts` is only a date, because the time is not known yet. It is ignored unless `starts` is given. */
-    allDay: eventSchema.shape.allDay,
-    /** Links the event to an entry of a calendar. */
-    uid: eventSchema.shape.uid,
-    /** The new capacity. It must cover all sold and held tickets, but is allowed to be lower than the highest ticket number. */
-    capacity: eventSchema.shape.capacity.optional(),
-    reentry: eventSchema.shape.reentry,
-    keep: eventSchema.shape.keep,
-    /** Replaces the categories on sale. */
-    categories: eventSchema.shape.categories.optional(),
-    /** New prices for the listed categories. Other categories keep their prices. */
-    prices: z
-      .array(z.strictObject({ category: nameIdSchema, price: categorySchema.shape.price }))
-      .min(1)
-      .max(20)
-      .optional(),
-    /** New quotas for the listed categories. A null quota removes the category's limit. */
-    quotas: z
-      .array(z.strictObject({ category: nameIdSchema, quota: categorySchema.shape.quota.unwrap().nullable() }))
-      .min(1)
-      .max(20)
-      .optional(),
-    /** The categories that require an ID check at the gate. The check is turned off for all other categories on sale. */
-    idChecks: z.array(nameIdSchema).max(20).optional(),
-  }),
-]);
+export const eventActionSchema = buildActionSchema(newEventSchema);
 
-const fields = { op: z.literal('event'), action: eventActionSchema };
-const requestSchema = z.strictObject({ ...fields, ...requestFields });
-const commandSchema = z.strictObject({ ...fields, ...commandFields, ...recallFields });
+const opSchema = z.literal('event');
+const requestSchema = z.strictObject({ op: opSchema, action: eventActionSchema, ...requestFields });
+const commandSchema = z.strictObject({ op: opSchema, action: buildActionSchema(eventSchema), ...commandFields, ...recallFields });
 
 export type EventAction = z.infer<typeof eventActionSchema>;
 export type EventRequest = z.infer<typeof requestSchema>;
@@ -203,7 +204,7 @@ function parseQuota(pair: string): { category: string; quota: number | null } {
 }
 
 function parseEventTime(text: string, option: string): string {
-  if (!timeChangeSchema.safeParse(text).success)
+  if (!newIsoTimeSchema.safeParse(text).success)
     throw new ParseError(`--${option} is a time with its offset, for example 2026-11-28T19:00:00-08:00, not ${quote(text)}`);
   return text;
 }

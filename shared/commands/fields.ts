@@ -1,8 +1,9 @@
 import { z } from 'zod';
 import { incarnationSchema, kioskIdSchema, slotSchema } from '../ballot';
-import { CODE_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../constants';
+import { CODE_LENGTH_MAX, MAX_TICKETS_PER_BUY, SLOT_MAX } from '../constants';
 import { clerkIdSchema } from '../domain/clerks';
-import { clerkSchema, requestIdSchema, reserveIdSchema } from '../domain/ids';
+import { clerkSchema, newClerkSchema, requestIdSchema, reserveIdSchema } from '../domain/ids';
+import { ticketNumberSchema } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
 
 export const DEFAULT_REQUEST_TIMEOUT_MS = 5_000;
@@ -14,7 +15,7 @@ export const requestFields = {
   id: requestIdSchema.optional(),
   timeoutMs: z.int().min(1).max(MAX_TIMEOUT_MS).optional(),
   /** The clerk who makes the request. The default is `operator`, the user of the command-line client. */
-  clerk: clerkSchema.optional(),
+  clerk: newClerkSchema.optional(),
 };
 
 /** Fields of every command in the log. */
@@ -35,16 +36,22 @@ export const commandFields = {
   approver: clerkIdSchema.optional(),
 };
 
-const possiblyEmptyTicketsSchema = z.array(z.strictObject({ event: nameIdSchema, number: z.int().min(1) })).max(MAX_TICKETS_PER_BUY);
-export const ticketsSchema = possiblyEmptyTicketsSchema.min(1);
+/** The log takes any ticket number, and refuses the command if no ticket has it. A request names only those that can exist. */
+const loggedTicketSchema = z.strictObject({ event: nameIdSchema, number: z.int().min(1) });
+const ticketSchema = loggedTicketSchema.extend({ number: ticketNumberSchema });
+const listTickets = <Ticket extends z.ZodType>(ticket: Ticket) => z.array(ticket).max(MAX_TICKETS_PER_BUY);
+
+export const loggedTicketsSchema = listTickets(loggedTicketSchema).min(1);
+export const ticketsSchema = listTickets(ticketSchema).min(1);
 /** A request's selection of tickets from one sale. A ticket's event may be omitted if its number is unique within the sale. */
-export const requestedTicketsSchema = z
-  .array(z.strictObject({ event: nameIdSchema.optional(), number: z.int().min(1) }))
-  .min(1)
-  .max(MAX_TICKETS_PER_BUY);
+export const requestedTicketsSchema = listTickets(ticketSchema.partial({ event: true })).min(1);
 
 /** Fields that say what to print: either a list of tickets or the receipt. */
-export const printTargetFields = { tickets: possiblyEmptyTicketsSchema, receipt: z.literal(true).optional() };
+export const printTargetFields = { tickets: listTickets(ticketSchema), receipt: z.literal(true).optional() };
+export const loggedPrintTargetFields = { ...printTargetFields, tickets: listTickets(loggedTicketSchema) };
+
+/** A slot, or another count of what has happened, in a request or an import. */
+export const countSchema = z.int().min(0).max(SLOT_MAX);
 
 /** Arguments for zod's `refine` that require either tickets or the receipt, but not both. */
 export const ticketsOrReceiptRefinement = [

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { CUSTOMER_NAME_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../constants';
 import { holdSchema } from '../domain/events';
 import { saleIdSchema } from '../domain/ids';
-import { nameIdSchema } from '../domain/site';
+import { nameIdSchema, newIsoTimeSchema } from '../domain/site';
 import { formatId } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, recallFields, requestFields } from './fields';
@@ -39,7 +39,7 @@ const requestSchema = z.strictObject({
       n: quantitySchema,
       for: holderSchema,
       /** When the hold expires: an ISO 8601 time with offset, or a time of day such as 18:30. */
-      until: z.union([untilSchema, z.string().regex(TIME_OF_DAY_PATTERN, 'must be a time such as 18:30')]),
+      until: z.union([newIsoTimeSchema, z.string().regex(TIME_OF_DAY_PATTERN, 'must be a time such as 18:30')]),
       replaces: replacesSchema,
     }),
     releaseSchema,

@@ -2,7 +2,15 @@ import { z } from 'zod';
 import { saleIdSchema } from '../domain/ids';
 import { formatId } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
-import { commandFields, offlineFields, ownerFields, printTargetFields, requestFields, ticketsOrReceiptRefinement } from './fields';
+import {
+  commandFields,
+  loggedPrintTargetFields,
+  offlineFields,
+  ownerFields,
+  printTargetFields,
+  requestFields,
+  ticketsOrReceiptRefinement,
+} from './fields';
 
 export const CODE_DIGEST_LENGTH = 22;
 
@@ -13,10 +21,17 @@ const digestsSchema = z.array(
     .length(CODE_DIGEST_LENGTH)
     .regex(/^[\w-]+$/),
 );
-const fields = { op: z.literal('print'), sale: saleIdSchema, ...printTargetFields };
-const requestSchema = z.strictObject({ ...fields, ...requestFields }).refine(...ticketsOrReceiptRefinement);
+const fields = { op: z.literal('print'), sale: saleIdSchema };
+const requestSchema = z.strictObject({ ...fields, ...printTargetFields, ...requestFields }).refine(...ticketsOrReceiptRefinement);
 const commandSchema = z
-  .strictObject({ ...fields, ...commandFields, ...offlineFields, ...ownerFields, digests: digestsSchema.optional() })
+  .strictObject({
+    ...fields,
+    ...loggedPrintTargetFields,
+    ...commandFields,
+    ...offlineFields,
+    ...ownerFields,
+    digests: digestsSchema.optional(),
+  })
   .refine(...ticketsOrReceiptRefinement)
   .refine(({ tickets, digests = tickets }) => digests.length === tickets.length, 'give one digest for each ticket');
 

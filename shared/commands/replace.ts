@@ -3,7 +3,7 @@ import { saleIdSchema } from '../domain/ids';
 import { type ItemTickets, withTicketNumbers } from '../domain/sales';
 import { formatId, formatTickets } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
-import { commandFields, requestedTicketsSchema, requestFields, ticketsSchema } from './fields';
+import { commandFields, loggedTicketsSchema, requestedTicketsSchema, requestFields } from './fields';
 import { parseRequestOptions, parseSaleId, parseTicketOption, REQUEST_OPTIONS, requireOneArgument, splitOptions } from './parsing';
 
 const fields = { op: z.literal('replace'), sale: saleIdSchema };
@@ -12,7 +12,7 @@ const commandSchema = z.strictObject({
   ...fields,
   ...commandFields,
   /** The default is all tickets of the sale that have not been refunded. */
-  tickets: ticketsSchema.optional(),
+  tickets: loggedTicketsSchema.optional(),
   /** 16 random bytes in hexadecimal, from which each ticket's new secret is derived. */
   seed: z.string().regex(/^[0-9a-f]{32}$/),
 });

@@ -1,10 +1,11 @@
 import { z } from 'zod';
-import { type KioskId, type Slot, slotSchema } from '../ballot';
+import type { KioskId, Slot } from '../ballot';
 import type { EventState } from '../domain/events';
 import type { PackageSpec } from '../domain/packageSpec';
 import type { HeldBackView, ReserveView } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
 import type { CommandDefinition } from './definition';
+import { countSchema } from './fields';
 import { parseEventId, parseIntegerOption, parseOptional, rejectExtraWords, splitOptions } from './parsing';
 import { LINE_WIDTH } from './typedText';
 
@@ -14,7 +15,7 @@ const requestSchema = z.strictObject({
   op: z.literal('show'),
   event: nameIdSchema.optional(),
   /** The first slot to list. By default, the newest entries are listed. */
-  from: slotSchema.optional(),
+  from: countSchema.optional(),
   /** The maximum number of log entries to list. */
   last: z.int().min(1).max(SHOW_ENTRIES_MAX).optional(),
   /** By default, the kiosk first asks a majority to confirm that its log is up to date. The client does this only for the first page. */

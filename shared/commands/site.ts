@@ -1,7 +1,6 @@
 import { z } from 'zod';
-import { isTimeZone } from '../domain/day';
-import { isRegion } from '../domain/region';
-import { PLACE_LENGTH_MAX, venueSettingsSchema } from '../domain/site';
+import { isRegion, isTimeZone } from '../domain/region';
+import { newVenueSettingsSchema, PLACE_LENGTH_MAX, venueSettingsSchema } from '../domain/site';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
 import { ParseError, parseRequestOptions, REQUEST_OPTIONS, rejectExtraWords, splitFreeText, splitOptions } from './parsing';
@@ -13,7 +12,7 @@ const fields = {
   timeZone: venueSettingsSchema.shape.timeZone.optional(),
   region: venueSettingsSchema.shape.region.optional(),
 };
-const requestSchema = z.strictObject({ ...fields, ...requestFields });
+const requestSchema = z.strictObject({ ...fields, timeZone: newVenueSettingsSchema.shape.timeZone.optional(), ...requestFields });
 const commandSchema = z.strictObject({ ...fields, ...commandFields });
 
 export type SiteCommand = z.infer<typeof commandSchema>;

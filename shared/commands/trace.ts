@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { KioskId, Slot } from '../ballot';
 import { toWallClock } from '../domain/day';
 import type { CommandDefinition } from './definition';
+import { countSchema } from './fields';
 import { rejectExtraWords } from './parsing';
 import type { Role } from './status';
 import { nameTraceEvent } from './traceEvents';
@@ -9,7 +10,7 @@ import { nameTraceEvent } from './traceEvents';
 const requestSchema = z.strictObject({
   op: z.literal('trace'),
   /** Asks only for the events after the one with this `seq`. */
-  after: z.int().min(0).optional(),
+  after: countSchema.optional(),
   /** Makes the client print new events as they happen. The kiosk ignores this field. */
   watch: z.literal(true).optional(),
   /** Makes the client or the console print JSON. The kiosk ignores this field. */

@@ -2,20 +2,26 @@ import { z } from 'zod';
 import { slotSchema } from '../ballot';
 import { packageSchema } from '../domain/updates';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
-import { commandFields, requestFields } from './fields';
+import { commandFields, countSchema, requestFields } from './fields';
 import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
 
 const op = z.literal('update');
-const turnSchemas = [
-  z.strictObject({ kind: z.literal('take-turn'), package: packageSchema }),
-  // `turn` is the slot that granted it, so that a delayed command can't end a later turn.
-  z.strictObject({ kind: z.literal('end-turn'), turn: slotSchema }),
-] as const;
+const takeTurnSchema = z.strictObject({ kind: z.literal('take-turn'), package: packageSchema });
+/** `turn` is the slot that granted it, so that a delayed command can't end a later turn. */
+const endTurnSchema = z.strictObject({ kind: z.literal('end-turn'), turn: countSchema });
 const finishSchema = z.strictObject({ kind: z.literal('finish') });
-const requestSchema = z.strictObject({ op, action: z.discriminatedUnion('kind', [...turnSchemas, finishSchema]), ...requestFields });
+const requestSchema = z.strictObject({
+  op,
+  action: z.discriminatedUnion('kind', [takeTurnSchema, endTurnSchema, finishSchema]),
+  ...requestFields,
+});
 const commandSchema = z.strictObject({
   op,
-  action: z.discriminatedUnion('kind', [...turnSchemas, finishSchema.extend({ version: z.int().min(1) })]),
+  action: z.discriminatedUnion('kind', [
+    takeTurnSchema,
+    endTurnSchema.extend({ turn: slotSchema }),
+    finishSchema.extend({ version: z.int().min(1) }),
+  ]),
   ...commandFields,
 });
 

@@ -7,7 +7,7 @@ import type { Takings } from '../domain/takings';
 import { formatMoney, type MoneyFormat } from '../i18n/formatters';
 import { formatId, formatTickets } from '../i18n/ticketText';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
-import { commandFields, requestedTicketsSchema, requestFields, ticketsSchema } from './fields';
+import { commandFields, loggedTicketsSchema, requestedTicketsSchema, requestFields } from './fields';
 import {
   ParseError,
   parseRequestOptions,
@@ -39,7 +39,7 @@ const requestSchema = z.strictObject({
 const commandSchema = z.strictObject({
   ...fields,
   ...commandFields,
-  tickets: ticketsSchema.optional(),
+  tickets: loggedTicketsSchema.optional(),
   /** The shift whose drawer pays the refund. */
   shift: shiftNumberSchema.optional(),
 });

@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
-import { findNextTimeOfDay, fromDateTimeInput, getDayRange, isTimeZone, parseDayRange, toDateInput, toDateTimeInput } from './day';
+import { findNextTimeOfDay, fromDateTimeInput, getDayRange, parseDayRange, toDateInput, toDateTimeInput } from './day';
+import { isTimeZone } from './region';
 
 const ZONE = 'America/Los_Angeles';
 const epochMs = (iso: string) => Date.parse(iso);

@@ -1,5 +1,5 @@
 import { DAY_MS } from '../constants';
-import { getDateFormat } from '../i18n/formatters';
+import { getDateFormat, toDate } from '../i18n/formatters';
 
 const WALL_CLOCK_FORMAT = {
   hourCycle: 'h23',
@@ -11,27 +11,9 @@ const WALL_CLOCK_FORMAT = {
   second: 'numeric',
 } as const;
 
-/** The names that `isTimeZone` has accepted, because the check is slow. They are in lower case, so that their number is bounded. */
-const validTimeZones = new Set(['utc']);
-
-/** Reports whether this machine knows a time zone, such as `Europe/Berlin`. */
-export function isTimeZone(name: string): boolean {
-  const key = name.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
-  if (validTimeZones.has(key)) return true;
-  // Only newer runtimes accept an offset such as +01:00, and there are thousands of them.
-  if (!/^[a-z]/.test(key)) return false;
-  try {
-    new Intl.DateTimeFormat('en', { timeZone: name });
-    validTimeZones.add(key);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
 /** Returns the wall-clock time in a time zone at the moment `at`, expressed as ms since 1970 as if that time were UTC. */
 export function toWallClock(at: number, timeZone: string): number {
-  const parts = getDateFormat('en-US', { ...WALL_CLOCK_FORMAT, timeZone }).formatToParts(at);
+  const parts = getDateFormat('en-US', { ...WALL_CLOCK_FORMAT, timeZone }).formatToParts(toDate(at));
   const readPart = (type: Intl.DateTimeFormatPartTypes) => Number(parts.find((candidate) => candidate.type === type)?.value);
   return Date.UTC(readPart('year'), readPart('month') - 1, readPart('day'), readPart('hour'), readPart('minute'), readPart('second'));
 }

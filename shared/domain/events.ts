@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { CUSTOMER_NAME_LENGTH_MAX } from '../constants';
 import { saleIdSchema } from './ids';
-import type { CategorySpec, EventSpec } from './site';
+import { type CategorySpec, type EventSpec, isoTimeSchema } from './site';
 
 export const customerNameSchema = z.string().trim().min(1).max(CUSTOMER_NAME_LENGTH_MAX);
 
@@ -14,7 +14,7 @@ export const holdSchema = z.strictObject({
   /** The name of the customer who will collect the tickets. */
   for: customerNameSchema,
   /** When unsold tickets return to the pool, as ISO 8601 with offset. */
-  until: z.iso.datetime({ offset: true }),
+  until: isoTimeSchema,
 });
 export type Hold = z.infer<typeof holdSchema>;
 

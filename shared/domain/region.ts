@@ -1,5 +1,5 @@
 // A site's region is its country, as an ISO 3166 code such as `CA`. It decides how money, numbers and dates are written.
-// What this file says about time zones depends on the runtime's data, so it only serves to offer a choice.
+// What this file says about time zones depends on the runtime's data, so nothing that reads or applies the log may ask it.
 
 /** The codes of all inhabited regions. Intl has no such list. */
 export const REGIONS =
@@ -17,6 +17,29 @@ export function isRegion(code: string): boolean {
   return REGIONS.includes(code);
 }
 
+/** The names that `isTimeZone` has accepted, because the check is slow. They are in lower case, so that their number is bounded. */
+const validTimeZones = new Set(['utc']);
+
+/** Reports whether this machine knows a time zone, such as `Europe/Berlin`. */
+export function isTimeZone(name: string): boolean {
+  const key = name.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
+  if (validTimeZones.has(key)) return true;
+  // Only newer runtimes accept an offset such as +01:00, and there are thousands of them.
+  if (!/^[a-z]/.test(key)) return false;
+  try {
+    new Intl.DateTimeFormat('en', { timeZone: name });
+    validTimeZones.add(key);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** The log may name a time zone that only a newer runtime knows. This kiosk then goes by UTC, and warns of that. */
+export function toKnownTimeZone(name: string): string {
+  return isTimeZone(name) ? name : 'UTC';
+}
+
 /** The time zones of the regions that were asked for. Listing those of all regions takes a noticeable time. */
 const zonesByRegion = new Map<string, readonly string[]>();
 
@@ -29,15 +52,14 @@ function listZones(region: string): readonly string[] {
   return zonesByRegion.get(region)!;
 }
 
-/** Returns this runtime's name for a time zone that may be given by an alias. @throws RangeError if the zone is unknown */
+/** Returns this runtime's name for a time zone that may be given by an alias. */
 export function getStandardName(timeZone: string): string {
-  return new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone;
+  return new Intl.DateTimeFormat('en', { timeZone: toKnownTimeZone(timeZone) }).resolvedOptions().timeZone;
 }
 
 /**
  * Returns the region that a time zone lies in, or null for a zone such as UTC.
  * @param likely a region to try first, which saves time
- * @throws RangeError if the zone is unknown
  */
 export function findZoneRegion(timeZone: string, likely = DEFAULT_REGION): string | null {
   // The lists have only one name for each zone: Asia/Calcutta, but not Asia/Kolkata.

@@ -1,17 +1,16 @@
 import { z } from 'zod';
 import { incarnationSchema, type KioskId, kioskIdSchema } from '../ballot';
 import { MAX_CAPACITY, MAX_TICKETS_PER_BUY } from '../constants';
-import { customerNameSchema } from './events';
 import { clerkSchema, requestIdSchema, reserveIdSchema, saleIdSchema, saleSecretSchema, shiftNumberSchema } from './ids';
 import { PAYMENT_KINDS } from './money';
-import { soldPackageSchema } from './packageSpec';
 import { centsSchema } from './payment';
+import { saleExtrasSchema } from './saleExtras';
 import { categorySchema, nameIdSchema } from './site';
 
 /** The maximum number of sales reported in one `settle` command. It keeps the log entry small enough for a slow network. */
 export const MAX_SALES_PER_SETTLE = 25;
 
-const ticketNumberSchema = z.int().min(1).max(MAX_CAPACITY);
+export const ticketNumberSchema = z.int().min(1).max(MAX_CAPACITY);
 
 /** A reserve: ticket numbers lent to one incarnation of a kiosk, which can sell them while offline. See docs/reserves.md. */
 export const reserveSchema = z.strictObject({
@@ -86,11 +85,7 @@ export const reserveSaleSchema = z.strictObject({
   shift: shiftNumberSchema.nullable(),
   secret: saleSecretSchema,
   payment: z.strictObject({ kind: z.enum(PAYMENT_KINDS), given: centsSchema, change: centsSchema, rounding: z.int() }),
-  comp: z.strictObject({ guest: customerNameSchema, approver: clerkSchema.nullable() }).optional(),
-  /** The customer's name, if a handed-in sale collected a hold. */
-  heldFor: customerNameSchema.optional(),
-  /** The packages of a handed-in sale. A reserve sells none. */
-  packages: z.array(soldPackageSchema).min(1).max(MAX_TICKETS_PER_BUY).readonly().optional(),
+  ...saleExtrasSchema.shape,
   /** How many tickets for the first item's event were left in the reserve after this sale. */
   remaining: z.int().min(0).max(MAX_CAPACITY),
   items: z
@@ -121,12 +116,19 @@ export const reserveSaleSchema = z.strictObject({
 });
 export type ReserveSale = z.infer<typeof reserveSaleSchema>;
 
+/** Reports whether a kiosk can make a sale: it has at most MAX_TICKETS_PER_BUY tickets, and none of them twice. The log's schema does not ask. */
+export function isPossibleSale({ items }: { readonly items: readonly TicketNumbers[] }): boolean {
+  const tickets = items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => `${event} ${number}`));
+  return tickets.length <= MAX_TICKETS_PER_BUY && new Set(tickets).size === tickets.length;
+}
+
 /** Reconstructs the items of the buy request from an offline sale. */
 export function toBuyItems({ items }: ReserveSale): { event: string; category: string; n: number }[] {
   return items.map(({ event, category, tickets }) => ({ event, category, n: tickets.length }));
 }
 
-const sale = saleIdSchema;
+/** The id under which a sale is recorded. Its position may have ten more digits than the one on its tickets; see `deriveRecordedId`. */
+const sale = z.string();
 const scanSchema = z.strictObject({ kiosk: kioskIdSchema, at: z.int().min(0) });
 /** A scan is of a ticket of a `sale`, or of a code of a `list`. */
 const scannedFields = { sale: sale.optional(), list: z.string().optional(), event: nameIdSchema, number: z.int().min(1), scan: scanSchema };

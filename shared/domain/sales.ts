@@ -1,5 +1,5 @@
 import type { KioskId, Slot } from '../ballot';
-import type { SoldPackage } from './packageSpec';
+import type { SaleExtras } from './saleExtras';
 import { matchesSearch } from './search';
 
 /** Some tickets of one line of a sale. */
@@ -18,23 +18,10 @@ export interface SoldItem extends ItemTickets {
 }
 
 /** Says whom the complimentary tickets of a sale were given to. */
-export interface Comp {
-  readonly guest: string;
-  /** The manager who approved them with a PIN, or null if the seller needed no approval. */
-  readonly approver: string | null;
-}
-
-export interface NamedSale {
-  /** Set if the sale has complimentary tickets. */
-  readonly comp?: Comp | undefined;
-  /** The customer's name, if the sale collected a hold. */
-  readonly heldFor?: string | undefined;
-  /** Set if the sale has packages. */
-  readonly packages?: readonly SoldPackage[] | undefined;
-}
+export type Comp = Readonly<NonNullable<SaleExtras['comp']>>;
 
 /** Whether the name on a sale's hold or comps has the words of `search`. */
-export function hasName({ comp, heldFor }: NamedSale, search: string): boolean {
+export function hasName({ comp, heldFor }: SaleExtras, search: string): boolean {
   return [comp?.guest, heldFor].some((name) => name !== undefined && matchesSearch(name, search));
 }
 

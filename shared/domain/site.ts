@@ -9,10 +9,10 @@ import {
   PAGE_BYTES,
   UID_LENGTH_MAX,
 } from '../constants';
-import { isTimeZone } from './day';
 import { type Enrolment, enrolmentSchema } from './enrolment';
 import { KNOWN_KEYS_MAX } from './keys';
 import { pinHashSchema, resetCodeHashSchema } from './pinHash';
+import { isTimeZone } from './region';
 
 /** A human-readable id, such as that of a site, event, category or clerk. */
 export const nameIdSchema = z.string().regex(NAME_ID_PATTERN, 'must be 1 to 64 of A-Z a-z 0-9 . _ - and begin with a letter or digit');
@@ -35,19 +35,24 @@ export type CategorySpec = z.infer<typeof categorySchema>;
 
 export const MAX_CATEGORIES = 20;
 
+/** A time in ISO 8601 with offset, as the log takes it: its fraction of a second may have any length. */
+export const isoTimeSchema = z.iso.datetime({ offset: true });
+/** The same as it may be requested, with at most nanoseconds. */
+export const newIsoTimeSchema = isoTimeSchema.max('2027-01-01T19:00:00.123456789-08:00'.length);
+
 export const eventSchema = z.strictObject({
   id: nameIdSchema,
   name: z.string().min(1).max(EVENT_NAME_LENGTH_MAX),
   /** The start time, in ISO 8601 with offset. */
-  starts: z.iso.datetime({ offset: true }).optional(),
+  starts: isoTimeSchema.optional(),
   /** Set if the day is known, but the start time is not. `starts` is then the beginning of that day at the site. */
   allDay: z.literal(true).optional(),
   /** The UID of the calendar entry that the event is linked to. No two events at a site have the same UID. */
   uid: z.string().min(1).max(UID_LENGTH_MAX).optional(),
   /** The end time. The default is three hours after the start. */
-  ends: z.iso.datetime({ offset: true }).optional(),
+  ends: isoTimeSchema.optional(),
   /** When sales end. The default is the end of the event. Sales for an undated event never end automatically. */
-  salesEnd: z.iso.datetime({ offset: true }).optional(),
+  salesEnd: isoTimeSchema.optional(),
   /** Whether ticket holders may leave and re-enter. */
   reentry: z.boolean().optional(),
   /** How many tickets each kiosk keeps in reserve, to sell while it is offline. The default is 0. */
@@ -57,6 +62,13 @@ export const eventSchema = z.strictObject({
   categories: z.array(categorySchema).min(1).max(MAX_CATEGORIES),
 });
 export type EventSpec = z.infer<typeof eventSchema>;
+
+/** An event as it may be requested. */
+export const newEventSchema = eventSchema.extend({
+  starts: newIsoTimeSchema.optional(),
+  ends: newIsoTimeSchema.optional(),
+  salesEnd: newIsoTimeSchema.optional(),
+});
 
 export const hostSchema = z
   .string()
@@ -81,13 +93,18 @@ export const PLACE_LENGTH_MAX = 120;
 /** The settings that all kiosks of a site share. They are in the first entry of the log, and the `site` command corrects them. */
 export const venueSettingsSchema = z.strictObject({
   currency: z.string().regex(/^[A-Z]{3}$/, 'must be a three-letter currency code'),
-  timeZone: z.string().refine(isTimeZone, 'is not a time zone that this machine knows'),
+  timeZone: z.string(),
   /** The country whose way of writing money, numbers and dates the site follows. */
   region: z.string().regex(/^[A-Z]{2}$/, 'must be a two-letter country code'),
   /** The name of the venue. */
   place: z.string().max(PLACE_LENGTH_MAX),
 });
 export type VenueSettings = Readonly<z.infer<typeof venueSettingsSchema>>;
+
+/** The settings as they may be requested. Runtimes know different time zones, so the log's schema must not ask. */
+export const newVenueSettingsSchema = venueSettingsSchema.extend({
+  timeZone: z.string().max(64).refine(isTimeZone, 'is not a time zone that this machine knows'),
+});
 
 export function pickVenueSettings({ currency, timeZone, region, place }: VenueSettings): VenueSettings {
   return { currency, timeZone, region, place };
@@ -108,7 +125,7 @@ export const siteSchema = z
     site: siteIdSchema,
     /** A random id that distinguishes sites with the same name. */
     uid: z.string().regex(/^[a-z0-9]{8,64}$/, 'must be 8 to 64 of a-z 0-9'),
-    ...venueSettingsSchema.shape,
+    ...newVenueSettingsSchema.shape,
     /** Set on a demo site, where each window starts with a signed-in clerk and an open shift. */
     demo: z.literal(true).optional(),
     kiosks: z.array(kioskSpecSchema).min(1).max(KNOWN_KEYS_MAX),

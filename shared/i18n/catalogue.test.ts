@@ -283,6 +283,8 @@ describe('main', () => {
       [...source.matchAll(callPattern)].map(([, code]) => `${name.replace('main/', '')}: ${code}`),
     );
     expect(matches.sort()).toEqual([
+      'engine/door.ts: misunderstood',
+      'engine/engine.ts: entry_failed',
       'operator/backup.ts: backup_failed',
       'operator/newSite.ts: backup_not_verified',
       'operator/newSite.ts: restore_failed',
@@ -291,6 +293,7 @@ describe('main', () => {
       'printing/drivers.ts: page_not_taken',
       'routes/routes.ts: misunderstood',
       'routes/routes.ts: misunderstood',
+      'storage/errors.ts: data_impossible',
       // Errors that only prevent a start are for the operator, and are written in English where they occur.
       'storage/errors.ts: unexpected',
     ]);

@@ -3,8 +3,9 @@
 //
 // Intl is never asked for a pair such as de-GB. It lacks most pairs, and would silently answer for the language's home country.
 
+import { LATEST_TIME } from '../constants';
 import { formatPlainAmount, getCentsPerCurrencyUnit, getDecimalPlaces, NO_CURRENCY } from '../domain/money';
-import { DEFAULT_REGION } from '../domain/region';
+import { DEFAULT_REGION, toKnownTimeZone } from '../domain/region';
 
 /** The settings of a site that decide how amounts are written. `region` is a country code, such as `CA`. */
 export interface MoneyFormat {
@@ -37,7 +38,10 @@ function getNumberFormat(locale: string, options: Intl.NumberFormatOptions): Int
 
 /** Like `new Intl.DateTimeFormat`, but cached. It is for calculating with time zones. @throws RangeError if an argument is invalid */
 export function getDateFormat(locale: string, options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
-  const create = () => new Intl.DateTimeFormat(locale, { calendar: 'gregory', numberingSystem: 'latn', ...options });
+  const create = () => {
+    const timeZone = options.timeZone === undefined ? undefined : toKnownTimeZone(options.timeZone);
+    return new Intl.DateTimeFormat(locale, { calendar: 'gregory', numberingSystem: 'latn', ...options, timeZone });
+  };
   return remember(`${locale}d${JSON.stringify(options)}`, create);
 }
 
@@ -254,6 +258,11 @@ export type DateStyle = keyof typeof DATE_STYLES;
 /** A moment: in ms since 1970, in ISO 8601 with offset, or as a `Date`. */
 export type Moment = number | string | Date;
 
+/** Use this instead of `new Date` for a time from the log, which may be later than a `Date` can be. */
+export function toDate(at: Moment): Date {
+  return new Date(typeof at === 'number' ? Math.min(at, LATEST_TIME) : at);
+}
+
 /** Formats a moment as the site's region does, with the words of `language`. @throws RangeError if `at` is invalid */
 export function formatDateTime(at: Moment, style: DateStyle, { timeZone, region }: TimeFormat, language = 'en'): string {
   const [pattern, words] = remember(`${style} ${timeZone} ${region} ${language}`, () => {
@@ -266,7 +275,7 @@ export function formatDateTime(at: Moment, style: DateStyle, { timeZone, region 
     // German has no pattern with the month first, so its words are put into the American one.
     return [isMonthFirst && !own ? 'en-US' : wordsLocale, wordsLocale].map((name) => getDateFormat(name, options));
   });
-  const date = new Date(at);
+  const date = toDate(at);
   const parts = pattern!.formatToParts(date);
   const isWord = ({ value }: Intl.DateTimeFormatPart) => /\p{L}/u.test(value);
   const translate = (part: Intl.DateTimeFormatPart) =>
@@ -276,7 +285,7 @@ export function formatDateTime(at: Moment, style: DateStyle, { timeZone, region 
 
 /** Formats the day of a moment with digits only: "03/02/2027" in Britain, "2027-02-03" in Canada. It suits all languages. */
 export function formatNumericDate(at: Moment, { timeZone, region }: TimeFormat): string {
-  const text = getDateFormat(getConventions(region).locale, { ...NUMERIC_DATE, timeZone }).format(new Date(at));
+  const text = getDateFormat(getConventions(region).locale, { ...NUMERIC_DATE, timeZone }).format(toDate(at));
   // Bulgarian, for one, adds an abbreviation for "year".
   return simplify(text).replace(/\s*\p{L}.*/u, '');
 }

@@ -9,6 +9,7 @@ import type { KioskSummary, KioskView } from '../api/service';
 import { SECOND_MS } from '../constants';
 import { isFailure } from '../domain/faults';
 import type { Check, Finding } from '../domain/findings';
+import { isOlderVersion } from '../domain/versions';
 import { formatAge } from '../i18n/age';
 import type { Catalogue } from '../i18n/catalogue';
 import { formatClockTime, formatNumber } from '../i18n/formatters';
@@ -186,10 +187,11 @@ function checkLinks({ site, kiosk }: KioskFacts, { ready: { links, slow, failed 
   return goodFinding(links.good(formatIds(running)));
 }
 
-function checkVersion({ version, awaitsRestart }: KioskReport, { site }: KioskFacts, { ready }: ReadinessTexts): Finding {
+function checkVersion({ version, awaitsRestart, oldPackage }: KioskReport, { site }: KioskFacts, { ready }: ReadinessTexts): Finding {
+  if (oldPackage !== undefined) return badFinding(ready.version.oldPackage(version, oldPackage), ready.version.remedy);
   if (awaitsRestart) return warningFinding(ready.version.awaitsRestart(version), ready.version.restartRemedy);
   const versions = site.kiosks.filter(isKnown).flatMap(({ report }) => report?.version ?? []);
-  const newest = [version, ...versions].sort((a, b) => b.localeCompare(a, 'en', { numeric: true }))[0]!;
+  const newest = versions.reduce((a, b) => (isOlderVersion(a, b) ? b : a), version);
   return version === newest ? goodFinding(version) : warningFinding(ready.version.older(version, newest), ready.version.remedy);
 }
 

@@ -27,6 +27,8 @@ export function explainOutcome(
   switch (outcome.kind) {
     case 'no_majority':
       return ['no_majority', explainNotSent(refusalPhrase, deps)];
+    case 'refused':
+      return [outcome.reason, toMessageFields(outcome.why)];
     case 'timeout':
       return ['timeout', messageFields('unknown_yet', requestId)];
     case 'faulty':

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { LogEntryView } from '../../../shared/api/log';
+import { appError } from '../../../shared/i18n/messages';
 import { Tickets } from '../../tickets';
 import { Inventory } from '../../tickets/pool';
 import type { HandlerDeps } from './handler';
@@ -18,7 +19,7 @@ function createIsolatedKiosk(catchUpProgress: { readonly done: number; readonly 
   const deps = {
     self: { id: 1 },
     files: { site: { site: 'test' } },
-    engine: { tickets: { events: () => events }, problem: null, otherLog: null },
+    engine: { tickets: { events: () => events }, problem: null, otherLog: null, rehearseRecovery() {} },
     driver: {
       view: () => replica,
       dispatch: ({ unseen }: { unseen: unknown }) => recoveries.push(unseen),
@@ -48,6 +49,15 @@ it('a kiosk is not recovered while it installs a snapshot', async () => {
   const runRecover = (overrides: object) => handleRecover({ op: 'recover', site: 'test', ...overrides }, deps);
   expect(await runRecover({ nothingSince: true })).toEqual({ ok: true, op: 'recover', generation: 2, away: [2] });
   expect(recoveries).toEqual([undefined]);
+});
+
+it('recover is refused if it would commit an entry that cannot be applied', async () => {
+  const { deps, recoveries } = createIsolatedKiosk(null);
+  deps.engine.rehearseRecovery = () => {
+    throw appError('entry_failed', 7, 'a bug');
+  };
+  const response = await handleRecover({ op: 'recover', site: 'test', nothingSince: true }, deps);
+  expect([response, recoveries]).toMatchObject([{ reason: 'not_allowed', message: expect.stringMatching(/slot 7.*update.*restore/) }, []]);
 });
 
 it('recover does not succeed unless its entry is on disk', async () => {

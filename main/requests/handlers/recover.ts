@@ -3,14 +3,14 @@ import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../../shared/commands/fields';
 import type { RecoverRequest } from '../../../shared/commands/recover';
 import { countUnsold } from '../../../shared/domain/holds';
 import { suggestUnseenCount } from '../../../shared/domain/unseen';
-import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
+import { describeError, messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { generateLogTag } from '../../site/logTag';
 import { unknownEventMessage } from '../../tickets';
 import { type HandlerDeps, refusalFactory } from './handler';
 
 /**
  * Recovers a site that has lost its majority, and responds once the recovery is on disk. The request is refused if this kiosk can still
- * reach a majority, or was retired or stolen.
+ * reach a majority, was retired or stolen, or would commit an entry that it can't apply.
  */
 export async function handleRecover({ site, unseen = [], nothingSince }: RecoverRequest, deps: HandlerDeps): Promise<Response> {
   const refuse = refusalFactory('recover');
@@ -24,6 +24,11 @@ export async function handleRecover({ site, unseen = [], nothingSince }: Recover
   if (replica.reachesMajority || replica.canPropose) return refuse('not_allowed', messageFields('nothing_to_recover'));
   // Recovery is not possible while this kiosk is catching up, because a snapshot may be about to replace its log.
   if (replica.catchUpProgress !== null) return refuse('not_allowed', messageFields('recover_while_fetching'));
+  try {
+    deps.engine.rehearseRecovery();
+  } catch (error) {
+    return refuse('not_allowed', toMessageFields(describeError(error)));
+  }
   const events = deps.engine.tickets.events();
   const eventIds = events.map(({ id }) => id);
   const unknownEntry = unseen.find(({ event }) => !eventIds.includes(event));

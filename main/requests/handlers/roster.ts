@@ -50,8 +50,8 @@ export async function enrolKiosk(
       ...(approver === undefined ? {} : { approver }),
       enrolment: signEnrolment(files.site.uid, { kiosk, link, signing, by: self.id }, files.keys.signing),
     };
-    const outcome = engine.tickets.requiresNewerVersion(command) ? null : await driver.request(command, DEFAULT_REQUEST_TIMEOUT_MS);
-    if (outcome?.kind !== 'applied') return { ok: false, why: localized('enrol_no_majority') };
+    const outcome = await driver.request(command, DEFAULT_REQUEST_TIMEOUT_MS);
+    if (outcome.kind !== 'applied') return { ok: false, why: outcome.kind === 'refused' ? outcome.why : localized('enrol_no_majority') };
     const { result } = outcome;
     if (result.ok) {
       await files.saveKeyring();

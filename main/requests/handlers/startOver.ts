@@ -135,7 +135,7 @@ function listLastSold({ log, ledgers }: HandIn, kiosk: KioskId, { reserves }: Ti
       const sold = sales.filter(({ sale }) => deriveReserveId(sale) === id).flatMap((sale) => sale.items);
       return items.map(({ event, first }) => {
         const numbers = sold.flatMap((item) => (item.event === event ? item.tickets : []));
-        return { reserve: id, event, upTo: Math.max(0, ...numbers.filter((number) => number >= first)) };
+        return { reserve: id, event, upTo: numbers.reduce((last, number) => (number >= first ? Math.max(last, number) : last), 0) };
       });
     });
 }

@@ -6,17 +6,20 @@ import { listKiosksNotUpdated } from '../../../shared/readiness/updates';
 import type { AutomaticBackups } from '../../operator/automaticBackups';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handler';
 
-type UpdateDeps = Pick<HandlerDeps, 'feed'> & { readonly backups: Pick<AutomaticBackups, 'state' | 'backUp'> };
+type UpdateDeps = Pick<HandlerDeps, 'engine' | 'feed'> & { readonly backups: Pick<AutomaticBackups, 'state' | 'backUp'> };
 
 /** Builds an `update` command. One that closes the way back needs this version at every member, and a new backup. */
 export async function buildUpdate({ action }: UpdateRequest, base: CommandBase, deps: UpdateDeps): Promise<UpdateCommand | Refusal> {
   if (action.kind !== 'finish') return { op: 'update', ...base, action };
+  const finish = (version: number): UpdateCommand => ({ op: 'update', ...base, action: { kind: 'finish', version } });
+  // A repeated request must get its result again, even if it has finished an earlier update.
+  for (let version = COMMANDS_VERSION; version >= 1; version -= 1)
+    if (deps.engine.tickets.findKnownResult(finish(version))?.ok) return finish(version);
   const { applied, update } = deps.feed.view;
   const isFinished = applied > 0 && !update.isUnfinished;
   // A backup can take minutes, so the members are checked again after it.
-  const problem = isFinished ? null : (checkMembers(deps) ?? (await backUp(deps)) ?? checkMembers(deps));
-  if (problem !== null) return refusalFactory('update', base.requestId)('not_allowed', toMessageFields(problem));
-  return { op: 'update', ...base, action: { kind: 'finish', version: COMMANDS_VERSION } };
+  const problem = isFinished ? localized('nothing_to_finish') : (checkMembers(deps) ?? (await backUp(deps)) ?? checkMembers(deps));
+  return problem === null ? finish(COMMANDS_VERSION) : refusalFactory('update', base.requestId)('not_allowed', toMessageFields(problem));
 }
 
 function checkMembers({ feed }: UpdateDeps): LocalizedMessage | null {

@@ -27,6 +27,7 @@ export {
   passOnFalseTheft,
 } from '../scenarios/adversary';
 export { sellDuringDispute } from '../scenarios/dispute';
+export { releaseLongHold, submitInvalidCommand } from '../scenarios/door';
 export { addKioskWithoutKeys, pairBehindVoter, retireNeededVoter, returnReplacedVoter, takeNeededVote } from '../scenarios/keys';
 export { scanWhileLoading } from '../scenarios/loading';
 export { loseCounter } from '../scenarios/lostCounter';

@@ -62,6 +62,18 @@ const ENGINE_VARIANTS: readonly RedVariant[] = [
     caughtBy: /dispute:/,
   },
   {
+    name: "has a door that does not check the log's schema",
+    patches: [patch('main/engine/door.ts', 'issue !== undefined', 'false')],
+    scenario: ({ submitInvalidCommand }) => submitInvalidCommand(1),
+    caughtBy: /too_big/,
+  },
+  {
+    name: 'makes a command that stops release 0.4.0 before the update is finished',
+    patches: [patch(TICKETS, 'mayStopVersion1(this, command)', 'false')],
+    scenario: ({ releaseLongHold }) => releaseLongHold(1),
+    caughtBy: /before the update is finished/,
+  },
+  {
     name: 'sells in sight of another log',
     patches: [patch(ENGINE, "command.op === 'buy' && this.guard.otherLog !== null", 'false')],
     scenario: ({ meetOtherLog }) => meetOtherLog(1),

@@ -436,7 +436,7 @@ function findDuplicateAdmission({ reserves, sales, admissions }: State, event: s
   const ids = reserves.alarms.flatMap(({ note }) =>
     note.kind === 'sold_twice' && note.event === event && note.number === number ? [note.sale, note.other] : [],
   );
-  for (const sale of ids.map((id) => sales.find(id)!)) {
+  for (const sale of [...new Set(ids)].map((id) => sales.find(id)!)) {
     const ticketIndex = findTicketIndex(sale, event, number);
     const last = admissions.find({ sale: sale.row, ticketIndex });
     if (last !== null && !sale.returned[ticketIndex]) return last;

@@ -6,6 +6,7 @@ import { roundToCoins } from '../../../shared/domain/money';
 import type { SoldPackage } from '../../../shared/domain/packageSpec';
 import { splitPrice } from '../../../shared/domain/packages';
 import type { Payment, PaymentDetails } from '../../../shared/domain/payment';
+import type { SaleExtras } from '../../../shared/domain/saleExtras';
 import type { Comp } from '../../../shared/domain/sales';
 import { computePaymentDetails } from '../../../shared/domain/takings';
 import { formatMoney, type MoneyFormat } from '../../../shared/i18n/formatters';
@@ -26,7 +27,7 @@ export const buy: CommandHandler<BuyCommand> = {
     const { inventory, shifts, sales, venueSettings } = state;
     const order = resolveOrder(state, command);
     if ('ok' in order) return order;
-    const { quantities, lines, packages, total, comp } = order;
+    const { quantities, lines, total, extras } = order;
     const heldTickets = command.hold === undefined ? null : inventory.findHold(command.hold);
     if (command.hold !== undefined && (heldTickets === null || !quantities.has(heldTickets.pool)))
       return refuseUnknownHold('buy', command.hold);
@@ -59,7 +60,6 @@ export const buy: CommandHandler<BuyCommand> = {
     }
     const items = lines.map(({ n, ...line }): SaleItem => ({ ...line, tickets: line.pool.take(n, line.categoryIndex) }));
     const remaining = items[0]!.pool.remaining;
-    const heldFor = heldTickets?.hold.for;
     const tag = state.logTags.find(slot);
     const sale: NewSale = {
       requestId,
@@ -75,15 +75,16 @@ export const buy: CommandHandler<BuyCommand> = {
       own,
       remaining,
       items,
-      comp,
-      heldFor,
-      packages,
+      ...extras,
     };
     sales.add(sale);
     shifts.addSale(shift, toTransaction(sale, currency));
     return toBuyResult(sale);
   },
 };
+
+/** Makes the compiler ask for each optional field, if only as undefined. */
+type EveryField<T> = { [Name in keyof Required<T>]: T[Name] };
 
 type OrderLine = Omit<SaleItem, 'tickets'> & { readonly n: number };
 
@@ -92,10 +93,9 @@ interface Order {
   readonly quantities: ReadonlyMap<Pool, number>;
   /** The lines of each package, and then one line for each item of the buy. */
   readonly lines: readonly OrderLine[];
-  readonly packages: readonly SoldPackage[] | undefined;
   /** The total price in cents. */
   readonly total: number;
-  readonly comp: Comp | undefined;
+  readonly extras: SaleExtras;
 }
 
 /** Resolves a buy, and refuses it if an event, a category or a package is not on sale, or if comps lack a name. */
@@ -137,7 +137,9 @@ export function resolveOrder(state: State, command: BuyCommand): Order | Refused
   const quantities = new Map<Pool, number>();
   for (const { pool, n } of lines) quantities.set(pool, (quantities.get(pool) ?? 0) + n);
   const total = lines.reduce((sum, { price, n }) => sum + price * n, 0);
-  return { quantities, lines, packages: packages.length === 0 ? undefined : packages, total, comp };
+  const heldFor = command.hold === undefined ? undefined : inventory.findHold(command.hold)?.hold.for;
+  const extras: EveryField<SaleExtras> = { comp, heldFor, packages: packages.length === 0 ? undefined : packages };
+  return { quantities, lines, total, extras };
 }
 
 /** Returns a line at the category's ordinary price. */

@@ -150,7 +150,8 @@ export const importSale: CommandHandler<ImportCommand> = {
 };
 
 /**
- * Records an offline sale with its original clerk, shift and prices, and its time unless that has not come yet. Does nothing if the sale is already recorded.
+ * Records an offline sale with its original clerk, shift and prices, and its time unless that has not come yet. Does nothing if
+ * the sale is already recorded, or is so far beyond the bounds that no row can hold it.
  * @param own whether the selling kiosk owns the sale. If not, its tickets count as printed
  * @param released the indexes of the tickets that take no number from the pool, because another log has refunded them
  */
@@ -184,6 +185,9 @@ function recordOfflineSale(
   );
   const recordedId = sales.deriveRecordedId(offlineSale);
   const { requestId, notes } = chooseRequestId(state, offlineSale, recordedId, slot, index);
+  const fields = { ...offlineSale, offlineId: recordedId, requestId, slot, index, own };
+  const lines = offlineSale.items.map((item) => ({ ...item, pool: inventory.get(item.event)!, categoryIndex: 0 }));
+  if (!sales.hasRoomFor({ ...fields, items: lines })) return { sales: [], notes };
   let firstIndex = 0;
   const items = offlineSale.items.map(({ event, category, ...item }) => {
     const { categoryName, price, tickets } = item;
@@ -206,10 +210,7 @@ function recordOfflineSale(
   const shift = drawer?.kiosk === offlineSale.kiosk ? offlineSale.shift : null;
   const at = isClearlyAfter(offlineSale.at, state.now) ? state.now : offlineSale.at;
   if (offlineSale.wrongClock || at !== offlineSale.at) notes.push({ kind: 'clock_wrong', sale: recordedId });
-  const sale = sales.addReported(
-    { ...offlineSale, at, offlineId: recordedId, requestId, slot, index, shift, items, own },
-    offlineSale.confirmed,
-  );
+  const sale = sales.addReported({ ...fields, at, shift, items }, offlineSale.confirmed);
   const total = computeTotal(sale);
 
   for (const [ticketIndex, key] of admissionKeys.entries()) {

@@ -218,9 +218,15 @@ export const errors: Catalogue['errors'] = {
   revalidated: (event) => `die Tickets für ${event} wurden nach diesem Scan wieder gültig gemacht; beim nächsten Einlass erneut scannen`,
   event_cancelled: (name) => `${name} ist abgesagt: kein Verkauf und kein Einlass; nachsehen, was noch zu erstatten ist`,
   not_yet: () => 'das geht erst, wenn jeder Kiosk das neueste Programm hat: zuerst die anderen aktualisieren und das Update abschließen',
+  command_too_large: () => 'das ist mehr, als der Standort auf einmal beschließen kann; in kleineren Teilen wiederholen',
+  nothing_to_finish: () =>
+    'es gibt nichts abzuschließen: der Standort nutzt schon alles, was diese Version kann; für ein Update eine neuere installieren',
+  needs_version: (kiosk, installed, needed) =>
+    `Kiosk ${kiosk} braucht Version ${needed} oder neuer, weil das Update abgeschlossen wurde, aber dort ist ${installed} installiert: die neuere installieren`,
   no_turn: () => 'dieser Kiosk ist mit dem Neustart nicht an der Reihe; er fragt von selbst wieder',
   no_update: () => 'es ist kein Update installiert, oder die Installation läuft noch; danach erneut versuchen',
-  not_updated: (kiosk) => `Kiosk ${kiosk} fehlt, hat eine andere Version oder muss noch neu starten: ihn zuerst starten oder aktualisieren`,
+  not_updated: (kiosk) =>
+    `Kiosk ${kiosk} fehlt, hat eine andere Version oder muss noch neu starten: ihn zuerst starten oder aktualisieren, oder stilllegen, falls er verloren ist`,
   update_needs_backup: () => 'zuerst ist eine Sicherung nötig: einen Ort für die Sicherungen dieses Kiosks wählen',
   expired: (refusalPhrase) => `die Anfrage ist abgelaufen; ${REFUSAL_PHRASES[refusalPhrase]}, bitte neu anfangen`,
   unknown_hold: (hold) => `Reservierung ${hold} gilt nicht mehr oder ist schon verkauft; ohne sie verkaufen`,
@@ -568,6 +574,12 @@ export const errors: Catalogue['errors'] = {
   data_older: (file) =>
     `${file} stammt von einer älteren Version des Programms und ist nicht lesbar: jene Version benutzen, oder die Daten wegschieben und neu anfangen`,
   data_newer: (file) => `${file} stammt von einer neueren Version des Programms: diesen Kiosk aktualisieren`,
+  data_impossible: (file, detail) =>
+    `${file} enthält einen Eintrag jenseits der Grenzen eines Kiosks und ist daher unbrauchbar: eine andere Kopie der Daten verwenden; ${systemMessage(detail)}`,
+  entry_failed: (slot, detail) =>
+    `der Eintrag ${slot} des Protokolls lässt sich nicht anwenden: an jedem Kiosk ein Update installieren oder den Standort aus einer Sicherung wiederherstellen; ${systemMessage(detail)}`,
+  time_zone_unknown: (timeZone) =>
+    `dieser Kiosk kennt die Zeitzone ${timeZone} des Standorts nicht und richtet sich nach UTC: ihn aktualisieren oder eine andere Zeitzone wählen`,
   too_old: (version) => `der Standort benutzt jetzt Befehle der Version ${version}, die dieser Kiosk nicht kennt: ihn aktualisieren`,
   disk_forgot: (peer, heardRound, heardSlot, hadRound, hadSlot) =>
     `Kiosk ${peer} kennt eine Stimme dieses Kiosks für Runde ${heardRound} und Eintrag ${heardSlot}, gespeichert waren aber nur Runde ${hadRound} und Eintrag ${hadSlot}: die Festplatte hat Daten verloren, dieser Kiosk darf nicht mitstimmen`,

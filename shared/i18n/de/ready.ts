@@ -102,6 +102,7 @@ export const ready: Catalogue['ready'] = {
   version: {
     older: (version, newest) => `${version}, aber ein anderer Kiosk hat ${newest}`,
     remedy: 'Installieren Sie dort die neuere Version.',
+    oldPackage: (version, old) => `${version}; installiert ist ${old}, das für diesen Standort zu alt ist`,
     awaitsRestart: (version) => `${version}; ein Update ist installiert und wartet auf den Neustart`,
     restartRemedy: 'Schließen Sie dort Verkauf, Druck oder offenen Dialog ab und lesen Sie die Meldung oben.',
   },

@@ -237,9 +237,14 @@ export const errors = {
   revalidated: (event: string) => `the tickets for ${event} were made valid again after this scan; scan it again when the guest returns`,
   event_cancelled: (name: string) => `${name} is cancelled: no tickets are sold, and nobody is admitted; see what is left to refund`,
   not_yet: () => 'this needs the newest program at every kiosk: update the others first, and finish the update',
+  command_too_large: () => 'this is more than the site can agree on at once; do it in smaller parts',
+  nothing_to_finish: () => 'there is nothing to finish: the site already uses all that this version has; to update it, install a newer one',
+  needs_version: (kiosk: number, installed: string, needed: string) =>
+    `kiosk ${kiosk} needs version ${needed} or later, because the update was finished, but ${installed} is installed there: install the newer one`,
   no_turn: () => 'this kiosk does not have the turn to restart; it asks again by itself',
   no_update: () => 'no update is installed, or its installation has not finished; try again when it has',
-  not_updated: (kiosk: number) => `kiosk ${kiosk} is away, runs another version, or has yet to restart: start or update it first`,
+  not_updated: (kiosk: number) =>
+    `kiosk ${kiosk} is away, runs another version, or has yet to restart: start or update it first, or retire it if it is lost`,
   update_needs_backup: () => 'a backup must be made first: choose a place for the backups of this kiosk',
   expired: (refusalPhrase: RefusalPhrase) => `this request is too old; ${REFUSAL_PHRASES[refusalPhrase]}, please start again`,
   unknown_hold: (hold: string) => `hold ${formatId(hold)} has ended, or its tickets were sold; sell them without it`,
@@ -559,6 +564,12 @@ export const errors = {
   data_older: (file: string) =>
     `${file} was written by an older version of this program, and can't be read: use that version, or move it away to start afresh`,
   data_newer: (file: string) => `${file} was written by a newer version of this program: update this kiosk`,
+  data_impossible: (file: string, detail: string) =>
+    `${file} has a record that breaks the limits of a kiosk, so it can't be used: use another copy of the data (${detail})`,
+  entry_failed: (slot: number, detail: string) =>
+    `the entry in slot ${slot} of the log can't be applied: install an update at every kiosk, or restore the site from a backup (${detail})`,
+  time_zone_unknown: (timeZone: string) =>
+    `this kiosk does not know the site's time zone ${timeZone}, and goes by UTC: update this kiosk, or choose another time zone`,
   too_old: (version: number) => `the site now uses commands of version ${version}, which this kiosk does not support: update this kiosk`,
   disk_forgot: (peer: number, heardRound: number, heardSlot: number, hadRound: number, hadSlot: number) =>
     `kiosk ${peer} remembers a vote of this kiosk in ballot ${heardRound} and slot ${heardSlot}, but its disk only had ballot ${hadRound} and slot ${hadSlot}: the disk has lost data, so this kiosk must not vote`,

@@ -93,6 +93,7 @@ export const ready = {
   version: {
     older: (version: string, newest: string) => `${version}, but another kiosk has ${newest}`,
     remedy: 'Install the newer version on it.',
+    oldPackage: (version: string, old: string) => `${version}; ${old} is installed, which is too old for this site`,
     awaitsRestart: (version: string) => `${version}; an update is installed and waits for a restart`,
     restartRemedy: 'At that kiosk, finish the sale, printing or open dialog, and read the message at the top.',
   },
