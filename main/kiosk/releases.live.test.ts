@@ -4,7 +4,9 @@ import { Site } from '../../e2e/harness/site';
 import { DEPTH } from '../../shared/testing/depth';
 import { tempPath } from '../../shared/testing/folder';
 import { unwrap } from '../cli/command';
+import { AUTO_ID_PREFIX } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
+import { commandsIn } from '../log/values';
 import { audit } from '../operator/audit';
 import { openSource } from '../operator/source';
 import { loadTrustAnchor } from '../operator/trustAnchor';
@@ -34,8 +36,21 @@ async function expectToContinue(sample: string): Promise<void> {
 
   const tickets = new Tickets(await new SnapshotFolder(data).read());
   expect(tickets.applied).toBeGreaterThan(slot / 2);
-  for await (const entry of readArchive(data) as AsyncGenerator<AppliedEntry>)
+  const snapshotSlot = tickets.applied;
+  const [loggedOps, repeatedOps] = [new Set<string>(), new Set<string>()];
+  for await (const entry of readArchive(data) as AsyncGenerator<AppliedEntry>) {
     if (entry.slot > tickets.applied) tickets.apply(entry.slot, entry.value);
+    // A request may be repeated across the update. The snapshot has the release's fingerprints, and today's must match them.
+    for (const [index, command] of commandsIn(entry.value).entries()) {
+      loggedOps.add(command.op);
+      if (command.requestId.startsWith(AUTO_ID_PREFIX) || !entry.results[index]?.ok) continue;
+      const known = tickets.findKnownResult(command);
+      expect(known?.ok || known?.reason === 'cancelled', `${command.op} ${command.requestId}: ${JSON.stringify(known)}`).toBe(true);
+      if (entry.slot <= snapshotSlot) repeatedOps.add(command.op);
+    }
+  }
+  // Kiosks make these two by themselves, with a new id each time.
+  expect([...loggedOps].filter((op) => !repeatedOps.has(op))).toEqual(['lend', 'settle']);
   expect(tickets).toMatchObject({ applied: slot, hash });
 
   await site.start(SAMPLE_KIOSK);

@@ -1,17 +1,32 @@
-import { mkdir, readdir, rename } from 'node:fs/promises';
+import { mkdtempSync } from 'node:fs';
+import { mkdir, readdir, rename, rm } from 'node:fs/promises';
+import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeEach, describe, expect, it, type TestContext } from 'vitest';
+import { BUILD_FOLDER } from '../../e2e/harness/process';
 import { Site } from '../../e2e/harness/site';
 import type { Request } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
+import type { Command } from '../../shared/commands';
 import type { BuyResponse } from '../../shared/commands/buy';
-import { COMMANDS_VERSION, PERMISSIONS } from '../../shared/constants';
+import { COMMANDS_VERSION, MAX_EVENTS, PERMISSIONS } from '../../shared/constants';
+import { isPossibleSale } from '../../shared/domain/reserves';
+import { byDepth } from '../../shared/testing/depth';
 import { skipBecause } from '../../shared/testing/skip';
 import { unwrap } from '../cli/command';
+import { checkAtDoor } from '../engine';
+import type { AppliedEntry } from '../log/appliedEntry';
+import { commandsIn } from '../log/values';
 import { audit } from '../operator/audit';
+import { writeBackupFile } from '../operator/backupFile';
 import { openSource } from '../operator/source';
 import { NO_TRUST_ANCHOR } from '../operator/trustAnchor';
+import { Random } from '../simulator/random';
+import { readArchive } from '../storage';
+import { Tickets } from '../tickets';
+import { event, offlineSale } from '../tickets/fixtures';
+import { LogGenerator } from '../tickets/testing/generate';
 import { APP_VERSION } from '../version';
 import { bundleCli } from './testing/bundle';
 import { runOfficeDay } from './testing/officeDay';
@@ -34,6 +49,25 @@ const PAUSE_MS = 20;
 const UPDATE_MESSAGE = /update this kiosk/;
 
 let site: Site;
+/** The programs of the releases that have been built, by version. They are null in a checkout that lacks the commit. */
+const builds = new Map<string, Promise<string | null>>();
+const buildsFolder = mkdtempSync(path.join(os.tmpdir(), 'qk-releases-'));
+
+beforeEach(() => {
+  site = new Site();
+});
+afterEach(() => site.remove());
+afterAll(() => rm(buildsFolder, { recursive: true }));
+
+/** Returns the folder with the program of a release, and with its `sources`. */
+async function buildRelease(version: string, context: TestContext): Promise<string> {
+  const build = async () => {
+    const commit = await findReleaseCommit(version);
+    return commit && buildCommit(commit, path.join(buildsFolder, version));
+  };
+  if (!builds.has(version)) builds.set(version, build());
+  return (await builds.get(version)) ?? skipBecause(context, `this checkout lacks the commit of release ${version}`);
+}
 
 /** Builds the next release: the current sources with a newer version of commands, in which a payment may have a note. */
 async function buildNextRelease(folder: string): Promise<string> {
@@ -110,16 +144,9 @@ async function enabledVersions(kiosk: number) {
 }
 
 describe('the last release', () => {
-  beforeEach(() => {
-    site = new Site();
-  });
-  afterEach(() => site.remove());
-
   it('sells together with the next one, kiosk by kiosk, until all have that', { timeout: 400_000 }, async (context) => {
-    const commit = await findReleaseCommit(RELEASES.at(-1)!);
-    if (commit === null) return skipBecause(context, 'this checkout lacks the commit of the last release');
     const [oldProgram, nextProgram] = await Promise.all([
-      buildCommit(commit, path.join(site.folder, 'old')),
+      buildRelease(RELEASES.at(-1)!, context),
       buildNextRelease(path.join(site.folder, 'next')),
     ]);
     site.programs = oldProgram;
@@ -179,6 +206,7 @@ describe('the last release', () => {
     const finished = await finish();
     expect(finished.ok, JSON.stringify(finished)).toBe(true);
     await expect.poll(() => enabledVersions(1)).toContain(NEXT_VERSIONS.commands);
+    expect(await finish()).toMatchObject({ ok: false, said: { code: 'nothing_to_finish' } });
     const soldAfterUpgrade = clerk.sold;
     await expect.poll(() => clerk.sold).toBeGreaterThan(soldAfterUpgrade + 3);
     await clerk.stop();
@@ -205,5 +233,118 @@ describe('the last release', () => {
       ({ message }: Error) => expect(message).toMatch(UPDATE_MESSAGE),
     );
     expect(await readdir(site.dataFolder(3))).not.toContain('aside');
+    await expect
+      .poll(async () => (await site.status(1)).warnings)
+      .toContainEqual(expect.stringContaining(`kiosk 5 needs version ${NEXT_VERSIONS.app}`));
+  });
+});
+
+const LONG_TIME = `2090-01-01T09:00:00.${'1'.repeat(70_000)}Z`;
+
+/** Creates events with the longest ids, and returns the write-off of a reserve that kiosk 3 has of them. Kiosk 3 is then dead. */
+async function loseLargeReserve(eventCount: number): Promise<Request> {
+  const ids = Array.from({ length: eventCount }, (_, index) => String(index).padStart(64, 'e'));
+  const create = (id: string) => site.askUntilOk(1, { op: 'event', action: { kind: 'create', event: { ...event(id, 100), keep: 1 } }, id });
+  for (let first = 0; first < ids.length; first += 50) await Promise.all(ids.slice(first, first + 50).map(create));
+  const findReserve = async () => (await site.status(1)).reserves?.find(({ kiosk, items }) => kiosk === 3 && items.length >= 400);
+  await expect.poll(findReserve).toBeDefined();
+  await site.kill(3);
+  const { id, items } = (await findReserve())!;
+  return { op: 'write-off', reserve: id, soldUpTo: items.map((item) => ({ event: item.event, upTo: 0 })), id: 'fatal' };
+}
+
+/** Forges a backup with an offline sale of 10,000 tickets, and returns its import. */
+async function handInLargeSale(): Promise<Request> {
+  const sale = offlineSale(
+    '900.1001',
+    [...Array(10_000).keys()].map((index) => 50_000 + 2 * index),
+  );
+  const file = path.join(site.folder, 'forged.backup');
+  const header = { site: 'test', uid: (await site.readSite()).uid, kiosk: 1, version: '0.4.0', at: 0, keys: [] };
+  await writeBackupFile(file, header, readArchive(site.dataFolder(1)) as AsyncGenerator<AppliedEntry>, null, null, [sale]);
+  return { op: 'import', file };
+}
+
+/** Requests whose entries stop every kiosk of 0.4.0. */
+const FATAL_REQUESTS: readonly (readonly [name: string, prepare: () => Promise<Request>])[] = [
+  ['the write-off of a reserve of 400 events', () => loseLargeReserve(400)],
+  ['a hold with a time of 70,000 digits', async () => ({ op: 'hold', action: { kind: 'make', n: 1, for: 'Smith', until: LONG_TIME } })],
+  [
+    'an event with such a time',
+    async () => ({ op: 'event', action: { kind: 'create', event: { ...event('gala', 5), starts: LONG_TIME } } }),
+  ],
+  ['the import of a sale of 10,000 tickets', handInLargeSale],
+];
+
+describe('release 0.4.0', () => {
+  async function openOldSite(context: TestContext): Promise<void> {
+    site.programs = await buildRelease('0.4.0', context);
+    await site.createFiles({ kiosks: 3, events: ['match=100000:1200'] });
+    await site.startAll(KIOSKS);
+    for (const kiosk of KIOSKS) await site.askUntilOk(kiosk, { op: 'buy', items: [{ n: 1, event: 'match' }], id: `sale-${kiosk}` });
+  }
+
+  async function expectToSellAgain(): Promise<void> {
+    await site.killAll();
+    await start(BUILD_FOLDER);
+    for (const kiosk of KIOSKS) await site.askUntilOk(kiosk, { op: 'buy', items: [{ n: 1, event: 'match' }], id: `again-${kiosk}` });
+    expect(soldCount(await site.waitForConvergence(KIOSKS))).toBe(2 * KIOSKS.length);
+    expect(await audit([unwrap(await openSource(site.dataFolder(2)))], NO_TRUST_ANCHOR)).toMatchObject([{ finding: null, problems: [] }]);
+  }
+
+  it.for(FATAL_REQUESTS)('is stopped by %s, and the site sells again after the update', async ([, prepare], context) => {
+    await openOldSite(context);
+    const request = await prepare();
+    const response = await site.ask(1, request).catch(() => null);
+    await expect.poll(() => [1, 2].some((kiosk) => site.process(kiosk).hasEnded), { message: JSON.stringify(response) }).toBe(true);
+    await expectToSellAgain();
+  });
+
+  it('is spared that write-off by an updated kiosk, which makes it for the largest season once the update is finished', async (context) => {
+    await openOldSite(context);
+    await site.kill(1, 'SIGTERM');
+    await start(BUILD_FOLDER, [1]);
+    const writeOff = await loseLargeReserve(MAX_EVENTS - 1);
+    expect(await site.ask(1, writeOff)).toMatchObject({ ok: false, said: { code: 'not_yet' } });
+    await site.askUntilOk(2, { op: 'change', change: 'remove', kiosk: 3, id: 'remove' });
+    await site.kill(2, 'SIGTERM');
+    await start(BUILD_FOLDER, [2]);
+    await mkdir(path.join(site.folder, 'stick'));
+    await site.askUntilOk(1, { op: 'backups', target: path.join(site.folder, 'stick') });
+    await expect
+      .poll(() => site.ask(1, { op: 'update', action: { kind: 'finish' }, id: 'finish', timeoutMs: 300_000 }))
+      .toMatchObject({ ok: true });
+    await expect.poll(() => site.ask(1, writeOff)).toMatchObject({ ok: true });
+    await site.waitForConvergence([1, 2]);
+  });
+
+  it('gives generated commands the same results, and fails at none that an updated kiosk makes before the update is finished', async (context) => {
+    const sources = path.join(await buildRelease('0.4.0', context), 'sources');
+    const { Tickets: OldTickets }: { Tickets: typeof Tickets } = await import(path.join(sources, 'main/tickets/index.ts'));
+    /** The generator also makes what the bounds of requests and imports keep out. An import's own id is random. */
+    const isWithinBounds = (command: Command) =>
+      !/[^"]{1000}/.test(JSON.stringify(command)) &&
+      (command.op !== 'import' || (isPossibleSale(command.sale) && command.sale.requestId !== command.requestId));
+    for (let seed = 1; seed <= byDepth({ quick: 1, all: 12, nightly: 200 }); seed += 1) {
+      const [tickets, old] = [new Tickets(), new OldTickets()];
+      const generator = new LogGenerator(new Random(seed), tickets);
+      for (let slot = 1; slot <= 80; slot += 1) {
+        const value = generator.next();
+        const isMade = commandsIn(value).every((command) => isWithinBounds(command) && checkAtDoor(command, tickets) === null);
+        generator.learn(value, tickets.apply(slot, value));
+        try {
+          old.apply(slot, value);
+        } catch (cause) {
+          if (isMade) throw new Error(`seed ${seed}: 0.4.0 fails in slot ${slot}`, { cause });
+          break;
+        }
+        expect(tickets.hash, `seed ${seed}: the hash of slot ${slot}`).toBe(old.hash);
+        // The old program's rows, with its fingerprints, must answer a request that is repeated after the update.
+        if (slot <= 2) continue;
+        const updated = new Tickets(old.snapshot());
+        for (const command of commandsIn(value))
+          expect(updated.findKnownResult(command)?.ok, `seed ${seed}: slot ${slot} again`).toBe(old.findKnownResult(command)?.ok);
+      }
+    }
   });
 });
