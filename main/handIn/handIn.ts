@@ -10,7 +10,7 @@ import { LATEST_TIME, MAX_PRICE_CENTS, MAX_TICKETS_PER_BUY } from '../../shared/
 import { HANDED_IN_KEYS_MAX, saleHistorySchema } from '../../shared/domain/handIn';
 import { newClerkSchema, saleIdSchema, shiftNumberSchema, splitId } from '../../shared/domain/ids';
 import { keyRecordSchema } from '../../shared/domain/keys';
-import { isPossibleSale, reserveSaleSchema, ticketNumberSchema } from '../../shared/domain/reserves';
+import { possibleSaleSchema, reserveSaleSchema, ticketNumberSchema } from '../../shared/domain/reserves';
 import { nameIdSchema } from '../../shared/domain/site';
 import { ledgerRecordSchema } from '../log/ledger';
 
@@ -25,14 +25,12 @@ const textSchema = z.string().max(TEXT_LENGTH_MAX);
 const timeSchema = z.int().min(0).max(LATEST_TIME);
 const listOf = <Item extends z.ZodType>(item: Item) => z.array(item).max(10_000_000);
 
-const saleSchema = reserveSaleSchema
-  .extend({
-    sale: saleIdSchema.refine((id) => splitId(id).index <= SALE_INDEX_MAX, 'is not the id of a sale'),
-    clerk: newClerkSchema,
-    at: timeSchema,
-    payment: reserveSaleSchema.shape.payment.extend({ rounding: z.int().min(-MAX_PRICE_CENTS).max(MAX_PRICE_CENTS) }),
-  })
-  .refine(isPossibleSale, `a sale has at most ${MAX_TICKETS_PER_BUY} tickets, and none twice`);
+const saleSchema = possibleSaleSchema.safeExtend({
+  sale: saleIdSchema.refine((id) => splitId(id).index <= SALE_INDEX_MAX, 'is not the id of a sale'),
+  clerk: newClerkSchema,
+  at: timeSchema,
+  payment: reserveSaleSchema.shape.payment.extend({ rounding: z.int().min(-MAX_PRICE_CENTS).max(MAX_PRICE_CENTS) }),
+});
 const reversalSchema = saleHistorySchema.shape.reversals.element.extend({ at: timeSchema });
 const admissionSchema = saleHistorySchema.shape.admissions.element.extend({ at: timeSchema, leftAt: timeSchema.optional() });
 

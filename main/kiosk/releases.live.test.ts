@@ -43,9 +43,11 @@ async function expectToContinue(sample: string): Promise<void> {
     // A request may be repeated across the update. The snapshot has the release's fingerprints, and today's must match them.
     for (const [index, command] of commandsIn(entry.value).entries()) {
       loggedOps.add(command.op);
-      if (command.requestId.startsWith(AUTO_ID_PREFIX) || !entry.results[index]?.ok) continue;
-      const known = tickets.findKnownResult(command);
-      expect(known?.ok || known?.reason === 'cancelled', `${command.op} ${command.requestId}: ${JSON.stringify(known)}`).toBe(true);
+      if (command.requestId.startsWith(AUTO_ID_PREFIX)) continue;
+      const [first, again] = [entry.results[index]!, tickets.findKnownResult(command)];
+      // A sale may have been cancelled since.
+      if (again?.ok !== false || again.reason !== 'cancelled')
+        expect(again, command.requestId).toMatchObject(first.ok ? { ok: true } : { reason: first.reason });
       if (entry.slot <= snapshotSlot) repeatedOps.add(command.op);
     }
   }

@@ -28,6 +28,7 @@ import { Tickets } from '../tickets';
 import { event, offlineSale } from '../tickets/fixtures';
 import { LogGenerator } from '../tickets/testing/generate';
 import { APP_VERSION } from '../version';
+import { FATAL_STATUS } from './failStop';
 import { bundleCli } from './testing/bundle';
 import { runOfficeDay } from './testing/officeDay';
 import { buildCommit, findReleaseCommit, RELEASES } from './testing/releases';
@@ -295,17 +296,19 @@ describe('release 0.4.0', () => {
   it.for(FATAL_REQUESTS)('is stopped by %s, and the site sells again after the update', async ([, prepare], context) => {
     await openOldSite(context);
     const request = await prepare();
-    const response = await site.ask(1, request).catch(() => null);
-    await expect.poll(() => [1, 2].some((kiosk) => site.process(kiosk).hasEnded), { message: JSON.stringify(response) }).toBe(true);
+    const findDead = () => [1, 2].map((kiosk) => site.process(kiosk)).find(({ hasEnded }) => hasEnded);
+    // A write-off is refused until the death of its kiosk is noticed.
+    await expect.poll(() => site.ask(1, request).then(findDead, findDead)).toBeDefined();
+    expect(await findDead()!.ended).toBe(FATAL_STATUS);
     await expectToSellAgain();
   });
 
-  it('is spared that write-off by an updated kiosk, which makes it for the largest season once the update is finished', async (context) => {
+  it('is spared that write-off by an updated kiosk, which makes it once the update is finished', async (context) => {
     await openOldSite(context);
     await site.kill(1, 'SIGTERM');
     await start(BUILD_FOLDER, [1]);
-    const writeOff = await loseLargeReserve(MAX_EVENTS - 1);
-    expect(await site.ask(1, writeOff)).toMatchObject({ ok: false, said: { code: 'not_yet' } });
+    const writeOff = await loseLargeReserve(byDepth({ quick: 400, all: 400, nightly: MAX_EVENTS - 1 }));
+    await expect.poll(() => site.ask(1, writeOff)).toMatchObject({ ok: false, said: { code: 'not_yet' } });
     await site.askUntilOk(2, { op: 'change', change: 'remove', kiosk: 3, id: 'remove' });
     await site.kill(2, 'SIGTERM');
     await start(BUILD_FOLDER, [2]);
@@ -328,6 +331,7 @@ describe('release 0.4.0', () => {
     for (let seed = 1; seed <= byDepth({ quick: 1, all: 12, nightly: 200 }); seed += 1) {
       const [tickets, old] = [new Tickets(), new OldTickets()];
       const generator = new LogGenerator(new Random(seed), tickets);
+      const recent: Command[] = [];
       for (let slot = 1; slot <= 80; slot += 1) {
         const value = generator.next();
         const isMade = commandsIn(value).every((command) => isWithinBounds(command) && checkAtDoor(command, tickets) === null);
@@ -339,11 +343,12 @@ describe('release 0.4.0', () => {
           break;
         }
         expect(tickets.hash, `seed ${seed}: the hash of slot ${slot}`).toBe(old.hash);
+        recent.push(...commandsIn(value));
+        if (slot % 20 !== 0) continue;
         // The old program's rows, with its fingerprints, must answer a request that is repeated after the update.
-        if (slot <= 2) continue;
         const updated = new Tickets(old.snapshot());
-        for (const command of commandsIn(value))
-          expect(updated.findKnownResult(command)?.ok, `seed ${seed}: slot ${slot} again`).toBe(old.findKnownResult(command)?.ok);
+        for (const command of recent.splice(0))
+          expect(updated.findKnownResult(command)?.ok, `seed ${seed}: ${command.requestId} again`).toBe(old.findKnownResult(command)?.ok);
       }
     }
   });

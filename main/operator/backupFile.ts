@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { kioskIdSchema } from '../../shared/ballot';
 import { DATA_FORMAT } from '../../shared/constants';
 import { keyListSchema } from '../../shared/domain/keys';
-import { type ReserveSale, reserveSaleSchema } from '../../shared/domain/reserves';
+import { possibleSaleSchema, type ReserveSale } from '../../shared/domain/reserves';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { LineReader } from '../client/protocol';
 import { tryParseJson } from '../json';
@@ -56,7 +56,7 @@ const headerSchema = labelSchema.extend({
 });
 export type BackupHeader = z.infer<typeof headerSchema>;
 
-const offlineSchema = z.strictObject({ offline: reserveSaleSchema });
+const offlineSchema = z.strictObject({ offline: possibleSaleSchema });
 
 const trailerSchema = z.strictObject({
   slots: z.int().min(1),

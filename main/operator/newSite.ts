@@ -4,6 +4,7 @@ import type { BackupSummary } from '../../shared/api/backups';
 import type { KioskId } from '../../shared/ballot';
 import { KIOSK_ID_MAX } from '../../shared/constants';
 import { findKey, type KeyRecord, mergeKeys, toKnownKey } from '../../shared/domain/keys';
+import { toKnownTimeZone } from '../../shared/domain/region';
 import type { ReserveSale } from '../../shared/domain/reserves';
 import { type KioskSpec, type SiteFile, siteIdSchema } from '../../shared/domain/site';
 import { localized } from '../../shared/i18n/messages';
@@ -130,6 +131,8 @@ export async function restoreAsNewSite(
     site: siteId,
     uid,
     ...metadata.venueSettings,
+    // The log keeps its own time zone. A site file must name one that this machine knows.
+    timeZone: toKnownTimeZone(metadata.venueSettings.timeZone),
     kiosks: [{ id: kiosk, ...member, keys: pin }],
     members: [kiosk],
     events,

@@ -104,3 +104,18 @@ it.each([
   await writeFile(tempPath(LEDGER_FILE), encodeLines(lines));
   expect(await openHandIn(tempPath(LEDGER_FILE), null, null)).toMatchObject({ code });
 });
+
+it('a data folder whose ledger has a sale of 101 tickets is not restored', async () => {
+  await writeDataFolder(tempPath('data'), makeHistory(5).entries);
+  const store = await openStore(tempPath('data'));
+  const sale = offlineSale(
+    '2.1001',
+    [...Array(101).keys()].map((index) => index + 1),
+  );
+  await store.appendToLedger([
+    { t: 'begun', uid: UID },
+    { t: 'sale', sale },
+  ]);
+  await store.close();
+  expect(await READERS.restore!(tempPath('data'))).toContain('at most 100 tickets');
+});

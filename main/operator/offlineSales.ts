@@ -1,7 +1,8 @@
 import path from 'node:path';
-import { MAX_SALES_PER_SETTLE, type ReserveSale } from '../../shared/domain/reserves';
+import { MAX_SALES_PER_SETTLE, possibleSaleSchema, type ReserveSale } from '../../shared/domain/reserves';
 import type { Value } from '../log/values';
 import { type Result, toFailure } from '../site/load';
+import { impossibleDataError } from '../storage/errors';
 import { nullIfNoSuchPath } from '../storage/files';
 import { LEDGER_FILE, listQuarantinedLedgers, readLedger } from '../storage/ledgerFile';
 import { isSetAside, QUARANTINE_FOLDER } from '../storage/quarantine';
@@ -10,7 +11,7 @@ import { Ledger, Tickets } from '../tickets';
 /**
  * Reads all offline sales in a data folder, with their latest print status, whether or not they have been reported to the log. The intact
  * parts of quarantined ledgers are included. This function only reads, so the kiosk may be running.
- * @returns the sales, or an error if the current ledger is damaged or any ledger can't be read
+ * @returns the sales, or an error if the current ledger is damaged or any ledger can't be read or is beyond the bounds
  */
 export async function readOfflineSales(data: string, uid: string): Promise<Result<readonly ReserveSale[]>> {
   const emptyLog = new Tickets();
@@ -25,7 +26,11 @@ export async function readOfflineSales(data: string, uid: string): Promise<Resul
         );
       if (records[0]?.t !== 'begun' || records[0].uid !== uid) continue;
       const ledger = new Ledger(() => emptyLog, records);
-      for (const sale of ledger.unreportedSales()) sales.set(`${sale.sale} ${sale.secret}`, ledger.toImportedSale(sale));
+      for (const sale of ledger.unreportedSales()) {
+        const { error } = possibleSaleSchema.safeParse(sale);
+        if (error !== undefined) throw impossibleDataError(file, error);
+        sales.set(`${sale.sale} ${sale.secret}`, ledger.toImportedSale(sale));
+      }
     }
   } catch (error) {
     return toFailure(`the offline sales in ${data} can't be read: ${(error as Error).message}`);

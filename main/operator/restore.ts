@@ -5,7 +5,7 @@ import type { ReserveSale } from '../../shared/domain/reserves';
 import { suggestUnseenCount } from '../../shared/domain/unseen';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { markLog } from '../log/epochs';
-import type { Member, Recovery, Value } from '../log/values';
+import { type Member, type Recovery, type Value, valueSchema } from '../log/values';
 import { highWaterMarkFolder } from '../site/folders';
 import type { SavedKeyring } from '../site/keyring';
 import { generateLogTag } from '../site/logTag';
@@ -117,6 +117,8 @@ export async function writeDataFolder({
     };
     const ballot: Ballot = { round: Math.min(maxRound, RESTORED_ROUND_MAX) + 1, priority: self.priority, node: self.node, incarnation };
     const apply = (entryValue: Value) => {
+      // No engine runs here, so this stands in for its door.
+      valueSchema.parse(entryValue);
       const results = tickets.apply(tickets.applied + 1, entryValue);
       batch.push({ slot: tickets.applied, ballot, value: entryValue, results, hash: tickets.hash });
     };

@@ -5,6 +5,7 @@ import { kioskIdSchema } from '../../shared/ballot';
 import { handInSummarySchema, joinerNameSchema } from '../../shared/commands/invite';
 import { formatGroupedCode } from '../../shared/domain/codes';
 import { publicKeySchema } from '../../shared/domain/enrolment';
+import { toKnownTimeZone } from '../../shared/domain/region';
 import { portSchema, siteIdSchema, siteSchema } from '../../shared/domain/site';
 import { tryParseJson } from '../json';
 import { epochSchema } from '../log/epochs';
@@ -89,9 +90,9 @@ export const welcomeSchema = z.object({
   kiosk: kioskIdSchema,
   /**
    * The joiner's site file, with all kiosks at their current addresses. The `members` field lists only the inviter, so the joiner is not an
-   * initial member and never tries to bootstrap the site.
+   * initial member and never tries to bootstrap the site. The inviter's runtime may know more time zones, and the log has the true one.
    */
-  site: siteSchema,
+  site: z.looseObject({ timeZone: z.string().transform(toKnownTimeZone) }).pipe(siteSchema),
   keyring: savedKeyringSchema,
   backupCode: z.string().min(1).max(200),
 });

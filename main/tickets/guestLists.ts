@@ -138,13 +138,19 @@ export class GuestLists {
   }
 }
 
-/** Matches every capital letter of Unicode 15.1, and none that was added later. */
-const SETTLED_CHARACTERS =
-  /[\0-\u1c88\u1c90-\ua7ca\ua7d0\ua7d6\ua7d8\ua7f5\uff21-\uff3a\u{10400}-\u{10595}\u{10c80}-\u{10cb2}\u{118a0}-\u{118bf}\u{16e40}-\u{16e5f}\u{1e900}-\u{1e921}]+/gu;
+/** Matches no capital letter of Unicode 15.1, and every one that was added later. */
+const UNSETTLED_CHARACTER =
+  /[^\0-\u1c88\u1c90-\ua7ca\ua7d0\ua7d6\ua7d8\ua7f5\uff21-\uff3a\u{10400}-\u{10595}\u{10c80}-\u{10cb2}\u{118a0}-\u{118bf}\u{16e40}-\u{16e5f}\u{1e900}-\u{1e921}]/gu;
 
-/** Unlike the runtime's own, this gives the same at every kiosk, whichever version of Unicode it has. */
+/** Unlike the runtime's own, this leaves the newer capitals as they are, because another kiosk's runtime may not know them. */
 function toLowerCase(text: string): string {
-  return text.replace(SETTLED_CHARACTERS, (characters) => characters.toLowerCase());
+  const newCapitals = [...text.matchAll(UNSETTLED_CHARACTER)].filter(([character]) => character !== character.toLowerCase());
+  let [result, start] = ['', 0];
+  for (const { 0: capital, index } of newCapitals) {
+    result += text.slice(start, index).toLowerCase() + capital;
+    start = index + capital.length;
+  }
+  return result + text.slice(start).toLowerCase();
 }
 
 export { listEventIds };

@@ -95,5 +95,5 @@ it('names of lists differ by the letters of Unicode 15.1 alone, whichever versio
   const create = (name: string, index: number) =>
     applyOne(tickets, { ...fakeList(String(index), name), action: { kind: 'create', events: ['match'], takesPlaces: false } }).ok;
   // Unicode 16 has added the capital of the ram's horn.
-  expect(['Ärzte', 'äRZTE', '\u0264', '\ua7cb'].map(create)).toEqual([true, false, true, true]);
+  expect(['Ärzte', 'äRZTE', '\u0264', '\ua7cb', 'ΑΣﬁ', 'ασﬁ'].map(create)).toEqual([true, false, true, true, true, false]);
 });

@@ -62,8 +62,8 @@ export class Pool {
   listPlaces = 0;
   /** The number of people who are inside the venue; see `countInside`. */
   insideCount = 0;
-  /** Whether release 0.4.0 has let in a sale of this event that no kiosk can make; see `isPossibleSale`. `Sales` keeps this up to date. */
-  hasImpossibleSale = false;
+  /** The numbers in sales that no kiosk can make, but that release 0.4.0 has let in; see `isPossibleSale`. `Sales` keeps this up to date. */
+  readonly impossibleNumbers = new Set<number>();
   /** Whether a gate has ever accepted a scan for the event. */
   hasScans = false;
   /** False if a manager has closed or cancelled the event. The time never changes this. */
@@ -514,7 +514,7 @@ export class Pool {
     const isInPool = first >= 1 && first + count - 1 <= this.highestNumber;
     if (isInPool && insertRange(this.freeRanges, [first, count])) this.freeCount += count;
     else {
-      invariant(this.hasImpossibleSale, `ticket ${first} of ${this.spec.id} is returned but was not sold`);
+      invariant(this.impossibleNumbers.size > 0, `ticket ${first} of ${this.spec.id} is returned but was not sold`);
       if (count > 1) for (const number of expandRange([first, count])) this.add([number, 1]);
     }
   }

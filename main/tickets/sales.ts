@@ -183,7 +183,8 @@ export class Sales {
   private indexOfflineSale(sale: Sale): void {
     this.offlineById.set(formatSaleId(sale), sale.row);
     this.offlineByRequest.set(sale.requestId, sale.row);
-    if (!isPossibleSale({ items: toSoldItems(sale) })) for (const { pool } of sale.items) pool.hasImpossibleSale = true;
+    if (!isPossibleSale({ items: toSoldItems(sale) }))
+      for (const { pool, tickets } of sale.items) for (const number of tickets) pool.impossibleNumbers.add(number);
     const id = toTicketSaleId(formatSaleId(sale), sale.secret);
     if (id !== formatSaleId(sale)) this.renamedById.set(id, [...(this.renamedById.get(id) ?? []), sale.row]);
   }

@@ -83,6 +83,7 @@ async function report(tickets: Tickets, entries: readonly AppliedEntry[]): Promi
   for (const { shape } of exportSchema.options)
     await reports.exportCsv(exportSchema.parse({ what: shape.what.value, ...('query' in shape && { query: {} }) }), 'en');
   await reports.membershipChanges();
+  for (const shift of tickets.shifts.list(null, 10)) await reports.shiftReport(shift);
 }
 
 it('every command that the log accepts can be applied, saved, shown, reported and audited', {

@@ -10,8 +10,8 @@ export type RequestId = string;
 
 /** Who issued a command: a clerk's id, `operator` for the command-line client, or `kiosk` for an automatic command. */
 export const clerkSchema = z.string().min(1).max(CLERK_LENGTH_MAX);
-/** The clerk in a request or an import. A byte order mark alone, which counts as blank, would be read from a sale's row as no name. */
-export const newClerkSchema = clerkSchema.refine((clerk) => clerk.trim() !== '', 'is blank');
+/** The clerk in a request or an import. A byte order mark alone would be read from a sale's row as no name. */
+export const newClerkSchema = clerkSchema.refine((clerk) => clerk !== '\ufeff', 'is blank');
 
 /** The random name of a log that began with a recovery, such as k3f. The site's first log has none. */
 export const logTagSchema = z.string().regex(new RegExp(`^${LOG_TAG_PATTERN}$`));

@@ -122,6 +122,12 @@ export function isPossibleSale({ items }: { readonly items: readonly TicketNumbe
   return tickets.length <= MAX_TICKETS_PER_BUY && new Set(tickets).size === tickets.length;
 }
 
+/** An offline sale as a file may bring it into the log. */
+export const possibleSaleSchema = reserveSaleSchema.refine(
+  isPossibleSale,
+  `a sale has at most ${MAX_TICKETS_PER_BUY} tickets, and none twice`,
+);
+
 /** Reconstructs the items of the buy request from an offline sale. */
 export function toBuyItems({ items }: ReserveSale): { event: string; category: string; n: number }[] {
   return items.map(({ event, category, tickets }) => ({ event, category, n: tickets.length }));
