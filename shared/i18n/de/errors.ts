@@ -577,7 +577,7 @@ export const errors: Catalogue['errors'] = {
   data_impossible: (file, detail) =>
     `${file} enthält einen Eintrag jenseits der Grenzen eines Kiosks und ist daher unbrauchbar: eine andere Kopie der Daten verwenden; ${systemMessage(detail)}`,
   entry_failed: (slot, detail) =>
-    `der Eintrag ${slot} des Protokolls lässt sich nicht anwenden: an jedem Kiosk ein Update installieren oder den Standort aus einer Sicherung wiederherstellen; ${systemMessage(detail)}`,
+    `der Eintrag ${slot} des Protokolls lässt sich nicht anwenden: an jedem Kiosk ein Update installieren oder den Standort aus einem Datenordner oder der neuesten Sicherung wiederherstellen; ${systemMessage(detail)}`,
   time_zone_unknown: (timeZone) =>
     `dieser Kiosk kennt die Zeitzone ${timeZone} des Standorts nicht und richtet sich nach UTC: ihn aktualisieren oder eine andere Zeitzone wählen`,
   too_old: (version) => `der Standort benutzt jetzt Befehle der Version ${version}, die dieser Kiosk nicht kennt: ihn aktualisieren`,

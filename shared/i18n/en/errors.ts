@@ -567,7 +567,7 @@ export const errors = {
   data_impossible: (file: string, detail: string) =>
     `${file} has a record that breaks the limits of a kiosk, so it can't be used: use another copy of the data (${detail})`,
   entry_failed: (slot: number, detail: string) =>
-    `the entry in slot ${slot} of the log can't be applied: install an update at every kiosk, or restore the site from a backup (${detail})`,
+    `the entry in slot ${slot} of the log can't be applied: install an update at every kiosk, or restore the site from a data folder or the newest backup (${detail})`,
   time_zone_unknown: (timeZone: string) =>
     `this kiosk does not know the site's time zone ${timeZone}, and goes by UTC: update this kiosk, or choose another time zone`,
   too_old: (version: number) => `the site now uses commands of version ${version}, which this kiosk does not support: update this kiosk`,
