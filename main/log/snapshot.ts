@@ -76,8 +76,8 @@ const poolSchema = z.strictObject({
   revalidation: z.strictObject({ slot: z.int().min(1), at: z.int().min(0), round: z.int().min(1) }).optional(),
   /** The ranges of unsold ticket numbers. */
   free: rangesSchema,
-  /** The number of tickets sold in each category. */
-  taken: z.array(z.int().min(0)),
+  /** The number of tickets sold in each category. A row confuses categories beyond the 65,536th, so a count may be negative. */
+  taken: z.array(z.int()),
   /** The valid tickets that have a price, and what they were sold for. */
   paid: z.strictObject({ tickets: z.int().min(0), cents: z.int().min(0) }),
   /** The number of people who are inside the venue. */

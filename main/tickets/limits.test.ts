@@ -63,6 +63,15 @@ it('a sale of so many scattered tickets that no row can hold it changes nothing'
   expect(applyOne(tickets, { op: 'import', sale: offlineSale('9.1002', scatter(9_000)) })).toHaveProperty('sales.length', 1);
 });
 
+it('a number that hundreds of sales have is found without reading them all', () => {
+  const tickets = bootstrapSite(event('match', 10));
+  const importSale = (index: number) => applyOne(tickets, { op: 'import', sale: offlineSale(`9.${1_001 + index}`, [1]) });
+  for (let index = 0; index < 200; index += 1) importSale(index);
+  const read = vi.spyOn(tickets.sales, 'read');
+  expect(importSale(200)).toMatchObject({ notes: [{ kind: 'sold_twice', other: '9.1200' }] });
+  expect(read.mock.calls.length).toBeLessThan(20);
+});
+
 it('a hundred packages with the longest names are sold, once the update is finished', () => {
   const [id, name] = ['p'.repeat(64), '😀'.repeat(80)];
   const tickets = new Tickets();
@@ -70,7 +79,7 @@ it('a hundred packages with the longest names are sold, once the update is finis
   applyOne(tickets, { op: 'package', action: { kind: 'create', id, name, price: 100, tickets: [{ category: 'adult', n: 1 }] } });
   const order = (n: number) =>
     commandSchema.parse({ ...buy('many', '1 match'), items: [], packages: [{ package: id, event: 'match', n }] });
-  expect([50, 100].map((n) => tickets.requiresNewerVersion(order(n)))).toEqual([false, true]);
+  expect([75, 76].map((n) => tickets.requiresNewerVersion(order(n)))).toEqual([false, true]);
   tickets.apply(3, { kind: 'version', version: 2 });
   expect(tickets.requiresNewerVersion(order(100))).toBe(false);
   expect(applyOne(tickets, order(100))).toMatchObject({ ok: true, total: 10_000 });

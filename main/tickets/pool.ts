@@ -64,6 +64,9 @@ export class Pool {
   insideCount = 0;
   /** The numbers in sales that no kiosk can make, but that release 0.4.0 has let in; see `isPossibleSale`. `Sales` keeps this up to date. */
   readonly impossibleNumbers = new Set<number>();
+  /** The index of each category's id, because imports can add thousands. A category keeps its index for good. */
+  private readonly categoryIndexes = new Map<string, number>();
+  private indexedCategories = 0;
   /** Whether a gate has ever accepted a scan for the event. */
   hasScans = false;
   /** False if a manager has closed or cancelled the event. The time never changes this. */
@@ -368,8 +371,12 @@ export class Pool {
   /** Returns the index of a category, which may be removed. A category that was lost in a recovery is added back as removed. */
   ensureCategory(category: CategorySpec): number {
     const { categories } = this.spec;
-    const index = categories.findIndex(({ id }) => id === category.id);
-    if (index !== -1) return index;
+    for (; this.indexedCategories < categories.length; this.indexedCategories += 1) {
+      const { id } = categories[this.indexedCategories]!;
+      if (!this.categoryIndexes.has(id)) this.categoryIndexes.set(id, this.indexedCategories);
+    }
+    const index = this.categoryIndexes.get(category.id);
+    if (index !== undefined) return index;
     this.spec = { ...this.spec, categories: [...categories, { ...category, removed: true }] };
     return categories.length;
   }

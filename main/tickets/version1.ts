@@ -1,10 +1,12 @@
 import type { Command } from '../../shared/commands';
 import type { TicketNumbers } from '../../shared/domain/reserves';
-import { resolveOrder } from './commands/buy';
 import type { State } from './commands/handler';
 import { listReserveNumbers } from './reserves';
 import { canStore } from './resultTable';
 import { type Sale, toSoldItems } from './sales';
+
+/** So many packages fit the row of a sale, however long their names are. */
+const PACKAGES_PER_ROW_MAX = 75;
 
 /**
  * Reports whether release 0.4.0, which has command version 1, might throw as it applies a command. It needs one row to hold a sale, or
@@ -26,10 +28,8 @@ export function mayStopVersion1(state: State, command: Command): boolean {
       return command.action.kind === 'release' && !canStore(state.inventory.findHold(command.action.hold, true)?.hold ?? null);
     case 'shift':
       return command.action.kind === 'close' && !canStore(state.shifts.view(command.action.shift));
-    case 'buy': {
-      const order = command.packages && resolveOrder(state, command);
-      return order !== undefined && 'lines' in order && !canStore([order.lines.map((line) => line.categoryName), order.extras]);
-    }
+    case 'buy':
+      return (command.packages ?? []).reduce((count, { n }) => count + n, 0) > PACKAGES_PER_ROW_MAX;
     case 'import':
       return meetsImpossibleSale(command.sale.items) || mayFailOn(state.sales.findReported(command.sale)) || !canStore(command.sale);
     case 'cancel':

@@ -273,10 +273,16 @@ function markNumberSold(state: State, pool: Pool, number: number): Sale | null {
   const { sales, reserves, inventory } = state;
   if (reserves.removeSoldNumber(pool.spec.id, number) || pool.takeIfFree(number)) return null;
   const matcher = new SaleMatcher({ event: inventory.pools.indexOf(pool), ticket: number });
-  const other = sales.search(matcher, sales.count, sales.count, sales.count).sales.find((sale) => {
+  const hasNumber = (sale: Sale) => {
     const ticketIndex = findTicketIndex(sale, pool.spec.id, number);
     return !sale.returned[ticketIndex] || isUsed(state, sale, ticketIndex);
-  });
+  };
+  // Read one sale at a time, because hundreds may have this number, and the newest mostly still has it.
+  let other: Sale | undefined;
+  for (let before: number | null = sales.count; before !== null && other === undefined; ) {
+    const page = sales.search(matcher, before, 1, sales.count);
+    [other, before] = [page.sales.find(hasNumber), page.next];
+  }
   if (other === undefined) pool.heldBack -= 1;
   else pool.markSoldTwice(number);
   return other ?? null;
