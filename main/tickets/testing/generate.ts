@@ -36,8 +36,8 @@ const EXTREME_TEXTS = [
 const CHARACTERS = ['a', '0', 'Z', '€', '😀', '"', '\u0000', '\ud800', '\ufeff'];
 /** How likely a value is to be extreme. Each command has one of these chances. */
 const EXTREME_CHANCES = [0, 0, 0, 0.03, 0.03, 0.1, 0.3, 0.9];
-/** How likely a list is to be as long as it may be, or empty. */
-const LONG_LIST_CHANCES = [0, 0.05, 0.05, 0.2, 1];
+/** How likely a list is to be as long as it may be, or empty. At 1, all of a command's lists are full. */
+const LONG_LIST_CHANCES = [0, 0, 0.05, 0.05, 0.05, 0.2, 0.2, 1];
 /** The commands that build up a state, and so are drawn more often. */
 const COMMON_OPS = ['buy', 'buy', 'buy', 'import', 'import', 'admit', 'admit', 'void', 'lend', 'shift', 'list', 'hold', 'event'];
 
@@ -141,7 +141,7 @@ export class LogGenerator {
       this.extremeChance = random.pick(EXTREME_CHANCES);
       this.longListChance = random.pick(LONG_LIST_CHANCES);
       this.optionalChance = random.pick([0.02, 0.15, 0.6]);
-      this.valuesLeft = random.chance(0.05) ? VALUES_MAX.rare : VALUES_MAX.usual;
+      this.valuesLeft = random.chance(this.longListChance === 1 ? 0.3 : 0.02) ? VALUES_MAX.rare : VALUES_MAX.usual;
       const parsed = commandSchema.safeParse(this.draw(commandSchema, '', 0));
       if (parsed.success) return JSON.parse(JSON.stringify(parsed.data));
     }
@@ -229,7 +229,8 @@ export class LogGenerator {
     if (schema instanceof z.ZodArray) {
       const { minItems = 0, maxItems = UNLIMITED } = readLimits(schema);
       const isLong = isExtreme || random.chance(maxItems === UNLIMITED ? 0.03 : this.longListChance);
-      const wanted = isLong ? random.pick([0, maxItems, maxItems, maxItems, this.plausible.event!.length]) : random.int(1, 2);
+      const longLengths = this.longListChance === 1 ? [maxItems] : [0, maxItems, maxItems, this.plausible.event!.length];
+      const wanted = isLong ? random.pick(longLengths) : random.int(1, 2);
       const elements: unknown[] = [];
       while (elements.length < minItems || (elements.length < Math.min(wanted, maxItems) && this.valuesLeft > 0))
         elements.push(drawPart(schema.element, name, position * wanted + elements.length));
