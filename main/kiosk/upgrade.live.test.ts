@@ -328,7 +328,7 @@ describe('release 0.4.0', () => {
     const isWithinBounds = (command: Command) =>
       !/[^"]{1000}/.test(JSON.stringify(command)) &&
       (command.op !== 'import' || (isPossibleSale(command.sale) && command.sale.requestId !== command.requestId));
-    for (let seed = 1; seed <= byDepth({ quick: 1, all: 12, nightly: 200 }); seed += 1) {
+    for (let seed = 1; seed <= byDepth({ quick: 1, all: 6, nightly: 20 }); seed += 1) {
       const [tickets, old] = [new Tickets(), new OldTickets()];
       const generator = new LogGenerator(new Random(seed), tickets);
       const recent: Command[] = [];

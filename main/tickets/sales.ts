@@ -323,6 +323,11 @@ export class Sales {
     return { sales, next: row > this.rows.first ? row : null };
   }
 
+  /** Yields the rows that match, newest first. It decodes none, and so ignores a name in the criteria. */
+  *listMatchingRows(matcher: SaleMatcher): Generator<number> {
+    for (let row = this.rows.count - 1; row >= this.rows.first; row -= 1) if (matcher.matches(this.rows.read(row))) yield row;
+  }
+
   /**
    * Reads only the fields that reports need, which is faster than `read`. Returns null if the row is a cancelled request and not a sale.
    */

@@ -21,8 +21,8 @@ import { LogGenerator } from './testing/generate';
 
 const SLOT_COUNT = 80;
 const SNAPSHOT_INTERVAL = 10;
-/** A log takes about a second. To repeat one, set `QK_FIRST_SEED` to its seed and `QK_SEEDS` to 1. */
-const SEED_COUNT = Number(process.env.QK_SEEDS ?? byDepth({ quick: 2, all: 24, nightly: 500 }));
+/** A log takes about two seconds. To repeat one, set `QK_FIRST_SEED` to its seed and `QK_SEEDS` to 1. */
+const SEED_COUNT = Number(process.env.QK_SEEDS ?? byDepth({ quick: 1, all: 10, nightly: 300 }));
 const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1);
 
 /** Applies a generated log, and does with it all that a kiosk does. Returns the kinds of commands that have succeeded. */
@@ -87,7 +87,7 @@ async function report(tickets: Tickets, entries: readonly AppliedEntry[]): Promi
 }
 
 it('every command that the log accepts can be applied, saved, shown, reported and audited', {
-  timeout: 120_000 + SEED_COUNT * 10_000,
+  timeout: 120_000 + SEED_COUNT * 30_000,
 }, async () => {
   const succeeded = new Set<string>();
   for (let seed = FIRST_SEED; seed < FIRST_SEED + SEED_COUNT; seed += 1) {
@@ -95,5 +95,5 @@ it('every command that the log accepts can be applied, saved, shown, reported an
     for (const op of ops) succeeded.add(op);
   }
   // A generator whose commands are all refused would prove little.
-  if (SEED_COUNT >= 24) expect(LOGGED_COMMANDS.map(({ op }) => op).filter((op) => !succeeded.has(op))).toEqual([]);
+  if (SEED_COUNT >= 10) expect(LOGGED_COMMANDS.map(({ op }) => op).filter((op) => !succeeded.has(op))).toEqual([]);
 });

@@ -188,6 +188,7 @@ function recordOfflineSale(
   const fields = { ...offlineSale, offlineId: recordedId, requestId, slot, index, own };
   const lines = offlineSale.items.map((item) => ({ ...item, pool: inventory.get(item.event)!, categoryIndex: 0 }));
   if (!sales.hasRoomFor({ ...fields, items: lines })) return { sales: [], notes };
+  const readSales = new Map<number, Sale>();
   let firstIndex = 0;
   const items = offlineSale.items.map(({ event, category, ...item }) => {
     const { categoryName, price, tickets } = item;
@@ -198,7 +199,7 @@ function recordOfflineSale(
     firstIndex += tickets.length;
     pool.addSoldCount(categoryIndex, taken.length);
     for (const number of taken) {
-      const other = markNumberSold(state, pool, number);
+      const other = markNumberSold(state, pool, number, readSales);
       if (other !== null) notes.push({ kind: 'sold_twice', sale: recordedId, other: formatSaleId(other), event, number });
     }
     if (pool.spec.capacity > capacity) notes.push({ kind: 'capacity_raised', sale: recordedId, event });
@@ -267,25 +268,25 @@ function chooseRequestId(
 /**
  * Marks a ticket number from an offline sale as sold. The number is normally still in its reserve, unless that reserve was written off or
  * lost in a recovery.
+ * @param readSales the sales that were read for its other numbers, by row, because two sales may share many
  * @returns another sale that has the same number, or null
  */
-function markNumberSold(state: State, pool: Pool, number: number): Sale | null {
+function markNumberSold(state: State, pool: Pool, number: number, readSales: Map<number, Sale>): Sale | null {
   const { sales, reserves, inventory } = state;
   if (reserves.removeSoldNumber(pool.spec.id, number) || pool.takeIfFree(number)) return null;
   const matcher = new SaleMatcher({ event: inventory.pools.indexOf(pool), ticket: number });
-  const hasNumber = (sale: Sale) => {
-    const ticketIndex = findTicketIndex(sale, pool.spec.id, number);
-    return !sale.returned[ticketIndex] || isUsed(state, sale, ticketIndex);
+  const findOther = () => {
+    for (const row of sales.listMatchingRows(matcher)) {
+      const sale = readSales.get(row) ?? readSales.set(row, sales.read(row)).get(row)!;
+      const ticketIndex = findTicketIndex(sale, pool.spec.id, number);
+      if (!sale.returned[ticketIndex] || isUsed(state, sale, ticketIndex)) return sale;
+    }
+    return null;
   };
-  // Read one sale at a time, because hundreds may have this number, and the newest mostly still has it.
-  let other: Sale | undefined;
-  for (let before: number | null = sales.count; before !== null && other === undefined; ) {
-    const page = sales.search(matcher, before, 1, sales.count);
-    [other, before] = [page.sales.find(hasNumber), page.next];
-  }
-  if (other === undefined) pool.heldBack -= 1;
+  const other = findOther();
+  if (other === null) pool.heldBack -= 1;
   else pool.markSoldTwice(number);
-  return other ?? null;
+  return other;
 }
 
 /**
