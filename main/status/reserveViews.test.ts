@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { buy, event, setTime } from '../tickets/fixtures';
+import { applyOne, bootstrapSite, buy, event, offlineSale, setTime } from '../tickets/fixtures';
 import { TestBoxOffice } from '../tickets/testing/office';
 import { listMissingReserveWarnings, listReserveAlarms } from './reserveViews';
 
@@ -71,4 +71,13 @@ it('shows an alarm for a day of true time, whether it was raised before a clock 
     return listReserveAlarms(tickets, []).length;
   });
   expect(counts).toEqual([2, 2, 0]);
+});
+
+it('only the newest thousand alarms are listed', () => {
+  const tickets = bootstrapSite(event('match', 100));
+  const numbers = Array.from({ length: 100 }, (_, index) => index + 1);
+  for (let sale = 1_001; sale <= 1_012; sale += 1) applyOne(tickets, { op: 'import', sale: offlineSale(`9.${sale}`, numbers) });
+  const alarms = listReserveAlarms(tickets, []);
+  expect([tickets.reserves.alarms.length, alarms.length]).toEqual([1_100, 1_000]);
+  expect(alarms.at(-1)?.values).toContain('9.1012');
 });

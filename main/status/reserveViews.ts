@@ -7,6 +7,9 @@ import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import type { Driver } from '../driver/driver';
 import { listReserveNumbers, type Tickets } from '../tickets';
 
+/** Only so many alarms are listed, the newest. The others move up as these are resolved. A longer list would hold up the sales. */
+const LISTED_ALARMS_MAX = 1_000;
+
 /** Returns the non-empty reserves, ordered by kiosk. A reserve is `lost` if its holder has left the site or has lost its data. */
 export function listReserves(driver: Driver): readonly ReserveView[] {
   const { tickets, config } = driver.engine;
@@ -38,6 +41,7 @@ export function listReserveAlarms(tickets: Tickets, reserves: readonly ReserveVi
     ...tickets.reserves.alarms
       .filter((alarm) => isUnresolved(tickets, findSale, alarm.note, tickets.reserves.isRecent(alarm, tickets.now)))
       .sort((a, b) => getIncidentTime(a) - getIncidentTime(b))
+      .slice(-LISTED_ALARMS_MAX)
       .map(({ note }) => ('scan' in note ? withNames(note, tickets) : note))
       .map((note) => describeReconciliationNote(note, tickets.venueSettings ?? undefined)),
     ...tickets.inventory.describeOverbooking(),
