@@ -220,7 +220,10 @@ describe('the last release', () => {
 
     // Replaying each entry must give the result that the log records, whichever version was the leader at the time.
     const history = unwrap(await openSource(site.dataFolder(1)));
-    expect(await audit([history], NO_TRUST_ANCHOR)).toMatchObject([{ finding: null, problems: [] }]);
+    // These sources can do that as far as the entry that turns on the next version.
+    const [audited] = await audit([history], NO_TRUST_ANCHOR);
+    expect(audited).toMatchObject({ finding: null, problems: [expect.stringContaining('newer version')] });
+    expect(audited!.totals.slots).toBeGreaterThanOrEqual((finished as { readonly slot: number }).slot);
 
     // The kiosk that still has the old program asks to be updated, and does not disturb the others.
     await start(oldProgram, [5]);

@@ -282,7 +282,8 @@ export function endAdditionWithoutLeader(op: 'change' | 'cancel' | 'stolen'): vo
   const { member, identity } = site.kiosk(4);
   const { epochs } = leader.engine!.peers;
   const situation = { self: identity, members: [1], commitIndex: epochs.applied, round: 0, epochs };
-  const pong = listAttacks(situation).pong[0]!;
+  const attack = listAttacks(situation).pong[0]!;
+  const pong = { ...attack, shop: { ...attack.shop!, supports: leader.supports } };
   const status = { ...pong.status, promised: ZERO_BALLOT, claims: false, serves: false };
   site.onSent = (from, to, message) => {
     if (from === 1 && to === 4 && message.t === 'ping')
