@@ -1,5 +1,5 @@
 import type { KioskView, SaleView } from '../../shared/api/service';
-import type { BlindShiftReport, CashMovement, Correction, ShiftReport, ShiftView } from '../../shared/domain/shifts';
+import type { BlindShiftReport, CashMovement, Correction, ShiftReport } from '../../shared/domain/shifts';
 import { CATALOGUES } from '../../shared/i18n';
 import { formatMoney } from '../../shared/i18n/formatters';
 import {
@@ -8,6 +8,7 @@ import {
   formatLineAmount,
   formatReportTitle,
   formatUnreportedSalesWarning,
+  listCancelledCardSales,
   listCashFlow,
   listChangesSinceClosing,
   listSalesRows,
@@ -41,7 +42,7 @@ export function layOutShiftReport(
   const layOutLine = (line: ReportLine) => row(line.label, formatLineAmount(line, catalogue, money), line.isDifference && BOLD);
   const section = (blocks: readonly Block[]) => (blocks.length === 0 ? [] : [stack([rule('thin'), ...blocks])]);
 
-  const layOutFigures = (shift: ShiftView) => {
+  const layOutFigures = (shift: ShiftReport) => {
     const { expected, closed } = shift;
     const countRows =
       closed === null
@@ -62,6 +63,7 @@ export function layOutShiftReport(
       ]),
       ...section(listChangesSinceClosing(shift, catalogue).map(layOutLine)),
       ...section(sales),
+      ...section(listCancelledCardSales(shift, catalogue).map(layOutLine)),
       ...section(
         shift.clerks.length === 0 ? [] : [paragraph(texts.workedBy(shift.clerks.map((id) => findClerkName(id, context)).join(', ')))],
       ),

@@ -4,11 +4,13 @@ import type { KioskId, Slot } from '../../shared/ballot';
 import { SYSTEM_CLERK } from '../../shared/constants';
 import { toDateInput } from '../../shared/domain/day';
 import type { ShiftReport, ShiftView } from '../../shared/domain/shifts';
+import { usesCard } from '../../shared/domain/takings';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
 import type { History } from '../history/history';
 import { toClientKind } from '../history/logEntryView';
 import type { MembershipEntry } from '../paxos';
+import { toTransaction } from '../tickets';
 import { type AttendanceDeps, AttendanceTotals } from './attendanceTotals';
 import { CashMovements } from './cashMovements';
 import { buildExport, listPeriodDates } from './exports';
@@ -75,7 +77,22 @@ export class Reports {
   async shiftReport(view: ShiftView): Promise<ShiftReport> {
     const { shifts, applied } = this.deps.tickets();
     const corrections = shifts.corrections.filter(({ shift }) => shift === view.shift);
-    return { ...(await this.cashMovements.toReport(view, applied)), corrections };
+    const cancelledCardSales = this.sumCancelledCardSales(view);
+    return { ...(await this.cashMovements.toReport(view, applied)), corrections, cancelledCardSales };
+  }
+
+  private sumCancelledCardSales({ shift, openedSlot, closed }: ShiftView): ShiftReport['cancelledCardSales'] {
+    const { reversals, sales } = this.deps.tickets();
+    const sum = { sales: 0, cents: 0 };
+    for (const { sale: row, status, afterClose } of reversals.listBetween(openedSlot, closed?.slot ?? Number.POSITIVE_INFINITY)) {
+      if (status !== 'cancelled' || afterClose) continue;
+      const sale = sales.read(row);
+      // An abandoned attempt has lost its request id to the sale from the reserve that replaced it. No clerk has cancelled it.
+      if (sale.shift !== shift || !usesCard(sale.payment) || sales.findByRequest(sale.requestId)?.row !== row) continue;
+      sum.sales += 1;
+      sum.cents += toTransaction(sale, this.deps.venueSettings().currency).takings.card;
+    }
+    return sum;
   }
 
   /** Returns the cash that was counted at the end of a kiosk's last shift, or null if it has not closed any. */

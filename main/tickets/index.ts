@@ -26,6 +26,6 @@ export {
   toTicketSaleId,
 } from './sales';
 export { encodeTicketId, listArrivals, type RecordedScan, type TicketId } from './scans';
-export { toShiftView } from './shifts';
+export { toShiftView, toTransaction } from './shifts';
 export { checkSigner, findHeldBackReserve, findSignerStanding, toSignerStanding } from './signers';
 export { commandFingerprint, EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, Tickets } from './tickets';

@@ -47,6 +47,15 @@ export class Reversals {
     }
   }
 
+  /** Yields the reversals from slot `from` to slot `to`, both included, newest first. */
+  *listBetween(from: Slot, to: Slot): Iterable<Reversal> {
+    for (let row = this.rows.count - 1; row >= this.rows.first; row -= 1) {
+      const reversal = this.read(row);
+      if (reversal.slot < from) return;
+      if (reversal.slot <= to) yield reversal;
+    }
+  }
+
   get count(): number {
     return this.rows.count;
   }

@@ -5,13 +5,14 @@ import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import { findName } from '../../shared/api/orderText';
 import { isInProgress } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
-import type { BlindShiftReport, CashMovement, ShiftReport as Report, ShiftView } from '../../shared/domain/shifts';
+import type { BlindShiftReport, CashMovement, ShiftReport as Report } from '../../shared/domain/shifts';
 import {
   compareWithLastCount,
   describeCorrection,
   formatLineAmount,
   formatReportTitle,
   formatUnreportedSalesWarning,
+  listCancelledCardSales,
   listCashFlow,
   listChangesSinceClosing,
   listSalesRows,
@@ -119,7 +120,7 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
   );
 }
 
-function ShiftFigures({ shift, currency, floatRow }: { shift: ShiftView; currency: string; floatRow: ReactNode }) {
+function ShiftFigures({ shift, currency, floatRow }: { shift: Report; currency: string; floatRow: ReactNode }) {
   const formatCash = (cents: number) => formatMoney(cents, currency);
   return (
     <>
@@ -160,6 +161,7 @@ function ShiftFigures({ shift, currency, floatRow }: { shift: ShiftView; currenc
           </tbody>
         </table>
       </div>
+      <AmountList lines={listCancelledCardSales(shift, messages)} currency={currency} />
     </>
   );
 }

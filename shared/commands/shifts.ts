@@ -35,7 +35,19 @@ export const shifts = {
 } as const satisfies CommandDefinition;
 
 function formatReport(report: ShiftReport, site: SiteFormat): string[] {
-  const { shift, kiosk, clerk, float, totals, expected, closed, corrections, movements, hasAllMovements } = report;
+  const {
+    shift,
+    kiosk,
+    clerk,
+    float,
+    totals,
+    expected,
+    closed,
+    corrections,
+    movements,
+    hasAllMovements,
+    cancelledCardSales: cancelled,
+  } = report;
   const formatAmount = (cents: number) => formatMoney(cents, site);
   const formatTime = (at: number) => formatClockTime(at, site);
   const formatAuthor = (entry: CashMovement | Correction) =>
@@ -46,6 +58,7 @@ function formatReport(report: ShiftReport, site: SiteFormat): string[] {
   return [
     `shift ${shift}, ${clerk} at kiosk ${kiosk}, ${closed === null ? 'open' : `Z report ${formatZNumber(closed)}`}: ${formatAmount(expected)} expected${count}`,
     `  ${formatAmount(float)} at the start, ${formatAmount(totals.sold.cash.cents + totals.rounding)} sold in cash, ${formatAmount(totals.back.cash.cents)} refunded in cash, ${formatAmount(totals.cashIn)} paid in, ${formatAmount(totals.cashOut)} paid out`,
+    ...(cancelled?.sales ? [`  cancelled card sales: ${cancelled.sales}, ${formatAmount(cancelled.cents)}`] : []),
     ...movements.map(
       (entry) =>
         `  ${formatTime(entry.at)} paid ${entry.kind} ${formatAmount(entry.cents)} ${formatAuthor(entry)}: ${JSON.stringify(entry.reason)}`,

@@ -104,6 +104,8 @@ export interface CashMovement {
 /** An X or Z report: a shift with its corrections, pay-ins and pay-outs, oldest first. */
 export interface ShiftReport extends ShiftView {
   readonly corrections: readonly Correction[];
+  /** The card sales that were cancelled while the shift was open, and the cents that their cards were to pay. They are in no total. */
+  readonly cancelledCardSales: Pick<PaymentTotals, 'sales' | 'cents'>;
   readonly movements: readonly CashMovement[];
   /** False if `movements` is incomplete because this kiosk is still fetching the history. The totals are always complete. */
   readonly hasAllMovements: boolean;

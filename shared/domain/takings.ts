@@ -9,6 +9,11 @@ export interface Takings {
   readonly rounding: number;
 }
 
+/** Reports whether all or part of a payment goes through the card terminal. */
+export function usesCard(payment: { readonly kind: PaymentKind } | undefined): boolean {
+  return payment?.kind === 'card' || payment?.kind === 'split';
+}
+
 /** Splits a total in cents into the amounts that were taken in cash and by card. */
 export function computeTakings({ kind, given }: Pick<PaymentDetails, 'kind' | 'given'>, total: number, currency: string): Takings {
   if (kind === 'card') return { cash: 0, card: total, rounding: 0 };

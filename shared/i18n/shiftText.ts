@@ -76,6 +76,11 @@ export function listSalesRows(
   ];
 }
 
+/** Returns the line for a shift's cancelled card sales, if it has any. The terminal should have approved none of them. */
+export function listCancelledCardSales({ cancelledCardSales: { sales, cents } }: ShiftReport, { shift }: Catalogue): readonly ReportLine[] {
+  return sales === 0 ? [] : [{ label: shift.cancelledCardSales(sales), cents }];
+}
+
 /** Lists the amounts that add up to the expected cash. */
 export function listCashFlow({ float, totals }: ShiftView, { shift: texts }: Catalogue): readonly ReportLine[] {
   return [

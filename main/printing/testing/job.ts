@@ -61,6 +61,7 @@ export function makeReport(): ShiftReport {
     lastCount: null,
     clerks: ['ann'],
     corrections: [],
+    cancelledCardSales: { sales: 2, cents: 3600 },
     openedAt: at,
     openedSlot: 2,
     float: 15_000,

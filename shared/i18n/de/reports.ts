@@ -44,6 +44,7 @@ export const shift: Catalogue['shift'] = {
   expected: 'Sollbestand',
   counted: 'Istbestand',
   difference: 'Differenz',
+  cancelledCardSales: (n) => (n === 1 ? '1 abgebrochener Kartenverkauf' : `${n} abgebrochene Kartenverkäufe`),
   cancelledSince: (sales, kind) => `${sales === 1 ? '1 Verkauf' : `${sales} Verkäufe`} seither abgebrochen, ${kind}`,
   expectedWithout: 'Sollbestand ohne Abbrüche',
   differenceWithout: 'Differenz ohne Abbrüche',

@@ -43,6 +43,7 @@ export const shift = {
   expected: 'Expected in the drawer',
   counted: 'Counted',
   difference: 'Difference',
+  cancelledCardSales: (n: number) => (n === 1 ? '1 cancelled card sale' : `${n} cancelled card sales`),
   cancelledSince: (sales: number, kind: string) => `${sales === 1 ? '1 sale' : `${sales} sales`} cancelled since, ${kind}`,
   expectedWithout: 'Expected without them',
   differenceWithout: 'Difference without them',
