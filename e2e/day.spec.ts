@@ -1,7 +1,6 @@
 import { expect } from '@playwright/test';
 import { PROFILES, ReceiptPrinter } from '../main/printing/testing/receiptPrinter';
 import { suggestCashAmounts } from '../renderer/sell/tender';
-import { parseId } from '../shared/i18n/ticketText';
 import { test as base, type Cluster } from './harness/cluster';
 import { call } from './helpers/api';
 import { auditLog, readWholeLog } from './helpers/books';
@@ -12,12 +11,12 @@ import {
   dismissOutcomes,
   fillCart,
   findSale,
+  finishSale,
   formatDollars,
   type Line,
   type Order,
   orderTotal,
   type PricedEvent,
-  parseTicketNumbers,
   type ShiftReport,
   type ShownSale,
   scan,
@@ -292,7 +291,6 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
     await fillCart(page(3), order);
     await cluster.stallAtNextAction(3, [1, 2]);
     await page(3).locator('.sell-button').click();
-    await page(3).getByRole('button', { name: 'Approved: sell' }).click();
     await expect(resultPanel(page(3))).toHaveAttribute('data-state', 'checking');
     await day.crash(3);
     const messages = await openMessages(page(3));
@@ -302,11 +300,9 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
     await expect(row).toContainText('not known yet');
     for (const other of [1, 2]) cluster.signal(other, 'SIGCONT');
     await cluster.waitUntilSelling(3);
-    await expect(row).toHaveAttribute('data-state', 'done');
-    const [, id = '', tickets = ''] = /Sale ([\d-]+) · tickets? ([\d, –-]+) ·/.exec((await row.textContent()) ?? '') ?? [];
-    const sale = parseId(id);
-    day.recordSale(3, order, { sale, tickets: parseTicketNumbers(tickets), total: orderTotal(order), change: 0 });
-    await printUnfinished(page(3), messages, sale);
+    await expect(page(3).getByRole('dialog', { name: `${formatDollars(orderTotal(order))} by card` })).toBeVisible();
+    day.recordSale(3, order, await finishSale(page(3)));
+    await print(page(3));
     await messages.getByRole('button', { name: 'Close' }).click();
     await dismissOutcomes(page(3));
   });

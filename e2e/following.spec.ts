@@ -67,10 +67,8 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   const { hold } = (await soloSite.ask(1, { op: 'hold', action: { kind: 'make', n: 4, for: 'Smith', until } })) as { hold: string };
   await goToScreen(page, 'Holds');
   await page.getByRole('button', { name: 'Sell to Smith' }).click();
-  await page.getByText('Card', { exact: true }).click();
-  await page.locator('.sell-button').click();
   await soloSite.ask(1, { op: 'buy', hold, items: [{ n: 4 }] });
-  await expect(page.getByRole('dialog')).toContainText('This hold has ended');
+  await expect(page.locator('#sell-why')).toContainText('This hold has ended');
   await expect(page.locator('.sell-button')).toBeDisabled();
   await page.keyboard.press('Escape');
 

@@ -47,7 +47,7 @@ test('a new price is confirmed by the clerk, and cash is rounded', async ({ solo
   await expect(report).toContainText('Expected in the drawerCHF\u00a0140.55');
 });
 
-test('a sale is paid in parts, the card only after the terminal has approved it', async ({ soloSite }) => {
+test('a sale is paid in parts, and is shown as sold once the terminal has approved the card', async ({ soloSite }) => {
   const { app, page } = await openKioskWithShift(soloSite);
   await goToScreen(page, 'Sell');
   await page.keyboard.press('2');
@@ -87,7 +87,7 @@ test('a sale is paid in parts, the card only after the terminal has approved it'
   // The card may have been charged, so the question outlasts a locked screen.
   await call(page, 'lock');
   await enterPin(page, 'Maria', '4711');
-  await cardDialog.getByRole('button', { name: 'Approved: sell' }).click();
+  await cardDialog.getByRole('button', { name: 'Approved', exact: true }).click();
   await expect(resultPanel(page)).toContainText('CHF\u00a05.00 in cash, CHF\u00a015.00 by card');
   await page.getByRole('button', { name: 'Later' }).click();
   await goToScreen(page, 'Shift');

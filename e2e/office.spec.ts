@@ -105,7 +105,7 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await page.getByRole('button', { name: '1', exact: true }).click();
   await page.getByRole('button', { name: 'Card', exact: true }).click();
   await page.locator('.sell-button').click();
-  await page.getByRole('button', { name: 'Approved: sell' }).click();
+  await page.getByRole('button', { name: 'Approved', exact: true }).click();
   await page.getByRole('button', { name: 'Later' }).click();
 
   await goToScreen(page, 'Shift');

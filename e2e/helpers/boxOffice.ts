@@ -129,7 +129,12 @@ async function enterCash(page: Page, givenCents: number, total: number): Promise
 /** Sells the cart. The print dialog stays open. */
 export async function sellCart(page: Page): Promise<ShownSale> {
   await page.locator('.sell-button').click();
-  const approveButton = page.getByRole('button', { name: 'Approved: sell' });
+  return finishSale(page);
+}
+
+/** Waits for a sale, and approves its card if it has one. The print dialog stays open. */
+export async function finishSale(page: Page): Promise<ShownSale> {
+  const approveButton = page.getByRole('button', { name: 'Approved', exact: true });
   await expect(printDialog(page).or(approveButton)).toBeVisible();
   if (await approveButton.isVisible()) await approveButton.click();
   await expect(printDialog(page)).toBeVisible();

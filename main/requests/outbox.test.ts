@@ -1,12 +1,12 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { DELAY_THRESHOLD_MS } from '../../shared/api/actions';
 import type { RefusalReason, Response } from '../../shared/api/responses';
 import type { Command } from '../../shared/commands';
 import { tempPath } from '../../shared/testing/folder';
 import { quarantine } from '../storage/quarantine';
-import { Outbox, RETRY_MS, type Resubmit } from './outbox';
+import { findTarget, Outbox, RETRY_MS, type Resubmit } from './outbox';
 
 const BASE = { kiosk: 1, clerk: 'ann', issued: 7, at: 0 };
 const PAY_OUT: Command = { ...BASE, op: 'shift', requestId: 'a', action: { kind: 'out', cents: 5_000, reason: 'ice', shift: 1 } };
@@ -30,7 +30,11 @@ function start(...retryResponses: Response[]) {
   const actions = new Outbox(file, resubmit, () => undefined);
   actions.restore();
   const run = (command: Command, send: () => Response | Promise<Response>) =>
-    actions.run(command.requestId, command, async () => ({ command, send: async () => send(), explain: (refusal) => refusal }));
+    actions.run(command.requestId, { ...command, target: findTarget(command) }, async () => ({
+      command,
+      send: async () => send(),
+      explain: (refusal) => refusal,
+    }));
   /** Resolves once the command is sent, with a function that responds to it and returns the outcome. */
   const startInFlight = (command: Command) =>
     new Promise<(response: Response) => Promise<Response>>((onSent) => {
@@ -146,7 +150,7 @@ it.each([
   const [respondToBuy, respondToCancel] = [await startInFlight(BUY), await startInFlight(CANCEL)];
   const outcome = respondToBuy(SUCCESS);
   await vi.advanceTimersByTimeAsync(DELAY_THRESHOLD_MS);
-  expect(actions.view(allVisible).actions).toMatchObject([{ cancelling: true, response: null }]);
+  expect(actions.view(allVisible).actions).toMatchObject([{ state: 'cancelling', response: null }]);
   await respondToCancel(cancellation);
   expect(await outcome).toEqual(expected);
   await expect.poll(readSaved).toEqual([BUY]);
@@ -159,9 +163,9 @@ it('shows a cancellation only once it is on disk', async () => {
   const pendingSend = startInFlight(CANCEL);
   // Only microtasks run here, so the write can't have finished.
   while (actions.findPendingCommand('c') !== CANCEL) await Promise.resolve();
-  expect(actions.view(allVisible).actions).toMatchObject([{ cancelling: false }]);
+  expect(actions.view(allVisible).actions).toMatchObject([{ state: 'checking' }]);
   await pendingSend;
-  expect(actions.view(allVisible).actions).toMatchObject([{ cancelling: true }]);
+  expect(actions.view(allVisible).actions).toMatchObject([{ state: 'cancelling' }]);
 });
 
 it('refuses a request that throws before it is saved, and frees its id', async () => {
@@ -175,4 +179,94 @@ it('retries a saved command whose attempts throw, because it may have been sent'
   const { run, resubmit } = start(SUCCESS);
   resubmit.mockRejectedValueOnce(new Error('bug'));
   expect(await run(PAY_OUT, () => Promise.reject(new Error('bug')))).toBe(SUCCESS);
+});
+
+describe('a card sale', () => {
+  const CARD_BUY: Command = { ...BUY, payment: { kind: 'card' } };
+  const SOLD = { ok: true, op: 'buy', sale: '8.1', requestId: 'b', payment: { kind: 'card' } } as Response;
+  const TO_CASH: Command = { ...BASE, op: 'payment', requestId: 'p', sale: '8.1', payment: { kind: 'cash' } };
+  const SALE = { sale: '8.1', requestId: 'b' };
+  const findState = (outbox: Outbox) => outbox.view(allVisible).actions.find(({ command }) => command.op === 'buy')?.state;
+
+  /** How to reach each state, and whether the sale is then unpaid, whether it is open, and which answers it takes. */
+  const STATES: Record<string, [(outbox: ReturnType<typeof start>) => Promise<unknown>, boolean, boolean, string]> = {
+    checking: [({ startInFlight }) => startInFlight(CARD_BUY), true, true, 'cancel'],
+    asking: [({ run }) => run(CARD_BUY, () => SOLD), true, true, 'cancel payment approved'],
+    changing: [({ run, startInFlight }) => run(CARD_BUY, () => SOLD).then(() => startInFlight(TO_CASH)), true, true, 'cancel'],
+    cancelling: [({ run, startInFlight }) => run(CARD_BUY, () => SOLD).then(() => startInFlight(CANCEL)), true, true, ''],
+    not_cancelled: [({ run }) => run(CARD_BUY, () => SOLD).then(() => run(CANCEL, () => refusal('printed'))), true, false, ''],
+    refused: [({ run }) => run(CARD_BUY, () => refusal('sold_out')), false, false, ''],
+  };
+
+  it.each(Object.entries(STATES))('in the state %s takes only its answers', async (state, [reach, isUnpaid, isOpen, answers]) => {
+    const outbox = start();
+    const { actions } = outbox;
+    await reach(outbox);
+    vi.advanceTimersByTime(DELAY_THRESHOLD_MS);
+    expect([findState(actions), actions.isUnpaid(SALE), actions.hasOpenCardSale, actions.hasOpenAction]).toEqual([
+      state,
+      isUnpaid,
+      isOpen,
+      isOpen,
+    ]);
+    const taken = [CANCEL, TO_CASH].filter((answer) => actions.isCardAnswer(answer as never)).map(({ op }): string => op);
+    if ((await actions.acknowledge('b', allVisible).catch(() => null)) !== null) taken.push('approved');
+    expect(taken.join(' ')).toBe(answers);
+  });
+
+  it('is approved only once that is on disk, and takes no other answer from the tap on', async () => {
+    const { actions, run } = start();
+    await run(CARD_BUY, () => SOLD);
+    expect(actions.isCardAnswer({ ...TO_CASH, payment: { kind: 'split', cash: 1 } })).toBe(false);
+    rmSync(file);
+    mkdirSync(file);
+    await expect(actions.acknowledge('b', allVisible)).rejects.toThrow("can't write");
+    expect(findState(actions)).toBe('asking');
+    rmSync(file, { recursive: true });
+    const approval = actions.acknowledge('b', allVisible);
+    expect([actions.isCardAnswer(CANCEL), actions.isUnpaid(SALE)]).toEqual([false, true]);
+    expect(await approval).toBe(SOLD);
+    expect([readSaved(), actions.isUnpaid(SALE)]).toEqual([[], false]);
+  });
+
+  it('is not approved while a cancellation is still being checked at this kiosk', async () => {
+    const { actions, run } = start();
+    await run(CARD_BUY, () => SOLD);
+    void actions.run('c', CANCEL, () => new Promise(() => {}));
+    await expect(actions.acknowledge('b', allVisible)).rejects.toThrow('another answer');
+  });
+
+  it.each([CANCEL, TO_CASH])('is forgotten no later than its $op', async (answer) => {
+    const { actions, run } = start();
+    await run(CARD_BUY, () => SOLD);
+    await run(answer, () => SUCCESS);
+    expect(findState(actions)).toBeUndefined();
+    await expect.poll(readSaved).toEqual(answer === CANCEL ? [] : [answer]);
+  });
+
+  it('is asked about again if the change to cash is refused', async () => {
+    const { actions, run } = start();
+    await run(CARD_BUY, () => SOLD);
+    await run(TO_CASH, () => refusal('no_majority'));
+    expect([findState(actions), actions.isCardAnswer(TO_CASH)]).toEqual(['asking', true]);
+  });
+
+  it('keeps a refused cancellation across a restart, until the clerk has seen it', async () => {
+    await STATES.not_cancelled![0](start());
+    const { actions } = start(refusal('printed'), SOLD);
+    await expect
+      .poll(() => actions.view(allVisible).actions)
+      .toMatchObject([{ state: 'not_cancelled', cancelRefusal: { reason: 'printed' } }]);
+    await actions.acknowledge('c', allVisible);
+    expect(findState(actions)).toBe('not_cancelled');
+    await actions.acknowledge('b', allVisible);
+    await expect.poll(readSaved).toEqual([]);
+  });
+
+  it('ends when its cancellation goes through after a restart', async () => {
+    await STATES.cancelling![0](start());
+    const { actions } = start(SUCCESS, refusal('cancelled'));
+    await expect.poll(readSaved).toEqual([]);
+    expect(findState(actions)).toBeUndefined();
+  });
 });

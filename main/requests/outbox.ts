@@ -5,16 +5,29 @@ import { EventEmitter } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { ZodError } from 'zod';
-import { type ActionsView, DELAY_THRESHOLD_MS } from '../../shared/api/actions';
+import {
+  ACTION_STATES,
+  type ActionState,
+  type ActionsView,
+  type ActionView,
+  acceptsAnswer,
+  DELAY_THRESHOLD_MS,
+} from '../../shared/api/actions';
 import { toCommandView } from '../../shared/api/log';
+import type { MutatingRequest } from '../../shared/api/requests';
 import { isFinal, type ProgressListener, type ProgressResponse, type Refusal, type Response } from '../../shared/api/responses';
+import type { SaleRef } from '../../shared/api/service';
 import { type Command, commandSchema, findLoggedDefinition } from '../../shared/commands';
+import type { BuyResponse } from '../../shared/commands/buy';
+import type { CancelRequest } from '../../shared/commands/cancel';
 import type { ChangeCommand } from '../../shared/commands/change';
 import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../shared/commands/fields';
+import type { PaymentRequest } from '../../shared/commands/payment';
 import type { CommandResult } from '../../shared/commands/results';
 import { OPERATOR, usesDrawer } from '../../shared/domain/clerks';
 import type { RequestId } from '../../shared/domain/ids';
-import { describeError, type LocalizedMessage, localized, messageFields, toMessageFields } from '../../shared/i18n/messages';
+import { usesCard } from '../../shared/domain/takings';
+import { appError, describeError, type LocalizedMessage, localized, messageFields, toMessageFields } from '../../shared/i18n/messages';
 import { checkAtDoor, NO_MAJORITY_MS, type Outcome } from '../engine';
 import { hasUnknownParts } from '../storage/errors';
 import { writeDurably } from '../storage/files';
@@ -42,9 +55,18 @@ type Prepare = () => Promise<Submission | Response>;
 /** Submits a saved command again. `restored` means that an earlier process saved it. */
 export type Resubmit = (command: Command, restored: boolean, onProgress: ProgressListener) => Promise<Response>;
 
-interface Action {
+/** What the outbox knows of a request before it has a command. */
+interface Intent {
   readonly clerk: string;
   readonly op: string;
+  /** For a `cancel`, the id of the request; for a `payment`, the id of the sale. See `findTarget`. */
+  readonly target?: string | undefined;
+  /** Set if a card sale must not ask for the card, because it comes from the console or has been answered before. */
+  readonly isPaid?: boolean;
+}
+
+interface Action extends Intent {
+  readonly id: RequestId;
   /** The command to submit. It is null until the request has been validated and turned into a command. */
   command: Command | null;
   /** Whether the command must be kept on disk, because it has taken effect or still may. */
@@ -53,6 +75,8 @@ interface Action {
   isUnsaved?: boolean;
   /** Whether the action is listed in the view, because it is slow, has reported progress or was restored from disk. */
   isListed: boolean;
+  /** True while the approval of a card sale is being saved. */
+  isApproved?: boolean;
   progress: ProgressResponse | null;
   response: Response | null;
   readonly outcome: Promise<Response>;
@@ -62,6 +86,8 @@ interface Action {
  * The outbox for every change that a clerk makes in the window. A command is saved before it is sent, is retried with the same request
  * id until its outcome is final, and is kept until the clerk has seen that outcome. So each action takes effect at most once and the
  * clerk learns how it ended, whether the network stalls, the page reloads or the kiosk restarts.
+ *
+ * A card sale stays here until it is paid or cancelled, and that is all the record there is of the question; see `ACTION_STATES`.
  */
 export class Outbox extends EventEmitter<{ change: [] }> {
   /** A warning for the clerk. It is set if the actions that were saved before the last restart could not be restored. */
@@ -82,15 +108,44 @@ export class Outbox extends EventEmitter<{ change: [] }> {
 
   /** Resumes the actions saved by an earlier process. Call it once, before `run`. */
   restore(): void {
-    for (const command of this.read())
-      Object.assign(this.add(command.requestId, command, null), { command, mustPersist: true, isListed: true });
+    for (const command of this.read()) {
+      const action = this.add(command.requestId, { clerk: command.clerk, op: command.op, target: findTarget(command) }, null);
+      Object.assign(action, { command, mustPersist: true, isListed: true });
+    }
   }
 
   /** Runs a request and resolves with its final response, however long that takes. A repeated id gets the first request's response. */
-  async run(id: RequestId, request: Pick<Action, 'clerk' | 'op'>, prepare: Prepare): Promise<Response> {
-    const action = this.byId.get(id) ?? this.add(id, request, prepare);
-    if (action.clerk === request.clerk && action.op === request.op) return action.outcome;
-    return refusalFactory(request.op, id)('id_reused', messageFields('id_reused', id));
+  async run(id: RequestId, intent: Intent, prepare: Prepare): Promise<Response> {
+    const action = this.byId.get(id) ?? this.add(id, intent, prepare);
+    if (action.clerk === intent.clerk && action.op === intent.op) return action.outcome;
+    return refusalFactory(intent.op, id)('id_reused', messageFields('id_reused', id));
+  }
+
+  /** Reports whether a request is *Cancel the sale* or *Cash instead*, for a card sale that accepts that answer. Ask before `run`. */
+  isCardAnswer(request: CancelRequest | PaymentRequest): boolean {
+    const sale = this.findCardSale(findTarget(request));
+    if (sale === undefined || sale.isApproved || !acceptsAnswer(this.findState(sale), request.op)) return false;
+    return request.op === 'cancel' || (request.payment.kind === 'cash' && !this.isBeingAnswered(sale));
+  }
+
+  /** Reports whether a sale is a card sale of this kiosk that has not been paid. */
+  isUnpaid({ sale, requestId }: Pick<SaleRef, 'sale' | 'requestId'>): boolean {
+    const action = this.findCardSale(requestId) ?? this.findCardSale(sale);
+    return action !== undefined && ACTION_STATES[this.findState(action)].isUnpaid;
+  }
+
+  /** Reports whether a request is a card sale that waits for its payment. It is false for one that is made in the console. */
+  isCardSale(id: RequestId): boolean {
+    return this.findCardSale(id) !== undefined;
+  }
+
+  /** Whether any action waits for the log's or the clerk's answer. */
+  get hasOpenAction(): boolean {
+    return [...this.byId.values()].some((action) => this.isOpen(action));
+  }
+
+  get hasOpenCardSale(): boolean {
+    return [...this.byId.values()].some((action) => isCardSale(action) && this.isOpen(action));
   }
 
   /** Returns the command of an action whose outcome is still unknown, or null. */
@@ -99,35 +154,111 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     return action?.response === null ? action.command : null;
   }
 
-  /** Forgets an action once a clerk has seen its outcome. `isVisible` reports which actions that clerk may see. */
-  acknowledge(id: RequestId, isVisible: (clerk: string, op: string) => boolean): void {
+  /**
+   * Forgets an action once a clerk has seen its outcome. For a card sale that is being asked about, this is *Approved*: it resolves with the
+   * sale once no restart can ask again. Otherwise it resolves with null. `isVisible` reports which actions that clerk may see.
+   * @throws AppError if the card sale has got another answer first, or the approval can't be saved
+   */
+  async acknowledge(id: RequestId, isVisible: (clerk: string, op: string) => boolean): Promise<BuyResponse | null> {
     const action = this.byId.get(id);
-    if (action !== undefined && action.response !== null && isVisible(action.clerk, action.op)) this.forget(id, action);
+    // A refused cancellation is forgotten together with its sale.
+    if (action === undefined || action.response === null || action.op === 'cancel' || !isVisible(action.clerk, action.op)) return null;
+    if (!this.isOpen(action)) {
+      this.forget(action);
+      return null;
+    }
+    if (!isCardSale(action)) return null;
+    if (action.isApproved || !acceptsAnswer(this.findState(action), 'approved') || this.isBeingAnswered(action))
+      throw appError('card_answered');
+    Object.assign(action, { isApproved: true, mustPersist: false });
+    const errorCode = await this.write();
+    if (errorCode !== null) {
+      Object.assign(action, { isApproved: false, mustPersist: true });
+      throw appError('action_unsaved', errorCode);
+    }
+    this.forget(action);
+    return action.response as BuyResponse;
   }
 
   view(isVisible: (clerk: string, op: string) => boolean): ActionsView {
-    const actions = [...this.byId].flatMap(([id, { command, clerk, isListed, response, progress }]) => {
-      // A cancellation is not listed itself. It shows as `cancelling` on the action that it cancels.
+    const actions = [...this.byId.values()].flatMap((action): ActionView[] => {
+      const { command, clerk, isListed, response, progress } = action;
+      // A cancellation is not listed itself. It shows in the state of the action that it cancels.
       if (command === null || command.op === 'cancel' || !isListed || !isVisible(clerk, command.op)) return [];
-      const cancellation = this.findCancellation(id);
-      return [{ command: toCommandView(command), response, progress, cancelling: cancellation !== undefined && !cancellation.isUnsaved }];
+      const cancellation = this.findCancellation(action.id)?.response;
+      return [
+        {
+          command: toCommandView(command),
+          state: this.findState(action),
+          response,
+          progress,
+          ...(command.op === 'buy' && {
+            quote: { kind: command.payment?.kind ?? 'cash', total: command.expects ?? null, hasHold: command.hold !== undefined },
+          }),
+          ...(cancellation?.ok === false && { cancelRefusal: cancellation }),
+        },
+      ];
     });
     return { version: this.version, actions };
   }
 
+  private findState(action: Action): ActionState {
+    const { response } = action;
+    const answers = this.listAnswers(action).filter(({ command, isUnsaved }) => command !== null && !isUnsaved);
+    const cancellation = answers.find(({ op }) => op === 'cancel');
+    if (response === null) return cancellation === undefined ? 'checking' : 'cancelling';
+    if (!response.ok) return 'refused';
+    if (!isCardSale(action) || response.op !== 'buy') return 'done';
+    if (cancellation !== undefined) return cancellation.response?.ok === false ? 'not_cancelled' : 'cancelling';
+    if (answers.some((answer) => answer.response?.ok !== false)) return 'changing';
+    // A manager at another kiosk may have changed the payment.
+    return usesCard(response.payment) ? 'asking' : 'done';
+  }
+
+  private isOpen(action: Action): boolean {
+    return action.command !== null && ACTION_STATES[this.findState(action)].isOpen;
+  }
+
+  /** Returns the card sale with this request id or sale id. */
+  private findCardSale(id: string | undefined): Action | undefined {
+    return [...this.byId.values()].find((action) => isCardSale(action) && isTarget(action, id));
+  }
+
+  /** Returns the cancellations and changes of payment that concern an action, including those that are still being checked here. */
+  private listAnswers(action: Action): readonly Action[] {
+    return [...this.byId.values()].filter(({ target }) => isTarget(action, target));
+  }
+
+  private isBeingAnswered(action: Action): boolean {
+    return this.listAnswers(action).some(({ response }) => response === null);
+  }
+
   /** Registers an action and starts it. `prepare` is null for an action restored from disk. */
-  private add(id: RequestId, { clerk, op }: Pick<Action, 'clerk' | 'op'>, prepare: Prepare | null): Action {
+  private add(id: RequestId, intent: Intent, prepare: Prepare | null): Action {
     const outcome = Promise.resolve().then(async () => {
       const onProgress = (progress: ProgressResponse) => this.update(action, { progress, isListed: true });
       const firstResponse = prepare === null ? null : await this.tryOnce(id, action, () => this.start(action, prepare, onProgress));
-      const response = await this.retryUntilFinal(action, firstResponse, onProgress);
-      if (action.command === null || op === 'cancel') this.forget(id, action);
-      else this.update(action, { response });
-      return response;
+      action.response = await this.retryUntilFinal(action, firstResponse, onProgress);
+      this.finish(action);
+      return action.response;
     });
-    const action: Action = { clerk, op, command: null, mustPersist: false, isListed: false, progress: null, response: null, outcome };
+    const action: Action = { ...intent, id, command: null, mustPersist: false, isListed: false, progress: null, response: null, outcome };
     this.byId.set(id, action);
     return action;
+  }
+
+  /**
+   * Keeps or forgets an action that has its final response. The answer to a card sale is never forgotten before the sale: after a restart
+   * without a network, this kiosk's log may lack the answer, and the question would return.
+   */
+  private finish(action: Action): void {
+    const sale = isCardSale(action) ? action : this.findCardSale(action.target);
+    if (action.command === null || (action.op === 'cancel' && (sale === undefined || !action.mustPersist))) this.forget(action);
+    else if (action.isListed) this.notify();
+    if (sale === undefined || sale.response === null) return;
+    const answer = this.findCancellation(sale.id) ?? this.listAnswers(sale).find(({ response }) => response?.ok);
+    if (answer?.response?.ok) this.forget(sale);
+    else if (sale.response.ok) this.update(sale, { isListed: true });
   }
 
   /** Makes the first attempt at an action. Its command is sent only once it is durable. */
@@ -142,24 +273,24 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     const errorCode = await this.write();
     if (errorCode !== null) action.mustPersist = false;
     else action.isUnsaved = false;
-    if (command.op === 'cancel') this.notify();
+    if (action.target !== undefined) this.notify();
     return errorCode === null ? send(onProgress) : explain(refuse('faulty', messageFields('action_unsaved', errorCode)));
   }
 
   /** Retries until the response is final, and returns it. `firstResponse` is null for an action restored from disk. */
   private async retryUntilFinal(action: Action, firstResponse: Response | null, onProgress: ProgressListener): Promise<Response> {
     if (firstResponse !== null && !action.mustPersist) return firstResponse;
-    if (firstResponse?.ok === false && firstResponse.reason !== 'timeout' && !isFinal(firstResponse)) {
+    if (firstResponse?.ok === false && firstResponse.reason !== 'timeout' && !isFinal(firstResponse) && action.op !== 'cancel') {
       // The command never left this kiosk. Remove it from disk before reporting the refusal, or a restart could still send it.
       action.mustPersist = false;
       if ((await this.write()) === null) return firstResponse;
       action.mustPersist = true;
     }
     const command = action.command!;
-    for (let response = firstResponse; ; ) {
+    for (let response = firstResponse, isCancelled = false; ; ) {
       const cancellation = this.findCancellation(command.requestId);
       // A successful cancellation undoes the sale, even if the last attempt succeeded. Discard that attempt's response and resubmit.
-      if (cancellation !== undefined && (await cancellation.outcome).ok) response = null;
+      if (!isCancelled && cancellation !== undefined && (await cancellation.outcome).ok) [response, isCancelled] = [null, true];
       if (response !== null && isFinal(response)) return response;
       const pause = new Promise((resolve) => setTimeout(resolve, RETRY_MS).unref());
       response = await this.tryOnce(command.requestId, action, () => this.resubmit(command, firstResponse === null, onProgress));
@@ -204,8 +335,10 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     if (action.isListed) this.notify();
   }
 
-  private forget(id: RequestId, action: Action): void {
-    this.byId.delete(id);
+  /** Forgets an action, together with its cancellation if that has ended. */
+  private forget(action: Action): void {
+    const cancellations = this.listAnswers(action).filter(({ op, response }) => op === 'cancel' && response !== null);
+    for (const { id } of [action, ...cancellations]) this.byId.delete(id);
     if (action.mustPersist) void this.write();
     if (action.isListed || action.op === 'cancel') this.notify();
   }
@@ -244,6 +377,19 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     this.lastWrite = this.nextWrite;
     return this.nextWrite;
   }
+}
+
+/** Returns what a request or command answers: the id of the request that it cancels, or of the sale whose payment it changes. */
+export function findTarget(request: MutatingRequest | Command): string | undefined {
+  return request.op === 'cancel' ? request.target : request.op === 'payment' ? request.sale : undefined;
+}
+
+function isTarget({ id, response }: Action, target: string | undefined): boolean {
+  return target === id || (response?.ok === true && response.op === 'buy' && target === response.sale);
+}
+
+function isCardSale({ command, isPaid }: Action): boolean {
+  return command?.op === 'buy' && usesCard(command.payment) && !isPaid;
 }
 
 /** Submits the commands of this kiosk's clients to the engine, and turns their outcomes into responses. */

@@ -19,7 +19,8 @@ import type { TraceResponse } from '../../shared/commands/trace';
 import type { VoidRequest } from '../../shared/commands/void';
 import { OPERATOR } from '../../shared/domain/clerks';
 import { findNextTimeOfDay } from '../../shared/domain/day';
-import { toBuyItems } from '../../shared/domain/reserves';
+import { type ReserveSale, toBuyItems } from '../../shared/domain/reserves';
+import { usesCard } from '../../shared/domain/takings';
 import type { SiteFormat } from '../../shared/i18n/formatters';
 import { describeError, messageFields, toMessageFields } from '../../shared/i18n/messages';
 import { isMember, isOnline } from '../../shared/readiness/members';
@@ -52,7 +53,7 @@ import { handleStatus } from './handlers/status';
 import { handleTrace } from './handlers/trace';
 import { buildUpdate } from './handlers/update';
 import { OldLedgers } from './oldLedgers';
-import { Outbox, resultToResponse, type Submission, Submitter } from './outbox';
+import { findTarget, Outbox, resultToResponse, type Submission, Submitter } from './outbox';
 import type { PinGuard } from './pinGuard';
 import { PinReset } from './pinReset';
 import { hashPin } from './pins';
@@ -134,23 +135,38 @@ export class Requests implements KioskService {
       return 'ok' in submission ? submission : submission.send();
     }
     const { op, id = this.submitter.newRequestId() } = request;
+    const isRepeat = this.hasResult(id);
+    const isCardAnswer = (request.op === 'cancel' || request.op === 'payment') && this.outbox.isCardAnswer(request);
+    const intent = { op, clerk, target: findTarget(request), isPaid: isRepeat || (actor.kind === 'clerk' && actor.isConsole === true) };
     // Only the first call with this id may open the drawer. The outbox skips the callback for an id that it already has.
     let drawerDeadline = 0;
-    const response = await this.outbox.run(id, { op, clerk }, () => {
-      if (!this.hasResult(id)) drawerDeadline = performance.now() + DRAWER_DEADLINE_MS;
-      return this.prepare({ ...request, id }, actor, onProgress);
+    const response = await this.outbox.run(id, intent, () => {
+      if (!isRepeat) drawerDeadline = performance.now() + DRAWER_DEADLINE_MS;
+      return this.prepare({ ...request, id }, actor, onProgress, isCardAnswer);
     });
-    const isOwnSale = (sale: string) => this.sale(sale)?.kiosk === this.deps.self.id;
-    if (
-      performance.now() < drawerDeadline &&
-      this.session.clerk?.id === clerk &&
-      needsCashDrawer(request, response, this.format.currency, isOwnSale)
-    )
-      this.openDrawer();
+    if (performance.now() < drawerDeadline && this.session.clerk?.id === clerk && !this.outbox.isCardSale(id))
+      this.openDrawerIfNeeded(request, response);
     if (clerk === OPERATOR) this.session.onResponse(response);
     // Delay the view update after a sale. The page renders the sale from the response, and building a new view now would slow that down.
     this.deps.feed.scheduleUrgentUpdate(response.ok && op === 'buy' ? FOLLOW_UP_VIEW_MS : 0);
     return response;
+  }
+
+  /** Records that a clerk has seen an outcome, or has approved a card payment; see `Outbox.acknowledge`. */
+  async acknowledge(id: string, isVisible: (clerk: string, op: string) => boolean): Promise<void> {
+    const paidSale = await this.outbox.acknowledge(id, isVisible);
+    if (paidSale !== null) this.openDrawerIfNeeded(null, paidSale);
+  }
+
+  private openDrawerIfNeeded(request: Request | null, response: Response): void {
+    const isOwnSale = (sale: string) => this.sale(sale)?.kiosk === this.deps.self.id;
+    if (needsCashDrawer(request, response, this.format.currency, isOwnSale)) this.openDrawer();
+  }
+
+  /** Reports whether a sale is a card sale of this kiosk that has not been paid. Nothing of it may be printed here. */
+  isUnpaid(id: string): boolean {
+    const sale = this.sale(id);
+    return sale !== null && this.outbox.isUnpaid(sale);
   }
 
   private hasResult(id: string): boolean {
@@ -158,9 +174,13 @@ export class Requests implements KioskService {
     return engine.wasServedOffline(id) || (engine.tickets.findSaleByRequest(id) ?? engine.tickets.findStoredResult(id)) !== null;
   }
 
-  /** Checks a request and turns it into a command. A request that needs none, or is refused here, gets its response instead. */
-  private async prepare(input: Request, actor: Actor, onProgress?: ProgressListener): Promise<Submission | Response> {
-    const authorization = actor.kind === 'operator' ? { request: input } : await this.session.authorize(input, actor.approval);
+  /**
+   * Checks a request and turns it into a command. A request that needs none, or is refused here, gets its response instead.
+   * @param isCardAnswer see `Outbox.isCardAnswer`
+   */
+  private async prepare(input: Request, actor: Actor, onProgress?: ProgressListener, isCardAnswer = false): Promise<Submission | Response> {
+    const authorization =
+      actor.kind === 'operator' ? { request: input } : await this.session.authorize(input, actor.approval, isCardAnswer);
     if ('ok' in authorization) return authorization;
     const { request, approver } = authorization;
     const startedAt = performance.now();
@@ -174,6 +194,8 @@ export class Requests implements KioskService {
     const command = await this.buildCommand(request, this.submitter.buildBaseFields(request, approver));
     if ('ok' in command) return measure(command);
     const explain = (refusal: Refusal) => this.explain(command, refusal);
+    // The customer has left without paying, so the cancellation is saved even if this kiosk can't send it now.
+    if (isCardAnswer && command.op === 'cancel') return { command, send: () => this.resubmit(command, false, () => {}), explain };
     const refusal = await this.submitter.check(command);
     if (refusal !== null) return measure(explain(refusal));
     const send = (onOutboxProgress?: ProgressListener) =>
@@ -298,6 +320,8 @@ export class Requests implements KioskService {
   /** Turns a request into its command. `base` has the fields that all commands share. `reprint` and `import` have no single command. */
   private async buildCommand(request: MutatingRequest, base: CommandBase): Promise<Command | Response> {
     const { deps, submitter } = this;
+    if ((request.op === 'print' || request.op === 'reprint' || request.op === 'replace') && this.isUnpaid(request.sale))
+      return refusalFactory(request.op, base.requestId)('not_allowed', messageFields('card_unpaid', request.sale));
     switch (request.op) {
       case 'buy':
         return this.buy(request, base);
@@ -369,6 +393,10 @@ export class Requests implements KioskService {
     if (command.op === 'admit') return addRefusalDetails(excuseWhileLoading(refusal, this.deps), command, this.deps);
     // A cancellation is journaled at once, and takes effect when it is committed.
     if (command.op === 'cancel' && reason === 'timeout') return { ...refusal, ...messageFields('cancelling', command.target) };
+    // The log's message says to open a new shift, which helps only with what could go into that one.
+    const isCorrection = command.op === 'payment' || (command.op === 'shift' && ['float', 'close'].includes(command.action.kind));
+    if (isCorrection && refusal.said?.code === 'shift_closed')
+      return { ...refusal, ...toMessageFields({ ...refusal.said, code: 'shift_final' }) };
     // Say why the offline reserve couldn't make the sale. Keep the reason, because the outbox would treat the reserve's reason as final.
     if (command.op === 'buy' && reason === 'no_majority')
       return { ...refusal, ...this.deps.engine.escrow.offlineHandler.findRefusal(command), reason };
@@ -396,12 +424,22 @@ export class Requests implements KioskService {
     if (command.op === 'change') return this.membership.resubmit(command, onProgress);
     const { engine, driver } = this.deps;
     const { op, requestId } = command;
+    // The card may have been charged before the restart, so the question must return without a network.
+    if (op === 'buy' && restored && usesCard(command.payment)) {
+      const result = engine.escrow.ledger.findKnownResult(command) ?? engine.tickets.findKnownResult(command);
+      if (result?.ok) return resultToResponse(op, requestId, result);
+    }
     const refusal = await this.submitter.check(command);
     if (refusal !== null) return refusal;
     // A sale may have been committed before the restart. Catch up first, or it could be made a second time from the offline reserve.
     if (op === 'buy' && restored && !engine.wasServedOffline(requestId) && !(await driver.confirm()))
       return refusalFactory(op, requestId)('timeout', messageFields('unknown_yet', requestId));
-    return this.send(command, null, onProgress);
+    const response = await this.send(command, null, onProgress);
+    // The cancellation of a sale from the reserve waits for that sale's report. Before, it would hit the abandoned first attempt.
+    const offlineSale = op === 'cancel' ? engine.escrow.ledger.findByRequest(command.target) : undefined;
+    const isTarget = (sale: ReserveSale) => (engine.tickets.sales.findReported(sale) ?? sale).requestId === sale.requestId;
+    const mustWait = !response.ok && response.said?.code === 'sold_alone' && isTarget(offlineSale!);
+    return mustWait ? refusalFactory(op, requestId)('timeout', messageFields('unknown_yet', requestId)) : response;
   }
 
   private async buy(request: BuyRequest, base: CommandBase): Promise<BuyCommand | Refusal> {
@@ -542,8 +580,12 @@ export class Requests implements KioskService {
   /** Opens, closes or updates a shift. If the request names no shift, it applies to this kiosk's open shift. */
   private changeShift({ action }: ShiftRequest, base: CommandBase): Command | Refusal {
     if (action.kind === 'open') return { op: 'shift', ...base, action };
-    const shift = action.shift ?? this.deps.engine.tickets.shifts.findOpen(this.deps.self.id)?.shift;
-    if (shift === undefined) return refusalFactory('shift', base.requestId)('no_shift', messageFields('no_open_shift'));
+    const refuse = refusalFactory('shift', base.requestId);
+    const ownShift = this.deps.engine.tickets.shifts.findOpen(this.deps.self.id)?.shift;
+    const shift = action.shift ?? ownShift;
+    if (shift === undefined) return refuse('no_shift', messageFields('no_open_shift'));
+    if (action.kind === 'close' && shift === ownShift && this.outbox.hasOpenCardSale)
+      return refuse('not_allowed', messageFields('card_open'));
     return { op: 'shift', ...base, action: { ...action, shift } };
   }
 }

@@ -112,12 +112,15 @@ export class ClerkSession {
     this.deps.feed.scheduleUrgentUpdate();
   }
 
-  /** Authorizes a request if the clerk has the required permission or a manager has approved it. Otherwise it returns a refusal. */
-  async authorize(request: Request, approval: Approval | null): Promise<AuthorizedRequest | Refusal> {
+  /**
+   * Authorizes a request if the clerk has the required permission or a manager has approved it. Otherwise it returns a refusal.
+   * @param isCardAnswer whether the request answers the question of a card sale, which any seller may do
+   */
+  async authorize(request: Request, approval: Approval | null, isCardAnswer = false): Promise<AuthorizedRequest | Refusal> {
     const { state, clerk } = this.view();
     const { op } = request;
     if (state === 'set_up') {
-      if (await this.isAllowedWithoutClerks(request)) return { request: withClerk(request, OPERATOR) };
+      if (isCardAnswer || (await this.isAllowedWithoutClerks(request))) return { request: withClerk(request, OPERATOR) };
       // Either the site has turned out to have clerks, or this kiosk can't tell yet because it is new or has been offline.
       return refusal(request, 'signed_out', messageFields(this.clerks.length === 0 ? 'clerks_unknown' : 'signed_out'));
     }
@@ -126,6 +129,7 @@ export class ClerkSession {
     if (clerk === null) return refusal(request, 'signed_out', messageFields('signed_out'));
     if (state === 'locked') return refusal(request, 'signed_out', messageFields('locked'));
     const clerkRequest = withClerk(request, clerk.id);
+    if (isCardAnswer && clerk.permissions.includes('sell')) return { request: clerkRequest };
     const permission = this.isProbingDrawer(request, clerk) ? 'reports' : this.findRequiredPermission(request, clerk.id);
     if (permission === 'operator')
       return refusal(request, 'not_allowed', op === 'cancel' ? messageFields('not_open') : messageFields('operator_only'));

@@ -64,7 +64,7 @@ async function createKiosk(drives: readonly Drive[] = []) {
     });
   };
   const session = createSession(state.tickets);
-  const outbox = { view: () => ({ actions: [{ response: apply(payOut(100)) }] }), acknowledge() {} };
+  const outbox = { view: () => ({ actions: [{ response: apply(payOut(100)) }] }) };
   const log = vi.fn();
   const backups = {
     listDrives: async () => drives,
@@ -76,7 +76,7 @@ async function createKiosk(drives: readonly Drive[] = []) {
     mode: 'counter',
     exportFolder: tempPath('exports'),
     getPrintDeps: () => ({ language: 'en' }),
-    kiosk: { service: { handle, format: VENUE_SETTINGS }, session, reports, outbox, backups },
+    kiosk: { service: { handle, acknowledge() {}, format: VENUE_SETTINGS }, session, reports, outbox, backups },
   } as unknown as RouteDeps);
   await session.signIn('ann', MIA.pin);
   const execute = (request: object) => routes.execute.handle(request as never);
@@ -184,7 +184,7 @@ describe('a clerk without the permission for reports', () => {
       await routes.console.handle({ line: 'shift out 1 --reason safe', approval: null }),
       await routes.console.handle({ line: 'shifts', approval: null }),
       routes.actions.handle(),
-      routes.acknowledge.handle('r1'),
+      await routes.acknowledge.handle('r1'),
       await routes.shiftReport.handle(0),
       await routes.shiftReport.handle(1),
     ];

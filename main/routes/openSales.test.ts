@@ -17,7 +17,9 @@ function openKiosk() {
   const jobs: object[] = [];
   const sale = (id: string) => ({ sale: id, requestId: id, kiosk: id === 'other' ? 2 : 1, status: 'live', items: ITEMS });
   const subscribe = vi.fn();
-  const kiosk = { service: { view: () => view, sale, subscribe }, unprintedSales: { list: () => ['own', 'other'].map(sale) } };
+  const unpaid = new Set<string>();
+  const outbox = { on() {}, isUnpaid: (ref: { sale: string }) => unpaid.has(ref.sale) };
+  const kiosk = { outbox, service: { view: () => view, sale, subscribe }, unprintedSales: { list: () => ['own', 'other'].map(sale) } };
   const openSales = new OpenSales(
     kiosk as never,
     { view: () => ({ jobs }), forSale: (id: string) => (id === 'own' ? jobs : []), subscribe } as never,
@@ -28,13 +30,21 @@ function openKiosk() {
     vi.advanceTimersByTime(ms);
     return [...openSales.view().unprinted, ...openSales.view().remoteSales].map((ref) => ref.sale);
   };
-  return { view, jobs, listedAfter };
+  return { view, jobs, unpaid, listedAfter };
 }
 
 it('lists sales that only the ledger has before those of the log', () => {
   const { view, listedAfter } = openKiosk();
   view.reserve.unreported.push('first', 'second');
   expect(listedAfter()).toEqual(['second', 'first', 'own']);
+});
+
+it('leaves out a card sale until it is paid', () => {
+  const { unpaid, listedAfter } = openKiosk();
+  unpaid.add('own');
+  expect(listedAfter()).toEqual([]);
+  unpaid.clear();
+  expect(listedAfter()).toEqual(['own']);
 });
 
 it('leaves out a sale while it is being printed or cancelled', () => {

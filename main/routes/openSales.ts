@@ -20,11 +20,12 @@ export class OpenSales {
   private offerTimes = new Map<string, number>();
 
   constructor(
-    private readonly kiosk: Pick<RunningKiosk, 'service' | 'unprintedSales'>,
+    private readonly kiosk: Pick<RunningKiosk, 'service' | 'outbox' | 'unprintedSales'>,
     private readonly queue: Pick<PrintQueue, 'view' | 'forSale' | 'subscribe'>,
     private readonly onChange: () => void,
   ) {
     kiosk.service.subscribe(() => this.refreshSoon());
+    kiosk.outbox.on('change', () => this.refreshSoon());
     queue.subscribe(() => this.refreshSoon());
     this.refreshSoon();
   }
@@ -54,7 +55,7 @@ export class OpenSales {
     );
     const nextView = {
       version: this.currentView.version,
-      unprinted: [...localSales.values()].filter(({ requestId }) => !isBeingCancelled(view, requestId)),
+      unprinted: [...localSales.values()].filter((ref) => !isBeingCancelled(view, ref.requestId) && !this.kiosk.outbox.isUnpaid(ref)),
       remoteSales: this.findRemoteSales(indexedSales, view),
     };
     if (isDeepStrictEqual(nextView, this.currentView)) return;

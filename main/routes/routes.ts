@@ -7,7 +7,7 @@ import type { IpcReply, Route, RouteTable, WindowMode } from '../../shared/api/i
 import { PRINT_DECISIONS } from '../../shared/api/printing';
 import { exportSchema, reportQuerySchema, searchQuerySchema } from '../../shared/api/reports';
 import { isMutating, type PageRequest, type Request, requestSchema } from '../../shared/api/requests';
-import type { ProgressListener, Response } from '../../shared/api/responses';
+import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import { type Approval, pinResetSchema, signInSchema } from '../../shared/api/session';
 import { type Settings, settingsSchema } from '../../shared/api/settings';
@@ -176,7 +176,7 @@ export function createStartupRoutes(
     ),
     saveCheckout: route(['sell'], checkoutStateSchema, (checkout) => {
       savedCheckout = { checkout, clerk: session.clerk!.id };
-      service.updater.hasCart = checkout.cart.length > 0 || checkout.cardOrder !== null || checkout.pending !== null;
+      service.updater.hasCart = checkout.cart.length > 0 || checkout.pending !== null;
     }),
   } satisfies RouteTable;
 }
@@ -205,9 +205,9 @@ export function createRunningRoutes(deps: RouteDeps) {
   };
   /** The last pairing code that the page was given. */
   let pairingCode = '';
-  const execute = async (request: Request, approval: Approval | null, onProgress?: ProgressListener) => {
+  const execute = async (request: Request, approval: Approval | null, isConsole = false) => {
     const clerk = session.clerk?.id;
-    const response = await service.handle(request, { kind: 'clerk', approval }, onProgress);
+    const response = await service.handle(request, { kind: 'clerk', approval, isConsole });
     if (response.ok && response.op === 'invite' && 'code' in response) {
       pairingCode = response.code;
       // The session has ended meanwhile, so the page's cancellation has come too early.
@@ -255,9 +255,10 @@ export function createRunningRoutes(deps: RouteDeps) {
     lastExport = { file, clerk };
     return file;
   };
-  const findSale = (id: string) => {
+  const findPrintableSale = (id: string) => {
     const sale = service.sale(id);
     if (sale === null) throw appError('not_committed', id);
+    if (service.isUnpaid(id)) throw appError('card_unpaid', id);
     return sale;
   };
   /** Returns the access rule for a print request. Sellers may print originals and refund receipts. A copy needs the `reprint` permission. */
@@ -310,12 +311,12 @@ export function createRunningRoutes(deps: RouteDeps) {
     ),
     /** Runs a line of the console. The session checks each command, as it does for `execute` and `approve`. */
     console: route(['kiosks'], approvalArgumentSchema.extend({ line: z.string().max(2_000) }), ({ line, approval }) =>
-      runConsoleLine((request) => execute(request, approval), line, service),
+      runConsoleLine((request) => execute(request, approval, true), line, service),
     ),
     actions: route('clerk', noArgument, listActions),
-    /** Records that the clerk has seen the outcome of an action, and returns the remaining actions. */
-    acknowledge: route('clerk', requestIdSchema, (id) => {
-      outbox.acknowledge(id, isActionVisible);
+    /** Records that the clerk has seen the outcome of an action, or that a card was approved. Returns the remaining actions. */
+    acknowledge: route('clerk', requestIdSchema, async (id) => {
+      await service.acknowledge(id, isActionVisible);
       return listActions();
     }),
 
@@ -435,13 +436,13 @@ export function createRunningRoutes(deps: RouteDeps) {
       // A preview with a valid code could be used as a copy, so already printed tickets get a dummy code unless the clerk may reprint.
       const encodeTicket: PageDeps['encodeTicket'] = (ticket) =>
         mayReprint || getPrintAccess(id, [ticket]) === PRINT_ACCESS ? deps.encodeTicket(ticket) : 'PREVIEW';
-      return renderTicketPreviews(findSale(id), { ...deps, encodeTicket }, kiosk.hasOtherOwner(id));
+      return renderTicketPreviews(findPrintableSale(id), { ...deps, encodeTicket }, kiosk.hasOtherOwner(id));
     }),
     /** Queues a sale's tickets or receipt for printing, and returns the ids of the new print jobs. */
     print: route(
       ({ sale, tickets, receipt }) => getPrintAccess(sale, tickets, receipt),
       printRequestSchema,
-      (order) => queue.add({ ...order, sale: findSale(order.sale), clerk: currentClerkId() }),
+      (order) => queue.add({ ...order, sale: findPrintableSale(order.sale), clerk: currentClerkId() }),
     ),
     printDecision: route(
       ({ id, decision }) => {

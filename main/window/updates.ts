@@ -44,10 +44,7 @@ export async function watchPackage(
     resume();
   }
   const machine: UpdaterMachine = {
-    isBusy: () =>
-      queue.view().inProgressCount > 0 ||
-      backups.state.isRunning ||
-      outbox.view(() => true).actions.some(({ response }) => response === null),
+    isBusy: () => queue.view().inProgressCount > 0 || backups.state.isRunning || outbox.hasOpenAction,
     restart(choices) {
       log('the package has been replaced, and the kiosk restarts');
       void file.save({ at: Date.now(), choices, signIn: session.handOver() }).then(restart);

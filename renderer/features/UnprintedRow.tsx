@@ -5,6 +5,7 @@ import { useRoute } from '../api/queries';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { formatMoney, formatTimestamp } from '../ui/format';
+import { TerminalWarning } from './TerminalWarning';
 import { listValidItems } from './TicketChoice';
 
 interface UnprintedRowProps {
@@ -32,6 +33,7 @@ export function UnprintedRow({ id, view, isKioskUnreachable = false, onPrint }: 
           {formatSale(sale.sale, items, tickets, messages)} · {formatMoney(total, view.site.currency)}
         </span>
         {isKioskUnreachable && <span className="text-warn semibold">{messages.print.kioskUnreachable}</span>}
+        <TerminalWarning sale={sale} className="text-warn semibold" />
         {hasPrintClaims && <span className="text-warn semibold">{warning}</span>}
         <span className="quiet">
           {formatTimestamp(sale.at, view.site.timeZone)} · {findName(view.session.clerks, sale.clerk)} · {messages.common.kiosk(sale.kiosk)}

@@ -4,6 +4,7 @@ import type { MutatingRequest, PageRequest } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { Approval } from '../../shared/api/session';
 import type { Permission } from '../../shared/constants';
+import { usesCard } from '../../shared/domain/takings';
 import { call, send } from '../api/call';
 import { getCached, queryClient, useRoute } from '../api/queries';
 import { messages } from '../messages';
@@ -49,7 +50,7 @@ export function getCheckingText(): string {
   return view?.isSlowMotion ? messages.demo.slowMotion.waiting : messages.actions.checkingText;
 }
 
-function useDelayedActions(): readonly ActionView[] {
+export function useDelayedActions(): readonly ActionView[] {
   return useRoute('actions').data?.actions ?? [];
 }
 
@@ -184,7 +185,9 @@ export function useAction(onDetach?: () => void): Action {
     // The Kiosks screen goes on showing a new member, so that outcome need not be kept for the next start.
     const mustBeSeen = wasDelayed && !(response.ok && 'members' in response);
     // Leave a delayed refund unacknowledged, so that it stays in the Messages dialog and a stray touch can't dismiss the amount owed.
-    if (wasDelayed && response.ok && response.op === 'void') updateWatches((other) => other === watch);
+    // Only *Approved* acknowledges a card sale.
+    if (response.ok && (response.op === 'buy' ? usesCard(response.payment) : wasDelayed && response.op === 'void'))
+      updateWatches((other) => other === watch);
     // Acknowledge in a microtask, so that React shows the end of the wait and the caller's result in a single render.
     else queueMicrotask(() => void acknowledge(watch.id, mustBeSeen ? waitForInput() : undefined));
     return response;

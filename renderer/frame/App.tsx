@@ -27,6 +27,7 @@ import { messages, useLanguage } from '../messages';
 import { MessagesDialog } from '../open-sales/MessagesDialog';
 import { useMessagesDialog, useUnfinishedItems } from '../open-sales/useUnfinishedItems';
 import { PrintDialog } from '../printing/PrintDialog';
+import { ChargeDialog } from '../sell/ChargeDialog';
 import { SellScreen } from '../sell/SellScreen';
 import { useOrder } from '../sell/useOrder';
 import { useSale } from '../sell/useSale';
@@ -191,7 +192,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
   const [autoPrintedSale, setAutoPrintedSale] = useState<string | null>(null);
   const jobs = queue?.jobs.filter((job) => job.sale === newSaleId) ?? [];
   const isPrinting = (printsAtOnce && newSaleId !== null && newSaleId !== autoPrintedSale) || jobs.some(isInProgress);
-  const unfinishedItems = useUnfinishedItems(mayPrint, saleToPrint ?? (isPrinting ? newSaleId : null));
+  const unfinishedItems = useUnfinishedItems(view, saleToPrint ?? (isPrinting ? newSaleId : null));
   // On the Gate screen, delayed scans don't open the Messages dialog, because a dialog blocks scanning. The Gate screen lists them instead.
   const [messagesOpen, setMessagesOpen] = useMessagesDialog(
     unfinishedItems.actions.filter(({ command }) => screen !== 'gate' || command.op !== 'admit'),
@@ -339,6 +340,9 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
           isBesideResult={screen === 'sell' && saleToPrint === newSaleId}
           onClose={() => setSaleToPrint(null)}
         />
+      )}
+      {sale.card.sale !== null && (
+        <ChargeDialog key={sale.card.sale.command.requestId} sale={sale.card.sale} answers={sale.card.answers} view={view} />
       )}
     </div>
   );

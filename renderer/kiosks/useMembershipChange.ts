@@ -82,8 +82,9 @@ export function useMembershipChange(visible: boolean) {
     if (state.kind === 'refused') toast(refusalError(state.refusal));
   });
   useGoodNews(state.kind === 'done' || state.kind === 'withdrawn' ? state : null, () => setState(NO_CHANGE));
-  const { progress = null, cancelling = false } = change.delayed ?? {};
-  const currentState: ChangeState = state.kind === 'working' ? { ...state, progress, withdrawing: cancelling } : state;
+  const progress = change.delayed?.progress ?? null;
+  const withdrawing = change.delayed?.state === 'cancelling';
+  const currentState: ChangeState = state.kind === 'working' ? { ...state, progress, withdrawing } : state;
   return {
     /** The state of the current change. It is `NO_CHANGE` while the PIN dialog is still open. */
     state: change.approval ? NO_CHANGE : currentState,

@@ -1,9 +1,9 @@
 import { Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { ActionView } from '../../shared/api/actions';
+import { ACTION_STATES, type ActionView } from '../../shared/api/actions';
 import { describeCommand, describeCount, describeSale } from '../../shared/api/commandText';
 import { findName, formatSale } from '../../shared/api/orderText';
-import type { KioskView } from '../../shared/api/service';
+import type { KioskView, SaleView } from '../../shared/api/service';
 import { useSaleView } from '../api/queries';
 import { RefundDue } from '../features/LargeAmount';
 import { isOffline } from '../features/offline';
@@ -39,7 +39,7 @@ export function MessagesDialog({ unfinishedItems, view, onPrint, onClose, childr
         {actions.length > 0 && (
           <>
             <h3>{messages.actions.title}</h3>
-            {actions.some(({ response }) => response !== null) && <p className="hint">{messages.actions.hint}</p>}
+            {actions.some(({ state }) => state === 'done' || state === 'refused') && <p className="hint">{messages.actions.hint}</p>}
             <ul>
               {actions.map((action) => (
                 <ActionRow key={action.command.requestId} action={action} view={view} onPrint={onPrint} />
@@ -72,8 +72,13 @@ export function MessagesDialog({ unfinishedItems, view, onPrint, onClose, childr
 function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskView; onPrint: (sale: string) => void }) {
   const { command, response } = action;
   const cancelAction = useAction();
-  const sale = useSaleView(response?.ok && response.op === 'buy' ? response.sale : null);
-  const state = getActionState(action);
+  const sale = useSaleView(response?.ok && (response.op === 'buy' || response.op === 'payment') ? response.sale : null);
+  const state = response?.ok === false && response.said?.code === 'outcome_forgotten' ? 'unknown' : action.state;
+  const { isOpen, isUnpaid } = ACTION_STATES[action.state];
+  const isUnprinted =
+    sale === null || (sale.status === 'live' && sale.items.every(({ printed }) => printed.every((claims) => claims === 0)));
+  // An unpaid sale would be offered for printing once its message is gone, so the message stays until the refund.
+  const mayDismiss = !isOpen && !(isUnpaid && isUnprinted);
   const { clerks } = view.session;
   const site = { ...view.site, events: view.events, packages: view.packages, clerks, messages };
   return (
@@ -86,8 +91,11 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
             : describeCommand(command, site)}
         </strong>
         <span>
-          {sale !== null && sale.status !== 'live' ? messages.openSales.voidedText(sale.sale) : describeOutcome(action, view.site.currency)}
+          {sale !== null && sale.status !== 'live' && !isOpen
+            ? messages.openSales.voidedText(sale.sale)
+            : describeOutcome(action, view.site.currency)}
         </span>
+        {action.cancelRefusal && sale?.status === 'live' && <ErrorText error={refusalError(action.cancelRefusal)} />}
         <ErrorLine error={cancelAction.error} className="text-warn semibold" />
         <span className="quiet">
           {formatTimestamp(command.at, view.site.timeZone)} · {findName(clerks, command.clerk)}
@@ -99,27 +107,27 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
             {messages.openSales.cancelSale}
           </Button>
         )}
-        {sale?.status === 'live' && (
+        {sale?.status === 'live' && !isUnpaid && (command.op === 'buy' || isUnprinted) && (
           <Button kind="primary" icon={Printer} onClick={() => onPrint(sale.sale)}>
             {messages.common.print}
           </Button>
         )}
-        {response !== null && <Button onClick={ignoreDoubleTap(() => void acknowledge(command.requestId))}>{messages.common.ok}</Button>}
+        {mayDismiss && <Button onClick={ignoreDoubleTap(() => void acknowledge(command.requestId))}>{messages.common.ok}</Button>}
       </div>
       {cancelAction.approval}
     </li>
   );
 }
 
-function getActionState({ response, cancelling }: ActionView) {
-  if (response === null) return cancelling ? 'cancelling' : 'checking';
-  if (response.ok) return 'done';
-  return response.said?.code === 'outcome_forgotten' ? 'unknown' : 'refused';
+function describePaid({ total, payment }: Pick<SaleView, 'total' | 'payment'>, currency: string): string {
+  const changeText = payment.change > 0 ? ` · ${messages.result.changeDue} ${formatMoney(payment.change, currency)}` : '';
+  return `${formatMoney(total, currency)} ${messages.payment.kinds[payment.kind]}${changeText}`;
 }
 
 /** Describes the outcome of an action, and what the clerk still has to do. */
-function describeOutcome({ response, cancelling }: ActionView, currency: string): ReactNode {
-  if (response === null) return cancelling ? messages.openSales.cancellingText : getCheckingText();
+function describeOutcome({ response, state }: ActionView, currency: string): ReactNode {
+  if (state === 'cancelling') return messages.openSales.cancellingText;
+  if (response === null) return getCheckingText();
   if (!response.ok)
     return response.op === 'buy' && response.reason === 'cancelled' ? (
       messages.result.cancelledText
@@ -128,10 +136,12 @@ function describeOutcome({ response, cancelling }: ActionView, currency: string)
     );
   switch (response.op) {
     case 'buy': {
-      const { sale, items, tickets, total, payment } = response;
-      const changeText = payment.change > 0 ? ` · ${messages.result.changeDue} ${formatMoney(payment.change, currency)}` : '';
-      return `${formatSale(sale, items, tickets, messages)} · ${formatMoney(total, currency)} ${messages.payment.kinds[payment.kind]}${changeText}`;
+      const { sale, items, tickets } = response;
+      if (state === 'not_cancelled') return messages.payment.notCancelled(sale);
+      return `${formatSale(sale, items, tickets, messages)} · ${describePaid(response, currency)}`;
     }
+    case 'payment':
+      return describePaid(response, currency);
     case 'void':
       return (
         <span className="refund-row flex-column">

@@ -1,7 +1,8 @@
 import { useState } from 'react';
-import type { ActionView } from '../../shared/api/actions';
+import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
+import { ACTION_STATES, type ActionView, isAsked } from '../../shared/api/actions';
 import type { RemoteSale } from '../../shared/api/ipc';
-import type { SaleRef } from '../../shared/api/service';
+import type { KioskView, SaleRef } from '../../shared/api/service';
 import { routeQuery, useQuery } from '../api/queries';
 import { useUnwatchedActions } from '../features/useAction';
 
@@ -13,8 +14,10 @@ export interface UnfinishedItems {
 }
 
 /** Returns the delayed actions that are not shown on any screen, and all unprinted sales except `printingSale`. */
-export function useUnfinishedItems(mayPrint: boolean, printingSale: string | null): UnfinishedItems {
-  const actions = useUnwatchedActions();
+export function useUnfinishedItems({ session }: KioskView, printingSale: string | null): UnfinishedItems {
+  const [mayPrint, isSeller] = [hasAccess(session, PRINT_ACCESS), hasAccess(session, ['sell'])];
+  // A seller has the question of a card sale on the screen.
+  const actions = useUnwatchedActions().filter((action) => !isSeller || !isAsked(action));
   const { unprinted = [], remoteSales = [] } = useQuery({ ...routeQuery('openSales'), enabled: mayPrint }).data ?? {};
   return {
     actions,
@@ -34,8 +37,10 @@ export function useMessagesDialog(actions: readonly ActionView[]): readonly [boo
   const [seenIds, setSeenIds] = useState<readonly string[]>([]);
   const finishedIds = actions
     .filter(
-      ({ command, response }) =>
-        response !== null && (response.ok || response.reason !== (command.op === 'buy' ? 'cancelled' : 'withdrawn')),
+      ({ command, state, response }) =>
+        !ACTION_STATES[state].isOpen &&
+        response !== null &&
+        (response.ok || response.reason !== (command.op === 'buy' ? 'cancelled' : 'withdrawn')),
     )
     .map(({ command }) => command.requestId);
   const setOpen = (open: boolean) => {

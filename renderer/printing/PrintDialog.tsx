@@ -30,6 +30,7 @@ import {
   mayHavePrinted,
   type PrintStage,
 } from '../features/printStage';
+import { TerminalWarning } from '../features/TerminalWarning';
 import { ticketKey } from '../features/TicketChoice';
 import { OpenButton } from '../features/Toast';
 import { messages } from '../messages';
@@ -152,6 +153,7 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
       <p className="dialog-sub numeric">
         {tickets === null ? messages.result.sale(sale) : messages.print.sale(sale, tickets.length, refundedCount)}
       </p>
+      {saleView && <TerminalWarning sale={saleView} className="dialog-warning" />}
       <CopyWarning tickets={selection} sale={saleView ?? null} isHidden={isDismissible || stage === 'unconfirmed' || needsConfirmation} />
       <Previews
         tickets={tickets}

@@ -13,7 +13,7 @@ import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { useEffect, useLayoutEffect } from '../ui/effects';
 import { formatDayAndMonth, formatMoney } from '../ui/format';
-import { type Cart, countTicketsByEvent, findCategory } from './cart';
+import { type Cart, countTicketsByEvent, findCategory, listShortages } from './cart';
 import { EventName } from './EventName';
 import type { OrderEditor } from './useOrder';
 
@@ -67,7 +67,9 @@ export function CartList({ order, events, school, view, onRemove, onClear }: Car
     const { event, category, n, price: quotedPrice } = line;
     const { eventName, categoryName } = findLineNames(line, events);
     const { price = null, package: offer } = findCategory(line, events.filter(canBeSold)) ?? {};
-    const warning = offer && ((!isOffline(view) && offer.obstacle) || describeLateness(offer));
+    const [shortage, ...moreShortages] = isOffline(view) && offer ? [] : listShortages(line, cart, events);
+    const shortageText = shortage && messages.cart.short(shortage, moreShortages.length);
+    const warning = shortageText ?? (offer && ((!isOffline(view) && offer.obstacle) || describeLateness(offer)));
     const isSelected = order.event?.id === event && order.category?.id === category;
     return (
       <li key={`${event}/${category}`} className="cart-line strip" data-chosen={isSelected}>
@@ -80,14 +82,14 @@ export function CartList({ order, events, school, view, onRemove, onClear }: Car
             {price !== null && price !== quotedPrice && <del>{formatMoney(quotedPrice * n, currency)}</del>}{' '}
             {price === null ? messages.cart.gone : formatMoney(price * n, currency)}
           </span>
-          {offer && (
-            <span className={`cart-note ${warning ? 'text-warn semibold' : 'note'}`}>
-              {warning ||
-                describeContents(
-                  offer.spec,
-                  events.filter(({ id }) => id === event),
-                )}
-              {!warning && isForSeveralEvents(line) && ` ${messages.packages.forEvents(offer.events.length)}`}
+          {warning && <span className="cart-note text-warn semibold">{warning}</span>}
+          {!warning && offer && (
+            <span className="cart-note note">
+              {describeContents(
+                offer.spec,
+                events.filter(({ id }) => id === event),
+              )}
+              {isForSeveralEvents(line) && ` ${messages.packages.forEvents(offer.events.length)}`}
             </span>
           )}
         </button>

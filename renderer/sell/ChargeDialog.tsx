@@ -1,32 +1,110 @@
-import { useRef } from 'react';
+import { useRef, useState } from 'react';
+import { acceptsAnswer } from '../../shared/api/actions';
+import { describeSale } from '../../shared/api/commandText';
+import { findName } from '../../shared/api/orderText';
+import type { KioskView } from '../../shared/api/service';
+import { roundToCoins } from '../../shared/domain/money';
+import { computeTakings, usesCard } from '../../shared/domain/takings';
+import { useSaleView } from '../api/queries';
+import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
-import { Dialog, DialogActions } from '../ui/Dialog';
+import { Button } from '../ui/Button';
+import { Dialog } from '../ui/Dialog';
 import { useLayoutEffect } from '../ui/effects';
-import { formatMoney } from '../ui/format';
+import { type DisplayError, ErrorLine } from '../ui/errors';
+import { formatMoney, formatTimestamp } from '../ui/format';
+import { CashButtons } from './PaymentPanel';
+import { toPayment } from './tender';
+import type { CardAnswers, CardSale } from './useCardSale';
 
 interface ChargeDialogProps {
-  /** The amount to charge, in cents. */
-  readonly amount: number;
-  readonly currency: string;
-  readonly warning: string | null;
-  readonly onApproved: () => void;
-  readonly onClose: () => void;
+  readonly sale: CardSale;
+  readonly answers: CardAnswers;
+  readonly view: KioskView;
 }
 
-/** Asks the clerk whether the card terminal approved the payment, because the terminal is not connected to the kiosk. */
-export function ChargeDialog({ amount, currency, warning, onApproved, onClose }: ChargeDialogProps) {
+/** Asks whether the terminal, which is not connected to the kiosk, has approved the card for a sale. Only an answer closes it. */
+export function ChargeDialog({ sale, answers, view }: ChargeDialogProps) {
+  const { command, response, state } = sale;
+  const { currency, timeZone } = view.site;
+  const { clerks } = view.session;
+  const texts = messages.payment;
+  const money = (cents: number) => formatMoney(cents, currency);
+  const [wantsCash, setWantsCash] = useState(false);
+  const [error, setError] = useState<DisplayError | null>(null);
+  const isSending = useRef(false);
+  /** Gives an answer, unless another one is being saved. A change to cash that the log holds up can still be cancelled. */
+  const answer = async (send: () => Promise<DisplayError | null>) => {
+    if (isSending.current && state === 'asking') return;
+    isSending.current = true;
+    setError(null);
+    setError(await send());
+    isSending.current = false;
+    setWantsCash(false);
+  };
+  const logged = useSaleView(response.sale);
+  const isChangedElsewhere = state === 'asking' && logged !== null && (logged.status !== 'live' || !usesCard(logged.payment));
+  const { cash, card } = computeTakings(
+    logged !== null && usesCard(logged.payment) ? logged.payment : response.payment,
+    response.total,
+    currency,
+  );
+  const step = isChangedElsewhere && !isSending.current ? 'changed' : state === 'changing' ? 'changing' : wantsCash ? 'cash' : 'card';
   const text = useRef<HTMLParagraphElement>(null);
-  // Focus the text rather than a button, so that an extra press of Enter neither approves nor declines the payment.
+  // Focus the text rather than a button, so that an extra press of Enter gives no answer.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each step has other buttons
   useLayoutEffect(() => {
     text.current?.focus();
-  }, []);
+  }, [step]);
+
+  const isOnline = view.connection === 'selling';
+  const cancelButton = (
+    <Button className="charge-cancel" onClick={ignoreDoubleTap(() => void answer(() => answers.cancel(sale)))}>
+      {texts.cancel}
+    </Button>
+  );
+  const cashTitle = texts.cashDue(money(roundToCoins(response.total, currency)));
+  const titles = { card: texts.charge(money(card)), cash: cashTitle, changing: cashTitle, changed: texts.changedTitle };
   return (
-    <Dialog title={messages.payment.charge(formatMoney(amount, currency))} onClose={onClose}>
-      {warning !== null && <p className="dialog-warning">{warning}</p>}
-      <p className="charge" ref={text} tabIndex={-1}>
-        {messages.payment.chargeText}
+    <Dialog className="charge-dialog" title={titles[step]} onClose={null}>
+      <p className="charge" ref={text} tabIndex={-1} role="status">
+        {texts.steps[step]}
       </p>
-      <DialogActions close={messages.payment.declined} confirm={messages.payment.approved} onConfirm={onApproved} />
+      {step === 'card' && cash > 0 && <p className="bold">{texts.cashPart(money(cash))}</p>}
+      <p className="note">
+        {describeSale(response, command.guest, { ...view.site, events: view.events, packages: view.packages, clerks, messages })}
+        <br />
+        {messages.result.sale(response.sale)} · {formatTimestamp(command.at, timeZone)} · {findName(clerks, command.clerk)}
+      </p>
+      {step === 'card' && sale.quote.hasHold && <p className="note">{texts.holdNotRestored}</p>}
+      {step === 'card' && response.unreported && <p className="note">{texts.notBackInReserve}</p>}
+      {step === 'card' && !isOnline && <p className="note">{texts.cashNeedsNetwork}</p>}
+      {step === 'cash' && (
+        <CashButtons
+          given={undefined}
+          total={response.total}
+          currency={currency}
+          onTenderChange={(tender) => void answer(() => answers.payCash(sale, toPayment(tender, response.total)))}
+        />
+      )}
+      <ErrorLine error={error} />
+      <div className="dialog-actions" key={step}>
+        {step === 'cash' && <Button onClick={ignoreDoubleTap(() => setWantsCash(false))}>{texts.backToCard}</Button>}
+        {step === 'changed' && (
+          <Button onClick={ignoreDoubleTap(() => void answer(() => answers.dismiss(sale)))}>{messages.common.ok}</Button>
+        )}
+        {(step === 'card' || step === 'changing') && acceptsAnswer(state, 'cancel') && cancelButton}
+        {step === 'card' && (
+          <>
+            <Button disabled={!isOnline} onClick={ignoreDoubleTap(() => setWantsCash(true))}>
+              {texts.cashInstead}
+            </Button>
+            <Button kind="primary" onClick={ignoreDoubleTap(() => void answer(() => answers.approve(sale)))}>
+              {texts.approved}
+            </Button>
+          </>
+        )}
+      </div>
     </Dialog>
   );
 }

@@ -6,7 +6,7 @@ import { roundToCoins } from '../../shared/domain/money';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { formatMoney } from '../ui/format';
-import { countTickets, findUnderstockedEvent, totalPrice, withCurrentPrices } from './cart';
+import { countTickets, listShortages, totalPrice, withCurrentPrices } from './cart';
 import { PaymentPanel } from './PaymentPanel';
 import { type DisabledReason, findCartWarning } from './sellCheck';
 import { changeDue } from './tender';
@@ -35,8 +35,7 @@ export function CheckoutPanel({ view, order, events, disabledReason, children }:
   const isRounded = tender.kind === 'cash' && cashDue !== total;
   const repricedCart = withCurrentPrices(cart, events);
   const newTotal = formatMoney(totalPrice(repricedCart), currency);
-  const understockedEvent = findUnderstockedEvent(cart, events);
-  const shortageWarning = understockedEvent && messages.sell.onlyLeft(understockedEvent.remaining);
+  const shortageWarning = cart.some((line) => listShortages(line, cart, events).length > 0) ? messages.sell.notEnough : null;
   const warning = disabledReason === null ? (findCartWarning(view, cart, events) ?? shortageWarning) : null;
   return (
     <section className="checkout stack" aria-label={messages.sell.title}>

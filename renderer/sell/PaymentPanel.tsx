@@ -27,15 +27,7 @@ interface PaymentPanelProps {
  */
 export function PaymentPanel({ tender, total, currency, onTenderChange }: PaymentPanelProps) {
   const [keypadOpen, setKeypadOpen] = useState(false);
-  const due = roundToCoins(total, currency);
-  // For an empty cart, suggest the smallest banknotes, so that the row of buttons has no gaps.
-  const suggestions = suggestCashAmounts(Math.max(due, 1), currency, BANKNOTE_LAYOUTS[0].buttonCount);
-  const labelLength = Math.max(...suggestions.map((note) => formatMoney(note, currency, true).length));
-  const buttonCount = BANKNOTE_LAYOUTS.find((layout) => labelLength <= layout.maxLabelLength)?.buttonCount ?? 1;
-  const cashAmounts = suggestions.slice(0, buttonCount);
-  const givenCents = tender.kind === 'cash' ? tender.given : null;
   const cashCents = cashPart(tender, total);
-  const isCustomAmount = givenCents !== null && !cashAmounts.includes(givenCents);
   return (
     <div className="payment stack">
       <fieldset className="payment-kinds strip" disabled={total === 0}>
@@ -54,41 +46,7 @@ export function PaymentPanel({ tender, total, currency, onTenderChange }: Paymen
         </ToggleButton>
       </fieldset>
       {tender.kind === 'cash' && (
-        <fieldset className="payment-notes" data-room={buttonCount} disabled={total === 0}>
-          <legend className="visually-hidden">{messages.payment.given}</legend>
-          <ToggleButton pressed={givenCents === null} onClick={() => onTenderChange({ kind: 'cash', given: null })}>
-            <FittedLabel text={messages.payment.exact} />
-          </ToggleButton>
-          {cashAmounts.map((note, index) => (
-            <ToggleButton
-              key={note}
-              className={`payment-note-${index + 1}`}
-              pressed={givenCents === note}
-              aria-label={messages.payment.givenAmount(formatMoney(note, currency))}
-              onClick={() => onTenderChange({ kind: 'cash', given: note })}
-            >
-              <FittedLabel
-                text={formatWrappableMoney(note, currency, true)}
-                longest={formatWrappableMoney(cashAmounts.at(-1)!, currency, true)}
-              />
-            </ToggleButton>
-          ))}
-          <ToggleButton
-            className="payment-other"
-            pressed={isCustomAmount}
-            aria-label={messages.payment.other}
-            onClick={() => setKeypadOpen(true)}
-          >
-            {isCustomAmount ? (
-              <FittedLabel text={formatWrappableMoney(givenCents, currency, true)} />
-            ) : (
-              <>
-                <Keyboard />
-                {messages.payment.otherShort}
-              </>
-            )}
-          </ToggleButton>
-        </fieldset>
+        <CashButtons given={tender.given} total={total} currency={currency} onTenderChange={onTenderChange} allowsSplit />
       )}
       {tender.kind === 'card' && (
         <fieldset className="payment-notes payment-parts" disabled={total === 0}>
@@ -103,8 +61,8 @@ export function PaymentPanel({ tender, total, currency, onTenderChange }: Paymen
       )}
       {keypadOpen && (
         <CashDialog
-          kind={tender.kind}
-          total={tender.kind === 'cash' ? due : total}
+          kind="card"
+          total={total}
           currency={currency}
           onConfirm={(next) => {
             onTenderChange(next);
@@ -114,6 +72,77 @@ export function PaymentPanel({ tender, total, currency, onTenderChange }: Paymen
         />
       )}
     </div>
+  );
+}
+
+interface CashButtonsProps extends Omit<PaymentPanelProps, 'tender'> {
+  /** The cash received in cents, null for the exact amount, or undefined if the clerk has yet to choose. */
+  readonly given: number | null | undefined;
+  /** Whether the keypad offers to pay the rest by card. */
+  readonly allowsSplit?: boolean;
+}
+
+/** The buttons for the cash received: the exact amount, likely banknotes, and a keypad. */
+export function CashButtons({ given: givenCents, total, currency, onTenderChange, allowsSplit = false }: CashButtonsProps) {
+  const [keypadOpen, setKeypadOpen] = useState(false);
+  const due = roundToCoins(total, currency);
+  // For an empty cart, suggest the smallest banknotes, so that the row of buttons has no gaps.
+  const suggestions = suggestCashAmounts(Math.max(due, 1), currency, BANKNOTE_LAYOUTS[0].buttonCount);
+  const labelLength = Math.max(...suggestions.map((note) => formatMoney(note, currency, true).length));
+  const buttonCount = BANKNOTE_LAYOUTS.find((layout) => labelLength <= layout.maxLabelLength)?.buttonCount ?? 1;
+  const cashAmounts = suggestions.slice(0, buttonCount);
+  const isCustomAmount = typeof givenCents === 'number' && !cashAmounts.includes(givenCents);
+  return (
+    <>
+      <fieldset className="payment-notes" data-room={buttonCount} disabled={total === 0}>
+        <legend className="visually-hidden">{messages.payment.given}</legend>
+        <ToggleButton pressed={givenCents === null} onClick={() => onTenderChange({ kind: 'cash', given: null })}>
+          <FittedLabel text={messages.payment.exact} />
+        </ToggleButton>
+        {cashAmounts.map((note, index) => (
+          <ToggleButton
+            key={note}
+            className={`payment-note-${index + 1}`}
+            pressed={givenCents === note}
+            aria-label={messages.payment.givenAmount(formatMoney(note, currency))}
+            onClick={() => onTenderChange({ kind: 'cash', given: note })}
+          >
+            <FittedLabel
+              text={formatWrappableMoney(note, currency, true)}
+              longest={formatWrappableMoney(cashAmounts.at(-1)!, currency, true)}
+            />
+          </ToggleButton>
+        ))}
+        <ToggleButton
+          className="payment-other"
+          pressed={isCustomAmount}
+          aria-label={messages.payment.other}
+          onClick={() => setKeypadOpen(true)}
+        >
+          {isCustomAmount ? (
+            <FittedLabel text={formatWrappableMoney(givenCents, currency, true)} />
+          ) : (
+            <>
+              <Keyboard />
+              {messages.payment.otherShort}
+            </>
+          )}
+        </ToggleButton>
+      </fieldset>
+      {keypadOpen && (
+        <CashDialog
+          kind="cash"
+          allowsSplit={allowsSplit}
+          total={due}
+          currency={currency}
+          onConfirm={(next) => {
+            onTenderChange(next);
+            setKeypadOpen(false);
+          }}
+          onClose={() => setKeypadOpen(false)}
+        />
+      )}
+    </>
   );
 }
 
@@ -133,6 +162,7 @@ function FittedLabel({ text, longest = text }: { readonly text: string; readonly
 
 interface CashDialogProps {
   readonly kind: Tender['kind'];
+  readonly allowsSplit?: boolean;
   readonly total: number;
   readonly currency: string;
   readonly onConfirm: (tender: Tender) => void;
@@ -140,7 +170,7 @@ interface CashDialogProps {
 }
 
 /** Asks for a cash amount. For a cash payment, this is the amount received. For a card payment, it is the part paid in cash. */
-function CashDialog({ kind, total, currency, onConfirm, onClose }: CashDialogProps) {
+function CashDialog({ kind, allowsSplit, total, currency, onConfirm, onClose }: CashDialogProps) {
   const [typedCents, setCents] = useState<number | null>(0);
   const cents = typedCents ?? 0;
   const { given, partInCash, missing, change, charge } = messages.payment;
@@ -160,7 +190,7 @@ function CashDialog({ kind, total, currency, onConfirm, onClose }: CashDialogPro
         <p className="given-change bold">{kind === 'cash' ? changeText : charge(remainder)}</p>
       </DialogForm>
       <DialogActions confirm={messages.payment.apply} disabled={!isValid}>
-        {kind === 'cash' && (
+        {allowsSplit && (
           <Button disabled={!isPart} onClick={() => onConfirm(split)}>
             {messages.payment.restByCard}
           </Button>

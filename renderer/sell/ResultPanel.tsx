@@ -1,12 +1,15 @@
-import { CircleCheckBig, CircleX, Hourglass, Undo2 } from 'lucide-react';
+import { CircleCheckBig, CircleX, CreditCard, Hourglass, Undo2 } from 'lucide-react';
+import type { ReactNode } from 'react';
 import type { PendingSale } from '../../shared/api/checkout';
+import { describeCommand } from '../../shared/api/commandText';
 import { findName, formatCount, formatOrder, groupByEvent, listPackageCounts } from '../../shared/api/orderText';
 import type { PrinterState } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
 import { groupBy } from '../../shared/domain/groupBy';
+import type { PaymentKind } from '../../shared/domain/money';
 import type { SoldItem } from '../../shared/domain/sales';
-import { computeRefund, computeTakings } from '../../shared/domain/takings';
+import { computeRefund, computeTakings, usesCard } from '../../shared/domain/takings';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { AgreementDots, showsProtocol } from '../features/AgreementDots';
 import { LargeAmount, RefundDue } from '../features/LargeAmount';
@@ -38,13 +41,16 @@ export interface ResultPanelProps {
   readonly onUndo: (sale: string) => void;
   /** Retries a refused order with only the tickets that are still available. */
   readonly onRetry: (cart: Cart) => void;
-  /** Puts a refused order back into the cart. */
+  /** Puts a refused or cancelled order back into the cart. */
   readonly onChange: (cart: Cart) => void;
+  /** The cart that was last cleared, and a function that brings it back; null once there has been another one. */
+  readonly cleared: { readonly cart: Cart; readonly restore: () => void } | null;
 }
 
 /** Shows the progress or outcome of the latest sale, which stays visible until the next sale begins. */
 export function ResultPanel(props: ResultPanelProps) {
-  const { kind } = props.sale.state;
+  const { state, card, unwatchedSale } = props.sale;
+  const kind = card.sale !== null ? 'asking' : state.kind === 'idle' && unwatchedSale !== null ? 'checking' : state.kind;
   return (
     <section
       className={`result stack result-${kind}`}
@@ -54,6 +60,11 @@ export function ResultPanel(props: ResultPanelProps) {
       data-state={kind}
     >
       <ResultContent {...props} />
+      {props.cleared !== null && state.kind === 'idle' && (
+        <Button icon={Undo2} onClick={ignoreDoubleTap(props.cleared.restore)}>
+          {messages.cart.restore(countTickets(props.cleared.cart))}
+        </Button>
+      )}
     </section>
   );
 }
@@ -63,13 +74,43 @@ function ResultContent(props: ResultPanelProps) {
   const { state } = sale;
   const { currency } = view.site;
   const offline = isOffline(view);
-  const renderOrder = ({ order }: PendingSale) => (
+  const renderQuote = (what: string, total: number | null, kind: PaymentKind) => (
     <p className="semibold">
-      {formatOrder(order.items, withPackages(view.events, view.packages), messages)} · {formatMoney(order.expects, currency)}
+      {[what, total !== null && formatMoney(total, currency), messages.payment.kinds[kind]].filter(Boolean).join(' · ')}
     </p>
   );
+  const renderOrder = ({ order }: PendingSale) =>
+    renderQuote(formatOrder(order.items, withPackages(view.events, view.packages), messages), order.expects, order.payment.kind);
+  const renderWait = (kind: 'selling' | 'checking' | 'cancelling', id: string, payment: PaymentKind, quote: ReactNode) => {
+    const hints = {
+      selling: offline ? messages.reserve.saving : messages.result.sellingHint,
+      checking: offline ? messages.reserve.checking : view.isSlowMotion ? messages.demo.slowMotion.waiting : messages.result.checkingText,
+      cancelling: messages.result.cancellingText,
+    };
+    return (
+      <>
+        <ResultHeading icon={Hourglass} title={messages.result[kind]} />
+        {quote}
+        <p>
+          {hints[kind]} {kind === 'checking' && usesCard({ kind: payment }) && messages.payment.notYet}
+        </p>
+        {kind === 'checking' && <Button onClick={() => sale.cancelSale(id)}>{messages.result.cancelSale}</Button>}
+      </>
+    );
+  };
+  if (sale.card.sale !== null) return <ResultHeading icon={CreditCard} title={messages.actions.states.asking} />;
   switch (state.kind) {
     case 'idle':
+      if (sale.unwatchedSale !== null) {
+        const { command, quote } = sale.unwatchedSale;
+        const site = { ...view.site, events: view.events, packages: view.packages, clerks: view.session.clerks, messages };
+        return renderWait(
+          'checking',
+          command.requestId,
+          quote!.kind,
+          renderQuote(describeCommand(command, site), quote!.total, quote!.kind),
+        );
+      }
       if (offline ? countLocalStock(view) === 0 : view.notSellingCause !== null)
         return (
           <>
@@ -86,35 +127,25 @@ function ResultContent(props: ResultPanelProps) {
         );
       return (
         <>
-          <PitchIllustration />
+          {props.cleared === null && <PitchIllustration />}
           <h2>{offline ? messages.reserve.keepSelling : messages.result.none}</h2>
           <p>{offline ? messages.reserve.workingText : messages.result.noneHint}</p>
         </>
       );
     case 'selling':
     case 'checking':
-    case 'cancelling': {
-      const hints = {
-        selling: offline ? messages.reserve.saving : messages.result.sellingHint,
-        checking: offline ? messages.reserve.checking : view.isSlowMotion ? messages.demo.slowMotion.waiting : messages.result.checkingText,
-        cancelling: messages.result.cancellingText,
-      };
-      return (
-        <>
-          <ResultHeading icon={Hourglass} title={messages.result[state.kind]} />
-          <p>{hints[state.kind]}</p>
-          {state.kind === 'checking' && <Button onClick={sale.cancelSale}>{messages.result.cancelSale}</Button>}
-          {renderOrder(state.pending)}
-        </>
-      );
-    }
+    case 'cancelling':
+      return renderWait(state.kind, state.pending.id, state.pending.order.payment.kind, renderOrder(state.pending));
     case 'cancelled':
       return (
         <>
           <ResultHeading icon={Undo2} title={messages.result.refused} />
           <p>{messages.result.cancelledText}</p>
           {renderOrder(state.pending)}
-          <Button onClick={sale.dismiss}>{messages.common.ok}</Button>
+          <div className="cluster">
+            <Button onClick={ignoreDoubleTap(sale.dismiss)}>{messages.common.ok}</Button>
+            <Button onClick={ignoreDoubleTap(() => props.onChange(state.pending.order.items))}>{messages.result.change}</Button>
+          </div>
         </>
       );
     case 'sold':
@@ -138,7 +169,7 @@ function ResultContent(props: ResultPanelProps) {
       );
     }
     case 'refused': {
-      const { items, payment, hold } = state.pending.order;
+      const { items, hold } = state.pending.order;
       const offer = reduceCartToAvailable(state, addHoldToStock(view.events, hold));
       return (
         <>
@@ -146,7 +177,6 @@ function ResultContent(props: ResultPanelProps) {
           <p>
             <ErrorText error={refusalError(state.refusal)} />
           </p>
-          {(payment.kind === 'card' || payment.kind === 'split') && <p>{messages.payment.charged}</p>}
           {sale.hasUnseenRefusal && (
             <Button kind="primary" onClick={sale.dismiss}>
               {messages.common.ok}

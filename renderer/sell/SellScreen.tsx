@@ -1,6 +1,5 @@
 import { hashKey } from '@tanstack/react-query';
 import { type CSSProperties, useMemo, useRef, useState } from 'react';
-import type { OrderDraft } from '../../shared/api/checkout';
 import { findSchoolPrefix } from '../../shared/calendar/games';
 import { notify } from '../api/call';
 import { useSaleView, windowMode } from '../api/queries';
@@ -17,7 +16,6 @@ import { useEffect, useLayoutEffect } from '../ui/effects';
 import { formatNumber, formatWrappableMoney } from '../ui/format';
 import { useOnReturn } from '../ui/Kept';
 import { CartList } from './CartList';
-import { ChargeDialog } from './ChargeDialog';
 import { CheckoutPanel } from './CheckoutPanel';
 import { type Cart, totalPrice } from './cart';
 import { EventTile } from './EventTile';
@@ -25,13 +23,21 @@ import { GuestDialog } from './GuestDialog';
 import { QuantityPad } from './QuantityPad';
 import { eraseDigit, typeDigit } from './quantity';
 import { ResultPanel, type ResultPanelProps } from './ResultPanel';
-import { findCartWarning, findDisabledReason, needsOtherKiosks } from './sellCheck';
-import { cashPart, EXACT_CASH, toPayment, toTender } from './tender';
-import { getSavedCheckout, type OrderEditor, saveCheckout } from './useOrder';
+import { findDisabledReason, needsOtherKiosks } from './sellCheck';
+import { EXACT_CASH, type Tender, toPayment, toTender } from './tender';
+import { getSavedCheckout, type OrderEditor } from './useOrder';
 import { canBeginSale } from './useSale';
 
 /** The most prices that the screen keeps room for. Further ones are reached by scrolling. */
 const PRICES_IN_SIGHT = 8;
+
+/** An order that may still need the name of the guest who gets its comps. */
+interface OrderDraft {
+  readonly cart: Cart;
+  readonly tender: Tender;
+  readonly hold?: string | undefined;
+  readonly guest?: string | undefined;
+}
 
 interface SellScreenProps extends Pick<ResultPanelProps, 'view' | 'sale' | 'printing' | 'queuedCount' | 'onPrint'> {
   readonly order: OrderEditor;
@@ -50,29 +56,20 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
   /** The id of the sale shown in the refund dialog, or null. The dialog opens when an undo requires a reason or a manager's approval. */
   const [refundSaleId, setRefundSaleId] = useState<string | null>(null);
   const saleToRefund = useSaleView(refundSaleId);
-  const [cardOrder, showCardOrder] = useState(() => getSavedCheckout().cardOrder);
-  const setCardOrder = (draft: OrderDraft | null) => {
-    saveCheckout({ cardOrder: draft });
-    showCardOrder(draft);
-  };
   const [openingShift, setOpeningShift] = useState(false);
   const [compOrder, setCompOrder] = useState<OrderDraft | null>(null);
   useOnReturn(() => {
-    const saved = getSavedCheckout();
-    showCardOrder(saved.cardOrder);
-    if (saved.cardOrder !== null || hashKey(compOrder?.cart ?? []) !== hashKey(saved.cart)) setCompOrder(null);
+    if (hashKey(compOrder?.cart ?? []) !== hashKey(getSavedCheckout().cart)) setCompOrder(null);
   });
   const isComp = (line: Cart[number]) =>
     events.find(({ id }) => id === line.event)?.categories.some(({ id, comp }) => comp && id === line.category);
   const beginSale = (draft: OrderDraft) => {
     setCompOrder(null);
     if (draft.guest === undefined && draft.cart.some(isComp)) setCompOrder(draft);
-    else if (draft.tender.kind === 'card' && totalPrice(draft.cart) > 0) setCardOrder(draft);
     else sellNow(draft);
   };
   const sellNow = ({ cart: lines, tender, hold: holdId, guest }: OrderDraft) => {
     const expectedTotal = totalPrice(lines);
-    if (cardOrder !== null) setCardOrder(null);
     sale.begin({
       items: [...lines],
       payment: toPayment(tender, expectedTotal),
@@ -90,19 +87,21 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
     const needsDialog = await sale.undo(id);
     if (needsDialog) setRefundSaleId(id);
   };
-  /** The last order, if it was refused. A retry uses its payment method and hold. */
-  const refusedOrder = sale.state.kind === 'refused' ? sale.state.pending.order : null;
+  /** The last order, if it was refused or cancelled. A retry uses its payment method and hold. */
+  const refusedOrder = sale.state.kind === 'refused' || sale.state.kind === 'cancelled' ? sale.state.pending.order : null;
   const retryTender = refusedOrder === null ? EXACT_CASH : toTender(refusedOrder.payment);
   const retry = (offer: Cart) => beginSale({ cart: offer, tender: retryTender, hold: refusedOrder?.hold, guest: refusedOrder?.guest });
   const restoreCart = (refusedCart: Cart) => {
     sale.dismiss();
-    order.setCart(refusedCart, refusedOrder?.hold);
+    // A sale that was made and cancelled has used up its hold.
+    const isHeld = events.some(({ holds }) => holds?.some(({ id }) => id === refusedOrder?.hold));
+    order.setCart(refusedCart, sale.state.kind === 'refused' || isHeld ? refusedOrder?.hold : undefined);
     order.setTender(retryTender);
   };
   // When the cart is emptied, dismiss the previous sale's result. Otherwise that result would reappear, as if this cart had been sold.
   const clearCart = () => {
     sale.dismiss();
-    order.setCart([]);
+    order.clear();
   };
   const removeLine = (line: Cart[number]) => {
     if (cart.length === 1 && hold === null) clearCart();
@@ -130,7 +129,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
     if (windowMode() === 'demo' && cart.length > 0 && needsOtherKiosks(disabledReason)) notify('noteRefusedSale');
   }, [cart]);
 
-  useShortcuts(order, sell, () => (showsCart ? clearCart() : order.setCart([])));
+  useShortcuts(order, sell, () => (showsCart ? clearCart() : order.clear()));
 
   return (
     <div className="sell pane" ref={screen}>
@@ -184,6 +183,7 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
             onUndo={undo}
             onRetry={retry}
             onChange={restoreCart}
+            cleared={order.cleared}
             {...printProps}
           />
         )}
@@ -214,19 +214,6 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
           suggestion={hold?.for ?? ''}
           onGuest={(guest) => beginSale({ ...compOrder, guest })}
           onClose={() => setCompOrder(null)}
-        />
-      )}
-      {cardOrder !== null && (
-        <ChargeDialog
-          amount={totalPrice(cardOrder.cart) - cashPart(cardOrder.tender, totalPrice(cardOrder.cart))}
-          currency={currency}
-          warning={
-            disabledReason !== null && JSON.stringify(cardOrder.cart) === JSON.stringify(cart)
-              ? messages.sell.disabled[disabledReason]
-              : findCartWarning(view, cardOrder.cart, events)
-          }
-          onApproved={() => sellNow(cardOrder)}
-          onClose={() => setCardOrder(null)}
         />
       )}
     </div>

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { EventState } from '../../shared/domain/events';
+import { withPackages } from '../features/packages';
 import {
   type Cart,
   countTickets,
@@ -7,6 +8,8 @@ import {
   getLineQuantity,
   hasNewPrice,
   limitCart,
+  listShortages,
+  toPrice,
   totalPrice,
   withCurrentPrices,
   withLine,
@@ -74,4 +77,29 @@ describe('a cart', () => {
     expect(limitCart(cart, 'match', 1)).toEqual([{ ...cart[0], n: 1 }, cart[1]]);
     expect(limitCart(cart, 'match', 0)).toEqual([cart[1]]);
   });
+});
+
+it('lists a shortage on every line that shares it, packages included', () => {
+  const categories = [
+    { id: 'adult', name: 'Adult', price: 1 },
+    { id: 'child', name: 'Child', price: 1, left: 3 },
+  ];
+  const toEvent = (id: string, remaining: number) => ({ id, name: id, remaining, categories, open: true }) as unknown as EventState;
+  const packages = [
+    { id: 'family', name: 'Family', price: 1, tickets: ['adult', 'child'].map((category) => ({ category, n: 2 })) },
+    { id: 'season', name: 'Season', price: 1, tickets: [{ category: 'adult', n: 1 }], events: ['match', 'final'] },
+  ];
+  const events = withPackages([toEvent('match', 50), toEvent('final', 1)], packages, 0);
+  const describeCart = (...lines: [event: 0 | 1, offer: number, n: number][]) => {
+    const cart = lines.map(([event, offer, n]) => ({ ...toPrice(events[event]!.id, events[event]!.categories[offer]!), n }));
+    return cart.map((line) =>
+      listShortages(line, cart, events)
+        .map((shortage) => Object.values(shortage).join(' '))
+        .join(),
+    );
+  };
+  expect(describeCart([0, 2, 1], [0, 1, 1], [1, 0, 1])).toEqual(['', '', '']);
+  expect(describeCart([0, 2, 2], [0, 0, 1])).toEqual(['match Child 3 4', '']);
+  expect(describeCart([0, 2, 1], [0, 1, 2])).toEqual(['match Child 3 4', 'match Child 3 4']);
+  expect(describeCart([0, 3, 1], [1, 0, 1], [0, 0, 1])).toEqual(['final 1 2', 'final 1 2', '']);
 });

@@ -94,3 +94,34 @@ export function findUnderstockedEvent(cart: Cart, events: readonly EventState[])
   }
   return null;
 }
+
+/** Something of which a cart needs more than is left: an event's tickets or, if `price` is set, the quota of that price. */
+export interface Shortage {
+  readonly event: string;
+  readonly price?: string;
+  readonly left: number;
+  /** What the whole cart needs of it. */
+  readonly needed: number;
+}
+
+/** Returns what is short of the things that a line needs, with the names of events and prices. All lines that share a shortage list it. */
+export function listShortages(line: CartLine, cart: Cart, events: readonly EventWithOffers[]): readonly Shortage[] {
+  const listTickets = (other: CartLine) => {
+    const tickets = other.package ? (findCategory(other, events)?.package?.spec.tickets ?? []) : [{ category: other.category, n: 1 }];
+    return (other.package?.events ?? [other.event]).flatMap((event) =>
+      tickets.map(({ category, n }) => ({ event, category, n: n * other.n })),
+    );
+  };
+  const [own, all] = [listTickets(line), cart.flatMap(listTickets)];
+  return events.flatMap(({ id, name, remaining, categories }) => {
+    const count = (tickets: typeof all, category?: string) =>
+      tickets.reduce((sum, ticket) => sum + (ticket.event === id && (category ?? ticket.category) === ticket.category ? ticket.n : 0), 0);
+    const limits = [
+      { category: undefined, left: remaining },
+      ...categories.map(({ id: category, name: price, left }) => ({ category, price, left: left ?? Number.POSITIVE_INFINITY })),
+    ];
+    return limits.flatMap(({ category, ...limit }) =>
+      count(own, category) > 0 && count(all, category) > limit.left ? { event: name, ...limit, needed: count(all, category) } : [],
+    );
+  });
+}

@@ -32,6 +32,8 @@ export function useOrder(allEvents: readonly EventWithOffers[]) {
   const [selection, setSelection] = useState<{ event: string; category?: string | undefined } | null>(cart.at(-1) ?? null);
   const [isTyping, setIsTyping] = useState(false);
   const [tender, setTender] = useState(() => getSavedCheckout().tender);
+  const [cleared, setCleared] = useState<Pick<CheckoutState, 'hold' | 'tender'> & { readonly cart: Cart }>();
+  if (cleared !== undefined && cart.length > 0) setCleared(undefined);
   // The cart is the customer's, so a colleague may have changed or sold it in the meantime.
   useOnReturn(() => {
     const saved = getSavedCheckout();
@@ -40,6 +42,7 @@ export function useOrder(allEvents: readonly EventWithOffers[]) {
     setSelection(saved.cart.at(-1) ?? null);
     setIsTyping(false);
     setTender(saved.tender);
+    setCleared(undefined);
   });
   useEffect(() => {
     saveCheckout({ cart: [...cart], hold: holdId, tender });
@@ -73,6 +76,18 @@ export function useOrder(allEvents: readonly EventWithOffers[]) {
     if (selected === null) return;
     select(selected.event, offer.id);
     if (canBeSold(event!) || heldEvent?.id === selected.event) setEntry(enter(entry, selected, toPrice(selected.event, offer)));
+  };
+  /** Replaces the cart, for example with the items of a refused order. An empty cart also resets the order for the next sale. */
+  const setCart = (next: Cart, hold?: string) => {
+    setLines(next);
+    setHoldId(next.length === 0 ? null : (hold ?? holdId));
+    if (next.length > 0) return;
+    // Reset the payment, the category and the event, so that they do not carry over to the next customer.
+    setTender(EXACT_CASH);
+    const [defaultStart, start] = [Date.parse(defaultEvent?.starts ?? ''), Date.parse(event?.starts ?? '')];
+    const isSameDay = event !== null && canBeSold(event) && Math.abs(start - defaultStart) < SAME_DAY_MS;
+    const nextEvent = defaultStart <= now + PRESELECT_WINDOW_MS && !isSameDay ? defaultEvent! : event;
+    if (nextEvent !== null) select(nextEvent.id);
   };
   const quantity: Quantity = { value: selected === null ? 0 : getLineQuantity(cart, selected.event, selected.category), isTyping };
   return {
@@ -119,18 +134,23 @@ export function useOrder(allEvents: readonly EventWithOffers[]) {
     },
     /** Removes a line. The hold stays, because the clerk may be about to enter its tickets at another price. */
     removeLine: (line: CartLine) => setLines(withLine(cart, line, 0)),
-    /** Replaces the cart, for example with the items of a refused order. An empty cart also resets the order for the next sale. */
-    setCart: (next: Cart, hold?: string) => {
-      setLines(next);
-      setHoldId(next.length === 0 ? null : (hold ?? holdId));
-      if (next.length > 0) return;
-      // Reset the payment, the category and the event, so that they do not carry over to the next customer.
-      setTender(EXACT_CASH);
-      const [defaultStart, start] = [Date.parse(defaultEvent?.starts ?? ''), Date.parse(event?.starts ?? '')];
-      const isSameDay = event !== null && canBeSold(event) && Math.abs(start - defaultStart) < SAME_DAY_MS;
-      const nextEvent = defaultStart <= now + PRESELECT_WINDOW_MS && !isSameDay ? defaultEvent! : event;
-      if (nextEvent !== null) select(nextEvent.id);
+    setCart,
+    /** Empties the cart without a sale. */
+    clear: () => {
+      if (cart.length > 0) setCleared({ cart, hold: holdId, tender });
+      setCart([]);
     },
+    /** The cart that was cleared, until there is another one. */
+    cleared:
+      cleared === undefined
+        ? null
+        : {
+            cart: cleared.cart,
+            restore: () => {
+              setCart(cleared.cart, cleared.hold ?? undefined);
+              setTender(cleared.tender);
+            },
+          },
   };
 }
 

@@ -5,6 +5,7 @@ import type { KioskSummary, KioskView, SaleView } from '../../shared/api/service
 import type { KioskId, Slot } from '../../shared/ballot';
 import type { BuyResponse } from '../../shared/commands/buy';
 import type { EventState } from '../../shared/domain/events';
+import { usesCard } from '../../shared/domain/takings';
 import { invariant } from '../../shared/invariant';
 import { useSaleView } from '../api/queries';
 import { getReplicationState } from '../features/AgreementDots';
@@ -13,19 +14,22 @@ import { isOffline } from '../features/offline';
 import { playSound } from '../features/sound';
 import { listValidItems } from '../features/TicketChoice';
 import { toast } from '../features/Toast';
-import { newRequestId, useAction } from '../features/useAction';
+import { newRequestId, useAction, useUnwatchedActions } from '../features/useAction';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { refusalError } from '../ui/errors';
 import { useOnChange, useOnReturn } from '../ui/Kept';
 import { type Cart, countTicketsByEvent, limitCart, toBuyFields } from './cart';
+import { useCardSale } from './useCardSale';
 import { getSavedCheckout, saveCheckout } from './useOrder';
 
 /** A completed sale as the screen shows it. It is recorded in the log or, if it was made offline, in the kiosk's own ledger. */
 export type CompletedSale = Pick<BuyResponse, 'sale' | 'slot' | 'tickets' | 'items' | 'packages' | 'total' | 'payment' | 'unreported'>;
 
+/** What the result panel shows. The states of the sale itself are `ACTION_STATES`. */
 export type SaleState =
-  | { readonly kind: 'idle' }
+  /** `unpaid` is the order of a card sale that has just been made, so that it can return to the cart if the sale is cancelled. */
+  | { readonly kind: 'idle'; readonly unpaid?: PendingSale }
   | { readonly kind: 'selling'; readonly pending: PendingSale }
   /** The outcome is unknown. The kiosk retries until the log responds. */
   | { readonly kind: 'checking'; readonly pending: PendingSale }
@@ -48,7 +52,8 @@ export function stateAfterResponse(pending: PendingSale, response: Response): Sa
   if (!response.ok)
     return response.reason === 'cancelled' ? { kind: 'cancelled', pending } : { kind: 'refused', refusal: response, pending };
   invariant(response.op === 'buy', `the response to a buy is that of a ${response.op}`);
-  return { kind: 'sold', sold: response, fresh: true, printed: false };
+  // The outbox has the question of a card sale, and the screen shows the sale once it is paid.
+  return usesCard(response.payment) ? { kind: 'idle', unpaid: pending } : { kind: 'sold', sold: response, fresh: true, printed: false };
 }
 
 /**
@@ -132,7 +137,7 @@ export function useSale(view: KioskView, isOrdering: boolean) {
   if (storedState !== null && loggedSale !== null) setState(stateAfterSaleUpdate(storedState, loggedSale));
   const state: SaleState =
     storedState?.kind === 'selling' && buy.delayed !== null
-      ? { ...storedState, kind: buy.delayed.cancelling ? 'cancelling' : 'checking' }
+      ? { ...storedState, kind: buy.delayed.state === 'cancelling' ? 'cancelling' : 'checking' }
       : (storedState ?? { kind: 'idle' });
 
   const transition = (next: SaleState) => {
@@ -156,12 +161,20 @@ export function useSale(view: KioskView, isOrdering: boolean) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: run only once for each abandoned sale
   useEffect(() => {
     if (abandonedSale === null) return;
-    const { kind } = abandonedSale.order.payment;
-    if (kind === 'card' || kind === 'split') toast(`${messages.reserve.cancelled} ${messages.payment.charged}`, { stays: true });
-    else toast(messages.reserve.cancelled);
+    toast(messages.reserve.cancelled);
     buy.detach();
     transition({ kind: 'idle' });
   }, [abandonedSale]);
+
+  const card = useCardSale(view, {
+    onPaid: (sold) => {
+      // A late card sale must not hide the next customer's sale while that is being checked.
+      if (getSavedCheckout().pending === null) transition({ kind: 'sold', sold, fresh: true, printed: false });
+    },
+    onCancelled: (id) =>
+      setState((old) => (old?.kind === 'idle' && old.unpaid?.id === id ? { kind: 'cancelled', pending: old.unpaid } : old)),
+  });
+  const unwatchedSale = useUnwatchedActions().find((action) => action.command.op === 'buy' && action.state === 'checking') ?? null;
 
   const sound = state.kind === 'sold' && state.fresh ? 'good' : state.kind === 'refused' ? 'refused' : null;
   useOnChange(sound, () => sound !== null && playSound(sound));
@@ -176,6 +189,10 @@ export function useSale(view: KioskView, isOrdering: boolean) {
   visibleSaleId.current = 'sold' in state && !isOrdering ? state.sold.sale : undefined;
   return {
     state,
+    /** The card sale that the screen asks about, if any, and the answers to it. */
+    card,
+    /** A sale that is being checked, and that a colleague has made, or that was made before a restart. It does not hold up the next one. */
+    unwatchedSale,
     /** The kiosks that are known to have the last sale in their logs, including any that have since gone offline. */
     kiosksWithSlot: useKiosksWithSlot(view.kiosks, state.kind === 'sold' ? state.sold.slot : null),
     /** True if a refusal arrived while the clerk was entering the next order. It stays true until the clerk dismisses the refusal. */
@@ -183,15 +200,14 @@ export function useSale(view: KioskView, isOrdering: boolean) {
     /** True if the last sale was undone at this kiosk, so this clerk must return the money. */
     wasUndoneHere: state.kind === 'undone' && state.sold.sale === undoneSaleId,
     /** The dialog in which a manager approves comps, or the "Checking" dialog, which is shown if an undo is slow to complete. */
-    dialog: buy.approval || refund.dialog,
+    dialog: buy.approval || cancel.approval || refund.dialog,
     begin(order: Order) {
       // Ignore the call if a sale is already pending, so that a double tap does not sell twice.
       if (getSavedCheckout().pending === null) void sell({ id: newRequestId(), order });
     },
     /** Asks to cancel the sale in progress. The sale still goes through if it reaches the log before the cancellation does. */
-    async cancelSale() {
-      if (state.kind !== 'checking') return;
-      const response = await cancel.run({ op: 'cancel', target: state.pending.id });
+    async cancelSale(target: string) {
+      const response = await cancel.run({ op: 'cancel', target });
       if (response?.ok === false) toast(refusalError(response));
     },
     dismiss: () => canBeginSale(state) && transition({ kind: 'idle' }),

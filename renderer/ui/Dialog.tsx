@@ -24,7 +24,8 @@ interface DialogProps {
   readonly isDismissible?: boolean;
   /** Set this if closing would lose entries that are not in the dialog's form, such as those of an earlier step. */
   readonly hasEntries?: boolean;
-  readonly onClose: () => void;
+  /** Null for a question that only an answer may close. */
+  readonly onClose: (() => void) | null;
   readonly children: ReactNode;
 }
 
@@ -70,15 +71,20 @@ export function Dialog({ title, className = '', isDismissible = false, hasEntrie
   const noteUse = (event: SyntheticEvent) => {
     wasUsed.current ||= !('key' in event && event.key === 'Escape');
   };
-  useStrayKeyGuard(ref, (dialog) => hasEntries || (wasUsed.current && ![firstEntries.current, ''].includes(readEntries(dialog))));
+  useStrayKeyGuard(
+    ref,
+    (dialog) => onClose === null || hasEntries || (wasUsed.current && ![firstEntries.current, ''].includes(readEntries(dialog))),
+  );
   // The close event is asynchronous, so the dialog may have been reopened since. It also comes when the dialog is only hidden.
   const handleClose = () => {
-    if (ref.current?.open === false && openDialogs.has(ref.current)) onClose();
+    if (ref.current?.open !== false || !openDialogs.has(ref.current)) return;
+    if (onClose === null) ref.current.showModal();
+    else onClose();
   };
   const handleClick = ({ target, currentTarget, clientX: x, clientY: y }: MouseEvent) => {
     const { left, right, top, bottom } = currentTarget.getBoundingClientRect();
     const isOutside = target === currentTarget && (x < left || x > right || y < top || y > bottom);
-    if (!isDismissible || hasEntries || !isOutside) return;
+    if (onClose === null || !isDismissible || hasEntries || !isOutside) return;
     flushSync(onClose);
     document.elementFromPoint(x, y)?.closest('button')?.click();
   };
@@ -97,7 +103,7 @@ export function Dialog({ title, className = '', isDismissible = false, hasEntrie
       onClose={handleClose}
     >
       <h2 id={headingId}>{title}</h2>
-      <DialogContext.Provider value={{ formId, onClose }}>{children}</DialogContext.Provider>
+      <DialogContext.Provider value={{ formId, onClose: () => onClose?.() }}>{children}</DialogContext.Provider>
     </dialog>
   );
 }

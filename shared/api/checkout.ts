@@ -47,18 +47,12 @@ const tenderSchema = z.discriminatedUnion('kind', [
 
 const cartSchema = z.array(cartLineSchema).max(MAX_ITEMS_PER_BUY);
 
-const orderDraftSchema = orderSchema.pick({ hold: true, guest: true }).extend({ cart: cartSchema.readonly(), tender: tenderSchema });
-/** An order that waits for the guest's name or for the card terminal. */
-export type OrderDraft = Readonly<z.infer<typeof orderDraftSchema>>;
-
 export const checkoutStateSchema = z.strictObject({
   cart: cartSchema,
   /** The id of the hold (a reservation for a customer) that the cart was filled from, or null. */
   hold: saleIdSchema.nullable(),
   /** How the customer is going to pay. */
   tender: tenderSchema,
-  /** The order that is being paid at the card terminal. If it were forgotten, the customer could be charged twice. */
-  cardOrder: orderDraftSchema.nullable(),
   pending: pendingSaleSchema.nullable(),
   /** The id of the last sale, which stays on the screen until the next sale begins. */
   lastSaleId: saleIdSchema.nullable(),

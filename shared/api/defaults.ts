@@ -17,7 +17,6 @@ export const EMPTY_CHECKOUT: CheckoutState = {
   cart: [],
   hold: null,
   tender: { kind: 'cash', given: null },
-  cardOrder: null,
   pending: null,
   lastSaleId: null,
 };

@@ -258,7 +258,10 @@ export interface LogPageView {
 /**
  * The sender of a request. The operator may do anything. A clerk is limited by their permissions, unless a manager approves the request.
  */
-export type Actor = { readonly kind: 'operator' } | { readonly kind: 'clerk'; readonly approval: Approval | null };
+export type Actor =
+  | { readonly kind: 'operator' }
+  /** `isConsole` is set for a typed command. Like the client, the console has no card terminal. */
+  | { readonly kind: 'clerk'; readonly approval: Approval | null; readonly isConsole?: boolean };
 
 /** The interface through which the command-line client's requests reach a running kiosk. `Requests` implements it. */
 export interface KioskService {

@@ -28,7 +28,7 @@ export interface CancelResponse extends ResponseTo<CancelResult> {
 /** Cancels a request, so that it never takes effect. If the request has already sold tickets, they return to the pool. */
 export const cancel = {
   op: 'cancel',
-  // Clerks can cancel only pending requests. They must refund a completed sale instead, so that it shows up in the shift's report.
+  // Clerks can cancel only pending requests, and card sales until they are approved (`ACTION_STATES`). They must refund any other sale.
   permission: ({ target }: CancelRequest, context): RequiredPermission => {
     const pending = context.findPendingCommand(target);
     if (pending === null) return 'operator';

@@ -495,6 +495,11 @@ export const errors: Catalogue['errors'] = {
   not_committed: (sale) => `es gibt keinen bestätigten Verkauf ${sale}; nur bestätigte Verkäufe lassen sich drucken`,
   no_permission: () => 'dafür fehlt die Berechtigung; die Leitung bitten, sich anzumelden',
   operator_only: () => 'das kann nur der Betreiber; die Kommandozeile verwenden',
+  card_unpaid: (sale) => `Verkauf ${sale} ist nicht bezahlt und lässt sich nicht drucken; seine Frage oder Meldung im Fenster beantworten`,
+  card_open: () => 'ein Kartenverkauf an diesem Kiosk ist nicht abgeschlossen; seine Frage beantworten oder warten, bis er abgebrochen ist',
+  card_answered: () => 'dieser Kartenverkauf wurde gerade anders beantwortet; siehe Meldungen',
+  shift_final: (shift, z) =>
+    `Schicht ${shift} ist geschlossen, und ihr Z-Bericht ${z} lässt sich nicht ändern; bei einem Fehler die Leitung informieren`,
   not_open: () => 'das ist schon abgeschlossen und lässt sich nicht abbrechen; einen Verkauf unter Verkäufe erstatten',
   outcome_forgotten: () => 'das ist zu alt, um es hier zu prüfen; die Leitung bitten, im Protokoll nachzusehen',
   actions_lost: () =>

@@ -107,7 +107,10 @@ export const actions: Catalogue['actions'] = {
   doneText: 'Das ist gebucht. Nicht wiederholen.',
   states: {
     checking: 'Wird geprüft',
+    asking: 'Wartet auf die Karte',
+    changing: 'Wird auf bar geändert',
     cancelling: 'Wird abgebrochen',
+    not_cancelled: 'Nicht abgebrochen',
     done: 'Erledigt',
     refused: 'Nicht ausgeführt',
     unknown: 'Unbekannt',
@@ -117,6 +120,7 @@ export const actions: Catalogue['actions'] = {
 export const openSales: Catalogue['openSales'] = {
   title: 'Meldungen',
   checking: (n) => (n === 1 ? '1 Vorgang wird geprüft' : `${n} Vorgänge werden geprüft`),
+  notCancelled: (n) => (n === 1 ? '1 unbezahlter Verkauf ist zu erstatten' : `${n} unbezahlte Verkäufe sind zu erstatten`),
   finished: (n) => (n === 1 ? '1 Ergebnis ist da: bitte ansehen' : `${n} Ergebnisse sind da: bitte ansehen`),
   unprinted: (n) => (n === 1 ? '1 Verkauf ist nicht gedruckt' : `${formatUnprintedCount(n)} Verkäufe sind nicht gedruckt`),
   elsewhere: (n) =>

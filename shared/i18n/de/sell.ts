@@ -54,7 +54,7 @@ export const sell: Catalogue['sell'] = {
     not_for_sale: 'Ein Preis im Warenkorb wird nicht mehr verkauft',
     too_many_lines: `Höchstens ${MAX_ITEMS_PER_BUY} Positionen pro Verkauf`,
   },
-  onlyLeft: (n) => `Nur noch ${n} für diese Veranstaltung`,
+  notEnough: 'Zu wenige übrig: siehe Warenkorb',
   noEvents: 'Noch keine Veranstaltungen',
   noEventsHint: 'Sie erscheinen, sobald der Standort eröffnet ist und die Leitung sie unter „Programm“ angelegt hat.',
   allOver: 'Alle Veranstaltungen sind vorbei',
@@ -69,6 +69,9 @@ export const cart: Catalogue['cart'] = {
   clear: 'Leeren',
   remove: (line) => `${line} entfernen`,
   gone: 'nicht im Verkauf',
+  short: ({ event, price, left, needed }, more) =>
+    `${price === undefined ? '' : `${price}: `}${left === 0 ? 'Keine mehr' : `Nur noch ${left}`} für ${event}, ${needed} im Warenkorb${more === 0 ? '' : ` (und ${more} weitere knapp)`}`,
+  restore: (n) => `Warenkorb zurückholen: ${formatTicketCount(n)}`,
 };
 
 export const comps: Catalogue['comps'] = {
@@ -84,10 +87,28 @@ export const payment: Catalogue['payment'] = {
   allByCard: 'Alles',
   partInCash: 'Teil in bar',
   charge: (amount) => `${amount} mit Karte`,
-  chargeText: 'Am Terminal kassieren. War die Zahlung erfolgreich?',
-  declined: 'Nein, zurück',
-  approved: 'Bezahlt: verkaufen',
-  charged: 'Falls die Karte schon belastet wurde, den Betrag am Terminal erstatten.',
+  cashDue: (amount) => `${amount} in bar`,
+  steps: {
+    card: 'Die Tickets sind verkauft. Am Terminal kassieren. Wird eine Karte abgelehnt, eine andere versuchen.',
+    cash: 'Den erhaltenen Betrag antippen.',
+    changing: 'Die Zahlung wird auf bar geändert. Keine Karte belasten und noch nichts herausgeben.',
+    changed: 'Dieser Verkauf wurde inzwischen erstattet, oder seine Zahlung wurde geändert. Vor dem Kassieren unter Verkäufe nachsehen.',
+  },
+  changedTitle: 'Karte nicht belasten',
+  cashPart: (amount) => `Außerdem ${amount} bar kassieren.`,
+  approved: 'Bezahlt',
+  cashInstead: 'Doch bar',
+  backToCard: 'Zurück zur Karte',
+  cancel: 'Verkauf abbrechen',
+  holdNotRestored: 'Bei einem Abbruch gehen die Tickets in den Verkauf: Die Reservierung kommt nicht zurück.',
+  notBackInReserve: 'Bei einem Abbruch lassen sich die Tickets erst wieder verkaufen, wenn das Netzwerk zurück ist.',
+  cashNeedsNetwork: '„Doch bar“ braucht das Netzwerk. Sie können abbrechen und neu gegen bar verkaufen.',
+  cancelSaved: 'Der Verkauf wird abgebrochen, sobald das Netzwerk zurück ist. Sie können weiterverkaufen.',
+  notYet: 'Die Karte noch nicht belasten.',
+  notCancelled: (sale) =>
+    `Verkauf ${formatId(sale)} ließ sich nicht abbrechen und ist nicht bezahlt. Unter Verkäufe erstatten, aber nichts auszahlen.`,
+  checkTerminal: (kiosk) =>
+    `Zuerst das Kartenterminal von Kiosk ${kiosk} prüfen. Ist diese Zahlung dort nicht gebucht, den Verkauf stattdessen erstatten.`,
   given: 'Bar gegeben',
   exact: 'Passend',
   givenAmount: (amount) => `${amount} gegeben`,

@@ -489,6 +489,12 @@ export const errors = {
   not_committed: (sale: string) => `there is no committed sale ${formatId(sale)}; only committed sales can be printed`,
   no_permission: () => "you don't have permission for this; ask a manager to sign in",
   operator_only: () => 'only the operator can do this; use the command-line client',
+  card_unpaid: (sale: string) =>
+    `sale ${formatId(sale)} has not been paid, so it can't be printed; answer its question or message in the window`,
+  card_open: () => 'a card sale at this kiosk is not finished; answer its question, or wait until it is cancelled',
+  card_answered: () => 'this card sale has just got another answer; see Messages',
+  shift_final: (shift: number, z: string) =>
+    `shift ${shift} is closed, and its Z report ${z} can't be changed; tell a manager if it is wrong`,
   not_open: () => "this is already finished, so it can't be cancelled; refund a sale under Sales",
   outcome_forgotten: () => 'this is too old to check here; ask a manager to look it up in the log',
   actions_lost: () => 'the list of open actions was lost; check the last actions before the restart in the log before you repeat one',

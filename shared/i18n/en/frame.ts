@@ -104,12 +104,22 @@ export const actions = {
   hint: 'If you have already dealt with one of these, just tap OK.',
   detach: 'Continue working',
   doneText: 'This went through. Don’t repeat it.',
-  states: { checking: 'Checking', cancelling: 'Cancelling', done: 'Done', refused: 'Not done', unknown: 'Unknown' },
+  states: {
+    checking: 'Checking',
+    asking: 'Waiting for the card',
+    changing: 'Changing to cash',
+    cancelling: 'Cancelling',
+    not_cancelled: 'Not cancelled',
+    done: 'Done',
+    refused: 'Not done',
+    unknown: 'Unknown',
+  },
 };
 
 export const openSales = {
   title: 'Messages',
   checking: (n: number) => (n === 1 ? '1 action is being checked' : `${n} actions are being checked`),
+  notCancelled: (n: number) => (n === 1 ? '1 unpaid sale has to be refunded' : `${n} unpaid sales have to be refunded`),
   finished: (n: number) => (n === 1 ? '1 late result: tap to see it' : `${n} late results: tap to see them`),
   unprinted: (n: number) => (n === 1 ? '1 sale is not printed' : `${formatUnprintedCount(n)} sales are not printed`),
   elsewhere: (n: number) =>

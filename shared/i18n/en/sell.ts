@@ -54,7 +54,7 @@ export const sell = {
     not_for_sale: 'A price in the cart is no longer on sale',
     too_many_lines: `At most ${MAX_ITEMS_PER_BUY} lines in one sale`,
   },
-  onlyLeft: (n: number) => `Only ${n} left for this event`,
+  notEnough: 'Not enough left: see the cart',
   noEvents: 'No events yet',
   noEventsHint: 'They appear once the site is open and a manager has added them under Events.',
   allOver: 'All events are over',
@@ -69,6 +69,9 @@ export const cart = {
   clear: 'Clear',
   remove: (line: string) => `Remove ${line}`,
   gone: 'not for sale',
+  short: ({ event, price, left, needed }: { event: string; price?: string; left: number; needed: number }, more: number) =>
+    `${price === undefined ? '' : `${price}: `}${left === 0 ? 'None' : `Only ${left}`} left for ${event}, ${needed} in the cart${more === 0 ? '' : ` (and ${more} more short)`}`,
+  restore: (n: number) => `Bring the cart back: ${formatTicketCount(n)}`,
 };
 
 export const comps = {
@@ -84,10 +87,28 @@ export const payment = {
   allByCard: 'Full amount',
   partInCash: 'Part in cash',
   charge: (amount: string) => `${amount} by card`,
-  chargeText: 'Take the payment at the terminal. Was it approved?',
-  declined: 'No, go back',
-  approved: 'Approved: sell',
-  charged: 'If the card was already charged, refund it at the terminal.',
+  cashDue: (amount: string) => `${amount} in cash`,
+  steps: {
+    card: 'The tickets are sold. Take the payment at the terminal. If a card is declined, try another one.',
+    cash: 'Tap the cash that you have received.',
+    changing: 'The payment is being changed to cash. Don’t charge a card, and hand nothing over yet.',
+    changed: 'This sale was refunded, or its payment was changed, in the meantime. Look it up under Sales before you take any money.',
+  },
+  changedTitle: 'Don’t charge the card',
+  cashPart: (amount: string) => `Also take ${amount} in cash.`,
+  approved: 'Approved',
+  cashInstead: 'Cash instead',
+  backToCard: 'Back to the card',
+  cancel: 'Cancel the sale',
+  holdNotRestored: 'If you cancel, the tickets go on sale: the hold is not restored.',
+  notBackInReserve: 'If you cancel, the tickets can’t be sold again until the network is back.',
+  cashNeedsNetwork: 'Cash instead needs the network. You can cancel, and sell again for cash.',
+  cancelSaved: 'The sale is cancelled as soon as the network is back. Serve the next customer.',
+  notYet: 'Don’t take the card yet.',
+  notCancelled: (sale: string) =>
+    `Sale ${formatId(sale)} could not be cancelled, and is not paid. Refund it under Sales, but pay nothing back.`,
+  checkTerminal: (kiosk: number) =>
+    `Check the card terminal of kiosk ${kiosk} first. If it has not approved this payment, refund the sale instead.`,
   given: 'Cash received',
   exact: 'Exact',
   givenAmount: (amount: string) => `${amount} received`,

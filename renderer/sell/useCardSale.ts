@@ -1,0 +1,73 @@
+import { useRef } from 'react';
+import { hasAccess } from '../../shared/api/access';
+import { type ActionView, isAsked } from '../../shared/api/actions';
+import type { CommandView } from '../../shared/api/log';
+import type { KioskView } from '../../shared/api/service';
+import type { BuyResponse } from '../../shared/commands/buy';
+import type { Payment } from '../../shared/domain/payment';
+import { call, send } from '../api/call';
+import { queryClient } from '../api/queries';
+import { toast } from '../features/Toast';
+import { newRequestId, useAction, useDelayedActions } from '../features/useAction';
+import { messages } from '../messages';
+import { type DisplayError, refusalError, toDisplayError } from '../ui/errors';
+import { useOnChange } from '../ui/Kept';
+
+/** A sale that is made, and whose customer is at the card terminal. */
+export interface CardSale extends ActionView {
+  readonly command: CommandView<'buy'>;
+  readonly response: BuyResponse;
+  readonly quote: NonNullable<ActionView['quote']>;
+}
+
+/** The clerk's answers. Each resolves with an error if it was not taken, and the question then stays. */
+export type CardAnswers = ReturnType<typeof useCardSale>['answers'];
+
+interface CardListeners {
+  /** The customer has paid, by card or in cash. */
+  readonly onPaid: (sale: BuyResponse) => void;
+  /** The log has taken the tickets back. It is not called if the kiosk was offline, because the clerk has gone on by then. */
+  readonly onCancelled: (requestId: string) => void;
+}
+
+/** Returns the oldest card sale that waits for an answer, or null. The outbox keeps it, whoever has made it and whenever. */
+export function useCardSale(view: KioskView, { onPaid, onCancelled }: CardListeners) {
+  const actions = useDelayedActions();
+  const change = useAction();
+  const cancelledId = useRef<string>(null);
+  /** The sale whose cancellation the clerk has stopped waiting for. */
+  const waitingId = useRef<string>(null);
+  const isCancelSaved = actions.some(({ command, state }) => command.requestId === cancelledId.current && state === 'cancelling');
+  const offlineCancellation = isCancelSaved && view.connection !== 'selling' ? cancelledId.current : null;
+  useOnChange(offlineCancellation, () => {
+    if (offlineCancellation === null) return;
+    waitingId.current = offlineCancellation;
+    toast(messages.payment.cancelSaved);
+  });
+  const dismiss = ({ command }: CardSale): Promise<DisplayError | null> =>
+    call('acknowledge', command.requestId).then((remaining) => {
+      queryClient.setQueryData(['actions'], remaining);
+      return null;
+    }, toDisplayError);
+  const answers = {
+    dismiss,
+    async approve(sale: CardSale) {
+      const error = await dismiss(sale);
+      if (error === null) onPaid(sale.response);
+      return error;
+    },
+    async payCash({ response: sale }: CardSale, payment: Payment) {
+      const response = await change.run({ op: 'payment', sale: sale.sale, payment });
+      if (response?.ok && response.op === 'payment' && cancelledId.current !== sale.requestId)
+        onPaid({ ...sale, payment: response.payment });
+      return response?.ok === false ? refusalError(response) : null;
+    },
+    async cancel({ command }: CardSale) {
+      cancelledId.current = command.requestId;
+      const response = await send({ op: 'cancel', target: command.requestId, id: newRequestId() });
+      if (response.ok && waitingId.current !== command.requestId) onCancelled(command.requestId);
+      return response.ok ? null : refusalError(response);
+    },
+  };
+  return { sale: (hasAccess(view.session, ['sell']) && actions.find((action): action is CardSale => isAsked(action))) || null, answers };
+}
