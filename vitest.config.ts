@@ -38,7 +38,7 @@ const ISOLATED = [
 ];
 
 /** The files that take longest. If one of them started last, the other workers would be idle until it has finished. */
-const SLOWEST = /\/(random|red|store|runtime)\.test|(disks|slowLinks|reserves|engine|network|kills|growing|fuzz|walks)\.live/;
+const SLOWEST = /\/(random|red|store|runtime)\.test|(disks|slowLinks|reserves|engine|network|kills|growing|fuzz|walks|cards)\.live/;
 
 /** Runs the slowest files first, then all files that share workers in one block, because an isolated file would end a shared worker. */
 class SlowestFirst extends BaseSequencer {

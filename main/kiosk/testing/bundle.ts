@@ -8,7 +8,16 @@ const ROOT = path.resolve(import.meta.dirname, '../../..');
 export type SourcePatch = readonly [file: string, from: string, to: string];
 
 /** Bundles the command-line program of the sources in `root` into `folder`, as one minified file, cli.js, that needs nothing else. */
-export async function bundleCli(folder: string, changes: readonly SourcePatch[] = [], root = ROOT): Promise<void> {
+export function bundleCli(folder: string, changes: readonly SourcePatch[] = [], root = ROOT): Promise<void> {
+  return bundle('main/cli/index.ts', 'cli.js', folder, changes, root);
+}
+
+/** Like `bundleCli`, but bundles the thread that runs a window's kiosk, as worker.js. */
+export function bundleWorker(folder: string, changes: readonly SourcePatch[]): Promise<void> {
+  return bundle('main/window/worker.ts', 'worker.js', folder, changes, ROOT);
+}
+
+async function bundle(entry: string, name: string, folder: string, changes: readonly SourcePatch[], root: string): Promise<void> {
   const unappliedChanges = new Set(changes);
   await build({
     configFile: false,
@@ -16,12 +25,12 @@ export async function bundleCli(folder: string, changes: readonly SourcePatch[] 
     root,
     ssr: { noExternal: true },
     build: {
-      ssr: path.join(root, 'main/cli/index.ts'),
+      ssr: path.join(root, entry),
       outDir: folder,
       emptyOutDir: false,
       target: 'node20.18',
       minify: true,
-      rolldownOptions: { output: { entryFileNames: 'cli.js', format: 'cjs', codeSplitting: false } },
+      rolldownOptions: { output: { entryFileNames: name, format: 'cjs', codeSplitting: false } },
     },
     plugins: [
       {

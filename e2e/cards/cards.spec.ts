@@ -1,0 +1,114 @@
+import type { Page } from '@playwright/test';
+import type { BuyResponse } from '../../shared/commands/buy';
+import { expect, test } from '../harness/cluster';
+import { call } from '../helpers/api';
+import { closeShift } from '../helpers/boxOffice';
+import { button, createManager, goToScreen, openShift, press, printDialog, resize, resultPanel, signIn } from '../helpers/clerk';
+import { auditScreen, expectCleanLayout } from '../helpers/looks';
+
+/** Tests what the page shows of a card sale. `cards.live.test.ts` takes the kiosk through far more faults. */
+
+test.use({ site: ['--event', 'match=100:1200'] });
+
+const findQuestion = (page: Page, amount: string) => page.getByRole('dialog', { name: `${amount} by card` });
+
+async function sellByCard(page: Page, n: number): Promise<void> {
+  await press(page.locator('.quantity'), String(n));
+  await press(page, 'Card');
+  await page.locator('.sell-button').click();
+}
+
+test('a card sale is made first, and its question stays until a clerk answers it', async ({ cluster }) => {
+  let { app, page } = await cluster.openSite(1);
+  await createManager(page, 'Maria', '4711');
+  await openShift(page, 0);
+  await cluster.askUntilOk(2, { op: 'clerk', action: { kind: 'add', target: 'ann', name: 'Ann', pin: '1111', permissions: ['sell'] } });
+  await goToScreen(page, 'Sell');
+
+  await test.step('a rival has the last tickets: the cart says so, and the refusal comes before the card', async () => {
+    const rival = await cluster.askUntilOk<BuyResponse>(2, { op: 'buy', items: [{ n: 99 }] });
+    await press(page.locator('.quantity'), '2');
+    await expect(page.getByTestId('cart')).toContainText('Only 1 left for match, 2 in the cart');
+    await auditScreen(page, 'short');
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Escape');
+    await auditScreen(page, 'cleared');
+    await press(page, 'Bring the cart back: 2 tickets', 'Card');
+    await page.locator('.sell-button').click();
+    await expect(resultPanel(page)).toHaveAttribute('data-state', 'refused');
+    await expect(page.getByRole('dialog')).toBeHidden();
+    await cluster.askUntilOk(2, { op: 'void', sale: rival.sale });
+  });
+
+  await test.step('cancelled, and then paid in cash instead', async () => {
+    await sellByCard(page, 2);
+    await press(findQuestion(page, '$24.00'), 'Cancel the sale');
+    await expect(resultPanel(page)).toHaveAttribute('data-state', 'cancelled');
+    await auditScreen(page, 'cancelled');
+    await press(page, 'Edit order');
+    await page.locator('.sell-button').click();
+    await press(findQuestion(page, '$24.00'), 'Cash instead');
+    await auditScreen(page, 'cash instead');
+    await press(page.getByRole('dialog'), '$30.00 received');
+    await expect(page.getByTestId('change-due')).toContainText('$6.00');
+    await press(printDialog(page), 'Later');
+  });
+
+  await test.step('a colleague sees the sale that is being checked, and is asked when it goes through', async () => {
+    await cluster.stallAtNextAction(1, [2, 3]);
+    await sellByCard(page, 3);
+    await expect(resultPanel(page)).toContainText('Don’t take the card yet');
+    await call(page, 'signOut');
+    await signIn(page, 'Ann', '1111');
+    await expect(resultPanel(page)).toHaveAttribute('data-state', 'checking');
+    await expect(resultPanel(page)).toContainText('3 × match, Adult · $36.00 · Card');
+    await auditScreen(page, 'colleague');
+    for (const other of [2, 3]) cluster.signal(other, 'SIGCONT');
+    await expect(findQuestion(page, '$36.00')).toBeVisible();
+  });
+
+  await test.step('no key, reload or power cut ends the question, and Approved needs no network', async () => {
+    for (const key of ['Escape', 'Escape', 'Escape', 'Enter', ' ']) await page.keyboard.press(key);
+    await expect(findQuestion(page, '$36.00')).toBeVisible();
+    await page.reload();
+    await expect(findQuestion(page, '$36.00')).toBeVisible();
+    await auditScreen(page, 'question');
+    for (const other of [2, 3]) cluster.signal(other, 'SIGSTOP');
+    ({ app, page } = await cluster.restart(1));
+    await signIn(page, 'Ann', '1111');
+    await expect(button(findQuestion(page, '$36.00'), 'Cash instead')).toBeDisabled();
+    await resize(app, page, 533, 853);
+    await auditScreen(page, 'question, cut off');
+    await resize(app, page, 960, 540);
+    await expectCleanLayout(page, 'question, low');
+    await resize(app, page, 1280, 800);
+    await press(page, 'Approved');
+    await press(printDialog(page), 'Later');
+    await expect(resultPanel(page)).toContainText('$36.00');
+    for (const other of [2, 3]) cluster.signal(other, 'SIGCONT');
+    await cluster.waitUntilSelling(1);
+  });
+
+  await test.step('a refused cancellation stays under Messages until the sale is refunded', async () => {
+    await sellByCard(page, 1);
+    await expect(findQuestion(page, '$12.00')).toBeVisible();
+    const { sale, tickets } = (await call(page, 'actions')).actions[0]!.response as BuyResponse;
+    await cluster.askUntilOk(2, { op: 'print', sale, tickets: [{ event: 'match', number: tickets[0]! }] });
+    await press(page, 'Cancel the sale');
+    const row = page.getByTestId('delayed-action');
+    await expect(row).toContainText('Refund it under Sales, but pay nothing back');
+    await expect(button(row, 'Print')).toBeHidden();
+    await auditScreen(page, 'not cancelled');
+    await cluster.askUntilOk(2, { op: 'void', sale });
+    await expect(row).toContainText('refunded later');
+    await press(page, 'OK');
+  });
+
+  await test.step('the Z report lists the cancelled sale, and can no longer be corrected', async () => {
+    const { sums, kinds } = await closeShift(page, 2_400);
+    expect([sums['1 cancelled card sale'], kinds.Cash![0], kinds.Card![0]]).toEqual(['$24.00', '$24.00', '$48.00']);
+    await auditScreen(page, 'z report');
+    const correction = await cluster.ask(1, { op: 'shift', action: { kind: 'float', float: 1, shift: 1 } });
+    expect(correction).toMatchObject({ message: expect.stringContaining('shift 1 is closed') });
+  });
+});
