@@ -90,14 +90,14 @@ test('a card sale is made first, and its question stays until a clerk answers it
   });
 
   await test.step('a refused cancellation stays under Messages until the sale is refunded', async () => {
-    await sellByCard(page, 1);
-    await expect(findQuestion(page, '$12.00')).toBeVisible();
+    await sellByCard(page, 2);
+    await expect(findQuestion(page, '$24.00')).toBeVisible();
     const { sale, tickets } = (await call(page, 'actions')).actions[0]!.response as BuyResponse;
     await cluster.askUntilOk(2, { op: 'print', sale, tickets: [{ event: 'match', number: tickets[0]! }] });
     await press(page, 'Cancel the sale');
     const row = page.getByTestId('delayed-action');
     await expect(row).toContainText('Refund it under Sales, but pay nothing back');
-    await expect(button(row, 'Print')).toBeHidden();
+    await expect(row.getByRole('button')).toBeHidden();
     await auditScreen(page, 'not cancelled');
     await cluster.askUntilOk(2, { op: 'void', sale });
     await expect(row).toContainText('refunded later');
@@ -106,7 +106,7 @@ test('a card sale is made first, and its question stays until a clerk answers it
 
   await test.step('the Z report lists the cancelled sale, and can no longer be corrected', async () => {
     const { sums, kinds } = await closeShift(page, 2_400);
-    expect([sums['1 cancelled card sale'], kinds.Cash![0], kinds.Card![0]]).toEqual(['$24.00', '$24.00', '$48.00']);
+    expect([sums['1 cancelled card sale'], kinds.Cash![0], kinds.Card![0]]).toEqual(['$24.00', '$24.00', '$60.00']);
     await auditScreen(page, 'z report');
     const correction = await cluster.ask(1, { op: 'shift', action: { kind: 'float', float: 1, shift: 1 } });
     expect(correction).toMatchObject({ message: expect.stringContaining('shift 1 is closed') });

@@ -1,6 +1,6 @@
 import { expect, onTestFailed, onTestFinished } from 'vitest';
 import type { Random } from '../../main/simulator/random';
-import type { ActionView } from '../../shared/api/actions';
+import { ACTION_STATES, type ActionView, isAsked } from '../../shared/api/actions';
 import { parseLine } from '../../shared/api/commandLine';
 import type { Response } from '../../shared/api/responses';
 import type { BuyRequest, BuyResponse } from '../../shared/commands/buy';
@@ -11,7 +11,7 @@ import { Counter } from './counter';
 
 export const ORDERS = ['card', 'split', 'package', 'hold', 'last tickets'] as const;
 export const ENDINGS = ['approved', 'cash', 'cancel'] as const;
-export const MOMENTS = ['during the sale', 'at the question', 'after the terminal', 'after the answer'] as const;
+export const MOMENTS = ['during the sale', 'at the question', 'after the terminal', 'during the answer', 'after the answer'] as const;
 export const FAULTS = ['lock', 'next clerk', 'kill', 'outage'] as const;
 
 export interface Customer {
@@ -27,15 +27,15 @@ const PINS = { ann: '730419', bob: '925083' };
 const OTHERS = [2, 3];
 const PRICE = 1_000;
 const SITE = { currency: 'USD', region: 'US' };
-/** Longer than any election or restart. A red variant fails by waiting this long. */
+/** Longer than any election or restart. */
 const WAIT = { timeout: 30_000, interval: 20 };
 
 /** Card sales at kiosk 1, by clerks who go only by what the routes say. The terminal's record is kept here, apart from the kiosk's. */
 export class Evening {
   /** The cents that the terminal has approved and the cash that the clerks have taken, by request id. */
   private readonly paid = new Map<string, { readonly sale: string; readonly card: number; readonly cash: number }>();
-  /** The sales that a clerk has cancelled, with the cents that their cards were to pay. */
-  private readonly cancelled = new Map<string, number>();
+  /** The ids of the requests that a clerk has cancelled. */
+  private readonly cancelled = new Set<string>();
   private readonly story: string[] = [];
   private readonly rivals: Promise<unknown>[] = [];
   private clerk: keyof typeof PINS = 'ann';
@@ -84,7 +84,10 @@ export class Evening {
     const response = await Promise.race([selling, this.waitFor(id, (action) => action !== undefined, selling).then(() => null)]);
     const sale = await this.waitFor(id, (action) => action?.state !== 'checking' || this.isCutOff);
     this.story.push(`  ${sale?.state ?? response?.ok}`);
-    if (sale?.state === 'checking') return this.cancel(id, 0);
+    if (sale?.state === 'checking') {
+      if (await this.cancel(id)) this.cancelled.add(id);
+      return;
+    }
     if (sale?.state !== 'asking') {
       expect(response?.ok, `${id} was sold without a question`).not.toBe(true);
       if (sale !== undefined) await this.counter.call('acknowledge', id);
@@ -96,16 +99,29 @@ export class Evening {
     expect(sold.total).toBe(request.expects);
     await suffer('at the question');
     await this.expectQuestion(sold);
-    const answer = ending === 'cash' && this.isCutOff ? 'cancel' : ending;
-    if (answer === 'approved') this.paid.set(id, { sale: sold.sale, card, cash });
+    if (ending === 'approved') this.paid.set(id, { sale: sold.sale, card, cash });
     await suffer('after the terminal');
     await this.expectQuestion(sold);
-    if (answer === 'approved') await this.counter.call('acknowledge', id);
-    else if (answer === 'cancel' || this.isCutOff) await this.cancel(id, card);
-    else await this.payCash(sold, card);
+    const answers = {
+      approved: () => this.counter.call('acknowledge', id).catch(() => null),
+      cash: () => this.send({ op: 'payment', sale: sold.sale, payment: { kind: 'cash' }, id: this.newId() }),
+      cancel: () => this.send({ op: 'cancel', target: id, id: this.newId() }),
+    };
+    const answering = answers[ending]();
+    await suffer('during the answer');
+    await this.waitFor(id, (action) => action?.state !== 'asking', answering);
+    const rest = await this.waitFor(id, (action) => action?.state !== 'checking' && (action?.state !== 'changing' || this.isCutOff));
+    this.story.push(`  ${ending}, and then ${rest?.state ?? 'gone'}`);
+    // If the question is still there, the clerk approves again, or else gives up.
+    if (ending === 'approved') await this.counter.call('acknowledge', id);
+    else if (rest !== undefined && isAsked(rest) ? await this.cancel(id) : ending === 'cancel') this.cancelled.add(id);
+    else this.paid.set(id, { sale: sold.sale, card: 0, cash: sold.total });
     await suffer('after the answer');
     if (!this.paid.has(id)) return this.expectNoPrint(sold.sale);
-    expect((await this.findAction(id))?.state ?? 'done', `${id} is asked about again`).toMatch(/done|changing/);
+    expect(
+      await this.waitFor(id, (action) => action === undefined || action.state === 'asking'),
+      `${id} is asked about again`,
+    ).toBeUndefined();
     expect(await this.send({ op: 'cancel', target: id, id: this.newId() }), `${id} can be cancelled after its payment`).toMatchObject({
       ok: false,
     });
@@ -116,7 +132,7 @@ export class Evening {
   async close(): Promise<{ readonly paid: number; readonly cancelled: number }> {
     await this.reconnect();
     await Promise.all(this.rivals);
-    await expect.poll(async () => (await this.listActions()).filter(({ state }) => /ing$/.test(state)), WAIT).toEqual([]);
+    await expect.poll(async () => (await this.listActions()).filter(({ state }) => ACTION_STATES[state].isOpen), WAIT).toEqual([]);
     const refusals = (await this.listActions()).filter(({ state }) => state === 'not_cancelled');
     expect(refusals, 'a cancellation was refused').toEqual([]);
     await this.manage('shift close 0', 1);
@@ -139,8 +155,7 @@ export class Evening {
       refunded: 0,
     });
     // A sale that was cancelled while it was being checked is counted only if the log had made it.
-    const made = [...this.cancelled.keys()].flatMap((id) => sales.find(({ requestId }) => requestId === id) ?? []);
-    for (const [id, cents] of this.cancelled) if (cents > 0) expect(made.map(({ requestId }) => requestId)).toContain(id);
+    const made = [...this.cancelled].flatMap((id) => sales.find(({ requestId }) => requestId === id) ?? []);
     expect(cancelledCardSales).toEqual({
       sales: made.filter(({ payment }) => payment.kind !== 'cash').length,
       cents: made.reduce((cents, { payment, total }) => cents + computeTakings(payment, total, SITE.currency).card, 0),
@@ -176,8 +191,8 @@ export class Evening {
   }
 
   private async expectNoPrint(sale: string): Promise<void> {
-    if ((await this.counter.call('sale', sale))?.status !== 'live') return;
-    const claim = await this.site.ask(1, { op: 'print', sale, tickets: [], receipt: true });
+    const { event, tickets } = (await this.counter.call('sale', sale))!.items[0]!;
+    const claim = await this.site.ask(1, { op: 'print', sale, tickets: [{ event, number: tickets[0]! }] });
     expect(claim, `unpaid sale ${sale} can be printed`).toMatchObject({ ok: false });
     expect((await this.counter.call('openSales')).unprinted.map((ref) => ref.sale)).not.toContain(sale);
   }
@@ -186,22 +201,14 @@ export class Evening {
     return this.counter.call('print', { sale, printer: null, paper: 'sheet' });
   }
 
-  private async cancel(id: string, card: number): Promise<void> {
-    this.cancelled.set(id, card);
+  /** Cancels a sale. Returns false if it has ended just before. */
+  private async cancel(id: string): Promise<boolean> {
     const cancelling = this.send({ op: 'cancel', target: id, id: this.newId() });
-    const action = await this.waitFor(id, (found) => found?.state !== 'asking' && found?.state !== 'checking');
-    if (action?.state === 'cancelling' && card > 0 && this.isCutOff) await expect(this.counter.call('acknowledge', id)).rejects.toThrow();
-    if (!this.isCutOff) await cancelling;
-  }
-
-  private async payCash({ requestId, sale, total }: BuyResponse, card: number): Promise<void> {
-    const id = this.newId();
-    const response = await this.send({ op: 'payment', sale, payment: { kind: 'cash' }, id });
-    // An election may be under way.
-    if (response?.ok === false && response.reason === 'no_majority') return this.cancel(requestId, card);
-    expect(response).toMatchObject({ ok: true });
-    this.paid.set(requestId, { sale, card: 0, cash: total });
-    await this.counter.call('acknowledge', id);
+    const action = await this.waitFor(id, (found) => found?.state === 'cancelling' && this.isCutOff, cancelling);
+    if (action?.state !== 'cancelling' || !this.isCutOff) return (await cancelling)?.ok === true;
+    if (action.response !== null)
+      await expect(this.counter.call('acknowledge', id), `${id} is approved after its cancellation`).rejects.toThrow();
+    return true;
   }
 
   private async suffer(fault: (typeof FAULTS)[number]): Promise<void> {

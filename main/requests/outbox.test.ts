@@ -229,6 +229,17 @@ describe('a card sale', () => {
     expect([readSaved(), actions.isUnpaid(SALE)]).toEqual([[], false]);
   });
 
+  it('from the console is not asked about, not even after a restart', async () => {
+    const { actions } = start();
+    await actions.run('b', { ...CARD_BUY, isPaid: true }, async () => ({
+      command: CARD_BUY,
+      send: async () => SOLD,
+      explain: (why) => why,
+    }));
+    expect(actions.isUnpaid(SALE)).toBe(false);
+    await expect.poll(readSaved).toEqual([]);
+  });
+
   it('is not approved while a cancellation is still being checked at this kiosk', async () => {
     const { actions, run } = start();
     await run(CARD_BUY, () => SOLD);

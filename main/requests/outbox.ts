@@ -211,7 +211,7 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     if (!isCardSale(action) || response.op !== 'buy') return 'done';
     if (cancellation !== undefined) return cancellation.response?.ok === false ? 'not_cancelled' : 'cancelling';
     if (answers.some((answer) => answer.response?.ok !== false)) return 'changing';
-    // A manager at another kiosk may have changed the payment.
+    // A restored sale has its payment as it is now, and somebody may have changed that.
     return usesCard(response.payment) ? 'asking' : 'done';
   }
 
@@ -255,6 +255,11 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     const sale = isCardSale(action) ? action : this.findCardSale(action.target);
     if (action.command === null || (action.op === 'cancel' && (sale === undefined || !action.mustPersist))) this.forget(action);
     else if (action.isListed) this.notify();
+    // The file has only commands, so after a restart this sale would ask for its card.
+    if (action.isPaid && action.command?.op === 'buy' && usesCard(action.command.payment)) {
+      action.mustPersist = false;
+      void this.write();
+    }
     if (sale === undefined || sale.response === null) return;
     const answer = this.findCancellation(sale.id) ?? this.listAnswers(sale).find(({ response }) => response?.ok);
     if (answer?.response?.ok) this.forget(sale);

@@ -1,5 +1,6 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import path from 'node:path';
+import { DELAY_THRESHOLD_MS } from '../../shared/api/actions';
 import { respondToHelp } from '../../shared/api/commandLine';
 import { isMutating, type MutatingRequest, type Request } from '../../shared/api/requests';
 import type { ProgressListener, Refusal, Response } from '../../shared/api/responses';
@@ -155,7 +156,7 @@ export class Requests implements KioskService {
   /** Records that a clerk has seen an outcome, or has approved a card payment; see `Outbox.acknowledge`. */
   async acknowledge(id: string, isVisible: (clerk: string, op: string) => boolean): Promise<void> {
     const paidSale = await this.outbox.acknowledge(id, isVisible);
-    if (paidSale !== null) this.openDrawerIfNeeded(null, paidSale);
+    if (paidSale !== null && this.sale(paidSale.sale)?.status === 'live') this.openDrawerIfNeeded(null, paidSale);
   }
 
   private openDrawerIfNeeded(request: Request | null, response: Response): void {
@@ -384,6 +385,9 @@ export class Requests implements KioskService {
     else if (command.op === 'stolen') response = await sendStolen(command, submitter, deps, timeoutMs);
     else response = await submitter.send(command, timeoutMs);
     if (!response.ok) return this.explain(command, response);
+    // The card is asked for only once this kiosk would still know of the sale after a power cut, without a network.
+    if (this.outbox.isCardSale(command.requestId) && !(await deps.driver.saveCommitIndex(DELAY_THRESHOLD_MS)))
+      return refusalFactory(command.op, command.requestId)('timeout', messageFields('unknown_yet', command.requestId));
     return response.op === 'replace' ? this.reprinter.printReplacements(response) : response;
   }
 
@@ -427,7 +431,7 @@ export class Requests implements KioskService {
     // The card may have been charged before the restart, so the question must return without a network.
     if (op === 'buy' && restored && usesCard(command.payment)) {
       const result = engine.escrow.ledger.findKnownResult(command) ?? engine.tickets.findKnownResult(command);
-      if (result?.ok) return resultToResponse(op, requestId, result);
+      if (result?.ok) return driver.saveCommitIndex(DELAY_THRESHOLD_MS).then(() => resultToResponse(op, requestId, result));
     }
     const refusal = await this.submitter.check(command);
     if (refusal !== null) return refusal;

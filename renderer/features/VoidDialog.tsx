@@ -15,6 +15,7 @@ import { TextField } from '../ui/fields';
 import { formatTimestamp } from '../ui/format';
 import { RefundDue, showRefundToast } from './LargeAmount';
 import { OnlineDialog } from './OnlineDialog';
+import { TerminalWarning } from './TerminalWarning';
 import {
   filterSelected,
   findSupersedingReplacement,
@@ -103,6 +104,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
     <OnlineDialog className="refund-dialog" title={messages.voiding.title(sale.sale)} onClose={onClose}>
       <div className="refund-summary stack" data-ready={isValid}>
         <RefundDue refund={{ cash, card }} currency={view.site.currency} isPlanned />
+        <TerminalWarning sale={sale} className="dialog-warning" />
         <ReplacedCodeWarning sale={sale} scans={scans} view={view} />
         {unscannedReplacements.length > 0 && (
           <p className="dialog-warning">

@@ -76,8 +76,8 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
   const state = response?.ok === false && response.said?.code === 'outcome_forgotten' ? 'unknown' : action.state;
   const { isOpen, isUnpaid } = ACTION_STATES[action.state];
   const isUnprinted =
-    sale === null || (sale.status === 'live' && sale.items.every(({ printed }) => printed.every((claims) => claims === 0)));
-  // An unpaid sale would be offered for printing once its message is gone, so the message stays until the refund.
+    sale === null || sale.items.some(({ printed, states }) => states.some((ticket, index) => ticket !== 'void' && printed[index] === 0));
+  // An unpaid sale would be offered for printing once its message is gone, so the message stays while it has an unprinted ticket.
   const mayDismiss = !isOpen && !(isUnpaid && isUnprinted);
   const { clerks } = view.session;
   const site = { ...view.site, events: view.events, packages: view.packages, clerks, messages };

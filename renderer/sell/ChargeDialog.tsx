@@ -1,5 +1,4 @@
 import { useRef, useState } from 'react';
-import { acceptsAnswer } from '../../shared/api/actions';
 import { describeSale } from '../../shared/api/commandText';
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
@@ -43,7 +42,7 @@ export function ChargeDialog({ sale, answers, view }: ChargeDialogProps) {
     setWantsCash(false);
   };
   const logged = useSaleView(response.sale);
-  const isChangedElsewhere = state === 'asking' && logged !== null && (logged.status !== 'live' || !usesCard(logged.payment));
+  const isChangedElsewhere = state === 'asking' && logged !== null && (logged.reversals.length > 0 || !usesCard(logged.payment));
   const { cash, card } = computeTakings(
     logged !== null && usesCard(logged.payment) ? logged.payment : response.payment,
     response.total,
@@ -70,6 +69,7 @@ export function ChargeDialog({ sale, answers, view }: ChargeDialogProps) {
       <p className="charge" ref={text} tabIndex={-1} role="status">
         {texts.steps[step]}
       </p>
+      {step === 'card' && logged?.items.some(({ cancelled }) => cancelled) && <p className="dialog-warning">{texts.calledOff}</p>}
       {step === 'card' && cash > 0 && <p className="bold">{texts.cashPart(money(cash))}</p>}
       <p className="note">
         {describeSale(response, command.guest, { ...view.site, events: view.events, packages: view.packages, clerks, messages })}
@@ -93,7 +93,7 @@ export function ChargeDialog({ sale, answers, view }: ChargeDialogProps) {
         {step === 'changed' && (
           <Button onClick={ignoreDoubleTap(() => void answer(() => answers.dismiss(sale)))}>{messages.common.ok}</Button>
         )}
-        {(step === 'card' || step === 'changing') && acceptsAnswer(state, 'cancel') && cancelButton}
+        {(step === 'card' || step === 'changing') && cancelButton}
         {step === 'card' && (
           <>
             <Button disabled={!isOnline} onClick={ignoreDoubleTap(() => setWantsCash(true))}>

@@ -90,10 +90,12 @@ export const payment: Catalogue['payment'] = {
   cashDue: (amount) => `${amount} in bar`,
   steps: {
     card: 'Die Tickets sind verkauft. Am Terminal kassieren. Wird eine Karte abgelehnt, eine andere versuchen.',
-    cash: 'Den erhaltenen Betrag antippen.',
-    changing: 'Die Zahlung wird auf bar geändert. Keine Karte belasten und noch nichts herausgeben.',
-    changed: 'Dieser Verkauf wurde inzwischen erstattet, oder seine Zahlung wurde geändert. Vor dem Kassieren unter Verkäufe nachsehen.',
+    cash: 'Den angebotenen Betrag antippen. Das Geld erst nehmen, wenn „Verkauft“ erscheint.',
+    changing: 'Die Zahlung wird auf bar geändert. Noch kein Geld nehmen und noch nichts herausgeben.',
+    changed:
+      'Dieser Verkauf wurde inzwischen erstattet, oder seine Zahlung wurde geändert. Vor dem Kassieren unter Verkäufe nachsehen. Ist die Karte schon belastet, die Leitung informieren.',
   },
+  calledOff: 'Eine Veranstaltung dieses Verkaufs wurde gerade abgesagt. Den Verkauf abbrechen, wenn die Karte noch nicht belastet ist.',
   changedTitle: 'Karte nicht belasten',
   cashPart: (amount) => `Außerdem ${amount} bar kassieren.`,
   approved: 'Bezahlt',
@@ -108,7 +110,7 @@ export const payment: Catalogue['payment'] = {
   notCancelled: (sale) =>
     `Verkauf ${formatId(sale)} ließ sich nicht abbrechen und ist nicht bezahlt. Unter Verkäufe erstatten, aber nichts auszahlen.`,
   checkTerminal: (kiosk) =>
-    `Zuerst das Kartenterminal von Kiosk ${kiosk} prüfen. Ist diese Zahlung dort nicht gebucht, den Verkauf stattdessen erstatten.`,
+    `Zuerst das Kartenterminal von Kiosk ${kiosk} prüfen und dort nachfragen: Dieser Verkauf ist vielleicht nicht bezahlt oder wird gerade bezahlt.`,
   given: 'Bar gegeben',
   exact: 'Passend',
   givenAmount: (amount) => `${amount} gegeben`,

@@ -90,10 +90,12 @@ export const payment = {
   cashDue: (amount: string) => `${amount} in cash`,
   steps: {
     card: 'The tickets are sold. Take the payment at the terminal. If a card is declined, try another one.',
-    cash: 'Tap the cash that you have received.',
-    changing: 'The payment is being changed to cash. Don’t charge a card, and hand nothing over yet.',
-    changed: 'This sale was refunded, or its payment was changed, in the meantime. Look it up under Sales before you take any money.',
+    cash: 'Tap the amount that the customer holds out. Take it when the screen says Sold.',
+    changing: 'The payment is being changed to cash. Take no money, and hand nothing over yet.',
+    changed:
+      'This sale was refunded, or its payment was changed, in the meantime. Look it up under Sales before you take any money, and tell a manager if the card is already charged.',
   },
+  calledOff: 'An event of this sale has just been called off. Cancel the sale, unless the card is already charged.',
   changedTitle: 'Don’t charge the card',
   cashPart: (amount: string) => `Also take ${amount} in cash.`,
   approved: 'Approved',
@@ -108,7 +110,7 @@ export const payment = {
   notCancelled: (sale: string) =>
     `Sale ${formatId(sale)} could not be cancelled, and is not paid. Refund it under Sales, but pay nothing back.`,
   checkTerminal: (kiosk: number) =>
-    `Check the card terminal of kiosk ${kiosk} first. If it has not approved this payment, refund the sale instead.`,
+    `Check the card terminal of kiosk ${kiosk} first, and ask its clerk: this sale may not be paid, or its customer may be paying now.`,
   given: 'Cash received',
   exact: 'Exact',
   givenAmount: (amount: string) => `${amount} received`,
