@@ -57,7 +57,7 @@ export class Evening {
     onTestFailed(() => console.error(evening.story.join('\n')));
     await Promise.all([site.startAll(OTHERS), counter.start()]);
     for (const [id, pin] of Object.entries(PINS))
-      await evening.manage(`clerk add ${id} --pin ${pin} --may ${id === 'ann' ? 'sell,kiosks,clerks' : 'sell,kiosks'}`);
+      await evening.manage(`clerk add ${id} --pin ${pin} --may ${id === 'ann' ? 'sell,reprint,kiosks,clerks' : 'sell,reprint,kiosks'}`);
     await evening.manage('event change match --keep 40');
     await evening.manage('package create pair --price 15 --tickets adult=2');
     await evening.waitUntilOnline();

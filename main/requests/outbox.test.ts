@@ -250,17 +250,20 @@ describe('a card sale', () => {
   it.each([CANCEL, TO_CASH])('is forgotten no later than its $op', async (answer) => {
     const { actions, run } = start();
     await run(CARD_BUY, () => SOLD);
-    await run(answer, () => SUCCESS);
+    await run(answer, () => ({ ...answer, ok: true }) as never);
     expect(findState(actions)).toBeUndefined();
     await expect.poll(readSaved).toEqual(answer === CANCEL ? [] : [answer]);
   });
 
-  it('is asked about again if the change to cash is refused', async () => {
-    const { actions, run } = start();
-    await run(CARD_BUY, () => SOLD);
-    await run(TO_CASH, () => refusal('no_majority'));
-    expect([findState(actions), actions.isCardAnswer(TO_CASH)]).toEqual(['asking', true]);
-  });
+  it.each([refusal('no_majority'), { ok: true, op: 'payment', payment: { kind: 'split' } }])(
+    'is asked about again after %j',
+    async (response) => {
+      const { actions, run } = start();
+      await run(CARD_BUY, () => SOLD);
+      await run(TO_CASH, () => response as Response);
+      expect([findState(actions), actions.isCardAnswer(TO_CASH)]).toEqual(['asking', true]);
+    },
+  );
 
   it('keeps a refused cancellation across a restart, until the clerk has seen it', async () => {
     await STATES.not_cancelled![0](start());

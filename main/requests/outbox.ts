@@ -210,7 +210,7 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     if (!response.ok) return 'refused';
     if (!isCardSale(action) || response.op !== 'buy') return 'done';
     if (cancellation !== undefined) return cancellation.response?.ok === false ? 'not_cancelled' : 'cancelling';
-    if (answers.some((answer) => answer.response?.ok !== false)) return 'changing';
+    if (answers.some((answer) => answer.response === null)) return 'changing';
     // A restored sale has its payment as it is now, and somebody may have changed that.
     return usesCard(response.payment) ? 'asking' : 'done';
   }
@@ -261,7 +261,7 @@ export class Outbox extends EventEmitter<{ change: [] }> {
       void this.write();
     }
     if (sale === undefined || sale.response === null) return;
-    const answer = this.findCancellation(sale.id) ?? this.listAnswers(sale).find(({ response }) => response?.ok);
+    const answer = this.findCancellation(sale.id) ?? this.listAnswers(sale).find(({ response }) => isChangedToCash(response));
     if (answer?.response?.ok) this.forget(sale);
     else if (sale.response.ok) this.update(sale, { isListed: true });
   }
@@ -391,6 +391,10 @@ export function findTarget(request: MutatingRequest | Command): string | undefin
 
 function isTarget({ id, response }: Action, target: string | undefined): boolean {
   return target === id || (response?.ok === true && response.op === 'buy' && target === response.sale);
+}
+
+function isChangedToCash(response: Response | null): boolean {
+  return response?.ok === true && response.op === 'payment' && !usesCard(response.payment);
 }
 
 function isCardSale({ command, isPaid }: Action): boolean {

@@ -156,7 +156,8 @@ export class Requests implements KioskService {
   /** Records that a clerk has seen an outcome, or has approved a card payment; see `Outbox.acknowledge`. */
   async acknowledge(id: string, isVisible: (clerk: string, op: string) => boolean): Promise<void> {
     const paidSale = await this.outbox.acknowledge(id, isVisible);
-    if (paidSale !== null && this.sale(paidSale.sale)?.status === 'live') this.openDrawerIfNeeded(null, paidSale);
+    const sale = paidSale && this.sale(paidSale.sale);
+    if (sale?.status === 'live') this.openDrawerIfNeeded(null, { ...paidSale!, payment: sale.payment });
   }
 
   private openDrawerIfNeeded(request: Request | null, response: Response): void {

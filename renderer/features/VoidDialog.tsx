@@ -24,7 +24,7 @@ import {
   type TicketSelection,
   ticketKey,
 } from './TicketChoice';
-import { useAction } from './useAction';
+import { useAction, useDelayedActions } from './useAction';
 
 const REASONS = ['changed', 'wrong', 'payment', 'duplicate'] as const;
 
@@ -72,6 +72,10 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
   const total = selection.reduce((sum, { price }) => sum + price, 0);
   const refundableCents = tickets.reduce((sum, { price }) => sum + price, 0);
   const { cash, card } = computeRefund(sale.payment, refundableCents, refundableCents - total, view.site.currency);
+  const isUnpaid = useDelayedActions().some(
+    ({ state, response }) => state === 'not_cancelled' && response?.ok && response.op === 'buy' && response.sale === sale.sale,
+  );
+  const owed = isUnpaid ? { cash: 0, card: 0 } : { cash, card };
   const usedCount = selection.filter((ticket) => ticket.isUsed).length;
   const isValid = reason.trim() !== '' && selection.length > 0;
   const refundBasis = `${sale.payment.kind} ${refundableCents}`;
@@ -93,7 +97,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
     });
     if (!response?.ok) return;
     onClose();
-    showRefundToast({ cash, card }, view.site.currency);
+    showRefundToast(owed, view.site.currency);
   };
   const describeNextStep = () => {
     if (selection.length === 0) return messages.voiding.chooseTickets;
@@ -103,7 +107,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
   return (
     <OnlineDialog className="refund-dialog" title={messages.voiding.title(sale.sale)} onClose={onClose}>
       <div className="refund-summary stack" data-ready={isValid}>
-        <RefundDue refund={{ cash, card }} currency={view.site.currency} isPlanned />
+        <RefundDue refund={owed} currency={view.site.currency} isPlanned />
         <TerminalWarning sale={sale} className="dialog-warning" />
         <ReplacedCodeWarning sale={sale} scans={scans} view={view} />
         {unscannedReplacements.length > 0 && (

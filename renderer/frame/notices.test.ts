@@ -61,7 +61,7 @@ it('counts each sort of unfinished item as a message of its own', () => {
   const items = { actions: [{ state: 'checking' }, { state: 'done' }, { state: 'not_cancelled' }], unprinted: [{}], remoteSales: [] };
   expect(listUnfinishedItemNotices(items as never)).toMatchObject([
     { kind: 'waiting', title: '1 action is being checked' },
-    { kind: 'waiting', title: '1 unpaid sale has to be refunded' },
+    { kind: 'waiting', title: '1 card sale could not be cancelled' },
     { kind: 'note', title: '1 late result: tap to see it' },
     { kind: 'note', title: '1 sale is not printed' },
   ]);

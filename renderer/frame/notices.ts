@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
-import { ACTION_STATES } from '../../shared/api/actions';
+import type { ActionState } from '../../shared/api/actions';
 import { BACKUP_STALE_MS } from '../../shared/api/backups';
 import { findName } from '../../shared/api/orderText';
 import { isInProgress, needsAttention, type PrintQueueView } from '../../shared/api/printing';
@@ -284,12 +284,12 @@ export function formatNotes(notes: readonly ReconciliationNote[]): string {
 
 /** Returns the notices that count the delayed actions and the unprinted sales. */
 export function listUnfinishedItemNotices({ actions, unprinted, remoteSales }: UnfinishedItems): readonly Notice[] {
-  const pendingCount = actions.filter(({ state }) => ACTION_STATES[state].isOpen).length;
-  const unpaidCount = actions.filter(({ state }) => state === 'not_cancelled').length;
+  const count = (...states: readonly ActionState[]) => actions.filter(({ state }) => states.includes(state)).length;
   const counts = [
-    ['checking', 'waiting', pendingCount],
-    ['notCancelled', 'waiting', unpaidCount],
-    ['finished', 'note', actions.length - pendingCount - unpaidCount],
+    ['checking', 'waiting', count('checking', 'asking', 'changing')],
+    ['notCancelled', 'waiting', count('not_cancelled')],
+    ['cancelling', 'note', count('cancelling')],
+    ['finished', 'note', count('done', 'refused')],
     ['unprinted', 'note', unprinted.length],
     ['elsewhere', 'note', remoteSales.filter((sale) => sale.isKioskUnreachable).length],
   ] as const;

@@ -3,6 +3,7 @@ import { type CSSProperties, useState } from 'react';
 import { roundToCoins } from '../../shared/domain/money';
 import { findLargestBanknote } from '../features/denominations';
 import { AmountPad } from '../input/AmountPad';
+import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button, ToggleButton } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
@@ -92,11 +93,16 @@ export function CashButtons({ given: givenCents, total, currency, onTenderChange
   const buttonCount = BANKNOTE_LAYOUTS.find((layout) => labelLength <= layout.maxLabelLength)?.buttonCount ?? 1;
   const cashAmounts = suggestions.slice(0, buttonCount);
   const isCustomAmount = typeof givenCents === 'number' && !cashAmounts.includes(givenCents);
+  const choose = (given: number | null) => {
+    const onTap = () => onTenderChange({ kind: 'cash', given });
+    // Buttons that have just appeared may be under the finger.
+    return givenCents === undefined ? ignoreDoubleTap(onTap) : onTap;
+  };
   return (
     <>
       <fieldset className="payment-notes" data-room={buttonCount} disabled={total === 0}>
         <legend className="visually-hidden">{messages.payment.given}</legend>
-        <ToggleButton pressed={givenCents === null} onClick={() => onTenderChange({ kind: 'cash', given: null })}>
+        <ToggleButton pressed={givenCents === null} onClick={choose(null)}>
           <FittedLabel text={messages.payment.exact} />
         </ToggleButton>
         {cashAmounts.map((note, index) => (
@@ -105,7 +111,7 @@ export function CashButtons({ given: givenCents, total, currency, onTenderChange
             className={`payment-note-${index + 1}`}
             pressed={givenCents === note}
             aria-label={messages.payment.givenAmount(formatMoney(note, currency))}
-            onClick={() => onTenderChange({ kind: 'cash', given: note })}
+            onClick={choose(note)}
           >
             <FittedLabel
               text={formatWrappableMoney(note, currency, true)}

@@ -60,7 +60,7 @@ export function ResultPanel(props: ResultPanelProps) {
       data-state={kind}
     >
       <ResultContent {...props} />
-      {props.cleared !== null && state.kind === 'idle' && (
+      {props.cleared !== null && (
         <Button icon={Undo2} onClick={ignoreDoubleTap(props.cleared.restore)}>
           {messages.cart.restore(countTickets(props.cleared.cart))}
         </Button>

@@ -30,7 +30,7 @@ interface CardListeners {
   readonly onCancelled: (requestId: string) => void;
 }
 
-/** Returns the oldest card sale that waits for an answer, or null. The outbox keeps it, whoever has made it and whenever. */
+/** Returns the card sale to ask about, or null. The outbox keeps it, whoever has made it and whenever. */
 export function useCardSale(view: KioskView, { onPaid, onCancelled }: CardListeners) {
   const actions = useDelayedActions();
   const change = useAction();
@@ -69,5 +69,10 @@ export function useCardSale(view: KioskView, { onPaid, onCancelled }: CardListen
       return response.ok ? null : refusalError(response);
     },
   };
-  return { sale: (hasAccess(view.session, ['sell']) && actions.find((action): action is CardSale => isAsked(action))) || null, answers };
+  const questions = hasAccess(view.session, ['sell']) ? actions.filter((action): action is CardSale => isAsked(action)) : [];
+  // A sale that goes through late must not take the place of the one whose customer is at the terminal.
+  const shownId = useRef<string>(undefined);
+  const sale = questions.find(({ command }) => command.requestId === shownId.current) ?? questions.at(-1) ?? null;
+  shownId.current = sale?.command.requestId;
+  return { sale, answers };
 }

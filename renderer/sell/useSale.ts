@@ -18,6 +18,7 @@ import { newRequestId, useAction, useUnwatchedActions } from '../features/useAct
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { refusalError } from '../ui/errors';
+import { formatMoney } from '../ui/format';
 import { useOnChange, useOnReturn } from '../ui/Kept';
 import { type Cart, countTicketsByEvent, limitCart, toBuyFields } from './cart';
 import { useCardSale } from './useCardSale';
@@ -168,8 +169,11 @@ export function useSale(view: KioskView, isOrdering: boolean) {
 
   const card = useCardSale(view, {
     onPaid: (sold) => {
-      // A late card sale must not hide the next customer's sale while that is being checked.
-      if (getSavedCheckout().pending === null) transition({ kind: 'sold', sold, fresh: true, printed: false });
+      // A late card sale must not hide the next customer's sale, and so its own result may not be seen.
+      const isBusy = getSavedCheckout().pending !== null;
+      if (!isBusy) transition({ kind: 'sold', sold, fresh: true, printed: false });
+      if ((isBusy || isOrdering) && sold.payment.change > 0)
+        toast(messages.payment.change(formatMoney(sold.payment.change, view.site.currency)), { stays: true });
     },
     onCancelled: (id) =>
       setState((old) => (old?.kind === 'idle' && old.unpaid?.id === id ? { kind: 'cancelled', pending: old.unpaid } : old)),

@@ -495,7 +495,8 @@ export const errors: Catalogue['errors'] = {
   not_committed: (sale) => `es gibt keinen bestätigten Verkauf ${sale}; nur bestätigte Verkäufe lassen sich drucken`,
   no_permission: () => 'dafür fehlt die Berechtigung; die Leitung bitten, sich anzumelden',
   operator_only: () => 'das kann nur der Betreiber; die Kommandozeile verwenden',
-  card_unpaid: (sale) => `Verkauf ${sale} ist nicht bezahlt und lässt sich nicht drucken; seine Frage oder Meldung im Fenster beantworten`,
+  card_unpaid: (sale) =>
+    `Verkauf ${sale} ist nicht bezahlt und lässt sich nicht drucken; seine Frage im Fenster beantworten oder unter Meldungen nachsehen`,
   card_open: () => 'ein Kartenverkauf an diesem Kiosk ist nicht abgeschlossen; seine Frage beantworten oder warten, bis er abgebrochen ist',
   card_answered: () => 'dieser Kartenverkauf wurde gerade anders beantwortet; siehe Meldungen',
   shift_final: (shift, z) =>

@@ -120,7 +120,8 @@ export const actions: Catalogue['actions'] = {
 export const openSales: Catalogue['openSales'] = {
   title: 'Meldungen',
   checking: (n) => (n === 1 ? '1 Vorgang wird geprüft' : `${n} Vorgänge werden geprüft`),
-  notCancelled: (n) => (n === 1 ? '1 unbezahlter Verkauf ist zu erstatten' : `${n} unbezahlte Verkäufe sind zu erstatten`),
+  notCancelled: (n) => (n === 1 ? '1 Kartenverkauf ließ sich nicht abbrechen' : `${n} Kartenverkäufe ließen sich nicht abbrechen`),
+  cancelling: (n) => (n === 1 ? '1 Abbruch wartet auf die anderen Kioske' : `${n} Abbrüche warten auf die anderen Kioske`),
   finished: (n) => (n === 1 ? '1 Ergebnis ist da: bitte ansehen' : `${n} Ergebnisse sind da: bitte ansehen`),
   unprinted: (n) => (n === 1 ? '1 Verkauf ist nicht gedruckt' : `${formatUnprintedCount(n)} Verkäufe sind nicht gedruckt`),
   elsewhere: (n) =>

@@ -490,7 +490,7 @@ export const errors = {
   no_permission: () => "you don't have permission for this; ask a manager to sign in",
   operator_only: () => 'only the operator can do this; use the command-line client',
   card_unpaid: (sale: string) =>
-    `sale ${formatId(sale)} has not been paid, so it can't be printed; answer its question or message in the window`,
+    `sale ${formatId(sale)} has not been paid, so it can't be printed; answer its question in the window, or see Messages`,
   card_open: () => 'a card sale at this kiosk is not finished; answer its question, or wait until it is cancelled',
   card_answered: () => 'this card sale has just got another answer; see Messages',
   shift_final: (shift: number, z: string) =>

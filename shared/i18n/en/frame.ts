@@ -119,7 +119,8 @@ export const actions = {
 export const openSales = {
   title: 'Messages',
   checking: (n: number) => (n === 1 ? '1 action is being checked' : `${n} actions are being checked`),
-  notCancelled: (n: number) => (n === 1 ? '1 unpaid sale has to be refunded' : `${n} unpaid sales have to be refunded`),
+  notCancelled: (n: number) => (n === 1 ? '1 card sale could not be cancelled' : `${n} card sales could not be cancelled`),
+  cancelling: (n: number) => (n === 1 ? '1 cancellation waits for the other kiosks' : `${n} cancellations wait for the other kiosks`),
   finished: (n: number) => (n === 1 ? '1 late result: tap to see it' : `${n} late results: tap to see them`),
   unprinted: (n: number) => (n === 1 ? '1 sale is not printed' : `${formatUnprintedCount(n)} sales are not printed`),
   elsewhere: (n: number) =>
