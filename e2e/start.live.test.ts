@@ -78,4 +78,6 @@ it('npm start renews a season that is over once, even if the first kiosk is gone
   await site.start(1);
   expect(await renewSeason(site.siteFile)).toBe(false);
   expect(await listResults(site)).toEqual(createSeason(Date.now()).map(() => true));
+  const names = (await site.show(1)).state.events.map(({ name }) => name);
+  expect(names).toEqual(expect.arrayContaining(createSeason(Date.now()).map(({ name }) => name)));
 });

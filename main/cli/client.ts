@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import { HELP_TEXT } from '../../shared/api/commandLine';
 import type { KioskId } from '../../shared/ballot';
+import { type Line, splitWords } from '../../shared/commands/words';
 import type { Client } from '../client/client';
 import { CommandError, printError, UsageError } from './command';
 import { createDataOption, createSiteOption, parseKioskId } from './options';
@@ -30,8 +31,9 @@ export function defineSubcommand(command: Command, installedSite?: string): void
     .action(async (id: string, words: readonly string[], options: ClientFlags) => {
       const unknownOption = [id, words[0]].find((word) => word?.startsWith('--'));
       if (unknownOption !== undefined) throw new UsageError(`unknown option '${unknownOption}'`);
-      const line = words.length === 0 ? null : words.join(' ');
-      if (line?.trim() === '') throw new UsageError('the command is empty; leave it out for a prompt, or try help');
+      // The shell has split the words, but the first may be a whole command, as in `client 1 "buy 2"`.
+      const line = words.length === 0 ? null : [...splitWords(words[0]!), ...words.slice(1)];
+      if (line?.length === 0) throw new UsageError('the command is empty; leave it out for a prompt, or try help');
       process.exitCode = await runClient(parseKioskId(id), line, options).catch((error: Error) => {
         throw new CommandError(error.stack ?? error.message, FATAL_STATUS);
       });
@@ -39,7 +41,7 @@ export function defineSubcommand(command: Command, installedSite?: string): void
 }
 
 /** Sends the command in `line` to the kiosk and returns the exit status. If `line` is null, commands are read from standard input. */
-async function runClient(kiosk: KioskId, line: string | null, options: ClientFlags): Promise<number> {
+async function runClient(kiosk: KioskId, line: Line | null, options: ClientFlags): Promise<number> {
   // Exit quietly if the reader closes the pipe, as in `show | head`.
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code === 'EPIPE') process.exit();
@@ -58,7 +60,7 @@ async function runClient(kiosk: KioskId, line: string | null, options: ClientFla
 }
 
 /** Runs one command, and reports whether Ctrl-C has interrupted it. A request that may still take effect then prints its id. */
-async function runLine(client: Client, line: string): Promise<boolean> {
+async function runLine(client: Client, line: Line): Promise<boolean> {
   const watching = new AbortController();
   const stopWaiting = () => {
     watching.abort();

@@ -9,6 +9,7 @@ import { changesState } from '../../shared/commands';
 import { CurrencyRequiredError } from '../../shared/commands/parsing';
 import type { ShowRequest } from '../../shared/commands/show';
 import { formatTraceEvents, type TraceRequest } from '../../shared/commands/trace';
+import { type Line, splitWords } from '../../shared/commands/words';
 import { NO_SITE, type SiteFormat } from '../../shared/i18n/formatters';
 import { SerialQueue } from '../serialQueue';
 import { type Result, toFailure } from '../site/load';
@@ -61,9 +62,9 @@ export class Client {
    * @param line the line number, starting at 1
    * @param signal ends a `--watch`
    */
-  async run(line: number, text: string, signal?: AbortSignal): Promise<void> {
-    const [, importOp, importArguments = ''] = /^\s*(event|list)\s+import(?:\s|$)(.*)/s.exec(text) ?? [];
-    if (importOp !== undefined) return this.importFile(line, importOp, importArguments);
+  async run(line: number, text: Line, signal?: AbortSignal): Promise<void> {
+    const [command, action, ...rest] = splitWords(text);
+    if ((command === 'event' || command === 'list') && action === 'import') return this.importFile(line, command, rest);
     const { parsed, lacksCurrency } = await this.parse(text);
     if (parsed === null) return;
     if (!parsed.ok) {
@@ -99,9 +100,9 @@ export class Client {
   }
 
   /** Each import is loaded on demand, because of the libraries that read its file. */
-  private async importFile(line: number, op: string, text: string): Promise<void> {
+  private async importFile(line: number, op: string, text: Line): Promise<void> {
     const run = async <R extends { readonly ok: true } | Refusal>(
-      importer: (text: string, execute: Execute) => Promise<R>,
+      importer: (text: Line, execute: Execute) => Promise<R>,
       format: (response: R, site: SiteFormat) => string,
     ) => {
       const response = await importer(text, (request) => this.execute(this.withRequestId(request)));
@@ -162,7 +163,7 @@ export class Client {
    * Parses a line. If it contains an amount of money, the site's currency is first fetched from the kiosk. Later lines wait for that fetch
    * too, so that all commands are sent in order. If the fetch fails, the line must not be sent, because its amounts may be misread.
    */
-  private async parse(text: string): Promise<{ readonly parsed: ParsedLine | null; readonly lacksCurrency?: boolean }> {
+  private async parse(text: Line): Promise<{ readonly parsed: ParsedLine | null; readonly lacksCurrency?: boolean }> {
     try {
       const known = this.format === null ? NO_SITE : await this.format;
       return { parsed: parseLine(text, known === NO_SITE ? null : known) };

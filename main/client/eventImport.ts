@@ -15,6 +15,7 @@ import {
 } from '../../shared/calendar/plan';
 import { readCalendar } from '../../shared/calendar/read';
 import { ParseError, parseRequestOptions } from '../../shared/commands/parsing';
+import type { Line } from '../../shared/commands/words';
 import type { EventState } from '../../shared/domain/events';
 import { formatClockTime, formatNumericDate, type MoneyFormat, type SiteFormat } from '../../shared/i18n/formatters';
 import { appError, toMessageFields } from '../../shared/i18n/messages';
@@ -60,9 +61,9 @@ interface ImportReport {
 export type ImportResponse = ({ readonly ok: true } & ImportReport) | (Refusal & Partial<ImportReport>);
 
 /** Runs `event import` with the arguments in `text`. The client reads the file, and sends one `event` request for each game. */
-export async function importEvents(text: string, execute: Execute): Promise<ImportResponse> {
+export async function importEvents(text: Line, execute: Execute): Promise<ImportResponse> {
   try {
-    return await runImport(parseImportArguments(text, OPTIONS, FLAGS), execute);
+    return await runImport(parseImportArguments(text, OPTIONS, FLAGS, ['match', 'place']), execute);
   } catch (error) {
     return toImportRefusal('event', error);
   }
@@ -101,8 +102,8 @@ async function runImport({ file, options }: ImportArguments, execute: Execute): 
 /** Returns the settings for newly created events, or null if `--capacity` or `--price` is missing. @throws ParseError */
 function parseTemplate(options: ReadonlyMap<string, string>, site: MoneyFormat) {
   if (!options.has('capacity') || !options.has('price')) return null;
-  const words = TEMPLATE_OPTIONS.flatMap((option) => (options.has(option) ? `--${option} ${options.get(option)}` : []));
-  const parsed = parseLine(`event create template ${words.join(' ')}`, site)!;
+  const words = TEMPLATE_OPTIONS.flatMap((option) => (options.has(option) ? `--${option}=${options.get(option)}` : []));
+  const parsed = parseLine(['event', 'create', 'template', ...words], site)!;
   if (!parsed.ok) throw new ParseError(parsed.message);
   return parsed.request.op === 'event' && parsed.request.action.kind === 'create' ? parsed.request.action.event : null;
 }

@@ -1,7 +1,7 @@
 import type { Request } from '../../shared/api/requests';
 import type { Refusal, Response } from '../../shared/api/responses';
-import { ParseError } from '../../shared/commands/parsing';
-import { quote } from '../../shared/commands/typedText';
+import { ParseError, splitOptions, UnknownOptionError } from '../../shared/commands/parsing';
+import { type Line, splitWords } from '../../shared/commands/words';
 import { AppError, toMessageFields } from '../../shared/i18n/messages';
 
 // What `event import` and `list import` share. The client reads their files, and sends the kiosk ordinary requests.
@@ -15,22 +15,24 @@ export interface ImportArguments {
 }
 
 /**
- * Parses the file name and the options. A value extends to the next option, so it may contain spaces.
+ * Parses the file name and the options.
  * @param flags those of the `known` options that take no value
+ * @param texts those whose value may have several words
  * @throws ParseError
  */
-export function parseImportArguments(text: string, known: readonly string[], flags: readonly string[]): ImportArguments {
-  const unquote = (value: string) => value.trim().replace(/^(["'])(.*)\1$/, '$2');
-  const [file = '', ...parts] = ` ${text}`.split(/\s--/).map(unquote);
-  const options = new Map<string, string>();
-  for (const part of parts) {
-    const [option = '', value = ''] = part.split(/[\s=](.*)/s);
-    if (!known.includes(option)) throw new ParseError(`there is no option ${quote(`--${option}`)} here; options: --${known.join(' --')}`);
-    if (options.has(option)) throw new ParseError(`--${option} is given twice`);
-    if (flags.includes(option) !== (value === '')) throw new ParseError(`--${option} ${value === '' ? 'needs a' : 'takes no'} value`);
-    options.set(option, unquote(value));
+export function parseImportArguments(
+  line: Line,
+  known: readonly string[],
+  flags: readonly string[],
+  texts: readonly string[],
+): ImportArguments {
+  try {
+    const kinds = { flags, texts: Object.fromEntries(texts.map((option) => [option, Number.POSITIVE_INFINITY])) };
+    const { positionalText: file, options } = splitOptions(splitWords(line), known, kinds);
+    return { file, options };
+  } catch (error) {
+    throw error instanceof UnknownOptionError ? new ParseError(`${error.message}; options: --${known.join(' --')}`) : error;
   }
-  return { file, options };
 }
 
 /** Returns the refusal for wrong arguments or a bad file. @throws any other error */

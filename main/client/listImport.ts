@@ -1,6 +1,7 @@
 import type { Refusal } from '../../shared/api/responses';
 import { LIST_SETTINGS_OPTIONS, type ListPreview, listPreview, parseListSettings } from '../../shared/commands/list';
 import { ParseError, parseRequestOptions, REQUEST_OPTIONS } from '../../shared/commands/parsing';
+import type { Line } from '../../shared/commands/words';
 import { LIST_NAME_LENGTH_MAX } from '../../shared/constants';
 import { listEventIds } from '../../shared/domain/listEvents';
 import { listNameSchema } from '../../shared/domain/lists';
@@ -29,9 +30,9 @@ interface ListImportReport {
 export type ListImportResponse = ({ readonly ok: true } & ListImportReport) | (Refusal & Partial<ListImportReport>);
 
 /** Runs `list import` with the arguments in `text`. The client reads the file, and sends only its codes. */
-export async function importList(text: string, execute: Execute): Promise<ListImportResponse> {
+export async function importList(text: Line, execute: Execute): Promise<ListImportResponse> {
   try {
-    return await runImport(parseImportArguments(text, OPTIONS, FLAGS), execute);
+    return await runImport(parseImportArguments(text, OPTIONS, FLAGS, ['name', 'column']), execute);
   } catch (error) {
     return toImportRefusal('list', error);
   }

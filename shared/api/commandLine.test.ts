@@ -129,11 +129,11 @@ describe('a correct line', () => {
     ['refunds', { op: 'refunds' }],
     ['refunds match', { op: 'refunds', event: 'match' }],
     [
-      'void 12.1 --ticket 2,match/3 --manager --reason used --manager',
+      'void 12.1 --ticket 2,match/3 --manager --reason "used --manager"',
       { op: 'void', sale: '12.1', tickets: [{ number: 2 }, { event: 'match', number: 3 }], manager: true, reason: 'used --manager' },
     ],
     [
-      'void 12.1 --id v --reason wrong day, --id is part of it',
+      'void 12.1 --id v --reason "wrong day, --id is part of it"',
       { op: 'void', sale: '12.1', id: 'v', reason: 'wrong day, --id is part of it' },
     ],
     ['recover ucsb-soccer', { op: 'recover', site: 'ucsb-soccer' }],
@@ -187,7 +187,7 @@ describe('a correct line', () => {
       },
     ],
     [
-      'event create gala --price adult=30,child=7.50 --starts 2026-11-28T19:00:00-08:00 --capacity 9 --name The Gala, --id is part of it',
+      'event create gala --price adult=30,child=7.50 --starts 2026-11-28T19:00:00-08:00 --capacity 9 --name "The Gala, --id is part of it"',
       {
         op: 'event',
         action: {

@@ -2,6 +2,7 @@ import type { CommandDefinition } from '../commands/definition';
 import { COMMANDS, changesState } from '../commands/index';
 import { ParseError, REQUEST_OPTIONS, UnknownOptionError } from '../commands/parsing';
 import { breakLine, findClosestName, quote } from '../commands/typedText';
+import { type Line, readOption, splitWords, unquote } from '../commands/words';
 import { requestIdSchema } from '../domain/ids';
 import { describeIssue } from '../domain/site';
 import type { MoneyFormat } from '../i18n/formatters';
@@ -67,8 +68,8 @@ export function respondToHelp(command: string | undefined): Response {
  * @param site the currency and region in which amounts are given, or null if they are not known yet
  * @throws CurrencyRequiredError if the line has an amount and `site` is null
  */
-export function parseLine(line: string, site: MoneyFormat | null): ParsedLine | null {
-  const [op, ...words] = line.split(/\s+/).filter(Boolean);
+export function parseLine(line: Line, site: MoneyFormat | null): ParsedLine | null {
+  const [op, ...words] = splitWords(line);
   if (op === undefined) return null;
   if (words[0] === '--help') return parseLine(`help ${op.replace(/^-+/, '')}`, site);
   try {
@@ -88,10 +89,10 @@ export function parseLine(line: string, site: MoneyFormat | null): ParsedLine | 
 
 /** Returns the value of `--id` in a line that failed to parse, if that value is valid. */
 function findRequestId(words: readonly string[]): string | undefined {
-  const index = words.findIndex((word) => word === '--id' || word.startsWith('--id='));
+  const index = words.findIndex((word) => readOption(word)?.name === 'id');
   if (index === -1) return undefined;
-  const word = words[index]!;
-  const parsedId = requestIdSchema.safeParse(word === '--id' ? words[index + 1] : word.slice('--id='.length));
+  const next = words[index + 1] ?? '';
+  const parsedId = requestIdSchema.safeParse(unquote(readOption(words[index]!)?.value ?? (readOption(next) === null ? next : '')));
   return parsedId.success ? parsedId.data : undefined;
 }
 

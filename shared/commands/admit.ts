@@ -121,7 +121,7 @@ export interface AdmitResult extends AppliedResult<'admit'>, ScannedTicketRef {
 
 const REPLACEMENT_NUMBER_MAX = 999;
 export const GATE_OPTIONS = ['event', 'ticket', 'sale', 'replacement'];
-const GATE_FLAGS = ['--out', '--undo', '--manager'];
+const GATE_FLAGS = ['out', 'undo', 'manager'];
 const ACTION_TEXTS: Readonly<Record<GateAction, string>> = { in: 'let in', out: 'let out', undo: 'undone' };
 
 /**
@@ -147,10 +147,9 @@ export const admit = {
     { usage: 'admit <code> --undo [--manager]', description: 'undo a scan; --manager: also after a minute' },
   ],
   parse(words): AdmitRequest {
-    const [isCheckOut, isUndo, isManagerApproved] = GATE_FLAGS.map((flag) => words.includes(flag));
+    const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, ...GATE_OPTIONS], { flags: GATE_FLAGS });
+    const [isCheckOut, isUndo, isManagerApproved] = GATE_FLAGS.map((flag) => options.has(flag));
     if (isCheckOut && isUndo) throw new ParseError('--out lets somebody out, and --undo undoes a scan; give one of them');
-    const rest = words.filter((word) => !GATE_FLAGS.includes(word));
-    const { positional, options } = splitOptions(rest, [...REQUEST_OPTIONS, ...GATE_OPTIONS]);
     const action = isCheckOut ? 'out' : isUndo ? 'undo' : undefined;
     const manager = isManagerApproved || undefined;
     return { op: 'admit', ...parseGateArguments(positional, options, 'admit'), action, manager, ...parseRequestOptions(options) };

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { formatClockTime } from '../i18n/formatters';
 import { type LocalizedMessage, toEnglish } from '../i18n/messages';
 import type { CommandDefinition } from './definition';
+import { splitOptions } from './parsing';
 
 /** The status of a kiosk's automatic backups. */
 export interface BackupState {
@@ -24,7 +25,7 @@ export const backups = {
   permission: 'kiosks',
   requestSchema,
   help: [{ usage: 'backups [folder]', description: "this kiosk's automatic backups; a folder's full path makes it their target" }],
-  parse: (words): z.infer<typeof requestSchema> => ({ op: 'backups', target: words.join(' ') || undefined }),
+  parse: (words): z.infer<typeof requestSchema> => ({ op: 'backups', target: splitOptions(words, []).positionalText || undefined }),
   formatResponse({ target, lastGoodAt, error, isRunning }: { readonly ok: true; readonly op: 'backups' } & BackupState, site): string {
     if (target === null) return 'this kiosk makes no backups: give the full path of a folder or a stick';
     const lastGood = lastGoodAt === null ? 'none' : formatClockTime(lastGoodAt, site);

@@ -25,7 +25,6 @@ import {
   parseRequestOptions,
   REQUEST_OPTIONS,
   rejectExtraWords,
-  splitFreeText,
   splitOptions,
 } from './parsing';
 import { parseDigits, quote } from './typedText';
@@ -137,11 +136,13 @@ export const buy = {
       usage: 'buy ... [--pay cash|card|free|cash=MONEY,card] [--given MONEY] [--expects MONEY]',
       description: 'how it is paid; --expects: only if that is the total',
     },
-    { usage: 'buy ... [--hold HOLD] [--guest NAME]', description: 'sell held tickets, or comps; NAME takes the rest of the line' },
+    { usage: 'buy ... [--hold HOLD] [--guest NAME]', description: 'sell held tickets, or comps' },
   ],
   parse(words, site): BuyRequest {
-    const { before, text: guest } = splitFreeText(words, 'guest', CUSTOMER_NAME_LENGTH_MAX);
-    const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, 'pay', 'given', 'expects', 'hold']);
+    const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'pay', 'given', 'expects', 'hold'], {
+      texts: { guest: CUSTOMER_NAME_LENGTH_MAX },
+    });
+    const guest = options.get('guest');
     const lines: string[][] = [[]];
     for (const word of positional) {
       if (word === '+') lines.push([]);

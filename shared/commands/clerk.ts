@@ -13,7 +13,6 @@ import {
   parseRequestOptions,
   REQUEST_OPTIONS,
   requireOneArgument,
-  splitFreeText,
   splitOptions,
 } from './parsing';
 import { quote } from './typedText';
@@ -79,8 +78,8 @@ export const clerk = {
     { usage: 'clerk disable|enable <id>', description: 'forbid or allow signing in' },
   ],
   parse([kind, ...words]): ClerkRequest {
-    const { before, text } = splitFreeText(words, 'name', NAME_LENGTH_MAX);
-    const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, 'pin', 'may']);
+    const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'pin', 'may'], { texts: { name: NAME_LENGTH_MAX } });
+    const text = options.get('name');
     const pin = options.get('pin');
     const permissionList = options.get('may');
     if (pin !== undefined && !pinSchema.safeParse(pin).success) throw new ParseError('--pin is 4 to 12 digits');

@@ -34,6 +34,7 @@ export interface CommandDefinition {
   readonly help?: readonly { readonly usage: string; readonly description: string }[];
   /**
    * Parses the command's arguments into a request. Optional fields may be undefined; `parseLine` removes them.
+   * @param words they still have their quotes; `splitOptions` reads them
    * @throws ParseError if the arguments are invalid
    */
   readonly parse?: (words: readonly string[], site: MoneyFormat | null) => object;

@@ -19,7 +19,6 @@ import {
   parseRequestOptions,
   REQUEST_OPTIONS,
   requireOneArgument,
-  splitFreeText,
   splitOptions,
 } from './parsing';
 import { quote } from './typedText';
@@ -95,7 +94,7 @@ export const event = {
     {
       usage:
         'event create <id> --capacity N [--price CATEGORY=MONEY,...] [--quota CATEGORY=N,...] [--check-id CATEGORY,...] [--starts TIME] [--ends TIME] [--sales-end TIME] [--reentry yes|no] [--keep N] [--name TEXT]',
-      description: 'a new event; TEXT takes the rest of the line',
+      description: 'a new event',
     },
     { usage: 'event open|close <id>', description: 'sell it, or stop selling it' },
     { usage: 'event postpone <id>', description: 'no sales and no entry until it gets a new start, or is opened' },
@@ -120,10 +119,11 @@ export const event = {
       throw new ParseError(
         `say what to do with which event: event create|open|close|postpone|revalidate|cancel|change <id>${formatUnexpectedWord(kind)}`,
       );
-    const { before, text } = hasDetails ? splitFreeText(words, 'name', NAME_LENGTH_MAX) : { before: words, text: undefined };
-    const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, ...(hasDetails ? DETAIL_OPTIONS : [])]);
+    const { positional, options } = hasDetails
+      ? splitOptions(words, [...REQUEST_OPTIONS, ...DETAIL_OPTIONS], { texts: { name: NAME_LENGTH_MAX } })
+      : splitOptions(words, REQUEST_OPTIONS);
     const id = parseEventId(requireOneArgument(positional, `say which event: event ${kind} <id>`));
-    const action = hasDetails ? parseEventDetails(kind, id, text, options, site) : { kind, event: id };
+    const action = hasDetails ? parseEventDetails(kind, id, options, site) : { kind, event: id };
     return { op: 'event', action, ...parseRequestOptions(options) };
   },
   formatResponse: ({ event: id }: ResponseTo<EventResult>) => `event ${id}: done`,
@@ -138,13 +138,8 @@ export const event = {
 
 const DETAIL_OPTIONS = ['capacity', 'price', 'quota', 'check-id', 'reentry', 'keep', 'starts', 'ends', 'sales-end'];
 
-function parseEventDetails(
-  kind: 'create' | 'change',
-  id: string,
-  name: string | undefined,
-  options: Options,
-  site: MoneyFormat | null,
-): EventAction {
+function parseEventDetails(kind: 'create' | 'change', id: string, options: Options, site: MoneyFormat | null): EventAction {
+  const name = options.get('name');
   const quotas = options.get('quota')?.split(',').map(parseQuota);
   const idChecks = parseOptional(options.get('check-id'), (text) => (text === 'none' ? [] : text.split(',').map(parseCategoryId)));
   const reentry = parseOptional(options.get('reentry'), parseReentry);

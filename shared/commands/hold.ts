@@ -15,7 +15,6 @@ import {
   parseRequestOptions,
   REQUEST_OPTIONS,
   requireOneArgument,
-  splitFreeText,
   splitOptions,
 } from './parsing';
 import { quote } from './typedText';
@@ -88,7 +87,7 @@ export const hold = {
   help: [
     {
       usage: 'hold <n> [event] [--replaces HOLD] --until TIME --for NAME',
-      description: 'hold tickets for somebody, or change a hold; TIME is for example 18:30; NAME takes the rest of the line',
+      description: 'hold tickets for somebody, or change a hold; TIME is for example 18:30',
     },
     { usage: 'hold release <hold>', description: 'sell them to anybody again' },
   ],
@@ -98,8 +97,10 @@ export const hold = {
       const id = requireOneArgument(positional, 'say which hold: hold release <hold>, for example hold release 12-1');
       return { op: 'hold', action: { kind: 'release', hold: parseHoldId(id) }, ...parseRequestOptions(options) };
     }
-    const { before, text } = splitFreeText(words, 'for', CUSTOMER_NAME_LENGTH_MAX);
-    const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, 'until', 'replaces']);
+    const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'until', 'replaces'], {
+      texts: { for: CUSTOMER_NAME_LENGTH_MAX },
+    });
+    const text = options.get('for');
     const [countText, event, ...extra] = positional;
     const time = options.get('until');
     if (countText === undefined || time === undefined || text === undefined || extra.length > 0)

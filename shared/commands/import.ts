@@ -72,9 +72,9 @@ export const importLedger = {
     },
   ],
   parse(words): ImportRequest {
-    const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'code-file']);
-    if (positional.length === 0) throw new ParseError('say what to import: import <full path of a data folder, a backup or a ledger.db>');
-    return { op: 'import', file: positional.join(' '), codeFile: options.get('code-file'), ...parseRequestOptions(options) };
+    const { positionalText: file, options } = splitOptions(words, [...REQUEST_OPTIONS, 'code-file']);
+    if (file === '') throw new ParseError('say what to import: import <full path of a data folder, a backup or a ledger.db>');
+    return { op: 'import', file, codeFile: options.get('code-file'), ...parseRequestOptions(options) };
   },
   formatResponse,
   logView: defineLogView({

@@ -5,7 +5,7 @@ import { formatMoney, type MoneyFormat } from '../i18n/formatters';
 import { formatId } from '../i18n/ticketText';
 import type { CommandDefinition } from './definition';
 import { requestFields } from './fields';
-import { rejectExtraWords, splitFreeText } from './parsing';
+import { rejectExtraWords, splitOptions } from './parsing';
 
 /** The name of a joining kiosk. It is written to log files, so it must not contain control characters. */
 export const joinerNameSchema = z
@@ -106,10 +106,9 @@ export const invite = {
     if (words.join() === 'cancel') return { op: 'invite', cancel: true };
     const action = INVITATION_ACTIONS.find((other) => other === words.join());
     if (action !== undefined) return { op: 'invite', action };
-    const { before, text: name } = splitFreeText(words, 'name', KIOSK_NAME_LENGTH_MAX);
-    const noVote = before[0] === '--no-vote';
-    rejectExtraWords(before.slice(noVote ? 1 : 0), 'use invite [--no-vote] [--name NAME], or invite cancel, show, accept or decline');
-    return { op: 'invite', name, ...(noVote && { noVote }) };
+    const { positional, options } = splitOptions(words, [], { flags: ['no-vote'], texts: { name: KIOSK_NAME_LENGTH_MAX } });
+    rejectExtraWords(positional, 'use invite [--no-vote] [--name NAME], or invite cancel, show, accept or decline');
+    return { op: 'invite', name: options.get('name'), noVote: options.has('no-vote') || undefined };
   },
   formatResponse(response: InviteResponse, site: MoneyFormat): string {
     if ('invitation' in response) return formatInvitation(response.invitation, site);

@@ -13,7 +13,6 @@ import {
   parseRequestOptions,
   REQUEST_OPTIONS,
   rejectExtraWords,
-  splitFreeText,
   splitOptions,
 } from './parsing';
 
@@ -140,7 +139,7 @@ export const list = {
     { usage: 'list change <name> [--events ID,...] [--places yes|no]', description: 'which events it admits to; whether it takes places' },
     {
       usage: 'list card <name> --number N --swipe TEXT',
-      description: "learn the campus's cards from one card and its number; TEXT takes the rest of the line",
+      description: "learn the campus's cards from one card and its number",
     },
     { usage: 'list forget-cards <name>', description: 'forget what was learned about cards' },
     { usage: 'list erase <name>', description: 'delete its key at every kiosk, for good; the counts stay' },
@@ -150,15 +149,14 @@ export const list = {
     if (kind === 'import') throw new ParseError('in the window, import a list under Events, Guest lists');
     if (kind !== 'change' && kind !== 'card' && kind !== 'forget-cards' && kind !== 'erase')
       throw new ParseError('say what to do: list import, change, card, forget-cards or erase');
-    const { before, text: swipe } = kind === 'card' ? splitFreeText(words, 'swipe', CODE_LENGTH_MAX) : { before: words, text: undefined };
     const ownOptions = kind === 'change' ? LIST_SETTINGS_OPTIONS : kind === 'card' ? ['number'] : [];
-    const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, ...ownOptions]);
-    const name = positional.join(' ');
+    const kinds = kind === 'card' ? { texts: { swipe: CODE_LENGTH_MAX } } : {};
+    const { positionalText: name, options } = splitOptions(words, [...REQUEST_OPTIONS, ...ownOptions], kinds);
     if (!listNameSchema.safeParse(name).success) throw new ParseError(`say which list: list ${kind} <name>; lists shows their names`);
     const fields = { op: 'list', ...parseRequestOptions(options) } as const;
     if (kind === 'change') return { ...fields, action: { kind, name, ...parseListSettings(options) } };
     if (kind !== 'card') return { ...fields, action: { kind, name } };
-    const number = options.get('number') ?? '';
+    const [number, swipe] = [options.get('number') ?? '', options.get('swipe')];
     if (swipe === undefined || !LIST_CODE_PATTERN.test(number))
       throw new ParseError('give the number as it is printed on the card, then swipe it: list card <name> --number N --swipe TEXT');
     return { ...fields, action: { kind, name, number, readings: [swipe] } };

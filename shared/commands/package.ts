@@ -17,7 +17,6 @@ import {
   parseRequestOptions,
   REQUEST_OPTIONS,
   requireOneArgument,
-  splitFreeText,
   splitOptions,
 } from './parsing';
 import { quote } from './typedText';
@@ -67,7 +66,7 @@ export const ticketPackage = {
     },
     {
       usage: 'package change <id> [--price MONEY] [--tickets CATEGORY=N,...] [--events EVENT,...|any] [--name TEXT]',
-      description: 'change it for later sales; TEXT takes the rest of the line',
+      description: 'change it for later sales',
     },
     { usage: 'package withdraw <id>', description: 'stop selling it; its tickets stay valid' },
   ],
@@ -75,11 +74,12 @@ export const ticketPackage = {
     if (kind !== 'create' && kind !== 'change' && kind !== 'withdraw')
       throw new ParseError(`say create, change or withdraw${formatUnexpectedWord(kind)}`);
     const isWithdrawal = kind === 'withdraw';
-    const { before, text } = isWithdrawal ? { before: words } : splitFreeText(words, 'name', PACKAGE_NAME_LENGTH_MAX);
-    const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, ...(isWithdrawal ? [] : ['price', 'tickets', 'events'])]);
+    const { positional, options } = isWithdrawal
+      ? splitOptions(words, REQUEST_OPTIONS)
+      : splitOptions(words, [...REQUEST_OPTIONS, 'price', 'tickets', 'events'], { texts: { name: PACKAGE_NAME_LENGTH_MAX } });
     const packageId = parseNameId(requireOneArgument(positional, `say which package: package ${kind} <id>`), 'package');
     const terms = {
-      name: text,
+      name: options.get('name'),
       price: parseOptional(options.get('price'), (amount) => parseAmount(amount, '--price', site)),
       tickets: options.get('tickets')?.split(',').map(parseTickets),
       events: parseOptional(options.get('events'), (ids) => (ids === 'any' ? null : ids.split(',').map(parseEventId))),
@@ -88,7 +88,7 @@ export const ticketPackage = {
       throw new ParseError('say what it costs and has: package create family --price 30 --tickets adult=2,child=2');
     if (kind === 'change' && Object.values(terms).every((value) => value === undefined))
       throw new ParseError('say what to change: --price, --tickets, --events or --name');
-    const defaults = kind === 'create' && { name: text ?? idToDisplayName(packageId), events: terms.events ?? undefined };
+    const defaults = kind === 'create' && { name: terms.name ?? idToDisplayName(packageId), events: terms.events ?? undefined };
     const action = actionSchema.safeParse({ kind, id: packageId, ...(!isWithdrawal && terms), ...defaults });
     if (!action.success) throw new ParseError(`--${describeIssue(action.error.issues[0]!)}`);
     return { op: 'package', action: action.data, ...parseRequestOptions(options) };

@@ -8,6 +8,7 @@ import { type MoneyFormat, parseMoney } from '../i18n/formatters';
 import { parseId } from '../i18n/ticketText';
 import { MAX_TIMEOUT_MS } from './fields';
 import { parseDigits, quote } from './typedText';
+import { isQuoted, readOption, unquote } from './words';
 
 /** The options that all state-changing commands accept. */
 export const REQUEST_OPTIONS = ['id', 'timeout', 'clerk'];
@@ -41,38 +42,68 @@ export function parseRequestOptions(options: Options): { id?: string; timeoutMs?
   };
 }
 
+/** The options of a command that do not take one word. */
+interface OptionKinds {
+  /** They take no value. */
+  readonly flags?: readonly string[];
+  /** They take one quoted word, or else all words up to the next option. Each maps to its maximum length. */
+  readonly texts?: Readonly<Record<string, number>>;
+}
+
 /**
- * Separates options (`--id x` or `--id=x`) from positional words.
- * @param flags the options that take no value
- * @throws ParseError for an unknown, repeated or empty option
+ * Separates options (`--id x` or `--id=x`) from positional words, and removes the quotes. Options may come in any order. A word that begins
+ * with `--` is never a value or a positional word, unless it is quoted.
+ * @param words from `splitWords`
+ * @param allowed the options that take one word
+ * @returns also the positional words as one text, for a name or a path
+ * @throws ParseError for an unknown, repeated, empty or overlong option, and for a quote that is not closed
  */
 export function splitOptions(
   words: readonly string[],
   allowed: readonly string[],
-  flags: readonly string[] = [],
-): { positional: string[]; options: Map<string, string> } {
+  { flags = [], texts = {} }: OptionKinds = {},
+): { positional: string[]; positionalText: string; options: Map<string, string> } {
+  const rest = [...words];
+  const countUpToOption = () => {
+    const index = rest.findIndex((word) => readOption(word) !== null);
+    return index === -1 ? rest.length : index;
+  };
   const positional: string[] = [];
   const options = new Map<string, string>();
-  for (let index = 0; index < words.length; index += 1) {
-    const word = words[index]!;
-    if (!word.startsWith('--')) {
+  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
+    const option = readOption(word);
+    if (option === null) {
       positional.push(word);
       continue;
     }
-    const [option = '', inlineValue] = word.slice(2).split(/=(.*)/s);
-    if (![...allowed, ...flags].includes(option)) throw new UnknownOptionError(`--${option}`);
-    if (options.has(option)) throw new ParseError(`--${option} is given twice`);
-    if (flags.includes(option)) {
-      if (inlineValue !== undefined) throw new ParseError(`--${option} takes no value`);
-      options.set(option, '');
+    const { name, value: inlineValue } = option;
+    const [isFlag, isText] = [flags.includes(name), Object.hasOwn(texts, name)];
+    if (!isFlag && !isText && !allowed.includes(name)) throw new UnknownOptionError(`--${name}`);
+    if (options.has(name)) throw new ParseError(`--${name} is given twice`);
+    if (isFlag) {
+      if (inlineValue !== undefined) throw new ParseError(`--${name} takes no value`);
+      options.set(name, '');
       continue;
     }
-    if (inlineValue === undefined) index += 1;
-    const value = inlineValue ?? words[index];
-    if (value === undefined || value === '') throw new ParseError(`--${option} needs a value`);
-    options.set(option, value);
+    const valueWords = inlineValue === undefined ? rest.splice(0, Math.min(1, countUpToOption())) : [inlineValue];
+    if (isText && !valueWords.some(isQuoted)) valueWords.push(...rest.splice(0, countUpToOption()));
+    const value = joinText(valueWords).trim();
+    if (value === '') throw new ParseError(`--${name} needs a ${isText ? 'text' : 'value'}`);
+    if (isText && value.length > texts[name]!) throw new ParseError(`--${name} takes at most ${texts[name]} letters`);
+    options.set(name, value);
   }
-  return { positional, options };
+  // A script may pass several positional words as one argument, as in `buy "2 + 1 gala"`.
+  return { positional: positional.flatMap((word) => joinText([word]).trim().split(/\s+/)), positionalText: joinText(positional), options };
+}
+
+/**
+ * Joins the words of a text. Quotes around a part of it belong to it, as in Rock 'n' Roll, unless they are there to protect a `--`.
+ * @throws ParseError if the text begins with a double quote that is not closed
+ */
+function joinText(words: readonly string[]): string {
+  const [first = ''] = words;
+  if (first.startsWith('"') && !isQuoted(first)) throw new ParseError(`the quote before ${quote(first.slice(1))} is not closed`);
+  return words.map((word) => (words.length === 1 || /(^|\s)--/.test(unquote(word)) ? unquote(word) : word)).join(' ');
 }
 
 /** Parses an optional argument. Returns undefined if the argument is absent. */
@@ -147,27 +178,6 @@ export function parsePaymentKind(text: string, site: MoneyFormat | null): Paymen
   const kind = SIMPLE_PAYMENT_KINDS.find((candidate) => candidate === text);
   if (kind === undefined) throw new ParseError(`a payment is ${SIMPLE_PAYMENT_KINDS.join(', ')} or cash=MONEY,card, not ${quote(text)}`);
   return { kind };
-}
-
-/**
- * Extracts an option such as `--reason`, whose value is the rest of the line. Returns that value and the words before the option.
- * @throws ParseError if the value is empty or too long
- */
-export function splitFreeText(
-  words: readonly string[],
-  option: string,
-  maxLength: number,
-): { readonly before: readonly string[]; readonly text: string | undefined } {
-  const index = words.findIndex((word) => word === `--${option}` || word.startsWith(`--${option}=`));
-  if (index === -1) return { before: words, text: undefined };
-  const text = words
-    .slice(index)
-    .join(' ')
-    .slice(`--${option}`.length + 1)
-    .trim();
-  if (text === '') throw new ParseError(`--${option} needs a text`);
-  if (text.length > maxLength) throw new ParseError(`--${option} takes at most ${maxLength} letters`);
-  return { before: words.slice(0, index), text };
 }
 
 /** Throws a `ParseError` if `extra` is not empty. The error message is `usage`, followed by the unexpected words. */

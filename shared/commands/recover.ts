@@ -3,7 +3,7 @@ import type { KioskId } from '../ballot';
 import { MAX_CAPACITY, MAX_EVENTS } from '../constants';
 import { nameIdSchema } from '../domain/site';
 import type { CommandDefinition } from './definition';
-import { ParseError, parseEventNumber, parseNameId } from './parsing';
+import { ParseError, parseEventNumber, parseNameId, splitOptions } from './parsing';
 
 /** For each event, how many tickets may have been sold in the part of the log that is lost. */
 export const unseenSchema = z.array(z.strictObject({ event: nameIdSchema, n: z.int().min(0).max(MAX_CAPACITY) })).max(MAX_EVENTS);
@@ -38,11 +38,12 @@ export const recover = {
       description: 'after a majority was lost for good: go on with this kiosk alone; N is how many tickets may have been sold unseen',
     },
   ],
-  parse([site, ...words]): RecoverRequest {
+  parse(words): RecoverRequest {
+    const [site, ...counts] = splitOptions(words, []).positional;
     if (site === undefined) throw new ParseError('say which site, to show that it is meant: recover <site>');
     const base = { op: 'recover', site: parseNameId(site, 'site') } as const;
-    if (words.join() === 'nothing-since') return { ...base, nothingSince: true };
-    const unseen = words.map(parseEventNumber);
+    if (counts.join() === 'nothing-since') return { ...base, nothingSince: true };
+    const unseen = counts.map(parseEventNumber);
     return unseen.length === 0 ? base : { ...base, unseen };
   },
   formatResponse: ({ generation, away }: RecoverResponse) =>

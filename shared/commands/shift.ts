@@ -16,7 +16,6 @@ import {
   parseRequestOptions,
   REQUEST_OPTIONS,
   requireOneArgument,
-  splitFreeText,
   splitOptions,
 } from './parsing';
 
@@ -72,7 +71,6 @@ export const shift = {
     { usage: 'shift in|out <money> [--shift N] --reason TEXT', description: 'cash put into the drawer, or taken out' },
   ],
   parse([kind, ...words], site): ShiftRequest {
-    const { before, text: reason } = splitFreeText(words, 'reason', REASON_LENGTH_MAX);
     switch (kind) {
       case 'open': {
         const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
@@ -91,7 +89,8 @@ export const shift = {
       }
       case 'in':
       case 'out': {
-        const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, 'shift']);
+        const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'shift'], { texts: { reason: REASON_LENGTH_MAX } });
+        const reason = options.get('reason');
         const cents = parseCash(positional, `say how much: shift ${kind} <money> --reason TEXT`, site);
         if (cents === 0) throw new ParseError('the amount must not be 0');
         if (reason === undefined) throw new ParseError('say why: --reason TEXT');

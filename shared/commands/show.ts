@@ -64,7 +64,7 @@ export const show = {
     { usage: 'show [event] [--from SLOT] [--last N]', description: 'only one event, or a part of the log' },
   ],
   parse(words): ShowRequest {
-    const { positional, options } = splitOptions(words, ['from', 'last'], ['all']);
+    const { positional, options } = splitOptions(words, ['from', 'last'], { flags: ['all'] });
     const [event, ...extra] = positional;
     rejectExtraWords(extra, 'show takes one event');
     return {

@@ -3,7 +3,7 @@ import { isRegion, isTimeZone } from '../domain/region';
 import { newVenueSettingsSchema, PLACE_LENGTH_MAX, venueSettingsSchema } from '../domain/site';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
-import { ParseError, parseRequestOptions, REQUEST_OPTIONS, rejectExtraWords, splitFreeText, splitOptions } from './parsing';
+import { ParseError, parseRequestOptions, REQUEST_OPTIONS, rejectExtraWords, splitOptions } from './parsing';
 import { quote } from './typedText';
 
 const fields = {
@@ -29,8 +29,8 @@ export const site = {
   commandSchema,
   help: [{ usage: USAGE, description: "correct the venue's name, time zone or region; events are not moved" }],
   parse(words): z.infer<typeof requestSchema> {
-    const { before, text: place } = splitFreeText(words, 'name', PLACE_LENGTH_MAX);
-    const { positional, options } = splitOptions(before, [...REQUEST_OPTIONS, 'time-zone', 'region']);
+    const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'time-zone', 'region'], { texts: { name: PLACE_LENGTH_MAX } });
+    const place = options.get('name');
     rejectExtraWords(positional, USAGE);
     const timeZone = options.get('time-zone');
     const region = options.get('region')?.toUpperCase();

@@ -6,7 +6,7 @@ import type { Remedy } from '../domain/remedy';
 import type { HeldBackView, LocalReserveView, ReserveView } from '../domain/reserves';
 import { formatHeldBack, formatReserve } from '../i18n/reserveText';
 import type { CommandDefinition } from './definition';
-import { rejectExtraWords } from './parsing';
+import { rejectExtraWords, splitOptions } from './parsing';
 
 const requestSchema = z.strictObject({
   op: z.literal('status'),
@@ -75,9 +75,9 @@ export const status = {
     { usage: 'status [--watch]', description: 'this kiosk: role, leader, members, connections; --watch: again whenever that changes' },
   ],
   parse(words): StatusRequest {
-    if (words.length === 1 && words[0] === '--watch') return { op: 'status', watch: true };
-    rejectExtraWords(words, 'status stands alone, or with --watch');
-    return { op: 'status' };
+    const { positional, options } = splitOptions(words, [], { flags: ['watch'] });
+    rejectExtraWords(positional, 'status stands alone, or with --watch');
+    return { op: 'status', watch: options.has('watch') || undefined };
   },
   formatResponse(response: StatusResponse): string {
     const { kiosk, role, majority, leader, ballot, applied, committed, members, connected, reserve, reserves = [] } = response;

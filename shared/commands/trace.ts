@@ -3,7 +3,7 @@ import type { KioskId, Slot } from '../ballot';
 import { toWallClock } from '../domain/day';
 import type { CommandDefinition } from './definition';
 import { countSchema } from './fields';
-import { rejectExtraWords } from './parsing';
+import { rejectExtraWords, splitOptions } from './parsing';
 import type { Role } from './status';
 import { nameTraceEvent } from './traceEvents';
 
@@ -142,9 +142,9 @@ export const trace = {
     { usage: 'trace [--watch] [--json]', description: 'the Paxos messages that this kiosk sent and received; --watch: also those to come' },
   ],
   parse(words): TraceRequest {
-    const otherWords = words.filter((word) => word !== '--watch' && word !== '--json');
-    rejectExtraWords(otherWords, 'trace stands alone, or with --watch or --json');
-    return { op: 'trace', watch: words.includes('--watch') || undefined, json: words.includes('--json') || undefined };
+    const { positional, options } = splitOptions(words, [], { flags: ['watch', 'json'] });
+    rejectExtraWords(positional, 'trace stands alone, or with --watch or --json');
+    return { op: 'trace', watch: options.has('watch') || undefined, json: options.has('json') || undefined };
   },
   formatResponse(response: TraceResponse): string {
     return [`kiosk ${response.kiosk}: ${response.role}, promised ${response.ballot}`, ...formatTraceEvents(response, 0)].join('\n');

@@ -15,7 +15,6 @@ import {
   parseTicketOption,
   REQUEST_OPTIONS,
   rejectExtraWords,
-  splitFreeText,
   splitOptions,
 } from './parsing';
 
@@ -74,13 +73,14 @@ export const voidSale = {
     },
   ],
   parse(words): VoidRequest {
-    const { before, text: reason } = splitFreeText(words, 'reason', REASON_LENGTH_MAX);
-    const rest = before.filter((word) => word !== '--manager');
-    const { positional, options } = splitOptions(rest, [...REQUEST_OPTIONS, 'ticket']);
+    const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'ticket'], {
+      flags: ['manager'],
+      texts: { reason: REASON_LENGTH_MAX },
+    });
     const [sale, ...extra] = positional;
     if (sale === undefined) throw new ParseError('say which sale: void <sale>, for example void 12-1');
     rejectExtraWords(extra, 'void takes one sale');
-    const manager = before.includes('--manager') || undefined;
+    const [manager, reason] = [options.has('manager') || undefined, options.get('reason')];
     return { op: 'void', sale: parseSaleId(sale), tickets: parseTicketOption(options), manager, reason, ...parseRequestOptions(options) };
   },
   formatResponse: ({ sale, tickets, used, refund }: VoidResponse, site) =>

@@ -1,0 +1,30 @@
+/** A command line as it was typed, or as the arguments that a shell has made of it. */
+export type Line = string | readonly string[];
+
+const WORD = /(?:--[^\s=]+=)?(["']).*?\1(?=\s|$)|\S+/gs;
+const QUOTED_WORD = /^(["'])((?:(?!\1\s).)*)\1$/s;
+const OPTION = /^--([^\s=]*)(?:=(.*))?$/s;
+
+/**
+ * Splits a line into words, which keep their quotes. A quote opens only at the start of a word or after `--option=`, and closes only at the
+ * end of a word, so that O'Lee needs none. There are no escapes, because paths on Windows have backslashes.
+ */
+export function splitWords(line: Line): readonly string[] {
+  return typeof line === 'string' ? (line.match(WORD) ?? []) : line;
+}
+
+/** Returns a word without the quotes around it. */
+export function unquote(word: string): string {
+  return QUOTED_WORD.exec(word)?.[2] ?? word;
+}
+
+/** Reports whether a word was quoted. A shell removes the quotes, but then spaces show that they were there. */
+export function isQuoted(word: string): boolean {
+  return QUOTED_WORD.test(word) || /\s/.test(word);
+}
+
+/** Parses `--name` or `--name=value`. Returns null for any other word, and so for a quoted one. */
+export function readOption(word: string): { readonly name: string; readonly value: string | undefined } | null {
+  const [, name, value] = OPTION.exec(word) ?? [];
+  return name === undefined ? null : { name, value };
+}
