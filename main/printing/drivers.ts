@@ -47,3 +47,8 @@ export async function printPage(drivers: Drivers, printer: string, page: Slip, f
 export function testReceiptPrinter({ receipt }: Drivers, printer: string, language: Language): Promise<AckKind> {
   return receipt.spooler.printTestPage(printer, (roll) => renderOnRoll([layOutTestPage(language)], roll, receipt.render));
 }
+
+/** Prints the test page on one of the USB devices that may be `printer`. @throws AppError like `testReceiptPrinter` */
+export function testUsbCandidate({ receipt }: Drivers, printer: string, address: string, language: Language): Promise<void> {
+  return receipt.spooler.testCandidate(printer, address, (roll) => renderOnRoll([layOutTestPage(language)], roll, receipt.render));
+}

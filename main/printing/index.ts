@@ -1,5 +1,5 @@
 export { CupsSpooler } from './cups';
-export { type Driver, type Drivers, findDriver, printPage, testReceiptPrinter } from './drivers';
+export { type Driver, type Drivers, findDriver, printPage, testReceiptPrinter, testUsbCandidate } from './drivers';
 export { listForeignPrinters, ReceiptSpooler } from './escpos/spooler';
 export { type DocumentRenderer, type PageDeps, renderJob, renderSlips, renderTicketPreviews } from './pages';
 export { PrintQueue } from './queue';

@@ -7,6 +7,7 @@ import {
   parsePrinterAddress,
   RECEIPT_PRINTER_PREFIX,
   type ReceiptPrinterSettings,
+  USB_IDENTITY_LENGTH_MAX,
 } from '../../shared/api/receiptPrinter';
 import { saleIdSchema } from '../../shared/domain/ids';
 import { PAPER_TYPES } from '../../shared/domain/paper';
@@ -49,6 +50,7 @@ export const receiptPrinterNameSchema = z.string().max(40).startsWith(RECEIPT_PR
 export const receiptPrinterFormSchema = z.strictObject({
   label: z.string().trim().min(1).max(PRINTER_LABEL_MAX),
   address: z.string().refine((address) => parsePrinterAddress(address) !== null, 'must be a host or a USB printer'),
+  identity: z.string().max(USB_IDENTITY_LENGTH_MAX).optional(),
   paper: z.enum(['roll80', 'roll58']),
   hasDrawer: z.boolean(),
 });
@@ -58,6 +60,7 @@ export const receiptPrintersSchema = z
       name: receiptPrinterNameSchema,
       proof: z.enum(ACK_KINDS).nullable(),
       reportsStatus: z.boolean(),
+      hasTwin: z.literal(true).optional(),
     }),
   )
   .readonly();

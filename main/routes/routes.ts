@@ -41,8 +41,9 @@ import {
   printPage,
   renderTicketPreviews,
   testReceiptPrinter,
+  testUsbCandidate,
 } from '../printing';
-import { listUsbPrinters } from '../printing/escpos/link';
+import { listUsbPrinters } from '../printing/escpos/usb';
 import { includesTicket, type TicketRef } from '../printing/jobs';
 import { receiptPrinterFormSchema, receiptPrinterNameSchema } from '../printing/store';
 import { writeToFolder } from '../reports/exportFiles';
@@ -539,6 +540,7 @@ export function createRunningRoutes(deps: RouteDeps) {
 
 /** The routes for setting up receipt printers, both in a kiosk's window and in the setup assistant. */
 export function createReceiptPrinterRoutes(drivers: Drivers, changeAccess: Route<unknown>['access'], testAccess: Route<unknown>['access']) {
+  const candidateSchema = z.strictObject({ name: receiptPrinterNameSchema, address: receiptPrinterFormSchema.shape.address });
   return {
     usbPrinters: route(changeAccess, noArgument, listUsbPrinters),
     /** Adds a receipt printer if `name` is null, and otherwise changes it. Returns its name. */
@@ -554,6 +556,11 @@ export function createReceiptPrinterRoutes(drivers: Drivers, changeAccess: Route
       z.strictObject({ name: receiptPrinterNameSchema, language: z.enum(LANGUAGES) }),
       ({ name, language }) => testReceiptPrinter(drivers, name, language),
     ),
+    /** Prints a test page on one of a printer's `candidates`. */
+    testUsbCandidate: route(testAccess, candidateSchema.extend({ language: z.enum(LANGUAGES) }), ({ name, address, language }) =>
+      testUsbCandidate(drivers, name, address, language),
+    ),
+    chooseUsbCandidate: route(testAccess, candidateSchema, ({ name, address }) => drivers.receipt.spooler.chooseCandidate(name, address)),
     /** Records whether a person has seen the test page come out whole. */
     judgeTestPage: route(testAccess, z.strictObject({ name: receiptPrinterNameSchema, isWhole: z.boolean() }), ({ name, isWhole }) =>
       drivers.receipt.spooler.judgeTestPage(name, isWhole),

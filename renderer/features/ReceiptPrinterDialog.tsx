@@ -6,6 +6,7 @@ import {
   parsePrinterAddress,
   type ReceiptPrinterForm,
   type ReceiptPrinterSettings,
+  type UsbPrinter,
 } from '../../shared/api/receiptPrinter';
 import { routeQuery, useCall, useQuery } from '../api/queries';
 import { messages, useLanguage } from '../messages';
@@ -35,12 +36,18 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
   const [isRemoving, setRemoving] = useState(false);
   const [hasBadAddress, setBadAddress] = useState(false);
   const [save, test, remove] = [useCall('saveReceiptPrinter'), useCall('testReceiptPrinter'), useCall('removeReceiptPrinter')];
-  const defaults = { label: texts.defaultLabel, address: devices[0]?.address ?? '', paper: 'roll80', hasDrawer: true } as const;
-  const { label, address, paper, hasDrawer } = { ...defaults, ...printer, ...changes };
+  const defaults = { label: texts.defaultLabel, ...toChoice(devices[0], ''), paper: 'roll80', hasDrawer: true } as const;
+  const form: ReceiptPrinterForm = { ...(printer ?? defaults), ...changes };
+  const { label, address, identity, paper, hasDrawer } = form;
   const isUsb = isUsbAddress(address);
   // `printer` is not updated while the dialog is open. It stays open after saving only if the test has failed.
   const needsTest =
-    printer === null || printer.proof === null || address.trim() !== printer.address || paper !== printer.paper || save.isSuccess;
+    printer === null ||
+    printer.proof === null ||
+    address.trim() !== printer.address ||
+    identity !== printer.identity ||
+    paper !== printer.paper ||
+    save.isSuccess;
   const isBusy = save.isPending || test.isPending;
   const update = (change: Partial<ReceiptPrinterForm>) => {
     setChanges({ ...changes, ...change });
@@ -55,7 +62,7 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
       if (needsTest) test.mutate({ name: savedName, language });
       else onClose();
     };
-    save.mutate({ name, label: label.trim() || texts.defaultLabel, address: address.trim(), paper, hasDrawer }, { onSuccess });
+    save.mutate({ name, label: label.trim() || texts.defaultLabel, address: address.trim(), identity, paper, hasDrawer }, { onSuccess });
   };
 
   if (isRemoving && name !== null)
@@ -76,7 +83,7 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
             label={texts.connection}
             value={isUsb ? 'usb' : 'network'}
             options={toOptions(['network', 'usb'] as const, texts.connections)}
-            onChange={(next) => update({ address: next === 'usb' ? (devices[0]?.address ?? '/dev/') : '' })}
+            onChange={(next) => update(next === 'usb' ? toChoice(devices[0], '/dev/') : toChoice(undefined, ''))}
           />
           {isUsb ? (
             <div className="stack">
@@ -84,10 +91,10 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
                 <ToggleButton
                   key={device.address}
                   className="choice-row"
-                  pressed={device.address === address}
-                  onClick={() => update({ address: device.address })}
+                  pressed={device.address === address && device.identity === identity}
+                  onClick={() => update(toChoice(device, ''))}
                 >
-                  {device.label}
+                  {formatUsbPrinter(device)}
                 </ToggleButton>
               ))}
             </div>
@@ -131,10 +138,20 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
   );
 }
 
+/** Returns the fields that stand for a USB printer, or else for `address`. */
+function toChoice(device: UsbPrinter | undefined, address: string) {
+  return { address: device?.address ?? address, identity: device?.identity };
+}
+
+/** Adds the device's name, such as lp0, because two printers may report the same name. */
+export function formatUsbPrinter({ label, address }: UsbPrinter): string {
+  return `${label} (${address.split('/').at(-1)})`;
+}
+
 type Test = ReturnType<typeof useCall<'testReceiptPrinter'>>;
 
 /** Shows that a test page is being printed, or why it was not. */
-export function TestProgress({ test: { isPending, error } }: { test: Test }): ReactNode {
+export function TestProgress({ test: { isPending, error } }: { test: Pick<Test, 'isPending' | 'error'> }): ReactNode {
   if (error !== null)
     return (
       <StatusLine tone="bad" icon={CircleAlert}>

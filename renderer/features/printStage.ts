@@ -7,6 +7,7 @@ import {
   type PrintJob,
   type PrintReason,
 } from '../../shared/api/printing';
+import { isUsbAddress } from '../../shared/api/receiptPrinter';
 import { messages } from '../messages';
 
 /**
@@ -101,6 +102,9 @@ export function formatPrinterName({ name, label }: Pick<PrinterView, 'name' | 'l
   return name === null ? messages.print.folder : label;
 }
 
-export function describeRemedy({ state, receipt }: PrinterView): string {
-  return receipt !== undefined && state === 'unreachable' ? messages.receiptPrinter.unreachable : messages.print.remedies[state];
+export function describeRemedy({ state, receipt, candidates }: PrinterView): string {
+  const texts = messages.receiptPrinter;
+  if (candidates !== undefined) return texts.ambiguous;
+  if (receipt === undefined || state !== 'unreachable') return messages.print.remedies[state];
+  return isUsbAddress(receipt.address) ? texts.usbUnreachable : texts.unreachable;
 }

@@ -2,12 +2,12 @@ import { Check, CircleCheck, CircleHelp, FileText, Plus, Printer, TriangleAlert 
 import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import { isPrinterUsable, needsAttention, type PrintChoice, type PrinterView, type PrintQueueView } from '../../shared/api/printing';
-import { isUsbAddress, type ReceiptPrinterSettings } from '../../shared/api/receiptPrinter';
+import { isUsbAddress, type ReceiptPrinterSettings, type UsbPrinter } from '../../shared/api/receiptPrinter';
 import type { SessionView } from '../../shared/api/session';
 import { useCall } from '../api/queries';
 import { listPaperOptions } from '../features/paperOptions';
 import { confirmsPages, describeRemedy, formatPrinterName } from '../features/printStage';
-import { ReceiptPrinterDialog, TestPageDialog, TestProgress } from '../features/ReceiptPrinterDialog';
+import { formatUsbPrinter, ReceiptPrinterDialog, TestPageDialog, TestProgress } from '../features/ReceiptPrinterDialog';
 import { messages, useLanguage } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
@@ -53,6 +53,32 @@ export function Printers({ queue: { printers, choice }, session }: { queue: Prin
   );
 }
 
+/** Lets a clerk try the USB devices that may be the printer `name`, and choose one. */
+function Candidates({ name, candidates }: { name: string; candidates: readonly UsbPrinter[] }) {
+  const [test, choose] = [useCall('testUsbCandidate'), useCall('chooseUsbCandidate')];
+  const language = useLanguage();
+  const texts = messages.receiptPrinter;
+  return (
+    <>
+      {candidates.map((device) => (
+        <div key={device.address} className="stack" data-testid="usb-candidate">
+          <strong>{formatUsbPrinter(device)}</strong>
+          <div className="printer-actions cluster">
+            <Button disabled={test.isPending} onClick={() => test.mutate({ name, address: device.address, language })}>
+              {texts.test}
+            </Button>
+            <Button disabled={test.isPending} onClick={() => choose.mutate({ name, address: device.address })}>
+              {texts.useCandidate}
+            </Button>
+          </div>
+        </div>
+      ))}
+      <TestProgress test={test} />
+      <ErrorLine error={choose.error} />
+    </>
+  );
+}
+
 interface PrinterCardProps {
   readonly printer: PrinterView;
   readonly choice: PrintChoice;
@@ -62,7 +88,7 @@ interface PrinterCardProps {
 }
 
 function PrinterCard({ printer, choice, onChoose, onEdit, mayOpenDrawer }: PrinterCardProps) {
-  const { name, state, detail, receipt } = printer;
+  const { name, state, detail, receipt, candidates } = printer;
   const [test, openDrawer] = [useCall('testReceiptPrinter'), useCall('openDrawer')];
   /** Whether the test that was last started is the one that this printer needs before it can be used. */
   const [isFirstTest, setFirstTest] = useState(false);
@@ -107,6 +133,7 @@ function PrinterCard({ printer, choice, onChoose, onEdit, mayOpenDrawer }: Print
           {describeRemedy(printer)} {detail !== null && messages.print.systemMessage(detail)}
         </p>
       )}
+      {receipt !== undefined && candidates !== undefined && <Candidates name={receipt.name} candidates={candidates} />}
       <p className="printer-facts">
         {receipt !== undefined && (
           <span>

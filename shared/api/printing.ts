@@ -1,6 +1,6 @@
 import type { Paper } from '../domain/paper';
 import { type AppError, appError, type LocalizedMessage } from '../i18n/messages';
-import { isUsbAddress, type ReceiptPrinterSettings } from './receiptPrinter';
+import { isUsbAddress, type ReceiptPrinterSettings, type UsbPrinter } from './receiptPrinter';
 
 /**
  * The states of a print job.
@@ -89,6 +89,11 @@ export interface PrinterView {
   readonly detail: string | null;
   /** Set for a receipt printer, which the kiosk drives itself. */
   readonly receipt?: ReceiptPrinterSettings;
+  /**
+   * The USB devices that may be this printer, if a person has to choose. The state is then `unreachable`, because kiosks of 0.4.0 would
+   * not know a new one.
+   */
+  readonly candidates?: readonly UsbPrinter[];
 }
 
 /** The printer that a kiosk has selected, as reported to the other kiosks. */

@@ -10,6 +10,7 @@ const IPV4_ADDRESS = /^((25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)(\.(?!$)|$)){4}$/;
 /** The prefix of every receipt printer's name. It can't clash with a system printer, because CUPS does not allow # in printer names. */
 export const RECEIPT_PRINTER_PREFIX = 'escpos#';
 export const PRINTER_LABEL_MAX = 40;
+export const USB_IDENTITY_LENGTH_MAX = 400;
 
 /**
  * The ways in which a receipt printer can acknowledge that it has printed a page.
@@ -20,11 +21,23 @@ export const PRINTER_LABEL_MAX = 40;
 export const ACK_KINDS = ['id', 'status', 'none'] as const;
 export type AckKind = (typeof ACK_KINDS)[number];
 
+/** A printer that is plugged in by USB. */
+export interface UsbPrinter {
+  /** Its device, such as `/dev/usb/lp0`. It may be another one each time that the printer is switched on. */
+  readonly address: string;
+  /** The name that it reports. */
+  readonly label: string;
+  /** Its maker, model and serial number. Printers of one model that have no serial number have the same. */
+  readonly identity: string;
+}
+
 /** The settings that a manager enters when adding or editing a receipt printer. */
 export interface ReceiptPrinterForm {
   readonly label: string;
   /** A USB device or a network address, as accepted by `parsePrinterAddress`. */
   readonly address: string;
+  /** The identity of a USB printer. If it is absent, it is learned from the device at `address`. */
+  readonly identity?: string | undefined;
   readonly paper: RollPaper;
   readonly hasDrawer: boolean;
 }
@@ -39,6 +52,8 @@ export interface ReceiptPrinterSettings extends ReceiptPrinterForm {
   readonly proof: AckKind | null;
   /** Whether the printer answers status requests. If so, a missing answer means that the printer is unreachable. */
   readonly reportsStatus: boolean;
+  /** Set if another USB printer had the same identity when a person last chose this one. */
+  readonly hasTwin?: true | undefined;
 }
 
 export type PrinterAddress = { readonly device: string } | { readonly host: string; readonly port: number };

@@ -1,11 +1,9 @@
-import { constants, type FileHandle, open, readdir, readFile } from 'node:fs/promises';
+import { constants, type FileHandle, open } from 'node:fs/promises';
 import { connect } from 'node:net';
-import path from 'node:path';
 import { Duplex } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { PrinterAddress } from '../../../shared/api/receiptPrinter';
 
-const USB_FOLDER = '/dev/usb';
 const CONNECT_TIMEOUT_MS = 3_000;
 const KEEP_ALIVE_MS = 1_000;
 /**
@@ -22,18 +20,6 @@ export function openLink(address: PrinterAddress): Duplex {
   // pool.
   socket.once('connectionAttempt', () => (timer = setTimeout(() => socket.destroy(), CONNECT_TIMEOUT_MS)));
   return socket.once('ready', () => clearTimeout(timer)).once('close', () => clearTimeout(timer));
-}
-
-/** Returns the printers that are plugged in by USB, each with the name that it reports. Only Linux has such devices. */
-export async function listUsbPrinters(): Promise<readonly { readonly address: string; readonly label: string }[]> {
-  const names = (await readdir(USB_FOLDER).catch(() => [])).filter((name) => /^lp\d+$/.test(name));
-  return Promise.all(
-    names.map(async (name) => {
-      const id = await readFile(path.posix.join('/sys/class/usbmisc', name, 'device/ieee1284_id'), 'latin1').catch(() => '');
-      const fields = [/(?:MFG|MANUFACTURER):([^;]+)/, /(?:MDL|MODEL):([^;]+)/].flatMap((pattern) => pattern.exec(id)?.[1] ?? []);
-      return { address: `${USB_FOLDER}/${name}`, label: fields.join(' ').trim() || `USB ${name}` };
-    }),
-  );
 }
 
 /**

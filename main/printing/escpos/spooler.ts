@@ -10,6 +10,7 @@ import {
   RECEIPT_PRINTER_PREFIX,
   type ReceiptPrinterForm,
   type ReceiptPrinterSettings,
+  type UsbPrinter,
 } from '../../../shared/api/receiptPrinter';
 import type { KioskView } from '../../../shared/api/service';
 import { type RollPaper, toBitmapSize } from '../../../shared/domain/paper';
@@ -18,6 +19,7 @@ import { SerialQueue } from '../../serialQueue';
 import type { Printout, SpooledState, Spooler, Submission, SubmitResult } from '../spooler';
 import { type BandEncoder, Connection, type Page, type PrinterContext } from './connection';
 import { openLink } from './link';
+import { listUsbPrinters, locateUsbPrinter, type UsbLocation } from './usb';
 
 /** The minimum time between connection attempts. If a connection drops after lasting longer than this, it is reopened at once. */
 const RECONNECT_INTERVAL_MS = 1_000;
@@ -48,8 +50,12 @@ export interface ForeignPrinter {
 }
 
 interface Printer extends PrinterContext {
-  /** Whether the spooler is connected, or trying to connect. */
-  isActive: boolean;
+  /** Stands for the spooler's current attempt to connect, or its connection. It is null if the printer is left alone. */
+  attempt: symbol | null;
+  /** The USB device that a person has chosen. The choice holds until that device is unplugged or switched off. */
+  chosen: string | null;
+  /** The USB devices that a person has to choose from. */
+  candidates: readonly UsbPrinter[];
   runningTestCount: number;
   /** What the last test page has shown, or null if none was sent by this process. It is saved once the page is confirmed. */
   testResult: Pick<ReceiptPrinterSettings, 'proof' | 'reportsStatus'> | null;
@@ -77,7 +83,7 @@ export class ReceiptSpooler implements Spooler {
   constructor(private readonly deps: ReceiptSpoolerDeps) {
     const sentJobs = deps.jobs.filter(({ state }) => state === 'submitted' || state === 'printing' || state === 'unknown');
     const interruptedPrinters = new Set(sentJobs.map(({ printer }) => printer));
-    for (const settings of deps.printers) this.start(settings, interruptedPrinters.has(settings.name));
+    for (const settings of deps.printers) this.start(settings, interruptedPrinters.has(settings.name), null);
   }
 
   get settings(): readonly ReceiptPrinterSettings[] {
@@ -90,7 +96,7 @@ export class ReceiptSpooler implements Spooler {
 
   async printers(): Promise<readonly PrinterView[]> {
     return [...this.byName.values()].map((printer) => {
-      const { settings } = printer;
+      const { settings, candidates } = printer;
       return {
         name: settings.name,
         label: settings.label,
@@ -98,6 +104,7 @@ export class ReceiptSpooler implements Spooler {
         state: this.findState(printer),
         detail: null,
         receipt: settings,
+        ...(candidates.length > 0 && { candidates }),
       };
     });
   }
@@ -149,15 +156,15 @@ export class ReceiptSpooler implements Spooler {
   }
 
   /**
-   * Adds a printer, or changes the one with the given name, and resolves with its name. A new address or paper needs a new test page.
+   * Adds a printer, or changes the one with the given name, and resolves with its name. A new device, address or paper needs a new test page.
    * @throws AppError if another printer or another kiosk has the address, or if the change can't be saved
    */
   save(name: string | null, form: ReceiptPrinterForm): Promise<string> {
     return this.writeQueue.run(async () => {
       const old = name === null ? undefined : this.requirePrinter(name);
-      if (old !== undefined && hasSameAddress(old.settings, form) && old.settings.paper === form.paper)
-        return this.updateSettings(old, form);
-      const printerAtAddress = this.settings.find((other) => other.name !== name && hasSameAddress(other, form));
+      if (old !== undefined && isSamePrinter(old.settings, form) && old.settings.paper === form.paper)
+        return this.updateSettings(old, { ...form, identity: form.identity ?? old.settings.identity });
+      const printerAtAddress = this.settings.find((other) => other.name !== name && isSamePrinter(other, form));
       if (printerAtAddress !== undefined) throw appError('printer_exists', printerAtAddress.label);
       const foreignPrinter = this.foreignPrinters.find((other) => hasSameAddress(other, form));
       if (foreignPrinter !== undefined) throw appError('printer_taken', foreignPrinter.kiosk);
@@ -165,7 +172,7 @@ export class ReceiptSpooler implements Spooler {
       const settings = { ...form, name: newName, proof: null, reportsStatus: false };
       await this.deps.save([...this.settings.filter((other) => other.name !== name), settings]);
       if (old !== undefined) this.disconnect(old);
-      this.start(settings, old?.isInterrupted ?? false);
+      this.start(settings, old?.isInterrupted ?? false, form.address);
       return newName;
     });
   }
@@ -215,6 +222,25 @@ export class ReceiptSpooler implements Spooler {
       if (printer.testResult === null) throw appError('printer_untested', printer.settings.label);
       await this.updateSettings(printer, isWhole ? printer.testResult : { proof: null });
     });
+  }
+
+  /**
+   * Prints a test page on one of a printer's `candidates`, so that a person can see which device that is. Nothing else is sent to it.
+   * @throws AppError if it is not a candidate, is not ready, or stops before the page is fully printed
+   */
+  async testCandidate(name: string, address: string, render: (paper: RollPaper) => Promise<Printout>): Promise<void> {
+    const printout = await render(this.requirePrinter(name).settings.paper);
+    const { settings, isInterrupted } = this.requireCandidate(name, address);
+    const trial = createPrinter({ ...settings, address }, isInterrupted, null);
+    this.open(trial, address, () => undefined);
+    await this.sendTestPage(trial, printout).finally(() => this.disconnect(trial));
+  }
+
+  /** Uses one of a printer's `candidates` until that device is unplugged or switched off. @throws AppError if it is not a candidate */
+  chooseCandidate(name: string, address: string): void {
+    const printer = this.requireCandidate(name, address);
+    printer.chosen = address;
+    this.connect(printer);
   }
 
   /** Closes all connections for good, so that another program can use the printers. */
@@ -268,7 +294,7 @@ export class ReceiptSpooler implements Spooler {
     const { name, address } = printer.settings;
     const isNeeded = this.isInUse(printer) || isUsbAddress(address) || (printer.runningTestCount > 0 && !this.isTaken(printer));
     if (!isNeeded || this.isStopped || this.byName.get(name) !== printer) this.disconnect(printer);
-    else if (!printer.isActive) this.connect(printer);
+    else if (printer.attempt === null) this.connect(printer);
     this.events.emit('change');
   }
 
@@ -278,12 +304,18 @@ export class ReceiptSpooler implements Spooler {
     return printer;
   }
 
+  private requireCandidate(name: string, address: string): Printer {
+    const printer = this.requirePrinter(name);
+    if (!printer.candidates.some((device) => device.address === address)) throw createNotReadyError('unreachable', printer.settings.label);
+    return printer;
+  }
+
   private async updateSettings(printer: Printer, change: Partial<ReceiptPrinterSettings>): Promise<string> {
-    const settings = { ...printer.settings, ...change };
-    await this.deps.save(this.settings.map((other) => (other === printer.settings ? settings : other)));
-    printer.settings = settings;
+    await this.deps.save(this.settings.map((other) => (other === printer.settings ? { ...other, ...change } : other)));
+    // A USB printer may have been found elsewhere in the meantime.
+    printer.settings = { ...printer.settings, ...change };
     this.updateConnection(printer);
-    return settings.name;
+    return printer.settings.name;
   }
 
   private setPageState(name: string, state: SpooledState): void {
@@ -299,28 +331,53 @@ export class ReceiptSpooler implements Spooler {
       if (pages.includes(page)) this.setPageState(name, { state: 'failed', reason: 'not_sent', detail: null });
   }
 
-  private start(settings: ReceiptPrinterSettings, isInterrupted: boolean): void {
-    const printer: Printer = {
-      settings,
-      pendingPages: [],
-      isInterrupted,
-      respondsToPolls: settings.reportsStatus,
-      pulseDeadline: 0,
-      isActive: false,
-      runningTestCount: 0,
-      testResult: null,
-      link: null,
-      connection: null,
-      failure: 'unreachable',
-      lastState: 'unreachable',
-    };
+  private start(settings: ReceiptPrinterSettings, isInterrupted: boolean, chosen: string | null): void {
+    const printer = createPrinter(settings, isInterrupted, chosen);
     this.byName.set(settings.name, printer);
     this.updateConnection(printer);
   }
 
+  /** Connects to a printer, and tries again until `disconnect`. A USB printer is looked for each time. */
   private connect(printer: Printer): void {
-    const link = (this.deps.openLink ?? openLink)(parsePrinterAddress(printer.settings.address)!);
+    const attempt = Symbol();
+    printer.attempt = attempt;
+    clearTimeout(printer.reconnectTimer);
     const retryAt = performance.now() + RECONNECT_INTERVAL_MS;
+    const retry = () => {
+      printer.reconnectTimer = setTimeout(() => this.connect(printer), Math.max(0, retryAt - performance.now()));
+    };
+    if (!isUsbAddress(printer.settings.address)) this.open(printer, printer.settings.address, retry);
+    else void listUsbPrinters().then((devices) => printer.attempt === attempt && this.openUsb(printer, devices, retry));
+  }
+
+  private openUsb(printer: Printer, devices: readonly UsbPrinter[], retry: () => void): void {
+    const others = [...this.byName.values()]
+      .filter((other) => other !== printer)
+      .map(({ settings, link }) => ({ ...settings, isOpen: link !== null }));
+    const location = locateUsbPrinter(printer.settings, printer.chosen, devices, others);
+    const candidates = 'candidates' in location ? location.candidates : [];
+    const before = [printer.candidates, printer.lastState];
+    printer.candidates = candidates;
+    if ('found' in location) {
+      this.noteLocation(printer, location.found);
+      this.open(printer, location.found.address, retry);
+    } else {
+      Object.assign(printer, { chosen: null, failure: 'unreachable', lastState: 'unreachable' });
+      retry();
+    }
+    if (!isDeepStrictEqual(before, [candidates, printer.lastState])) this.events.emit('change');
+  }
+
+  /** Saves where a USB printer was found. Printing goes on if that fails, and the next change of a printer saves it too. */
+  private noteLocation(printer: Printer, { address, identity, hasTwin }: Extract<UsbLocation, { found: unknown }>['found']): void {
+    const { settings } = printer;
+    if (address === settings.address && identity === settings.identity && hasTwin === settings.hasTwin) return;
+    printer.settings = { ...settings, address, identity, hasTwin };
+    this.writeQueue.run(() => this.deps.save(this.settings)).catch(() => undefined);
+  }
+
+  private open(printer: Printer, address: string, onClose: () => void): void {
+    const link = (this.deps.openLink ?? openLink)(parsePrinterAddress(address)!);
     let failure: Printer['failure'] = 'unreachable';
     const onChange = () => {
       const state = printer.connection?.state ?? printer.failure;
@@ -328,9 +385,11 @@ export class ReceiptSpooler implements Spooler {
       printer.lastState = state;
       this.events.emit('change');
     };
-    Object.assign(printer, { link, isActive: true });
+    printer.link = link;
     link.on('error', ({ code, syscall }: NodeJS.ErrnoException) => {
       if (code === 'EACCES' && syscall === 'open') failure = 'no_access';
+      // Another printer may be at this address by the next attempt.
+      else if (printer.link === link && code !== 'EBUSY') printer.chosen = null;
     });
     link.once('ready', () => {
       if (printer.link !== link) return;
@@ -339,8 +398,8 @@ export class ReceiptSpooler implements Spooler {
     });
     link.once('close', () => {
       if (printer.link !== link) return;
-      const reconnectTimer = setTimeout(() => this.connect(printer), Math.max(0, retryAt - performance.now()));
-      Object.assign(printer, { link: null, connection: null, failure, reconnectTimer });
+      Object.assign(printer, { link: null, connection: null, failure });
+      onClose();
       onChange();
     });
   }
@@ -348,11 +407,42 @@ export class ReceiptSpooler implements Spooler {
   private disconnect(printer: Printer): void {
     const { link, connection } = printer;
     clearTimeout(printer.reconnectTimer);
-    Object.assign(printer, { link: null, connection: null, isActive: false, failure: 'unreachable', lastState: 'unreachable' });
+    Object.assign(printer, {
+      link: null,
+      connection: null,
+      attempt: null,
+      candidates: [],
+      failure: 'unreachable',
+      lastState: 'unreachable',
+    });
     this.withdraw(printer, printer.pendingPages);
     connection?.close();
     link?.destroy();
   }
+}
+
+function createPrinter(settings: ReceiptPrinterSettings, isInterrupted: boolean, chosen: string | null): Printer {
+  return {
+    settings,
+    pendingPages: [],
+    isInterrupted,
+    respondsToPolls: settings.reportsStatus,
+    pulseDeadline: 0,
+    attempt: null,
+    chosen,
+    candidates: [],
+    runningTestCount: 0,
+    testResult: null,
+    link: null,
+    connection: null,
+    failure: 'unreachable',
+    lastState: 'unreachable',
+  };
+}
+
+/** A USB device's address may have passed to another printer. */
+function isSamePrinter(a: ReceiptPrinterForm, b: ReceiptPrinterForm): boolean {
+  return hasSameAddress(a, b) && (a.identity === undefined || b.identity === undefined || a.identity === b.identity);
 }
 
 function hasSameAddress(a: { readonly address: string }, b: { readonly address: string }): boolean {

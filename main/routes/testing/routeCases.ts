@@ -21,6 +21,8 @@ const RECEIPT_PRINTER_CASES = {
   saveReceiptPrinter: { roles: 'kiosks', validArgument: RECEIPT_PRINTER },
   removeReceiptPrinter: { roles: 'kiosks', validArgument: 'escpos#1' },
   testReceiptPrinter: { roles: 'sell reprint kiosks', validArgument: { name: 'escpos#1', language: 'en' } },
+  testUsbCandidate: { roles: 'sell reprint kiosks', validArgument: { name: 'escpos#1', address: '/dev/usb/lp9', language: 'en' } },
+  chooseUsbCandidate: { roles: 'sell reprint kiosks', validArgument: { name: 'escpos#1', address: '/dev/usb/lp9' } },
   judgeTestPage: { roles: 'sell reprint kiosks', validArgument: { name: 'escpos#1', isWhole: true } },
 } as const;
 

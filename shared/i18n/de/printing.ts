@@ -157,6 +157,10 @@ export const receiptPrinter: Catalogue['receiptPrinter'] = {
   neverConfirms: 'Bestätigt keinen Druck.',
   checkCable: 'Geht es nicht weiter, das Kabel prüfen.',
   unreachable: 'Strom, Kabel und Papier prüfen und ob ein anderer Kiosk den Drucker belegt.',
+  usbUnreachable: 'Strom, Kabel und Papier prüfen. Wurde er ersetzt, muss die Leitung den neuen Drucker unter „Bearbeiten“ wählen.',
+  ambiguous:
+    'Ein anderer USB-Drucker hat denselben Namen gemeldet. Gedruckt wird erst, wenn der richtige gewählt ist. Eine Testseite zeigt, welcher es ist.',
+  useCandidate: 'Diesen verwenden',
   remove: 'Entfernen',
   removeTitle: (label) => `${label} entfernen?`,
   removeText:

@@ -154,6 +154,10 @@ export const receiptPrinter = {
   neverConfirms: 'Does not confirm what it prints.',
   checkCable: 'If printing does not resume, check the cable.',
   unreachable: 'Check its power, cable and paper, and that no other kiosk uses it.',
+  usbUnreachable: 'Check its power, cable and paper. If it was replaced, a manager has to choose the new printer under “Edit”.',
+  ambiguous:
+    'Another USB printer has reported the same name. Nothing is printed until you choose the right one. A test page shows which is which.',
+  useCandidate: 'Use this one',
   remove: 'Remove',
   removeTitle: (label: string) => `Remove ${label}?`,
   removeText: 'Tickets that are waiting for this printer are offered for printing again. You can add the printer again at any time.',
