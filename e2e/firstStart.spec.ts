@@ -225,16 +225,19 @@ test('a site is created by touch and sells, and its backup is restored by touch 
     // Forget the open dialog, which would return with Mia.
     await kioskPage.reload();
   });
+  const stick = path.join(machine.home, 'stick');
+  await mkdir(stick);
+  await writeFile(path.join(machine.home, 'code'), sheet.backupCode);
+  const paths = ['--site', path.join(machine.quorumHome, 'hall/site.json'), '--data', path.join(machine.quorumHome, 'hall/kiosk-1')];
+  const backUp = (name: string) =>
+    runProgram('backup', '1', path.join(stick, name + BACKUP_EXTENSION), '--code-file', path.join(machine.home, 'code'), ...paths);
+  await backUp('hall');
   await sellAsManager(kioskPage, 2);
   expect(await readFile(path.join(machine.home, 'config/autostart/quorum-kiosk.desktop'), 'utf8')).toContain('Exec="');
   const installation = { site: 'hall', kiosk: 1, kioskMode: false, startAtLogin: true, language: 'en', printsAtOnce: true };
   expect(await readInstallation(machine.quorumHome)).toMatchObject({ value: installation });
 
-  const stick = path.join(machine.home, 'stick');
-  await mkdir(stick);
-  await writeFile(path.join(machine.home, 'code'), sheet.backupCode);
-  const paths = ['--site', path.join(machine.quorumHome, 'hall/site.json'), '--data', path.join(machine.quorumHome, 'hall/kiosk-1')];
-  await runProgram('backup', '1', path.join(stick, `hall${BACKUP_EXTENSION}`), '--code-file', path.join(machine.home, 'code'), ...paths);
+  await backUp('evening');
   await machine.kill();
 
   const replacement = await machine.start({ QUORUM_HOME: path.join(machine.home, 'replacement') });
@@ -246,6 +249,13 @@ test('a site is created by touch and sells, and its backup is restored by touch 
     browse: true,
     sheet,
     unseen: { Gala: 5 },
+    async onOpened() {
+      const warning = replacement.page.getByText('This is not the newest: evening.backup ends later. Sales there: 1.');
+      await expect(warning).toBeVisible();
+      await auditScreen(replacement.page, 'restore, a later backup');
+      await tapButtons(replacement.page, 'Use the newest');
+      await expect(warning).toBeHidden();
+    },
     async onStep(heading) {
       if (heading === 'Is this your backup?') await expect(replacement.page.getByText(/^Site Hall, /)).toBeVisible();
       await auditScreen(replacement.page, `restore, ${heading}`);

@@ -75,6 +75,8 @@ export async function joinSite(page: Page, { code, name, address, ...options }: 
 }
 
 export interface RestoreOptions extends FlowOptions {
+  /** Called when the backup's summary is shown, before it is confirmed. */
+  readonly onOpened?: () => Promise<void>;
   /** Matches the backup's entry in the list. The first match is the newest. */
   readonly backup: RegExp;
   /** Whether the backup is in a folder that has to be chosen. The caller must answer the system's dialog. */
@@ -97,6 +99,7 @@ export async function restoreSite(page: Page, { backup, browse, sheet, unseen = 
     await confirmStep(page, options);
   }
   await expect(page.getByText(sheet.fingerprint ?? 'Is this your backup?')).toBeVisible();
+  await options.onOpened?.();
   await tap(page.getByRole('checkbox'));
   await confirmStep(page, options);
   for (const [event, count] of Object.entries(unseen)) {

@@ -6,6 +6,8 @@ import { MAX_CAPACITY } from '../../shared/constants';
 import { listPinnedEnrolments } from '../../shared/domain/site';
 import { formatReport, formatSigner } from '../operator/audit';
 import { readCodeFile } from '../operator/encryptedFile';
+import { findBackups } from '../operator/findBackups';
+import { compareWithOtherBackups } from '../operator/laterBackup';
 import { inspectBackup, restoreAsNewSite } from '../operator/newSite';
 import { checkEmpty, checkUnseen, type RestoreResult } from '../operator/restore';
 import { isUnfinished } from '../operator/source';
@@ -17,7 +19,7 @@ import { loadSite, siteFilePath } from '../site/load';
 import { noteDataFolder } from '../site/localKiosks';
 import { quotePath } from '../site/remedies';
 import { exists } from '../storage/files';
-import { CommandError, print, UsageError, unwrap } from './command';
+import { CommandError, print, printError, UsageError, unwrap } from './command';
 import { createDataOption, createFingerprintOption, createSiteOption, type PathOptions, parseKioskId, parsePath } from './options';
 
 interface Options extends PathOptions {
@@ -71,6 +73,12 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options, in
   const inspected = unwrap(await inspectBackup(backup, code, anchor));
   const { audit, summary } = inspected;
   if (audit.problems.includes(NO_TRUST_ANCHOR_MESSAGE)) throw new CommandError(`${formatReport(audit)}\nnothing was restored`);
+  const { later, uncompared } = await compareWithOtherBackups(inspected, await findBackups());
+  if (later !== null)
+    printError(
+      `warning: this backup has ${summary.sales} sales, and ends before ${later.path}, which has ${later.sales}: restore that one, unless you distrust it`,
+    );
+  if (uncompared > 0) printError(`note: ${uncompared} of the other backups could not be read with this code, and may be newer`);
   const data = options.data ?? dataFolder(summary.site, kiosk);
   const problem = checkUnseen(audit, unseen, nothingSince) ?? ((await isUnfinished(data)) ? null : await checkEmpty(data));
   if (problem !== null) throw new CommandError(problem);

@@ -1,4 +1,4 @@
-import { mkdir, readdir, readFile, rename, rm, utimes, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { AppError, appError, localized } from '../../shared/i18n/messages';
 import { tempPath } from '../../shared/testing/folder';
@@ -6,12 +6,11 @@ import { cli } from '../cli/testing/run';
 import { toFailure } from '../site/load';
 import { AutomaticBackups, createJobRunner, type JobRunner, START_DELAY_MS } from './automaticBackups';
 import * as backupModule from './backup';
-import { BACKUP_EXTENSION, BACKUPS_FOLDER } from './backupFile';
-import { BACKUP_JOBS, keepDatesInOrder } from './backupJobs';
+import { BACKUPS_FOLDER } from './backupFile';
+import { BACKUP_JOBS } from './backupJobs';
 import { selectObsolete } from './backupRecord';
 import { isEmptyMountPoint, listDrives } from './drives';
 import { isEncryptedFile } from './encryptedFile';
-import { findBackupsIn } from './findBackups';
 import { createSoldSite, saveKeyStates, useCheapKeyDerivation } from './testing/sold';
 
 const MINUTE_MS = 60_000;
@@ -235,18 +234,4 @@ describe('thinning', () => {
     expect([countIn(keep(times), 68, 70), countIn(keep(times), 57, 68)]).toEqual([8, 11]);
     expect(countIn(keep([...times, ...fourADay(71, 75)]), 70 + days, 71 + days)).toBe(1);
   });
-});
-
-it.each([
-  [2026, 2036, 2027],
-  [2026, 2027, 2016],
-  [2036, 2016, 2027],
-])('backups that were made in %i, %i and %i by the clock are offered for a restore in their true order', async (...years) => {
-  const files = years.map((_, index) => tempPath('stick', `backup-${index}${BACKUP_EXTENSION}`));
-  for (const [index, file] of files.entries()) {
-    await writeFile(file, 'backup');
-    await utimes(file, new Date(years[index]!, 0), new Date(years[index]!, 0));
-    await keepDatesInOrder(files.slice(0, index + 1));
-  }
-  expect((await findBackupsIn(tempPath('stick'))).map(({ path }) => path)).toEqual(files.toReversed());
 });

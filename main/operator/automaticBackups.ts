@@ -157,7 +157,7 @@ export class AutomaticBackups {
       await this.deps.flush();
       const params = { site, kiosk, data, target, now: Date.now() };
       const { made, removed, removalError } = await this.deps.runJob('backUp', params, BACKUP_TIMEOUT_MS, signal);
-      if (removalError !== undefined) log(`an old backup can't be deleted or dated: ${removalError}`);
+      if (removalError !== undefined) log(`an old backup can't be deleted: ${removalError}`);
       const good = this.record.good.filter(({ file }) => !removed.includes(file));
       if (!made.ok) {
         if (removed.length > 0) await this.save({ ...this.record, good });

@@ -31,6 +31,8 @@ import { HistoryVerifier } from './historyVerifier';
 export const BACKUP_EXTENSION = '.backup';
 /** The subfolder that holds the automatic backups, inside the drive or folder that a manager has chosen. */
 export const BACKUPS_FOLDER = 'quorum-kiosk-backups';
+/** Matches the time in the name of an automatic backup, such as 2027-01-04T01-00-00-000Z. */
+export const FILE_TIME_PATTERN = /(\d{4}-\d\d-\d\dT\d\d)-(\d\d)-(\d\d)-(\d{3})Z/;
 /**
  * A domain-separation prefix for the signed message. The same key signs tickets, so a signature must never be valid for both a backup and a
  * ticket.
@@ -130,11 +132,21 @@ export async function writeBackupFile(
 
 /** Reports whether a backup may overwrite the file, that is, whether the file is missing, empty, or itself a backup. */
 export async function mayOverwriteWithBackup(file: string): Promise<boolean> {
-  if (!(await fileSize(file)) || (await isEncryptedFile(file))) return true;
+  return !(await fileSize(file)) || (await isEncryptedFile(file)) || (await readPlainHeader(file)) !== null;
+}
+
+/** Returns the header of a backup that is not encrypted, or null for any other file. */
+export async function readPlainHeader(file: string): Promise<BackupHeader | null> {
   const lines = readLines(createReadStream(file));
   const firstLine = await lines.next().catch(() => null);
   await lines.return(undefined);
-  return firstLine?.done === false && headerSchema.safeParse(tryParseJson(firstLine.value)).success;
+  return firstLine?.done === false ? (headerSchema.safeParse(tryParseJson(firstLine.value)).data ?? null) : null;
+}
+
+/** Returns the time in the name of an automatic backup, in ms since 1970, or null if the name has none. */
+export function parseFileTime(name: string): number | null {
+  const [, hour, minute, second, ms] = FILE_TIME_PATTERN.exec(name) ?? [];
+  return hour === undefined ? null : Date.parse(`${hour}:${minute}:${second}.${ms}Z`) || null;
 }
 
 export interface BackupReader {

@@ -1,8 +1,7 @@
-import { mkdir, readdir, readFile, rm, stat, utimes } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { Drive } from '../../shared/api/backups';
 import type { KioskId } from '../../shared/ballot';
-import { isPossibleTime } from '../../shared/clocks';
 import { describeError, type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { writeToDrive } from '../reports/exportFiles';
 import { readKeys } from '../site/keyFiles';
@@ -11,16 +10,11 @@ import { type KioskLocation, locateKiosk, type Result, toFailure } from '../site
 import { TEMP_SUFFIX, writeDurably } from '../storage/files';
 import { auditOne, isVerified } from './audit';
 import { describeTargetError, writeBackup } from './backup';
-import { BACKUP_EXTENSION, BACKUPS_FOLDER } from './backupFile';
+import { BACKUP_EXTENSION, BACKUPS_FOLDER, FILE_TIME_PATTERN } from './backupFile';
 import { backupRecordFile, readBackupRecord, selectObsolete, type VerifiedBackup } from './backupRecord';
 import { isEmptyMountPoint, listDrives } from './drives';
 import { openSource } from './source';
 import { NO_TRUST_ANCHOR } from './trustAnchor';
-
-/** The resolution of file dates on a USB stick. */
-const FILE_DATE_STEP_MS = 2_000;
-/** Matches the time in the name of an automatic backup, such as 2027-01-04T01-00-00-000Z. */
-const FILE_TIME_PATTERN = /\d{4}-\d\d-\d\dT[\d-]{12}Z/;
 
 /**
  * The operations on drives. A kiosk runs them in a child process, because a hung drive would block the I/O threads that the
@@ -94,7 +88,7 @@ export interface BackupOutcome {
   readonly made: Result<VerifiedBackup>;
   /** The paths of the earlier backups that were deleted. */
   readonly removed: readonly string[];
-  /** Why an earlier backup could not be deleted, or its date corrected. The next backup tries again. */
+  /** Why an earlier backup could not be deleted. The next backup tries again. */
   readonly removalError?: string | undefined;
 }
 
@@ -128,28 +122,11 @@ async function backUp(params: BackupParams): Promise<Result<BackupOutcome>> {
     }
     if (problem !== null) return { ok: true, value: { made: toFailure(problem), removed } };
     const backup = { file, at: now };
-    const dating = await Promise.allSettled([keepDatesInOrder([...earlier, backup].map((other) => other.file))]);
     const removals = await Promise.allSettled(selectObsolete([...earlier, backup]).map(remove));
-    const removalError: string | undefined = [...removals, ...dating].find((step) => step.status === 'rejected')?.reason.message;
+    const removalError: string | undefined = removals.find((step) => step.status === 'rejected')?.reason.message;
     return { ok: true, value: { made: { ok: true, value: backup }, removed, removalError } };
   } catch (error) {
     return { ok: true, value: { made: toFailure(describeTargetError(error)), removed } };
-  }
-}
-
-/**
- * Changes the dates of backups that a wrong clock has put out of order, because a restore offers the file with the latest date first.
- * @param files in order of creation
- */
-export async function keepDatesInOrder(files: readonly string[]): Promise<void> {
-  const dates = await Promise.all(files.map(async (file) => (await stat(file)).mtimeMs));
-  const wanted = [...dates];
-  // If the newest date is impossible, go by the last one that is not.
-  if (!isPossibleTime(dates.at(-1)!)) wanted[dates.length - 1] = (dates.findLast(isPossibleTime) ?? dates.at(-1)!) + FILE_DATE_STEP_MS;
-  for (let index = files.length - 1; index >= 0; index -= 1) {
-    const next = wanted[index + 1] ?? Number.POSITIVE_INFINITY;
-    if (wanted[index]! > next) wanted[index] = next - FILE_DATE_STEP_MS;
-    if (wanted[index] !== dates[index]) await utimes(files[index]!, new Date(wanted[index]!), new Date(wanted[index]!));
   }
 }
 

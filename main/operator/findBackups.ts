@@ -1,10 +1,13 @@
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { FoundBackup } from '../../shared/api/backups';
+import { isPossibleTime } from '../../shared/clocks';
+import { DAY_MS } from '../../shared/constants';
 import { appHomeFolder } from '../site/folders';
+import { readLastBatchTime } from '../storage';
 import { readOwner } from '../storage/format';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
-import { BACKUP_EXTENSION, BACKUPS_FOLDER } from './backupFile';
+import { BACKUP_EXTENSION, BACKUPS_FOLDER, parseFileTime, readPlainHeader } from './backupFile';
 import { formatDriveName, listFolder, listMountPoints, mediaFolders, withDriveTimeout } from './drives';
 import { isEncryptedFile } from './encryptedFile';
 import { findSiteFolder, isUnfinished } from './source';
@@ -15,16 +18,16 @@ const FILES_MAX = 300;
 const DATA_FOLDER_DEPTH = 3;
 
 /**
- * Lists the backups on all drives and the old data folders on this machine, newest first. A site can be restored from any of them.
- * Unreadable files and folders are skipped.
+ * Lists the backups on all drives and the old data folders on this machine, newest first, and then those without a date. A site can be
+ * restored from any of them. Unreadable files and folders are skipped.
  */
 export async function findBackups(
   home: string = appHomeFolder(),
   media: readonly string[] = mediaFolders(),
 ): Promise<readonly FoundBackup[]> {
   const onDrives = (await listMountPoints(media)).map((mountPoint) => findBackupsIn(mountPoint, formatDriveName(mountPoint)));
-  const found = (await Promise.all([findDataFolders(home, DATA_FOLDER_DEPTH, null), ...onDrives])).flat();
-  return found.sort((a, b) => b.at - a.at);
+  const found = (await Promise.all([...onDrives, findDataFolders(home, DATA_FOLDER_DEPTH, null)])).flat();
+  return found.sort(byNewestFirst);
 }
 
 /**
@@ -38,18 +41,31 @@ export async function findBackupsIn(place: string, drive: string = formatDriveNa
       .filter((name) => name.endsWith(BACKUP_EXTENSION) && !name.startsWith('._'))
       .sort()
       .slice(-FILES_MAX)
+      .reverse()
       .map((name) => path.join(folder, name));
   const files = [place, ...(await Promise.all([place, path.join(place, BACKUPS_FOLDER)].map(listBackups))).flat()];
   const found = await Promise.all(
     [findDataFolders(place, 1, drive), ...files.map((file) => describeFile(file, drive))].map(withDriveTimeout),
   );
-  return found.flatMap((backups) => backups ?? []).sort((a, b) => b.at - a.at);
+  return found.flatMap((backups) => backups ?? []).sort(byNewestFirst);
+}
+
+function byNewestFirst(a: FoundBackup, b: FoundBackup): number {
+  return (b.at ?? 0) - (a.at ?? 0);
+}
+
+/** Returns null for a time that only a wrong clock can have written. A day is allowed for a wrong time zone. */
+function toBelievableTime(at: number | null): number | null {
+  const now = Date.now();
+  return at === null || !isPossibleTime(at) || (isPossibleTime(now) && at > now + DAY_MS) ? null : at;
 }
 
 async function describeFile(file: string, drive: string): Promise<readonly FoundBackup[]> {
   const stats = await stat(file);
   if (!stats.isFile() || stats.size === 0) return [];
-  return [{ path: file, name: path.basename(file), drive, at: Math.round(stats.mtimeMs), isEncrypted: await isEncryptedFile(file) }];
+  const [name, isEncrypted] = [path.basename(file), await isEncryptedFile(file)];
+  const header = isEncrypted ? null : await readPlainHeader(file);
+  return [{ path: file, name, drive, at: toBelievableTime(header?.at ?? parseFileTime(name)), isEncrypted }];
 }
 
 /** Finds the data folders at most `depth` levels below `folder`. Data that a kiosk has set aside are included. */
@@ -65,9 +81,7 @@ async function findDataFolders(folder: string, depth: number, drive: string | nu
 
 async function describeDataFolder(folder: string, drive: string | null): Promise<readonly FoundBackup[]> {
   if ((await readOwner(folder)) === null) return [];
-  const archive = path.join(folder, 'archive');
-  const newest = [...(await listFolder(archive))].sort().at(-1);
-  if (newest === undefined || (await isUnfinished(folder))) return [];
-  const at = Math.round((await stat(path.join(archive, newest))).mtimeMs);
+  if ((await listFolder(path.join(folder, 'archive'))).length === 0 || (await isUnfinished(folder))) return [];
+  const at = toBelievableTime(await readLastBatchTime(folder).catch(() => null));
   return [{ path: folder, name: path.relative(path.dirname(findSiteFolder(folder)), folder), drive, at, isEncrypted: false }];
 }

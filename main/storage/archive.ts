@@ -365,6 +365,20 @@ export async function* readArchive(dataFolder: string, from: Slot = 1): AsyncGen
   }
 }
 
+/**
+ * Returns the time of the last batch in a data folder's archive, in ms since 1970, or null if its two newest files have none.
+ * @throws the system's error
+ */
+export async function readLastBatchTime(dataFolder: string): Promise<number | null> {
+  const starts = (await listFiles(path.join(dataFolder, ARCHIVE_FOLDER))).map(({ first }) => first).sort((a, b) => b - a);
+  for (const from of starts.slice(0, 2)) {
+    let at: number | null = null;
+    for await (const { value } of readArchive(dataFolder, from)) if (value.kind === 'batch') at = value.at;
+    if (at !== null) return at;
+  }
+  return null;
+}
+
 async function listFiles(folder: string): Promise<readonly ArchiveFile[]> {
   const files = (await readdir(folder)).flatMap((name): ArchiveFile[] => {
     const [, first, last] = SEALED_FILE_PATTERN.exec(name) ?? OPEN_FILE_PATTERN.exec(name) ?? [];

@@ -62,7 +62,6 @@ const READ_ONLY_IMPORTS =
 /** The modules that are allowed further `fs` functions, each with the functions that it may import and the reason. */
 const EXCEPTIONS = {
   'status/logFile.ts': ['appendFile', 'appendFileSync', 'rename'], // appends and rotates
-  'operator/backupJobs.ts': ['utimes'], // corrects the dates of backups
   'pairing/oldKiosk.ts': ['rename'], // moves
   'printing/escpos/link.ts': ['open'], // talks to a USB printer
   'site/installation.ts': ['rename'], // moves

@@ -1,4 +1,4 @@
-export { Archive, readArchive } from './archive';
+export { Archive, readArchive, readLastBatchTime } from './archive';
 export { isMissingFile, StorageError, type StorageFault } from './errors';
 export { readFences, writeFences } from './fenceFile';
 export { readLedger } from './ledgerFile';

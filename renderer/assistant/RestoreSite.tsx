@@ -1,6 +1,6 @@
 import { FolderOpen, HardDrive, Usb } from 'lucide-react';
 import { useState } from 'react';
-import type { BackupSummary, FoundBackup } from '../../shared/api/backups';
+import type { BackupComparison, BackupSummary, FoundBackup } from '../../shared/api/backups';
 import type { Unseen } from '../../shared/commands/recover';
 import { getMachineTimeZone } from '../../shared/domain/region';
 import { useCall, useDeviceRoute } from '../api/queries';
@@ -15,17 +15,19 @@ import { type FlowProps, Step, type StepProps, useSteps } from './Step';
 
 const STEPS = ['backup', 'check', 'unseen', 'machine'] as const;
 
+/** A verified backup, and the code that has opened it. */
+type OpenedBackup = BackupSummary & BackupComparison & { readonly code: string | null };
 type Navigation = Pick<StepProps, 'progress' | 'onBack'>;
 
 /** Restores a site from a backup or from an old data folder. Nothing is written before the last step. */
 export function RestoreSite({ template, onBack, onDone }: FlowProps) {
   const texts = messages.assistant;
   const { step, navigation, goToNext } = useSteps(texts.flows.restore.title, STEPS, onBack);
-  const [summary, setSummary] = useState<BackupSummary | null>(null);
+  const [summary, setSummary] = useState<OpenedBackup | null>(null);
   const [unseen, setUnseen] = useState<Unseen>([]);
   const machine = useMachineSetup(template, summary ?? undefined);
   const restore = useCall('restoreSite');
-  const onOpened = (opened: BackupSummary) => {
+  const onOpened = (opened: OpenedBackup) => {
     setSummary(opened);
     setUnseen([]);
     goToNext();
@@ -35,7 +37,9 @@ export function RestoreSite({ template, onBack, onDone }: FlowProps) {
     goToNext();
   };
   if (summary === null || step === 'backup') return <BackupStep {...navigation} onOpened={onOpened} />;
-  if (step === 'check') return <VerifyBackupStep {...navigation} summary={summary} onNext={goToNext} />;
+  // The key clears the checkbox when another backup is opened.
+  if (step === 'check')
+    return <VerifyBackupStep key={summary.later?.path} {...navigation} summary={summary} onOpened={setSummary} onNext={goToNext} />;
   if (step === 'unseen') return <UnseenStep {...navigation} summary={summary} initial={unseen} onSubmit={onSubmitUnseen} />;
   return (
     <MachineStep
@@ -50,16 +54,18 @@ export function RestoreSite({ template, onBack, onDone }: FlowProps) {
 }
 
 /** Asks for a backup and, if it is encrypted, for the backup code. */
-function BackupStep({ onOpened, ...navigation }: Navigation & { onOpened: (summary: BackupSummary) => void }) {
+function BackupStep({ onOpened, ...navigation }: Navigation & { onOpened: (summary: OpenedBackup) => void }) {
   const { data: found } = useDeviceRoute('findBackups');
   const [encrypted, setEncrypted] = useState<FoundBackup | null>(null);
   const [code, setCode] = useState('');
   const [browse, inspect] = [useCall('browseBackups'), useCall('inspectBackup')];
   const texts = messages.assistant;
+  const open = (file: string, code: string | null) =>
+    inspect.mutate({ file, code }, { onSuccess: (summary) => onOpened({ ...summary, code }) });
   const select = (backup: FoundBackup | null) => {
     inspect.reset();
     if (backup === null || backup.isEncrypted) setEncrypted(backup);
-    else inspect.mutate({ file: backup.path, code: null }, { onSuccess: onOpened });
+    else open(backup.path, null);
   };
   if (encrypted !== null)
     return (
@@ -71,7 +77,7 @@ function BackupStep({ onOpened, ...navigation }: Navigation & { onOpened: (summa
         busy={inspect.isPending}
         error={inspect.error}
         onBack={() => select(null)}
-        onNext={() => inspect.mutate({ file: encrypted.path, code }, { onSuccess: onOpened })}
+        onNext={() => open(encrypted.path, code)}
       >
         <p className="hint">{texts.backupCodeHint(encrypted.name)}</p>
         <CodeField label={messages.emergencySheet.backupCode} groupLength={5} value={code} onValue={setCode} />
@@ -95,7 +101,7 @@ function BackupStep({ onOpened, ...navigation }: Navigation & { onOpened: (summa
         >
           {backup.drive === null ? <HardDrive aria-hidden="true" /> : <Usb aria-hidden="true" />}
           <span>
-            <strong>{formatDateTime(backup.at, 'dateAndTime', getMachineTimeZone())}</strong>
+            <strong>{backup.at === null ? texts.noDate : formatDateTime(backup.at, 'dateAndTime', getMachineTimeZone())}</strong>
             <span className="hint">{backup.drive === null ? texts.ownData(backup.name) : `${backup.drive} · ${backup.name}`}</span>
           </span>
         </button>
@@ -107,19 +113,45 @@ function BackupStep({ onOpened, ...navigation }: Navigation & { onOpened: (summa
   );
 }
 
+interface VerifyBackupStepProps extends Navigation {
+  readonly summary: OpenedBackup;
+  /** Called when the user has switched to a backup that ends later. */
+  readonly onOpened: (summary: OpenedBackup) => void;
+  readonly onNext: () => void;
+}
+
 /**
  * Shows which site and kiosk a backup comes from, and asks the user to confirm that it is genuine. The program can't verify this by itself.
  * The user must compare the fingerprint with the one on the emergency sheet, and check that none of the listed kiosks was stolen.
  */
-function VerifyBackupStep({ summary, ...navigation }: Navigation & { summary: BackupSummary; onNext: () => void }) {
-  const { site, place, at, timeZone, sales, fingerprint, chain } = summary;
+function VerifyBackupStep({ summary, onOpened, ...navigation }: VerifyBackupStepProps) {
+  const { site, place, at, timeZone, sales, fingerprint, chain, later, uncompared, code } = summary;
+  const inspect = useCall('inspectBackup');
   const [isConfirmed, setConfirmed] = useState(false);
   const texts = messages.assistant;
   const [signer, ...enrollers] = chain.map(({ kiosk, name }) => texts.kiosk(kiosk, name));
   const isStolen = chain.some((kiosk) => kiosk.isStolen);
   return (
-    <Step {...navigation} title={texts.checkTitle} canContinue={isConfirmed}>
+    <Step
+      {...navigation}
+      title={texts.checkTitle}
+      canContinue={isConfirmed && inspect.error === null}
+      busy={inspect.isPending}
+      error={inspect.error}
+    >
       <p>{texts.backupSummary(place || site, formatDateTime(at, 'dateAndTime', timeZone), formatNumber(sales))}</p>
+      {later !== null && (
+        <>
+          <p className="dialog-warning">{texts.laterBackup(later.name, formatNumber(later.sales))}</p>
+          <Button
+            disabled={inspect.isPending}
+            onClick={() => inspect.mutate({ file: later.path, code }, { onSuccess: (opened) => onOpened({ ...opened, code }) })}
+          >
+            {texts.useLaterBackup}
+          </Button>
+        </>
+      )}
+      {uncompared > 0 && <p className="dialog-warning">{texts.uncompared(formatNumber(uncompared))}</p>}
       {fingerprint === null ? (
         <p className="dialog-warning">{texts.noFingerprint}</p>
       ) : (

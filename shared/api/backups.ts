@@ -10,8 +10,11 @@ export interface FoundBackup {
   readonly name: string;
   /** The name of the drive, or null for a data folder of this machine's own kiosks. */
   readonly drive: string | null;
-  /** When the backup was last written, in ms since 1970. */
-  readonly at: number;
+  /**
+   * When it was written, in ms since 1970, by its name or its contents. It is null if they don't tell without the code, or if the date can't
+   * be right. The file's own time is never used, because copying changes it.
+   */
+  readonly at: number | null;
   /** True if the backup can be opened only with the backup code. */
   readonly isEncrypted: boolean;
 }
@@ -48,6 +51,14 @@ export interface BackupSummary {
   readonly sales: number;
   /** The events that have tickets left. */
   readonly events: readonly EventTotals[];
+}
+
+/** How a backup compares with the others that were found. */
+export interface BackupComparison {
+  /** The backup or data folder of the same site that ends last, or null if none ends after this one. */
+  readonly later: (Pick<FoundBackup, 'path' | 'name'> & Pick<BackupSummary, 'sales'>) | null;
+  /** How many could not be compared: they need another code, are damaged, or took too long. */
+  readonly uncompared: number;
 }
 
 /** An event's ticket counts after the whole log has been applied. */

@@ -24,15 +24,16 @@ function runImport(site: TestLog, request: Omit<ImportRequest, 'op'>) {
   return handleImport({ op: 'import', ...request }, base, submitter as unknown as Submitter, deps);
 }
 
-it("finds a drive's ledger, its data folders and its newest backup", async () => {
+it("finds a drive's ledger, its data folders, its newest backup and those without a date", async () => {
   const media = tempPath();
   for (const drive of ['stick', 'empty']) await mkdir(path.join(media, drive));
   const onStick = (name: string) => path.join(media, 'stick', name);
-  for (const name of ['ledger.db', 'new.backup', 'old.backup']) await writeFile(onStick(name), 'x');
-  await utimes(onStick('old.backup'), 1, 1);
+  const [older, newer] = ['one-2026-01-01T10-00-00-000Z-kiosk-1.backup', 'one-2026-01-02T10-00-00-000Z-kiosk-1.backup'];
+  for (const name of ['ledger.db', 'mine.backup', newer, older]) await writeFile(onStick(name), 'x');
+  await utimes(onStick(newer), 1, 1);
   await writeDataFolder(onStick('kiosk-1'), new TestLog().entries);
   const found = await findImports([media, path.join(media, 'missing')]);
-  expect(found.map((source) => source.path).sort()).toEqual(['kiosk-1', 'ledger.db', 'new.backup'].map(onStick));
+  expect(found.map((source) => source.path).sort()).toEqual(['kiosk-1', 'ledger.db', 'mine.backup', newer].map(onStick));
 });
 
 it('reads neither a huge file, nor a list of billions of lost records', async () => {

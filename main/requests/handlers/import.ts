@@ -15,6 +15,8 @@ import type { Submitter } from '../outbox';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handler';
 import { sendStolen } from './roster';
 
+const UNDATED_BACKUPS_MAX = 5;
+
 /**
  * Enters a hand-in in the name of the manager who has accepted it; see `enterHandIn`.
  * @param timeoutMs the time limit of each command
@@ -50,15 +52,21 @@ export async function handleImport(request: ImportRequest, base: CommandBase, su
   return { ...refusal, message: `${refusal.message}. New sales: ${outcome.sales.length}; see ${outcome.differences}` };
 }
 
-/** Lists what can be imported from the connected drives: a ledger at the top, the data folders, and each drive's newest backup. */
+/**
+ * Lists what can be imported from the connected drives: a ledger at the top, the data folders, and each drive's newest backup. A backup
+ * without a date may be newer still, so a few of those are listed too.
+ */
 export async function findImports(folders = mediaFolders()): Promise<readonly FoundBackup[]> {
   const search = async (mountPoint: string) => {
     const file = path.join(mountPoint, LEDGER_FILE);
     const [stats, found] = await Promise.all([withDriveTimeout(stat(file)), findBackupsIn(mountPoint)]);
     const isBackup = ({ name }: FoundBackup) => name.endsWith(BACKUP_EXTENSION);
     const drive = formatDriveName(mountPoint);
-    const ledgers = stats?.isFile() ? [{ path: file, name: LEDGER_FILE, drive, at: Math.round(stats.mtimeMs), isEncrypted: false }] : [];
-    return [...found.filter((other) => !isBackup(other) || other === found.find(isBackup)), ...ledgers];
+    const ledgers = stats?.isFile() ? [{ path: file, name: LEDGER_FILE, drive, at: null, isEncrypted: false }] : [];
+    const backups = found.filter(isBackup);
+    const dated = backups.filter(({ at }) => at !== null).slice(0, 1);
+    const undated = backups.filter(({ at }) => at === null).slice(0, UNDATED_BACKUPS_MAX);
+    return [...found.filter((other) => !isBackup(other)), ...dated, ...undated, ...ledgers];
   };
   return (await Promise.all((await listMountPoints(folders)).map(search))).flat();
 }

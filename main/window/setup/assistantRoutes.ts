@@ -1,12 +1,14 @@
 import { rm } from 'node:fs/promises';
 import { z } from 'zod';
 import { type AssistantState, type MachineChoices, machineChoicesSchema, newSiteSchema } from '../../../shared/api/assistant';
+import type { FoundBackup } from '../../../shared/api/backups';
 import { unseenSchema } from '../../../shared/commands/recover';
 import { chooseSheetSize, SHEET_FORMATS, type SheetFormat } from '../../../shared/domain/paper';
 import { listPinnedEnrolments } from '../../../shared/domain/site';
 import { AppError, appError } from '../../../shared/i18n/messages';
 import { Discovery, findOtherMachine } from '../../mesh/discovery';
 import { findBackups, findBackupsIn } from '../../operator/findBackups';
+import { compareWithOtherBackups } from '../../operator/laterBackup';
 import { type InspectedBackup, inspectBackup, restoreAsNewSite } from '../../operator/newSite';
 import { joinSite } from '../../pairing/joiner';
 import { startInstalledKioskOver } from '../../pairing/startOver';
@@ -46,6 +48,9 @@ const noArgumentSchema = z.void();
 /** Creates the routes of the setup assistant. They need no sign-in, because there are no clerks until a site is set up. */
 export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, startOver, onFinish, log }: AssistantDeps) {
   let inspected: InspectedBackup | null = null;
+  let inspectionCount = 0;
+  /** The backups in the folders that the user has chosen. */
+  const browsed: FoundBackup[] = [];
   let isSettingUp = false;
   /** Announces a new site until its kiosk runs, which may be long after, so that a second machine does not create another. */
   let announcer: Discovery | null = null;
@@ -161,23 +166,27 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
       onFinish();
     }),
 
-    /** Lists the backups and old data folders, except the partial folder of an interrupted restore. */
-    findBackups: route('anyone', noArgumentSchema, async () =>
-      (await findBackups()).filter((backup) => backup.path !== restoredDataFolder()),
-    ),
+    findBackups: route('anyone', noArgumentSchema, listBackups),
     /** Asks for a folder and returns the backups in it. Returns null if the user cancels. */
     browseBackups: route('anyone', noArgumentSchema, async () => {
       const folder = await chooseFolder();
-      return folder === undefined ? null : findBackupsIn(folder);
+      const found = folder === undefined ? null : await findBackupsIn(folder);
+      browsed.push(...(found ?? []));
+      return found;
     }),
-    /** Verifies a backup, and remembers it for `restoreSite`. */
+    /** Verifies a backup, compares it with the others, and remembers it for `restoreSite`. */
     inspectBackup: route(
       'anyone',
       z.strictObject({ file: z.string().max(4_096), code: typedTextSchema.nullable() }),
       async ({ file, code }) => {
         inspected = null;
-        inspected = unwrap(await inspectBackup(file, code));
-        return inspected.summary;
+        inspectionCount += 1;
+        const inspection = inspectionCount;
+        const backup = unwrap(await inspectBackup(file, code));
+        const comparison = await compareWithOtherBackups(backup, [...browsed, ...(await listBackups())]);
+        // The user may have gone back and opened another one in the meantime.
+        if (inspection === inspectionCount) inspected = backup;
+        return { ...backup.summary, ...comparison };
       },
     ),
     restoreSite: route('anyone', z.strictObject({ unseen: unseenSchema, choices }), async ({ unseen, choices }) => {
@@ -213,6 +222,11 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
       onFinish();
     }),
   };
+}
+
+/** Lists the backups and old data folders, except the partial folder of an interrupted restore. */
+async function listBackups(): Promise<readonly FoundBackup[]> {
+  return (await findBackups()).filter((backup) => backup.path !== restoredDataFolder());
 }
 
 function unwrap<T>(result: Result<T>): T {

@@ -61,12 +61,17 @@ export const assistant: Catalogue['assistant'] = {
   backupHint: 'Wählen Sie die neueste. Wenn noch ein Kiosk des Standorts läuft, gehen Sie zurück und treten Sie dem Standort bei.',
   noBackups: 'Keine Sicherung gefunden. Stecken Sie den Stick mit den Sicherungen ein oder wählen Sie deren Ordner.',
   ownData: (name) => `Frühere Daten auf diesem Gerät · ${name}`,
+  noDate: 'Datum unbekannt',
   browse: 'Anderen Ordner wählen …',
   backupCodeTitle: 'Sicherung öffnen',
   backupCodeHint: (name) => `Geben Sie den Sicherungscode von Ihrem Notfallblatt ein, um ${name} zu öffnen.`,
   checkTitle: 'Ist das Ihre Sicherung?',
   backupSummary: (site, time, sales) => `Standort ${site}, Stand ${time}. Verkäufe: ${sales}.`,
   kiosk: (id, name) => (name === `Kiosk ${id}` ? name : `${name} (Nr. ${id})`),
+  laterBackup: (name, sales) => `Das ist nicht die neueste: ${name} endet später. Verkäufe dort: ${sales}.`,
+  useLaterBackup: 'Die neueste verwenden',
+  uncompared: (n) =>
+    `Andere Sicherungen, die nicht verglichen werden konnten: ${n}. Sie sind vielleicht neuer und brauchen einen anderen Code.`,
   signedBy: (kiosk) => `Signiert von ${kiosk}.`,
   enrolledThrough: (kiosks) => `Beigetreten über ${kiosks}.`,
   stolenHint:
