@@ -78,7 +78,7 @@ const FORMS: readonly Form[] = [
   {
     name: 'new guest list',
     screen: 'Events',
-    open: withFile(['Guest lists', 'New guest list'], 'a.csv', Buffer.from('Code\nA-1000001\n')),
+    open: withFile(['Guest lists', 'New guest list'], 'a.csv', Buffer.from('Code\nA-1000001\n'), 'Continue'),
   },
   { name: 'guest list', screen: 'Events', open: ['Guest lists', 'Edit Staff'], enter: tick },
   { name: 'card', screen: 'Events', open: ['Guest lists', 'Teach a card: Staff'] },

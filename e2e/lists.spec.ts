@@ -4,7 +4,7 @@ import { buildWorkbook } from '../shared/testing/workbook';
 import { expect, SEASON_ARGS, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
 import { call, execute, executeOk } from './helpers/api';
-import { button, goToScreen, openMessages, openSoloKiosk, press, resize } from './helpers/clerk';
+import { button, goToScreen, openMessages, openSoloKiosk, press, resize, scanBarcode } from './helpers/clerk';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
 
 test.use({ site: SEASON_ARGS });
@@ -29,8 +29,15 @@ test('a manager imports a guest list, imports it again, and erases it when remin
   // The sheet is so large that the library would unpack it in a worker of its own, which the page may not start.
   const rows = codes.map((code, index) => [`Lopez ${'ñ'.repeat(50)}`, index < 30 ? 'ACTIVE' : 'CANCELLED', code]);
   await writeFile(path.join(downloads, 'Presale.xlsx'), buildWorkbook([['Last Name', 'Status', 'Public ID'], ...rows]));
-  const laterRows = [...codes.slice(10, 30), 'A-NEW1234'].map((code, index) => `${100_000 + index};${code.replace('A-', 'B')};${code}`);
-  await writeFile(path.join(downloads, 'later.csv'), ['Row;Seat;Ticket', ...laterRows].join('\r\n'));
+  const toRows = (some: string[]) =>
+    some.map((code) => [code.replace('A-', 'B'), code, code === codes[9] ? 'Chargeback' : 'Valid', 'North']);
+  const header = ['Seat', 'Ticket', 'Status', 'Stand'];
+  const later = buildWorkbook(
+    [['Derby'], header, ...toRows(codes.slice(9, 30)), ['', 'Total']],
+    [header, ...toRows(['A-NEW1234'])],
+    [['Notes']],
+  );
+  await writeFile(path.join(downloads, 'later.xlsx'), later);
   await writeFile(path.join(downloads, 'ruined.csv'), 'Barcode #\n7.52327E+20\n');
   const { id: event, capacity } = (await call(page, 'view')).events[0]!;
   const countLeft = async () => (await call(page, 'view')).events[0]!.remaining;
@@ -41,7 +48,8 @@ test('a manager imports a guest list, imports it again, and erases it when remin
   await expect(dialog.getByRole('alert')).toContainText('A spreadsheet has rounded the codes, as in row 2');
   await expect(button(dialog, 'Continue')).toBeDisabled();
   await press(page, 'Cancel', 'New guest list', /^Presale\.xlsx/);
-  await expect(dialog.getByRole('status')).toHaveText('Export of Hi.Events · 30 codes');
+  await expect(dialog.getByRole('status')).toHaveText('Export of Hi.Events · 3,000 rowsThe codes are in the column Public ID.');
+  await press(dialog, 'Continue');
   await dialog.getByRole('checkbox').first().check();
   await dialog.getByText('Takes places').click();
   await dialog.getByLabel('Name', { exact: true }).fill('staff');
@@ -51,24 +59,58 @@ test('a manager imports a guest list, imports it again, and erases it when remin
   await checkLayout('list-settings');
   await dialog.getByLabel('Name', { exact: true }).fill('Presale');
   await press(dialog, 'Continue');
-  await expect(dialog).toContainText(/Staff has 2 of these codes too.*Codes on the list30Left out: cancelled2,970/);
+  await expect(dialog.getByRole('status')).toHaveText('Rows that admit: 30 of 3,000');
+  await press(dialog, 'Continue');
+  await expect(dialog).toContainText(/Staff has 2 of these codes too.*A-1000000.*Codes on the list30Left out: Status is CANCELLED2,970/);
   await button(dialog, 'Import').dblclick();
   await expect(page.getByTestId('toast')).toHaveText('Presale was imported: 30 codes.');
   expect(await countLeft()).toBe(capacity - 30);
   await executeOk(page, { op: 'admit', code: codes[0]!, gate: event });
 
-  await press(page, 'Import again: Presale', /^later\.csv/);
-  await dialog.getByLabel('Column of codes').selectOption('Seat');
+  await press(page, 'Import again: Presale', /^later\.xlsx/);
+  await dialog.getByLabel('S1', { exact: true }).check();
+  await expect(button(dialog, 'Continue')).toBeDisabled();
+  await press(dialog, 'Seat', 'Continue', 'Continue');
+  await dialog.getByLabel('No, every value').check();
   await press(dialog, 'Continue');
   await expect(dialog.getByRole('alert')).toContainText('This file has none of the codes of Presale');
-  await dialog.getByLabel('Column of codes').selectOption('Ticket');
+  await press(dialog, 'Back', 'Back', 'Ticket');
+  await dialog.getByLabel('S2', { exact: true }).check();
+  await expect(dialog).toContainText('Row 24 (S1): Total');
+  await expect(button(dialog, 'Continue')).toBeDisabled();
+  await checkLayout('list-table');
+  await dialog.getByLabel('Leave out this row').check();
+  await press(dialog, 'Continue', 'Continue', 'Continue');
+  await expect(dialog.getByRole('alert')).toContainText('Tick the values of Stand that admit');
+  await expect(dialog.getByLabel('Chargeback (1)')).not.toBeChecked();
+  await dialog.getByLabel('No, every value').check();
+  await checkLayout('list-filters');
   await press(dialog, 'Continue');
-  await expect(dialog).toContainText(/This removes a large part.*Codes on the list21Added1Removed10Removed, but already used: 1\./);
+  await expect(dialog.getByRole('status')).toContainText('Scan one real ticket');
+  for (const [code, outcome] of [
+    [codes[9]!, 'because its Status is Chargeback'],
+    ['B1000010', 'it is in the column Seat'],
+    [codes[0]!, 'it is not in the rows'],
+    ['A-NEW1234', 'This one would admit'],
+  ] as const) {
+    await scanBarcode(page, code);
+    await expect(dialog.getByRole('status')).toContainText(outcome);
+  }
+  await expect(dialog).toContainText(
+    /This removes a large part.*Codes on the list21Added1Removed10.*Left out: sheet S31Removed, but already used: 1\./,
+  );
   await checkLayout('list-difference');
   expect(await countLeft()).toBe(capacity - 30);
   await press(dialog, 'Remove 10 and import');
   await expect(card.first()).toContainText('21 codes');
   expect(await execute(page, { op: 'admit', code: codes[1]!, gate: event })).toMatchObject({ reason: 'unlisted' });
+  await page.reload();
+  await goToScreen(page, 'Events');
+  await press(page, 'Guest lists', 'Import again: Presale', /^later\.xlsx/);
+  await dialog.getByLabel('Leave out this row').check();
+  await press(dialog, 'Continue', 'Continue', 'Continue');
+  await expect(dialog).toContainText('Codes on the list21Added0Removed0');
+  await press(dialog, 'Cancel');
   await press(page.getByRole('main'), 'Events');
   await expect(page.getByTestId(`event-${event}`)).toContainText('22 for lists');
   await page.screenshot({ path: info.outputPath('events.png') });
@@ -81,6 +123,7 @@ test('a manager imports a guest list, imports it again, and erases it when remin
   await checkLayout('list-erase');
   await press(dialog, 'Erase');
   await expect(card).toHaveCount(1);
+  await expect.poll(() => page.evaluate(() => localStorage.length)).toBe(0);
   expect(await countLeft()).toBe(capacity - 1);
 
   await goToScreen(page, 'Sell');

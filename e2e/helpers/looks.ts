@@ -123,10 +123,10 @@ function findCrowding({ target, minGap }: { target: number; minGap: number }): s
     if (notice.scrollHeight > notice.clientHeight + 2) problems.push(`the message "${notice.textContent}" is cut off`);
   for (const part of root.querySelectorAll('*')) {
     const { overflowX, textOverflow } = getComputedStyle(part);
-    // Allow overflow where it is intended: events and fields scroll sideways, and some texts are only for screen readers.
+    // Allow overflow where it is intended: events, a file's table and fields scroll sideways, and some texts are only for screen readers.
     if (
       part.scrollWidth <= part.clientWidth + 1 ||
-      part.matches('.events, .notice-text, .visually-hidden, .visually-hidden *, input, select, select *')
+      part.matches('.events, .list-table, .notice-text, .visually-hidden, .visually-hidden *, input, select, select *')
     )
       continue;
     if (textOverflow !== 'ellipsis' && (overflowX !== 'visible' || part.matches('button')))

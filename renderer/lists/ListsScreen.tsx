@@ -9,11 +9,13 @@ import { useAction } from '../features/useAction';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
+import { useEffect } from '../ui/effects';
 import { ErrorLine, inputError } from '../ui/errors';
 import { formatNumber, formatTimestamp } from '../ui/format';
 import { EmptyState, PageHeader } from '../ui/layout';
 import { getSettings, ListFields } from './ListFields';
 import { ListImportDialog } from './ListImportDialog';
+import { keepLastChoices } from './lastChoices';
 
 /** How many of a list's events its card names. */
 const NAMED_EVENTS_MAX = 3;
@@ -27,6 +29,10 @@ export function ListsScreen({ view, onBack }: { view: KioskView; onBack: () => v
   const [opened, setOpened] = useState<{ kind: DialogKind; list: ListView } | null>(null);
   const lists = view.lists.toReversed().sort((a, b) => Number(b.isExpired) - Number(a.isExpired));
   const OpenDialog = opened && DIALOGS[opened.kind];
+  const ids = view.lists.map(({ id }) => id).join();
+  useEffect(() => {
+    keepLastChoices(ids.split(','));
+  }, [ids]);
   return (
     <div className="page">
       <PageHeader title={texts.title}>

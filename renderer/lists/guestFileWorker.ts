@@ -1,5 +1,4 @@
-import { readGuestFile } from '../../shared/guestFiles/read';
+import { readSheets } from '../../shared/guestFiles/tables';
 import { serveInWorker } from '../features/workers';
 
-// Only the headers and the codes come back from this worker.
-serveInWorker(readGuestFile);
+serveInWorker(readSheets);

@@ -136,6 +136,14 @@ export const list = {
       usage: 'list import <file> --name NAME [--events ID,...] [--places yes|no] [--column NAME] [--dry-run] [--yes]',
       description: 'the codes in a CSV or xlsx file; they replace those of a list with this name; --yes: even if that removes many',
     },
+    {
+      usage: 'list import ... [--sheets NAME,...] [--header ROW|none] [--skip-no-code]',
+      description: 'which sheets and rows are read; the import asks for these if it needs them',
+    },
+    {
+      usage: 'list import ... [--admit "COLUMN=VALUE,...;..."] [--ignore COLUMN,...]',
+      description: 'which values of a column admit, such as a status; in which columns all do',
+    },
     { usage: 'list change <name> [--events ID,...] [--places yes|no]', description: 'which events it admits to; whether it takes places' },
     {
       usage: 'list card <name> --number N --swipe TEXT',

@@ -1,5 +1,11 @@
 // Reads the dates of a series, which a shop writes in the format of its user's language.
 
+import { toDateTimeInput } from '../domain/day';
+import type { EventState } from '../domain/events';
+import { formatTypedDate, type TimeFormat } from '../i18n/formatters';
+import { type AppError, appError } from '../i18n/messages';
+
+const ENGLISH_HEADER = /\b(?:date|day|time|starts?)\b(?! d)/i;
 const ISO_PATTERN = /\b(\d{4})-(\d\d)-(\d\d)/;
 const NUMERIC_PATTERN = /\b(\d\d?)([./-])(\d\d?)\2(\d{4}|\d\d)\b/;
 /** `Oct. 3, 2027`, `3 October 2027` and `3. Oktober 2027`. */
@@ -10,12 +16,17 @@ const MONTHS = 'jan feb mar|mär apr may|mai jun jul aug sep oct|okt nov dec|dez
 const TIME_PATTERN = /^\D{1,5}(\d\d?)(?::(\d\d))?(?::\d\d)?\s?(?:([ap])\.?m)?/i;
 const MONTH_COUNT = MONTHS.length;
 const NOON = 12;
+const DAY_LENGTH = 'YYYY-MM-DD'.length;
+/** How many of a file's dates an error names. */
+const NAMED_DATES_MAX = 5;
 
 /**
  * Returns a function that reads a cell of this column as `2027-10-03` or `2027-10-03T19:00`, or returns null if it has no date.
- * @param isAmerican decides whether `10/03/2027` begins with the month, if no cell of the column tells
+ * If no cell tells what `10/03/2027` begins with, an English file is taken to be American, unless the site's region also writes slashes and
+ * puts the day first, as Britain does.
  */
-export function createDateReader(cells: readonly string[], isAmerican: boolean): (cell: string) => string | null {
+export function createDateReader(header: string, cells: readonly string[], region: string): (cell: string) => string | null {
+  const isAmerican = ENGLISH_HEADER.test(header) && !formatTypedDate('2027-10-03', region).startsWith('03/');
   const cannotBeMonth = (position: number) => cells.some((cell) => Number(NUMERIC_PATTERN.exec(cell)?.[position]) > MONTH_COUNT);
   const isMonthFirst = cannotBeMonth(3) || (isAmerican && !cannotBeMonth(1));
   return (cell) => {
@@ -23,6 +34,32 @@ export function createDateReader(cells: readonly string[], isAmerican: boolean):
     if (match === undefined || month < 1 || month > MONTH_COUNT || day < 1 || day > 31) return null;
     return `${year < 100 ? 2000 + year : year}-${pad(month)}-${pad(day)}${readTime(cell.slice(match.index + match[0].length))}`;
   };
+}
+
+/**
+ * Returns the one of these dates that the events are on, or an error that says that there is none. The time counts only on a day with
+ * several games, because a shop may give the time at which the doors open.
+ * @throws AppError if the events are on several of the dates
+ */
+export function findEventDate(
+  dates: readonly string[],
+  events: readonly Pick<EventState, 'name' | 'starts'>[],
+  site: TimeFormat,
+): string | AppError | undefined {
+  const matches = events.map(({ name, starts }) => {
+    const start = starts === undefined ? '' : toDateTimeInput(starts, site.timeZone);
+    const sameDay = dates.filter((date) => date.slice(0, DAY_LENGTH) === start.slice(0, DAY_LENGTH));
+    const match = sameDay.length === 1 ? sameDay[0] : sameDay.find((date) => date === start);
+    if (match !== undefined) return match;
+    const named = (sameDay.length > 0 ? sameDay : dates).toSorted().map((date) => formatTypedDate(date, site.region));
+    return appError(
+      'guests_other_date',
+      name,
+      [...named.slice(0, NAMED_DATES_MAX), ...(named.length > NAMED_DATES_MAX ? ['…'] : [])].join('; '),
+    );
+  });
+  if (new Set(matches.filter((match) => typeof match === 'string')).size > 1) throw appError('guests_several_dates');
+  return matches.find((match) => typeof match !== 'string') ?? matches[0];
 }
 
 function findDay(cell: string, isMonthFirst: boolean): [match: RegExpExecArray, year: number, month: number, day: number] | null {

@@ -1,4 +1,5 @@
-// Turns the bytes of a CSV or xlsx file into tables of text. A library's error may quote a cell, so none is passed on.
+// Turns the bytes of a CSV or xlsx file into sheets of text, in a web worker or in the client, never in the kiosk's thread.
+// A library's error may quote a cell, so none is passed on.
 
 import { strFromU8, unzipSync, zipSync } from 'fflate';
 import Papa from 'papaparse';
@@ -7,8 +8,12 @@ import { SECOND_MS } from '../constants';
 import { checkFileSize, IMPORT_FILES } from '../domain/importFiles';
 import { AppError, appError } from '../i18n/messages';
 
-/** Rows of trimmed cells. Empty rows are kept, so that a row has the number that a spreadsheet shows. */
-export type Table = readonly (readonly string[])[];
+export interface Sheet {
+  /** Empty for a CSV file. */
+  readonly name: string;
+  /** Rows of trimmed cells. Empty rows are kept, so that a row has the number that a spreadsheet shows. */
+  readonly rows: readonly (readonly string[])[];
+}
 
 /** Limits that keep a small file from filling the memory. */
 const UNPACKED_BYTES_MAX = 200 * 1024 * 1024;
@@ -17,16 +22,21 @@ const CSV_ROWS_MAX = 1_000_000;
 const COLUMNS_MAX = 1_000;
 /** A spreadsheet keeps 15 digits of a number. */
 const FIRST_INEXACT_NUMBER = 1e15;
-/** If the first line has equally many of two delimiters, the earlier one is taken. */
-const DELIMITERS = ['\t', ';', ','];
+/** If two delimiters fit equally well, the earlier one is taken. */
+const DELIMITERS = ['\t', ';', ',', '|'];
+const DELIMITER_SAMPLE_ROWS = 100;
+/** A first line that tells Excel the delimiter. It is no row. */
+const DELIMITER_LINE_PATTERN = /^"?sep=([^"\n])"?[\t;, ]*\n/i;
 
-/** Returns the table of a CSV file, or one for each sheet of an xlsx file. @throws AppError */
-export async function readTables(bytes: Uint8Array): Promise<Table[]> {
+/** Returns the one sheet of a CSV file, or those of an xlsx file that are not empty. @throws AppError, also if there is none */
+export async function readSheets(bytes: Uint8Array): Promise<Sheet[]> {
   checkFileSize('guests', bytes.length);
   const isZip = strFromU8(bytes.subarray(0, 4), true) === 'PK\x03\x04';
-  const tables = isZip ? await readSheets(bytes) : [readCsv(decode(bytes))];
-  if (tables.some((rows) => rows.some(({ length }) => length > COLUMNS_MAX))) throw appError('guests_not_a_table');
-  return tables;
+  const all = isZip ? await readWorkbook(bytes) : [{ name: '', rows: readCsv(decode(bytes).replace(/\r\n?/g, '\n')) }];
+  if (all.some(({ rows }) => rows.some(({ length }) => length > COLUMNS_MAX))) throw appError('guests_not_a_table');
+  const sheets = all.filter(({ rows }) => rows.some((row) => row.some(Boolean)));
+  if (sheets.length === 0) throw appError('guests_no_codes');
+  return sheets;
 }
 
 /** Excel saves "Unicode text" as UTF-16 with a byte order mark, and "CSV" in the system's code page. */
@@ -40,14 +50,11 @@ function decode(bytes: Uint8Array): string {
   }
 }
 
-function readCsv(text: string): Table {
-  const start = text.trimStart();
-  if (text.includes('\0') || /^(?:<|%PDF|\{|BEGIN:)/.test(start)) throw appError('guests_not_a_table');
-  // The library's own guess fails for a single column, and for a short file.
-  const firstLine = /^.*/.exec(start)![0].replace(/"[^"]*"/g, '');
-  const [delimiter] = DELIMITERS.toSorted((a, b) => firstLine.split(b).length - firstLine.split(a).length);
-  const { data, errors } = Papa.parse<string[]>(text.replace(/\r\n?/g, '\n'), {
-    delimiter: delimiter!,
+function readCsv(text: string): Sheet['rows'] {
+  if (text.includes('\0') || /^(?:<|%PDF|\{|BEGIN:)/.test(text.trimStart())) throw appError('guests_not_a_table');
+  const [delimiterLine = '', delimiter = findDelimiter(text)] = DELIMITER_LINE_PATTERN.exec(text) ?? [];
+  const { data, errors } = Papa.parse<string[]>(text.slice(delimiterLine.length), {
+    delimiter,
     newline: '\n',
     preview: CSV_ROWS_MAX,
   });
@@ -57,12 +64,30 @@ function readCsv(text: string): Table {
   return data.map((row) => row.map((cell) => cell.trim().replace(/^'(?=[=+@-])|^="(.*)"$/, '$1')));
 }
 
-async function readSheets(bytes: Uint8Array): Promise<Table[]> {
+/** Returns the delimiter that gives the most rows of one width. The library's own guess fails for a single column, and for a short file. */
+function findDelimiter(text: string): string {
+  const [best] = DELIMITERS.map((delimiter) => {
+    const { data } = Papa.parse<string[]>(text, { delimiter, newline: '\n', preview: DELIMITER_SAMPLE_ROWS });
+    const split = data.filter(({ length }) => length > 1);
+    // A code may contain a bar, so it counts only if a row looks like a header.
+    if (delimiter === '|' && split.every((row) => /\d{4}/.test(row.join()))) return { delimiter, fit: 0 };
+    // A comma before a space may be part of a name.
+    const weigh = (row: string[]) => (row.slice(1).every((cell) => cell.startsWith(' ')) ? 0.5 : 1);
+    const fits = split.map(({ length }) => split.reduce((sum, row) => sum + (row.length === length ? weigh(row) : 0), 0));
+    return { delimiter, fit: Math.max(0, ...fits) };
+  }).sort((a, b) => b.fit - a.fit);
+  return best!.delimiter;
+}
+
+async function readWorkbook(bytes: Uint8Array): Promise<Sheet[]> {
   try {
     // The library would unpack without a limit, and in workers that the page's content security policy forbids. So it gets the parts stored.
     const sheets = await readXlsxFile(zipSync(unpack(bytes), { level: 0 }), { parseNumber: formatNumber });
     // A date has no time zone, and comes as if it were in UTC.
-    return sheets.map(({ data }) => data.map((row) => row.map((cell) => (cell instanceof Date ? formatDate(cell) : String(cell ?? '')))));
+    return sheets.map(({ sheet, data }) => ({
+      name: sheet,
+      rows: data.map((row) => row.map((cell) => (cell instanceof Date ? formatDate(cell) : String(cell ?? '').trim()))),
+    }));
   } catch (error) {
     throw error instanceof AppError ? error : appError('guests_not_a_table');
   }

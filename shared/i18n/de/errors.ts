@@ -346,12 +346,15 @@ export const errors: Catalogue['errors'] = {
   guests_no_codes: () =>
     'diese Datei hat keine Spalte mit Codes; die Tickets mit ihren Barcodes oder eine Liste von Matrikelnummern exportieren',
   guests_no_barcodes: () =>
-    'dieser Export von Eventbrite hat keine Barcodes; die Spalte „Barcode #“ in den Bericht aufnehmen und erneut exportieren',
+    'das sieht aus wie ein Export von Eventbrite ohne Barcodes; die Spalte „Barcode #“ in den Bericht aufnehmen und erneut exportieren',
   guests_choose_column: (columns) => `es ist unklar, welche Spalte die Codes enthält; eine von diesen wählen: ${columns}`,
+  guests_choose_sheets: () => 'diese Arbeitsmappe hat mehrere Blätter; die wählen, die Einlass gewähren',
+  guests_choose_header: () => 'es ist unklar, ob diese Datei eine Kopfzeile hat; ihre Zeile angeben',
+  guests_choose_values: (columns) => `es ist unklar, welche Zeilen Einlass gewähren; die Werte dafür wählen in: ${columns}`,
+  guests_empty_column: (column) => `die Spalte ${column} hat keinen Code aus 5 bis 256 Zeichen ohne Leerzeichen; eine andere Spalte wählen`,
   guests_none_valid: () =>
-    'jede Zeile ist storniert, unbezahlt oder ohne Code; prüfen, ob es die richtige Datei ist, oder die Liste löschen',
-  guests_bad_code: (row) => `Zeile ${row} hat keinen Code aus 5 bis 256 Zeichen ohne Leerzeichen; diese Zeile korrigieren oder löschen`,
-  guests_bad_date: (row) => `das Datum in Zeile ${row} ist nicht lesbar; diese Zeile korrigieren oder nur einen Termin exportieren`,
+    'keine Zeile gewährt Einlass; die gewählten Werte prüfen und ob es die richtige Datei ist, oder die Liste löschen',
+  guests_bad_code: (row) => `Zeile ${row} enthält etwas anderes als einen Code; diese Zeile korrigieren oder auslassen`,
   guests_duplicate: (first, second) =>
     `die Zeilen ${first} und ${second} haben denselben Code; eine löschen oder eine andere Spalte wählen`,
   guests_ruined: (row) =>

@@ -342,14 +342,18 @@ export const errors = {
   guests_not_a_table: () => 'this file is not a table, or is incomplete; export it again as a CSV or xlsx file, without a password',
   guests_damaged: (row: number) => `this file is damaged or incomplete from row ${row} on; export it again`,
   guests_no_codes: () => 'this file has no column of codes; export the tickets with their barcodes, or a list of student numbers',
-  guests_no_barcodes: () => 'this export of Eventbrite has no barcodes; add the column “Barcode #” to the report, and export it again',
+  guests_no_barcodes: () =>
+    'this looks like an export of Eventbrite without barcodes; add the column “Barcode #” to the report, and export it again',
   guests_choose_column: (columns: string) => `it is not clear which column has the codes; choose one of these: ${columns}`,
-  guests_none_valid: () => 'every row is cancelled, unpaid or without a code; check that it is the right file, or erase the list',
-  guests_bad_code: (row: number) => `row ${row} has no code of 5 to 256 characters without spaces; correct or delete that row`,
-  guests_bad_date: (row: number) => `the date in row ${row} can't be read; correct that row, or export only one date`,
-  guests_duplicate: (first: number, second: number) =>
+  guests_choose_sheets: () => 'this workbook has several sheets; choose those that admit',
+  guests_choose_header: () => 'it is not clear whether this file has a header; say which row it is',
+  guests_choose_values: (columns: string) => `it is not clear which rows admit; choose the values that do in: ${columns}`,
+  guests_empty_column: (column: string) => `the column ${column} has no code of 5 to 256 characters without spaces; choose another column`,
+  guests_none_valid: () => 'no row admits; check the values that admit, and that it is the right file, or erase the list',
+  guests_bad_code: (row: number | string) => `row ${row} has something else than a code; correct that row, or leave it out`,
+  guests_duplicate: (first: number | string, second: number | string) =>
     `rows ${first} and ${second} have the same code; delete one, or choose another column`,
-  guests_ruined: (row: number) =>
+  guests_ruined: (row: number | string) =>
     `a spreadsheet has rounded the codes, as in row ${row}; export the file again as CSV, and import it without opening it`,
   guests_other_date: (event: string, dates: string) =>
     `this file has no row for the date of ${event}, only for ${dates}; export the right game`,

@@ -1,0 +1,101 @@
+import { useMemo, useState } from 'react';
+import { ANY_TEXT, type Answers, createRowCheck, type Filter, getAdmitting, getAllValues } from '../../shared/guestFiles/filters';
+import type { Guests } from '../../shared/guestFiles/layout';
+import { messages } from '../messages';
+import { Button } from '../ui/Button';
+import { ErrorText, messageError } from '../ui/errors';
+import { Checkbox } from '../ui/fields';
+import { formatNumber } from '../ui/format';
+import { shorten } from './TableStep';
+
+export function formatValue(value: string): string {
+  return value === '' ? messages.lists.emptyValue : value === ANY_TEXT ? messages.lists.anyText : shorten(value);
+}
+
+function formatCounted({ value, count }: Filter['values'][number]): string {
+  return `${formatValue(value)} (${formatNumber(count)})`;
+}
+
+interface FilterFieldsProps {
+  readonly filters: readonly Filter[];
+  readonly answers: Answers;
+  readonly onChange: (answers: Answers) => void;
+}
+
+/** A checkbox for each value of the columns that matter. The other columns are shown with their values, and share one question. */
+export function FilterFields({ filters, answers, onChange }: FilterFieldsProps) {
+  const texts = messages.lists;
+  const admitsAll = (filter: Filter) => filter.values.every(({ value }) => getAdmitting(filter, answers).has(value));
+  const [opened, setOpened] = useState(() =>
+    filters.filter((filter) => filter.kind !== 'other' || (answers.has(filter.name) && !admitsAll(filter))),
+  );
+  const others = filters.filter((filter) => !opened.includes(filter));
+  const answer = (some: readonly Filter[], getValues: (filter: Filter) => Iterable<string>) =>
+    onChange(new Map([...answers, ...some.map((filter) => [filter.name, new Set(getValues(filter))] as const)]));
+  return (
+    <>
+      {opened.length > 0 && <p className="hint">{texts.filterHint}</p>}
+      {opened.map((filter) => {
+        const { name, kind, values, problem } = filter;
+        const admitting = getAdmitting(filter, answers);
+        const unknown = values.filter(({ value, meaning }) => meaning === undefined && !admitting.has(value));
+        return (
+          <fieldset key={name} className="list-values">
+            <legend className="label">{shorten(name)}</legend>
+            {values.map((entry) => (
+              <Checkbox
+                key={entry.value}
+                label={formatCounted(entry)}
+                checked={admitting.has(entry.value)}
+                onChecked={(checked) =>
+                  answer([filter], () => (checked ? [...admitting, entry.value] : [...admitting].filter((other) => other !== entry.value)))
+                }
+              />
+            ))}
+            {kind !== 'date' && values.length > 2 && values.every(({ meaning }) => meaning === undefined) && (
+              <Button onClick={() => answer([filter], getAllValues)}>{texts.tickAll}</Button>
+            )}
+            {problem !== undefined && (
+              <p className="dialog-warning">
+                <ErrorText error={messageError(problem)} />
+              </p>
+            )}
+            {problem === undefined && kind !== 'other' && kind !== 'product' && unknown.length > 0 && (
+              <p className="dialog-warning">{texts.unknownValues(unknown.map(({ value }) => formatValue(value)).join(', '))}</p>
+            )}
+          </fieldset>
+        );
+      })}
+      {others.length > 0 && (
+        <fieldset className="list-values list-others">
+          <legend className="label">{texts.otherColumns}</legend>
+          {others.map((filter) => (
+            <button key={filter.name} type="button" className="row-button flex-row" onClick={() => setOpened([...opened, filter])}>
+              <span className="row-text">
+                <strong>{shorten(filter.name)}</strong>
+                <span>{filter.values.map(formatCounted).join(' · ')}</span>
+              </span>
+            </button>
+          ))}
+          <Checkbox
+            label={texts.othersAdmit}
+            checked={others.every(admitsAll)}
+            onChecked={(checked) => answer(others, checked ? getAllValues : () => [])}
+          />
+        </fieldset>
+      )}
+    </>
+  );
+}
+
+export function AdmittingCount({ guests: { withCode }, filters, answers }: Omit<FilterFieldsProps, 'onChange'> & { guests: Guests }) {
+  const count = useMemo(() => {
+    const findRefusing = createRowCheck(filters, answers);
+    return withCode.filter((guest) => findRefusing(guest) === undefined).length;
+  }, [withCode, filters, answers]);
+  return (
+    <p role="status" className="list-count numeric">
+      {messages.lists.admitting(formatNumber(count), formatNumber(withCode.length))}
+    </p>
+  );
+}

@@ -1,0 +1,112 @@
+import { ScanLine } from 'lucide-react';
+import { useState } from 'react';
+import type { KioskView } from '../../shared/api/service';
+import type { ListPreview } from '../../shared/commands/list';
+import { listPossibleCodes, normalizeCode } from '../../shared/domain/listCodes';
+import type { CardRule } from '../../shared/domain/lists';
+import { type Answers, createRowCheck, type Filter, type Selection } from '../../shared/guestFiles/filters';
+import type { Guests } from '../../shared/guestFiles/layout';
+import type { Sheet } from '../../shared/guestFiles/tables';
+import { localized } from '../../shared/i18n/messages';
+import { listEventOptions } from '../features/filters';
+import { type ScannedCode, useCardScan } from '../input/useScan';
+import { messages } from '../messages';
+import { capitalize, formatNumber } from '../ui/format';
+import { ScrollRegion, StatusLine } from '../ui/layout';
+import { formatValue } from './FilterFields';
+import { shorten } from './TableStep';
+
+const SAMPLE_COUNT = 3;
+
+interface DifferenceProps {
+  readonly preview: ListPreview;
+  readonly selection: Selection;
+  readonly sheetsLeftOut: readonly Sheet[];
+  readonly view: KioskView;
+}
+
+/** Shows what an import would change, a few of its codes, and what is left out. */
+export function Difference({ preview, selection: { codes, leftOut, refused, contradicted }, sheetsLeftOut, view }: DifferenceProps) {
+  const texts = messages.lists;
+  const { name, isNew, count, added, removed, removedUsed, takesPlaces, overlaps } = preview;
+  const events = view.events.filter(({ id }) => preview.events.includes(id));
+  const figures: (readonly [string, number])[] = [
+    [texts.figures.count, count],
+    ...(isNew
+      ? []
+      : ([
+          [texts.figures.added, added],
+          [texts.figures.removed, removed],
+        ] as const)),
+    ...refused.map(({ column, value, count }) => [texts.leftOutValue(shorten(column), formatValue(value)), count] as const),
+    ...(['blank', 'odd', 'aboveHeader'] as const)
+      .filter((why) => leftOut[why] > 0)
+      .map((why) => [texts.figures[why], leftOut[why]] as const),
+    ...sheetsLeftOut.map((sheet) => [texts.leftOutSheet(sheet.name), sheet.rows.filter((row) => row.some(Boolean)).length] as const),
+  ];
+  return (
+    <ScrollRegion className="scroll stack-wide" aria-label={texts.difference}>
+      {preview.isLargeRemoval && <p className="dialog-warning">{texts.largeRemoval(formatNumber(removed), name)}</p>}
+      {overlaps.map((other) => (
+        <p key={other.name} className="dialog-warning">
+          {texts.overlap(other.name, formatNumber(other.count))}
+        </p>
+      ))}
+      {contradicted > 0 && <p className="dialog-warning">{texts.contradicted(formatNumber(contradicted))}</p>}
+      <div>
+        <h3 className="label">{texts.firstCodes}</h3>
+        <p className="list-sample">{codes.slice(0, SAMPLE_COUNT).map(shorten).join(' · ')}</p>
+      </div>
+      <table className="figures">
+        <tbody>
+          {figures.map(([label, n], index) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: the rows have no state, and two long values may be shortened to one text
+            <tr key={index}>
+              <th scope="row">{label}</th>
+              <td className="numeric">{formatNumber(n)}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {removedUsed > 0 && <p>{texts.removedUsed(formatNumber(removedUsed))}</p>}
+      <p>{texts.kindHints[takesPlaces ? 'places' : 'counted']}</p>
+      <div>
+        <h3 className="label">{texts.admitsTo}</h3>
+        <ul>
+          {listEventOptions(events, view.site.timeZone).map(({ value, label }) => (
+            <li key={value}>{label}</li>
+          ))}
+        </ul>
+      </div>
+    </ScrollRegion>
+  );
+}
+
+interface TrialScanProps {
+  readonly guests: Guests;
+  readonly filters: readonly Filter[];
+  readonly answers: Answers;
+  readonly cards: readonly CardRule[];
+}
+
+/** Says whether a scanned ticket or card would admit, and if not, why. The scan is neither shown nor sent. */
+export function TrialScan({ guests, filters, answers, cards }: TrialScanProps) {
+  const texts = messages.lists.trial;
+  const [outcome, setOutcome] = useState<string | null>(null);
+  const judge = ({ code, otherLayout }: ScannedCode) => {
+    const codes = listPossibleCodes([code, otherLayout ?? code], cards);
+    const isScanned = (cell: string) => codes.includes(normalizeCode(cell));
+    const rows = guests.withCode.filter((guest) => isScanned(guest.code));
+    const refusing = rows.map(createRowCheck(filters, answers));
+    if (refusing.includes(undefined)) return texts.admits;
+    if (refusing[0] !== undefined) return texts.leftOut(shorten(refusing[0].name), formatValue(refusing[0].read(rows[0]!)!));
+    const other = guests.withCode.find(({ cells }) => cells.some(isScanned));
+    return other === undefined ? texts.missing : texts.otherColumn(shorten(other.table.names[other.cells.findIndex(isScanned)]!));
+  };
+  useCardScan((scan) => setOutcome(scan === null ? capitalize(messages.formatMessage(localized('code_incomplete'))) : judge(scan)));
+  return (
+    <StatusLine tone={outcome === null ? undefined : outcome === texts.admits ? 'good' : 'waits'} icon={ScanLine}>
+      <span>{outcome ?? texts.invitation}</span>
+    </StatusLine>
+  );
+}

@@ -1,0 +1,172 @@
+import { Check } from 'lucide-react';
+import { useMemo, useState } from 'react';
+import { lacksBarcodes } from '../../shared/guestFiles/known';
+import { formatPlace, type Guests, listTopRows, proposeHeader, readGuests, type Table, toTable } from '../../shared/guestFiles/layout';
+import type { Sheet } from '../../shared/guestFiles/tables';
+import { localized } from '../../shared/i18n/messages';
+import { messages } from '../messages';
+import { DialogActions, DialogForm } from '../ui/Dialog';
+import { useLayoutEffect } from '../ui/effects';
+import { ErrorLine, messageError, toDisplayError } from '../ui/errors';
+import { Checkbox, SelectField } from '../ui/fields';
+import { formatNumber } from '../ui/format';
+import { ScrollRegion } from '../ui/layout';
+
+const SHOWN_ROWS = 5;
+const SHOWN_LENGTH_MAX = 60;
+
+/** Cuts a long text of the file short. */
+export function shorten(text: string): string {
+  return text.length > SHOWN_LENGTH_MAX ? `${text.slice(0, SHOWN_LENGTH_MAX)}…` : text;
+}
+
+/** Returns a sheet with the header and the column that we propose. If another table's column has a name that it has too, that is it. */
+export function proposeTable(sheet: Sheet, others: readonly Table[] = [], header = proposeHeader(sheet).header): Table {
+  const table = toTable(sheet, header);
+  const chosen = others.map(({ names, column, header }) => (header === null || column === null ? null : names[column]));
+  const same = table.names.findIndex((name) => chosen.includes(name));
+  return same === -1 ? table : { ...table, column: same };
+}
+
+interface TableStepProps {
+  readonly sheets: readonly Sheet[];
+  /** One for each chosen sheet, in the order of the sheets. */
+  readonly tables: readonly Table[];
+  readonly onChange: (tables: readonly Table[]) => void;
+  readonly onContinue: (guests: Guests) => void;
+}
+
+/** Shows the first rows of a file, and lets the manager choose its sheets, their headers and their columns of codes. */
+export function TableStep({ sheets, tables, onChange, onContinue }: TableStepProps) {
+  const texts = messages.lists;
+  /** The rows without a code that the manager has agreed to leave out. */
+  const [skipped, setSkipped] = useState<Guests['odd'] | null>(null);
+  const { guests, error } = useMemo(() => {
+    try {
+      return { guests: tables.length > 0 && tables.every(({ column }) => column !== null) ? readGuests(tables) : null, error: null };
+    } catch (failure) {
+      return { guests: null, error: toDisplayError(failure) };
+    }
+  }, [tables]);
+  const odd = guests?.odd ?? [];
+  const isReady = guests !== null && (odd.length === 0 || skipped === odd);
+  const findTable = (sheet: Sheet) => tables.find((table) => table.sheet === sheet);
+  const replace = (sheet: Sheet, next: Table | null) =>
+    onChange(
+      sheets.flatMap((other) => {
+        const table = other === sheet ? next : findTable(other);
+        return (table?.column === null && other !== sheet && next !== null ? proposeTable(other, [next], table.header) : table) ?? [];
+      }),
+    );
+  return (
+    <>
+      <DialogForm onSubmit={() => isReady && onContinue(guests)}>
+        {sheets.length > 1 && (
+          <fieldset className="list-values">
+            <legend className="label">{texts.sheets}</legend>
+            {sheets.map((sheet) => (
+              <Checkbox
+                key={sheet.name}
+                label={sheet.name}
+                checked={findTable(sheet) !== undefined}
+                onChecked={(checked) => replace(sheet, checked ? proposeTable(sheet, tables) : null)}
+              />
+            ))}
+          </fieldset>
+        )}
+        {tables.map((table) => (
+          <SheetTable key={table.sheet.name} table={table} isNamed={sheets.length > 1} onChange={(next) => replace(table.sheet, next)} />
+        ))}
+      </DialogForm>
+      {odd.length > 0 && (
+        <div className="list-odd">
+          <p className="dialog-warning">
+            {odd
+              .slice(0, 2)
+              .map((guest) => texts.row(formatPlace(guest), shorten(guest.code)))
+              .concat(odd.length > 2 ? texts.moreEvents(odd.length - 2) : [])
+              .join(' · ')}
+          </p>
+          <Checkbox
+            label={texts.skipOdd(odd.length, formatNumber(odd.length))}
+            checked={skipped === odd}
+            onChecked={(checked) => setSkipped(checked ? odd : null)}
+          />
+        </div>
+      )}
+      <ErrorLine error={error} />
+      <DialogActions confirm={messages.common.continue} disabled={!isReady} />
+    </>
+  );
+}
+
+const NO_BARCODES = messageError(localized('guests_no_barcodes'));
+
+function SheetTable({ table, isNamed, onChange }: { table: Table; isNamed: boolean; onChange: (table: Table) => void }) {
+  const texts = messages.lists;
+  const { sheet, header, names, rows, shop, column } = table;
+  const topRows = useMemo(() => listTopRows(sheet), [sheet]);
+  const [chosenHeader, setChosenHeader] = useState<HTMLElement | null>(null);
+  // A shop's column of codes may be far to the right.
+  useLayoutEffect(() => {
+    chosenHeader?.scrollIntoView({ block: 'nearest', inline: 'center' });
+  }, [chosenHeader]);
+  const facts = [isNamed && sheet.name, shop !== null && texts.exportOf(shop), texts.rows(rows.length, formatNumber(rows.length))];
+  return (
+    <section className="list-sheet">
+      <div role="status">
+        <p className="hint">{facts.filter(Boolean).join(' · ')}</p>
+        <strong>{column === null ? texts.tapColumn : texts.codesIn(shorten(names[column] ?? ''))}</strong>
+      </div>
+      <SelectField
+        label={texts.header}
+        value={String(header ?? '')}
+        options={[
+          { value: '', label: texts.noHeader },
+          ...topRows.map(({ number, cells }) => ({
+            value: String(number),
+            label: texts.row(number, shorten(cells.filter(Boolean).join(', '))),
+          })),
+        ]}
+        onChange={(value) => {
+          const next = toTable(sheet, value === '' ? null : Number(value));
+          onChange({ ...next, column: next.column ?? (column !== null && column < next.names.length ? column : null) });
+        }}
+      />
+      {column === null && lacksBarcodes(names) && <ErrorLine error={NO_BARCODES} className="dialog-warning" />}
+      <ScrollRegion className="list-table" aria-label={[isNamed && sheet.name, texts.firstRows].filter(Boolean).join(': ')}>
+        <table>
+          <thead>
+            <tr>
+              {names.map((name, position) => (
+                <th key={name} ref={position === column ? setChosenHeader : undefined} scope="col">
+                  <button
+                    type="button"
+                    className="choice choice-row"
+                    aria-pressed={position === column}
+                    onClick={() => onChange({ ...table, column: position })}
+                  >
+                    {position === column && <Check aria-hidden="true" />}
+                    {shorten(name)}
+                  </button>
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.slice(0, SHOWN_ROWS).map(({ number, cells }) => (
+              <tr key={number}>
+                {names.map((name, position) => (
+                  // biome-ignore lint/a11y/useKeyWithClickEvents: keyboard users press the button above the column
+                  <td key={name} data-chosen={position === column} onClick={() => onChange({ ...table, column: position })}>
+                    {shorten(cells[position] ?? '')}
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </ScrollRegion>
+    </section>
+  );
+}

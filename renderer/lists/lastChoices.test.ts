@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { listFilters, selectCodes } from '../../shared/guestFiles/filters';
+import { readGuests, toTable } from '../../shared/guestFiles/layout';
+import { recallAnswers, recallTables, toLastChoices } from './lastChoices';
+
+const SITE = { timeZone: 'UTC', region: 'US' };
+const toSheet = (name: string, ...rows: string[]) => ({ name, rows: rows.map((row) => row.split(',')) });
+
+it('proposes the same choices for a file whose rows and columns have moved, and no new value', () => {
+  const tables = [{ ...toTable(toSheet('Fall', 'Perm,Stav,Major', '7100001,ano,Art', '7100002,ne,Law'), 1), column: 0 }];
+  const answers = new Map([
+    ['Stav', new Set(['ano'])],
+    ['Major', new Set(['Art', 'Law'])],
+  ]);
+  const last = toLastChoices(tables, listFilters(readGuests(tables), [], SITE), answers);
+  expect([...last].join()).toMatch(/^[\da-f,]+$/);
+
+  const rows = ['Major,Stav,Perm', 'Music,ano,7100001', 'Law,ne,7100002', 'Art,snad,7100003'];
+  const recalled = recallTables(last, [toSheet('Staff', ...rows), toSheet('Fall', 'Roster', ...rows)]);
+  expect(recalled).toMatchObject([{ sheet: { name: 'Fall' }, header: 2, column: 2 }]);
+  const guests = readGuests(recalled);
+  const filters = listFilters(guests, [], SITE);
+  expect(selectCodes(guests, filters, recallAnswers(last, filters)).codes).toEqual(['7100001']);
+  expect(recallTables(last, [toSheet('Fall', 'Phone,Stav', '7100001,ano')])).toEqual([]);
+});

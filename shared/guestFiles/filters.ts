@@ -1,0 +1,180 @@
+// The second choice of an import: which values of the other columns admit. A row admits only if each of its values does.
+
+import { LIST_CODES_MAX } from '../constants';
+import type { EventState } from '../domain/events';
+import { normalizeCode } from '../domain/listCodes';
+import type { TimeFormat } from '../i18n/formatters';
+import { AppError, appError, type LocalizedMessage } from '../i18n/messages';
+import { createDateReader, findEventDate } from './dates';
+import { findDateHeader, findStatusReader, isBadStatus, isProductHeader, type Meaning, mayBeStatusHeader } from './known';
+import { formatPlace, type Guest, type Guests, toOneLine } from './layout';
+
+/** So many values are always few. */
+const FEW_VALUES = 12;
+/** Up to so many are few if they repeat, unlike names. */
+const VALUES_MAX = 100;
+/** In a column with many values, this stands for all but the empty one and statuses. A date of refund matters by being there. */
+export const ANY_TEXT = '\0';
+
+export interface FilterValue {
+  /** A cell, which may be empty, or `ANY_TEXT`. */
+  readonly value: string;
+  readonly count: number;
+  /** Undefined if we don't know. The value then admits nobody until it is chosen. */
+  readonly meaning: Meaning | 'otherDates' | undefined;
+}
+
+export interface Filter {
+  /** The column's name. Columns of several sheets that have one name have one filter. */
+  readonly name: string;
+  /** Nothing says that an `other` column matters, but it may be a status in words that we don't know. */
+  readonly kind: (typeof KINDS)[number];
+  /** The most frequent first. */
+  readonly values: readonly FilterValue[];
+  /** Why no date is proposed. */
+  readonly problem?: LocalizedMessage;
+  /** Returns a row's value, or undefined if its sheet lacks the column. */
+  readonly read: (guest: Guest) => string | undefined;
+}
+
+/** The values that admit, by the name of their filter. */
+export type Answers = ReadonlyMap<string, ReadonlySet<string>>;
+
+/** How many rows are left out, by reason. `odd` rows have something else than a code, and `other` ones a value that was not chosen. */
+export type LeftOut = Record<'cancelled' | 'unpaid' | 'otherDates' | 'other' | 'blank' | 'odd' | 'aboveHeader', number>;
+
+export interface Selection {
+  readonly codes: string[];
+  readonly leftOut: LeftOut;
+  /** The values that leave rows out. A row counts only for the first filter that does so. */
+  readonly refused: readonly { readonly column: string; readonly value: string; readonly count: number }[];
+  /** How many of the codes are also in a row that is left out for its status. */
+  readonly contradicted: number;
+}
+
+const KINDS = ['date', 'status', 'product', 'other'] as const;
+type Events = readonly Pick<EventState, 'name' | 'starts'>[];
+
+/** Returns the name of the column of a series' dates, if the file has one. Only then does `listFilters` need events. */
+export function findDateColumn({ shop, tables }: Guests): string | undefined {
+  return shop === null ? undefined : findDateHeader(shop, tables[0]!.names);
+}
+
+/**
+ * Returns a filter for each column that may decide who is admitted.
+ * @param events those of the list
+ * @throws AppError if they are on several dates of a series
+ */
+export function listFilters(guests: Guests, events: Events, site: TimeFormat): Filter[] {
+  const { shop, tables, withCode } = guests;
+  const names = [...new Set(tables.flatMap(({ names, column }) => names.filter((_, other) => other !== column)))];
+  // In a shop's export, we know which columns matter. One header is too little to be sure that it is one.
+  const areOthersKnown = shop !== null && names.some((name) => isProductHeader(name) || findStatusReader(name) !== null);
+  const filters = names.flatMap((name): Filter | [] => {
+    const positions = new Map(tables.map((table) => [table, table.names.indexOf(name)]));
+    const readCell = ({ table, cells }: Guest) => {
+      const position = positions.get(table)!;
+      return position === -1 || position === table.column ? undefined : toOneLine(cells[position] ?? '');
+    };
+    const cells = countValues(withCode, readCell);
+    if (cells.every(({ value }) => value === '')) return [];
+    const create = (kind: Filter['kind'], getMeaning: (value: string) => FilterValue['meaning'], read = readCell): Filter => ({
+      name,
+      kind,
+      read,
+      values: (read === readCell ? cells : countValues(withCode, read)).map((cell) => ({ ...cell, meaning: getMeaning(cell.value) })),
+    });
+
+    if (name === findDateColumn(guests)) {
+      const readDate = createDateReader(
+        name,
+        cells.map(({ value }) => value),
+        site.region,
+      );
+      const dates = [...new Set(cells.flatMap(({ value }) => readDate(value) ?? []))];
+      const chosen = dates.length === 0 ? undefined : findEventDate(dates, events, site);
+      if (chosen instanceof AppError) return { ...create('date', () => undefined), problem: chosen.said };
+      return create('date', (value) => (readDate(value) === null ? undefined : readDate(value) === chosen ? 'admits' : 'otherDates'));
+    }
+    const readStatus = findStatusReader(name);
+    const isStatus = readStatus !== null || mayBeStatusHeader(name) || cells.some(({ value }) => isBadStatus(value));
+    const isProduct = shop !== null && isProductHeader(name);
+    const isFew =
+      cells.length <= FEW_VALUES || (cells.length <= VALUES_MAX && (isStatus || isProduct || 2 * cells.length <= withCode.length));
+    const readRoughly = (guest: Guest) => {
+      const cell = readCell(guest);
+      return !cell || (isStatus && (isBadStatus(cell) || readStatus?.(cell))) ? cell : ANY_TEXT;
+    };
+    const read = isFew ? readCell : readRoughly;
+    if (isStatus) return create('status', (value) => readStatus?.(value), read);
+    if (isProduct) return create('product', () => (cells.length === 1 ? 'admits' : undefined), read);
+    return isFew || cells.some(({ value }) => value === '') ? create('other', () => (areOthersKnown ? 'admits' : undefined), read) : [];
+  });
+  return filters.sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind));
+}
+
+function countValues(guests: readonly Guest[], read: Filter['read']): { value: string; count: number }[] {
+  const counts = new Map<string, number>();
+  for (const guest of guests) {
+    const value = read(guest);
+    if (value !== undefined) counts.set(value, (counts.get(value) ?? 0) + 1);
+  }
+  return [...counts].map(([value, count]) => ({ value, count })).sort((a, b) => b.count - a.count);
+}
+
+/** Returns the values that admit: those that were chosen, or else those that we know to be good. */
+export function getAdmitting({ name, values }: Filter, answers: Answers): ReadonlySet<string> {
+  return answers.get(name) ?? new Set(values.flatMap(({ value, meaning }) => (meaning === 'admits' ? value : [])));
+}
+
+export function getAllValues({ values }: Filter): ReadonlySet<string> {
+  return new Set(values.map(({ value }) => value));
+}
+
+/** Reports whether a filter has a value that we don't know, and no answer. */
+export function isOpen({ name, values }: Filter, answers: Answers): boolean {
+  return !answers.has(name) && values.some(({ meaning }) => meaning === undefined);
+}
+
+/** Returns a function that gives the first filter that leaves a row out, or undefined if the row admits. */
+export function createRowCheck(filters: readonly Filter[], answers: Answers): (guest: Guest) => Filter | undefined {
+  const strict = filters
+    .map((filter) => ({ filter, admitting: getAdmitting(filter, answers) }))
+    .filter(({ filter, admitting }) => filter.values.some(({ value }) => !admitting.has(value)));
+  return (guest) =>
+    strict.find(({ filter, admitting }) => {
+      const value = filter.read(guest);
+      return value !== undefined && !admitting.has(value);
+    })?.filter;
+}
+
+/** Returns the codes that admit, and what is left out. @throws AppError if there is none, too many, or one twice */
+export function selectCodes({ tables, withCode, odd, blankCount }: Guests, filters: readonly Filter[], answers: Answers): Selection {
+  const findRefusing = createRowCheck(filters, answers);
+  const admitted = new Map<string, Guest>();
+  const refusedRows = new Map(filters.map((filter) => [filter, [] as Guest[]]));
+  for (const guest of withCode) {
+    const filter = findRefusing(guest);
+    const earlier = admitted.get(normalizeCode(guest.code));
+    if (filter !== undefined) refusedRows.get(filter)!.push(guest);
+    else if (earlier !== undefined) throw appError('guests_duplicate', formatPlace(earlier), formatPlace(guest));
+    else admitted.set(normalizeCode(guest.code), guest);
+  }
+  if (admitted.size === 0) throw appError('guests_none_valid');
+  if (admitted.size > LIST_CODES_MAX) throw appError('guests_too_many', LIST_CODES_MAX);
+
+  const aboveHeader = tables
+    .flatMap(({ sheet, header }) => sheet.rows.slice(0, (header ?? 1) - 1))
+    .filter((row) => row.some(Boolean)).length;
+  const leftOut: LeftOut = { cancelled: 0, unpaid: 0, blank: blankCount, otherDates: 0, other: 0, odd: odd.length, aboveHeader };
+  const refused = [...refusedRows].flatMap(([filter, rows]) =>
+    countValues(rows, filter.read).map(({ value, count }) => {
+      const { meaning = 'other' } = filter.values.find((other) => other.value === value)!;
+      leftOut[meaning === 'admits' ? 'other' : meaning] += count;
+      return { column: filter.name, value, count };
+    }),
+  );
+  const badCodes = [...refusedRows].flatMap(([{ kind }, rows]) => (kind === 'status' ? rows.map(({ code }) => normalizeCode(code)) : []));
+  const contradicted = new Set(badCodes.filter((code) => admitted.has(code))).size;
+  return { codes: [...admitted.values()].map(({ code }) => code), leftOut, refused, contradicted };
+}

@@ -1,0 +1,160 @@
+// The first choices of an import: the sheets, the header of each, and its column of codes.
+
+import { LIST_CODE_PATTERN, normalizeCode } from '../domain/listCodes';
+import { appError } from '../i18n/messages';
+import { findShop, type Shop } from './known';
+import type { Sheet } from './tables';
+
+/** The header is among this many first rows that are not empty. */
+const TOP_ROWS = 30;
+/** How a spreadsheet shows a number: without its last digits, with a decimal place, or in groups of three. */
+const RUINED_PATTERN = /^(?:\d+(?:[.,]\d+)?E\+\d+|\d{5,}[.,]0|\d{1,3}(?:[.,]\d{3}){2,})$/i;
+/** A spreadsheet replaces the digits after the 15th with zeros. */
+const EXACT_DIGITS = 15;
+/** So many zeros are no coincidence. */
+const RUINED_ZEROS_MIN = 4;
+
+export interface Row {
+  /** As a spreadsheet shows it, counting from 1. */
+  readonly number: number;
+  readonly cells: readonly string[];
+}
+
+/** A sheet, divided at its header. */
+export interface Table {
+  readonly sheet: Sheet;
+  /** The number of the header's row, or null if there is none. */
+  readonly header: number | null;
+  /** For each column, its header or else its letter. No two are the same. */
+  readonly names: readonly string[];
+  /** The rows below the header that are not empty. */
+  readonly rows: readonly Row[];
+  readonly shop: Shop | null;
+  /** The position of the column of codes, counting from 0, or null if it must be asked for. */
+  readonly column: number | null;
+}
+
+export interface Guest extends Row {
+  readonly table: Table;
+  readonly code: string;
+}
+
+/** The rows of the chosen tables, by what they have in the column of codes. */
+export interface Guests {
+  readonly tables: readonly Table[];
+  /** The ticket shop that has exported the file, or null for any other file. */
+  readonly shop: Shop | null;
+  readonly withCode: readonly Guest[];
+  /** Rows such as a total, whose cell is no code. They never admit, and somebody must agree to that. */
+  readonly odd: readonly Guest[];
+  readonly blankCount: number;
+}
+
+function listRows({ rows }: Sheet, countMax = Number.POSITIVE_INFINITY): Row[] {
+  const found: Row[] = [];
+  for (const [index, cells] of rows.entries()) if (cells.some(Boolean) && found.push({ number: index + 1, cells }) === countMax) break;
+  return found;
+}
+
+/** Returns the rows that can be chosen as the header. */
+export function listTopRows(sheet: Sheet): Row[] {
+  return listRows(sheet, TOP_ROWS);
+}
+
+/** Returns the only sheet, or the only one that a shop is known by: pretix has orders and fees beside its tickets. Otherwise null. */
+export function proposeSheet(sheets: readonly Sheet[]): Sheet | null {
+  const candidates = sheets.length === 1 ? sheets : sheets.filter((sheet) => listTopRows(sheet).some(({ cells }) => findShop(cells)));
+  return candidates.length === 1 ? candidates[0]! : null;
+}
+
+/** Returns the number of the row that looks like the header, or null. Unless it `isSure`, a person must see it before it counts. */
+export function proposeHeader(sheet: Sheet): { readonly header: number | null; readonly isSure: boolean } {
+  const rows = listTopRows(sheet);
+  const ofShop = rows.find(({ cells }) => findShop(cells));
+  if (ofShop !== undefined) return { header: ofShop.number, isSure: true };
+  const widths = rows.map(({ cells }) => cells.filter(Boolean).length);
+  // A title is narrower than the table.
+  const top = widths.findIndex((width) => 2 * width > Math.max(...widths));
+  const { number, cells } = rows[top]!;
+  const below = rows.slice(top + 1).filter((row) => row.cells.join() !== cells.join());
+  const columns = cells.map((cell, column) => ({ cell, others: below.flatMap((row) => row.cells[column] || []) }));
+  const toMask = (cell: string) => cell.replace(/[A-Z]/g, 'A').replace(/[a-z]/g, 'a').replace(/\d/g, '9');
+  const hasWord = columns.some(({ cell, others }) => cell !== '' && createWordTest(others)(cell));
+  const withDigits = columns.filter(({ cell }) => hasDigit(cell));
+  const likeOthers = withDigits.filter(({ cell, others }) => others.map(toMask).includes(toMask(cell)));
+  if (hasWord || 2 * likeOthers.length <= withDigits.length)
+    return { header: number, isSure: top === 0 && hasWord && withDigits.length === 0 };
+  return { header: rows[top - 1]?.number ?? null, isSure: top === 0 && likeOthers.length === withDigits.length };
+}
+
+/** Divides a sheet at this row. The column of codes is proposed only for a shop's export, or if there is no other. */
+export function toTable(sheet: Sheet, header: number | null): Table {
+  const headers = header === null ? [] : (sheet.rows[header - 1] ?? []).map(toOneLine);
+  const rows = listRows(sheet).filter(({ number }) => number > (header ?? 0));
+  const filled = new Set<number>();
+  for (const { cells } of rows) for (const [column, cell] of cells.entries()) if (cell !== '') filled.add(column);
+  const width = Math.max(headers.findLastIndex(Boolean), ...filled) + 1;
+  const plainNames = Array.from({ length: width }, (_, column) => headers[column] || toLetters(column));
+  const names = plainNames.map((name, column) => (plainNames.indexOf(name) === column ? name : `${name} (${toLetters(column)})`));
+  const known = findShop(headers);
+  return { sheet, header, names, rows, shop: known?.shop ?? null, column: known?.column ?? (width === 1 ? 0 : null) };
+}
+
+/** Reads the column of codes, which each table must have. @throws AppError if one of them has no codes, or ruined ones */
+export function readGuests(tables: readonly Table[]): Guests {
+  const parts = tables.map((table) => {
+    const guests = table.rows
+      .map(({ number, cells }) => ({ number, cells, table, code: cells[table.column!] ?? '' }))
+      .filter(({ code }) => code !== '');
+    checkForRuin(guests);
+    const isWord = createWordTest(guests.map(({ code }) => code));
+    const hasCode = ({ code }: Guest) => LIST_CODE_PATTERN.test(code) && !isWord(code) && code !== table.names[table.column!];
+    const withCode = guests.filter(hasCode);
+    if (withCode.length === 0) throw appError('guests_empty_column', table.names[table.column!] ?? '');
+    return { withCode, odd: guests.filter((guest) => !hasCode(guest)), blankCount: table.rows.length - guests.length };
+  });
+  return {
+    tables,
+    shop: tables.every(({ shop }) => shop === tables[0]!.shop) ? tables[0]!.shop : null,
+    withCode: parts.flatMap(({ withCode }) => withCode),
+    odd: parts.flatMap(({ odd }) => odd),
+    blankCount: parts.reduce((sum, { blankCount }) => sum + blankCount, 0),
+  };
+}
+
+/** Returns a row's number and, in a workbook, its sheet. */
+export function formatPlace({ number, table: { sheet } }: Guest): number | string {
+  return sheet.name === '' ? number : `${number} (${sheet.name})`;
+}
+
+export function toLetters(column: number): string {
+  return (column < 26 ? '' : toLetters(Math.floor(column / 26) - 1)) + String.fromCharCode(65 + (column % 26));
+}
+
+export function toOneLine(cell: string): string {
+  return cell.replace(/[\s\p{Cc}]+/gu, ' ');
+}
+
+function hasDigit(cell: string): boolean {
+  return /\d/.test(cell);
+}
+
+/** Returns a test for a word among codes: half of the cells have digits, and it has none, and neither the length nor the case of one. */
+function createWordTest(cells: readonly string[]): (cell: string) => boolean {
+  const toKind = (cell: string) => `${cell.length} ${/[a-z]/.test(cell)} ${/[A-Z]/.test(cell)}`;
+  const withDigits = cells.filter(hasDigit);
+  const kinds = new Set(withDigits.map(toKind));
+  const areCodes = withDigits.length > 0 && 2 * withDigits.length >= cells.length;
+  return (cell) => areCodes && !hasDigit(cell) && !kinds.has(toKind(cell));
+}
+
+/** @throws AppError if a spreadsheet has taken the codes for numbers, and rounded them */
+function checkForRuin(guests: readonly Guest[]): void {
+  const long = guests.filter(({ code }) => /^\d+$/.test(code) && normalizeCode(code).length > EXACT_DIGITS);
+  const getTail = ({ code }: Guest) => normalizeCode(code).slice(EXACT_DIGITS);
+  // Rows that were added later may be whole.
+  const rounded = long.filter((guest) => !/[1-9]/.test(getTail(guest)));
+  const areRounded = rounded.map(getTail).join('').length >= RUINED_ZEROS_MIN && 2 * rounded.length > long.length;
+  const ruined = guests.find(({ code }) => RUINED_PATTERN.test(code)) ?? (areRounded ? rounded[0] : undefined);
+  if (ruined !== undefined) throw appError('guests_ruined', formatPlace(ruined));
+}
