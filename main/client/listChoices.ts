@@ -37,10 +37,8 @@ export class Question extends AppError {
 /** Returns a name or a value as it is typed in an option. What a shell or the option would take for its own is written as in a URL. */
 export function toTyped(text: string): string {
   if (text === '' || text === ANY_TEXT) return text === '' ? '(empty)' : '(other)';
-  const encode = (character: string) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`;
-  return toOneLine(text)
-    .trim()
-    .replace(/[,;=%"'`$!\\]|-(?=-)|^\((?=empty\)|other\))/g, encode);
+  const encode = (character: string) => `%${character.charCodeAt(0).toString(16).toUpperCase().padStart(2, '0')}`;
+  return text.replace(/[,;=%"'`$!\\\p{Cc}]|-(?=-)|\s(?=\s)|^\((?=empty\)|other\))/gu, encode);
 }
 
 /** Returns the position of the text that was typed, or -1. Case counts only if two texts differ in nothing else. */
@@ -88,7 +86,9 @@ function chooseTable(sheet: Sheet, typedHeader: string | undefined, typedColumn:
   const given = typedHeader === 'none' ? null : top.find(({ number }) => String(number) === typedHeader)?.number;
   // A header that is typed tells its row. A letter tells nothing, and may well be in some cell.
   const mayBeLetter = /^[A-Z]$/.test(typedColumn ?? '');
-  const naming = top.filter(({ cells }) => typedColumn !== undefined && !mayBeLetter && findTyped(typedColumn, cells) !== -1);
+  const naming = top.filter(
+    ({ cells }) => typedColumn !== undefined && !mayBeLetter && findTyped(typedColumn, cells.map(toOneLine)) !== -1,
+  );
   const named = (naming.find(({ number }) => number === proposal.header) ?? naming[0])?.number;
   const table = toTable(sheet, given === undefined ? (named ?? proposal.header) : given);
   const { names, rows } = table;

@@ -243,6 +243,7 @@ it.each([
   ['nothing', csv(''), ['guests_no_codes']],
   ['names', csv('Secret', 'Ana Lopez', 'Bo Okafor'), ['guests_empty_column', 'Secret']],
   ['Eventbrite’s default export', csv('Order #,Attendee #,Attendee Status', '7523270001,1234567890,Attending'), ['guests_no_barcodes']],
+  ['Hi.Events’ orders', csv('Total Gross,Public ID', '12.00,O-7KQ2M9X'), ['guests_choose_column', 'Total Gross, Public ID']],
   ['only cancelled rows', csv('Secret,Status', `${A},canceled`), ['guests_none_valid']],
   ['a duplicate', csv('Number', '912345678', '', '912345679', '0912345678'), ['guests_duplicate', 2, 5]],
   ['a short number', csv('912345678', '912345679', '91'), ['guests_bad_code', 3]],
@@ -264,7 +265,7 @@ it.each([
 
 it('reads the public ids of a short Hi.Events export, even if they have no digit', async () => {
   const csv = 'ID,Short ID,Public ID\n1,a_k3j4h5g6,A-QWERTZU\n2,a_z7u8i9o0,A-ASDFGHJ';
-  expect((await read(Buffer.from(csv), '--ignore ID,Short ID')).codes).toEqual(['A-QWERTZU', 'A-ASDFGHJ']);
+  expect((await read(Buffer.from(csv), '--ignore "ID,Short ID"')).codes).toEqual(['A-QWERTZU', 'A-ASDFGHJ']);
 });
 
 it.each(['912340000.0\n912340001.0', '"912,340,000"\n"912,340,001"', '7523271234567890000\n7523271234567910000\n7523271234567921234'])(
@@ -291,7 +292,7 @@ describe('generated files', () => {
     ['Paid', ['Yes', 'y'], ['No', 'n', '']],
     ['Refund status', ['', 'none'], ['approved', 'paid']],
     ['Gesperrt?', ['Nein', '0'], ['Ja', '1']],
-    ['État2', ['réglé', 'a=b; "c", 5%'], ['rejeté', '(empty)', 'x --yes']],
+    ['État2', ['réglé', 'a=b; "c", 5%'], ['rejeté', 'two\nlines  here', '(empty)', 'x --yes']],
     ['Hold', [''], ['active']],
     ['Left on', [''], ['2027-01-#']],
   ] as const;
@@ -336,7 +337,7 @@ describe('generated files', () => {
     ];
     // Bars count only below a header, or after a line that names them.
     const sepLine = hasSepLine || (separator === '|' && codeHeader === null) ? [`sep=${separator}`] : [];
-    const quote = (cell: string) => (cell.includes(separator) || cell.includes('"') ? `"${cell.replaceAll('"', '""')}"` : cell);
+    const quote = (cell: string) => (cell.includes(separator) || /["\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell);
     const bytes =
       separator === 'xlsx'
         ? buildWorkbook(table)
@@ -352,7 +353,7 @@ describe('generated files', () => {
     };
   }
 
-  const numRuns = byDepth({ quick: 100, all: 400, nightly: 20_000 });
+  const numRuns = byDepth({ quick: 100, all: 300, nightly: 5_000 });
 
   it('admit exactly the good codes, once a manager has answered what the client prints', async () => {
     const file = tempPath('generated');

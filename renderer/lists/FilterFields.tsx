@@ -1,16 +1,13 @@
-import { useMemo, useState } from 'react';
-import { ANY_TEXT, type Answers, createRowCheck, type Filter, getAdmitting, getAllValues } from '../../shared/guestFiles/filters';
+import { useMemo, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { type Answers, createRowCheck, FEW_VALUES, type Filter, getAdmitting, getAllValues } from '../../shared/guestFiles/filters';
 import type { Guests } from '../../shared/guestFiles/layout';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorText, messageError } from '../ui/errors';
 import { Checkbox } from '../ui/fields';
 import { formatNumber } from '../ui/format';
-import { shorten } from './TableStep';
-
-export function formatValue(value: string): string {
-  return value === '' ? messages.lists.emptyValue : value === ANY_TEXT ? messages.lists.anyText : shorten(value);
-}
+import { formatValue, shorten } from './cells';
 
 function formatCounted({ value, count }: Filter['values'][number]): string {
   return `${formatValue(value)} (${formatNumber(count)})`;
@@ -30,6 +27,11 @@ export function FilterFields({ filters, answers, onChange }: FilterFieldsProps) 
     filters.filter((filter) => filter.kind !== 'other' || (answers.has(filter.name) && !admitsAll(filter))),
   );
   const others = filters.filter((filter) => !opened.includes(filter));
+  const lastOpened = useRef<HTMLFieldSetElement>(null);
+  const open = (filter: Filter) => {
+    flushSync(() => setOpened([...opened, filter]));
+    lastOpened.current?.querySelector('input')?.focus();
+  };
   const answer = (some: readonly Filter[], getValues: (filter: Filter) => Iterable<string>) =>
     onChange(new Map([...answers, ...some.map((filter) => [filter.name, new Set(getValues(filter))] as const)]));
   return (
@@ -40,7 +42,7 @@ export function FilterFields({ filters, answers, onChange }: FilterFieldsProps) 
         const admitting = getAdmitting(filter, answers);
         const unknown = values.filter(({ value, meaning }) => meaning === undefined && !admitting.has(value));
         return (
-          <fieldset key={name} className="list-values">
+          <fieldset key={name} ref={filter === opened.at(-1) ? lastOpened : undefined} className="list-values">
             <legend className="label">{shorten(name)}</legend>
             {values.map((entry) => (
               <Checkbox
@@ -60,7 +62,7 @@ export function FilterFields({ filters, answers, onChange }: FilterFieldsProps) 
                 <ErrorText error={messageError(problem)} />
               </p>
             )}
-            {problem === undefined && kind !== 'other' && kind !== 'product' && unknown.length > 0 && (
+            {problem === undefined && (kind === 'status' || admitting.size > 0) && unknown.length > 0 && (
               <p className="dialog-warning">{texts.unknownValues(unknown.map(({ value }) => formatValue(value)).join(', '))}</p>
             )}
           </fieldset>
@@ -70,7 +72,13 @@ export function FilterFields({ filters, answers, onChange }: FilterFieldsProps) 
         <fieldset className="list-values list-others">
           <legend className="label">{texts.otherColumns}</legend>
           {others.map((filter) => (
-            <button key={filter.name} type="button" className="row-button flex-row" onClick={() => setOpened([...opened, filter])}>
+            <button
+              key={filter.name}
+              type="button"
+              className="row-button flex-row"
+              data-wide={filter.values.length > FEW_VALUES}
+              onClick={() => open(filter)}
+            >
               <span className="row-text">
                 <strong>{shorten(filter.name)}</strong>
                 <span>{filter.values.map(formatCounted).join(' · ')}</span>

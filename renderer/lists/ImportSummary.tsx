@@ -13,8 +13,7 @@ import { type ScannedCode, useCardScan } from '../input/useScan';
 import { messages } from '../messages';
 import { capitalize, formatNumber } from '../ui/format';
 import { ScrollRegion, StatusLine } from '../ui/layout';
-import { formatValue } from './FilterFields';
-import { shorten } from './TableStep';
+import { formatValue, shorten } from './cells';
 
 const SAMPLE_COUNT = 3;
 

@@ -11,14 +11,11 @@ import { ErrorLine, messageError, toDisplayError } from '../ui/errors';
 import { Checkbox, SelectField } from '../ui/fields';
 import { formatNumber } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
+import { shorten } from './cells';
 
 const SHOWN_ROWS = 5;
-const SHOWN_LENGTH_MAX = 60;
-
-/** Cuts a long text of the file short. */
-export function shorten(text: string): string {
-  return text.length > SHOWN_LENGTH_MAX ? `${text.slice(0, SHOWN_LENGTH_MAX)}…` : text;
-}
+/** How many cells tell the rows apart that may be the header. */
+const NAMED_CELLS = 4;
 
 /** Returns a sheet with the header and the column that we propose. If another table's column has a name that it has too, that is it. */
 export function proposeTable(sheet: Sheet, others: readonly Table[] = [], header = proposeHeader(sheet).header): Table {
@@ -50,6 +47,7 @@ export function TableStep({ sheets, tables, onChange, onContinue }: TableStepPro
   }, [tables]);
   const odd = guests?.odd ?? [];
   const isReady = guests !== null && (odd.length === 0 || skipped === odd);
+  const unanswered = tables.find(({ column }) => column === null);
   const findTable = (sheet: Sheet) => tables.find((table) => table.sheet === sheet);
   const replace = (sheet: Sheet, next: Table | null) =>
     onChange(
@@ -94,6 +92,7 @@ export function TableStep({ sheets, tables, onChange, onContinue }: TableStepPro
           />
         </div>
       )}
+      {tables.length > 1 && unanswered !== undefined && <p className="dialog-warning">{texts.needsColumn(unanswered.sheet.name)}</p>}
       <ErrorLine error={error} />
       <DialogActions confirm={messages.common.continue} disabled={!isReady} />
     </>
@@ -109,7 +108,9 @@ function SheetTable({ table, isNamed, onChange }: { table: Table; isNamed: boole
   const [chosenHeader, setChosenHeader] = useState<HTMLElement | null>(null);
   // A shop's column of codes may be far to the right.
   useLayoutEffect(() => {
-    chosenHeader?.scrollIntoView({ block: 'nearest', inline: 'center' });
+    const region = chosenHeader?.closest('.list-table');
+    if (chosenHeader && region && chosenHeader.getBoundingClientRect().right > region.getBoundingClientRect().right)
+      region.scrollLeft = chosenHeader.offsetLeft - region.clientWidth / 3;
   }, [chosenHeader]);
   const facts = [isNamed && sheet.name, shop !== null && texts.exportOf(shop), texts.rows(rows.length, formatNumber(rows.length))];
   return (
@@ -125,7 +126,7 @@ function SheetTable({ table, isNamed, onChange }: { table: Table; isNamed: boole
           { value: '', label: texts.noHeader },
           ...topRows.map(({ number, cells }) => ({
             value: String(number),
-            label: texts.row(number, shorten(cells.filter(Boolean).join(', '))),
+            label: texts.row(number, cells.filter(Boolean).slice(0, NAMED_CELLS).map(shorten).join(', ')),
           })),
         ]}
         onChange={(value) => {

@@ -7,10 +7,12 @@ const SITE = { timeZone: 'UTC', region: 'US' };
 const toSheet = (name: string, ...rows: string[]) => ({ name, rows: rows.map((row) => row.split(',')) });
 
 it('proposes the same choices for a file whose rows and columns have moved, and no new value', () => {
-  const tables = [{ ...toTable(toSheet('Fall', 'Perm,Stav,Major', '7100001,ano,Art', '7100002,ne,Law'), 1), column: 0 }];
+  const tables = [
+    { ...toTable(toSheet('Fall', 'Perm,Stav,Major', '7100001,ano,Art', '7100002,ne,Law', '7100003,ano,Math'), 1), column: 0 },
+  ];
   const answers = new Map([
     ['Stav', new Set(['ano'])],
-    ['Major', new Set(['Art', 'Law'])],
+    ['Major', new Set(['Art', 'Law', 'Math'])],
   ]);
   const last = toLastChoices(tables, listFilters(readGuests(tables), [], SITE), answers);
   expect([...last].join()).toMatch(/^[\da-f,]+$/);
@@ -22,4 +24,15 @@ it('proposes the same choices for a file whose rows and columns have moved, and 
   const filters = listFilters(guests, [], SITE);
   expect(selectCodes(guests, filters, recallAnswers(last, filters)).codes).toEqual(['7100001']);
   expect(recallTables(last, [toSheet('Fall', 'Phone,Stav', '7100001,ano')])).toEqual([]);
+});
+
+it('does not let a new value admit because all of its column did last time', () => {
+  const read = (...rows: string[]) => {
+    const guests = readGuests([{ ...toTable(toSheet('', 'Perm,Stav', ...rows), 1), column: 0 }]);
+    return [guests, listFilters(guests, [], SITE)] as const;
+  };
+  const [before, filtersBefore] = read('7100001,ano', '7100002,ano');
+  const last = toLastChoices(before.tables, filtersBefore, new Map([['Stav', new Set(['ano'])]]));
+  const [guests, filters] = read('7100001,ano', '7100002,ne');
+  expect(selectCodes(guests, filters, recallAnswers(last, filters)).codes).toEqual(['7100001']);
 });

@@ -27,7 +27,10 @@ export function toLastChoices(tables: readonly Table[], filters: readonly Filter
     ...filters.flatMap((filter) => {
       const { name, kind, values } = filter;
       const admitting = getAdmitting(filter, answers);
-      if (kind === 'other' && values.every(({ value }) => admitting.has(value))) return hash('ignored', name);
+      const filled = values.filter(({ value }) => value !== '');
+      const isLikeNames = filled.length > 1 && filled.every(({ count }) => count === 1);
+      const isIgnored = values.every(({ value, meaning }) => admitting.has(value) && (isLikeNames || meaning === 'admits'));
+      if (kind === 'other' && isIgnored) return hash('ignored', name);
       return kind === 'date' ? [] : values.map(({ value }) => hash('value', name, value, admitting.has(value)));
     }),
   ]);
@@ -46,7 +49,7 @@ export function recallTables(last: LastChoices, sheets: readonly Sheet[]): Table
   });
 }
 
-/** Returns last time's answers. A new value admits only if we know it to be good, or its column was said not to matter. */
+/** Returns last time's answers. A new value admits only if we know it to be good, or in a column like names that did not matter. */
 export function recallAnswers(last: LastChoices, filters: readonly Filter[]): Answers {
   return new Map(
     filters.flatMap((filter) => {

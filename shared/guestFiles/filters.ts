@@ -7,10 +7,10 @@ import type { TimeFormat } from '../i18n/formatters';
 import { AppError, appError, type LocalizedMessage } from '../i18n/messages';
 import { createDateReader, findEventDate } from './dates';
 import { findDateHeader, findStatusReader, isBadStatus, isProductHeader, type Meaning, mayBeStatusHeader } from './known';
-import { formatPlace, type Guest, type Guests, toOneLine } from './layout';
+import { formatPlace, type Guest, type Guests } from './layout';
 
 /** So many values are always few. */
-const FEW_VALUES = 12;
+export const FEW_VALUES = 12;
 /** Up to so many are few if they repeat, unlike names. */
 const VALUES_MAX = 100;
 /** In a column with many values, this stands for all but the empty one and statuses. A date of refund matters by being there. */
@@ -74,7 +74,7 @@ export function listFilters(guests: Guests, events: Events, site: TimeFormat): F
     const positions = new Map(tables.map((table) => [table, table.names.indexOf(name)]));
     const readCell = ({ table, cells }: Guest) => {
       const position = positions.get(table)!;
-      return position === -1 || position === table.column ? undefined : toOneLine(cells[position] ?? '');
+      return position === -1 || position === table.column ? undefined : (cells[position] ?? '');
     };
     const cells = countValues(withCode, readCell);
     if (cells.every(({ value }) => value === '')) return [];
@@ -99,8 +99,10 @@ export function listFilters(guests: Guests, events: Events, site: TimeFormat): F
     const readStatus = findStatusReader(name);
     const isStatus = readStatus !== null || mayBeStatusHeader(name) || cells.some(({ value }) => isBadStatus(value));
     const isProduct = shop !== null && isProductHeader(name);
+    const blankCount = cells.find(({ value }) => value === '')?.count ?? 0;
     const isFew =
-      cells.length <= FEW_VALUES || (cells.length <= VALUES_MAX && (isStatus || isProduct || 2 * cells.length <= withCode.length));
+      cells.length <= FEW_VALUES ||
+      (cells.length <= VALUES_MAX && (isStatus || isProduct || 2 * cells.length <= withCode.length - blankCount));
     const readRoughly = (guest: Guest) => {
       const cell = readCell(guest);
       return !cell || (isStatus && (isBadStatus(cell) || readStatus?.(cell))) ? cell : ANY_TEXT;
@@ -108,7 +110,7 @@ export function listFilters(guests: Guests, events: Events, site: TimeFormat): F
     const read = isFew ? readCell : readRoughly;
     if (isStatus) return create('status', (value) => readStatus?.(value), read);
     if (isProduct) return create('product', () => (cells.length === 1 ? 'admits' : undefined), read);
-    return isFew || cells.some(({ value }) => value === '') ? create('other', () => (areOthersKnown ? 'admits' : undefined), read) : [];
+    return isFew || blankCount > 0 ? create('other', () => (areOthersKnown ? 'admits' : undefined), read) : [];
   });
   return filters.sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind));
 }

@@ -11,31 +11,50 @@ function oneOf(words: string): (text: string) => boolean {
 }
 
 const PRETIX_PRODUCT = 'product, produkt, produit, producto, prodotto';
-const isPretixVariation = oneOf('variation, variante, variación, variazione, variant');
+/** pretix's codes are random, or signed. */
+const PRETIX_CODE_PATTERN = /^(?=.*[g-z])[a-z2-9]{12,64}$|^={0,2}[A-Za-z0-9+/]{80,}={0,2}$/;
 
 interface ShopHeaders {
   readonly shop: Shop;
-  readonly isCode: (header: string) => boolean;
-  /** Set if other tables have that header too. The export must then also have one of these. */
-  readonly isTypical?: (header: string) => boolean;
+  readonly isCode: (header: string, cells: readonly string[]) => boolean;
+  /** If other tables have such a column too, the export must also have one of these headers, or none of those. */
+  readonly needs?: (header: string) => boolean;
+  readonly lacks?: (header: string) => boolean;
 }
 
 const SHOPS: readonly ShopHeaders[] = [
-  { shop: 'pretix', isCode: oneOf('secret, ticket secret, geheimnis, ticket geheimnis, ticketgeheimnis') },
+  { shop: 'pretix', isCode: oneOf('secret, ticket secret, geheimnis') },
+  // In other languages, pretix is known by its column of variations.
   {
     shop: 'pretix',
-    isCode: oneOf('ticket code, secret du billet, secreto, secreto de la entrada, código, segreto, geheim, ticketgeheim'),
-    isTypical: isPretixVariation,
+    isCode: (_, cells) => cells.length > 0 && cells.every((cell) => PRETIX_CODE_PATTERN.test(cell)),
+    needs: oneOf('variation, variante, variación, variazione, variant'),
   },
-  { shop: 'Hi.Events', isCode: oneOf('public id, öffentliche id, id public, id público, id pubblico, openbare id') },
-  { shop: 'alf.io', isCode: oneOf('id'), isTypical: oneOf('reservationid, originalprice, paidprice') },
+  // Its export of orders has public ids too, which are on no ticket.
+  { shop: 'Hi.Events', isCode: oneOf('public id, öffentliche id, id public, id público'), lacks: oneOf('total gross') },
+  { shop: 'alf.io', isCode: oneOf('id'), needs: oneOf('reservationid, originalprice, paidprice') },
   { shop: 'Eventbrite', isCode: oneOf('barcode #, barcode number, barcode no, barcode no., barcode nr, barcode nr.') },
 ];
 
-/** Returns the shop whose export has these headers, and the position of its column of codes. */
-export function findShop(headers: readonly string[]): { readonly shop: Shop; readonly column: number } | null {
-  const found = SHOPS.find(({ isCode, isTypical }) => headers.some(isCode) && (isTypical === undefined || headers.some(isTypical)));
-  return found === undefined ? null : { shop: found.shop, column: headers.findIndex(found.isCode) };
+/** Returns the shop whose export begins with this header and these rows, and the position of its column of codes. */
+export function findShop([header, ...rows]: readonly { readonly cells: readonly string[] }[]): {
+  readonly shop: Shop;
+  readonly column: number;
+} | null {
+  const headers = header?.cells ?? [];
+  for (const { shop, isCode, needs = () => true, lacks = () => false } of SHOPS) {
+    if (!headers.some(needs) || headers.some(lacks)) continue;
+    const columns = headers.flatMap((name, column) =>
+      isCode(
+        name,
+        rows.flatMap(({ cells }) => cells[column] || []),
+      )
+        ? column
+        : [],
+    );
+    if (columns.length === 1) return { shop, column: columns[0]! };
+  }
+  return null;
 }
 
 /** Eventbrite's export has no barcodes unless they are asked for. */

@@ -7,6 +7,8 @@ import type { Sheet } from './tables';
 
 /** The header is among this many first rows that are not empty. */
 const TOP_ROWS = 30;
+/** A row that has less than this share of the cells of the fullest row is taken for a title. */
+const HEADER_WIDTH_SHARE = 0.75;
 /** How a spreadsheet shows a number: without its last digits, with a decimal place, or in groups of three. */
 const RUINED_PATTERN = /^(?:\d+(?:[.,]\d+)?E\+\d+|\d{5,}[.,]0|\d{1,3}(?:[.,]\d{3}){2,})$/i;
 /** A spreadsheet replaces the digits after the 15th with zeros. */
@@ -61,20 +63,23 @@ export function listTopRows(sheet: Sheet): Row[] {
   return listRows(sheet, TOP_ROWS);
 }
 
+function findShopHeader(rows: readonly Row[]): Row | undefined {
+  return rows.find((_, index) => findShop(rows.slice(index)) !== null);
+}
+
 /** Returns the only sheet, or the only one that a shop is known by: pretix has orders and fees beside its tickets. Otherwise null. */
 export function proposeSheet(sheets: readonly Sheet[]): Sheet | null {
-  const candidates = sheets.length === 1 ? sheets : sheets.filter((sheet) => listTopRows(sheet).some(({ cells }) => findShop(cells)));
+  const candidates = sheets.length === 1 ? sheets : sheets.filter((sheet) => findShopHeader(listTopRows(sheet)));
   return candidates.length === 1 ? candidates[0]! : null;
 }
 
 /** Returns the number of the row that looks like the header, or null. Unless it `isSure`, a person must see it before it counts. */
 export function proposeHeader(sheet: Sheet): { readonly header: number | null; readonly isSure: boolean } {
   const rows = listTopRows(sheet);
-  const ofShop = rows.find(({ cells }) => findShop(cells));
+  const ofShop = findShopHeader(rows);
   if (ofShop !== undefined) return { header: ofShop.number, isSure: true };
   const widths = rows.map(({ cells }) => cells.filter(Boolean).length);
-  // A title is narrower than the table.
-  const top = widths.findIndex((width) => 2 * width > Math.max(...widths));
+  const top = widths.findIndex((width) => width >= HEADER_WIDTH_SHARE * Math.max(...widths));
   const { number, cells } = rows[top]!;
   const below = rows.slice(top + 1).filter((row) => row.cells.join() !== cells.join());
   const columns = cells.map((cell, column) => ({ cell, others: below.flatMap((row) => row.cells[column] || []) }));
@@ -96,7 +101,7 @@ export function toTable(sheet: Sheet, header: number | null): Table {
   const width = Math.max(headers.findLastIndex(Boolean), ...filled) + 1;
   const plainNames = Array.from({ length: width }, (_, column) => headers[column] || toLetters(column));
   const names = plainNames.map((name, column) => (plainNames.indexOf(name) === column ? name : `${name} (${toLetters(column)})`));
-  const known = findShop(headers);
+  const known = findShop([{ cells: headers }, ...rows.slice(0, TOP_ROWS)]);
   return { sheet, header, names, rows, shop: known?.shop ?? null, column: known?.column ?? (width === 1 ? 0 : null) };
 }
 

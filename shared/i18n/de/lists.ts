@@ -18,6 +18,7 @@ export const lists: Catalogue['lists'] = {
   rows: (n, shown) => `${shown} ${n === 1 ? 'Zeile' : 'Zeilen'}`,
   firstRows: 'Die ersten Zeilen',
   tapColumn: 'Tippen Sie auf die Spalte mit den Codes, die der Scanner von Ticket oder Karte liest.',
+  needsColumn: (sheet) => `Tippen Sie im Blatt ${sheet} auf die Spalte mit den Codes.`,
   codesIn: (column) => `Die Codes stehen in der Spalte ${column}.`,
   skipOdd: (n, shown) => (n === 1 ? 'Diese Zeile ohne Code auslassen' : `${shown} Zeilen ohne Code auslassen`),
   filterTitle: 'Wer wird eingelassen?',

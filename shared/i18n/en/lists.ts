@@ -17,6 +17,7 @@ export const lists = {
   rows: (n: number, shown: string) => `${shown} ${n === 1 ? 'row' : 'rows'}`,
   firstRows: 'The first rows',
   tapColumn: 'Tap the column of codes: what the scanner reads from a ticket or card.',
+  needsColumn: (sheet: string) => `Tap the column of codes in the sheet ${sheet}.`,
   codesIn: (column: string) => `The codes are in the column ${column}.`,
   skipOdd: (n: number, shown: string) => (n === 1 ? 'Leave out this row, which has no code' : `Leave out ${shown} rows that have no code`),
   filterTitle: 'Who is admitted?',
