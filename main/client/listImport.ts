@@ -51,7 +51,7 @@ export type ListImportResponse =
 /** Runs `list import` with the arguments in `text`. The client reads the file, and sends only its codes. */
 export async function importList(text: Line, execute: Execute): Promise<ListImportResponse> {
   try {
-    return await runImport(parseImportArguments(text, OPTIONS, FLAGS, ['name', 'column']), execute);
+    return await runImport(parseImportArguments(text, OPTIONS, FLAGS, ['name', 'column', 'sheets', 'admit', 'ignore']), execute);
   } catch (error) {
     return { ...toImportRefusal('list', error), ...(error instanceof Question && { question: error.lines }) };
   }
