@@ -26,6 +26,19 @@ describe('a shop’s code', () => {
   });
 });
 
+it('finds a hexadecimal code in both cases, and in the same order whichever the reader types', () => {
+  const hexadecimal = fc.oneof(fc.stringMatching(/^[a-f][\da-f]{4,63}$/), fc.stringMatching(/^0[a-f](:[\da-f]{2}){3,9}$/), fc.uuid());
+  const property = fc.property(hexadecimal, fc.constantFrom('', ']Q1'), (small, prefix) => {
+    const cases = [small, small.toUpperCase()];
+    for (const typed of cases) {
+      expect(listPossibleCodes([prefix + typed], []).filter((code) => !code.startsWith(']'))).toEqual([...new Set(cases)]);
+      for (const listed of cases) expect(learnCardRules([prefix + typed], listed)).toEqual([]);
+    }
+  });
+  fc.assert(property);
+  expect(listPossibleCodes([';1570=04A224B2?'], [{ prefix: ';1570=', field: 1 }])).toContain('04a224b2');
+});
+
 describe('a campus’s cards', () => {
   /** What a reader types for a student's number. `serial` is 7 more digits that differ from card to card. */
   const FORMS: Readonly<Record<string, (number: string, serial: string) => string>> = {

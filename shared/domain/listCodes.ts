@@ -2,13 +2,16 @@
 
 import type { CardRule } from './lists';
 
+export const LIST_CODE_LENGTH_MIN = 5;
 /** A code has 5 to 256 printable ASCII characters and no space. So a column of names, or of row numbers, is no column of codes. */
-export const LIST_CODE_PATTERN = /^[!-~]{5,256}$/;
+export const LIST_CODE_PATTERN = new RegExp(`^[!-~]{${LIST_CODE_LENGTH_MIN},256}$`);
 
 /** What scanners put before a code: an AIM symbology identifier such as `]Q1`, and an ECI such as `\000026`. */
 const SCANNER_PREFIX_PATTERN = /^(?:\][A-Za-z][0-9A-Za-z])?(?:\\0000\d\d)?/;
 /** alf.io's code is the ticket's id, a slash and a signature. Its lists have only the id. */
 const ALFIO_PATTERN = /^([0-9a-f-]{36})\/[A-Za-z0-9+/=]{44}$/;
+/** Readers and lists disagree about the case of a hexadecimal code, such as a card's serial number. It may be written in groups. */
+const HEXADECIMAL_PATTERN = /^[\da-f:-]+$/i;
 /** A magnetic track runs from its start sentinel to a question mark (ISO 7811). */
 const TRACK_PATTERN = /[%;+][^?]*\?/g;
 /** A track's start sentinel. On track 1, the format code B usually follows it. */
@@ -28,7 +31,8 @@ export function normalizeCode(code: string): string {
 }
 
 /**
- * Returns the normalized codes that a scan may stand for: the whole scan, or the number that a rule finds in it.
+ * Returns the normalized codes that a scan may stand for: the whole scan, or the number that a rule finds in it. A hexadecimal
+ * code comes in both cases, small letters first, so that all readers find the same entry even if a list has both.
  * @param readings the scan in each keyboard layout
  */
 export function listPossibleCodes(readings: readonly string[], rules: readonly CardRule[]): string[] {
@@ -37,7 +41,8 @@ export function listPossibleCodes(readings: readonly string[], rules: readonly C
     const numbers = splitTracks(text).flatMap((track) => rules.flatMap((rule) => applyRule(rule, track) ?? []));
     return [reading, ALFIO_PATTERN.exec(text)?.[1] ?? text, ...numbers];
   });
-  return [...new Set(codes.map(normalizeCode))];
+  const listCases = (code: string) => (HEXADECIMAL_PATTERN.test(code) ? [code.toLowerCase(), code.toUpperCase(), code] : code);
+  return [...new Set(codes.flatMap(listCases).map(normalizeCode))];
 }
 
 /**
@@ -46,7 +51,7 @@ export function listPossibleCodes(readings: readonly string[], rules: readonly C
  */
 export function learnCardRules(readings: readonly string[], number: string): CardRule[] | null {
   const texts = readings.map((reading) => reading.replace(SCANNER_PREFIX_PATTERN, ''));
-  if (texts.some((text) => normalizeCode(text) === normalizeCode(number))) return [];
+  if (listPossibleCodes(readings, []).includes(normalizeCode(number))) return [];
   // The wrong keyboard layout garbles the sentinels.
   const swipes = texts.filter(isSwipe);
   for (const text of swipes.length > 0 ? swipes : texts) {
