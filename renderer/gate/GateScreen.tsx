@@ -4,11 +4,12 @@ import { hasAccess } from '../../shared/api/access';
 import { findName } from '../../shared/api/orderText';
 import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
-import type { AdmitRequest } from '../../shared/commands/admit';
+import type { AdmitRequest, ManualTicketRef } from '../../shared/commands/admit';
 import { CODE_LENGTH_MAX } from '../../shared/constants';
 import { CODE_HEAD_LENGTH } from '../../shared/domain/codes';
+import { LIST_CODE_LENGTH_MIN } from '../../shared/domain/listCodes';
 import { messageFields } from '../../shared/i18n/messages';
-import { send } from '../api/call';
+import { call, send } from '../api/call';
 import { getSiteTime } from '../api/clock';
 import { routeQuery, useQuery } from '../api/queries';
 import { ALL, listEventOptions, Picker } from '../features/filters';
@@ -18,7 +19,7 @@ import { acknowledge, useAction, useUnwatchedActions } from '../features/useActi
 import { useResumedChoice } from '../features/useResumedChoice';
 import { isMisreadSwipe, TICKET_PATTERN } from '../input/scanner';
 import { ignoreDoubleTap } from '../input/touch';
-import { useGateScan, useScannerField } from '../input/useScan';
+import { type ScannedCode, useGateScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
@@ -56,6 +57,7 @@ const REPEAT_WINDOW_MS = 3_000;
 const REPEATS_MAX = 3;
 const INCOMPLETE_SCAN: Response = { ok: false, op: 'admit', reason: 'bad_code', ...messageFields('code_incomplete') };
 const MISREAD_SWIPE: Response = { ok: false, op: 'admit', reason: 'bad_code', ...messageFields('card_misread') };
+const TYPED_CODE: Response = { ok: false, op: 'admit', reason: 'not_permitted', ...messageFields('code_typed') };
 
 interface Scan {
   readonly key: number;
@@ -193,13 +195,28 @@ export function GateScreen({ view }: { view: KioskView }) {
         : action.run({ op: 'admit', action: scanMode, ...fields, ...(manual && { manual }) });
     void showOutcome(ticket, scanMode !== 'out', outcome);
   };
+  /** Whether a number that is as long as a code is meant for *By number*: it has tickets, and is a sale's or was typed there. */
+  const isForKeypad = async (ticket: ManualTicketRef) => {
+    if (!mayType || (!isManual && ticket.sale === undefined)) return false;
+    return (await call('gateTickets', { ticket, action: mode === 'out' ? mode : 'in', ...gateField }).catch(() => [])).length > 0;
+  };
+  /** Takes what a person has typed, or a reader that is as slow. */
+  const enterTyped = async (typed: ScannedCode) => {
+    const code = typed.code.trim();
+    const number = parseTicketNumber(code);
+    // The next guest's keys must replace this text.
+    field.current?.select();
+    if (number !== null && (code.length < LIST_CODE_LENGTH_MIN || (await isForKeypad(number)))) return resetInput(code);
+    if (code === '') return;
+    // A ticket's code proves itself, however slowly it was typed. Without guest lists, nothing else can admit anybody.
+    const isByHand = view.lists.length > 0 && !listReadings(typed, false).some((reading) => TICKET_PATTERN.test(reading));
+    // Asking for a manager's PIN would make the next guest's card a wrong PIN.
+    if (isByHand && !mayType && mode !== 'verify') void showOutcome({}, false, Promise.resolve(TYPED_CODE));
+    else scan({ ...typed, code, ...(isByHand && { manual: true }) });
+  };
   const submit = (event: SyntheticEvent) => {
     event.preventDefault();
-    const code = text.trim();
-    // A ticket's code proves itself, however slowly it was typed. Without guest lists, nothing else can admit anybody.
-    const isTyped = view.lists.length > 0 && !TICKET_PATTERN.test(code);
-    if (parseTicketNumber(text) !== null) resetInput(text);
-    else if (code !== '') scan({ code, ...(isTyped && { manual: true }) });
+    void enterTyped({ code: text });
   };
   useGateScan(
     (code) => (code === null ? void showOutcome({}, false, Promise.resolve(INCOMPLETE_SCAN)) : scan(code)),
@@ -214,6 +231,7 @@ export function GateScreen({ view }: { view: KioskView }) {
         last.readAt = performance.now();
       }
     },
+    (typed) => void enterTyped(typed),
   );
   /** Undoes a scan. A check-out is undone by checking in again. */
   const undo = ({ ticket, response }: Scan) => {

@@ -2,29 +2,32 @@ import fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { listPossibleCodes, normalizeCode } from '../../shared/domain/listCodes';
 import { LAYOUT_NAMES, listScannerKeys, type ScannerKey, type ScannerSetup } from '../../shared/testing/scanner';
+import type { ScannedText } from './layouts';
 import { type ExpectedInput, hasTrack, ScanReader } from './scanner';
 import { type Scan, ScanQueue } from './scanQueue';
 
 beforeEach(() => void vi.useFakeTimers());
 
-/** Presses the keys, and waits. Returns the scans that are delivered, and the keys that get through to the page. */
+/** Presses the keys, and waits. Returns the scans, the codes that count as typed, and the keys that get through to the page. */
 async function read(keys: readonly ScannerKey[], pauseMs: number | ((index: number) => number), expected: ExpectedInput = 'numbers') {
   const scans: Scan[] = [];
+  const typed: ScannedText[] = [];
   const queue = new ScanQueue({ onScanningChange() {}, takeHead: async () => null, takeScan: async (scan) => void scans.push(scan) });
   const reader = new ScanReader({
     onBurst() {},
     onStart: () => queue.start(),
     onHead: (head) => queue.addHead(head),
     onEnd: (scan) => queue.end(scan),
+    onTyped: (text) => typed.push(text) > 0,
   });
   const passed = keys.filter((key, index) => {
     vi.advanceTimersByTime(typeof pauseMs === 'number' ? pauseMs : pauseMs(index));
     return !reader.read({ ...key, timeStamp: Date.now() }, expected);
   });
   await vi.runAllTimersAsync();
-  return { scans, passed };
+  return { scans, typed, passed };
 }
-const listReadings = ({ localLayout, usLayout }: Scan) => [localLayout, usLayout];
+const listReadings = ({ localLayout, usLayout }: ScannedText) => [localLayout, usLayout];
 
 const text = (characters: string, minLength: number, maxLength = minLength) =>
   fc.string({ unit: fc.constantFrom(...characters), minLength, maxLength });
@@ -62,8 +65,6 @@ describe('another shop’s code', () => {
       ending,
       async (codes, ...rest) => {
         const [scanner, before, after] = rest;
-        // Five digits are recognised only by the Enter that follows them.
-        fc.pre(after !== '\x03\r' || codes.every(({ length }) => length > 5));
         const { scans, passed } = await read(listScannerKeys(codes.map((code) => before + code + after).join(''), scanner), 5);
         expect(scans.map(({ kind }) => kind)).toEqual(codes.map(() => 'foreign'));
         for (const [index, code] of codes.entries()) {
@@ -100,6 +101,58 @@ describe('another shop’s code', () => {
   });
 });
 
+describe('a reader of any speed', () => {
+  const pause = fc.oneof(fc.integer({ min: 5, max: 300 }), fc.constantFrom(5, 34, 35, 50, 79, 80, 129, 130, 299, 300));
+  const length = fc.oneof(fc.integer({ min: 5, max: 12 }), fc.integer({ min: 5, max: 256 }), fc.constantFrom(5, 256));
+  const code = fc
+    .tuple(fc.constantFrom(DIGITS, `${DIGITS}-`, `${DIGITS}ABCDEF`, PRETIX, BASE64), length)
+    .chain(([characters, count]) => text(characters, count));
+
+  it('ends each guest’s code at the gate with its Enter, and counts as typing only from 130 ms a key', async () => {
+    const guests = fc.array(code, { minLength: 2, maxLength: 3 });
+    const property = fc.asyncProperty(guests, pause, setup, ending, async (codes, pauseMs, scanner, after) => {
+      const { scans, typed } = await read(listScannerKeys(codes.map((code) => code + after).join(''), scanner), pauseMs);
+      // ETX delays the Enter by one key, which tips a short code near the limit.
+      if (pauseMs < (after === '\x03\r' ? 108 : 130)) expect(typed).toEqual([]);
+      // In the wrong layout, a code may look like a track, which nobody types.
+      if (pauseMs >= 130) expect(scans.filter((scan) => !hasTrack(scan))).toEqual([]);
+      expect(scans.filter(({ kind }) => kind !== 'foreign')).toEqual([]);
+      const readings = [...scans, ...typed].map(listReadings);
+      expect(readings).toHaveLength(codes.length);
+      expect(readings).toEqual(expect.arrayContaining(codes.map((code) => expect.arrayContaining([code]))));
+    });
+    await fc.assert(property, { numRuns: 300 });
+  });
+
+  it('keeps a swipe one scan at the gate, even if its first track has no number', async () => {
+    const property = fc.asyncProperty(pause, async (pauseMs) => {
+      const { scans, typed } = await read(listScannerKeys('%Jo Doe?\r;912345678?\r'), pauseMs);
+      expect([scans.map(({ usLayout }) => usLayout), typed]).toEqual([['%Jo Doe?;912345678?'], []]);
+    });
+    await fc.assert(property, { numRuns: 50 });
+  });
+
+  it('never submits a badge of eight or more keys, under 80 ms each, as a PIN', async () => {
+    const badge = fc.oneof(text(DIGITS, 8, 24), text(`${DIGITS}ABCDEF`, 8, 24));
+    const property = fc.asyncProperty(badge, fc.integer({ min: 5, max: 79 }), setup, ending, async (keys, pauseMs, scanner, after) => {
+      const { scans, passed } = await read(listScannerKeys(keys + after, scanner), pauseMs, 'pin');
+      expect(scans).toHaveLength(1);
+      expect(passed.filter(({ key }) => key === 'Enter' || key === 'Tab')).toEqual([]);
+    });
+    await fc.assert(property, RUNS);
+  });
+
+  it.each([
+    ['4711', 10],
+    ['4711081', 50],
+    ['47110815', 80],
+    ['471108154711', 130],
+  ])('leaves the PIN %s alone at %i ms a key', async (pin, pauseMs) => {
+    const keys = listScannerKeys(`${pin}\r`);
+    expect(await read(keys, pauseMs, 'pin')).toEqual({ scans: [], typed: [], passed: keys });
+  });
+});
+
 it('a ticket code is delivered without what the scanner adds, and needs no ending', async () => {
   const property = fc.asyncProperty(ticketCode, setup, prefix, fc.oneof(ending, fc.constant('')), async (code, scanner, before, after) => {
     const { scans } = await read(listScannerKeys(before + code + after, scanner), 5);
@@ -112,11 +165,11 @@ it('a ticket code is delivered without what the scanner adds, and needs no endin
 describe('a swipe', () => {
   const [ONE, TWO, THREE] = ['%B4111111111111111^DOE/JO ANN^2806120?', ';4111111111111111=28061208303?', '+0123456789=00?'];
   const tracks = fc.constantFrom([ONE, TWO], [ONE, TWO, THREE], [ONE], [TWO], [TWO, THREE], ['%E?', TWO], [';1570=912345678=00=6017?']);
-  const expected = fc.constantFrom<ExpectedInput>('numbers', 'date', 'keys', 'anything');
+  const expected = fc.constantFrom<ExpectedInput>('numbers', 'date', 'pin', 'keys', 'anything');
 
   it('is one scan at any speed and in any number of lines, of which at most five digits reach a text field', async () => {
     const separator = fc.constantFrom('', '\r', '\r\n', '\t');
-    const pause = fc.constantFrom(2, 30, 80, 200, 450, 900);
+    const pause = fc.oneof(fc.integer({ min: 2, max: 300 }), fc.constantFrom(2, 450, 900));
     const property = fc.asyncProperty(tracks, separator, setup, pause, expected, async (lines, between, scanner, pauseMs, input) => {
       const { scans, passed } = await read(listScannerKeys(`${lines.join(between)}\r`, scanner), pauseMs, input);
       expect(scans.map(({ kind }) => kind)).toEqual(['foreign']);

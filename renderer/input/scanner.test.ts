@@ -102,7 +102,7 @@ describe('the reader', () => {
   /** Presses the keys, and waits. Returns what was read, and the keys that got through to the page. */
   function type(keys: readonly string[], pace: readonly number[], expected: ExpectedInput = 'anything', layout?: string) {
     const scans: RawScan[] = [];
-    const reader = new ScanReader({ onBurst() {}, onStart() {}, onHead() {}, onEnd: (scan) => scans.push(scan) });
+    const reader = new ScanReader({ onBurst() {}, onStart() {}, onHead() {}, onEnd: (scan) => scans.push(scan), onTyped: () => false });
     const passed = keys.filter((key, index) => {
       vi.advanceTimersByTime(pace[index % pace.length]!);
       if (/^[A-Z]$/.test(key)) reader.read(toEvent('Shift'), expected);
@@ -159,11 +159,11 @@ describe('the reader', () => {
 
   it.each([
     ['a name', 'santa barbara youth soccer', 60, 'anything'],
-    ['an amount or a PIN', '12000000', 60, 'anything'],
+    ['an amount', '12000000', 60, 'keys'],
     ['a date', '122620261930', 80, 'date'],
     ['a code', CODE, 150, 'anything'],
-    ['a ticket number', '1000000', 60, 'numbers'],
-    ['a sale number', '104233.1001', 60, 'numbers'],
+    ['a ticket number', '1000000', 150, 'numbers'],
+    ['a sale number', '104233.1001', 150, 'numbers'],
     ['a sale number with a dash', '34-1', 60, 'numbers'],
     ['a student’s number', '912345678', 150, 'numbers'],
     ['a reason', '50% off; 20 tickets;3 kids? call +18055550123', 60, 'anything'],
@@ -205,6 +205,7 @@ describe('the reader', () => {
         onStart: () => queue.start(),
         onHead: (head) => queue.addHead(head),
         onEnd: (scan) => queue.end(scan),
+        onTyped: () => false,
       });
       const wasReading: boolean[] = [];
       for (const event of events) {

@@ -1,5 +1,6 @@
 import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { CODE_HEAD_LENGTH, CODE_PREFIX } from '../../shared/domain/codes';
+import { LIST_CODE_LENGTH_MIN } from '../../shared/domain/listCodes';
 import { decodeKeys, hasControl, isCharacter, type Key, matches, type ScannedText, sliceText } from './layouts';
 
 /** A pause this long ends a burst of key presses. Only a person pauses this long: a scanner sends a key every few milliseconds. */
@@ -10,9 +11,11 @@ const DIGITS_MAX = String(MAX_TICKETS_PER_BUY).length;
 const FAST_PAUSE_MS = 35;
 /**
  * The longest average pause between keys expected from a slow Bluetooth scanner. A good typist is just as fast, so at this speed the text
- * counts as a scan only if it also looks like a code.
+ * counts as a scan only if it also looks like a code. At the gate, a code that is slower counts as typed by hand.
  */
 const SLOW_PAUSE_MS = 130;
+/** In a PIN field, this many keys with an average pause below `pauseMs` are a badge. Checking it would count as a wrong PIN. */
+const BADGE = { length: 8, pauseMs: 80 };
 /** The minimum and the typical number of digits in a product barcode. */
 export const BARCODE_LENGTH = { min: 6, usual: 12 };
 /**
@@ -77,9 +80,9 @@ export function trackTyping(state: TypingState, key: Key): TypingState {
 
 /**
  * The kind of input that the page expects from a person. The more restricted the input, the sooner a scan can be recognised. `keys` is for
- * shortcuts, amounts and PINs, and `numbers` for the numbers of tickets and sales.
+ * shortcuts and amounts, and `numbers` for the gate, where a line end ends a code at any speed.
  */
-export type ExpectedInput = 'numbers' | 'date' | 'keys' | 'anything';
+export type ExpectedInput = 'numbers' | 'date' | 'pin' | 'keys' | 'anything';
 
 /** All that a scanner or a card reader has typed for one guest. The lines of a swipe are joined. */
 export interface RawScan extends ScannedText {
@@ -95,6 +98,8 @@ export interface ScanListener {
   /** Called at most once between `onStart` and `onEnd`, as soon as what may be the head of a ticket code has arrived. */
   onHead(head: ScannedText): void;
   onEnd(scan: RawScan): void;
+  /** Called instead of `onStart` and `onEnd` for a code at the gate that is as slow as a person. Returns whether it takes the code. */
+  onTyped(text: ScannedText): boolean;
 }
 
 /** Detects the input of barcode scanners and card readers in the page's stream of key presses. */
@@ -120,8 +125,7 @@ export class ScanReader {
       return this.isReading;
     }
     const at = key.timeStamp;
-    // The shortest code of a guest list is recognised only together with its Enter.
-    if (!this.isReading && isLineEnd(key) && isFasterThan([...this.burst, key], BARCODE_LENGTH.min, FAST_PAUSE_MS)) this.start();
+    if (!this.isReading && isLineEnd(key) && this.endsScan(key, expected)) this.start();
     if (this.isReading) {
       const text = decodeKeys(this.burst);
       if (isLineEnd(key) && matches(text, TRACK_PATTERNS.line)) {
@@ -134,8 +138,24 @@ export class ScanReader {
       this.trailingKeys.keysLeft -= 1;
       return true;
     }
+    // A reader may send ETX before its Enter.
+    if (expected === 'numbers' && hasControl(key) && key.code === 'KeyC') return false;
+    const isTaken = isLineEnd(key) && this.endsCodeAtGate(key, expected) && this.listener.onTyped(decodeKeys(this.burst));
+    if (isTaken) this.swallowTerminators(at);
     this.burst = [];
-    return false;
+    return isTaken;
+  }
+
+  /** A short code is recognised only together with its line end. */
+  private endsScan(lineEnd: Key, expected: ExpectedInput): boolean {
+    const keys = [...this.burst, lineEnd];
+    if (isFasterThan(keys, BARCODE_LENGTH.min, FAST_PAUSE_MS)) return true;
+    if (!this.endsCodeAtGate(lineEnd, expected)) return false;
+    return isFasterThan(keys, keys.length, SLOW_PAUSE_MS) || matches(decodeKeys(this.burst), TRACK_PATTERNS.line);
+  }
+
+  private endsCodeAtGate(lineEnd: Key, expected: ExpectedInput): boolean {
+    return expected === 'numbers' && this.burst.length >= LIST_CODE_LENGTH_MIN && this.continuesBurst(lineEnd.timeStamp, expected);
   }
 
   private addCharacter(key: Key, expected: ExpectedInput): void {
@@ -188,6 +208,7 @@ export class ScanReader {
     const { burst } = this;
     if (this.isFast() || matches(text, TRACK_PATTERNS.certain)) return true;
     if (expected !== 'anything' && matches(text, TRACK_PATTERNS.start)) return true;
+    if (expected === 'pin' && isFasterThan(burst, BADGE.length, BADGE.pauseMs)) return true;
     if (expected === 'numbers') {
       // A person may type a student's number, and is not that fast throughout.
       const count = matches(text, /^\d+$/) ? Math.min(burst.length, BARCODE_LENGTH.usual) : CODE_PREFIX.length;
@@ -216,8 +237,12 @@ export class ScanReader {
     clearTimeout(this.timer);
     this.isReading = false;
     this.lineEndedAt = null;
-    this.trailingKeys = { until: at + HUMAN_PAUSE_MS, keysLeft: EXTRA_TERMINATORS_MAX };
+    this.swallowTerminators(at);
     this.report(isTerminated);
+  }
+
+  private swallowTerminators(at: number): void {
+    this.trailingKeys = { until: at + HUMAN_PAUSE_MS, keysLeft: EXTRA_TERMINATORS_MAX };
   }
 
   private report(isTerminated: boolean): void {

@@ -1,7 +1,9 @@
 import type { RefObject } from 'react';
+import { CODE_LENGTH_MAX } from '../../shared/constants';
 import { call, send } from '../api/call';
 import { isDialogOpen } from '../ui/Dialog';
 import { useEffect, useLayoutEffect } from '../ui/effects';
+import { type ScannedText, sliceText } from './layouts';
 import { type ExpectedInput, hasTrack, INITIAL_TYPING_STATE, ScanReader, trackTyping } from './scanner';
 import { type Scan, ScanQueue } from './scanQueue';
 import { writeField } from './writeField';
@@ -19,6 +21,7 @@ interface Receiver {
   readonly onCode?: (code: string) => void;
   readonly onCard?: CardHandler;
   readonly onScanningChange?: (isReading: boolean) => void;
+  readonly onTyped?: (code: ScannedCode) => void;
 }
 
 const receivers: Record<'screen' | 'dialog', Receiver | null> = { screen: null, dialog: null };
@@ -50,9 +53,14 @@ export function useDialogScan(onCode: (code: string) => void): void {
  * Receives the scans and swipes at the gate. Only numbers are typed by hand there, so even a short or slow scan is recognised. Of a ticket
  * that the kiosk knows, `onCard` gets only the head, without waiting for the rest, which is swallowed.
  * @param onScanningChange called when a scan has been recognised, and again when it has been delivered
+ * @param onTyped called instead of `onCard` for a code that came as slowly as from a person, unless it adds to a text in the field
  */
-export function useGateScan(onCard: CardHandler, onScanningChange: (isReading: boolean) => void): void {
-  useReceiver('screen', { onCard, onScanningChange });
+export function useGateScan(
+  onCard: CardHandler,
+  onScanningChange: (isReading: boolean) => void,
+  onTyped: (code: ScannedCode) => void,
+): void {
+  useReceiver('screen', { onCard, onScanningChange, onTyped });
 }
 
 /** Receives the scans and swipes in a dialog. */
@@ -92,6 +100,13 @@ const reader = new ScanReader({
   },
   onHead: (head) => queue.addHead(head),
   onEnd: (scan) => queue.end(scan),
+  onTyped(text) {
+    const onTyped = findReceiver()?.onTyped;
+    // A person may pause within a number, and the rest of it may be another student's.
+    if (onTyped === undefined || fieldSnapshot?.value) return false;
+    onTyped(toScannedCode(sliceText(text, 0, CODE_LENGTH_MAX)));
+    return true;
+  },
 });
 
 /** Reports whether a scanner is typing right now. */
@@ -140,7 +155,17 @@ export function interceptScans(): void {
 function getExpectedInput(element: Element | null): ExpectedInput {
   if (element instanceof HTMLInputElement && 'date' in element.dataset) return 'date';
   if (findGate() !== undefined) return 'numbers';
-  return isTextField(element) && element.type !== 'password' ? 'anything' : 'keys';
+  if (isTextField(element)) return element.type === 'password' ? 'pin' : 'anything';
+  // Cards are also expected in a dialog that takes them, and in one that covers the gate.
+  return (receivers.dialog?.onCard ?? receivers.screen?.onCard) === undefined ? 'keys' : 'numbers';
+}
+
+function findReceiver(): Receiver | null {
+  return receivers[isDialogOpen() ? 'dialog' : 'screen'];
+}
+
+function toScannedCode({ usLayout, localLayout }: ScannedText): ScannedCode {
+  return { code: localLayout, ...(usLayout !== localLayout && { otherLayout: usLayout }) };
 }
 
 function findGate(): CardHandler | undefined {
@@ -158,14 +183,12 @@ async function takeHead(head: string): Promise<number | null> {
 
 async function dispatchScan(scan: Scan): Promise<void> {
   const { kind, usLayout, localLayout } = scan;
-  const findReceiver = () => receivers[isDialogOpen() ? 'dialog' : 'screen'];
   const ignore = () => ignoredHandler?.(isDialogOpen() && receivers.screen !== null);
   const { onCard, onCode } = findReceiver() ?? {};
-  const differs = usLayout !== localLayout;
-  if (onCard !== undefined) return onCard(kind === 'incomplete' ? null : { code: localLayout, ...(differs && { otherLayout: usLayout }) });
+  if (onCard !== undefined) return onCard(kind === 'incomplete' ? null : toScannedCode(scan));
   if (onCode === undefined || hasTrack(scan)) return ignore();
   // If the two keyboard layouts yield different ticket codes, check the signature to find out which one is right.
-  const verification = kind === 'ticket' && differs ? await send({ op: 'verify', code: localLayout }) : null;
+  const verification = kind === 'ticket' && usLayout !== localLayout ? await send({ op: 'verify', code: localLayout }) : null;
   (findReceiver()?.onCode ?? ignore)(verification?.ok === false && verification.reason === 'bad_code' ? usLayout : localLayout);
 }
 

@@ -431,6 +431,8 @@ export const errors: Catalogue['errors'] = {
   card_misread: () => 'die Karte wurde nicht richtig gelesen; noch einmal gleichmäßig durchziehen',
   code_incomplete: () =>
     'der Scanner hat vor Enter oder Tab aufgehört; erneut scannen, und wenn das jedes Mal passiert, den Scanner so einstellen, dass er mit Enter endet',
+  code_typed: () =>
+    'dieser Code kam so langsam wie getippt, und Sie dürfen nur scannen; die Leitung rufen oder am Lesegerät eine kürzere Pause zwischen den Tasten einstellen',
   code_unreadable: () => 'der Code ist unvollständig oder kein Ticketcode: erneut scannen',
   code_of_other_site: () => 'dieses Ticket ist von einem anderen Standort oder wurde falsch gelesen; erneut scannen, sonst kein Einlass',
   code_forged: () => 'der Code wurde falsch gelesen, oder das Ticket ist gefälscht; erneut scannen, sonst die Leitung rufen',

@@ -422,6 +422,8 @@ export const errors = {
   card_misread: () => 'the reader could not read the card; swipe it again, at an even speed',
   code_incomplete: () =>
     'the scanner stopped before Enter or Tab; scan it again, and if this happens every time, set the scanner to end with Enter',
+  code_typed: () =>
+    'this code came as slowly as typing, and you may only scan; call a manager, or set the reader to a shorter delay between keys',
   code_unreadable: () => 'this is not the code of a ticket, or it is incomplete: scan it again',
   code_of_other_site: () => 'this ticket is from another site, or was misread; scan it again, and admit nobody if it is refused again',
   code_forged: () => 'this code was misread, or the ticket is forged; scan it again, and call a manager if it is refused again',
