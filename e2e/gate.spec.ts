@@ -152,6 +152,14 @@ test('the gate admits the codes and cards of guest lists, and a bank card leaves
   await importList('Presale', presale);
   const STUDENTS = 'Students of the University, fall quarter';
   await importList(STUDENTS, ['912345678', '900000001', '900000002', '900000003', '91234', '91235']);
+  // A reader's pause between keys in ms, and a code for it. A long one must be fast, because no key can claim to be older than the page.
+  const READERS = [5, 34, 50, 80, 125, 135, 200, 300].flatMap((pauseMs, index) =>
+    [`7${index}001`, `710${index}001`, index % 2 === 0 ? `${index}-1001` : `${index}yZ-`.repeat(pauseMs < 50 ? 64 : 4)].map((code) => ({
+      pauseMs,
+      code,
+    })),
+  );
+  await importList('Readers', [...READERS.map(({ code }) => code), '04a224b2c35e81', '7654321', '54321']);
   const swipe = (number: string) => `%B6397${number}012^CARDHOLDER/UNIVERSITY^2806120?\r;6397${number}012=28061208303?\r`;
 
   await test.step('a manager teaches the list a card', async () => {
@@ -224,6 +232,29 @@ test('the gate admits the codes and cards of guest lists, and a bank card leaves
     await expectVerdict('UndonePresale', 'wait');
     await scanBarcode(page, 'A-REFUND1');
     await expectVerdict('No longer on the listDo not admit', 'bad');
+  });
+
+  await test.step('readers of every speed', async () => {
+    for (const { pauseMs, code } of READERS) {
+      await typeAsScanner(page, `${code}\r`, { machine: 'German' }, pauseMs);
+      await expectEntry(pauseMs < 130 ? 'Checked inReaders' : 'Checked in (manual)Readers');
+    }
+    await typeAsScanner(page, '04A224B2C35E81\r', {}, 50);
+    await expectEntry('Checked inReaders');
+    for (const pauseMs of [50, 300]) {
+      // A ticket's number opens the keypad, and the next guest's digits are not appended to it.
+      await typeAsScanner(page, '12\r', {}, 300);
+      await expect(page.getByTestId('gate-tickets')).toBeVisible();
+      await expect.poll(() => page.evaluate(() => String(getSelection()))).toBe('12');
+      await typeAsScanner(page, '7100001\r', {}, pauseMs);
+      await expectVerdict('Already used', 'bad');
+    }
+    // A person pauses within a number, whose rest is another guest's.
+    await field.fill('76');
+    await typeAsScanner(page, '54321\r', {}, 200);
+    await expectEntry('Checked in (manual)');
+    await scanBarcode(page, '54321');
+    await expectEntry('Checked inReaders');
   });
 
   await test.step('student cards', async () => {
@@ -301,7 +332,12 @@ test('the gate admits the codes and cards of guest lists, and a bank card leaves
     await swipeBankCard();
     await expect(page.getByRole('alert')).toContainText('Ticket not checked');
     await expect(page.getByLabel('PIN for Maria')).toHaveValue('');
+    for (const badge of ['12345678', '0004211337', '0004211338', '0004211339', '04A224B2C35E81']) {
+      await typeAsScanner(page, `${badge}\r`, {}, 78);
+      await expect(page.getByLabel('PIN for Maria')).toHaveValue('');
+    }
     await expect(page.getByTestId('sign-in-failure')).toHaveCount(0);
+    expect(await soloSite.status(1)).not.toHaveProperty('incidents');
     expect(await readPage()).not.toContain(ISSUER);
 
     await soloSite.close(1);
@@ -320,6 +356,7 @@ test('a steward at a cut-off gate, which has slept for a week', async ({ cluster
   const [student] = await sellGame(page, 'men', MEN, { starts: inHours(7 * 24) });
   await executeOk(page, { op: 'event', action: { kind: 'change', event: 'men', idChecks: ['price-0'] } });
   await executeOk(page, { op: 'clerk', action: { kind: 'add', target: 'sam', name: 'Sam', pin: '2222', permissions: ['admit'] } });
+  await executeOk(page, { op: 'list', action: { kind: 'import', name: 'Students', events: ['women', 'men'], codes: ['7100001'] } });
   const [verdict, entryFor] = [page.getByTestId('verdict'), page.getByLabel('Entry for')];
   await goToScreen(page, 'Gate');
   await entryFor.selectOption('match');
@@ -336,10 +373,38 @@ test('a steward at a cut-off gate, which has slept for a week', async ({ cluster
     expect(await execute(page, { op: 'admit', ticket: { number: 1 } })).toMatchObject({ reason: 'not_permitted', needs: 'manual' });
     await scanBarcode(page, student);
     await expect(verdict).toContainText(/Wrong event.*No\. 1 · Adult/);
+    await typeAsScanner(page, '7100001\r', {}, 200);
+    await expect(verdict).toContainText(/Ticket not checked.*you may only scan/);
+    await auditScreen(page, 'typed-by-steward');
+    await typeAsScanner(page, '7100001\r', {}, 50);
+    await expect(verdict).toContainText('Checked inStudents');
+  });
+
+  await test.step('the figure says that a gate is missing', async () => {
+    await expect(page.getByTestId('gate-events')).not.toContainText('missing');
+    await cluster.kill(3);
+    await expect(page.getByTestId('gate-events')).toContainText('1 inside · 1 gate missing');
+    await auditSizes(app, page, 'gate-missing');
+    await press(page, 'Who came?');
+    await expect(page.getByRole('dialog')).toContainText(/Missing from these figures: Kiosk 3\./);
+    await press(page, 'Close');
+    await signOut(page, 'Sam');
+    await signIn(page, 'Maria', '4711');
+    await goToScreen(page, 'Events');
+    await expect(page.getByTestId('event-women')).toContainText('1 inside1 gate missing');
+    await auditScreen(page, 'gate-missing-events');
+    await goToScreen(page, 'Reports');
+    await expect(page.getByTestId('report')).toContainText('Missing from these figures: Kiosk 3.');
+    await auditScreen(page, 'gate-missing-report');
+    const { file } = await call(page, 'exportCsv', { query: { what: 'report', query: {} }, drive: null });
+    expect(readFileSync(file, 'utf8').match(/a gate is missing/g)).toHaveLength(1);
+    await signOut(page, 'Maria');
+    await signIn(page, 'Sam', '2222');
+    await expect(verdict).toBeVisible();
   });
 
   await test.step('it asks for the day, and last week’s choice has ended', async () => {
-    await cluster.killKiosks([2, 3]);
+    await cluster.kill(2);
     const moveClock = (ms: number) => {
       const { now } = Date;
       Date.now = () => now() + ms;
@@ -361,6 +426,13 @@ test('a steward at a cut-off gate, which has slept for a week', async ({ cluster
     await expect(entryFor).toHaveValue('');
     await scanBarcode(page, old);
     await expect(verdict).toContainText('Wrong event');
+  });
+
+  await test.step('a guest who may have been added since learns how old the lists are', async () => {
+    await scanBarcode(page, '7100002');
+    // The date shows, because the last contact was a week ago.
+    await expect(verdict).toContainText(/Do not admit.*its guest lists are as of \w{3} \d+, \d+:\d\d/);
+    await auditSizes(app, page, 'lists-as-of');
   });
 
   await test.step('a guest without an ID gets the ticket back', async () => {

@@ -184,7 +184,10 @@ test('the screens say what an outage hides, and list the conflicts of an offline
     await auditSizes('no reserve');
     await sellAndPrint(page, cashOrder(1));
     await goToScreen(page, 'Reports');
-    await expect(page.locator('.dialog-warning')).toContainText('This kiosk has not yet reported 1 sale.');
+    await expect(page.locator('.dialog-warning')).toContainText([
+      'This kiosk has not yet reported 1 sale.',
+      'Missing from these figures: Kiosk 2, Kiosk 3.',
+    ]);
     await auditSizes('report');
   });
 
@@ -215,10 +218,11 @@ test('the screens say what an outage hides, and list the conflicts of an offline
     await page.getByTestId('gate-tickets').getByRole('button', { name: 'Check in' }).first().click();
     await expect(page.locator('.gate-row').first()).toContainText('Checked in (manual)');
     await expect(await scan(page, codes[1]!)).toContainText('Checked in');
-    await expect(inside).toContainText('2 inside');
+    await expect(inside).toContainText('2 inside · 2 gates missing');
     await expect(page.getByRole('heading', { name: 'Recent scans' })).toContainText('2 scans not yet reported');
     await press(page, 'Undo scan');
     await expect(inside).toContainText('1 inside');
+    await expect(await scan(page, '7100001')).toContainText(/its guest lists are as of \d+:\d\d/);
     await auditSizes('offline gate');
     await press(inside, 'Who came?');
     await expect(page.getByRole('dialog')).toContainText(/0 admitted · 1 inside.*as of its last contact/);
@@ -230,6 +234,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
     cable.repair();
     await expect(inside).toContainText(/3 inside.*Adult:\s2.*Copy or invalid ticket, let in offline:\s1/);
     await expect(page.getByText(/scans? not yet reported/)).toBeHidden();
+    await expect(inside).not.toContainText('missing');
     await expect(page.getByTestId('gate-conflicts')).toContainText('1 conflict under Gate: tell a manager');
     await auditSizes('conflict notice');
     await (await openMessages(page)).locator('.job', { hasText: '1 conflict' }).getByRole('button', { name: 'OK' }).click();

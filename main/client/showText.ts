@@ -6,6 +6,7 @@ import type { ShowResponse } from '../../shared/api/responses';
 import { findBallotLeader, type Slot } from '../../shared/ballot';
 import { findShownEvent, formatStock, type ShowRequest, show } from '../../shared/commands/show';
 import { breakLine, quote } from '../../shared/commands/typedText';
+import { formatMissingGates } from '../../shared/domain/attendance';
 import type { EventState } from '../../shared/domain/events';
 import type { PackageSpec } from '../../shared/domain/packageSpec';
 import { PACKAGE_PREFIX } from '../../shared/domain/packages';
@@ -53,6 +54,7 @@ export class ShowText {
     if (request.event !== undefined && shownEvent === undefined)
       return [`there is no event ${quote(request.event)}; show --all lists them`];
     const details = [
+      ...(response.missingGates === undefined ? [] : [formatMissingGates(response, '')]),
       ...(request.all ? events.flatMap((event) => this.formatEvent(event)) : []),
       ...(request.all ? packages.map((spec) => this.formatPackage(spec)) : []),
       ...events.filter((event) => request.all || event === shownEvent).flatMap((event) => formatHolds(event, format)),

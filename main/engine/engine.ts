@@ -71,6 +71,8 @@ export class Engine {
   private started = false;
   /** Once this is set, the replica and the escrow get no more events. */
   private stopped = false;
+  /** The site's time at the last tick at which this kiosk was online and had loaded the log, or 0. */
+  private onlineAt = 0;
   /** Once this is set, all requests and reads fail at once. It implies `stopped`. */
   private halted = false;
   private wasStalled = false;
@@ -219,6 +221,14 @@ export class Engine {
   /** Whether this kiosk has no `problem`, reaches a leader, and sees the log make progress. */
   get isOnline(): boolean {
     return this.problem === null && this.progress.isOnline;
+  }
+
+  /**
+   * The site's time up to which this kiosk is sure to have the log, in ms since 1970. If it has not been online since it started, that is
+   * the time of its last entry.
+   */
+  get logAsOf(): number {
+    return Math.max(this.onlineAt, this.tickets.now);
   }
 
   /** Whether a gate must wait for the log instead of deciding by its own copy; see `ProgressMonitor`. */
@@ -431,6 +441,7 @@ export class Engine {
       guard.tick();
       requests.tick({ hasProblem: guard.problem !== null, isStalled: progress.isStalled, isElecting: replica.isElecting });
       this.reads.tick(this.isOnline);
+      if (this.isOnline && !this.isLogOutdated) this.onlineAt = this.siteTime;
       this.reconciler.tick();
     }
     if (this.inputs.length > 0) this.advance(false);

@@ -75,6 +75,44 @@ it("no file ever has a student's number or a bank card, and after Erase none has
   expect(await site.firstEvent(3)).toMatchObject({ inside: 4, lists: [{ name, count: STUDENTS.length }] });
 });
 
+it('a cut-off gate says how old its lists are, the others say that it is missing, and a hexadecimal code admits once', async () => {
+  const { site, change, admit, waitForKeys } = await openSite();
+  const badges = { kind: 'import', name: 'Badges' } as const;
+  const codes = ['04a224b2c35e81', '04B224B2C35E81', '04c224b2c35e81', '04C224B2C35E81'];
+  await change(1, { ...badges, events: ['match'], codes });
+  const importedAt = Date.now();
+  for (const code of codes.slice(0, 3)) {
+    const [small, capitals] = [code.toLowerCase(), code.toUpperCase()];
+    const response = await admit(1, code === small ? capitals : small);
+    expect(response).toMatchObject({ ok: true });
+    expect(response).not.toHaveProperty('missingGates');
+    for (const again of [small, capitals]) expect(await admit(1, again)).toMatchObject({ reason: 'already_used' });
+  }
+  expect(await admit(1, STUDENTS[0]!)).not.toHaveProperty('listsAsOf');
+  await waitForKeys(3, 1);
+  await site.waitForConvergence([1, 3]);
+
+  await site.kill(3);
+  const killedAt = Date.now();
+  await site.askUntilOk(1, { op: 'list', action: { ...badges, events: ['match'], codes: [...codes, STUDENTS[0]!] } });
+  await expect.poll(() => site.ask(1, { op: 'attendance' })).toMatchObject({ missingGates: [3] });
+  for (const words of [['attendance'], ['show'], ['admit', STUDENTS[0]!, '--event', 'match']]) {
+    const { stdout } = await site.runProgram('client', [...site.kioskArgs(1), ...words]);
+    expect(stdout).toMatch(/\d inside.*a gate is missing from the count: kiosk 3/s);
+  }
+
+  // Its start must not pass for the time of its lists.
+  await site.killKiosks([1, 2]);
+  await site.start(3);
+  await expect
+    .poll(() => admit(3, STUDENTS[0]!))
+    .toMatchObject({
+      reason: 'bad_code',
+      message: expect.stringContaining('its guest lists are as of'),
+      listsAsOf: expect.toSatisfy((at: number) => at > importedAt - 1_000 && at <= killedAt),
+    });
+});
+
 it('an import shows its difference, refuses a wrong file, and after a restore the file becomes a new list', async () => {
   const { site, change, admit, waitForKeys } = await openSite();
   const name = 'Presale';

@@ -110,6 +110,7 @@ interface RowContext extends VenueSettings {
   readonly texts: CsvTexts;
   /** Returns a clerk's name, or an empty text for nobody. */
   readonly nameOf: (clerk: string | null | undefined) => string;
+  readonly lacksGate: (day: Attendance) => boolean;
 }
 
 export async function buildExport(
@@ -117,10 +118,11 @@ export async function buildExport(
   texts: CsvTexts,
   venueSettings: VenueSettings,
   source: ExportSource,
+  lacksGate: RowContext['lacksGate'],
 ): Promise<CsvTable> {
   const header = COLUMNS[query.what].map((column) => texts.columns[column]);
   const table = new CsvTable(header, venueSettings);
-  const context: RowContext = { ...venueSettings, texts, nameOf: (clerk) => (clerk == null ? '' : source.clerkName(clerk)) };
+  const context: RowContext = { ...venueSettings, texts, lacksGate, nameOf: (clerk) => (clerk == null ? '' : source.clerkName(clerk)) };
   const add = (rows: readonly Row[]) => table.add(rows.map((row) => COLUMNS[query.what].map((column) => row[column] ?? '')));
   switch (query.what) {
     case 'sales': {
@@ -245,7 +247,7 @@ export function listPeriodDates({ from, to }: ReportQuery, timeZone: string): re
 }
 
 /** Returns the tables of the Reports screen, in its order. Each row begins with the period and the name of its table. */
-function toReportRows(report: SalesReport, query: ReportQuery, { timeZone, texts, nameOf }: RowContext): Row[] {
+function toReportRows(report: SalesReport, query: ReportQuery, { timeZone, texts, nameOf, lacksGate }: RowContext): Row[] {
   const [from, to] = listPeriodDates(query, timeZone);
   const row = (table: keyof CsvTexts['groups'], ...cells: Row[]): Row =>
     Object.assign({ from: { date: from }, to: { date: to }, by: texts.groups[table] }, ...cells);
@@ -284,8 +286,9 @@ function toReportRows(report: SalesReport, query: ReportQuery, { timeZone, texts
       noShows: day.noShows ?? '',
       inside: day.inside ?? '',
     };
+    const status = earlierDay === undefined && !day.cancelled && lacksGate(day) ? { status: texts.gateMissing } : {};
     return [
-      row(earlierDay === undefined ? 'attendance' : 'earlierAttendance', event, figures),
+      row(earlierDay === undefined ? 'attendance' : 'earlierAttendance', event, figures, status),
       ...kinds.map((kind) =>
         row('attendanceByKind', event, {
           name: nameKind(kind) || texts.kinds[kind.kind],

@@ -1,12 +1,15 @@
 import type { LoggedCommand } from '../../shared/api/log';
 import type { CsvFile, ExportQuery, MembershipChange, ReportQuery, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
+import type { KioskView } from '../../shared/api/service';
 import type { KioskId, Slot } from '../../shared/ballot';
 import { SYSTEM_CLERK } from '../../shared/constants';
+import type { Attendance } from '../../shared/domain/attendance';
 import { toDateInput } from '../../shared/domain/day';
 import type { ShiftReport, ShiftView } from '../../shared/domain/shifts';
 import { usesCard } from '../../shared/domain/takings';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
+import { listMissingGates } from '../../shared/readiness/missingGates';
 import type { History } from '../history/history';
 import { toClientKind } from '../history/logEntryView';
 import type { MembershipEntry } from '../paxos';
@@ -49,10 +52,14 @@ export class Reports {
     return { ...sales, attendance: await this.attendance.ofPeriod(query, eventsWithSales) };
   }
 
-  /** Builds a CSV export with the column names and number format of a language. Times are in the site's time zone. */
-  async exportCsv(query: ExportQuery, language: Language): Promise<CsvFile> {
+  /**
+   * Builds a CSV export with the column names and number format of a language. Times are in the site's time zone.
+   * @param view this kiosk's view, by which an attendance says that a gate is missing
+   */
+  async exportCsv(query: ExportQuery, language: Language, view?: KioskView): Promise<CsvFile> {
     const venueSettings = this.deps.venueSettings();
-    const table = await buildExport(query, CATALOGUES[language].csv, venueSettings, this);
+    const lacksGate = (day: Attendance) => view !== undefined && listMissingGates(view, [day], this.deps.now()).length > 0;
+    const table = await buildExport(query, CATALOGUES[language].csv, venueSettings, this, lacksGate);
     const filter: ReportQuery = 'query' in query ? query.query : {};
     const [from, to] = listPeriodDates(filter, venueSettings.timeZone);
     const scope = [filter.event, from, to || `until-${toDateInput(this.deps.now(), venueSettings.timeZone)}`];

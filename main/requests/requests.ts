@@ -38,7 +38,7 @@ import { DRAWER_DEADLINE_MS, needsCashDrawer } from './cashDrawer';
 import { addCodeDigests } from './codes';
 import { addRefusalDetails, buildAdmit, handleVerify, listGateTickets } from './handlers/admit';
 import { handleAttendance } from './handlers/attendance';
-import { checkGateReady, excuseWhileLoading, handleClock } from './handlers/gate';
+import { addListsAsOf, addMissingGates, checkGateReady, excuseWhileLoading, handleClock } from './handlers/gate';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handlers/handler';
 import { handleImport } from './handlers/import';
 import { createInviter, handleInvite } from './handlers/invite';
@@ -121,7 +121,9 @@ export class Requests implements KioskService {
 
   async handle(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response> {
     const response = await this.respond(request, actor, onProgress);
-    if (response.ok || response.reason !== 'no_majority') return response;
+    // The window finds the missing gates in its view, so its scans need not wait for another one to be built.
+    if (response.ok) return actor.kind === 'operator' ? addMissingGates(response, this.deps) : response;
+    if (response.reason !== 'no_majority') return addListsAsOf(response, this.deps);
     if (request.op === 'buy') this.onNoMajority();
     const { kiosks, notSellingCause } = this.deps.feed.sharedView;
     const members = notSellingCause?.kind === 'founding' ? notSellingCause.awaited : kiosks.filter(isMember).map(({ id }) => id);

@@ -404,7 +404,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     printShiftReport: route(['sell', 'reports'], shiftNumberSchema, printShiftReport),
 
     exportCsv: route(['reports'], z.strictObject({ query: exportSchema, drive: exportDriveSchema }), async ({ query, drive }) => {
-      const { name, text, rows } = await reports.exportCsv(query, getPrintDeps().language);
+      const { name, text, rows } = await reports.exportCsv(query, getPrintDeps().language, service.view());
       return { file: await saveExport(drive, name, text), rows };
     }),
     /** Saves the report that is on screen as a PDF with the given name, and returns the file's path. */

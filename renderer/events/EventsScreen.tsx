@@ -8,6 +8,7 @@ import type { EventState } from '../../shared/domain/events';
 import { type EventPhase, getEventPhase, isOver, sortByDate } from '../../shared/domain/eventTimes';
 import { countHeld } from '../../shared/domain/holds';
 import { countListPlaces } from '../../shared/domain/listEvents';
+import { listMissingGates } from '../../shared/readiness/missingGates';
 import { getSiteTime, useNow } from '../api/clock';
 import { isOffline } from '../features/offline';
 import { getStockLevel, type StockLevel } from '../features/stock';
@@ -195,6 +196,7 @@ function EventCard({ event, phase, view, onEdit, onCopy, onClose, onOpen }: Even
     ({ name, price, comp }) =>
       `${name}\u00a0${price === 0 ? (comp ? messages.events.comp : messages.sell.free) : formatMoney(price, site.currency, true)}`,
   );
+  const missingGates = event.inside === undefined ? [] : listMissingGates(view, [{ event: event.id }], getSiteTime());
   const counts = [
     texts.sold(formatNumber(event.sold)),
     event.holds !== undefined && messages.holds.count(formatNumber(countHeld(event))),
@@ -230,6 +232,7 @@ function EventCard({ event, phase, view, onEdit, onCopy, onClose, onOpen }: Even
         {counts.map((count) => (
           <li key={count}>{count}</li>
         ))}
+        {missingGates.length > 0 && <li className="text-warn">{messages.attendance.missing(missingGates.length)}</li>}
       </ul>
       <div className="event-card-stock numeric">
         <strong>{isOffline(view) ? messages.reserve.left(remaining) : messages.sell.left(remaining, formatNumber(event.capacity))}</strong>

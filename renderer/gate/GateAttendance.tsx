@@ -2,8 +2,11 @@ import { ChartColumn } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
+import { listMissingGates } from '../../shared/readiness/missingGates';
+import { getSiteTime } from '../api/clock';
 import { useRoute } from '../api/queries';
 import { AttendanceTables, summarizeKinds } from '../features/AttendanceTables';
+import { MissingGates } from '../features/MissingGates';
 import { isOffline } from '../features/offline';
 import { messages } from '../messages';
 import { IconButton } from '../ui/Button';
@@ -17,7 +20,7 @@ interface GateAttendanceProps {
   readonly event: EventState;
   /** How many people are inside, including this gate's scans that are not in the log yet. */
   readonly inside: number;
-  /** The event's name and count. */
+  /** The event's name and date. */
   readonly children: ReactNode;
 }
 
@@ -27,9 +30,17 @@ export function GateAttendance({ view, event, inside, children }: GateAttendance
   const [isOpen, setOpen] = useState(false);
   const { data: attendance = null, error } = useRoute('attendance', event.id);
   const isStale = isOffline(view) || view.connection === 'cut_off';
+  const missingGates = listMissingGates(view, [{ event: event.id, gates: attendance?.gates }], getSiteTime());
   return (
     <li>
-      <div className="gate-event">{children}</div>
+      <div className="gate-event">
+        {children}
+        <span className="numeric">
+          <strong className="gate-inside">{messages.gate.inside(formatNumber(inside))}</strong>
+          {missingGates.length > 0 && <strong className="text-warn"> · {texts.missing(missingGates.length)}</strong>}
+          <span className="quiet"> · {messages.events.sold(formatNumber(event.sold))}</span>
+        </span>
+      </div>
       <IconButton icon={ChartColumn} label={texts.open} onClick={() => setOpen(true)} />
       {attendance !== null && attendance.admitted > 0 && (
         <p className="gate-kinds quiet">
@@ -46,7 +57,7 @@ export function GateAttendance({ view, event, inside, children }: GateAttendance
               <p className="semibold numeric">
                 {texts.admitted(formatNumber(attendance.admitted))} · {messages.gate.inside(formatNumber(inside))}
               </p>
-              {isStale && <p className="dialog-warning">{texts.staleText}</p>}
+              {isStale ? <p className="dialog-warning">{texts.staleText}</p> : <MissingGates gates={missingGates} />}
               <AttendanceTables attendance={attendance} timeZone={view.site.timeZone} />
               <p className="note">{texts.hint}</p>
             </ScrollRegion>

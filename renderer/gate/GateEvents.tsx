@@ -4,7 +4,7 @@ import type { EventState } from '../../shared/domain/events';
 import { gateAcceptsEvent, isOnDay, sortByDate } from '../../shared/domain/eventTimes';
 import { useNow } from '../api/clock';
 import { messages } from '../messages';
-import { describeEventDate, formatNumber } from '../ui/format';
+import { describeEventDate } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { GateAttendance } from './GateAttendance';
 
@@ -35,10 +35,6 @@ export function GateEvents({ view, events }: { readonly view: KioskView; readonl
         {events.map((event) => (
           <GateAttendance key={event.id} view={view} event={event} inside={countGuestsInside(view, event)}>
             <EventLine event={event} timeZone={view.site.timeZone} />
-            <span className="numeric">
-              <strong className="gate-inside">{messages.gate.inside(formatNumber(countGuestsInside(view, event)))}</strong>
-              <span className="quiet"> · {messages.events.sold(formatNumber(event.sold))}</span>
-            </span>
           </GateAttendance>
         ))}
         {events.length === 0 && <li className="text-warn">{messages.gate.none}</li>}

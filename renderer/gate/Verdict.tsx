@@ -54,7 +54,7 @@ function isUnconfirmed({ reason, said }: Refusal): boolean {
 /** Returns the title for a scan that was not checked, and so says nothing about the guest, or null for any other refusal. */
 function findUncheckedTitle(refusal: Refusal): string | null {
   const { reason, said } = refusal;
-  if (isWait(refusal)) return messages.gate.notChecked;
+  if (isWait(refusal) || said?.code === 'code_typed') return messages.gate.notChecked;
   if (reason === 'cannot_check') return messages.gate.lists.cannotCheck;
   return said?.code === 'code_incomplete' || said?.code === 'card_misread' ? messages.gate.lists.incomplete : null;
 }
@@ -160,6 +160,11 @@ export function ResponseVerdict({ response, view, hasEvents, isEntry, isRepeat, 
         </p>
       )}
       {response.ok ? <AdmissionDetails response={response} view={view} /> : <RefusalDetails {...{ response, view, hasEvents }} />}
+      {!response.ok && response.listsAsOf !== undefined && (
+        <p className="verdict-detail semibold">
+          {messages.gate.lists.asOf(formatShortDateTime(response.listsAsOf, view.site.timeZone, getSiteTime()))}
+        </p>
+      )}
       {idPrompt !== null && response.op === 'admit' && (
         <Button icon={Undo2} onClick={ignoreDoubleTap(() => onNoId?.())}>
           {messages.gate.noId}

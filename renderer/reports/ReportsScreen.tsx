@@ -5,11 +5,13 @@ import type { ReportQuery, SalesFigures, SalesReport } from '../../shared/api/re
 import type { KioskView } from '../../shared/api/service';
 import { toDateInput } from '../../shared/domain/day';
 import { sortByDate } from '../../shared/domain/eventTimes';
+import { listMissingGates } from '../../shared/readiness/missingGates';
 import { getSiteTime, useNow } from '../api/clock';
 import { queryClient, routeQuery, useQuery } from '../api/queries';
 import { CsvButton, PdfButton } from '../features/ExportButton';
 import { ALL, createPeriod, listEventOptions, PERIOD_KINDS, type Period, PeriodFields, Picker, resolvePeriod } from '../features/filters';
 import { LeftOpenShifts } from '../features/LeftOpenShifts';
+import { MissingGates } from '../features/MissingGates';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
@@ -94,6 +96,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
             {texts.scope}
           </p>
           <Totals report={report} currency={currency} />
+          <MissingGates gates={listMissingGates(view, report.attendance, now)} />
           <AttendanceReport attendance={report.attendance} query={query} timeZone={timeZone} />
           <div className="reports-tables">
             <Table

@@ -65,6 +65,8 @@ export interface Refusal extends RefusalDetails {
   readonly ticket?: ScannedTicketRef;
   /** For a scanned ticket that is `already_void` or `cancelled`: when and where it was refunded or cancelled. */
   readonly undone?: AuditStamp;
+  /** For a code that a cut-off gate has not found on its guest lists: up to when it knows their changes, in ms since 1970. */
+  readonly listsAsOf?: number;
   /** For `no_majority`: the members that don't answer this kiosk. Omitted if there are none. */
   readonly silentKiosks?: readonly KioskId[];
   /** For a buy whose event is sold out: the soonest event that has enough tickets, and the line that buys them. */

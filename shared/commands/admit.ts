@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { kioskIdSchema } from '../ballot';
 import { CODE_LENGTH_MAX } from '../constants';
+import { formatMissingGates, type MissingGates } from '../domain/attendance';
 import type { GateScope } from '../domain/eventTimes';
 import { saleIdSchema, saleSecretSchema } from '../domain/ids';
 import { listIdSchema } from '../domain/lists';
@@ -154,10 +155,10 @@ export const admit = {
     const manager = isManagerApproved || undefined;
     return { op: 'admit', ...parseGateArguments(positional, options, 'admit'), action, manager, ...parseRequestOptions(options) };
   },
-  formatResponse(response: ResponseTo<AdmitResult>, _, nameEvent) {
+  formatResponse(response: ResponseTo<AdmitResult> & MissingGates, _, nameEvent) {
     const { action, check, inside, unreported, offline, manual, unmatched } = response;
     const notes = `${unreported ? ', not yet reported' : ''}${unmatched ? '; no entry is known' : ''}`;
-    return `${ACTION_TEXTS[action]}${manual ? ' (manual)' : ''}${action === 'in' ? formatIdCheck(check) : ''}: ${formatScannedTicket(response, nameEvent)}${notes}; ${offline ? 'decided offline' : `${inside} inside`}`;
+    return `${ACTION_TEXTS[action]}${manual ? ' (manual)' : ''}${action === 'in' ? formatIdCheck(check) : ''}: ${formatScannedTicket(response, nameEvent)}${notes}; ${offline ? 'decided offline' : `${inside} inside`}${formatMissingGates(response, '; ')}`;
   },
   logView: defineLogView({
     command: ({ sale, list, event, number, action, manual }: AdmitCommand) => ({

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Attendance, KindAttendance } from '../domain/attendance';
+import { type Attendance, formatMissingGates, type KindAttendance, type MissingGates } from '../domain/attendance';
 import { nameIdSchema } from '../domain/site';
 import { formatClockTime, type TimeFormat } from '../i18n/formatters';
 import type { CommandDefinition } from './definition';
@@ -9,7 +9,7 @@ const requestSchema = z.strictObject({ op: z.literal('attendance'), event: nameI
 
 export type AttendanceRequest = z.infer<typeof requestSchema>;
 
-export interface AttendanceResponse {
+export interface AttendanceResponse extends MissingGates {
   readonly ok: true;
   readonly op: 'attendance';
   /** The event that was asked for, or all to which somebody came. An event's earlier days come before it. */
@@ -30,7 +30,8 @@ export const attendance = {
     return { op: 'attendance', event: parseOptional(event, parseEventId) };
   },
   formatResponse: (response: AttendanceResponse, site) =>
-    response.attendance.flatMap((day) => formatAttendance(day, response, site)).join('\n') || 'nobody has come yet',
+    (response.attendance.flatMap((day) => formatAttendance(day, response, site)).join('\n') || 'nobody has come yet') +
+    formatMissingGates(response, '\n'),
 } as const satisfies CommandDefinition;
 
 function formatAttendance(day: Attendance, { attendance: days }: AttendanceResponse, site: TimeFormat): string[] {

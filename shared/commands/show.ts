@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { KioskId, Slot } from '../ballot';
+import type { MissingGates } from '../domain/attendance';
 import type { EventState } from '../domain/events';
 import type { PackageSpec } from '../domain/packageSpec';
 import type { HeldBackView, ReserveView } from '../domain/reserves';
@@ -26,7 +27,7 @@ const requestSchema = z.strictObject({
 
 export type ShowRequest = z.infer<typeof requestSchema>;
 
-export interface ShowSummary {
+export interface ShowSummary extends MissingGates {
   readonly ok: true;
   readonly op: 'show';
   /** True if a majority confirmed that the response is up to date. */

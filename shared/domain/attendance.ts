@@ -49,3 +49,15 @@ export interface Attendance extends ReportedEvent {
   /** The quarter hours in which somebody came, oldest first. `from` is in ms since 1970. */
   readonly quarters: readonly { readonly from: number; readonly admitted: number }[];
 }
+
+/** Part of each response to the client that counts guests. */
+export interface MissingGates {
+  /** The kiosks whose scans may be missing from the figures. Omitted if there are none. */
+  readonly missingGates?: readonly KioskId[];
+}
+
+/** Returns the client's warning after `separator`, or an empty text if no gate is missing. */
+export function formatMissingGates({ missingGates }: MissingGates, separator: string): string {
+  if (missingGates === undefined) return '';
+  return `${separator}${missingGates.length === 1 ? 'a gate is missing from the count: kiosk' : 'gates are missing from the count: kiosks'} ${missingGates.join(', ')}`;
+}

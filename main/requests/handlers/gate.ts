@@ -1,13 +1,14 @@
-/** The two states in which a gate lets nobody in and turns nobody away: its log is out of date, or it does not know which day it is. */
+/** What a gate does when it can't be sure: its log is out of date, it does not know which day it is, or it lacks another gate's scans. */
 
 import { setTimeout } from 'node:timers/promises';
-import type { Refusal } from '../../../shared/api/responses';
+import type { Refusal, Response } from '../../../shared/api/responses';
 import type { AdmitRequest } from '../../../shared/commands/admit';
 import type { ClockRequest, ClockResponse } from '../../../shared/commands/clock';
 import type { VerifyRequest } from '../../../shared/commands/verify';
 import { toDateTimeInput } from '../../../shared/domain/day';
 import { formatClockTime } from '../../../shared/i18n/formatters';
 import { messageFields } from '../../../shared/i18n/messages';
+import { listMissingGates } from '../../../shared/readiness/missingGates';
 import { CUT_OFF_MS, NO_MAJORITY_MS, TICK_MS } from '../../engine';
 import { getVenueSettings } from '../../status/status';
 import { type HandlerDeps, refusalFactory } from './handler';
@@ -40,6 +41,34 @@ export async function checkGateReady(request: AdmitRequest | VerifyRequest, deps
 export function excuseWhileLoading(refusal: Refusal, { engine }: HandlerDeps): Refusal {
   const mustWait = engine.isLogOutdated && STALE_REASONS.includes(refusal.reason);
   return mustWait ? refusalFactory(refusal.op, refusal.requestId)('loading', messageFields('gate_loading')) : refusal;
+}
+
+/** At a gate that is cut off, adds to a refusal that a later change of a guest list might overturn how old its lists are. */
+export function addListsAsOf(refusal: Refusal, deps: HandlerDeps): Refusal {
+  const { op, reason, said, ticket } = refusal;
+  const isUnknown = said?.code === 'code_not_listed' || said?.code === 'code_unreadable';
+  const isOffList = reason === 'unlisted' || (reason === 'wrong_event' && ticket?.list !== undefined);
+  if ((op !== 'admit' && op !== 'verify') || !(isUnknown || isOffList) || deps.engine.isOnline) return refusal;
+  const listsAsOf = deps.engine.logAsOf;
+  const time = formatClockTime(listsAsOf, getVenueSettings(deps));
+  return { ...refusal, message: `${refusal.message}; this gate is cut off, and its guest lists are as of ${time}`, listsAsOf };
+}
+
+/** Adds to a response that counts guests which gates are missing from its figures, if any are. */
+export function addMissingGates(response: Extract<Response, { ok: true }>, { feed, engine }: HandlerDeps): Response {
+  const add = <R>(counted: R, figures: Parameters<typeof listMissingGates>[1]) => {
+    const missingGates = figures.length === 0 ? [] : listMissingGates(feed.sharedView, figures, engine.siteTime).map(({ id }) => id);
+    return missingGates.length === 0 ? counted : { ...counted, missingGates };
+  };
+  // Nobody seems to have come if the only gate is cut off.
+  if (response.op === 'attendance')
+    return add(response, response.attendance.length > 0 ? response.attendance : engine.tickets.inventory.ids.map((event) => ({ event })));
+  if (response.op === 'admit') return add(response, response.offline ? [] : [response]);
+  if (response.op !== 'show') return response;
+  return add(
+    response,
+    response.state.events.flatMap(({ id, inside }) => (inside === undefined ? [] : { event: id })),
+  );
 }
 
 /** Takes the clerk's word for the time, after the clock of a cut-off kiosk has jumped. */

@@ -150,6 +150,9 @@ export const attendance: Catalogue['attendance'] = {
   stale: 'Stand der letzten Verbindung',
   staleText:
     'Dieser Eingang hat keine Verbindung, daher sind die Zahlen auf dem Stand der letzten. Nur die Zahl der Anwesenden enthält seine Scans seither.',
+  missing: (n) => `${n} ${n === 1 ? 'Eingang fehlt' : 'Eingänge fehlen'}`,
+  missingText: (gates) =>
+    `In diesen Zahlen nicht enthalten: ${gates}. Die Scans eines Eingangs ohne Verbindung zählen, sobald er wieder verbunden ist.`,
   exportScans: 'Alle Scans (CSV)',
 };
 
@@ -267,6 +270,7 @@ export const csv: Catalogue['csv'] = {
   yes: 'ja',
   notListed: 'an diesem Kiosk noch nicht bekannt',
   eventCancelled: 'abgesagt',
+  gateMissing: 'ein Eingang fehlt',
   statuses: { live: 'verkauft', cancelled: 'abgebrochen', void: 'erstattet' },
   payments: { cash: 'bar', card: 'Karte', free: 'gratis', split: 'bar und Karte' },
 };

@@ -149,6 +149,8 @@ export const attendance = {
   chooseEvent: 'Choose an event above to see its gates and quarter hours.',
   stale: 'As of the last contact',
   staleText: 'This gate is cut off, so these figures are as of its last contact. Only the number inside includes its own scans since.',
+  missing: (n: number) => `${n} ${n === 1 ? 'gate' : 'gates'} missing`,
+  missingText: (gates: string) => `Missing from these figures: ${gates}. The scans of a gate that is cut off count once it is back.`,
   exportScans: 'Scans (CSV)',
 };
 
@@ -262,6 +264,7 @@ export const csv = {
   yes: 'yes',
   notListed: 'not yet known at this kiosk',
   eventCancelled: 'event cancelled',
+  gateMissing: 'a gate is missing',
   statuses: { live: 'sold', cancelled: 'cancelled', void: 'refunded' },
   payments: { cash: 'cash', card: 'card', free: 'free', split: 'cash and card' },
 };
