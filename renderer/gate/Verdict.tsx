@@ -161,7 +161,7 @@ export function ResponseVerdict({ response, view, hasEvents, isEntry, isRepeat, 
       )}
       {response.ok ? <AdmissionDetails response={response} view={view} /> : <RefusalDetails {...{ response, view, hasEvents }} />}
       {!response.ok && response.listsAsOf !== undefined && (
-        <p className="verdict-detail semibold">
+        <p className="verdict-detail verdict-as-of semibold">
           {messages.gate.lists.asOf(formatShortDateTime(response.listsAsOf, view.site.timeZone, getSiteTime()))}
         </p>
       )}

@@ -146,8 +146,7 @@ export const gate: Catalogue['gate'] = {
     unmatched: 'Es ist kein Einlass bekannt. Der Auslass ist trotzdem erfasst.',
     undoEarlier: 'Früheren Einlass zurücknehmen',
     typed: 'Diese Nummer auf den Gästelisten suchen',
-    asOf: (time) =>
-      `Dieser Eingang hat keine Verbindung. Stand seiner Gästelisten: ${time}. Wer später dazukam, muss zu einem verbundenen Eingang.`,
+    asOf: (time) => `Keine Verbindung. Stand der Gästelisten: ${time}. An einem anderen Eingang versuchen.`,
     typedHint: 'Sie ist noch nicht geprüft. Zuerst mit dem Ausweis des Gastes vergleichen. Der Einlass wird als manuell protokolliert.',
   },
   recentScans: 'Bisherige Scans',

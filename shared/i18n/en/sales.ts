@@ -143,8 +143,7 @@ export const gate = {
     incomplete: 'Incomplete, scan again',
     cannotCheck: 'Can’t check here',
     unmatched: 'No entry is known. The exit is recorded all the same.',
-    asOf: (time: string) =>
-      `This gate is cut off, and its guest lists are as of ${time}. Send a guest who was added since to a connected gate.`,
+    asOf: (time: string) => `This gate is cut off: its guest lists are as of ${time}. Try another gate.`,
     undoEarlier: 'Undo earlier check-in',
     typed: 'Look for this number on the guest lists',
     typedHint: 'It is not checked yet. Compare it with the guest’s ID first. The admission is logged as manual.',
