@@ -76,7 +76,7 @@ async function createKiosk(drives: readonly Drive[] = []) {
     mode: 'counter',
     exportFolder: tempPath('exports'),
     getPrintDeps: () => ({ language: 'en' }),
-    kiosk: { service: { handle, acknowledge() {}, format: VENUE_SETTINGS }, session, reports, outbox, backups },
+    kiosk: { service: { handle, acknowledge() {}, format: VENUE_SETTINGS, view: () => ({}) }, session, reports, outbox, backups },
   } as unknown as RouteDeps);
   await session.signIn('ann', MIA.pin);
   const execute = (request: object) => routes.execute.handle(request as never);
