@@ -182,13 +182,19 @@ test('the screens say what an outage hides, and list the conflicts of an offline
     await expect(page.locator('.why')).toContainText('No reserve here: try another kiosk');
     await expect(page.getByTestId('result')).toContainText('This event can’t be sold here now');
     await auditSizes('no reserve');
-    await sellAndPrint(page, cashOrder(1));
+    const offlineSale = await sellAndPrint(page, cashOrder(1));
     await goToScreen(page, 'Reports');
     await expect(page.locator('.dialog-warning')).toContainText([
       'This kiosk has not yet reported 1 sale.',
       'Missing from these figures: Kiosk 2, Kiosk 3.',
     ]);
     await auditSizes('report');
+    // This sale's number is as long as a guest's code.
+    await goToScreen(page, 'Gate');
+    await page.getByLabel('Scan a ticket').fill(formatId(offlineSale.sale));
+    await page.keyboard.press('Enter');
+    await expect(page.getByTestId('gate-tickets')).toContainText('Valid ticket');
+    await press(page, 'Cancel');
   });
 
   await test.step('another kiosk’s sale is announced as copies, and its waiting print job can be cancelled', async () => {
