@@ -91,6 +91,12 @@ export class ListKeys {
     return true;
   }
 
+  /** Resolves once the keys of erased lists are gone from the disk. @throws the system's error */
+  deleteErased(): Promise<void> {
+    this.tick();
+    return this.save();
+  }
+
   /** Resolves when the writes so far have ended. */
   flush(): Promise<void> {
     return this.writes.run(() => Promise.resolve());

@@ -1,4 +1,4 @@
-import { readdir, readFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { LiveSite, THREE_KIOSKS } from '../../e2e/harness/liveSite';
@@ -66,7 +66,15 @@ it("no file ever has a student's number or a bank card, and after Erase none has
   expect([...keyForms, ...numbers].filter((secret) => output.includes(secret))).toEqual([]);
 
   await site.kill(3);
+  // A folder in place of the file makes the write fail, and the answer must wait for it.
+  const keyPath = path.join(site.folder, keyFile(2));
+  await rm(keyPath);
+  await mkdir(keyPath);
+  const erase = () => site.ask(2, { op: 'list', action: { kind: 'erase', name }, id: 'erase' });
+  await expect.poll(erase).toMatchObject({ said: { code: 'list_key_not_deleted' } });
+  await rm(keyPath, { recursive: true });
   await site.askUntilOk(2, { op: 'list', action: { kind: 'erase', name }, id: 'erase' });
+  expect(readListKeys(site.siteFolder, 2)).toEqual([]);
   expect(await change(2, { kind: 'erase', name }, 'erase')).toMatchObject({ ok: true });
   await expect.poll(search).toEqual([keyFile(3)]);
   await site.start(3);

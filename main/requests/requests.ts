@@ -388,6 +388,11 @@ export class Requests implements KioskService {
     else if (command.op === 'stolen') response = await sendStolen(command, submitter, deps, timeoutMs);
     else response = await submitter.send(command, timeoutMs);
     if (!response.ok) return this.explain(command, response);
+    // Otherwise the list's codes would admit again after a power cut, until a majority is back.
+    if (response.op === 'list' && response.change === 'erase') {
+      const error = await deps.links.listKeys.deleteErased().catch((cause: NodeJS.ErrnoException) => cause.code ?? cause.message);
+      if (error !== undefined) return refusalFactory('list', command.requestId)('timeout', messageFields('list_key_not_deleted', error));
+    }
     // The card is asked for only once this kiosk would still know of the sale after a power cut, without a network.
     if (this.outbox.isCardSale(command.requestId) && !(await deps.driver.saveCommitIndex(DELAY_THRESHOLD_MS)))
       return refusalFactory(command.op, command.requestId)('timeout', messageFields('unknown_yet', command.requestId));

@@ -583,7 +583,10 @@ it('every command is checked for every role, and refused when signed out or lock
     ['shifts', 'reports'],
     ['shift', 'sell', { action: { kind: 'out' } }],
     ['shift', 'clerks', { action: { kind: 'out', shift: 99 } }],
-    ['verify', anyClerk],
+    ['verify', anyClerk, { code: 'QK3'.repeat(40) }],
+    ['verify', 'admit', { code: '912345678' }],
+    ['verify', 'admit', { code: 'QK3'.repeat(40), otherLayout: '912345678' }],
+    ['verify', 'admit', { code: `${'QK3'.repeat(40)};912345678?` }],
     ['help', anyClerk],
   ];
   expect(new Set(cases.map(([op]) => op))).toEqual(new Set(COMMANDS.map(({ op }) => op)));

@@ -3,8 +3,10 @@ import { realpath, rm } from 'node:fs/promises';
 import net from 'node:net';
 import path from 'node:path';
 import type { Incarnation } from '../../shared/ballot';
+import { localized } from '../../shared/i18n/messages';
 import { sha256 } from '../hash';
 import { StorageError } from './errors';
+import { isFolderOfOtherUser } from './owner';
 
 export interface Lock {
   /**
@@ -15,13 +17,19 @@ export interface Lock {
   release(): Promise<void>;
 }
 
+/** @throws StorageError if another user owns the data folder */
+export function requireOwnFolder(folder: string): void {
+  if (isFolderOfOtherUser(folder)) throw new StorageError('foreign', localized('folder_of_other_user', folder));
+}
+
 /**
  * Locks a data folder for this process. The lock is a listening socket, so it is released when the process dies. On Linux it is in the
  * abstract namespace, and on Windows it is a named pipe. Elsewhere it is a socket file, which is probed first because a killed process
  * leaves it behind.
- * @throws StorageError `locked` if another process holds the lock
+ * @throws StorageError `locked` if another process holds the lock, or `foreign` if another user owns the folder
  */
 export async function lockFolder(folder: string): Promise<Lock> {
+  requireOwnFolder(folder);
   const servers = [await acquireLock(await realpath(folder), `the data folder ${folder}`)];
   return {
     add: async (incarnation) => {

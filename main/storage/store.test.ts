@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { cp, mkdir, readdir, readFile, realpath, rename, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { tempPath } from '../../shared/testing/folder';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { slowIt } from '../../shared/testing/slow';
@@ -551,4 +551,18 @@ describe('a data folder', () => {
     await once(holder, 'exit');
     await (await Store.open(options)).close();
   });
+});
+
+it('refuses a folder that another user owns, and changes nothing in it', async (context) => {
+  skipOnWindows(context, 'Windows has no user ids');
+  await writeJournal([[accept(1)]]);
+  const listFiles = async () => {
+    const names = ['.', ...(await readdir(options.folder, { recursive: true }))];
+    return Promise.all(names.map(async (name) => [name, (await stat(path.join(options.folder, name))).ctimeMs]));
+  };
+  const files = await listFiles();
+  const user = process.getuid!();
+  vi.spyOn(process as Required<typeof process>, 'getuid').mockReturnValue(user + 1);
+  await expect(Store.open({ ...options, marksFolder: tempPath('other marks') })).rejects.toThrow('belongs to another user');
+  expect(await listFiles()).toEqual(files);
 });

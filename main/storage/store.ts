@@ -30,7 +30,7 @@ import {
   segmentFile,
 } from './journal';
 import { LEDGER_FILE, LedgerFile } from './ledgerFile';
-import { type Lock, lockFolder } from './lock';
+import { type Lock, lockFolder, requireOwnFolder } from './lock';
 import { CONDEMNED_FILE, condemn, quarantine, readCondemnation } from './quarantine';
 import { SnapshotFolder } from './snapshots';
 
@@ -227,6 +227,7 @@ export class Store {
     const { folder } = options;
     let lock: Lock | null = null;
     try {
+      requireOwnFolder(folder);
       await makeFolder(folder, FOLDER_MODE);
       await requireFolderFormat(folder);
       await syncFolder(path.dirname(folder));

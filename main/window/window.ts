@@ -2,6 +2,7 @@ import path from 'node:path';
 import type { BrowserWindowConstructorOptions } from 'electron';
 import { startAfterExit } from '../childProcess';
 import { log } from '../kiosk/failStop';
+import { isFolderOfOtherUser } from '../storage/owner';
 import { readSwitch } from './commandLine';
 import { isDebianPackage } from './debianPackage';
 import { app, BrowserWindow, getDisplay, getWorkArea, Menu } from './electron';
@@ -68,6 +69,11 @@ export function relaunch(): void {
  * process and resolves with null.
  */
 export async function openWindow({ folder, title, kioskMode }: WindowSpec): Promise<KioskWindow | null> {
+  // Chromium would leave files in the folder that its owner can't change.
+  if (isFolderOfOtherUser(folder)) {
+    exitWithError(`the data folder ${folder} belongs to another user, and was not changed; start the kiosk as that user, without sudo`);
+    return null;
+  }
   // Each kiosk has its own profile and lock.
   if (!lockProfile(path.join(folder, 'window'))) {
     exitWithError(`${title} is already open with the data folder ${folder}`);

@@ -189,7 +189,9 @@ async function dispatchScan(scan: Scan): Promise<void> {
   if (onCode === undefined || hasTrack(scan)) return ignore();
   // If the two keyboard layouts yield different ticket codes, check the signature to find out which one is right.
   const verification = kind === 'ticket' && usLayout !== localLayout ? await send({ op: 'verify', code: localLayout }) : null;
-  (findReceiver()?.onCode ?? ignore)(verification?.ok === false && verification.reason === 'bad_code' ? usLayout : localLayout);
+  // Only a steward may verify what does not even look like a ticket.
+  const isWrongLayout = verification?.ok === false && ['bad_code', 'not_permitted'].includes(verification.reason);
+  (findReceiver()?.onCode ?? ignore)(isWrongLayout ? usLayout : localLayout);
 }
 
 /** Returns the value of a field, or null if the element is not a field. */

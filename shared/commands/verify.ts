@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { CODE_HEAD_LENGTH, CODE_PREFIX } from '../domain/codes';
 import { nameIdSchema } from '../domain/site';
 import {
   formatIdCheck,
@@ -11,6 +12,8 @@ import {
 } from './admit';
 import type { CommandDefinition } from './definition';
 import { splitOptions } from './parsing';
+
+const TICKET_CODE = new RegExp(`^${CODE_PREFIX}[A-Z\\d]{${CODE_HEAD_LENGTH},}$`, 'i');
 
 const requestSchema = z
   .strictObject({ op: z.literal('verify'), ...ticketFields, gate: nameIdSchema.optional() })
@@ -34,7 +37,9 @@ export interface VerifyResponse extends ScannedTicketRef {
 /** Checks a ticket without admitting anybody. It works without a network. */
 export const verify = {
   op: 'verify',
-  permission: ({ ticket }: VerifyRequest) => (ticket === undefined ? 'clerk' : 'manual'),
+  // Any clerk may check a ticket that is in their hand. A code of a guest list can be guessed, and tells when its holder came.
+  permission: ({ ticket, code, otherLayout }: VerifyRequest) =>
+    ticket !== undefined ? 'manual' : otherLayout === undefined && TICKET_CODE.test(code ?? '') ? 'clerk' : 'admit',
   requestSchema,
   help: [
     { usage: 'verify <code> [--event ID]', description: 'would it be let in? needs no network' },

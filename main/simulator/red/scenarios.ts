@@ -33,6 +33,7 @@ export { scanWhileLoading } from '../scenarios/loading';
 export { loseCounter } from '../scenarios/lostCounter';
 export { printAroundPowerCut, scanTwiceAtOnce } from '../scenarios/offline';
 export { addLeftBehindKiosk, meetOtherLog, startOldMinority } from '../scenarios/recovery';
+export { removeWithHalfTheHistory } from '../scenarios/roster';
 export { jumpAndReturn, YEAR_MS } from '../scenarios/wrongClocks';
 
 export function receiveInvalidVotes(): void {

@@ -51,6 +51,12 @@ const ENGINE_VARIANTS: readonly RedVariant[] = [
     caughtBy: /durable first/,
   },
   {
+    name: 'removes a member while only half of the others have the whole history',
+    patches: [patch('main/engine/changes.ts', '2 * withFullHistory.length >', '$&=')],
+    scenario: (code) => code.removeWithHalfTheHistory(1),
+    caughtBy: /lack the history/,
+  },
+  {
     name: 'says "nothing was sold" for a request in flight',
     patches: [patch('main/engine/pendingRequests.ts', '!this.byId.get(command.requestId)?.isInFlight &&', '')],
     caughtBy: /nothing was done/,

@@ -30,3 +30,16 @@ export function delayOwnAddition(seed: number): readonly number[] {
   site.run(5_000);
   return listMembers(site);
 }
+
+/** Asks to remove kiosk 3 while kiosk 2 lacks the start of the history, and returns the members once it has that. */
+export function removeWithHalfTheHistory(seed: number): readonly number[] {
+  const site = openSite(seed);
+  site.kiosk(2).input({ type: 'history', firstSlot: 2 });
+  site.run(3_000);
+  site.changeMembership(1, 'remove', 3);
+  site.run(3_000);
+  if (listMembers(site).length < 3) throw new Error('a member is removed while half of the others lack the history');
+  site.kiosk(2).input({ type: 'history', firstSlot: 1 });
+  awaitResult(site, site.changeMembership(1, 'remove', 3));
+  return listMembers(site);
+}

@@ -404,6 +404,7 @@ export const errors: Catalogue['errors'] = {
     `diesem Kiosk fehlt der Schlüssel der Liste ${list}; den Gast zu einem anderen Einlass schicken und die Leitung verständigen`,
   list_key_missing: (list) =>
     `diesem Kiosk fehlt der Schlüssel der Liste ${list}; an einem Kiosk importieren, der ihn hat, oder, wenn keiner ihn hat, die Liste löschen und die Datei als neue Liste importieren`,
+  list_key_not_deleted: (code) => `die Liste ist gelöscht, aber ihr Schlüssel liegt noch auf diesem Kiosk (${code}); die Festplatte prüfen`,
   unknown_list: (list) => `es gibt keine Gästeliste ${list}; den Namen prüfen oder ihre Datei importieren`,
   list_exists: (list) => `es gibt schon eine Gästeliste ${list}; die Datei erneut importieren, um ihre Codes zu ersetzen`,
   lists_full: (max) =>
@@ -582,6 +583,8 @@ export const errors: Catalogue['errors'] = {
     `Protokoll und Verlauf dieses Kiosks stimmen bis Eintrag ${slot} nicht überein; diese Daten sind unbrauchbar`,
   journal_miscounted: (file, recordsInFile, recordsLoaded) =>
     `das Journal ${file} hat ${recordsInFile} Einträge, die Datenbank liest aber ${recordsLoaded}; dieser Kiosk darf nicht mitstimmen`,
+  folder_of_other_user: (folder) =>
+    `der Datenordner ${folder} gehört einem anderen Benutzer und wurde nicht verändert; den Kiosk als dieser Benutzer starten, ohne sudo`,
   data_older: (file) =>
     `${file} stammt von einer älteren Version des Programms und ist nicht lesbar: jene Version benutzen, oder die Daten wegschieben und neu anfangen`,
   data_newer: (file) => `${file} stammt von einer neueren Version des Programms: diesen Kiosk aktualisieren`,

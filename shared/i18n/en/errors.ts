@@ -398,6 +398,7 @@ export const errors = {
   list_not_here: (list: string) => `this kiosk lacks the key of the list ${list}; send the guest to another gate, and tell a manager`,
   list_key_missing: (list: string) =>
     `this kiosk lacks the key of the list ${list}; import it at a kiosk that has the key, or, if none has, erase the list and import the file as a new one`,
+  list_key_not_deleted: (code: string) => `the list is erased, but its key is still on this kiosk's disk (${code}); check the disk`,
   unknown_list: (list: string) => `there is no guest list ${list}; check its name, or import its file`,
   list_exists: (list: string) => `there is a guest list ${list} already; import the file again to replace its codes`,
   lists_full: (max: number) => `a site has at most ${max} guest lists, including erased ones; import the file into an existing list`,
@@ -573,6 +574,8 @@ export const errors = {
   history_contradicts: (slot: number) => `the log and the history of this kiosk differ up to slot ${slot}; these data can't be used`,
   journal_miscounted: (file: string, recordsInFile: number, recordsLoaded: number) =>
     `the journal ${file} holds ${recordsInFile} records, but the database reads ${recordsLoaded}; this kiosk must not vote`,
+  folder_of_other_user: (folder: string) =>
+    `the data folder ${folder} belongs to another user, and was not changed; start the kiosk as that user, without sudo`,
   data_older: (file: string) =>
     `${file} was written by an older version of this program, and can't be read: use that version, or move it away to start afresh`,
   data_newer: (file: string) => `${file} was written by a newer version of this program: update this kiosk`,
