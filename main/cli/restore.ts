@@ -78,7 +78,8 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options, in
     printError(
       `warning: this backup has ${summary.sales} sales, and ends before ${later.path}, which has ${later.sales}: restore that one, unless you distrust it`,
     );
-  if (uncompared > 0) printError(`note: ${uncompared} of the other backups could not be read with this code, and may be newer`);
+  if (uncompared > 0)
+    printError(`note: ${uncompared} of the other backups need another code, are damaged or took too long, and may be newer`);
   const data = options.data ?? dataFolder(summary.site, kiosk);
   const problem = checkUnseen(audit, unseen, nothingSince) ?? ((await isUnfinished(data)) ? null : await checkEmpty(data));
   if (problem !== null) throw new CommandError(problem);

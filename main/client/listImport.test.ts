@@ -125,6 +125,18 @@ describe('the exports of ticket shops', () => {
     expect(text).toContain(`its first codes: ${A}\nStatus=disputed does not admit: 1\nProduct=T-shirt does not admit: 1`);
   });
 
+  it.each([
+    ['State', csv('Barcode Number,Category,State', '7100001,Adult,Good', '7100002,Adult,Chargeback')],
+    ['Geblokkeerd', csv('Secret,Product,Status,Geblokkeerd', `${A},Adult,betaald,`, `${B},Adult,betaald,Ja`)],
+    ['Item', csv('Secret,Status,Item', `${A},paid,Ticket`, `${B},paid,T-shirt`)],
+  ])('ask about %s, which may be a status or a product', async (column, bytes) => {
+    expect(await readError(bytes)).toEqual(['guests_choose_values', column]);
+  });
+
+  it('refuse a hexadecimal code that is there in both cases', async () => {
+    expect((await readError(csv('Secret,Status', 'abcde1,paid', 'ABCDE1,paid')))[0]).toBe('guests_duplicate');
+  });
+
   it('leave out a blocked ticket, and warn of a code that two rows disagree about', async () => {
     const { codes, text } = await read(csv('Secret,Status,Blocked', `${A},paid,`, `${B},paid,Yes`, `${A},refunded,`));
     expect(codes).toEqual([A]);

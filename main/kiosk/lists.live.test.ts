@@ -86,16 +86,19 @@ it("no file ever has a student's number or a bank card, and after Erase none has
 it('a cut-off gate says how old its lists are, the others say that it is missing, and a hexadecimal code admits once', async () => {
   const { site, change, admit, waitForKeys } = await openSite();
   const badges = { kind: 'import', name: 'Badges' } as const;
-  const codes = ['04a224b2c35e81', '04B224B2C35E81', '04c224b2c35e81', '04C224B2C35E81'];
+  const codes = ['04a224b2c35e81', '04B224B2C35E81', '04c224b2c35e81'];
   await change(1, { ...badges, events: ['match'], codes });
   const importedAt = Date.now();
-  for (const code of codes.slice(0, 3)) {
+  for (const code of codes) {
     const [small, capitals] = [code.toLowerCase(), code.toUpperCase()];
     const response = await admit(1, code === small ? capitals : small);
     expect(response).toMatchObject({ ok: true });
     expect(response).not.toHaveProperty('missingGates');
     for (const again of [small, capitals]) expect(await admit(1, again)).toMatchObject({ reason: 'already_used' });
   }
+  const inCapitals = await change(1, { ...badges, codes: codes.map((code) => code.toUpperCase()) });
+  expect(inCapitals).toMatchObject({ added: 0, removed: 0 });
+  expect(await admit(1, codes[0]!)).toMatchObject({ reason: 'already_used' });
   expect(await admit(1, STUDENTS[0]!)).not.toHaveProperty('listsAsOf');
   await waitForKeys(3, 1);
   await site.waitForConvergence([1, 3]);

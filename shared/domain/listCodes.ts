@@ -30,6 +30,16 @@ export function normalizeCode(code: string): string {
   return /^\d+$/.test(code) ? code.replace(/^0+(?=\d)/, '') : code;
 }
 
+/** Returns the forms in which a list may have a code: a hexadecimal one in small letters, in capitals and as it is. */
+export function listCases(code: string): string[] {
+  return HEXADECIMAL_PATTERN.test(code) ? [...new Set([code.toLowerCase(), code.toUpperCase(), code])] : [code];
+}
+
+/** Returns the same text for any two codes that a gate takes for the same one. */
+export function foldCode(code: string): string {
+  return normalizeCode(listCases(code)[0]!);
+}
+
 /**
  * Returns the normalized codes that a scan may stand for: the whole scan, or the number that a rule finds in it. A hexadecimal
  * code comes in both cases, small letters first, so that all readers find the same entry even if a list has both.
@@ -41,7 +51,6 @@ export function listPossibleCodes(readings: readonly string[], rules: readonly C
     const numbers = splitTracks(text).flatMap((track) => rules.flatMap((rule) => applyRule(rule, track) ?? []));
     return [reading, ALFIO_PATTERN.exec(text)?.[1] ?? text, ...numbers];
   });
-  const listCases = (code: string) => (HEXADECIMAL_PATTERN.test(code) ? [code.toLowerCase(), code.toUpperCase(), code] : code);
   return [...new Set(codes.flatMap(listCases).map(normalizeCode))];
 }
 

@@ -2,11 +2,20 @@
 
 import { LIST_CODES_MAX } from '../constants';
 import type { EventState } from '../domain/events';
-import { normalizeCode } from '../domain/listCodes';
+import { foldCode } from '../domain/listCodes';
 import type { TimeFormat } from '../i18n/formatters';
 import { AppError, appError, type LocalizedMessage } from '../i18n/messages';
 import { createDateReader, findEventDate } from './dates';
-import { findDateHeader, findStatusReader, isBadStatus, isProductHeader, type Meaning, mayBeStatusHeader } from './known';
+import {
+  findDateHeader,
+  findStatusReader,
+  isBadStatus,
+  isFlag,
+  isHarmlessHeader,
+  isProductHeader,
+  type Meaning,
+  mayBeStatusHeader,
+} from './known';
 import { formatPlace, type Guest, type Guests } from './layout';
 
 /** So many values are always few. */
@@ -52,6 +61,7 @@ export interface Selection {
   readonly contradicted: number;
 }
 
+const WORDS = /^\p{L}[\p{L} _-]*$/u;
 const KINDS = ['date', 'status', 'product', 'other'] as const;
 type Events = readonly Pick<EventState, 'name' | 'starts'>[];
 
@@ -68,8 +78,11 @@ export function findDateColumn({ shop, tables }: Guests): string | undefined {
 export function listFilters(guests: Guests, events: Events, site: TimeFormat): Filter[] {
   const { shop, tables, withCode } = guests;
   const names = [...new Set(tables.flatMap(({ names, column }) => names.filter((_, other) => other !== column)))];
-  // In a shop's export, we know which columns matter. One header is too little to be sure that it is one.
-  const areOthersKnown = shop !== null && names.some((name) => isProductHeader(name) || findStatusReader(name) !== null);
+  // In a shop's export, the other columns don't matter. But if its status or its product was not found, any column of words may be that.
+  const isShop = shop !== null && names.some((name) => isProductHeader(name) || findStatusReader(name) !== null);
+  const isWhollyKnown = names.some(isProductHeader) && names.some((name) => findStatusReader(name) !== null);
+  const isHarmless = (name: string, values: readonly string[]) =>
+    isShop && (isHarmlessHeader(name) || !(isFlag(values) || (!isWhollyKnown && values.some((value) => WORDS.test(value)))));
   const filters = names.flatMap((name): Filter | [] => {
     const positions = new Map(tables.map((table) => [table, table.names.indexOf(name)]));
     const readCell = ({ table, cells }: Guest) => {
@@ -110,7 +123,13 @@ export function listFilters(guests: Guests, events: Events, site: TimeFormat): F
     const read = isFew ? readCell : readRoughly;
     if (isStatus) return create('status', (value) => readStatus?.(value), read);
     if (isProduct) return create('product', () => (cells.length === 1 ? 'admits' : undefined), read);
-    return isFew || blankCount > 0 ? create('other', () => (areOthersKnown ? 'admits' : undefined), read) : [];
+    const meaning = isHarmless(
+      name,
+      cells.map(({ value }) => value),
+    )
+      ? 'admits'
+      : undefined;
+    return isFew || blankCount > 0 ? create('other', () => meaning, read) : [];
   });
   return filters.sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind));
 }
@@ -157,10 +176,10 @@ export function selectCodes({ tables, withCode, odd, blankCount }: Guests, filte
   const refusedRows = new Map(filters.map((filter) => [filter, [] as Guest[]]));
   for (const guest of withCode) {
     const filter = findRefusing(guest);
-    const earlier = admitted.get(normalizeCode(guest.code));
+    const earlier = admitted.get(foldCode(guest.code));
     if (filter !== undefined) refusedRows.get(filter)!.push(guest);
     else if (earlier !== undefined) throw appError('guests_duplicate', formatPlace(earlier), formatPlace(guest));
-    else admitted.set(normalizeCode(guest.code), guest);
+    else admitted.set(foldCode(guest.code), guest);
   }
   if (admitted.size === 0) throw appError('guests_none_valid');
   if (admitted.size > LIST_CODES_MAX) throw appError('guests_too_many', LIST_CODES_MAX);
@@ -176,7 +195,7 @@ export function selectCodes({ tables, withCode, odd, blankCount }: Guests, filte
       return { column: filter.name, value, count };
     }),
   );
-  const badCodes = [...refusedRows].flatMap(([{ kind }, rows]) => (kind === 'status' ? rows.map(({ code }) => normalizeCode(code)) : []));
+  const badCodes = [...refusedRows].flatMap(([{ kind }, rows]) => (kind === 'status' ? rows.map(({ code }) => foldCode(code)) : []));
   const contradicted = new Set(badCodes.filter((code) => admitted.has(code))).size;
   return { codes: [...admitted.values()].map(({ code }) => code), leftOut, refused, contradicted };
 }

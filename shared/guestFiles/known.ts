@@ -70,6 +70,11 @@ export const isProductHeader = oneOf(
   `${PRETIX_PRODUCT}, product id, product name, produkt id, produktname, ticket id, ticket name, ticket type, ticketart, tickettyp, category,
   event, event id, event name, event slug`,
 );
+/** In a shop's export, these columns have words, and say nothing about admission. */
+export const isHarmlessHeader =
+  oneOf(`name, first name, last name, attendee name, full name, vorname, nachname, variation, variante, variación,
+  checked in, is checked in, automatically checked in, requires special attention, email address verified, e mail address verified,
+  automatisch eingecheckt, erfordert besondere aufmerksamkeit`);
 const isStartHeader = oneOf(
   `start date, event start date, date attending, startdatum, start datum, anfangsdatum, beginn, date de début, fecha de inicio,
   data di inizio`,
@@ -116,6 +121,11 @@ export function findStatusReader(header: string): ((value: string) => Meaning | 
 /** This and `isBadStatus` only ever lead to a question. */
 export function mayBeStatusHeader(header: string): boolean {
   return /status|cancel|refund|void|storn/i.test(header);
+}
+
+/** Reports whether a column says yes for some rows, and no or nothing for the others, as one of blocked tickets would. */
+export function isFlag(values: readonly string[]): boolean {
+  return values.some(isYes) && values.every((value) => value === '' || isYes(value) || isNo(value));
 }
 
 export function isBadStatus(value: string): boolean {

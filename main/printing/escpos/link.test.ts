@@ -215,6 +215,18 @@ describe('among several USB printers', () => {
     expect((await kiosk.look()).state).toBe('untold');
   });
 
+  it('a twin that was only seen beside ours gets nothing when ours is switched off', async () => {
+    const [ours, twin] = [createDevice(), createDevice()];
+    arrange(ours);
+    const kiosk = startKiosk();
+    await kiosk.look();
+    arrange(ours, twin);
+    await kiosk.look();
+    arrange(twin);
+    kiosk.restart();
+    expect([(await kiosk.look()).state, twin.byteCount]).toEqual(['unreachable', 0]);
+  });
+
   it('another one in its place is not taken by a change of the name, but can be added or chosen', async () => {
     arrange(createDevice());
     const kiosk = startKiosk();

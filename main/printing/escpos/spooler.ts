@@ -95,6 +95,7 @@ export class ReceiptSpooler implements Spooler {
   }
 
   async printers(): Promise<readonly PrinterView[]> {
+    if (this.settings.some(({ identity, hasTwin }) => identity !== undefined && !hasTwin)) this.noteTwins(await listUsbPrinters());
     return [...this.byName.values()].map((printer) => {
       const { settings, candidates } = printer;
       return {
@@ -354,6 +355,7 @@ export class ReceiptSpooler implements Spooler {
     const others = [...this.byName.values()]
       .filter((other) => other !== printer)
       .map(({ settings, link }) => ({ ...settings, isOpen: link !== null }));
+    this.noteTwins(devices);
     const location = locateUsbPrinter(printer.settings, printer.chosen, devices, others);
     const candidates = 'candidates' in location ? location.candidates : [];
     const before = [printer.candidates, printer.lastState];
@@ -366,6 +368,13 @@ export class ReceiptSpooler implements Spooler {
       retry();
     }
     if (!isDeepStrictEqual(before, [candidates, printer.lastState])) this.events.emit('change');
+  }
+
+  /** Remembers which printers have been seen beside one that looks the same. If only one is left later, it may be the wrong one. */
+  private noteTwins(devices: readonly UsbPrinter[]): void {
+    for (const printer of this.byName.values())
+      if (devices.filter(({ identity }) => identity === printer.settings.identity).length > 1)
+        this.noteLocation(printer, { ...printer.settings, hasTwin: true });
   }
 
   /** Saves where a USB printer was found. Printing goes on if that fails, and the next change of a printer saves it too. */

@@ -24,7 +24,7 @@ function runImport(site: TestLog, request: Omit<ImportRequest, 'op'>) {
   return handleImport({ op: 'import', ...request }, base, submitter as unknown as Submitter, deps);
 }
 
-it("finds a drive's ledger, its data folders, its newest backup and those without a date", async () => {
+it("finds a drive's ledger, its data folders, and its backups with and without a date", async () => {
   const media = tempPath();
   for (const drive of ['stick', 'empty']) await mkdir(path.join(media, drive));
   const onStick = (name: string) => path.join(media, 'stick', name);
@@ -33,7 +33,7 @@ it("finds a drive's ledger, its data folders, its newest backup and those withou
   await utimes(onStick(newer), 1, 1);
   await writeDataFolder(onStick('kiosk-1'), new TestLog().entries);
   const found = await findImports([media, path.join(media, 'missing')]);
-  expect(found.map((source) => source.path).sort()).toEqual(['kiosk-1', 'ledger.db', 'mine.backup', newer].map(onStick));
+  expect(found.map((source) => source.path).sort()).toEqual(['kiosk-1', 'ledger.db', 'mine.backup', older, newer].map(onStick));
 });
 
 it('reads neither a huge file, nor a list of billions of lost records', async () => {

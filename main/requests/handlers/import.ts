@@ -15,7 +15,7 @@ import type { Submitter } from '../outbox';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handler';
 import { sendStolen } from './roster';
 
-const UNDATED_BACKUPS_MAX = 5;
+const BACKUPS_PER_KIND = 5;
 
 /**
  * Enters a hand-in in the name of the manager who has accepted it; see `enterHandIn`.
@@ -53,8 +53,8 @@ export async function handleImport(request: ImportRequest, base: CommandBase, su
 }
 
 /**
- * Lists what can be imported from the connected drives: a ledger at the top, the data folders, and each drive's newest backup. A backup
- * without a date may be newer still, so a few of those are listed too.
+ * Lists what can be imported from the connected drives: a ledger at the top, the data folders, and each drive's newest few backups, with and
+ * without a date, because a wrong clock may have put the newest behind another. Importing several is harmless.
  */
 export async function findImports(folders = mediaFolders()): Promise<readonly FoundBackup[]> {
   const search = async (mountPoint: string) => {
@@ -64,8 +64,8 @@ export async function findImports(folders = mediaFolders()): Promise<readonly Fo
     const drive = formatDriveName(mountPoint);
     const ledgers = stats?.isFile() ? [{ path: file, name: LEDGER_FILE, drive, at: null, isEncrypted: false }] : [];
     const backups = found.filter(isBackup);
-    const dated = backups.filter(({ at }) => at !== null).slice(0, 1);
-    const undated = backups.filter(({ at }) => at === null).slice(0, UNDATED_BACKUPS_MAX);
+    const dated = backups.filter(({ at }) => at !== null).slice(0, BACKUPS_PER_KIND);
+    const undated = backups.filter(({ at }) => at === null).slice(0, BACKUPS_PER_KIND);
     return [...found.filter((other) => !isBackup(other)), ...dated, ...undated, ...ledgers];
   };
   return (await Promise.all((await listMountPoints(folders)).map(search))).flat();

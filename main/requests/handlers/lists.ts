@@ -9,7 +9,7 @@ import {
   type ListRequest,
 } from '../../../shared/commands/list';
 import { DEMO_REQUEST_PREFIX, LIST_CARD_RULES_MAX } from '../../../shared/constants';
-import { learnCardRules, normalizeCode, readsBankCards } from '../../../shared/domain/listCodes';
+import { foldCode, learnCardRules, listCases, normalizeCode, readsBankCards } from '../../../shared/domain/listCodes';
 import type { GuestList } from '../../../shared/domain/lists';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { checkListPlan, listEventIds, listUsedNumbers } from '../../tickets';
@@ -104,7 +104,7 @@ async function stageImport(
   const existing = engine.tickets.lists.findByName(name);
   const list = existing?.id ?? (await links.listKeys.create().catch((error: NodeJS.ErrnoException) => error));
   if (typeof list !== 'string') return refuse('faulty', messageFields('action_unsaved', list.code ?? list.name));
-  const digest = links.listKeys.findDigester(list);
+  const digest = findStableDigester(list, deps);
   if (digest === null) return refuse('cannot_check', messageFields('list_key_missing', name));
   // The order of the file might tell who is behind a digest.
   const digests = (await mapCodes(request.codes, digest)).sort();
@@ -141,7 +141,7 @@ async function checkImport(request: Import, refuse: Refuse, deps: HandlerDeps): 
   const { events, takesPlaces } = resolveSettings(request, current);
   if (events.length === 0) return refuse('bad_request', messageFields('list_needs_events', name));
   const distinctCodes = new Set<string>();
-  await mapCodes(codes, (code) => distinctCodes.add(code));
+  await mapCodes(codes, (code) => distinctCodes.add(foldCode(code)));
   const duplicateCount = codes.length - distinctCodes.size;
   if (duplicateCount > 0) return refuse('bad_request', messageFields('list_duplicates', duplicateCount));
   const kept = current === undefined ? new Set<number>() : await findListed(current, codes, deps);
@@ -176,11 +176,22 @@ async function checkImport(request: Import, refuse: Refuse, deps: HandlerDeps): 
   return { ok: true, op: 'list-preview', name, isNew: current === undefined, events, takesPlaces, count, ...changes, overlaps };
 }
 
-/** Returns the numbers of those codes that are on a list, or null if this kiosk lacks the list's key. */
-async function findListed({ id }: GuestList, codes: readonly string[], { engine, links }: HandlerDeps): Promise<Set<number> | null> {
-  const digest = links.listKeys.findDigester(id);
+/** Like `ListKeys.findDigester`, but a code that the list has had in another case keeps its digest, so that it stays used. */
+function findStableDigester(list: string, { engine, links }: HandlerDeps): ((code: string) => string) | null {
+  const digest = links.listKeys.findDigester(list);
   if (digest === null) return null;
-  const { lists } = engine.tickets;
+  return (code) => {
+    const cases = listCases(code);
+    const known = cases.length === 1 ? undefined : cases.map(digest).find((other) => engine.tickets.lists.findNumber(list, other) !== null);
+    return known ?? digest(code);
+  };
+}
+
+/** Returns the numbers of those codes that are on a list, or null if this kiosk lacks the list's key. */
+async function findListed({ id }: GuestList, codes: readonly string[], deps: HandlerDeps): Promise<Set<number> | null> {
+  const digest = findStableDigester(id, deps);
+  if (digest === null) return null;
+  const { lists } = deps.engine.tickets;
   const numbers = await mapCodes(codes, (code) => lists.findNumber(id, digest(code)));
   return new Set(numbers.filter((number): number is number => number !== null && lists.isListed(number)));
 }

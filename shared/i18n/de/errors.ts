@@ -343,8 +343,7 @@ export const errors: Catalogue['errors'] = {
   guests_not_a_table: () =>
     'diese Datei ist keine Tabelle oder unvollständig; sie erneut als CSV- oder xlsx-Datei exportieren, ohne Passwort',
   guests_damaged: (row) => `diese Datei ist ab Zeile ${row} beschädigt oder unvollständig; sie erneut exportieren`,
-  guests_no_codes: () =>
-    'diese Datei hat keine Spalte mit Codes; die Tickets mit ihren Barcodes oder eine Liste von Matrikelnummern exportieren',
+  guests_no_codes: () => 'diese Datei ist leer; die Tickets mit ihren Barcodes oder eine Liste von Matrikelnummern exportieren',
   guests_no_barcodes: () =>
     'das sieht aus wie ein Export von Eventbrite ohne Barcodes; die Spalte „Barcode #“ in den Bericht aufnehmen und erneut exportieren',
   guests_choose_column: (columns) => `es ist unklar, welche Spalte die Codes enthält; eine von diesen wählen: ${columns}`,

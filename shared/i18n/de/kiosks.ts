@@ -71,7 +71,7 @@ export const assistant: Catalogue['assistant'] = {
   laterBackup: (name, sales) => `Das ist nicht die neueste: ${name} endet später. Verkäufe dort: ${sales}.`,
   useLaterBackup: 'Die neueste verwenden',
   uncompared: (n) =>
-    `Andere Sicherungen, die nicht verglichen werden konnten: ${n}. Sie sind vielleicht neuer und brauchen einen anderen Code.`,
+    `Andere Sicherungen, die nicht verglichen werden konnten: ${n}. Sie brauchen einen anderen Code, sind beschädigt oder dauerten zu lange. Vielleicht sind sie neuer.`,
   signedBy: (kiosk) => `Signiert von ${kiosk}.`,
   enrolledThrough: (kiosks) => `Beigetreten über ${kiosks}.`,
   stolenHint:

@@ -341,7 +341,7 @@ export const errors = {
   guests_too_many: (max: number) => `this file has more than ${max} codes; divide it into several lists`,
   guests_not_a_table: () => 'this file is not a table, or is incomplete; export it again as a CSV or xlsx file, without a password',
   guests_damaged: (row: number) => `this file is damaged or incomplete from row ${row} on; export it again`,
-  guests_no_codes: () => 'this file has no column of codes; export the tickets with their barcodes, or a list of student numbers',
+  guests_no_codes: () => 'this file is empty; export the tickets with their barcodes, or a list of student numbers',
   guests_no_barcodes: () =>
     'this looks like an export of Eventbrite without barcodes; add the column “Barcode #” to the report, and export it again',
   guests_choose_column: (columns: string) => `it is not clear which column has the codes; choose one of these: ${columns}`,

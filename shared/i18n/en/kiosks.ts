@@ -61,7 +61,8 @@ export const assistant = {
   kiosk: (id: number, name: string) => (name === `Kiosk ${id}` ? name : `${name} (no. ${id})`),
   laterBackup: (name: string, sales: string) => `This is not the newest: ${name} ends later. Sales there: ${sales}.`,
   useLaterBackup: 'Use the newest',
-  uncompared: (n: string) => `Other backups that could not be compared: ${n}. They may be newer, and need another code.`,
+  uncompared: (n: string) =>
+    `Other backups that could not be compared: ${n}. They need another code, are damaged or took too long, and may be newer.`,
   signedBy: (kiosk: string) => `Signed by ${kiosk}.`,
   enrolledThrough: (kiosks: string) => `It joined through ${kiosks}.`,
   stolenHint: 'Don’t use this backup if a kiosk named here was stolen or retired and a stranger could have written it.',
