@@ -184,6 +184,10 @@ describe('a series', () => {
 });
 
 describe('any other file', () => {
+  it('loses the sign before a number', async () => {
+    expect((await read(csv('OrgDefinedId', '#01400001', '#01400002'), '--column OrgDefinedId')).codes).toEqual(['01400001', '01400002']);
+  });
+
   it.each([
     ['numbers', csv('912345678', '912345679', ''), ''],
     ['numbers below a word', csv('Matrikelnummer', '912345678', '912345679'), ''],

@@ -12,6 +12,8 @@ const SCANNER_PREFIX_PATTERN = /^(?:\][A-Za-z][0-9A-Za-z])?(?:\\0000\d\d)?/;
 const ALFIO_PATTERN = /^([0-9a-f-]{36})\/[A-Za-z0-9+/=]{44}$/;
 /** Readers and lists disagree about the case of a hexadecimal code, such as a card's serial number. It may be written in groups. */
 const HEXADECIMAL_PATTERN = /^[\da-f:-]+$/i;
+/** Some rosters write `#0140001`, so that a spreadsheet keeps the zeros. No card has that sign. */
+const NUMBER_SIGN_PATTERN = /^#(?=\d{5,}$)/;
 /** A magnetic track runs from its start sentinel to a question mark (ISO 7811). */
 const TRACK_PATTERN = /[%;+][^?]*\?/g;
 /** A track's start sentinel. On track 1, the format code B usually follows it. */
@@ -28,6 +30,10 @@ const FIRST_FIELD_LENGTH = 4;
 /** Returns the form in which a code is compared. A number loses its leading zeros, as it does in a spreadsheet. Nothing else changes. */
 export function normalizeCode(code: string): string {
   return /^\d+$/.test(code) ? code.replace(/^0+(?=\d)/, '') : code;
+}
+
+export function removeNumberSign(code: string): string {
+  return code.replace(NUMBER_SIGN_PATTERN, '');
 }
 
 /** Returns the forms in which a list may have a code: a hexadecimal one in small letters, in capitals and as it is. */
@@ -49,7 +55,7 @@ export function listPossibleCodes(readings: readonly string[], rules: readonly C
   const codes = readings.flatMap((reading) => {
     const text = reading.replace(SCANNER_PREFIX_PATTERN, '');
     const numbers = splitTracks(text).flatMap((track) => rules.flatMap((rule) => applyRule(rule, track) ?? []));
-    return [reading, ALFIO_PATTERN.exec(text)?.[1] ?? text, ...numbers];
+    return [reading, ALFIO_PATTERN.exec(text)?.[1] ?? removeNumberSign(text), ...numbers];
   });
   return [...new Set(codes.flatMap(listCases).map(normalizeCode))];
 }

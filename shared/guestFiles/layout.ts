@@ -1,6 +1,6 @@
 // The first choices of an import: the sheets, the header of each, and its column of codes.
 
-import { LIST_CODE_PATTERN, normalizeCode } from '../domain/listCodes';
+import { LIST_CODE_PATTERN, normalizeCode, removeNumberSign } from '../domain/listCodes';
 import { appError } from '../i18n/messages';
 import { findShop, type Shop } from './known';
 import type { Sheet } from './tables';
@@ -109,7 +109,7 @@ export function toTable(sheet: Sheet, header: number | null): Table {
 export function readGuests(tables: readonly Table[]): Guests {
   const parts = tables.map((table) => {
     const guests = table.rows
-      .map(({ number, cells }) => ({ number, cells, table, code: cells[table.column!] ?? '' }))
+      .map(({ number, cells }) => ({ number, cells, table, code: removeNumberSign(cells[table.column!] ?? '') }))
       .filter(({ code }) => code !== '');
     checkForRuin(guests);
     const isWord = createWordTest(guests.map(({ code }) => code));

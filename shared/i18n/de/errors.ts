@@ -353,7 +353,8 @@ export const errors: Catalogue['errors'] = {
   guests_empty_column: (column) => `die Spalte ${column} hat keinen Code aus 5 bis 256 Zeichen ohne Leerzeichen; eine andere Spalte wählen`,
   guests_none_valid: () =>
     'keine Zeile gewährt Einlass; die gewählten Werte prüfen und ob es die richtige Datei ist, oder die Liste löschen',
-  guests_bad_code: (row) => `Zeile ${row} enthält etwas anderes als einen Code; diese Zeile korrigieren oder auslassen`,
+  guests_bad_code: (row) =>
+    `Zeile ${row} enthält etwas anderes als einen Code (ein Code hat mindestens 5 Zeichen und keine Leerzeichen); diese Zeile korrigieren oder auslassen`,
   guests_duplicate: (first, second) =>
     `die Zeilen ${first} und ${second} haben denselben Code; eine löschen oder eine andere Spalte wählen`,
   guests_ruined: (row) =>
