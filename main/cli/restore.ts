@@ -76,7 +76,7 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options, in
   const { later, uncompared } = await compareWithOtherBackups(inspected, await findBackups());
   if (later !== null)
     printError(
-      `warning: this backup has ${summary.sales} sales, and ends before ${later.path}, which has ${later.sales}: restore that one, unless you distrust it`,
+      `warning: this backup has ${summary.sales} sales, and ends before ${later.path}, which has ${later.sales}: restore that one, unless you distrust it${inspected.offlineSales.length > 0 ? ', and then import this one for its offline sales' : ''}`,
     );
   if (uncompared > 0)
     printError(`note: ${uncompared} of the other backups need another code, are damaged or took too long, and may be newer`);

@@ -184,6 +184,13 @@ describe('a series', () => {
 });
 
 describe('any other file', () => {
+  it('asks about a column of many values if one of them speaks of a refund', async () => {
+    const rows = Array.from({ length: 200 }, (_, n) => `KD${50_000 + n},${n === 34 ? 'Refunded' : 'Paid'} on day ${n}`);
+    const bytes = csv('Code,Payment', ...rows);
+    expect((await run(bytes, '--column Code')).text).toContain('Payment: (other) (199), Refunded (1)');
+    expect((await read(bytes, '--column Code --admit "Payment=(other)"')).codes).not.toContain('KD50034');
+  });
+
   it('loses the sign before a number', async () => {
     expect((await read(csv('OrgDefinedId', '#01400001', '#01400002'), '--column OrgDefinedId')).codes).toEqual(['01400001', '01400002']);
   });

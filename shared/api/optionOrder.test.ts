@@ -150,3 +150,10 @@ it('takes a path in quotes, and refuses a quote that is not closed', () => {
     message: 'the quote before "Ann" is not closed',
   });
 });
+
+it.each(['-id', '–id', '—id=o4'])('refuses %s in a name', (option) => {
+  expect(parseLine(`buy 1 --guest Ann Lee ${option} o4`, null)).toMatchObject({
+    ok: false,
+    message: expect.stringContaining('two dashes'),
+  });
+});

@@ -7,9 +7,9 @@ import type { TimeFormat } from '../i18n/formatters';
 import { AppError, appError, type LocalizedMessage } from '../i18n/messages';
 import { createDateReader, findEventDate } from './dates';
 import {
+  findBadWord,
   findDateHeader,
   findStatusReader,
-  isBadStatus,
   isFlag,
   isHarmlessHeader,
   isProductHeader,
@@ -110,7 +110,7 @@ export function listFilters(guests: Guests, events: Events, site: TimeFormat): F
       return create('date', (value) => (readDate(value) === null ? undefined : readDate(value) === chosen ? 'admits' : 'otherDates'));
     }
     const readStatus = findStatusReader(name);
-    const isStatus = readStatus !== null || mayBeStatusHeader(name) || cells.some(({ value }) => isBadStatus(value));
+    const isStatus = readStatus !== null || mayBeStatusHeader(name) || cells.some(({ value }) => findBadWord(value));
     const isProduct = shop !== null && isProductHeader(name);
     const blankCount = cells.find(({ value }) => value === '')?.count ?? 0;
     const isFew =
@@ -118,7 +118,7 @@ export function listFilters(guests: Guests, events: Events, site: TimeFormat): F
       (cells.length <= VALUES_MAX && (isStatus || isProduct || 2 * cells.length <= withCode.length - blankCount));
     const readRoughly = (guest: Guest) => {
       const cell = readCell(guest);
-      return !cell || (isStatus && (isBadStatus(cell) || readStatus?.(cell))) ? cell : ANY_TEXT;
+      return !cell || readStatus?.(cell) ? cell : (isStatus && findBadWord(cell)) || ANY_TEXT;
     };
     const read = isFew ? readCell : readRoughly;
     if (isStatus) return create('status', (value) => readStatus?.(value), read);

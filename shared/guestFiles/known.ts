@@ -91,14 +91,16 @@ type Meanings = Partial<Record<Meaning, (value: string) => boolean>>;
 
 const isYes = oneOf('yes, ja, oui, sí, sì, si, true');
 const isNo = oneOf('no, nein, non, nee, false');
+const CANCELLED = `cancelled, canceled, refunded, expired, deleted, transferred, not attending, released, invalid, invalidated, void,
+  inactive, withdrawn, storniert, erstattet, abgelaufen, inaktiv, nimmt nicht teil, annulé, expiré, cancelado, caducado, expirado,
+  annullato, scaduto, geannuleerd, verlopen`;
+const UNPAID = `pending, unpaid, not paid, awaiting payment, to be paid, ausstehend, unbezahlt, en attente, pendiente, in attesa,
+  in sospeso, openstaand, in afwachting`;
 const STATUSES = {
   admits: oneOf(`paid, valid, active, attending, checked in, acquired, approved, confirmed, enrolled, bezahlt, gültig, aktiv, nimmt teil,
     eingecheckt, payé, pagado, pagato, betaald`),
-  cancelled: oneOf(`cancelled, canceled, refunded, expired, deleted, transferred, not attending, released, invalid, invalidated, void,
-    inactive, withdrawn, storniert, erstattet, abgelaufen, inaktiv, nimmt nicht teil, annulé, expiré, cancelado, caducado, expirado,
-    annullato, scaduto, geannuleerd, verlopen`),
-  unpaid: oneOf(`pending, unpaid, not paid, awaiting payment, to be paid, ausstehend, unbezahlt, en attente, pendiente, in attesa,
-    in sospeso, openstaand, in afwachting`),
+  cancelled: oneOf(CANCELLED),
+  unpaid: oneOf(UNPAID),
 } satisfies Meanings;
 
 /** A value means something only under its header: "approved" admits as a status, but not as the status of a refund. */
@@ -118,7 +120,7 @@ export function findStatusReader(header: string): ((value: string) => Meaning | 
   return meanings === undefined ? null : (value) => (Object.keys(meanings) as Meaning[]).find((meaning) => meanings[meaning]!(value));
 }
 
-/** This and `isBadStatus` only ever lead to a question. */
+/** This, `isFlag` and `findBadWord` only ever lead to a question. */
 export function mayBeStatusHeader(header: string): boolean {
   return /status|cancel|refund|void|storn/i.test(header);
 }
@@ -128,6 +130,12 @@ export function isFlag(values: readonly string[]): boolean {
   return values.some(isYes) && values.every((value) => value === '' || isYes(value) || isNo(value));
 }
 
-export function isBadStatus(value: string): boolean {
-  return STATUSES.cancelled(value) || STATUSES.unpaid(value);
+const BAD_WORD = new RegExp(
+  `(?<!\\p{L})(?:${`${CANCELLED}, ${UNPAID}, chargeback`.split(/,\s*/).join('|').replaceAll(' ', '[ _-]')})(?!\\p{L})`,
+  'iu',
+);
+
+/** Returns the words in a cell that say that a ticket is not good, as in "Refunded on 3 May", or undefined if there are none. */
+export function findBadWord(cell: string): string | undefined {
+  return BAD_WORD.exec(cell)?.[0];
 }
