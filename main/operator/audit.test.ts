@@ -120,6 +120,7 @@ describe('the audit of a data folder', () => {
 
   it('finds a wrong result even if all hashes were computed again', async () => {
     const result = await auditFolder(forge(lowerTotal, 33, true));
+    expect(result.totals.taken).toBe((await auditFolder(entries.slice(0, 32))).totals.taken);
     expect(result.finding).toMatchObject({
       slot: 33,
       what: expect.stringMatching(/the results are wrong: command 1 has .*"total":1.*should have .*"total":1000/),

@@ -59,7 +59,7 @@ async function compare(readers: readonly HistoryReader[]): Promise<readonly Audi
       reader.markDivergence(activeReaders.find(({ currentEntry }) => currentEntry!.hash !== reader.currentEntry!.hash)!, slot);
   }
   const longest = readers.reduce((longestSoFar, other) => (other.verifier.slots > longestSoFar.verifier.slots ? other : longestSoFar));
-  return readers.map((reader) => reader.result(longest));
+  return Promise.all(readers.map((reader) => reader.result(longest)));
 }
 
 /** Reads and verifies one history, one slot per `readSlot`. */
@@ -87,11 +87,12 @@ class HistoryReader {
       this.problems.push(`it belongs to another site (uid ${source.uid}), not to this one (uid ${anchor.uid})`);
   }
 
-  result(longest: HistoryReader): AuditResult {
+  async result(longest: HistoryReader): Promise<AuditResult> {
     const { verifier, offline, notes, finding, problems, signature, signer } = this;
     const slots = longest.verifier.slots - verifier.slots;
     const behind = finding !== null || this.isNewer || slots === 0 ? null : { source: longest.source.name, slots };
-    return { source: this.source.name, totals: verifier.totals, offline, notes, finding, problems, behind, signature, signer };
+    const totals = await verifier.computeTotals();
+    return { source: this.source.name, totals, offline, notes, finding, problems, behind, signature, signer };
   }
 
   async readSlot(slot: number): Promise<void> {
@@ -143,20 +144,20 @@ class HistoryReader {
     this.notes.push(...notes.map((note) => toEnglish(describeReconciliationNote(note))), ...this.verifier.overbooking.map(toEnglish));
     for (const kiosk of this.verifier.reserveHolders)
       if (kiosk !== this.source.kiosk) this.notes.push(`kiosk ${kiosk} holds a reserve, and may have offline sales that are not included`);
-    const { totals } = this.verifier;
-    for (const { id, capacity, sold, remaining } of totals.events)
+    const { events, slots, hash } = this.verifier;
+    for (const { id, capacity, sold, remaining } of events)
       if (sold + remaining > capacity) this.problems.push(`${id}: ${sold} sold and ${remaining} left are more than ${capacity}`);
-    if (totals.slots === 0) this.problems.push('it has no entries');
+    if (slots === 0) this.problems.push('it has no entries');
     const { snapshot } = this.source;
-    if (snapshot !== null && snapshot.slot > totals.slots)
+    if (snapshot !== null && snapshot.slot > slots)
       this.problems.push(
-        `it ends at slot ${totals.slots}, but there is a snapshot of slot ${snapshot.slot}: the entries between are missing. A running kiosk fetches missing entries from the others; else somebody removed them`,
+        `it ends at slot ${slots}, but there is a snapshot of slot ${snapshot.slot}: the entries between are missing. A running kiosk fetches missing entries from the others; else somebody removed them`,
       );
     const { trailer } = end;
     if (header === null || trailer === null) return;
-    if (trailer.slots !== totals.slots || trailer.hash !== totals.hash)
+    if (trailer.slots !== slots || trailer.hash !== hash)
       this.problems.push(
-        `it says that it ends at slot ${trailer.slots} with hash ${trailer.hash}, but it ends at slot ${totals.slots} with ${totals.hash}`,
+        `it says that it ends at slot ${trailer.slots} with hash ${trailer.hash}, but it ends at slot ${slots} with ${hash}`,
       );
     const check = checkSignature(header, trailer, this.anchor);
     const isRetired = check.problem === null && isDoubted;

@@ -114,7 +114,7 @@ export async function writeBackupFile(
       if (finding !== null) throw new HistoryError(`slot ${finding.slot}: ${finding.what}`);
       yield encodeLine(entry);
     }
-    const { slots, hash } = verifier.totals;
+    const { slots, hash } = verifier;
     if (slots === 0) throw new HistoryError('the log has no entries yet');
     for (const sale of verifier.filterUnreported(offline)) yield encodeLine({ offline: sale });
     const unsignedTrailer = { slots, hash, digest: digest.digest('hex') };
@@ -126,7 +126,7 @@ export async function writeBackupFile(
   // The rejection can be ignored, because the same error is thrown when `gzip` is read below.
   void pipeline(Readable.from(generateLines()), gzip).catch(() => undefined);
   await writeDurably(file, code === null ? gzip : encrypt(gzip, code)).finally(() => gzip.destroy());
-  const { slots, hash } = verifier.totals;
+  const { slots, hash } = verifier;
   return { slots, hash, offline: verifier.filterUnreported(offline).length };
 }
 

@@ -1,8 +1,6 @@
 import type { EventTotals } from '../../shared/api/backups';
-import type { SaleView } from '../../shared/api/service';
 import type { Slot } from '../../shared/ballot';
 import type { CommandResult } from '../../shared/commands/results';
-import type { VoidResult } from '../../shared/commands/void';
 import { countHeld } from '../../shared/domain/holds';
 import type { KeyRecord } from '../../shared/domain/keys';
 import type { ReconciliationNote, ReserveSale } from '../../shared/domain/reserves';
@@ -15,6 +13,7 @@ import { toLogEntryView } from '../history/logEntryView';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { appliedEntrySchema } from '../log/appliedEntry';
 import { type Bootstrap, type Member, needsNewerProgram } from '../log/values';
+import { type RowCounts, SalesTotals } from '../reports/salesTotals';
 import { chainHash, INITIAL_HASH, Tickets } from '../tickets';
 import { withoutMessage } from '../tickets/hashChain';
 import { filterUnreported, planImports } from './offlineSales';
@@ -35,8 +34,9 @@ export interface Totals {
   readonly hash: string;
   readonly generation: number;
   readonly events: readonly EventTotals[];
+  /** As in Reports, a cancelled sale counts neither as a sale nor as a refund. */
   readonly sales: number;
-  /** The number of refunded tickets, from cancelled and voided sales. */
+  /** The number of refunded tickets. */
   readonly returned: number;
   /** Gross revenue and refunds, in cents. These field names are part of `audit --json`. */
   readonly taken: number;
@@ -65,13 +65,12 @@ export interface SiteMetadata {
 export class HistoryVerifier {
   /** The state after the entries that are verified. */
   readonly tickets = new Tickets();
-  private hash = INITIAL_HASH;
+  /** The hash of the last entry that is verified. */
+  hash = INITIAL_HASH;
   private nextSlot: Slot = 1;
   private bootstrap: Bootstrap | null = null;
-  private sales = 0;
-  private refundedTickets = 0;
-  private revenueCents = 0;
-  private refundedCents = 0;
+  /** The rows that count for the totals. An entry with wrong results may have added more. */
+  private rowCounts: RowCounts = { sales: 0, reversals: 0 };
 
   get slots(): Slot {
     return this.nextSlot - 1;
@@ -107,7 +106,7 @@ export class HistoryVerifier {
     if (value.kind === 'bootstrap') this.bootstrap = value;
     this.hash = entry.hash;
     this.nextSlot += 1;
-    for (const result of expectedResults) this.addToTotals(result);
+    this.countRows();
     return null;
   }
 
@@ -121,13 +120,11 @@ export class HistoryVerifier {
    * @returns how many sales were added, and notes on conflicts with the log, such as a ticket number that was sold twice
    */
   addOfflineSales(sales: readonly ReserveSale[]): { readonly added: number; readonly notes: readonly ReconciliationNote[] } {
-    const { tickets, sales: salesBefore } = this;
+    const { tickets } = this;
     const results = this.slots === 0 ? [] : planImports(tickets, sales).flatMap((value) => tickets.apply(tickets.applied + 1, value));
-    for (const result of results) this.addToTotals(result);
-    return {
-      added: this.sales - salesBefore,
-      notes: results.flatMap((result) => (result.ok && result.op === 'import' ? result.notes : [])),
-    };
+    this.countRows();
+    const reports = results.flatMap((result) => (result.ok && result.op === 'import' ? result : []));
+    return { added: reports.flatMap(({ sales }) => sales).length, notes: reports.flatMap(({ notes }) => notes) };
   }
 
   /** The kiosks that hold an open reserve, in ascending order. */
@@ -157,42 +154,36 @@ export class HistoryVerifier {
     };
   }
 
-  get totals(): Totals {
-    const { tickets, sales } = this;
+  get events(): readonly EventTotals[] {
+    const { tickets } = this;
+    return tickets.events().map((event) => {
+      const { id, name, capacity, sold } = event;
+      const { listPlaces, missingForHolds } = tickets.inventory.get(id)!;
+      const heldCount = countHeld(event) + listPlaces - missingForHolds;
+      return { id, name, capacity, sold, remaining: event.remaining + heldCount };
+    });
+  }
+
+  /** Adds up the verified entries and the offline sales, with the code of Reports. */
+  async computeTotals(): Promise<Totals> {
+    const { tickets, slots, hash, events, venue } = this;
+    const figures = await SalesTotals.sumUpTo(tickets, this.rowCounts);
     return {
-      slots: this.slots,
-      hash: this.hash,
+      slots,
+      hash,
       generation: tickets.memberships.at(-1)?.generation ?? 0,
-      events: tickets.events().map((event) => {
-        const { id, name, capacity, sold } = event;
-        const { listPlaces, missingForHolds } = tickets.inventory.get(id)!;
-        const heldCount = countHeld(event) + listPlaces - missingForHolds;
-        return { id, name, capacity, sold, remaining: event.remaining + heldCount };
-      }),
-      sales,
-      returned: this.refundedTickets,
-      taken: this.revenueCents,
-      givenBack: this.refundedCents,
-      currency: this.venue.currency,
-      region: this.venue.region,
+      events,
+      sales: figures.sales,
+      returned: figures.refundedTickets,
+      taken: figures.cents,
+      givenBack: figures.refundedCents,
+      currency: venue.currency,
+      region: venue.region,
     };
   }
 
-  private addToTotals(result: CommandResult): void {
-    if (!result.ok || result.duplicate) return;
-    const isReport = result.op === 'settle' || result.op === 'import';
-    for (const { total } of isReport ? result.sales : result.op === 'buy' ? [result] : []) {
-      this.sales += 1;
-      this.revenueCents += total;
-    }
-    if (result.op === 'void') this.addRefund(result);
-    if (result.op === 'cancel' && result.sale !== null) this.addRefund(this.tickets.sale(result.sale)!);
-    if (isReport) for (const note of result.notes) if (note.kind === 'replaced') this.addRefund(this.tickets.sale(note.other)!);
-  }
-
-  private addRefund({ items, total }: SaleView | VoidResult): void {
-    this.refundedTickets += items.reduce((sum, { tickets }) => sum + tickets.length, 0);
-    this.refundedCents += total;
+  private countRows(): void {
+    this.rowCounts = { sales: this.tickets.sales.count, reversals: this.tickets.reversals.count };
   }
 
   private createFinding(entry: unknown, what: string): InvalidEntry {

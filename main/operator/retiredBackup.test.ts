@@ -220,7 +220,7 @@ it('lets no offline sale in the backup of a retired kiosk cancel a sale of the l
   expect(await audit('forged')).toMatchObject(bothCount);
 
   await saveKeyring('known');
-  expect(await audit('forged')).toMatchObject({ status: 0, stdout: expect.stringContaining('refunded for 1 tickets') });
+  expect(await audit('forged')).toMatchObject({ status: 0, stdout: expect.stringMatching(/2 sales: .* refunded for 0 tickets/) });
 });
 
 it('lets no text of a backup control the terminal', async () => {

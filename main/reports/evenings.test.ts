@@ -341,7 +341,8 @@ async function checkSalesAndAudit(evening: Evening, reports: Reports): Promise<v
         expect(describeLoggedCommand(command, site)).toContain(name);
   const verifier = new HistoryVerifier();
   for (const entry of evening.entries) expect(verifier.verify(JSON.parse(JSON.stringify(entry)))).toBeNull();
-  expect(verifier.totals.taken - verifier.totals.givenBack).toBe(revenue);
+  const { taken, givenBack } = await verifier.computeTotals();
+  expect(taken - givenBack).toBe(revenue);
 }
 
 it.each(sample(SEEDS, { quick: 7 }))(

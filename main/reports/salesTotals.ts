@@ -5,9 +5,8 @@ import type { KioskId } from '../../shared/ballot';
 import { MINUTE_MS, QUARTER_HOUR_MS } from '../../shared/constants';
 import { getDayRange, toWallClock } from '../../shared/domain/day';
 import type { VenueSettings } from '../../shared/domain/site';
-import { allocatePayment, type Takings } from '../../shared/domain/takings';
 import { SerialQueue } from '../serialQueue';
-import type { Reversal, SaleReportFields, Tickets } from '../tickets';
+import { type Booking, bookRefund, bookSale, type Reversal, type SaleReportFields, type Tickets } from '../tickets';
 import { toReportedEvent } from './attendanceTotals';
 import { CategoryNames } from './categoryNames';
 import { PackageTotals } from './packageTotals';
@@ -35,7 +34,14 @@ interface Cell {
 const SCOPES = ['site', 'event', 'category'] as const;
 type Scope = (typeof SCOPES)[number];
 
-type SaleLine = SaleReportFields['lines'][number];
+/** `kept` is set in a refund, and is the number of the line's tickets that the customer keeps. */
+type BookedLine = Booking<SaleReportFields['lines'][number]> & { readonly kept?: number };
+
+/** The sizes of a state's tables of sales and of reversals. */
+export interface RowCounts {
+  readonly sales: number;
+  readonly reversals: number;
+}
 
 type MutableFigures = { -readonly [K in keyof SalesFigures]: SalesFigures[K] };
 
@@ -77,13 +83,22 @@ export class SalesTotals {
     });
   }
 
-  private async catchUp(): Promise<void> {
+  /** Returns the totals of a report over all times, for the state as it was when its tables had these sizes. */
+  static async sumUpTo(tickets: Tickets, end: RowCounts): Promise<SalesFigures> {
+    const { venueSettings } = tickets;
+    if (venueSettings === null) return zeroFigures();
+    const salesTotals = new SalesTotals({ tickets: () => tickets, venueSettings: () => venueSettings, kioskName: String });
+    await salesTotals.catchUp(end);
+    return (await salesTotals.buildReport({ from: Number.NEGATIVE_INFINITY })).totals;
+  }
+
+  private async catchUp(end?: RowCounts): Promise<void> {
     for (let rowsLeft = ROWS_PER_YIELD; ; rowsLeft -= 1) {
       const tickets = this.deps.tickets();
       const isCorrected = tickets.sales.corrections !== this.correctionCount || this.deps.venueSettings().timeZone !== this.timeZone;
       if (tickets !== this.countedState || isCorrected) this.reset(tickets);
-      if (this.nextSale < tickets.sales.count) this.countSale(tickets);
-      else if (this.nextReversal < tickets.reversals.count) this.countReversal(tickets);
+      if (this.nextSale < (end?.sales ?? tickets.sales.count)) this.countSale(tickets);
+      else if (this.nextReversal < (end?.reversals ?? tickets.reversals.count)) this.countReversal(tickets);
       else return;
       if (rowsLeft > 0) continue;
       rowsLeft = ROWS_PER_YIELD;
@@ -112,7 +127,7 @@ export class SalesTotals {
     if (saleFields?.hasComps) this.compSales.push({ row: this.nextSale, hour: this.findHourStart(saleFields.at) });
     if (saleFields?.hasPackages) this.packages.addSale(tickets.sales.read(this.nextSale), this.findHourStart(saleFields.at), 1);
     this.nextSale += 1;
-    if (saleFields !== null) this.add(saleFields, 1, saleFields.lines, this.allocate(saleFields));
+    if (saleFields !== null) this.add(saleFields, 1, bookSale(saleFields, this.currency));
   }
 
   private countReversal(tickets: Tickets): void {
@@ -120,62 +135,43 @@ export class SalesTotals {
     this.nextReversal += 1;
     const saleFields = tickets.sales.readReportFields(reversal.sale);
     if (saleFields === null) return;
+    const earlierIndexes = listEarlierIndexes(reversal, tickets.reversals.findBySale(reversal.sale));
     // Unlike a refund, a cancellation means that the customer never got the tickets, so subtract the sale as if it had never been made.
-    if (reversal.status === 'cancelled') this.add(saleFields, -1, saleFields.lines, this.allocate(saleFields));
-    else this.countRefund(saleFields, reversal, tickets.reversals.findBySale(reversal.sale));
+    if (reversal.status === 'cancelled') this.add(saleFields, -1, bookSale(saleFields, this.currency));
+    else this.add(reversal, 'refund', bookRefund(saleFields, reversal.ticketIndexes, earlierIndexes, this.currency));
     if (!saleFields.hasPackages) return;
     const sale = tickets.sales.read(reversal.sale);
     if (reversal.status === 'cancelled') this.packages.addSale(sale, this.findHourStart(sale.at), -1);
-    else {
-      const earlierIndexes = listEarlierIndexes(reversal, tickets.reversals.findBySale(reversal.sale));
-      this.packages.addRefund(sale, this.findHourStart(reversal.at), reversal.ticketIndexes, earlierIndexes);
-    }
+    else this.packages.addRefund(sale, this.findHourStart(reversal.at), reversal.ticketIndexes, earlierIndexes);
   }
 
-  /** Adds `refund` to the totals. `refunds` lists all refunds of the same sale, oldest first, and includes `refund`. */
-  private countRefund(saleFields: SaleReportFields, refund: Reversal, refunds: readonly Reversal[]): void {
-    const earlierIndexes = listEarlierIndexes(refund, refunds);
-    const lines = selectLines(saleFields.lines, (index) => refund.ticketIndexes.includes(index));
-    const linesBefore = selectLines(saleFields.lines, (index) => !earlierIndexes.includes(index));
-    const linesAfter = selectLines(saleFields.lines, (index) => !earlierIndexes.includes(index) && !refund.ticketIndexes.includes(index));
-    const [before, after] = [this.allocate({ ...saleFields, lines: linesBefore }), this.allocate({ ...saleFields, lines: linesAfter })];
-    const takings = before.map(({ cash, card, rounding }, index) => {
-      const kept = after[index]!;
-      return { cash: cash - kept.cash, card: card - kept.card, rounding: rounding - kept.rounding };
-    });
-    this.add(refund, 'refund', lines, takings, linesAfter);
-  }
-
-  private allocate({ payment, lines }: SaleReportFields): readonly Takings[] {
-    return allocatePayment(payment, lines, this.deps.venueSettings().currency);
+  private get currency(): string {
+    return this.deps.venueSettings().currency;
   }
 
   /**
    * Adds a sale or a refund to the totals. The first argument gives its time, kiosk and clerk.
    * @param effect 1 to add a sale, -1 to subtract a sale, or 'refund' to add a refund
-   * @param takings the money that each of the lines has moved
-   * @param remainingLines the tickets that the customer keeps after a refund
    */
   private add(
     { at, kiosk, clerk }: Pick<SaleReportFields, 'at' | 'kiosk' | 'clerk'>,
     effect: 1 | -1 | 'refund',
-    lines: readonly SaleLine[],
-    takings: readonly Takings[],
-    remainingLines: readonly SaleLine[] = [],
+    lines: readonly BookedLine[],
   ): void {
     const hour = this.findHourStart(at);
     const day = this.findDayStart(hour);
     const sign = effect === 1 ? 1 : -1;
-    for (const [index, line] of lines.entries()) {
+    for (const line of lines) {
       this.categoryNames.add(line);
       const { event, categoryName: category, tickets, cents } = line;
-      const { cash, card, rounding } = takings[index]!;
+      const { cash, card, rounding } = line.takings;
       const delta = emptyCell({ hour, day, event, category, kiosk, clerk });
       const cell = getOrCreate(this.cells, `${hour} ${event} ${kiosk} ${clerk} ${category}`, () => emptyCell(delta));
       for (const scope of SCOPES) {
-        const inScope = (other: SaleLine) =>
-          other.tickets > 0 && (scope === 'site' || (other.event === event && (scope === 'event' || other.categoryName === category)));
-        const saleCount = lines.find(inScope) === line && !remainingLines.some(inScope) ? 1 : 0;
+        const inScope = (other: BookedLine) =>
+          scope === 'site' || (other.event === event && (scope === 'event' || other.categoryName === category));
+        const isFirst = lines.find((other) => other.tickets > 0 && inScope(other)) === line;
+        const saleCount = isFirst && !lines.some((other) => other.kept && inScope(other)) ? 1 : 0;
         const figures = delta.figures[scope];
         if (effect === 'refund') {
           figures.refundedSales += saleCount;
@@ -299,17 +295,6 @@ export class ReportAccumulator {
     addToGroup(this.events, event, figures.event);
     addToGroup(this.categories, `${event} ${category}`, figures.category);
   }
-}
-
-/** Reduces each of a sale's lines to the tickets for which `isSelected` is true. Tickets are indexed consecutively across all lines. */
-function selectLines(lines: SaleReportFields['lines'], isSelected: (index: number) => boolean): SaleReportFields['lines'] {
-  let nextIndex = 0;
-  return lines.map((line) => {
-    const start = nextIndex;
-    nextIndex += line.tickets;
-    const ticketCount = Array.from({ length: line.tickets }, (_, index) => start + index).filter(isSelected).length;
-    return { ...line, tickets: ticketCount, cents: (line.cents / line.tickets) * ticketCount };
-  });
 }
 
 /** Returns the value for a key, and creates it on first use. */

@@ -1,3 +1,4 @@
+export { type Booking, bookRefund, bookSale } from './bookings';
 export { digestCode } from './codeDigests';
 export { findVisit, hasUnknownSecret, identifySoldTicket, listUnreportedAdmissions, type Scan } from './commands/admit';
 export { checkResetCode } from './commands/clerk';

@@ -4,12 +4,13 @@ import type { CommandResult } from '../../shared/commands/results';
 import type { ShiftCommand } from '../../shared/commands/shift';
 import type { PaymentKind } from '../../shared/domain/money';
 import type { Correction, PaymentCorrection, PaymentTotals, ShiftTotals, ShiftView, TotalsByPaymentKind } from '../../shared/domain/shifts';
-import { computeTakings, type Takings } from '../../shared/domain/takings';
+import type { Takings } from '../../shared/domain/takings';
 import { formatZNumber } from '../../shared/i18n/ticketText';
 import type { OpenShift } from '../log/snapshot';
+import { type Booking, bookRefund, bookSale, sumTakings } from './bookings';
 import { type Refused, refuse } from './refusals';
 import { measureText, ROW_BYTES_MAX, RowReader, type Rows, RowWriter } from './rows';
-import { computeTotal, countTickets, type NewSale } from './sales';
+import type { NewSale, Sale } from './sales';
 
 /** If a closed shift's row has no room for all who sold in it, it lists only so many. Each sale still names its clerk. */
 const CLERKS_LISTED_MAX = 100;
@@ -31,9 +32,23 @@ export interface Transaction {
 }
 
 export function toTransaction(sale: Pick<NewSale, 'payment' | 'items' | 'clerk'>, currency: string): Transaction {
-  const freeTickets = countTickets({ items: sale.items.filter(({ price }) => price === 0) });
-  const takings = computeTakings(sale.payment, computeTotal(sale), currency);
-  return { kind: sale.payment.kind, tickets: countTickets(sale), freeTickets, takings, clerk: sale.clerk };
+  return sumBookings(bookSale(toPaidSale(sale), currency), sale.payment.kind, sale.clerk);
+}
+
+/** Returns the refund of the valid tickets at these indexes in a sale, made by `clerk`. */
+export function toRefund(sale: Sale, ticketIndexes: readonly number[], clerk: string, currency: string): Transaction {
+  const earlierIndexes = sale.returned.flatMap((isReturned, index) => (isReturned ? index : []));
+  return sumBookings(bookRefund(toPaidSale(sale), ticketIndexes, earlierIndexes, currency), sale.payment.kind, clerk);
+}
+
+function toPaidSale({ payment, items }: Pick<NewSale, 'payment' | 'items'>) {
+  return { payment, lines: items.map(({ price, tickets }) => ({ tickets: tickets.length, cents: price * tickets.length })) };
+}
+
+function sumBookings(bookings: readonly Booking[], kind: PaymentKind, clerk: string): Transaction {
+  const count = (some: readonly Booking[]) => some.reduce((sum, { tickets }) => sum + tickets, 0);
+  const freeTickets = count(bookings.filter(({ cents }) => cents === 0));
+  return { kind, tickets: count(bookings), freeTickets, takings: sumTakings(bookings), clerk };
 }
 
 /** A closed shift as it is stored. It does not include cancellations that were made after it closed. */

@@ -43,7 +43,7 @@ async function runLog(seed: number): Promise<string[]> {
     expect(restarted.hash, `the hash of a restarted kiosk in slot ${slot}`).toBe(tickets.hash);
     if (slot % SNAPSHOT_INTERVAL === 0) restarted = new Tickets(restarted.snapshot());
   }
-  expect(verifier.totals.slots).toBe(SLOT_COUNT);
+  expect((await verifier.computeTotals()).slots).toBe(SLOT_COUNT);
   show(tickets, entries);
   await report(tickets, entries);
   const handIn = handInSchema.parse(await toHandIn('uid', tickets));

@@ -1,9 +1,8 @@
 import type { Slot } from '../../../shared/ballot';
 import type { SaleHistory } from '../../../shared/domain/handIn';
 import type { ReconciliationNote } from '../../../shared/domain/reserves';
-import { computeRefund } from '../../../shared/domain/takings';
-import { computeTotal, formatSaleId, listValidIndexes, type Sale, selectTickets } from '../sales';
-import { toTransaction } from '../shifts';
+import { formatSaleId, type Sale, selectTickets } from '../sales';
+import { toRefund, toTransaction } from '../shifts';
 import { identifySoldTicket, recordScan } from './admit';
 import type { State } from './handler';
 import { isUnissued, isUsed } from './reversal';
@@ -105,12 +104,7 @@ function recordReversal(
     for (const number of tickets) state.reserves.heldBack.add(pool.spec.id, number);
   }
   if (status === 'cancelled') shifts.subtractSale(sale.shift, toTransaction(sale, currency));
-  else {
-    const part = selectTickets(sale, ticketIndexes);
-    const validTotal = computeTotal(selectTickets(sale, listValidIndexes(sale)));
-    const takings = computeRefund(sale.payment, validTotal, validTotal - computeTotal(part), currency);
-    shifts.addRefund(shift, { ...toTransaction({ ...part, payment: sale.payment, clerk }, currency), takings });
-  }
+  else shifts.addRefund(shift, toRefund(sale, ticketIndexes, clerk, currency));
   sales.markReturned(sale, ticketIndexes, status);
   const afterClose = status === 'cancelled' && sale.shift !== null && !shifts.isOpen(sale.shift);
   reversals.add({ ...reversal, at: Math.min(reversal.at, state.now), sale: sale.row, afterClose, slot });

@@ -5,11 +5,10 @@ import type { ReplaceCommand } from '../../../shared/commands/replace';
 import type { VoidCommand } from '../../../shared/commands/void';
 import { UNDO_WINDOW_MS } from '../../../shared/constants';
 import type { RequestId } from '../../../shared/domain/ids';
-import { computeRefund } from '../../../shared/domain/takings';
 import { type Refused, refuse, refuseRefunded, refuseReversedSale, refuseUnknownSale } from '../refusals';
 import { deriveReserveId } from '../reserves';
 import { computeTotal, findTicketIndex, formatSaleId, listValidIndexes, type Sale, selectTickets, toItemTickets } from '../sales';
-import { toTransaction } from '../shifts';
+import { toRefund, toTransaction } from '../shifts';
 import type { CommandHandler, State } from './handler';
 
 /**
@@ -69,8 +68,8 @@ export const voidSale: CommandHandler<VoidCommand> = {
     const usedIndexes = ticketIndexes.filter((ticketIndex) => isUsed(state, sale, ticketIndex));
     if (usedIndexes.length > 0 && command.manager !== true) return refuse('void', 'already_used', 'used_refund', command.sale);
     const part = selectTickets(sale, ticketIndexes);
-    const [validTotal, total] = [computeTotal(selectTickets(sale, listValidIndexes(sale))), computeTotal(part)];
-    const refund = computeRefund(sale.payment, validTotal, validTotal - total, venueSettings!.currency);
+    const transaction = toRefund(sale, ticketIndexes, clerk, venueSettings!.currency);
+    const [total, refund] = [computeTotal(part), transaction.takings];
     const { expects, shift = null } = command;
     if (expects !== undefined && (expects.cash !== refund.cash || expects.card !== refund.card))
       return refuse('void', 'price_changed', 'refund_changed', command.sale);
@@ -78,10 +77,7 @@ export const voidSale: CommandHandler<VoidCommand> = {
     if (shiftRefusal !== null) return shiftRefusal;
     if (!shifts.hasCash(shift, refund.cash)) return refuse('void', 'not_allowed', 'refund_short');
     reverseTickets(state, slot, sale, ticketIndexes, command);
-    shifts.addRefund(shift, {
-      ...toTransaction({ ...part, payment: sale.payment, clerk: command.clerk }, venueSettings!.currency),
-      takings: refund,
-    });
+    shifts.addRefund(shift, transaction);
     const used = toItemTickets(selectTickets(sale, usedIndexes));
     return { ok: true, op: 'void', sale: formatSaleId(sale), items: toItemTickets(part), used, total, refund, slot };
   },
