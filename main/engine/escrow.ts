@@ -15,7 +15,7 @@ import type { SplitBrainGuard } from './splitBrainGuard';
 
 /**
  * After applying a command, the kiosk saves its commit index in the journal, so that it can replay the command after a power cut without
- * contacting a peer. Only the routine commands of counters and gates are not worth that write.
+ * contacting a peer. The routine commands of counters and gates are too many for a write each, so they wait for `saveCommitIndex`.
  */
 const ROUTINE_OPS: ReadonlySet<Command['op']> = new Set(['buy', 'cancel', 'hold', 'payment', 'print', 'confirm', 'admit', 'settle']);
 
@@ -28,10 +28,10 @@ export class Escrow {
   private readonly writer: LedgerWriter;
   /** Whether `borrower` and `recalls` must run in the next `tick`. A successful sale does not set this flag, which keeps sales fast. */
   private isUpkeepDue = false;
-  /** The slot of this kiosk's latest sale since the last tick, or 0 if there was none. */
-  private lastSaleSlot: Slot = 0;
-  /** The value of `lastSaleSlot` at the last tick. The next tick saves the commit index up to this slot. */
-  private lastSaleSlotAtTick: Slot = 0;
+  /** The slot of the latest command that was applied since the last tick, or 0 if there was none. */
+  private lastSlot: Slot = 0;
+  /** The value of `lastSlot` at the last tick. The next tick saves the commit index up to this slot. */
+  private lastSlotAtTick: Slot = 0;
 
   constructor(
     private readonly deps: EngineDeps,
@@ -91,7 +91,7 @@ export class Escrow {
       this.recalls.onWithdrawn(event.requestId);
       this.requests.onWithdrawn(event.requestId);
     }
-    if (event.type === 'tick') this.saveCommitIndexAfterSale();
+    if (event.type === 'tick') this.saveCommitIndex();
     if (event.type === 'slept') this.writer.onSlept();
     if (event.type === 'stopping') this.borrower.isStopping = true;
     if (event.type === 'ledger-appended') this.writer.onAppended();
@@ -104,7 +104,7 @@ export class Escrow {
     this.borrower.onApplied(command, result);
     const slot = this.deps.tickets().applied;
     if (!ROUTINE_OPS.has(command.op)) this.deps.enqueueInput({ type: 'save-commit-index', slot });
-    if (command.op === 'buy' && command.kiosk === this.deps.config.self.node) this.lastSaleSlot = slot;
+    this.lastSlot = slot;
     this.isUpkeepDue ||= !result.ok || result.op !== 'buy';
   }
 
@@ -125,12 +125,13 @@ export class Escrow {
   }
 
   /**
-   * Saves the commit index in the journal after a sale, so that this kiosk can still print the sale if it restarts without a network. The
-   * write is delayed by one tick. On a busy site the next vote saves the commit index anyway, so no extra fsync is needed.
+   * Saves the commit index in the journal after any kiosk's command, so that this disk still has the command after a power cut: to print a
+   * sale without a network, or to hand it in. The write is delayed by one tick. On a busy site the next entry saves the commit index anyway,
+   * so no extra fsync is needed.
    */
-  private saveCommitIndexAfterSale(): void {
-    if (this.lastSaleSlotAtTick > 0) this.deps.enqueueInput({ type: 'save-commit-index', slot: this.lastSaleSlotAtTick });
-    this.lastSaleSlotAtTick = this.lastSaleSlot;
-    this.lastSaleSlot = 0;
+  private saveCommitIndex(): void {
+    if (this.lastSlotAtTick > 0) this.deps.enqueueInput({ type: 'save-commit-index', slot: this.lastSlotAtTick });
+    this.lastSlotAtTick = this.lastSlot;
+    this.lastSlot = 0;
   }
 }

@@ -48,6 +48,7 @@ import {
   FINISH_WORK_TIMEOUT_MS,
   HAND_OVER_TIMEOUT_MS,
   HOUSEKEEPING_INTERVAL_MS,
+  LAST_WRITE_TIMEOUT_MS,
   PERIODIC_TASKS_INTERVAL_MS,
   RESERVE_RETURN_TIMEOUT_MS,
   STOP_POLL_MS,
@@ -490,6 +491,7 @@ class Kiosk implements DriverListener {
     await waitWhile(() => engine.canPropose && !engine.escrow.borrower.hasReturnedReserves, RESERVE_RETURN_TIMEOUT_MS);
     driver.dispatch({ type: 'leave' });
     await waitWhile(() => driver.view().role === 'leader' && driver.view().members.length > 1, HAND_OVER_TIMEOUT_MS);
+    if (!this.hasFailed) await driver.saveCommitIndex(LAST_WRITE_TIMEOUT_MS);
     clearInterval(this.housekeepingTimer);
     clearInterval(this.periodicTasksTimer);
     driver.halt();

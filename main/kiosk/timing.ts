@@ -16,6 +16,8 @@ export const SLOW_OPEN_WARNING_MS = 10_000;
 export const RESERVE_RETURN_TIMEOUT_MS = 1_500;
 /** `stop` waits at most this long for the hand-over of leadership. */
 export const HAND_OVER_TIMEOUT_MS = 2_000;
+/** How long a stopping kiosk waits for its disk to save the commit index. */
+export const LAST_WRITE_TIMEOUT_MS = 1_000;
 export const STOP_POLL_MS = 20;
 /** How long `stop` waits for printing to finish, before it hands over leadership. */
 export const FINISH_WORK_TIMEOUT_MS = 4_000;

@@ -53,10 +53,10 @@ export class Core {
   /** The highest commit index saved in a `commit` journal record or in a snapshot. The node must not acknowledge a barrier beyond it. */
   savedCommitIndex: Slot;
   /**
-   * The commit index in the latest `accept` record written since startup. Once that record is on disk, the node can replay the log at least
+   * The commit index in the latest `accept` or `learn` record written since startup. Once that record is on disk, the node can replay the log at least
    * this far after a restart.
    */
-  commitIndexInLastVote: Slot = 0;
+  commitIndexInLastEntry: Slot = 0;
   readonly observedVotes: ObservedVotes;
   /** True while a snapshot is being installed. The commit index must not advance meanwhile, or it could pass the snapshot's slot. */
   installing = false;
@@ -88,7 +88,8 @@ export class Core {
   }
 
   write(record: JournalRecord): Lsn {
-    if (record.t === 'accept') this.commitIndexInLastVote = record.commitIndex;
+    if (record.t === 'accept') this.commitIndexInLastEntry = record.commitIndex;
+    if (record.t === 'learn') this.commitIndexInLastEntry = record.slot;
     return this.out.write(record);
   }
 

@@ -167,7 +167,7 @@ export class Replica<A extends App = AnyApp> {
         this.onSnapshotInstalled(input.start);
         return;
       case 'save-commit-index':
-        if (input.slot > Math.max(core.commitIndexInLastVote, core.savedCommitIndex)) core.saveCommitIndex();
+        if (input.slot > Math.max(core.commitIndexInLastEntry, core.savedCommitIndex)) core.saveCommitIndex();
         return;
       case 'condition':
         core.isSuspended = input.isSuspended;
