@@ -6,6 +6,7 @@ import type { Enrolment } from '../../shared/domain/enrolment';
 import type { CategorySpec } from '../../shared/domain/site';
 import { byDepth } from '../../shared/testing/depth';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
+import { HistoryVerifier } from '../operator/historyVerifier';
 import { member } from '../paxos/fixtures';
 import { SalesTotals } from '../reports/salesTotals';
 import { readCode } from '../requests/codes';
@@ -35,6 +36,12 @@ function listTickets(log: TestLog) {
       isUsed: admissions.find({ sale: sales.find(sale)!.row, ticketIndex }) !== null,
     })),
   );
+}
+
+function audit({ entries }: TestLog) {
+  const verifier = new HistoryVerifier();
+  for (const entry of entries) expect(verifier.verify(JSON.parse(JSON.stringify(entry)))).toBeNull();
+  return verifier.computeTotals();
 }
 
 const listRepeated = (numbers: readonly number[]) => new Set(numbers.filter((number, index) => numbers.indexOf(number) !== index));
@@ -120,6 +127,13 @@ it('a log that takes the hand-in of a fork has every sale once, and an alarm for
 
     const totals = new SalesTotals({ tickets: () => site.tickets, venueSettings: () => VENUE_SETTINGS, kioskName: String });
     const { cash, card } = (await totals.report({})).totals;
+    const paid = tickets.filter(({ sale }) => site.tickets.sale(sale)!.status !== 'cancelled');
+    expect(await audit(site)).toMatchObject({
+      sales: new Set(paid.map(({ sale }) => sale)).size,
+      taken: 1_200 * paid.length,
+      returned: paid.length - valid.length,
+      givenBack: 1_200 * (paid.length - valid.length),
+    });
     expect(cash + card).toBe(1_200 * valid.length);
     expect(site.tickets.shifts.view(1)!.expected).toBe(100_000 + cash);
     expect(site.tickets.events()[0]!.sold).toBe(new Set(taken).size);
@@ -156,6 +170,37 @@ describe('a hand-in', () => {
     other.sell(1);
     expect(await site.enter(await other.handIn())).toMatchObject({ sales: { length: 2 }, notes: [], refunded: 3, differences: null });
     expect(site.tickets.events()[0]).toMatchObject({ sold: 1, heldBack: 1, remaining: 98 });
+  });
+
+  it.each<[string, (site: TestLog) => unknown, string]>([
+    ['untouched', () => ({ ok: true }), 'cancelled'],
+    ['printed', (site) => site.execute({ op: 'print', sale: '2.1', tickets: [{ event: 'match', number: 2 }] }), 'live'],
+    ['given a receipt', (site) => site.execute({ op: 'print', sale: '2.1', tickets: [], receipt: true }), 'live'],
+    ['used', (site) => site.admit('2.1', 1), 'live'],
+    ['partly refunded', (site) => site.refund('2.1', 1), 'live'],
+  ])('that has cancelled a sale which is %s here cancels it only if nobody got anything', async (_what, prepare, status) => {
+    const { site, other } = fork();
+    expect(other.execute({ op: 'cancel', target: other.tickets.sale('2.1')!.requestId })).toMatchObject({ sale: '2.1' });
+    expect(prepare(site)).toMatchObject({ ok: true });
+    const handIn = await other.handIn();
+    const { differences } = (await site.enter(handIn)) as { differences: string | null };
+    expect(site.tickets.sale('2.1')!.status).toBe(status);
+    if (status === 'live') expect(await readFile(differences!, 'utf8')).toContain('cancelled there, but printed');
+    // The log keeps the rule by itself, because the ticket may be printed while the command is on its way.
+    const { sale, history } = handIn.log!.sales[0]!;
+    site.execute({ op: 'import', sale, history });
+    expect(site.tickets.sale('2.1')!.status).toBe(status);
+  });
+
+  it('leaves one sale and no refund in the audit, if a request was sent and then served from the reserve', async () => {
+    const site = new TestLog();
+    site.sell(2);
+    const { sale } = (await site.handIn()).log!.sales[0]!;
+    const items = [{ ...sale.items[0]!, tickets: [7, 8] }];
+    expect(site.execute({ op: 'import', sale: { ...sale, sale: '1.1001', items, gaveUp: true } })).toMatchObject({
+      notes: [{ kind: 'replaced' }],
+    });
+    expect(await audit(site)).toMatchObject({ sales: 1, taken: 2_400, returned: 0, givenBack: 0 });
   });
 
   it('takes its numbers from those that a recovery has held back, and learns of their admissions', async () => {

@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { z } from 'zod';
-import { kioskIdSchema } from '../../shared/ballot';
+import { type KioskId, kioskIdSchema } from '../../shared/ballot';
 import { admit } from '../../shared/commands/admit';
 import { confirm } from '../../shared/commands/confirm';
 import { countSchema } from '../../shared/commands/fields';
@@ -46,13 +46,20 @@ const handedInSaleSchema = z.strictObject({
 });
 export type HandedInSale = z.infer<typeof handedInSaleSchema>;
 
+const unreportedAdmissionSchema = admissionSchema.omit({ ticketIndex: true }).extend({ event: nameIdSchema, number: ticketNumberSchema });
+
 export const handedInLogSchema = z.strictObject({
   /** The uid of its site. */
   uid: textSchema,
   /** In log order. */
   sales: listOf(handedInSaleSchema),
   /** The admissions of tickets whose sales that log lacks. */
-  admissions: listOf(admissionSchema.omit({ ticketIndex: true }).extend({ event: nameIdSchema, number: ticketNumberSchema })),
+  admissions: listOf(unreportedAdmissionSchema),
+  /**
+   * The same two lists for the entries above the commit index, which may never have been chosen. A sale's history has only what those entries
+   * add. It is absent if they add nothing.
+   */
+  uncertain: z.strictObject({ sales: listOf(handedInSaleSchema), admissions: listOf(unreportedAdmissionSchema) }).optional(),
   /** Two logs may use one number for different shifts. These fields tell them apart. */
   shifts: listOf(z.strictObject({ shift: shiftNumberSchema, kiosk: kioskIdSchema, openedAt: timeSchema })),
   /** The rest of the state, as `describeState` returns it. */
@@ -101,7 +108,10 @@ export const handInSchema = z.strictObject({
   /** What could not be read, or only in part: the paths of files and folders, and the sales that are beyond the bounds. */
   unread: listOf(textSchema),
 });
-export type HandIn = z.infer<typeof handInSchema>;
+export type HandIn = z.infer<typeof handInSchema> & {
+  /** The kiosk whose ledgers these are, if the receiver knows it. Otherwise each ledger belongs to the kiosk of its first record. */
+  readonly kiosk?: KioskId | undefined;
+};
 
 const ITEMS_PER_YIELD = 500;
 

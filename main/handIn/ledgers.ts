@@ -20,7 +20,7 @@ interface ImportOutcome {
 /** How many sales are in flight at once. They share a few entries, and a clerk's sale never waits for more of them. */
 const SALES_IN_FLIGHT_MAX = 100;
 
-/** Submits an `import` command for each item, many at a time. They may be applied in any order. */
+/** Submits a command for each item, many at a time. They may be applied in any order. */
 export async function submitAll<T>(items: readonly T[], submit: (item: T) => Promise<Response>): Promise<ImportOutcome> {
   const reports: OfflineSalesReport[] = [];
   for (let start = 0; start < items.length; start += SALES_IN_FLIGHT_MAX) {

@@ -43,6 +43,7 @@ it('reads the chosen entries, wherever they are, and changes nothing', async () 
   const before = await hashFolder(folder);
   const handIn = await readHandIn(folder);
   expect([listLogged(handIn), handIn.unread]).toEqual([['2.1', '3.1', '4.1'], []]);
+  expect(handIn.log!.uncertain).toMatchObject({ sales: [{ sale: { sale: '5.1' } }] });
   expect(await hashFolder(folder)).toBe(before);
 });
 

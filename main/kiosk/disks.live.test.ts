@@ -7,7 +7,11 @@ import type { DiskFailure } from '../../e2e/harness/disks';
 import { LiveSite, type Role, THREE_KIOSKS, valueOrSkip } from '../../e2e/harness/liveSite';
 import { Namespace } from '../../e2e/harness/namespace';
 import { whyNoStrace, withSlowFile } from '../../e2e/harness/strace';
+import type { BuyResponse } from '../../shared/commands/buy';
+import { tempPath } from '../../shared/testing/folder';
 import { skipBecause } from '../../shared/testing/skip';
+import { readHandIn } from '../handIn';
+import { readJournalValues } from '../storage/journal';
 
 const HUNG_DISK_STATUS = { problem: expect.stringMatching(/the disk .* does not answer/) };
 
@@ -150,6 +154,24 @@ it('a power cut loses no acknowledged sale', async (context) => {
   });
   await site.start(1);
   await site.checkLogs([1]);
+});
+
+it('a disk hands in its last sale: as one that may have happened after a power cut, and for certain after a stop', async (context) => {
+  const mounts = valueOrSkip(context, await Namespace.open());
+  const site = await DiskSite.make(1, mounts);
+  valueOrSkip(context, await site.mount(1, 'EROFS'));
+  const sellAndEnd = async (name: string, end: () => Promise<unknown>) => {
+    await site.start(1);
+    const sale = await site.askUntilOk<BuyResponse>(1, { op: 'buy', items: [{ n: 1 }], id: name });
+    await end();
+    await mounts.run('cp -a $1 $2', site.dataFolder(1), tempPath(name));
+    return { ...sale, disk: tempPath(name) };
+  };
+  const cut = await sellAndEnd('cut', () => site.cutPower(1));
+  const { log } = await readHandIn(cut.disk);
+  expect([...log!.sales, ...(log!.uncertain?.sales ?? [])].map(({ sale }) => sale.sale)).toEqual([cut.sale]);
+  const stopped = await sellAndEnd('stopped', () => site.process(1).end('SIGTERM'));
+  expect((await readJournalValues(stopped.disk)).commitIndex).toBeGreaterThanOrEqual(stopped.slot);
 });
 
 describe('a disk that fails', () => {

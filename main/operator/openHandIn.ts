@@ -3,6 +3,7 @@ import path from 'node:path';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { type HandIn, handInSchema, readHandIn, readLedgerHandIn, toHandIn } from '../handIn';
 import { StorageError } from '../storage';
+import { readOwner } from '../storage/format';
 import { HistoryVerifier, type InvalidEntry } from './historyVerifier';
 import { type HistorySource, openSourceWithSiteCode } from './source';
 
@@ -19,7 +20,9 @@ export async function openHandIn(file: string, code: string | null, siteCode: st
     const stats = path.isAbsolute(file) ? await stat(file) : null;
     if (!stats?.isDirectory() && !stats?.isFile()) return unreadable;
     const handIn = stats.isDirectory() ? await readHandIn(file) : await readFileHandIn(file, code, siteCode);
-    return handIn !== null && 'code' in handIn ? handIn : (handInSchema.safeParse(handIn).data ?? unreadable);
+    if (handIn !== null && 'code' in handIn) return handIn;
+    const { data } = handInSchema.safeParse(handIn);
+    return data === undefined ? unreadable : { ...data, kiosk: stats.isDirectory() ? (await readOwner(file))?.kiosk : undefined };
   } catch (error) {
     return (error instanceof StorageError ? error.said : undefined) ?? unreadable;
   }

@@ -178,7 +178,7 @@ export class Inviter {
     invitation.isEnrolling = true;
     const { signing, name, ports } = request;
     const openView = invitation.view;
-    const old = request.old && this.beginStartOver(invitation, channel, request.old, name);
+    const old = request.old && this.beginStartOver(invitation, channel, request.old, request);
     const progressTimer = old && setInterval(() => sendProgress(channel, invitation.view), STEP_TIMEOUT_MS);
     const outcome = await invitation
       .enrol({ link, signing, name, ports, address, ...(old && { old }) })
@@ -196,7 +196,12 @@ export class Inviter {
     return welcome;
   }
 
-  private beginStartOver(invitation: Invitation, channel: Channel, old: NonNullable<JoinRequest['old']>, name: string | null): FormerKiosk {
+  private beginStartOver(
+    invitation: Invitation,
+    channel: Channel,
+    old: NonNullable<JoinRequest['old']>,
+    { name, supports }: JoinRequest,
+  ): FormerKiosk {
     const show = (asking: HandInSummary | null) => {
       invitation.view = { state: 'starting_over', kiosk: old.kiosk, name, asking };
     };
@@ -204,7 +209,7 @@ export class Inviter {
     return {
       ...old,
       fetchHandIn(scope) {
-        channel.send({ handIn: scope });
+        channel.send({ handIn: scope, ...(supports > 1 && { uncertain: true }) });
         return channel.read(handInSchema, HAND_IN_TIMEOUT_MS, HAND_IN_BYTES_MAX);
       },
       ask: async (summary) => {

@@ -122,7 +122,7 @@ async function awaitResponse(channel: Channel, { old, onAsking }: JoinOptions): 
     const message = await channel.read(schema, WELCOME_TIMEOUT_MS, WELCOME_BYTES_MAX);
     if (message === null || 'refusal' in message || 'kiosk' in message) return message;
     if (!old) return null;
-    if ('handIn' in message) await sendHandIn(channel, old, message.handIn);
+    if ('handIn' in message) await sendHandIn(channel, old, message.handIn, message.uncertain === true);
     else if (message.asking !== null && !isAsking) {
       isAsking = true;
       onAsking?.(message.asking);
@@ -131,8 +131,9 @@ async function awaitResponse(channel: Channel, { old, onAsking }: JoinOptions): 
 }
 
 /** @throws AppError */
-async function sendHandIn(channel: Channel, old: OldKiosk, scope: HandInScope): Promise<void> {
+async function sendHandIn(channel: Channel, old: OldKiosk, scope: HandInScope, withUncertain: boolean): Promise<void> {
   const handIn = await readOldData(old, scope);
+  if (!withUncertain) delete handIn.log?.uncertain;
   if (Buffer.byteLength(JSON.stringify(handIn)) > HAND_IN_BYTES_MAX) throw appError('start_over_too_large', old.data);
   channel.send(handIn);
 }

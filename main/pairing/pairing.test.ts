@@ -5,6 +5,7 @@ import path from 'node:path';
 import tls, { type TLSSocket } from 'node:tls';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
+import { handInSummarySchema } from '../../shared/commands/invite';
 import { COMMANDS_VERSION, PROTOCOL_VERSION } from '../../shared/constants';
 import { toKnownKey } from '../../shared/domain/keys';
 import type { SiteFile } from '../../shared/domain/site';
@@ -362,7 +363,15 @@ describe('what is typed', () => {
 
 describe('a machine that starts over', () => {
   const CHOICES = { kioskMode: true, startAtLogin: false, printsAtOnce: false, language: 'de' } as const;
-  const SUMMARY = { sales: 1, cents: 100, refunded: 0, used: 0, printed: 0, stolen: [], lost: { sales: 0, cents: 0, events: [] } };
+  const SUMMARY = handInSummarySchema.parse({
+    sales: 1,
+    cents: 100,
+    refunded: 0,
+    used: 0,
+    printed: 0,
+    stolen: [],
+    lost: { sales: 0, cents: 0, events: [] },
+  });
 
   it('can name only an old key that it has, and not with the proof from another connection', async () => {
     const { code, port, enrol } = await openInvitation();

@@ -70,7 +70,11 @@ export const joinRequestSchema = z.object({
 export type JoinRequest = z.infer<typeof joinRequestSchema>;
 
 /** Between steps 3 and 4, to a machine that starts over: the inviter asks for all of its data, or only for its ledgers. */
-export const handInRequestSchema = z.strictObject({ handIn: z.enum(['all', 'ledgers']) });
+export const handInRequestSchema = z.strictObject({
+  handIn: z.enum(['all', 'ledgers']),
+  /** Asks also for what may have happened. Release 0.4.0 refuses both this field and the answer to it. */
+  uncertain: z.literal(true).optional(),
+});
 export type HandInScope = z.infer<typeof handInRequestSchema>['handIn'];
 
 /** Between steps 3 and 4, every `STEP_TIMEOUT_MS`: the inviter is still at work. `asking` is set while it waits for a manager's answer. */

@@ -89,11 +89,11 @@ export async function listSegments(folder: string): Promise<number[]> {
 }
 
 /**
- * Reads the entries that a journal records as chosen, up to its first damage. It changes nothing.
- * @returns their values by slot, and the uid of the site, which is undefined if no segment is readable
+ * Reads a journal's entries, up to its first damage. It changes nothing.
+ * @returns their values by slot, of which those up to `commitIndex` are chosen, and the uid of the site, which is undefined if no segment is readable
  * @throws the system's error if the folder can't be listed
  */
-export async function readChosenValues(folder: string) {
+export async function readJournalValues(folder: string) {
   const numbers = await listSegments(folder);
   // The segments before a gap are stale, and may hold values that were overwritten since.
   const current = numbers.slice(
@@ -122,8 +122,7 @@ export async function readChosenValues(folder: string) {
     isWhole &&= tail === 'whole' || (tail === 'torn' && number === current.at(-1));
     if (!isWhole) break;
   }
-  const { commitIndex } = summary;
-  return { uid, commitIndex, isWhole, values: new Map([...values].filter(([slot]) => slot <= commitIndex)) };
+  return { uid, commitIndex: summary.commitIndex, isWhole, values };
 }
 
 /** Checks and loads the segments in order. NeDB rewrites them, so the data folder must be locked. */

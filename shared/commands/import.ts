@@ -1,9 +1,12 @@
 import { z } from 'zod';
+import type { KioskId } from '../ballot';
 import { HANDED_IN_KEYS_MAX, saleHistorySchema } from '../domain/handIn';
 import { keyRecordSchema } from '../domain/keys';
 import { reserveSaleSchema } from '../domain/reserves';
+import type { MoneyFormat } from '../i18n/formatters';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
+import { formatLeftBehind, formatUncertain, type HandInSummary } from './invite';
 import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
 import { formatSalesReport, type OfflineSalesReport } from './settle';
 
@@ -38,6 +41,10 @@ export interface HandInOutcome {
   /** How many tickets the log did not know as refunded, and as used. */
   readonly refunded: number;
   readonly used: number;
+  /** The kiosks that the site did not know, and now has as left behind. It is absent if there are none. */
+  readonly leftBehind?: readonly KioskId[];
+  /** What may have happened, and was not entered. It is absent if there is nothing. */
+  readonly uncertain?: HandInSummary['uncertain'];
   /** The path of the file that lists what else differs, or null if nothing does. */
   readonly differences: string | null;
 }
@@ -45,12 +52,15 @@ export interface HandInOutcome {
 /** The response lists no more sales than this one by one. */
 const LISTED_SALES_MAX = 25;
 
-function formatResponse({ sales, notes, refunded = 0, used = 0, differences }: ResponseTo<ImportResult> & Partial<HandInOutcome>): string {
+function formatResponse(response: ResponseTo<ImportResult> & Partial<HandInOutcome>, site: MoneyFormat): string {
+  const { sales, notes, refunded = 0, used = 0, leftBehind = [], uncertain, differences } = response;
   const doubled = notes.filter(({ kind }) => kind === 'sold_twice').length;
   const summary = `${sales.length} sales${doubled === 0 ? '' : `; tickets sold twice: ${doubled} (see status)`}`;
   return [
     `imported: ${Math.max(sales.length, notes.length) > LISTED_SALES_MAX ? summary : formatSalesReport({ sales, notes })}`,
     ...(refunded + used === 0 ? [] : [`tickets refunded there: ${refunded}; used there: ${used}`]),
+    ...leftBehind.map(formatLeftBehind),
+    ...(uncertain ? [formatUncertain(uncertain, site)] : []),
     ...(differences ? [`what else differs is listed in ${differences}`] : []),
   ].join('\n');
 }

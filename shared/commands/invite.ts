@@ -41,7 +41,7 @@ export interface OpenInvitation {
   readonly expiresAt: number;
 }
 
-/** What a machine that starts over has, and the site lacks. */
+/** What a machine that starts over has, and the site lacks. Release 0.4.0 does not send the fields that have a default. */
 export const handInSummarySchema = z.object({
   sales: z.int().min(0),
   /** The sum of those sales. */
@@ -50,8 +50,19 @@ export const handInSummarySchema = z.object({
   refunded: z.int().min(0),
   used: z.int().min(0),
   printed: z.int().min(0),
-  /** The kiosks that it has as stolen, and the site only as left behind or retired. */
+  /** How many scans of its ledger check a guest out, and how many take an entry back. */
+  exits: z.int().min(0).default(0),
+  undone: z.int().min(0).default(0),
+  /** The shifts that it has opened offline, and the sum of their floats. */
+  shifts: z.object({ count: z.int().min(0), cents: z.int() }).default({ count: 0, cents: 0 }),
+  /** The kiosks that it has as stolen, and the site as left behind, as retired or not at all. */
   stolen: z.array(kioskIdSchema),
+  /** The kiosks that the site does not know, and will have as left behind. Each can stop the sales until it is retired. */
+  leftBehind: z.array(kioskIdSchema).default([]),
+  /** What its disk has above the commit index. That may have happened, and is listed, but never entered. */
+  uncertain: z
+    .object({ sales: z.int().min(0), cents: z.int(), refunded: z.int().min(0), used: z.int().min(0) })
+    .default({ sales: 0, cents: 0, refunded: 0, used: 0 }),
   /** Further sales, which can't be entered until the site has the events with these ids. */
   lost: z.object({ sales: z.int().min(0), cents: z.int(), events: z.array(z.string()) }),
 });
@@ -64,6 +75,8 @@ export interface StartedOver {
   readonly handIn: 'accepted' | 'declined' | 'none' | 'stolen';
   /** The sales that were not entered because the site lacks their events. */
   readonly lost?: HandInSummary['lost'];
+  /** What may have happened, and was not entered. */
+  readonly uncertain?: HandInSummary['uncertain'];
   /** Set if the site has taken only its ledgers, although its log has more. It counts the sales among that, and their sum in cents. */
   readonly distrusted?: { readonly sales: number; readonly cents: number };
   /** The file at the inviting kiosk that lists what else differed, and was not entered. */
@@ -127,6 +140,14 @@ function formatLost({ sales, cents, events }: HandInSummary['lost'], site: Money
   return `sales for events that this site lacks (${events.join(', ')}): ${sales}, for ${formatMoney(cents, site)}`;
 }
 
+export function formatUncertain({ sales, cents, refunded, used }: HandInSummary['uncertain'], site: MoneyFormat): string {
+  return `may have happened, and can't be entered: sales: ${sales}, for ${formatMoney(cents, site)}; refunded tickets: ${refunded}; used tickets: ${used}`;
+}
+
+export function formatLeftBehind(kiosk: KioskId): string {
+  return `kiosk ${kiosk} is new to this site, and counts as left behind; while it runs with another log, it stops the sales here; retire ${kiosk} ends that`;
+}
+
 function formatInvitation(view: InvitationView, site: MoneyFormat): string {
   switch (view.state) {
     case 'open':
@@ -134,10 +155,15 @@ function formatInvitation(view: InvitationView, site: MoneyFormat): string {
     case 'starting_over': {
       const { kiosk, asking } = view;
       if (asking === null) return `kiosk ${kiosk} is starting over`;
+      const { exits, undone, shifts, uncertain } = asking;
       return [
         `kiosk ${kiosk} starts over, and hands in what this site lacks:`,
         `sales: ${asking.sales}, for ${formatMoney(asking.cents, site)}; refunded tickets: ${asking.refunded}; used tickets: ${asking.used}; printed tickets: ${asking.printed}`,
+        ...(exits + undone === 0 ? [] : [`exits: ${exits}; undone scans: ${undone}`]),
+        ...(shifts.count === 0 ? [] : [`opened shifts: ${shifts.count}, with floats of ${formatMoney(shifts.cents, site)}`]),
         ...asking.stolen.map((other) => `that kiosk ${other} was stolen`),
+        ...asking.leftBehind.map(formatLeftBehind),
+        ...(uncertain.sales + uncertain.refunded + uncertain.used === 0 ? [] : [formatUncertain(uncertain, site)]),
         ...(asking.lost.sales === 0
           ? []
           : [`${formatLost(asking.lost, site)}; create these events before you accept, or their sales are not entered`]),
@@ -147,7 +173,7 @@ function formatInvitation(view: InvitationView, site: MoneyFormat): string {
     case 'used': {
       const { kiosk, name, startedOver } = view;
       if (startedOver === undefined) return `a machine has joined as kiosk ${kiosk} (${name})`;
-      const { handIn, lost, distrusted, differences, lastSold = [] } = startedOver;
+      const { handIn, lost, uncertain, distrusted, differences, lastSold = [] } = startedOver;
       return [
         `kiosk ${startedOver.kiosk} has started over as kiosk ${kiosk} (${name}); ${distrusted && handIn === 'none' ? 'nothing was entered' : HAND_IN_OUTCOMES[handIn]}`,
         ...(lost === undefined
@@ -158,6 +184,7 @@ function formatInvitation(view: InvitationView, site: MoneyFormat): string {
           : [
               `its log differs, and was not entered, because a revoked kiosk may have forged it${distrusted.sales === 0 ? '' : ` (sales: ${distrusted.sales}, for ${formatMoney(distrusted.cents, site)})`}; only if it was a clone that sold by itself, import its old data`,
             ]),
+        ...(uncertain === undefined ? [] : [formatUncertain(uncertain, site)]),
         ...(differences === undefined ? [] : [`what was not entered is listed in ${differences}`]),
         ...lastSold.map(({ reserve, event, upTo }) => `for write-off ${formatId(reserve)}, the last number handed in is ${event}=${upTo}`),
       ].join('\n');

@@ -79,6 +79,15 @@ it.each<[string, (other: TestLog) => unknown, object]>([
   expect([await startOver(), site.tickets.applied]).toMatchObject([{ outcome: { handIn: 'accepted' } }, applied + 1]);
 });
 
+it('the question names the kiosks that a hand-in brings as left behind', async () => {
+  const { site, other, startOver } = fork();
+  site.apply(recovery());
+  other.tickets.roster.add([fakeKey(5), fakeKey(6, 'retired'), fakeKey(7, 'stolen'), fakeKey(4, 'known', 'other')], 2);
+  other.sell(1);
+  expect((await startOver()).asked).toMatchObject({ leftBehind: [5], stolen: [7] });
+  expect([5, 6, 7].map((kiosk) => site.tickets.roster.stateOf(kiosk))).toEqual(['left_behind', 'retired', 'stolen']);
+});
+
 it('a hand-in marks a revoked key as stolen, and never a known one', async () => {
   const { site, other, startOver } = fork();
   site.apply(recovery());

@@ -75,14 +75,15 @@ function mayBeDeceived({ log, kiosk: own }: FormerKiosk, { files, engine }: Hand
 
 /** Fetches what may be entered, and compares it with the log. Returns null if the data have not arrived. */
 async function fetchHandIn(old: FormerKiosk, deps: HandlerDeps): Promise<Fetched | null> {
-  const whole = await old.fetchHandIn('all');
-  if (whole === null) return null;
+  const sent = await old.fetchHandIn('all');
+  if (sent === null) return null;
+  const whole = { ...sent, kiosk: old.kiosk };
   const all = await summarizeHandIn(whole, deps);
   if (!mayBeDeceived(old, deps)) return { handIn: whole, summary: all };
   // The first hand-in has left out of the ledgers what its log claims to have.
   const ledgers = await old.fetchHandIn('ledgers');
   if (ledgers === null) return null;
-  const handIn = { ...ledgers, log: null, keys: ledgers.keys.map(({ enrolment }) => toKnownKey(enrolment)) };
+  const handIn = { ...ledgers, kiosk: old.kiosk, log: null, keys: ledgers.keys.map(({ enrolment }) => toKnownKey(enrolment)) };
   const summary = await summarizeHandIn(handIn, deps);
   const countLeftOut = (field: 'sales' | 'cents') => Math.max(0, all[field] + all.lost[field] - summary[field] - summary.lost[field]);
   const distrusted = { sales: countLeftOut('sales'), cents: countLeftOut('cents') };
@@ -105,7 +106,10 @@ async function takeHandIn(
   if (fetched === null) return null;
   const { handIn, summary, ...leftOut } = fetched;
   const isNew = countNews(summary) > 0;
-  const isAccepted = !isNew || (await old.ask(handInSummarySchema.parse(summary)));
+  // The machine's own key is retired in the next step.
+  const ownKey = handIn.keys.find(({ enrolment }) => enrolment.signing === old.key?.signing);
+  const leftBehind = summary.leftBehind.filter((other) => other !== old.kiosk || ownKey?.enrolment.kiosk !== other);
+  const isAccepted = !isNew || (await old.ask(handInSummarySchema.parse({ ...summary, leftBehind })));
   if (isAccepted === null) return null;
   if (!isAccepted) {
     deps.log(`a manager has declined the data of kiosk ${old.kiosk}; sales in them that the log lacks: ${summary.sales}`);
@@ -120,6 +124,7 @@ async function takeHandIn(
     handIn: isNew ? 'accepted' : 'none',
     ...leftOut,
     ...(report.lost.sales > 0 && { lost: report.lost }),
+    ...(report.uncertain && { uncertain: report.uncertain }),
     ...(report.differences !== null && { differences: report.differences }),
     ...(isWhole && kiosk !== undefined && { lastSold: listLastSold(handIn, kiosk, deps.engine.tickets) }),
   };

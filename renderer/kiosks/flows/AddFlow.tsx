@@ -10,11 +10,11 @@ import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { useEffect } from '../../ui/effects';
 import { type DisplayError, refusalError } from '../../ui/errors';
-import { formatMoney } from '../../ui/format';
 import { StatusLine } from '../../ui/layout';
 import { JoinSteps } from '../ChangeStatus';
 import { FlowDialog, MajorityWarning, Success, useFlow, Warning } from './FlowDialog';
 import { describeKiosk, describeVoteWait, findInheritedName, findInvitedKiosk, findJoinProgress, findSuccessor } from './flow';
+import { describeNews, describeSales, describeUncertain } from './handInText';
 import { RetireFlow } from './RetireFlow';
 
 const POLL_MS = 500;
@@ -156,10 +156,6 @@ function InvitationCode({ invitation: { code, addresses, expiresAt }, name }: { 
   );
 }
 
-function describeSales({ sales, cents }: { sales: number; cents: number }, currency: string): string {
-  return messages.flows.handIn.sales(sales, formatMoney(cents, currency));
-}
-
 /** Shows that a machine starts over with the code, and asks whether to accept what it hands in. */
 function StartingOver({ invitation: { kiosk, name, asking } }: { invitation: Extract<InvitationView, { state: 'starting_over' }> }) {
   const { view, approval } = useFlow();
@@ -176,15 +172,9 @@ function StartingOver({ invitation: { kiosk, name, asking } }: { invitation: Ext
         <p>{texts.keepOpen}</p>
       </FlowDialog>
     );
-  const { lost } = asking;
+  const { lost, leftBehind } = asking;
   const { currency } = view.site;
-  const counts = [
-    asking.sales + lost.sales > 0 && describeSales({ sales: asking.sales + lost.sales, cents: asking.cents + lost.cents }, currency),
-    asking.refunded > 0 && texts.refunded(asking.refunded),
-    asking.used > 0 && texts.used(asking.used),
-    asking.printed > 0 && texts.printed(asking.printed),
-    ...asking.stolen.map(texts.stolen),
-  ];
+  const news = describeNews(asking, currency);
   const answer = async (action: 'accept' | 'decline') => {
     setAnswered(true);
     const response = await send({ op: 'invite', action }, approval);
@@ -196,12 +186,19 @@ function StartingOver({ invitation: { kiosk, name, asking } }: { invitation: Ext
       <StatusLine>
         <strong>{title}</strong>
       </StatusLine>
-      <p>
-        {texts.lacks} <strong>{counts.filter(Boolean).join(', ')}</strong>
-      </p>
-      {lost.sales > 0 && <Warning text={texts.createEvents(describeSales(lost, currency), lost.events.join(', '))} />}
-      <p>{texts.acceptText}</p>
-      <p>{texts.declineText}</p>
+      {news !== '' && (
+        <>
+          <p>
+            {texts.lacks} <strong>{news}</strong>
+          </p>
+          {lost.sales > 0 && <Warning text={texts.createEvents(describeSales(lost, currency), lost.events.join(', '))} />}
+          <p>{texts.acceptText}</p>
+          <p>{texts.declineText}</p>
+        </>
+      )}
+      {leftBehind.length > 0 && <Warning text={texts.leftBehind(leftBehind)} />}
+      <Warning text={describeUncertain(asking.uncertain, currency)} />
+      {news === '' && <p>{texts.acceptList}</p>}
       <div className="flow-buttons cluster">
         <Button onClick={() => answer('decline')}>{texts.decline}</Button>
       </div>
@@ -252,6 +249,7 @@ function JoiningKiosk({ id, name, old, startedOver, onNewCode }: JoiningKioskPro
       )}
       {lost && <Warning text={handIn.lost(describeSales(lost, view.site.currency), lost.events.join(', '))} />}
       {distrusted && <Warning text={handIn.distrusted(distrusted.sales === 0 ? null : describeSales(distrusted, view.site.currency))} />}
+      <Warning text={describeUncertain(startedOver?.uncertain, view.site.currency)} />
       {startedOver?.differences && <p className="quiet">{handIn.differences(startedOver.differences)}</p>}
       {reserve && <Warning text={handIn.reserveLeft} />}
       <MajorityWarning />

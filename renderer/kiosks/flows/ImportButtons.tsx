@@ -6,6 +6,7 @@ import { CodeField } from '../../input/CodeField';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { useFlow } from './FlowDialog';
+import { describeUncertain } from './handInText';
 
 function needsCode(response: Response | null): boolean {
   return response?.ok === false && response.said?.code === 'import_needs_code';
@@ -13,16 +14,22 @@ function needsCode(response: Response | null): boolean {
 
 /** Offers to import each data folder, backup and ledger on the drives. It asks for a backup's code if the site's own does not open it. */
 export function ImportButtons({ onImported }: { onImported: (text: string) => void }) {
-  const { approval, action } = useFlow();
-  const { writeOff } = messages.flows;
+  const { view, approval, action } = useFlow();
+  const { writeOff, handIn } = messages.flows;
   const sources = useDeviceRoute('imports').data ?? [];
   const [code, setCode] = useState<string | null>(null);
   const run = async ({ path, isEncrypted }: FoundBackup) => {
     const response = await action.run({ op: 'import', file: path, ...(isEncrypted && code ? { code } : {}) }, approval);
     if (needsCode(response)) setCode(code ?? '');
     if (!response?.ok || response.op !== 'import') return;
-    const { sales, differences } = response;
-    onImported(`${writeOff.imported(sales.length)}${differences ? ` ${writeOff.differences(differences)}` : ''}`);
+    const { sales, uncertain, leftBehind, differences } = response;
+    const sentences = [
+      writeOff.imported(sales.length),
+      leftBehind && handIn.leftBehind(leftBehind),
+      describeUncertain(uncertain, view.site.currency),
+      differences && writeOff.differences(differences),
+    ];
+    onImported(sentences.filter(Boolean).join(' '));
   };
   return (
     <>

@@ -238,6 +238,13 @@ export const flows: Catalogue['flows'] = {
     refunded: (n) => (n === 1 ? '1 erstattetes Ticket' : `${n} erstattete Tickets`),
     used: (n) => (n === 1 ? '1 benutztes Ticket' : `${n} benutzte Tickets`),
     printed: (n) => (n === 1 ? '1 gedrucktes Ticket' : `${n} gedruckte Tickets`),
+    exits: (n) => (n === 1 ? '1 Auslass' : `${n} Auslässe`),
+    undone: (n) => (n === 1 ? '1 zurückgenommener Scan' : `${n} zurückgenommene Scans`),
+    shifts: (n, total) => `${n === 1 ? '1 Schicht' : `${n} Schichten`} mit ${total} Anfangsbestand`,
+    uncertain: (what) =>
+      `Vielleicht geschehen, kurz bevor jener Kiosk ausfiel: ${what}. Seine Daten sagen es nicht sicher, darum steht das nur in einer Datei und wird nicht eingetragen. Vergleichen Sie die Liste mit der Kasse und dem Kartenterminal.`,
+    leftBehind: (ids) =>
+      `Diese Daten nennen Kioske, die dieser Standort noch nicht kannte: ${ids.join(', ')}. Sie gelten als zurückgelassen. Läuft einer davon mit einem anderen Protokoll, stoppt er hier den Verkauf, bis Sie ihn stilllegen.`,
     stolen: (id) => `den Diebstahl von Kiosk ${id}`,
     createEvents: (sales, events) =>
       `${sales}: Dafür fehlen diesem Standort Veranstaltungen (${events}). Schließen Sie diesen Dialog, legen Sie sie an, und fangen Sie mit einem neuen Code noch einmal neu an. Wenn Sie jetzt annehmen, werden diese Verkäufe nicht eingetragen.`,
@@ -250,6 +257,7 @@ export const flows: Catalogue['flows'] = {
       'Wenn Sie annehmen, gilt das am Einlass, für Erstattungen und in den Berichten. Nehmen Sie nur an, wenn Sie dem Rechner trauen.',
     declineText:
       'Wenn Sie ablehnen, fängt er ohne diese Daten neu an, und seine Tickets bleiben hier unbekannt. Die Daten bleiben auf seiner Festplatte.',
+    acceptList: 'Wenn Sie annehmen, wird diese Liste gespeichert. Er fängt in jedem Fall neu an.',
     accept: 'Annehmen',
     decline: 'Ablehnen',
     wasKiosk: (id) => `Er war Kiosk ${id}.`,

@@ -230,6 +230,13 @@ export const flows = {
     refunded: (n: number) => (n === 1 ? '1 refunded ticket' : `${n} refunded tickets`),
     used: (n: number) => (n === 1 ? '1 used ticket' : `${n} used tickets`),
     printed: (n: number) => (n === 1 ? '1 printed ticket' : `${n} printed tickets`),
+    exits: (n: number) => (n === 1 ? '1 exit' : `${n} exits`),
+    undone: (n: number) => (n === 1 ? '1 undone scan' : `${n} undone scans`),
+    shifts: (n: number, total: string) => (n === 1 ? `1 shift with a float of ${total}` : `${n} shifts with floats of ${total}`),
+    uncertain: (what: string) =>
+      `May have happened just before that kiosk stopped: ${what}. Its data don’t say for sure, so this is only listed in a file, and not entered. Check the list against the drawer and the card terminal.`,
+    leftBehind: (ids: readonly number[]) =>
+      `These data name kiosks that are new to this site: ${ids.join(', ')}. They count as left behind, and one that runs with another log stops the sales here. Retiring it ends that.`,
     stolen: (id: number) => `the theft of kiosk ${id}`,
     createEvents: (sales: string, events: string) =>
       `This site lacks the events of ${sales}: ${events}. Close this dialog, create these events, and start over again with a new code. If you accept now, these sales are not entered.`,
@@ -240,6 +247,7 @@ export const flows = {
     differences: (file: string) => `What could not be entered, such as shifts and events, is listed in ${file}`,
     acceptText: 'If you accept, these count at the gate, for refunds and in the reports. Accept only if you trust the machine.',
     declineText: 'If you decline, it starts over without them, and its tickets stay unknown here. Its data stay on its disk.',
+    acceptList: 'If you accept, that list is saved. It starts over either way.',
     accept: 'Accept',
     decline: 'Decline',
     wasKiosk: (id: number) => `It was kiosk ${id}.`,

@@ -1,0 +1,35 @@
+import type { HandInSummary } from '../../../shared/commands/invite';
+import { messages } from '../../messages';
+import { formatMoney } from '../../ui/format';
+
+export function describeSales({ sales, cents }: { sales: number; cents: number }, currency: string): string {
+  return messages.flows.handIn.sales(sales, formatMoney(cents, currency));
+}
+
+function listCounts(counts: HandInSummary['uncertain'], currency: string): (string | false)[] {
+  const texts = messages.flows.handIn;
+  const { sales, refunded, used } = counts;
+  return [sales > 0 && describeSales(counts, currency), refunded > 0 && texts.refunded(refunded), used > 0 && texts.used(used)];
+}
+
+/** Lists what a hand-in has for certain. The text is empty if there is nothing. */
+export function describeNews(summary: HandInSummary, currency: string): string {
+  const texts = messages.flows.handIn;
+  const { sales, cents, lost, printed, exits, undone, shifts, stolen } = summary;
+  return [
+    ...listCounts({ ...summary, sales: sales + lost.sales, cents: cents + lost.cents }, currency),
+    printed > 0 && texts.printed(printed),
+    exits > 0 && texts.exits(exits),
+    undone > 0 && texts.undone(undone),
+    shifts.count > 0 && texts.shifts(shifts.count, formatMoney(shifts.cents, currency)),
+    ...stolen.map(texts.stolen),
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+/** Says what may have happened, or returns null if there is nothing. */
+export function describeUncertain(uncertain: HandInSummary['uncertain'] | undefined, currency: string): string | null {
+  const counts = uncertain === undefined ? [] : listCounts(uncertain, currency).filter(Boolean);
+  return counts.length === 0 ? null : messages.flows.handIn.uncertain(counts.join(', '));
+}
