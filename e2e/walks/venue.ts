@@ -22,6 +22,8 @@ import { listRecorded, type Receipt } from './receipts';
 export const MACHINES = [1, 2, 3, 4, 5];
 export const SITE = 'test';
 export const EVENT = 'match';
+/** The price of a ticket, in cents. */
+export const PRICE = 1_200;
 const CAPACITY = 400;
 /** The size of each voter's reserve. */
 const KEEP = 6;
@@ -188,7 +190,7 @@ export class Venue {
   /** Creates the site, with one kiosk on the first machine. */
   async found(): Promise<Kiosk> {
     const kiosk = this.add(1, 1, this.newPath('home'), this.beginLog([]));
-    const size = ['--kiosks', '1', '--members', '1', '--event', `${EVENT}=${CAPACITY}:1200`];
+    const size = ['--kiosks', '1', '--members', '1', '--event', `${EVENT}=${CAPACITY}:${PRICE}`];
     await runProgram('site', 'create', path.dirname(kiosk.siteFile), '--site', SITE, ...size);
     const site: SiteFile = JSON.parse(await readFile(kiosk.siteFile, 'utf8'));
     const kiosks = site.kiosks.map((spec) => ({ ...spec, host: this.hosts.address(1), port: BASE_PORT }));

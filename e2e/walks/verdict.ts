@@ -1,5 +1,10 @@
 /** Checks the end of a walk against what customers were told. */
 import { expect } from 'vitest';
+import { unwrap } from '../../main/cli/command';
+import type { AuditResult } from '../../main/operator/audit';
+import { HistoryVerifier } from '../../main/operator/historyVerifier';
+import { openSource } from '../../main/operator/source';
+import { SalesTotals } from '../../main/reports/salesTotals';
 import type { Request } from '../../shared/api/requests';
 import { isFinal, type Response, type ShowResponse } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
@@ -8,7 +13,7 @@ import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { programCommand, programEnvironment, TestProcess } from '../harness/process';
 import { listSales } from './customers';
 import { listRecorded, type Receipt, type Sale, type Ticket } from './receipts';
-import { demand, EVENT, type Kiosk, type Log, type Venue } from './venue';
+import { demand, EVENT, type Kiosk, type Log, PRICE, type Venue } from './venue';
 
 /** A sale that the site has. Its id in the log differs from the one on its tickets if a request that timed out has taken that. */
 interface Entry {
@@ -16,8 +21,13 @@ interface Entry {
   readonly loggedId: string;
 }
 
+/** What tells a sale from all others. A request that is sent, and then served from the reserve, has two sets of numbers. */
+const identify = (requestId: string, numbers: readonly number[]) => `${requestId} ${numbers}`;
+
 export class Verdict {
   private requestCount = 0;
+  /** The number of tickets in each sale that the verdict has made itself. */
+  private readonly ownSales = new Map<string, number>();
 
   constructor(
     private readonly venue: Venue,
@@ -42,7 +52,8 @@ export class Verdict {
       const response = await this.ask({ op: 'void', sale: loggedId, manager: true, id: this.newId() });
       expect(response, `the refund of ${sale.id}`).toMatchObject({ ok: true, tickets: sale.tickets.map(({ number }) => number) });
     }
-    await this.audit();
+    const refunded = [...entries.map(({ sale }) => sale.tickets.length), ...(await this.refundUntold())];
+    await this.checkBooks([...refunded, ...this.ownSales.values()], refunded);
   }
 
   /** Sells a ticket at each running kiosk, and checks that all have one log. Returns the numbers. */
@@ -50,27 +61,42 @@ export class Verdict {
     const { running } = this.venue;
     const numbers: number[] = [];
     for (const kiosk of running) {
-      const response = await this.ask({ op: 'buy', items: [{ n: 1 }], id: this.newId() }, kiosk);
+      const response = await this.buy(1, kiosk);
       expect(response, `a sale at ${kiosk}`).toMatchObject({ ok: true });
       numbers.push(...(response as BuyResponse).tickets);
     }
-    await demand('all kiosks have the same log', async () => {
-      const responses = await Promise.all(running.map((kiosk) => this.ask({ op: 'show', last: 1 }, kiosk)));
-      return new Set(responses.map((response) => (response as ShowResponse).state.hash)).size === 1;
-    });
+    await this.awaitSameLog();
     return numbers;
   }
 
-  /** Checks that the log has no sale twice, and each that it owes. Returns those that it has. */
-  private async findSales(): Promise<Entry[]> {
+  private async buy(n: number, at?: Kiosk): Promise<Response> {
+    const id = this.newId();
+    const response = await this.ask({ op: 'buy', items: [{ n }], id }, at);
+    if (response.ok) this.ownSales.set(identify(id, (response as BuyResponse).tickets), n);
+    return response;
+  }
+
+  private async awaitSameLog(): Promise<void> {
+    await demand('all kiosks have the same log', async () => {
+      const responses = await Promise.all(this.venue.running.map((kiosk) => this.ask({ op: 'show', last: 1 }, kiosk)));
+      return new Set(responses.map((response) => (response as ShowResponse).state.hash)).size === 1;
+    });
+  }
+
+  private async listLoggedSales() {
     const { log } = (await this.ask({ op: 'show', from: 1, last: SHOW_ENTRIES_MAX })) as ShowResponse;
-    const logged = log
+    return log
       .flatMap(({ commands }) => commands)
       .flatMap(({ op, requestId, result }) => {
         if (!result.ok || result.duplicate) return [];
         if (op === 'buy') return { requestId, sale: result.sale, items: result.items };
         return op === 'import' || op === 'settle' ? result.sales : [];
       });
+  }
+
+  /** Checks that the log has no sale twice, and each that it owes. Returns those that it has. */
+  private async findSales(): Promise<Entry[]> {
+    const logged = await this.listLoggedSales();
     return listSales(this.venue).flatMap((sale) => {
       const numbers = String(sale.tickets.map(({ number }) => number));
       const matches = logged.filter(({ requestId, items }) => requestId === sale.requestId && String(items[0]!.tickets) === numbers);
@@ -126,19 +152,55 @@ export class Verdict {
     await demand('the event is sold out', async () => {
       const n = Math.min(MAX_TICKETS_PER_BUY, (await show()).events[0]!.remaining);
       if (n === 0) return true;
-      const response = await this.ask({ op: 'buy', items: [{ n }], id: this.newId() });
+      const response = await this.buy(n);
       if (response.ok) numbers.push(...(response as BuyResponse).tickets);
       return false;
     });
     return numbers;
   }
 
-  private async audit(): Promise<void> {
+  /**
+   * Refunds the sales that no customer was told of, because their requests timed out. Those that the log has cancelled are refused, and are no
+   * sales. Returns the number of tickets in each of the others.
+   */
+  private async refundUntold(): Promise<number[]> {
+    const told = listSales(this.venue).map(({ requestId, tickets }) =>
+      identify(
+        requestId,
+        tickets.map(({ number }) => number),
+      ),
+    );
+    const sizes: number[] = [];
+    for (const { requestId, sale, items } of await this.listLoggedSales()) {
+      const { tickets } = items[0]!;
+      const key = identify(requestId, tickets);
+      if (told.includes(key) || this.ownSales.has(key)) continue;
+      if ((await this.ask({ op: 'void', sale, manager: true, id: this.newId() })).ok) sizes.push(tickets.length);
+    }
+    return sizes;
+  }
+
+  /** Compares the audit and Reports of every kiosk with the walk's own record, which lists the number of tickets in each sale and refund. */
+  private async checkBooks(sales: readonly number[], refunds: readonly number[]): Promise<void> {
     const { running } = this.venue;
+    const [sold, returned] = [sales, refunds].map((sizes) => sizes.reduce((sum, size) => sum + size, 0)) as [number, number];
+    const record = { sales: sales.length, taken: PRICE * sold, returned, givenBack: PRICE * returned };
+    this.venue.note(`the books must say ${JSON.stringify(record)}`);
+    await this.awaitSameLog();
     await Promise.all(running.map((kiosk) => this.venue.switchOff(kiosk, 'SIGTERM')));
-    const command = [...programCommand('audit'), ...running.map(({ data }) => data), '--site', running[0]!.siteFile];
+    const command = [...programCommand('audit'), ...running.map(({ data }) => data), '--site', running[0]!.siteFile, '--json'];
     const { status, stdout, stderr } = await new TestProcess(command, { env: programEnvironment() }).finish();
     expect(status, `the audit: ${stdout}${stderr}`).toBe(0);
+    const audits = stdout
+      .trim()
+      .split('\n')
+      .map((line) => (JSON.parse(line) as AuditResult).totals);
+    expect(audits, 'the totals of the audit').toMatchObject(running.map(() => record));
+    for (const kiosk of running) {
+      const { sales: count, cents, refundedTickets, refundedCents, cash, card } = await readReport(kiosk);
+      expect({ sales: count, taken: cents, returned: refundedTickets, givenBack: refundedCents }, `Reports at ${kiosk}`).toEqual(record);
+      expect(cash + card, `the takings in Reports at ${kiosk}`).toBe(record.taken - record.givenBack);
+    }
   }
 
   /** Repeats a request until its response is final. By default, the running kiosks take turns. */
@@ -159,4 +221,13 @@ export class Verdict {
     this.requestCount += 1;
     return `verdict-${this.requestCount}`;
   }
+}
+
+/** Returns the totals that Reports shows for a kiosk's log. A walk's kiosks have no window to ask. */
+async function readReport({ data }: Kiosk) {
+  const verifier = new HistoryVerifier();
+  for await (const entry of unwrap(await openSource(data)).entries) verifier.verify(entry);
+  const { tickets } = verifier;
+  const salesTotals = new SalesTotals({ tickets: () => tickets, venueSettings: () => tickets.venueSettings!, kioskName: String });
+  return (await salesTotals.report({})).totals;
 }
