@@ -196,7 +196,7 @@ function StartingOver({ invitation: { kiosk, name, asking } }: { invitation: Ext
           <p>{texts.declineText}</p>
         </>
       )}
-      {leftBehind.length > 0 && <Warning text={texts.leftBehind(leftBehind)} />}
+      {leftBehind.length > 0 && <Warning text={texts.leftBehind(leftBehind.join(', '))} />}
       <Warning text={describeUncertain(asking.uncertain, currency)} />
       {news === '' && <p>{texts.acceptList}</p>}
       <div className="flow-buttons cluster">

@@ -25,7 +25,7 @@ export function ImportButtons({ onImported }: { onImported: (text: string) => vo
     const { sales, uncertain, leftBehind, differences } = response;
     const sentences = [
       writeOff.imported(sales.length),
-      leftBehind && handIn.leftBehind(leftBehind),
+      leftBehind && handIn.leftBehind(leftBehind.join(', ')),
       describeUncertain(uncertain, view.site.currency),
       differences && writeOff.differences(differences),
     ];

@@ -244,7 +244,7 @@ export const flows: Catalogue['flows'] = {
     uncertain: (what) =>
       `Vielleicht geschehen, kurz bevor jener Kiosk ausfiel: ${what}. Seine Daten sagen es nicht sicher, darum steht das nur in einer Datei und wird nicht eingetragen. Vergleichen Sie die Liste mit der Kasse und dem Kartenterminal.`,
     leftBehind: (ids) =>
-      `Diese Daten nennen Kioske, die dieser Standort noch nicht kannte: ${ids.join(', ')}. Sie gelten als zurückgelassen. Läuft einer davon mit einem anderen Protokoll, stoppt er hier den Verkauf, bis Sie ihn stilllegen.`,
+      `Diese Daten nennen Kioske, die dieser Standort noch nicht kannte: ${ids}. Sie gelten als zurückgelassen. Läuft einer davon mit einem anderen Protokoll, stoppt er hier den Verkauf, bis Sie ihn stilllegen.`,
     stolen: (id) => `den Diebstahl von Kiosk ${id}`,
     createEvents: (sales, events) =>
       `${sales}: Dafür fehlen diesem Standort Veranstaltungen (${events}). Schließen Sie diesen Dialog, legen Sie sie an, und fangen Sie mit einem neuen Code noch einmal neu an. Wenn Sie jetzt annehmen, werden diese Verkäufe nicht eingetragen.`,

@@ -235,8 +235,8 @@ export const flows = {
     shifts: (n: number, total: string) => (n === 1 ? `1 shift with a float of ${total}` : `${n} shifts with floats of ${total}`),
     uncertain: (what: string) =>
       `May have happened just before that kiosk stopped: ${what}. Its data don’t say for sure, so this is only listed in a file, and not entered. Check the list against the drawer and the card terminal.`,
-    leftBehind: (ids: readonly number[]) =>
-      `These data name kiosks that are new to this site: ${ids.join(', ')}. They count as left behind, and one that runs with another log stops the sales here. Retiring it ends that.`,
+    leftBehind: (ids: string) =>
+      `These data name kiosks that are new to this site: ${ids}. They count as left behind, and one that runs with another log stops the sales here. Retiring it ends that.`,
     stolen: (id: number) => `the theft of kiosk ${id}`,
     createEvents: (sales: string, events: string) =>
       `This site lacks the events of ${sales}: ${events}. Close this dialog, create these events, and start over again with a new code. If you accept now, these sales are not entered.`,
