@@ -13,7 +13,7 @@ import { type Cluster, expect, killApp, test } from './harness/cluster';
 import { launchApp } from './harness/launch';
 import { call } from './helpers/api';
 import { signInByTouch } from './helpers/boxOffice';
-import { button, createManager, enterPin, goToScreen, openKioskWithShift, sellAndDismiss } from './helpers/clerk';
+import { button, createManager, enterPin, goToScreen, openKioskWithShift, openMessages, openShift, sellAndDismiss } from './helpers/clerk';
 import {
   addKiosk,
   changeAddress,
@@ -192,7 +192,9 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
 
     await test.step('the second kiosk returns and is told to start over, and a new machine takes its place', async () => {
       const north = await newcomers.open(2);
-      await expect(north.page.locator('.notices')).toContainText('kiosk 1 has another log');
+      await expect(north.page.locator('.notices')).toContainText(
+        /Kiosk 1 has another log.*\(no. 2\) and no majority.*let this machine start over/,
+      );
       await killApp(north.app.process());
       await addKiosk(page, PIN, async (invitation) => {
         const id = await newcomers.enrol(invitation, 'North');
@@ -302,8 +304,8 @@ test('a manager accepts what a kiosk hands in, and writes off the rest of its re
   await expect(dialog).toContainText('What it has handed in is entered');
   await auditScreen(page, 'handed-in');
   await tapInFlow(page, 'Write off');
-  await expect(dialog).toContainText(`up to these numbers: match: ${tickets[1]}.`);
-  await expect(dialog.getByLabel('match:')).toHaveValue(String(tickets[1]));
+  await expect(dialog).toContainText(new RegExp(`The sales were handed in.*an old copy.*in question: ${tickets[1]! + 1}-`));
+  await expect(dialog.getByLabel('match:')).toHaveValue('0');
   expect((await call(page, 'view')).events).toMatchObject([{ sold: 2 }]);
 });
 
@@ -373,12 +375,12 @@ test('another log in sight stops the sales, and its kiosks can start over althou
     await expect.poll(() => site.runClient(1, ['recover', 'e2e', 'match=1'])).toMatchObject({ status: 0 });
     await goToScreen(page, 'Sell');
     const others = [await newcomers.open(2), await newcomers.open(3)];
-    await expect(page.locator('.notices')).toContainText(/kiosk [23] has another log/);
+    await expect(page.locator('.notices')).toContainText(/Kiosk [23] has another log/);
     await expect(page.locator('.sell-button')).toBeDisabled();
     await auditScreen(page, 'other-log');
     // The first is needed for their majority, and the second has none.
     for (const other of others) {
-      await expect(other.page.locator('.notices')).toContainText('kiosk 1 has another log');
+      await expect(other.page.locator('.notices')).toContainText('Kiosk 1 has another log');
       await openFlowFromNotice(other.page, 'Start over', PIN);
       await expect(button(other.page, 'Stop this kiosk')).toBeVisible();
       await expect(flowDialog(other.page)).not.toContainText('another site');
@@ -398,6 +400,71 @@ test('another log in sight stops the sales, and its kiosks can start over althou
     await retireKiosk(page, 3, PIN, { isOff: true });
     await goToScreen(page, 'Sell');
     expect(await sellAndDismiss(page, 1)).toBe('Ticket 100');
+  } finally {
+    await newcomers.close();
+  }
+});
+
+test('the manual leads from a mistaken recovery to one site with every unsold seat on sale, and no message', async ({ soloSite: site }) => {
+  const first = await openKioskWithShift(site);
+  const newcomers = new Newcomers(site);
+  try {
+    await addKiosk(first.page, PIN, async (invitation) => newcomers.start(await newcomers.enrol(invitation, null)));
+    await newcomers.enrol(await invite(first.page, PIN), null);
+    const third = await newcomers.open(3);
+    await finishFlow(first.page, 'sells, and has a vote');
+    await site.runClient(1, ['event', 'change', 'match', '--keep', '5']);
+    await expect.poll(async () => (await call(third.page, 'view')).reserves.length).toBe(3);
+    await Promise.all([killApp(first.app.process()), site.kill(2)]);
+
+    await expect(third.page.getByTestId('offline')).toBeAttached();
+    await expect.poll(async () => (await call(third.page, 'view')).remedy).toBe('recover');
+    await openFlowFromNotice(third.page, /Recover$/, PIN);
+    await expect(flowDialog(third.page)).toContainText('Recover at one kiosk only');
+    await auditScreen(third.page, 'recover-once');
+    await confirmRecovery(third.page, [1, 2], { Match: 10 });
+    await openShift(third.page, 0);
+    await goToScreen(third.page, 'Sell');
+    expect(await sellAndDismiss(third.page, 1)).toBe('Ticket 100');
+
+    await newcomers.start(2);
+    const { page } = await site.open(1);
+    await signInByTouch(page, { id: 'maria', name: 'Maria', pin: PIN });
+    await expect(page.getByTestId('problem')).toContainText(
+      /2 running kiosks \(no. 1, 2\), and its log began when the site was opened. Keep/,
+    );
+    await expect(third.page.getByTestId('problem')).toContainText(/1 running kiosk \(no. 3\), .* a restore \(\d.*Keep the side with more/);
+    await openFlowFromNotice(third.page, 'Start over', PIN);
+    await expect(flowDialog(third.page)).toContainText(/1 running kiosk.*a kiosk of the site that you keep/);
+    await auditScreen(third.page, 'start-over-side');
+    await tapInFlow(third.page, 'Stop this kiosk');
+    expect(await third.restarted).toBe(true);
+    const { page: assistant } = await newcomers.open(3, false);
+    await tapButtons(assistant, /^Start over with a code/);
+    await typeByTouch(assistant.getByLabel('Code for joining'), (await invite(page, PIN, 'Sometimes off')).code.replaceAll(' ', '-'));
+    await tapButtons(assistant, 'Start over');
+    await tapInFlow(page, 'Accept');
+    await finishFlow(page, 'Kiosk 4 sells');
+
+    await expect(page.getByTestId('reserve_handed_in')).toContainText('Kiosk 3 has handed in its sales');
+    await openFlowFromNotice(page, 'Write off', PIN);
+    await auditScreen(page, 'write-off-handed-in');
+    await tick(page, 'can never sell again');
+    await tapInFlow(page, 'Write off');
+    await finishFlow(page, 'Back on sale: 5. Counted as sold: 0.');
+    if (await page.getByTestId('incidents').count()) {
+      await tapButtons(await openMessages(page), 'Show');
+      await tapButtons(page, 'Mark as seen', 'Close');
+    }
+    // This site has never had a place for backups.
+    await expect(page.locator('.notices li:not([data-testid=backup])')).toHaveText([]);
+    const { events, heldBack, reserves } = await call(page, 'view');
+    expect({ events, heldBack, states: reserves.map(({ state }) => state) }).toMatchObject({
+      events: [{ sold: 1 }],
+      heldBack: [],
+      states: ['open', 'open'],
+    });
+    expect(events[0]!.heldBack).toBeUndefined();
   } finally {
     await newcomers.close();
   }

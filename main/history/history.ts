@@ -83,6 +83,12 @@ export class History {
     });
   }
 
+  /** Returns the time of the recovery in a slot, in ms since 1970, or null if the history lacks it. */
+  async readRecoveryTime(slot: Slot): Promise<number | null> {
+    const [entry] = await this.readEntries(Math.max(slot, this.firstSlot), slot);
+    return entry?.value.kind === 'recovery' ? entry.value.at : null;
+  }
+
   /** The newest missing slot, or null. */
   get lastMissingSlot(): Slot | null {
     return this.firstSlot <= 1 ? null : this.firstSlot - 1;

@@ -1,5 +1,7 @@
 import { once } from 'node:events';
+import { promises } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { syncBuiltinESMExports } from 'node:module';
 import net, { type AddressInfo } from 'node:net';
 import path from 'node:path';
 import tls, { type TLSSocket } from 'node:tls';
@@ -13,7 +15,7 @@ import { tempPath } from '../../shared/testing/folder';
 import { unwrap } from '../cli/command';
 import { PAIRING_PROTOCOL, tlsOptions } from '../mesh/tls';
 import { pinKeys, writeSite } from '../site/create';
-import { readJoinedKiosk } from '../site/folders';
+import { dataFolder, installedSiteFile, readJoinedKiosk } from '../site/folders';
 import { install, readInstallation } from '../site/installation';
 import { EMPTY_KEYRING } from '../site/keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, hashLinkKey, signEnrolment } from '../site/keys';
@@ -46,11 +48,11 @@ const SITE: SiteFile = pinKeys(
 
 const stranger = await Stranger.create();
 
-function welcome({ link, signing, name, ports }: Joiner): Welcome {
-  const enrolment = signEnrolment(UID, { kiosk: 2, link, signing, by: 1 }, rootKeys.signing);
-  const spec = { id: 2, name: name ?? 'Kiosk 2', host: '10.0.0.2', port: ports[0]!, priority: 0 };
+function welcome({ link, signing, name, ports }: Joiner, kiosk = 2): Welcome {
+  const enrolment = signEnrolment(UID, { kiosk, link, signing, by: 1 }, rootKeys.signing);
+  const spec = { id: kiosk, name: name ?? `Kiosk ${kiosk}`, host: '10.0.0.2', port: ports[0]!, priority: 0 };
   const site = pinKeys({ ...SITE, kiosks: [...SITE.kiosks, spec] }, enrolment);
-  return { kiosk: 2, site, keyring: { keys: [ROOT, enrolment].map(toKnownKey), log: null }, backupCode: 'BACKUP' };
+  return { kiosk, site, keyring: { keys: [ROOT, enrolment].map(toKnownKey), log: null }, backupCode: 'BACKUP' };
 }
 
 /** Starts a server that closes when the test ends, and returns its port. */
@@ -424,6 +426,56 @@ describe('without a screen', () => {
     expect(await readSiteFiles(sitePath, 2)).toMatchObject({ ok: true });
     const message = expect.stringContaining('kiosk 2 of site stadium already; start it without --join');
     expect(await joinFromInstalledApp(args, CHOICES, null, home)).toMatchObject({ ok: false, message });
+  });
+
+  /** Runs `step` with a power cut at its nth renaming of a file, which is how each write ends. Returns false if it has fewer. */
+  async function cutPower(nth: number, step: () => Promise<unknown>): Promise<boolean> {
+    const { rename } = promises;
+    let count = 0;
+    promises.rename = (from, to) => (++count < nth ? rename(from, to) : Promise.reject(new Error('power cut')));
+    syncBuiltinESMExports();
+    try {
+      await step().catch((error: Error) => expect(error.message).toBe('power cut'));
+    } finally {
+      promises.rename = rename;
+      syncBuiltinESMExports();
+    }
+    return count >= nth;
+  }
+
+  it.each([
+    ['--join', undefined],
+    ['--join --start-over', { kiosk: null, sitePath: null, data: null }],
+    ['2 --join --start-over', { kiosk: 2, sitePath: null, data: null }],
+  ])('a checkout can repeat %s after a power cut at any write, and says so', async (_, startOver) => {
+    const { args, inviter, enrol } = await prepare();
+    let kiosk = 1;
+    enrol.mockImplementation(async (joiner) => welcome({ ...joiner, ports: [7402] }, ++kiosk));
+    for (let nth = 1; ; nth++) {
+      const home = tempPath(`home-${nth}`);
+      vi.stubEnv('QUORUM_HOME', home);
+      const join = async (fields = {}) => {
+        await writeFile(args.codeFile, inviter.open([], enrol).code);
+        return joinFromCheckout({ ...args, ...fields }, home);
+      };
+      kiosk = 1;
+      if (startOver !== undefined) {
+        await join();
+        await mkdir(dataFolder('stadium', 2, home));
+        await writeFile(path.join(dataFolder('stadium', 2, home), 'notes'), '');
+      }
+      if (!(await cutPower(nth, () => join({ startOver })))) return expect(nth).toBeGreaterThan(3);
+      const joined = readJoinedKiosk(home)?.kiosk;
+      const start = joined === undefined ? null : await readSiteFiles(installedSiteFile('stadium', home), joined);
+      if (joined === kiosk && start?.ok) {
+        const old = await readSiteFiles(installedSiteFile('stadium', home), 2);
+        expect(old).toMatchObject({ message: expect.stringContaining(`start it with: npm run kiosk -- ${kiosk}`) });
+        continue;
+      }
+      if (start?.ok === false) expect(start.message, `write ${nth}`).toContain('repeat it with a new code');
+      expect(await join({ startOver }), `write ${nth}`).toEqual({ ok: true, value: kiosk });
+      expect(await readSiteFiles(installedSiteFile('stadium', home), kiosk)).toMatchObject({ ok: true });
+    }
   });
 
   it('unattended.json sets a new machine up', async () => {

@@ -64,6 +64,7 @@ it('a kiosk starts over from the command line after a crash, hands in its sales 
   expect(await site.firstEvent(1)).toMatchObject({ sold: 2 });
   expect(await site.runTextCommand(1, 'invite show')).toMatch(new RegExp(`as kiosk 4 \\(Gate 3\\).*match=${sale.tickets[1]}`, 's'));
   expect((await site.status(1)).reserves).toContainEqual(expect.objectContaining({ kiosk: 3, state: 'lost' }));
+  await site.expectStatus(2, { warnings: expect.arrayContaining([expect.stringContaining('kiosk 3 has handed in its sales')]) });
   expect(await readFile(path.join(data, 'window.db'), 'utf8')).toBe('settings');
   expect(await readdir(path.join(data, 'former', '1', 'kiosk-3'))).toContain('ledger.db');
   expect(await readdir(path.join(site.siteFolder, 'keys', 'kiosk-3'))).not.toContain('keys.json');

@@ -15,6 +15,7 @@ import {
 import { findLastInstallation, type Installation, type InstallationChoices, install } from '../site/installation';
 import { deleteKeys, type KioskFiles } from '../site/keyFiles';
 import { loadSite, type Result, toFailure } from '../site/load';
+import { toolCommand } from '../site/remedies';
 import { readSiteFiles } from '../site/siteFiles';
 import { StorageError } from '../storage/errors';
 import { exists, FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
@@ -70,18 +71,27 @@ export async function startCheckoutKioskOver(
   home: string = appHomeFolder(),
 ): Promise<Result<KioskId>> {
   const owner = options.data === null ? null : await readOwner(options.data);
-  const kiosk = which.kiosk ?? owner?.kiosk ?? (which.sitePath === null ? readJoinedKiosk(home)?.kiosk : undefined);
+  const joined = readJoinedKiosk(home);
+  const kiosk = which.kiosk ?? owner?.kiosk ?? (which.sitePath === null ? joined?.kiosk : undefined);
   if (kiosk === undefined) return toFailure('give the number of the kiosk that starts over');
-  const oldSitePath = which.sitePath ?? defaultSiteFile(kiosk, home);
+  // After a power cut, joined.json may already have the new number, while the command that is repeated has the old one.
+  const isRepeated = joined !== null && (await isUnfinished(joined, home)) && (await exists(dataFolder(joined.site, kiosk, home)));
+  const oldSitePath = which.sitePath ?? (isRepeated ? installedSiteFile(joined.site, home) : defaultSiteFile(kiosk, home));
   const old = await readOldKiosk(kiosk, oldSitePath, options.data, home);
   // A typing error must not make a new kiosk that leaves the old one's data behind.
-  if (old.keys === null && !(await exists(old.data)) && readJoinedKiosk(home)?.kiosk !== kiosk)
-    return toFailure(`kiosk ${kiosk} has no keys beside ${oldSitePath}, and no data in ${old.data}; check its number, --site and --data`);
+  if (old.keys === null && !(await exists(old.data)) && joined?.kiosk !== kiosk)
+    return toFailure(
+      `kiosk ${kiosk} has no keys beside ${oldSitePath}, and no data in ${old.data}; check its number, --site and --data${joined === null ? '' : `. This machine has joined as kiosk ${joined.kiosk}`}`,
+    );
   if (owner !== null && owner.kiosk !== kiosk)
     return toFailure(`${old.data} holds the data of kiosk ${owner.kiosk}, not of kiosk ${kiosk}`);
+  const otherHome = `set QUORUM_HOME to another folder, and start over with: ${kiosk} --site ${oldSitePath} --data ${old.data}`;
   const checkHome = async (site: string | undefined) => {
     const other = await findOtherKiosk(site, { kiosk, sitePath: oldSitePath }, home);
-    const remedy = `set QUORUM_HOME to another folder, and start over with: ${kiosk} --site ${oldSitePath} --data ${old.data}`;
+    const remedy =
+      old.keys === null && other === joined?.kiosk
+        ? `if kiosk ${kiosk} has started over already, start that one: ${toolCommand('kiosk')} ${other}. Otherwise ${otherHome}`
+        : otherHome;
     return other === null ? null : toFailure(`kiosk ${other} has its files in ${home}; ${remedy}`);
   };
   return (
@@ -105,6 +115,13 @@ export async function startCheckoutKioskOver(
       return { ok: true, value: files.kiosk };
     })
   );
+}
+
+/** Reports whether saving the kiosk that joined.json names was interrupted: it has never run, and its site file lacks it. */
+export async function isUnfinished({ site, kiosk }: { readonly site: string; readonly kiosk: KioskId }, home: string): Promise<boolean> {
+  const file = await loadSite(installedSiteFile(site, home));
+  const isMissing = file.ok ? !file.value.kiosks.some(({ id }) => id === kiosk) : !(await exists(installedSiteFile(site, home)));
+  return isMissing && (await readOwner(dataFolder(site, kiosk, home))) === null;
 }
 
 /** Returns a working kiosk, other than `old`, that would lose joined.json or its site file if a kiosk of `site` were saved in `home`. */

@@ -16,7 +16,7 @@ import { toolCommand } from '../site/remedies';
 import { exists, FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 import { writeLines } from '../terminal';
 import { type JoinOptions, joinSite } from './joiner';
-import { type StartOverOptions, startCheckoutKioskOver, startInstalledKioskOver } from './startOver';
+import { isUnfinished, type StartOverOptions, startCheckoutKioskOver, startInstalledKioskOver } from './startOver';
 
 /** This module joins a site without user interaction, using either `--join` on the command line or unattended.json. */
 
@@ -104,7 +104,7 @@ export async function joinFromCheckout(args: JoinArguments, home: string = appHo
   }
   const otherHome = 'set QUORUM_HOME to another folder';
   const joined = readJoinedKiosk(home);
-  if (joined !== null)
+  if (joined !== null && !(await isUnfinished(joined, home)))
     return refuseSecondJoin(joined, `${toolCommand('kiosk')} ${joined.kiosk}`, `add --start-over. For a second kiosk, ${otherHome}`);
   return joinAndSave(args, null, home, async (files) => {
     const { site: siteId, uid, kiosks } = files.site;
@@ -117,8 +117,9 @@ export async function joinFromCheckout(args: JoinArguments, home: string = appHo
     // Other kiosks on this machine may share the site file, so validate the new contents before writing them.
     const parsed = parseSiteText(sitePath, JSON.stringify(site));
     if (!parsed.ok) return toFailure(`this kiosk can't be added to ${sitePath}; ${otherHome}, and join with a new code`);
-    await writeKioskFiles(path.dirname(sitePath), { ...files, site });
+    // The site file is written last. Until it names the kiosk, joining can be repeated.
     await writeDurably(joinedKioskFile(home), `${JSON.stringify({ site: siteId, kiosk: files.kiosk })}\n`);
+    await writeKioskFiles(path.dirname(sitePath), { ...files, site });
     return { ok: true, value: files.kiosk };
   });
 }

@@ -11,7 +11,7 @@ import { ignoreInGit } from '../storage/gitignore';
 import { buildKeyring, EMPTY_KEYRING, type Keyring, type SavedKeyring, savedKeyringSchema } from './keyring';
 import { exportKeys, findPinnedEnrolment, importKeys, type PrivateKeys } from './keys';
 import { damagedFileFailure, type Failure, type Result, siteFilePath, unreadableFileFailure } from './load';
-import { replacementRemedy, toolCommand } from './remedies';
+import { REPEAT_JOINING, replacementRemedy, toolCommand } from './remedies';
 
 const KEYS_FILE = 'keys.json';
 const LIST_KEYS_FILE = 'list-keys.json';
@@ -144,7 +144,7 @@ export function loadKeys(
   }
   const remedy = replacementRemedy(
     folder,
-    `copy site.json and keys/kiosk-${kiosk} from where the site was made, but don't replace ${KEYRING_FILE}`,
+    `copy site.json and keys/kiosk-${kiosk} from where the site was made, but don't replace ${KEYRING_FILE}; ${REPEAT_JOINING}`,
   );
   const keys = readKeys(siteFolder, kiosk);
   if (!keys.ok) return withRemedy(keys, remedy);

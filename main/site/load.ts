@@ -3,8 +3,8 @@ import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { type KioskSpec, parseSite, type SiteFile } from '../../shared/domain/site';
 import { describeError, type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
-import { dataFolder, defaultSiteFile } from './folders';
-import { isInstalled, replacementRemedy, toolCommand } from './remedies';
+import { dataFolder, defaultSiteFile, installedSiteFile, readJoinedKiosk } from './folders';
+import { isInstalled, REPEAT_JOINING, replacementRemedy, toolCommand } from './remedies';
 
 /** A value, or a `Failure` that says why there is none. */
 export type Result<T> = { readonly ok: true; readonly value: T } | Failure;
@@ -53,6 +53,9 @@ export async function loadSite(file: string): Promise<Result<SiteFile>> {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'EISDIR') return damagedFileFailure(file, `the site file ${file} is a folder; name the file in it`);
     if (code !== 'ENOENT') return unreadableFileFailure(file, error);
+    const joined = isInstalled() ? null : readJoinedKiosk();
+    if (joined !== null && path.resolve(file) === installedSiteFile(joined.site))
+      return damagedFileFailure(file, `there is no site file ${file}; ${REPEAT_JOINING}`);
     const demoHint = isInstalled() ? '' : ', or run `npm start` for the demo site';
     const createHint = `make one with \`${toolCommand('site')} create <folder> --site ID\`${demoHint}`;
     return damagedFileFailure(file, `there is no site file ${file}; ${replacementRemedy(file, createHint)}`);
@@ -74,7 +77,19 @@ export function findKiosk(site: SiteFile, file: string, kiosk: KioskId): Result<
   const spec = site.kiosks.find(({ id }) => id === kiosk);
   if (spec !== undefined) return { ok: true, value: spec };
   const knownIds = site.kiosks.map(({ id }) => id).join(', ');
-  return damagedFileFailure(file, `kiosk ${kiosk} is not in the site file ${file}; it names kiosks ${knownIds}`);
+  return damagedFileFailure(
+    file,
+    `kiosk ${kiosk} is not in the site file ${file}; it names kiosks ${knownIds}${adviseOnMissingKiosk(site, file)}`,
+  );
+}
+
+/** Starting over replaces a site file in the home folder, so a power cut or an old command line may ask it for a kiosk that it lacks. */
+function adviseOnMissingKiosk(site: SiteFile, file: string): string {
+  if (isInstalled()) return replacementRemedy(file, '') === '' ? '' : `; ${REPEAT_JOINING}`;
+  const joined = readJoinedKiosk();
+  if (joined === null || path.resolve(file) !== installedSiteFile(joined.site)) return '';
+  if (!site.kiosks.some(({ id }) => id === joined.kiosk)) return `; ${REPEAT_JOINING}`;
+  return `; this machine has joined as kiosk ${joined.kiosk}, so start it with: ${toolCommand('kiosk')} ${joined.kiosk}`;
 }
 
 export interface KioskLocation {

@@ -2,6 +2,9 @@ import path from 'node:path';
 import { workerData } from 'node:worker_threads';
 import { appHomeFolder } from './folders';
 
+/** The advice for files that a power cut may have left half saved. */
+export const REPEAT_JOINING = 'if joining or starting over was interrupted, repeat it with a new code';
+
 /** Reports whether this program is installed, rather than run from a source checkout. `--installed` simulates an installation. */
 export function isInstalled(): boolean {
   // Only Electron's main thread can tell whether the app is installed, so it passes the answer to the worker thread.

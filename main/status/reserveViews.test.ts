@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
-import { applyOne, bootstrapSite, buy, event, offlineSale, setTime } from '../tickets/fixtures';
+import { member } from '../paxos/fixtures';
+import { Tickets } from '../tickets';
+import { applyOne, bootstrapSite, buy, event, fakeEnrolment, offlineSale, recovery, setTime } from '../tickets/fixtures';
 import { TestBoxOffice } from '../tickets/testing/office';
-import { listMissingReserveWarnings, listReserveAlarms } from './reserveViews';
+import { formatSuccessionId, listHeldBack, listMissingReserveWarnings, listReserveAlarms } from './reserveViews';
 
 const alarmCodes = ({ tickets }: TestBoxOffice) => listReserveAlarms(tickets, []).map(({ code }) => code);
 
@@ -15,6 +17,27 @@ it('ends the alarm of a number that was sold twice when one ticket is refunded, 
   expect(alarmCodes(office)).toEqual(['note_sold_twice']);
   office.execute({ op: 'void', sale: '3.1001', tickets: [{ event: 'match', number: 1 }], manager: true });
   expect(alarmCodes(office)).toEqual([]);
+});
+
+it('takes held-back tickets for unsold only once every voter that was left behind has handed in', () => {
+  const office = new TestBoxOffice();
+  office.setMembers(1, 2, 3);
+  office.apply({ ...recovery([{ event: 'match', n: 5 }]), members: [member(2)] });
+  const handIn = (old: number, kiosk: number) => {
+    const enrol = { op: 'enrol', kiosk: 2, requestId: formatSuccessionId(old), ...fakeEnrolment(kiosk, `machine${kiosk}`, 2) };
+    expect(office.execute(enrol)).toMatchObject({ ok: true });
+    return listHeldBack(new Tickets(office.tickets.snapshot()))[0]!.isHandedIn;
+  };
+  expect([handIn(1, 8), handIn(3, 9)]).toEqual([undefined, true]);
+});
+
+it('says what has become of the holder of a lost reserve', () => {
+  const office = new TestBoxOffice();
+  const lost = { id: '3.1', kiosk: 1, since: 0, state: 'lost', items: [] } as const;
+  const findCode = (fields = {}) => listReserveAlarms(office.tickets, [{ ...lost, ...fields }])[0]!.code;
+  expect(findCode()).toBe('reserve_lost');
+  office.apply({ ...recovery(), members: [member(2)] });
+  expect([findCode(), findCode({ isHandedIn: true })]).toEqual(['reserve_left', 'reserve_handed_in']);
 });
 
 it('has one alarm for a sale of a lost event, until it is entered', () => {

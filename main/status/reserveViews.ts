@@ -1,14 +1,38 @@
 import type { SaleView } from '../../shared/api/service';
+import type { KioskId } from '../../shared/ballot';
 import { MAX_RESERVE_TOTAL } from '../../shared/constants';
 import { isOver } from '../../shared/domain/eventTimes';
-import type { ReconciliationNote, ReserveView } from '../../shared/domain/reserves';
+import type { HeldBackView, ReconciliationNote, ReserveView } from '../../shared/domain/reserves';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import type { Driver } from '../driver/driver';
-import { listReserveNumbers, type Tickets } from '../tickets';
+import { listReserveNumbers, parseSaleSlot, type Tickets } from '../tickets';
 
 /** Only so many alarms are listed, the newest. The others move up as these are resolved. A longer list would hold up the sales. */
 const LISTED_ALARMS_MAX = 1_000;
+
+/**
+ * Returns the request id of the enrolment that follows a kiosk's complete hand-in. So every kiosk can tell from the log's results that it has
+ * handed in, for RESULTS_KEPT_SLOTS. Only advice depends on that.
+ */
+export function formatSuccessionId(kiosk: KioskId): string {
+  return `enrol:after-hand-in-${kiosk}`;
+}
+
+function hasHandedIn(tickets: Tickets, kiosk: KioskId): boolean {
+  const result = tickets.findStoredResult(formatSuccessionId(kiosk))?.result;
+  return result?.ok === true && result.op === 'enrol';
+}
+
+/** Returns what recoveries have held back, oldest first. Only voters count for a hand-in: they had the chosen entries and the reserves. */
+export function listHeldBack(tickets: Tickets): readonly HeldBackView[] {
+  const { heldBack } = tickets.reserves;
+  return heldBack.view().map((view) => {
+    const { members } = tickets.memberships.findLast(({ slot }) => slot < parseSaleSlot(view.id))!;
+    const voters = heldBack.get(view.id)!.kiosks.filter((kiosk) => members.some(({ node }) => node === kiosk));
+    return voters.length > 0 && voters.every((kiosk) => hasHandedIn(tickets, kiosk)) ? { ...view, isHandedIn: true } : view;
+  });
+}
 
 /** Returns the non-empty reserves, ordered by kiosk. A reserve is `lost` if its holder has left the site or has lost its data. */
 export function listReserves(driver: Driver): readonly ReserveView[] {
@@ -18,7 +42,8 @@ export function listReserves(driver: Driver): readonly ReserveView[] {
     const { id, kiosk, incarnation, since, state } = reserve;
     const isLost =
       !tickets.isMember(incarnation) || runningKiosks.some((other) => other.node === kiosk && other.incarnation !== incarnation);
-    return { id, kiosk, since, state: state === 'open' && isLost ? 'lost' : state, items: listReserveNumbers(reserve) };
+    const view: ReserveView = { id, kiosk, since, state: state === 'open' && isLost ? 'lost' : state, items: listReserveNumbers(reserve) };
+    return isLost && hasHandedIn(tickets, kiosk) ? { ...view, isHandedIn: true } : view;
   });
   return views.filter(({ items }) => items.length > 0).sort((a, b) => a.kiosk - b.kiosk);
 }
@@ -45,8 +70,13 @@ export function listReserveAlarms(tickets: Tickets, reserves: readonly ReserveVi
       .map(({ note }) => ('scan' in note ? withNames(note, tickets) : note))
       .map((note) => describeReconciliationNote(note, tickets.venueSettings ?? undefined)),
     ...tickets.inventory.describeOverbooking(),
-    ...reserves.filter(({ state }) => state === 'lost').map(({ id, kiosk }) => localized('reserve_lost', id, kiosk)),
+    ...reserves.filter(({ state }) => state === 'lost').map((reserve) => describeLostReserve(reserve, tickets)),
   ];
+}
+
+function describeLostReserve({ id, kiosk, isHandedIn }: ReserveView, { roster }: Tickets): LocalizedMessage {
+  if (isHandedIn) return localized('reserve_handed_in', id, kiosk);
+  return localized(roster.stateOf(kiosk) === 'known' ? 'reserve_lost' : 'reserve_left', id, kiosk);
 }
 
 function withNames<Note extends Extract<ReconciliationNote, { scan: unknown }>>(note: Note, { inventory, lists }: Tickets): Note {

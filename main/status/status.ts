@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { PrinterSummary } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
-import type { KioskId } from '../../shared/ballot';
+import type { KioskId, Slot } from '../../shared/ballot';
 import { MINUTE_MS } from '../../shared/constants';
 import type { Failure, Fault } from '../../shared/domain/faults';
 import { listKiosksIn } from '../../shared/domain/keys';
@@ -9,6 +9,7 @@ import type { ListView } from '../../shared/domain/lists';
 import { isTimeZone } from '../../shared/domain/region';
 import { type KioskSpec, pickVenueSettings, type VenueSettings } from '../../shared/domain/site';
 import { isOlderVersion } from '../../shared/domain/versions';
+import { formatClockTime } from '../../shared/i18n/formatters';
 import { describeError, type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import type { Driver } from '../driver/driver';
 import type { Links } from '../driver/links';
@@ -25,7 +26,7 @@ import { findClockWarning } from './clockWarning';
 import { FaultFilter } from './faults';
 import type { Incidents } from './incidents';
 import { listLeftovers } from './leftovers';
-import { findLostHoldsWarning, listMissingReserveWarnings, listReserveAlarms, listReserves } from './reserveViews';
+import { findLostHoldsWarning, listHeldBack, listMissingReserveWarnings, listReserveAlarms, listReserves } from './reserveViews';
 import { listComingTimes, TimeZoneRules } from './timeZoneRules';
 import { buildClusterView, listFaults } from './view';
 import { FOLLOW_UP_VIEW_MS, type ViewFeed } from './viewFeed';
@@ -84,6 +85,8 @@ export class Status {
   /** Until this time the screen shows "starting" instead of a lost connection. It is set to 0 as soon as the kiosk can sell. */
   private startingUntil = Number.POSITIVE_INFINITY;
   private joinGraceUntil = Number.POSITIVE_INFINITY;
+  /** The time of the recovery in each slot, as far as it was read from the history. */
+  private readonly recoveryTimes = new Map<Slot, number>();
   private printer: PrinterSummary | null = null;
   private failure: Failure | null = null;
   private readonly disk = new DiskSpace(() => readFreeSpace(this.deps.engine.config.dataFolder));
@@ -204,7 +207,7 @@ export class Status {
       keys: engine.keys,
       linkError: links.linkError,
       problem: engine.problem,
-      otherLog: engine.otherLog,
+      otherLog: this.describeOtherLog(),
     });
     return {
       ...cluster,
@@ -221,13 +224,33 @@ export class Status {
         cluster.role === 'removed' ? [] : listLeftovers(engine.tickets, engine.siteTime, (id) => files.keyring.stateOf(id) === 'known'),
       incidents: this.deps.incidents.view(),
       reserves: listReserves(driver),
-      heldBack: engine.tickets.reserves.heldBack.view(),
+      heldBack: listHeldBack(engine.tickets),
       reserve: this.requests.oldLedgers.addToView(engine.escrow.view()),
       backup: this.deps.backups.state,
       isUnplugged: links.isUnplugged,
       isSlowMotion: links.isSlowMotion,
       update: this.requests.updater.view(),
     };
+  }
+
+  /** Adds what this kiosk knows of its own side to the stop for another log, so that a manager can compare the two. */
+  private describeOtherLog(): LocalizedMessage | null {
+    const { self, engine, driver, history } = this.deps;
+    if (engine.otherLog === null) return null;
+    const { peers, reachesMajority } = driver.view();
+    const slot = engine.tickets.logTags.all.at(-1)?.slot;
+    const at = slot === undefined ? undefined : this.recoveryTimes.get(slot);
+    // A later view has the time. If it can't be read, the message does without it.
+    if (slot !== undefined && at === undefined)
+      history.readRecoveryTime(slot).then(
+        (time) => time !== null && this.recoveryTimes.set(slot, time),
+        () => {},
+      );
+    return localized('other_log_sells', engine.otherLog.values[0] as KioskId, {
+      kiosks: [self.id, ...peers.filter(({ isReachable }) => isReachable).map(({ node }) => node)].sort((a, b) => a - b),
+      hasMajority: reachesMajority,
+      recovery: slot === undefined ? null : { time: at === undefined ? null : formatClockTime(at, getVenueSettings(this.deps)) },
+    });
   }
 
   private listFaults(): readonly Fault[] {

@@ -2,9 +2,11 @@ import { expect, it } from 'vitest';
 import type { KioskView } from '../../shared/api/service';
 import { localized } from '../../shared/i18n/messages';
 import { AWAY, createSite } from '../../shared/readiness/fixtures';
+import { messages } from '../messages';
 import {
   describeOfflineState,
   formatNotes,
+  formatNotice,
   listStateNotices,
   listUnfinishedItemNotices,
   listUnprintableNotices,
@@ -80,6 +82,37 @@ it('tells a kiosk that is shut out only why it has stopped, and offers to start 
   expect(listStateNotices(view as unknown as KioskView, null, () => undefined)).toMatchObject([
     { kind: 'problem', text: expect.stringContaining("can't link"), action: { label: 'Start over' } },
   ]);
+});
+
+function listNoticesFor(permission: string, fields: object): readonly Notice[] {
+  const session = { state: 'signed_in', clerk: { permissions: [permission] } };
+  const view = { ...createSite([{}]), session, connection: 'selling', problem: null, remedy: null, warnings: [], ...fields };
+  return listStateNotices(view as unknown as KioskView, null, () => undefined);
+}
+
+it('offers a recovery only to a manager', () => {
+  const cutOff = {
+    connection: 'cut_off',
+    remedy: 'recover',
+    notSellingCause: { kind: 'no_majority', reached: 1, members: 3 },
+    reserve: null,
+  };
+  expect(['sell', 'kiosks'].map((permission) => listNoticesFor(permission, cutOff)[0]!.action?.label)).toEqual([
+    undefined,
+    'Kiosks lost for good? Recover',
+  ]);
+});
+
+it.each([
+  [localized('reserve_left', '4.1', 3), 'Kiosk 3 is no longer part of this site'],
+  [localized('note_sold_twice', 7, 'Cup: final', '4.1', '5.1'), 'Ticket 7 of Cup: final was sold twice, in sales 5-1 and 4-1'],
+  [localized('holds_short', 'Cup; final', 2), 'Cup; final is overbooked'],
+  [localized('write_stalled', '/data'), 'The disk does not answer'],
+])('begins a warning with its subject, and sends a clerk to a manager: %j', (warning, title) => {
+  const [forClerk, forManager] = ['sell', 'kiosks'].map((permission) => listNoticesFor(permission, { warnings: [warning] })[0]!);
+  expect(forClerk!.title).toBe(title);
+  expect(formatNotice(forManager!).toLowerCase()).toBe(`${messages.formatMessage(warning)}.`.toLowerCase());
+  expect(formatNotice(forClerk!)).toBe(`${formatNotice(forManager!)} Tell a manager.`);
 });
 
 it('tells managers of a kiosk that has not come back from its update, and then asks for one', () => {

@@ -10,6 +10,7 @@ import { groupBy } from '../../shared/domain/groupBy';
 import type { Leftover } from '../../shared/domain/leftovers';
 import type { LocalReserveView, ReconciliationNote } from '../../shared/domain/reserves';
 import { describeIncident } from '../../shared/i18n/incidentText';
+import type { LocalizedMessage } from '../../shared/i18n/messages';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import { findNewestBackup } from '../../shared/readiness/checks';
 import { describeLeftover, isOwnShift } from '../../shared/readiness/leftovers';
@@ -38,6 +39,7 @@ export interface Notice {
   readonly kind: (typeof NOTICE_KINDS)[number];
   /** It must make sense without `text`, which a narrow header leaves out. */
   readonly title: string;
+  /** If it begins with a punctuation mark, it continues the title's sentence. */
   readonly text?: string | null;
   /** The error code, which the user can give to support. */
   readonly code?: string;
@@ -60,12 +62,16 @@ export function listStateNotices(
 ): readonly Notice[] {
   const offer = (flow: Flow | null) =>
     flow === null || onFlowChange === null ? {} : { action: { label: getFlowButtonLabel(flow), run: () => onFlowChange(flow) } };
-  const remedy = offer(findRemedyFlow(view));
+  const isManager = hasAccess(view.session, ['kiosks']);
+  // Every counter that is cut off has this remedy at once, and only one may use it.
+  const remedy = view.remedy === 'recover' && !isManager ? {} : offer(findRemedyFlow(view));
   const reason = view.notSellingCause === null ? null : messages.notSelling(view.notSellingCause, view.kiosk.id);
   const isStarting = view.connection === 'starting';
   if (view.problem !== null) {
-    const codeField = view.notSellingCause?.kind === 'problem' ? { code: view.notSellingCause.said.code } : {};
-    return [{ id: 'problem', kind: 'problem', title: messages.state.problem, text: reason, ...codeField, ...remedy }];
+    const said = view.notSellingCause?.kind === 'problem' ? view.notSellingCause.said : null;
+    // Another log stops only the sales.
+    const words = said?.code === 'other_log_sells' ? splitMessage(said, isManager) : { title: messages.state.problem, text: reason };
+    return [{ id: 'problem', kind: 'problem', ...words, ...(said && { code: said.code }), ...remedy }];
   }
   if (view.notSellingCause?.kind === 'no_sales' && !view.isJoining)
     return [{ id: 'no-sales', kind: 'problem', title: messages.state.dataLost, text: reason, ...remedy }];
@@ -98,11 +104,23 @@ export function listStateNotices(
       ...remedy,
     });
   for (const warning of view.warnings.filter((other) => !isGateConflict(other))) {
-    const notice = { id: warning.code, key: JSON.stringify(warning), text: messages.formatMessage(warning) };
-    if (warning.code.startsWith('note_')) notices.unshift({ ...notice, kind: 'problem', title: messages.reserve.alarm });
-    else notices.push({ ...notice, kind: 'waiting', title: messages.state.warning, ...offer(findFlowForMessage(warning)) });
+    const notice = { id: warning.code, key: JSON.stringify(warning), ...splitMessage(warning, isManager) };
+    if (warning.code.startsWith('note_')) notices.unshift({ ...notice, kind: 'problem' });
+    else notices.push({ ...notice, kind: 'waiting', ...offer(findFlowForMessage(warning)) });
   }
   return notices;
+}
+
+/** Where a message goes on from what has happened to its consequence, its cause or its remedy, in any language. */
+const END_OF_SUBJECT = /[;:] |, (?:so|because|daher|darum|weil|denn) /;
+
+/** Makes a message's first clause the title. A reader who is no manager is also told to fetch one. */
+function splitMessage(message: LocalizedMessage, isManager: boolean): Pick<Notice, 'title' | 'text'> {
+  const text = capitalize(messages.formatMessage(message));
+  // A name such as "Cup: final" must not end the title.
+  const values = message.values.map((value) => (typeof value === 'string' ? value.replaceAll(' ', '_') : value));
+  const end = END_OF_SUBJECT.exec(messages.formatMessage({ ...message, values }))?.index ?? text.length;
+  return { title: text.slice(0, end), text: `${text.slice(end)}.${isManager ? '' : ` ${messages.state.tellManager}`}` };
 }
 
 /**
@@ -297,7 +315,8 @@ export function listUnfinishedItemNotices({ actions, unprinted, remoteSales }: U
 }
 
 export function formatNotice({ title, text }: Notice): string {
-  return text == null ? title : `${title}. ${capitalize(text)}`;
+  if (text == null) return title;
+  return /^[.,;:]/.test(text) ? title + text : `${title}. ${capitalize(text)}`;
 }
 
 /** How long to show the notice that offline sales have reached the log. If the report has notes, the notice stays until dismissed. */

@@ -186,7 +186,10 @@ function formatInvitation(view: InvitationView, site: MoneyFormat): string {
             ]),
         ...(uncertain === undefined ? [] : [formatUncertain(uncertain, site)]),
         ...(differences === undefined ? [] : [`what was not entered is listed in ${differences}`]),
-        ...lastSold.map(({ reserve, event, upTo }) => `for write-off ${formatId(reserve)}, the last number handed in is ${event}=${upTo}`),
+        ...lastSold.map(
+          ({ reserve, event, upTo }) =>
+            `for write-off ${formatId(reserve)}, the last number handed in is ${event}=${upTo}${lost ? '' : `; ${event}=0 frees all the rest, which is right unless its data were an old copy`}`,
+        ),
       ].join('\n');
     }
     case 'failed':

@@ -191,11 +191,15 @@ export interface ReserveView {
   readonly since: number;
   /** A reserve is `lost` if its kiosk was removed or has lost its data. Its numbers stay lent until it is written off. */
   readonly state: Reserve['state'] | 'lost';
+  /** Set if its kiosk has started over, and all its sales are entered. The numbers are then unsold, unless its data were a copy. */
+  readonly isHandedIn?: true;
   readonly items: readonly TicketNumbers[];
 }
 
 /** The numbers that a recovery has held back, as displayed by `show`, `status` and the window. */
 export interface HeldBackView extends Pick<HeldBackReserve, 'id' | 'since' | 'state'> {
+  /** Set if every voter that the recovery has left behind has handed in; see `ReserveView`. */
+  readonly isHandedIn?: true;
   /** For each event, `n` numbers from `first` to `last`, with any gaps. If `downward` is true, the old log sold `last` first. */
   readonly items: readonly {
     readonly event: string;

@@ -1,6 +1,13 @@
 import { errors, type LocalizedMessage, type MessageCode, formatMessage as toEnglish } from './en/errors';
 
-export { type BootstrapWait, type FileOperation, type NotSelling, notSelling as formatNotSelling, type RefusalPhrase } from './en/errors';
+export {
+  type BootstrapWait,
+  type FileOperation,
+  type NotSelling,
+  notSelling as formatNotSelling,
+  type OwnSide,
+  type RefusalPhrase,
+} from './en/errors';
 export { type LocalizedMessage, type MessageCode, toEnglish };
 
 export const MESSAGE_CODES = Object.keys(errors) as readonly MessageCode[];

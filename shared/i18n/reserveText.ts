@@ -62,16 +62,16 @@ const STATE_SUFFIXES: Readonly<Record<ReserveView['state'], string>> = {
 };
 
 /** Formats a reserve as a line of `show` or `status`. */
-export function formatReserve({ id, kiosk, since, state, items }: ReserveView, site: TimeFormat): string {
-  return `reserve ${formatId(id)}: kiosk ${kiosk} holds ${formatTicketNumbers(items)} since ${formatClockTime(since, site)}${STATE_SUFFIXES[state]}`;
+export function formatReserve({ id, kiosk, since, state, items, isHandedIn }: ReserveView, site: TimeFormat): string {
+  return `reserve ${formatId(id)}: kiosk ${kiosk} holds ${formatTicketNumbers(items)} since ${formatClockTime(since, site)}${STATE_SUFFIXES[state]}${isHandedIn ? ', sales handed in' : ''}`;
 }
 
 /** Formats what a recovery has held back as a line of `show` or `status`. */
-export function formatHeldBack({ id, since, state, items }: HeldBackView, site: TimeFormat): string {
+export function formatHeldBack({ id, since, state, items, isHandedIn }: HeldBackView, site: TimeFormat): string {
   const numbers = items
     .map((item) => `${item.n} of ${item.event} (${formatSpan(item)}${item.downward ? ', highest first' : ''})`)
     .join(', ');
-  return `reserve ${formatId(id)}: a recovery holds back ${numbers} since ${formatClockTime(since, site)}${STATE_SUFFIXES[state]}`;
+  return `reserve ${formatId(id)}: a recovery holds back ${numbers} since ${formatClockTime(since, site)}${STATE_SUFFIXES[state]}${isHandedIn ? ', sales handed in' : ''}`;
 }
 
 /** Formats the span of held-back numbers, for example "6-30". */

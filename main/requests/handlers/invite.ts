@@ -100,7 +100,8 @@ async function enrolJoiner(
   const host = isLoopback(address) ? self.host : address;
   const neighbours = host === self.host ? links.addresses.all().filter((other) => other.host === host) : [];
   const port = ports.find((candidate) => !neighbours.some((other) => other.port === candidate)) ?? ports[0]!;
-  const result = await enrolKiosk({ link, signing, name, host, port, votes: !noVote, ...authorization }, deps);
+  const handedIn = startedOver?.lastSold !== undefined && startedOver.lost === undefined ? startedOver.kiosk : undefined;
+  const result = await enrolKiosk({ link, signing, name, host, port, votes: !noVote, handedIn, ...authorization }, deps);
   if (!result.ok) {
     deps.log(`the machine at ${address} was not enrolled: ${toEnglish(result.why)}`);
     return result.why.code === 'site_full' ? 'full' : 'unconfirmed';

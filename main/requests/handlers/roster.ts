@@ -8,6 +8,7 @@ import type { Enrolment } from '../../../shared/domain/enrolment';
 import { type LocalizedMessage, localized, messageFields } from '../../../shared/i18n/messages';
 import { chooseKioskNumber } from '../../site/keyring';
 import { type PublicKeys, signEnrolment } from '../../site/keys';
+import { formatSuccessionId } from '../../status/reserveViews';
 import { listEnrolledBy } from '../../status/view';
 import { checkTheftReport } from '../../tickets';
 import type { Submitter } from '../outbox';
@@ -21,6 +22,8 @@ export type JoiningKiosk = PublicKeys &
   Pick<EnrolCommand, 'host' | 'port' | 'votes' | 'clerk' | 'approver'> & {
     /** The new kiosk's name. If it is null, the name is derived from the kiosk's number, as in "Kiosk 4". */
     readonly name: string | null;
+    /** The kiosk that the machine was, if all its sales have just been handed in. */
+    readonly handedIn?: KioskId | undefined;
   };
 
 export type EnrolResult = { readonly ok: true; readonly enrolment: Enrolment } | { readonly ok: false; readonly why: LocalizedMessage };
@@ -30,7 +33,7 @@ export type EnrolResult = { readonly ok: true; readonly enrolment: Enrolment } |
  * the same keys: if the first attempt reached the log after all, the machine gets the same number.
  */
 export async function enrolKiosk(
-  { link, signing, name, approver, ...fields }: JoiningKiosk,
+  { link, signing, name, approver, handedIn, ...fields }: JoiningKiosk,
   deps: Pick<HandlerDeps, 'self' | 'files' | 'engine' | 'driver'>,
 ): Promise<EnrolResult> {
   const { self, files, engine, driver } = deps;
@@ -39,9 +42,10 @@ export async function enrolKiosk(
     const earlier = engine.tickets.roster.findByKey({ link, signing })?.enrolment;
     const kiosk = earlier?.kiosk ?? chooseKioskNumber([...takenNumbers, ...files.keyring.keys.map(({ enrolment }) => enrolment.kiosk)]);
     if (kiosk === null) return { ok: false, why: localized('numbers_used_up') };
+    const id = handedIn === undefined ? null : formatSuccessionId(handedIn);
     const command: EnrolCommand = {
       op: 'enrol',
-      requestId: `enrol:${randomUUID()}`,
+      requestId: id !== null && engine.tickets.findStoredResult(id) === null ? id : `enrol:${randomUUID()}`,
       kiosk: self.id,
       issued: engine.tickets.applied,
       at: engine.siteTime,

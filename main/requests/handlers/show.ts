@@ -3,7 +3,7 @@ import type { ShowResponse } from '../../../shared/api/responses';
 import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../shared/commands/show';
 import { sortByDate } from '../../../shared/domain/eventTimes';
 import { toEnglish } from '../../../shared/i18n/messages';
-import { listReserveAlarms, listReserves } from '../../status/reserveViews';
+import { listHeldBack, listReserveAlarms, listReserves } from '../../status/reserveViews';
 import type { HandlerDeps } from './handler';
 
 /** A page of `show` ends once it has this many commands, because a larger page would block the kiosk for too long. */
@@ -25,7 +25,7 @@ export async function handleShow(request: ShowRequest, deps: HandlerDeps): Promi
   );
   const to = from + limit - 1;
   const reserves = listReserves(deps.driver);
-  const heldBack = tickets.reserves.heldBack.view();
+  const heldBack = listHeldBack(tickets);
   const alarms = listReserveAlarms(tickets, reserves).map(toEnglish);
   const state = {
     events,

@@ -119,7 +119,8 @@ async function takeHandIn(
   deps.log(`the data of kiosk ${old.kiosk}: ${report.ok ? `new sales: ${report.sales.length}` : report.message}`);
   if (!report.ok) return null;
   // What could not be read may hold later sales.
-  const isWhole = report.warnings.length === 0 && leftOut.distrusted === undefined && handIn.ledgers.length > 0;
+  const needsLedger = handIn.log === null || deps.engine.tickets.reserves.all.some((reserve) => reserve.kiosk === kiosk);
+  const isWhole = report.warnings.length === 0 && leftOut.distrusted === undefined && (handIn.ledgers.length > 0 || !needsLedger);
   return {
     handIn: isNew ? 'accepted' : 'none',
     ...leftOut,

@@ -224,7 +224,6 @@ function JoiningKiosk({ id, name, old, startedOver, onNewCode }: JoiningKioskPro
   const vote = summary?.membership === 'member' ? 'has' : summary && (summary.isJoining || isMember(summary)) ? 'comes' : 'none';
   const voteWait = summary && describeVoteWait(view, summary);
   const reserve = view.reserves.find(({ kiosk: holder, state }) => holder === startedOver?.kiosk && state === 'lost');
-  const lastSold = startedOver?.lastSold?.filter((last) => last.reserve === reserve?.id);
   const { lost, distrusted } = startedOver ?? {};
   return (
     <FlowDialog isDone focusClose action={progress === null && old === undefined ? { label: add.another, run: onNewCode } : null}>
@@ -254,7 +253,7 @@ function JoiningKiosk({ id, name, old, startedOver, onNewCode }: JoiningKioskPro
       {reserve && <Warning text={handIn.reserveLeft} />}
       <MajorityWarning />
       <div className="flow-buttons cluster">
-        {reserve && <Button onClick={() => onFlowChange({ kind: 'writeOff', reserve: reserve.id, lastSold })}>{writeOff.open}</Button>}
+        {reserve && <Button onClick={() => onFlowChange({ kind: 'writeOff', reserve: reserve.id })}>{writeOff.open}</Button>}
         {progress !== null && <Button onClick={onNewCode}>{add.newCode}</Button>}
         <Button onClick={() => onFlowChange({ kind: 'stolen', kiosk: id })}>{add.unknownMachine}</Button>
       </div>

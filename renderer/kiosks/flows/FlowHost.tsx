@@ -68,7 +68,7 @@ function CurrentFlow({ flow, onChange }: { flow: PinProtectedFlow } & Pick<FlowH
     case 'finishUpdate':
       return <FinishUpdateFlow />;
     case 'writeOff':
-      return <WriteOffFlow id={flow.reserve} lastSold={flow.lastSold} />;
+      return <WriteOffFlow id={flow.reserve} />;
     case 'stolen':
       return <StolenFlow id={flow.kiosk} />;
     case 'address':

@@ -37,6 +37,7 @@ export function RecoverFlow() {
     return (
       <FlowDialog action={{ label: messages.common.continue, run: () => setHasContinued(true), disabled: !areAllOff }}>
         <p>{texts.text}</p>
+        <Warning text={texts.onlyOne} />
         <p>{texts.progress(view.applied)}</p>
         {missing.length > 0 && <Warning text={texts.splitBrainWarning} />}
         {missing.map((kiosk) => (

@@ -2,6 +2,7 @@
 
 import { useCall, useRoute } from '../../api/queries';
 import { messages, useLanguage } from '../../messages';
+import { capitalize } from '../../ui/format';
 import { BlockedStep, FlowDialog, useFlow, Warning } from './FlowDialog';
 import { isMajorityDependentOn } from './flow';
 
@@ -17,9 +18,11 @@ export function StartOverFlow() {
   const { mutate, isPending, isSuccess, error } = useCall('startOver');
   if (isPending || isSuccess) return <RestartingDialog />;
   if (isInstalled === false) return <BlockedStep reason={texts.notInstalled} />;
+  const said = view.notSellingCause?.kind === 'problem' ? view.notSellingCause.said : null;
   const stopsSales = view.remedy !== 'start_over' && isMajorityDependentOn(view, [view.kiosk.id]);
   return (
     <FlowDialog action={{ label: texts.confirm, run: () => mutate({ approval, language }), danger: true }} error={error}>
+      {said?.code === 'other_log_sells' && <Warning text={`${capitalize(messages.formatMessage(said))}.`} />}
       <ol className="flow-list">
         <li>{texts.stop}</li>
         <li>{texts.handIn}</li>

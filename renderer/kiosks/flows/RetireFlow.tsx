@@ -1,7 +1,6 @@
 import { useState } from 'react';
 import { findName } from '../../../shared/api/orderText';
 import type { KioskSummary } from '../../../shared/api/service';
-import type { StartedOver } from '../../../shared/commands/invite';
 import type { TicketNumbers } from '../../../shared/domain/reserves';
 import { localized } from '../../../shared/i18n/messages';
 import { formatSpan } from '../../../shared/i18n/reserveText';
@@ -90,7 +89,7 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false, isVoteHanded
  * Frees the unsold tickets of a lost reserve, or of those that a recovery has held back.
  * If the lost kiosk's data are on a drive, the manager can import them first.
  */
-export function WriteOffFlow({ id, lastSold = [] }: { id: string; lastSold?: StartedOver['lastSold'] }) {
+export function WriteOffFlow({ id }: { id: string }) {
   const { view, approval, action } = useFlow();
   const { writeOff } = messages.flows;
   const [isConfirmed, setIsConfirmed] = useState(false);
@@ -98,10 +97,11 @@ export function WriteOffFlow({ id, lastSold = [] }: { id: string; lastSold?: Sta
   const [outcome, setOutcome] = useState<string | null>(null);
   const reserve = view.reserves.find((other) => other.id === id);
   const heldBack = view.heldBack.find((other) => other.id === id);
+  const isHandedIn = (reserve ?? heldBack)?.isHandedIn === true;
   const toField = (event: string, tickets: string, downward = false) => ({
     event,
     label: (downward ? writeOff.lowestNumber : writeOff.number)(findName(view.events, event), tickets),
-    initial: lastSold.find((last) => last.event === event)?.upTo,
+    initial: isHandedIn ? 0 : undefined,
   });
   const { fields, numbers } = useEventFields([
     ...(reserve?.items ?? []).map(({ event, tickets }) => toField(event, formatTicketRanges(tickets))),
@@ -125,23 +125,29 @@ export function WriteOffFlow({ id, lastSold = [] }: { id: string; lastSold?: Sta
     setOutcome(writeOff.done(counts.freed, counts.heldBack));
   };
   const isOwn = reserve?.kiosk === view.kiosk.id;
-  const handedIn = lastSold.map(({ event, upTo }) => `${findName(view.events, event)}: ${upTo}`).join(', ');
   const disabled = numbers === null || !(isOwn || isConfirmed) || action.busy;
   return (
     <>
       <FlowDialog action={{ label: writeOff.open, run, disabled, danger: true }} error={action.error}>
-        {reserve && handedIn !== '' ? (
-          <p>{writeOff.handedIn(reserve.kiosk, handedIn)}</p>
+        {isHandedIn ? (
+          <>
+            <p>{writeOff.handedIn}</p>
+            <Warning text={`${writeOff.copies} ${writeOff.onlyFrees}`} />
+          </>
         ) : (
           <>
-            <p>{reserve === undefined ? writeOff.heldBackText : isOwn ? writeOff.ownText : writeOff.text(reserve.kiosk)}</p>
+            <p>
+              {reserve === undefined ? writeOff.heldBackText : isOwn ? writeOff.ownText : writeOff.text(reserve.kiosk)} {writeOff.entered}
+            </p>
             {reserve && !isOwn && <p className="quiet">{writeOff.ledger}</p>}
+            {(reserve || heldBack?.items.some(({ downward }) => !downward)) && (
+              <Warning text={`${writeOff.numbers} ${writeOff.onlyFrees}`} />
+            )}
+            {heldBack?.items.some(({ downward }) => downward) && <Warning text={`${writeOff.lowestNumbers} ${writeOff.onlyFrees}`} />}
           </>
         )}
         <ImportButtons onImported={setImported} />
         {imported !== null && <Success text={imported} />}
-        {(reserve || heldBack?.items.some(({ downward }) => !downward)) && <Warning text={`${writeOff.numbers} ${writeOff.onlyFrees}`} />}
-        {heldBack?.items.some(({ downward }) => downward) && <Warning text={`${writeOff.lowestNumbers} ${writeOff.onlyFrees}`} />}
         {fields}
         {!isOwn && (
           <Checkbox

@@ -1,6 +1,5 @@
 import type { KioskSummary, KioskView } from '../../../shared/api/service';
 import type { KioskId } from '../../../shared/ballot';
-import type { StartedOver } from '../../../shared/commands/invite';
 import type { Remedy } from '../../../shared/domain/remedy';
 import type { ReserveView } from '../../../shared/domain/reserves';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
@@ -17,7 +16,7 @@ export type Flow =
   | { readonly kind: 'add' | 'recover' | 'restore' | 'startOver' | 'venue' | 'restart' | 'finishUpdate' }
   | { readonly kind: 'menu' | 'replace' | 'stolen' | 'address'; readonly kiosk: KioskId }
   | { readonly kind: 'retire'; readonly kiosk: KioskId; readonly isStolen?: true }
-  | { readonly kind: 'writeOff'; readonly reserve: string; readonly lastSold?: StartedOver['lastSold'] }
+  | { readonly kind: 'writeOff'; readonly reserve: string }
   | { readonly kind: 'backups' };
 
 /** Returns the guided flow that fixes the problem described by a message, or null if there is none. */

@@ -4,8 +4,15 @@ import type { FaultKind } from '../../domain/faults';
 import { formatAge } from '../age';
 import type { Catalogue } from '../catalogue';
 import { formatWait } from '../formatters';
-import type { FileOperation, LocalizedMessage, NotSelling, RefusalPhrase } from '../messages';
+import type { FileOperation, LocalizedMessage, NotSelling, OwnSide, RefusalPhrase } from '../messages';
 import { formatId } from '../ticketText';
+
+function describeSide({ kiosks, hasMajority, recovery }: OwnSide): string {
+  const start =
+    recovery === null ? 'der Eröffnung des Standorts' : `einer Wiederherstellung${recovery.time === null ? '' : ` (${recovery.time})`}`;
+  const count = kiosks.length === 1 ? '1 laufenden Kiosk' : `${kiosks.length} laufende Kioske`;
+  return `diese Seite hat ${count} (Nr. ${kiosks.join(', ')})${hasMajority ? '' : ' und keine Mehrheit'}, und ihr Protokoll begann mit ${start}`;
+}
 
 function describeHolders(kiosks: readonly number[], n: number): string {
   return kiosks.length === 1
@@ -143,7 +150,11 @@ export const errors: Catalogue['errors'] = {
   holder_runs: (kiosk) =>
     `Kiosk ${kiosk} läuft und kann noch aus diesem Vorrat verkaufen; setzen Sie den Vorrat auf 0, um die Tickets zurückzuholen`,
   reserve_lost: (reserve, kiosk) =>
-    `Kiosk ${kiosk} wurde entfernt oder hat seine Daten verloren, daher ist sein Vorrat nicht im Verkauf; kommt er nicht mit seinen alten Daten zurück, bei Vorrat ${reserve} unter „Kioske“ „Abschreiben“ wählen`,
+    `Kiosk ${kiosk} hat seine Daten oder seine Stimme verloren, daher ist sein Vorrat nicht im Verkauf; kommt er nicht mit seinen alten Daten zurück, bei Vorrat ${reserve} unter „Kioske“ „Abschreiben“ wählen`,
+  reserve_left: (reserve, kiosk) =>
+    `Kiosk ${kiosk} gehört nicht mehr zu diesem Standort, daher ist sein Vorrat nicht im Verkauf; fehlen seine Verkäufe, ihn neu anfangen lassen. Dann bei Vorrat ${reserve} unter „Kioske“ „Abschreiben“ wählen`,
+  reserve_handed_in: (reserve, kiosk) =>
+    `Kiosk ${kiosk} hat seine Verkäufe übergeben, aber der Rest seines Vorrats ist nicht im Verkauf; bei Vorrat ${reserve} unter „Kioske“ „Abschreiben“ wählen`,
   own_reserve_lost: (reserve) =>
     `dieser Kiosk weiß nicht sicher, was er aus seinem Vorrat verkauft hat, daher ist der Rest nicht im Verkauf; an diesem Kiosk bei Vorrat ${reserve} unter „Kioske“ „Abschreiben“ wählen`,
   reserve_quotas: (events) =>
@@ -604,8 +615,12 @@ export const errors: Catalogue['errors'] = {
   recovery_not_saved: () =>
     'Ausgang unbekannt: die Festplatte hat die Wiederherstellung nicht bestätigt; die Festplatte prüfen und erneut wiederherstellen, falls nichts verkauft wird',
 
-  other_log_sells: (kiosk) =>
-    `seit einer Wiederherstellung hat Kiosk ${kiosk} ein anderes Protokoll dieses Standorts, darum wird hier nichts verkauft: einen der beiden Standorte behalten und auf den Geräten des anderen neu anfangen`,
+  other_log_sells: (kiosk, side) =>
+    `Kiosk ${kiosk} hat ein anderes Protokoll dieses Standorts, daher wird hier nichts verkauft; ${side === undefined ? 'siehe die Meldung auf jeder Seite' : describeSide(side)}. ${
+      side?.hasMajority === false
+        ? 'Schalten Sie ihre anderen Kioske ein; gibt es keine, lassen Sie dieses Gerät neu anfangen'
+        : 'Behalten Sie die Seite mit mehr Kiosken, bei Gleichstand das ältere Protokoll, und lassen Sie jedes Gerät der anderen Seite neu anfangen'
+    }. Verkäufe werden in jedem Fall übergeben; andere Änderungen werden aufgelistet und sind von Hand zu wiederholen`,
   kiosk_left_behind: (kiosk) => `Kiosk ${kiosk} wurde bei einer Wiederherstellung zurückgelassen: auf diesem Gerät neu anfangen`,
   states_differ: (self, others) =>
     `Kiosk ${self} hat nicht dieselben Verkäufe wie Kiosk ${others.join(' und ')}, und es sind zu wenige andere da, um zu sagen, was stimmt, darum wird nichts verkauft: alle anderen Kioske starten; gibt es keine, den falschen anhalten, am anderen den Standort wiederherstellen und dann am falschen neu anfangen`,

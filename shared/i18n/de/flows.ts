@@ -111,9 +111,11 @@ export const flows: Catalogue['flows'] = {
     correct: 'Abschreibung berichtigen',
     title: (reserve) => `Vorrat ${formatId(reserve)} abschreiben`,
     text: (id) =>
-      `Nur Kiosk ${id} weiß, welche dieser Tickets er verkauft hat. Lässt er sich mit seinen Daten starten, lassen Sie ihn zuerst neu anfangen: Er übergibt dann seine Verkäufe.`,
-    handedIn: (id, numbers) =>
-      `Kiosk ${id} hat seine Verkäufe bis zu diesen Nummern übergeben: ${numbers}. Waren seine Daten eine alte Kopie, hat er vielleicht mehr verkauft.`,
+      `Nur Kiosk ${id} weiß, welche dieser Tickets er verkauft hat. Hat er seine Verkäufe nicht übergeben und lässt sich starten, lassen Sie ihn zuerst neu anfangen.`,
+    handedIn: 'Die Verkäufe wurden übergeben, und keiner enthält diese Tickets. Mit 0 kommen also alle wieder in den Verkauf.',
+    copies:
+      'Waren die Daten eines Geräts eine alte Kopie, oder hat es einen Klon, wurde vielleicht mehr verkauft. Geben Sie dann die zuletzt verkaufte Nummer ein.',
+    entered: 'Übergebene und importierte Verkäufe sind nicht fraglich. Gab es keine anderen, geben Sie 0 ein.',
     ownText: 'Dieser Kiosk weiß nicht sicher, welche dieser Tickets er verkauft hat, daher sind sie nicht im Verkauf.',
     ledger:
       'Läuft er wieder, meldet er seine Verkäufe selbst. Ist sonst seine Festplatte lesbar, kopieren Sie seinen Datenordner auf einen USB-Stick und stecken ihn hier ein, um zuerst seine Verkäufe zu importieren.',
@@ -126,7 +128,7 @@ export const flows: Catalogue['flows'] = {
     heldBackText:
       'Die Kioske, die eine Wiederherstellung zurückgelassen hat, können diese Tickets verkauft haben. Der Einlass nimmt jedes einmal an.',
     lowestNumbers:
-      'Prüfen Sie gedruckte Tickets, Drucker und Kasse. Nummern unter der niedrigsten verkauften kommen wieder in den Verkauf, geben Sie im Zweifel also eine niedrigere ein, aber nicht 0.',
+      'Prüfen Sie gedruckte Tickets, Drucker und Kasse. Nummern unter der niedrigsten verkauften kommen wieder in den Verkauf, geben Sie im Zweifel also eine niedrigere ein, aber nicht 0, denn das gibt alle frei.',
     onlyFrees: 'Eine Korrektur kann nur weitere Tickets wieder in den Verkauf geben.',
     lowestNumber: (event, tickets) => `${event}: niedrigste verkaufte Nummer, oder 0 für keine (fraglich: ${tickets})`,
     noneSellsAgain: 'Keiner dieser Kioske kann mit seinen alten Daten wieder verkaufen',
@@ -183,6 +185,7 @@ export const flows: Catalogue['flows'] = {
     text: 'Dieser Kiosk macht allein weiter, ohne die Verkäufe, die nur die fehlenden Kioske kennen. Versuchen Sie zuerst, diese zurückzuholen: Es genügt, eine Festplatte in einen anderen Rechner zu setzen.',
     splitBrainWarning:
       'Ein Kiosk, der nur abgeschnitten ist, verkauft vielleicht gerade. Tickets würden dann doppelt verkauft. Sehen Sie nach.',
+    onlyOne: 'Stellen Sie nur an einem Kiosk wieder her. Zwei würden dieselben Tickets verkaufen, gleich welche Anzahl Sie angeben.',
     isOff: (kiosk) => `${kiosk} ist ausgeschaltet oder zerstört`,
     progress: (n) =>
       `Dieser Kiosk hat ${n} Einträge im Protokoll. Ist noch ein anderer übrig, vergleichen Sie diese Zahl und nehmen Sie den mit den meisten.`,
@@ -216,7 +219,7 @@ export const flows: Catalogue['flows'] = {
   startOver: {
     open: 'Neu anfangen',
     hint: 'Die Verkäufe dieses Rechners übergeben und als neuer Kiosk weitermachen. Oder den Standort wiederherstellen.',
-    stop: 'Dieser Kiosk hält an und fragt nach einem Code aus „Kiosk aufnehmen“ an einem Kiosk, der verkauft.',
+    stop: 'Dieser Kiosk hält an und fragt nach einem Code aus „Kiosk aufnehmen“ an einem Kiosk des Standorts, den Sie behalten.',
     handIn: 'Er übergibt die Verkäufe, die dem Standort fehlen. Seine alten Daten bleiben auf diesem Rechner.',
     join: 'Er bekommt eine neue Nummer und behält Namen und Einstellungen.',
     restore:
@@ -226,7 +229,7 @@ export const flows: Catalogue['flows'] = {
     majorityAtRisk:
       'Ohne diesen Kiosk kann sein Standort nicht verkaufen. Fahren Sie fort, wenn Sie einen anderen Standort behalten. Starten Sie sonst die ausgeschalteten Kioske, oder legen Sie diesen zuerst still.',
     notInstalled:
-      'Dieser Kiosk wurde in einem Terminal gestartet. Holen Sie an einem Kiosk, der verkauft, mit „Kiosk aufnehmen“ einen Code, beenden Sie diesen und starten Sie ihn mit --join HOST --code-file FILE --start-over. Die Demo starten Sie stattdessen mit --reset.',
+      'Dieser Kiosk wurde in einem Terminal gestartet. Holen Sie an einem Kiosk des Standorts, den Sie behalten, mit „Kiosk aufnehmen“ einen Code, beenden Sie diesen und starten Sie ihn mit --join HOST --code-file FILE --start-over. Die Demo starten Sie stattdessen mit --reset.',
     confirm: 'Kiosk anhalten',
   },
 

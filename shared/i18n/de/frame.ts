@@ -89,7 +89,7 @@ export const state: Catalogue['state'] = {
   removed: 'Dieser Kiosk wurde vom Standort entfernt',
   stolen: 'Dieser Kiosk ist als gestohlen gesperrt',
   dataLost: 'Dieser Kiosk hat seine Daten verloren',
-  warning: 'Bitte den Betreiber informieren',
+  tellManager: 'Bitte die Schichtleitung informieren.',
   lastKnown: (seconds) => `Die angezeigten Daten sind ${formatAge(seconds)} alt und nicht bestätigt.`,
   noScreens: 'Sie haben noch keine Berechtigungen. Bitte die Leitung fragen.',
   noBridge: 'Diese Seite funktioniert nur im Kioskfenster. Bitte Quorum Kiosk starten.',

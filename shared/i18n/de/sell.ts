@@ -211,7 +211,6 @@ export const reserve: Catalogue['reserve'] = {
   unprintableText: 'Verkäufe anderer Kioske werden gedruckt, sobald das Netzwerk wieder da ist.',
   reported: (n) => `${formatSaleCount(n)} gemeldet`,
   moreSales: (n) => `Das gilt auch für ${n === 1 ? 'einen weiteren Verkauf' : `${n} weitere Verkäufe`}.`,
-  alarm: 'Schichtleitung informieren',
   unreported: 'Noch nicht gemeldet',
   unknownAtGate: 'Das Ticket ist echt, aber der Verkauf ist hier noch nicht bestätigt. Preis auf dem Ticket prüfen.',
   gateOffline: 'Dieser Einlass hat selbst entschieden, weil er getrennt war.',

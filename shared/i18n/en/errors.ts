@@ -39,6 +39,22 @@ export type NotSelling =
   /** The kiosk reaches enough members, but they don't vote in time. */
   | { readonly kind: 'stalled'; readonly faults: readonly Fault[] };
 
+/** What a kiosk knows of its own side, while another log is in sight. */
+export interface OwnSide {
+  /** The kiosks that it reaches, and itself. */
+  readonly kiosks: readonly number[];
+  readonly hasMajority: boolean;
+  /** The recovery or restore with which its log began, or null for the site's first log. `time` is null until the history has it. */
+  readonly recovery: { readonly time: string | null } | null;
+}
+
+function describeSide({ kiosks, hasMajority, recovery }: OwnSide): string {
+  const start =
+    recovery === null ? 'when the site was opened' : `with a recovery or a restore${recovery.time === null ? '' : ` (${recovery.time})`}`;
+  const count = kiosks.length === 1 ? '1 running kiosk' : `${kiosks.length} running kiosks`;
+  return `this side has ${count} (no. ${kiosks.join(', ')})${hasMajority ? '' : ' and no majority'}, and its log began ${start}`;
+}
+
 /** Joins names with commas. `more` is the number of names that are left out. */
 function joinNames(names: readonly string[], more: number): string {
   return more <= 0 ? names.join(', ') : `${names.join(', ')} and ${more} more`;
@@ -159,7 +175,11 @@ export const errors = {
   holder_runs: (kiosk: number) =>
     `kiosk ${kiosk} is running and can still sell from this reserve; to get the tickets back, set the number to keep to 0`,
   reserve_lost: (reserve: string, kiosk: number) =>
-    `kiosk ${kiosk} was removed or has lost its data, so its reserve is out of sale; if it is running again, it reports its old sales by itself, otherwise import its ledger.db if you have it; once it can never sell again with its old data: write-off ${formatId(reserve)}`,
+    `kiosk ${kiosk} has lost its data or its vote, so its reserve is out of sale; if it is running again, it reports its old sales by itself, otherwise import its ledger.db if you have it; once it can never sell again with its old data: write-off ${formatId(reserve)}`,
+  reserve_left: (reserve: string, kiosk: number) =>
+    `kiosk ${kiosk} is no longer part of this site, so its reserve is out of sale; if its sales are missing, let it start over or import its data. Then: write-off ${formatId(reserve)}`,
+  reserve_handed_in: (reserve: string, kiosk: number) =>
+    `kiosk ${kiosk} has handed in its sales, but the rest of its reserve is out of sale; unless its data were an old copy, give 0 for each event: write-off ${formatId(reserve)}`,
   own_reserve_lost: (reserve: string) =>
     `this kiosk can't be sure what it has sold from its reserve, so the rest of it is out of sale; find the highest number that was sold, and enter at this kiosk: write-off ${formatId(reserve)}`,
   reserve_quotas: (events: string) =>
@@ -467,7 +487,7 @@ export const errors = {
     'this kiosk was retired or marked as stolen, so it would sell tickets again that others have sold since; recover at another kiosk, or restore a backup',
   recover_while_fetching: () => 'this kiosk is still receiving sales from another one; try again when that is done',
   recover_asks: (site: string, events: readonly { readonly id: string; readonly n: number }[], absentIds: readonly number[]) =>
-    `nothing was changed: tickets that others have sold without this kiosk would be sold again; say how many that may be, and if in doubt, a quarter of those left: recover ${site} ${events.map(({ id, n }) => `${id}=${n}`).join(' ')}. Not reached from here: kiosk ${absentIds.join(', ')}. If one of them is still running, it may be selling now: stop it first`,
+    `nothing was changed: tickets that others have sold without this kiosk would be sold again; say how many that may be, and if in doubt, a quarter of those left: recover ${site} ${events.map(({ id, n }) => `${id}=${n}`).join(' ')}. Not reached from here: kiosk ${absentIds.join(', ')}. If one of them is still running, it may be selling now: stop it first. Recover at one kiosk only: two would both sell the same tickets, whatever count you give`,
   nothing_to_recover: () => 'a majority is connected, so nothing has to be recovered; to remove kiosks, use change remove',
   vote_awaits_voters: (kiosk: number, voters: readonly number[]) =>
     `kiosk ${kiosk} sells, and gets its vote once kiosk ${voters.join(', ')} is switched on or retired`,
@@ -595,8 +615,13 @@ export const errors = {
   recovery_not_saved: () =>
     'outcome unknown: the disk has not confirmed the recovery; check the disk, and recover again if nothing is sold',
 
-  other_log_sells: (kiosk: number) =>
-    `since a recovery or a restore, kiosk ${kiosk} has another log of this site, so nothing is sold here: keep one of the two sites, and start over on the machines of the other`,
+  /** A fence stores only `kiosk`. */
+  other_log_sells: (kiosk: number, side?: OwnSide) =>
+    `kiosk ${kiosk} has another log of this site, so nothing is sold here; ${side === undefined ? 'see the message at each side' : describeSide(side)}. ${
+      side?.hasMajority === false
+        ? 'Switch its other kiosks on; if there are none, let this machine start over'
+        : 'Keep the side with more kiosks or, if they are equal, the older log, and let each machine of the other side start over'
+    }. Sales are handed in either way; other changes are listed, to be repeated by hand`,
   kiosk_left_behind: (kiosk: number) => `kiosk ${kiosk} was left behind by a recovery or a restore: start over on that machine`,
   states_differ: (self: number, others: readonly number[]) =>
     `kiosk ${self} has different sales from kiosk ${others.join(' and ')}, and too few kiosks are running to decide which is right, so nothing is sold: start all other kiosks. If there are none, stop the wrong one, recover the site at the other, and then start over on the wrong one`,
@@ -713,7 +738,7 @@ export function notSelling(why: NotSelling, kiosk: number): string {
     case 'connecting':
       return 'waiting for another kiosk to connect';
     case 'no_sales':
-      return 'the sales of this site are neither here nor at a kiosk that is reached; start one that has them. If there is none, restore them (manual for operators, "Everything is lost")';
+      return 'the sales of this site are neither here nor at a kiosk that is reached; start one that has them. If there is none, restore them (manual for operators, "Restore")';
     case 'founding':
       return `waiting for kiosk ${why.awaited.join(' and ')} to open the site`;
     case 'removed':

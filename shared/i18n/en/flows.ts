@@ -111,9 +111,10 @@ export const flows = {
     correct: 'Correct the write-off',
     title: (reserve: string) => `Write off reserve ${formatId(reserve)}`,
     text: (id: number) =>
-      `Only kiosk ${id} knows which of these tickets it has sold. If it can be started with its data, let it start over first: it then hands in its sales.`,
-    handedIn: (id: number, numbers: string) =>
-      `Kiosk ${id} has handed in its sales up to these numbers: ${numbers}. If its data were an old copy, it may have sold more.`,
+      `Only kiosk ${id} knows which of these tickets it has sold. If it has not handed in its sales and can be started, let it start over first.`,
+    handedIn: 'The sales were handed in, and none of them has these tickets. So 0 puts them all back on sale.',
+    copies: 'If a machine’s data were an old copy, or it has a clone, more may have been sold. Then enter the last number sold instead.',
+    entered: 'Sales that were handed in or imported are not in question. If there were no others, enter 0.',
     ownText: 'This kiosk can’t be sure which of these tickets it has sold, so they are out of sale.',
     ledger:
       'If it is running again, it reports its sales by itself. Otherwise, if its disk can be read, copy its data folder to a USB stick and plug that in here, to import its sales first.',
@@ -125,7 +126,7 @@ export const flows = {
     number: (event: string, tickets: string) => `${event}: highest number sold, or 0 for none (in question: ${tickets})`,
     heldBackText: 'The kiosks that a recovery has left behind may have sold these tickets. The gates admit each of them once.',
     lowestNumbers:
-      'Check printed tickets, printers and cash. Numbers below the lowest one sold go back on sale, so if in doubt, enter a lower one, but not 0.',
+      'Check printed tickets, printers and cash. Numbers below the lowest one sold go back on sale, so if in doubt, enter a lower one, but not 0, which frees all.',
     onlyFrees: 'A correction can only put more back on sale.',
     lowestNumber: (event: string, tickets: string) => `${event}: lowest number sold, or 0 for none (in question: ${tickets})`,
     noneSellsAgain: 'None of those kiosks can sell again with its old data',
@@ -180,6 +181,7 @@ export const flows = {
     title: 'Recover the site',
     text: 'This kiosk goes on alone, without the sales that only the missing kiosks know. First try to bring them back: it is enough to put a disk into another machine.',
     splitBrainWarning: 'A kiosk that is only cut off may be selling right now. Tickets would then be sold twice. Go and look.',
+    onlyOne: 'Recover at one kiosk only. Two that recover both sell the same tickets, whatever count you give.',
     isOff: (kiosk: string) => `${kiosk} is switched off or destroyed`,
     progress: (n: number) =>
       `This kiosk has ${n} log entries. If another one has survived, compare this number, and recover at the one with the most.`,
@@ -210,7 +212,7 @@ export const flows = {
   startOver: {
     open: 'Start over',
     hint: 'Hand in this machine’s sales, and go on as a new kiosk. Or restore the site.',
-    stop: 'This kiosk stops, and asks for a code from “Add kiosk” at a kiosk that sells.',
+    stop: 'This kiosk stops, and asks for a code from “Add kiosk” at a kiosk of the site that you keep.',
     handIn: 'It hands in the sales that the site lacks. Its old data stay on this machine.',
     join: 'It gets a new number, and keeps its name and its settings.',
     restore: 'If all other kiosks are lost, choose Restore on the next screen. Until you choose, you can go back.',
@@ -218,7 +220,7 @@ export const flows = {
     majorityAtRisk:
       'This kiosk’s site can’t sell without it. Go on if you keep another site. Otherwise start the kiosks that are off, or retire this kiosk first.',
     notInstalled:
-      'This kiosk was started from a terminal. Get a code with “Add kiosk” at a kiosk that sells, stop this one, and start it with --join HOST --code-file FILE --start-over. Start the demo with --reset instead.',
+      'This kiosk was started from a terminal. Get a code with “Add kiosk” at a kiosk of the site that you keep, stop this one, and start it with --join HOST --code-file FILE --start-over. Start the demo with --reset instead.',
     confirm: 'Stop this kiosk',
   },
 

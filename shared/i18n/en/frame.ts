@@ -88,7 +88,7 @@ export const state = {
   removed: 'This kiosk was removed from the site',
   stolen: 'This kiosk is locked out as stolen',
   dataLost: 'This kiosk lost its data',
-  warning: 'Tell the operator',
+  tellManager: 'Tell a manager.',
   lastKnown: (seconds: number) => `The data on this screen is ${formatAge(seconds)} old and not confirmed.`,
   noScreens: 'You have no permissions yet. Ask a manager.',
   noBridge: 'This page only works in a kiosk window. Start Quorum Kiosk.',

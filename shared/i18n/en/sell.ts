@@ -213,7 +213,6 @@ export const reserve = {
   unprintableText: 'Sales from other kiosks will print when the network is back.',
   reported: (n: number) => `${formatSaleCount(n)} reported`,
   moreSales: (n: number) => `The same goes for ${n === 1 ? 'one more sale' : `${n} more sales`}.`,
-  alarm: 'Tell a manager',
   unreported: 'Not yet reported',
   unknownAtGate: 'The ticket is genuine, but its sale is not confirmed here yet. Check the price on the ticket.',
   gateOffline: 'This gate decided by itself, because it was cut off.',

@@ -20,7 +20,11 @@ export const errors: MessageFormatters = {
   write_off_asks: (event, first, last, end) =>
     `the ${end === 'lowest' ? 'lowest' : 'highest'} ticket number of ${event} that was sold from this reserve is needed; enter a number from ${first} to ${last}, or 0 if none was`,
   reserve_lost: (reserve, kiosk) =>
-    `kiosk ${kiosk} was removed or has lost its data, so its reserve is out of sale; unless it comes back with its old data, write off reserve ${reserve} under Kiosks`,
+    `kiosk ${kiosk} has lost its data or its vote, so its reserve is out of sale; unless it comes back with its old data, write off reserve ${reserve} under Kiosks`,
+  reserve_left: (reserve, kiosk) =>
+    `kiosk ${kiosk} is no longer part of this site, so its reserve is out of sale; if its sales are missing, let it start over. Then write off reserve ${reserve} under Kiosks`,
+  reserve_handed_in: (reserve, kiosk) =>
+    `kiosk ${kiosk} has handed in its sales, but the rest of its reserve is out of sale; write off reserve ${reserve} under Kiosks`,
   own_reserve_lost: (reserve) =>
     `this kiosk can't be sure what it has sold from its reserve, so the rest of it is out of sale; write off reserve ${reserve} here, under Kiosks`,
   refunded_in_part: (sale) => `some tickets of sale ${sale} were refunded already; refund the rest under Sales`,
@@ -41,7 +45,7 @@ export const errors: MessageFormatters = {
   sold_and_unsure: (id) =>
     `it was sold, but without a majority it is unknown whether it was undone since; repeat the request with the id ${id}`,
   no_open_shift: () => 'no shift is open at this kiosk; open one under Shift',
-  recover_asks: () => 'nothing was changed, because the last seen ticket number of an event is missing; enter one for each event',
+  recover_asks: () => 'nothing was changed, because an event lacks the count of tickets that may have been sold; enter one for each event',
   nothing_to_recover: () => 'a majority is connected, so nothing has to be recovered; retire the kiosks that are gone',
   say_where: (kiosk) => `the new address of kiosk ${kiosk} is missing; enter it as host:port`,
   still_joining: (kiosk, _step, address) =>
