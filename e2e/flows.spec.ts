@@ -13,7 +13,17 @@ import { type Cluster, expect, killApp, test } from './harness/cluster';
 import { launchApp } from './harness/launch';
 import { call } from './helpers/api';
 import { signInByTouch } from './helpers/boxOffice';
-import { button, createManager, enterPin, goToScreen, openKioskWithShift, openMessages, openShift, sellAndDismiss } from './helpers/clerk';
+import {
+  button,
+  createManager,
+  enterPin,
+  goToScreen,
+  openKioskWithShift,
+  openMessages,
+  openShift,
+  print,
+  sellAndDismiss,
+} from './helpers/clerk';
 import {
   addKiosk,
   changeAddress,
@@ -448,14 +458,18 @@ test('the manual leads from a mistaken recovery to one site with every unsold se
 
     await expect(page.getByTestId('reserve_handed_in')).toContainText('Kiosk 3 has handed in its sales');
     await openFlowFromNotice(page, 'Write off', PIN);
+    await expect(flowDialog(page).getByLabel('match:')).toHaveValue('0');
     await auditScreen(page, 'write-off-handed-in');
     await tick(page, 'can never sell again');
     await tapInFlow(page, 'Write off');
     await finishFlow(page, 'Back on sale: 5. Counted as sold: 0.');
-    if (await page.getByTestId('incidents').count()) {
-      await tapButtons(await openMessages(page), 'Show');
-      await tapButtons(page, 'Mark as seen', 'Close');
-    }
+    await expect(page.getByTestId('incidents')).toBeAttached();
+    await tapButtons(await openMessages(page), 'Show');
+    await tapButtons(page, 'Mark as seen', 'Close');
+    const unfinished = await openMessages(page);
+    await tapButtons(unfinished.locator('.open-row'), /^Print/);
+    await print(page);
+    await tapButtons(unfinished, 'Close');
     // This site has never had a place for backups.
     await expect(page.locator('.notices li:not([data-testid=backup])')).toHaveText([]);
     const { events, heldBack, reserves } = await call(page, 'view');
