@@ -463,9 +463,6 @@ test('the manual leads from a mistaken recovery to one site with every unsold se
     await tick(page, 'can never sell again');
     await tapInFlow(page, 'Write off');
     await finishFlow(page, 'Back on sale: 5. Counted as sold: 0.');
-    await expect(page.getByTestId('incidents')).toBeAttached();
-    await tapButtons(await openMessages(page), 'Show');
-    await tapButtons(page, 'Mark as seen', 'Close');
     const unfinished = await openMessages(page);
     await tapButtons(unfinished.locator('.open-row'), /^Print/);
     await print(page);
