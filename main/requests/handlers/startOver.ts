@@ -118,9 +118,13 @@ async function takeHandIn(
   const report = await acceptHandIn(handIn, authorization, submitter, deps);
   deps.log(`the data of kiosk ${old.kiosk}: ${report.ok ? `new sales: ${report.sales.length}` : report.message}`);
   if (!report.ok) return null;
-  // What could not be read may hold later sales.
+  // What could not be read, or may have happened, may hold later sales.
   const needsLedger = handIn.log === null || deps.engine.tickets.reserves.all.some((reserve) => reserve.kiosk === kiosk);
-  const isWhole = report.warnings.length === 0 && leftOut.distrusted === undefined && (handIn.ledgers.length > 0 || !needsLedger);
+  const isWhole =
+    report.warnings.length === 0 &&
+    !report.uncertain?.sales &&
+    leftOut.distrusted === undefined &&
+    (handIn.ledgers.length > 0 || !needsLedger);
   return {
     handIn: isNew ? 'accepted' : 'none',
     ...leftOut,
