@@ -422,7 +422,7 @@ redirect(fs.promises, {
 syncBuiltinESMExports();
 
 // Disable the folder lock. Simulated processes all run in the test's process, so killing one would not release its lock.
-vi.doMock('../lock', () => ({ lockFolder: async () => ({ add: async () => {}, release: async () => {} }) }));
+vi.doMock('../lock', () => ({ requireOwnFolder() {}, lockFolder: async () => ({ add: async () => {}, release: async () => {} }) }));
 
 const { Store } = await import('../store');
 export const openStore = Store.open;
