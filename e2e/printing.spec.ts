@@ -267,6 +267,10 @@ test('a receipt printer is added in the window, and its drawer opens once for ea
   await expect.poll(() => readTickets(printer.pieces.slice(-1), site)).toMatchObject([{ number: 1, isCopy: false }]);
   expect(await countPulses({ op: 'void', id: 'card-back', sale: byCard!.sale })).toBe(0);
   expect(await countPulses({ op: 'void', id: 'cash-back', sale: inCash!.sale })).toBe(1);
+  // The part in cash is taken only once the card is approved.
+  const splitSale: PageRequest = { op: 'buy', id: 'split', items: [{ n: 1 }], payment: { kind: 'split', cash: 500 } };
+  expect(await countPulsesDuring(async () => void (await call(page, 'execute', splitSale)))).toBe(0);
+  expect(await countPulses(splitSale)).toBe(1);
   expect(await countPulses({ op: 'shift', id: 'open', action: { kind: 'open', float: 0 } })).toBe(1);
   expect(await countPulses({ op: 'shift', id: 'open', action: { kind: 'open', float: 0 } })).toBe(0);
   // A report waits for paper as a ticket does, and then comes out in one piece.

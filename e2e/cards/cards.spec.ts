@@ -93,6 +93,9 @@ test('a card sale is made first, and its question stays until a clerk answers it
     await sellByCard(page, 2);
     await expect(findQuestion(page, '$24.00')).toBeVisible();
     const { sale, tickets } = (await call(page, 'actions')).actions[0]!.response as BuyResponse;
+    await expect(call(page, 'tickets', sale)).rejects.toThrow('has not been paid');
+    for (const op of ['reprint', 'replace'] as const)
+      expect(await cluster.ask(1, { op, sale })).toMatchObject({ said: { code: 'card_unpaid' } });
     await cluster.askUntilOk(2, { op: 'print', sale, tickets: [{ event: 'match', number: tickets[0]! }] });
     await press(page, 'Cancel the sale');
     const row = page.getByTestId('delayed-action');
@@ -110,5 +113,14 @@ test('a card sale is made first, and its question stays until a clerk answers it
     await auditScreen(page, 'z report');
     const correction = await cluster.ask(1, { op: 'shift', action: { kind: 'float', float: 1, shift: 1 } });
     expect(correction).toMatchObject({ message: expect.stringContaining('shift 1 is closed') });
+    const { sale } = (await call(page, 'search', { status: 'live', limit: 1 })).sales[0]!;
+    expect(await cluster.ask(1, { op: 'payment', sale, payment: { kind: 'cash' } })).toMatchObject({ said: { code: 'shift_final' } });
+  });
+
+  await test.step('a dead kiosk’s card sale is offered with a warning', async () => {
+    await cluster.askUntilOk(2, { op: 'buy', items: [{ n: 1 }], payment: { kind: 'card' } });
+    await cluster.kill(2);
+    await goToScreen(page, 'Printing');
+    await expect(page.getByText('Check the card terminal of kiosk 2')).toBeVisible();
   });
 });
