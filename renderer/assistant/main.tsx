@@ -14,6 +14,7 @@ import '../ui/tokens.css';
 import '../ui/base.css';
 import '../ui/dialog.css';
 import '../ui/page.css';
+import '../ui/list.css';
 import './assistant.css';
 
 applySettings();

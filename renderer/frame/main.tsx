@@ -15,6 +15,7 @@ import '../ui/tokens.css';
 import '../ui/base.css';
 import '../ui/dialog.css';
 import '../ui/page.css';
+import '../ui/list.css';
 import './frame.css';
 import '../sign-in/sign-in.css';
 import '../open-sales/open-sales.css';

@@ -1,5 +1,5 @@
 import { type LucideIcon, Search } from 'lucide-react';
-import { type ComponentProps, useId } from 'react';
+import { type ComponentProps, type ReactNode, useId } from 'react';
 import { messages } from '../messages';
 
 export interface Option<V extends string = string> {
@@ -7,18 +7,42 @@ export interface Option<V extends string = string> {
   readonly label: string;
 }
 
-interface TextFieldProps extends ComponentProps<'input'> {
+/** The attributes that tie a control to its field's label and error. */
+type ControlProps = Pick<ComponentProps<'input'>, 'id' | 'aria-describedby' | 'aria-invalid'>;
+
+export interface FieldProps {
   readonly label: string;
+  /** What is wrong with this field's value. It is shown below the field, which is then outlined. */
+  readonly error?: string | null | undefined;
+  readonly className?: string | undefined;
+}
+
+/** A control with its label and its own error. */
+export function Field({ label, error, className = '', children }: FieldProps & { children: (control: ControlProps) => ReactNode }) {
+  const id = useId();
+  return (
+    <div className={`field ${className}`}>
+      <label htmlFor={id}>{label}</label>
+      {children({ id, ...(error && { 'aria-invalid': true, 'aria-describedby': `${id}-error` }) })}
+      {error && (
+        <span id={`${id}-error`} className="text-bad" role="alert">
+          {error}
+        </span>
+      )}
+    </div>
+  );
+}
+
+interface TextFieldProps extends FieldProps, Omit<ComponentProps<'input'>, 'className'> {
   readonly onValue: (value: string) => void;
 }
 
-/** A labelled text input. `className` is applied to the wrapping `<label>`, and the remaining props are passed to the `<input>`. */
-export function TextField({ label, className = '', onValue, ...props }: TextFieldProps) {
+/** A text input in a `Field`. The props that are not the field's are passed to the `<input>`. */
+export function TextField({ label, error, className, onValue, ...props }: TextFieldProps) {
   return (
-    <label className={`field ${className}`}>
-      <span>{label}</span>
-      <input autoComplete="off" {...props} onChange={({ target }) => onValue(target.value)} />
-    </label>
+    <Field label={label} error={error} className={className}>
+      {(control) => <input autoComplete="off" {...control} {...props} onChange={({ target }) => onValue(target.value)} />}
+    </Field>
   );
 }
 
@@ -27,7 +51,7 @@ export function NameField(props: Omit<TextFieldProps, 'label'>) {
   return <TextField label={messages.common.name} autoCapitalize="words" {...props} />;
 }
 
-interface SearchBoxProps extends Omit<TextFieldProps, 'label'> {
+interface SearchBoxProps extends Omit<TextFieldProps, 'label' | 'error'> {
   /** The visible label. If you omit it, set `aria-label`. */
   readonly label?: string;
   readonly icon?: LucideIcon;
@@ -35,19 +59,17 @@ interface SearchBoxProps extends Omit<TextFieldProps, 'label'> {
 
 /** Like `TextField`, but with an icon inside the input. The default icon is a magnifying glass. */
 export function SearchBox({ label, icon: Icon = Search, className = '', onValue, ...props }: SearchBoxProps) {
-  const box = (
-    <span className={`search-box ${label === undefined ? className : ''}`}>
+  const renderBox = (control?: ControlProps) => (
+    <span className={`search-box ${control ? '' : className}`}>
       <Icon aria-hidden="true" />
-      <input autoComplete="off" spellCheck={false} {...props} onChange={({ target }) => onValue(target.value)} />
+      <input autoComplete="off" spellCheck={false} {...control} {...props} onChange={({ target }) => onValue(target.value)} />
     </span>
   );
-  if (label === undefined) return box;
+  if (label === undefined) return renderBox();
   return (
-    // biome-ignore lint/a11y/noLabelWithoutControl: the input is inside `box`
-    <label className={`field ${className}`}>
-      <span>{label}</span>
-      {box}
-    </label>
+    <Field label={label} className={className}>
+      {renderBox}
+    </Field>
   );
 }
 
@@ -73,24 +95,19 @@ export interface ChoiceProps<V extends string> {
   readonly onChange: (value: V) => void;
 }
 
-export function SelectField<V extends string>({
-  label,
-  className = '',
-  value,
-  options,
-  onChange,
-}: ChoiceProps<V> & { className?: string }) {
+export function SelectField<V extends string>({ value, options, onChange, ...field }: ChoiceProps<V> & FieldProps) {
   return (
-    <label className={`field ${className}`}>
-      <span>{label}</span>
-      <select value={value} onChange={({ target }) => onChange(target.value as V)}>
-        {options.map((option) => (
-          <option key={option.value} value={option.value}>
-            {option.label}
-          </option>
-        ))}
-      </select>
-    </label>
+    <Field {...field}>
+      {(control) => (
+        <select {...control} value={value} onChange={({ target }) => onChange(target.value as V)}>
+          {options.map((option) => (
+            <option key={option.value} value={option.value}>
+              {option.label}
+            </option>
+          ))}
+        </select>
+      )}
+    </Field>
   );
 }
 

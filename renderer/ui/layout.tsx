@@ -1,5 +1,56 @@
-import type { LucideIcon } from 'lucide-react';
+import { ChevronDown, type LucideIcon } from 'lucide-react';
 import type { ComponentProps, ReactNode } from 'react';
+
+interface PageProps extends Omit<ComponentProps<'div'>, 'title'> {
+  readonly title: string;
+  /** What narrows the page's content, such as a search box. It follows the title. */
+  readonly filters?: ReactNode;
+  /** The page's buttons, on the right. The main action comes last. */
+  readonly actions?: ReactNode;
+}
+
+/** A screen: its title, its actions on the right, and its content. It scrolls, unless a child with the class `page-fill` does. */
+export function Page({ title, filters, actions, className = '', children, ...props }: PageProps) {
+  return (
+    <div className={`page ${className}`} {...props}>
+      <div className="page-head not-printed">
+        <h2>{title}</h2>
+        {filters && <div className="page-filters cluster">{filters}</div>}
+        {actions && <div className="page-actions cluster">{actions}</div>}
+      </div>
+      {children}
+    </div>
+  );
+}
+
+/** A part of a page with a heading. `note` is a count or a total, at the end of the heading. */
+export function Section({ title, note, children }: { title: ReactNode; note?: ReactNode; children: ReactNode }) {
+  return (
+    <section className="stack">
+      <h3 className="section-head">
+        <span>{title}</span>
+        {note && <span className="quiet">{note}</span>}
+      </h3>
+      {children}
+    </section>
+  );
+}
+
+/** Folds away what is rarely needed. `summary` says in one line what is inside. */
+export function Fold({ title, summary, children, ...props }: ComponentProps<'details'> & { title: string; summary?: string }) {
+  return (
+    <details className="fold" {...props}>
+      <summary className="control flex-row">
+        <span className="row-text">
+          <strong>{title}</strong>
+          {summary && <span>{summary}</span>}
+        </span>
+        <ChevronDown className="chevron" />
+      </summary>
+      <div className="stack-wide">{children}</div>
+    </details>
+  );
+}
 
 export function PageHeader({ title, children }: { title: string; children: ReactNode }) {
   return (
@@ -10,11 +61,13 @@ export function PageHeader({ title, children }: { title: string; children: React
   );
 }
 
-export function EmptyState({ title, hint }: { title: string; hint: string }) {
+/** Says why there is nothing to show. `children` is the button for the next step, if this clerk can take one. */
+export function EmptyState({ title, hint, children }: { title: string; hint: string; children?: ReactNode }) {
   return (
     <div className="empty">
       <h3>{title}</h3>
       <p>{hint}</p>
+      {children}
     </div>
   );
 }
