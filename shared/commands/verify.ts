@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { CODE_HEAD_LENGTH, CODE_PREFIX } from '../domain/codes';
+import { hasTicketForm } from '../domain/codes';
 import { nameIdSchema } from '../domain/site';
 import {
   formatIdCheck,
@@ -12,8 +12,6 @@ import {
 } from './admit';
 import type { CommandDefinition } from './definition';
 import { splitOptions } from './parsing';
-
-const TICKET_CODE = new RegExp(`^${CODE_PREFIX}[A-Z\\d]{${CODE_HEAD_LENGTH},}$`, 'i');
 
 const requestSchema = z
   .strictObject({ op: z.literal('verify'), ...ticketFields, gate: nameIdSchema.optional() })
@@ -39,7 +37,7 @@ export const verify = {
   op: 'verify',
   // Any clerk may check a ticket that is in their hand. A code of a guest list can be guessed, and tells when its holder came.
   permission: ({ ticket, code, otherLayout }: VerifyRequest) =>
-    ticket !== undefined ? 'manual' : otherLayout === undefined && TICKET_CODE.test(code ?? '') ? 'clerk' : 'admit',
+    ticket !== undefined ? 'manual' : otherLayout === undefined && hasTicketForm(code ?? '') ? 'clerk' : 'admit',
   requestSchema,
   help: [
     { usage: 'verify <code> [--event ID]', description: 'would it be let in? needs no network' },

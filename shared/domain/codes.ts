@@ -9,6 +9,13 @@ export const CODE_PREFIX = 'QK3';
  */
 export const CODE_HEAD_LENGTH = 28;
 
+const TICKET_CODE_PATTERN = new RegExp(`^${CODE_PREFIX}[A-Z\\d]{${CODE_HEAD_LENGTH},}$`, 'i');
+
+/** Reports whether a text has the form of one of our tickets' codes. */
+export function hasTicketForm(text: string): boolean {
+  return TICKET_CODE_PATTERN.test(text);
+}
+
 export interface TicketCode {
   readonly event: string;
   readonly number: number;

@@ -106,3 +106,9 @@ it("takes no stranger's card for a student's, whichever card it was taught", () 
   expect(read(';1570=912345678=00?', '912345678', ';15709999=912345678=00?')).toEqual([]);
   expect(learnCardRules([';4111115000000012=2806?'], '4111115')!.map(readsBankCards)).toEqual([true]);
 });
+
+it('finds no number in what looks like one of our tickets', () => {
+  const rules = learnCardRules([`CAMPUS912345678${'X'.repeat(20)}`], '912345678')!;
+  expect(listPossibleCodes([`CAMPUS912345679${'Y'.repeat(20)}`], rules)).toContain('912345679');
+  expect(listPossibleCodes([`QK3AAA912345679${'Y'.repeat(20)}`], rules)).not.toContain('912345679');
+});

@@ -1,5 +1,6 @@
 // How a scan is turned into the codes that a guest list may have. The page loads this file at start-up, so it must not import schemas.
 
+import { hasTicketForm } from './codes';
 import type { CardRule } from './lists';
 
 export const LIST_CODE_LENGTH_MIN = 5;
@@ -54,7 +55,10 @@ export function foldCode(code: string): string {
 export function listPossibleCodes(readings: readonly string[], rules: readonly CardRule[]): string[] {
   const codes = readings.flatMap((reading) => {
     const text = reading.replace(SCANNER_PREFIX_PATTERN, '');
-    const numbers = splitTracks(text).flatMap((track) => rules.flatMap((rule) => applyRule(rule, track) ?? []));
+    // Any clerk may verify what looks like a ticket, so that must not hide a student's number.
+    const numbers = (hasTicketForm(text) ? [] : splitTracks(text)).flatMap((track) =>
+      rules.flatMap((rule) => applyRule(rule, track) ?? []),
+    );
     return [reading, ALFIO_PATTERN.exec(text)?.[1] ?? removeNumberSign(text), ...numbers];
   });
   return [...new Set(codes.flatMap(listCases).map(normalizeCode))];
