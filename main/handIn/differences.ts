@@ -89,9 +89,11 @@ export function describeConflicts(tickets: Tickets, own: Sale, sale: ReserveSale
 /** Lists how the rest of the other log's state differs, such as its events and clerks. */
 export function compareStates(tickets: Tickets, log: HandedInLog | null): string[] {
   const own = describeState(tickets);
-  return (log?.descriptions ?? []).flatMap(([name, text]) =>
-    own.get(name) === text ? [] : [name, `  there: ${text}`, `  here:  ${own.get(name) ?? 'none'}`],
-  );
+  const compare = (descriptions: HandedInLog['descriptions'] = [], prefix = '') =>
+    descriptions.flatMap(([name, text]) =>
+      own.get(name) === text ? [] : [prefix + name, `  there: ${text}`, `  here:  ${own.get(name) ?? 'none'}`],
+    );
+  return [...compare(log?.descriptions), ...compare(log?.uncertain?.descriptions, 'may have happened: ')];
 }
 
 /** Returns the file's path, or null if there are no lines. It is named after its contents, so that a repeated hand-in makes no second one. */

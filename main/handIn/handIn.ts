@@ -46,6 +46,7 @@ const handedInSaleSchema = z.strictObject({
 });
 export type HandedInSale = z.infer<typeof handedInSaleSchema>;
 
+const descriptionsSchema = listOf(z.tuple([textSchema, textSchema]));
 const unreportedAdmissionSchema = admissionSchema.omit({ ticketIndex: true }).extend({ event: nameIdSchema, number: ticketNumberSchema });
 
 export const handedInLogSchema = z.strictObject({
@@ -56,14 +57,16 @@ export const handedInLogSchema = z.strictObject({
   /** The admissions of tickets whose sales that log lacks. */
   admissions: listOf(unreportedAdmissionSchema),
   /**
-   * The same two lists for the entries above the commit index, which may never have been chosen. A sale's history has only what those entries
+   * The same lists for the entries above the commit index, which may never have been chosen. A sale's history has only what those entries
    * add. It is absent if they add nothing.
    */
-  uncertain: z.strictObject({ sales: listOf(handedInSaleSchema), admissions: listOf(unreportedAdmissionSchema) }).optional(),
+  uncertain: z
+    .strictObject({ sales: listOf(handedInSaleSchema), admissions: listOf(unreportedAdmissionSchema), descriptions: descriptionsSchema })
+    .optional(),
   /** Two logs may use one number for different shifts. These fields tell them apart. */
   shifts: listOf(z.strictObject({ shift: shiftNumberSchema, kiosk: kioskIdSchema, openedAt: timeSchema })),
   /** The rest of the state, as `describeState` returns it. */
-  descriptions: listOf(z.tuple([textSchema, textSchema])),
+  descriptions: descriptionsSchema,
 });
 export type HandedInLog = z.infer<typeof handedInLogSchema>;
 

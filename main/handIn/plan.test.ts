@@ -8,6 +8,7 @@ import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { commandsIn } from '../log/values';
 import { openStore } from '../operator/testing/sold';
 import { ballot } from '../paxos/fixtures';
+import type { PartialCommand } from '../tickets/fixtures';
 import { countNews, type HandIn, handInSchema, readHandIn, summarizeHandIn } from '.';
 import { TestLog, UID } from './testing/log';
 
@@ -104,6 +105,21 @@ it.each([
   expect(lines).toEqual(
     all.filter((_, index) => [uncertain.refunded, uncertain.used, uncertain.sales][index]).map((line) => expect.stringMatching(line)),
   );
+});
+
+it.each<[PartialCommand, RegExp]>([
+  [{ op: 'shift', action: { kind: 'out', shift: 1, cents: 40_000, reason: 'x' } }, /shift 1\n.*cash out 400/],
+  [{ op: 'payment', sale: '3.1', payment: { kind: 'card' } }, /payment of sale 3-1\n.*corrected to card/],
+  [{ op: 'replace', sale: '3.1', tickets: [TICKET], seed: '0'.repeat(32) }, /ticket match 1 of sale 3-1\n.*replaced/],
+  [{ op: 'event', action: { kind: 'cancel', event: 'match' } }, /event match\n.*cancelled/],
+])('what is never entered is listed also if it lies above the commit index: %j', async (command, line) => {
+  const site = new TestLog();
+  site.execute({ op: 'shift', action: { kind: 'open', float: 50_000 } });
+  site.sell(1, { shift: 1 });
+  const other = site.fork();
+  expect(other.execute(command)).toMatchObject({ ok: true });
+  const report = await site.enter(await readDisk(other, 3));
+  expect(await readFile(report.ok ? report.differences! : '', 'utf8')).toMatch(new RegExp(`may have happened: ${line.source}`));
 });
 
 it('an entry after a gap in the journal may have happened too', async () => {

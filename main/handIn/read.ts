@@ -96,11 +96,13 @@ async function addUncertain(log: HandedInLog, tickets: Tickets, tail: StoredLog[
     if (row >= firstNewRow || item.history.reversals.length + item.history.admissions.length > 0) sales.push(item);
   });
   const { shape } = handedInLogSchema;
+  const certain = new Map(log.descriptions);
   const uncertain = {
+    descriptions: [...describeState(tickets)].filter(([name, text]) => certain.get(name) !== text),
     sales: sales.filter((item) => shape.sales.element.safeParse(item).success),
     admissions: listAdmissionsByNumber(tickets, applied).filter((item) => shape.admissions.element.safeParse(item).success),
   };
-  if (uncertain.sales.length + uncertain.admissions.length > 0) log.uncertain = uncertain;
+  if (Object.values(uncertain).some(({ length }) => length > 0)) log.uncertain = uncertain;
   return isWhole;
 }
 

@@ -29,6 +29,8 @@ export type RefusalReason = JoinRefusal['refusal'];
 
 /** The kiosk that a joiner was before it started over. If it has a `key`, it has proved that it owns the signing key. */
 export interface FormerKiosk extends NonNullable<JoinRequest['old']> {
+  /** Set for release 0.4.0, which does not say what its disk has above the commit index. */
+  readonly omitsUncertain?: boolean;
   /** Asks for its data. Resolves with null if they do not arrive. Call it at most once. */
   fetchHandIn(scope: HandInScope): Promise<HandIn | null>;
   /** Asks a manager whether to accept the hand-in. Resolves with null if the machine hangs up, or the invitation or the time ends first. */
@@ -206,10 +208,12 @@ export class Inviter {
       invitation.view = { state: 'starting_over', kiosk: old.kiosk, name, asking };
     };
     show(null);
+    const omitsUncertain = supports < 2;
     return {
       ...old,
+      omitsUncertain,
       fetchHandIn(scope) {
-        channel.send({ handIn: scope, ...(supports > 1 && { uncertain: true }) });
+        channel.send({ handIn: scope, ...(!omitsUncertain && { uncertain: true }) });
         return channel.read(handInSchema, HAND_IN_TIMEOUT_MS, HAND_IN_BYTES_MAX);
       },
       ask: async (summary) => {

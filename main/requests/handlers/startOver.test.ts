@@ -18,9 +18,14 @@ function fork() {
   site.sell(1);
   const other = site.fork();
   /** Returns the outcome, and what the manager was asked. */
-  const startOver = async (isAccepted = true) => {
+  const startOver = async (isAccepted = true, fields: Partial<FormerKiosk> = {}) => {
     const keyring = new Keyring(UID, [], { keys: site.tickets.roster.keys, log: markLog(site.tickets) });
-    const deps = { ...site, files: { ...site.files, keyring }, log: () => undefined } as unknown as HandlerDeps;
+    const deps = {
+      ...site,
+      feed: { view: { kiosks: [] } },
+      files: { ...site.files, keyring },
+      log: () => undefined,
+    } as unknown as HandlerDeps;
     const submitter = {
       buildBaseFields: () => ({}),
       submit: async (command: PartialCommand) => resultToResponse('import', '', site.execute(command)),
@@ -29,7 +34,7 @@ function fork() {
     const mark = markLog(other.tickets);
     const ask = vi.fn<FormerKiosk['ask']>(async () => isAccepted);
     const log = mark && { id: mark.id, epoch: mark.epochs.at(-1)! };
-    const old: FormerKiosk = { uid: UID, kiosk: 3, key: null, log, fetchHandIn: () => other.handIn(), ask };
+    const old: FormerKiosk = { uid: UID, kiosk: 3, key: null, log, fetchHandIn: () => other.handIn(), ask, ...fields };
     const outcome = await closeFormerKiosk(old, { clerk: 'mia' }, submitter as unknown as Submitter, deps);
     return { outcome, asked: ask.mock.calls[0]?.[0] };
   };
@@ -78,6 +83,17 @@ it.each<[string, (other: TestLog) => unknown, object]>([
   expect([await startOver(false), site.tickets.applied]).toMatchObject([{ asked }, applied]);
   expect([await startOver(), site.tickets.applied]).toMatchObject([{ outcome: { handIn: 'accepted' } }, applied + 1]);
 });
+
+it.each([false, true])(
+  'held-back tickets count as unsold only if the machine would tell of uncertain sales (%s)',
+  async (omitsUncertain) => {
+    const { site, startOver } = fork();
+    site.apply(recovery([{ event: 'match', n: 5 }]));
+    site.tickets.roster.add([fakeKey(3, 'retired')], 3);
+    const { outcome } = await startOver(true, { key: { ...fakeKey(3).enrolment, proof: '' }, omitsUncertain });
+    expect(outcome).toEqual({ kiosk: 3, handIn: 'none', ...(!omitsUncertain && { lastSold: [] }) });
+  },
+);
 
 it('the question names the kiosks that a hand-in brings as left behind', async () => {
   const { site, other, startOver } = fork();

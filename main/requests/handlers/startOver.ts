@@ -119,10 +119,12 @@ async function takeHandIn(
   deps.log(`the data of kiosk ${old.kiosk}: ${report.ok ? `new sales: ${report.sales.length}` : report.message}`);
   if (!report.ok) return null;
   // What could not be read, or may have happened, may hold later sales.
-  const needsLedger = handIn.log === null || deps.engine.tickets.reserves.all.some((reserve) => reserve.kiosk === kiosk);
+  const { reserves } = deps.engine.tickets;
+  const needsLedger = handIn.log === null || reserves.all.some((reserve) => reserve.kiosk === kiosk);
   const isWhole =
     report.warnings.length === 0 &&
     !report.uncertain?.sales &&
+    !(old.omitsUncertain && reserves.heldBack.all.some(({ state }) => state === 'open')) &&
     leftOut.distrusted === undefined &&
     (handIn.ledgers.length > 0 || !needsLedger);
   return {
