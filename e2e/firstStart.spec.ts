@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { cp, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { chown, cp, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { test as base, type ElectronApplication, type Page } from '@playwright/test';
 import { BACKUP_EXTENSION } from '../main/operator/backupFile';
@@ -503,6 +503,19 @@ test(
     await expectSelling(page);
     await sellAndDismiss(page, 2);
     await machine.kill();
+
+    // Only root can give a folder away.
+    if (process.getuid?.() === 0) {
+      const data = path.join(siteFolder, 'kiosk-1');
+      await chown(data, 65_534, 0);
+      const logged = await readLog('e2e/kiosk-1');
+      const refusedRun = await machine.start();
+      await expectFailure(refusedRun, `${data} belongs to another user`);
+      expect(await readLog('e2e/kiosk-1')).toBe(logged);
+      await chown(data, 0, 0);
+      await expectSelling(refusedRun.page);
+      await machine.kill();
+    }
 
     const installedFile = path.join(machine.quorumHome, 'installed.json');
     const startWithDamaged = async (file: string, logged: string, folder: string) => {

@@ -27,7 +27,7 @@ import { hashResetCode } from '../site/backupCode';
 import { buildEmergencySheet } from '../site/emergencySheet';
 import { dataFolder, highWaterMarkFolder } from '../site/folders';
 import { keysFolder } from '../site/keyFiles';
-import { type Failure, toFailure } from '../site/load';
+import { checkOwnFolders, type Failure, toFailure } from '../site/load';
 import { noteDataFolder } from '../site/localKiosks';
 import { isInstalled } from '../site/remedies';
 import { type LoadedSiteFiles, readSiteFiles, SiteFiles } from '../site/siteFiles';
@@ -85,7 +85,7 @@ export type RunningKiosk = Kiosk;
 /** Starts one kiosk. On failure, the result contains a one-sentence explanation for the operator. */
 export async function startKiosk(options: KioskOptions): Promise<{ readonly ok: true; readonly kiosk: RunningKiosk } | Failure> {
   const { kiosk: id, sitePath, log } = options;
-  const files = await readSiteFiles(sitePath, id);
+  const files = checkOwnFolders(keysFolder(path.dirname(sitePath), id)) ?? (await readSiteFiles(sitePath, id));
   if (!files.ok) return files;
   const { site } = files.value;
   const folder = options.dataPath ?? dataFolder(site.site, id);

@@ -13,7 +13,7 @@ import { dataFolder } from '../site/folders';
 import type { KioskFiles } from '../site/keyFiles';
 import { chooseKioskNumber } from '../site/keyring';
 import { enrolRoot, generateKeys } from '../site/keys';
-import { loadSite, type Result, siteFilePath, toFailure } from '../site/load';
+import { checkOwnFolders, loadSite, type Result, siteFilePath, toFailure } from '../site/load';
 import { FOLDER_MODE, makeFolder, syncFolder, writeDurably } from '../storage/files';
 import { escapeControls } from '../terminal';
 import { type AuditResult, auditOne } from './audit';
@@ -140,7 +140,7 @@ export async function restoreAsNewSite(
 
   const folder = dataFolderFor(kiosk);
   const marker = path.join(folder, RESTORE_MARKER_FILE);
-  const source = await openSource(backup, code);
+  const source = checkOwnFolders(folder) ?? (await openSource(backup, code));
   if (!source.ok) return source;
   try {
     if (await isUnfinished(folder)) await rm(folder, { recursive: true });

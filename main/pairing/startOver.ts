@@ -13,8 +13,8 @@ import {
   restoredDataFolder,
 } from '../site/folders';
 import { findLastInstallation, type Installation, type InstallationChoices, install } from '../site/installation';
-import { deleteKeys, type KioskFiles } from '../site/keyFiles';
-import { loadSite, type Result, toFailure } from '../site/load';
+import { deleteKeys, type KioskFiles, keysFolder } from '../site/keyFiles';
+import { checkOwnFolders, loadSite, type Result, toFailure } from '../site/load';
 import { toolCommand } from '../site/remedies';
 import { readSiteFiles } from '../site/siteFiles';
 import { StorageError } from '../storage/errors';
@@ -77,6 +77,8 @@ export async function startCheckoutKioskOver(
   // After a power cut, joined.json may already have the new number, while the command that is repeated has the old one.
   const isRepeated = joined !== null && (await isUnfinished(joined, home)) && (await exists(dataFolder(joined.site, kiosk, home)));
   const oldSitePath = which.sitePath ?? (isRepeated ? installedSiteFile(joined.site, home) : defaultSiteFile(kiosk, home));
+  const foreign = checkOwnFolders(keysFolder(path.dirname(oldSitePath), kiosk));
+  if (foreign !== null) return foreign;
   const old = await readOldKiosk(kiosk, oldSitePath, options.data, home);
   // A typing error must not make a new kiosk that leaves the old one's data behind.
   if (old.keys === null && !(await exists(old.data)) && joined?.kiosk !== kiosk)

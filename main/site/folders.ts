@@ -47,6 +47,11 @@ export function dataFolder(site: string, kiosk: KioskId, home: string = appHomeF
   return path.join(home, site, `kiosk-${kiosk}`);
 }
 
+/** Returns the folder for the profile and the log file of a window that has no data folder. */
+export function assistantFolder(): string {
+  return path.join(appHomeFolder(), 'assistant');
+}
+
 /** Returns the path of the file that records which kiosk this machine was set up as. */
 export function installationFile(home: string = appHomeFolder()): string {
   return path.join(home, 'installed.json');

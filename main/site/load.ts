@@ -3,6 +3,7 @@ import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { type KioskSpec, parseSite, type SiteFile } from '../../shared/domain/site';
 import { describeError, type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
+import { isFolderOfOtherUser } from '../storage/owner';
 import { dataFolder, defaultSiteFile, installedSiteFile, readJoinedKiosk } from './folders';
 import { isInstalled, REPEAT_JOINING, replacementRemedy, toolCommand } from './remedies';
 
@@ -111,4 +112,10 @@ export async function locateKiosk(
   const spec = findKiosk(site.value, siteFile, kiosk);
   if (!spec.ok) return spec;
   return { ok: true, value: { siteFile, site: site.value, spec: spec.value, data: paths.data ?? dataFolder(site.value.site, kiosk) } };
+}
+
+/** Returns a failure if another user owns one of these folders, and otherwise null. Call it before anything is written there. */
+export function checkOwnFolders(...folders: readonly string[]): Failure | null {
+  const folder = folders.find(isFolderOfOtherUser);
+  return folder === undefined ? null : toFailure(localized('folder_of_other_user', folder));
 }

@@ -1,8 +1,8 @@
 import { statSync } from 'node:fs';
 
 /**
- * Reports whether another user owns a data folder. Under `sudo`, a kiosk would miss that user's high-water marks, and set healthy data
- * aside. It is false for a folder that can't be read, and on Windows.
+ * Reports whether another user owns a folder. Under `sudo`, a kiosk would miss that user's high-water marks, and set healthy data aside. Or
+ * it would miss the data, and take their place with the same keys. It is false for a folder that can't be read, and on Windows.
  */
 export function isFolderOfOtherUser(folder: string): boolean {
   try {

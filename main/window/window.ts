@@ -2,6 +2,8 @@ import path from 'node:path';
 import type { BrowserWindowConstructorOptions } from 'electron';
 import { startAfterExit } from '../childProcess';
 import { log } from '../kiosk/failStop';
+import { appHomeFolder, assistantFolder } from '../site/folders';
+import { isInstalled } from '../site/remedies';
 import { isFolderOfOtherUser } from '../storage/owner';
 import { readSwitch } from './commandLine';
 import { isDebianPackage } from './debianPackage';
@@ -39,7 +41,7 @@ interface AppWindow {
 
 /** A kiosk's window. It opens before the kiosk runs, and stays open if the kiosk can't start. */
 export interface KioskWindow extends AppWindow {
-  /** The kiosk's data folder. */
+  /** The folder for the window's files: the kiosk's data folder, unless another user owns that. */
   readonly folder: string;
   /** Passes the page's calls to the kiosk, and holds them back until the kiosk can respond. */
   readonly ipc: IpcServer;
@@ -68,10 +70,14 @@ export function relaunch(): void {
  * Opens a kiosk's window. If the kiosk is already open in another process or has been handed over to systemd, this function ends the
  * process and resolves with null.
  */
-export async function openWindow({ folder, title, kioskMode }: WindowSpec): Promise<KioskWindow | null> {
-  // Chromium would leave files in the folder that its owner can't change.
-  if (isFolderOfOtherUser(folder)) {
-    exitWithError(`the data folder ${folder} belongs to another user, and was not changed; start the kiosk as that user, without sudo`);
+export async function openWindow({ folder: dataFolder, title, kioskMode }: WindowSpec): Promise<KioskWindow | null> {
+  // Chromium would leave files in another user's folder that its owner can't change. An installed kiosk has no terminal to say so, and
+  // borrows the assistant's folder for its window.
+  const isForeign = isFolderOfOtherUser(dataFolder);
+  const folder = isForeign ? assistantFolder() : dataFolder;
+  if (isForeign && (!isInstalled() || [appHomeFolder(), folder].some(isFolderOfOtherUser))) {
+    const { checkOwnFolders } = await import('../site/load');
+    exitWithError(checkOwnFolders(dataFolder)!.message);
     return null;
   }
   // Each kiosk has its own profile and lock.

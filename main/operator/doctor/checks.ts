@@ -2,9 +2,10 @@ import { constants } from 'node:fs';
 import { access, lstat, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { Check } from '../../../shared/domain/findings';
-import { keysFile } from '../../site/keyFiles';
+import { keysFile, keysFolder } from '../../site/keyFiles';
 import type { Keyring } from '../../site/keyring';
 import { formatFingerprint } from '../../site/keys';
+import { checkOwnFolders } from '../../site/load';
 import { isAccessibleToOthers, writeDurably } from '../../storage/files';
 import { readOwner } from '../../storage/format';
 import { readOfflineSales } from '../offlineSales';
@@ -38,6 +39,8 @@ export async function checkKeys(siteFolder: string, kiosk: number, keyring: Keyr
   const state = keyring.stateOf(kiosk);
   if (state !== 'known')
     return badCheck('keys', `they are ${state.replace('_', ' ')}, so no kiosk links with this one`, 'let it start over');
+  const foreign = checkOwnFolders(keysFolder(siteFolder, kiosk));
+  if (foreign !== null) return badCheck('keys', foreign.message);
   const file = keysFile(siteFolder, kiosk);
   if (isAccessibleToOthers(await stat(file))) return badCheck('keys', `${file} can be read by others on this machine`, `chmod 600 ${file}`);
   return goodCheck(
@@ -66,6 +69,8 @@ export async function checkDataFolder(data: string, uid: string, kiosk: number):
       'the system makes a failing disk read-only: look at the system log, and check the disk',
     );
   if (accessError !== null) return badCheck(name, `${data} can't be written by this user`, userRemedy);
+  const foreign = checkOwnFolders(data);
+  if (foreign !== null) return badCheck(name, foreign.message);
   if (isAccessibleToOthers(stats))
     return warningCheck(name, `${data} can be opened by others on this machine`, `chmod 700 ${data}; the kiosk does so when it starts`);
   const failure = await checkFolderFormat(data);

@@ -1,7 +1,6 @@
-import path from 'node:path';
 import { ReceiptSpooler } from '../../printing';
 import { createRouter } from '../../routes/routes';
-import { appHomeFolder } from '../../site/folders';
+import { assistantFolder } from '../../site/folders';
 import { app, dialog } from '../electron';
 import { IpcServer } from '../ipc/server';
 import { ASSISTANT_URL } from '../pages';
@@ -20,7 +19,7 @@ const WINDOW_SIZE = { width: 1024, height: 720 };
 
 /** Shows the setup assistant in its own window. Resolves with false if the user closes the window before finishing. */
 export async function runAssistant(log: (line: string) => void, startOver?: AssistantDeps['startOver']): Promise<boolean> {
-  if (!lockProfile(path.join(appHomeFolder(), 'assistant'))) return false;
+  if (!lockProfile(assistantFolder())) return false;
   await app.whenReady();
   setupSession();
   // Don't quit between closing this window and opening the kiosk's.

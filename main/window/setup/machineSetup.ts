@@ -1,10 +1,9 @@
-import path from 'node:path';
 import { describeError } from '../../../shared/i18n/messages';
 import type { ArgumentsWithoutId } from '../../cli/kioskArguments';
 import type { KioskArguments } from '../../kiosk';
 import { log } from '../../kiosk/failStop';
 import type { JoinArguments } from '../../pairing/unattended';
-import { appHomeFolder, dataFolder } from '../../site/folders';
+import { assistantFolder, dataFolder } from '../../site/folders';
 import {
   type Installation,
   locateInstalledKiosk,
@@ -93,7 +92,7 @@ async function joinUnattended(): Promise<Installation | null> {
 
 /** Shows why the installation can't be read and keeps retrying. Restarts the program once the files have been repaired. */
 async function waitForRepair(firstResult: Result<Installation | null>): Promise<void> {
-  const folder = path.join(appHomeFolder(), 'assistant');
+  const folder = assistantFolder();
   const kioskWindow = await openWindow({ folder, title: 'Quorum Kiosk', kioskMode: false });
   if (kioskWindow === null) return;
   for (let result = firstResult; !result.ok; result = await findInstallation()) await showStartFailure(kioskWindow, result, true);
