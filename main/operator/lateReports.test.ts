@@ -53,6 +53,11 @@ it.each(PROMISES)(
           expect([...new Set(alarmCodes(office))], name).toEqual(isOvercommitted ? [alarm] : []);
           expect(await auditReport(office), name).toContain('THE HISTORY IS VERIFIED');
           office.execute({ op: 'void', sale: sale.sale, manager: true });
+          if (alarm === 'note_capacity_raised' && isOvercommitted) {
+            // The refunded tickets are on sale, although there is no room for them.
+            expect(alarmCodes(office), name).toEqual([alarm]);
+            promise(office, 100 - upTo - spare);
+          }
           expect(alarmCodes(office), name).toEqual([]);
           const model = new Model();
           for (const { slot, value, results } of office.entries) model.check(slot, value, results);

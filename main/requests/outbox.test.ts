@@ -104,10 +104,13 @@ it('says that nothing was done only when no restart can send the command', async
   expect(await respond(refusal('no_majority'))).toBe(SUCCESS);
 });
 
-it('warns if it cannot read what an earlier process has saved', () => {
+it('warns if it cannot read what an earlier process has saved, until that is dealt with', async () => {
   expect(start().actions.warning).toBeNull();
   writeFileSync(file, '[{');
-  expect(start().actions.warning).toMatchObject({ code: 'actions_lost' });
+  const { actions } = start();
+  expect(actions.warning).toMatchObject({ code: 'actions_lost' });
+  await actions.endLostWarning();
+  expect([actions.warning, start().actions.warning]).toEqual([null, null]);
 });
 
 it('warns of the actions that went into quarantine with the data folder, and does not send them', async () => {

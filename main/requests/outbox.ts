@@ -114,6 +114,13 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     }
   }
 
+  /** Ends the warning about lost actions, also for later starts. It never rejects. */
+  async endLostWarning(): Promise<void> {
+    if (this.warning?.code !== 'actions_lost') return;
+    this.warning = null;
+    await this.write();
+  }
+
   /** Runs a request and resolves with its final response, however long that takes. A repeated id gets the first request's response. */
   async run(id: RequestId, intent: Intent, prepare: Prepare): Promise<Response> {
     const action = this.byId.get(id) ?? this.add(id, intent, prepare);

@@ -248,7 +248,13 @@ export class Requests implements KioskService {
   /** Returns up to `limit` applied entries, starting at slot `from`. */
   async log(from: Slot, limit: number): Promise<LogPageView> {
     const { history } = this.deps;
+    this.onLogRead();
     return { entries: await history.range(from, from + limit - 1), firstSlot: history.firstSlot, applied: history.lastSlot };
+  }
+
+  /** A manager or the operator reads the log. If it is up to date, it shows what has become of any lost actions. */
+  private onLogRead(): void {
+    if (this.deps.engine.isOnline) void this.outbox.endLostWarning();
   }
 
   /** Returns the protocol events after the one numbered `after`; see `handleTrace`. */
@@ -289,6 +295,8 @@ export class Requests implements KioskService {
       case 'recover':
         return handleRecover(request, deps);
       case 'show':
+        // Without `from`, a program only asks for the state.
+        if (request.from !== undefined) this.onLogRead();
         return handleShow(request, deps);
       case 'refunds':
         return handleRefunds(request, deps.engine.tickets);

@@ -19,6 +19,19 @@ it('ends the alarm of a number that was sold twice when one ticket is refunded, 
   expect(alarmCodes(office)).toEqual([]);
 });
 
+it('has an alarm about a number for as long as two of its tickets are valid, and names only those', () => {
+  const sales = ['9.1001', '9.1002', '9.1003', '9.1004'];
+  for (let refunds = 0; refunds < 2 ** sales.length; refunds += 1) {
+    const tickets = bootstrapSite(event('match', 100));
+    for (const sale of sales) applyOne(tickets, { op: 'import', sale: offlineSale(sale, [7]) });
+    const valid = sales.filter((_, index) => (refunds & (1 << index)) === 0);
+    for (const sale of sales) if (!valid.includes(sale)) applyOne(tickets, { op: 'void', sale, manager: true });
+    const pairs = listReserveAlarms(tickets, []).map(({ values }) => values.slice(2));
+    expect(pairs, String(valid)).toHaveLength(Math.max(0, valid.length - 1));
+    expect(new Set(pairs.flat()), String(valid)).toEqual(new Set(valid.length > 1 ? valid : []));
+  }
+});
+
 it('takes held-back tickets for unsold only once every voter that was left behind has handed in', () => {
   const office = new TestBoxOffice();
   office.setMembers(1, 2, 3);
@@ -52,6 +65,12 @@ it('has one alarm for a sale of a lost event, until it is entered', () => {
   office.execute({ op: 'import', sale });
   expect(alarmCodes(office)).toEqual(['note_capacity_raised']);
   expect(office.tickets.events()[1]).toMatchObject({ capacity: 4, sold: 1, remaining: 2 });
+  const change = (id: string, fields: object) => office.execute({ op: 'event', action: { kind: 'change', event: id, ...fields } });
+  // Another event, another field and a refused capacity don't end the alarm.
+  const results = [change('match', { capacity: 90 }), change('cup', { name: 'Cup', capacity: 4 }), change('cup', { capacity: 1 })];
+  expect([results.map((result) => result?.ok), alarmCodes(office)]).toEqual([[true, true, false], ['note_capacity_raised']]);
+  change('cup', { capacity: 2 });
+  expect(alarmCodes(office)).toEqual([]);
 });
 
 it('lists conflicts at the gates in the order in which they happened, not in the order of their reports', () => {

@@ -8,6 +8,8 @@ import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import type { Driver } from '../driver/driver';
 import { listReserveNumbers, parseSaleSlot, type Tickets } from '../tickets';
 
+type Alarm = Tickets['reserves']['alarms'][number];
+
 /** Only so many alarms are listed, the newest. The others move up as these are resolved. A longer list would hold up the sales. */
 const LISTED_ALARMS_MAX = 1_000;
 
@@ -52,7 +54,7 @@ export function listReserves(driver: Driver): readonly ReserveView[] {
  * Returns the time of the incident behind an alarm. For a gate alarm, this is the time of the latest scan involved, rather than the time
  * when the scan was reported.
  */
-function getIncidentTime({ note, at }: Tickets['reserves']['alarms'][number]): number {
+function getIncidentTime({ note, at }: Alarm): number {
   if (!('scan' in note)) return at;
   return 'otherScan' in note ? Math.max(note.scan.at, note.otherScan.at) : note.scan.at;
 }
@@ -62,9 +64,11 @@ export function listReserveAlarms(tickets: Tickets, reserves: readonly ReserveVi
   // All alarms may be about one large sale.
   const sales = new Map<string, SaleView | null>();
   const findSale = (id: string) => sales.get(id) ?? sales.set(id, tickets.sale(id)).get(id)!;
+  const alarms = tickets.reserves.alarms.filter((alarm) =>
+    isUnresolved(tickets, findSale, alarm.note, tickets.reserves.isRecent(alarm, tickets.now)),
+  );
   return [
-    ...tickets.reserves.alarms
-      .filter((alarm) => isUnresolved(tickets, findSale, alarm.note, tickets.reserves.isRecent(alarm, tickets.now)))
+    ...pairValidSales(alarms, findSale)
       .sort((a, b) => getIncidentTime(a) - getIncidentTime(b))
       .slice(-LISTED_ALARMS_MAX)
       .map(({ note }) => ('scan' in note ? withNames(note, tickets) : note))
@@ -106,14 +110,32 @@ export function findLostHoldsWarning({ inventory, now }: Tickets): LocalizedMess
   return pools.length === 0 ? null : localized('holds_lost', pools.map(({ spec }) => spec.name).join(', '));
 }
 
-function isUnresolved(tickets: Tickets, findSale: Tickets['sale'], note: ReconciliationNote, isRecent: boolean): boolean {
-  const { now, inventory } = tickets;
-  if ('scan' in note) return isRecent;
+/**
+ * Leaves out the alarms about a number that was sold twice whose own ticket, or every earlier one, is refunded. A number may have been sold
+ * three times, so the others are made to name an earlier ticket that is still valid.
+ */
+function pairValidSales(alarms: readonly Alarm[], findSale: Tickets['sale']): Alarm[] {
+  const validSales = new Map<string, string>();
+  return alarms.flatMap((alarm) => {
+    const { note } = alarm;
+    if (note.kind !== 'sold_twice') return alarm;
+    const isRefunded = ({ event, tickets, states }: SaleView['items'][number]) =>
+      event === note.event && states[tickets.indexOf(note.number)] === 'void';
+    const key = `${note.event} ${note.number}`;
+    const isValid = (id: string) => !findSale(id)?.items.some(isRefunded);
+    const other = isValid(note.other) ? note.other : validSales.get(key);
+    const valid = other ?? (isValid(note.sale) ? note.sale : undefined);
+    if (valid !== undefined) validSales.set(key, valid);
+    return other !== undefined && isValid(note.sale) ? { ...alarm, note: { ...note, other } } : [];
+  });
+}
+
+function isUnresolved({ now, inventory }: Tickets, findSale: Tickets['sale'], note: ReconciliationNote, isRecent: boolean): boolean {
+  // A refund leaves the capacity raised. That alarm is removed when the capacity is changed.
+  if ('scan' in note || note.kind === 'capacity_raised') return isRecent;
   const sales = () => [note.sale, ...('other' in note ? [note.other] : [])].map(findSale);
   if (note.kind === 'event_lost') return isRecent && sales().includes(null);
   if (note.kind !== 'sold_twice') return isRecent && sales().every((sale) => sale?.status === 'live');
-  const isRefunded = ({ event, tickets: numbers, states }: SaleView['items'][number]) =>
-    event === note.event && states[numbers.indexOf(note.number)] === 'void';
   const { spec, isPostponed } = inventory.get(note.event)!;
-  return (isRecent || isPostponed || !isOver(spec, now)) && !sales().some((sale) => sale?.items.some(isRefunded));
+  return isRecent || isPostponed || !isOver(spec, now);
 }

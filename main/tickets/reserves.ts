@@ -96,6 +96,11 @@ export class Reserves {
     return now - (at <= now ? at : (this.current.setBackTo ?? now)) < ALARM_DURATION_MS;
   }
 
+  /** Ends the alarms about an event's raised capacity. Call it when a manager has set another one. */
+  endCapacityAlarms(event: string): void {
+    this.current.alarms = this.alarms.filter(({ note }) => note.kind !== 'capacity_raised' || note.event !== event);
+  }
+
   /** Returns the state to store in a snapshot, or null if the site has never used reserves. */
   state(): ReservesState | null {
     return this.current.borrowers.length + this.heldBack.all.length + this.alarms.length === 0 ? null : this.current;

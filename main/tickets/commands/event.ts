@@ -55,8 +55,10 @@ export const event: CommandHandler<EventCommand> = {
         pool.close();
         break;
       case 'change': {
+        const { capacity } = pool.spec;
         const refusal = checkCapacity(state, command, pool, action.capacity) ?? applyChange(pool, action);
         if (refusal !== null) return refusal;
+        if (pool.spec.capacity !== capacity) state.reserves.endCapacityAlarms(action.event);
         break;
       }
     }

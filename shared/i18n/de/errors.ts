@@ -194,7 +194,7 @@ export const errors: Catalogue['errors'] = {
   note_holds_short: (sale, event) =>
     `Verkauf ${sale} ist gültig, lässt aber zu wenige Tickets für die Reservierungen und Gästelisten für ${event} übrig; verständigen Sie die Leitung`,
   note_capacity_raised: (sale, event) =>
-    `die Kapazität von ${event} wurde inzwischen gesenkt und musste für Verkauf ${sale} wieder erhöht werden; senken Sie sie erneut oder erstatten Sie Tickets`,
+    `die Kapazität von ${event} wurde erhöht, um Platz für Verkauf ${sale} zu schaffen; senken Sie sie wieder. Sind zu wenige Tickets frei, erstatten Sie zuerst welche`,
   holds_short: (event, missing) =>
     `${event} ist überbucht: die Reservierungen und Gästelisten übersteigen die unverkauften Tickets um ${missing}; geben Sie eine Reservierung frei, erstatten Sie Tickets oder erhöhen Sie die Kapazität`,
   note_clerk_disabled: (sale) => `der Zugang, mit dem Verkauf ${sale} gemacht wurde, wurde inzwischen gesperrt; der Verkauf ist gültig`,
@@ -521,7 +521,7 @@ export const errors: Catalogue['errors'] = {
   not_open: () => 'das ist schon abgeschlossen und lässt sich nicht abbrechen; einen Verkauf unter Verkäufe erstatten',
   outcome_forgotten: () => 'das ist zu alt, um es hier zu prüfen; die Leitung bitten, im Protokoll nachzusehen',
   actions_lost: () =>
-    'die Liste offener Vorgänge ging verloren; die letzten Vorgänge vor dem Neustart im Protokoll prüfen, nichts ungeprüft wiederholen',
+    'die Liste offener Vorgänge ging verloren; keinen wiederholen, bevor die Leitung die letzten an diesem Kiosk im Protokoll geprüft hat',
   still_checking: () => 'das wurde nicht gesendet, weil ein früherer Versuch noch geprüft wurde; sein Ergebnis steht unter Meldungen',
   action_unsaved: (code) =>
     `nichts wurde ausgeführt, weil dieser Kiosk nicht auf seine Festplatte schreiben kann (${code}); den Betreiber rufen`,
@@ -595,7 +595,7 @@ export const errors: Catalogue['errors'] = {
   journal_miscounted: (file, recordsInFile, recordsLoaded) =>
     `das Journal ${file} hat ${recordsInFile} Einträge, die Datenbank liest aber ${recordsLoaded}; dieser Kiosk darf nicht mitstimmen`,
   folder_of_other_user: (folder) =>
-    `der Datenordner ${folder} gehört einem anderen Benutzer und wurde nicht verändert; den Kiosk als dieser Benutzer starten, ohne sudo`,
+    `der Ordner ${folder} gehört einem anderen Benutzer und wurde nicht verändert; das Programm als dieser Benutzer starten, ohne sudo. Soll er Ihnen gehören, übernehmen Sie ihn mit chown -R`,
   data_older: (file) =>
     `${file} stammt von einer älteren Version des Programms und ist nicht lesbar: jene Version benutzen, oder die Daten wegschieben und neu anfangen`,
   data_newer: (file) => `${file} stammt von einer neueren Version des Programms: diesen Kiosk aktualisieren`,
@@ -644,7 +644,7 @@ export const errors: Catalogue['errors'] = {
   clock_before_log: (time, logTime) =>
     `die Uhr dieses Rechners zeigt ${time}, aber die Zeit des Standorts war schon ${logTime}; bitte mit Ihrer Uhr vergleichen`,
   holds_lost: (events) =>
-    `Reservierungen für ${events} sind verfallen, während eine Uhr falsch ging, und ihre Tickets wurden verkauft oder in Vorräte gelegt; siehe „Reserviert“, und bitte neu reservieren oder die Kunden benachrichtigen`,
+    `Reservierungen für ${events} sind verfallen, während eine Uhr falsch ging, und ihre Tickets wurden verkauft oder in Vorräte gelegt; bitte neu reservieren oder die Kunden benachrichtigen, und dann die verfallenen unter „Reserviert“ freigeben`,
   site_file_differs: (file, site) =>
     `die Standortdatei dieses Kiosks enthält ${file}, aber für den Standort gilt ${site}: die Datei durch die des Standorts ersetzen`,
 

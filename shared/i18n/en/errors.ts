@@ -221,7 +221,7 @@ export const errors = {
   note_holds_short: (sale: string, event: string) =>
     `sale ${formatId(sale)} is valid, but leaves too few tickets for the holds and guest lists of ${event}; tell a manager`,
   note_capacity_raised: (sale: string, event: string) =>
-    `the capacity of ${event} was lowered meanwhile, and had to be raised again for sale ${formatId(sale)}; lower it again, or refund tickets`,
+    `the capacity of ${event} was raised to make room for sale ${formatId(sale)}; lower it again. If too few tickets are free, refund some first`,
   holds_short: (event: string, missing: number) =>
     `${event} is overbooked: its holds and guest lists exceed the unsold tickets by ${missing}; release a hold, refund tickets or raise the capacity`,
   note_clerk_disabled: (sale: string) => `the clerk of sale ${formatId(sale)} was disabled meanwhile; the sale is valid`,
@@ -525,7 +525,7 @@ export const errors = {
     `shift ${shift} is closed, and its Z report ${z} can't be changed; tell a manager if it is wrong`,
   not_open: () => "this is already finished, so it can't be cancelled; refund a sale under Sales",
   outcome_forgotten: () => 'this is too old to check here; ask a manager to look it up in the log',
-  actions_lost: () => 'the list of open actions was lost; check the last actions before the restart in the log before you repeat one',
+  actions_lost: () => 'the list of open actions was lost; repeat none until a manager has checked the last ones in the log, at this kiosk',
   still_checking: () => 'this was not sent, because an earlier attempt was still being checked; see its outcome under Messages',
   action_unsaved: (code: string) => `nothing was done, because this kiosk can't write to its disk (${code}); call the operator`,
   not_leading: (kiosk: number) => `kiosk ${kiosk} has not become the leader; check that it is running, and try again`,
@@ -596,7 +596,7 @@ export const errors = {
   journal_miscounted: (file: string, recordsInFile: number, recordsLoaded: number) =>
     `the journal ${file} holds ${recordsInFile} records, but the database reads ${recordsLoaded}; this kiosk must not vote`,
   folder_of_other_user: (folder: string) =>
-    `the data folder ${folder} belongs to another user, and was not changed; start the kiosk as that user, without sudo`,
+    `the folder ${folder} belongs to another user, and was not changed; run this as that user, without sudo. If it should be yours, take it over with chown -R`,
   data_older: (file: string) =>
     `${file} was written by an older version of this program, and can't be read: use that version, or move it away to start afresh`,
   data_newer: (file: string) => `${file} was written by a newer version of this program: update this kiosk`,
@@ -645,7 +645,7 @@ export const errors = {
   clock_before_log: (time: string, logTime: string) =>
     `this machine's clock says ${time}, but the site's time was already ${logTime}; compare the clock with your watch`,
   holds_lost: (events: string) =>
-    `holds for ${events} lapsed while a clock was wrong, and their tickets were sold or put into reserves; see Holds, and make them again or tell the customers`,
+    `holds for ${events} lapsed while a clock was wrong, and their tickets were sold or put into reserves; make them again or tell the customers, and then release the lapsed ones under Holds`,
   site_file_differs: (file: string, site: string) =>
     `this kiosk's site file says ${file}, but the site uses ${site}: replace the file with the site's`,
 
