@@ -7,7 +7,7 @@ import type { Response } from '../../shared/api/responses';
 import { tempPath } from '../../shared/testing/folder';
 import { expectMode, skipOnWindows } from '../../shared/testing/platform';
 import { findEndpoint, prepareEndpoint } from './address';
-import { type Endpoint, startEndpoint } from './endpoint';
+import { type Endpoint, LINES_PER_TURN, startEndpoint } from './endpoint';
 import { type EndpointReply, LineReader, REQUEST_LINE_MAX_BYTES } from './protocol';
 import { createHealthyService, FakeService, soldResponse } from './testing/service';
 
@@ -109,6 +109,26 @@ describe('the local endpoint', () => {
     expect(service.requests[0]).toMatchObject({ clerk: 'Käthe 🎫' });
     client.send(`\n${JSON.stringify({ seq: 2, request: { op: 'status' } })}\n \r\n`.repeat(3));
     expect(await client.next(3)).toHaveLength(3);
+  });
+
+  it('handles a burst in order, and lets other work run in between', async () => {
+    const ids = Array.from({ length: 1_000 }, (_, index) => `r${index}`);
+    let streak = 0;
+    let longestStreak = 0;
+    const service = new FakeService((request) => {
+      if (streak === 0)
+        setImmediate(() => {
+          streak = 0;
+        });
+      streak += 1;
+      longestStreak = Math.max(longestStreak, streak);
+      return soldResponse(request);
+    });
+    const client = await open(service);
+    client.send(ids.map((id, seq) => `${JSON.stringify({ seq, request: { op: 'buy', items: [{ n: 1 }], id } })}\n`).join(''));
+    expect(await client.next(ids.length)).toMatchObject(ids.map((requestId) => ({ answer: { requestId } })));
+    // The end of one chunk and the start of the next may share a turn.
+    expect(longestStreak).toBeLessThanOrEqual(2 * LINES_PER_TURN);
   });
 
   it.each<[string, string, object]>([

@@ -13,6 +13,8 @@ import { type EndpointReply, type EndpointRequest, endpointRequestSchema, LineRe
 const SOCKET_MODE = 0o600;
 /** The maximum number of requests in flight per client. At this limit its socket is paused. */
 const IN_FLIGHT_MAX = 1_024;
+/** How many lines of one client are handled per turn of the event loop. A burst would otherwise hold up heartbeats, and cause an election. */
+export const LINES_PER_TURN = 32;
 /** How long a closing endpoint waits for clients to read their last responses. */
 const CLOSE_TIMEOUT_MS = 1_000;
 
@@ -65,8 +67,10 @@ export async function startEndpoint(dataFolder: string, service: KioskService): 
 class ClientConnection {
   private inFlight = 0;
   private isFinishing = false;
+  /** The lines that wait for a later turn of the event loop. The socket is paused meanwhile. */
+  private readonly lines: string[] = [];
   private readonly lineReader = new LineReader(REQUEST_LINE_MAX_BYTES, {
-    onLine: (line) => void this.handle(line),
+    onLine: (line) => this.lines.push(line),
     onTooLong: () => this.respond(0, badRequest(`a line has at most ${REQUEST_LINE_MAX_BYTES} bytes`)),
   });
 
@@ -76,7 +80,10 @@ class ClientConnection {
   ) {
     // An error ends only this client's connection.
     socket.on('error', () => socket.destroy());
-    socket.on('data', (chunk: Buffer) => this.lineReader.add(chunk));
+    socket.on('data', (chunk: Buffer) => {
+      this.lineReader.add(chunk);
+      this.handleLines();
+    });
     socket.on('drain', () => this.applyBackpressure());
   }
 
@@ -89,6 +96,12 @@ class ClientConnection {
 
   destroy(): void {
     this.socket.destroy();
+  }
+
+  private handleLines(): void {
+    for (const line of this.lines.splice(0, LINES_PER_TURN)) void this.handle(line);
+    if (this.lines.length > 0) setImmediate(() => this.handleLines());
+    this.applyBackpressure();
   }
 
   /**
@@ -104,7 +117,6 @@ class ClientConnection {
     }
     const { seq, request } = parsed.value;
     this.inFlight += 1;
-    this.applyBackpressure();
     const { slowdown } = this.service;
     if (slowdown > 1) this.reply({ seq, slowdown });
     const response = await this.service.handle(request, { kind: 'operator' }, (progress) => {
@@ -129,7 +141,7 @@ class ClientConnection {
 
   /** Reads requests only as fast as the client reads responses. */
   private applyBackpressure(): void {
-    if (this.isFinishing || this.inFlight >= IN_FLIGHT_MAX || this.socket.writableNeedDrain) this.socket.pause();
+    if (this.isFinishing || this.lines.length > 0 || this.inFlight >= IN_FLIGHT_MAX || this.socket.writableNeedDrain) this.socket.pause();
     else this.socket.resume();
   }
 }

@@ -140,6 +140,13 @@ it.each([
   expect(await outcome).toMatchObject({ kind });
 });
 
+it('a burst of reads does not cost a step each', async () => {
+  const { driver } = await bootstrapDriver();
+  const step = vi.spyOn(driver.engine, 'step');
+  expect(await Promise.all(Array.from({ length: 100 }, () => driver.confirm()))).toEqual(Array(100).fill(true));
+  expect(step).toHaveBeenCalledTimes(1);
+});
+
 it('clients get a response when the kiosk fails, and afterwards', async () => {
   const { driver, slots } = await bootstrapDriver();
   const pendingRequest = driver.request(buy('a'), TIMEOUT_MS);

@@ -40,7 +40,7 @@ export class Driver {
   private readonly reads = new Map<RequestId, (confirmed: boolean) => void>();
   private readonly readPrefix = `r-${randomBytes(6).toString('hex')}`;
   private lastId = 0;
-  /** New requests that will enter the engine together. */
+  /** New requests and reads that will enter the engine together. */
   private batch: Event[] = [];
   /** Events that arrived while effects were being executed. */
   private readonly queue: (readonly Event[])[] = [];
@@ -111,10 +111,9 @@ export class Driver {
     const handle = this.lastId;
     return new Promise((resolve) => {
       this.requests.set(handle, resolve);
-      this.batch.push({ type: 'request', handle, command, timeoutMs });
+      this.addToBatch({ type: 'request', handle, command, timeoutMs });
       // A cancel is submitted without waiting for a batch to fill, because it must stop its sale from being printed right away.
       if (command.op === 'cancel') this.step(this.takeBatch());
-      else if (this.batch.length === 1) this.collectBatch(0);
     });
   }
 
@@ -127,7 +126,7 @@ export class Driver {
     const id = `${this.readPrefix}:${this.lastId}`;
     return new Promise((resolve) => {
       this.reads.set(id, resolve);
-      this.step([...this.takeBatch(), { type: 'read', id, timeoutMs }]);
+      this.addToBatch({ type: 'read', id, timeoutMs });
     });
   }
 
@@ -166,6 +165,10 @@ export class Driver {
 
   private startTickTimer(): NodeJS.Timeout {
     return setInterval(() => this.dispatch({ type: 'tick' }), this.tickMs);
+  }
+
+  private addToBatch(event: Event): void {
+    if (this.batch.push(event) === 1) this.collectBatch(0);
   }
 
   /**

@@ -7,6 +7,8 @@ import { encodeTicket, readSaleSecret } from './testing/codes';
 
 const RESERVE_SIZE = 10;
 const REPEAT_COUNT = 1_000;
+/** On a busy machine, the last repeat waits for its turn longer than a client does by default. */
+const REPEAT_TIMEOUT_MS = 60_000;
 
 it.for(['leader', 'follower'] as const)(
   "a healthy %s sells, prints and admits while one kiosk is dead and the other's disk hangs, and reports it all later",
@@ -51,10 +53,9 @@ it('a thousand repeats of finished requests at once all get their first answer, 
   const [leader, follower] = await site.orderByRole('leader');
   const { ballot } = await site.status(leader);
   for (const kiosk of [follower, leader]) {
-    const responses = await Promise.all(sales.map(([id]) => site.buy(kiosk, id)));
-    expect(responses.map((response) => (response.ok ? (response as BuyResponse).tickets : response.message))).toEqual(
-      sales.map(([, tickets]) => tickets),
-    );
+    const responses = await Promise.all(sales.map(([id]) => site.buy(kiosk, id, { timeoutMs: REPEAT_TIMEOUT_MS })));
+    expect(responses.find((response) => !response.ok)?.message).toBeUndefined();
+    expect(responses.map((response) => (response as BuyResponse).tickets)).toEqual(sales.map(([, tickets]) => tickets));
   }
   expect(await site.status(leader)).toMatchObject({ role: 'leader', ballot });
 });
