@@ -168,7 +168,9 @@ describe('a reserve', () => {
 
   it('is returned by an orderly stop', async () => {
     await start(1, 2);
-    await site.expectStatus(3, { notSelling: null });
+    // A stop has a time limit, so it should not find the kiosks still busy with their reunion.
+    await site.expectStatus(3, { notSelling: null, reserve: { unreported: [], left: [{ n: 10 }] } });
+    await site.waitForConvergence([1, 2, 3]);
     await site.kill(3, 'SIGTERM');
     expect(await site.sellWithRetry(1, 'first-half', 99)).toHaveLength(99);
     expect(await site.sellWithRetry(1, 'second-half', 99)).toHaveLength(99);
@@ -261,6 +263,8 @@ describe('a kiosk that restarts without a network sells nothing', () => {
   it('after it has lost its vote and returned its reserve, until it votes again', async () => {
     const restartAlone = async () => {
       await site.killKiosks([1, 2]);
+      // A kiosk that stops while it still counts on the others closes its reserve, in order to return it.
+      await site.expectStatus(3, { connected: [], majority: false });
       await site.kill(3, 'SIGTERM');
       await start(3);
     };
