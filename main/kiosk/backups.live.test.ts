@@ -36,10 +36,18 @@ it('a site is restored from its automatic backup on a new machine, which another
   for (const line of ['shift open 0', 'buy 1', 'shift close 0', 'stop'])
     expect(await site.runJsonCommand(1, line)).toMatchObject({ ok: true });
   await site.process(1).ended;
+  const { backupCode } = unwrap(readKeys(site.siteFolder, 1));
+  const inspectNewest = async () => unwrap(await inspectBackup(path.join(stick, BACKUPS_FOLDER, await readNewest()), backupCode));
+  // A stop has a time limit, which a very busy machine can exceed. The kiosk must then say so, and make the backup after its next start.
+  if (site.stderr(1).includes('the backup timed out') && (await inspectNewest()).summary.sales < 2) {
+    const restarted = await site.start(1);
+    expect(await restarted.waitForLine(/made and verified the backup|no backup was made/)).toContain('verified');
+    await restarted.end();
+  }
+  const backup = await inspectNewest();
+  expect(backup.summary.sales, site.stderr(1)).toBe(2);
   await site.killKiosks([2, 3, 4]);
 
-  const { backupCode } = unwrap(readKeys(site.siteFolder, 1));
-  const backup = unwrap(await inspectBackup(path.join(stick, BACKUPS_FOLDER, await readNewest()), backupCode));
   const { host, port } = (await site.readSite()).kiosks[0]!;
   // The site file has pinned kiosks 1 to 5, so 6 is the next unused number.
   const restored = unwrap(await restoreAsNewSite(backup, { self: { host, port }, unseen: new Map(), data: site.dataFolder(6) }));

@@ -77,6 +77,35 @@ describe('an automatic backup', () => {
     expect(seen).toEqual([0, 1]);
   });
 
+  it.each(['nothing else', 'a restart', 'a failed backup', 'a backup without a majority'])(
+    'is made at a stop after %s, by a single job, if it has news',
+    async (past) => {
+      const jobs: string[] = [];
+      let isBroken = false;
+      const pretend = (async (name) => {
+        if (isBroken) throw appError('backup_target_missing');
+        jobs.push(name);
+        return { made: { ok: true, value: { file: `${jobs.length}`, at: Date.now() } }, removed: [], isOnOwnDisk: false };
+      }) as JobRunner;
+      const listJobsAtStop = async () => {
+        jobs.length = 0;
+        await backups.finish();
+        return jobs;
+      };
+      isOnline = past !== 'a backup without a majority';
+      let backups = await startOnStick(pretend);
+      if (past === 'a restart') backups = start(pretend);
+      isBroken = past === 'a failed backup';
+      if (isBroken) await backups.backUp();
+      isBroken = false;
+      expect(await listJobsAtStop()).toEqual([]);
+      milestones = 1;
+      expect(await listJobsAtStop()).toEqual(['backUp']);
+      thefts = 1;
+      expect(await listJobsAtStop()).toEqual(['backUp']);
+    },
+  );
+
   it('is made when a target is chosen, after a closed shift, daily, and after the kiosk was off', async () => {
     const pretend = (async () => ({
       made: { ok: true, value: { file: `${Date.now()}`, at: Date.now() } },

@@ -67,6 +67,8 @@ export interface AutomaticBackupsDeps {
 export class AutomaticBackups {
   private readonly file: string;
   private record: BackupRecord;
+  /** The milestones in the last good backup. Unlike `record.milestones`, it also counts those of a backup that was made offline. */
+  private savedMilestones: number | null;
   private error: LocalizedMessage | null = null;
   private activeBackup: { readonly controller: AbortController; readonly done: Promise<void> } | null = null;
   /** The earliest time of the next attempt, by the monotonic clock. */
@@ -76,6 +78,7 @@ export class AutomaticBackups {
   constructor(private readonly deps: AutomaticBackupsDeps) {
     this.file = backupRecordFile(deps.siteFile, deps.kiosk);
     this.record = readBackupRecord(this.file, deps.log);
+    this.savedMilestones = this.record.milestones;
   }
 
   get state(): BackupState {
@@ -112,6 +115,7 @@ export class AutomaticBackups {
     const { isOnOwnDisk } = await this.deps.runJob('prepare', { target, data: this.deps.dataFolder }, INTERACTIVE_TIMEOUT_MS);
     await this.abort();
     await this.save({ ...this.record, target, isOnOwnDisk, milestones: null });
+    this.savedMilestones = null;
     this.error = null;
     void this.backUp();
   }
@@ -120,11 +124,11 @@ export class AutomaticBackups {
    * Starts a backup, unless one is already running or no target has been chosen. Resolves when the running backup has ended. The outcome is
    * then in `state`.
    */
-  backUp(): Promise<void> {
+  backUp({ probesDrive } = { probesDrive: true }): Promise<void> {
     const { target } = this.record;
     if (this.activeBackup === null && target !== null) {
       const controller = new AbortController();
-      const done = this.attempt(target, controller.signal).finally(() => {
+      const done = this.attempt(target, probesDrive, controller.signal).finally(() => {
         this.activeBackup = null;
         this.deps.onChange();
       });
@@ -134,12 +138,17 @@ export class AutomaticBackups {
     return this.activeBackup?.done ?? Promise.resolve();
   }
 
-  /** Starts a backup if one is due, and resolves once no backup is running. A kiosk calls this before it stops. */
+  /**
+   * Makes a backup if the last one lacks a milestone or a theft, and resolves once no backup is running. A kiosk calls this before it stops.
+   * There is no later chance, so it waits neither for `notBefore` nor for a majority.
+   */
   async finish(): Promise<void> {
     // A backup that is already running may have read the history before the last shift was closed.
     await this.activeBackup?.done;
-    this.tick();
-    await this.activeBackup?.done;
+    const milestones = this.deps.countMilestones();
+    const lacksNews = milestones !== this.savedMilestones || this.deps.countThefts() !== this.record.thefts;
+    // The stop has its own time limit for a drive that hangs, and the probe's process would use up much of it.
+    if (milestones !== null && lacksNews) await this.backUp({ probesDrive: false });
   }
 
   /** Aborts the running backup, if any, and resolves once it has ended. An aborted backup does not count as failed. */
@@ -148,11 +157,12 @@ export class AutomaticBackups {
     await this.activeBackup?.done;
   }
 
-  private async attempt(target: string, signal: AbortSignal): Promise<void> {
+  private async attempt(target: string, probesDrive: boolean, signal: AbortSignal): Promise<void> {
     const { siteFile: site, kiosk, dataFolder: data, log } = this.deps;
     try {
-      await this.deps.runJob('probe', { target }, PROBE_TIMEOUT_MS, signal);
-      const milestones = this.deps.isOnline() ? this.deps.countMilestones() : null;
+      if (probesDrive) await this.deps.runJob('probe', { target }, PROBE_TIMEOUT_MS, signal);
+      const ownMilestones = this.deps.countMilestones();
+      const milestones = this.deps.isOnline() ? ownMilestones : null;
       const thefts = this.deps.countThefts();
       await this.deps.flush();
       const params = { site, kiosk, data, target, now: Date.now() };
@@ -164,6 +174,7 @@ export class AutomaticBackups {
         throw new AppError(made.said);
       }
       await this.save({ ...this.record, good: [...good, made.value].slice(-RECORDED_BACKUPS_MAX), milestones, thefts });
+      this.savedMilestones = ownMilestones;
       this.error = null;
       this.notBefore = 0;
       log(`made and verified the backup ${made.value.file}`);
