@@ -14,7 +14,10 @@ import { writeKioskFiles } from '../site/create';
 import { readKeys } from '../site/keyFiles';
 import { encodeTicket, readSaleSecret } from './testing/codes';
 
-it('a site is restored from its automatic backup on a new machine, which another one then joins', async () => {
+/** The first test starts about twenty processes one after another, which has taken three minutes on a very busy machine. */
+const LONG = { timeout: 480_000 };
+
+it('a site is restored from its automatic backup on a new machine, which another one then joins', LONG, async () => {
   const site = await LiveSite.create({ events: ['match=100:1200'] });
   await site.startAll([1, 2, 3]);
   await site.sellWithRetry(1, 'before', 2);
