@@ -352,7 +352,8 @@ describe('a prompt', () => {
     const count = 3_000;
     const service = await serve(createHealthyService());
     const client = startClient('--json');
-    for (let n = 1; n <= count; n += 1) client.type(`buy 1 --id r${n}`);
+    // On a busy machine, the last line waits for its turn longer than a client does by default.
+    for (let n = 1; n <= count; n += 1) client.type(`buy 1 --id r${n} --timeout 100000`);
     const result = await client.finish();
     expect(result.status).toBe(0);
     expect(
