@@ -5,7 +5,7 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { findEndpoint } from '../../main/client/address';
 import { Connection } from '../../main/client/connection';
-import { DISK_STALL_MS } from '../../main/engine/splitBrainGuard';
+import { DISK_STALL_MS } from '../../main/engine/trust/splitBrainGuard';
 import { assignFreePorts } from '../../scripts/ports.mjs';
 import type { Request } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';

@@ -14,8 +14,8 @@ import type { Snapshot } from '../log/snapshot';
 import type { Shop } from '../log/values';
 import type { Identity, Input, Millis, Peer } from '../paxos';
 import type { EngineState } from './config';
-import type { ProgressMonitor } from './progress';
-import type { ShopStatuses } from './shopStatuses';
+import type { ProgressMonitor } from './health/progress';
+import type { ShopStatuses } from './health/shopStatuses';
 
 /** A client's request to execute a command. The engine emits exactly one `response` effect with the same handle. */
 export interface RequestEvent {

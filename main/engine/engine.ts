@@ -16,23 +16,23 @@ import type { Snapshot } from '../log/snapshot';
 import { commandsIn, type Shop, type Value } from '../log/values';
 import { type Entry, type Envelope, type Input, type Lsn, type Millis, NO_OP, type Ready, Replica, type RoundTripEstimate } from '../paxos';
 import { Tickets, toShiftView } from '../tickets';
-import { Batcher } from './batcher';
 import type { EngineConfig } from './config';
-import { buildEngineView, type EngineView } from './consensus';
-import { HASH_INTERVAL_SLOTS } from './divergence';
-import { checkAtDoor } from './door';
 import type { Effect, EngineDeps, Event, LogInput, RequestEvent, StopReason } from './effects';
-import { Escrow } from './escrow';
-import { Fences } from './fences';
-import { Forwarder } from './forwarder';
-import { Keys } from './keys';
-import { Peers } from './peers';
-import { PendingRequests } from './pendingRequests';
-import { ProgressMonitor } from './progress';
-import { Reads } from './reads';
-import { Reconciler } from './reconciler';
-import { ShopStatuses } from './shopStatuses';
-import { SplitBrainGuard } from './splitBrainGuard';
+import { buildEngineView, type EngineView } from './health/consensus';
+import { ProgressMonitor } from './health/progress';
+import { ShopStatuses } from './health/shopStatuses';
+import { Escrow } from './offline/escrow';
+import { Batcher } from './requests/batcher';
+import { checkAtDoor } from './requests/door';
+import { Forwarder } from './requests/forwarder';
+import { PendingRequests } from './requests/pendingRequests';
+import { Reads } from './requests/reads';
+import { HASH_INTERVAL_SLOTS } from './trust/divergence';
+import { Fences } from './trust/fences';
+import { Keys } from './trust/keys';
+import { Peers } from './trust/peers';
+import { Reconciler } from './trust/reconciler';
+import { SplitBrainGuard } from './trust/splitBrainGuard';
 
 /** Journal records that are appended in one write. */
 interface WriteBatch {

@@ -1,11 +1,11 @@
 export { TICK_MS } from '../paxos';
-export { AUTO_ID_PREFIX, type CommandBody } from './automatic';
 export type { EngineConfig } from './config';
-export type { EngineView } from './consensus';
-export { checkAtDoor } from './door';
 export type { Effect, Event, Outcome, StopReason } from './effects';
 export { Engine } from './engine';
-export { NO_MAJORITY_MS } from './pendingRequests';
-export { CUT_OFF_MS } from './progress';
-export { RIGHTS, type Standing, type Statement } from './rights';
-export { DISK_STALL_MS } from './splitBrainGuard';
+export type { EngineView } from './health/consensus';
+export { CUT_OFF_MS } from './health/progress';
+export { AUTO_ID_PREFIX, type CommandBody } from './requests/automatic';
+export { checkAtDoor } from './requests/door';
+export { NO_MAJORITY_MS } from './requests/pendingRequests';
+export { RIGHTS, type Standing, type Statement } from './trust/rights';
+export { DISK_STALL_MS } from './trust/splitBrainGuard';

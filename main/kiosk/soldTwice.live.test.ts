@@ -7,7 +7,7 @@ import type { BuyResponse } from '../../shared/commands/buy';
 import { COMMANDS_VERSION } from '../../shared/constants';
 import { listPinnedEnrolments } from '../../shared/domain/site';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
-import { HASH_INTERVAL_SLOTS } from '../engine/divergence';
+import { HASH_INTERVAL_SLOTS } from '../engine/trust/divergence';
 import type { JournalRecord } from '../log/journal';
 import type { Bootstrap, Value } from '../log/values';
 import { highWaterMarkFolder } from '../site/folders';

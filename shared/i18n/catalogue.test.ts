@@ -287,8 +287,8 @@ describe('main', () => {
       [...source.matchAll(callPattern)].map(([, code]) => `${name.replace('main/', '')}: ${code}`),
     );
     expect(matches.sort()).toEqual([
-      'engine/door.ts: misunderstood',
       'engine/engine.ts: entry_failed',
+      'engine/requests/door.ts: misunderstood',
       'operator/backup.ts: backup_failed',
       'operator/newSite.ts: backup_not_verified',
       'operator/newSite.ts: restore_failed',

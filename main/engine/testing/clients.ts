@@ -2,7 +2,7 @@ import type { Command } from '../../../shared/commands';
 import type { CommandResult } from '../../../shared/commands/results';
 import { Tickets } from '../../tickets';
 import type { Outcome } from '../effects';
-import { PendingRequests } from '../pendingRequests';
+import { PendingRequests } from '../requests/pendingRequests';
 
 /** Creates a `PendingRequests` with a fake engine that the test controls, and a `start` function that makes a client's request. */
 export function makeRequests({ soldOffline = false } = {}) {

@@ -6,8 +6,8 @@ import { batch, buy } from '../../tickets/fixtures';
 import { TestBoxOffice } from '../../tickets/testing/office';
 import type { EngineConfig } from '../config';
 import type { Effect, EngineDeps, Event } from '../effects';
-import { Escrow } from '../escrow';
-import { PendingRequests } from '../pendingRequests';
+import { Escrow } from '../offline/escrow';
+import { PendingRequests } from '../requests/pendingRequests';
 
 export const BEGUN_RECORD: LedgerRecord = { t: 'begun', uid: 'uid00000' };
 

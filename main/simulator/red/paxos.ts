@@ -98,7 +98,7 @@ export const PAXOS_VARIANTS: readonly RedVariant[] = [
     // The engine's own rule, that a change follows the applied log directly, would hide the fault.
     patches: [
       patch(LEADER, 'get isChangePending(): boolean {', '$& return false;'),
-      patch('main/engine/batcher.ts', 'leadership.isAnyProposed(() => true)', 'false'),
+      patch('main/engine/requests/batcher.ts', 'leadership.isAnyProposed(() => true)', 'false'),
     ],
     caughtBy: /one change at a time/,
   },

@@ -6,8 +6,8 @@ import { PAXOS_VARIANTS } from './paxos';
 import { anyOf, DISAGREEMENT, type RedVariant } from './variant';
 
 const ENGINE = 'main/engine/engine.ts';
-const BORROWER = 'main/engine/borrower.ts';
-const OFFLINE = 'main/engine/offlineHandler.ts';
+const BORROWER = 'main/engine/offline/borrower.ts';
+const OFFLINE = 'main/engine/offline/offlineHandler.ts';
 /** The simulated kiosk. It stands in for the product's storage, which the simulator does not run. */
 const DISK = 'main/simulator/kiosk.ts';
 const LEDGER = 'main/log/ledger.ts';
@@ -52,24 +52,24 @@ const ENGINE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'removes a member while only half of the others have the whole history',
-    patches: [patch('main/engine/changes.ts', '2 * withFullHistory.length >', '$&=')],
+    patches: [patch('main/engine/requests/changes.ts', '2 * withFullHistory.length >', '$&=')],
     scenario: (code) => code.removeWithHalfTheHistory(1),
     caughtBy: /lack the history/,
   },
   {
     name: 'says "nothing was sold" for a request in flight',
-    patches: [patch('main/engine/pendingRequests.ts', '!this.byId.get(command.requestId)?.isInFlight &&', '')],
+    patches: [patch('main/engine/requests/pendingRequests.ts', '!this.byId.get(command.requestId)?.isInFlight &&', '')],
     caughtBy: /nothing was done/,
   },
   {
     name: 'has a split-brain guard that ignores a dispute',
-    patches: [patch('main/engine/splitBrainGuard.ts', 'disputedBy.length > 0', 'false')],
+    patches: [patch('main/engine/trust/splitBrainGuard.ts', 'disputedBy.length > 0', 'false')],
     scenario: (scenarios) => scenarios.sellDuringDispute(1),
     caughtBy: /dispute:/,
   },
   {
     name: "has a door that does not check the log's schema",
-    patches: [patch('main/engine/door.ts', 'issue !== undefined', 'false')],
+    patches: [patch('main/engine/requests/door.ts', 'issue !== undefined', 'false')],
     scenario: ({ submitInvalidCommand }) => submitInvalidCommand(1),
     caughtBy: /too_big/,
   },
@@ -87,7 +87,7 @@ const ENGINE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'is stopped by an old machine without a majority',
-    patches: [patch('main/engine/splitBrainGuard.ts', '!hasLeader || ', '')],
+    patches: [patch('main/engine/trust/splitBrainGuard.ts', '!hasLeader || ', '')],
     scenario: ({ startOldMinority }) => startOldMinority(1),
     caughtBy: /who stops/,
   },
@@ -261,7 +261,7 @@ const RESERVE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'answers before the sale is durable',
-    patches: [patch('main/engine/ledgerWriter.ts', '.after <= this.durableCount', '')],
+    patches: [patch('main/engine/offline/ledgerWriter.ts', '.after <= this.durableCount', '')],
     caughtBy: /ledger first/,
   },
   {
@@ -360,7 +360,7 @@ const OFFLINE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'sends a print claim before it is journaled',
-    patches: [patch('main/engine/forwarder.ts', "command.op === 'print'", 'false')],
+    patches: [patch('main/engine/requests/forwarder.ts', "command.op === 'print'", 'false')],
     scenario: (scenarios) => scenarios.printAroundPowerCut(),
     caughtBy: /two originals/,
   },
@@ -448,15 +448,15 @@ function believe(statements: readonly Statement[], key: Key, target: Target, cau
   return {
     name: `believes ${statements.join(', ')} from a ${key} key at ${target}`,
     patches: ['hello' as const, ...statements].map((statement) =>
-      patch('main/engine/rights.ts', toRow(statement), '$& from: STANDINGS, to: STANDINGS }, unused: {'),
+      patch('main/engine/trust/rights.ts', toRow(statement), '$& from: STANDINGS, to: STANDINGS }, unused: {'),
     ),
     scenario: ({ Attack, checkRule }) => checkRule(new Attack(key, target), 1, statements),
     caughtBy,
   };
 }
 
-const KEYS = 'main/engine/keys.ts';
-const CHANGES = 'main/engine/changes.ts';
+const KEYS = 'main/engine/trust/keys.ts';
+const CHANGES = 'main/engine/requests/changes.ts';
 
 const KEY_VARIANTS: readonly RedVariant[] = [
   believe(['ping', 'accept'], 'stolen spare', 'a follower', /quorum:/),
@@ -466,13 +466,13 @@ const KEY_VARIANTS: readonly RedVariant[] = [
   believe(['ping', 'accepted'], 'left-behind', 'a follower', /amnesia:/),
   {
     name: 'lets a retired key stop the sales',
-    patches: [patch('main/engine/splitBrainGuard.ts', "state === 'known' || state === 'left_behind'", 'true')],
+    patches: [patch('main/engine/trust/splitBrainGuard.ts', "state === 'known' || state === 'left_behind'", 'true')],
     scenario: ({ Attack, checkRule }) => checkRule(new Attack('retired', 'a kiosk without a leader'), 1, ['greeting']),
     caughtBy: /has no answer/,
   },
   {
     name: 'learns a recovery that its keyring does not come from',
-    patches: [patch('main/engine/peers.ts', 'this.keys.isLogCurrent && generation', 'false && generation')],
+    patches: [patch('main/engine/trust/peers.ts', 'this.keys.isLogCurrent && generation', 'false && generation')],
     scenario: ({ offerFalseRecovery }) => {
       if (offerFalseRecovery()) throw new Error('the recovery is learned');
     },
@@ -480,7 +480,7 @@ const KEY_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'takes a snapshot whose epochs revoke its sender',
-    patches: [patch('main/engine/peers.ts', 'revoked.includes(from)', 'false')],
+    patches: [patch('main/engine/trust/peers.ts', 'revoked.includes(from)', 'false')],
     scenario: ({ offerSnapshotWithoutRevocation }) => {
       if (offerSnapshotWithoutRevocation('retired')) throw new Error('the snapshot is taken');
     },
@@ -536,7 +536,7 @@ const KEY_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'proposes a membership change behind uncommitted slots',
-    patches: [patch('main/engine/batcher.ts', 'leadership.isAnyProposed(() => true)', 'false')],
+    patches: [patch('main/engine/requests/batcher.ts', 'leadership.isAnyProposed(() => true)', 'false')],
     scenario: ({ endAdditionWithoutLeader }) => endAdditionWithoutLeader('cancel'),
     caughtBy: /the votes/,
   },

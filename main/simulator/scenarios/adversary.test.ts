@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
 import type { CommandBody } from '../../engine';
-import { CUT_OFF_MS } from '../../engine/progress';
+import { CUT_OFF_MS } from '../../engine/health/progress';
 import { FREE_EPOCHS } from '../../log/epochs';
 import type { Message } from '../../log/messages';
 import { commandsIn, type Value } from '../../log/values';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { slowIt } from '../../../shared/testing/slow';
-import { CUT_OFF_MS } from '../../engine/progress';
+import { CUT_OFF_MS } from '../../engine/health/progress';
 import { MEMBERS_MAX } from '../../log/values';
 import { checkIdle } from '../idle';
 import { addKiosks, awaitConvergence, awaitResult, execute, openSite, restartOffline, SEEDS, sell, waitUntil } from './harness';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { CUT_OFF_MS } from '../../engine/progress';
-import type { Standing } from '../../engine/rights';
-import { OTHER_LOG_TTL_MS } from '../../engine/splitBrainGuard';
+import { CUT_OFF_MS } from '../../engine/health/progress';
+import type { Standing } from '../../engine/trust/rights';
+import { OTHER_LOG_TTL_MS } from '../../engine/trust/splitBrainGuard';
 import type { Site } from '../site';
 import { sellDuringDispute } from './dispute';
 import { awaitConvergence, awaitResult, execute, openSite, SEEDS, sell, startOver, waitUntil } from './harness';

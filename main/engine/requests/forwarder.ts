@@ -1,0 +1,247 @@
+import type { KioskId, Slot } from '../../../shared/ballot';
+import type { Command } from '../../../shared/commands';
+import { PAGE_BYTES } from '../../../shared/constants';
+import type { RequestId } from '../../../shared/domain/ids';
+import type { JournalRecord } from '../../log/journal';
+import type { Message } from '../../log/messages';
+import { commandsIn, type Value } from '../../log/values';
+import { isSameIdentity, type Millis, NO_OP, type Route, TICK_MS } from '../../paxos';
+import { findCancelTarget } from '../../tickets';
+import type { EngineDeps } from '../effects';
+import type { Mark } from '../health/progress';
+import type { Batcher } from './batcher';
+import type { PendingRequests } from './pendingRequests';
+import { isSameRoute, Retry } from './retry';
+
+/** The maximum number of commands in one `forward` message. */
+const FORWARD_COMMANDS_MAX = 16;
+
+interface Outgoing {
+  readonly command: Command;
+  readonly submitted: Mark;
+  retry: Retry;
+  isInFlight: boolean;
+}
+
+/**
+ * Sends this kiosk's commands to the leader until they are committed or withdrawn. If the leader is not directly reachable, one other kiosk
+ * relays them. A command may be chosen more than once, so the state machine applies each request id only once (Ongaro, "Consensus: Bridging
+ * Theory and Practice", section 6.3).
+ */
+export class Forwarder {
+  private readonly outgoing = new Map<RequestId, Outgoing>();
+  /** Those that have not yet been sent on the current route. */
+  private unsent: Outgoing[] = [];
+  private route: Route | null = null;
+  private retriesCheckedAt: Millis = Number.NEGATIVE_INFINITY;
+  /** The requests that were uncommitted when this kiosk stepped down as leader, or pending when it restarted. */
+  private readonly unacknowledged: Set<RequestId>;
+
+  constructor(
+    private readonly deps: Pick<EngineDeps, 'config' | 'replica' | 'progress' | 'tickets' | 'now' | 'enqueueInput' | 'emit'>,
+    private readonly batcher: Batcher,
+    journal: readonly JournalRecord[],
+    private readonly requests: PendingRequests,
+  ) {
+    const { replica, config } = deps;
+    const pending = new Map<RequestId, Command>();
+    for (const record of journal) if (record.t === 'pending') pending.set(record.command.requestId, record.command);
+    this.unacknowledged = new Set(pending.keys());
+    // A proposer could name this kiosk in a command of its own, so only this kiosk's own records may make it resend a command.
+    for (const command of replica.listEntries(replica.commitIndex + 1).flatMap(({ value }) => commandsIn(value)))
+      if (command.kiosk === config.self.node && !resumesAfterRestart(command)) pending.set(command.requestId, command);
+    for (const { value } of replica.listEntries(deps.tickets().applied + 1, replica.commitIndex))
+      for (const id of listDecidedIds(value)) pending.delete(id);
+    for (const command of pending.values()) {
+      if (requests.isSettled(command)) continue;
+      requests.restore(command);
+      if (resumesAfterRestart(command)) this.add(command, true);
+    }
+  }
+
+  /** Reports whether a command is still being sent to the leader. */
+  isSending(id: RequestId): boolean {
+    return this.outgoing.has(id);
+  }
+
+  /** When the oldest uncommitted command was submitted. Membership changes don't count, because the leader may hold them back. */
+  get oldestCommand(): Mark | null {
+    for (const { command, submitted } of this.outgoing.values()) if (command.op !== 'change') return submitted;
+    return null;
+  }
+
+  /** Starts sending a command. Proposing it twice is harmless. */
+  propose(command: Command): void {
+    if (this.outgoing.has(command.requestId)) return;
+    this.add(command, false);
+    // A cancellation must survive a restart even if no leader can be reached now.
+    if (command.op === 'cancel') this.requests.journal(command, false);
+  }
+
+  /** Stops sending a command. It may still be chosen if it is in flight. */
+  withdraw(id: RequestId): void {
+    this.outgoing.delete(id);
+    this.batcher.forget(id);
+  }
+
+  onCommitted(value: Value): void {
+    for (const id of listDecidedIds(value)) this.finish(id);
+  }
+
+  /** Stops sending the commands whose results the snapshot has brought, and those that the kiosk will issue again by itself. */
+  onSnapshotInstalled(): void {
+    for (const command of this.requests.listJournaled()) if (this.requests.isSettled(command)) this.finish(command.requestId);
+  }
+
+  /** Takes a peer's commands one step towards the log. */
+  onForward(from: KioskId, message: Extract<Message, { t: 'forward' }>): void {
+    const { replica, config, emit } = this.deps;
+    const { route } = replica;
+    if (route?.isLeader !== true || replica.isSuspended) return;
+    if (route.via === config.self.node)
+      for (const command of message.commands) this.batcher.enqueue(command, message.applied, [from, message.origin ?? from]);
+    // A new leader would take its own commands for forgeries if they came back.
+    else if (message.origin === undefined && route.via !== from)
+      emit({ type: 'send', to: route.via, message: { ...message, origin: from } });
+  }
+
+  /** Sends the commands that are new or overdue. It runs after every step of the replica. Returns true if this kiosk has some to propose. */
+  advance(): boolean {
+    if (this.outgoing.size === 0) return false;
+    const { replica, config, tickets, emit } = this.deps;
+    const { route } = replica;
+    if (!isSameRoute(route, this.route)) {
+      this.route = route;
+      this.unsent = [...this.outgoing.values()];
+      for (const outgoing of this.unsent) outgoing.retry = new Retry();
+    }
+    if (route === null) return false;
+    const due = this.takeDue();
+    const { applied } = tickets();
+    if (route.via === config.self.node) {
+      for (const { command } of due) this.batcher.enqueue(command, applied);
+      return due.length > 0;
+    }
+    for (const outgoing of due) this.markInFlight(outgoing);
+    for (const commands of toPages(due.map(({ command }) => command)))
+      emit({ type: 'send', to: route.via, message: { t: 'forward', commands, applied } });
+    return false;
+  }
+
+  /** Called when any kiosk's command has entered the log at this kiosk, which leads. */
+  onProposed(command: Command): void {
+    this.requests.onInFlight(command.requestId);
+    if (command.kiosk === this.deps.config.self.node) this.requests.onLogged(command);
+  }
+
+  /** Notes the commands that this kiosk has proposed as leader but not committed. Its own become pending, as if they had been forwarded. */
+  onLeadershipLost(): void {
+    // The message that has deposed this kiosk may already have replaced some of its entries.
+    const logged = [...this.requests.all()].flatMap(({ sent, journal }) => (journal === 'none' && sent) || []);
+    for (const command of [...logged, ...this.listOwnProposals().flatMap(({ value }) => commandsIn(value))]) {
+      this.unacknowledged.add(command.requestId);
+      // A value from a promise could name this kiosk too, so only its own copy of a command may be resent after a restart.
+      const own = resumesAfterRestart(command) ? this.outgoing.get(command.requestId)?.command : command;
+      if (own?.kiosk === this.deps.config.self.node) this.requests.journal(own, false);
+    }
+  }
+
+  /**
+   * Returns what a recovery commits in place of this kiosk's uncommitted proposals. It leaves out the buys and holds of which this kiosk
+   * has told nobody that they succeeded, because the old majority may still be running, and may have sold the same tickets.
+   */
+  planRecovery(): ReadonlyMap<Slot, Value> {
+    if (this.deps.replica.leadership !== null) this.onLeadershipLost();
+    const isKept = ({ op, requestId }: Command) => (op !== 'buy' && op !== 'hold') || !this.unacknowledged.has(requestId);
+    const replace = (value: Value): Value => {
+      if (value.kind !== 'batch') return value;
+      const commands = value.commands.filter(isKept);
+      return commands.length === 0 ? NO_OP : { ...value, commands };
+    };
+    return new Map(this.listOwnProposals().map(({ slot, value }) => [slot, replace(value)]));
+  }
+
+  private listOwnProposals() {
+    const { replica, config } = this.deps;
+    return replica.listEntries(replica.commitIndex + 1).filter(({ ballot }) => isSameIdentity(ballot, config.self));
+  }
+
+  private add(command: Command, isInFlight: boolean): void {
+    const outgoing: Outgoing = { command, submitted: this.deps.progress.mark(), retry: new Retry(), isInFlight };
+    this.outgoing.set(command.requestId, outgoing);
+    this.unsent.push(outgoing);
+  }
+
+  private finish(id: RequestId): void {
+    this.outgoing.delete(id);
+    this.requests.onCommitted(id);
+  }
+
+  /** Returns the commands that are new or whose retry is due, and notes that they are sent. */
+  private takeDue(): readonly Outgoing[] {
+    const { replica, progress } = this.deps;
+    const now = this.deps.now();
+    // A kiosk sends no new commands while it is far behind or a slot is overdue, because it would not see their results for a long time. An
+    // unsent command can still be withdrawn, and the client can then be told that it had no effect.
+    const isBlocked = replica.lag > 0 || progress.isSlotOverdue;
+    const isRetryTime = now - this.retriesCheckedAt >= TICK_MS;
+    if (isRetryTime) this.retriesCheckedAt = now;
+    const candidates = isRetryTime ? [...this.outgoing.values()] : this.unsent;
+    this.unsent = [];
+    return candidates.filter((outgoing) => {
+      const { command, isInFlight, retry } = outgoing;
+      if (this.outgoing.get(command.requestId) !== outgoing || (isBlocked && !isInFlight && !resumesAfterRestart(command))) return false;
+      if (mustJournalBeforeSending(command)) {
+        this.markInFlight(outgoing);
+        if (this.requests.get(command.requestId)?.journal === 'writing') {
+          this.unsent.push(outgoing);
+          return false;
+        }
+      }
+      return retry.takeTurn(now);
+    });
+  }
+
+  private markInFlight(outgoing: Outgoing): void {
+    if (outgoing.isInFlight) return;
+    outgoing.isInFlight = true;
+    const { command } = outgoing;
+    this.requests.onInFlight(command.requestId);
+    this.requests.journal(command, !resumesAfterRestart(command) && !mustJournalBeforeSending(command));
+  }
+}
+
+/** Divides commands among messages. A message that is too large would close the link, again at every retry. */
+function toPages(commands: readonly Command[]): Command[][] {
+  const pages: Command[][] = [];
+  let bytes = 0;
+  for (const command of commands) {
+    const { length } = JSON.stringify(command);
+    const page = pages.at(-1);
+    const fits = page !== undefined && page.length < FORWARD_COMMANDS_MAX && bytes + length <= PAGE_BYTES;
+    if (fits) page.push(command);
+    else pages.push([command]);
+    bytes = fits ? bytes + length : length;
+  }
+  return pages;
+}
+
+/** Returns the ids of a committed value's commands. A cancellation also decides the outcome of its target, even if it fails. */
+function listDecidedIds(value: Value): readonly RequestId[] {
+  const commands = commandsIn(value);
+  return [...commands.map(({ requestId }) => requestId), ...commands.map(findCancelTarget).filter((id) => id !== null)];
+}
+
+/** Only cancellations and requests to add a member are resent after a restart. Any other command waits until its client asks again. */
+function resumesAfterRestart(command: Command): boolean {
+  return command.op === 'cancel' || (command.op === 'change' && command.change.kind === 'add');
+}
+
+/**
+ * Whether a command must be journaled before it is sent, so that after a crash the kiosk still knows that it is in flight. Otherwise the
+ * kiosk could restart offline, and print or admit a ticket that the log has already printed, admitted or cancelled. An offline report needs
+ * no record, because the ledger has it. A request to add a member is journaled even at the leader, where it may wait outside the log.
+ */
+function mustJournalBeforeSending(command: Command): boolean {
+  return (resumesAfterRestart(command) || command.op === 'print' || command.op === 'admit') && !('offline' in command);
+}
