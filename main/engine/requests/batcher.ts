@@ -7,6 +7,7 @@ import { isOverdue } from '../../../shared/domain/updates';
 import { commandsIn, type Shop, type Value } from '../../log/values';
 import { isSameIdentity, type Leadership, type Proposal } from '../../paxos';
 import { type ChangeDeps, type Plan, planChange } from './changes';
+import { getTraits } from './traits';
 
 const BATCH_COMMANDS_MAX = 256;
 /** The maximum size of one batch, estimated from the length of its commands as JSON. */
@@ -89,10 +90,8 @@ export class Batcher {
     if (value === null) return null;
     const commands = commandsIn(value);
     for (const command of commands) this.onProposed(command);
-    // Only its own kiosk waits for a buy. Any other command is announced to all kiosks at once, so that a client that retries a buy at
-    // another kiosk sees whether the sale has been cancelled or voided.
-    const hasOnlyBuys = value.kind === 'batch' && commands.every(({ op }) => op === 'buy');
-    return { value, waiting: hasOnlyBuys ? commands.map(({ kiosk }) => kiosk) : undefined };
+    const isAnnouncedToAll = value.kind !== 'batch' || commands.some((command) => getTraits(command).isAnnouncedToAll);
+    return { value, waiting: isAnnouncedToAll ? undefined : commands.map(({ kiosk }) => kiosk) };
   }
 
   /** A sender may be stolen or retired while its command waits. If it was only an honest relay, the origin sends the command again. */

@@ -12,6 +12,7 @@ import type { Mark } from '../health/progress';
 import type { Batcher } from './batcher';
 import type { PendingRequests } from './pendingRequests';
 import { isSameRoute, Retry } from './retry';
+import { getTraits } from './traits';
 
 /** The maximum number of commands in one `forward` message. */
 const FORWARD_COMMANDS_MAX = 16;
@@ -49,13 +50,13 @@ export class Forwarder {
     this.unacknowledged = new Set(pending.keys());
     // A proposer could name this kiosk in a command of its own, so only this kiosk's own records may make it resend a command.
     for (const command of replica.listEntries(replica.commitIndex + 1).flatMap(({ value }) => commandsIn(value)))
-      if (command.kiosk === config.self.node && !resumesAfterRestart(command)) pending.set(command.requestId, command);
+      if (command.kiosk === config.self.node && !getTraits(command).resumesAfterRestart) pending.set(command.requestId, command);
     for (const { value } of replica.listEntries(deps.tickets().applied + 1, replica.commitIndex))
       for (const id of listDecidedIds(value)) pending.delete(id);
     for (const command of pending.values()) {
       if (requests.isSettled(command)) continue;
       requests.restore(command);
-      if (resumesAfterRestart(command)) this.add(command, true);
+      if (getTraits(command).resumesAfterRestart) this.add(command, true);
     }
   }
 
@@ -66,7 +67,7 @@ export class Forwarder {
 
   /** When the oldest uncommitted command was submitted. Membership changes don't count, because the leader may hold them back. */
   get oldestCommand(): Mark | null {
-    for (const { command, submitted } of this.outgoing.values()) if (command.op !== 'change') return submitted;
+    for (const { command, submitted } of this.outgoing.values()) if (!getTraits(command).mayBeHeldBack) return submitted;
     return null;
   }
 
@@ -74,8 +75,7 @@ export class Forwarder {
   propose(command: Command): void {
     if (this.outgoing.has(command.requestId)) return;
     this.add(command, false);
-    // A cancellation must survive a restart even if no leader can be reached now.
-    if (command.op === 'cancel') this.requests.journal(command, false);
+    if (getTraits(command).journal === 'at-once') this.requests.journal(command, false);
   }
 
   /** Stops sending a command. It may still be chosen if it is in flight. */
@@ -141,7 +141,7 @@ export class Forwarder {
     for (const command of [...logged, ...this.listOwnProposals().flatMap(({ value }) => commandsIn(value))]) {
       this.unacknowledged.add(command.requestId);
       // A value from a promise could name this kiosk too, so only its own copy of a command may be resent after a restart.
-      const own = resumesAfterRestart(command) ? this.outgoing.get(command.requestId)?.command : command;
+      const own = getTraits(command).resumesAfterRestart ? this.outgoing.get(command.requestId)?.command : command;
       if (own?.kiosk === this.deps.config.self.node) this.requests.journal(own, false);
     }
   }
@@ -152,7 +152,7 @@ export class Forwarder {
    */
   planRecovery(): ReadonlyMap<Slot, Value> {
     if (this.deps.replica.leadership !== null) this.onLeadershipLost();
-    const isKept = ({ op, requestId }: Command) => (op !== 'buy' && op !== 'hold') || !this.unacknowledged.has(requestId);
+    const isKept = (command: Command) => !getTraits(command).isDroppedByRecovery || !this.unacknowledged.has(command.requestId);
     const replace = (value: Value): Value => {
       if (value.kind !== 'batch') return value;
       const commands = value.commands.filter(isKept);
@@ -190,8 +190,9 @@ export class Forwarder {
     this.unsent = [];
     return candidates.filter((outgoing) => {
       const { command, isInFlight, retry } = outgoing;
-      if (this.outgoing.get(command.requestId) !== outgoing || (isBlocked && !isInFlight && !resumesAfterRestart(command))) return false;
-      if (mustJournalBeforeSending(command)) {
+      const { resumesAfterRestart, journal } = getTraits(command);
+      if (this.outgoing.get(command.requestId) !== outgoing || (isBlocked && !isInFlight && !resumesAfterRestart)) return false;
+      if (journal !== 'deferred') {
         this.markInFlight(outgoing);
         if (this.requests.get(command.requestId)?.journal === 'writing') {
           this.unsent.push(outgoing);
@@ -207,7 +208,7 @@ export class Forwarder {
     outgoing.isInFlight = true;
     const { command } = outgoing;
     this.requests.onInFlight(command.requestId);
-    this.requests.journal(command, !resumesAfterRestart(command) && !mustJournalBeforeSending(command));
+    this.requests.journal(command, getTraits(command).journal === 'deferred');
   }
 }
 
@@ -230,18 +231,4 @@ function toPages(commands: readonly Command[]): Command[][] {
 function listDecidedIds(value: Value): readonly RequestId[] {
   const commands = commandsIn(value);
   return [...commands.map(({ requestId }) => requestId), ...commands.map(findCancelTarget).filter((id) => id !== null)];
-}
-
-/** Only cancellations and requests to add a member are resent after a restart. Any other command waits until its client asks again. */
-function resumesAfterRestart(command: Command): boolean {
-  return command.op === 'cancel' || (command.op === 'change' && command.change.kind === 'add');
-}
-
-/**
- * Whether a command must be journaled before it is sent, so that after a crash the kiosk still knows that it is in flight. Otherwise the
- * kiosk could restart offline, and print or admit a ticket that the log has already printed, admitted or cancelled. An offline report needs
- * no record, because the ledger has it. A request to add a member is journaled even at the leader, where it may wait outside the log.
- */
-function mustJournalBeforeSending(command: Command): boolean {
-  return (resumesAfterRestart(command) || command.op === 'print' || command.op === 'admit') && !('offline' in command);
 }

@@ -10,6 +10,7 @@ import { findCancelTarget, type RecallingCommand } from '../../tickets';
 import type { EngineDeps, Outcome, RequestEvent } from '../effects';
 import { isAutomatic } from './automatic';
 import { isSameAttempt } from './batcher';
+import { getTraits } from './traits';
 
 /** While the log is stalled, a request that has not been sent is refused after this long. The docs promise a response within 1 s. */
 export const NO_MAJORITY_MS = 900;
@@ -156,8 +157,7 @@ export class PendingRequests {
     const client = { handle, command, isFirstAttempt, startedAt, deadlineAt: startedAt + timeoutMs, chosenChange: null };
     request.clients = [...request.clients, client];
     if (!request.isProposed) request.command = command;
-    // A cancel is written to the journal at once, even without a leader.
-    if (command.op === 'cancel') request.isInFlight = true;
+    if (getTraits(command).journal === 'at-once') request.isInFlight = true;
     this.deps.submit({ type: 'propose', command });
   }
 
@@ -244,8 +244,7 @@ export class PendingRequests {
   }
 
   onBatch(commands: readonly Command[], results: readonly CommandResult[], slot: Slot): void {
-    // If the batch has only buys, its results are final, because no command in it can have cancelled another.
-    const areResultsFinal = commands.every(({ op }) => op === 'buy');
+    const areResultsFinal = !commands.some((command) => getTraits(command).mayChangeOtherResults);
     for (const [index, command] of commands.entries()) {
       const result = results[index];
       // A refusal with the reason `lent` is not final: the tickets are in reserves, and `Recalls` will propose the command again.
@@ -292,11 +291,10 @@ export class PendingRequests {
       const { command, startedAt, deadlineAt } = client;
       const isLate = now >= deadlineAt;
       // A request that has sat through a stall is late already, even if the log moves again. No customer waits for a membership change.
-      const hasStalled = this.stalledAt >= startedAt && command.op !== 'change';
+      const hasStalled = this.stalledAt >= startedAt && !getTraits(command).mayBeHeldBack;
       if (!isLate && !isBlocked && !hasStalled) continue;
       const waitedMs = now - startedAt;
-      // Do not refuse a request to add a kiosk: the leader may be holding it until the new kiosk has caught up.
-      if (this.mayRefuse(command) && (isBlocked || !isAddMember(command))) {
+      if (this.mayRefuse(command) && (isBlocked || !getTraits(command).waitsForNewcomer)) {
         if (isLate || waitedMs >= (!isBlocked || (isElecting && !hasProblem) ? STALLED_REQUEST_MS : NO_MAJORITY_MS))
           this.giveUp(client, { kind: 'no_majority' });
         continue;
@@ -359,7 +357,8 @@ export class PendingRequests {
    */
   private giveUp(client: Client, outcome: Outcome): void {
     const { command } = client;
-    const continues = command.op === 'cancel' || (isAddMember(command) && outcome.kind === 'timeout');
+    const { journal, resumesAfterRestart } = getTraits(command);
+    const continues = journal === 'at-once' || (resumesAfterRestart && outcome.kind === 'timeout');
     const othersWait = this.byId.get(command.requestId)!.clients.length > 1;
     if (!continues && !othersWait) this.deps.submit({ type: 'withdraw', requestId: command.requestId });
     this.respond(client, outcome);
@@ -402,10 +401,6 @@ export class PendingRequests {
     const { clients, isProposed, isInFlight, sent } = Object.assign(request, change);
     if (clients.length === 0 && !isProposed && !isInFlight && sent === null) this.byId.delete(id);
   }
-}
-
-function isAddMember(command: Command): command is ChangeCommand {
-  return command.op === 'change' && command.change.kind === 'add';
 }
 
 /** Reports whether the log refused a command without executing it, because its id was reused or it had expired. */

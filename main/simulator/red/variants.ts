@@ -360,7 +360,7 @@ const OFFLINE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'sends a print claim before it is journaled',
-    patches: [patch('main/engine/requests/forwarder.ts', "command.op === 'print'", 'false')],
+    patches: [patch('main/engine/requests/traits.ts', "print: { ...USUAL, journal: 'before-sending' }", 'print: USUAL')],
     scenario: (scenarios) => scenarios.printAroundPowerCut(),
     caughtBy: /two originals/,
   },
