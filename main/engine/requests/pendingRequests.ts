@@ -62,6 +62,14 @@ interface Client {
   chosenChange: { readonly slot: Slot; readonly leader: KioskId | null } | null;
 }
 
+/** What may keep this kiosk's requests from getting a result. `Engine.afterStep` supplies it. */
+interface Obstacles {
+  /** Whether this kiosk must not sell. */
+  readonly hasProblem: boolean;
+  readonly isStalled: boolean;
+  readonly isElecting: boolean;
+}
+
 /** Looks up the results of commands in the log and the ledger. `Engine` implements this interface. */
 export interface ResultLookup {
   /** Returns the applied log's result for the command. Returns null if the log has none, or if the ledger has a result instead. */
@@ -282,27 +290,31 @@ export class PendingRequests {
     }
   }
 
-  /** Ends the requests that have waited too long. `hasProblem` means that this kiosk must not sell; `Engine.afterStep` supplies the others. */
-  tick({ hasProblem, isStalled, isElecting }: Readonly<Record<'hasProblem' | 'isStalled' | 'isElecting', boolean>>): void {
+  /** Ends the requests that have waited too long. */
+  tick(obstacles: Obstacles): void {
     const now = this.deps.now();
-    if (isStalled) this.stalledAt = now;
-    const isBlocked = hasProblem || isStalled;
+    if (obstacles.isStalled) this.stalledAt = now;
     for (const client of this.listClients()) {
-      const { command, startedAt, deadlineAt } = client;
-      const isLate = now >= deadlineAt;
-      // A request that has sat through a stall is late already, even if the log moves again. No customer waits for a membership change.
-      const hasStalled = this.stalledAt >= startedAt && !getTraits(command).mayBeHeldBack;
-      if (!isLate && !isBlocked && !hasStalled) continue;
-      const waitedMs = now - startedAt;
-      if (this.mayRefuse(command) && (isBlocked || !getTraits(command).waitsForNewcomer)) {
-        if (isLate || waitedMs >= (!isBlocked || (isElecting && !hasProblem) ? STALLED_REQUEST_MS : NO_MAJORITY_MS))
-          this.giveUp(client, { kind: 'no_majority' });
-        continue;
-      }
-      // A request that the ledger has served waits only for this kiosk's own disk.
-      const endsEarly = hasStalled && !this.results.wasServedOffline(command.requestId);
-      if (isLate || (endsEarly && waitedMs >= STALLED_REQUEST_MS)) this.giveUp(client, { kind: 'timeout' });
+      const isOver = now >= client.deadlineAt || now - client.startedAt >= this.findTimeLimit(client, obstacles);
+      if (isOver) this.giveUp(client, { kind: this.endsInRefusal(client.command, obstacles) ? 'no_majority' : 'timeout' });
     }
+  }
+
+  /** Returns how long after its start a request ends at the latest. It is infinite if only the client's own deadline applies. */
+  private findTimeLimit({ command, startedAt }: Client, obstacles: Obstacles): Millis {
+    const { hasProblem, isStalled, isElecting } = obstacles;
+    // A request that has sat through a stall is late already, even if the log moves again.
+    const hasStalled = this.stalledAt >= startedAt && !getTraits(command).mayBeHeldBack;
+    if (!isBlocked(obstacles) && !hasStalled) return Number.POSITIVE_INFINITY;
+    const mayGetThrough = !hasProblem && (!isStalled || isElecting);
+    if (this.endsInRefusal(command, obstacles)) return mayGetThrough ? STALLED_REQUEST_MS : NO_MAJORITY_MS;
+    // A request that the ledger has served waits only for this kiosk's own disk.
+    return hasStalled && !this.results.wasServedOffline(command.requestId) ? STALLED_REQUEST_MS : Number.POSITIVE_INFINITY;
+  }
+
+  /** Reports whether a request that ends now is refused. Otherwise its outcome is unknown. */
+  private endsInRefusal(command: Command, obstacles: Obstacles): boolean {
+    return this.mayRefuse(command) && (isBlocked(obstacles) || !getTraits(command).waitsForNewcomer);
   }
 
   /** Ends all requests, because the kiosk has halted. */
@@ -401,6 +413,10 @@ export class PendingRequests {
     const { clients, isProposed, isInFlight, sent } = Object.assign(request, change);
     if (clients.length === 0 && !isProposed && !isInFlight && sent === null) this.byId.delete(id);
   }
+}
+
+function isBlocked({ hasProblem, isStalled }: Obstacles): boolean {
+  return hasProblem || isStalled;
 }
 
 /** Reports whether the log refused a command without executing it, because its id was reused or it had expired. */
