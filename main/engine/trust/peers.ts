@@ -1,4 +1,4 @@
-import { compareBallots, type KioskId, type Slot, ZERO_BALLOT } from '../../../shared/ballot';
+import { type Ballot, compareBallots, type KioskId, type Slot, ZERO_BALLOT } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
 import { KIOSK_ID_MAX } from '../../../shared/constants';
 import { listKiosksIn } from '../../../shared/domain/keys';
@@ -18,6 +18,11 @@ const ASK_INTERVAL_MS: Millis = 500;
  * that bars him starts an epoch, so whoever knows of it can outbid every ballot that he has left behind.
  */
 const ROUNDS_PER_EPOCH = 2 ** 32;
+/**
+ * Each theft that is not in the log yet allows this many more rounds, or nobody could commit it. All thefts together allow fewer than one
+ * epoch, so the limit still rises when they enter the log.
+ */
+const ROUNDS_PER_UNLOGGED_THEFT = ROUNDS_PER_EPOCH / (KIOSK_ID_MAX + 1);
 /** A kiosk does not vote further than this beyond its applied slot, because a leader needs seconds to fill such a gap with no-ops. */
 const VOTE_AHEAD_SLOTS_MAX = 2 ** 14;
 
@@ -151,16 +156,16 @@ export class Peers {
         return message.t === 'ping' ? { t: 'ping', heartbeatRound: message.heartbeatRound } : null;
       }
       case 'prepare':
-        return message.ballot.round <= this.roundMax ? message : null;
+        return this.isRoundAllowed(message.ballot) ? message : null;
       case 'reject':
-        return message.promised.round <= this.roundMax ? message : null;
+        return this.isRoundAllowed(message.promised) ? message : null;
       case 'promise':
         // The promise is taken whole or not at all. An honest one fits once this kiosk has caught up with its sender.
         return message.entries.every(({ slot }) => slot <= this.deps.tickets().applied + VOTE_AHEAD_SLOTS_MAX) ? message : null;
       case 'accept': {
         // Vote only within a window of the first epoch that this kiosk lacks. `isOutvoted` relies on that.
         const lastSlot = Math.min(link.relation.slot + ALPHA, this.deps.tickets().applied + VOTE_AHEAD_SLOTS_MAX);
-        if (message.ballot.round > this.roundMax) return null;
+        if (!this.isRoundAllowed(message.ballot)) return null;
         const isProposal = (value: Value) => value.kind !== 'bootstrap' && value.kind !== 'recovery' && this.canApply(value);
         return message.entries.every(({ slot, value }) => slot <= lastSlot && isProposal(value)) ? message : null;
       }
@@ -286,7 +291,12 @@ export class Peers {
     // A peer that is behind may have made its promise to a thief, who could then depose every leader through it.
     if (relation.kind === 'behind' && (status.commitIndex >= relation.slot || compareBallots(promised, this.deps.replica.promised) > 0))
       return null;
-    // An excessive promise is reduced, but never below this kiosk's own, because it would then confirm reads.
+    return this.limitPromise(status);
+  }
+
+  /** An excessive promise is reduced, but never below this kiosk's own, because it would then confirm reads. */
+  private limitPromise(status: PeerStatus): PeerStatus {
+    const { promised } = status;
     const round = Math.max(this.roundMax, this.deps.replica.promised.round + 1);
     return promised.round <= round ? status : { ...status, promised: { ...promised, round }, claims: false, serves: false };
   }
@@ -311,11 +321,21 @@ export class Peers {
     return this.keys.isLogCurrent && generation > Math.max(1, this.deps.replica.configurations.generation);
   }
 
-  /** The highest round that this kiosk takes part in. Each theft that is not in the log yet allows more, or nobody could commit it. */
+  private isRoundAllowed({ round }: Ballot): boolean {
+    return round <= this.roundMax;
+  }
+
+  /** The highest round that this kiosk takes part in. */
   private get roundMax(): number {
-    const { epochs, roster } = this.deps.tickets();
-    const unloggedThefts = listKiosksIn(this.deps.config.keyring.keys, 'stolen').filter((kiosk) => !roster.isStolen(kiosk));
-    return (epochs.length + 1 + unloggedThefts.length / (KIOSK_ID_MAX + 1)) * ROUNDS_PER_EPOCH;
+    // The slots before the first epoch need rounds too.
+    const roundsOfEpochs = (1 + this.deps.tickets().epochs.length) * ROUNDS_PER_EPOCH;
+    return roundsOfEpochs + this.countUnloggedThefts() * ROUNDS_PER_UNLOGGED_THEFT;
+  }
+
+  /** Counts the kiosks that are stolen according to the keyring, but not yet according to the log. */
+  private countUnloggedThefts(): number {
+    const { roster } = this.deps.tickets();
+    return listKiosksIn(this.deps.config.keyring.keys, 'stolen').filter((kiosk) => !roster.isStolen(kiosk)).length;
   }
 
   /** Returns as much of a message as the peer may be told, or null. */
