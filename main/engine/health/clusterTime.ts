@@ -27,6 +27,18 @@ interface Reading {
   readonly confirmedOffset: Offset | null;
 }
 
+/** What the members' clocks show. */
+interface Tally {
+  /** The possible clocks, ordered by how many agree with each, most first. Among equals the earlier comes first. */
+  readonly ranked: readonly Offset[];
+  /** Those of them with which the most agree. */
+  readonly mostShown: readonly Offset[];
+  /** The time that a majority of the members' clocks show, or null if there is none. */
+  readonly majority: Offset | null;
+  /** Whether this node knows the clocks of a majority, possible or not. */
+  readonly hearsMajority: boolean;
+}
+
 interface Choice {
   readonly localOffset: Offset;
   /** The readings of the other members that the choice is based on. */
@@ -128,7 +140,7 @@ export class ClusterTime {
     if (differing.length === 0) return null;
     // A clock that a majority once confirmed is never called wrong: the others may be the ones that have jumped.
     const isWrong = ({ offset }: { offset: Offset }) =>
-      !this.isPossible(offset) || (majority === chosen && !confirmed.some((other) => doClocksAgree(offset, other)));
+      !this.isPossible(offset) || (majority === chosen && !agreesWithAny(offset, confirmed));
     return {
       clocks: clocks.map(({ peer, offset }) => ({ node: peer.node, time: Math.round(offset + now) })),
       wrong: differing.every(isWrong) ? differing.map(({ peer }) => peer.node) : [],
@@ -198,38 +210,71 @@ export class ClusterTime {
   }
 
   private choose(localOffset: Offset): Choice {
-    const { config } = this.deps;
+    const readings = this.listFreshReadings();
+    const remembered = [this.findConfirmedOffset(localOffset), ...readings.map(({ confirmedOffset }) => confirmedOffset)];
+    const confirmed = remembered.filter((offset) => offset !== null);
+    const tally = this.tallyClocks(localOffset, readings);
+    const chosen =
+      this.followMajority(tally) ??
+      this.clerkOffset ??
+      this.findConfirmedClock(tally, confirmed) ??
+      this.carryConfirmedTime(tally, confirmed) ??
+      this.findMostShownTime(tally) ??
+      this.findLastResort(localOffset);
+    return { localOffset, readings, majority: tally.majority, confirmed, chosen };
+  }
+
+  private listFreshReadings(): readonly Reading[] {
     const { voters } = this.deps.replica;
     const now = this.deps.now();
-    const { clerkOffset, agreedOffset, contradictedSince } = this;
-    const readings = [...this.readings.values()].filter(({ peer, readAt }) => now - readAt <= ROUND_TRIP_MAX_MS && isMember(voters, peer));
-    const votes = [...(isMember(voters, config.self) ? [localOffset] : []), ...readings.map(({ offset }) => offset)];
-    const possible = votes.filter((offset) => this.isPossible(offset));
-    const confirmed = [this.findConfirmedOffset(localOffset), ...readings.map(({ confirmedOffset }) => confirmedOffset)].filter(
-      (offset) => offset !== null,
-    );
-    const countVotes = (offset: Offset) => possible.filter((other) => doClocksAgree(offset, other)).length;
-    const isConfirmed = (offset: Offset) => confirmed.some((other) => doClocksAgree(offset, other));
-    const isBehindLog = (offset: Offset) => isClearlyAfter(this.deps.tickets().now, offset + now);
-    const byVotes = possible.toSorted((a, b) => countVotes(b) - countVotes(a) || a - b);
-    const decide = (majority: Offset | null, chosen: Offset | null) => ({ localOffset, readings, majority, confirmed, chosen });
+    return [...this.readings.values()].filter(({ peer, readAt }) => now - readAt <= ROUND_TRIP_MAX_MS && isMember(voters, peer));
+  }
 
-    const [first] = byVotes;
-    if (first !== undefined && 2 * countVotes(first) > voters.length) {
-      const isRecentJump =
-        agreedOffset !== null && !doClocksAgree(first, agreedOffset) && now - (contradictedSince ?? now) < CLOCK_JUMP_WAIT_MS;
-      return decide(first, isRecentJump && clerkOffset === null ? agreedOffset : first);
-    }
-    if (clerkOffset !== null) return decide(null, clerkOffset);
-    const carriedOffset = confirmed[0] ?? null;
-    const bestGuess = byVotes.find((offset) => countVotes(offset) === countVotes(first!) && !isBehindLog(offset)) ?? first;
-    return decide(
-      null,
-      byVotes.find(isConfirmed) ??
-        (2 * votes.length > voters.length ? (bestGuess ?? carriedOffset) : (carriedOffset ?? bestGuess)) ??
-        // A node without a vote has only its own clock until it hears a member.
-        (this.isPossible(localOffset) ? localOffset : (this.cachedChoice?.chosen ?? null)),
-    );
+  private tallyClocks(localOffset: Offset, readings: readonly Reading[]): Tally {
+    const { voters } = this.deps.replica;
+    const votes = [...(isMember(voters, this.deps.config.self) ? [localOffset] : []), ...readings.map(({ offset }) => offset)];
+    const possible = votes.filter((offset) => this.isPossible(offset));
+    const countVotes = (offset: Offset) => possible.filter((other) => doClocksAgree(offset, other)).length;
+    const isMajority = (count: number) => 2 * count > voters.length;
+    const ranked = possible.toSorted((a, b) => countVotes(b) - countVotes(a) || a - b);
+    const mostVotes = Math.max(0, ...possible.map(countVotes));
+    return {
+      ranked,
+      mostShown: ranked.filter((offset) => countVotes(offset) === mostVotes),
+      majority: isMajority(mostVotes) ? ranked[0]! : null,
+      hearsMajority: isMajority(votes.length),
+    };
+  }
+
+  /** Rule 1. Like the other rules, it returns null if it does not apply. */
+  private followMajority({ majority }: Tally): Offset | null {
+    if (majority === null) return null;
+    const { agreedOffset, clerkOffset, contradictedSince } = this;
+    const now = this.deps.now();
+    const hasJumped = agreedOffset !== null && !doClocksAgree(majority, agreedOffset);
+    const isRecent = now - (contradictedSince ?? now) < CLOCK_JUMP_WAIT_MS;
+    return hasJumped && isRecent && clerkOffset === null ? agreedOffset : majority;
+  }
+
+  /** Rule 2. */
+  private findConfirmedClock({ ranked }: Tally, confirmed: readonly Offset[]): Offset | null {
+    return ranked.find((offset) => agreesWithAny(offset, confirmed)) ?? null;
+  }
+
+  /** Rule 3. */
+  private carryConfirmedTime({ ranked, hearsMajority }: Tally, confirmed: readonly Offset[]): Offset | null {
+    return hearsMajority && ranked.length > 0 ? null : (confirmed[0] ?? null);
+  }
+
+  /** Rule 4. */
+  private findMostShownTime({ mostShown }: Tally): Offset | null {
+    const isBehindLog = (offset: Offset) => isClearlyAfter(this.deps.tickets().now, offset + this.deps.now());
+    return mostShown.find((offset) => !isBehindLog(offset)) ?? mostShown[0] ?? null;
+  }
+
+  /** Rule 5. But a node without a vote goes by its own clock, which is all that it has until it hears a member. */
+  private findLastResort(localOffset: Offset): Offset | null {
+    return this.isPossible(localOffset) ? localOffset : (this.cachedChoice?.chosen ?? null);
   }
 
   private findConfirmedOffset(localOffset: Offset): Offset | null {
@@ -237,10 +282,14 @@ export class ClusterTime {
   }
 
   private wasConfirmed(localOffset: Offset): boolean {
-    return this.confirmedLocalOffsets.some((offset) => doClocksAgree(offset, localOffset));
+    return agreesWithAny(localOffset, this.confirmedLocalOffsets);
   }
 
   private isPossible(offset: Offset): boolean {
     return isPossibleTime(offset + this.deps.now());
   }
+}
+
+function agreesWithAny(offset: Offset, others: readonly Offset[]): boolean {
+  return others.some((other) => doClocksAgree(offset, other));
 }
