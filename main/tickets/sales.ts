@@ -175,9 +175,8 @@ export class Sales {
    */
   deriveRecordedId({ sale, secret }: Pick<ReserveSale, 'sale' | 'secret'>): string {
     const existingSale = this.find(sale);
-    if (existingSale === null || existingSale.secret === secret) return sale;
-    const parts = splitId(sale);
-    return joinId({ ...parts, index: `${parts.index}${String(secret).padStart(10, '0')}` });
+    const isIdTaken = existingSale !== null && existingSale.secret !== secret;
+    return isIdTaken ? appendSecret(sale, secret) : sale;
   }
 
   private indexOfflineSale(sale: Sale): void {
@@ -473,9 +472,24 @@ export function formatSaleId(sale: NewSale): string {
   return sale.offlineId ?? joinId(sale);
 }
 
-/** Returns the id on a sale's tickets. It undoes `Sales.deriveRecordedId`. */
+/** Returns the ten digits that stand for a secret in a recorded id. */
+function formatSecret(secret: number): string {
+  return String(secret).padStart(10, '0');
+}
+
+/** Returns the id with the secret at the end of its index: 12.3001.k3f and 8 make 12.30010000000008.k3f. */
+function appendSecret(ticketSaleId: string, secret: number): string {
+  const parts = splitId(ticketSaleId);
+  return joinId({ ...parts, index: `${parts.index}${formatSecret(secret)}` });
+}
+
+/** Returns the id on a sale's tickets. It undoes `appendSecret`, and returns an id without the secret as it is. */
 export function toTicketSaleId(recordedId: string, secret: number): string {
-  return recordedId.replace(new RegExp(`${String(secret).padStart(10, '0')}\\b`), '');
+  const digits = formatSecret(secret);
+  const parts = recordedId.split('.');
+  // Only a forged id has these digits in its slot. Release 0.4.0 removes them there too, and all kiosks must get the same id.
+  const position = parts.findIndex((part) => part.endsWith(digits));
+  return position === -1 ? recordedId : parts.with(position, parts[position]!.slice(0, -digits.length)).join('.');
 }
 
 type Items = Pick<NewSale, 'items'>;
