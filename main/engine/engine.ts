@@ -14,7 +14,17 @@ import type { PersistedState } from '../log/journal';
 import { isPaxosMessage, type Message } from '../log/messages';
 import type { Snapshot } from '../log/snapshot';
 import { commandsIn, type Shop, type Value } from '../log/values';
-import { type Entry, type Envelope, type Input, type Lsn, type Millis, NO_OP, type Ready, Replica, type RoundTripEstimate } from '../paxos';
+import {
+  type Entry,
+  type Envelope,
+  type Input,
+  type Millis,
+  NO_OP,
+  type Ready,
+  Replica,
+  type RoundTripEstimate,
+  WriteQueue,
+} from '../paxos';
 import { Tickets, toShiftView } from '../tickets';
 import type { EngineConfig } from './config';
 import type { Effect, EngineDeps, Event, LogInput, RequestEvent, StopReason } from './effects';
@@ -34,20 +44,9 @@ import { Peers } from './trust/peers';
 import { Reconciler } from './trust/reconciler';
 import { SplitBrainGuard } from './trust/splitBrainGuard';
 
-/** Journal records that are appended in one write. */
-interface WriteBatch {
-  readonly writes: Lsn[];
-  readonly records: Extract<Effect, { type: 'append' }>['records'][number][];
-  /** True if this batch rewrites all older journal records that are still needed, so that the old journal segments can be deleted. */
-  readonly checkpoint: boolean;
-}
-
 /**
  * The logic of one kiosk, as a deterministic state machine with no I/O: events go in, and effects come out. For example, a client's request
  * is an event, and the response is an effect. Real kiosks and the simulator run the same engine.
- *
- * A message that depends on a journal record is held back until that record is durable. Only one journal write runs at a time, and records
- * produced meanwhile are batched into the next write.
  */
 export class Engine {
   // Code outside the engine may read the following components, but must change them only through `step`.
@@ -62,6 +61,7 @@ export class Engine {
   private readonly deps: EngineDeps;
   private readonly reconciler: Reconciler;
   private readonly replica: Replica<Shop>;
+  private readonly writeQueue = new WriteQueue<Shop>();
   private readonly forwarder: Forwarder;
   private readonly batcher: Batcher;
   private readonly progress: ProgressMonitor;
@@ -77,12 +77,6 @@ export class Engine {
   private halted = false;
   private wasStalled = false;
   private now: Millis = 0;
-  /** The batch that is being appended to the journal, or null if no write is in progress. */
-  private activeBatch: WriteBatch | null = null;
-  private queuedBatches: WriteBatch[] = [];
-  /** Messages that may be sent only once their journal records are durable. */
-  private heldMessages: Envelope<Shop>[] = [];
-  private durableLsn: Lsn = 0;
   /** The snapshot being saved. If `installs` is true, it comes from another kiosk and will replace the application's state. */
   private activeSave: { readonly snapshot: Snapshot; readonly installs: boolean } | null = null;
   private snapshotToInstall: Snapshot | null = null;
@@ -139,7 +133,7 @@ export class Engine {
 
   /** How many `append` effects it takes until everything that has been journaled so far is durable, including the one in flight. */
   get pendingAppendCount(): number {
-    return this.queuedBatches.length + (this.activeBatch === null ? 0 : 1);
+    return this.writeQueue.pendingCount;
   }
 
   /** The ticket state machine. Installing a snapshot replaces this object. */
@@ -454,15 +448,10 @@ export class Engine {
   }
 
   private onAppended(): Input<Shop> {
-    const { activeBatch } = this;
-    invariant(activeBatch !== null, 'an append ended that was never started');
-    this.activeBatch = null;
-    this.durableLsn = activeBatch.writes.at(-1) ?? this.durableLsn;
-    const envelopes = this.heldMessages;
-    this.heldMessages = [];
-    this.requests.onAppended(activeBatch.records);
-    for (const envelope of envelopes) this.send(envelope);
-    return { type: 'durable', lsn: this.durableLsn };
+    const { records, messages, input } = this.writeQueue.finishWrite();
+    this.requests.onAppended(records);
+    this.send(messages);
+    return input;
   }
 
   private onSnapshotSaved(): void {
@@ -510,8 +499,7 @@ export class Engine {
         this.forwarder.onCommitted(value);
         this.batcher.onCommitted(slot, value);
       }
-      this.queueWrites(ready.writes, isCheckpoint);
-      for (const envelope of ready.messages) this.send(envelope);
+      this.send(this.writeQueue.add(ready, isCheckpoint));
       // Emit the `append` effect before the effects of the committed entries, so that the driver starts the disk write first.
       this.startNextAppend();
       for (const { id, index } of ready.reads) this.reads.onReadIndex(id, index);
@@ -552,34 +540,13 @@ export class Engine {
     this.effects.push({ type: 'stop', why });
   }
 
-  private queueWrites(writes: Ready<Shop>['writes'], checkpoint: boolean): void {
-    if (writes.length === 0 && !checkpoint) return;
-    let batch = this.queuedBatches.at(-1);
-    if (checkpoint || batch === undefined || batch.checkpoint) {
-      batch = { writes: [], records: [], checkpoint };
-      this.queuedBatches.push(batch);
-    }
-    for (const { lsn, record } of writes) {
-      batch.writes.push(lsn);
-      batch.records.push(record);
-    }
-  }
-
   private startNextAppend(): void {
-    if (this.activeBatch !== null) return;
-    const batch = this.queuedBatches.shift();
-    if (batch === undefined) return;
-    this.activeBatch = batch;
-    this.effects.push({ type: 'append', records: batch.records, checkpoint: batch.checkpoint });
+    const batch = this.writeQueue.startWrite();
+    if (batch !== null) this.effects.push({ type: 'append', ...batch });
   }
 
-  /**
-   * Sends a message once the journal is durable up to the last record that it depends on. Otherwise a kiosk could crash and forget a vote
-   * that a leader has counted (Lamport, "Paxos Made Simple", section 2.5).
-   */
-  private send(envelope: Envelope<Shop>): void {
-    if (envelope.afterLsn > this.durableLsn) this.heldMessages.push(envelope);
-    else this.effects.push({ type: 'send', to: envelope.to, message: this.statuses.addTo(envelope.message) });
+  private send(envelopes: readonly Envelope<Shop>[]): void {
+    for (const { to, message } of envelopes) this.effects.push({ type: 'send', to, message: this.statuses.addTo(message) });
   }
 
   /** Applies a committed entry. If the entry needs a newer version of the app, this stops the engine and returns false instead. */

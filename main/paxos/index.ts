@@ -37,3 +37,4 @@ export {
   type Value,
 } from './values';
 export type { ReplicaView } from './view';
+export { type FinishedWrite, type WriteBatch, WriteQueue } from './writeQueue';

@@ -8,6 +8,7 @@ import { anyOf, DISAGREEMENT, type RedVariant } from './variant';
 const ENGINE = 'main/engine/engine.ts';
 const BORROWER = 'main/engine/offline/borrower.ts';
 const OFFLINE = 'main/engine/offline/offlineHandler.ts';
+const WRITE_QUEUE = 'main/paxos/writeQueue.ts';
 /** The simulated kiosk. It stands in for the product's storage, which the simulator does not run. */
 const DISK = 'main/simulator/kiosk.ts';
 const LEDGER = 'main/log/ledger.ts';
@@ -30,12 +31,12 @@ const HOLD_IGNORED = /(hold|buy) should (succeed|be refused as (sold_out|not_eno
 const ENGINE_VARIANTS: readonly RedVariant[] = [
   {
     name: 'votes before the disk has synced',
-    patches: [patch(ENGINE, 'envelope.afterLsn > this.durableLsn', 'false')],
+    patches: [patch(WRITE_QUEUE, 'envelope.afterLsn > this.durableLsn', 'false')],
     caughtBy: /durable first/,
   },
   {
     name: 'sends a vote once the record before it is durable',
-    patches: [patch(ENGINE, 'envelope.afterLsn > this.durableLsn', '$& + 1')],
+    patches: [patch(WRITE_QUEUE, 'envelope.afterLsn > this.durableLsn', '$& + 1')],
     caughtBy: /durable first/,
   },
   {
