@@ -1,4 +1,4 @@
-/** What may import what. The order of the folders of main/ is that of their table in docs/architecture.md. */
+/** What may import what. The order of the folders of main/ is that of their table in main/README.md. */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -8,7 +8,7 @@ import { ROOT } from './setup/paths.mjs';
 const read = (file: string) => readFileSync(path.join(ROOT, file), 'utf8');
 
 /** The folders of each part, lowest first. */
-const MAIN = [...read('docs/architecture.md').matchAll(/^\| `main\/(\w+)\/` \|/gm)].map(([, folder]) => folder!);
+const MAIN = [...read('main/README.md').matchAll(/^\| `main\/(\w+)\/` \|/gm)].map(([, folder]) => folder!);
 const SHARED = ['domain', 'commands', 'api'];
 const RENDERER = ['ui', 'api', 'input', 'features'];
 
