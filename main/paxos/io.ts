@@ -83,7 +83,7 @@ export type Input<A extends App = AnyApp> =
 
 /**
  * The output of a replica, which its driver must execute, like Ready in etcd/raft. Safety depends on one rule: a message must not be sent
- * until the journal record in its `Envelope.afterLsn` is on disk.
+ * until the journal record in its `Envelope.afterLsn` is on disk. `WriteQueue` keeps that rule.
  */
 export interface Ready<A extends App = AnyApp> {
   /** Records to append to the journal, in this order. A crash must keep all of them or none; see `forceRecovery`. Report `durable` once they are synced. */

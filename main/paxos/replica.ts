@@ -43,7 +43,7 @@ export interface Leadership<A extends App = AnyApp> extends Pick<Leader, 'ballot
  *        ^------------- sees a higher ballot, or has to resign ------------'------------'
  *
  * Like RawNode in etcd/raft, it is a deterministic state machine that does no I/O. The driver passes every event to `step`, and then calls
- * `takeReady` and does what the result says, until nothing is left to do. `counter.test.ts` has a minimal driver.
+ * `takeReady` and does what the result says, until nothing is left to do. README.md shows a whole driver.
  *
  * Only this class is generic over the application's types; its components use `AnyApp`. The casts between the two are sound, because the
  * components only return values that the application passed in.

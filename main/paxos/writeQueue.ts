@@ -8,7 +8,7 @@ export interface WriteBatch<A extends App = AnyApp> {
   readonly records: readonly JournalRecord<A>[];
   /**
    * True for the first batch after a snapshot, which may be empty. Once it is on disk, the older records may be deleted, except for the
-   * highest promise and the entries above the snapshot.
+   * highest promise, and the entries and commit indexes above the snapshot.
    */
   readonly checkpoint: boolean;
 }
