@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import type { BuyResponse } from '../shared/commands/buy';
 import { LIST_NAME_LENGTH_MAX, MINUTE_MS } from '../shared/constants';
+import type { MoneyFormat } from '../shared/i18n/formatters';
 import { LANGUAGES } from '../shared/i18n/languages';
 import { type Cluster, expect, NIGHTLY, test } from './harness/cluster';
 import { call, execute, executeOk, saveSettings } from './helpers/api';
@@ -12,11 +13,13 @@ import { createCampus, generateVenue, type Venue } from './helpers/venues';
 /** Checks the layout of every screen at every size and in each language, with a real season and with data at the schemas' limits. */
 
 const SEED = Number(process.env.QK_FIRST_SEED ?? 1);
+/** A currency whose symbol is a word makes the widest amounts. */
+const SWISS = { currency: 'CHF', region: 'CH' };
 const VENUES = { 'a real season': createCampus, [`the longest names, seed ${SEED}`]: () => generateVenue(SEED) };
 
 /** Opens a kiosk that has had a busy evening: large sales, holds, a check-in, a partial refund and a pay-out. */
-async function openVenue(site: Cluster, { kiosk: name, events, clerks, customers }: Venue) {
-  await site.editSite((file) => ({ ...file, events: [...events], kiosks: file.kiosks.map((kiosk) => ({ ...kiosk, name })) }));
+async function openVenue(site: Cluster, { kiosk: name, events, clerks, customers }: Venue, format: Partial<MoneyFormat>) {
+  await site.editSite((file) => ({ ...file, ...format, events: [...events], kiosks: file.kiosks.map((kiosk) => ({ ...kiosk, name })) }));
   const kiosk = await openSoloKiosk(site);
   const { page } = kiosk;
   await createManager(page, clerks[0]!, '4711');
@@ -104,7 +107,7 @@ for (const [venueName, createVenue] of Object.entries(VENUES))
       `every screen can be read and used at every size, with ${venueName}, in ${language}`,
       (createVenue === createCampus) === (language === 'en') ? {} : NIGHTLY,
       async ({ soloSite }, info) => {
-        const { app, page } = await openVenue(soloSite, createVenue());
+        const { app, page } = await openVenue(soloSite, createVenue(), createVenue === createCampus && language === 'de' ? SWISS : {});
         await page.emulateMedia({ reducedMotion: 'reduce' });
         await saveSettings(page, { language, printsAtOnce: false });
         await page.reload();
@@ -135,7 +138,9 @@ for (const [venueName, createVenue] of Object.entries(VENUES))
       },
     );
 
-test('the check finds sliced text, a control that is out of reach, and two choices that read the same', async ({ soloSite }) => {
+test('the check finds sliced text, broken words, cut figures, a control out of reach, and choices that read the same', async ({
+  soloSite,
+}) => {
   const { page } = await openSoloKiosk(soloSite);
   await page.evaluate(() => {
     const add = (parent: Element, tag: string, text: string, style: Partial<CSSStyleDeclaration>) => {
@@ -148,11 +153,25 @@ test('the check finds sliced text, a control that is out of reach, and two choic
     add(add(dialog, 'div', '', { height: '20px', overflow: 'hidden' }), 'input', '', { marginTop: '200px' }).ariaLabel = 'Name';
     for (const town of ['Fullerton', 'Northridge'])
       add(add(dialog, 'button', '', {}), 'span', `State University, ${town}`, { display: 'block', width: '70px' }).className = 'truncate';
+    const NARROW = { width: '70px' };
+    add(dialog, 'p', 'Familienkarte', { ...NARROW, overflowWrap: 'anywhere' });
+    add(dialog, 'p', 'Dauerkarten', NARROW);
+    add(dialog, 'p', 'CHF 1’000.00', NARROW);
+    for (const text of ['6 Tickets', 'Paid $20.00', 'Youth (12 and under)'])
+      add(dialog, 'p', text, { width: '60px' }).className = 'truncate';
+    // These are as they should be: a hyphen, an ellipsis after a word that no box has room for, and a path.
+    for (const text of ['Saison\u00adkarte', 'Ticket-Paket', 'Schwerbehindertenausweisinhaberinnen']) add(dialog, 'p', text, NARROW);
+    add(dialog, 'p', '/media/backups', { ...NARROW, overflowWrap: 'anywhere' });
     dialog.showModal();
     dialog.querySelector('div')!.scrollTop = 0;
   });
-  expect(await page.evaluate(findReadingProblems)).toEqual([
+  expect(await page.evaluate(findReadingProblems, ['Youth (12 and under)'])).toEqual([
     '"Senior / Military" is sliced by .p',
+    '"Familienkarte" breaks without a hyphen in .p',
+    '"Dauerkarten" has no room in .p',
+    '"CHF 1’000.00" is split over two lines in .p',
+    '"6 Tickets" is cut by .truncate',
+    '"$20.00" is cut by .truncate',
     'two choices read "State"',
     '"Name" is out of reach',
   ]);

@@ -139,8 +139,10 @@ function findCrowding({ target, minGap }: { target: number; minGap: number }): s
 function findTouchingTexts(): string[] {
   const SPACE_PX = 3;
   const lineRects = (element: Element): DOMRect[] => {
-    if (!element.checkVisibility() || element.matches('.visually-hidden, svg') || getComputedStyle(element).overflowX !== 'visible')
-      return [];
+    const isWhole = element.scrollWidth <= element.clientWidth;
+    const { overflowX } = getComputedStyle(element);
+    if (!element.checkVisibility() || element.matches('.visually-hidden, svg')) return [];
+    if (overflowX !== 'visible' && !(overflowX === 'clip' && isWhole)) return [];
     return [...element.childNodes].flatMap((node) => {
       if (node instanceof Element) return lineRects(node);
       const range = document.createRange();

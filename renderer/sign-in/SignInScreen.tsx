@@ -70,7 +70,7 @@ export function SignInScreen({ view }: { view: KioskView }) {
           {activeClerks.map(({ id, name }) => (
             <button key={id} type="button" className="clerk-button flex-row" aria-pressed={id === selectedId} onClick={() => select(id)}>
               {id === lockedClerk?.id ? <Lock /> : <Initials name={name} />}
-              <span>{name}</span>
+              <span className="fill">{name}</span>
             </button>
           ))}
         </section>
