@@ -17,6 +17,7 @@ import { Cluster, expect, killApp, onlyInElectron, START_TIMEOUT_MS } from './ha
 import { buildAppCommand, launchApp } from './harness/launch';
 import { execOutput, ROOT, runProgram } from './harness/process';
 import { UserSystemd, whyNoUserSystemd } from './harness/userManager';
+import { whyNoWindowManager, withWindowManager } from './harness/windowManager';
 import { call } from './helpers/api';
 import {
   createManager,
@@ -455,6 +456,35 @@ test(KIOSK_MODE_TITLE, onlyInElectron('it presses keys that the window must refu
   await page.keyboard.down('Enter');
   expect(await exit).toEqual([0, null]);
 });
+
+test(
+  'in kiosk mode the window comes back when a window manager minimises it or ends its full screen',
+  onlyInElectron('it needs the real window'),
+  async ({ machine }) => {
+    const skipReason = whyNoWindowManager();
+    test.skip(skipReason !== null, skipReason ?? '');
+    await machine.install();
+    await withWindowManager(async (desktop) => {
+      const { app, page } = await machine.start({ DISPLAY: desktop.display, XDG_SESSION_TYPE: 'x11' });
+      await expectSelling(page);
+      const id = await (await app.browserWindow(page)).evaluate((window) => window.getNativeWindowHandle().readUInt32LE());
+      const expectFullScreen = (name: string) =>
+        expect.poll(() => desktop.describe(id), { message: name }).toEqual({ isMinimised: false, isFullScreen: true, size: desktop.size });
+      await expectFullScreen('at the start');
+      for (const actions of [
+        ['minimise'],
+        ['leaveFullScreen'],
+        ['leaveFullScreen', 'minimise'],
+        ['minimise'],
+        ['leaveFullScreen'],
+      ] as const) {
+        for (const action of actions) await desktop[action](id);
+        await expectFullScreen(actions.join(', '));
+      }
+      await machine.kill();
+    });
+  },
+);
 
 test(
   'the only kiosk of a site offers to restore the data that it has set aside',

@@ -5,10 +5,10 @@ import {
   findMissingPackages,
   hasDisplay,
   installBrowser,
+  installDesktops,
   installFaultTools,
   installLibraries,
   installPrintTools,
-  installWayland,
   installWine,
 } from './setup/libraries.mjs';
 import { withLock } from './setup/lock.mjs';
@@ -20,9 +20,9 @@ import { ACTIONLINT, installTool, WINDOWS_NODE } from './setup/tools.mjs';
 /**
  * Installs and builds whatever is missing in this checkout. If another program is already doing so, it waits.
  * @param {{ window: boolean, virtualDisplay?: boolean, faults?: boolean, printing?: boolean, browser?: boolean, platforms?: boolean,
- *   wayland?: boolean }} needs
+ *   desktops?: boolean }} needs
  *   `window` installs Electron and its system libraries. `virtualDisplay` adds Xvfb, even if there is a real display. `faults`, `printing`,
- *   `platforms` and `wayland` install the tools for those tests. `browser` installs a current Chromium if Electron is the fallback runtime.
+ *   `platforms` and `desktops` install the tools for those tests. `browser` installs a current Chromium if Electron is the fallback runtime.
  */
 export async function setup({
   window,
@@ -31,7 +31,7 @@ export async function setup({
   printing = false,
   browser = false,
   platforms = false,
-  wayland = false,
+  desktops = false,
 }) {
   checkNode();
   if (!isReady(window, virtualDisplay)) {
@@ -46,7 +46,7 @@ export async function setup({
   }
   if (faults) await installFaultTools();
   if (printing) await installPrintTools();
-  if (wayland) await installWayland();
+  if (desktops) await installDesktops();
   if (browser && isFallbackRuntime()) await installBrowser();
   if (platforms && process.platform === 'linux' && process.arch === 'x64') {
     await installWine();

@@ -184,7 +184,7 @@ async function main() {
     faults: isSelected('unit', 'live', 'nemesis'),
     printing: isSelected('unit', 'e2e'),
     platforms: isSelected('platforms'),
-    wayland: isSelected('e2e'),
+    desktops: isSelected('e2e'),
     browser: isSelected('selling', 'e2e'),
   });
   mkdirSync(RESULTS_FOLDER, { recursive: true });

@@ -1,8 +1,11 @@
 import type { BrowserWindow, Input } from 'electron';
-import { powerSaveBlocker } from './electron';
+import { getDisplay, powerSaveBlocker } from './electron';
 
 /** The keys used for editing text. Kiosk mode blocks Control or Command in combination with any other key. */
 const EDITING_KEYS = new Set(['a', 'c', 'v', 'x', 'z', 'backspace', 'delete', 'arrowleft', 'arrowright', 'home', 'end']);
+const CHECK_INTERVAL_MS = 1_000;
+/** On a scaled screen, sizes are rounded. */
+const ROUNDING_PX = 2;
 
 /** Reports whether kiosk mode blocks a key press, because it could leave the kiosk's page or change how the page is shown. */
 export function isBlockedKey({ key, control, meta, alt }: Pick<Input, 'key' | 'control' | 'meta' | 'alt'>): boolean {
@@ -24,9 +27,31 @@ export function enterKioskMode(window: BrowserWindow, mayClose: () => boolean): 
     if (!mayClose()) window.setKiosk(true);
   });
   window.on('minimize', () => window.restore());
+  if (process.platform === 'linux' && process.env.XDG_SESSION_TYPE !== 'wayland') {
+    const timer = setInterval(() => mayClose() || reclaimScreen(window), CHECK_INTERVAL_MS).unref();
+    window.once('closed', () => clearInterval(timer));
+  }
   window.webContents.on('before-input-event', (event, input) => {
     if (isBlockedKey(input)) event.preventDefault();
   });
+}
+
+/**
+ * Undoes what an X window manager has done to the window. While Electron believes that a window fills the screen, it ignores the window
+ * manager: it sends neither `minimize` nor `leave-full-screen`, and `isMinimized` and `isFullScreen` are wrong. Only the size and the focus
+ * give it away.
+ */
+function reclaimScreen(window: BrowserWindow): void {
+  if (!window.isVisible()) return;
+  const bounds = window.getBounds();
+  const { width, height } = getDisplay(bounds).bounds;
+  const isSmall = bounds.width < width - ROUNDING_PX || bounds.height < height - ROUNDING_PX;
+  if (isSmall) {
+    window.setKiosk(false);
+    window.setKiosk(true);
+  }
+  // This also restores a minimised window. One that was small at the time may still claim to have the focus.
+  if (isSmall || !window.isFocused()) window.focus();
 }
 
 export function keepDisplayAwake(): void {

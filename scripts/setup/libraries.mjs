@@ -48,8 +48,13 @@ const WINE_PACKAGES = [
   { name: 'unzip', file: '/usr/bin/unzip' },
 ];
 
-/** A Wayland compositor, which can run without a screen. */
-const WAYLAND_PACKAGES = [{ name: 'weston', file: '/usr/bin/weston' }];
+/** A Wayland compositor, which can run without a screen, and a window manager for X with the tools to command and ask it. */
+const DESKTOP_PACKAGES = [
+  { name: 'weston', file: '/usr/bin/weston' },
+  { name: 'openbox', file: '/usr/bin/openbox' },
+  { name: 'wmctrl', file: '/usr/bin/wmctrl' },
+  { name: 'x11-utils', file: '/usr/bin/xprop' },
+];
 
 export function hasDisplay() {
   return process.platform !== 'linux' || Boolean(process.env.DISPLAY || process.env.WAYLAND_DISPLAY);
@@ -130,8 +135,8 @@ export function installPrintTools() {
   return installTools(findMissing(PRINT_TOOLS), 'the tests of printing', "Printing can't be tested");
 }
 
-export function installWayland() {
-  return installTools(findMissing(WAYLAND_PACKAGES), 'the tests of Wayland', "Wayland can't be tested");
+export function installDesktops() {
+  return installTools(findMissing(DESKTOP_PACKAGES), 'the tests of desktops', "Wayland and kiosk mode can't be tested");
 }
 
 export function installWine() {
