@@ -118,7 +118,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
               <SummaryRow
                 key={reversal.slot}
                 label={`${sale.status === 'cancelled' ? messages.sales.statuses.cancelled : messages.reports.refunded}: ${formatNumbers(reversal.items.flatMap(({ tickets }) => tickets))}`}
-                amount={`${reversal.total > 0 ? '−' : ''}${money(reversal.total)}`}
+                amount={money(-reversal.total)}
               >
                 {[
                   nameEvents(reversal.items),

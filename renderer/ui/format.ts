@@ -63,10 +63,9 @@ export function formatDate(at: number, timeZone: string): string {
 
 /** An event's start in the site's time zone, split into the parts shown on the event's tile. */
 export interface EventDate {
-  /** The abbreviated month, or "Today" if the event is today. */
+  /** The abbreviated month, with the year if that is not the current one, or "Today" if the event is today. */
   readonly month: string;
   readonly day: string;
-  /** The weekday and time. Includes the year if the event is not in the current year. */
   readonly weekdayAndTime: string;
 }
 
@@ -76,9 +75,9 @@ export function formatEventDate(starts: string, timeZone: string, now: Date, all
   const isToday = isSame('date');
   const weekdayAndTime = allDay ? `${format('weekday')} · ${messages.events.tba}` : format(isToday ? 'time' : 'weekdayAndTime');
   return {
-    month: isToday ? messages.sales.periods.today : format('month'),
+    month: isToday ? messages.sales.periods.today : format(isSame('year') ? 'month' : 'shortMonthAndYear'),
     day: format('day'),
-    weekdayAndTime: isSame('year') ? weekdayAndTime : `${weekdayAndTime} ${format('year')}`,
+    weekdayAndTime,
   };
 }
 

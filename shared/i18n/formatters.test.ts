@@ -95,6 +95,21 @@ describe('in every region', () => {
     });
     fc.assert(property, { numRuns: 300 });
   });
+
+  it('a negative amount is the positive one after a minus sign, and zero has no sign', () => {
+    for (const region of regions)
+      for (const currency of ['CHF', 'EUR', 'USD']) {
+        const format = (cents: number) => formatMoney(cents, { currency, region });
+        expect([format(-123_450), format(-0)], region).toEqual([`-${format(123_450)}`, format(0)]);
+      }
+  });
+
+  it.each(LANGUAGES)('the year follows the day and the month, and precedes the time, in %s', (language) => {
+    const styles = (Object.keys(DATE_STYLES) as DateStyle[]).filter((style) => 'year' in DATE_STYLES[style] && style !== 'year');
+    for (const region of regions)
+      for (const style of styles)
+        expect(formatDateTime(AT, style, inUtc(region), language), `${region} ${style}`).toMatch(/^[^:]*Feb[^:]*2027(?!.*\b0?3\b)/);
+  });
 });
 
 it.each([

@@ -127,7 +127,10 @@ export function formatNumber(value: number, region: string): string {
   return simplify(getNumberFormat(getConventions(region).locale, {}).format(value));
 }
 
-/** Formats an amount in cents: "$12.50" in Canada, "12,50 €" in Germany. `short` leaves out ".00", for buttons and chart axes. */
+/**
+ * Formats an amount in cents: "$12.50" in Canada, "12,50 €" in Germany. A negative amount starts with "-" in every region. `short` leaves
+ * out ".00", for buttons and chart axes.
+ */
 export function formatMoney(cents: number, site: MoneyFormat, short = false): string {
   return joinParts(formatMoneyParts(cents, site, short));
 }
@@ -144,8 +147,9 @@ export function formatMoneyParts(cents: number, { currency, region }: MoneyForma
     const withSymbol = create(currency.startsWith(region) ? 'narrowSymbol' : 'symbol');
     return /(?!\p{Script=Latin})\p{L}|[\u0600-\u06ff]/u.test(withSymbol.format(1)) ? create('code') : withSymbol;
   });
-  return format
-    .formatToParts(cents / centsInUnit)
+  // Regions put the sign in different places, and "CHF-20.00" does not look negative. So it always comes first.
+  const sign: Intl.NumberFormatPart[] = cents < 0 ? [{ type: 'minusSign', value: '-' }] : [];
+  return [...sign, ...format.formatToParts(Math.abs(cents) / centsInUnit)]
     .map(({ type, value }) => ({ type, value: simplify(value) }))
     .filter(({ value }) => value !== '');
 }
