@@ -72,9 +72,9 @@ const FORMS: readonly Form[] = [
     name: 'games to import',
     screen: 'Events',
     open: withFile(['Import calendar'], 'a.ics', CALENDAR),
-    enter: (page) => press(page, 'Select all 1'),
+    enter: (page) => press(page, 'Select all'),
   },
-  { name: 'prices to import', screen: 'Events', open: withFile(['Import calendar'], 'a.ics', CALENDAR, 'Select all 1', 'Continue') },
+  { name: 'prices to import', screen: 'Events', open: withFile(['Import calendar'], 'a.ics', CALENDAR, 'Select all', 'Continue') },
   {
     name: 'new guest list',
     screen: 'Events',

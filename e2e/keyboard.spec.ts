@@ -156,7 +156,7 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.fill('Go to slot', '1');
   await keys.press('Enter');
   await expect(page.locator('.log-row').last()).toContainText('Site opened by kiosks 1');
-  await keys.tabTo('Committed log');
+  await keys.tabTo('Log');
   await keys.press('Home');
   // Wait until the list has reached the top: its smooth scrolling would otherwise carry the next focused row out of sight.
   await expect(page.getByRole('button', { name: 'Newest' })).toBeDisabled();

@@ -237,7 +237,7 @@ test('the actions of a manager', async ({ cluster }) => {
   await button(page, 'Import calendar').click();
   const buffer = buildCalendar(buildGame('a', 'Cup', ':20900109T190000'));
   await page.locator('[type=file]').setInputFiles({ name: 'a.ics', mimeType: 'text/calendar', buffer });
-  await button(page, 'Select all 1').click();
+  await button(page, 'Select all').click();
   await button(page, 'Continue').click();
   await tapDuringStall(cluster, button(page, 'Import'), text('Import finished: 1 new event.'));
   await button(page, 'Done').click();

@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import type { KioskId } from '../../shared/ballot';
 import { MAX_CAPACITY } from '../../shared/constants';
 import { listPinnedEnrolments } from '../../shared/domain/site';
+import { pluralize } from '../../shared/i18n/pluralize';
 import { formatReport, formatSigner } from '../operator/audit';
 import { readCodeFile } from '../operator/encryptedFile';
 import { findBackups } from '../operator/findBackups';
@@ -76,7 +77,7 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options, in
   const { later, uncompared } = await compareWithOtherBackups(inspected, await findBackups());
   if (later !== null)
     printError(
-      `warning: this backup has ${summary.sales} sales, and ends before ${later.path}, which has ${later.sales}: restore that one, unless you distrust it${inspected.offlineSales.length > 0 ? ', and then import this one for its offline sales' : ''}`,
+      `warning: this backup has ${pluralize(summary.sales, 'sale')}, and ends before ${later.path}, which has ${later.sales}: restore that one, unless you distrust it${inspected.offlineSales.length > 0 ? ', and then import this one for its offline sales' : ''}`,
     );
   if (uncompared > 0)
     printError(`note: ${uncompared} of the other backups need another code, are damaged or took too long, and may be newer`);

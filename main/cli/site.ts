@@ -4,6 +4,7 @@ import { KNOWN_KEYS_MAX } from '../../shared/domain/keys';
 import { isRegion, listKnown } from '../../shared/domain/region';
 import { describeIssue, type EventSpec, eventSchema, hostSchema, siteIdSchema, siteSchema } from '../../shared/domain/site';
 import { formatClockTime, formatMoney } from '../../shared/i18n/formatters';
+import { pluralize } from '../../shared/i18n/pluralize';
 import { formatAddress } from '../mesh/addresses';
 import { checkSite } from '../site/check';
 import { BASE_PORT, createSite, LOCAL_HOST } from '../site/create';
@@ -96,16 +97,16 @@ async function create(folder: string, options: CreateOptions): Promise<void> {
   if (site === undefined) throw new UsageError('give the site a name: --site ID');
   const kiosks = options.kiosks ?? template?.kiosks.length ?? DEFAULT_KIOSKS;
   const members = options.members ?? Math.min(template?.members.length ?? DEFAULT_MEMBERS, kiosks);
-  if (members > kiosks) throw new UsageError(`--members ${members} is more than the ${kiosks} kiosks`);
+  if (members > kiosks) throw new UsageError(`--members ${members} is more than the ${pluralize(kiosks, 'kiosk')}`);
   if (basePort + kiosks - 1 > PORT_MAX)
-    throw new UsageError(`--base-port ${basePort} is too high for ${kiosks} kiosks: the last port is ${PORT_MAX}`);
+    throw new UsageError(`--base-port ${basePort} is too high for ${pluralize(kiosks, 'kiosk')}: the last port is ${PORT_MAX}`);
   const events = options.event ?? template?.events ?? [parseEvent(DEFAULT_EVENT)];
   const newSite = await unwrapFileResult(
     createSite({ folder, site, kiosks, members, host, basePort, currency, timeZone, region, events, templateSite: template }),
   );
   const eventIds = newSite.events.map(({ id }) => id).join(' ');
   print(
-    `made site ${newSite.site} in ${folder}: ${newSite.kiosks.length} kiosks, members ${newSite.members.join(' ')}, events ${eventIds}`,
+    `made site ${newSite.site} in ${folder}: ${pluralize(newSite.kiosks.length, 'kiosk')}, members ${newSite.members.join(' ')}, events ${eventIds}`,
   );
   print(`start its kiosks with: ${toolCommand('kiosk')} 1 --site ${quotePath(siteFilePath(folder))}`);
 }
@@ -125,7 +126,9 @@ async function runList(folder: string): Promise<void> {
     print(`kiosk ${id}  ${name}  ${formatAddress({ host, port })}${site.members.includes(id) ? '  founding member' : ''}`);
   for (const { id, name, starts, capacity, categories } of site.events) {
     const prices = categories.map((category) => `${category.id} ${formatMoney(category.price, site)}`).join(', ');
-    print(`event ${id}  ${name}${starts === undefined ? '' : `  ${formatClockTime(starts, site)}`}  ${capacity} tickets: ${prices}`);
+    print(
+      `event ${id}  ${name}${starts === undefined ? '' : `  ${formatClockTime(starts, site)}`}  ${pluralize(capacity, 'ticket')}: ${prices}`,
+    );
   }
 }
 

@@ -140,7 +140,7 @@ describe('the exports of ticket shops', () => {
   it('leave out a blocked ticket, and warn of a code that two rows disagree about', async () => {
     const { codes, text } = await read(csv('Secret,Status,Blocked', `${A},paid,`, `${B},paid,Yes`, `${A},refunded,`));
     expect(codes).toEqual([A]);
-    expect(text).toContain('warning: 1 codes admit by one row');
+    expect(text).toContain('warning: 1 code admits by one row');
   });
 
   it('the example has the code that the demo shows', async () => {

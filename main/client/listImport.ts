@@ -11,6 +11,7 @@ import type { Shop } from '../../shared/guestFiles/known';
 import { readSheets } from '../../shared/guestFiles/tables';
 import { NO_SITE } from '../../shared/i18n/formatters';
 import { appError } from '../../shared/i18n/messages';
+import { pluralize } from '../../shared/i18n/pluralize';
 import { resolveUserPath } from '../site/folders';
 import { readImportFile } from '../storage/importFile';
 import { formatResponse } from './format';
@@ -115,7 +116,9 @@ export function formatListImport(response: ListImportResponse): string {
     `its first codes: ${file.sample.join(' ')}`,
     ...file.sheetsLeftOut.map((sheet) => `the sheet ${toTyped(sheet)} is left out`),
     ...file.refused.map(({ column, value, count }) => `${toTyped(column)}=${toTyped(value)} does not admit: ${count}`),
-    ...(file.contradicted === 0 ? [] : [`warning: ${file.contradicted} codes admit by one row, although another row's status does not`]),
+    ...(file.contradicted === 0
+      ? []
+      : [`warning: ${pluralize(file.contradicted, 'code admits', 'codes admit')} by one row, although another row's status does not`]),
     ...(leftOut.length === 0 ? [] : [`left out: ${leftOut.join(', ')}`]),
     listPreview.formatResponse(preview),
     `it admits to ${preview.events.join(', ')}, and ${preview.takesPlaces ? 'takes places' : 'is only counted'}`,

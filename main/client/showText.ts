@@ -12,6 +12,7 @@ import type { PackageSpec } from '../../shared/domain/packageSpec';
 import { PACKAGE_PREFIX } from '../../shared/domain/packages';
 import * as messages from '../../shared/i18n/en';
 import { formatClockTime, formatMoney, type SiteFormat, type TimeFormat } from '../../shared/i18n/formatters';
+import { pluralize } from '../../shared/i18n/pluralize';
 import { formatHeldBack, formatReserve } from '../../shared/i18n/reserveText';
 import { formatId, formatTickets } from '../../shared/i18n/ticketText';
 import { breakLines } from './format';
@@ -150,7 +151,7 @@ function formatHolds({ name, holds = [] }: EventState, site: TimeFormat): readon
 }
 
 function formatLists({ name, lists = [] }: EventState): readonly string[] {
-  return lists.filter(({ places }) => places > 0).map((list) => `list ${list.name}: takes ${list.places} places of ${name}`);
+  return lists.filter(({ places }) => places > 0).map((list) => `list ${list.name}: takes ${pluralize(list.places, 'place')} of ${name}`);
 }
 
 function formatLostHolds({ name, lostHolds = [] }: EventState): readonly string[] {
@@ -166,7 +167,7 @@ function describeEntry(entry: LogEntryView, site: Site, brevity: Brevity): reado
     case 'founding': {
       const events = brevity === null ? (entry.events ?? []) : [];
       const opening = `site opened by kiosk${entry.members?.length === 1 ? '' : 's'} ${members}`;
-      return [opening, ...events.map(({ id, capacity }) => `event ${id}: ${capacity} tickets`)].map((text) => ['', text]);
+      return [opening, ...events.map(({ id, capacity }) => `event ${id}: ${pluralize(capacity, 'ticket')}`)].map((text) => ['', text]);
     }
     case 'no-op':
       return [['', 'no-op']];

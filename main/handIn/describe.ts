@@ -1,5 +1,6 @@
 import { formatPlainAmount } from '../../shared/domain/money';
 import { toDate } from '../../shared/i18n/formatters';
+import { pluralize } from '../../shared/i18n/pluralize';
 import { formatId } from '../../shared/i18n/ticketText';
 import { formatSaleId, selectTickets, type Tickets, toSoldItems } from '../tickets';
 import { TEXT_LENGTH_MAX } from './handIn';
@@ -21,7 +22,7 @@ export function describeState({ inventory, packages, clerks, shifts, sales, venu
       `event ${spec.id}`,
       spec.name,
       spec.starts,
-      `${spec.capacity} tickets`,
+      pluralize(spec.capacity, 'ticket'),
       ...categories.map(({ name, price, quota }) => `${name} ${money(price)}${quota === undefined ? '' : ` (at most ${quota})`}`),
       isCancelled && 'cancelled',
       isPostponed && 'postponed',

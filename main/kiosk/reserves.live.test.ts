@@ -82,7 +82,7 @@ describe('a reserve', () => {
     expect(await site.ask(2, claim)).toMatchObject({ copies: [2] });
     expect(await site.runTextCommand(1, `write-off ${(await site.status(1)).reserves![0]!.id} match=0`)).toContain('is running');
     await site.kill(2, 'SIGTERM');
-    expect((await site.runProgram('audit', [site.dataFolder(2)])).stdout).toMatch(/1 sales: \$24.00 taken.*\n.*IS VERIFIED/);
+    expect((await site.runProgram('audit', [site.dataFolder(2)])).stdout).toMatch(/1 sale: \$24.00 taken.*\n.*IS VERIFIED/);
   });
 
   it('sells nothing from a ledger that was put back; it is reported and written off', async () => {
@@ -140,7 +140,7 @@ describe('a reserve', () => {
     expect((await site.waitForConvergence([1, 2, 3])).state.events).toMatchObject([{ sold: 2, remaining: 198 }]);
     expect((await site.log(1)).flatMap(({ commands }) => commands.filter(({ op }) => op === 'import'))).toMatchObject([{ kiosk: 3 }]);
     await site.kill(2, 'SIGTERM');
-    expect((await site.runProgram('audit', [site.dataFolder(2)])).stdout).toMatch(/1 sales: \$24.00 taken.*\n.*IS VERIFIED/);
+    expect((await site.runProgram('audit', [site.dataFolder(2)])).stdout).toMatch(/1 sale: \$24.00 taken.*\n.*IS VERIFIED/);
   });
 
   it('is imported from a damaged ledger as far as that is intact, and the gap is named', async () => {

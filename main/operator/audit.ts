@@ -1,6 +1,7 @@
 import type { ReserveSale } from '../../shared/domain/reserves';
 import { formatMoney } from '../../shared/i18n/formatters';
 import { localized, toEnglish } from '../../shared/i18n/messages';
+import { pluralize } from '../../shared/i18n/pluralize';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import { escapeControls } from '../terminal';
 import type { HistoryEnd } from './backupFile';
@@ -206,7 +207,9 @@ export function formatReport({ source, totals, offline, notes, finding, problems
   const [revenue, refunds, netRevenue] = [totals.taken, totals.givenBack, totals.taken - totals.givenBack].map((cents) =>
     formatMoney(cents, totals),
   );
-  lines.push(`  ${totals.sales} sales: ${revenue} taken, ${refunds} refunded for ${totals.returned} tickets, ${netRevenue} in all`);
+  lines.push(
+    `  ${pluralize(totals.sales, 'sale')}: ${revenue} taken, ${refunds} refunded for ${pluralize(totals.returned, 'ticket')}, ${netRevenue} in all`,
+  );
   if (offline > 0) lines.push(`  ${offline} of these sales were made offline and are not in the log yet`);
   lines.push(isVerified({ finding, problems }) ? '  THE HISTORY IS VERIFIED' : '  THE HISTORY IS NOT VERIFIED');
   // A backup's texts could otherwise start a line of their own, and show another verdict.

@@ -413,7 +413,7 @@ describe('a quota', () => {
     expect(sell(tickets, '1 match/child + 1 match + 1 match/child')).toMatchObject({
       ok: false,
       reason: 'not_enough',
-      message: 'only 1 Child tickets left for Event match, but 2 requested; choose fewer',
+      message: 'only 1 Child ticket left for Event match, but 2 requested; choose fewer',
     });
     sell(tickets, '1 match/child + 1 match');
     for (const state of [tickets, restore(tickets)]) {

@@ -142,7 +142,7 @@ export function PackageDialog({ saved, view, onClose }: PackageDialogProps) {
         </fieldset>
         {form.scope === 'chosen' && (
           <EventChecklist
-            label={messages.events.title}
+            label={messages.events.label}
             view={view}
             saved={saved?.events ?? []}
             chosen={form.events}

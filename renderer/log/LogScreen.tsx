@@ -269,14 +269,14 @@ function SiteStatus({ view, freshness, event }: { view: KioskView; freshness: Fr
         <button type="button" className="log-stock flex-row" aria-haspopup="dialog" onClick={() => setStockOpen(true)}>
           <span className="log-stock-text fill">
             <span className="visually-hidden">{messages.log.stock}</span> <span className="note truncate">{shown.name}</span>{' '}
-            <strong className="numeric truncate">{formatLeft(shown)}</strong>
+            <strong className="numeric">{formatLeft(shown)}</strong>
           </span>
           <ChevronRight aria-hidden="true" />
         </button>
       )}
       {isStockOpen && (
         <Dialog title={messages.log.stock} onClose={() => setStockOpen(false)}>
-          <ScrollRegion className="scroll" aria-label={messages.events.title}>
+          <ScrollRegion className="scroll" aria-label={messages.events.label}>
             <table className="figures numeric">
               <tbody>
                 {events.map((other) => (

@@ -4,6 +4,7 @@ import { HANDED_IN_KEYS_MAX, saleHistorySchema } from '../domain/handIn';
 import { keyRecordSchema } from '../domain/keys';
 import { reserveSaleSchema } from '../domain/reserves';
 import type { MoneyFormat } from '../i18n/formatters';
+import { pluralize } from '../i18n/pluralize';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
 import { formatLeftBehind, formatUncertain, type HandInSummary } from './invite';
@@ -55,7 +56,7 @@ const LISTED_SALES_MAX = 25;
 function formatResponse(response: ResponseTo<ImportResult> & Partial<HandInOutcome>, site: MoneyFormat): string {
   const { sales, notes, refunded = 0, used = 0, leftBehind = [], uncertain, differences } = response;
   const doubled = notes.filter(({ kind }) => kind === 'sold_twice').length;
-  const summary = `${sales.length} sales${doubled === 0 ? '' : `; tickets sold twice: ${doubled} (see status)`}`;
+  const summary = `${pluralize(sales.length, 'sale')}${doubled === 0 ? '' : `; tickets sold twice: ${doubled} (see status)`}`;
   return [
     `imported: ${Math.max(sales.length, notes.length) > LISTED_SALES_MAX ? summary : formatSalesReport({ sales, notes })}`,
     ...(refunded + used === 0 ? [] : [`tickets refunded there: ${refunded}; used there: ${used}`]),

@@ -3,6 +3,7 @@ import { CODE_LENGTH_MAX, LIST_CODES_MAX } from '../constants';
 import { LIST_CODE_PATTERN } from '../domain/listCodes';
 import { listEventIds } from '../domain/listEvents';
 import { cardRulesSchema, LIST_DIGEST_LENGTH, type ListView, listEventsSchema, listIdSchema, listNameSchema } from '../domain/lists';
+import { pluralize } from '../i18n/pluralize';
 import { type AppliedResult, type CommandDefinition, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { codeSchema, commandFields, recallFields, requestFields } from './fields';
 import {
@@ -118,7 +119,7 @@ export interface ListsResponse {
 const RESULT_TEXTS: Readonly<Record<ListResult['change'], (result: ResponseTo<ListResult>) => string>> = {
   create: () => 'made',
   stage: () => 'a part of its codes is sent',
-  change: ({ count, added, removed }) => `${count} codes, ${added} added, ${removed} removed`,
+  change: ({ count, added, removed }) => `${pluralize(count, 'code')}, ${added} added, ${removed} removed`,
   cards: () => 'its rules for cards are saved',
   erase: () => 'erased; every kiosk deletes its key, and the counts stay',
 };
@@ -195,7 +196,9 @@ export const listPreview = {
   requestSchema: previewRequestSchema,
   formatResponse: ({ name, isNew, count, added, removed, removedUsed, overlaps }: ListPreview) =>
     [
-      isNew ? `new list ${name}: ${count} codes` : `list ${name}: ${count} codes, ${added} to add, ${removed} to remove`,
+      isNew
+        ? `new list ${name}: ${pluralize(count, 'code')}`
+        : `list ${name}: ${pluralize(count, 'code')}, ${added} to add, ${removed} to remove`,
       ...(removedUsed === 0 ? [] : [`${removedUsed} of the removed codes were used, and stay counted`]),
       ...overlaps.map((other) => `warning: ${other.count} of these codes are also on ${other.name}, and admit once for each list`),
     ].join('\n'),
@@ -216,7 +219,7 @@ export const lists = {
 
 function formatList({ name, count, events, takesPlaces, cards, hasKey, isExpired }: ListView): string {
   return [
-    `${name}: ${count} codes for ${listEventIds({ events }).join(', ')}`,
+    `${name}: ${pluralize(count, 'code')} for ${listEventIds({ events }).join(', ')}`,
     takesPlaces ? 'takes places' : 'only counted',
     ...(cards.length > 0 ? ['reads cards'] : []),
     ...(hasKey ? [] : ["can't be checked here, because this kiosk lacks its key"]),

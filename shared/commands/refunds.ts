@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { PaymentKind } from '../domain/money';
 import { nameIdSchema } from '../domain/site';
 import { formatMoney, type MoneyFormat } from '../i18n/formatters';
+import { pluralize } from '../i18n/pluralize';
 import { formatId } from '../i18n/ticketText';
 import type { CommandDefinition } from './definition';
 import { parseEventId, parseOptional, rejectExtraWords, splitOptions } from './parsing';
@@ -54,7 +55,7 @@ export const refunds = {
     return [
       ...lines,
       ...(omittedCount > 0 ? [`and ${omittedCount} more`] : []),
-      `left to refund: ${sales} sales, ${tickets} tickets, ${formatMoney(total, site)}; ${formatMoney(cash, site)} of it in cash`,
+      `left to refund: ${pluralize(sales, 'sale')}, ${pluralize(tickets, 'ticket')}, ${formatMoney(total, site)}; ${formatMoney(cash, site)} of it in cash`,
     ].join('\n');
   },
 } as const satisfies CommandDefinition;

@@ -231,6 +231,71 @@ describe.each(LANGUAGES)('the window’s messages in %s', (language) => {
   });
 });
 
+/** Finds a count of 1 with a plural, or after "all". One word may stand between them, as in "1 Child tickets". */
+const WRONG_PLURALS = {
+  en: /\ball 1\b|\b1 (?:(?!(?:of|for|and|to|in)\b)\w+ )?(?:tickets|sales|events|codes|rows|lines|kiosks|guests|people|places|entries|records|slots|commands|scans|holds|prices|packages|lists|clerks|shifts|files|pages|refunds|messages|days|hours|minutes|are|have|were)\b/i,
+  de: /\b[Aa]lle 1\b|(?<!von (?=1 haben))\b1 (?:(?!(?:von|für|und|bis|der|dieser)\s)\p{L}+ )?(?:Tickets|Verkäufen?|Veranstaltungen|Terminen?|Codes|Zeilen|Kiosken?|Gästen?|Personen|Plätze|Einträgen?|Befehle|Scans|Reservierungen|Preisen?|Paketen?|Listen|Schichten|Dateien|Seiten|Erstattungen|Meldungen|Tagen?|Stunden|Minuten|sind|haben|waren|wurden|liegen|kommen|fehlen)(?!\p{L})/u,
+};
+const ENGLISH_SOURCE = findSources(/i18n\/en\//).reduce((all, { source }) => all + source, '');
+
+/** Reports whether a parameter of a text is a count. Every number is, unless it is a limit or identifies something. */
+function isCount(key: string, parameter: string): boolean {
+  if (!/^\w+$/.test(parameter) || /^(max|kiosk|slot|number|first|second|to)$/.test(parameter)) return false;
+  return /^(n|count)$/.test(parameter) || new RegExp(`\\b${key.split('.').at(-1)}: \\([^)]*\\b${parameter}: number`).test(ENGLISH_SOURCE);
+}
+
+/** The texts that are only shown for two or more. */
+const TEXTS_FOR_SEVERAL = new Set([
+  'errors.site_full',
+  'errors.package_too_large',
+  'errors.number_ambiguous',
+  'errors.export_crowded',
+  'log.details',
+  'packages.tooLarge',
+  'packages.late',
+  'ready.managers.several',
+]);
+
+describe.each(LANGUAGES)('the counts in %s', (language) => {
+  it('have a singular', () => {
+    const mistakes = [...flattenTexts(CATALOGUES[language])].flatMap(([key, text]) => {
+      if (typeof text === 'string' || TEXTS_FOR_SEVERAL.has(key)) return [];
+      const [, parameters = ''] = /\(([^)]*)\)/.exec(String(englishTexts.get(key))) ?? [];
+      return parameters.split(/,\s*/).flatMap((parameter, position) => {
+        if (!isCount(key, parameter)) return [];
+        // Some texts take a count that is already formatted, and some take lists. A text is right if it is so for one type of count.
+        const results = [1, '1'].flatMap((one) =>
+          [7, [7, 8]].flatMap((other) => {
+            try {
+              return String(text(...(MARKERS.map((_, index) => (index === position ? one : other)) as never[])));
+            } catch {
+              return [];
+            }
+          }),
+        );
+        return results.every((result) => WRONG_PLURALS[language].test(result))
+          ? results.slice(0, 1).map((first) => `${key}: ${first}`)
+          : [];
+      });
+    });
+    expect(mistakes).toEqual([]);
+  });
+});
+
+describe.each(LANGUAGES)('the screens in %s', (language) => {
+  const { nav, events, gate } = CATALOGUES[language];
+  const texts = flattenTexts(CATALOGUES[language]);
+
+  it('have the name of their tab', () => {
+    for (const [screen, name] of Object.entries(nav)) expect(texts.get(`${screen}.title`) ?? name, screen).toBe(name);
+  });
+
+  it('have different words for the gate, its state, its mode and its choice of events', () => {
+    const names = [nav.gate, events.phases.doors_open, gate.modes.in, gate.events];
+    expect(new Set(names.map((name) => name.split(' ')[0])).size).toBe(names.length);
+  });
+});
+
 describe('components', () => {
   const components = findSources(/^renderer\/.*\.tsx$/);
 

@@ -14,7 +14,7 @@ export const cards: Catalogue['cards'] = {
   forget: 'Karten vergessen',
   waiting: 'Warten auf eine Karte …',
   read: 'Die Karte wurde gelesen.',
-  learned: 'Der Einlass liest jetzt Karten wie diese.',
+  learned: 'Der Eingang liest jetzt Karten wie diese.',
   needsNoRule: 'Der Leser sendet nur die Nummer, also gibt es nichts zu lernen.',
   forgotten: 'Das über Karten Gelernte ist vergessen.',
   listed: (list) => `Diese Karte steht auf der Liste ${list}.`,

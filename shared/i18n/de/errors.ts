@@ -5,7 +5,9 @@ import { formatAge } from '../age';
 import type { Catalogue } from '../catalogue';
 import { formatWait } from '../formatters';
 import type { FileOperation, LocalizedMessage, NotSelling, OwnSide, RefusalPhrase } from '../messages';
+import { pluralize } from '../pluralize';
 import { formatId } from '../ticketText';
+import { formatTicketCount } from './plurals';
 
 function describeSide({ kiosks, hasMajority, recovery }: OwnSide): string {
   const start =
@@ -121,9 +123,9 @@ export const errors: Catalogue['errors'] = {
   lent: () => 'zuerst müssen Vorräte zurückkommen; der Kiosk versucht es von selbst erneut',
   sold_out_but_lent: (name, kiosks, n) => `${name} ist ausverkauft; ${describeHolders(kiosks, n)}`,
   not_enough_but_lent: (name, remaining, kiosks, n) =>
-    `nur noch ${remaining} Tickets für ${name} (${describeHolders(kiosks, n)}); wählen Sie weniger`,
+    `nur noch ${formatTicketCount(remaining)} für ${name} (${describeHolders(kiosks, n)}); wählen Sie weniger`,
   below_lent: (smallest, name) =>
-    `${name} braucht mindestens ${smallest} Tickets für Verkäufe, Reservierungen und die Vorräte getrennter Kioske; verbinden Sie diese wieder, oder schreiben Sie ihre Vorräte ab`,
+    `${name} braucht mindestens ${formatTicketCount(smallest)} für Verkäufe, Reservierungen und die Vorräte getrennter Kioske; verbinden Sie diese wieder, oder schreiben Sie ihre Vorräte ab`,
   none_left_here: (name) =>
     `dieser Kiosk ist getrennt und hat keine Tickets für ${name} mehr; schicken Sie die Kundschaft zu einem anderen Kiosk`,
   no_reserve_here: (name) =>
@@ -201,11 +203,11 @@ export const errors: Catalogue['errors'] = {
   note_clock_wrong: (sale) =>
     `bei Verkauf ${sale} ging die Uhr des Kiosks falsch, deshalb ist seine Zeit geschätzt; der Verkauf ist gültig`,
   note_admitted_twice: (number, event, sale, first, firstAt, second, secondAt) =>
-    `Ticket ${number} für ${event} (Verkauf ${sale}) wurde zweimal eingelassen, während ein Einlass getrennt war: an Kiosk ${first} um ${firstAt} und an Kiosk ${second} um ${secondAt}`,
+    `Ticket ${number} für ${event} (Verkauf ${sale}) wurde zweimal eingelassen, während ein Eingang getrennt war: an Kiosk ${first} um ${firstAt} und an Kiosk ${second} um ${secondAt}`,
   note_admitted_invalid: (number, event, sale, kiosk, at) =>
     `Ticket ${number} für ${event} (Verkauf ${sale}) ist erstattet, ersetzt oder ungültig, aber Kiosk ${kiosk} hat es um ${at} eingelassen, während er getrennt war`,
   note_guest_twice: (list, event, first, firstAt, second, secondAt) =>
-    `ein Code der Liste ${list} wurde für ${event} zweimal eingelassen, während ein Einlass getrennt war: an Kiosk ${first} um ${firstAt} und an Kiosk ${second} um ${secondAt}`,
+    `ein Code der Liste ${list} wurde für ${event} zweimal eingelassen, während ein Eingang getrennt war: an Kiosk ${first} um ${firstAt} und an Kiosk ${second} um ${secondAt}`,
   note_guest_invalid: (list, event, kiosk, at) =>
     `ein Code der Liste ${list} ist entfernt oder gilt nicht für ${event}, aber Kiosk ${kiosk} hat ihn um ${at} eingelassen, während er getrennt war; der Gast ist gezählt`,
   note_event_lost: (sale, event) =>
@@ -216,13 +218,12 @@ export const errors: Catalogue['errors'] = {
   unknown_category: (event, category, knownIds, more) =>
     `die Veranstaltung ${event} hat keinen Preis „${category}“; es gibt: ${joinNames(knownIds, more)}`,
   sold_out: (name) => `${name} ist ausverkauft; eine andere Veranstaltung wählen oder die Leitung um mehr Tickets bitten`,
-  not_enough: (name, remaining, requested) =>
-    `nur noch ${remaining} für ${name} übrig, angefragt waren ${requested}; die Anzahl verringern`,
+  not_enough: (name, remaining, requested) => `nur noch ${remaining} für ${name} übrig, angefragt: ${requested}; die Anzahl verringern`,
   comp_needs_guest: (category) => `Tickets „${category}“ sind Ehrenkarten; den Namen des Gastes angeben`,
   comp_needs_manager: () => 'Ehrenkarten brauchen eine Genehmigung; von der Leitung per PIN genehmigen lassen',
   category_sold_out: (category, name) => `keine Tickets „${category}“ mehr für ${name}; einen anderen Preis wählen`,
   category_not_enough: (category, name, remaining, requested) =>
-    `nur noch ${remaining} Tickets „${category}“ für ${name}, angefragt waren ${requested}; die Anzahl verringern`,
+    `nur noch ${formatTicketCount(remaining)} „${category}“ für ${name}, angefragt: ${requested}; die Anzahl verringern`,
   closed: (name) => `${name} ist geschlossen; eine andere Veranstaltung wählen oder sie von der Leitung öffnen lassen`,
   sales_ended: (name) => `der Verkauf für ${name} ist beendet; eine andere Veranstaltung wählen oder die Leitung bitten, sie zu öffnen`,
   event_postponed: (name) => `${name} ist verschoben; verkaufte Tickets gelten für den neuen Termin`,
@@ -374,7 +375,8 @@ export const errors: Catalogue['errors'] = {
     `diese Datei hat keine Zeile für den Termin von ${event}, nur für ${dates}; das richtige Spiel exportieren`,
   guests_several_dates: () =>
     'jeder Code dieser Datei gilt für einen Termin, aber diese Veranstaltungen haben mehrere; je Termin eine Liste anlegen',
-  calendar_no_room: (room) => `dieser Standort hat nur noch Platz für ${room} Veranstaltungen; bitte weniger auswählen`,
+  calendar_no_room: (room) =>
+    `dieser Standort hat nur noch Platz für ${pluralize(room, 'Veranstaltung', 'Veranstaltungen')}; bitte weniger auswählen`,
   events_full: (max) => `die Höchstzahl von ${max} Veranstaltungen ist erreicht; einen Preis einer vorhandenen verwenden`,
   package_exists: (id) => `das Paket ${id} gibt es schon; einen anderen Namen wählen oder dieses ändern`,
   packages_full: (max) => `die Höchstzahl von ${max} Paketen ist erreicht; zuerst eines zurückziehen`,
@@ -387,12 +389,12 @@ export const errors: Catalogue['errors'] = {
   package_over: (name) => `alle Veranstaltungen von „${name}“ sind vorbei; ein anderes Paket wählen`,
   package_not_for_event: (name, event) => `„${name}“ gilt nicht für ${event}; eine Veranstaltung des Pakets wählen`,
   package_changed: (n, expected) =>
-    `ein Paket hat sich geändert, daher sind es jetzt ${n} Tickets, nicht ${expected}; darauf hinweisen und erneut verkaufen`,
+    `ein Paket hat sich geändert, daher hat die Bestellung jetzt ${formatTicketCount(n)}, nicht ${expected}; darauf hinweisen und erneut verkaufen`,
   packages_too_many: (max) => `ein Verkauf hat höchstens ${max} Tickets; die Pakete auf mehrere Verkäufe verteilen`,
   package_needs_network: () => 'dieser Kiosk ist getrennt, und Pakete brauchen das Netzwerk; verkaufen Sie Einzeltickets oder warten Sie',
   category_twice: (category) => `der Preis ${category} kommt zweimal vor; jeden nur einmal nennen`,
   below_sold: (minimum, event) =>
-    `${minimum} Tickets für ${event} sind verkauft oder reserviert; die Gesamtzahl muss mindestens ${minimum} betragen`,
+    `${formatTicketCount(minimum)} für ${event} ${minimum === 1 ? 'ist' : 'sind'} verkauft oder reserviert; die Gesamtzahl muss mindestens ${minimum} betragen`,
   categories_full: (event, max) => `für ${event} ist die Höchstzahl von ${max} Preisen erreicht; einen vorhandenen verwenden`,
 
   unable: (refusalPhrase, why, kiosk) =>
@@ -412,7 +414,7 @@ export const errors: Catalogue['errors'] = {
   code_not_listed: () => 'das ist weder ein Ticket dieses Standorts noch steht es auf einer Gästeliste; im Zweifel erneut scannen',
   code_removed: (list) => `dieser Code steht nicht mehr auf der Liste ${list}; vielleicht wurde er storniert oder erstattet`,
   list_not_here: (list) =>
-    `diesem Kiosk fehlt der Schlüssel der Liste ${list}; den Gast zu einem anderen Einlass schicken und die Leitung verständigen`,
+    `diesem Kiosk fehlt der Schlüssel der Liste ${list}; den Gast zu einem anderen Eingang schicken und die Leitung verständigen`,
   list_key_missing: (list) =>
     `diesem Kiosk fehlt der Schlüssel der Liste ${list}; an einem Kiosk importieren, der ihn hat, oder, wenn keiner ihn hat, die Liste löschen und die Datei als neue Liste importieren`,
   list_key_not_deleted: (code) => `die Liste ist gelöscht, aber ihr Schlüssel liegt noch auf diesem Kiosk (${code}); die Festplatte prüfen`,
@@ -425,17 +427,17 @@ export const errors: Catalogue['errors'] = {
     'die anderen Kioske haben nicht geantwortet, daher wurde kein Code geändert; die Datei erneut importieren, wenn dieser Kiosk verbunden ist',
   list_interrupted: (list) =>
     `inzwischen hat ein anderer Import von ${list} begonnen, daher hat dieser nichts geändert; die Liste ansehen und bei Bedarf erneut importieren`,
-  list_duplicates: (count) => `${count} der Codes kommen mehrfach vor; nichts wurde geändert`,
+  list_duplicates: (count) => `${count} der Codes ${count === 1 ? 'kommt' : 'kommen'} mehrfach vor; nichts wurde geändert`,
   list_unrelated: (list) =>
     `diese Datei enthält keinen Code von ${list} und gehört wohl zu einem anderen Spiel; als neue Liste mit anderem Namen importieren`,
   list_of_other_game: (list) =>
     `das sind die Codes von ${list}, die für ein anderes Spiel gilt; das richtige Spiel exportieren oder dieses Spiel zu jener Liste hinzufügen`,
   list_large_removal: (list, removed) =>
-    `das würde ${removed} Codes von ${list} entfernen; prüfen, ob die Datei vollständig ist, und bestätigen`,
+    `das würde ${pluralize(removed, 'Code')} von ${list} entfernen; prüfen, ob die Datei vollständig ist, und bestätigen`,
   list_places_short: (event, needed, remaining) =>
-    `die Liste braucht ${needed} weitere Plätze für ${event}, aber nur ${remaining} sind frei; die Kapazität erhöhen oder die Liste nur zählen lassen`,
+    `die Liste braucht ${pluralize(needed, 'weiteren Platz', 'weitere Plätze')} für ${event}, aber nur ${remaining} ${remaining === 1 ? 'ist' : 'sind'} frei; die Kapazität erhöhen oder die Liste nur zählen lassen`,
   list_places_lent: (event, needed, remaining) =>
-    `die Liste braucht ${needed} weitere Plätze für ${event}, aber nur ${remaining} sind verfügbar, weil ein Kiosk mit Reserve nicht antwortet; ihn einschalten`,
+    `die Liste braucht ${pluralize(needed, 'weiteren Platz', 'weitere Plätze')} für ${event}, aber nur ${remaining} ${remaining === 1 ? 'ist' : 'sind'} verfügbar, weil ein Kiosk mit Reserve nicht antwortet; ihn einschalten`,
   card_lacks_number: () =>
     'die Karte enthält diese Nummer nicht; die Nummer wie auf der Karte gedruckt eingeben und die Karte erneut durchziehen',
   card_like_bank_card: () => 'nichts unterscheidet diese Karte von einer Bankkarte; die Nummer prüfen oder den Barcode der Karte scannen',
@@ -461,7 +463,7 @@ export const errors: Catalogue['errors'] = {
     `dieser Code ist signiert, gehört aber nicht zu Verkauf ${sale}; vielleicht ging ein Ersatz bei einer Wiederherstellung verloren. Kein Einlass damit, bitte die Leitung rufen`,
   sale_lost: (sale, number) =>
     `der Verkauf ${sale} ging bei einer Wiederherstellung verloren, und Ticket ${number} ist nicht gesperrt, wird also vielleicht erneut verkauft; bitte die Leitung rufen, die die Verkäufe des alten Kiosks importieren kann`,
-  number_unknown: () => 'dieser Kiosk kennt kein solches Ticket für diesen Einlass; die Nummern prüfen, und ob der Kiosk getrennt ist',
+  number_unknown: () => 'dieser Kiosk kennt kein solches Ticket für diesen Eingang; die Nummern prüfen, und ob der Kiosk getrennt ist',
   number_ambiguous: (count, choices) => `${count} Tickets passen; mit dem Papier vergleichen und eines wählen: ${choices}`,
   not_of_sale: (sale, number, event) => `der Verkauf ${sale} hat kein Ticket ${number} für ${event}; kein Einlass`,
   ticket_replaced: (number, sale) => `Ticket ${number} von Verkauf ${sale} wurde ersetzt, und dieser Code gilt nicht mehr; kein Einlass`,
@@ -593,7 +595,7 @@ export const errors: Catalogue['errors'] = {
   history_contradicts: (slot) =>
     `Protokoll und Verlauf dieses Kiosks stimmen bis Eintrag ${slot} nicht überein; diese Daten sind unbrauchbar`,
   journal_miscounted: (file, recordsInFile, recordsLoaded) =>
-    `das Journal ${file} hat ${recordsInFile} Einträge, die Datenbank liest aber ${recordsLoaded}; dieser Kiosk darf nicht mitstimmen`,
+    `das Journal ${file} hat ${pluralize(recordsInFile, 'Eintrag', 'Einträge')}, die Datenbank liest aber ${recordsLoaded}; dieser Kiosk darf nicht mitstimmen`,
   folder_of_other_user: (folder) =>
     `der Ordner ${folder} gehört einem anderen Benutzer und wurde nicht verändert; das Programm als dieser Benutzer starten, ohne sudo. Soll er Ihnen gehören, übernehmen Sie ihn mit chown -R`,
   data_older: (file) =>
@@ -625,7 +627,7 @@ export const errors: Catalogue['errors'] = {
   states_differ: (self, others) =>
     `Kiosk ${self} hat nicht dieselben Verkäufe wie Kiosk ${others.join(' und ')}, und es sind zu wenige andere da, um zu sagen, was stimmt, darum wird nichts verkauft: alle anderen Kioske starten; gibt es keine, den falschen anhalten, am anderen den Standort wiederherstellen und dann am falschen neu anfangen`,
 
-  gate_loading: () => 'dieser Einlass lädt die neuesten Scans und Verkäufe; nichts wurde entwertet. Bitte warten und erneut scannen',
+  gate_loading: () => 'dieser Eingang lädt die neuesten Scans und Verkäufe; nichts wurde entwertet. Bitte warten und erneut scannen',
   clock_jumped: (machineTime, siteTime) =>
     `die Uhr dieses Rechners ist auf ${machineTime} gesprungen, für den Standort gilt hier aber noch ${siteTime}; nichts wurde entwertet. Bitte angeben, was stimmt`,
   clock_not_in_doubt: () => 'dieser Kiosk kennt die Zeit; es gibt nichts zu wählen',

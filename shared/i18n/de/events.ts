@@ -2,10 +2,12 @@
 
 import { MAX_RESERVE_PER_EVENT } from '../../constants';
 import type { Catalogue } from '../catalogue';
+import { nav } from './frame';
 import { formatTicketCount } from './plurals';
 
 export const events: Catalogue['events'] = {
-  title: 'Veranstaltungen',
+  title: nav.events,
+  label: 'Veranstaltungen',
   create: 'Neue Veranstaltung',
   createLike: 'Als Vorlage verwenden',
   opened: (name) => `${name} ist im Verkauf.`,
@@ -62,7 +64,7 @@ export const events: Catalogue['events'] = {
   phases: {
     upcoming: 'Nicht im Verkauf',
     on_sale: 'Im Verkauf',
-    doors_open: 'Einlass',
+    doors_open: 'Türen offen',
     started: 'Läuft',
     over: 'Vorbei',
     postponed: 'Verschoben',
@@ -119,7 +121,7 @@ export const calendar: Catalogue['calendar'] = {
   allPlaces: 'Alle Orte',
   fileTitle: (name) => `Aus ${name} importieren`,
   selected: (n, total) => `${n} von ${total} gewählt`,
-  selectAll: (n) => (n === 0 ? 'Alle wählen' : `Alle ${n} wählen`),
+  selectAll: (n) => (n <= 1 ? 'Alle wählen' : `Alle ${n} wählen`),
   selectNone: 'Keine wählen',
   games: 'Termine im Kalender',
   statuses: {

@@ -1,4 +1,5 @@
 import type { Catalogue } from '../catalogue';
+import { pluralize } from '../pluralize';
 import { formatId } from '../ticketText';
 
 export const flows: Catalogue['flows'] = {
@@ -126,7 +127,7 @@ export const flows: Catalogue['flows'] = {
       'Prüfen Sie gedruckte Tickets, Drucker und Kasse. Nummern über der höchsten verkauften kommen wieder in den Verkauf, geben Sie im Zweifel also eine höhere ein.',
     number: (event, tickets) => `${event}: höchste verkaufte Nummer, oder 0 für keine (fraglich: ${tickets})`,
     heldBackText:
-      'Die Kioske, die eine Wiederherstellung zurückgelassen hat, können diese Tickets verkauft haben. Der Einlass nimmt jedes einmal an.',
+      'Die Kioske, die eine Wiederherstellung zurückgelassen hat, können diese Tickets verkauft haben. Der Eingang nimmt jedes einmal an.',
     lowestNumbers:
       'Prüfen Sie gedruckte Tickets, Drucker und Kasse. Nummern unter der niedrigsten verkauften kommen wieder in den Verkauf, geben Sie im Zweifel also eine niedrigere ein, aber nicht 0, denn das gibt alle frei.',
     onlyFrees: 'Eine Korrektur kann nur weitere Tickets wieder in den Verkauf geben.',
@@ -141,14 +142,14 @@ export const flows: Catalogue['flows'] = {
     hint: 'Er ist gestohlen oder verschwunden. Für immer aussperren.',
     title: (id) => `Kiosk ${id} als gestohlen eintragen`,
     text: (kiosk) =>
-      `${kiosk} wird ausgesperrt und entfernt. Sein Vorrat bleibt aus dem Verkauf, und der Einlass weist Tickets ab, die er nicht gemeldet hat. Seine anderen Tickets bleiben gültig.`,
+      `${kiosk} wird ausgesperrt und entfernt. Sein Vorrat bleibt aus dem Verkauf, und der Eingang weist Tickets ab, die er nicht gemeldet hat. Seine anderen Tickets bleiben gültig.`,
     irreversible: 'Das lässt sich nicht zurücknehmen. Taucht der Rechner wieder auf, muss er neu anfangen.',
     enrolled:
       'Diese Kioske sind über ihn beigetreten, und auch ein Dieb kann Kioske aufnehmen. Kreuzen Sie nur die an, die Sie nicht aufgenommen haben oder nicht kennen: Sie werden ebenfalls für immer ausgesperrt.',
     addedAt: (kiosk, time) => `${kiosk}, aufgenommen ${time}`,
     confirm: 'Als gestohlen eintragen',
     leftBehind: (kiosk) =>
-      `${kiosk} wurde bei einer Wiederherstellung zurückgelassen, dieser Standort kann ihn nicht anhalten. Er verkauft vielleicht weiter dieselben Plätze, und der Einlass weist seine neuen Tickets ab. Wenn Sie ihn erreichen, lassen Sie ihn stattdessen neu anfangen.`,
+      `${kiosk} wurde bei einer Wiederherstellung zurückgelassen, dieser Standort kann ihn nicht anhalten. Er verkauft vielleicht weiter dieselben Plätze, und der Eingang weist seine neuen Tickets ab. Wenn Sie ihn erreichen, lassen Sie ihn stattdessen neu anfangen.`,
     notInPossession: 'Er ist nicht in unseren Händen',
     leftBehindDone: (kiosk) =>
       `${kiosk} ist als gestohlen eingetragen und hält den Verkauf hier nicht mehr auf. Jener Rechner verkauft vielleicht weiter.`,
@@ -188,7 +189,7 @@ export const flows: Catalogue['flows'] = {
     onlyOne: 'Stellen Sie nur an einem Kiosk wieder her. Zwei würden dieselben Tickets verkaufen, gleich welche Anzahl Sie angeben.',
     isOff: (kiosk) => `${kiosk} ist ausgeschaltet oder zerstört`,
     progress: (n) =>
-      `Dieser Kiosk hat ${n} Einträge im Protokoll. Ist noch ein anderer übrig, vergleichen Sie diese Zahl und nehmen Sie den mit den meisten.`,
+      `Dieser Kiosk hat ${pluralize(n, 'Eintrag', 'Einträge')} im Protokoll. Ist noch ein anderer übrig, vergleichen Sie diese Zahl und nehmen Sie den mit den meisten.`,
     otherKioskAhead: (kiosk) => `${kiosk} kennt vielleicht mehr Verkäufe als dieser. Stellen Sie den Standort dort wieder her.`,
     notNeeded: 'Dieser Kiosk hat eine Mehrheit, es gibt also nichts wiederherzustellen.',
     unseenHint:
@@ -201,7 +202,7 @@ export const flows: Catalogue['flows'] = {
     reserves:
       'Sobald Sie wissen, was verkauft wurde, schreiben Sie unter „Kioske“ die Vorräte der anderen Kioske und die gesperrten Tickets ab.',
     others: 'Taucht einer der anderen Kioske wieder auf, wählen Sie dort „Neu anfangen“. Er übergibt dann seine Verkäufe.',
-    gates: 'Der Einlass nimmt die Tickets verlorener Verkäufe an, wenn ihre Nummern gesperrt sind.',
+    gates: 'Der Eingang nimmt die Tickets verlorener Verkäufe an, wenn ihre Nummern gesperrt sind.',
   },
 
   restore: {
@@ -257,7 +258,7 @@ export const flows: Catalogue['flows'] = {
       `Sein Protokoll weicht von dem dieses Standorts ab${sales === null ? '' : ` und enthält zusätzlich ${sales}`}. Es wurde nicht eingetragen, weil ein gestohlener oder stillgelegter Kiosk es gefälscht haben kann. Importieren Sie seine alten Daten nur, wenn der Rechner ein Klon war, der allein verkauft hat.`,
     differences: (file) => `Was sich nicht eintragen ließ, etwa Schichten und Veranstaltungen, steht in ${file}`,
     acceptText:
-      'Wenn Sie annehmen, gilt das am Einlass, für Erstattungen und in den Berichten. Nehmen Sie nur an, wenn Sie dem Rechner trauen.',
+      'Wenn Sie annehmen, gilt das am Eingang, für Erstattungen und in den Berichten. Nehmen Sie nur an, wenn Sie dem Rechner trauen.',
     declineText:
       'Wenn Sie ablehnen, fängt er ohne diese Daten neu an, und seine Tickets bleiben hier unbekannt. Die Daten bleiben auf seiner Festplatte.',
     acceptList: 'Wenn Sie annehmen, wird diese Liste gespeichert. Er fängt in jedem Fall neu an.',

@@ -36,7 +36,7 @@ export const nav: Catalogue['nav'] = {
   holds: 'Reserviert',
   sales: 'Verkäufe',
   printing: 'Drucken',
-  gate: 'Einlass',
+  gate: 'Eingang',
   shift: 'Schicht',
   reports: 'Berichte',
   events: 'Programm',

@@ -2,6 +2,7 @@
 
 import { formatAge } from '../age';
 import type { Catalogue } from '../catalogue';
+import { nav } from './frame';
 
 export const assistant: Catalogue['assistant'] = {
   title: 'Diesen Kiosk einrichten',
@@ -172,7 +173,7 @@ export const emergencySheet: Catalogue['emergencySheet'] = {
 };
 
 export const kiosks: Catalogue['kiosks'] = {
-  title: 'Kioske dieses Standorts',
+  title: nav.kiosks,
   self: 'Dieser Kiosk',
   leader: 'Hauptkiosk',
   linked: 'Verbunden',

@@ -4,7 +4,7 @@ export const lists: Catalogue['lists'] = {
   title: 'Gästelisten',
   create: 'Neue Gästeliste',
   none: 'Keine Gästelisten',
-  noneHint: 'Mit einer Gästeliste kommt am Einlass hinein, wer online gekauft hat oder einen Studierendenausweis zeigt.',
+  noneHint: 'Mit einer Gästeliste kommt am Eingang hinein, wer online gekauft hat oder einen Studierendenausweis zeigt.',
   intro:
     'Eine CSV- oder xlsx-Datei wählen: den Export eines Ticketshops oder eine Liste von Matrikelnummern. Importiert werden nur die Codes, nie Namen.',
   noFiles:
@@ -36,7 +36,7 @@ export const lists: Catalogue['lists'] = {
   capacity: 'Kapazität',
   kinds: { counted: 'Nur gezählt', places: 'Belegt Plätze' },
   kindHints: {
-    counted: 'Die Gäste werden am Einlass gezählt. Ihre Plätze bleiben im Verkauf.',
+    counted: 'Die Gäste werden am Eingang gezählt. Ihre Plätze bleiben im Verkauf.',
     places: 'Jeder Code belegt bei jeder Veranstaltung einen Platz, daher stehen weniger Tickets zum Verkauf.',
   },
   admitsTo: 'Gilt für',
@@ -98,5 +98,5 @@ export const lists: Catalogue['lists'] = {
   erased: (name) => `${name} wurde gelöscht.`,
   places: (count) => `${count} für Listen`,
   demoCode: (code) => `Oder einen Code aus dem Vorverkauf probieren: ${code} tippen und Enter drücken.`,
-  demoGame: 'Zuerst unter „Einlass für“ ein Spiel wählen.',
+  demoGame: 'Zuerst unter „Scannen für“ ein Spiel wählen.',
 };

@@ -2,8 +2,10 @@
 
 import { formatAge } from '../age';
 import type { Catalogue } from '../catalogue';
+import { pluralize } from '../pluralize';
 import { formatId } from '../ticketText';
-import { formatTicketCount } from './plurals';
+import { nav } from './frame';
+import { formatSaleCount, formatTicketCount } from './plurals';
 
 /** Turns a membership change in command syntax, such as `add 4`, into a readable phrase. */
 function describeChange(change: string): string {
@@ -25,7 +27,7 @@ function describeChange(change: string): string {
 }
 
 export const log: Catalogue['log'] = {
-  title: 'Protokoll',
+  title: nav.log,
   state: 'Status des Standorts',
   newest: 'Neueste',
   oldest: 'Älteste',
@@ -46,7 +48,7 @@ export const log: Catalogue['log'] = {
     refused: 'Nur Abgelehntes',
     sales: 'Verkäufe und Reservierungen',
     refunds: 'Erstattungen und Abbrüche',
-    gate: 'Einlass',
+    gate: 'Scans am Eingang',
     printing: 'Druck',
     shifts: 'Schichten und Bargeld',
     setup: 'Veranstaltungen und Personal',
@@ -59,10 +61,10 @@ export const log: Catalogue['log'] = {
   open: 'Anzeigen',
   columns: { slot: 'Nr.', time: 'Zeit', what: 'Vorgang', result: 'Ergebnis' },
   details: (slot, n) => `Alle ${n} Befehle in Eintrag ${slot}`,
-  detailsShort: (n) => `${n} Befehle`,
+  detailsShort: (n) => pluralize(n, 'Befehl', 'Befehle'),
   detailsTitle: (slot) => `Eintrag ${slot}`,
   runTitle: (from, to) => `Einträge ${from} bis ${to}`,
-  slotCount: (n) => `${n} Einträge`,
+  slotCount: (n) => pluralize(n, 'Eintrag', 'Einträge'),
   bootstrap: (members, n) => `Standort eröffnet von Kiosken ${members} mit ${n} ${n === 1 ? 'Veranstaltung' : 'Veranstaltungen'}`,
   noOp: 'Planmäßig übersprungen: Wechsel der Mitglieder oder des Hauptkiosks',
   time: 'Zeit: Verkaufsschluss, Ende einer Reservierung oder Korrektur einer falschen Zeit',
@@ -120,7 +122,7 @@ export const commands: Catalogue['commands'] = {
   done: 'eingetragen',
   sale: (sale) => `Verkauf ${formatId(sale)}`,
   numbers: (numbers, n) => `${n === 1 ? 'Ticket' : 'Tickets'} ${numbers}`,
-  forEvents: (tickets, events) => `${tickets} Tickets für ${events} Veranstaltungen`,
+  forEvents: (tickets, events) => `${formatTicketCount(tickets)} für ${pluralize(events, 'Veranstaltung', 'Veranstaltungen')}`,
   buy: (order) => `Kauf ${order}`,
   cancel: (request) => `${request} abbrechen`,
   inCash: (amount) => `${amount} bar`,
@@ -156,7 +158,7 @@ export const commands: Catalogue['commands'] = {
     cards: (name) => `Gästeliste ${name}: Regeln für Karten geändert`,
     erase: (name) => `Gästeliste ${name} gelöscht`,
   },
-  listImported: (count, added, removed) => `${count} Codes, ${added} hinzugefügt, ${removed} entfernt`,
+  listImported: (count, added, removed) => `${pluralize(count, 'Code')}, ${added} hinzugefügt, ${removed} entfernt`,
   hold: (what, name, until) => `Für ${name} reservieren: ${what}, bis ${until}`,
   holdChanged: (what, name, until) => `Reservierung für ${name} ändern: ${what}, bis ${until}`,
   held: (hold) => `Reservierung ${formatId(hold)}`,
@@ -167,7 +169,7 @@ export const commands: Catalogue['commands'] = {
   settle: (reserve) => `Vorrat ${formatId(reserve)} abrechnen`,
   import: 'Import aus einem Vorratsbuch',
   saleReported: (sale) => `Verkauf ${formatId(sale)} gemeldet`,
-  salesReported: (n) => `${n === 0 ? 'keine' : n} Verkäufe gemeldet`,
+  salesReported: (n) => `${n === 0 ? 'keine Verkäufe' : formatSaleCount(n)} gemeldet`,
   enrol: (kiosk, name, address) => `„${name}“ unter ${address} als Kiosk ${kiosk} aufnehmen`,
   stolen: (kiosks) => `Kiosk ${kiosks} als gestohlen eintragen`,
   lockedOut: 'ausgesperrt',

@@ -1,2 +1,4 @@
-export const formatTicketCount = (n: number) => `${n} ${n === 1 ? 'Ticket' : 'Tickets'}`;
-export const formatSaleCount = (n: number) => `${n} ${n === 1 ? 'Verkauf' : 'Verkäufe'}`;
+import { pluralize } from '../pluralize';
+
+export const formatTicketCount = (n: number) => pluralize(n, 'Ticket');
+export const formatSaleCount = (n: number) => pluralize(n, 'Verkauf', 'Verkäufe');

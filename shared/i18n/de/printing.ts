@@ -171,7 +171,7 @@ export const paper: Catalogue['paper'] = {
   admit: 'Eine Person',
   replacement: (n) => `Ersatz ${n}`,
   copy: (n) => `Kopie ${n}`,
-  showId: 'Bitte am Einlass Ausweis zeigen.',
+  showId: 'Bitte am Eingang Ausweis zeigen.',
   void: 'Ungültig',
   cancelled: 'Abgesagt',
   eventCancelled: 'Die Veranstaltung ist abgesagt.',

@@ -1,4 +1,5 @@
 import type { Catalogue } from '../catalogue';
+import { pluralize } from '../pluralize';
 
 export const protocol: Catalogue['protocol'] = {
   state: (role, ballot) => `${role}, Runde ${ballot} zugesagt`,
@@ -35,14 +36,16 @@ export const protocol: Catalogue['protocol'] = {
   say: {
     nothing: 'Noch keine Nachrichten. Sie erscheinen hier, sobald etwas verkauft wird.',
     founded: 'Eintrag 1 nennt die ersten Mitglieder. Alle haben ihn unterschrieben.',
-    noMajority: (reached, members) => `Dieser Kiosk erreicht ${reached} von ${members} Kiosken. Ohne Mehrheit wird nichts beschlossen.`,
+    noMajority: (reached, members) =>
+      `Dieser Kiosk erreicht ${reached} von ${pluralize(members, 'Kiosk', 'Kiosken')}. Ohne Mehrheit wird nichts beschlossen.`,
     reserve: 'Er verkauft nur seinen Vorrat: wenige Tickets, die er vorher bekommen hat.',
     forward: (from, to) => `Kiosk ${from} gibt einen Auftrag an Kiosk ${to} weiter, denn nur der Hauptkiosk macht Vorschläge.`,
     accept: (leader, what) => `Kiosk ${leader}, der Hauptkiosk, bittet die anderen, ${what} zu akzeptieren.`,
     acceptAgain: (leader, what) =>
       `Kiosk ${leader} führt jetzt. Eine Zusage meldete ${what}, vielleicht schon beschlossen. Also muss er dasselbe erneut vorschlagen.`,
     accepted: (voter, what) => `Kiosk ${voter} hat ${what} akzeptiert. Zum Beschluss braucht es eine Mehrheit.`,
-    chosenByVotes: (slot, votes, members) => `Eintrag ${slot} ist beschlossen: ${votes} von ${members} haben ihn akzeptiert.`,
+    chosenByVotes: (slot, votes, members) =>
+      `Eintrag ${slot} ist beschlossen: ${votes} von ${members} ${votes === 1 ? 'hat' : 'haben'} ihn akzeptiert.`,
     chosen: (slot) => `Eintrag ${slot} ist beschlossen: Der Hauptkiosk meldet eine Mehrheit.`,
     stable: 'Solange der Hauptkiosk bleibt, genügt ein Accept.',
     members: (members, majority) =>

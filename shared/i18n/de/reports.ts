@@ -1,9 +1,10 @@
 // Texts for shifts, reports and CSV exports.
 
 import type { Catalogue } from '../catalogue';
+import { nav } from './frame';
 
 export const shift: Catalogue['shift'] = {
-  title: 'Schicht und Kasse',
+  title: nav.shift,
   x: (n) => `X-Bericht, Schicht ${n}`,
   closeFor: (n) => `Kassenabschluss Schicht ${n}`,
   z: (n) => `Z-Bericht ${n}`,

@@ -2,11 +2,13 @@
 
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../constants';
 import type { Catalogue } from '../catalogue';
+import { pluralize } from '../pluralize';
 import { formatId } from '../ticketText';
+import { nav } from './frame';
 import { formatSaleCount, formatTicketCount } from './plurals';
 
 export const sell: Catalogue['sell'] = {
-  title: 'Tickets verkaufen',
+  title: nav.sell,
   left: (n, capacity) => `${n} von ${capacity} übrig`,
   low: (n) => `Nur noch ${n} übrig`,
   soldOut: 'Ausverkauft',
@@ -64,7 +66,7 @@ export const sell: Catalogue['sell'] = {
 export const cart: Catalogue['cart'] = {
   newPrice: (total) => `Zum neuen Preis: ${total}`,
   title: 'Warenkorb',
-  more: (lines) => `${lines} Zeilen: bitte blättern`,
+  more: (lines) => `${pluralize(lines, 'Zeile', 'Zeilen')}: bitte blättern`,
   notToday: (day) => `Nicht heute: ${day}`,
   clear: 'Leeren',
   remove: (line) => `${line} entfernen`,
@@ -154,7 +156,7 @@ export const result: Catalogue['result'] = {
 };
 
 export const holds: Catalogue['holds'] = {
-  title: 'Reservierte Tickets',
+  title: nav.holds,
   create: 'Neue Reservierung',
   text: 'Bis dahin kann sie niemand sonst kaufen. Übrige Tickets gehen danach zurück in den Verkauf.',
   untilLabel: 'Bis',
@@ -201,7 +203,7 @@ export const reserve: Catalogue['reserve'] = {
   none: 'Getrennt, kein Vorrat',
   available: (n) => (n === 0 ? 'Keine verfügbar' : `Nur ${n} verfügbar`),
   atKiosk: (n, kiosk) => `${n} ${n === 1 ? 'liegt' : 'liegen'} am getrennten Kiosk ${kiosk}`,
-  atKiosks: (n, kiosks) => `${n} liegen an den getrennten Kiosken ${kiosks}`,
+  atKiosks: (n, kiosks) => `${n} ${n === 1 ? 'liegt' : 'liegen'} an den getrennten Kiosken ${kiosks}`,
   saving: 'Wird an diesem Kiosk gespeichert.',
   savedHere: 'noch nicht gemeldet',
   checking: 'Das Netzwerk fiel während dieses Verkaufs aus. Geben Sie keine Tickets aus. Brechen Sie ihn ab, um weiterzuverkaufen.',
@@ -213,11 +215,11 @@ export const reserve: Catalogue['reserve'] = {
   moreSales: (n) => `Das gilt auch für ${n === 1 ? 'einen weiteren Verkauf' : `${n} weitere Verkäufe`}.`,
   unreported: 'Noch nicht gemeldet',
   unknownAtGate: 'Das Ticket ist echt, aber der Verkauf ist hier noch nicht bestätigt. Preis auf dem Ticket prüfen.',
-  gateOffline: 'Dieser Einlass hat selbst entschieden, weil er getrennt war.',
+  gateOffline: 'Dieser Eingang hat selbst entschieden, weil er getrennt war.',
   scansToReport: (n) => `${n === 1 ? '1 Scan' : `${n} Scans`} noch nicht gemeldet`,
-  conflicts: 'Konflikte getrennter Einlässe',
+  conflicts: 'Konflikte getrennter Eingänge',
   conflictCount: (n) => (n === 1 ? '1 Konflikt' : `${n} Konflikte`),
-  gateAlarm: (n) => `${n === 1 ? '1 Konflikt' : `${n} Konflikte`} unter Einlass: Leitung informieren`,
+  gateAlarm: (n) => `${n === 1 ? '1 Konflikt' : `${n} Konflikte`} unter „Eingang“: Leitung informieren`,
   offline: 'ohne Netz',
   shift: 'Schicht ohne Netz geöffnet',
   hasReserve: 'Hat einen Offline-Vorrat',

@@ -4,7 +4,9 @@
 import type { Fault, FaultKind } from '../../domain/faults';
 import { formatAge } from '../age';
 import { formatWait } from '../formatters';
+import { pluralize } from '../pluralize';
 import { formatId } from '../ticketText';
+import { formatTicketCount } from './plurals';
 
 export type MessageCode = keyof typeof errors;
 
@@ -150,7 +152,7 @@ export const errors = {
   not_enough_but_lent: (name: string, remaining: number, kiosks: readonly number[], n: number) =>
     `only ${remaining} of ${name} left (${describeHolders(kiosks, n)}); choose fewer`,
   below_lent: (smallest: number, name: string) =>
-    `${name} needs at least ${smallest} tickets for what is sold, held or in the reserves of kiosks that are cut off; reconnect them, or write their reserves off`,
+    `${name} needs at least ${formatTicketCount(smallest)} for what is sold, held or in the reserves of kiosks that are cut off; reconnect them, or write their reserves off`,
   none_left_here: (name: string) => `this kiosk is cut off and has no tickets of ${name} left; send the customer to another kiosk`,
   no_reserve_here: (name: string) =>
     `nothing was sold: this kiosk has no majority, and no reserve for ${name}; try again when more than half of the members answer`,
@@ -250,7 +252,7 @@ export const errors = {
   comp_needs_manager: () => 'comps need the approval of a manager; ask one for a PIN',
   category_sold_out: (category: string, name: string) => `no ${category} tickets left for ${name}; choose another price`,
   category_not_enough: (category: string, name: string, remaining: number, requested: number) =>
-    `only ${remaining} ${category} tickets left for ${name}, but ${requested} requested; choose fewer`,
+    `only ${pluralize(remaining, `${category} ticket`)} left for ${name}, but ${requested} requested; choose fewer`,
   closed: (name: string) => `${name} is closed; choose another event, or ask a manager to open it`,
   sales_ended: (name: string) => `sales for ${name} have ended; choose another event, or ask a manager to open it`,
   event_postponed: (name: string) => `${name} is postponed; sold tickets stay valid for the new date`,
@@ -379,7 +381,7 @@ export const errors = {
   guests_other_date: (event: string, dates: string) =>
     `this file has no row for the date of ${event}, only for ${dates}; export the right game`,
   guests_several_dates: () => 'each code in this file is for one date, but these events are on several; make one list for each date',
-  calendar_no_room: (room: number) => `this site has room for only ${room} more events; choose fewer`,
+  calendar_no_room: (room: number) => `this site has room for only ${pluralize(room, 'more event')}; choose fewer`,
   events_full: (max: number) => `this site already has the maximum of ${max} events; use a price of an existing one`,
   package_exists: (id: string) => `package ${id} already exists; use another id, or change that one`,
   packages_full: (max: number) => `this site already has the maximum of ${max} packages; withdraw one first`,
@@ -392,12 +394,12 @@ export const errors = {
   package_over: (name: string) => `all events of ${name} are over; choose another package`,
   package_not_for_event: (name: string, event: string) => `${name} is not for ${event}; choose one of its events`,
   package_changed: (n: number, expected: number) =>
-    `a package has changed, so the order has ${n} tickets now, not ${expected}; tell the customer and sell again`,
+    `a package has changed, so the order has ${formatTicketCount(n)} now, not ${expected}; tell the customer and sell again`,
   packages_too_many: (max: number) => `one sale takes at most ${max} tickets; sell the packages in several sales`,
   package_needs_network: () => 'this kiosk is cut off, and packages need the network; sell single tickets, or wait',
   category_twice: (category: string) => `category ${category} appears twice; list each one once`,
   below_sold: (minimum: number, event: string) =>
-    `${minimum} tickets of ${event} are sold or held; choose a capacity of at least ${minimum}`,
+    `${formatTicketCount(minimum)} of ${event} ${minimum === 1 ? 'is' : 'are'} sold or held; choose a capacity of at least ${minimum}`,
   categories_full: (event: string, max: number) => `event ${event} already has the maximum of ${max} prices; reuse one of them`,
 
   // Refusals that a kiosk makes locally, without going through the log.
@@ -427,17 +429,17 @@ export const errors = {
   list_needs_majority: () => 'the other kiosks did not answer, so no code was changed; import the file again when this kiosk is online',
   list_interrupted: (list: string) =>
     `another import of ${list} has begun meanwhile, so this one changed nothing; look at the list, and import again if needed`,
-  list_duplicates: (count: number) => `${count} of the codes are given more than once; nothing was changed`,
+  list_duplicates: (count: number) => `${count} of the codes ${count === 1 ? 'is' : 'are'} given more than once; nothing was changed`,
   list_unrelated: (list: string) =>
     `this file has none of the codes of ${list}, so it is probably another game's; import it as a new list, with another name`,
   list_of_other_game: (list: string) =>
     `these are the codes of ${list}, which is for another game; export the right game, or add this game to that list`,
   list_large_removal: (list: string, removed: number) =>
-    `this would remove ${removed} codes from ${list}; check that the file is complete, and confirm it`,
+    `this would remove ${pluralize(removed, 'code')} from ${list}; check that the file is complete, and confirm it`,
   list_places_short: (event: string, needed: number, remaining: number) =>
-    `the list needs ${needed} more places for ${event}, but only ${remaining} are left; raise the capacity, or let the list only be counted`,
+    `the list needs ${pluralize(needed, 'more place')} for ${event}, but only ${remaining} ${remaining === 1 ? 'is' : 'are'} left; raise the capacity, or let the list only be counted`,
   list_places_lent: (event: string, needed: number, remaining: number) =>
-    `the list needs ${needed} more places for ${event}, but only ${remaining} can be had, because a kiosk that holds a reserve does not answer; switch it on`,
+    `the list needs ${pluralize(needed, 'more place')} for ${event}, but only ${remaining} can be had, because a kiosk that holds a reserve does not answer; switch it on`,
   card_lacks_number: () => 'the card does not hold this number; type the number as it is printed on the card, and swipe it again',
   card_like_bank_card: () => "nothing tells this card from a bank card; check the number, or scan the card's barcode instead",
   card_rules_full: (list: string) => `${list} knows too many kinds of card; let it forget them, and teach it those that are in use`,
@@ -594,7 +596,7 @@ export const errors = {
   snapshot_damaged: (file: string) => `the snapshot file ${file} is damaged or missing; these data can't be used`,
   history_contradicts: (slot: number) => `the log and the history of this kiosk differ up to slot ${slot}; these data can't be used`,
   journal_miscounted: (file: string, recordsInFile: number, recordsLoaded: number) =>
-    `the journal ${file} holds ${recordsInFile} records, but the database reads ${recordsLoaded}; this kiosk must not vote`,
+    `the journal ${file} holds ${pluralize(recordsInFile, 'record')}, but the database reads ${recordsLoaded}; this kiosk must not vote`,
   folder_of_other_user: (folder: string) =>
     `the folder ${folder} belongs to another user, and was not changed; run this as that user, without sudo. If it should be yours, take it over with chown -R`,
   data_older: (file: string) =>

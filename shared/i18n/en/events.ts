@@ -1,10 +1,12 @@
 // Texts for managing events.
 
 import { MAX_RESERVE_PER_EVENT } from '../../constants';
+import { nav } from './frame';
 import { formatTicketCount } from './plurals';
 
 export const events = {
-  title: 'Events',
+  title: nav.events,
+  label: 'Events',
   create: 'New event',
   createLike: 'New event like this one',
   opened: (name: string) => `${name} is on sale.`,
@@ -117,7 +119,7 @@ export const calendar = {
   allPlaces: 'All places',
   fileTitle: (name: string) => `Import from ${name}`,
   selected: (n: number, total: number) => `${n} of ${total} selected`,
-  selectAll: (n: number) => (n === 0 ? 'Select all' : `Select all ${n}`),
+  selectAll: (n: number) => (n <= 1 ? 'Select all' : `Select all ${n}`),
   selectNone: 'Select none',
   games: 'Events in the calendar',
   statuses: {

@@ -1,5 +1,6 @@
 // Texts for the step-by-step dialogs on the Kiosks screen.
 
+import { pluralize } from '../pluralize';
 import { formatId } from '../ticketText';
 
 export const flows = {
@@ -184,7 +185,7 @@ export const flows = {
     onlyOne: 'Recover at one kiosk only. Two that recover both sell the same tickets, whatever count you give.',
     isOff: (kiosk: string) => `${kiosk} is switched off or destroyed`,
     progress: (n: number) =>
-      `This kiosk has ${n} log entries. If another one has survived, compare this number, and recover at the one with the most.`,
+      `This kiosk has ${pluralize(n, 'log entry', 'log entries')}. If another one has survived, compare this number, and recover at the one with the most.`,
     otherKioskAhead: (kiosk: string) => `${kiosk} may know more sales than this one. Recover there instead.`,
     notNeeded: 'This kiosk has a majority, so there is nothing to recover.',
     unseenHint:

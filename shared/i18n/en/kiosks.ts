@@ -1,6 +1,7 @@
 // Texts for setting up a kiosk and for changing the kiosks of the site.
 
 import { formatAge } from '../age';
+import { nav } from './frame';
 
 export const assistant = {
   title: 'Set up this kiosk',
@@ -156,7 +157,7 @@ export const emergencySheet = {
 };
 
 export const kiosks = {
-  title: 'Kiosks at this site',
+  title: nav.kiosks,
   self: 'This kiosk',
   leader: 'Leader',
   linked: 'Connected',

@@ -1,8 +1,10 @@
 // Texts for the Log screen and the Console.
 
 import { formatAge } from '../age';
+import { pluralize } from '../pluralize';
 import { formatId, PRINT_KIND_NAMES } from '../ticketText';
-import { formatTicketCount } from './plurals';
+import { nav } from './frame';
+import { formatSaleCount, formatTicketCount } from './plurals';
 
 /** Turns a membership change in command syntax, such as `add 4`, into a readable phrase. */
 function describeChange(change: string): string {
@@ -24,7 +26,7 @@ function describeChange(change: string): string {
 }
 
 export const log = {
-  title: 'Committed log',
+  title: nav.log,
   state: 'Site status',
   newest: 'Newest',
   oldest: 'Oldest',
@@ -58,10 +60,10 @@ export const log = {
   open: 'Details',
   columns: { slot: 'Slot', time: 'Time', what: 'What happened', result: 'Result' },
   details: (slot: number, n: number) => `All ${n} commands in slot ${slot}`,
-  detailsShort: (n: number) => `${n} commands`,
+  detailsShort: (n: number) => pluralize(n, 'command'),
   detailsTitle: (slot: number) => `Slot ${slot}`,
   runTitle: (from: number, to: number) => `Slots ${from} to ${to}`,
-  slotCount: (n: number) => `${n} slots`,
+  slotCount: (n: number) => pluralize(n, 'slot'),
   bootstrap: (members: string, n: number) => `Site opened by kiosks ${members} with ${n} ${n === 1 ? 'event' : 'events'}`,
   noOps: (from: number, to: number) => `Slots ${from} to ${to} were skipped on purpose: new members or a new leader`,
   noOp: 'Skipped on purpose while the members or the leader changed',
@@ -120,7 +122,7 @@ export const commands = {
   done: 'recorded',
   sale: (sale: string) => `sale ${formatId(sale)}`,
   numbers: (numbers: string, n: number) => `${n === 1 ? 'ticket' : 'tickets'} ${numbers}`,
-  forEvents: (tickets: number, events: number) => `${tickets} tickets for ${events} events`,
+  forEvents: (tickets: number, events: number) => `${formatTicketCount(tickets)} for ${pluralize(events, 'event')}`,
   buy: (order: string) => `Buy ${order}`,
   cancel: (request: string) => `Cancel ${request}`,
   inCash: (amount: string) => `${amount} in cash`,
@@ -156,7 +158,7 @@ export const commands = {
     cards: (name: string) => `Guest list ${name}: rules for cards changed`,
     erase: (name: string) => `Guest list ${name} erased`,
   },
-  listImported: (count: number, added: number, removed: number) => `${count} codes, ${added} added, ${removed} removed`,
+  listImported: (count: number, added: number, removed: number) => `${pluralize(count, 'code')}, ${added} added, ${removed} removed`,
   hold: (what: string, name: string, until: string) => `Hold for ${name}: ${what}, until ${until}`,
   holdChanged: (what: string, name: string, until: string) => `Change the hold for ${name}: ${what}, until ${until}`,
   held: (hold: string) => `hold ${formatId(hold)}`,
@@ -167,7 +169,7 @@ export const commands = {
   settle: (reserve: string) => `Settle reserve ${formatId(reserve)}`,
   import: 'Import from a ledger',
   saleReported: (sale: string) => `sale ${formatId(sale)} reported`,
-  salesReported: (n: number) => `${n === 0 ? 'no' : n} sales reported`,
+  salesReported: (n: number) => `${n === 0 ? 'no sales' : formatSaleCount(n)} reported`,
   enrol: (kiosk: number, name: string, address: string) => `Enrol “${name}” at ${address} as kiosk ${kiosk}`,
   stolen: (kiosks: string) => `Mark kiosk ${kiosks} as stolen`,
   lockedOut: 'locked out',

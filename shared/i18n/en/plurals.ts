@@ -1,2 +1,4 @@
-export const formatTicketCount = (n: number) => `${n} ${n === 1 ? 'ticket' : 'tickets'}`;
-export const formatSaleCount = (n: number) => `${n} ${n === 1 ? 'sale' : 'sales'}`;
+import { pluralize } from '../pluralize';
+
+export const formatTicketCount = (n: number) => pluralize(n, 'ticket');
+export const formatSaleCount = (n: number) => pluralize(n, 'sale');

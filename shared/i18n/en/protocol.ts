@@ -1,3 +1,5 @@
+import { pluralize } from '../pluralize';
+
 // Texts for the Protocol screen. The messages in its diagram keep the words of the code in every language.
 
 export const protocol = {
@@ -36,7 +38,7 @@ export const protocol = {
     nothing: 'No messages yet. They appear here as soon as something is sold.',
     founded: 'Slot 1 names the first members. All of them have signed it.',
     noMajority: (reached: number, members: number) =>
-      `This kiosk reaches ${reached} of ${members} kiosks. Without a majority, nothing can be chosen.`,
+      `This kiosk reaches ${reached} of ${pluralize(members, 'kiosk')}. Without a majority, nothing can be chosen.`,
     reserve: 'It sells only its reserve: a few tickets that the log lent it before.',
     forward: (from: number, to: number) => `Kiosk ${from} passes a request to kiosk ${to}, because only the leader proposes.`,
     accept: (leader: number, what: string) => `Kiosk ${leader}, the leader, asks the others to accept ${what}.`,

@@ -1,7 +1,9 @@
+import { nav } from './frame';
+
 // Texts for shifts, reports and CSV exports.
 
 export const shift = {
-  title: 'Shift and drawer',
+  title: nav.shift,
   x: (n: number) => `X report, shift ${n}`,
   closeFor: (n: number) => `Count and close shift ${n}`,
   z: (n: string) => `Z report ${n}`,

@@ -68,7 +68,7 @@ export const voiding = {
   },
   otherReason: 'Other reason',
   tickets: 'Tickets to refund: tap or scan them',
-  all: (n: number, used: number) => `All ${n} tickets${used === 0 ? '' : ` (incl.\u00a0${used}\u00a0used)`}`,
+  all: (n: number, used: number) => `${n === 1 ? '1 ticket' : `All ${n} tickets`}${used === 0 ? '' : ` (incl.\u00a0${used}\u00a0used)`}`,
   done: 'Refund recorded.',
   used: (n: number) =>
     n === 1

@@ -1,11 +1,13 @@
 // Texts for selling: the Sell screen, payment, holds, and selling from a reserve while offline.
 
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../constants';
+import { pluralize } from '../pluralize';
 import { formatId } from '../ticketText';
+import { nav } from './frame';
 import { formatSaleCount, formatTicketCount } from './plurals';
 
 export const sell = {
-  title: 'Sell tickets',
+  title: nav.sell,
   left: (n: string, capacity: string) => `${n} of ${capacity} left`,
   low: (n: string) => `Only ${n} left`,
   soldOut: 'Sold out',
@@ -64,7 +66,7 @@ export const sell = {
 export const cart = {
   newPrice: (total: string) => `Use the new price: ${total}`,
   title: 'Cart',
-  more: (lines: number) => `${lines} lines: scroll to see all`,
+  more: (lines: number) => `${pluralize(lines, 'line')}: scroll to see all`,
   notToday: (day: string) => `Not today: ${day}`,
   clear: 'Clear',
   remove: (line: string) => `Remove ${line}`,
@@ -154,7 +156,7 @@ export const result = {
 };
 
 export const holds = {
-  title: 'Holds',
+  title: nav.holds,
   create: 'New hold',
   text: 'Unclaimed tickets go back on sale when the hold expires.',
   untilLabel: 'Until',
@@ -203,7 +205,7 @@ export const reserve = {
   none: 'Cut off, no reserve',
   available: (n: number) => (n === 0 ? 'None available' : `Only ${n} available`),
   atKiosk: (n: number, kiosk: string) => `${n} ${n === 1 ? 'is' : 'are'} at kiosk ${kiosk}, which is cut off`,
-  atKiosks: (n: number, kiosks: string) => `${n} are at kiosks ${kiosks}, which are cut off`,
+  atKiosks: (n: number, kiosks: string) => `${n} ${n === 1 ? 'is' : 'are'} at kiosks ${kiosks}, which are cut off`,
   saving: 'Saving at this kiosk.',
   savedHere: 'saved here, not yet reported',
   checking: 'The network failed during this sale. Don’t hand out any tickets. Cancel it to serve the next customer.',
