@@ -43,7 +43,7 @@ export function FileChooser({ kind, texts, timeZone, onChoose }: FileChooserProp
             <button type="button" className="row-button flex-row" disabled={isPending} onClick={() => mutate(path)}>
               <Icon aria-hidden="true" />
               <span className="row-text">
-                <strong>{name}</strong>
+                <strong className="path">{name}</strong>
                 <span>{`${folder} · ${formatDate(modifiedAt, timeZone)}`}</span>
               </span>
             </button>

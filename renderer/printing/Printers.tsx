@@ -113,7 +113,7 @@ function PrinterCard({ printer, choice, onChoose, onEdit, mayOpenDrawer }: Print
       <div className="printer-head">
         <Icon aria-hidden="true" className="printer-icon" />
         <div className="open-text">
-          <strong>{formatPrinterName(printer)}</strong>
+          <strong className="path">{formatPrinterName(printer)}</strong>
           <span className="printer-state flex-row">
             <StateIcon className="icon-small" aria-hidden="true" />
             {messages.print.printerStates[state]}
