@@ -46,6 +46,8 @@ test('held tickets are sold to whoever they are held for', async ({ soloSite }) 
   await page.getByRole('button', { name: 'New hold' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Name').fill('Smith');
+  await dialog.getByLabel('Quantity').fill('101');
+  await expect(dialog.getByLabel('Quantity')).toHaveAccessibleDescription('Enter a number from 1 to 100.');
   await dialog.getByLabel('Quantity').fill('6');
   await dialog.getByRole('button', { name: 'Hold', exact: true }).click();
   await expect(dialog.getByRole('alert')).toContainText('5');
@@ -74,8 +76,8 @@ test('held tickets are sold to whoever they are held for', async ({ soloSite }) 
   await press(page, 'Clear the search');
   await expect(row).toBeVisible();
   await page.getByLabel('Search by name').fill('SMÍ');
-  await press(row, 'Release hold for Smith', 'Undo the release for Smith');
-  await expect(row).toHaveText([/Sell.*3 tickets/]);
+  await press(row, /^Smith/, 'Release hold for Smith', 'Undo the release for Smith');
+  await expect(row).toHaveText([/3 tickets.*Sell/]);
   await press(row, 'Release hold for Smith');
   await expect(row).toContainText('Released');
   expect(await execute(page, { op: 'buy', items: [{ n: 1 }] })).toMatchObject({ ok: true });
@@ -108,7 +110,7 @@ test('a hold whose tickets were sold while the clocks were wrong is listed until
   await cluster.askUntilOk(1, { op: 'buy', items: [{ n: 3 }], id: 'lapsed' });
   await clock.setOffset(0);
   await expect(row).toContainText('No longer held', { timeout: 60_000 });
-  await expect(row.getByRole('button', { name: 'Sell to Smith' })).toBeDisabled();
+  await expect(row.getByRole('button', { name: 'Sell to Smith' })).toHaveCount(0);
   await expect(page.getByText(/lapsed while a clock was wrong.*see Holds/)).toBeVisible();
   await auditScreen(page, 'lost-hold');
   await press(row, 'Release hold for Smith');

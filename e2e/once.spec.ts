@@ -158,6 +158,7 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   await button(page, 'New hold').click();
   await dialog(page).getByLabel('Name').fill('Smith');
   await tapDuringStall(cluster, button(page, 'Hold'), page.locator('.hold'));
+  await page.getByRole('button', { name: /^Smith/ }).click();
   await button(page, 'Edit hold for Smith').click();
   await dialog(page).getByLabel('Quantity').fill('3');
   await tapDuringStall(cluster, button(page, 'Save'), page.locator('.hold', { hasText: '3 tickets' }));

@@ -273,6 +273,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
                   view={view}
                   order={order}
                   sale={sale}
+                  onEvents={screens.includes('events') ? () => setScreen('events') : undefined}
                   printing={
                     sale.state.kind === 'sold'
                       ? findPrintProgress(jobs, queue?.printers ?? [], {

@@ -23,7 +23,6 @@ import '../sell/sell.css';
 import '../sell/cart.css';
 import '../sell/event.css';
 import '../sell/result.css';
-import '../holds/holds.css';
 import '../sales/sales.css';
 import '../printing/printing.css';
 import '../gate/gate.css';

@@ -19,7 +19,8 @@ import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { type DisplayError, ErrorLine, inputError } from '../ui/errors';
 import { NameField, SearchBox, SelectField, TextField } from '../ui/fields';
 import { describeEventDate, formatTimeRange } from '../ui/format';
-import { EmptyState } from '../ui/layout';
+import { List, ListRow, type RowAction } from '../ui/List';
+import { EmptyState, Page, Section } from '../ui/layout';
 
 interface HoldsScreenProps {
   readonly view: KioskView;
@@ -77,39 +78,52 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
     .filter(({ hold }) => matchesSearch(hold.for, search))
     .sort((a, b) => a.hold.for.localeCompare(b.hold.for, messages.languageCode) || a.hold.id.localeCompare(b.hold.id));
   const hasRow = rows.some(({ hold }) => hold.id === latestId);
+  const createButton = (
+    <Button kind="primary" icon={BookmarkPlus} onClick={() => setEdited(null)}>
+      {texts.create}
+    </Button>
+  );
+  const searchBox = (
+    <>
+      <SearchBox
+        className="fill"
+        aria-label={texts.search}
+        placeholder={texts.search}
+        value={search}
+        onFocus={({ target }) => target.select()}
+        onValue={setSearch}
+      />
+      {search !== '' && rows.length > 0 && <IconButton icon={X} label={texts.clear} onClick={() => setSearch('')} />}
+    </>
+  );
   return (
-    <div className="pane holds stack-wide">
-      <div className="strip">
-        <h2 className="visually-hidden">{texts.title}</h2>
-        <SearchBox
-          className="fill"
-          aria-label={texts.search}
-          placeholder={texts.search}
-          value={search}
-          onFocus={({ target }) => target.select()}
-          onValue={setSearch}
-        />
-        {search !== '' && <IconButton icon={X} label={texts.clear} onClick={() => setSearch('')} />}
-        <Button icon={BookmarkPlus} onClick={() => setEdited(null)}>
-          {texts.create}
-        </Button>
-      </div>
+    <Page className="holds" title={messages.nav.holds} filters={searchBox} actions={allRows.length > 0 && createButton}>
       <ErrorLine error={hasRow ? null : error} />
-      {allRows.length === 0 && <EmptyState title={texts.none} hint={texts.noneHint} />}
-      {allRows.length > 0 && rows.length === 0 && <EmptyState title={texts.noMatch(search.trim())} hint={texts.noMatchHint} />}
-      <div className="scroll stack-wide">
+      <div className="page-fill scroll stack-wide">
+        {allRows.length === 0 && (
+          <EmptyState title={texts.none} hint={texts.noneHint}>
+            {createButton}
+          </EmptyState>
+        )}
+        {allRows.length > 0 && rows.length === 0 && (
+          <EmptyState title={texts.noMatch(search.trim())} hint={texts.noMatchHint}>
+            <Button onClick={() => setSearch('')}>{texts.clear}</Button>
+          </EmptyState>
+        )}
         {sortByDate(view.events, now).map((event) => {
           const eventRows = rows.filter((row) => row.event === event.id);
           if (eventRows.length === 0) return null;
           return (
-            <section key={event.id} className="stack">
-              <h3 className="holds-event flex-row">
-                <span className="fill">
+            <Section
+              key={event.id}
+              title={
+                <>
                   {event.name} {event.starts !== undefined && <span className="quiet">{describeEventDate(event, view.site.timeZone)}</span>}
-                </span>
-                <span className="quiet">{search.trim() === '' ? texts.total(countHeld(event)) : texts.matches(eventRows.length)}</span>
-              </h3>
-              <ul className="stack">
+                </>
+              }
+              note={search.trim() === '' ? texts.total(countHeld(event)) : texts.matches(eventRows.length)}
+            >
+              <List>
                 {eventRows.map((row) => (
                   <HoldRow
                     key={row.hold.id}
@@ -124,14 +138,14 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
                     onSell={event.open && !row.isLost ? () => onSell(event, row.hold) : undefined}
                   />
                 ))}
-              </ul>
-            </section>
+              </List>
+            </Section>
           );
         })}
       </div>
       {dialog}
       {edited !== undefined && <HoldDialog view={view} edited={edited} onClose={() => setEdited(undefined)} />}
-    </div>
+    </Page>
   );
 }
 
@@ -153,42 +167,39 @@ interface HoldRowProps extends HoldListItem {
 function HoldRow({ hold, isReleased, isLost, timeZone, now, isPostponed, error, onRelease, onUndo, onSell, onEdit }: HoldRowProps) {
   const texts = messages.holds;
   const until = parseTime(hold.until);
+  const sell: RowAction = {
+    label: messages.sell.sell,
+    'aria-label': texts.sellTo(hold.for),
+    disabled: !onSell,
+    onClick: onSell && ignoreDoubleTap(onSell),
+  };
+  const release = { 'aria-label': texts.releaseLabel(hold.for), onClick: ignoreDoubleTap(onRelease) };
+  const undo: RowAction = { label: texts.undo, 'aria-label': texts.undoLabel(hold.for), onClick: ignoreDoubleTap(onUndo) };
+  const expiry = (
+    <span className={isLost || until - now < EXPIRES_SOON_MS ? 'text-warn semibold' : undefined}>
+      {isLost ? texts.lost : texts.until(formatTimeRange(until, null, timeZone))}
+    </span>
+  );
   return (
-    <li className={isReleased ? 'hold card card-quiet' : 'hold card'}>
-      {isReleased ? (
-        <Button aria-label={texts.undoLabel(hold.for)} onClick={ignoreDoubleTap(onUndo)}>
-          {texts.undo}
-        </Button>
-      ) : (
-        <Button kind="primary" aria-label={texts.sellTo(hold.for)} disabled={!onSell} onClick={onSell && ignoreDoubleTap(onSell)}>
-          {messages.sell.sell}
-        </Button>
-      )}
-      <div className="row-text" aria-live="polite">
-        <strong>{hold.for}</strong>
-        <span>
-          <span className="hold-count semibold">{messages.common.tickets(hold.n)}</span> ·{' '}
-          {isReleased ? (
-            texts.released
-          ) : isPostponed && !isLost ? (
-            texts.waits
-          ) : (
-            <span className={isLost || until - now < EXPIRES_SOON_MS ? 'text-warn semibold' : undefined}>
-              {isLost ? texts.lost : texts.until(formatTimeRange(until, null, timeZone))}
-            </span>
-          )}
-        </span>
-      </div>
-      {!isReleased && (
-        <div className="strip">
-          <IconButton icon={Pencil} label={texts.edit(hold.for)} disabled={!onEdit} onClick={onEdit && ignoreDoubleTap(onEdit)} />
-          <Button className="hold-release" aria-label={texts.releaseLabel(hold.for)} onClick={ignoreDoubleTap(onRelease)}>
-            {texts.release}
+    <ListRow
+      className="hold"
+      aria-live="polite"
+      title={hold.for}
+      detail={isReleased ? texts.released : isPostponed && !isLost ? texts.waits : expiry}
+      value={messages.common.tickets(hold.n)}
+      tone={isReleased ? 'quiet' : undefined}
+      action={isReleased ? undo : isLost ? { label: texts.release, ...release } : sell}
+      footer={<ErrorLine error={error} />}
+    >
+      {!isReleased && !isLost && (
+        <div className="cluster">
+          <Button icon={Pencil} aria-label={texts.edit(hold.for)} disabled={!onEdit} onClick={onEdit && ignoreDoubleTap(onEdit)}>
+            {messages.common.edit}
           </Button>
+          <Button {...release}>{texts.release}</Button>
         </div>
       )}
-      <ErrorLine error={error} />
-    </li>
+    </ListRow>
   );
 }
 
@@ -206,7 +217,8 @@ function HoldDialog({ view, edited, onClose }: { view: KioskView; edited: HoldLi
   const [until = toDateTimeInput(defaultExpiry, timeZone), setUntil] = useState<string>();
   const { run, busy, error, dialog } = useAction(onClose);
   const count = /^\d+$/.test(quantity) ? Number(quantity) : 0;
-  const canSubmit = !busy && eventId !== '' && name.trim() !== '' && until !== '' && count >= 1 && count <= MAX_TICKETS_PER_BUY;
+  const isCountValid = count >= 1 && count <= MAX_TICKETS_PER_BUY;
+  const canSubmit = !busy && eventId !== '' && name.trim() !== '' && until !== '' && isCountValid;
   const submit = async () => {
     if (!canSubmit) return;
     const expiry = fromDateTimeInput(until, timeZone, defaultExpiry);
@@ -235,7 +247,13 @@ function HoldDialog({ view, edited, onClose }: { view: KioskView; edited: HoldLi
           }}
         />
         <div className="form-pair">
-          <TextField label={messages.sell.quantity} inputMode="numeric" value={quantity} onValue={setQuantity} />
+          <TextField
+            label={messages.sell.quantity}
+            inputMode="numeric"
+            error={quantity === '' || isCountValid ? null : messages.holds.quantityError}
+            value={quantity}
+            onValue={setQuantity}
+          />
           <DateField label={messages.holds.untilLabel} timeZone={timeZone} value={until} onValue={setUntil} />
         </div>
         <ErrorLine error={error} />

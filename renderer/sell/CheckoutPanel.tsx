@@ -7,13 +7,11 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { formatMoney } from '../ui/format';
 import { countTickets, listShortages, totalPrice, withCurrentPrices } from './cart';
+import { FittedText } from './FittedText';
 import { PaymentPanel } from './PaymentPanel';
 import { type DisabledReason, findCartWarning } from './sellCheck';
 import { changeDue } from './tender';
 import type { OrderEditor } from './useOrder';
-
-/** Amounts with more characters than this are shown in a smaller font. */
-const LONG_AMOUNT_LENGTH = 10;
 
 interface CheckoutPanelProps {
   readonly view: KioskView;
@@ -29,7 +27,6 @@ export function CheckoutPanel({ view, order, events, disabledReason, children }:
   const { cart, tender, setTender, setCart } = order;
   const { currency } = view.site;
   const total = totalPrice(cart);
-  const totalText = formatMoney(total, currency);
   const cashDue = roundToCoins(total, currency);
   const change = changeDue(tender, cashDue);
   const isRounded = tender.kind === 'cash' && cashDue !== total;
@@ -39,12 +36,14 @@ export function CheckoutPanel({ view, order, events, disabledReason, children }:
   const warning = disabledReason === null ? (findCartWarning(view, cart, events) ?? shortageWarning) : null;
   return (
     <section className="checkout stack" aria-label={messages.sell.title}>
-      <p className="checkout-total flex-row" data-long={totalText.length > LONG_AMOUNT_LENGTH}>
+      <p className="checkout-total flex-row">
         <span className="checkout-order flex-column">
-          <span className="label truncate">{messages.common.total}</span>
-          <span className="truncate">{messages.common.tickets(countTickets(cart))}</span>
+          <span className="label">{messages.common.total}</span>
+          <span>{messages.common.tickets(countTickets(cart))}</span>
         </span>
-        <output className="checkout-amount numeric">{totalText}</output>
+        <output className="checkout-amount numeric">
+          <FittedText text={formatMoney(total, currency)} />
+        </output>
       </p>
       {disabledReason === 'new_price' || disabledReason === 'package_changed' ? (
         <Button className="payment stack" onClick={() => setCart(repricedCart)}>

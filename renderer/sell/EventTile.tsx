@@ -6,6 +6,7 @@ import { getSiteTime } from '../api/clock';
 import { windowMode } from '../api/queries';
 import { isOffline, lacksReserve } from '../features/offline';
 import { canBeSold, getStockLevel, type StockLevel } from '../features/stock';
+import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { formatEventDate, formatFullDate, formatNumber } from '../ui/format';
 import { EventName } from './EventName';
@@ -25,7 +26,13 @@ export function EventTile({ event, view, school, selected, onSelect }: EventTile
   const stock = getStockLevel(event);
   const phase = getEventPhase(event, getSiteTime());
   return (
-    <button type="button" className={`event event-${stock}`} aria-pressed={selected} disabled={!canBeSold(event)} onClick={onSelect}>
+    <button
+      type="button"
+      className={`event event-${stock}`}
+      aria-pressed={selected}
+      disabled={!canBeSold(event)}
+      onClick={ignoreDoubleTap(onSelect)}
+    >
       <DateBadge event={event} timeZone={view.site.timeZone} />
       <span className="event-body flex-column">
         <span className="event-name">

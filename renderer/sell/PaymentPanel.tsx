@@ -1,5 +1,5 @@
 import { Banknote, CreditCard, Keyboard } from 'lucide-react';
-import { type CSSProperties, useState } from 'react';
+import { useState } from 'react';
 import { roundToCoins } from '../../shared/domain/money';
 import { findLargestBanknote } from '../features/denominations';
 import { AmountPad } from '../input/AmountPad';
@@ -7,7 +7,8 @@ import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button, ToggleButton } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
-import { formatMoney, formatWrappableMoney } from '../ui/format';
+import { formatMoney } from '../ui/format';
+import { FittedText } from './FittedText';
 import { cashPart, suggestCashAmounts, type Tender } from './tender';
 
 /** How many banknote buttons fit between the "Exact" and "Other amount" buttons, depending on the length of the longest label. */
@@ -103,7 +104,7 @@ export function CashButtons({ given: givenCents, total, currency, onTenderChange
       <fieldset className="payment-notes" data-room={buttonCount} disabled={total === 0}>
         <legend className="visually-hidden">{messages.payment.given}</legend>
         <ToggleButton pressed={givenCents === null} onClick={choose(null)}>
-          <FittedLabel text={messages.payment.exact} />
+          <FittedText text={messages.payment.exact} />
         </ToggleButton>
         {cashAmounts.map((note, index) => (
           <ToggleButton
@@ -113,10 +114,7 @@ export function CashButtons({ given: givenCents, total, currency, onTenderChange
             aria-label={messages.payment.givenAmount(formatMoney(note, currency))}
             onClick={choose(note)}
           >
-            <FittedLabel
-              text={formatWrappableMoney(note, currency, true)}
-              longest={formatWrappableMoney(cashAmounts.at(-1)!, currency, true)}
-            />
+            <FittedText text={formatMoney(note, currency, true)} longest={formatMoney(cashAmounts.at(-1)!, currency, true)} />
           </ToggleButton>
         ))}
         <ToggleButton
@@ -126,7 +124,7 @@ export function CashButtons({ given: givenCents, total, currency, onTenderChange
           onClick={() => setKeypadOpen(true)}
         >
           {isCustomAmount ? (
-            <FittedLabel text={formatWrappableMoney(givenCents, currency, true)} />
+            <FittedText text={formatMoney(givenCents, currency, true)} />
           ) : (
             <>
               <Keyboard />
@@ -149,20 +147,6 @@ export function CashButtons({ given: givenCents, total, currency, onTenderChange
         />
       )}
     </>
-  );
-}
-
-/**
- * A button label whose font is sized to fit the text `longest`. Pass the same `longest` to all labels in a row to give them the same font
- * size. Long labels may wrap at a space.
- */
-function FittedLabel({ text, longest = text }: { readonly text: string; readonly longest?: string }) {
-  const lines = longest.length <= BANKNOTE_LAYOUTS[0].maxLabelLength ? [longest] : longest.split(' ');
-  const letters = Math.max(...lines.map((line) => line.length));
-  return (
-    <span className="payment-label" style={{ '--letters': letters } as CSSProperties}>
-      {text}
-    </span>
   );
 }
 

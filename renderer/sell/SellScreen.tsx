@@ -1,7 +1,9 @@
 import { hashKey } from '@tanstack/react-query';
 import { type CSSProperties, useMemo, useRef, useState } from 'react';
 import { findSchoolPrefix } from '../../shared/calendar/games';
+import { isOver } from '../../shared/domain/eventTimes';
 import { notify } from '../api/call';
+import { getSiteTime } from '../api/clock';
 import { useSaleView, windowMode } from '../api/queries';
 import { DrawerDialog } from '../features/DrawerDialog';
 import { getEventsWithLocalStock } from '../features/offline';
@@ -10,16 +12,17 @@ import { addHoldToStock, canBeSold } from '../features/stock';
 import { VoidDialog } from '../features/VoidDialog';
 import { INITIAL_TYPING_STATE, trackTyping } from '../input/scanner';
 import { messages } from '../messages';
-import { ToggleButton } from '../ui/Button';
+import { Button } from '../ui/Button';
 import { isDialogOpen } from '../ui/Dialog';
 import { useEffect, useLayoutEffect } from '../ui/effects';
-import { formatNumber, formatWrappableMoney } from '../ui/format';
 import { useOnReturn } from '../ui/Kept';
+import { EmptyState } from '../ui/layout';
 import { CartList } from './CartList';
 import { CheckoutPanel } from './CheckoutPanel';
 import { type Cart, totalPrice } from './cart';
 import { EventTile } from './EventTile';
 import { GuestDialog } from './GuestDialog';
+import { PriceButton } from './PriceButton';
 import { QuantityPad } from './QuantityPad';
 import { eraseDigit, typeDigit } from './quantity';
 import { ResultPanel, type ResultPanelProps } from './ResultPanel';
@@ -29,7 +32,7 @@ import { getSavedCheckout, type OrderEditor } from './useOrder';
 import { canBeginSale } from './useSale';
 
 /** The most prices that the screen keeps room for. Further ones are reached by scrolling. */
-const PRICES_IN_SIGHT = 8;
+const PRICES_IN_SIGHT = 12;
 
 /** An order that may still need the name of the guest who gets its comps. */
 interface OrderDraft {
@@ -41,10 +44,12 @@ interface OrderDraft {
 
 interface SellScreenProps extends Pick<ResultPanelProps, 'view' | 'sale' | 'printing' | 'queuedCount' | 'onPrint'> {
   readonly order: OrderEditor;
+  /** Opens the Events screen. Undefined if this clerk may not. */
+  readonly onEvents: (() => void) | undefined;
 }
 
 /** The Sell screen. A sale is confirmed only after it is recorded in the log or, while offline, in the kiosk's own ledger. */
-export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps) {
+export function SellScreen({ view, order, sale, onEvents, ...printProps }: SellScreenProps) {
   const { category, cart, hold } = order;
   const events = withPackages(addHoldToStock(getEventsWithLocalStock(view), hold?.id), view.packages);
   const event = events.find(({ id }) => id === order.event?.id) ?? null;
@@ -111,6 +116,9 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
   // All events get the same room for their prices, so that the number keys stay in place.
   const priceCount = Math.min(PRICES_IN_SIGHT, Math.max(1, ...order.events.map(({ categories }) => categories.length)));
 
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only when the clerk comes to this screen
+  useLayoutEffect(() => void order.leaveClosedEvent(), []);
+
   const screen = useRef<HTMLDivElement>(null);
   // Scroll the selection into view, because the arrow keys or a change of the window's size can leave it off screen.
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new observer fires at once, which scrolls a new selection into view
@@ -132,14 +140,10 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
   useShortcuts(order, sell, () => (showsCart ? clearCart() : order.clear()));
 
   return (
-    <div className="sell pane" ref={screen}>
+    <div className="sell" ref={screen}>
+      <h2 className="visually-hidden">{messages.sell.title}</h2>
       <section className="events" aria-label={messages.events.title}>
-        {event === null && (
-          <div className="empty">
-            <h2>{view.events.length === 0 ? messages.sell.noEvents : messages.sell.allOver}</h2>
-            <p>{view.events.length === 0 ? messages.sell.noEventsHint : messages.sell.allOverHint}</p>
-          </div>
-        )}
+        {event === null && <NothingToSell events={view.events} onEvents={onEvents} />}
         {order.events.map((other) => (
           <EventTile
             key={other.id}
@@ -155,18 +159,14 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
         <fieldset className="categories">
           <legend className="label">{messages.sell.price}</legend>
           {event?.categories.map((other) => (
-            <ToggleButton
+            <PriceButton
               key={other.id}
+              offer={other}
+              currency={currency}
               pressed={other.id === category?.id && order.quantity.value > 0}
               disabled={other.left === 0 || !canBeSold(event)}
               onClick={() => order.enterPrice(other)}
-            >
-              <span className="choice-name">{other.name}</span>
-              <span className="choice-price bold numeric">
-                {other.price === 0 ? (other.comp ? messages.events.comp : messages.sell.free) : formatWrappableMoney(other.price, currency)}
-                {other.left !== undefined && ` · ${messages.events.left(formatNumber(other.left))}`}
-              </span>
-            </ToggleButton>
+            />
           ))}
         </fieldset>
         <QuantityPad {...order} event={event} />
@@ -217,6 +217,15 @@ export function SellScreen({ view, order, sale, ...printProps }: SellScreenProps
         />
       )}
     </div>
+  );
+}
+
+function NothingToSell({ events, onEvents }: Pick<SellScreenProps['view'], 'events'> & Pick<SellScreenProps, 'onEvents'>) {
+  const cause = events.length === 0 ? 'noEvents' : events.every((event) => isOver(event, getSiteTime())) ? 'allOver' : 'noneOpen';
+  return (
+    <EmptyState title={messages.sell[cause]} hint={messages.sell[cause === 'noEvents' ? 'noEventsHint' : 'allOverHint']}>
+      {onEvents && <Button onClick={onEvents}>{messages.sell.toEvents}</Button>}
+    </EmptyState>
   );
 }
 

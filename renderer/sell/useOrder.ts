@@ -25,7 +25,6 @@ export type OrderEditor = ReturnType<typeof useOrder>;
 /** Manages the cart, the selected event and the payment method. The main process keeps a copy of the cart, so it survives a page reload. */
 export function useOrder(allEvents: readonly EventWithOffers[]) {
   const now = useNow(MINUTE_MS);
-  const events = listEventsOnSale(allEvents, now);
   const [entry, setEntry] = useState(() => beginLine(getSavedCheckout().cart));
   const { cart } = entry;
   const [holdId, setHoldId] = useState(() => getSavedCheckout().hold);
@@ -48,6 +47,9 @@ export function useOrder(allEvents: readonly EventWithOffers[]) {
     saveCheckout({ cart: [...cart], hold: holdId, tender });
   }, [cart, holdId, tender]);
 
+  // An event that closes while it is selected or in the cart stays, so that the clerk sees why, and does not sell another in its place.
+  const isInUse = (id: string) => id === selection?.event || cart.some((line) => line.event === id);
+  const events = listEventsOnSale(allEvents, now).filter(({ id, open }) => open || isInUse(id));
   const defaultEvent = events.find(canBeSold) ?? events[0];
   // Store the default event as the selection, so that the selection does not jump to another event when this one sells out.
   if (selection === null && defaultEvent !== undefined) setSelection({ event: defaultEvent.id });
@@ -103,6 +105,10 @@ export function useOrder(allEvents: readonly EventWithOffers[]) {
       const line = cart.findLast((other) => other.event === id);
       select(id, line?.category);
       setEntry(beginLine(cart, line === undefined ? 'nothing' : 'both'));
+    },
+    /** Returns to the default event if the selected one has closed, unless a sale is under way. */
+    leaveClosedEvent: () => {
+      if (event?.open === false && cart.length === 0) setSelection(null);
     },
     /** Selects a line of the cart, so that the next number corrects it. */
     selectLine: (line: CartLine) => {

@@ -59,6 +59,8 @@ export const sell: Catalogue['sell'] = {
   notEnough: 'Zu wenige übrig: siehe Warenkorb',
   noEvents: 'Noch keine Veranstaltungen',
   noEventsHint: 'Sie erscheinen, sobald der Standort eröffnet ist und die Leitung sie unter „Programm“ angelegt hat.',
+  noneOpen: 'Zurzeit ist nichts im Verkauf',
+  toEvents: 'Zur Übersicht',
   allOver: 'Alle Veranstaltungen sind vorbei',
   allOverHint: 'Die Leitung kann unter „Programm“ eine neue anlegen oder eine wieder öffnen.',
 };
@@ -156,9 +158,9 @@ export const result: Catalogue['result'] = {
 };
 
 export const holds: Catalogue['holds'] = {
-  title: nav.holds,
   create: 'Neue Reservierung',
   text: 'Bis dahin kann sie niemand sonst kaufen. Übrige Tickets gehen danach zurück in den Verkauf.',
+  quantityError: `Geben Sie eine Zahl von 1 bis ${MAX_TICKETS_PER_BUY} ein.`,
   untilLabel: 'Bis',
   confirm: 'Reservieren',
   none: 'Keine Reservierungen',

@@ -59,6 +59,8 @@ export const sell = {
   notEnough: 'Not enough left: see the cart',
   noEvents: 'No events yet',
   noEventsHint: 'They appear once the site is open and a manager has added them under Events.',
+  noneOpen: 'No event is on sale',
+  toEvents: 'Show the events',
   allOver: 'All events are over',
   allOverHint: 'A manager can add or reopen one under Events.',
 };
@@ -156,9 +158,9 @@ export const result = {
 };
 
 export const holds = {
-  title: nav.holds,
   create: 'New hold',
   text: 'Unclaimed tickets go back on sale when the hold expires.',
+  quantityError: `Enter a number from 1 to ${MAX_TICKETS_PER_BUY}.`,
   untilLabel: 'Until',
   confirm: 'Hold',
   none: 'No tickets on hold',
