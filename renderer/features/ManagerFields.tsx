@@ -16,11 +16,13 @@ export function isManagerComplete(manager: ManagerForm): boolean {
 /** Asks for the name and the PIN of a site's first manager. */
 export function ManagerFields({ manager, onChange }: { manager: ManagerForm; onChange: (manager: ManagerForm) => void }) {
   return (
-    <>
-      <RepeatedPinFields label={messages.setUp.pin} pins={manager} onChange={(pins) => onChange({ ...manager, ...pins })}>
-        <NameField maxLength={60} value={manager.name} onValue={(name) => onChange({ ...manager, name })} />
-      </RepeatedPinFields>
-      {isTrivialPin(manager.pin) && <p className="dialog-warning">{messages.setUp.trivialPin}</p>}
-    </>
+    <RepeatedPinFields
+      label={messages.setUp.pin}
+      error={isTrivialPin(manager.pin) ? messages.setUp.trivialPin : null}
+      pins={manager}
+      onChange={(pins) => onChange({ ...manager, ...pins })}
+    >
+      <NameField maxLength={60} value={manager.name} onValue={(name) => onChange({ ...manager, name })} />
+    </RepeatedPinFields>
   );
 }

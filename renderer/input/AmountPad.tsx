@@ -1,14 +1,15 @@
-import { type KeyboardEvent, type ReactNode, useRef, useState } from 'react';
+import { type AriaAttributes, type KeyboardEvent, type ReactNode, useRef, useState } from 'react';
 import { getCentsPerCurrencyUnit } from '../../shared/domain/money';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
+import { Field } from '../ui/fields';
 import { decimalSeparator, formatExampleAmount, formatMoney, formatMoneyParts, formatTypedAmount } from '../ui/format';
 import { applyAmountKey, parseTypedAmount } from './amount';
 import { Keypad } from './Keypad';
 
 const PASTED_LENGTH_MAX = 40;
 
-interface NumberFieldProps {
+interface NumberFieldProps extends AriaAttributes {
   readonly label: string;
   /** What has been typed so far. */
   readonly typed: string;
@@ -26,7 +27,7 @@ interface NumberFieldProps {
 }
 
 /** A numeric field for use with an on-screen keypad. It has no caret: characters can only be added or erased at the end. */
-export function NumberField({ label, typed, value, valueText, className, onTyped, onKey, onFocus, children }: NumberFieldProps) {
+export function NumberField({ label, typed, value, valueText, className, onTyped, onKey, onFocus, children, ...aria }: NumberFieldProps) {
   const field = useRef<HTMLDivElement>(null);
   // Listen on the document, because this element is not editable and so never receives paste events itself.
   useEffect(() => {
@@ -44,6 +45,7 @@ export function NumberField({ label, typed, value, valueText, className, onTyped
   };
   return (
     <div
+      {...aria}
       ref={field}
       className={className}
       role="spinbutton"
@@ -127,25 +129,30 @@ export function AmountPad({ label, currency, maxPlausibleCents, onAmountChange }
   const unit = getCentsPerCurrencyUnit(currency);
   const lacksSeparator = cents !== null && cents > maxPlausibleCents && unit > 1 && /^\d+$/.test(typed);
   return (
-    <div className="amount flex-column">
-      <div className="field" ref={field}>
-        <span>{label}</span>
-        <NumberField
-          label={label}
-          typed={typed}
-          value={cents ?? 0}
-          valueText={cents === null ? typed : formatMoney(cents, currency)}
-          className="amount-value control flex-row numeric"
-          onTyped={change}
-          onKey={onKey}
-        >
-          <TypedAmount typed={typed} currency={currency} />
-        </NumberField>
-        <p className="amount-warning" aria-live="polite">
-          {cents === null && messages.keypad.invalid(formatExampleAmount(currency))}
-          {lacksSeparator && messages.keypad.large(formatMoney(cents / unit, currency), formatTypedAmount(cents / unit, currency))}
-        </p>
-      </div>
+    <div className="amount flex-column" ref={field}>
+      <Field label={label} error={cents === null ? messages.keypad.invalid(formatExampleAmount(currency)) : null}>
+        {(control) => (
+          <>
+            <NumberField
+              {...control}
+              label={label}
+              typed={typed}
+              value={cents ?? 0}
+              valueText={cents === null ? typed : formatMoney(cents, currency)}
+              className="amount-value control flex-row numeric"
+              onTyped={change}
+              onKey={onKey}
+            >
+              <TypedAmount typed={typed} currency={currency} />
+            </NumberField>
+            {cents !== null && (
+              <p className="amount-warning text-warn" aria-live="polite">
+                {lacksSeparator && messages.keypad.large(formatMoney(cents / unit, currency), formatTypedAmount(cents / unit, currency))}
+              </p>
+            )}
+          </>
+        )}
+      </Field>
       <Keypad onDigit={(digit) => press(String(digit))} onErase={() => press('Backspace')} cornerKey={createAmountKey(currency, press)} />
     </div>
   );

@@ -1,9 +1,8 @@
 import { useRef } from 'react';
 import { formatGroupedCode } from '../../shared/domain/codes';
-import { TextField } from '../ui/fields';
+import { type FieldProps, TextField } from '../ui/fields';
 
-interface CodeFieldProps {
-  readonly label: string;
+interface CodeFieldProps extends Omit<FieldProps, 'className'> {
   /** The number of characters in each dash-separated group. It should match the screen or sheet from which the user copies the code. */
   readonly groupLength: number;
   readonly value: string;

@@ -1,12 +1,12 @@
 import { useRef } from 'react';
 import { useEffect, useLayoutEffect } from '../ui/effects';
+import { Field, type FieldProps } from '../ui/fields';
 import { Keypad } from './Keypad';
 
 export const PIN_DIGITS_MIN = 4;
 export const PIN_DIGITS_MAX = 12;
 
-interface PinFieldProps {
-  readonly label: string;
+interface PinFieldProps extends Omit<FieldProps, 'className'> {
   readonly pin: string;
   readonly onPinChange: (pin: string) => void;
   readonly disabled?: boolean;
@@ -17,7 +17,7 @@ interface PinFieldProps {
   readonly focused?: boolean;
 }
 
-export function PinField({ label, pin, onPinChange, disabled = false, keypad = true, onFocus, focused = true }: PinFieldProps) {
+export function PinField({ label, error, pin, onPinChange, disabled = false, keypad = true, onFocus, focused = true }: PinFieldProps) {
   const input = useRef<HTMLInputElement>(null);
   // Whoever comes back to this field, as after a lock, types the PIN anew.
   // biome-ignore lint/correctness/useExhaustiveDependencies: only when the field appears
@@ -35,20 +35,22 @@ export function PinField({ label, pin, onPinChange, disabled = false, keypad = t
   const setDigits = (text: string) => onPinChange(text.replace(/\D/g, '').slice(0, PIN_DIGITS_MAX));
   return (
     <div className="pin flex-column">
-      <label className="field">
-        <span>{label}</span>
-        <input
-          ref={input}
-          className="pin-input"
-          type="password"
-          inputMode="none"
-          autoComplete="off"
-          value={pin}
-          disabled={disabled}
-          onFocus={onFocus}
-          onChange={(change) => setDigits(change.target.value)}
-        />
-      </label>
+      <Field label={label} error={error}>
+        {(control) => (
+          <input
+            {...control}
+            ref={input}
+            className="pin-input"
+            type="password"
+            inputMode="none"
+            autoComplete="off"
+            value={pin}
+            disabled={disabled}
+            onFocus={onFocus}
+            onChange={(change) => setDigits(change.target.value)}
+          />
+        )}
+      </Field>
       {keypad && <Keypad onDigit={(digit) => setDigits(`${pin}${digit}`)} onErase={() => onPinChange(pin.slice(0, -1))} />}
     </div>
   );

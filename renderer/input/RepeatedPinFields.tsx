@@ -17,6 +17,8 @@ export function isPinConfirmed({ pin, confirmation }: RepeatedPin): boolean {
 interface RepeatedPinFieldsProps {
   /** The label of the first field. */
   readonly label: string;
+  /** What is wrong with the PIN. It is shown once the second field is in use, so that the keypad does not move while the PIN is typed. */
+  readonly error?: string | null;
   readonly pins: RepeatedPin;
   readonly onChange: (pins: RepeatedPin) => void;
   /** Another field, which is shown at the start of the same row. */
@@ -24,7 +26,7 @@ interface RepeatedPinFieldsProps {
 }
 
 /** Asks for a new PIN twice, because a typo could lock out the only manager. One keypad serves both fields. */
-export function RepeatedPinFields({ label, pins, onChange, children }: RepeatedPinFieldsProps) {
+export function RepeatedPinFields({ label, error, pins, onChange, children }: RepeatedPinFieldsProps) {
   const [activeField, setActiveField] = useState<keyof RepeatedPin>('pin');
   const { pin, confirmation } = pins;
   // Whoever comes back to these fields types the PIN anew. Added to the old dots in both, it would become a PIN that nobody knows.
@@ -33,6 +35,10 @@ export function RepeatedPinFields({ label, pins, onChange, children }: RepeatedP
     onChange({ pin: '', confirmation: '' });
   }, []);
   const update = (field: keyof RepeatedPin, digits: string) => onChange({ pin, confirmation, [field]: digits.slice(0, PIN_DIGITS_MAX) });
+  const errors = {
+    pin: activeField === 'confirmation' || confirmation !== '' ? error : null,
+    confirmation: confirmation !== '' && confirmation.length >= pin.length && confirmation !== pin ? messages.setUp.pinMismatch : null,
+  };
   return (
     <>
       <div className={children === undefined ? 'form-pair' : 'form-row'}>
@@ -41,6 +47,7 @@ export function RepeatedPinFields({ label, pins, onChange, children }: RepeatedP
           <PinField
             key={field}
             label={field === 'pin' ? label : messages.setUp.repeatPin}
+            error={errors[field]}
             pin={pins[field]}
             onPinChange={(digits) => update(field, digits)}
             keypad={false}
@@ -53,9 +60,6 @@ export function RepeatedPinFields({ label, pins, onChange, children }: RepeatedP
         onDigit={(digit) => update(activeField, `${pins[activeField]}${digit}`)}
         onErase={() => update(activeField, pins[activeField].slice(0, -1))}
       />
-      {confirmation !== '' && confirmation.length >= pin.length && confirmation !== pin && (
-        <p className="dialog-warning">{messages.setUp.pinMismatch}</p>
-      )}
     </>
   );
 }

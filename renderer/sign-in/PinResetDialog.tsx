@@ -58,7 +58,12 @@ export function PinResetDialog({ session, selectedId, onClose }: PinResetDialogP
   return (
     <Dialog key="pin" hasEntries title={texts.open} onClose={onClose}>
       <DialogForm onSubmit={() => mutate({ code, clerk, pin })}>
-        <RepeatedPinFields label={messages.setUp.pin} pins={pins} onChange={setPins}>
+        <RepeatedPinFields
+          label={messages.setUp.pin}
+          error={isTrivialPin(pin) ? messages.setUp.trivialPin : null}
+          pins={pins}
+          onChange={setPins}
+        >
           <SelectField
             label={texts.manager}
             value={clerk}
@@ -66,7 +71,6 @@ export function PinResetDialog({ session, selectedId, onClose }: PinResetDialogP
             onChange={setClerk}
           />
         </RepeatedPinFields>
-        {isTrivialPin(pin) && <p className="dialog-warning">{messages.setUp.trivialPin}</p>}
       </DialogForm>
       <ErrorLine error={error} />
       <DialogActions confirm={save} disabled={isPending || !isPinConfirmed(pins) || isTrivialPin(pin)} />
