@@ -90,7 +90,7 @@ function readFocus(): TabStop | null {
   const element = document.activeElement;
   if (!(element instanceof HTMLElement) || element === document.body || element instanceof HTMLDialogElement) return null;
   const labels = element instanceof HTMLInputElement || element instanceof HTMLSelectElement ? element.labels : null;
-  const label = labels?.[0]?.querySelector('span') ?? null;
+  const label = labels?.[0]?.querySelector('span') ?? labels?.[0];
   const indicator = element instanceof HTMLInputElement && element.type === 'radio' ? (element.nextElementSibling ?? element) : element;
   const { outlineStyle, outlineWidth } = getComputedStyle(indicator);
   const box = indicator.getBoundingClientRect();

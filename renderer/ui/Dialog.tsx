@@ -145,15 +145,26 @@ export function isDialogOpen(): boolean {
 /** The form of a dialog. The confirm button of `DialogActions` submits it. */
 export function DialogForm({ className = '', onSubmit, children }: { className?: string; onSubmit: () => void; children: ReactNode }) {
   const { formId } = useContext(DialogContext);
-  const submit = (event: FormEvent) => {
+  const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
-    onSubmit();
+    const form = event.currentTarget;
+    flushSync(onSubmit);
+    revealMistake(form);
   };
   return (
     <form className={`form ${className}`} id={formId} onSubmit={submit}>
       {children}
     </form>
   );
+}
+
+/** Brings the first field with an error into view, even if it is folded away. */
+function revealMistake(form: HTMLFormElement): void {
+  const error = form.querySelector('.field-error');
+  if (error === null) return;
+  error.closest('details')?.setAttribute('open', '');
+  error.parentElement?.querySelector<HTMLElement>(':scope > [aria-invalid]')?.focus();
+  error.scrollIntoView({ block: 'nearest' });
 }
 
 interface DialogActionsProps {

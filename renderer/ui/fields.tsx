@@ -24,12 +24,29 @@ export function Field({ label, error, className = '', children }: FieldProps & {
     <div className={`field ${className}`}>
       <label htmlFor={id}>{label}</label>
       {children({ id, ...(error && { 'aria-invalid': true, 'aria-describedby': `${id}-error` }) })}
-      {error && (
-        <span id={`${id}-error`} className="text-bad" role="alert">
-          {error}
-        </span>
-      )}
+      <FieldError id={`${id}-error`} error={error} />
     </div>
+  );
+}
+
+/** Several controls that answer one question, with their common label and error. */
+export function FieldGroup({ label, error, children, ...props }: FieldProps & ComponentProps<'fieldset'>) {
+  const id = useId();
+  return (
+    <fieldset aria-describedby={error ? id : undefined} {...props}>
+      <legend className="label">{label}</legend>
+      <FieldError id={id} error={error} />
+      {children}
+    </fieldset>
+  );
+}
+
+function FieldError({ id, error }: { id: string; error: FieldProps['error'] }) {
+  if (!error) return null;
+  return (
+    <span id={id} className="field-error" role="alert">
+      {error}
+    </span>
   );
 }
 
@@ -75,14 +92,15 @@ export function SearchBox({ label, icon: Icon = Search, className = '', onValue,
 
 interface CheckboxProps {
   readonly label: string;
+  readonly 'aria-label'?: string;
   readonly checked: boolean;
   readonly onChecked: (checked: boolean) => void;
 }
 
-export function Checkbox({ label, checked, onChecked }: CheckboxProps) {
+export function Checkbox({ label, onChecked, ...props }: CheckboxProps) {
   return (
     <label className="check control flex-row">
-      <input type="checkbox" checked={checked} onChange={({ target }) => onChecked(target.checked)} />
+      <input type="checkbox" {...props} onChange={({ target }) => onChecked(target.checked)} />
       <span>{label}</span>
     </label>
   );

@@ -39,7 +39,8 @@ export function Section({ title, note, children }: { title: ReactNode; note?: Re
 /** Folds away what is rarely needed. `summary` says in one line what is inside. */
 export function Fold({ title, summary, children, ...props }: ComponentProps<'details'> & { title: string; summary?: string }) {
   return (
-    <details className="fold" {...props}>
+    // The browser can't point at an invalid field that is folded away.
+    <details className="fold" onInvalidCapture={({ currentTarget }) => currentTarget.setAttribute('open', '')} {...props}>
       <summary className="control flex-row">
         <span className="row-text">
           <strong>{title}</strong>
