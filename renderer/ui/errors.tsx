@@ -23,6 +23,12 @@ export function toDisplayError(error: unknown): DisplayError {
   return messageError(describeError(error));
 }
 
+/** Returns the message of an error that a mistyped code has caused, to be shown at the code's field. For any other, it returns null. */
+export function describeTypo(error: Error | null): string | null {
+  const shown = error && toDisplayError(error);
+  return shown?.code === null ? capitalize(shown.format()) : null;
+}
+
 /** Converts a refusal to a `DisplayError`. A refusal without a message code can't be translated, so it is shown in English. */
 export function refusalError({ said, message }: Pick<Refusal, 'message' | 'said'>): DisplayError {
   return said === undefined ? { code: null, format: () => message } : messageError(said);
