@@ -16,9 +16,9 @@ import { DEFAULT_TIME, stepTime } from '../input/keyboard/DateKeys';
 import { messages, setRegion } from '../messages';
 import { Button } from '../ui/Button';
 import { useLayoutEffect } from '../ui/effects';
-import { inputError } from '../ui/errors';
 import { NameField, TextField } from '../ui/fields';
 import { formatFullDate } from '../ui/format';
+import { List, ListRow } from '../ui/List';
 import { MachineStep, useMachineSetup } from './MachineStep';
 import { type FlowProps, Step, useSteps } from './Step';
 import { guessCurrency, listCurrencies, makeSiteId } from './siteDefaults';
@@ -54,6 +54,7 @@ export function CreateSite({ template, onBack, onJoin, onDone }: FlowProps) {
     setEvent({ ...event, ...change });
     setEventError(null);
   };
+  const errorAt = (field: FormError) => (eventError === field ? describeFormError(field, currency) : null);
   const acceptEvents = (accepted: EventSpec[]) => {
     setEvents(accepted);
     goToNext();
@@ -145,30 +146,26 @@ export function CreateSite({ template, onBack, onJoin, onDone }: FlowProps) {
       return templateEvents.length > 0 ? (
         <Step key="events" {...navigation} title={texts.eventsTitle} onNext={() => acceptEvents(templateEvents)}>
           <p className="hint">{texts.eventHint}</p>
-          {templateEvents.map(({ id, name, starts }) => (
-            <p key={id}>
-              <strong>{name}</strong> {starts !== undefined && formatFullDate(starts, timeZone)}
-            </p>
-          ))}
+          <List>
+            {templateEvents.map(({ id, name, starts }) => (
+              <ListRow key={id} title={name} detail={starts && formatFullDate(starts, timeZone)} />
+            ))}
+          </List>
         </Step>
       ) : (
-        <Step
-          key="event"
-          {...navigation}
-          title={texts.eventTitle}
-          error={eventError && inputError(() => describeFormError(eventError, currency))}
-          onNext={submitEventForm}
-        >
+        <Step key="event" {...navigation} title={texts.eventTitle} onNext={submitEventForm}>
           <div className="form-row">
-            <NameField maxLength={120} value={event.name} onValue={(name) => updateEvent({ name })} />
+            <NameField error={errorAt('name')} maxLength={120} value={event.name} onValue={(name) => updateEvent({ name })} />
             <TextField
               label={messages.events.capacity}
+              error={errorAt('capacity')}
               inputMode="numeric"
               value={event.capacity}
               onValue={(capacity) => updateEvent({ capacity })}
             />
             <TextField
               label={messages.events.priceIn(currency)}
+              error={errorAt('price')}
               inputMode="decimal"
               value={event.price}
               onValue={(price) => updateEvent({ price })}
@@ -177,6 +174,7 @@ export function CreateSite({ template, onBack, onJoin, onDone }: FlowProps) {
           <div className="form-row">
             <DateField
               label={messages.events.times.starts}
+              error={errorAt('time')}
               timeZone={timeZone}
               value={event.starts}
               onValue={(starts) => updateEvent({ starts })}

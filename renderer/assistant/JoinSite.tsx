@@ -4,6 +4,7 @@ import { describeError } from '../../shared/i18n/messages';
 import { useCall } from '../api/queries';
 import { CodeField } from '../input/CodeField';
 import { messages } from '../messages';
+import { describeTypo } from '../ui/errors';
 import { TextField } from '../ui/fields';
 import { MachineStep, useMachineSetup } from './MachineStep';
 import { type FlowProps, Step, useSteps } from './Step';
@@ -11,16 +12,21 @@ import { type FlowProps, Step, useSteps } from './Step';
 /** Error codes that mean the inviting kiosk was not found. After such an error, the form also asks for that kiosk's address. */
 const NOT_FOUND_CODES: readonly string[] = ['join_nobody_found', 'join_nobody_invites'];
 
-/** Holds the invitation code, and the inviting kiosk's address. The address is asked for only after `onError` has found it necessary. */
-export function useCodeForm() {
+/**
+ * Holds the invitation code, and the inviting kiosk's address. The address is asked for only after `onError` has found it necessary.
+ * @param error why the last attempt failed. A typo is shown at the code's field, and anything else is returned as `refusal`
+ */
+export function useCodeForm(error: Error | null) {
   const texts = messages.assistant;
   const [code, setCode] = useState('');
   const [address, setAddress] = useState<string | null>(null);
+  const typo = describeTypo(error);
   return {
+    refusal: typo === null ? error : null,
     values: { code, address: address?.trim() || null },
     isComplete: code.trim() !== '',
-    onError: (error: Error) => NOT_FOUND_CODES.includes(describeError(error).code) && setAddress(address ?? ''),
-    codeField: <CodeField label={texts.code} groupLength={4} value={code} onValue={setCode} />,
+    onError: (failure: Error) => NOT_FOUND_CODES.includes(describeError(failure).code) && setAddress(address ?? ''),
+    codeField: <CodeField label={texts.code} error={typo} groupLength={4} value={code} onValue={setCode} />,
     addressField: address !== null && (
       <TextField label={texts.address} inputMode="decimal" maxLength={260} value={address} onValue={setAddress} />
     ),
@@ -33,10 +39,10 @@ export function useCodeForm() {
 export function JoinSite({ template, onBack }: FlowProps) {
   const texts = messages.assistant;
   const { step, navigation, goToNext } = useSteps(texts.flows.join.title, ['machine', 'code'], onBack);
-  const form = useCodeForm();
   const [name, setName] = useState('');
   const machine = useMachineSetup(template);
   const join = useCall('joinSite');
+  const form = useCodeForm(join.error);
   if (step === 'machine') return <MachineStep {...navigation} machine={machine} onNext={goToNext} />;
   const submit = () => join.mutate({ ...form.values, name, choices: machine.choices }, { onError: form.onError });
   return (
@@ -46,7 +52,7 @@ export function JoinSite({ template, onBack }: FlowProps) {
       nextLabel={texts.join}
       canContinue={form.isComplete}
       busy={join.isPending || join.isSuccess}
-      error={join.error}
+      error={form.refusal}
       onNext={submit}
     >
       <p className="hint">{texts.joinHint}</p>

@@ -8,8 +8,10 @@ import { toUnseenField, useEventFields } from '../features/useEventFields';
 import { CodeField } from '../input/CodeField';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
+import { describeTypo } from '../ui/errors';
 import { Checkbox } from '../ui/fields';
 import { formatDateTime, formatNumber } from '../ui/format';
+import { List, ListRow } from '../ui/List';
 import { MachineStep, useMachineSetup } from './MachineStep';
 import { type FlowProps, Step, type StepProps, useSteps } from './Step';
 
@@ -67,6 +69,7 @@ function BackupStep({ onOpened, ...navigation }: Navigation & { onOpened: (summa
     if (backup === null || backup.isEncrypted) setEncrypted(backup);
     else open(backup.path, null);
   };
+  const typo = describeTypo(inspect.error);
   if (encrypted !== null)
     return (
       <Step
@@ -75,12 +78,12 @@ function BackupStep({ onOpened, ...navigation }: Navigation & { onOpened: (summa
         title={texts.backupCodeTitle}
         canContinue={code.trim() !== ''}
         busy={inspect.isPending}
-        error={inspect.error}
+        error={typo === null ? inspect.error : null}
         onBack={() => select(null)}
         onNext={() => open(encrypted.path, code)}
       >
         <p className="hint">{texts.backupCodeHint(encrypted.name)}</p>
-        <CodeField label={messages.emergencySheet.backupCode} groupLength={5} value={code} onValue={setCode} />
+        <CodeField label={messages.emergencySheet.backupCode} error={typo} groupLength={5} value={code} onValue={setCode} />
       </Step>
     );
   const backups = new Map([...(browse.data ?? []), ...(found ?? [])].map((backup) => [backup.path, backup]));
@@ -91,21 +94,18 @@ function BackupStep({ onOpened, ...navigation }: Navigation & { onOpened: (summa
       <p className="hint" role="status">
         {isSearching ? messages.common.wait : hint}
       </p>
-      {[...backups.values()].map((backup) => (
-        <button
-          key={backup.path}
-          type="button"
-          className="large-choice flex-row"
-          disabled={inspect.isPending}
-          onClick={() => select(backup)}
-        >
-          {backup.drive === null ? <HardDrive aria-hidden="true" /> : <Usb aria-hidden="true" />}
-          <span>
-            <strong>{backup.at === null ? texts.noDate : formatDateTime(backup.at, 'dateAndTime', getMachineTimeZone())}</strong>
-            <span className="hint">{backup.drive === null ? texts.ownData(backup.name) : `${backup.drive} · ${backup.name}`}</span>
-          </span>
-        </button>
-      ))}
+      <List>
+        {[...backups.values()].map((backup) => (
+          <ListRow
+            key={backup.path}
+            lead={backup.drive === null ? <HardDrive /> : <Usb />}
+            title={backup.at === null ? texts.noDate : formatDateTime(backup.at, 'dateAndTime', getMachineTimeZone())}
+            detail={backup.drive === null ? texts.ownData(backup.name) : `${backup.drive} · ${backup.name}`}
+            disabled={inspect.isPending}
+            onOpen={() => select(backup)}
+          />
+        ))}
+      </List>
       <Button icon={FolderOpen} disabled={browse.isPending || inspect.isPending} onClick={() => browse.mutate()}>
         {texts.browse}
       </Button>

@@ -6,8 +6,8 @@ import { type FlowProps, Step } from './Step';
 /** The flow for starting over. It asks only for the code, because the machine keeps its name and its settings. */
 export function StartOver({ onBack }: FlowProps) {
   const texts = messages.assistant;
-  const form = useCodeForm();
   const { mutate, isPending, isSuccess, error } = useCall('startOverWithCode');
+  const form = useCodeForm(error);
   return (
     <Step
       title={texts.joinTitle}
@@ -16,7 +16,7 @@ export function StartOver({ onBack }: FlowProps) {
       nextLabel={texts.startOver.title}
       canContinue={form.isComplete}
       busy={isPending || isSuccess}
-      error={error}
+      error={form.refusal}
       onNext={() => mutate(form.values, { onError: form.onError })}
     >
       <p className="hint">{texts.joinHint}</p>
