@@ -415,7 +415,7 @@ test('a steward at a cut-off gate, which has slept for a week', async ({ cluster
     await expect(verdict).toBeVisible();
     await expect.poll(async () => (await call(page, 'view')).clockJumpMs).not.toBeNull();
     await scanBarcode(page, old);
-    await expect(page.locator('.gate-outcome').first()).toHaveText('Ticket not checked');
+    await expect(page.locator('.gate-row strong').first()).toHaveText('Ticket not checked');
     await expect(verdict).toContainText('Which day is it?');
     expect(await cluster.ask(1, { op: 'verify', code: old })).toMatchObject({
       reason: 'clock_jumped',
@@ -476,7 +476,7 @@ test('a game is postponed by hand or by its feed, and its tickets follow it', as
   await goToScreen(page, 'Gate');
   await scanBarcode(page, unused);
   await expect(verdict).toContainText(/Postponed.*stay valid/);
-  await expect(page.locator('.gate-outcome')).toHaveText(['Postponed', 'Checked in']);
+  await expect(page.locator('.gate-row strong')).toHaveText(['Postponed', 'Checked in']);
   await auditScreen(page, 'postponed-at-the-gate');
 
   await goToScreen(page, 'Events');

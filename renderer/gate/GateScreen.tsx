@@ -27,7 +27,8 @@ import { useEffect } from '../ui/effects';
 import { SearchBox, SegmentedControl, toOptions } from '../ui/fields';
 import { capitalize, formatTime, formatTimestamp } from '../ui/format';
 import { useOnReturn } from '../ui/Kept';
-import { ScrollRegion } from '../ui/layout';
+import { List, ListRow } from '../ui/List';
+import { ScrollRegion, Section } from '../ui/layout';
 import { listChoosableEvents, useChosenEvent } from './chosenEvent';
 import { DemoCode } from './DemoCode';
 import { GateEvents, useGateEvents } from './GateEvents';
@@ -48,6 +49,7 @@ import {
 } from './Verdict';
 
 const SOUNDS = { good: 'good', warn: 'refused', bad: 'wrongTicket' } as const;
+const ROW_TONES: Readonly<Record<string, 'waits' | 'bad'>> = { warn: 'waits', bad: 'bad' };
 const HISTORY_LENGTH = 12;
 /** How long a result is shown. A result that needs the clerk's attention, such as a refusal or an ID check, stays longer. */
 const RESULT_DISPLAY_MS = { plain: 5_000, other: 10_000 };
@@ -115,7 +117,6 @@ export function GateScreen({ view }: { view: KioskView }) {
   const readingStartedAt = useRef(0);
   useScannerField(field);
 
-  const unreportedCount = view.reserve?.scans ?? 0;
   const modes: readonly GateMode[] = events.some(({ reentry }) => reentry) ? ['in', 'out', 'verify'] : ['in', 'verify'];
   if (!modes.includes(mode)) setMode('in');
   useResumedChoice(view, 'gateMode', { value: mode, options: modes, restore: setMode });
@@ -335,7 +336,7 @@ export function GateScreen({ view }: { view: KioskView }) {
           </section>
           <div className="gate-side">
             <GateEvents view={view} events={events} />
-            <ScrollRegion className="gate-earlier scroll" aria-label={messages.gate.recentScans}>
+            <ScrollRegion className="gate-earlier stack-wide scroll" aria-label={messages.gate.recentScans}>
               <div className="gate-actions">
                 {lastScan !== undefined && waitingEvent !== undefined ? (
                   <Button
@@ -357,30 +358,7 @@ export function GateScreen({ view }: { view: KioskView }) {
                 <ConflictsButton view={view} />
               </div>
               <DelayedScans view={view} />
-              <h3>
-                {messages.gate.recentScans}
-                {unreportedCount > 0 && <span className="gate-unreported"> · {messages.reserve.scansToReport(unreportedCount)}</span>}
-              </h3>
-              {recentScans.length === 0 && <p className="empty">{messages.gate.noScans}</p>}
-              <ul>
-                {recentScans.map(({ key, at, ticket, response }) => {
-                  const name = formatTicket(findTicket(response) ?? ticket.ticket);
-                  const idPrompt = findIdPrompt(response);
-                  return (
-                    <li key={`${at} ${key}`} className={`gate-row flex-row semibold gate-row-${getVerdictLook(response).colour}`}>
-                      {name !== undefined && <span className="gate-number numeric truncate">{name}</span>}
-                      <span className="gate-outcome fill">
-                        {messages.gate.markManual(
-                          formatVerdictTitle(response),
-                          !response.ok && (ticket.ticket ?? ticket.manual) !== undefined,
-                        )}
-                        {idPrompt !== null && <span className="gate-row-check">{idPrompt}</span>}
-                      </span>
-                      <span className="gate-time quiet">{formatTime(at, view.site.timeZone)}</span>
-                    </li>
-                  );
-                })}
-              </ul>
+              <RecentScans scans={recentScans} view={view} />
             </ScrollRegion>
           </div>
         </div>
@@ -474,11 +452,11 @@ function ConflictsButton({ view }: { view: KioskView }) {
       </Button>
       {isOpen && (
         <Dialog title={messages.reserve.conflicts} onClose={() => setOpen(false)}>
-          {conflicts.map((text) => (
-            <p key={text} className="gate-row flex-row semibold gate-row-warn">
-              {text}
-            </p>
-          ))}
+          <List className="scroll">
+            {conflicts.map((text) => (
+              <ListRow key={text} title={text} tone="waits" />
+            ))}
+          </List>
           <DialogActions close={messages.common.close} />
         </Dialog>
       )}
@@ -486,36 +464,56 @@ function ConflictsButton({ view }: { view: KioskView }) {
   );
 }
 
+function RecentScans({ scans, view }: { scans: readonly Scan[]; view: KioskView }) {
+  const unreportedCount = view.reserve?.scans ?? 0;
+  return (
+    <Section
+      title={messages.gate.recentScans}
+      note={unreportedCount > 0 && <span className="text-warn">{messages.reserve.scansToReport(unreportedCount)}</span>}
+    >
+      {scans.length === 0 && <p className="hint">{messages.gate.noScans}</p>}
+      <List>
+        {scans.map(({ key, at, ticket, response }) => {
+          const isManualRefusal = !response.ok && (ticket.ticket ?? ticket.manual) !== undefined;
+          const idPrompt = findIdPrompt(response);
+          return (
+            <ListRow
+              key={`${at} ${key}`}
+              className="gate-row"
+              tone={ROW_TONES[getVerdictLook(response).colour]}
+              title={messages.gate.markManual(formatVerdictTitle(response), isManualRefusal)}
+              detail={[formatTicket(findTicket(response) ?? ticket.ticket), idPrompt].filter(Boolean).join(' · ')}
+              value={<span className="quiet">{formatTime(at, view.site.timeZone)}</span>}
+            />
+          );
+        })}
+      </List>
+    </Section>
+  );
+}
+
 /** Lists the scans that were still waiting for a response when the next ticket was scanned. */
 function DelayedScans({ view }: { view: KioskView }) {
   const scans = useUnwatchedActions().flatMap(({ command, response }) => (command.op === 'admit' ? [{ command, response }] : []));
   if (scans.length === 0) return null;
+  const lists = view.events.flatMap((event) => event.lists ?? []);
   return (
-    <>
-      <h3>{messages.gate.delayed}</h3>
-      <ul data-testid="delayed-scans">
-        {scans.map(({ command: { requestId, number, list }, response }) => (
-          <li
-            key={requestId}
-            className={`gate-row flex-row semibold gate-row-${response === null ? 'warn' : getVerdictLook(response).colour}`}
-          >
-            <span>
-              {response === null ? messages.actions.checking : formatVerdictTitle(response)} ·{' '}
-              {formatTicket({
-                number,
-                listName:
-                  list &&
-                  findName(
-                    view.events.flatMap(({ lists = [] }) => lists),
-                    list,
-                  ),
-              })}
-              {response?.ok && response.op === 'admit' && response.check !== null && ` · ${messages.gate.checkId(response.check)}`}
-            </span>
-            {response !== null && <Button onClick={ignoreDoubleTap(() => void acknowledge(requestId))}>{messages.common.ok}</Button>}
-          </li>
-        ))}
-      </ul>
-    </>
+    <Section title={messages.gate.delayed}>
+      <List data-testid="delayed-scans">
+        {scans.map(({ command: { requestId, number, list }, response }) => {
+          const outcome = response === null ? messages.actions.checking : formatVerdictTitle(response);
+          const ok = { label: messages.common.ok, onClick: ignoreDoubleTap(() => void acknowledge(requestId)) };
+          return (
+            <ListRow
+              key={requestId}
+              tone={response === null ? 'waits' : ROW_TONES[getVerdictLook(response).colour]}
+              title={[outcome, formatTicket({ number, listName: list && findName(lists, list) })].filter(Boolean).join(' · ')}
+              detail={response?.ok && response.op === 'admit' && response.check !== null && messages.gate.checkId(response.check)}
+              action={response === null ? undefined : ok}
+            />
+          );
+        })}
+      </List>
+    </Section>
   );
 }

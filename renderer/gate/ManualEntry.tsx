@@ -9,7 +9,7 @@ import { isOffline } from '../features/offline';
 import { Keypad } from '../input/Keypad';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
-import { Button } from '../ui/Button';
+import { List, ListRow } from '../ui/List';
 import { EmptyState, ScrollRegion } from '../ui/layout';
 import { findRefusalTitle } from './Verdict';
 
@@ -64,17 +64,15 @@ export function ManualEntry({ text, onTextChange, mode, gateEventId, view, onCho
         onErase={() => onTextChange(text.slice(0, -1))}
         cornerKey={{ label: '-', isCharacter: true, onPress: () => onTextChange(/^\d+$/.test(text) ? `${text}-` : text) }}
       />
-      <ScrollRegion className="gate-tickets scroll" aria-label={texts.title} data-testid="gate-tickets">
+      <ScrollRegion className="gate-tickets stack scroll" aria-label={texts.title} data-testid="gate-tickets">
         {mayBeListed && (
-          <div className="gate-ticket flex-row">
-            <div>
-              <h3 className="gate-ticket-title">{messages.gate.lists.typed}</h3>
-              <span>{messages.gate.lists.typedHint}</span>
-            </div>
-            <Button kind="primary" onClick={ignoreDoubleTap(() => onChoose({ code, manual: true }, mode))}>
-              {messages.gate.modes[mode]}
-            </Button>
-          </div>
+          <List>
+            <ListRow
+              title={messages.gate.lists.typed}
+              detail={messages.gate.lists.typedHint}
+              action={{ label: messages.gate.modes[mode], onClick: ignoreDoubleTap(() => onChoose({ code, manual: true }, mode)) }}
+            />
+          </List>
         )}
         {!mayBeListed && ticket === null && <EmptyState title={texts.title} hint={texts.hint} />}
         {!mayBeListed && tickets?.length === 0 && (
@@ -86,13 +84,13 @@ export function ManualEntry({ text, onTextChange, mode, gateEventId, view, onCho
         {tickets !== undefined && tickets.length > 0 && (
           <>
             <p className="hint">{texts.compare}</p>
-            <ul>
+            <List>
               {tickets
                 .toSorted((a, b) => Number(a.refusal !== null) - Number(b.refusal !== null))
                 .map((found) => (
                   <TicketRow key={[found.sale, found.event, found.number, found.replacement].join()} {...{ found, mode, view, onChoose }} />
                 ))}
-            </ul>
+            </List>
           </>
         )}
       </ScrollRegion>
@@ -104,29 +102,21 @@ function TicketRow({ found, mode, view, onChoose }: { readonly found: GateTicket
   const { category, refusal, needsId, ...ticket } = found;
   const { number, event, sale, replacement } = ticket;
   const texts = messages.gate.manual;
+  const choose = (label: string, chosenMode: GateMode) => ({ label, onClick: ignoreDoubleTap(() => onChoose({ ticket }, chosenMode)) });
+  const details = mode === 'out' ? undefined : choose(texts.details, 'verify');
   return (
-    <li className="gate-ticket flex-row">
-      <div>
-        <h3 className="gate-ticket-title">
-          {messages.result.numbers(String(number))} · {category}
-        </h3>
-        <span>
+    <ListRow
+      title={`${messages.result.numbers(String(number))} · ${category}`}
+      detail={
+        <span className="flex-column">
           {findName(view.events, event)} · {messages.result.sale(sale)}
+          {replacement !== undefined && <b className="text-warn">{replacement === 0 ? texts.original : texts.replacement(replacement)}</b>}
+          {refusal !== null && <b className="text-bad">{findRefusalTitle(refusal) ?? messages.gate.refused}</b>}
+          {needsId && <b className="text-warn">{messages.events.checkId}</b>}
+          {refusal === null && replacement === undefined && !needsId && <b className="text-good">{messages.gate.valid}</b>}
         </span>
-        {replacement !== undefined && (
-          <strong className="text-warn">{replacement === 0 ? texts.original : texts.replacement(replacement)}</strong>
-        )}
-        {refusal !== null && <strong className="text-bad">{findRefusalTitle(refusal) ?? messages.gate.refused}</strong>}
-        {needsId && <strong className="text-warn">{messages.events.checkId}</strong>}
-        {refusal === null && replacement === undefined && !needsId && <strong className="text-good">{messages.gate.valid}</strong>}
-      </div>
-      {refusal === null ? (
-        <Button kind="primary" onClick={ignoreDoubleTap(() => onChoose({ ticket }, mode))}>
-          {messages.gate.modes[mode]}
-        </Button>
-      ) : (
-        mode !== 'out' && <Button onClick={ignoreDoubleTap(() => onChoose({ ticket }, 'verify'))}>{texts.details}</Button>
-      )}
-    </li>
+      }
+      action={refusal === null ? choose(messages.gate.modes[mode], mode) : details}
+    />
   );
 }
