@@ -93,7 +93,7 @@ async function* visitScreens(page: Page): AsyncGenerator<string> {
   await page.keyboard.press('Escape');
   await page.locator('.clerk-chip').click();
   yield 'clerk menu';
-  await page.locator('.menu-item:has(.lucide-settings-2)').click();
+  await page.locator('.list-row-main:has(.lucide-settings-2)').click();
   yield 'settings';
   await page.keyboard.press('Escape');
   await call(page, 'signOut');

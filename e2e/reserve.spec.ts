@@ -121,7 +121,7 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
     cable.repair();
     await expect(page.getByTestId('reported')).toContainText(/4 sales reported.*The price has changed.*3 more sales/);
     await expect(resultPanel(page).getByRole('img', { name: 'Kiosks that agree: 3 of 3' })).toBeVisible();
-    await (await openMessages(page)).locator('.job', { hasText: '4 sales reported' }).getByRole('button', { name: 'OK' }).click();
+    await (await openMessages(page)).locator('.list-row', { hasText: '4 sales reported' }).getByRole('button', { name: 'OK' }).click();
     await page.reload();
     await goToScreen(page, 'Shift');
     await expect(page.getByTestId('shift-report')).toBeVisible();
@@ -243,7 +243,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
     await expect(inside).not.toContainText('missing');
     await expect(page.getByTestId('gate-conflicts')).toContainText('1 conflict under Gate: tell a manager');
     await auditSizes('conflict notice');
-    await (await openMessages(page)).locator('.job', { hasText: '1 conflict' }).getByRole('button', { name: 'OK' }).click();
+    await (await openMessages(page)).locator('.list-row', { hasText: '1 conflict' }).getByRole('button', { name: 'OK' }).click();
     await expect(page.getByTestId('gate-conflicts')).toBeHidden();
     await resize(app, page, 560, 860);
     await expect(button(page, '1 conflict')).toBeInViewport({ ratio: 0.99 });

@@ -4,6 +4,7 @@ import type { SessionView } from '../../shared/api/session';
 import { notify } from '../api/call';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
+import { List, ListRow } from '../ui/List';
 import { listAllowedScreens, type Page } from './screens';
 
 interface ClerkMenuProps {
@@ -18,33 +19,28 @@ interface ClerkMenuProps {
 /** The signed-in clerk's menu, with items for the shift, the managers' checks, the settings, locking the screen and signing out. */
 export function ClerkMenu({ name, session, onNavigate, onIncidents, onSettings, onClose }: ClerkMenuProps) {
   const renderItem = (Icon: LucideIcon, title: string, hint: string | null, onSelect: () => void) => (
-    <button
-      type="button"
-      className="menu-item flex-row"
-      onClick={() => {
+    <ListRow
+      lead={<Icon />}
+      title={title}
+      detail={hint}
+      onOpen={() => {
         onClose();
         onSelect();
       }}
-    >
-      <Icon />
-      <span className="row-text">
-        <strong>{title}</strong>
-        {hint !== null && <span>{hint}</span>}
-      </span>
-    </button>
+    />
   );
   const texts = messages.clerkMenu;
   const screens = listAllowedScreens(session);
   return (
     <Dialog title={name} onClose={onClose}>
-      <div className="clerk-menu stack">
+      <List className="scroll">
         {screens.includes('shift') && renderItem(Banknote, messages.shift.title, describeShift(session.shift), () => onNavigate('shift'))}
         {screens.includes('kiosks') && renderItem(ClipboardCheck, messages.ready.title, messages.ready.hint, () => onNavigate('ready'))}
         {hasAccess(session, MANAGER_PERMISSIONS) && renderItem(ShieldAlert, messages.incidents.title, messages.incidents.hint, onIncidents)}
         {renderItem(Lock, texts.lock, texts.lockHint, () => notify('lock'))}
         {renderItem(LogOut, texts.signOut, session.shift && texts.signOutHint, () => notify('signOut'))}
         {renderItem(Settings2, messages.settings.title, null, onSettings)}
-      </div>
+      </List>
       <DialogActions close={messages.common.close} />
     </Dialog>
   );

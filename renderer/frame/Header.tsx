@@ -194,7 +194,7 @@ function SettingsDialog({ session, onClose }: { session: SessionView; onClose: (
               onChange={(next) => updateSettings({ sound: next === 'on' })}
             />
           )}
-        </div>{' '}
+        </div>
       </section>
       <DialogActions close={messages.common.done} closeButtonKind="primary" />
     </Dialog>

@@ -1,12 +1,14 @@
 import { Bell, ChevronRight, Hourglass, OctagonAlert, ShieldAlert } from 'lucide-react';
 import { useRef } from 'react';
 import { messages } from '../messages';
-import { Button } from '../ui/Button';
 import { useLayoutEffect } from '../ui/effects';
 import { ErrorCode } from '../ui/errors';
+import { capitalize } from '../ui/format';
+import { List, ListRow } from '../ui/List';
 import { formatNotice, type Notice, sortByUrgency } from './notices';
 
 const ICONS = { problem: OctagonAlert, waiting: Hourglass, incident: ShieldAlert, note: Bell } as const;
+const TONES = { problem: 'bad', waiting: 'waits', incident: 'waits', note: undefined } as const;
 /** The ways to show a notice in the header, from the longest: all of it, only its title, and its title in small print. See frame.css. */
 const FITS = ['all', 'title', 'small'] as const;
 
@@ -69,26 +71,29 @@ function fitFirstNotice(list: HTMLElement): void {
 }
 
 export function NoticeRows({ notices, onDone }: { notices: readonly Notice[]; onDone: () => void }) {
-  return sortByUrgency(notices).map((notice) => {
-    const { id, kind, code, action } = notice;
-    const Icon = ICONS[kind];
-    return (
-      <div key={notice.key ?? id} className={`job ${kind === 'problem' ? 'job-bad' : ''}`}>
-        <Icon />
-        <span>
-          {formatNotice(notice)} {code !== undefined && <ErrorCode code={code} />}
-        </span>
-        {action !== undefined && (
-          <Button
-            onClick={() => {
-              onDone();
-              action.run();
-            }}
-          >
-            {action.label}
-          </Button>
-        )}
-      </div>
-    );
-  });
+  return (
+    <List>
+      {sortByUrgency(notices).map(({ id, key = id, kind, title, text, code, action }) => {
+        const Icon = ICONS[kind];
+        const run = () => {
+          onDone();
+          action?.run();
+        };
+        return (
+          <ListRow
+            key={key}
+            lead={<Icon />}
+            tone={TONES[kind]}
+            title={title}
+            detail={
+              <>
+                {capitalize(text?.replace(/^[.,;:]\s*/, '') ?? '')} {code !== undefined && <ErrorCode code={code} />}
+              </>
+            }
+            action={action && { label: action.label, onClick: run }}
+          />
+        );
+      })}
+    </List>
+  );
 }

@@ -105,13 +105,13 @@ export function NavRail({ kiosk, screens, screen, onNavigate, children }: RailPr
                 key={name}
                 ref={name === screen ? focusOnOpen : null}
                 type="button"
-                className="menu-item flex-row"
+                className="large-choice flex-row"
                 {...buttonProps(name)}
               >
                 {ICONS[name]}
-                <span className="row-text">
+                <span>
                   <strong>{nav[name]}</strong>
-                  <span>{nav.hints[name]}</span>
+                  <span className="hint">{nav.hints[name]}</span>
                 </span>
               </button>
             ))}

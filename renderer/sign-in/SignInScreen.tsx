@@ -12,6 +12,7 @@ import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { ErrorLine, ErrorText } from '../ui/errors';
 import { Initials } from '../ui/Initials';
+import { List, ListRow } from '../ui/List';
 import { StatusLine } from '../ui/layout';
 import { ExitButton } from './ExitButton';
 import { PinResetDialog } from './PinResetDialog';
@@ -54,7 +55,7 @@ export function SignInScreen({ view }: { view: KioskView }) {
     <div className="sign-in">
       <section className="sign-in-clerks stack">
         <h2>{lockedClerk === null ? messages.signIn.title : messages.signIn.locked}</h2>
-        <p className="sign-in-hint">
+        <p className="hint">
           {lockedClerk === null ? messages.signIn.hint(kiosk.name) : messages.signIn.lockedHint(lockedClerk.name)}
           {session.demo && ` ${messages.signIn.demo(DEMO_CLERK.pin)}`}
         </p>
@@ -66,14 +67,17 @@ export function SignInScreen({ view }: { view: KioskView }) {
             </p>
           </div>
         )}
-        <section className="sign-in-list scroll">
+        <List className="scroll">
           {activeClerks.map(({ id, name }) => (
-            <button key={id} type="button" className="clerk-button flex-row" aria-pressed={id === selectedId} onClick={() => select(id)}>
-              {id === lockedClerk?.id ? <Lock /> : <Initials name={name} />}
-              <span className="fill">{name}</span>
-            </button>
+            <ListRow
+              key={id}
+              lead={id === lockedClerk?.id ? <Lock /> : <Initials name={name} />}
+              title={name}
+              selected={id === selectedId}
+              onOpen={() => select(id)}
+            />
           ))}
-        </section>
+        </List>
         <div className="sign-in-actions cluster">
           <Button icon={KeyRound} onClick={() => setResetting(true)}>
             {messages.pinReset.open}
