@@ -1,5 +1,5 @@
 import { ChevronDown, ChevronRight } from 'lucide-react';
-import { type ComponentProps, type ReactNode, useState } from 'react';
+import { type ComponentProps, type ReactNode, useId, useState } from 'react';
 import { Button } from './Button';
 
 /** A list of `ListRow`s. It is not shown while it has none. */
@@ -23,6 +23,10 @@ interface ListRowProps extends Omit<ComponentProps<'li'>, 'title' | 'value'> {
   readonly tone?: 'quiet' | 'waits' | 'bad' | undefined;
   /** Opens the row somewhere else, such as in a dialog or beside the list. */
   readonly onOpen?: ComponentProps<'button'>['onClick'];
+  /** Says to a screen reader what opens. The row's text then only describes it. */
+  readonly openLabel?: string;
+  /** Keeps the row from being opened. */
+  readonly disabled?: boolean;
   /** Set this in a list that shows one of its rows beside itself. */
   readonly selected?: boolean | undefined;
   /** Always shown below the row, such as its error. */
@@ -40,6 +44,8 @@ export function ListRow({
   action,
   tone,
   onOpen,
+  openLabel,
+  disabled,
   selected,
   footer,
   children,
@@ -47,16 +53,19 @@ export function ListRow({
   ...props
 }: ListRowProps) {
   const [isOpen, setIsOpen] = useState(false);
+  const id = useId();
   const unfolds = onOpen === undefined && Boolean(children);
   const Chevron = unfolds ? ChevronDown : ChevronRight;
   const content = (
     <>
       {lead}
-      <span className="row-text">
-        <strong>{title}</strong>
-        {detail && <span>{detail}</span>}
+      <span id={id} className="list-row-body">
+        <span className="row-text">
+          <strong>{title}</strong>
+          {detail && <span>{detail}</span>}
+        </span>
+        {value !== undefined && <span className="row-amount flex-column numeric">{value}</span>}
       </span>
-      {value !== undefined && <span className="row-amount flex-column numeric">{value}</span>}
     </>
   );
   return (
@@ -65,6 +74,9 @@ export function ListRow({
         <button
           type="button"
           className="list-row-main"
+          disabled={disabled}
+          aria-label={openLabel}
+          aria-describedby={openLabel && id}
           aria-pressed={selected}
           aria-expanded={unfolds ? isOpen : undefined}
           onClick={onOpen ?? (() => setIsOpen(!isOpen))}

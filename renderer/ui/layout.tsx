@@ -1,5 +1,5 @@
 import { ChevronDown, type LucideIcon } from 'lucide-react';
-import type { ComponentProps, ReactNode } from 'react';
+import { type ComponentProps, type ReactNode, useId } from 'react';
 
 interface PageProps extends Omit<ComponentProps<'div'>, 'title'> {
   readonly title: string;
@@ -25,10 +25,11 @@ export function Page({ title, filters, actions, className = '', children, ...pro
 
 /** A part of a page with a heading. `note` is a count or a total, at the end of the heading. */
 export function Section({ title, note, children }: { title: ReactNode; note?: ReactNode; children: ReactNode }) {
+  const id = useId();
   return (
-    <section className="stack">
+    <section className="stack" aria-labelledby={id}>
       <h3 className="section-head">
-        <span>{title}</span>
+        <span id={id}>{title}</span>
         {note && <span className="quiet">{note}</span>}
       </h3>
       {children}
