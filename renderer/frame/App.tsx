@@ -16,6 +16,7 @@ import { countTickets, findPrintProgress } from '../features/printStage';
 import { playSound } from '../features/sound';
 import { Toast, toast } from '../features/Toast';
 import { useResumedChoice } from '../features/useResumedChoice';
+import { KeptScansContext, type Scan } from '../gate/useScanHistory';
 import { IncidentsDialog } from '../incidents/IncidentsDialog';
 import { useTouchInput } from '../input/touch';
 import { useIgnoredScan } from '../input/useScan';
@@ -96,6 +97,7 @@ function Kiosk({ view }: { view: KioskView }) {
   const [setUpOpen, setSetUpOpen] = useState(false);
   const [{ lockMinutes }] = useSettings();
   const activity = useKioskActivity(view);
+  const keptScans = useRef<readonly Scan[]>([]);
   const reportNotices = [...useGateConflictNotices(view), ...useOfflineReportNotices(view.reserve?.reported ?? null)];
   const checkout = useQuery({ ...routeQuery('checkout'), enabled: hasAccess(view.session, ['sell']) });
   // The screen never locks automatically on a site without clerks or in the demo, because nobody would know a PIN to unlock it.
@@ -108,7 +110,7 @@ function Kiosk({ view }: { view: KioskView }) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the effect has to run again whenever the session changes
   useEffect(() => void call('cancelInvitation').catch(() => undefined), [session]);
   return (
-    <>
+    <KeptScansContext.Provider value={keptScans}>
       <ClerkScreens session={view.session}>
         {checkout.isLoading ? null : (
           <SignedIn
@@ -127,7 +129,7 @@ function Kiosk({ view }: { view: KioskView }) {
         </div>
       )}
       {setUpOpen && <SetUpDialog onClose={() => setSetUpOpen(false)} />}
-    </>
+    </KeptScansContext.Provider>
   );
 }
 

@@ -17,7 +17,9 @@ export function PriceButton({ offer: { name, price, comp, left, package: bundle 
   const longestWord = Math.max(...name.split(/[\s-]/).map((word) => word.length));
   return (
     <ToggleButton className={bundle ? 'choice-package' : ''} {...props}>
-      <span className="choice-name" style={{ '--letters': longestWord } as CSSProperties}>{name}</span>
+      <span className="choice-name" style={{ '--letters': longestWord } as CSSProperties}>
+        {name}
+      </span>
       <span className="choice-price bold numeric">
         <FittedText text={price > 0 ? formatMoney(price, currency) : comp ? messages.events.comp : messages.sell.free} />
       </span>

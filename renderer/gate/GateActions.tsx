@@ -1,0 +1,121 @@
+import { DoorOpen, TriangleAlert, Undo2, Users } from 'lucide-react';
+import { useState } from 'react';
+import { findName } from '../../shared/api/orderText';
+import type { KioskView } from '../../shared/api/service';
+import { isGateConflict } from '../features/offline';
+import { ignoreDoubleTap } from '../input/touch';
+import { messages } from '../messages';
+import { Button } from '../ui/Button';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { capitalize, formatTimestamp } from '../ui/format';
+import { List, ListRow } from '../ui/List';
+import type { Gate } from './useGate';
+import type { Scan } from './useScanHistory';
+import { findTicket, isUndoable } from './Verdict';
+
+/** The buttons for the last scan, and for what an offline gate got wrong. */
+export function GateActions({ view, gate }: { view: KioskView; gate: Gate }) {
+  const { lastScan, mode, waiting, action, mayType, scan, undo, resetInput } = gate;
+  const refusedEvent = lastScan?.response.ok === false ? lastScan.response.event : undefined;
+  const waitingEvent = mode === 'in' ? waiting.find(({ id }) => id === refusedEvent) : undefined;
+  const lastManualSale = lastScan?.ticket.ticket?.sale;
+  return (
+    <div className="gate-actions">
+      {lastScan !== undefined && waitingEvent !== undefined ? (
+        <Button
+          icon={DoorOpen}
+          className="gate-undo gate-override"
+          disabled={action.busy}
+          onClick={ignoreDoubleTap(() => scan(lastScan.ticket, 'in', { gate: waitingEvent.id }))}
+        >
+          {messages.gate.admitAnyway}
+        </Button>
+      ) : (
+        <UndoButton scan={lastScan} view={view} busy={action.busy} onUndo={undo} />
+      )}
+      {lastManualSale !== undefined && mayType && (
+        <Button icon={Users} onClick={ignoreDoubleTap(() => resetInput(lastManualSale))}>
+          {messages.gate.restOfSale(lastManualSale)}
+        </Button>
+      )}
+      <ConflictsButton view={view} />
+    </div>
+  );
+}
+
+interface UndoButtonProps {
+  readonly scan: Scan | undefined;
+  readonly view: KioskView;
+  readonly busy: boolean;
+  readonly onUndo: (scan: Scan) => void;
+}
+
+/**
+ * A button that undoes the last scan. If that scan was refused because the ticket was already used, the button asks for confirmation and
+ * undoes the earlier check-in instead.
+ */
+function UndoButton({ scan, view, busy, onUndo }: UndoButtonProps) {
+  const [scanToConfirm, setScanToConfirm] = useState<Scan | null>(null);
+  const checkIn = scan?.response.ok === false ? scan.response.first : undefined;
+  const ticket = scan && findTicket(scan.response);
+  const earlierLabel = ticket?.sale === undefined ? messages.gate.lists.undoEarlier : messages.gate.undoEarlier(ticket.number);
+  const label = checkIn === undefined ? messages.gate.undo : earlierLabel;
+  const close = () => setScanToConfirm(null);
+  return (
+    <>
+      <Button
+        icon={checkIn === undefined ? Undo2 : TriangleAlert}
+        className={checkIn === undefined ? 'gate-undo' : 'gate-undo gate-override'}
+        disabled={busy || scan === undefined || !isUndoable(scan.response)}
+        // This button appears where the "Check in" button just was. Ignore a double tap, which would undo the admission.
+        onClick={ignoreDoubleTap(() => scan && (checkIn === undefined ? onUndo(scan) : setScanToConfirm(scan)))}
+      >
+        {checkIn === undefined ? label : `${label}\u00a0…`}
+      </Button>
+      {checkIn !== undefined && scanToConfirm === scan && (
+        <Dialog title={label} onClose={close}>
+          <p>
+            {messages.gate.undoEarlierText(
+              formatTimestamp(checkIn.at, view.site.timeZone),
+              checkIn.kiosk,
+              findName(view.session.clerks, checkIn.clerk),
+            )}
+          </p>
+          <DialogActions
+            focusClose
+            danger
+            confirm={messages.gate.undo}
+            onConfirm={() => {
+              close();
+              onUndo(scanToConfirm);
+            }}
+          />
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+/** A button that opens the list of tickets wrongly admitted by an offline gate. It is hidden if there are none. */
+function ConflictsButton({ view }: { view: KioskView }) {
+  const [isOpen, setOpen] = useState(false);
+  const conflicts = view.warnings.filter(isGateConflict).map((warning) => capitalize(messages.formatMessage(warning)));
+  if (conflicts.length === 0) return null;
+  return (
+    <>
+      <Button icon={TriangleAlert} kind="danger" onClick={() => setOpen(true)}>
+        {messages.reserve.conflictCount(conflicts.length)}
+      </Button>
+      {isOpen && (
+        <Dialog title={messages.reserve.conflicts} onClose={() => setOpen(false)}>
+          <List className="scroll">
+            {conflicts.map((text) => (
+              <ListRow key={text} title={text} tone="waits" />
+            ))}
+          </List>
+          <DialogActions close={messages.common.close} />
+        </Dialog>
+      )}
+    </>
+  );
+}

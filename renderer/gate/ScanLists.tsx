@@ -1,0 +1,66 @@
+import { findName } from '../../shared/api/orderText';
+import type { KioskView } from '../../shared/api/service';
+import { acknowledge, useUnwatchedActions } from '../features/useAction';
+import { ignoreDoubleTap } from '../input/touch';
+import { messages } from '../messages';
+import { formatTime } from '../ui/format';
+import { List, ListRow } from '../ui/List';
+import { Section } from '../ui/layout';
+import type { Scan } from './useScanHistory';
+import { findIdPrompt, findTicket, formatTicket, formatVerdictTitle, getVerdictLook } from './Verdict';
+
+const ROW_TONES: Readonly<Record<string, 'waits' | 'bad'>> = { warn: 'waits', bad: 'bad' };
+
+export function RecentScans({ scans, view }: { scans: readonly Scan[]; view: KioskView }) {
+  const unreportedCount = view.reserve?.scans ?? 0;
+  return (
+    <Section
+      title={messages.gate.recentScans}
+      note={unreportedCount > 0 && <span className="text-warn">{messages.reserve.scansToReport(unreportedCount)}</span>}
+    >
+      {scans.length === 0 && <p className="hint">{messages.gate.noScans}</p>}
+      <List>
+        {scans.map(({ key, at, ticket, response }) => {
+          const isManualRefusal = !response.ok && (ticket.ticket ?? ticket.manual) !== undefined;
+          const idPrompt = findIdPrompt(response);
+          return (
+            <ListRow
+              key={`${at} ${key}`}
+              className="gate-row"
+              tone={ROW_TONES[getVerdictLook(response).colour]}
+              title={messages.gate.markManual(formatVerdictTitle(response), isManualRefusal)}
+              detail={[formatTicket(findTicket(response) ?? ticket.ticket), idPrompt].filter(Boolean).join(' · ')}
+              value={<span className="quiet">{formatTime(at, view.site.timeZone)}</span>}
+            />
+          );
+        })}
+      </List>
+    </Section>
+  );
+}
+
+/** Lists the scans that were still waiting for a response when the next ticket was scanned. */
+export function DelayedScans({ view }: { view: KioskView }) {
+  const scans = useUnwatchedActions().flatMap(({ command, response }) => (command.op === 'admit' ? [{ command, response }] : []));
+  if (scans.length === 0) return null;
+  const lists = view.events.flatMap((event) => event.lists ?? []);
+  return (
+    <Section title={messages.gate.delayed}>
+      <List data-testid="delayed-scans">
+        {scans.map(({ command: { requestId, number, list }, response }) => {
+          const outcome = response === null ? messages.actions.checking : formatVerdictTitle(response);
+          const ok = { label: messages.common.ok, onClick: ignoreDoubleTap(() => void acknowledge(requestId)) };
+          return (
+            <ListRow
+              key={requestId}
+              tone={response === null ? 'waits' : ROW_TONES[getVerdictLook(response).colour]}
+              title={[outcome, formatTicket({ number, listName: list && findName(lists, list) })].filter(Boolean).join(' · ')}
+              detail={response?.ok && response.op === 'admit' && response.check !== null && messages.gate.checkId(response.check)}
+              action={response === null ? undefined : ok}
+            />
+          );
+        })}
+      </List>
+    </Section>
+  );
+}
