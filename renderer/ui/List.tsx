@@ -1,4 +1,4 @@
-import { ChevronDown, ChevronRight } from 'lucide-react';
+import { ChevronDown, ChevronRight, Square, SquareCheck } from 'lucide-react';
 import { type ComponentProps, type ReactNode, useId, useState } from 'react';
 import { Button } from './Button';
 
@@ -29,6 +29,8 @@ interface ListRowProps extends Omit<ComponentProps<'li'>, 'title' | 'value'> {
   readonly disabled?: boolean;
   /** Set this in a list that shows one of its rows beside itself. */
   readonly selected?: boolean | undefined;
+  /** Set this in a list whose rows are ticked. `onOpen` then ticks or unticks the row. */
+  readonly checked?: boolean;
   /** Always shown below the row, such as its error. */
   readonly footer?: ReactNode;
   /** What opens below the row when it is touched, unless it has `onOpen`. */
@@ -47,6 +49,7 @@ export function ListRow({
   openLabel,
   disabled,
   selected,
+  checked,
   footer,
   children,
   className = '',
@@ -58,6 +61,7 @@ export function ListRow({
   const Chevron = unfolds ? ChevronDown : ChevronRight;
   const content = (
     <>
+      {checked !== undefined && (checked ? <SquareCheck /> : <Square />)}
       {lead}
       <span id={id} className="list-row-body">
         <span className="row-text">
@@ -77,12 +81,12 @@ export function ListRow({
           disabled={disabled}
           aria-label={openLabel}
           aria-describedby={openLabel && id}
-          aria-pressed={selected}
+          aria-pressed={selected ?? checked}
           aria-expanded={unfolds ? isOpen : undefined}
           onClick={onOpen ?? (() => setIsOpen(!isOpen))}
         >
           {content}
-          <Chevron className="chevron" />
+          {checked === undefined && <Chevron className="chevron" />}
         </button>
       ) : (
         <div className="list-row-main">{content}</div>
