@@ -15,6 +15,9 @@ import { ErrorLine } from '../ui/errors';
 import { formatNumber } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 
+/** The list names this many of the largest kinds of guests. The dialog has them all. */
+const KINDS_IN_LIST = 2;
+
 interface GateAttendanceProps {
   readonly view: KioskView;
   readonly event: EventState;
@@ -31,6 +34,7 @@ export function GateAttendance({ view, event, inside, children }: GateAttendance
   const { data: attendance = null, error } = useRoute('attendance', event.id);
   const isStale = isOffline(view) || view.connection === 'cut_off';
   const missingGates = listMissingGates(view, [{ event: event.id, gates: attendance?.gates }], getSiteTime());
+  const kinds = attendance?.kinds.filter(({ admitted }) => admitted > 0).sort((a, b) => b.admitted - a.admitted) ?? [];
   return (
     <li>
       <div className="gate-event">
@@ -45,7 +49,8 @@ export function GateAttendance({ view, event, inside, children }: GateAttendance
       {attendance !== null && attendance.admitted > 0 && (
         <p className="gate-kinds quiet">
           {isStale && <span className="text-warn">{texts.stale} · </span>}
-          {texts.admitted(formatNumber(attendance.admitted))} · {summarizeKinds(attendance)}
+          {texts.admitted(formatNumber(attendance.admitted))} · {summarizeKinds({ ...attendance, kinds: kinds.slice(0, KINDS_IN_LIST) })}
+          {kinds.length > KINDS_IN_LIST && '\u00a0…'}
         </p>
       )}
       {isOpen && (

@@ -97,7 +97,7 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
     </>
   );
   return (
-    <Page className="holds" title={messages.nav.holds} filters={searchBox} actions={allRows.length > 0 && createButton}>
+    <Page className="holds" title={texts.title} filters={searchBox} actions={allRows.length > 0 && createButton}>
       <ErrorLine error={hasRow ? null : error} />
       <div className="page-fill scroll stack-wide">
         {allRows.length === 0 && (

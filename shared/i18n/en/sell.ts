@@ -158,6 +158,7 @@ export const result = {
 };
 
 export const holds = {
+  title: 'Holds',
   create: 'New hold',
   text: 'Unclaimed tickets go back on sale when the hold expires.',
   quantityError: `Enter a number from 1 to ${MAX_TICKETS_PER_BUY}.`,
