@@ -466,7 +466,8 @@ test('a game is postponed by hand or by its feed, and its tickets follow it', as
   await expect(card).toHaveAttribute('data-phase', 'postponed');
   await auditSizes(app, page, 'postponed');
   await goToScreen(page, 'Sell');
-  await expect(page.locator('.event', { hasText: 'Postponed' })).toBeDisabled();
+  await expect(page.locator('.event').first()).toBeEnabled();
+  await expect(page.locator('.event', { hasText: MEN })).toHaveCount(0);
   await goToScreen(page, 'Holds');
   await expect(page.locator('.holds')).toContainText(/Postponed.*Lee.*waits for the new date/);
   await goToScreen(page, 'Sales');

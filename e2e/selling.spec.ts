@@ -195,6 +195,19 @@ test('the next event is sold first, and a past one only after a manager has reop
   await sell(page, 1);
   await expect(resultPanel(page)).toContainText('Next match');
   expect(await execute(page, { op: 'buy', items: [{ n: 1 }] })).toMatchObject({ event: 'next' });
+
+  // An event that closes under the clerk's hand stays selected, so that no other is sold in its place.
+  await press(page, 'Later');
+  await executeOk(page, { op: 'event', action: { kind: 'cancel', event: 'next' } });
+  await expect(page.locator('.event[aria-pressed="true"]')).toContainText(/Next match.*Cancelled/);
+  await eventTile(page, 'Last match').click();
+  await expect(names).toHaveText(['Last match']);
+  await goToScreen(page, 'Holds');
+  await executeOk(page, { op: 'event', action: { kind: 'close', event: 'last' } });
+  await goToScreen(page, 'Sell');
+  await expect(page.getByText('No event is on sale')).toBeVisible();
+  await press(page, 'Show the events');
+  await expect(page.getByTestId('event-next')).toBeVisible();
 });
 
 test('if too few tickets are left, the rest is offered and sold with one click', async ({ soloSite }) => {

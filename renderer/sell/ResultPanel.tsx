@@ -272,7 +272,7 @@ function SoldItems({ items, events, school }: { items: readonly SoldItem[]; even
       <ul>
         {groupBy(items, ({ category }) => category).map((group) => (
           <li key={group[0]!.category} className="strip">
-            <span>{formatCount(group, group[0]!.categoryName)}</span>{' '}
+            <span className="fill">{formatCount(group, group[0]!.categoryName)}</span>{' '}
             <strong>{messages.result.numbers(formatTicketRanges(group.flatMap(({ tickets }) => tickets).sort((a, b) => a - b)))}</strong>
           </li>
         ))}
