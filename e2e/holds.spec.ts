@@ -78,7 +78,7 @@ test('held tickets are sold to whoever they are held for', async ({ soloSite }) 
   await page.getByLabel('Search by name').fill('SMÍ');
   await press(row, /^Smith/, 'Release hold for Smith', 'Undo the release for Smith');
   await expect(row).toHaveText([/3 tickets.*Sell/]);
-  await press(row, 'Release hold for Smith');
+  await press(row, /^Smith/, 'Release hold for Smith');
   await expect(row).toContainText('Released');
   expect(await execute(page, { op: 'buy', items: [{ n: 1 }] })).toMatchObject({ ok: true });
   await press(row, 'Undo the release for Smith');
