@@ -35,7 +35,7 @@ export function GateScreen({ view }: { view: KioskView }) {
           </section>
           <div className="gate-side">
             <GateEvents view={view} events={events} />
-            <ScrollRegion className="gate-earlier stack-wide scroll" aria-label={messages.gate.recentScans}>
+            <ScrollRegion className="gate-earlier stack-wide scroll">
               <GateActions view={view} gate={gate} />
               <DelayedScans view={view} />
               <RecentScans scans={recentScans} view={view} />
