@@ -59,8 +59,9 @@ export function Dialog({ title, className = '', isDismissible = false, hasEntrie
     const stack = listOpenDialogs(rank);
     for (const other of stack.toReversed()) other.close();
     for (const other of stack) other.showModal();
-    // If the form is scrollable, Chromium focuses the form element when the dialog opens. Focus the first field or button instead.
-    if (document.activeElement instanceof HTMLFormElement) dialog.querySelector<HTMLElement>('input, select, button')?.focus();
+    // If the form or a list is scrollable, Chromium focuses it when the dialog opens. Focus the first field or button instead.
+    if (document.activeElement?.matches('form, section:not([tabindex])'))
+      dialog.querySelector<HTMLElement>('input, select, button')?.focus();
     return () => {
       openDialogs.delete(dialog);
       dialog.close();
