@@ -1,5 +1,5 @@
 import { ChevronDown, type LucideIcon } from 'lucide-react';
-import { type ComponentProps, type ReactNode, useId } from 'react';
+import { type ComponentProps, type MouseEvent, type ReactNode, useId } from 'react';
 
 interface PageProps extends Omit<ComponentProps<'div'>, 'title'> {
   readonly title: string;
@@ -42,7 +42,8 @@ export function Fold({ title, summary, children, ...props }: ComponentProps<'det
   return (
     // The browser can't point at an invalid field that is folded away.
     <details className="fold" onInvalidCapture={({ currentTarget }) => currentTarget.setAttribute('open', '')} {...props}>
-      <summary className="control flex-row">
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: a summary is a button */}
+      <summary className="control flex-row" onClick={showContent}>
         <span className="row-text">
           <strong>{title}</strong>
           {summary && <span>{summary}</span>}
@@ -52,6 +53,11 @@ export function Fold({ title, summary, children, ...props }: ComponentProps<'det
       <div className="stack-wide">{children}</div>
     </details>
   );
+}
+
+/** A fold at the end of a form would otherwise open out of sight. */
+function showContent({ currentTarget }: MouseEvent): void {
+  requestAnimationFrame(() => currentTarget.closest('details[open]')?.scrollIntoView({ block: 'nearest' }));
 }
 
 export function PageHeader({ title, children }: { title: string; children: ReactNode }) {
