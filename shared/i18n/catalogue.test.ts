@@ -309,9 +309,9 @@ describe('components', () => {
   it('have no refusals of their own, which would lack a code', () => {
     for (const { name, source } of components) {
       if (!name.endsWith('/errors.tsx')) expect(source, name).not.toMatch(/messages\.errorCode\(/);
-      // A component that renders an alert must also show the error's code.
+      // A component that renders an alert must also show the error's code. A mistake in a field has none.
       const hasAlert = /role=(?:"alert"|\{[^}]*'alert')|<StatusLine tone="bad"/.test(source);
-      if (hasAlert && !/\/(Notice|layout)\.tsx$/.test(name)) expect(source, name).toMatch(/<Error(Text|Code) /);
+      if (hasAlert && !/\/(Notice|layout|fields)\.tsx$/.test(name)) expect(source, name).toMatch(/<Error(Text|Code) /);
     }
   });
 
