@@ -26,7 +26,7 @@ const EVENT_COUNT = 12;
 
 function findOverflows(page: Page): Promise<string[]> {
   return page.evaluate(() => {
-    const boxes = document.querySelectorAll<HTMLElement>('.choice, .event, .cart-text, .checkout-total, .key, .event-card, .result');
+    const boxes = document.querySelectorAll<HTMLElement>('.choice, .event, .cart-text, .checkout-total, .key, .list-row, .result');
     return [...boxes].flatMap((box) => {
       const outer = box.getBoundingClientRect();
       const parts = [...box.querySelectorAll<HTMLElement>('span, strong, output, .chip')].filter(

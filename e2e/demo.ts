@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { log } from '../scripts/setup/report.mjs';
 import { Cluster, expect, killApp, SEASON_ARGS } from './harness/cluster';
 import { goToScreen, press, print, printDialog } from './helpers/clerk';
+import { openMoreSettings } from './helpers/manage';
 
 const KIOSKS = [1, 2, 3];
 const NEW_KIOSK = 4;
@@ -128,6 +129,7 @@ export class Demo extends Cluster {
     const event = await page.locator('.event[aria-pressed=true] .event-name').textContent();
     await goToScreen(page, 'Events');
     await press(page, `Edit ${event}`);
+    await openMoreSettings(page);
     await page.getByLabel('at each kiosk for when the network is down').fill(String(RESERVE_SIZE));
     await this.pause(CLICK_PAUSE_MS);
     await press(page, 'Save');

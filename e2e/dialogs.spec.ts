@@ -25,6 +25,7 @@ import {
 } from './helpers/clerk';
 import { enterManagerPin } from './helpers/flows';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
+import { pressInRow } from './helpers/manage';
 
 /** Checks every dialog, and the screens before sign-in, with axe: contrast in all themes, and the size of touch targets. */
 
@@ -146,7 +147,7 @@ test('every dialog, and the screens before sign-in, pass axe in three themes, wi
   await expect(dialog.getByTestId('fault-code')).toHaveCount(0);
   await checkLayout('event-new');
   await closeWith('Cancel');
-  await press(page, /^Stop sales for UC/);
+  await pressInRow(page, /^UC/, /^Stop sales for UC/);
   await checkLayout('event-close');
   await closeWith('Cancel');
 

@@ -214,7 +214,7 @@ test('a site is created by touch and sells, and its backup is restored by touch 
     await tapButtons(kioskPage, 'Ready for tonight?');
     await expect(kioskPage.locator('[data-check=managers]')).toContainText('Only Mia can manage clerks, and there is no reset code');
     await tapButtons(kioskPage, 'Back to the kiosks');
-    await tapButtons(kioskPage.getByRole('region', { name: 'This site' }), 'Backups');
+    await tapButtons(kioskPage.locator('.page-actions'), 'Backups');
     await tapButtons(kioskPage, 'Emergency sheet');
     await enterManagerPin(kioskPage, '8316');
     // The dialog grows when the sheet arrives, which moves its buttons.

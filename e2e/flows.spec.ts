@@ -148,7 +148,7 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ 
       await site.runClient(1, ['site', '--time-zone', 'Europe/Berlin']);
       await site.runClient(1, ['event', 'change', 'match', '--starts', '2090-01-20T19:00:00+01:00']);
       await expect.poll(async () => (await call(page, 'view')).events[0]?.starts).toContain('2090');
-      await tapButtons(page, 'Name, time zone, region');
+      await tapButtons(page, 'Edit: Name, time zone, region');
       await enterManagerPin(page, PIN);
       await dialog.getByLabel('Name of the venue').fill('Arena');
       await tapButtons(dialog, /^Time zone/);

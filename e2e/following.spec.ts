@@ -4,6 +4,7 @@ import { expect, test } from './harness/cluster';
 import { writeSeason } from './harness/season';
 import { call, execute } from './helpers/api';
 import { countAndClose, createManager, goToScreen, openShift, openSoloKiosk, refund, selectSale, signIn, signOut } from './helpers/clerk';
+import { pressInRow } from './helpers/manage';
 import { middayArgs } from './helpers/timeZone';
 
 /** Checks that open screens and dialogs update when other clerks change the log. */
@@ -45,7 +46,7 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   await expect(tiles).toHaveText(/^Net revenue\$12\.00after \$720\.00 .*Tickets1in 1 sale/);
 
   await goToScreen(page, 'Events');
-  await page.getByRole('button', { name: 'Edit match' }).click();
+  await pressInRow(page, 'match', 'Edit match');
   await changeEvent({ capacity: 900 });
   await expect(page.getByLabel('Total tickets')).toHaveValue('900');
   await page.locator('dialog input[value="12.00"]').fill('15');
@@ -57,7 +58,8 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   await expect(page.getByTestId('event-match')).toContainText('Child');
   await page.getByRole('button', { name: 'Save' }).click();
   await expect(page.getByRole('dialog')).toContainText('Somebody else has changed the prices');
-  await expect(page.locator('.event-prices')).toContainText('Child');
+  await expect(page.getByLabel('Name of price 2')).toHaveValue('Child');
+  await page.getByRole('button', { name: 'Cancel', exact: true }).click();
   await page.getByRole('button', { name: 'Call off this event' }).click();
   await buy(2);
   await expect(page.getByRole('dialog')).toContainText('202 tickets sold');

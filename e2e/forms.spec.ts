@@ -7,6 +7,7 @@ import { call, saveSettings } from './helpers/api';
 import { button, clerkChip, enterPin, goToScreen, press, type ScreenName, scanBarcode, selectSale, typeAmount } from './helpers/clerk';
 import { enterManagerPin } from './helpers/flows';
 import { auditScreen } from './helpers/looks';
+import { pressInRow } from './helpers/manage';
 
 /** No lock, outage or stray key loses what was typed, and no colleague sees it. Each form has its own clerk, so all are open at once. */
 
@@ -81,10 +82,14 @@ const FORMS: readonly Form[] = [
     open: withFile(['Guest lists', 'New guest list'], 'a.csv', Buffer.from('Code\nA-1000001\n'), 'Continue'),
   },
   { name: 'guest list', screen: 'Events', open: ['Guest lists', 'Edit Staff'], enter: tick },
-  { name: 'card', screen: 'Events', open: ['Guest lists', 'Teach a card: Staff'] },
+  {
+    name: 'card',
+    screen: 'Events',
+    open: (page) => press(page, 'Guest lists').then(() => pressInRow(page, 'Staff', 'Teach a card: Staff')),
+  },
   { name: 'clerk', screen: 'Clerks', open: ['Edit colleague'] },
   { name: 'new clerk', screen: 'Clerks', open: ['New clerk'] },
-  { name: 'venue', screen: 'Kiosks', open: ['Name, time zone, region'], isGuarded: true },
+  { name: 'venue', screen: 'Kiosks', open: ['Edit: Name, time zone, region'], isGuarded: true },
   { name: 'address', screen: 'Kiosks', open: ['More for kiosk 2', /^Change address/], isGuarded: true },
   {
     name: 'backup folder',

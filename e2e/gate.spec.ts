@@ -26,6 +26,7 @@ import {
   typeAsScanner,
 } from './helpers/clerk';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
+import { pressInRow } from './helpers/manage';
 import { middayArgs } from './helpers/timeZone';
 import { typeByTouch } from './helpers/touch';
 
@@ -165,7 +166,8 @@ test('the gate admits the codes and cards of guest lists, and a bank card leaves
   await test.step('a manager teaches the list a card', async () => {
     await resize(app, page, 1024, 600);
     await goToScreen(page, 'Events');
-    await press(page, 'Guest lists', `Teach a card: ${STUDENTS}`);
+    await press(page, 'Guest lists');
+    await pressInRow(page, STUDENTS, `Teach a card: ${STUDENTS}`);
     const dialog = page.getByRole('dialog');
     const [status, number] = [dialog.getByRole('status'), dialog.getByLabel('Number on the card')];
     const teach = async (card: string, typed: string) => {
@@ -391,7 +393,7 @@ test('a steward at a cut-off gate, which has slept for a week', async ({ cluster
     await signOut(page, 'Sam');
     await signIn(page, 'Maria', '4711');
     await goToScreen(page, 'Events');
-    await expect(page.getByTestId('event-women')).toContainText('1 inside1 gate missing');
+    await expect(page.getByTestId('event-women')).toContainText('1 inside · 1 gate missing');
     await auditScreen(page, 'gate-missing-events');
     await goToScreen(page, 'Reports');
     await expect(page.getByTestId('report')).toContainText('Missing from these figures: Kiosk 3.');
@@ -458,7 +460,8 @@ test('a game is postponed by hand or by its feed, and its tickets follow it', as
   await goToScreen(page, 'Events');
   await press(page, `Edit ${MEN}`);
   await auditSizes(app, page, 'edit');
-  await press(page, 'Call off this event');
+  await press(page, 'Cancel');
+  await pressInRow(page, MEN, 'Call off this event');
   await auditScreen(page, 'call-off');
   await press(page, 'Postpone instead');
   await expect(dialog).toContainText(/Sold tickets stay valid.*Its holds wait/);

@@ -111,6 +111,7 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.fill('Amount of price 1', '20');
   await submit();
   await keys.expectFocus('New event');
+  await keys.activate(/^Gala/);
   await keys.activate('Stop sales for Gala');
   await keys.expectFocus('Cancel');
   await keys.activate('Stop sales');

@@ -76,14 +76,16 @@ async function* visitScreens(page: Page): AsyncGenerator<string> {
     if (screen === 'Protocol') await expect(page.getByTestId('protocol-sentence')).toBeVisible();
     yield screen.toLowerCase();
     if (screen === 'Log' || screen === 'Events') {
-      await page.locator('.log-open, .event-card-actions .button').first().click();
+      await page.locator('.log-open, [data-phase] > .button').first().click();
       yield `${screen.toLowerCase()} dialog`;
       await page.keyboard.press('Escape');
     }
     if (screen === 'Events') {
+      await page.locator('[data-phase] > .list-row-main').first().click();
+      yield 'open event';
       await page.locator('.page-actions .button:has(.lucide-list-checks)').click();
       yield 'guest lists';
-      await page.locator('.list-card-actions .button').nth(1).click();
+      await page.locator('[data-testid=guest-list] > .button').click();
       yield 'guest list dialog';
       await page.keyboard.press('Escape');
     }
@@ -122,11 +124,10 @@ for (const [venueName, createVenue] of Object.entries(VENUES))
             if (createVenue === createCampus && screen === 'cart')
               for (const price of await page.locator('.categories .choice').all())
                 await expect.soft(price, name).toBeInViewport({ ratio: 0.99, timeout: 1_000 });
-            if (screen === 'events dialog') {
-              if (width < 1_340) await page.locator('.event-prices').click();
-              await expect.soft(page.locator('.category-price input').first(), name).toBeInViewport({ ratio: 0.99, timeout: 1_000 });
-              await page.locator('.event-form').evaluate((form) => form.scrollTo(0, 0));
-            }
+            if (createVenue === createCampus && screen === 'events' && width === 1_366)
+              await expect.soft(page.locator('[data-phase].list-row').nth(7), name).toBeInViewport({ ratio: 0.99, timeout: 1_000 });
+            if (screen === 'events dialog')
+              await expect.soft(page.locator('.price-row input').nth(1), name).toBeInViewport({ ratio: 0.99, timeout: 1_000 });
             if (createVenue === createCampus && screen === 'events dialog' && width >= 1_024) {
               await expect.soft(page.locator('.event-form .button').first(), name).toBeInViewport({ ratio: 0.99, timeout: 1_000 });
               const findCut = (fields: HTMLInputElement[]) =>

@@ -6,6 +6,7 @@ import { runInKioskThread } from './harness/kioskThread';
 import { call, execute, executeOk } from './helpers/api';
 import { button, goToScreen, openMessages, openSoloKiosk, press, resize, scanBarcode } from './helpers/clerk';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
+import { pressInRow } from './helpers/manage';
 
 test.use({ site: SEASON_ARGS });
 
@@ -67,7 +68,7 @@ test('a manager imports a guest list, imports it again, and erases it when remin
   expect(await countLeft()).toBe(capacity - 30);
   await executeOk(page, { op: 'admit', code: codes[0]!, gate: event });
 
-  await press(page, 'Import again: Presale', /^later\.xlsx/);
+  await pressInRow(page, 'Presale', 'Import again: Presale', /^later\.xlsx/);
   await dialog.getByLabel('S1', { exact: true }).check();
   await expect(button(dialog, 'Continue')).toBeDisabled();
   await press(dialog, 'Seat', 'Continue', 'Continue');
@@ -106,7 +107,8 @@ test('a manager imports a guest list, imports it again, and erases it when remin
   expect(await execute(page, { op: 'admit', code: codes[1]!, gate: event })).toMatchObject({ reason: 'unlisted' });
   await page.reload();
   await goToScreen(page, 'Events');
-  await press(page, 'Guest lists', 'Import again: Presale', /^later\.xlsx/);
+  await press(page, 'Guest lists');
+  await pressInRow(page, 'Presale', 'Import again: Presale', /^later\.xlsx/);
   await dialog.getByLabel('Leave out this row').check();
   await press(dialog, 'Continue', 'Continue', 'Continue');
   await expect(dialog).toContainText('Codes on the list21Added0Removed0');
@@ -115,7 +117,8 @@ test('a manager imports a guest list, imports it again, and erases it when remin
   await expect(page.getByTestId(`event-${event}`)).toContainText('22 for lists');
   await page.screenshot({ path: info.outputPath('events.png') });
 
-  await press(page, 'Guest lists', 'Teach a card: Presale');
+  await press(page, 'Guest lists');
+  await pressInRow(page, 'Presale', 'Teach a card: Presale');
   await expect(dialog.getByRole('heading').first()).toContainText('Presale');
   await page.keyboard.press('Escape');
   await press(page, 'Erase Presale');
@@ -132,7 +135,7 @@ test('a manager imports a guest list, imports it again, and erases it when remin
   await press(await openMessages(page), 'Guest lists');
   await expect(card).toContainText('Its last event was over 30 days ago');
   await checkLayout('lists');
-  await press(page, 'Erase Staff', 'Erase');
+  await pressInRow(page, 'Staff', 'Erase Staff', 'Erase');
   await expect(page.getByText('No guest lists')).toBeVisible();
   await expect(page.getByTestId('erase-list')).toBeHidden();
 });

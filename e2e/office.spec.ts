@@ -36,6 +36,7 @@ import {
   typeAmount,
 } from './helpers/clerk';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
+import { openMoreSettings, pressInRow } from './helpers/manage';
 import { readColours, readText, whyNoPdfTools } from './helpers/paper';
 import { middayArgs } from './helpers/timeZone';
 
@@ -451,11 +452,24 @@ test('events are created, changed and closed, but never reduced below the sold t
   await dialog.getByLabel('Amount of price 1').fill('7,50');
   await dialog.getByRole('button', { name: 'Add a price' }).click();
   await dialog.getByLabel('Name of price 2').fill('Child');
+  // A mistake is said at its own field, even if that is folded away.
+  const expectMistake = async (label: string, text: RegExp) => {
+    await press(dialog, 'Save');
+    await expect(dialog.locator('[aria-invalid=true]')).toHaveAccessibleName(label);
+    await expect(dialog.getByLabel(label)).toHaveAccessibleDescription(text);
+    await expect(dialog.getByLabel(label)).toBeFocused();
+  };
+  await expectMistake('Amount of price 2', /^Enter an amount/);
   await dialog.getByLabel('Amount of price 2').fill('0');
+  await openMoreSettings(page);
+  await dialog.getByLabel('Quota of price 2').fill('many');
+  await openMoreSettings(page);
+  await expectMistake('Quota of price 2', /^A quota must be/);
+  await dialog.getByLabel('Quota of price 2').clear();
   await dialog.getByRole('button', { name: 'Save' }).click();
   await expect(page.getByTestId('toast')).toContainText('final was saved');
   await expect(page.getByTestId('event-final')).toContainText(/6 sold.*of 8 left/);
-  await page.getByRole('button', { name: 'Stop sales for match' }).click();
+  await pressInRow(page, 'match', 'Stop sales for match');
   await page.getByRole('dialog').getByRole('button', { name: 'Stop sales', exact: true }).click();
   await expect(page.getByTestId('event-match')).toHaveAttribute('data-open', 'false');
   await page.getByRole('button', { name: 'New event', exact: true }).click();
@@ -499,8 +513,9 @@ test('events are created, changed and closed, but never reduced below the sold t
   await press(page, 'Continue', 'Import', 'Done');
   await expect(page.getByTestId('event-davis-01-09')).toContainText(/Jan 8, 2090, 7:00\sPM/);
 
-  await press(page, 'New event like this one: final');
+  await pressInRow(page, 'final', 'New event like this one: final');
   await dialog.getByLabel('Name', { exact: true }).fill('Replay');
   await press(page, 'Save');
-  await expect(page.getByTestId('event-replay')).toContainText(/\$7\.50 · Child\sFree0 sold8 of 8 left/);
+  await pressInRow(page, 'Replay');
+  await expect(page.getByTestId('event-replay')).toContainText(/ 0 sold8 of 8 left.*\$7\.50 · Child\sFree/);
 });

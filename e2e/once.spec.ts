@@ -25,6 +25,7 @@ import {
 } from './helpers/clerk';
 import { openFlow } from './helpers/flows';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
+import { pressInRow } from './helpers/manage';
 
 /**
  * Pauses the majority of kiosks during each action that the screens offer. The action must take effect exactly once, and the screen must
@@ -245,10 +246,9 @@ test('the actions of a manager', async ({ cluster }) => {
   await button(page, 'Edit final').click();
   await page.getByLabel('Total tickets').fill('20');
   await tapDuringStall(cluster, button(page, 'Save'), text('final was saved.'));
-  await button(page, 'Stop sales for final').click();
+  await pressInRow(page, 'final', 'Stop sales for final');
   await tapDuringStall(cluster, button(page, 'Stop sales'), text('final is closed.'));
   await tapDuringStall(cluster, button(page, 'Open final'), text('final is on sale.'));
-  await button(page, 'Edit final').click();
   await button(page, 'Call off this event').click();
   await tapDuringStall(cluster, button(page, 'Call off this event'), text('final is cancelled.'));
   await button(page, 'Packages').click();
@@ -257,7 +257,7 @@ test('the actions of a manager', async ({ cluster }) => {
   await dialog(page).getByLabel('Total in').fill('20');
   await dialog(page).getByLabel('Number of tickets').first().fill('2');
   await tapDuringStall(cluster, button(page, 'Save'), text('Pair was saved.'));
-  await button(page, 'Withdraw Pair').click();
+  await pressInRow(page, 'Pair', 'Withdraw Pair');
   await tapDuringStall(cluster, button(page, 'Withdraw'), text('Pair is withdrawn.'));
   await button(page.getByRole('main'), 'Events').click();
   // An import is several commands, and is refused without a majority. lists.spec.ts taps its button twice.
@@ -266,7 +266,7 @@ test('the actions of a manager', async ({ cluster }) => {
   await button(page, 'Edit Staff').click();
   await dialog(page).getByText('Takes places').click();
   await tapDuringStall(cluster, button(page, 'Save'), text('Staff was saved.'));
-  await button(page, 'Erase Staff').click();
+  await pressInRow(page, 'Staff', 'Erase Staff');
   await tapDuringStall(cluster, button(page, 'Erase'), text('Staff was erased.'));
 
   await goToScreen(page, 'Clerks');

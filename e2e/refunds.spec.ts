@@ -13,6 +13,7 @@ import {
   sell,
 } from './helpers/clerk';
 import { auditScreen, checkThemes, expectCleanLayout } from './helpers/looks';
+import { openMoreSettings, pressInRow } from './helpers/manage';
 import { readText, scanCodes } from './helpers/paper';
 
 test.use({ site: ['--event', 'match=100:1200', '--event', 'final=10:500'] });
@@ -125,9 +126,9 @@ test('a cancelled event lists what is left to refund, one sale after another', a
   });
   await executeOk(page, { op: 'buy', id: 'card', items: [{ event: 'match', n: 1 }], payment: { kind: 'card' } });
   await goToScreen(page, 'Events');
-  await page.getByRole('button', { name: 'Edit match' }).click();
+  await pressInRow(page, 'match');
   await expectCleanLayout(page, 'event');
-  await page.getByRole('dialog').getByRole('button', { name: 'Call off this event' }).click();
+  await press(page, 'Call off this event');
   await expect(page.getByRole('dialog')).toContainText('3 tickets sold so far.');
   await page.getByRole('dialog').getByRole('button', { name: 'Call off this event' }).click();
   await expect(page.getByTestId('event-match')).toContainText('Cancelled');
@@ -168,6 +169,7 @@ test('a category with a quota sells no more than that', async ({ soloSite }) => 
   await dialog.getByRole('button', { name: 'Add a price' }).click();
   await dialog.getByLabel('Name of price 2').fill('Child');
   await dialog.getByLabel('Amount of price 2').fill('5');
+  await openMoreSettings(page);
   await dialog.getByLabel('Quota of price 2').fill('2');
   await expectCleanLayout(page, 'quota');
   await dialog.getByRole('button', { name: 'Save' }).click();

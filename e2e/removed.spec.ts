@@ -30,11 +30,11 @@ for (const { how, chip, why, history } of CASES)
     await expect(removed.getByTestId('majority-bar')).toContainText('Removed');
     await signIn(removed, 'Maria', PIN);
     await goToScreen(removed, 'Kiosks');
-    await expect(removed.locator('.site-actions')).toContainText(`Kiosk 3 ${why}`);
-    await expect(removed.locator('.site-actions').getByRole('button')).toHaveText(['Start over', 'Ready for tonight?', 'Backups']);
+    await expect(removed.locator('.page > .dialog-warning')).toContainText(`Kiosk 3 ${why}`);
+    await expect(removed.locator('.page-actions').getByRole('button')).toHaveText(['Ready for tonight?', 'Backups', 'Start over']);
     await expect(removed.getByTestId('kiosk-3').locator('.chip')).toHaveText(chip);
     await expect(removed.getByTestId('kiosk-3')).not.toContainText('In sync');
-    await expect(removed.locator('.kiosk-card').getByRole('button')).toHaveCount(1);
+    await expect(removed.locator('.page .list').getByRole('button')).toHaveCount(1);
     await expectCleanLayout(removed, how);
     await button(removed, 'More for kiosk 3').click();
     await expect(flowDialog(removed)).toBeVisible();

@@ -13,6 +13,7 @@ import {
   signOut,
 } from './helpers/clerk';
 import { auditScreen } from './helpers/looks';
+import { openMoreSettings } from './helpers/manage';
 
 const GAME = "Men's Soccer vs. California State University, Fullerton";
 const CATEGORIES = [
@@ -40,6 +41,7 @@ test('Reports says how much came in cash, who got in for free and how many came,
   await test.step('a comp needs a name and a manager', async () => {
     await goToScreen(page, 'Events');
     await press(page, `Edit ${GAME}`);
+    await openMoreSettings(page);
     await dialog.getByLabel('Comp: price 5').check();
     await auditScreen(page, 'comp-price');
     await press(dialog, 'Save');

@@ -30,6 +30,7 @@ import {
   typeAmount,
 } from './helpers/clerk';
 import { auditScreen } from './helpers/looks';
+import { openMoreSettings } from './helpers/manage';
 
 const ANN = { id: 'ann', name: 'Ann', pin: '7294' };
 const MATCH = { id: 'match', name: 'Match', prices: { Adult: 1200 } };
@@ -75,6 +76,7 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
     await openShift(page, FLOAT_CENTS);
     await goToScreen(page, 'Events');
     await page.getByRole('button', { name: 'Edit Match' }).click();
+    await openMoreSettings(page);
     await page.getByLabel('at each kiosk for when the network is down').fill('12');
     await page.getByRole('button', { name: 'Save' }).click();
     await goToScreen(page, 'Kiosks');

@@ -7,6 +7,7 @@ import { execute, executeOk } from './helpers/api';
 import { eventTile, goToScreen, openSoloKiosk, press, printDialog, resultPanel, runInConsole, sell, sellAndDismiss } from './helpers/clerk';
 import { openFlow, retireKiosk } from './helpers/flows';
 import { KeyboardUser } from './helpers/keys';
+import { pressInRow } from './helpers/manage';
 import { readText, scanCodes, verifyCode, whyNoPdfTools } from './helpers/paper';
 
 test('golden path: four clicks from an event to printed tickets, visible at every kiosk', async ({ cluster }) => {
@@ -184,7 +185,8 @@ test('the next event is sold first, and a past one only after a manager has reop
   await goToScreen(page, 'Events');
   await expect(page.getByTestId('event-last')).toBeHidden();
   await page.getByText('Past events (1)').click();
-  await press(page, 'Edit Last match', 'Cancel', 'Open Last match');
+  await press(page, 'Edit Last match', 'Cancel');
+  await pressInRow(page, 'Last match', 'Open Last match');
   await expect(page.getByTestId('toast')).toContainText('on sale');
   await goToScreen(page, 'Sell');
   await expect(names).toHaveText(['Tonight', 'Next match', 'Last match']);

@@ -3,6 +3,7 @@ import { expect, test } from './harness/cluster';
 import { executeOk } from './helpers/api';
 import { goToScreen, openKioskWithShift, press, resultPanel, selectSale } from './helpers/clerk';
 import { auditScreen } from './helpers/looks';
+import { pressInRow } from './helpers/manage';
 
 const categories = [
   { id: 'adult', name: 'Adult', price: 1_200 },
@@ -58,9 +59,9 @@ test('a family ticket and a late season ticket are made, sold in one cart, partl
   await press(page, 'Packages', 'Edit Family ticket');
   await dialog.getByLabel('Name').fill('Group ticket');
   await press(dialog, 'Save');
-  await press(page, 'Withdraw Season ticket');
+  await pressInRow(page, 'Season ticket', 'Withdraw Season ticket');
   await press(dialog, 'Withdraw');
-  await expect(page.locator('.list-card')).toHaveText([/^Group ticket/]);
+  await expect(page.getByTestId(/^package-/)).toHaveText([/^Group ticket/]);
 
   await goToScreen(page, 'Sales');
   const details = await selectSale(page);

@@ -4,6 +4,7 @@ import { expect, test } from './harness/cluster';
 import { execute } from './helpers/api';
 import { button, goToScreen, HUMAN_PACE, openSoloKiosk, printDialog, resize, resultPanel, sell, sellAndDismiss } from './helpers/clerk';
 import { checkThemes, VIEWPORT_SIZES } from './helpers/looks';
+import { openMoreSettings } from './helpers/manage';
 import { drag, keyboard, tap } from './helpers/touch';
 
 /** Chromium makes no tap of a finger that rests this long. */
@@ -112,6 +113,7 @@ test('a touch counts once if it ends inside its control, unless it scrolled', as
   await tap(button(page, 'Edit match'));
   await tap(keyboard(page).getByRole('button', { name: /^Hide/ }));
   await expect(keyboard(page)).toBeHidden();
+  await openMoreSettings(page);
   const reentry = page.locator('label', { hasText: 'Allow re-entry' });
   expect(await listClicks(reentry, 40, 0)).toHaveLength(1);
   await expect(reentry.getByRole('checkbox')).toBeChecked();

@@ -229,7 +229,7 @@ test('the leader is changed, and a kiosk is retired after a confirmation and say
   await goToScreen(page, 'Kiosks');
   await openFlow(page, nextLeader, 'Make leader', null);
   await expect(page.getByTestId('change-result')).toContainText(`Kiosk ${nextLeader} is now the leader`);
-  await expect(page.getByTestId(`kiosk-${nextLeader}`).locator('.chip-accent')).toHaveText('Leader');
+  await expect(page.getByTestId(`kiosk-${nextLeader}`).locator('.chip')).toHaveText('Leader');
   const confirmDialog = await openFlow(page, leader, 'Retire', null);
   await confirmDialog.getByRole('button', { name: 'Cancel' }).click();
   await expect(confirmDialog).toBeHidden();

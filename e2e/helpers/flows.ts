@@ -59,7 +59,7 @@ async function enterNumbers(page: Page, numbers: TicketNumbers): Promise<void> {
   }
 }
 
-/** Opens a flow from a kiosk's card, and returns its dialog. */
+/** Opens a flow from a kiosk's row, and returns its dialog. */
 export async function openFlow(
   page: Page,
   kiosk: number,
@@ -67,7 +67,7 @@ export async function openFlow(
   pin: Pin,
 ): Promise<Locator> {
   await goToScreen(page, 'Kiosks', tap);
-  const former = page.locator('.former-kiosks:not([open])', { has: page.getByTestId(`kiosk-${kiosk}`) });
+  const former = page.locator('.fold:not([open])', { has: page.getByTestId(`kiosk-${kiosk}`) });
   await expect(page.getByTestId(`kiosk-${kiosk}`)).toBeAttached();
   if (await former.isVisible()) await tap(former.locator('summary'));
   await tapButtons(page, `More for kiosk ${kiosk}`);

@@ -1,4 +1,4 @@
-import { Pencil, UserPlus } from 'lucide-react';
+import { UserPlus } from 'lucide-react';
 import { useState } from 'react';
 import { hasManagerPermission } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
@@ -15,41 +15,46 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
-import { Checkbox, NameField } from '../ui/fields';
-import { EmptyState, PageHeader } from '../ui/layout';
+import { Checkbox, FieldGroup, NameField } from '../ui/fields';
+import { Initials } from '../ui/Initials';
+import { List, ListRow } from '../ui/List';
+import { EmptyState, Page } from '../ui/layout';
 
 export function ClerksScreen({ view }: { view: KioskView }) {
   /** The clerk whose dialog is open, or null. A new clerk has no id. */
   const [editedClerk, setEditedClerk] = useState<{ readonly id?: string } | null>(null);
+  const { clerks } = view.session;
+  const addButton = (
+    <Button kind="primary" icon={UserPlus} onClick={() => setEditedClerk({})}>
+      {messages.clerks.add}
+    </Button>
+  );
   return (
-    <div className="page clerks">
-      <PageHeader title={messages.nav.clerks}>
-        <Button kind="primary" icon={UserPlus} onClick={() => setEditedClerk({})}>
-          {messages.clerks.add}
-        </Button>
-      </PageHeader>
-      {view.session.clerks.length === 0 && <EmptyState title={messages.clerks.none} hint={messages.setUp.text} />}
-      <ul className="clerk-cards">
-        {view.session.clerks.map((clerk) => (
-          <li
+    <Page title={messages.nav.clerks} actions={clerks.length > 0 && addButton}>
+      {clerks.length === 0 && (
+        <EmptyState title={messages.clerks.none} hint={messages.setUp.text}>
+          {addButton}
+        </EmptyState>
+      )}
+      <List>
+        {clerks.map((clerk) => (
+          <ListRow
             key={clerk.id}
-            className={`card clerk-card flex-row ${clerk.active ? '' : 'card-quiet'}`}
             data-testid={`clerk-${clerk.id}`}
             data-active={clerk.active}
-          >
-            <div className="fill">
-              <div className="clerk-card-line cluster">
-                <h3>{clerk.name}</h3>
-                {clerk.id === view.session.clerk?.id && <span className="hint">{messages.clerks.you}</span>}
-              </div>
-              <p className="clerk-card-line cluster">{clerk.active ? <PermissionChips {...clerk} /> : messages.clerks.inactive}</p>
-            </div>
-            <Button icon={Pencil} aria-label={messages.common.editLabel(clerk.name)} onClick={() => setEditedClerk({ id: clerk.id })}>
-              {messages.common.edit}
-            </Button>
-          </li>
+            tone={clerk.active ? undefined : 'quiet'}
+            lead={<Initials name={clerk.name} />}
+            title={clerk.name}
+            detail={describeRights(clerk)}
+            value={clerk.id === view.session.clerk?.id ? <span className="quiet">{messages.clerks.you}</span> : undefined}
+            action={{
+              label: messages.common.edit,
+              'aria-label': messages.common.editLabel(clerk.name),
+              onClick: () => setEditedClerk({ id: clerk.id }),
+            }}
+          />
         ))}
-      </ul>
+      </List>
       {editedClerk !== null && (
         <ClerkDialog
           clerk={view.session.clerks.find(({ id }) => id === editedClerk.id) ?? null}
@@ -57,18 +62,15 @@ export function ClerksScreen({ view }: { view: KioskView }) {
           onClose={() => setEditedClerk(null)}
         />
       )}
-    </div>
+    </Page>
   );
 }
 
-function PermissionChips({ permissions }: ClerkView) {
-  if (permissions.includes('clerks')) return <span className="chip chip-member">{messages.clerks.manager}</span>;
-  if (permissions.length === 0) return messages.clerks.noPermissions;
-  return permissions.map((permission) => (
-    <span key={permission} className="chip chip-closed">
-      {messages.clerks.permissions[permission]}
-    </span>
-  ));
+function describeRights({ active, permissions }: ClerkView): string {
+  const texts = messages.clerks;
+  if (!active) return texts.inactive;
+  if (permissions.includes('clerks')) return texts.manager;
+  return permissions.map((permission) => texts.permissions[permission]).join(' · ') || texts.noPermissions;
 }
 
 interface ClerkDialogProps {
@@ -90,6 +92,7 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
   const { run, busy, error, dialog } = useAction(onClose);
   const isPinValid = clerk === null ? pin.length >= PIN_DIGITS_MIN : pin === '' || isPinConfirmed(pins);
   const isPinTooEasy = hasManagerPermission({ permissions }) && isTrivialPin(pin);
+  const pinError = isPinTooEasy ? messages.setUp.trivialPin : null;
   const canSubmit = name.trim() !== '' && isPinValid && !isPinTooEasy && !busy;
 
   const submit = async () => {
@@ -117,8 +120,7 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
     <Dialog title={clerk === null ? messages.clerks.add : messages.common.editLabel(clerk.name)} onClose={onClose}>
       <DialogForm className="form-beside" onSubmit={submit}>
         <NameField maxLength={60} value={name} onValue={setName} />
-        <fieldset className="options">
-          <legend className="label">{messages.clerks.permissionsLabel}</legend>
+        <FieldGroup className="options" label={messages.clerks.permissionsLabel}>
           {PERMISSIONS.map((permission) => (
             <Checkbox
               key={permission}
@@ -127,18 +129,23 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
               onChecked={(checked) => setPermissionEdits({ ...permissionEdits, [permission]: checked })}
             />
           ))}
-        </fieldset>
+        </FieldGroup>
         {clerk === null ? (
-          <PinField label={messages.setUp.pin} pin={pin} onPinChange={(digits) => setPins({ ...pins, pin: digits })} focused={false} />
+          <PinField
+            label={messages.setUp.pin}
+            pin={pin}
+            error={pinError}
+            onPinChange={(digits) => setPins({ ...pins, pin: digits })}
+            focused={false}
+          />
         ) : (
           <div className="pin flex-column">
-            <RepeatedPinFields label={messages.clerks.newPin} pins={pins} onChange={setPins} />
+            <RepeatedPinFields label={messages.clerks.newPin} pins={pins} error={pinError} onChange={setPins} />
             {isPinConfirmed(pins) && !isPinTooEasy && <p className="dialog-warning">{messages.clerks.signsOut(clerk.name)}</p>}
           </div>
         )}
         {clerk !== null && <Checkbox label={messages.clerks.active} checked={active} onChecked={setActive} />}
       </DialogForm>
-      {isPinTooEasy && <p className="dialog-warning">{messages.setUp.trivialPin}</p>}
       <ErrorLine error={error} />
       <DialogActions confirm={messages.common.save} disabled={!canSubmit} />
       {dialog}

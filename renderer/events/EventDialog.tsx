@@ -1,15 +1,17 @@
-import { CalendarClock, CalendarX, ChevronsDown, Play, TicketCheck } from 'lucide-react';
-import { useRef, useState } from 'react';
+import { Play } from 'lucide-react';
+import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { DAY_MS } from '../../shared/constants';
 import { fromDateTimeInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
+import { formatTypedDate } from '../../shared/i18n/formatters';
 import { getSiteTime } from '../api/clock';
 import {
   createFormLike,
   describeFormError,
   type EventForm,
   endsSales,
+  type FormMistake,
   moveFormTimes,
   type TIME_FIELDS,
   toEventAction,
@@ -18,7 +20,7 @@ import {
 import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { DateField } from '../input/DateField';
-import { messages } from '../messages';
+import { messages, region } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, inputError } from '../ui/errors';
@@ -30,6 +32,8 @@ import { createNewEventForm, TicketFields } from './TicketFields';
 const DEFAULT_START_TIME = '19:00';
 /** A later start probably has a mistyped year. */
 const FAR_AWAY_MS = 365 * DAY_MS;
+
+type TimeField = (typeof TIME_FIELDS)[number];
 
 /** The actions that a manager has to confirm. */
 export type ConfirmedAction = 'close' | 'postpone' | 'open' | 'revalidate' | 'cancel';
@@ -56,18 +60,19 @@ export function EventDialog({ event, model, isNewDate, view, onAsk, onClose }: E
   const savedForm = toEventForm(event, view.site);
   const baseForm = event === null ? newForm : savedForm;
   const form = { ...baseForm, ...moveFormTimes(baseForm, { ...baseForm, ...edits }), ...edits };
-  const ticketFields = useRef<HTMLDivElement>(null);
   const savedPrices = JSON.stringify(savedForm.categories);
   /** The saved prices at the moment the manager began editing them. They are used to detect a concurrent change by another manager. */
   const [basePrices, setBasePrices] = useState(savedPrices);
-  /** Whether the manager has been told that the times in the form have passed, or are far away. */
-  const [isWarned, setWarned] = useState(false);
+  const [mistake, setMistake] = useState<FormMistake | null>(null);
+  /** What is wrong with one of the times. If it is only a warning, saving again keeps the time. */
+  const [timeError, setTimeError] = useState<{ field: TimeField; text: string; isWarning?: true } | null>(null);
   const { run, busy, error, setError, dialog } = useAction(onClose);
   const update = (patch: Partial<EventForm>) => {
     if (edits.categories === undefined) setBasePrices(savedPrices);
     setEdits((old) => ({ ...old, ...patch }));
     setError(null);
-    setWarned(false);
+    setMistake(null);
+    setTimeError(null);
   };
   const day = form.starts.slice(0, 10);
 
@@ -77,28 +82,32 @@ export function EventDialog({ event, model, isNewDate, view, onAsk, onClose }: E
     ...defaultTimes,
     ends: day === '' ? defaultTimes.starts : form.allDay ? texts.endOfDay : defaultTimes.ends,
   };
-  const renderTimeField = (time: (typeof TIME_FIELDS)[number]) => (
+  const getTimeError = (time: TimeField) => (timeError?.field === time ? timeError.text : null);
+  const renderTimeField = (time: TimeField) => (
     <DateField
       label={texts.times[time]}
       timeZone={timeZone}
       placeholder={placeholders[time]}
       value={form[time]}
+      error={getTimeError(time)}
       onValue={(value) => update({ [time]: value })}
     />
   );
 
   const submit = async () => {
     const result = toEventAction(form, event, view.events, view.site);
-    if (!result.ok) return setError(inputError(() => describeFormError(result.error, currency)));
-    if (isNewDate && form.starts === savedForm.starts) return setError(inputError(() => messages.events.sameDate));
+    if (!result.ok && (result.error === 'time' || result.error === 'order'))
+      return setTimeError({ field: result.error === 'time' ? 'starts' : 'ends', text: describeFormError(result.error, currency) });
+    if (!result.ok) return setMistake(result);
+    if (isNewDate && form.starts === savedForm.starts) return setTimeError({ field: 'starts', text: texts.sameDate });
     if (result.action === null) return onClose();
     const newStart = form.starts === savedForm.starts || form.starts === '' ? null : fromDateTimeInput(form.starts, timeZone);
     const formatStart = (start: string) => formatFullDate(start, timeZone, form.allDay || undefined);
     const isFarAway = newStart !== null && Date.parse(newStart) > getSiteTime() + FAR_AWAY_MS;
-    if (!isWarned && (isFarAway || endsSales(form, event, timeZone, getSiteTime()))) {
-      setWarned(true);
-      const describe = () => (isFarAway ? messages.events.farAway(formatStart(newStart)) : messages.events.timePassed);
-      return setError(inputError(() => `${describe()} ${messages.events.saveAgain}`));
+    if (!timeError?.isWarning && (isFarAway || endsSales(form, event, timeZone, getSiteTime()))) {
+      const field = isFarAway ? 'starts' : ((['starts', 'salesEnd', 'ends'] as const).find((time) => edits[time]) ?? 'starts');
+      const warning = isFarAway ? texts.farAway(formatStart(newStart)) : texts.timePassed;
+      return setTimeError({ field, text: `${warning} ${texts.saveAgain}`, isWarning: true });
     }
     // If another manager has changed the prices meanwhile, discard our price edits: saving the whole list would overwrite that change.
     if ('categories' in result.action && savedPrices !== basePrices) {
@@ -113,72 +122,74 @@ export function EventDialog({ event, model, isNewDate, view, onAsk, onClose }: E
     toast(newStart === null ? saved : `${saved} ${texts.startsAt(formatStart(newStart))}`);
   };
 
-  const eventButtons = event !== null && event.cancelled !== true && (
-    <div className="cluster event-buttons">
-      <Button icon={event.postponed ? Play : CalendarClock} onClick={() => onAsk(event.postponed ? 'open' : 'postpone', event)}>
-        {event.postponed ? texts.resume : texts.postpone}
-      </Button>
-      <Button icon={CalendarX} className="event-cancel" onClick={() => onAsk('cancel', event)}>
-        {texts.cancelEvent}
-      </Button>
-      {event.inside !== undefined && !isNewDate && (
-        <Button icon={TicketCheck} onClick={() => onAsk('revalidate', event)}>
-          {texts.revalidate}
-        </Button>
-      )}
-    </div>
+  const startField = form.allDay ? (
+    <DateField
+      type="date"
+      label={texts.times.starts}
+      timeZone={timeZone}
+      value={day}
+      error={getTimeError('starts')}
+      onValue={(value) => update({ starts: value && `${value}T00:00` })}
+    />
+  ) : (
+    renderTimeField('starts')
   );
+  const otherTimeFields = (
+    <>
+      <div className="form-pair form-pair-top">
+        {renderTimeField('ends')}
+        {renderTimeField('salesEnd')}
+        <Checkbox
+          label={texts.allDay}
+          checked={form.allDay === true}
+          onChecked={(allDay) =>
+            update({
+              allDay,
+              starts: day && `${day}T${allDay ? '00:00' : DEFAULT_START_TIME}`,
+              ...(allDay ? { ends: '', salesEnd: '' } : {}),
+            })
+          }
+        />
+      </div>
+      <p className="hint">{form.allDay ? texts.allDayHint : texts.timesHint(formatTimeZone(timeZone))}</p>
+    </>
+  );
+  const describeTime = (time: TimeField) => `${texts.times[time]}: ${formatTypedDate(form[time], region) || placeholders[time]}`;
+  const summary = [...(form.allDay ? [texts.allDay] : []), describeTime('ends'), ...(form.salesEnd ? [describeTime('salesEnd')] : [])];
   const title = event === null ? texts.create : (isNewDate ? texts.newDateLabel : messages.common.editLabel)(event.name);
   return (
-    <Dialog className={`event-dialog ${isNewDate ? '' : 'event-dialog-full'}`} title={title} onClose={onClose}>
+    <Dialog className="event-dialog" title={title} onClose={onClose}>
       <DialogForm className="event-form" onSubmit={submit}>
-        {!isNewDate && <NameField className="event-form-name" maxLength={120} value={form.name} onValue={(name) => update({ name })} />}
-        <div className="stack-wide">
-          <div className="event-times">
-            {form.allDay ? (
-              <DateField
-                type="date"
-                label={texts.times.starts}
-                timeZone={timeZone}
-                value={day}
-                onValue={(value) => update({ starts: value && `${value}T00:00` })}
-              />
-            ) : (
-              renderTimeField('starts')
-            )}
-            {renderTimeField('ends')}
-            {renderTimeField('salesEnd')}
-            <Checkbox
-              label={texts.allDay}
-              checked={form.allDay === true}
-              onChecked={(allDay) =>
-                update({
-                  allDay,
-                  starts: day && `${day}T${allDay ? '00:00' : DEFAULT_START_TIME}`,
-                  ...(allDay ? { ends: '', salesEnd: '' } : {}),
-                })
-              }
+        {isNewDate ? (
+          <>
+            {startField}
+            {otherTimeFields}
+          </>
+        ) : (
+          <TicketFields
+            form={form}
+            currency={currency}
+            event={event}
+            mistake={mistake}
+            more={{ fields: otherTimeFields, summary }}
+            onChange={update}
+          >
+            <NameField
+              className="field-wide"
+              maxLength={120}
+              value={form.name}
+              error={mistake?.error === 'name' ? texts.inputErrors.name : null}
+              onValue={(name) => update({ name })}
             />
-            <p className="hint">{form.allDay ? texts.allDayHint : texts.timesHint(formatTimeZone(timeZone))}</p>
-          </div>
-          {!isNewDate && eventButtons}
-        </div>
-        {!isNewDate && (
-          <div ref={ticketFields} className="stack-wide event-tickets">
-            <TicketFields form={form} currency={currency} event={event} onChange={update} />
-          </div>
+            {startField}
+          </TicketFields>
         )}
       </DialogForm>
       <ErrorLine error={error} />
       <DialogActions confirm={messages.common.save} disabled={busy}>
-        {isNewDate ? (
-          eventButtons
-        ) : (
-          <Button className="event-prices" icon={ChevronsDown} onClick={() => ticketFields.current?.scrollIntoView()}>
-            <span className="row-text">
-              {texts.prices}
-              <span className="truncate">{form.categories.map(({ name, price }) => `${name} ${price}`).join(' · ')}</span>
-            </span>
+        {isNewDate && event?.postponed && (
+          <Button icon={Play} onClick={() => onAsk('open', event)}>
+            {texts.resume}
           </Button>
         )}
       </DialogActions>

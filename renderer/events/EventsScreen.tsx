@@ -1,17 +1,12 @@
-import { CalendarArrowDown, CalendarClock, CalendarDays, CalendarPlus, CircleSlash, ListChecks, Package, Pencil, Play } from 'lucide-react';
+import { CalendarArrowDown, CalendarPlus, ListChecks, Package } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { matchesWords } from '../../shared/calendar/games';
 import type { EventAction } from '../../shared/commands/event';
 import { MINUTE_MS } from '../../shared/constants';
 import type { EventState } from '../../shared/domain/events';
-import { type EventPhase, getEventPhase, isOver, sortByDate } from '../../shared/domain/eventTimes';
-import { countHeld } from '../../shared/domain/holds';
-import { countListPlaces } from '../../shared/domain/listEvents';
-import { listMissingGates } from '../../shared/readiness/missingGates';
-import { getSiteTime, useNow } from '../api/clock';
-import { isOffline } from '../features/offline';
-import { getStockLevel, type StockLevel } from '../features/stock';
+import { isOver, sortByDate } from '../../shared/domain/eventTimes';
+import { useNow } from '../api/clock';
 import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { messages } from '../messages';
@@ -19,9 +14,10 @@ import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { refusalError } from '../ui/errors';
 import { SearchBox } from '../ui/fields';
-import { formatEventDate, formatEventStart, formatMoney, formatMonth, formatNumber } from '../ui/format';
-import { EmptyState, PageHeader } from '../ui/layout';
+import { List } from '../ui/List';
+import { EmptyState, Fold, Page } from '../ui/layout';
 import { type ConfirmedAction, EventDialog } from './EventDialog';
+import { EventRow } from './EventRow';
 import { ImportDialog } from './ImportDialog';
 
 /** The search field is shown only if there are more events than this. */
@@ -45,63 +41,63 @@ export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate
   const upcomingEvents = foundEvents.filter((event) => !isOver(event, now));
   // Postponed events come first, because they wait for the manager.
   upcomingEvents.sort((a, b) => Number(b.postponed ?? false) - Number(a.postponed ?? false));
-  const months = upcomingEvents.map(({ starts, postponed }) =>
-    postponed ? texts.phases.postponed : starts === undefined ? messages.sell.noDate : formatMonth(starts, view.site.timeZone),
-  );
   const pastEvents = foundEvents.filter((event) => isOver(event, now));
-  const renderCards = (list: readonly EventState[]) =>
-    list.map((event) => (
-      <EventCard
-        key={event.id}
-        event={event}
-        phase={getEventPhase(event, now)}
-        view={view}
-        onEdit={(isNewDate) => setEdited({ event, isNewDate })}
-        onCopy={() => setEdited({ event: null, model: event, isNewDate: false })}
-        onClose={() => setPrompt({ kind: 'close', event })}
-        onOpen={() => void run({ kind: 'open', event: event.id }, texts.opened(event.name))}
-      />
-    ));
-  return (
-    <div className="page events-page">
-      <PageHeader title={texts.title}>
-        {events.length > SEARCH_BOX_THRESHOLD && (
-          <SearchBox
-            className="events-search"
-            aria-label={texts.search}
-            placeholder={texts.search}
-            spellCheck
-            value={query}
-            onValue={setQuery}
-          />
-        )}
-        <Button icon={Package} onClick={() => onNavigate('packages')}>
-          {messages.packages.title}
-        </Button>
-        <Button icon={ListChecks} onClick={() => onNavigate('lists')}>
-          {messages.lists.title}
-        </Button>
-        <Button icon={CalendarArrowDown} onClick={() => setIsImporting(true)}>
-          {messages.calendar.open}
-        </Button>
-        <Button kind="primary" icon={CalendarPlus} onClick={() => setEdited({ event: null, isNewDate: false })}>
-          {texts.create}
-        </Button>
-      </PageHeader>
-      {view.events.length === 0 && <EmptyState title={messages.sell.noEvents} hint={texts.noneHint} />}
-      {events.length > 0 && foundEvents.length === 0 && <p className="empty">{texts.noMatch}</p>}
-      {[...new Set(months)].map((month) => (
-        <section key={month} className="stack">
-          <h3>{month}</h3>
-          <ul className="stack">{renderCards(upcomingEvents.filter((_, index) => months[index] === month))}</ul>
-        </section>
+  const renderList = (list: readonly EventState[]) => (
+    <List>
+      {list.map((event) => (
+        <EventRow
+          key={event.id}
+          event={event}
+          now={now}
+          view={view}
+          onEdit={(isNewDate) => setEdited({ event, isNewDate })}
+          onCopy={() => setEdited({ event: null, model: event, isNewDate: false })}
+          onAsk={(kind) => setPrompt({ kind, event })}
+          onReopen={() => void run({ kind: 'open', event: event.id }, texts.opened(event.name))}
+        />
       ))}
-      {pastEvents.length > 0 && (
-        <details className="past-events">
-          <summary>{texts.past(pastEvents.length)}</summary>
-          <ul className="stack">{renderCards(pastEvents)}</ul>
-        </details>
+    </List>
+  );
+  const createButton = (
+    <Button kind="primary" icon={CalendarPlus} onClick={() => setEdited({ event: null, isNewDate: false })}>
+      {texts.create}
+    </Button>
+  );
+  return (
+    <Page
+      title={messages.nav.events}
+      filters={
+        events.length > SEARCH_BOX_THRESHOLD && (
+          <SearchBox className="fill" aria-label={texts.search} placeholder={texts.search} spellCheck value={query} onValue={setQuery} />
+        )
+      }
+      actions={
+        <>
+          <Button icon={Package} onClick={() => onNavigate('packages')}>
+            {messages.packages.title}
+          </Button>
+          <Button icon={ListChecks} onClick={() => onNavigate('lists')}>
+            {messages.lists.title}
+          </Button>
+          <Button icon={CalendarArrowDown} onClick={() => setIsImporting(true)}>
+            {messages.calendar.open}
+          </Button>
+          {events.length > 0 && createButton}
+        </>
+      }
+    >
+      {events.length === 0 && (
+        <EmptyState title={messages.sell.noEvents} hint={texts.noneHint}>
+          {createButton}
+        </EmptyState>
       )}
+      {events.length > 0 && foundEvents.length === 0 && (
+        <EmptyState title={texts.noMatch} hint={texts.noMatchHint}>
+          <Button onClick={() => setQuery('')}>{texts.showAll}</Button>
+        </EmptyState>
+      )}
+      {renderList(upcomingEvents)}
+      {pastEvents.length > 0 && <Fold title={texts.past(pastEvents.length)}>{renderList(pastEvents)}</Fold>}
       {isImporting && <ImportDialog view={view} onClose={() => setIsImporting(false)} />}
       {edited !== null && (
         <EventDialog
@@ -132,7 +128,7 @@ export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate
         />
       )}
       {eventAction.dialog}
-    </div>
+    </Page>
   );
 }
 
@@ -172,102 +168,4 @@ function ConfirmDialog({
       </DialogActions>
     </Dialog>
   );
-}
-
-interface EventCardProps {
-  readonly event: EventState;
-  readonly phase: EventPhase;
-  readonly view: KioskView;
-  readonly onEdit: (isNewDate: boolean) => void;
-  readonly onCopy: () => void;
-  readonly onClose: () => void;
-  readonly onOpen: () => void;
-}
-
-function EventCard({ event, phase, view, onEdit, onCopy, onClose, onOpen }: EventCardProps) {
-  const { site } = view;
-  const texts = messages.events;
-  const stock = getStockLevel(event);
-  const date =
-    event.starts === undefined || event.postponed
-      ? null
-      : formatEventDate(event.starts, site.timeZone, new Date(getSiteTime()), event.allDay);
-  const prices = event.categories.map(
-    ({ name, price, comp }) =>
-      `${name}\u00a0${price === 0 ? (comp ? messages.events.comp : messages.sell.free) : formatMoney(price, site.currency, true)}`,
-  );
-  const missingGates = event.inside === undefined ? [] : listMissingGates(view, [{ event: event.id }], getSiteTime());
-  const counts = [
-    texts.sold(formatNumber(event.sold)),
-    event.holds !== undefined && messages.holds.count(formatNumber(countHeld(event))),
-    countListPlaces(event) > 0 && messages.lists.places(formatNumber(countListPlaces(event))),
-    event.inside !== undefined && messages.gate.inside(formatNumber(event.inside)),
-  ].filter((count) => count !== false);
-  const remaining = formatNumber(event.remaining);
-  const status = describeStatus(stock, phase);
-  const start = formatEventStart(event, site.timeZone);
-  return (
-    <li className={`event-card event-${stock}`} data-testid={`event-${event.id}`} data-open={event.open} data-phase={phase}>
-      <div className="event-card-date flex-column">
-        {date === null ? (
-          <CalendarDays aria-hidden="true" />
-        ) : (
-          <>
-            <span className="bold note">{date.month}</span>
-            <span className="event-day numeric">{date.day}</span>
-          </>
-        )}
-      </div>
-      <div className="event-card-text">
-        <p className="event-card-name flex-row">
-          <strong>{event.name}</strong>
-          <span className={`chip ${status.className}`}>{status.text}</span>
-        </p>
-        <p className="hint">
-          {[event.postponed ? texts.oldDate(start) : start, ...(event.keep ? [messages.reserve.kept(event.keep)] : [])].join(' · ')}
-        </p>
-        <p className="hint">{prices.join(' · ')}</p>
-      </div>
-      <ul className="event-card-counts hint numeric">
-        {counts.map((count) => (
-          <li key={count}>{count}</li>
-        ))}
-        {missingGates.length > 0 && <li className="text-warn">{messages.attendance.missing(missingGates.length)}</li>}
-      </ul>
-      <div className="event-card-stock numeric">
-        <strong>{isOffline(view) ? messages.reserve.left(remaining) : messages.sell.left(remaining, formatNumber(event.capacity))}</strong>
-        <meter className="event-meter" min={0} max={event.capacity} value={event.remaining} aria-hidden="true" />
-      </div>
-      <div className="event-card-actions strip">
-        <Button icon={Pencil} aria-label={messages.common.editLabel(event.name)} onClick={() => onEdit(false)}>
-          {messages.common.edit}
-        </Button>
-        <Button className="event-copy" aria-label={`${texts.createLike}: ${event.name}`} onClick={onCopy}>
-          {texts.createLike}
-        </Button>
-        {event.cancelled ? null : event.postponed ? (
-          <Button kind="primary" icon={CalendarClock} aria-label={texts.newDateLabel(event.name)} onClick={() => onEdit(true)}>
-            {texts.newDate}
-          </Button>
-        ) : event.open ? (
-          <Button kind="quiet" icon={CircleSlash} aria-label={texts.closeLabel(event.name)} onClick={onClose}>
-            {texts.close}
-          </Button>
-        ) : (
-          <Button kind="primary" icon={Play} aria-label={texts.openLabel(event.name)} onClick={onOpen}>
-            {texts.open}
-          </Button>
-        )}
-      </div>
-    </li>
-  );
-}
-
-/** Returns the text and class of an event's status badge: a stock warning if few or no tickets are left, and otherwise its phase. */
-function describeStatus(stock: StockLevel, phase: EventPhase): { text: string; className: string } {
-  const { phases, stocks } = messages.events;
-  if (phase === 'postponed') return { text: phases.postponed, className: 'chip-low' };
-  if (stock === 'plenty') return { text: phases[phase], className: 'chip-member' };
-  if (stock !== 'closed') return { text: stocks[stock], className: 'chip-low' };
-  return { text: phases[phase === 'doors_open' || phase === 'started' ? 'upcoming' : phase], className: 'chip-closed' };
 }

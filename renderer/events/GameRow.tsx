@@ -20,8 +20,8 @@ export function GameRow({ game, timeZone, checked, onChecked }: GameRowProps) {
   const warning = describeWarning(game, timeZone);
   const existingName = status === 'new' ? undefined : game.event?.name;
   return (
-    <li>
-      <label className={`check control flex-row game ${canImport(game) ? '' : 'game-fixed'}`}>
+    <li className="list-row">
+      <label className="check list-row-main game">
         <input type="checkbox" checked={checked} disabled={!canImport(game)} onChange={({ target }) => onChecked(target.checked)} />
         <span className="row-text">
           <strong>{entry.name}</strong>

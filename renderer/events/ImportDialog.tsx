@@ -17,7 +17,7 @@ import {
 import type { readCalendar } from '../../shared/calendar/read';
 import { localized } from '../../shared/i18n/messages';
 import { getSiteTime } from '../api/clock';
-import { describeFormError, toEventAction } from '../features/eventForm';
+import { type FormMistake, toEventAction } from '../features/eventForm';
 import { FileChooser } from '../features/FileChooser';
 import { ALL } from '../features/filters';
 import { useAction } from '../features/useAction';
@@ -25,10 +25,11 @@ import { runInWorker } from '../features/workers';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
-import { ErrorLine, inputError, messageError } from '../ui/errors';
+import { ErrorLine, messageError } from '../ui/errors';
 import { SelectField, TextField } from '../ui/fields';
 import { capitalize, formatEventStart } from '../ui/format';
-import { ScrollRegion, StatusLine } from '../ui/layout';
+import { List, ListRow } from '../ui/List';
+import { EmptyState, ScrollRegion, StatusLine } from '../ui/layout';
 import { GameRow } from './GameRow';
 import { createNewEventForm, TicketFields } from './TicketFields';
 
@@ -80,6 +81,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Ca
   const [selections, setSelections] = useState<ReadonlyMap<string, boolean>>(new Map());
   const [isConfirming, setIsConfirming] = useState(false);
   const [form, setForm] = useState(() => createNewEventForm(events, site));
+  const [mistake, setMistake] = useState<FormMistake | null>(null);
   const [progress, setProgress] = useState<ImportProgress | null>(null);
   const { run, error, setError, dialog } = useAction(onClose);
 
@@ -98,7 +100,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Ca
 
   const startImport = async () => {
     const result = toEventAction({ ...form, name: texts.title }, null, events, site);
-    if (hasNew && !result.ok) return setError(inputError(() => describeFormError(result.error, site.currency)));
+    if (hasNew && !result.ok) return setMistake(result);
     const noRoom = checkEventLimit(chosen, events);
     if (noRoom !== null) return setError(messageError(noRoom));
     const template = result.ok && result.action?.kind === 'create' ? result.action.event : null;
@@ -146,7 +148,17 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Ca
           <p className="semibold">{capitalize(summarize(chosen))}</p>
           {soldCount > 0 && <p className="dialog-warning">{texts.soldWarning(soldCount)}</p>}
           {hasNew && <p className="hint">{texts.templateHint}</p>}
-          {hasNew && <TicketFields form={form} currency={site.currency} onChange={(patch) => setForm({ ...form, ...patch })} />}
+          {hasNew && (
+            <TicketFields
+              form={form}
+              currency={site.currency}
+              mistake={mistake}
+              onChange={(patch) => {
+                setForm({ ...form, ...patch });
+                setMistake(null);
+              }}
+            />
+          )}
           <GameList games={chosen} timeZone={site.timeZone} />
         </DialogForm>
         <ErrorLine error={error} />
@@ -187,8 +199,8 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Ca
           {areAllSelected && newGames.length > 0 ? texts.selectNone : texts.selectAll(newGames.length)}
         </Button>
       </div>
-      <ScrollRegion className="scroll stack import-games" aria-label={texts.games}>
-        <ul className="stack">
+      <ScrollRegion className="scroll stack fill" aria-label={texts.games}>
+        <List>
           {listed.map((game) => (
             <GameRow
               key={game.entry.uid}
@@ -198,12 +210,17 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Ca
               onChecked={(checked) => select([game], checked)}
             />
           ))}
-        </ul>
-        {listed.length === 0 && <p className="empty">{upcoming.length === 0 ? texts.allPast : messages.events.noMatch}</p>}
+        </List>
+        {listed.length === 0 &&
+          (upcoming.length === 0 ? (
+            <EmptyState title={messages.sell.noEvents} hint={texts.allPast} />
+          ) : (
+            <EmptyState title={messages.events.noMatch} hint={messages.events.noMatchHint} />
+          ))}
         {notes.length > 0 && <p className="hint">{notes.join(' ')}</p>}
       </ScrollRegion>
       <DialogActions focusClose confirm={messages.common.continue} disabled={chosen.length === 0} onConfirm={() => setIsConfirming(true)}>
-        <p className="import-summary semibold" role="status">
+        <p className="dialog-summary semibold" role="status">
           {texts.selected(chosen.length, listed.length)}
         </p>
       </DialogActions>
@@ -230,15 +247,16 @@ function summarize(games: readonly Game[]): string {
 function GameList({ games, timeZone }: { games: readonly Game[]; timeZone: string }) {
   return (
     <ScrollRegion className="scroll" aria-label={messages.calendar.games}>
-      <ul className="import-result">
+      <List>
         {games.map(({ entry, status }) => (
-          <li key={entry.uid}>
-            <span className="hint numeric">{formatEventStart(entry, timeZone)}</span>
-            <span className="fill">{entry.name}</span>
-            <span className="hint">{messages.calendar.statuses[status]}</span>
-          </li>
+          <ListRow
+            key={entry.uid}
+            title={entry.name}
+            detail={formatEventStart(entry, timeZone)}
+            value={messages.calendar.statuses[status]}
+          />
         ))}
-      </ul>
+      </List>
     </ScrollRegion>
   );
 }

@@ -14,8 +14,8 @@ import { toast } from '../features/Toast';
 import { useAction } from '../features/useAction';
 import { messages } from '../messages';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
-import { ErrorLine, inputError } from '../ui/errors';
-import { NameField, SegmentedControl, TextField, toOptions } from '../ui/fields';
+import { ErrorLine } from '../ui/errors';
+import { FieldGroup, NameField, SegmentedControl, TextField, toOptions } from '../ui/fields';
 import { formatMoney, formatTypedAmount, parseMoney } from '../ui/format';
 
 const SCOPES = ['any', 'chosen'] as const;
@@ -50,9 +50,11 @@ export function PackageDialog({ saved, view, onClose }: PackageDialogProps) {
     ...edits,
   };
   const { run, busy, error, setError, dialog } = useAction(onClose);
+  const [mistakes, setMistakes] = useState<Partial<Record<keyof PackageForm, string>>>({});
   const update = (patch: Partial<PackageForm>) => {
     setEdits((old) => ({ ...old, ...patch }));
     setError(null);
+    setMistakes({});
   };
 
   const allEvents = sortByDate(view.events, getSiteTime());
@@ -75,13 +77,12 @@ export function PackageDialog({ saved, view, onClose }: PackageDialogProps) {
     .reduce((sum, cents) => sum + cents, 0);
 
   const save = async () => {
-    const refuse = (describe: () => string) => setError(inputError(describe));
     const [name, price] = [form.name.trim(), parseMoney(form.price, currency)];
-    if (name === '') return refuse(() => messages.packages.inputErrors.name);
-    if (price === null || price > MAX_PRICE_CENTS) return refuse(() => describeFormError('price', currency));
-    if (events?.length === 0) return refuse(() => messages.packages.inputErrors.events);
-    if (!(size > 0) || tickets.length > MAX_ITEMS_PER_BUY) return refuse(() => messages.packages.inputErrors.tickets);
-    if (size > MAX_TICKETS_PER_BUY) return refuse(() => messages.packages.tooLarge(size));
+    if (name === '') return setMistakes({ name: texts.inputErrors.name });
+    if (price === null || price > MAX_PRICE_CENTS) return setMistakes({ price: describeFormError('price', currency) });
+    if (events?.length === 0) return setMistakes({ events: texts.inputErrors.events });
+    if (!(size > 0) || tickets.length > MAX_ITEMS_PER_BUY) return setMistakes({ counts: texts.inputErrors.tickets });
+    if (size > MAX_TICKETS_PER_BUY) return setMistakes({ counts: texts.tooLarge(size) });
     const changes = {
       ...('name' in edits && { name }),
       ...('price' in edits && { price }),
@@ -102,18 +103,21 @@ export function PackageDialog({ saved, view, onClose }: PackageDialogProps) {
   return (
     <Dialog className="event-dialog" title={saved === null ? texts.create : messages.common.editLabel(saved.name)} onClose={onClose}>
       <DialogForm onSubmit={save}>
-        <div className="package-head">
+        <div className="field-row">
           <NameField
             placeholder={texts.nameHint}
             maxLength={PACKAGE_NAME_LENGTH_MAX}
+            className="field-wide"
             value={form.name}
+            error={mistakes.name}
             onValue={(name) => update({ name })}
           />
           <TextField
             label={texts.price(currency)}
-            className="category-price numeric"
+            className="field-number"
             inputMode="decimal"
             value={form.price}
+            error={mistakes.price}
             onValue={(price) => update({ price })}
           />
         </div>
@@ -124,14 +128,12 @@ export function PackageDialog({ saved, view, onClose }: PackageDialogProps) {
           onChange={(scope) => update({ scope })}
         />
         <p className="hint">{texts.scopeHints[form.scope]}</p>
-        <fieldset className="package-counts">
-          <legend className="label">{texts.tickets[form.scope]}</legend>
+        <FieldGroup className="package-counts" label={texts.tickets[form.scope]} error={mistakes.counts}>
           {prices.map(({ id, name }) => (
             <TextField
               key={id}
               label={name}
               aria-label={texts.count(name)}
-              className="category-price numeric"
               inputMode="numeric"
               placeholder="0"
               value={form.counts.get(id) ?? ''}
@@ -139,20 +141,21 @@ export function PackageDialog({ saved, view, onClose }: PackageDialogProps) {
             />
           ))}
           {prices.length === 0 && <p className="text-warn">{messages.lists.noEvents}</p>}
-        </fieldset>
+        </FieldGroup>
         {form.scope === 'chosen' && (
           <EventChecklist
             label={messages.events.label}
             view={view}
             saved={saved?.events ?? []}
             chosen={form.events}
+            error={mistakes.events}
             onChange={(chosen) => update({ events: chosen })}
           />
         )}
       </DialogForm>
       <ErrorLine error={error} />
       <DialogActions confirm={messages.common.save} disabled={busy}>
-        <p className="hint import-summary">{size > 0 && texts.summary(size, formatMoney(singly, currency))}</p>
+        <p className="hint dialog-summary">{size > 0 && texts.summary(size, formatMoney(singly, currency))}</p>
       </DialogActions>
       {dialog}
     </Dialog>

@@ -1,4 +1,4 @@
-import { ArrowLeft, PackagePlus, Pencil, Trash2 } from 'lucide-react';
+import { ArrowLeft, PackagePlus, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { PackageSpec } from '../../shared/domain/packageSpec';
@@ -10,7 +10,8 @@ import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
 import { formatMoney } from '../ui/format';
-import { EmptyState, PageHeader } from '../ui/layout';
+import { List, ListRow } from '../ui/List';
+import { EmptyState, Page } from '../ui/layout';
 import { PackageDialog } from './PackageDialog';
 
 /** The packages, in the order in which Sell offers them. */
@@ -19,20 +20,31 @@ export function PackagesScreen({ view, onBack }: { view: KioskView; onBack: () =
   const [edited, setEdited] = useState<PackageSpec | 'new' | null>(null);
   const [withdrawn, setWithdrawn] = useState<PackageSpec | null>(null);
   const events = withPackages(view.events, view.packages);
+  const createButton = (
+    <Button kind="primary" icon={PackagePlus} onClick={() => setEdited('new')}>
+      {texts.create}
+    </Button>
+  );
   return (
-    <div className="page">
-      <PageHeader title={texts.title}>
-        <Button icon={ArrowLeft} onClick={onBack}>
-          {messages.events.title}
-        </Button>
-        <Button kind="primary" icon={PackagePlus} onClick={() => setEdited('new')}>
-          {texts.create}
-        </Button>
-      </PageHeader>
-      {view.packages.length === 0 && <EmptyState title={texts.none} hint={texts.noneHint} />}
-      <ul className="stack">
+    <Page
+      title={texts.title}
+      actions={
+        <>
+          <Button icon={ArrowLeft} onClick={onBack}>
+            {messages.nav.events}
+          </Button>
+          {view.packages.length > 0 && createButton}
+        </>
+      }
+    >
+      {view.packages.length === 0 && (
+        <EmptyState title={texts.none} hint={texts.noneHint}>
+          {createButton}
+        </EmptyState>
+      )}
+      <List>
         {view.packages.map((spec) => (
-          <PackageCard
+          <PackageRow
             key={spec.id}
             spec={spec}
             events={events}
@@ -41,14 +53,14 @@ export function PackagesScreen({ view, onBack }: { view: KioskView; onBack: () =
             onWithdraw={() => setWithdrawn(spec)}
           />
         ))}
-      </ul>
+      </List>
       {edited !== null && <PackageDialog saved={edited === 'new' ? null : edited} view={view} onClose={() => setEdited(null)} />}
       {withdrawn !== null && <WithdrawDialog spec={withdrawn} onClose={() => setWithdrawn(null)} />}
-    </div>
+    </Page>
   );
 }
 
-interface PackageCardProps {
+interface PackageRowProps {
   readonly spec: PackageSpec;
   readonly events: readonly EventWithOffers[];
   readonly currency: string;
@@ -56,7 +68,7 @@ interface PackageCardProps {
   readonly onWithdraw: () => void;
 }
 
-function PackageCard({ spec, events, currency, onEdit, onWithdraw }: PackageCardProps) {
+function PackageRow({ spec, events, currency, onEdit, onWithdraw }: PackageRowProps) {
   const texts = messages.packages;
   const { id, name, price } = spec;
   const findOffer = ({ categories }: EventWithOffers) => categories.find((offer) => offer.package?.spec.id === id)?.package;
@@ -65,26 +77,23 @@ function PackageCard({ spec, events, currency, onEdit, onWithdraw }: PackageCard
   const warning = offer === undefined ? texts.notOffered : spec.events && offer.obstacle;
   const lateness = offer && describeLateness(offer);
   return (
-    <li className="card list-card" data-testid={`package-${id}`}>
-      <div className="list-card-text">
-        <p>
-          <strong>{name}</strong> · <span className="numeric">{formatMoney(price, currency)}</span>
-        </p>
-        <p className="hint">
-          {describeContents(spec, [...eventsOnSale, ...events])} {spec.events ? texts.forEvents(spec.events.length) : texts.forAnyEvent}
-        </p>
-        {lateness && <p className="hint">{lateness}</p>}
-      </div>
-      <div className="list-card-actions">
-        <Button icon={Pencil} aria-label={messages.common.editLabel(name)} onClick={onEdit}>
-          {messages.common.edit}
-        </Button>
-        <Button icon={Trash2} aria-label={texts.withdrawLabel(name)} onClick={onWithdraw}>
-          {texts.withdraw}
-        </Button>
-      </div>
-      {warning && <p className="dialog-warning">{warning}</p>}
-    </li>
+    <ListRow
+      data-testid={`package-${id}`}
+      title={name}
+      detail={`${describeContents(spec, [...eventsOnSale, ...events])} ${spec.events ? texts.forEvents(spec.events.length) : texts.forAnyEvent}`}
+      value={formatMoney(price, currency)}
+      action={{ label: messages.common.edit, 'aria-label': messages.common.editLabel(name), onClick: onEdit }}
+      footer={
+        <>
+          {lateness && <p className="hint">{lateness}</p>}
+          {warning && <p className="dialog-warning">{warning}</p>}
+        </>
+      }
+    >
+      <Button className="self-start" icon={Trash2} aria-label={texts.withdrawLabel(name)} onClick={onWithdraw}>
+        {texts.withdraw}
+      </Button>
+    </ListRow>
   );
 }
 
@@ -97,7 +106,7 @@ function WithdrawDialog({ spec: { id, name }, onClose }: { spec: PackageSpec; on
     toast(texts.withdrawn(name));
   };
   return (
-    <Dialog className="list-dialog" title={texts.withdrawTitle(name)} onClose={onClose}>
+    <Dialog title={texts.withdrawTitle(name)} onClose={onClose}>
       <p>{texts.withdrawText}</p>
       <ErrorLine error={error} />
       <DialogActions focusClose danger confirm={texts.withdraw} disabled={busy} onConfirm={() => void withdraw()} />

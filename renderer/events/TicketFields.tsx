@@ -1,14 +1,25 @@
 import { Plus, X } from 'lucide-react';
+import type { ReactNode } from 'react';
 import type { EventState } from '../../shared/domain/events';
 import { sortByDate } from '../../shared/domain/eventTimes';
 import { countHeld } from '../../shared/domain/holds';
 import { countListPlaces } from '../../shared/domain/listEvents';
 import type { VenueSettings } from '../../shared/domain/site';
 import { getSiteTime } from '../api/clock';
-import { CATEGORIES_MAX, type CategoryForm, createFormFromTemplate, type EventForm, toEventForm } from '../features/eventForm';
+import {
+  CATEGORIES_MAX,
+  type CategoryForm,
+  createFormFromTemplate,
+  describeFormError,
+  type EventForm,
+  type FormError,
+  type FormMistake,
+  toEventForm,
+} from '../features/eventForm';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
-import { Checkbox, TextField } from '../ui/fields';
+import { Checkbox, FieldGroup, TextField } from '../ui/fields';
+import { Fold } from '../ui/layout';
 
 /** Returns the form for a new event, prefilled with the capacity and prices of the next upcoming event. */
 export function createNewEventForm(events: readonly EventState[], site: VenueSettings): EventForm {
@@ -20,11 +31,16 @@ interface TicketFieldsProps {
   readonly currency: string;
   /** The event being edited. Null or omitted for a new event. */
   readonly event?: EventState | null;
+  readonly mistake: FormMistake | null;
+  /** The fields before the capacity. */
+  readonly children?: ReactNode;
+  /** More fields to fold away, and what they are set to. */
+  readonly more?: { readonly fields: ReactNode; readonly summary: readonly string[] };
   readonly onChange: (patch: Partial<EventForm>) => void;
 }
 
-/** The fields for an event's tickets: how many there are, what they cost, and how they are sold and admitted. */
-export function TicketFields({ form, currency, event, onChange }: TicketFieldsProps) {
+/** The fields for an event's tickets: how many there are, what they cost, and, folded away, how they are sold and admitted. */
+export function TicketFields({ form, currency, event, mistake, children, more, onChange }: TicketFieldsProps) {
   const texts = messages.events;
   const sold = event?.sold ?? 0;
   const held = event ? countHeld(event) + countListPlaces(event) + (event.heldBack ?? 0) : 0;
@@ -34,61 +50,58 @@ export function TicketFields({ form, currency, event, onChange }: TicketFieldsPr
     const key = Math.max(...form.categories.map((category) => category.key)) + 1;
     onChange({ categories: [...form.categories, { id: null, key, name: '', price: '', quota: '' }] });
   };
+  const describe = (errors: readonly FormError[], category?: number) =>
+    mistake && errors.includes(mistake.error) && mistake.category === category ? describeFormError(mistake.error, currency) : null;
+  const namePrices = (rule: string, applies: (category: CategoryForm) => boolean | undefined) => {
+    const names = form.categories.filter(applies).map(({ name }) => name);
+    return names.length > 0 && `${rule}: ${names.join(', ')}`;
+  };
+  const summary = [
+    ...(more?.summary ?? []),
+    form.reentry ? texts.reentry : texts.noReentry,
+    Number(form.keep) > 0 ? messages.reserve.kept(Number(form.keep)) : texts.noReserve,
+    namePrices(texts.quota, ({ quota }) => quota.trim() !== '') || texts.quotaHint,
+    namePrices(texts.checkId, ({ checkId }) => checkId),
+    namePrices(texts.comp, ({ comp }) => comp),
+  ];
   return (
     <>
-      <div className="form-pair event-pair">
-        <TextField label={texts.capacity} inputMode="numeric" value={form.capacity} onValue={(capacity) => onChange({ capacity })} />
-        <Checkbox label={texts.reentry} checked={form.reentry} onChecked={(reentry) => onChange({ reentry })} />
+      <div className="field-row">
+        {children}
+        <TextField
+          label={texts.capacity}
+          className="field-number"
+          inputMode="numeric"
+          value={form.capacity}
+          error={describe(['capacity'])}
+          onValue={(capacity) => onChange({ capacity })}
+        />
       </div>
       {sold + held > 0 && <p className="hint">{texts.capacityHint(sold, held)}</p>}
-      <fieldset className="stack">
-        <legend className="visually-hidden">{texts.categories(currency)}</legend>
+      <FieldGroup className="price-rows" label={texts.categories(currency)} error={describe(['categories'])}>
         {form.categories.map((category, index) => (
-          <div key={category.key} className="category-row">
+          <div key={category.key} className="price-row strip">
             <TextField
-              label={texts.category}
+              label={texts.categoryName(index + 1)}
               aria-label={texts.categoryName(index + 1)}
+              className="fill"
               placeholder={texts.categoryHint}
               maxLength={80}
               autoCapitalize="words"
               value={category.name}
+              error={describe(['category_name', 'category_twice'], category.key)}
               onValue={(name) => setCategory(category.key, { name })}
             />
             <TextField
-              label={texts.priceIn(currency)}
+              label={texts.categoryPrice(index + 1)}
               aria-label={texts.categoryPrice(index + 1)}
-              className="category-price numeric"
+              className="field-number"
+              placeholder={currency}
               inputMode="decimal"
               value={category.price}
+              error={describe(['price'], category.key)}
               onValue={(price) => setCategory(category.key, { price })}
             />
-            <TextField
-              label={texts.quota}
-              aria-label={texts.categoryQuota(index + 1)}
-              placeholder={texts.quotaHint}
-              className="category-price numeric"
-              inputMode="numeric"
-              value={category.quota}
-              onValue={(quota) => setCategory(category.key, { quota })}
-            />
-            <label className="check control flex-row">
-              <input
-                type="checkbox"
-                aria-label={texts.categoryCheckId(index + 1)}
-                checked={category.checkId === true}
-                onChange={({ target }) => setCategory(category.key, { checkId: target.checked })}
-              />
-              {texts.checkId}
-            </label>
-            <label className="check control flex-row">
-              <input
-                type="checkbox"
-                aria-label={texts.categoryComp(index + 1)}
-                checked={category.comp === true}
-                onChange={({ target }) => setCategory(category.key, { comp: target.checked })}
-              />
-              {texts.comp}
-            </label>
             <IconButton
               icon={X}
               kind="quiet"
@@ -99,27 +112,56 @@ export function TicketFields({ form, currency, event, onChange }: TicketFieldsPr
           </div>
         ))}
         {form.categories.length < CATEGORIES_MAX && (
-          <Button className="self-start" icon={Plus} onClick={addCategory}>
-            {texts.addCategory}
-          </Button>
+          <div>
+            <Button icon={Plus} onClick={addCategory}>
+              {texts.addCategory}
+            </Button>
+          </div>
         )}
-      </fieldset>
-      <label className="event-keep">
-        <span className="label">{texts.reserve}</span>
-        <span>{messages.reserve.keep.before}</span>
-        <input
-          inputMode="numeric"
-          autoComplete="off"
-          placeholder="0"
-          value={form.keep}
-          onChange={(changeEvent) => onChange({ keep: changeEvent.target.value })}
-        />
-        <span>
-          {messages.reserve.keep.after}
-          <br />
-          <span className="hint">{messages.reserve.keep.hint}</span>
-        </span>
-      </label>
+      </FieldGroup>
+      <Fold title={texts.more} summary={summary.filter(Boolean).join(' · ')}>
+        {more?.fields}
+        <div className="form-pair">
+          <TextField
+            label={`${texts.reserve}: ${messages.reserve.keep.label}`}
+            inputMode="numeric"
+            placeholder="0"
+            value={form.keep}
+            error={describe(['keep'])}
+            onValue={(keep) => onChange({ keep })}
+          />
+          <Checkbox label={texts.reentry} checked={form.reentry} onChecked={(reentry) => onChange({ reentry })} />
+        </div>
+        <p className="hint">{messages.reserve.keep.hint}</p>
+        <div className="price-rows">
+          {form.categories.map((category, index) => (
+            <div key={category.key} className="price-rules strip">
+              <TextField
+                label={`${texts.quota}: ${category.name}`}
+                aria-label={texts.categoryQuota(index + 1)}
+                className="fill"
+                placeholder={texts.quotaHint}
+                inputMode="numeric"
+                value={category.quota}
+                error={describe(['quota'], category.key)}
+                onValue={(quota) => setCategory(category.key, { quota })}
+              />
+              <Checkbox
+                label={texts.checkId}
+                aria-label={texts.categoryCheckId(index + 1)}
+                checked={category.checkId === true}
+                onChecked={(checkId) => setCategory(category.key, { checkId })}
+              />
+              <Checkbox
+                label={texts.comp}
+                aria-label={texts.categoryComp(index + 1)}
+                checked={category.comp === true}
+                onChecked={(comp) => setCategory(category.key, { comp })}
+              />
+            </div>
+          ))}
+        </div>
+      </Fold>
     </>
   );
 }

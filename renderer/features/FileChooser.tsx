@@ -9,13 +9,14 @@ import { Button } from '../ui/Button';
 import { DialogActions } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
 import { formatDate } from '../ui/format';
-import { StatusLine } from '../ui/layout';
+import { List, ListRow } from '../ui/List';
+import { EmptyState, StatusLine } from '../ui/layout';
 
 const ICONS = { calendar: CalendarDays, guests: FileSpreadsheet } as const;
 
 interface FileChooserProps {
   readonly kind: ImportFileKind;
-  readonly texts: { readonly intro: string; readonly noFiles: string };
+  readonly texts: { readonly intro: string; readonly noFile: string; readonly noFiles: string };
   readonly timeZone: string;
   /** Reads the chosen file. If it rejects, the error is shown, and another file can be chosen. */
   readonly onChoose: (bytes: Uint8Array, fileName: string) => Promise<void>;
@@ -36,20 +37,19 @@ export function FileChooser({ kind, texts, timeZone, onChoose }: FileChooserProp
   return (
     <>
       <p>{texts.intro}</p>
-      {files?.length === 0 && <p className="files-none">{texts.noFiles}</p>}
-      <ul className="stack scroll files-list">
+      {files?.length === 0 && <EmptyState title={texts.noFile} hint={texts.noFiles} />}
+      <List className="scroll">
         {files?.map(({ path, name, folder, modifiedAt }) => (
-          <li key={path}>
-            <button type="button" className="row-button flex-row" disabled={isPending} onClick={() => mutate(path)}>
-              <Icon aria-hidden="true" />
-              <span className="row-text">
-                <strong className="path">{name}</strong>
-                <span>{`${folder} · ${formatDate(modifiedAt, timeZone)}`}</span>
-              </span>
-            </button>
-          </li>
+          <ListRow
+            key={path}
+            lead={<Icon aria-hidden="true" />}
+            title={<span className="path">{name}</span>}
+            detail={`${folder} · ${formatDate(modifiedAt, timeZone)}`}
+            disabled={isPending}
+            onOpen={() => mutate(path)}
+          />
         ))}
-      </ul>
+      </List>
       {isPending && <StatusLine>{messages.common.wait}</StatusLine>}
       <ErrorLine error={error} />
       <DialogActions>

@@ -4,25 +4,28 @@ import { matchesSearch } from '../../shared/domain/search';
 import { messages } from '../messages';
 import { ToggleButton } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { type ChoiceProps, TextField } from '../ui/fields';
+import { type ChoiceProps, Field, TextField } from '../ui/fields';
+import { EmptyState } from '../ui/layout';
 
 /** A searchable picker for a long list. The native drop-down list is too small for a finger, and can't be searched. */
 export function SearchableSelect({ label, value, options, onChange }: ChoiceProps<string>) {
   const [search, setSearch] = useState<string | null>(null);
   const matches = options.filter((option) => matchesSearch(option.label, search ?? ''));
+  const chosen = options.find((option) => option.value === value)?.label;
   const choose = (next: string) => {
     onChange(next);
     setSearch(null);
   };
   return (
     <>
-      <button type="button" className="large-choice flex-row" onClick={() => setSearch('')}>
-        <span>
-          <span className="label">{label}</span>
-          <span>{options.find((option) => option.value === value)?.label}</span>
-        </span>
-        <ChevronDown aria-hidden="true" />
-      </button>
+      <Field label={label}>
+        {(control) => (
+          <button {...control} type="button" className="picker flex-row" aria-label={`${label} ${chosen}`} onClick={() => setSearch('')}>
+            <span className="fill">{chosen}</span>
+            <ChevronDown className="chevron" />
+          </button>
+        )}
+      </Field>
       {search !== null && (
         <Dialog title={label} onClose={() => setSearch(null)}>
           {/* The field belongs to no form, so that Enter does not submit the one around the picker. */}
@@ -34,6 +37,7 @@ export function SearchableSelect({ label, value, options, onChange }: ChoiceProp
               </ToggleButton>
             ))}
           </div>
+          {matches.length === 0 && <EmptyState title={messages.events.noMatch} hint={messages.events.noMatchHint} />}
           <DialogActions />
         </Dialog>
       )}

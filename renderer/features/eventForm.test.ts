@@ -38,7 +38,7 @@ describe('the form of an event', () => {
       ['1.234', 'USD'],
       ['999999', 'USD'],
     ] as const)
-      expect(submitPrice(text, currency)).toEqual({ ok: false, error: 'price' });
+      expect(submitPrice(text, currency)).toEqual({ ok: false, error: 'price', category: 0 });
   });
 
   it('notices times that would end the sales at once, unless they had ended anyway', () => {
@@ -78,7 +78,7 @@ describe('the form of an event', () => {
     expect(submitChange({ categories: [form.categories[0]!, child] })).toMatchObject({
       action: { categories: [{ id: 'adult' }, { quota: 20 }] },
     });
-    expect(submitChange({ categories: [{ ...child, quota: '0' }] })).toEqual({ ok: false, error: 'quota' });
+    expect(submitChange({ categories: [{ ...child, quota: '0' }] })).toEqual({ ok: false, error: 'quota', category: 1 });
     const eventWithQuota = { ...event, categories: [{ ...event.categories[0]!, quota: 5, left: 1 }] };
     expect(toEventAction(toEventForm(eventWithQuota, SITE), eventWithQuota, [], SITE)).toEqual({ ok: true, action: null });
   });
@@ -164,15 +164,15 @@ describe('the form of an event', () => {
   });
 
   it.each([
-    [{ name: ' ' }, 'name'],
-    [{ capacity: '0' }, 'capacity'],
-    [{ capacity: 'many' }, 'capacity'],
-    [{ categories: [] }, 'categories'],
-    [{ categories: [{ id: null, key: 0, name: '', price: '1', quota: '' }] }, 'category_name'],
-    [{ categories: [{ id: null, key: 0, name: 'A', price: 'dear', quota: '' }] }, 'price'],
-    [{ categories: [0, 1].map((key) => ({ id: null, key, name: 'A', price: '1', quota: '' })) }, 'category_twice'],
-  ] as const)('names what is wrong with %j', (patch, error) => {
-    expect(submitChange(patch)).toEqual({ ok: false, error });
+    [{ name: ' ' }, 'name', undefined],
+    [{ capacity: '0' }, 'capacity', undefined],
+    [{ capacity: 'many' }, 'capacity', undefined],
+    [{ categories: [] }, 'categories', undefined],
+    [{ categories: [{ id: null, key: 0, name: '', price: '1', quota: '' }] }, 'category_name', 0],
+    [{ categories: [{ id: null, key: 0, name: 'A', price: 'dear', quota: '' }] }, 'price', 0],
+    [{ categories: [0, 1].map((key) => ({ id: null, key, name: 'A', price: '1', quota: '' })) }, 'category_twice', 1],
+  ] as const)('names what is wrong with %j', (patch, error, category) => {
+    expect(submitChange(patch)).toEqual({ ok: false, error, category });
   });
 });
 

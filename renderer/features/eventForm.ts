@@ -131,7 +131,13 @@ export function endsSales(form: EventForm, event: EventState | null, timeZone: s
   return hasEnded(times) && (getsNewDate || !hasEnded(event));
 }
 
-export type FormResult = { readonly ok: true; readonly action: EventAction | null } | { readonly ok: false; readonly error: FormError };
+export interface FormMistake {
+  readonly error: FormError;
+  /** The `key` of the category that has the mistake. */
+  readonly category?: number;
+}
+
+export type FormResult = { readonly ok: true; readonly action: EventAction | null } | ({ readonly ok: false } & FormMistake);
 
 /**
  * Validates the form and converts it to an action. The action is null if nothing was changed.
@@ -156,11 +162,11 @@ export function toEventAction(
   for (const category of form.categories) {
     const price = parseMoney(category.price, currency);
     const categoryName = category.name.trim();
-    if (categoryName === '') return { ok: false, error: 'category_name' };
-    if (categories.some((other) => other.name === categoryName)) return { ok: false, error: 'category_twice' };
-    if (price === null || price > MAX_PRICE_CENTS) return { ok: false, error: 'price' };
+    if (categoryName === '') return { ok: false, error: 'category_name', category: category.key };
+    if (categories.some((other) => other.name === categoryName)) return { ok: false, error: 'category_twice', category: category.key };
+    if (price === null || price > MAX_PRICE_CENTS) return { ok: false, error: 'price', category: category.key };
     const quota = category.quota.trim() === '' ? null : (parseCount(category.quota) ?? 0);
-    if (quota !== null && (quota < 1 || quota > MAX_CAPACITY)) return { ok: false, error: 'quota' };
+    if (quota !== null && (quota < 1 || quota > MAX_CAPACITY)) return { ok: false, error: 'quota', category: category.key };
     // A new category must not take the id of another category in the form.
     const ids = [...categories.map(({ id }) => id), ...form.categories.flatMap(({ id }) => id ?? [])];
     const namesake = events.flatMap((other) => other.categories).findLast(({ id, name }) => name === categoryName && !ids.includes(id));

@@ -30,7 +30,6 @@ import '../shift/shift.css';
 import '../reports/reports.css';
 import '../events/events.css';
 import '../lists/lists.css';
-import '../clerks/clerks.css';
 import '../incidents/incidents.css';
 import '../kiosks/kiosks.css';
 import '../ready/ready.css';

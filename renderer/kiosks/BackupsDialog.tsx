@@ -13,6 +13,7 @@ import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, ErrorText, messageError } from '../ui/errors';
 import { Checkbox, TextField } from '../ui/fields';
 import { formatFullDate } from '../ui/format';
+import { List, ListRow } from '../ui/List';
 import { StatusLine } from '../ui/layout';
 
 /** How often the list of drives is refreshed while it is shown, so that a USB stick appears when it is plugged in. */
@@ -98,13 +99,11 @@ function BackupTargetDialog({ approval, onClose }: ApprovedDialogProps) {
       {folder === null ? (
         <>
           <p>{drives.isPending ? messages.common.wait : drives.data?.length ? texts.tapDrive : texts.noDrives}</p>
-          <div className="options">
+          <List className="scroll">
             {drives.data?.map(({ path, name }) => (
-              <Button key={path} icon={Usb} disabled={isPending} onClick={() => choose(path)}>
-                {name}
-              </Button>
+              <ListRow key={path} lead={<Usb aria-hidden="true" />} title={name} disabled={isPending} onOpen={() => choose(path)} />
             ))}
-          </div>
+          </List>
         </>
       ) : (
         <DialogForm onSubmit={() => choose(folder.trim())}>

@@ -1,21 +1,24 @@
-import { ClipboardCheck, DatabaseBackup, Pencil, Plus } from 'lucide-react';
+import { ClipboardCheck, DatabaseBackup, Plus } from 'lucide-react';
 import { findName } from '../../shared/api/orderText';
 import type { MembershipChange } from '../../shared/api/reports';
 import type { KioskSummary, KioskView } from '../../shared/api/service';
 import type { ReserveView } from '../../shared/domain/reserves';
+import { nameCode } from '../../shared/i18n/formatters';
 import { formatSpan } from '../../shared/i18n/reserveText';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { isMember, isNonVoter } from '../../shared/readiness/members';
 import { useRoute } from '../api/queries';
 import { mightBeOffline } from '../features/offline';
 import { useStoppedKiosks } from '../features/useStoppedKiosks';
-import { messages } from '../messages';
+import { messages, region } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
-import { capitalize, formatTime, formatTimestamp } from '../ui/format';
+import { capitalize, formatTime, formatTimestamp, formatTimeZone } from '../ui/format';
+import { List, ListRow } from '../ui/List';
+import { Fold, Page, Section } from '../ui/layout';
 import { ChangeStatus, UntrackedChanges } from './ChangeStatus';
 import { canWriteOff, describeFailureRisk, type Flow, findRemedyFlow, getFlowButtonLabel } from './flows/flow';
-import { KioskCard } from './KioskCard';
+import { KioskRow } from './KioskRow';
 import { MeshDiagram } from './MeshDiagram';
 import type { KioskActivity } from './useKioskActivity';
 import { type ChangeController, findBlockedReason } from './useMembershipChange';
@@ -33,7 +36,14 @@ export function KiosksScreen({ view, change, activity, onFlowChange: openFlow, o
     change.dismiss();
     openFlow(flow);
   };
-  const siteActions = <SiteActions view={view} onFlowChange={onFlowChange} onReady={onReady} />;
+  const machine = useRoute('machine').data;
+  const isRemoved = view.role === 'removed';
+  const remedy = findRemedyFlow(view);
+  const isStopped = isRemoved || (remedy !== null && remedy.kind !== 'recover');
+  const warning = isStopped
+    ? view.notSellingCause && `${capitalize(messages.notSelling(view.notSellingCause, view.kiosk.id))}.`
+    : describeFailureRisk(view.memberCount);
+  const canAdd = (remedy === null || view.connection === 'selling') && !isRemoved;
   const blockedReason = findBlockedReason(view, change);
   const stoppedKiosks = useStoppedKiosks(view);
   const { groups } = messages.kiosks;
@@ -41,8 +51,8 @@ export function KiosksScreen({ view, change, activity, onFlowChange: openFlow, o
   const nonVoters = view.kiosks.filter(isNonVoter);
   const removedSelf = view.kiosks.filter(({ membership }) => membership === 'removed');
   const former = view.kiosks.filter((kiosk) => kiosk.key !== 'unknown' && ![...removedSelf, ...voters, ...nonVoters].includes(kiosk));
-  const renderCard = (kiosk: KioskSummary) => (
-    <KioskCard
+  const renderRow = (kiosk: KioskSummary) => (
+    <KioskRow
       key={kiosk.id}
       view={view}
       kiosk={kiosk}
@@ -54,51 +64,70 @@ export function KiosksScreen({ view, change, activity, onFlowChange: openFlow, o
   );
   const renderGroup = (group: 'voters' | 'nonVoters', kiosks: readonly KioskSummary[]) => [
     nonVoters.length > 0 && kiosks.length > 0 && !view.session.demo && (
-      <li key={group} className="kiosk-group">
+      <li key={group} className="list-label">
         <strong>{groups[group].title(kiosks.length)}</strong> <span className="note">{groups[group].hint}</span>
       </li>
     ),
-    ...kiosks.map(renderCard),
+    ...kiosks.map(renderRow),
   ];
   return (
-    <div className="page kiosks">
-      <div className="kiosks-head flex-row">
-        <h2>{messages.kiosks.title}</h2>
-        {view.generation > 1 && <span className="chip">{messages.kiosks.generation(view.generation)}</span>}
-        {blockedReason !== null && view.role !== 'removed' && (
-          <p className="kiosks-blocked" id="kiosks-blocked">
-            {blockedReason}
-          </p>
-        )}
-      </div>
-      <div className="kiosks-site" data-demo={view.session.demo}>
-        <div className="card kiosks-live">
-          <MeshDiagram kiosks={view.kiosks} />
-          <ActivityList activity={activity} timeZone={view.site.timeZone} />
-        </div>
-        <div className="kiosk-cards">
-          {/* In the demo, the site's buttons go below the kiosk cards, because the cards matter most there. */}
-          {!view.session.demo && siteActions}
-          {/* It is one list, so that a card keeps the focus when it moves to another group. */}
-          <ul className="kiosk-cards">
-            {[...removedSelf.map(renderCard), ...renderGroup('voters', voters), ...renderGroup('nonVoters', nonVoters)]}
-          </ul>
-          {former.length > 0 && (
-            <details className="former-kiosks">
-              <summary>{groups.former(former.length)}</summary>
-              <ul className="kiosk-cards">{former.toReversed().map(renderCard)}</ul>
-            </details>
+    <Page
+      title={messages.nav.kiosks}
+      actions={
+        <>
+          <Button icon={ClipboardCheck} onClick={onReady}>
+            {messages.ready.title}
+          </Button>
+          <Button icon={DatabaseBackup} onClick={() => onFlowChange({ kind: 'backups' })}>
+            {messages.backups.title}
+          </Button>
+          {remedy !== null && (
+            <Button kind={isStopped && !canAdd ? 'primary' : undefined} onClick={() => onFlowChange(remedy)}>
+              {getFlowButtonLabel(remedy)}
+            </Button>
           )}
-          {view.session.demo && siteActions}
+          {canAdd && (
+            <Button kind={view.session.demo ? undefined : 'primary'} icon={Plus} onClick={() => onFlowChange({ kind: 'add' })}>
+              {messages.kiosks.add}
+            </Button>
+          )}
+        </>
+      }
+    >
+      {warning !== null && <p className="dialog-warning">{warning}</p>}
+      <div className="kiosks-site" data-demo={view.session.demo}>
+        {voters.length + nonVoters.length > 1 && (
+          <div className="card kiosks-live">
+            {voters.length > 1 && <MeshDiagram kiosks={view.kiosks} />}
+            <ActivityList activity={activity} timeZone={view.site.timeZone} />
+          </div>
+        )}
+        <div className="stack">
+          {/* It is one list, so that a row keeps the focus when it moves to another group. */}
+          <List className="kiosk-rows" aria-label={messages.kiosks.title}>
+            {[...removedSelf.map(renderRow), ...renderGroup('voters', voters), ...renderGroup('nonVoters', nonVoters)]}
+          </List>
+          {former.length > 0 && (
+            <Fold title={groups.former(former.length)}>
+              <List>{former.toReversed().map(renderRow)}</List>
+            </Fold>
+          )}
+          {machine !== undefined && <p className="note">{messages.flows.ownAddress(machine.addresses.join(', '))}</p>}
         </div>
       </div>
+      <SiteSettings view={view} onFlowChange={onFlowChange} />
       <ReserveList view={view} onFlowChange={onFlowChange} />
       <MembershipHistory view={view} />
       <section className="kiosks-changes">
+        {blockedReason !== null && !isRemoved && (
+          <p className="text-warn" id="kiosks-blocked">
+            {blockedReason}
+          </p>
+        )}
         <ChangeStatus change={change} />
         <UntrackedChanges pending={view.pending} change={change} />
       </section>
-    </div>
+    </Page>
   );
 }
 
@@ -117,45 +146,19 @@ function ActivityList({ activity, timeZone }: { activity: readonly KioskActivity
   );
 }
 
-/**
- * Shows the buttons for site-wide actions, and this machine's address. It also warns if the site is too small to survive a kiosk failure,
- * or says why this kiosk has stopped, beside the button for the remedy.
- */
-function SiteActions({ view, onFlowChange, onReady }: Pick<KiosksScreenProps, 'view' | 'onFlowChange' | 'onReady'>) {
-  const machine = useRoute('machine').data;
-  const { flows } = messages;
-  const isRemoved = view.role === 'removed';
-  const remedy = findRemedyFlow(view);
-  const isStopped = isRemoved || (remedy !== null && remedy.kind !== 'recover');
-  const warning = isStopped
-    ? view.notSellingCause && `${capitalize(messages.notSelling(view.notSellingCause, view.kiosk.id))}.`
-    : describeFailureRisk(view.memberCount);
+function SiteSettings({ view: { site, role, generation }, onFlowChange }: Pick<KiosksScreenProps, 'view' | 'onFlowChange'>) {
+  const { flows, common } = messages;
+  const edit = { label: common.edit, 'aria-label': `${common.edit}: ${flows.venue.title}`, onClick: () => onFlowChange({ kind: 'venue' }) };
   return (
-    <section className="card site-actions cluster" aria-label={flows.site}>
-      {warning !== null && <p className="dialog-warning">{warning}</p>}
-      {remedy !== null && (
-        <Button kind={isStopped ? 'primary' : undefined} onClick={() => onFlowChange(remedy)}>
-          {getFlowButtonLabel(remedy)}
-        </Button>
-      )}
-      {(remedy === null || view.connection === 'selling') && !isRemoved && (
-        <Button kind="primary" icon={Plus} onClick={() => onFlowChange({ kind: 'add' })}>
-          {messages.kiosks.add}
-        </Button>
-      )}
-      <Button icon={ClipboardCheck} onClick={onReady}>
-        {messages.ready.title}
-      </Button>
-      <Button icon={DatabaseBackup} onClick={() => onFlowChange({ kind: 'backups' })}>
-        {messages.backups.title}
-      </Button>
-      {!isRemoved && (
-        <Button icon={Pencil} onClick={() => onFlowChange({ kind: 'venue' })}>
-          {flows.venue.title}
-        </Button>
-      )}
-      {machine !== undefined && <span className="note">{flows.ownAddress(machine.addresses.join(', '))}</span>}
-    </section>
+    <Section title={flows.site} note={generation > 1 && <span className="chip">{messages.kiosks.generation(generation)}</span>}>
+      <List>
+        <ListRow
+          title={site.place || site.id}
+          detail={[formatTimeZone(site.timeZone), nameCode('region', region, messages.languageCode), site.currency].join(' · ')}
+          action={role === 'removed' ? undefined : edit}
+        />
+      </List>
+    </Section>
   );
 }
 
@@ -163,26 +166,24 @@ function SiteActions({ view, onFlowChange, onReady }: Pick<KiosksScreenProps, 'v
 function MembershipHistory({ view }: { view: KioskView }) {
   const { data: changes, error, isPending } = useRoute('membershipChanges');
   return (
-    <section className="card history" aria-label={messages.membership.title}>
-      <h3>{messages.membership.title}</h3>
+    <Section title={messages.membership.title}>
       <ErrorLine error={error} />
-      {isPending && <p className="empty">{messages.common.wait}</p>}
-      <ol>
+      {isPending && <p className="hint">{messages.common.wait}</p>}
+      <List>
         {changes?.map((change) => (
-          <li key={`${change.slot} ${change.change}`} className="text-row history-change">
-            <span>{describeChange(change)}</span>
-            <span className="quiet">{messages.membership.members(change.members.map(messages.common.kiosk).join(', '))}</span>
-            <span className="quiet">
-              {[
-                ...(change.at === null ? [] : [formatTimestamp(change.at, view.site.timeZone)]),
-                ...(change.clerk === null ? [] : [findName(view.session.clerks, change.clerk)]),
-                messages.membership.entry(change.slot),
-              ].join(' · ')}
-            </span>
-          </li>
+          <ListRow
+            key={`${change.slot} ${change.change}`}
+            title={describeChange(change)}
+            detail={[
+              messages.membership.members(change.members.map(messages.common.kiosk).join(', ')),
+              ...(change.at === null ? [] : [formatTimestamp(change.at, view.site.timeZone)]),
+              ...(change.clerk === null ? [] : [findName(view.session.clerks, change.clerk)]),
+              messages.membership.entry(change.slot),
+            ].join(' · ')}
+          />
         ))}
-      </ol>
-    </section>
+      </List>
+    </Section>
   );
 }
 
@@ -203,49 +204,52 @@ function ReserveList({ view, onFlowChange }: Pick<KiosksScreenProps, 'view' | 'o
   if (view.reserves.length + view.heldBack.length === 0) return null;
   const reserves = view.reserves.map((reserve) => withoutUnreportedSales(reserve, view));
   const formatNumbers = (event: string, numbers: string) => `${findName(view.events, event)}: ${messages.result.numbers(numbers)}`;
-  const renderWriteOff = (id: string, state: ReserveView['state']) => (
-    <Button className="self-start" onClick={() => onFlowChange({ kind: 'writeOff', reserve: id })}>
-      {state === 'written_off' ? messages.flows.writeOff.correct : messages.flows.writeOff.open}
-    </Button>
-  );
+  const writeOff = (id: string, state: ReserveView['state']) => ({
+    label: state === 'written_off' ? messages.flows.writeOff.correct : messages.flows.writeOff.open,
+    onClick: () => onFlowChange({ kind: 'writeOff', reserve: id }),
+  });
+  const renderState = (state: ReserveView['state']) =>
+    state !== 'open' && <span className="chip chip-lost">{messages.reserve.states[state]}</span>;
+  const describe = (id: string, since: number, numbers: readonly string[]) =>
+    [...numbers, messages.reserve.since(id, formatTimestamp(since, view.site.timeZone))].join(' · ');
   return (
-    <section className="card history" aria-label={messages.reserve.title}>
-      <h3>{messages.reserve.title}</h3>
-      <ul>
+    <Section title={messages.reserve.title}>
+      <List>
         {reserves.map(({ id, kiosk, since, state, items }) => (
-          <li key={id} className="text-row flex-column">
-            <span>
-              <strong>{messages.reserve.holds(kiosk, items.flatMap(({ tickets }) => tickets).length)}</strong>{' '}
-              {state !== 'open' && <span className="chip chip-lost">{messages.reserve.states[state]}</span>}
-              {state === 'open' && kiosk !== view.kiosk.id && mightBeOffline(view, kiosk) && (
+          <ListRow
+            key={id}
+            title={messages.reserve.holds(kiosk, items.flatMap(({ tickets }) => tickets).length)}
+            detail={describe(
+              id,
+              since,
+              items.map(({ event, tickets }) => formatNumbers(event, formatTicketRanges(tickets))),
+            )}
+            value={
+              renderState(state) ||
+              (kiosk !== view.kiosk.id && mightBeOffline(view, kiosk) && (
                 <span className="chip chip-low">{messages.reserve.maybeSold}</span>
-              )}
-            </span>
-            <span>{items.map(({ event, tickets }) => formatNumbers(event, formatTicketRanges(tickets))).join(' · ')}</span>
-            <span className="quiet">{messages.reserve.since(id, formatTimestamp(since, view.site.timeZone))}</span>
-            {canWriteOff(view, { id, state }) && renderWriteOff(id, state)}
-          </li>
+              ))
+            }
+            action={canWriteOff(view, { id, state }) ? writeOff(id, state) : undefined}
+          />
         ))}
         {view.heldBack.map(({ id, since, state, items }) => (
-          <li key={id} className="text-row flex-column">
-            <span>
-              <strong>{messages.reserve.heldBack(items.reduce((sum, { n }) => sum + n, 0))}</strong>{' '}
-              {state !== 'open' && <span className="chip chip-lost">{messages.reserve.states[state]}</span>}
-            </span>
-            <span>
-              {items
-                .map(
-                  (item) =>
-                    formatNumbers(item.event, formatSpan(item)) + (item.n <= item.last - item.first ? messages.reserve.withGaps : ''),
-                )
-                .join(' · ')}
-            </span>
-            <span className="quiet">{messages.reserve.since(id, formatTimestamp(since, view.site.timeZone))}</span>
-            {renderWriteOff(id, state)}
-          </li>
+          <ListRow
+            key={id}
+            title={messages.reserve.heldBack(items.reduce((sum, { n }) => sum + n, 0))}
+            detail={describe(
+              id,
+              since,
+              items.map(
+                (item) => formatNumbers(item.event, formatSpan(item)) + (item.n <= item.last - item.first ? messages.reserve.withGaps : ''),
+              ),
+            )}
+            value={renderState(state)}
+            action={writeOff(id, state)}
+          />
         ))}
-      </ul>
-    </section>
+      </List>
+    </Section>
   );
 }
 

@@ -118,7 +118,6 @@ interface Point {
 /** Places the kiosks on an ellipse, starting at the top. If there are only two, they are placed side by side. */
 export function layOutKiosks(count: number): readonly Point[] {
   const center = { x: WIDTH / 2, y: HEIGHT / 2 };
-  if (count === 1) return [center];
   const startAngle = count === 2 ? Math.PI : -Math.PI / 2;
   return Array.from({ length: count }, (_, index) => {
     const angle = startAngle + (2 * Math.PI * index) / count;

@@ -1,12 +1,13 @@
 import { useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { type Answers, createRowCheck, FEW_VALUES, type Filter, getAdmitting, getAllValues } from '../../shared/guestFiles/filters';
+import { type Answers, createRowCheck, type Filter, getAdmitting, getAllValues } from '../../shared/guestFiles/filters';
 import type { Guests } from '../../shared/guestFiles/layout';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorText, messageError } from '../ui/errors';
-import { Checkbox } from '../ui/fields';
+import { Checkbox, FieldGroup } from '../ui/fields';
 import { formatNumber } from '../ui/format';
+import { List, ListRow } from '../ui/List';
 import { formatValue, shorten } from './cells';
 
 function formatCounted({ value, count }: Filter['values'][number]): string {
@@ -16,11 +17,13 @@ function formatCounted({ value, count }: Filter['values'][number]): string {
 interface FilterFieldsProps {
   readonly filters: readonly Filter[];
   readonly answers: Answers;
+  /** The column that keeps the manager from going on, because none of its values admits. */
+  readonly unanswered?: Filter | undefined;
   readonly onChange: (answers: Answers) => void;
 }
 
 /** A checkbox for each value of the columns that matter. The other columns are shown with their values, and share one question. */
-export function FilterFields({ filters, answers, onChange }: FilterFieldsProps) {
+export function FilterFields({ filters, answers, unanswered, onChange }: FilterFieldsProps) {
   const texts = messages.lists;
   const admitsAll = (filter: Filter) => filter.values.every(({ value }) => getAdmitting(filter, answers).has(value));
   const [opened, setOpened] = useState(() =>
@@ -42,8 +45,13 @@ export function FilterFields({ filters, answers, onChange }: FilterFieldsProps) 
         const admitting = getAdmitting(filter, answers);
         const unknown = values.filter(({ value, meaning }) => meaning === undefined && !admitting.has(value));
         return (
-          <fieldset key={name} ref={filter === opened.at(-1) ? lastOpened : undefined} className="list-values">
-            <legend className="label">{shorten(name)}</legend>
+          <FieldGroup
+            key={name}
+            ref={filter === opened.at(-1) ? lastOpened : undefined}
+            className="list-values"
+            label={shorten(name)}
+            error={filter === unanswered ? texts.needsValue(name) : null}
+          >
             {values.map((entry) => (
               <Checkbox
                 key={entry.value}
@@ -65,32 +73,31 @@ export function FilterFields({ filters, answers, onChange }: FilterFieldsProps) 
             {problem === undefined && (kind === 'status' || admitting.size > 0) && unknown.length > 0 && (
               <p className="dialog-warning">{texts.unknownValues(unknown.map(({ value }) => formatValue(value)).join(', '))}</p>
             )}
-          </fieldset>
+          </FieldGroup>
         );
       })}
       {others.length > 0 && (
-        <fieldset className="list-values list-others">
-          <legend className="label">{texts.otherColumns}</legend>
-          {others.map((filter) => (
-            <button
-              key={filter.name}
-              type="button"
-              className="row-button flex-row"
-              data-wide={filter.values.length > FEW_VALUES}
-              onClick={() => open(filter)}
-            >
-              <span className="row-text">
-                <strong>{shorten(filter.name)}</strong>
-                <span>{filter.values.map(formatCounted).join(' · ')}</span>
-              </span>
-            </button>
-          ))}
+        <FieldGroup
+          className="stack list-others"
+          label={texts.otherColumns}
+          error={unanswered && others.includes(unanswered) ? texts.needsOthers(unanswered.name) : null}
+        >
+          <List>
+            {others.map((filter) => (
+              <ListRow
+                key={filter.name}
+                title={shorten(filter.name)}
+                detail={filter.values.map(formatCounted).join(' · ')}
+                onOpen={() => open(filter)}
+              />
+            ))}
+          </List>
           <Checkbox
             label={texts.othersAdmit}
             checked={others.every(admitsAll)}
             onChecked={(checked) => answer(others, checked ? getAllValues : () => [])}
           />
-        </fieldset>
+        </FieldGroup>
       )}
     </>
   );
@@ -102,7 +109,7 @@ export function AdmittingCount({ guests: { withCode }, filters, answers }: Omit<
     return withCode.filter((guest) => findRefusing(guest) === undefined).length;
   }, [withCode, filters, answers]);
   return (
-    <p role="status" className="list-count numeric">
+    <p role="status" className="semibold numeric">
       {messages.lists.admitting(formatNumber(count), formatNumber(withCode.length))}
     </p>
   );

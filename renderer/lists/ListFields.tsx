@@ -19,11 +19,12 @@ interface ListFieldsProps {
   readonly list: ListView | null;
   readonly view: KioskView;
   readonly settings: ListSettings;
+  readonly showsMistakes: boolean;
   readonly onChange: (settings: ListSettings) => void;
 }
 
 /** The fields for whether a list takes places, and for its events. */
-export function ListFields({ list, view, settings, onChange }: ListFieldsProps) {
+export function ListFields({ list, view, settings, showsMistakes, onChange }: ListFieldsProps) {
   const texts = messages.lists;
   const kind = settings.takesPlaces ? 'places' : 'counted';
   return (
@@ -39,6 +40,7 @@ export function ListFields({ list, view, settings, onChange }: ListFieldsProps) 
         label={texts.admitsTo}
         view={view}
         saved={getSettings(list).events}
+        error={showsMistakes && settings.events.length === 0 ? texts.needsEvents : null}
         chosen={settings.events}
         onChange={(events) => onChange({ ...settings, events })}
       />

@@ -16,7 +16,7 @@ import { runInWorker } from '../features/workers';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
-import { type DisplayError, ErrorLine, inputError, refusalError, toDisplayError } from '../ui/errors';
+import { ErrorLine, inputError, refusalError, toDisplayError } from '../ui/errors';
 import { NameField } from '../ui/fields';
 import { formatNumber } from '../ui/format';
 import { StatusLine } from '../ui/layout';
@@ -95,22 +95,22 @@ function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: Impo
   const [answers, setAnswers] = useState<Answers>(new Map());
   const [step, setStep] = useState<Step>({ kind: 'table' });
   const { run, busy, error, setError, dialog } = useAction(onClose);
+  /** Whether the manager has tried to leave the step. Its fields then say what is missing. */
+  const [isSubmitted, setSubmitted] = useState(false);
   const goTo = (next: Step) => {
+    setSubmitted(false);
     setError(null);
     setStep(next);
   };
   const toFields = (guests: Guests, { codes }: Selection) => ({ name: name.trim(), ...settings, codes, isPresale: guests.shop !== null });
 
   /** The kiosk would take a new list with a name that is in use for that list's next import. */
-  const checkName = (): DisplayError | null => {
+  const checkName = (): string | null => {
     const other = view.lists.find((candidate) => candidate.name.toLowerCase() === name.trim().toLowerCase());
-    if (name.trim() === '') return inputError(() => messages.lists.needsName);
-    return list === null && other !== undefined && other.count > 0 ? inputError(() => messages.lists.nameTaken(other.name)) : null;
+    if (name.trim() === '') return texts.needsName;
+    return list === null && other !== undefined && other.count > 0 ? texts.nameTaken(other.name) : null;
   };
   const showPreview = async (guests: Guests, filters: readonly Filter[]) => {
-    const empty = filters.find((filter) => getAdmitting(filter, answers).size === 0);
-    if (empty !== undefined)
-      return setError(inputError(() => (empty.kind === 'other' ? messages.lists.needsOthers : messages.lists.needsValue)(empty.name)));
     const selection = selectCodes(guests, filters, answers);
     const preview = await send({ op: 'list-preview', ...toFields(guests, selection) });
     if (!preview.ok) setError(refusalError(preview));
@@ -120,8 +120,6 @@ function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: Impo
     async mutationFn() {
       if (step.kind === 'filters') return showPreview(step.guests, step.filters);
       if (step.kind !== 'settings') return;
-      const mistake = checkName() ?? (settings.events.length === 0 ? inputError(() => messages.lists.needsEvents) : null);
-      if (mistake !== null) return setError(mistake);
       const { guests } = step;
       const filters = listFilters(
         guests,
@@ -136,6 +134,10 @@ function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: Impo
     },
     onError: (failure) => setError(toDisplayError(failure)),
   });
+  const submit = (isComplete: boolean) => {
+    setSubmitted(true);
+    if (isComplete) advance.mutate();
+  };
   const isWaiting = busy || advance.isPending;
   const renderBack = (previous: Step) => (
     <Button disabled={isWaiting} onClick={() => goTo(previous)}>
@@ -164,9 +166,11 @@ function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: Impo
     return renderStep(
       fileTitle,
       <>
-        <DialogForm onSubmit={advance.mutate}>
-          {list === null && <NameField maxLength={LIST_NAME_LENGTH_MAX} value={name} onValue={setName} />}
-          <ListFields list={list} view={view} settings={settings} onChange={setSettings} />
+        <DialogForm onSubmit={() => submit(checkName() === null && settings.events.length > 0)}>
+          {list === null && (
+            <NameField maxLength={LIST_NAME_LENGTH_MAX} value={name} error={isSubmitted ? checkName() : null} onValue={setName} />
+          )}
+          <ListFields list={list} view={view} settings={settings} showsMistakes={isSubmitted} onChange={setSettings} />
         </DialogForm>
         <ErrorLine error={error} />
         <DialogActions confirm={messages.common.continue} disabled={isWaiting}>
@@ -176,16 +180,18 @@ function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: Impo
     );
   const { filters } = step;
   if (step.kind === 'filters') {
+    const unanswered = filters.find((filter) => getAdmitting(filter, answers).size === 0);
     const changeAnswers = (next: Answers) => {
       if (isWaiting) return;
       setError(null);
+      setSubmitted(false);
       setAnswers(next);
     };
     return renderStep(
       texts.filterTitle,
       <>
-        <DialogForm onSubmit={advance.mutate}>
-          <FilterFields filters={filters} answers={answers} onChange={changeAnswers} />
+        <DialogForm onSubmit={() => submit(unanswered === undefined)}>
+          <FilterFields filters={filters} answers={answers} unanswered={isSubmitted ? unanswered : undefined} onChange={changeAnswers} />
         </DialogForm>
         {error === null ? <AdmittingCount guests={guests} filters={filters} answers={answers} /> : <ErrorLine error={error} />}
         <DialogActions confirm={messages.common.continue} disabled={isWaiting}>
@@ -198,7 +204,7 @@ function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: Impo
   const { selection, preview } = step;
   const startImport = async () => {
     const mistake = checkName();
-    if (mistake !== null) return setError(mistake);
+    if (mistake !== null) return setError(inputError(() => mistake));
     const response = await run({
       op: 'list',
       action: { kind: 'import', ...toFields(guests, selection), confirmed: preview.isLargeRemoval },

@@ -1,4 +1,4 @@
-import { ArrowLeft, CreditCard, FileUp, ListPlus, Pencil, Trash2 } from 'lucide-react';
+import { ArrowLeft, CreditCard, FileUp, ListPlus, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { ListView } from '../../shared/domain/lists';
@@ -10,14 +10,15 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { useEffect } from '../ui/effects';
-import { ErrorLine, inputError } from '../ui/errors';
+import { ErrorLine } from '../ui/errors';
 import { formatNumber, formatTimestamp } from '../ui/format';
-import { EmptyState, PageHeader } from '../ui/layout';
+import { List, ListRow } from '../ui/List';
+import { EmptyState, Page } from '../ui/layout';
 import { getSettings, ListFields } from './ListFields';
 import { ListImportDialog } from './ListImportDialog';
 import { keepLastChoices } from './lastChoices';
 
-/** How many of a list's events its card names. */
+/** How many of a list's events its row names. */
 const NAMED_EVENTS_MAX = 3;
 const DIALOGS = { import: ListImportDialog, edit: EditDialog, card: CardDialog, erase: EraseDialog } as const;
 type DialogKind = keyof typeof DIALOGS;
@@ -33,31 +34,42 @@ export function ListsScreen({ view, onBack }: { view: KioskView; onBack: () => v
   useEffect(() => {
     keepLastChoices(ids.split(','));
   }, [ids]);
+  const createButton = (
+    <Button kind="primary" icon={ListPlus} onClick={() => setIsCreating(true)}>
+      {texts.create}
+    </Button>
+  );
   return (
-    <div className="page">
-      <PageHeader title={texts.title}>
-        <Button icon={ArrowLeft} onClick={onBack}>
-          {messages.events.title}
-        </Button>
-        <Button kind="primary" icon={ListPlus} onClick={() => setIsCreating(true)}>
-          {texts.create}
-        </Button>
-      </PageHeader>
-      {lists.length === 0 && <EmptyState title={texts.none} hint={texts.noneHint} />}
-      <ul className="stack">
+    <Page
+      title={texts.title}
+      actions={
+        <>
+          <Button icon={ArrowLeft} onClick={onBack}>
+            {messages.nav.events}
+          </Button>
+          {lists.length > 0 && createButton}
+        </>
+      }
+    >
+      {lists.length === 0 && (
+        <EmptyState title={texts.none} hint={texts.noneHint}>
+          {createButton}
+        </EmptyState>
+      )}
+      <List>
         {lists.map((list) => (
-          <ListCard key={list.id} list={list} view={view} onOpen={(kind) => setOpened({ kind, list })} />
+          <GuestListRow key={list.id} list={list} view={view} onOpen={(kind) => setOpened({ kind, list })} />
         ))}
-      </ul>
+      </List>
       {isCreating && <ListImportDialog list={null} view={view} onClose={() => setIsCreating(false)} />}
       {OpenDialog && (
         <OpenDialog list={lists.find(({ id }) => id === opened.list.id) ?? opened.list} view={view} onClose={() => setOpened(null)} />
       )}
-    </div>
+    </Page>
   );
 }
 
-function ListCard({ list, view, onOpen }: { list: ListView; view: KioskView; onOpen: (kind: DialogKind) => void }) {
+function GuestListRow({ list, view, onOpen }: { list: ListView; view: KioskView; onOpen: (kind: DialogKind) => void }) {
   const texts = messages.lists;
   const { name, count, takesPlaces, importedAt, cards, hasKey, isExpired } = list;
   const { timeZone } = view.site;
@@ -67,42 +79,38 @@ function ListCard({ list, view, onOpen }: { list: ListView; view: KioskView; onO
     timeZone,
   );
   const facts = [
-    texts.codes(count, formatNumber(count)),
+    texts.kinds[takesPlaces ? 'places' : 'counted'],
     importedAt !== undefined && texts.importedAt(formatTimestamp(importedAt, timeZone)),
     cards.length > 0 && texts.readsCards,
   ];
   const warning = isExpired ? texts.expiredText : !hasKey ? texts.noKey : count === 0 ? texts.noCodes : null;
   return (
-    <li className="card list-card" data-testid="guest-list">
-      <div className="list-card-text">
-        <p className="list-card-name flex-row">
-          <strong>{name}</strong>
-          <span className={`chip ${takesPlaces ? 'chip-member' : 'chip-closed'}`}>{texts.kinds[takesPlaces ? 'places' : 'counted']}</span>
-        </p>
-        <p className="hint numeric">{facts.filter(Boolean).join(' · ')}</p>
-        <ul className="hint">
-          {events.slice(0, NAMED_EVENTS_MAX).map(({ value, label }) => (
-            <li key={value}>{label}</li>
-          ))}
-          {events.length > NAMED_EVENTS_MAX && <li>{texts.moreEvents(events.length - NAMED_EVENTS_MAX)}</li>}
-        </ul>
-      </div>
-      <div className="list-card-actions">
+    <ListRow
+      data-testid="guest-list"
+      title={name}
+      detail={facts.filter(Boolean).join(' · ')}
+      value={texts.codes(count, formatNumber(count))}
+      action={{ label: messages.common.edit, 'aria-label': messages.common.editLabel(name), onClick: () => onOpen('edit') }}
+      footer={warning !== null && <p className="dialog-warning">{warning}</p>}
+    >
+      <ul className="hint">
+        {events.slice(0, NAMED_EVENTS_MAX).map(({ value, label }) => (
+          <li key={value}>{label}</li>
+        ))}
+        {events.length > NAMED_EVENTS_MAX && <li>{texts.moreEvents(events.length - NAMED_EVENTS_MAX)}</li>}
+      </ul>
+      <div className="cluster">
         <Button icon={FileUp} aria-label={texts.importAgainLabel(name)} disabled={!hasKey} onClick={() => onOpen('import')}>
           {texts.importAgain}
-        </Button>
-        <Button icon={Pencil} aria-label={messages.common.editLabel(name)} onClick={() => onOpen('edit')}>
-          {messages.common.edit}
         </Button>
         <Button icon={CreditCard} aria-label={texts.teachLabel(name)} onClick={() => onOpen('card')}>
           {texts.teach}
         </Button>
-        <Button icon={Trash2} kind={isExpired ? 'danger' : undefined} aria-label={texts.eraseLabel(name)} onClick={() => onOpen('erase')}>
+        <Button icon={Trash2} aria-label={texts.eraseLabel(name)} onClick={() => onOpen('erase')}>
           {texts.erase}
         </Button>
       </div>
-      {warning !== null && <p className="dialog-warning">{warning}</p>}
-    </li>
+    </ListRow>
   );
 }
 
@@ -115,9 +123,11 @@ interface ListDialogProps {
 function EditDialog({ list, view, onClose }: ListDialogProps) {
   const { name } = list;
   const [settings, setSettings] = useState(() => getSettings(list));
-  const { run, busy, error, setError, dialog } = useAction(onClose);
+  const { run, busy, error, dialog } = useAction(onClose);
+  const [isSubmitted, setSubmitted] = useState(false);
   const save = async () => {
-    if (settings.events.length === 0) return setError(inputError(() => messages.lists.needsEvents));
+    setSubmitted(true);
+    if (settings.events.length === 0) return;
     if (!(await run({ op: 'list', action: { kind: 'change', name, ...settings } }))?.ok) return;
     onClose();
     toast(messages.common.saved(name));
@@ -125,7 +135,7 @@ function EditDialog({ list, view, onClose }: ListDialogProps) {
   return (
     <Dialog className="list-dialog" title={messages.common.editLabel(name)} onClose={onClose}>
       <DialogForm onSubmit={save}>
-        <ListFields list={list} view={view} settings={settings} onChange={setSettings} />
+        <ListFields list={list} view={view} settings={settings} showsMistakes={isSubmitted} onChange={setSettings} />
       </DialogForm>
       <ErrorLine error={error} />
       <DialogActions confirm={messages.common.save} disabled={busy} />

@@ -8,7 +8,7 @@ import { messages } from '../messages';
 import { DialogActions, DialogForm } from '../ui/Dialog';
 import { useLayoutEffect } from '../ui/effects';
 import { ErrorLine, messageError, toDisplayError } from '../ui/errors';
-import { Checkbox, SelectField } from '../ui/fields';
+import { Checkbox, FieldGroup, SelectField } from '../ui/fields';
 import { formatNumber } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { shorten } from './cells';
@@ -60,8 +60,7 @@ export function TableStep({ sheets, tables, onChange, onContinue }: TableStepPro
     <>
       <DialogForm onSubmit={() => isReady && onContinue(guests)}>
         {sheets.length > 1 && (
-          <fieldset className="list-values">
-            <legend className="label">{texts.sheets}</legend>
+          <FieldGroup className="list-values" label={texts.sheets}>
             {sheets.map((sheet) => (
               <Checkbox
                 key={sheet.name}
@@ -70,7 +69,7 @@ export function TableStep({ sheets, tables, onChange, onContinue }: TableStepPro
                 onChecked={(checked) => replace(sheet, checked ? proposeTable(sheet, tables) : null)}
               />
             ))}
-          </fieldset>
+          </FieldGroup>
         )}
         {tables.map((table) => (
           <SheetTable key={table.sheet.name} table={table} isNamed={sheets.length > 1} onChange={(next) => replace(table.sheet, next)} />

@@ -1,4 +1,4 @@
-import { ArrowLeft, CircleCheck, Hand, Minus, OctagonAlert, Power, Printer, TriangleAlert } from 'lucide-react';
+import { ArrowLeft, CircleCheck, Hand, Minus, OctagonAlert, Power, TriangleAlert } from 'lucide-react';
 import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
 import type { Check } from '../../shared/domain/findings';
@@ -6,40 +6,47 @@ import { assessReadiness, type KioskReadiness } from '../../shared/readiness/rea
 import { useNow } from '../api/clock';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { PageHeader, ScrollRegion } from '../ui/layout';
+import { List, ListRow, type RowAction } from '../ui/List';
+import { Page, Section, StatusLine } from '../ui/layout';
 
 /** How often the age of each backup is refreshed on screen. Everything else is refreshed whenever the view changes. */
 const BACKUP_AGE_REFRESH_MS = 5_000;
 const ICONS = { good: CircleCheck, warning: TriangleAlert, bad: OctagonAlert } as const;
+const TONES = { good: 'good', warning: 'waits', bad: 'bad' } as const;
+
+type ReadyCheck = Check<keyof typeof messages.ready.names>;
 
 /** The "Ready for tonight?" screen. It shows an overall verdict for the site, followed by the results of each kiosk's checks. */
 export function ReadyScreen({ view, onBack, onPrinters }: { view: KioskView; onBack: () => void; onPrinters: () => void }) {
   const texts = messages.ready;
   const { state, faultCount, site, kiosks } = assessReadiness(view, useNow(BACKUP_AGE_REFRESH_MS), messages);
-  const Icon = ICONS[state];
   return (
-    <ScrollRegion className="page" aria-label={texts.title}>
-      <PageHeader title={texts.title}>
+    <Page
+      tabIndex={0}
+      role="region"
+      aria-label={texts.title}
+      title={texts.title}
+      actions={
         <Button icon={ArrowLeft} onClick={onBack}>
           {texts.back}
         </Button>
-      </PageHeader>
-      <div className="card ready-site" data-testid="ready-site" data-state={state}>
-        <div className="ready-verdict flex-row" role="status">
-          <Icon aria-hidden="true" />
-          <div>
+      }
+    >
+      <div className="ready">
+        <div className="ready-site" data-testid="ready-site" data-state={state}>
+          <StatusLine role="status" tone={TONES[state]} icon={ICONS[state]}>
             <h3>{texts.verdicts[state]}</h3>
-            <p>{faultCount === 0 ? texts.noFaults : texts.faults(faultCount)}</p>
-          </div>
+            <span>{faultCount === 0 ? texts.noFaults : texts.faults(faultCount)}</span>
+          </StatusLine>
+          <Section title={messages.flows.site}>
+            <List>{site.map((check, index) => renderCheck(check, index))}</List>
+          </Section>
         </div>
-        <CheckList checks={site} />
-      </div>
-      <ul className="ready-kiosks">
         {kiosks.map((kiosk) => (
           <KioskChecks key={kiosk.kiosk.id} {...kiosk} onPrinters={hasAccess(view.session, PRINT_ACCESS) ? onPrinters : null} />
         ))}
-      </ul>
-    </ScrollRegion>
+      </div>
+    </Page>
   );
 }
 
@@ -48,54 +55,46 @@ function KioskChecks({ kiosk, state, checks, switchOff, onPrinters }: KioskReadi
   const lastKnown = checks.filter(({ isLastKnown }) => isLastKnown);
   const canSwitchOff = switchOff.kind === 'yes';
   const PowerIcon = canSwitchOff ? Power : Hand;
+  const getAction = (check: ReadyCheck) =>
+    kiosk.isSelf && onPrinters !== null && check.name === 'printer' && check.state !== 'good'
+      ? { label: texts.printer.setUp, onClick: onPrinters }
+      : undefined;
   return (
-    <li className="card ready-kiosk stack" data-testid={`ready-${kiosk.id}`} data-state={state}>
-      <div className="ready-kiosk-head flex-row strip">
-        <strong className="ready-number numeric" aria-hidden="true">
-          {kiosk.id}
-        </strong>
-        <h3>
-          <span className="visually-hidden">{messages.common.kiosk(kiosk.id)}, </span>
-          {kiosk.name}
-        </h3>
-        {kiosk.isSelf && <span className="note">{messages.kiosks.self}</span>}
-      </div>
-      <CheckList checks={checks.filter(({ isLastKnown }) => !isLastKnown)} />
-      {kiosk.isSelf && onPrinters !== null && checks.some((check) => check.name === 'printer' && check.state !== 'good') && (
-        <Button icon={Printer} onClick={onPrinters}>
-          {texts.printer.setUp}
-        </Button>
-      )}
-      {lastKnown.length > 0 && (
-        <div className="ready-last-known">
-          <h4 className="label">{texts.lastKnown}</h4>
-          <CheckList checks={lastKnown.map((check) => ({ ...check, remedy: null }))} />
-        </div>
-      )}
-      <div className="ready-switch" data-switch-off={switchOff.kind}>
-        <PowerIcon aria-hidden="true" />
-        {canSwitchOff ? switchOff.advice : <strong>{switchOff.advice}</strong>}
-        {!canSwitchOff && <p>{switchOff.text}</p>}
-      </div>
-    </li>
+    <div className="ready-kiosk" data-testid={`ready-${kiosk.id}`} data-state={state}>
+      <Section title={messages.assistant.kiosk(kiosk.id, kiosk.name)} note={kiosk.isSelf && messages.kiosks.self}>
+        <List>
+          {checks.filter(({ isLastKnown }) => !isLastKnown).map((check, index) => renderCheck(check, index, getAction(check)))}
+          {lastKnown.length > 0 && <li className="list-label label">{texts.lastKnown}</li>}
+          {lastKnown.map((check, index) => renderCheck(check, index))}
+          <ListRow
+            data-switch-off={switchOff.kind}
+            tone={canSwitchOff ? 'quiet' : undefined}
+            lead={<PowerIcon aria-hidden="true" />}
+            title={switchOff.advice}
+            detail={!canSwitchOff && switchOff.text}
+          />
+        </List>
+      </Section>
+    </div>
   );
 }
 
-function CheckList({ checks }: { checks: readonly Check<keyof typeof messages.ready.names>[] }) {
+/** The key is the position, because several checks can have the same name. */
+function renderCheck({ name, state, what, remedy, isNotApplicable, isLastKnown }: ReadyCheck, key: number, action?: RowAction) {
+  const texts = messages.ready;
+  const Icon = isNotApplicable ? Minus : ICONS[state];
+  const isQuiet = isNotApplicable || isLastKnown;
   return (
-    <ul className="ready-checks">
-      {checks.map(({ name, state, what, remedy, isNotApplicable }, index) => {
-        const Icon = isNotApplicable ? Minus : ICONS[state];
-        return (
-          // biome-ignore lint/suspicious/noArrayIndexKey: the rows have no state, and several can have the same name
-          <li key={index} data-check={name} data-state={state}>
-            <Icon role="img" aria-label={isNotApplicable ? messages.ready.notApplicable : messages.ready.states[state]} />
-            <strong>{messages.ready.names[name]}</strong>
-            <span>{what}</span>
-            {remedy !== null && <p>{remedy}</p>}
-          </li>
-        );
-      })}
-    </ul>
+    <ListRow
+      key={key}
+      data-check={name}
+      data-state={state}
+      tone={isQuiet ? 'quiet' : state === 'good' ? undefined : TONES[state]}
+      lead={<Icon role="img" aria-label={isNotApplicable ? texts.notApplicable : texts.states[state]} />}
+      title={texts.names[name]}
+      detail={what}
+      action={action}
+      footer={remedy !== null && !isLastKnown && <p className="ready-remedy">{remedy}</p>}
+    />
   );
 }

@@ -102,11 +102,6 @@ export function formatDayAndMonth(isoTime: string, timeZone: string): string {
   return formatDateTime(isoTime, 'dayAndMonth', timeZone);
 }
 
-/** Formats the month of an ISO 8601 time, with its year. */
-export function formatMonth(isoTime: string, timeZone: string): string {
-  return formatDateTime(isoTime, 'monthAndYear', timeZone);
-}
-
 /** Returns the everyday name of a time zone, such as "Pacific Time". */
 export function formatTimeZone(timeZone: string): string {
   return formatters.nameTimeZone(timeZone, messages.languageCode);

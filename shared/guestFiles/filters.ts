@@ -19,7 +19,7 @@ import {
 import { formatPlace, type Guest, type Guests } from './layout';
 
 /** So many values are always few. */
-export const FEW_VALUES = 12;
+const FEW_VALUES = 12;
 /** Up to so many are few if they repeat, unlike names. */
 const VALUES_MAX = 100;
 /** In a column with many values, this stands for all but the empty one and statuses. A date of refund matters by being there. */

@@ -231,7 +231,6 @@ export const DATE_STYLES = {
   /** Wed 19:45 */
   weekdayAndTime: { weekday: 'short', ...TIME },
   /** February 2027 */
-  monthAndYear: { month: 'long', year: 'numeric' },
   /** Feb 2027 */
   shortMonthAndYear: { month: 'short', year: 'numeric' },
   /** 3 Feb */

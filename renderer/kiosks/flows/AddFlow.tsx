@@ -10,6 +10,7 @@ import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { useEffect } from '../../ui/effects';
 import { type DisplayError, refusalError } from '../../ui/errors';
+import { List, ListRow } from '../../ui/List';
 import { StatusLine } from '../../ui/layout';
 import { JoinSteps } from '../ChangeStatus';
 import { FlowDialog, MajorityWarning, Success, useFlow, Warning } from './FlowDialog';
@@ -27,11 +28,11 @@ export function AddFlow() {
   return (
     <FlowDialog>
       <p>{add.question}</p>
-      {(['alwaysOn', 'sometimesOff'] as const).map((answer) => (
-        <Button key={answer} className="flow-choice" onClick={() => setVotes(answer === 'alwaysOn')}>
-          <strong>{add[answer].title}</strong> <span>{add[answer].hint}</span>
-        </Button>
-      ))}
+      <List>
+        {(['alwaysOn', 'sometimesOff'] as const).map((answer) => (
+          <ListRow key={answer} title={add[answer].title} detail={add[answer].hint} onOpen={() => setVotes(answer === 'alwaysOn')} />
+        ))}
+      </List>
     </FlowDialog>
   );
 }
@@ -199,7 +200,7 @@ function StartingOver({ invitation: { kiosk, name, asking } }: { invitation: Ext
       {leftBehind.length > 0 && <Warning text={texts.leftBehind(leftBehind.join(', '))} />}
       <Warning text={describeUncertain(asking.uncertain, currency)} />
       {news === '' && <p>{texts.acceptList}</p>}
-      <div className="flow-buttons cluster">
+      <div className="cluster">
         <Button onClick={() => answer('decline')}>{texts.decline}</Button>
       </div>
     </FlowDialog>
@@ -252,7 +253,7 @@ function JoiningKiosk({ id, name, old, startedOver, onNewCode }: JoiningKioskPro
       {startedOver?.differences && <p className="quiet">{handIn.differences(startedOver.differences)}</p>}
       {reserve && <Warning text={handIn.reserveLeft} />}
       <MajorityWarning />
-      <div className="flow-buttons cluster">
+      <div className="cluster">
         {reserve && <Button onClick={() => onFlowChange({ kind: 'writeOff', reserve: reserve.id })}>{writeOff.open}</Button>}
         {progress !== null && <Button onClick={onNewCode}>{add.newCode}</Button>}
         <Button onClick={() => onFlowChange({ kind: 'stolen', kiosk: id })}>{add.unknownMachine}</Button>

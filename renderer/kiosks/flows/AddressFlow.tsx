@@ -3,7 +3,6 @@ import type { KioskSummary } from '../../../shared/api/service';
 import { parseKioskAndAddress } from '../../../shared/commands/parsing';
 import { isOnline } from '../../../shared/readiness/members';
 import { messages } from '../../messages';
-import { inputError } from '../../ui/errors';
 import { TextField } from '../../ui/fields';
 import { FlowDialog, Success, useFlow } from './FlowDialog';
 
@@ -13,9 +12,10 @@ export function AddressFlow({ kiosk }: { kiosk: KioskSummary }) {
   const texts = messages.flows.address;
   const [address, setAddress] = useState('');
   const [isSent, setIsSent] = useState(false);
+  const [isInvalid, setIsInvalid] = useState(false);
   const run = async () => {
     const fields = parseAddress(kiosk.id, address.trim());
-    if (fields === null) return action.setError(inputError(() => messages.flows.address.invalid));
+    if (fields === null) return setIsInvalid(true);
     const response = await action.run({ op: 'change', change: 'address', ...fields }, approval);
     if (response !== null && (response.ok || response.reason === 'no_majority')) setIsSent(true);
   };
@@ -34,7 +34,11 @@ export function AddressFlow({ kiosk }: { kiosk: KioskSummary }) {
         inputMode="decimal"
         placeholder={kiosk.loggedAddress ?? kiosk.address}
         value={address}
-        onValue={setAddress}
+        error={isInvalid ? texts.invalid : null}
+        onValue={(value) => {
+          setAddress(value);
+          setIsInvalid(false);
+        }}
       />
     </FlowDialog>
   );

@@ -4,7 +4,7 @@ import { useRoute } from '../../api/queries';
 import { ManagerPinGuard } from '../../features/ApprovalDialog';
 import { useAction } from '../../features/useAction';
 import { messages } from '../../messages';
-import { Button } from '../../ui/Button';
+import { List, ListRow } from '../../ui/List';
 import { BackupsDialog } from '../BackupsDialog';
 import type { ChangeRequest } from '../useMembershipChange';
 import { AddFlow, ReplaceFlow } from './AddFlow';
@@ -103,18 +103,19 @@ function FlowMenu({ kiosk, onChange }: { kiosk: KioskSummary } & Pick<FlowHostPr
   ] as const;
   return (
     <FlowDialog isDone>
-      {choices
-        .filter(([, applies]) => applies)
-        .map(([kind]) => (
-          <Button key={kind} className="flow-choice" onClick={() => onFlowChange({ kind, kiosk: id })}>
-            <strong>{messages.flows[kind].open}</strong> <span>{messages.flows[kind].hint}</span>
-          </Button>
-        ))}
-      {mayLead && (
-        <Button className="flow-choice" onClick={lead}>
-          <strong>{messages.kiosks.makeLeader}</strong> <span>{messages.kiosks.makeLeaderHint}</span>
-        </Button>
-      )}
+      <List>
+        {choices
+          .filter(([, applies]) => applies)
+          .map(([kind]) => (
+            <ListRow
+              key={kind}
+              title={messages.flows[kind].open}
+              detail={messages.flows[kind].hint}
+              onOpen={() => onFlowChange({ kind, kiosk: id })}
+            />
+          ))}
+        {mayLead && <ListRow title={messages.kiosks.makeLeader} detail={messages.kiosks.makeLeaderHint} onOpen={lead} />}
+      </List>
     </FlowDialog>
   );
 }

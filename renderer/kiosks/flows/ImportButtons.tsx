@@ -4,7 +4,7 @@ import type { Response } from '../../../shared/api/responses';
 import { useDeviceRoute } from '../../api/queries';
 import { CodeField } from '../../input/CodeField';
 import { messages } from '../../messages';
-import { Button } from '../../ui/Button';
+import { List, ListRow } from '../../ui/List';
 import { useFlow } from './FlowDialog';
 import { describeUncertain } from './handInText';
 
@@ -34,11 +34,11 @@ export function ImportButtons({ onImported }: { onImported: (text: string) => vo
   return (
     <>
       {code !== null && <CodeField label={messages.emergencySheet.backupCode} groupLength={5} value={code} onValue={setCode} />}
-      {sources.map((source) => (
-        <Button key={source.path} disabled={action.busy} onClick={() => run(source)}>
-          {writeOff.import(source.path)}
-        </Button>
-      ))}
+      <List>
+        {sources.map((source) => (
+          <ListRow key={source.path} title={writeOff.import(source.path)} disabled={action.busy} onOpen={() => run(source)} />
+        ))}
+      </List>
     </>
   );
 }

@@ -90,7 +90,7 @@ function NextSteps({ id }: { id: number }) {
         {hasClerks && <li>{texts.shift}</li>}
       </ol>
       {hasClerks && hasAccess(view.session, ['clerks']) && (
-        <div className="flow-buttons cluster">
+        <div className="cluster">
           <Button onClick={() => onNavigate('clerks')}>{texts.changePins}</Button>
           {hasAccess(view.session, ['reports']) && <Button onClick={() => onNavigate('shift')}>{texts.showShifts}</Button>}
         </div>

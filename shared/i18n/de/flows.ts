@@ -79,7 +79,7 @@ export const flows: Catalogue['flows'] = {
     hint: 'Ein neuer Rechner tritt an seine Stelle, und der alte wird stillgelegt.',
     title: (id) => `Kiosk ${id} ersetzen`,
     takesName: (name) => `Der neue Rechner übernimmt den Namen „${name}“, gleich welcher Name dort eingegeben wird.`,
-    retireLater: (id) => `Wenn Sie ihn schließen, legen Sie danach Kiosk ${id} still: auf seiner Karte „Mehr“, dann „Stilllegen“ wählen.`,
+    retireLater: (id) => `Wenn Sie ihn schließen, legen Sie danach Kiosk ${id} still: in seiner Zeile „Mehr“, dann „Stilllegen“ wählen.`,
     unfinished: (successor) => `Kiosk ${successor} ersetzt ihn: zum Abschluss „Mehr“, dann „Ersetzen“ wählen`,
     joined: (successor) => `Der neue Rechner ist als Kiosk ${successor} beigetreten.`,
     retireNow: 'Legen Sie jetzt den alten Kiosk still.',

@@ -222,7 +222,7 @@ export const kiosks: Catalogue['kiosks'] = {
   takeVoteLabel: (id) => `Stimme nehmen: Kiosk ${id}`,
   cancelVote: 'Keine Stimme',
   cancelVoteLabel: (id) => `Keine Stimme für Kiosk ${id}`,
-  more: 'Mehr …',
+  more: 'Mehr',
   moreLabel: (id) => `Mehr zu Kiosk ${id}`,
   makeLeader: 'Als Hauptkiosk',
   makeLeaderHint: 'Er ordnet ab jetzt die Verkäufe. Sonst wählen die Kioske selbst.',

@@ -7,8 +7,8 @@ export const lists: Catalogue['lists'] = {
   noneHint: 'Mit einer Gästeliste kommt am Eingang hinein, wer online gekauft hat oder einen Studierendenausweis zeigt.',
   intro:
     'Eine CSV- oder xlsx-Datei wählen: den Export eines Ticketshops oder eine Liste von Matrikelnummern. Importiert werden nur die Codes, nie Namen.',
-  noFiles:
-    'Keine CSV- oder xlsx-Datei gefunden. Einen USB-Stick anschließen, auf dem die Datei in keinem Ordner liegt, oder sie in „Downloads“ ablegen.',
+  noFile: 'Keine CSV- oder xlsx-Datei gefunden',
+  noFiles: 'Einen USB-Stick anschließen, auf dem die Datei in keinem Ordner liegt, oder sie in „Downloads“ ablegen.',
   codes: (n, shown) => `${shown} ${n === 1 ? 'Code' : 'Codes'}`,
   exportOf: (shop) => `Export von ${shop}`,
   sheets: 'Welche Blätter enthalten Gäste?',

@@ -236,8 +236,7 @@ export const reserve: Catalogue['reserve'] = {
   differenceWith: 'Differenz mit Nachträgen',
   corrected: 'Berichtigte Differenz',
   keep: {
-    before: 'Vorrat von',
-    after: 'Tickets an jedem Kiosk, falls das Netzwerk ausfällt',
+    label: 'Tickets an jedem Kiosk, falls das Netzwerk ausfällt',
     hint: 'Die Vorräte schrumpfen, wenn nur noch wenige übrig sind.',
   },
   kept: (n) => `Vorrat: bis zu ${n} je Kiosk`,

@@ -80,7 +80,7 @@ export const flows = {
     hint: 'A new machine takes its place, and the old one is retired.',
     title: (id: number) => `Replace kiosk ${id}`,
     takesName: (name: string) => `The new machine takes the name “${name}”, whichever name is entered there.`,
-    retireLater: (id: number) => `If you close it, retire kiosk ${id} afterwards: choose More on its card, then Retire.`,
+    retireLater: (id: number) => `If you close it, retire kiosk ${id} afterwards: choose More in its row, then Retire.`,
     unfinished: (successor: number) => `Kiosk ${successor} replaces it: choose More, then Replace, to finish`,
     joined: (successor: number) => `The new machine has joined as kiosk ${successor}.`,
     retireNow: 'Now retire the old kiosk.',

@@ -198,7 +198,7 @@ export const kiosks = {
   takeVoteLabel: (id: number) => `Take vote from kiosk ${id}`,
   cancelVote: 'Cancel vote',
   cancelVoteLabel: (id: number) => `Cancel vote for kiosk ${id}`,
-  more: 'More …',
+  more: 'More',
   moreLabel: (id: number) => `More for kiosk ${id}`,
   makeLeader: 'Make leader',
   makeLeaderHint: 'It puts the sales in order from now on. Otherwise the voters elect a leader.',

@@ -6,7 +6,8 @@ export const lists = {
   none: 'No guest lists',
   noneHint: 'A guest list lets the gate admit people who have bought online, or who show a student card.',
   intro: 'Choose a CSV or xlsx file: a ticket shop’s export, or a list of student numbers. Only the codes are imported, never names.',
-  noFiles: 'No CSV or xlsx file found. Plug in a USB stick that has the file at its top level, or put the file in Downloads.',
+  noFile: 'No CSV or xlsx file found',
+  noFiles: 'Plug in a USB stick that has the file at its top level, or put the file in Downloads.',
   /** `shown` is `n` as a text. */
   codes: (n: number, shown: string) => `${shown} ${n === 1 ? 'code' : 'codes'}`,
   exportOf: (shop: string) => `Export of ${shop}`,

@@ -236,7 +236,7 @@ export const reserve = {
   expectedWith: 'Expected after these changes',
   differenceWith: 'Difference after these changes',
   corrected: 'Corrected difference',
-  keep: { before: 'Keep', after: 'tickets at each kiosk for when the network is down', hint: 'Reserves shrink when few tickets are left.' },
+  keep: { label: 'tickets at each kiosk for when the network is down', hint: 'Reserves shrink when few tickets are left.' },
   kept: (n: number) => `Reserve: up to ${n} at each kiosk`,
   title: 'Reserves',
   holds: (kiosk: number, n: number) => `Kiosk ${kiosk} holds ${n} ${n === 1 ? 'ticket' : 'tickets'}`,

@@ -8,11 +8,11 @@ import { assessSwitchOff } from '../../shared/readiness/switchOff';
 import { notify } from '../api/call';
 import { startKiosks } from '../features/startKiosks';
 import { messages } from '../messages';
-import { Button } from '../ui/Button';
+import { ListRow, type RowAction } from '../ui/List';
 import { describeVoteWait, findSuccessor } from './flows/flow';
 import type { ChangeRequest } from './useMembershipChange';
 
-interface KioskCardProps {
+interface KioskRowProps {
   readonly view: KioskView;
   readonly kiosk: KioskSummary;
   /** True if the kiosk is not running, and the demo can start it. */
@@ -23,37 +23,34 @@ interface KioskCardProps {
   readonly onMore: () => void;
 }
 
-export function KioskCard(props: KioskCardProps) {
+export function KioskRow(props: KioskRowProps) {
   const { view, kiosk } = props;
   // A kiosk that was removed can change nothing but itself.
   const isReadOnly = view.role === 'removed';
   const isActive = isKnown(kiosk) && kiosk.membership !== 'removed' && isOnline(kiosk);
+  const hasMenu = !isReadOnly || kiosk.isSelf;
   return (
-    <li
-      className={`card kiosk-card ${isMember(kiosk) || isActive ? '' : 'card-quiet'}`}
+    <ListRow
       data-testid={`kiosk-${kiosk.id}`}
       data-membership={kiosk.membership}
-    >
-      <strong className="kiosk-card-id" aria-hidden="true" data-online={isActive}>
-        {kiosk.id}
-      </strong>
-      <div className="kiosk-card-head flex-row strip">
-        <h3 className="truncate">
+      tone={isMember(kiosk) || isActive ? undefined : 'quiet'}
+      lead={
+        <span className="kiosk-id" aria-hidden="true" data-online={isActive}>
+          {kiosk.id}
+        </span>
+      }
+      title={
+        <>
           <span className="visually-hidden">{messages.common.kiosk(kiosk.id)}, </span>
-          {kiosk.name}
-        </h3>
-        <StandingChip kiosk={kiosk} />
-      </div>
-      <KioskDetails view={view} kiosk={kiosk} />
-      <div className="kiosk-card-actions strip">
-        {!isReadOnly && isKnown(kiosk) && <MainAction {...props} />}
-        {(!isReadOnly || kiosk.isSelf) && (
-          <Button aria-label={messages.kiosks.moreLabel(kiosk.id)} onClick={props.onMore}>
-            {messages.kiosks.more}
-          </Button>
-        )}
-      </div>
-    </li>
+          {kiosk.name} <StandingChip kiosk={kiosk} />
+        </>
+      }
+      detail={<KioskDetails view={view} kiosk={kiosk} />}
+      value={hasMenu && <span className="quiet">{messages.kiosks.more}</span>}
+      onOpen={hasMenu ? props.onMore : undefined}
+      openLabel={messages.kiosks.moreLabel(kiosk.id)}
+      action={!isReadOnly && isKnown(kiosk) ? getAction(props) : undefined}
+    />
   );
 }
 
@@ -65,7 +62,7 @@ function StandingChip({ kiosk }: { kiosk: KioskSummary }) {
     return <span className="chip">{key === 'retired' ? texts.retired : texts.leftBehind}</span>;
   if (kiosk.isLeader)
     return (
-      <span className="chip chip-accent">
+      <span className="chip chip-member">
         <Crown aria-hidden="true" />
         {texts.leader}
       </span>
@@ -76,12 +73,13 @@ function StandingChip({ kiosk }: { kiosk: KioskSummary }) {
 }
 
 /** Gives or takes the kiosk's vote. The demo also starts kiosks here. */
-function MainAction({ view, kiosk, canStart, isBlocked, onChange }: KioskCardProps) {
+function getAction({ view, kiosk, canStart, isBlocked, onChange }: KioskRowProps): RowAction | undefined {
   const { id } = kiosk;
   const texts = messages.kiosks;
-  const changeProps = (label: string, onClick: () => void) => ({
+  const changeProps = (label: string, longLabel: string, onClick: () => void) => ({
+    label,
     disabled: isBlocked,
-    'aria-label': label,
+    'aria-label': longLabel,
     'aria-describedby': isBlocked ? 'kiosks-blocked' : undefined,
     onClick,
   });
@@ -90,75 +88,65 @@ function MainAction({ view, kiosk, canStart, isBlocked, onChange }: KioskCardPro
     onChange({ op: 'add_kiosk', kiosk: id });
   };
   const takeVote = () => onChange({ op: 'change', change: 'remove', kiosk: id });
-  if (canStart)
-    return (
-      <Button kind="primary" aria-label={texts.startLabel(id)} onClick={() => startKiosks([id])}>
-        {texts.start}
-      </Button>
-    );
-  if (isMember(kiosk))
-    return view.memberCount === 1 ? null : <Button {...changeProps(texts.takeVoteLabel(id), takeVote)}>{texts.takeVote}</Button>;
-  if (kiosk.isJoining) return <Button {...changeProps(texts.cancelVoteLabel(id), takeVote)}>{texts.cancelVote}</Button>;
-  if (view.memberCount >= MEMBERS_MAX) return null;
-  if (!view.session.demo) return <Button {...changeProps(texts.giveVoteLabel(id), giveVote)}>{texts.giveVote}</Button>;
-  return (
-    <Button kind="primary" icon={Plus} {...changeProps(texts.addLabel(id), giveVote)}>
-      {texts.addLabel(id)}
-    </Button>
-  );
+  if (canStart) return { label: texts.start, 'aria-label': texts.startLabel(id), onClick: () => startKiosks([id]) };
+  if (isMember(kiosk)) return view.memberCount === 1 ? undefined : changeProps(texts.takeVote, texts.takeVoteLabel(id), takeVote);
+  if (kiosk.isJoining) return changeProps(texts.cancelVote, texts.cancelVoteLabel(id), takeVote);
+  if (view.memberCount >= MEMBERS_MAX) return undefined;
+  if (!view.session.demo) return changeProps(texts.giveVote, texts.giveVoteLabel(id), giveVote);
+  return { icon: Plus, ...changeProps(texts.addLabel(id), texts.addLabel(id), giveVote) };
 }
 
-function KioskDetails({ view, kiosk }: Pick<KioskCardProps, 'view' | 'kiosk'>) {
+function KioskDetails({ view, kiosk }: Pick<KioskRowProps, 'view' | 'kiosk'>) {
   const successor = isKnown(kiosk) ? findSuccessor(view, kiosk) : undefined;
   const voteWait = describeVoteWait(view, kiosk);
   const online = isOnline(kiosk);
   const LinkIcon = online ? Link2 : Link2Off;
   const lastSeenText = kiosk.msSinceHeard === null ? '' : `, ${messages.kiosks.lastSeen(Math.round(kiosk.msSinceHeard / SECOND_MS))}`;
   return (
-    <ul className="kiosk-card-facts cluster note">
+    <span className="kiosk-facts cluster">
       {kiosk.isSelf ? (
-        <li>{messages.kiosks.self}</li>
+        <span>{messages.kiosks.self}</span>
       ) : (
-        <li className={online || !isMember(kiosk) ? '' : 'text-warn'}>
+        <span className={online || !isMember(kiosk) ? '' : 'text-warn'}>
           <LinkIcon aria-hidden="true" />
           {online ? messages.kiosks.linked : `${messages.kiosks.notLinked}${lastSeenText}`}
-        </li>
+        </span>
       )}
       {online && kiosk.lag !== null && kiosk.membership !== 'removed' && (
-        <li className={kiosk.lag > 0 ? 'text-warn' : ''}>
+        <span className={kiosk.lag > 0 ? 'text-warn' : ''}>
           <ScrollText aria-hidden="true" />
           {messages.kiosks.lag(kiosk.lag)}
-        </li>
+        </span>
       )}
       {(kiosk.fault === 'disk' || kiosk.fault === 'link' || kiosk.fault === 'processor') && (
-        <li className="text-warn">
+        <span className="text-warn">
           <Snail aria-hidden="true" />
           {messages.ready.slow[kiosk.fault].what}
-        </li>
+        </span>
       )}
       {isFailure(kiosk.fault) && (
-        <li className="text-warn">
+        <span className="text-warn">
           <OctagonAlert aria-hidden="true" />
           {messages.ready.failed[kiosk.fault].what}
-        </li>
+        </span>
       )}
       <PrinterStatus kiosk={kiosk} />
-      <li className="kiosk-card-address">{kiosk.address}</li>
-      {kiosk.loggedAddress !== null && <li className="kiosk-card-address">{messages.kiosks.loggedAddress(kiosk.loggedAddress)}</li>}
+      <span className="kiosk-address">{kiosk.address}</span>
+      {kiosk.loggedAddress !== null && <span className="kiosk-address">{messages.kiosks.loggedAddress(kiosk.loggedAddress)}</span>}
       {isNonVoter(kiosk) && assessSwitchOff(view, kiosk).kind === 'unreported' && (
-        <li className="text-warn">
+        <span className="text-warn">
           <Hand aria-hidden="true" />
           {messages.kiosks.unreported}
-        </li>
+        </span>
       )}
       {voteWait !== null && (
-        <li>
+        <span>
           <Hourglass aria-hidden="true" />
           {voteWait}
-        </li>
+        </span>
       )}
-      {successor !== undefined && <li className="text-warn">{messages.flows.replace.unfinished(successor.id)}</li>}
-    </ul>
+      {successor !== undefined && <span className="text-warn">{messages.flows.replace.unfinished(successor.id)}</span>}
+    </span>
   );
 }
 
@@ -167,10 +155,10 @@ function PrinterStatus({ kiosk: { report, isConnected } }: { kiosk: KioskSummary
   const printer = report?.printer ?? null;
   const isHealthy = printer === null || !needsAttention(printer.state);
   return (
-    <li className={isHealthy ? '' : 'text-warn'} data-testid="kiosk-printer" data-state={printer?.state}>
+    <span className={isHealthy ? '' : 'text-warn'} data-testid="kiosk-printer" data-state={printer?.state}>
       <Printer aria-hidden="true" />
       <span>{printer !== null ? describePrinter(printer) : report ? messages.kiosks.needsNoPrinter : messages.kiosks.noPrinter}</span>
-    </li>
+    </span>
   );
 }
 
