@@ -10,7 +10,7 @@ import { isOffline } from '../features/offline';
 import { getStockLevel, type StockLevel } from '../features/stock';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { formatEventDate, formatEventStart, formatMoney, formatNumber } from '../ui/format';
+import { formatDateTime, formatEventStart, formatMoney, formatNumber } from '../ui/format';
 import { ListRow } from '../ui/List';
 import type { ConfirmedAction } from './EventDialog';
 
@@ -31,7 +31,6 @@ export function EventRow({ event, now, view, onEdit, onCopy, onAsk, onReopen }: 
   const { name, postponed, cancelled } = event;
   const texts = messages.events;
   const phase = getEventPhase(event, now);
-  const date = event.starts === undefined || postponed ? null : formatEventDate(event.starts, timeZone, new Date(now), event.allDay);
   const prices = event.categories.map(
     ({ name, price, comp }) =>
       `${name}\u00a0${price === 0 ? (comp ? texts.comp : messages.sell.free) : formatMoney(price, currency, true)}`,
@@ -55,18 +54,7 @@ export function EventRow({ event, now, view, onEdit, onCopy, onAsk, onReopen }: 
       data-open={event.open}
       data-phase={phase}
       tone={cancelled ? 'quiet' : undefined}
-      lead={
-        <span className="event-row-date flex-column" aria-hidden="true">
-          {date === null ? (
-            <CalendarDays />
-          ) : (
-            <>
-              <span className="note">{date.month}</span>
-              <span className="bold numeric">{date.day}</span>
-            </>
-          )}
-        </span>
-      }
+      lead={<DateStub starts={postponed ? undefined : event.starts} now={now} timeZone={timeZone} />}
       title={name}
       detail={
         <>
@@ -122,6 +110,22 @@ export function EventRow({ event, now, view, onEdit, onCopy, onAsk, onReopen }: 
         )}
       </div>
     </ListRow>
+  );
+}
+
+function DateStub({ starts, now, timeZone }: { starts: string | undefined; now: number; timeZone: string }) {
+  const isToday = starts !== undefined && formatDateTime(starts, 'date', timeZone) === formatDateTime(now, 'date', timeZone);
+  return (
+    <span className="event-row-date flex-column" aria-hidden="true">
+      {starts === undefined ? (
+        <CalendarDays />
+      ) : (
+        <>
+          <span className="note">{isToday ? messages.sales.periods.today : formatDateTime(starts, 'month', timeZone)}</span>
+          <span className="bold numeric">{formatDateTime(starts, 'day', timeZone)}</span>
+        </>
+      )}
+    </span>
   );
 }
 

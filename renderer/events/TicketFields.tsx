@@ -80,11 +80,10 @@ export function TicketFields({ form, currency, event, mistake, children, more, o
       {sold + held > 0 && <p className="hint">{texts.capacityHint(sold, held)}</p>}
       <FieldGroup className="price-rows" label={texts.categories(currency)} error={describe(['categories'])}>
         {form.categories.map((category, index) => (
-          <div key={category.key} className="price-row strip">
+          <div key={category.key} className="price-row">
             <TextField
               label={texts.categoryName(index + 1)}
               aria-label={texts.categoryName(index + 1)}
-              className="fill"
               placeholder={texts.categoryHint}
               maxLength={80}
               autoCapitalize="words"
@@ -135,11 +134,10 @@ export function TicketFields({ form, currency, event, mistake, children, more, o
         <p className="hint">{messages.reserve.keep.hint}</p>
         <div className="price-rows">
           {form.categories.map((category, index) => (
-            <div key={category.key} className="price-rules strip">
+            <div key={category.key} className="price-rules">
               <TextField
                 label={`${texts.quota}: ${category.name}`}
                 aria-label={texts.categoryQuota(index + 1)}
-                className="fill"
                 placeholder={texts.quotaHint}
                 inputMode="numeric"
                 value={category.quota}

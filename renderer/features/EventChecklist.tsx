@@ -3,7 +3,8 @@ import { isOver } from '../../shared/domain/eventTimes';
 import { getSiteTime } from '../api/clock';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { Checkbox, FieldGroup, type FieldProps } from '../ui/fields';
+import { FieldGroup, type FieldProps } from '../ui/fields';
+import { List } from '../ui/List';
 import { listEventOptions } from './filters';
 
 interface EventChecklistProps extends FieldProps {
@@ -22,15 +23,22 @@ export function EventChecklist({ view, saved, chosen, onChange, ...field }: Even
     onChange([...chosen.filter((id) => !ids.includes(id)), ...(isChecked ? ids : [])]);
   const areAllSelected = upcoming.every((id) => chosen.includes(id));
   return (
-    <FieldGroup className="list-events" {...field}>
-      {listEventOptions(offered, view.site.timeZone).map(({ value, label: name }) => (
-        <Checkbox key={value} label={name} checked={chosen.includes(value)} onChecked={(checked) => select([value], checked)} />
-      ))}
+    <FieldGroup className="stack list-events" {...field}>
       {upcoming.length > 1 && (
-        <Button onClick={() => select(upcoming, !areAllSelected)}>
+        <Button className="self-start" onClick={() => select(upcoming, !areAllSelected)}>
           {areAllSelected ? messages.calendar.selectNone : messages.calendar.selectAll(upcoming.length)}
         </Button>
       )}
+      <List>
+        {listEventOptions(offered, view.site.timeZone).map(({ value, label }) => (
+          <li key={value} className="list-row">
+            <label className="check list-row-main">
+              <input type="checkbox" checked={chosen.includes(value)} onChange={({ target }) => select([value], target.checked)} />
+              <span>{label}</span>
+            </label>
+          </li>
+        ))}
+      </List>
       {offered.length === 0 && <p className="text-warn">{messages.lists.noEvents}</p>}
     </FieldGroup>
   );

@@ -14,7 +14,7 @@ const BACKUP_AGE_REFRESH_MS = 5_000;
 const ICONS = { good: CircleCheck, warning: TriangleAlert, bad: OctagonAlert } as const;
 const TONES = { good: 'good', warning: 'waits', bad: 'bad' } as const;
 
-type ReadyCheck = Check<keyof typeof messages.ready.names>;
+type ReadyCheck = Check<keyof typeof messages.ready.names> & { readonly isLastKnown?: boolean };
 
 /** The "Ready for tonight?" screen. It shows an overall verdict for the site, followed by the results of each kiosk's checks. */
 export function ReadyScreen({ view, onBack, onPrinters }: { view: KioskView; onBack: () => void; onPrinters: () => void }) {
@@ -92,9 +92,13 @@ function renderCheck({ name, state, what, remedy, isNotApplicable, isLastKnown }
       tone={isQuiet ? 'quiet' : state === 'good' ? undefined : TONES[state]}
       lead={<Icon role="img" aria-label={isNotApplicable ? texts.notApplicable : texts.states[state]} />}
       title={texts.names[name]}
-      detail={what}
+      detail={
+        <>
+          {what}
+          {remedy !== null && !isLastKnown && <span className="ready-remedy">{remedy}</span>}
+        </>
+      }
       action={action}
-      footer={remedy !== null && !isLastKnown && <p className="ready-remedy">{remedy}</p>}
     />
   );
 }
