@@ -526,5 +526,5 @@ test('a game is postponed by hand or by its feed, and its tickets follow it', as
   await expect(dialog.getByRole('checkbox', { name: /Moved from/ })).toBeChecked();
   await auditScreen(page, 'moved-in-the-feed');
   await press(page, 'Continue', 'Import', 'Done');
-  await expect(card).toContainText(/On sale.*Jan 16, 2090/);
+  await expect(card).toContainText(/Jan 16, 2090.*On sale/);
 });

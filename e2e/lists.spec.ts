@@ -135,7 +135,7 @@ test('a manager imports a guest list, imports it again, and erases it when remin
   await press(await openMessages(page), 'Guest lists');
   await expect(card).toContainText('Its last event was over 30 days ago');
   await checkLayout('lists');
-  await pressInRow(page, 'Staff', 'Erase Staff', 'Erase');
+  await press(page, 'Erase Staff', 'Erase');
   await expect(page.getByText('No guest lists')).toBeVisible();
   await expect(page.getByTestId('erase-list')).toBeHidden();
 });

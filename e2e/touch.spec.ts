@@ -115,15 +115,21 @@ test('a touch counts once if it ends inside its control, unless it scrolled', as
   await expect(keyboard(page)).toBeHidden();
   await openMoreSettings(page);
   const reentry = page.locator('label', { hasText: 'Allow re-entry' });
+  const form = page.locator('.event-form');
+  await reentry.click({ trial: true });
+  await reentry.evaluate((label) => label.scrollIntoView({ block: 'center' }));
+  await form.evaluate((element) => element.scrollBy(0, -40));
+  const scrollTop = await form.evaluate((element) => element.scrollTop);
   expect(await listClicks(reentry, 40, 0)).toHaveLength(1);
   await expect(reentry.getByRole('checkbox')).toBeChecked();
   // The form follows the finger, which therefore ends inside the label.
   expect(await listClicks(reentry, 0, -24), 'a finger that scrolls').toEqual([]);
-  expect(await page.locator('.event-form').evaluate(({ scrollTop }) => scrollTop)).toBeGreaterThan(0);
+  expect(await form.evaluate((element) => element.scrollTop)).toBeGreaterThan(scrollTop);
   await expect(reentry.getByRole('checkbox')).toBeChecked();
   const capacity = page.getByLabel('Total tickets');
   await expect(async () => {
     // The first touch may only stop the form.
+    await capacity.scrollIntoViewIfNeeded();
     await drag(capacity, 20, 0);
     await expect(keyboard(page)).toBeVisible({ timeout: 1_000 });
   }).toPass();

@@ -1,4 +1,4 @@
-import { ArrowLeft, CreditCard, FileUp, ListPlus, Trash2 } from 'lucide-react';
+import { ArrowLeft, CreditCard, FileUp, ListPlus, Pencil, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { ListView } from '../../shared/domain/lists';
@@ -84,13 +84,16 @@ function GuestListRow({ list, view, onOpen }: { list: ListView; view: KioskView;
     cards.length > 0 && texts.readsCards,
   ];
   const warning = isExpired ? texts.expiredText : !hasKey ? texts.noKey : count === 0 ? texts.noCodes : null;
+  const edit = { label: messages.common.edit, 'aria-label': messages.common.editLabel(name), onClick: () => onOpen('edit') };
+  const erase = { label: texts.erase, 'aria-label': texts.eraseLabel(name), onClick: () => onOpen('erase') };
+  const [action, { label, ...other }] = isExpired ? [erase, edit] : [edit, erase];
   return (
     <ListRow
       data-testid="guest-list"
       title={name}
       detail={facts.filter(Boolean).join(' · ')}
       value={texts.codes(count, formatNumber(count))}
-      action={{ label: messages.common.edit, 'aria-label': messages.common.editLabel(name), onClick: () => onOpen('edit') }}
+      action={action}
       footer={warning !== null && <p className="dialog-warning">{warning}</p>}
     >
       <ul className="hint">
@@ -106,8 +109,8 @@ function GuestListRow({ list, view, onOpen }: { list: ListView; view: KioskView;
         <Button icon={CreditCard} aria-label={texts.teachLabel(name)} onClick={() => onOpen('card')}>
           {texts.teach}
         </Button>
-        <Button icon={Trash2} aria-label={texts.eraseLabel(name)} onClick={() => onOpen('erase')}>
-          {texts.erase}
+        <Button icon={isExpired ? Pencil : Trash2} {...other}>
+          {label}
         </Button>
       </div>
     </ListRow>
