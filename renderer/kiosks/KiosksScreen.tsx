@@ -70,30 +70,28 @@ export function KiosksScreen({ view, change, activity, onFlowChange: openFlow, o
     ),
     ...kiosks.map(renderRow),
   ];
+  const actions = (
+    <>
+      <Button icon={ClipboardCheck} onClick={onReady}>
+        {messages.ready.title}
+      </Button>
+      <Button icon={DatabaseBackup} onClick={() => onFlowChange({ kind: 'backups' })}>
+        {messages.backups.title}
+      </Button>
+      {remedy !== null && (
+        <Button kind={isStopped && !canAdd ? 'primary' : undefined} onClick={() => onFlowChange(remedy)}>
+          {getFlowButtonLabel(remedy)}
+        </Button>
+      )}
+      {canAdd && (
+        <Button kind="primary" icon={Plus} onClick={() => onFlowChange({ kind: 'add' })}>
+          {messages.kiosks.add}
+        </Button>
+      )}
+    </>
+  );
   return (
-    <Page
-      title={messages.nav.kiosks}
-      actions={
-        <>
-          <Button icon={ClipboardCheck} onClick={onReady}>
-            {messages.ready.title}
-          </Button>
-          <Button icon={DatabaseBackup} onClick={() => onFlowChange({ kind: 'backups' })}>
-            {messages.backups.title}
-          </Button>
-          {remedy !== null && (
-            <Button kind={isStopped && !canAdd ? 'primary' : undefined} onClick={() => onFlowChange(remedy)}>
-              {getFlowButtonLabel(remedy)}
-            </Button>
-          )}
-          {canAdd && (
-            <Button kind={view.session.demo ? undefined : 'primary'} icon={Plus} onClick={() => onFlowChange({ kind: 'add' })}>
-              {messages.kiosks.add}
-            </Button>
-          )}
-        </>
-      }
-    >
+    <Page title={messages.nav.kiosks} actions={!view.session.demo && actions}>
       {warning !== null && <p className="dialog-warning">{warning}</p>}
       <div className="kiosks-site" data-demo={view.session.demo}>
         {voters.length + nonVoters.length > 1 && (
@@ -115,6 +113,8 @@ export function KiosksScreen({ view, change, activity, onFlowChange: openFlow, o
           {machine !== undefined && <p className="note">{messages.flows.ownAddress(machine.addresses.join(', '))}</p>}
         </div>
       </div>
+      {/* The demo's windows are small, and the kiosks matter most there. */}
+      {view.session.demo && <div className="page-actions cluster">{actions}</div>}
       <SiteSettings view={view} onFlowChange={onFlowChange} />
       <ReserveList view={view} onFlowChange={onFlowChange} />
       <MembershipHistory view={view} />
