@@ -84,7 +84,7 @@ export function KiosksScreen({ view, change, activity, onFlowChange: openFlow, o
         </Button>
       )}
       {canAdd && (
-        <Button kind="primary" icon={Plus} onClick={() => onFlowChange({ kind: 'add' })}>
+        <Button kind={view.session.demo ? undefined : 'primary'} icon={Plus} onClick={() => onFlowChange({ kind: 'add' })}>
           {messages.kiosks.add}
         </Button>
       )}
