@@ -466,7 +466,8 @@ test('an evening with 40 sales, printer faults, crashes, a partition and refunds
     const tiles = page(1).locator('.tile');
     // Three sales were refunded completely.
     await expect(tiles.nth(0)).toHaveText(`Net revenue${formatDollars(cents - refunds)}after ${formatDollars(refunds)} refunded or undone`);
-    await expect(tiles.nth(3)).toHaveText(`Tickets${tickets - refundedTickets}in ${SALE_COUNT - 3} sales`);
+    await expect(tiles.nth(3)).toHaveText(`Tickets sold${tickets}in ${SALE_COUNT} sales`);
+    await expect(tiles.nth(4)).toHaveText(`Tickets refunded${refundedTickets}3 whole sales · net sold: ${tickets - refundedTickets}`);
   });
 
   await test.step('the paper: each ticket has one original, except for the torn one, and the two copies are marked', async () => {

@@ -83,7 +83,7 @@ test('a break, a manager’s refund, corrections and a handover leave the count 
     await press(page, 'Count and take over');
     await typeAmount(page, 'Other amount', 16_200);
     // A tap hides the focus ring, so the field that gets the digits needs a mark of its own.
-    await expect(page.locator('.count-other .count-entry')).not.toHaveCSS('box-shadow', 'none');
+    await expect(page.locator('.count-other')).not.toHaveCSS('box-shadow', 'none');
     await press(dialog, 'Take over', 'Close with $162.00');
     await expect(page.getByTestId('toast')).toHaveText('Z report 1 · Difference $0.00');
     await expect(report).toContainText(/X report, shift 2.*Starting cash\$162.00/);

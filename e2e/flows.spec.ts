@@ -464,7 +464,7 @@ test('the manual leads from a mistaken recovery to one site with every unsold se
     await tapInFlow(page, 'Write off');
     await finishFlow(page, 'Back on sale: 5. Counted as sold: 0.');
     const unfinished = await openMessages(page);
-    await tapButtons(unfinished.locator('.open-row'), /^Print/);
+    await tapButtons(unfinished.getByTestId('unprinted-sale'), /^Print/);
     await print(page);
     await tapButtons(unfinished, 'Close');
     // This site has never had a place for backups.

@@ -41,9 +41,11 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
 
   await goToScreen(page, 'Reports');
   const tiles = page.locator('.tiles');
-  await expect(tiles).toHaveText(/^Net revenue\$720\.00after \$12\.00 .*Tickets60in 2 sales/);
+  await expect(tiles).toHaveText(/^Net revenue\$720\.00after \$12\.00 .*Tickets sold61in 2 salesTickets refunded1net sold: 60/);
   await soloSite.ask(1, { op: 'void', sale });
-  await expect(tiles).toHaveText(/^Net revenue\$12\.00after \$720\.00 .*Tickets1in 1 sale/);
+  await expect(tiles).toHaveText(
+    /^Net revenue\$12\.00after \$720\.00 .*Tickets sold61in 2 salesTickets refunded601 whole sale · net sold: 1/,
+  );
 
   await goToScreen(page, 'Events');
   await pressInRow(page, 'match', 'Edit match');

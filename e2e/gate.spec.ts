@@ -396,7 +396,8 @@ test('a steward at a cut-off gate, which has slept for a week', async ({ cluster
     await expect(page.getByTestId('event-women')).toContainText('1 inside · 1 gate missing');
     await auditScreen(page, 'gate-missing-events');
     await goToScreen(page, 'Reports');
-    await expect(page.getByTestId('report')).toContainText('Missing from these figures: Kiosk 3.');
+    await page.getByRole('button', { name: 'Attendance' }).click();
+    await expect(page.getByText('Missing from these figures: Kiosk 3.')).toBeVisible();
     await auditScreen(page, 'gate-missing-report');
     const { file } = await call(page, 'exportCsv', { query: { what: 'report', query: {} }, drive: null });
     expect(readFileSync(file, 'utf8').match(/a gate is missing/g)).toHaveLength(1);

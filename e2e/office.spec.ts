@@ -134,17 +134,18 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await refund(page);
   await expect(page.getByTestId('sale-details')).toHaveAttribute('data-status', 'void');
   await goToScreen(page, 'Reports');
-  await expect(page.locator('.tile strong')).toHaveText(['$24.00', '$24.00', '$0.00', '2', '0']);
-  await expect(page.locator('.tile .note')).toHaveText(['after $12.00 refunded or undone', 'in 1 sale']);
+  await expect(page.locator('.tile strong')).toHaveText(['$24.00', '$24.00', '$0.00', '3', '1', '0']);
+  await expect(page.locator('.tile .note')).toHaveText(['after $12.00 refunded or undone', 'in 2 sales', '1 whole sale · net sold: 2']);
   await saveExportsHere(page);
   const table = (await readFile(await exportReport(page, 'CSV', /saved as (.+\.csv)$/), 'utf8'))
     .split('\r\n')
     .map((line) => line.split(','));
   expect(table[0]!.join()).toBe(
-    '\uFEFFfrom,to,table,event,event date,price name,name,sales,tickets,free tickets,net revenue,cash,card,rounding,amount refunded,tickets refunded,amount sold,tickets sold,sold in all,admitted,admitted and then refunded,no-shows,approved by,id,on lists,inside,status,amount left to refund',
+    '\uFEFFfrom,to,table,event,event date,price name,name,sales,tickets,free tickets,net revenue,cash,card,rounding,amount refunded,tickets refunded,amount sold,tickets sold,sold in all,admitted,admitted and then refunded,no-shows,approved by,id,on lists,inside,status,amount left to refund,sales made,whole sales refunded',
   );
   const figures = ['1', '2', '0', '24.00', '24.00', '0.00', '0.00', '12.00'];
   expect(table.find(([, , by]) => by === 'total')!.slice(7, 15)).toEqual(figures);
+  expect(table.find(([, , by]) => by === 'total')!.slice(-2)).toEqual(['2', '1']);
   for (const by of ['event', 'price', 'hour', 'kiosk', 'clerk', 'day']) {
     const rows = table.filter(([, , kind]) => kind === by).map((row) => row.slice(7, 15).map(Number));
     const totals = rows.reduce((sums, row) => sums.map((sum, at) => sum + row[at]!), [0, 0, 0, 0, 0, 0, 0, 0]);
@@ -165,7 +166,7 @@ test(PRINTED_REPORT_TITLE, onlyInElectron('it prints the page of its window'), a
   await saveExportsHere(page);
   const pdf = await exportReport(page, 'PDF', /Saved as (.+\.pdf)$/);
   const text = await readText(pdf);
-  for (const part of ['Sales report', 'match', 'Adult', '$24.00', 'Maria', 'Cash', 'Kiosk 1']) expect(text).toContain(part);
+  for (const part of ['Sales report', 'match', 'Adult', '$24.00', 'Maria', 'Cash', 'Kiosk 1', 'Attendance']) expect(text).toContain(part);
   expect(text.trimStart()).toMatch(/^.+ · Sales report/);
   expect(text.match(/\$24\.00/g)!.length).toBeGreaterThanOrEqual(5);
   // The PDF keeps its light colours in the dark and high-contrast themes, whose colours would not be readable on paper.
@@ -250,7 +251,9 @@ test('a clerk voids with a manager’s PIN; the list shows the reason and both n
   await signIn(page, 'Tom', '2222');
   await openShift(page, 0);
   await expect(page.getByRole('navigation').getByRole('button')).toHaveText(['Sell', 'Holds', 'Sales', 'Printing', 'Shift']);
-  await goToScreen(page, 'Sell');
+  await goToScreen(page, 'Sales');
+  await expect(page.getByTestId('sales')).toContainText('No sales yet');
+  await press(page, 'Start selling');
   await sellAndDismiss(page, 3);
   const details = await selectSale(page);
   await expect(details).toBeVisible();

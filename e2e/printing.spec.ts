@@ -235,7 +235,7 @@ test('a receipt printer is added in the window, and its drawer opens once for ea
   await star.close();
   await page.getByRole('dialog').getByRole('button', { name: 'Edit' }).click();
   await page.getByLabel('IP address').fill(`127.0.0.1:${printer.port}`);
-  // The second has no paper, and is tested from its card.
+  // The second has no paper, and is tested from its row.
   printer.setFault('paper', true);
   await press(page, 'Save and test');
   await expect(page.getByRole('dialog')).toContainText('is not ready; check its paper');
@@ -292,7 +292,7 @@ test('a receipt printer is added in the window, and its drawer opens once for ea
   expect(await countPulsesDuring(() => enterPin(page, 'Maria', '4711').then(waitForCount))).toBe(0);
   await press(page.getByRole('dialog'), 'Cancel');
   await goToScreen(page, 'Printing');
-  await press(page, 'Edit Receipt printer', 'Remove', 'Remove');
+  await press(page, /^Receipt printer/, 'Edit Receipt printer', 'Remove', 'Remove');
   await expect(page.getByTestId('printer').filter({ hasText: 'Receipt printer' })).toBeHidden();
   await printer.close();
 });

@@ -75,11 +75,22 @@ test('Reports says how much came in cash, who got in for free and how many came,
   await goToScreen(page, 'Reports');
   await page.getByText('Dates', { exact: true }).click();
   const table = (name: string) => page.getByRole('table', { name }).locator('tbody');
-  await expect(page.locator('.tiles')).toHaveText('Net revenue$37.00Cash$17.00Card$20.00Tickets8in 3 salesFree tickets5comps: 2');
-  await expect(table('Attendance')).toHaveText(`${GAME}No date80–`);
-  await expect(table('Attendance')).toBeInViewport({ ratio: 1 });
-  await expect(table('Comps')).toHaveText(/^Rosa Villanueva-Ortega.*approved by Maria2$/);
+  /** The values of a table that has only one row. */
+  const single = (name: string) => page.locator(`[data-table="${name}"] dd`);
+  await expect(page.locator('.tiles')).toHaveText(
+    'Net revenue$37.00Cash$17.00Card$20.00Tickets sold8in 3 salesTickets refunded0Free tickets5comps: 2',
+  );
+  await expect(page.locator('.tiles')).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole('region', { name: 'Comps' }).getByRole('listitem')).toHaveText(
+    /^Rosa Villanueva-Ortega.*approved by Maria2 tickets$/,
+  );
+  await expect(page.locator('tbody > tr:only-child')).toHaveCount(0);
+  await expect(single('Attendance').first()).toBeHidden();
   await auditScreen(page, 'reports-small');
+  await press(page, 'Attendance');
+  await expect(single('Attendance')).toHaveText([`${GAME}No date`, '8', '0', '–']);
+  await expect(single('Attendance').first()).toBeInViewport({ ratio: 1 });
+  await press(page, 'Revenue');
   await resize(app, page, 1_366, 768);
   await auditScreen(page, 'reports-large');
   await saveExportsHere(page);
@@ -102,10 +113,11 @@ test('Reports says how much came in cash, who got in for free and how many came,
     await press(dialog, 'Close');
     await resize(app, page, 1_366, 768);
     await goToScreen(page, 'Reports');
-    await expect(table('Attendance')).toHaveText(`${GAME}No date · 7 not in yet833–`);
+    await press(page, 'Attendance');
+    await expect(single('Attendance')).toHaveText([`${GAME}No date · 7 not in yet`, '8', '3', '3', '–']);
     await expect(table('By price or list')).toHaveText(kinds);
-    await expect(table('By gate').getByRole('cell')).toHaveText(['3']);
-    await expect(table('By quarter hour')).toBeVisible();
+    await expect(single('By gate').last()).toHaveText('3');
+    await expect(page.locator('[data-table="By quarter hour"]')).toBeVisible();
     await auditScreen(page, 'reports-attendance');
     await press(page, 'Scans (CSV)');
     await expect(page.getByTestId('toast')).toContainText(/3 rows.*-scans-/);

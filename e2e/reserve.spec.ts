@@ -269,7 +269,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
   await test.step('a drawer whose kiosk is away may hold more than the report says', async () => {
     await cluster.kill(3);
     await goToScreen(page, 'Shift');
-    await page.locator('.row-button', { hasText: 'shift 1' }).click();
+    await page.getByRole('button', { name: 'Shift 1 ·' }).click();
     await expect(page.getByTestId('shift-report')).toContainText('Kiosk 3 can’t be reached');
     await press(page, 'Count and close shift 1');
     await typeAmount(page, 'Other amount', 1_700);

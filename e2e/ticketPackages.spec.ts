@@ -67,7 +67,7 @@ test('a family ticket and a late season ticket are made, sold in one cart, partl
   const details = await selectSale(page);
   await expect(details.locator('.details-sums')).toContainText(/Season ticket\$40\.00Family ticket\$30\.00/);
   await press(details, 'Refund');
-  await dialog.getByRole('button', { name: '1 · Adult' }).last().click();
+  await press(dialog, /^1 · Adult Soccer v Riverside.*\$13\.33$/);
   await press(dialog, 'Wrong tickets', /^Refund 1 ticket/);
   await expect(details).toContainText('Refunded $13.33');
   await expect(details.locator('.details-sums')).toContainText('Soccer v Riverside');

@@ -80,8 +80,10 @@ export async function closeShift(page: Page, countedCents: number): Promise<Shif
   return report.evaluate((element) => {
     const texts = (within: Element, selector: string) => [...within.querySelectorAll(selector)].map(({ textContent }) => textContent ?? '');
     const rows = [...element.querySelectorAll('tbody tr')].map((row) => [texts(row, 'th')[0]!, texts(row, 'td')] as const);
-    const sums = [...element.querySelectorAll('.sum')].map((sum) => [texts(sum, 'dt')[0]!, texts(sum, 'dd')[0]!] as const);
-    return { title: texts(element, 'h3')[0]!, kinds: Object.fromEntries(rows), sums: Object.fromEntries(sums) };
+    const tiles = [...element.querySelectorAll('.tile')].map((tile) => [texts(tile, '.label')[0]!, texts(tile, 'strong')] as const);
+    const sums = [...tiles, ...rows].flatMap(([label, values]) => (values.length === 1 ? [[label, values[0]!] as const] : []));
+    const kinds = rows.filter(([, values]) => values.length > 1);
+    return { title: texts(element, 'h3')[0]!, kinds: Object.fromEntries(kinds), sums: Object.fromEntries(sums) };
   });
 }
 

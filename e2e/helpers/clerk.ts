@@ -101,7 +101,7 @@ export async function openMessages(page: Page) {
 
 /** Prints a sale from the Messages dialog. If the sale is listed there as a delayed action, its row is dismissed too. */
 export async function printUnfinished(page: Page, messages: Locator, sale: string): Promise<void> {
-  const row = messages.locator('.open-row', { hasText: `Sale ${formatId(sale)} ·` });
+  const row = messages.locator('.list-row', { hasText: `Sale ${formatId(sale)} ·` });
   const isDelayed = (await row.getAttribute('data-testid')) === 'delayed-action';
   await row.getByRole('button', { name: /^Print/ }).click();
   await print(page);

@@ -19,8 +19,7 @@ export const VIEWPORT_SIZES = [
 export const TARGET_SIZE_PX = 56;
 export const TARGET_GAP_PX = 8;
 /** Selects the amounts that a clerk reads out to a customer. They must meet a stricter contrast rule. */
-const AMOUNT_SELECTOR =
-  '.checkout-amount, .amount-value, .given-total strong, .given-change, .result-total, .result-change, .sale-line strong, .row-amount';
+const AMOUNT_SELECTOR = '.checkout-amount, .amount-value, .given-total strong, .given-change, .result-total, .result-change, .row-amount';
 
 /** Saves a picture of the page as `name`.png among the test's results, and applies `expectCleanLayout` and `checkThemes`. */
 export async function auditScreen(page: Page, name: string): Promise<void> {

@@ -64,6 +64,8 @@ const COLUMNS: Readonly<Record<ExportQuery['what'], readonly Column[]>> = {
       'inside',
       'status',
       'refundsDue',
+      'grossSales',
+      'refundedSales',
     ] as const),
   ],
   scans: [
@@ -267,6 +269,8 @@ function toReportRows(report: SalesReport, query: ReportQuery, { timeZone, texts
     refundedTickets: figures.refundedTickets,
     grossAmount: { cents: figures.cents },
     grossTickets: figures.tickets,
+    grossSales: figures.sales,
+    refundedSales: figures.refundedSales,
   });
   const amounts = (figures: SalesFigures): Row => ({
     ...soldAmounts(figures),

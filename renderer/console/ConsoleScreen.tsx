@@ -6,7 +6,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { useOnReturn } from '../ui/Kept';
-import { PageHeader } from '../ui/layout';
+import { Page } from '../ui/layout';
 import { complete, type Vocabulary } from './completion';
 import { EMPTY_LINE, editLine, recallLine } from './consoleHistory';
 import { Output } from './Output';
@@ -59,16 +59,17 @@ export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log:
   };
 
   return (
-    <div className="console pane stack-wide">
-      <PageHeader title={messages.nav.console}>
-        {SHORTCUTS.map((command) => (
-          <Button key={command} className="console-shortcut" onClick={() => run(command)}>
-            {command}
-          </Button>
-        ))}
-      </PageHeader>
+    <Page
+      title={messages.nav.console}
+      className="console"
+      actions={SHORTCUTS.map((command) => (
+        <Button key={command} className="console-shortcut" onClick={() => run(command)}>
+          {command}
+        </Button>
+      ))}
+    >
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
-      <div ref={output} className="console-output" role="log" aria-label={messages.nav.console} tabIndex={0}>
+      <div ref={output} className="console-output page-fill" role="log" aria-label={messages.nav.console} tabIndex={0}>
         {entries.length === 0 && <p className="console-hint">{messages.commandConsole.hint}</p>}
         {entries.map((entry) => (
           <div key={entry.key} className="console-entry">
@@ -106,7 +107,7 @@ export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log:
         </Button>
       </form>
       {pinPrompt !== null && <ManagerPinDialog title={messages.approval.own.title} onEnd={pinPrompt.onEnd} />}
-    </div>
+    </Page>
   );
 }
 

@@ -12,7 +12,7 @@ export function AttendanceTables({ attendance, timeZone }: { readonly attendance
   const { reports, attendance: texts } = messages;
   const { kinds, gates, quarters, earlierDay, noShows } = attendance;
   return (
-    <div className="attendance-tables">
+    <div className="tables">
       <Table
         title={texts.perKind}
         columns={[reports.admitted, ...(earlierDay === undefined ? [texts.issued] : []), ...(noShows === null ? [] : [reports.noShows])]}

@@ -9,6 +9,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { toDisplayError } from '../ui/errors';
+import { List, ListRow } from '../ui/List';
 import { toast } from './Toast';
 
 export function CsvButton({ query, label = messages.exports.csv }: { query: ExportQuery; label?: string }) {
@@ -55,18 +56,12 @@ function ExportButton({ icon, label, save }: ExportButtonProps) {
       </Button>
       {drives.length > 0 && (
         <Dialog title={messages.exports.where} onClose={() => setDrives([])}>
-          <div className="stack">
+          <List>
             {drives.map(({ path, name }) => (
-              <Button key={path} icon={Usb} onClick={() => saveTo(path)}>
-                {messages.exports.stick(name)}
-              </Button>
+              <ListRow key={path} lead={<Usb />} title={messages.exports.stick(name)} onOpen={() => saveTo(path)} />
             ))}
-            {windowMode() !== 'counter' && (
-              <Button icon={Monitor} onClick={() => saveTo(null)}>
-                {messages.exports.here}
-              </Button>
-            )}
-          </div>
+            {windowMode() !== 'counter' && <ListRow lead={<Monitor />} title={messages.exports.here} onOpen={() => saveTo(null)} />}
+          </List>
           <DialogActions />
         </Dialog>
       )}

@@ -19,10 +19,11 @@ import { call } from '../api/call';
 import { useSaleView } from '../api/queries';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { type DisplayError, ErrorText, toDisplayError } from '../ui/errors';
+import { type DisplayError, ErrorLine, ErrorText, toDisplayError } from '../ui/errors';
 import { formatTime } from '../ui/format';
+import { ListRow, type RowAction } from '../ui/List';
 import { describeRemedy, findBlockingPrinter, findPrintOutcome, formatPrinterName, mayHavePrinted, type PrintProgress } from './printStage';
-import { OpenButton } from './Toast';
+import { offerToOpen } from './Toast';
 import { VoidDialog } from './VoidDialog';
 
 const ICONS = {
@@ -35,6 +36,8 @@ const ICONS = {
   waiting: Hourglass,
   unknown: CircleHelp,
 } as const;
+
+const TONES: Partial<Record<PrintProgress, 'waits' | 'bad'>> = { waiting: 'waits', unknown: 'waits', notPrinted: 'bad' };
 
 export function findPrinterName(name: string | null, printers: readonly PrinterView[]): string {
   const label = isReceiptPrinter(name) ? messages.receiptPrinter.defaultLabel : (name ?? '');
@@ -111,11 +114,7 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
     setError(null);
     return Promise.all(list.map(({ id }) => call('printDecision', { id, decision })));
   };
-  const button = (decision: PrintDecision, label: string, kind?: 'primary') => (
-    <Button kind={kind} onClick={() => void decideJobs(jobs, decision).catch(showError)}>
-      {label}
-    </Button>
-  );
+  const offer = (decision: PrintDecision, label: string) => ({ label, onClick: () => void decideJobs(jobs, decision).catch(showError) });
   const queuedJobs = jobs.filter(({ state }) => state === 'queued');
   const moveToSelectedPrinter = async () => {
     await decideJobs(queuedJobs, 'drop');
@@ -128,62 +127,69 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
   const isClaimed = job.tickets.some(({ copy }) => copy !== null);
   const tickets = jobs.flatMap((each) => each.tickets);
   const event = spansSeveralEvents(tickets) ? undefined : view.events.find(({ id }) => id === tickets[0]?.event);
+  const isVoid = offersReprint && sale !== null && sale.status !== 'live';
+  const offers: (RowAction | false | undefined)[] = [
+    job.file !== null && offerToOpen(job.file, showError),
+    offersReprint && !isVoid && { label: messages.result.reprint, onClick: () => onReprint(job.sale) },
+    queuedJobs.length > 0 &&
+      job.kind !== 'report' &&
+      job.printer !== choice.printer && { label: messages.print.move, onClick: () => void moveToSelectedPrinter().catch(showError) },
+    isInProgress(job) && (job.printer !== null || job.state === 'queued') && offer('drop', messages.print.cancelJob),
+    ...(isAwaitingDecision(job)
+      ? [
+          offer('copy', isClaimed ? messages.print.printCopy : messages.print.printAgain),
+          isClaimed && offer('printed', messages.print.alreadyPrinted),
+          job.kind === 'tickets'
+            ? { label: messages.common.refund, onClick: () => setRefundOpen(true) }
+            : offer('drop', messages.print.removeJob),
+        ]
+      : []),
+  ];
+  const actions = offers.flatMap((action) => action || []);
   return (
-    <li className="print-row" data-testid="print-row" data-state={job.state} data-progress={progress}>
-      <Icon />
-      <div className="open-text">
-        <strong>
-          {describeJobs(jobs)}
-          {copyNumber > 0 && ` · ${isReplacement ? messages.replacing.replacement : messages.print.copy(copyNumber)}`} ·{' '}
-          <span className="print-row-state">{messages.print.progressLabels[progress]}</span>
-        </strong>
-        <span className="print-row-facts">
-          {[
-            event?.name,
-            job.kind !== 'report' && messages.result.sale(job.sale),
-            progress !== 'savedPdf' && findPrinterName(job.printer, printers),
-            formatTime(job.at, view.site.timeZone),
-          ]
-            .filter(Boolean)
-            .join(' · ')}
-        </span>
-        {problem !== null && <ErrorText error={problem} />}
-        {error !== null && (
-          <span className="text-warn semibold" role="alert">
-            <ErrorText error={error} />
-          </span>
-        )}
-      </div>
-      <div className="open-actions cluster">
-        {job.file !== null && <OpenButton file={job.file} onError={showError} />}
-        {offersReprint &&
-          (sale === null || sale.status === 'live' ? (
-            <Button onClick={() => onReprint(job.sale)}>{messages.result.reprint}</Button>
-          ) : (
-            <span className="chip chip-removed">{messages.sales.statuses[sale.status]}</span>
-          ))}
-        {queuedJobs.length > 0 && job.kind !== 'report' && job.printer !== choice.printer && (
-          <Button kind="primary" onClick={() => void moveToSelectedPrinter().catch(showError)}>
-            {messages.print.move}
-          </Button>
-        )}
-        {isInProgress(job) && (job.printer !== null || job.state === 'queued') && button('drop', messages.print.cancelJob)}
-        {isAwaitingDecision(job) && (
-          <>
-            {button('copy', isClaimed ? messages.print.printCopy : messages.print.printAgain, 'primary')}
-            {isClaimed && button('printed', messages.print.alreadyPrinted)}
-            {job.kind !== 'tickets' ? (
-              button('drop', messages.print.removeJob)
-            ) : (
-              <Button onClick={() => setRefundOpen(true)}>{messages.common.refund}</Button>
-            )}
-          </>
-        )}
-      </div>
-      {refundOpen && sale !== null && (
-        <VoidDialog sale={sale} view={view} reason={messages.print.voidReason} onClose={() => setRefundOpen(false)} />
-      )}
-    </li>
+    <ListRow
+      data-testid="print-row"
+      data-state={job.state}
+      data-progress={progress}
+      lead={<Icon />}
+      tone={TONES[progress]}
+      title={[
+        describeJobs(jobs),
+        copyNumber > 0 && (isReplacement ? messages.replacing.replacement : messages.print.copy(copyNumber)),
+        messages.print.progressLabels[progress],
+      ]
+        .filter(Boolean)
+        .join(' · ')}
+      detail={[
+        event?.name,
+        job.kind !== 'report' && messages.result.sale(job.sale),
+        progress !== 'savedPdf' && findPrinterName(job.printer, printers),
+        formatTime(job.at, view.site.timeZone),
+      ]
+        .filter(Boolean)
+        .join(' · ')}
+      value={isVoid ? <span className="chip chip-removed">{messages.sales.statuses[sale.status]}</span> : undefined}
+      action={actions.length === 1 ? actions[0] : undefined}
+      footer={
+        <>
+          {problem !== null && <ErrorText error={problem} />}
+          <ErrorLine error={error} />
+          {/* A job that is stuck asks a question while the customer waits, so all its answers are in sight. */}
+          {actions.length > 1 && (
+            <div className="cluster">
+              {actions.map(({ label, ...props }) => (
+                <Button key={label} {...props}>
+                  {label}
+                </Button>
+              ))}
+            </div>
+          )}
+          {refundOpen && sale !== null && (
+            <VoidDialog sale={sale} view={view} reason={messages.print.voidReason} onClose={() => setRefundOpen(false)} />
+          )}
+        </>
+      }
+    />
   );
 }
 

@@ -10,10 +10,11 @@ import {
 } from '../../shared/api/receiptPrinter';
 import { routeQuery, useCall, useQuery } from '../api/queries';
 import { messages, useLanguage } from '../messages';
-import { Button, ToggleButton } from '../ui/Button';
+import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
-import { ErrorLine, ErrorText, inputError, toDisplayError } from '../ui/errors';
-import { Checkbox, SegmentedControl, TextField, toOptions } from '../ui/fields';
+import { ErrorLine, ErrorText, toDisplayError } from '../ui/errors';
+import { Checkbox, FieldGroup, SegmentedControl, TextField, toOptions } from '../ui/fields';
+import { List, ListRow } from '../ui/List';
 import { StatusLine } from '../ui/layout';
 
 const USB_POLL_MS = 1_000;
@@ -78,7 +79,7 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
   return (
     <Dialog key="form" title={printer === null ? texts.add : messages.common.editLabel(printer.label)} onClose={onClose}>
       <DialogForm onSubmit={submit}>
-        <div className="form-pair">
+        <div className="form-pair form-pair-top">
           <SegmentedControl
             label={texts.connection}
             value={isUsb ? 'usb' : 'network'}
@@ -86,21 +87,22 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
             onChange={(next) => update(next === 'usb' ? toChoice(devices[0], '/dev/') : toChoice(undefined, ''))}
           />
           {isUsb ? (
-            <div className="stack">
-              {devices.map((device) => (
-                <ToggleButton
-                  key={device.address}
-                  className="choice-row"
-                  pressed={device.address === address && device.identity === identity}
-                  onClick={() => update(toChoice(device, ''))}
-                >
-                  {formatUsbPrinter(device)}
-                </ToggleButton>
-              ))}
-            </div>
+            <FieldGroup label={messages.print.printer} error={hasBadAddress ? texts.chooseUsb : null}>
+              <List>
+                {devices.map((device) => (
+                  <ListRow
+                    key={device.address}
+                    title={formatUsbPrinter(device)}
+                    checked={device.address === address && device.identity === identity}
+                    onOpen={() => update(toChoice(device, ''))}
+                  />
+                ))}
+              </List>
+            </FieldGroup>
           ) : (
             <TextField
               label={texts.address}
+              error={hasBadAddress ? texts.badAddress : null}
               inputMode="decimal"
               autoCapitalize="none"
               maxLength={260}
@@ -121,7 +123,7 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
         </div>
         <Checkbox label={texts.hasDrawer} checked={hasDrawer} onChecked={(checked) => update({ hasDrawer: checked })} />
       </DialogForm>
-      <ErrorLine error={hasBadAddress ? inputError(() => (isUsb ? texts.chooseUsb : texts.badAddress)) : save.error} />
+      <ErrorLine error={save.error} />
       <TestProgress test={test} />
       <DialogActions
         close={save.isSuccess ? messages.common.close : messages.common.cancel}

@@ -1,9 +1,9 @@
-import { groupByEvent } from '../../shared/api/orderText';
 import type { ScannedTicket } from '../../shared/api/reports';
-import type { SaleView } from '../../shared/api/service';
+import type { KioskView, SaleView } from '../../shared/api/service';
 import { findReplacements, type ReplacementView } from '../../shared/domain/sales';
 import { messages } from '../messages';
-import { ToggleButton } from '../ui/Button';
+import { describeEventDate, formatMoney } from '../ui/format';
+import { List, ListRow } from '../ui/List';
 
 /** A ticket that has not been refunded. */
 export interface ValidTicket {
@@ -52,40 +52,52 @@ export function findSupersedingReplacement(sale: SaleView, scan: ScannedTicket):
 
 interface TicketChoiceProps {
   readonly label: string;
+  readonly view: KioskView;
   readonly tickets: readonly ValidTicket[];
   readonly selection: TicketSelection;
   readonly onChange: (selection: TicketSelection) => void;
 }
 
 /** Lets a clerk select some or all tickets of a sale. Tapping a ticket while "All" is selected narrows the selection to that ticket. */
-export function TicketChoice({ label, tickets, selection, onChange }: TicketChoiceProps) {
+export function TicketChoice({ label, view, tickets, selection, onChange }: TicketChoiceProps) {
   const keys = selection !== 'all' ? selection : tickets.length === 1 ? tickets.map(ticketKey) : [];
   const toggle = (key: string) => onChange(keys.includes(key) ? keys.filter((other) => other !== key) : [...keys, key]);
+  const money = (cents: number) => formatMoney(cents, view.site.currency);
+  const describeEvent = ({ event: id, eventName }: ValidTicket) => {
+    const event = view.events.find((other) => other.id === id);
+    return event?.starts === undefined ? eventName : `${eventName} · ${describeEventDate(event, view.site.timeZone)}`;
+  };
   return (
     <section className="ticket-choices">
-      <fieldset className="options ticket-choice">
+      <fieldset>
         <legend className="label">{label}</legend>
-        {tickets.length > 1 && (
-          <ToggleButton pressed={selection === 'all'} onClick={() => onChange(selection === 'all' ? [] : 'all')}>
-            {messages.voiding.all(tickets.length, tickets.filter(({ isUsed }) => isUsed).length)}
-          </ToggleButton>
-        )}
-        {groupByEvent(tickets).flatMap((group) => [
-          <p key={group[0]!.event} className="ticket-event">
-            {group[0]!.eventName}
-          </p>,
-          ...group.map((ticket) => (
-            <ToggleButton
+        <List>
+          {tickets.length > 1 && (
+            <ListRow
+              title={messages.voiding.all(tickets.length, tickets.filter(({ isUsed }) => isUsed).length)}
+              value={money(tickets.reduce((sum, { price }) => sum + price, 0))}
+              checked={selection === 'all'}
+              onOpen={() => onChange(selection === 'all' ? [] : 'all')}
+            />
+          )}
+          {tickets.map((ticket) => (
+            <ListRow
               key={ticketKey(ticket)}
-              className={ticket.isUsed ? 'ticket-used' : ''}
-              pressed={keys.includes(ticketKey(ticket))}
-              onClick={() => toggle(ticketKey(ticket))}
-            >
-              {ticket.number} · {ticket.categoryName}{' '}
-              {(ticket.isUsed || ticket.replacement) && <small>{messages.sales.states[ticket.isUsed ? 'used' : 'replaced']}</small>}
-            </ToggleButton>
-          )),
-        ])}
+              title={`${ticket.number} · ${ticket.categoryName}`}
+              detail={describeEvent(ticket)}
+              value={
+                <>
+                  {money(ticket.price)}
+                  {(ticket.isUsed || ticket.replacement) && (
+                    <span className="chip chip-low">{messages.sales.states[ticket.isUsed ? 'used' : 'replaced']}</span>
+                  )}
+                </>
+              }
+              checked={keys.includes(ticketKey(ticket))}
+              onOpen={() => toggle(ticketKey(ticket))}
+            />
+          ))}
+        </List>
       </fieldset>
     </section>
   );

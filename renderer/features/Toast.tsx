@@ -8,6 +8,7 @@ import { Button } from '../ui/Button';
 import { useLayoutEffect } from '../ui/effects';
 import { type DisplayError, ErrorText, toDisplayError } from '../ui/errors';
 import { useOnReturn } from '../ui/Kept';
+import type { RowAction } from '../ui/List';
 import { GOOD_NEWS_MS, useGoodNews } from './useGoodNews';
 
 /** It takes longer to note where a file is, or to open it. */
@@ -65,12 +66,16 @@ export function Toast() {
   );
 }
 
-/** A button that opens a saved file in its default application. It is hidden when the app runs full-screen at a counter. */
+/** Returns the action that opens a saved file in its default application. There is none when the app runs full-screen at a counter. */
+export function offerToOpen(file: string, onError: (error: unknown) => void): RowAction | undefined {
+  if (windowMode() === 'counter') return undefined;
+  return { label: messages.common.open, icon: ExternalLink, onClick: () => void call('openFile', file).catch(onError) };
+}
+
+/** The button for `offerToOpen`. */
 export function OpenButton({ file, onError }: { file: string; onError: (error: unknown) => void }) {
-  if (windowMode() === 'counter') return null;
-  return (
-    <Button icon={ExternalLink} onClick={() => void call('openFile', file).catch(onError)}>
-      {messages.common.open}
-    </Button>
-  );
+  const action = offerToOpen(file, onError);
+  if (action === undefined) return null;
+  const { label, ...props } = action;
+  return <Button {...props}>{label}</Button>;
 }

@@ -1,10 +1,10 @@
 import { Printer } from 'lucide-react';
-import { findName, formatSale, formatSoldItems } from '../../shared/api/orderText';
+import { findName, formatSale, formatSoldItems, groupByEvent } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
 import { useRoute } from '../api/queries';
 import { messages } from '../messages';
-import { Button } from '../ui/Button';
 import { formatMoney, formatTimestamp } from '../ui/format';
+import { ListRow } from '../ui/List';
 import { TerminalWarning } from './TerminalWarning';
 import { listValidItems } from './TicketChoice';
 
@@ -25,25 +25,31 @@ export function UnprintedRow({ id, view, isKioskUnreachable = false, onPrint }: 
   const tickets = items.flatMap((item) => item.tickets);
   const hasPrintClaims = sale.items.some((item) => item.printed.some((claims) => claims > 0));
   const warning = sale.replacements === undefined ? messages.openSales.unfinished : messages.replacing.unprinted;
+  const eventCount = groupByEvent(items).length;
   return (
-    <li className="open-row" data-testid="unprinted-sale">
-      <div className="open-text">
-        <strong>{formatSoldItems(items, messages)}</strong>
-        <span>
-          {formatSale(sale.sale, items, tickets, messages)} · {formatMoney(total, view.site.currency)}
-        </span>
-        {isKioskUnreachable && <span className="text-warn semibold">{messages.print.kioskUnreachable}</span>}
-        <TerminalWarning sale={sale} className="text-warn semibold" />
-        {hasPrintClaims && <span className="text-warn semibold">{warning}</span>}
-        <span className="quiet">
-          {formatTimestamp(sale.at, view.site.timeZone)} · {findName(view.session.clerks, sale.clerk)} · {messages.common.kiosk(sale.kiosk)}
-        </span>
-      </div>
-      <div className="open-actions cluster">
-        <Button kind="primary" icon={Printer} aria-label={messages.openSales.printSale(sale.sale)} onClick={() => onPrint(sale.sale)}>
-          {messages.common.print}
-        </Button>
-      </div>
-    </li>
+    <ListRow
+      data-testid="unprinted-sale"
+      title={eventCount > 1 ? messages.commands.forEvents(tickets.length, eventCount) : formatSoldItems(items, messages)}
+      detail={[
+        formatSale(sale.sale, items, tickets, messages),
+        formatTimestamp(sale.at, view.site.timeZone),
+        findName(view.session.clerks, sale.clerk),
+        messages.common.kiosk(sale.kiosk),
+      ].join(' · ')}
+      value={formatMoney(total, view.site.currency)}
+      action={{
+        label: messages.common.print,
+        icon: Printer,
+        'aria-label': messages.openSales.printSale(sale.sale),
+        onClick: () => onPrint(sale.sale),
+      }}
+      footer={
+        <>
+          {isKioskUnreachable && <p className="text-warn semibold">{messages.print.kioskUnreachable}</p>}
+          <TerminalWarning sale={sale} className="text-warn semibold" />
+          {hasPrintClaims && <p className="text-warn semibold">{warning}</p>}
+        </>
+      }
+    />
   );
 }

@@ -122,7 +122,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
         )}
         <ErrorLine error={error ?? (tickets.length === 0 && !busy ? messageError(localized('already_void', sale.sale)) : null)} />
       </div>
-      <TicketChoice label={messages.voiding.tickets} tickets={tickets} selection={choice} onChange={setChoice} />
+      <TicketChoice label={messages.voiding.tickets} view={view} tickets={tickets} selection={choice} onChange={setChoice} />
       <DialogForm onSubmit={submit}>
         <fieldset className="options">
           <legend className="label">{messages.common.reason}</legend>

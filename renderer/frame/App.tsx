@@ -44,7 +44,6 @@ import { ClerkScreens, useOwnScreen } from './ClerkScreens';
 import { DemoBar } from './DemoBar';
 import { FullPageNotice, StartFailure } from './FullPageNotice';
 import { Header } from './Header';
-import { NoticeRows } from './NoticeRows';
 import {
   describeOfflineState,
   hasNoClerks,
@@ -147,9 +146,13 @@ function SignedOut({ view }: { view: KioskView }) {
         <SignInScreen view={view} />
       </main>
       {messagesOpen && (
-        <MessagesDialog unfinishedItems={null} view={view} onPrint={() => undefined} onClose={() => setMessagesOpen(false)}>
-          <NoticeRows notices={notices} onDone={() => setMessagesOpen(false)} />
-        </MessagesDialog>
+        <MessagesDialog
+          notices={notices}
+          unfinishedItems={null}
+          view={view}
+          onPrint={() => undefined}
+          onClose={() => setMessagesOpen(false)}
+        />
       )}
     </div>
   );
@@ -330,9 +333,13 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
         )}
       </Suspense>
       {messagesOpen && (
-        <MessagesDialog unfinishedItems={unfinishedItems} view={view} onPrint={onPrint} onClose={() => setMessagesOpen(false)}>
-          <NoticeRows notices={notices.filter(({ id }) => id !== 'open-sales')} onDone={() => setMessagesOpen(false)} />
-        </MessagesDialog>
+        <MessagesDialog
+          notices={notices.filter(({ id }) => id !== 'open-sales')}
+          unfinishedItems={unfinishedItems}
+          view={view}
+          onPrint={onPrint}
+          onClose={() => setMessagesOpen(false)}
+        />
       )}
       {incidentsOpen && <IncidentsDialog view={view} onClose={() => setIncidentsOpen(false)} />}
       {saleToPrint !== null && queue !== null && (

@@ -54,7 +54,7 @@ export function OtherScreen(props: OtherScreenProps) {
     case 'holds':
       return <HoldsScreen view={view} onSell={onSell} />;
     case 'sales':
-      return <SalesScreen view={view} onPrint={onPrint} />;
+      return <SalesScreen view={view} onPrint={onPrint} onSell={() => onNavigate('sell')} />;
     case 'printing':
       return queue === null ? null : (
         <PrintingScreen

@@ -43,7 +43,12 @@ export interface Notice {
   readonly text?: string | null;
   /** The error code, which the user can give to support. */
   readonly code?: string;
-  readonly action?: { readonly label: string; readonly run: () => void };
+  /** `needsManager` is set if the action asks for a manager's PIN. */
+  readonly action?: { readonly label: string; readonly run: () => void; readonly needsManager?: true };
+}
+
+function toFlowAction(flow: Flow, onFlowChange: (flow: Flow) => void): NonNullable<Notice['action']> {
+  return { label: getFlowButtonLabel(flow), run: () => onFlowChange(flow), needsManager: true };
 }
 
 /** Whether the site has no clerks yet. This is known only once the kiosk has applied the start of the log. */
@@ -60,8 +65,7 @@ export function listStateNotices(
   freshness: Freshness | null,
   onFlowChange: ((flow: Flow) => void) | null,
 ): readonly Notice[] {
-  const offer = (flow: Flow | null) =>
-    flow === null || onFlowChange === null ? {} : { action: { label: getFlowButtonLabel(flow), run: () => onFlowChange(flow) } };
+  const offer = (flow: Flow | null) => (flow === null || onFlowChange === null ? {} : { action: toFlowAction(flow, onFlowChange) });
   const isManager = hasAccess(view.session, ['kiosks']);
   // Every counter that is cut off has this remedy at once, and only one may use it.
   const remedy = view.remedy === 'recover' && !isManager ? {} : offer(findRemedyFlow(view));
@@ -139,7 +143,7 @@ export function listBackupNotices(
   const { singleKiosk, singleKioskText, none, noneText, outdated, failed, seeWhy } = messages.backups;
   const flow = { kind: 'backups' } as const;
   const warn = (title: string, text: string): readonly Notice[] => [
-    { id: 'backup', kind: 'note', title, text, action: { label: getFlowButtonLabel(flow), run: () => onFlowChange(flow) } },
+    { id: 'backup', kind: 'note', title, text, action: toFlowAction(flow, onFlowChange) },
   ];
   if (ageMs !== null && ageMs >= BACKUP_STALE_MS) return warn(outdated(formatDate(now - ageMs, site.timeZone)), seeWhy);
   if (view.backup.error !== null) return warn(failed, seeWhy);
@@ -186,7 +190,7 @@ export function listErasingNotices({ lists, session }: KioskView, showLists: () 
 export function listUpdateNotices(view: KioskView, onFlowChange: ((flow: Flow) => void) | null): readonly Notice[] {
   const { installed, turn, isUnfinished } = view.update;
   const { restart, finishUpdate } = messages.flows;
-  const offer = (flow: Flow) => onFlowChange && { action: { label: getFlowButtonLabel(flow), run: () => onFlowChange(flow) } };
+  const offer = (flow: Flow) => onFlowChange && { action: toFlowAction(flow, onFlowChange) };
   const isManager = hasAccess(view.session, ['kiosks']);
   const notices: Notice[] = [];
   if (isManager && turn?.isOverdue)

@@ -7,6 +7,7 @@ import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
 import { formatNumber, formatTimeRange } from '../ui/format';
+import { List, ListRow } from '../ui/List';
 import { EmptyState, ScrollRegion } from '../ui/layout';
 
 /** Shows managers the wrong PINs, the lost data and the refused links of all kiosks. */
@@ -26,13 +27,13 @@ export function IncidentsDialog({ view, onClose }: { view: KioskView; onClose: (
       {incidents.length === 0 ? (
         <EmptyState title={texts.none} hint={texts.hint} />
       ) : (
-        <ScrollRegion className="incidents scroll" aria-label={texts.hint}>
-          <ul>
+        <ScrollRegion className="scroll" aria-label={texts.hint}>
+          <List>
             {incidents.map((incident) => {
               const { at, kind, reason, kiosk, address, clerk } = incident;
               return <IncidentItem key={[at, kind, reason, kiosk, address, clerk].join()} incident={incident} view={view} />;
             })}
-          </ul>
+          </List>
         </ScrollRegion>
       )}
       <ErrorLine error={error} />
@@ -52,15 +53,15 @@ function IncidentItem({ incident, view }: { incident: IncidentView; view: KioskV
   const { title, detail } = describeIncident(incident, texts, (id) => findName(view.session.clerks, id));
   const place = at.map((kiosk) => view.kiosks.find(({ id }) => id === kiosk)?.name ?? messages.common.kiosk(kiosk)).join(', ');
   return (
-    <li className="incident text-row flex-column" data-testid="incident">
-      <div className="incident-head">
-        <strong>{title}</strong>
-        {unseen > 0 && <span className={needsAttention ? 'chip chip-low' : 'chip'}>{texts.unseen(formatNumber(unseen))}</span>}
-      </div>
-      {detail !== null && <span>{detail}</span>}
-      <span className="quiet">
-        {[texts.at(place), texts.times(count, formatNumber(count)), formatTimeRange(firstAt, lastAt, view.site.timeZone)].join(' · ')}
-      </span>
-    </li>
+    <ListRow
+      data-testid="incident"
+      title={title}
+      detail={[detail, texts.at(place), texts.times(count, formatNumber(count)), formatTimeRange(firstAt, lastAt, view.site.timeZone)]
+        .filter(Boolean)
+        .join(' · ')}
+      value={
+        unseen > 0 ? <span className={needsAttention ? 'chip chip-low' : 'chip'}>{texts.unseen(formatNumber(unseen))}</span> : undefined
+      }
+    />
   );
 }

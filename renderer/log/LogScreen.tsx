@@ -18,7 +18,7 @@ import { useEffect, useLayoutEffect } from '../ui/effects';
 import { ErrorText, toDisplayError } from '../ui/errors';
 import { SearchBox, TextField } from '../ui/fields';
 import { formatNumber } from '../ui/format';
-import { ScrollRegion, StatusLine } from '../ui/layout';
+import { Page, ScrollRegion, StatusLine } from '../ui/layout';
 import { HousekeepingRow, LeaderRow, LogDetails, LogRow, PrintRunRow } from './LogRow';
 import {
   addLeaderRows,
@@ -175,21 +175,30 @@ export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps)
   const error = failure && toDisplayError(failure);
 
   return (
-    <div className="log pane stack-wide">
+    <Page
+      title={messages.nav.log}
+      className="log"
+      filters={
+        <LogFilters
+          events={view.events}
+          timeZone={view.site.timeZone}
+          filter={choice}
+          onFilter={(next) => {
+            setChoice(next);
+            setMatchLimit(PREFETCH_MATCH_COUNT);
+            jumpToNewest();
+          }}
+        />
+      }
+      actions={
+        <LogJumps
+          onNewest={isAtNewest ? null : jumpToNewest}
+          onOldest={isAtOldest ? null : () => jump(logLayout.firstSlot)}
+          onJump={jump}
+        />
+      }
+    >
       <SiteStatus view={view} freshness={freshness} event={choice.scope} />
-      <LogToolbar
-        events={view.events}
-        timeZone={view.site.timeZone}
-        filter={choice}
-        onFilter={(next) => {
-          setChoice(next);
-          setMatchLimit(PREFETCH_MATCH_COUNT);
-          jumpToNewest();
-        }}
-        onNewest={isAtNewest ? null : jumpToNewest}
-        onOldest={isAtOldest ? null : () => jump(logLayout.firstSlot)}
-        onJump={jump}
-      />
       {missingSlot !== null && (
         <StatusLine data-testid="slot-missed">
           <span>{messages.log.noSlot(missingSlot, logLayout.firstSlot, view.applied)}</span>
@@ -201,7 +210,7 @@ export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps)
           <Button onClick={pages.error === null ? search.retry : pages.retry}>{messages.log.retry}</Button>
         </StatusLine>
       )}
-      <div className="log-table flex-column" style={{ '--digits': String(view.applied).length } as CSSProperties}>
+      <div className="log-table page-fill flex-column" style={{ '--digits': String(view.applied).length } as CSSProperties}>
         {/* Each row has a complete label, so the column heads are only visual. */}
         <div className="log-head note" aria-hidden="true">
           {COLUMNS.map((column) => (
@@ -235,7 +244,7 @@ export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps)
         {count === 0 && !search.searching && <p className="log-foot">{filter === null ? messages.log.empty : messages.log.emptyFilter}</p>}
       </div>
       {details !== null && <LogDetails entries={details} site={site} onPrint={onPrint} onClose={() => setDetails(null)} />}
-    </div>
+    </Page>
   );
 }
 
@@ -253,7 +262,7 @@ function SiteStatus({ view, freshness, event }: { view: KioskView; freshness: Fr
   return (
     <section className="log-state" aria-label={messages.log.state}>
       <div className="log-title cluster">
-        <h2>{messages.log.title}</h2>
+        <h3>{messages.log.title}</h3>
         {freshness !== null && (
           <span className={`log-freshness flex-row semibold ${freshness.confirmed ? 'log-good' : 'log-bad'}`}>
             {freshness.confirmed ? <CircleCheck aria-hidden="true" /> : <CircleAlert aria-hidden="true" />}
@@ -295,27 +304,16 @@ function SiteStatus({ view, freshness, event }: { view: KioskView; freshness: Fr
   );
 }
 
-interface LogToolbarProps {
+interface LogFiltersProps {
   readonly events: readonly EventState[];
   readonly timeZone: string;
   readonly filter: FilterChoice;
   readonly onFilter: (filter: FilterChoice) => void;
-  /** A callback that scrolls to the newest entry, or null if that entry is already visible. */
-  readonly onNewest: (() => void) | null;
-  readonly onOldest: (() => void) | null;
-  readonly onJump: (slot: number) => void;
 }
 
-function LogToolbar({ events, timeZone, filter, onFilter, onNewest, onOldest, onJump }: LogToolbarProps) {
-  const [slotText, setSlotText] = useState('');
-  const slot = Number(slotText);
-  const isValid = slotText !== '' && Number.isSafeInteger(slot) && slot >= 1;
-  const jump = (formEvent: FormEvent) => {
-    formEvent.preventDefault();
-    if (isValid) onJump(slot);
-  };
+function LogFilters({ events, timeZone, filter, onFilter }: LogFiltersProps) {
   return (
-    <form className="log-tools cluster" onSubmit={jump}>
+    <>
       <Picker
         label={messages.log.filter}
         value={filter.scope ?? ALL}
@@ -331,9 +329,28 @@ function LogToolbar({ events, timeZone, filter, onFilter, onNewest, onOldest, on
         className="log-search"
         value={filter.search}
         onValue={(search) => onFilter({ ...filter, search })}
-        // Enter would otherwise go to the slot in the other field.
-        onKeyDown={(key) => key.key === 'Enter' && key.preventDefault()}
       />
+    </>
+  );
+}
+
+interface LogJumpsProps {
+  /** A callback that scrolls to the newest entry, or null if that entry is already visible. */
+  readonly onNewest: (() => void) | null;
+  readonly onOldest: (() => void) | null;
+  readonly onJump: (slot: number) => void;
+}
+
+function LogJumps({ onNewest, onOldest, onJump }: LogJumpsProps) {
+  const [slotText, setSlotText] = useState('');
+  const slot = Number(slotText);
+  const isValid = slotText !== '' && Number.isSafeInteger(slot) && slot >= 1;
+  const jump = (formEvent: FormEvent) => {
+    formEvent.preventDefault();
+    if (isValid) onJump(slot);
+  };
+  return (
+    <form className="log-tools cluster" onSubmit={jump}>
       <Button icon={ArrowUpToLine} disabled={onNewest === null} onClick={() => onNewest?.()}>
         {messages.log.newest}
       </Button>
@@ -345,7 +362,7 @@ function LogToolbar({ events, timeZone, filter, onFilter, onNewest, onOldest, on
         className="log-jump"
         inputMode="numeric"
         value={slotText}
-        aria-invalid={slotText !== '' && !isValid}
+        error={slotText !== '' && !isValid ? messages.log.badSlot : null}
         onValue={(value) => setSlotText(value.trim())}
       />
       <Button type="submit" disabled={!isValid}>

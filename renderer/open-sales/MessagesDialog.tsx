@@ -1,68 +1,89 @@
-import { Printer } from 'lucide-react';
+import { CircleCheck, Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { hasAccess } from '../../shared/api/access';
 import { ACTION_STATES, type ActionView } from '../../shared/api/actions';
 import { describeCommand, describeCount, describeSale } from '../../shared/api/commandText';
 import { findName, formatSale } from '../../shared/api/orderText';
 import type { KioskView, SaleView } from '../../shared/api/service';
-import { useSaleView } from '../api/queries';
+import { routeQuery, useQuery, useSaleView } from '../api/queries';
 import { RefundDue } from '../features/LargeAmount';
 import { isOffline } from '../features/offline';
 import { UnprintedRow } from '../features/UnprintedRow';
 import { acknowledge, getCheckingText, useAction } from '../features/useAction';
+import { NoticeRows } from '../frame/NoticeRows';
+import type { Notice } from '../frame/notices';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages, region } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine, ErrorText, refusalError } from '../ui/errors';
 import { formatMoney, formatTimestamp } from '../ui/format';
-import { ScrollRegion } from '../ui/layout';
+import { List, ListRow, type RowAction } from '../ui/List';
+import { ScrollRegion, Section, StatusLine } from '../ui/layout';
 import type { UnfinishedItems } from './useUnfinishedItems';
 
 const NO_UNFINISHED_ITEMS: UnfinishedItems = { actions: [], unprinted: [], remoteSales: [] };
 
 interface MessagesDialogProps {
+  readonly notices: readonly Notice[];
   /** Null if nobody is signed in. */
   readonly unfinishedItems: UnfinishedItems | null;
   readonly view: KioskView;
   readonly onPrint: (sale: string) => void;
   readonly onClose: () => void;
-  readonly children: ReactNode;
 }
 
-/** The Messages dialog. It lists all notices, delayed actions and unprinted sales, with buttons to resolve them. */
-export function MessagesDialog({ unfinishedItems, view, onPrint, onClose, children }: MessagesDialogProps) {
+/** Lists all notices, delayed actions and unprinted sales. What the person who is signed in can act on comes first. */
+export function MessagesDialog({ notices, unfinishedItems, view, onPrint, onClose }: MessagesDialogProps) {
+  const texts = messages.openSales;
   const { actions, unprinted, remoteSales } = unfinishedItems ?? NO_UNFINISHED_ITEMS;
   const unreachableSales = remoteSales.filter((other) => other.isKioskUnreachable);
+  const sales = useQuery({ ...routeQuery('openSaleDetails'), enabled: unprinted.length > 0 }).data ?? [];
+  const listUnprinted = (isOwn: boolean) =>
+    unprinted.filter(({ sale: id }) => sales.some(({ sale, clerk }) => sale === id && (clerk === view.session.clerk?.id) === isOwn));
+  const mayAct = ({ action }: Notice) => action !== undefined && (!action.needsManager || hasAccess(view.session, ['kiosks']));
+  const renderNotices = (title: string, list: readonly Notice[]) =>
+    list.length > 0 && (
+      <Section title={title}>
+        <NoticeRows notices={list} onDone={onClose} />
+      </Section>
+    );
+  const renderSales = (title: string, list: readonly { readonly sale: string }[]) =>
+    list.length > 0 && (
+      <Section title={title}>
+        <List>
+          {list.map(({ sale }) => (
+            <UnprintedRow key={sale} id={sale} view={view} onPrint={onPrint} />
+          ))}
+        </List>
+      </Section>
+    );
   return (
-    <Dialog title={messages.openSales.title} onClose={onClose}>
-      <ScrollRegion className="open-list stack scroll" aria-label={messages.openSales.title}>
+    <Dialog title={texts.title} onClose={onClose}>
+      <ScrollRegion className="stack-wide scroll" aria-label={texts.title}>
         {actions.length > 0 && (
-          <>
-            <h3>{messages.actions.title}</h3>
+          <Section title={messages.actions.title}>
             {actions.some(({ state }) => state === 'done' || state === 'refused') && <p className="hint">{messages.actions.hint}</p>}
-            <ul>
+            <List>
               {actions.map((action) => (
                 <ActionRow key={action.command.requestId} action={action} view={view} onPrint={onPrint} />
               ))}
-            </ul>
-          </>
+            </List>
+          </Section>
         )}
-        {children}
+        {renderNotices(texts.toDo, notices.filter(mayAct))}
+        {renderSales(texts.unprintedTitle, listUnprinted(true))}
+        {renderNotices(
+          texts.toKnow,
+          notices.filter((notice) => !mayAct(notice)),
+        )}
+        {renderSales(texts.othersTitle, listUnprinted(false))}
+        {renderSales(texts.elsewhereTitle, unreachableSales)}
         {unfinishedItems !== null && !isOffline(view) && actions.length + unprinted.length + unreachableSales.length === 0 && (
-          <p className="open-none">{messages.openSales.none}</p>
+          <StatusLine icon={CircleCheck}>
+            <span>{texts.none}</span>
+          </StatusLine>
         )}
-        {unprinted.length > 0 && <h3>{messages.openSales.unprintedTitle}</h3>}
-        <ul>
-          {unprinted.map(({ sale }) => (
-            <UnprintedRow key={sale} id={sale} view={view} onPrint={onPrint} />
-          ))}
-        </ul>
-        {unreachableSales.length > 0 && <h3>{messages.openSales.elsewhereTitle}</h3>}
-        <ul>
-          {unreachableSales.map(({ sale }) => (
-            <UnprintedRow key={sale} id={sale} view={view} onPrint={onPrint} />
-          ))}
-        </ul>
       </ScrollRegion>
       <DialogActions close={messages.common.close} focusClose />
     </Dialog>
@@ -81,41 +102,51 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
   const mayDismiss = !isOpen && !(isUnpaid && isUnprinted);
   const { clerks } = view.session;
   const site = { ...view.site, events: view.events, packages: view.packages, clerks, messages };
+  const cancel = state === 'checking' &&
+    command.op === 'buy' && {
+      label: messages.openSales.cancelSale,
+      onClick: () => void cancelAction.run({ op: 'cancel', target: command.requestId }),
+    };
+  const print = sale?.status === 'live' &&
+    !isUnpaid &&
+    (command.op === 'buy' || isUnprinted) && {
+      label: messages.common.print,
+      icon: Printer,
+      onClick: () => onPrint(sale.sale),
+    };
+  const dismiss = mayDismiss && { label: messages.common.ok, onClick: ignoreDoubleTap(() => void acknowledge(command.requestId)) };
+  const [next, other]: RowAction[] = (isUnprinted ? [cancel, print, dismiss] : [cancel, dismiss, print]).flatMap((offer) => offer || []);
+  const subject =
+    command.op === 'buy' && response?.ok && response.op === 'buy'
+      ? describeSale(response, command.guest, site)
+      : describeCommand(command, site);
   return (
-    <li className={`open-row open-row-${state}`} data-testid="delayed-action" data-state={state}>
-      <div className="open-text">
-        <strong>
-          {messages.actions.states[state]} ·{' '}
-          {command.op === 'buy' && response?.ok && response.op === 'buy'
-            ? describeSale(response, command.guest, site)
-            : describeCommand(command, site)}
-        </strong>
-        <span>
-          {sale !== null && sale.status !== 'live' && !isOpen
-            ? messages.openSales.voidedText(sale.sale)
-            : describeOutcome(action, view.site.currency)}
-        </span>
-        {action.cancelRefusal && sale?.status === 'live' && <ErrorText error={refusalError(action.cancelRefusal)} />}
-        <ErrorLine error={cancelAction.error} className="text-warn semibold" />
-        <span className="quiet">
-          {formatTimestamp(command.at, view.site.timeZone)} · {findName(clerks, command.clerk)}
-        </span>
-      </div>
-      <div className="open-actions cluster">
-        {state === 'checking' && command.op === 'buy' && (
-          <Button onClick={() => void cancelAction.run({ op: 'cancel', target: command.requestId })}>
-            {messages.openSales.cancelSale}
-          </Button>
-        )}
-        {sale?.status === 'live' && !isUnpaid && (command.op === 'buy' || isUnprinted) && (
-          <Button kind="primary" icon={Printer} onClick={() => onPrint(sale.sale)}>
-            {messages.common.print}
-          </Button>
-        )}
-        {mayDismiss && <Button onClick={ignoreDoubleTap(() => void acknowledge(command.requestId))}>{messages.common.ok}</Button>}
-      </div>
-      {cancelAction.approval}
-    </li>
+    <ListRow
+      data-testid="delayed-action"
+      data-state={state}
+      tone={state === 'done' ? undefined : state === 'refused' || state === 'not_cancelled' ? 'bad' : 'waits'}
+      title={`${messages.actions.states[state]} · ${subject}`}
+      detail={`${formatTimestamp(command.at, view.site.timeZone)} · ${findName(clerks, command.clerk)}`}
+      action={next}
+      footer={
+        <>
+          <span>
+            {sale !== null && sale.status !== 'live' && !isOpen
+              ? messages.openSales.voidedText(sale.sale)
+              : describeOutcome(action, view.site.currency)}
+          </span>
+          {action.cancelRefusal && sale?.status === 'live' && <ErrorText error={refusalError(action.cancelRefusal)} />}
+          <ErrorLine error={cancelAction.error} />
+          {cancelAction.approval}
+        </>
+      }
+    >
+      {other && (
+        <Button className="self-start" icon={other.icon} onClick={other.onClick}>
+          {other.label}
+        </Button>
+      )}
+    </ListRow>
   );
 }
 

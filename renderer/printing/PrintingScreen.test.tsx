@@ -11,7 +11,7 @@ vi.mock('../features/PrintJobRow', () => ({
   groupJobs: (jobs: unknown[]) => jobs.map((job) => [job]),
 }));
 vi.mock('../features/UnprintedRow', () => ({ UnprintedRow: () => <li data-sale="" /> }));
-vi.mock('./Printers', () => ({ Printers: () => null }));
+vi.mock('./Printers', () => ({ Printers: () => null, AddPrinter: () => null }));
 
 it('draws 50 rows of each list, and counts the other jobs of the whole queue', () => {
   const jobs = Array.from({ length: 120 }, (_, id) => ({ id, state: id % 2 === 0 ? 'queued' : 'failed' }));

@@ -6,7 +6,9 @@ import type { KioskView, SaleRef } from '../../shared/api/service';
 import { groupJobs, PrintJobRow } from '../features/PrintJobRow';
 import { UnprintedRow } from '../features/UnprintedRow';
 import { messages } from '../messages';
-import { Printers } from './Printers';
+import { List, ListRow } from '../ui/List';
+import { Page, Section } from '../ui/layout';
+import { AddPrinter, Printers } from './Printers';
 
 interface PrintingScreenProps {
   readonly view: KioskView;
@@ -28,55 +30,54 @@ export function PrintingScreen({ view, queue, unprinted, remoteSales, onPrint }:
       {groupJobs(jobs).map((group) => (
         <PrintJobRow key={group.at(-1)!.id} jobs={group} view={view} queue={queue} onReprint={onPrint} />
       ))}
-      {total > jobs.length && <li className="quiet">{messages.log.more(total - jobs.length)}</li>}
+      {total > jobs.length && <ListRow tone="quiet" title={messages.log.more(total - jobs.length)} />}
     </>
   );
   return (
-    <div className="page printing-screen">
-      <h2>{messages.nav.printing}</h2>
+    <Page title={messages.nav.printing} className="printing-screen" actions={<AddPrinter choice={queue.choice} session={view.session} />}>
       {blockedJobs.length > 0 && (
-        <Section title={messages.print.needsAttention}>
+        <Group title={messages.print.needsAttention}>
           {renderRows(blockedJobs.slice(0, MAX_LISTED_JOBS), queue.awaitingDecisionCount)}
-        </Section>
+        </Group>
       )}
       <Printers queue={queue} session={view.session} />
       <div className="print-lists stack-wide">
         {blockedJobs.length + activeJobs.length + otherUnprintedSales.length + remoteSales.length === 0 && (
-          <Section title={messages.print.queue}>
-            <li className="print-row" data-progress="printed">
-              <CircleCheck aria-hidden="true" />
-              <span className="open-text">{messages.print.none}</span>
-            </li>
-          </Section>
+          <Group title={messages.print.queue}>
+            <ListRow lead={<CircleCheck />} tone="quiet" title={messages.print.none} />
+          </Group>
         )}
         {activeJobs.length > 0 && (
-          <Section title={messages.print.queue}>{renderRows(activeJobs.slice(0, MAX_LISTED_JOBS), queue.inProgressCount)}</Section>
+          <Group title={messages.print.queue}>{renderRows(activeJobs.slice(0, MAX_LISTED_JOBS), queue.inProgressCount)}</Group>
         )}
         {otherUnprintedSales.length > 0 && (
-          <Section title={messages.openSales.unprintedTitle}>
+          <Group title={messages.openSales.unprintedTitle}>
             {otherUnprintedSales.map(({ sale }) => (
               <UnprintedRow key={sale} id={sale} view={view} onPrint={onPrint} />
             ))}
-          </Section>
+          </Group>
         )}
-        {finishedJobs.length > 0 && <Section title={messages.print.finished}>{renderRows(finishedJobs, finishedJobs.length)}</Section>}
+        {finishedJobs.length > 0 && (
+          <Group title={messages.print.finished} className="print-later">
+            {renderRows(finishedJobs, finishedJobs.length)}
+          </Group>
+        )}
         {remoteSales.length > 0 && (
-          <Section title={messages.print.elsewhere} className="print-elsewhere">
+          <Group title={messages.print.elsewhere} className="print-later">
             {remoteSales.map(({ sale, isKioskUnreachable }) => (
               <UnprintedRow key={sale} id={sale} view={view} isKioskUnreachable={isKioskUnreachable} onPrint={onPrint} />
             ))}
-          </Section>
+          </Group>
         )}
       </div>
-    </div>
+    </Page>
   );
 }
 
-function Section({ title, className = '', children }: { title: string; className?: string; children: ReactNode }) {
+function Group({ title, className, children }: { title: string; className?: string; children: ReactNode }) {
   return (
-    <section className={`stack ${className}`}>
-      <h3>{title}</h3>
-      <ul className="print-list card">{children}</ul>
-    </section>
+    <Section title={title}>
+      <List className={className}>{children}</List>
+    </Section>
   );
 }

@@ -14,6 +14,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { useLayoutEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
+import { Page } from '../ui/layout';
 import { Diagram } from './Diagram';
 import { Guide } from './Guide';
 import { findHousekeeping, findLeader, findOutcome, isAbout, listEventsWith, listLanes, listUnlinkedKiosks, toRows } from './rows';
@@ -34,10 +35,11 @@ interface ProtocolScreenProps {
 /** The Protocol screen: the messages that this kiosk has sent and received, what they mean, and its last slots. */
 export function ProtocolScreen(props: ProtocolScreenProps) {
   const { trace, error } = useTrace(props.view.role);
+  if (error === null && trace !== null) return <Protocol {...props} live={trace} />;
   return (
-    <div className="protocol pane">
-      {error === null ? trace !== null && <Protocol {...props} live={trace} /> : <ErrorLine error={error} />}
-    </div>
+    <Page title={messages.nav.protocol}>
+      <ErrorLine error={error} />
+    </Page>
   );
 }
 
@@ -112,39 +114,43 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
   };
 
   return (
-    <>
-      <div className="protocol-head flex-row">
-        <h2 className="fill">{messages.nav.protocol}</h2>
-        {guide?.isHidden && (
-          <Button icon={ListChecks} onClick={() => notify('setGuide', 'shown')}>
-            {messages.guide.title}
-          </Button>
-        )}
-        <Button
-          icon={BrushCleaning}
-          title={texts.housekeepingHint}
-          aria-pressed={showsHousekeeping}
-          onClick={() => setShowsHousekeeping(!showsHousekeeping)}
-        >
-          {texts.housekeeping}
-        </Button>
-        {windowMode() === 'demo' && (
+    <Page
+      title={messages.nav.protocol}
+      className="protocol"
+      actions={
+        <>
+          {guide?.isHidden && (
+            <Button icon={ListChecks} onClick={() => notify('setGuide', 'shown')}>
+              {messages.guide.title}
+            </Button>
+          )}
           <Button
-            icon={Snail}
-            aria-pressed={view.isSlowMotion}
-            onClick={ignoreDoubleTap(() => notify('setSlowMotion', view.isSlowMotion ? 'off' : 'on'))}
+            icon={BrushCleaning}
+            title={texts.housekeepingHint}
+            aria-pressed={showsHousekeeping}
+            onClick={() => setShowsHousekeeping(!showsHousekeeping)}
           >
-            {messages.demo.slowMotion.name}
+            {texts.housekeeping}
           </Button>
-        )}
-        <Button
-          kind={paused === null ? undefined : 'primary'}
-          icon={paused === null ? Pause : Play}
-          onClick={paused === null ? () => setPaused(current) : resume}
-        >
-          {paused === null ? texts.pause : texts.resume}
-        </Button>
-      </div>
+          {windowMode() === 'demo' && (
+            <Button
+              icon={Snail}
+              aria-pressed={view.isSlowMotion}
+              onClick={ignoreDoubleTap(() => notify('setSlowMotion', view.isSlowMotion ? 'off' : 'on'))}
+            >
+              {messages.demo.slowMotion.name}
+            </Button>
+          )}
+          <Button
+            kind={paused === null ? undefined : 'primary'}
+            icon={paused === null ? Pause : Play}
+            onClick={paused === null ? () => setPaused(current) : resume}
+          >
+            {paused === null ? texts.pause : texts.resume}
+          </Button>
+        </>
+      }
+    >
       {guide?.isHidden === false && topic === null && <Guide done={guide.done} view={view} />}
       <Diagram
         ref={scroller}
@@ -174,7 +180,7 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
         </ol>
       </section>
       <p className="protocol-hint note">{texts.votesHint}</p>
-    </>
+    </Page>
   );
 }
 

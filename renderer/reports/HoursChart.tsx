@@ -21,6 +21,8 @@ const TICK_STEPS_HOURS = { hour: [1, 2, 3, 6, 12, 24], day: [24, 48, 168, 336, 7
 const AXIS_HEIGHT_PX = 42;
 /** The margin at each end of the time axis, as a fraction of one bar's interval (an hour or a day). */
 const MARGIN_RATIO = 0.5;
+/** The chart's width while its tab is hidden. It is still printed then. */
+const PRINTED_WIDTH_PX = 640;
 /** The line height of the labels above a bar. */
 const LINE_HEIGHT_PX = 18;
 
@@ -41,9 +43,13 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
     const element = container.current;
     if (element === null) return undefined;
     const style = getComputedStyle(document.documentElement);
-    const chart = new uPlot(createChartOptions(bars.unit, element.clientWidth, timeZone, currency, style), [[], [], []], element);
+    const chart = new uPlot(
+      createChartOptions(bars.unit, element.clientWidth || PRINTED_WIDTH_PX, timeZone, currency, style),
+      [[], [], []],
+      element,
+    );
     plot.current = chart;
-    const observer = new ResizeObserver(() => chart.setSize({ width: element.clientWidth, height: HEIGHT_PX }));
+    const observer = new ResizeObserver(() => chart.setSize({ width: element.clientWidth || PRINTED_WIDTH_PX, height: HEIGHT_PX }));
     observer.observe(element);
     // A canvas does not follow CSS changes, so redraw the chart when the system's colour scheme or the app's theme changes.
     const darkScheme = matchMedia('(prefers-color-scheme: dark)');
@@ -61,7 +67,7 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
     };
     const afterPrint = () => {
       dataset.theme = currentSettings().theme;
-      chart.setSize({ width: element.clientWidth, height: HEIGHT_PX });
+      chart.setSize({ width: element.clientWidth || PRINTED_WIDTH_PX, height: HEIGHT_PX });
       redraw();
     };
     window.addEventListener('beforeprint', beforePrint);

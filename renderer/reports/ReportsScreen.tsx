@@ -13,21 +13,24 @@ import { ALL, createPeriod, listEventOptions, PERIOD_KINDS, type Period, PeriodF
 import { LeftOpenShifts } from '../features/LeftOpenShifts';
 import { MissingGates } from '../features/MissingGates';
 import { messages } from '../messages';
+import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
 import { SegmentedControl, toOptions } from '../ui/fields';
 import { describeEventDate, formatDate, formatFullDate, formatHour, formatMoney, formatNumber } from '../ui/format';
-import { EmptyState, ScrollRegion } from '../ui/layout';
-import { Noted, Table } from '../ui/Table';
+import { List, ListRow } from '../ui/List';
+import { EmptyState, Page, ScrollRegion, Section } from '../ui/layout';
+import { Facts, Noted, Table, type TableProps, Tiles } from '../ui/Table';
 import { AttendanceReport } from './AttendanceReport';
 import { HoursChart } from './HoursChart';
 
+const TABS = ['revenue', 'attendance'] as const;
 const CLOCK_INTERVAL_MS = 30_000;
 /** The chosen period stays in the cache under this key, until somebody else signs in. */
 const PERIOD_KEY = ['reportPeriod'];
 queryClient.setQueryDefaults(PERIOD_KEY, { gcTime: Infinity });
 
-/** Shows the sales figures from the committed log as a chart and tables. */
+/** Shows the revenue and the attendance from the committed log, each on a tab. The printed report has both. */
 export function ReportsScreen({ view }: { view: KioskView }) {
   const texts = messages.reports;
   const { currency, timeZone } = view.site;
@@ -38,44 +41,62 @@ export function ReportsScreen({ view }: { view: KioskView }) {
     queryClient.setQueryData(PERIOD_KEY, period);
   }, [period]);
   const [event, setEvent] = useState(ALL);
+  const [tab, setTab] = useState<(typeof TABS)[number]>('revenue');
   const query: ReportQuery = { ...resolvePeriod(period, getSiteTime(), timeZone), ...(event === ALL ? {} : { event }) };
   const { data: report = null, error } = useQuery({ ...routeQuery('report', query), placeholderData: keepPreviousData });
   const now = useNow(CLOCK_INTERVAL_MS);
   const unreportedCount = view.reserve?.unreported.length ?? 0;
   const days = query.from === undefined || !query.to ? [] : [query.from, query.to - 1];
   const formatDays = (format: typeof toDateInput) => [...new Set(days.map((at) => format(at, timeZone)))];
+  const isFiltered = period.kind !== 'all' || event !== ALL;
+  const showAll = () => {
+    setPeriod({ ...period, kind: 'all' });
+    setEvent(ALL);
+  };
+  const renderEmpty = (title: string, hintWithoutFilter: string) => (
+    <EmptyState title={title} hint={isFiltered ? texts.noneHint : hintWithoutFilter}>
+      {isFiltered && (
+        <Button className="not-printed" onClick={showAll}>
+          {messages.sales.reset}
+        </Button>
+      )}
+    </EmptyState>
+  );
+  const classOf = (own: typeof tab) => (own === tab ? 'stack-wide printable' : 'only-printed');
   return (
-    <div className="page reports">
-      <h2 className="visually-hidden">{messages.nav.reports}</h2>
-      <div className="page-head not-printed">
-        <SegmentedControl
-          label={messages.sales.period}
-          value={period.kind}
-          options={toOptions(PERIOD_KINDS, messages.sales.periods)}
-          onChange={(kind) => setPeriod({ ...period, kind })}
-        />
-        <Picker
-          label={messages.sales.event}
-          value={event}
-          onChange={setEvent}
-          all={texts.allEvents}
-          options={listEventOptions(view.events, view.site.timeZone)}
-        />
-        <div className="page-actions cluster">
+    <Page
+      title={messages.nav.reports}
+      className="reports"
+      filters={
+        <>
+          <SegmentedControl
+            label={messages.sales.period}
+            value={period.kind}
+            options={toOptions(PERIOD_KINDS, messages.sales.periods)}
+            onChange={(kind) => setPeriod({ ...period, kind })}
+          />
+          <PeriodFields timeZone={timeZone} period={period} onChange={setPeriod} />
+          <Picker
+            label={messages.sales.event}
+            value={event}
+            onChange={setEvent}
+            all={texts.allEvents}
+            options={listEventOptions(view.events, timeZone)}
+          />
+        </>
+      }
+      actions={
+        <>
           <CsvButton query={{ what: 'report', query }} />
           <PdfButton name={['report', ...formatDays(toDateInput), ...(event === ALL ? [] : [event])].join('-').slice(0, 64)} />
-        </div>
-      </div>
-      {period.kind === 'dates' && (
-        <div className="reports-dates cluster not-printed">
-          <PeriodFields timeZone={timeZone} period={period} onChange={setPeriod} />
-        </div>
-      )}
+        </>
+      }
+    >
       <ErrorLine error={error} />
       {report === null && error === null && <p className="empty">{messages.common.wait}</p>}
       {report !== null && (
         <ScrollRegion className="reports-body stack-wide printable" aria-label={messages.nav.reports} data-testid="report">
-          <header className="report-title">
+          <header className="report-title only-printed">
             <h2>
               {view.site.place || view.site.id} · {texts.heading}: {formatDays(formatDate).join(' – ') || texts.allTime}
             </h2>
@@ -84,43 +105,53 @@ export function ReportsScreen({ view }: { view: KioskView }) {
               {texts.asOf(formatFullDate(new Date(now).toISOString(), timeZone))}
             </p>
           </header>
-          {unreportedCount > 0 && <p className="dialog-warning">{messages.reserve.notInReport(unreportedCount)}</p>}
-          {report.refundsDue.map(({ event: id, name, cents, tickets }) => (
-            <p key={id} className="dialog-warning" data-testid="refunds-due">
-              {texts.refundsDue(name, formatMoney(cents, currency), messages.common.tickets(tickets))}
+          <div className="reports-tabs cluster">
+            {TABS.map((name) => (
+              <Button key={name} className="not-printed" aria-pressed={name === tab} onClick={() => setTab(name)}>
+                {texts[name]}
+              </Button>
+            ))}
+            <p className={tab === 'revenue' ? 'note' : 'note only-printed'}>
+              {event !== ALL && <strong className="not-printed">{findName(view.events, event)}: </strong>}
+              {texts.scope}
             </p>
-          ))}
-          <LeftOpenShifts view={view} />
-          <p className="note">
-            {event !== ALL && <strong className="not-printed">{findName(view.events, event)}: </strong>}
-            {texts.scope}
-          </p>
-          <Totals report={report} currency={currency} />
-          <MissingGates gates={listMissingGates(view, report.attendance, now)} />
-          <AttendanceReport attendance={report.attendance} query={query} timeZone={timeZone} />
-          <div className="reports-tables">
-            <Table
-              title={texts.comps}
-              columns={[texts.tickets]}
-              rows={report.comps.map(({ sale, guest, eventName, categoryName, tickets, clerk, approver }) => [
-                <Noted
-                  key={sale}
-                  notes={[categoryName, eventName, messages.shift.approvedBy(findName(view.session.clerks, approver ?? clerk))]}
-                >
-                  {guest}
-                </Noted>,
-                formatNumber(tickets),
-              ])}
-            />
           </div>
-          {report.events.length === 0 ? (
-            <EmptyState title={texts.none} hint={period.kind === 'all' && event === ALL ? texts.noneYet : texts.noneHint} />
-          ) : (
-            <Breakdowns report={report} site={view.site} />
-          )}
+          {unreportedCount > 0 && <p className="dialog-warning">{messages.reserve.notInReport(unreportedCount)}</p>}
+          <div className={classOf('revenue')}>
+            {report.refundsDue.map(({ event: id, name, cents, tickets }) => (
+              <p key={id} className="dialog-warning" data-testid="refunds-due">
+                {texts.refundsDue(name, formatMoney(cents, currency), messages.common.tickets(tickets))}
+              </p>
+            ))}
+            <LeftOpenShifts view={view} />
+            <Totals report={report} currency={currency} />
+            {report.events.length === 0 ? renderEmpty(texts.none, texts.noneYet) : <Breakdowns report={report} site={view.site} />}
+            {report.comps.length > 0 && (
+              <Section title={texts.comps}>
+                <List>
+                  {report.comps.map(({ sale, guest, eventName, categoryName, tickets, clerk, approver }, index) => (
+                    <ListRow
+                      // biome-ignore lint/suspicious/noArrayIndexKey: the rows have no state, and a sale can have several
+                      key={`${sale} ${index}`}
+                      title={guest}
+                      detail={[categoryName, eventName, messages.shift.approvedBy(findName(view.session.clerks, approver ?? clerk))].join(
+                        ' · ',
+                      )}
+                      value={messages.common.tickets(tickets)}
+                    />
+                  ))}
+                </List>
+              </Section>
+            )}
+          </div>
+          <div className={classOf('attendance')}>
+            <MissingGates gates={listMissingGates(view, report.attendance, now)} />
+            <AttendanceReport attendance={report.attendance} query={query} timeZone={timeZone} />
+            {report.attendance.length === 0 && tab === 'attendance' && renderEmpty(texts.noAttendance, texts.noEvents)}
+          </div>
         </ScrollRegion>
       )}
-    </div>
+    </Page>
   );
 }
 
@@ -129,33 +160,38 @@ function Totals({ report: { totals, comps, events }, currency }: { report: Sales
   const money = (cents: number) => formatMoney(cents, currency);
   const compCount = comps.reduce((sum, { tickets }) => sum + tickets, 0);
   const cancelledCents = events.reduce((sum, row) => sum + (row.cancelled ? row.cents - row.refundedCents : 0), 0);
-  const tiles = [
-    [
-      texts.netRevenue,
-      money(totals.cents - totals.refundedCents),
-      totals.refundedCents > 0 && texts.afterRefunds(money(totals.refundedCents)),
-      cancelledCents > 0 && texts.ofWhichCancelled(money(cancelledCents)),
-    ],
-    [messages.payment.kinds.cash, money(totals.cash), totals.rounding !== 0 && texts.roundingInCash(money(totals.rounding))],
-    [messages.payment.kinds.card, money(totals.card)],
-    [
-      texts.tickets,
-      formatNumber(totals.tickets - totals.refundedTickets),
-      texts.inSales(formatNumber(totals.sales - totals.refundedSales)),
-    ],
-    [texts.freeTickets, formatNumber(totals.freeTickets), compCount > 0 && texts.ofWhichComps(formatNumber(compCount))],
-  ] as const;
+  const refundNotes = [
+    ...(totals.refundedSales > 0 ? [texts.wholeSales(formatNumber(totals.refundedSales))] : []),
+    texts.netTickets(formatNumber(totals.tickets - totals.refundedTickets)),
+  ];
   return (
-    <ul className="tiles">
-      {tiles.map(([label, value, note, warning]) => (
-        <li key={label} className="card tile flex-column">
-          <span className="label">{label}</span>
-          <strong>{value}</strong>
-          {note && <span className="note">{note}</span>}
-          {warning && <span className="text-warn semibold">{warning}</span>}
-        </li>
-      ))}
-    </ul>
+    <Tiles
+      tiles={[
+        {
+          label: texts.netRevenue,
+          value: money(totals.cents - totals.refundedCents),
+          note: totals.refundedCents > 0 && texts.afterRefunds(money(totals.refundedCents)),
+          warning: cancelledCents > 0 && texts.ofWhichCancelled(money(cancelledCents)),
+        },
+        {
+          label: messages.payment.kinds.cash,
+          value: money(totals.cash),
+          note: totals.rounding !== 0 && texts.roundingInCash(money(totals.rounding)),
+        },
+        { label: messages.payment.kinds.card, value: money(totals.card) },
+        { label: texts.ticketsSold, value: formatNumber(totals.tickets), note: texts.inSales(formatNumber(totals.sales)) },
+        {
+          label: texts.ticketsRefunded,
+          value: formatNumber(totals.refundedTickets),
+          note: totals.refundedTickets > 0 && refundNotes.join(' · '),
+        },
+        {
+          label: texts.freeTickets,
+          value: formatNumber(totals.freeTickets),
+          note: compCount > 0 && texts.ofWhichComps(formatNumber(compCount)),
+        },
+      ]}
+    />
   );
 }
 
@@ -171,23 +207,59 @@ function Breakdowns({ report, site: { currency, timeZone } }: { report: SalesRep
   const count = (packages: number, tickets: number) => <Noted notes={[messages.common.tickets(tickets)]}>{formatNumber(packages)}</Noted>;
   const [timeTitle, times, formatTime] =
     report.days.length > 1 ? [texts.perDay, report.days, formatDate] : [texts.perHour, report.hours, formatHour];
+  /** A table of tickets and revenue, after refunds. */
+  const toTable = <R extends SalesFigures>(title: string, rows: readonly R[], name: (row: R) => ReactNode): TableProps => ({
+    title,
+    columns: [texts.tickets, texts.revenue],
+    rows: rows.map((row) => [
+      name(row),
+      formatNumber(row.tickets - row.refundedTickets),
+      formatMoney(row.cents - row.refundedCents, currency),
+    ]),
+  });
+  const tables: readonly TableProps[] = [
+    toTable(texts.perEvent, sortByDate(report.events, 0), (row) => (
+      <Noted
+        notes={[
+          describeEventDate(row, timeZone),
+          texts.left(formatNumber(row.remaining)),
+          ...(row.cancelled ? describeCancellation(row.event) : []),
+        ]}
+      >
+        {row.name}
+      </Noted>
+    )),
+    toTable(texts.perCategory, report.categories, ({ name }) => name),
+    {
+      title: texts.perClerk,
+      columns: [texts.sold, texts.refunded, texts.net],
+      rows: report.clerks.map(({ name, cents, tickets, refundedCents, refundedTickets }) => [
+        name,
+        amount(cents, tickets),
+        amount(refundedCents, refundedTickets),
+        amount(cents - refundedCents, tickets - refundedTickets),
+      ]),
+      hint: texts.refundsHint,
+    },
+    toTable(texts.perKiosk, report.kiosks, ({ kiosk, name }) => messages.flows.kioskName(kiosk, name)),
+    toTable(timeTitle, times, ({ from }) => formatTime(from, timeZone)),
+  ];
+  // A single row would only repeat the totals, so the screen shows just its name.
+  const singles = tables.filter(({ rows }) => rows.length === 1);
   return (
     <>
-      <div className="reports-tables">
-        <BreakdownTable
-          title={texts.perEvent}
-          currency={currency}
-          rows={sortByDate(report.events, 0).map((row) => ({
-            ...row,
-            name: (
-              <Noted notes={[describeEventDate(row, timeZone), ...(row.cancelled ? describeCancellation(row.event) : [])]}>
-                {row.name}
-              </Noted>
-            ),
-          }))}
-          showsRemaining
-        />
-        <BreakdownTable title={texts.perCategory} currency={currency} rows={report.categories} />
+      {singles.length > 0 && (
+        <div className="card breakdown not-printed">
+          <Facts facts={singles.map(({ title, rows }) => [title, rows[0]![0]])} />
+        </div>
+      )}
+      <div className="tables">
+        {tables.map((table) => (
+          <div key={table.title} className={singles.includes(table) ? 'only-printed' : undefined}>
+            <Table {...table} />
+          </div>
+        ))}
+        <HoursChart hours={report.hours} timeZone={timeZone} currency={currency} />
         <Table
           title={messages.packages.title}
           columns={[texts.sold, texts.refunded, texts.revenue]}
@@ -200,63 +272,6 @@ function Breakdowns({ report, site: { currency, timeZone } }: { report: SalesRep
           hint={messages.packages.reportHint}
         />
       </div>
-      <div className="reports-tables">
-        <Table
-          title={texts.perClerk}
-          columns={[texts.sold, texts.refunded, texts.net]}
-          rows={report.clerks.map(({ name, cents, tickets, refundedCents, refundedTickets }) => [
-            name,
-            amount(cents, tickets),
-            amount(refundedCents, refundedTickets),
-            amount(cents - refundedCents, tickets - refundedTickets),
-          ])}
-          hint={texts.refundsHint}
-        />
-        <BreakdownTable
-          title={texts.perKiosk}
-          currency={currency}
-          rows={report.kiosks.map((row) => ({ ...row, name: messages.flows.kioskName(row.kiosk, row.name) }))}
-        />
-      </div>
-      <div className="reports-tables">
-        <HoursChart hours={report.hours} timeZone={timeZone} currency={currency} />
-        <BreakdownTable
-          title={timeTitle}
-          currency={currency}
-          rows={times.map((row) => ({ ...row, name: formatTime(row.from, timeZone) }))}
-        />
-      </div>
     </>
-  );
-}
-
-interface BreakdownRow extends Pick<SalesFigures, 'tickets' | 'cents' | 'refundedTickets' | 'refundedCents'> {
-  readonly name: ReactNode;
-  /** The number of tickets remaining. Set only in an event's row. */
-  readonly remaining?: number;
-}
-
-interface BreakdownTableProps {
-  readonly title: string;
-  readonly currency: string;
-  readonly rows: readonly BreakdownRow[];
-  /** If true, the table has a column for the remaining tickets. */
-  readonly showsRemaining?: boolean;
-}
-
-/** A table of tickets and revenue, after refunds. */
-function BreakdownTable({ title, currency, rows, showsRemaining }: BreakdownTableProps) {
-  const texts = messages.reports;
-  return (
-    <Table
-      title={title}
-      columns={[texts.tickets, ...(showsRemaining ? [texts.remaining] : []), texts.revenue]}
-      rows={rows.map((row) => [
-        row.name,
-        formatNumber(row.tickets - row.refundedTickets),
-        ...(showsRemaining ? [formatNumber(row.remaining ?? 0)] : []),
-        formatMoney(row.cents - row.refundedCents, currency),
-      ])}
-    />
   );
 }

@@ -7,9 +7,9 @@ import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { routeQuery, useQuery, useSaleView } from '../api/queries';
 import { VoidDialog } from '../features/VoidDialog';
 import { messages } from '../messages';
-import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { formatMoney } from '../ui/format';
+import { List, ListRow } from '../ui/List';
 import { ScrollRegion } from '../ui/layout';
 
 /**
@@ -25,10 +25,15 @@ export function Refunds({ view }: { view: KioskView }) {
       ? messages.refunds.none
       : messages.refunds.left(refunds.sales, refunds.tickets, formatMoney(refunds.total, currency));
   return (
-    <section className="refunds-line flex-row" aria-label={messages.refunds.title} data-testid="refunds">
-      <CalendarX aria-hidden="true" />
-      <strong>{text}</strong>
-      <Button onClick={() => setListOpen(true)}>{messages.common.refund}</Button>
+    <>
+      <List aria-label={messages.refunds.title} data-testid="refunds">
+        <ListRow
+          lead={<CalendarX />}
+          title={text}
+          tone="waits"
+          action={{ label: messages.common.refund, onClick: () => setListOpen(true) }}
+        />
+      </List>
       {listOpen && (
         <Dialog title={messages.refunds.title} onClose={() => setListOpen(false)}>
           <p>
@@ -38,7 +43,7 @@ export function Refunds({ view }: { view: KioskView }) {
           <DialogActions close={messages.common.close} />
         </Dialog>
       )}
-    </section>
+    </>
   );
 }
 
@@ -47,30 +52,28 @@ function RefundList({ refunds, view }: { refunds: RefundsResponse; view: KioskVi
   const sale = useSaleView(selection?.sale ?? null);
   return (
     <>
-      <ScrollRegion className="open-list stack scroll" aria-label={messages.refunds.title}>
-        <ul>
+      <ScrollRegion className="scroll" aria-label={messages.refunds.title}>
+        <List>
           {refunds.due.map((refund) => (
-            <li key={`${refund.sale} ${refund.event}`} className="open-row" data-testid="due-refund">
-              <div className="open-text">
-                <strong>
-                  {formatMoney(refund.total, view.site.currency)} · {messages.payment.kinds[refund.payment]}
-                </strong>
-                <span>
-                  {[
-                    messages.result.sale(refund.sale),
-                    findName(view.events, refund.event),
-                    messages.commands.numbers(formatTicketRanges(refund.tickets), refund.tickets.length),
-                  ].join(' · ')}
-                </span>
-              </div>
-              <div className="open-actions cluster">
-                <Button kind="primary" aria-label={messages.commands.refund(refund.sale)} onClick={() => setSelection(refund)}>
-                  {messages.common.refund}
-                </Button>
-              </div>
-            </li>
+            <ListRow
+              key={`${refund.sale} ${refund.event}`}
+              data-testid="due-refund"
+              title={`${messages.result.sale(refund.sale)} · ${messages.commands.numbers(formatTicketRanges(refund.tickets), refund.tickets.length)}`}
+              detail={findName(view.events, refund.event)}
+              value={
+                <>
+                  {formatMoney(refund.total, view.site.currency)}
+                  <span className="quiet">{messages.payment.kinds[refund.payment]}</span>
+                </>
+              }
+              action={{
+                label: messages.common.refund,
+                'aria-label': messages.commands.refund(refund.sale),
+                onClick: () => setSelection(refund),
+              }}
+            />
           ))}
-        </ul>
+        </List>
       </ScrollRegion>
       {selection !== null && sale !== null && (
         <VoidDialog sale={sale} event={selection.event} view={view} reason={messages.refunds.reason} onClose={() => setSelection(null)} />

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { SaleView } from '../../shared/api/service';
+import type { KioskView, SaleView } from '../../shared/api/service';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { OnlineDialog } from '../features/OnlineDialog';
 import { filterSelected, listValidTickets, TicketChoice, type TicketSelection } from '../features/TicketChoice';
@@ -10,7 +10,7 @@ import { DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
 
 /** Lets the clerk issue replacements, with new codes, for lost tickets. Scans are ignored, because a lost ticket can't be scanned. */
-export function ReplaceDialog({ sale, onClose }: { sale: SaleView; onClose: () => void }) {
+export function ReplaceDialog({ sale, view, onClose }: { sale: SaleView; view: KioskView; onClose: () => void }) {
   const tickets = listValidTickets(sale);
   const [selection, setSelection] = useState<TicketSelection>(tickets.length === 1 ? 'all' : []);
   const { run, busy, error, dialog } = useAction(onClose);
@@ -29,7 +29,7 @@ export function ReplaceDialog({ sale, onClose }: { sale: SaleView; onClose: () =
     <OnlineDialog title={title} onClose={onClose}>
       <p>{messages.replacing.text}</p>
       <DialogForm onSubmit={submit}>
-        <TicketChoice label={messages.replacing.tickets} tickets={tickets} selection={selection} onChange={setSelection} />
+        <TicketChoice label={messages.replacing.tickets} view={view} tickets={tickets} selection={selection} onChange={setSelection} />
       </DialogForm>
       <ErrorLine error={error} />
       <DialogActions

@@ -1,4 +1,4 @@
-import { type ComponentProps, type ReactNode, useState } from 'react';
+import { type ComponentProps, useState } from 'react';
 import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import { findName, formatCount, groupByEvent } from '../../shared/api/orderText';
 import { isInProgress } from '../../shared/api/printing';
@@ -22,6 +22,8 @@ import { Button } from '../ui/Button';
 import { DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, toDisplayError } from '../ui/errors';
 import { describeEventDate, formatMoney, formatShortDateTime } from '../ui/format';
+import { List, ListRow } from '../ui/List';
+import { Section } from '../ui/layout';
 import { ReplaceDialog } from './ReplaceDialog';
 
 interface SaleDetailsProps {
@@ -37,6 +39,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
   const dialogProps = { sale, view, onClose: () => setDialog(null) };
   const { currency, timeZone } = view.site;
   const clerkName = (id: string) => findName(view.session.clerks, id);
+  const formatApprover = (id: string | null | undefined) => id && messages.shift.approvedBy(clerkName(id));
   const { payment, reversals, replacements = [], corrections = [] } = sale;
   const refunded = reversals.reduce((sum, { total }) => sum + total, 0);
   const money = (cents: number) => formatMoney(cents, currency);
@@ -53,8 +56,8 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
     [formatShortDateTime(at, timeZone, getSiteTime()), clerkName(clerk), messages.common.kiosk(kiosk)].join(' · ');
   return (
     <article className="details-card stack-wide" data-testid="sale-details" data-sale={sale.sale} data-status={sale.status}>
-      <header className="details-head flex-row">
-        <div>
+      <header className="flex-row">
+        <div className="fill">
           <h3>{messages.result.sale(sale.sale)}</h3>
           <p className="note">{formatStamp(sale)}</p>
           {sale.heldFor && <p>{messages.holds.for(sale.heldFor)}</p>}
@@ -67,94 +70,73 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
       </header>
       <ReplacedCodeWarning sale={sale} scans={scans} view={view} />
       {sale.unreported && <p className="dialog-warning">{messages.reserve.unreported}</p>}
-      <div className="details-payment flex-row">
-        <div className="flex-column fill">
-          <strong>{[sale.total > 0 && money(sale.total), messages.payment.kinds[payment.kind]].filter(Boolean).join(' · ')}</strong>
-          {payment.kind === 'split' && (
-            <span className="note">{messages.payment.parts(money(payment.given), money(sale.total - payment.given))}</span>
+      <List>
+        <ListRow
+          className="details-payment"
+          title={[sale.total > 0 && money(sale.total), messages.payment.kinds[payment.kind]].filter(Boolean).join(' · ')}
+          detail={join(
+            payment.kind === 'split' && messages.payment.parts(money(payment.given), money(sale.total - payment.given)),
+            ...(payment.kind === 'cash' && payment.change > 0
+              ? [messages.payment.givenAmount(money(payment.given)), messages.sales.change(money(payment.change))]
+              : []),
+            payment.rounding !== 0 && `${messages.shift.rounding} ${money(payment.rounding)}`,
+            refunded > 0 && `${messages.reports.refunded} ${money(refunded)}`,
           )}
-          {payment.kind === 'cash' && payment.change > 0 && (
-            <>
-              <span className="note">{messages.payment.givenAmount(money(payment.given))}</span>
-              <span className="note">{messages.sales.change(money(payment.change))}</span>
-            </>
-          )}
-          {refunded > 0 && <span className="text-warn semibold">{`${messages.reports.refunded} ${money(refunded)}`}</span>}
-          {payment.rounding !== 0 && <span className="note">{`${messages.shift.rounding} ${money(payment.rounding)}`}</span>}
-        </div>
-        {sale.status === 'live' && sale.total > 0 && <Button onClick={() => setDialog('correct')}>{messages.sales.editPayment}</Button>}
-      </div>
-      <div className="details-body">
-        <div className="stack">
-          {groupByEvent(sale.items).map((items) => (
-            <section key={items[0]!.event} className="details-event">
-              <h4>
-                {items[0]!.eventName} <span className="note">{formatStart(items[0]!)}</span>
-              </h4>
-              <ul className="details-items">
-                {items.map((item) => (
-                  <ItemRow key={item.tickets[0]} sale={sale} item={item} scans={scans} currency={currency} />
-                ))}
-              </ul>
-            </section>
-          ))}
-        </div>
-        <div className="stack">
-          <ul className="details-sums">
-            {groupByPackage(sale).packages.map(({ name, items }) => (
-              <SummaryRow
-                key={`${items[0]!.event} ${items[0]!.tickets[0]}`}
-                label={name}
-                amount={money(items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0))}
-              />
+          action={
+            sale.status === 'live' && sale.total > 0
+              ? { label: messages.sales.editPayment, onClick: () => setDialog('correct') }
+              : undefined
+          }
+        />
+      </List>
+      {groupByEvent(sale.items).map((items) => (
+        <Section key={items[0]!.event} title={items[0]!.eventName} note={formatStart(items[0]!)}>
+          <List>
+            {items.map((item) => (
+              <ItemRow key={item.tickets[0]} sale={sale} item={item} scans={scans} currency={currency} />
             ))}
-            <SummaryRow label={messages.common.total} amount={money(sale.total)} />
-            {sale.comp && (
-              <SummaryRow label={messages.comps.for(sale.comp.guest)}>
-                {messages.shift.approvedBy(clerkName(sale.comp.approver ?? sale.clerk))}
-              </SummaryRow>
-            )}
-            {reversals.map((reversal) => (
-              <SummaryRow
-                key={reversal.slot}
-                label={`${sale.status === 'cancelled' ? messages.sales.statuses.cancelled : messages.reports.refunded}: ${formatNumbers(reversal.items.flatMap(({ tickets }) => tickets))}`}
-                amount={money(-reversal.total)}
-              >
-                {[
-                  nameEvents(reversal.items),
-                  reversal.reason,
-                  formatStamp(reversal),
-                  reversal.approver && messages.shift.approvedBy(clerkName(reversal.approver)),
-                ]
-                  .filter(Boolean)
-                  .join(' · ')}
-              </SummaryRow>
-            ))}
-            {reversals.length > 0 && <SummaryRow label={messages.sales.net} amount={money(sale.total - refunded)} />}
-            {[...new Map(replacements.map((replacement) => [replacement.slot, replacement])).values()].map((replacement) => {
-              const numbers = replacements.filter(({ slot }) => slot === replacement.slot).map(({ number }) => number);
-              return (
-                <SummaryRow key={replacement.slot} label={`${messages.replacing.replaced}: ${formatNumbers(numbers)}`}>
-                  {formatStamp(replacement)}
-                </SummaryRow>
-              );
-            })}
-            {corrections.map(({ from, to, at, clerk, approver }, index) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: the rows have no state, and two of them can be equal
-              <SummaryRow key={index} label={messages.shift.paymentCorrected(messages.payment.kinds[from], messages.payment.kinds[to])}>
-                {[
-                  formatShortDateTime(at, timeZone, getSiteTime()),
-                  clerkName(clerk),
-                  approver && messages.shift.approvedBy(clerkName(approver)),
-                ]
-                  .filter(Boolean)
-                  .join(' · ')}
-              </SummaryRow>
-            ))}
-          </ul>
-          {sale.status === 'live' && reversals.length > 0 && <p className="note">{messages.sales.numberReuseHint}</p>}
-        </div>
-      </div>
+          </List>
+        </Section>
+      ))}
+      <List className="details-sums">
+        {groupByPackage(sale).packages.map(({ name, items }) => (
+          <ListRow
+            key={`${items[0]!.event} ${items[0]!.tickets[0]}`}
+            title={name}
+            value={money(items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0))}
+          />
+        ))}
+        <ListRow title={messages.common.total} value={money(sale.total)} />
+        {sale.comp && <ListRow title={messages.comps.for(sale.comp.guest)} detail={formatApprover(sale.comp.approver ?? sale.clerk)} />}
+        {reversals.map((reversal) => (
+          <ListRow
+            key={reversal.slot}
+            title={`${sale.status === 'cancelled' ? messages.sales.statuses.cancelled : messages.reports.refunded}: ${formatNumbers(reversal.items.flatMap(({ tickets }) => tickets))}`}
+            detail={join(nameEvents(reversal.items), reversal.reason, formatStamp(reversal), formatApprover(reversal.approver))}
+            value={money(0 - reversal.total)}
+          />
+        ))}
+        {reversals.length > 0 && <ListRow title={messages.sales.net} value={money(sale.total - refunded)} />}
+        {[...new Map(replacements.map((replacement) => [replacement.slot, replacement])).values()].map((replacement) => {
+          const numbers = replacements.filter(({ slot }) => slot === replacement.slot).map(({ number }) => number);
+          return (
+            <ListRow
+              key={replacement.slot}
+              title={`${messages.replacing.replaced}: ${formatNumbers(numbers)}`}
+              detail={formatStamp(replacement)}
+            />
+          );
+        })}
+        {corrections.map(({ from, to, at, clerk, approver }, index) => (
+          <ListRow
+            // biome-ignore lint/suspicious/noArrayIndexKey: the rows have no state, and two of them can be equal
+            key={index}
+            title={messages.shift.paymentCorrected(messages.payment.kinds[from], messages.payment.kinds[to])}
+            detail={join(formatShortDateTime(at, timeZone, getSiteTime()), clerkName(clerk), formatApprover(approver))}
+          />
+        ))}
+      </List>
+      {sale.status === 'live' && reversals.length > 0 && <p className="note">{messages.sales.numberReuseHint}</p>}
       {sale.status === 'live' && (
         <section className="details-actions cluster">
           <SaleAction
@@ -175,6 +157,10 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
   );
 }
 
+function join(...parts: readonly (string | false | null | undefined)[]): string {
+  return parts.filter(Boolean).join(' · ');
+}
+
 function scrollIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: 'center' });
 }
@@ -188,9 +174,9 @@ function RefundReceipt({ sale, view }: { sale: string; view: KioskView }) {
   return (
     <>
       {job !== undefined && (
-        <ul key={job.state} ref={scrollIntoView} className="print-list card" aria-live="polite">
+        <List key={job.state} ref={scrollIntoView} aria-live="polite">
           <PrintJobRow key={job.id} jobs={[job]} view={view} queue={queue} />
-        </ul>
+        </List>
       )}
       <section className="details-actions cluster">
         <Button
@@ -238,41 +224,30 @@ function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
   // Leave refunded tickets out of the main list, because their numbers may have been resold. They get a separate label below.
   const kept = tickets.filter((_, index) => states[index] !== 'void');
   const labels = [
-    ['scanned', 'chip-accent', tickets.filter(isScanned)],
+    ['scanned', 'chip-member', tickets.filter(isScanned)],
     ['used', 'chip-closed', tickets.filter((_, index) => states[index] === 'used').filter((number) => !item.manual?.includes(number))],
     ['manual', 'chip-closed', item.manual ?? []],
     ['replaced', 'chip-low', tickets.filter(isReplaced)],
     ['void', 'chip-removed', tickets.filter((_, index) => states[index] === 'void')],
   ] as const;
   return (
-    <li>
-      <strong>
-        {formatCount([item], item.categoryName)} {packageName && <span className="note">{packageName}</span>}
-      </strong>
-      <strong className="numeric">{formatMoney(item.price * tickets.length, currency)}</strong>
-      <span className="cluster">
-        {kept.length > 0 && <span className="hint">{formatNumbers(kept) + printText}</span>}
-        {labels.map(
-          ([state, className, numbers]) =>
-            numbers.length > 0 && (
-              <span key={state} className={`chip ${className}`}>
-                {formatNumbers(numbers)} {messages.sales.states[state]}
-              </span>
-            ),
-        )}
-      </span>
-    </li>
-  );
-}
-
-/** A summary row for a total, a refund or a replacement. `children` is an optional note, such as the reason, time and clerk. */
-function SummaryRow({ label, amount, children }: { label: string; amount?: string; children?: ReactNode }) {
-  return (
-    <li className={children ? undefined : 'bold'}>
-      <span>{label}</span>
-      <span className="numeric">{amount}</span>
-      {children && <span className="note">{children}</span>}
-    </li>
+    <ListRow
+      title={formatCount([item], item.categoryName)}
+      detail={
+        <span className="cluster">
+          {join(packageName, kept.length > 0 && formatNumbers(kept) + printText)}
+          {labels.map(
+            ([state, className, numbers]) =>
+              numbers.length > 0 && (
+                <span key={state} className={`chip ${className}`}>
+                  {formatNumbers(numbers)} {messages.sales.states[state]}
+                </span>
+              ),
+          )}
+        </span>
+      }
+      value={formatMoney(item.price * tickets.length, currency)}
+    />
   );
 }
 
@@ -315,8 +290,13 @@ function CorrectPaymentDialog({ sale, view, onClose }: { sale: SaleView; view: K
         </Button>
         {(['cash', 'card'] as const)
           .filter((kind) => kind !== sale.payment.kind)
-          .map((kind) => (
-            <Button kind="primary" key={kind} disabled={busy} onClick={() => void correctPayment({ kind })}>
+          .map((kind, _, kinds) => (
+            <Button
+              kind={kinds.length === 1 ? 'primary' : undefined}
+              key={kind}
+              disabled={busy}
+              onClick={() => void correctPayment({ kind })}
+            >
               {messages.payment.kinds[kind]}
             </Button>
           ))}

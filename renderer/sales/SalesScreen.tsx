@@ -1,7 +1,7 @@
 import { ArrowLeft, ScanLine, SlidersHorizontal, X } from 'lucide-react';
 import { useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { hasAccess } from '../../shared/api/access';
-import { formatSoldCategories, formatSoldEvents, groupByEvent, listPackageCounts, spansSeveralEvents } from '../../shared/api/orderText';
+import { formatSoldCategories, groupByEvent, listPackageCounts } from '../../shared/api/orderText';
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleStatus, SaleView } from '../../shared/api/service';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
@@ -28,14 +28,17 @@ import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
 import { type Option, SearchBox, toOptions } from '../ui/fields';
 import { formatMoney, formatShortDateTime } from '../ui/format';
-import { EmptyState, ScrollRegion } from '../ui/layout';
+import { List, ListRow } from '../ui/List';
+import { EmptyState, Page, ScrollRegion } from '../ui/layout';
 import { Refunds } from './Refunds';
 import { SaleDetails } from './SaleDetails';
 import { findSaleToShow, findSingleMatch, type SaleSelection, type SearchFilter, useSearch } from './useSearch';
 
 const STATUSES: readonly SaleStatus[] = ['live', 'void', 'cancelled'];
 /** The usual distance from one row of the list to the next. */
-const ROW_PX = 90;
+const ROW_PX = 70;
+/** A narrower window has room only for the search box beside the title. */
+const WIDE_PX = 1_151;
 
 function watchWindowSize(onChange: () => void): () => void {
   addEventListener('resize', onChange);
@@ -45,6 +48,7 @@ function watchWindowSize(onChange: () => void): () => void {
 interface SalesScreenProps {
   readonly view: KioskView;
   readonly onPrint: (sale: string) => void;
+  readonly onSell: () => void;
 }
 
 interface Filters {
@@ -68,7 +72,7 @@ const NO_FILTERS: Filters = {
 };
 
 /** Finds sales by number, name, event, time, clerk or a scanned ticket. */
-export function SalesScreen({ view, onPrint }: SalesScreenProps) {
+export function SalesScreen({ view, onPrint, onSell }: SalesScreenProps) {
   const [filters, setFilters] = useState(NO_FILTERS);
   const [isExpanded, setExpanded] = useState(false);
   const [selection, setSelection] = useState<SaleSelection | null>(null);
@@ -77,12 +81,11 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   const field = useRef<HTMLInputElement>(null);
   useScannerField(field);
   const filter = useMemo(() => toSearchFilter(filters, view.site.timeZone), [filters, view.site.timeZone]);
-  /** True if one of the collapsible filters is set. Those filters then stay visible. */
-  const hasExtraFilters = [filters.clerk, filters.kiosk, filters.payment, filters.status].some((value) => value !== ALL);
   const search = useSearch(filter);
   // A busy site replaces every row on each update. Until the list is scrolled, empty space stands in for the rows below the window.
   const [isScrolled, setScrolled] = useState(false);
   const windowRows = useSyncExternalStore(watchWindowSize, () => Math.ceil(innerHeight / ROW_PX));
+  const isWide = useSyncExternalStore(watchWindowSize, () => innerWidth >= WIDE_PX);
   const sales = search.sales ?? [];
   const drawnSales = isScrolled ? sales : sales.slice(0, windowRows);
   const results = search.isSettled ? search.sales : null;
@@ -121,59 +124,76 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
   };
   const clerkOptions = view.session.clerks.map(({ id, name }) => ({ value: id, label: name }));
   const kioskOptions = view.kiosks.map(({ id, name }) => ({ value: String(id), label: `${id} ${name}` }));
-  const showsAllFilters = isExpanded || hasExtraFilters;
+  const mainFilters = (
+    <>
+      <Picker
+        label={messages.sales.period}
+        value={filters.time.kind}
+        onChange={(kind) => update({ time: createPeriod(kind as PeriodKind, getSiteTime(), view.site.timeZone) })}
+        options={toOptions(PERIOD_KINDS, messages.sales.periods)}
+      />
+      {renderPicker('event', listEventOptions(view.events, view.site.timeZone))}
+    </>
+  );
+  // A filter that is set stays in sight.
+  const showsAllFilters =
+    isExpanded ||
+    filters.time.kind === 'dates' ||
+    [filters.clerk, filters.kiosk, filters.payment, filters.status].some((value) => value !== ALL) ||
+    (!isWide && (filters.time.kind !== 'all' || filters.event !== ALL));
+  const isFiltered = Object.keys(filter).length > 0;
 
   return (
-    <div className="page sales" data-selected={selectedSale !== null}>
-      <h2 className="visually-hidden">{messages.nav.sales}</h2>
-      <div className="sales-tools cluster">
-        <Button className="sales-back" icon={ArrowLeft} onClick={showList}>
-          {messages.sales.back}
-        </Button>
-        <div className="sales-find strip">
-          <SearchBox
-            className="sales-text fill"
-            label={messages.sales.searchLabel}
-            ref={field}
-            aria-label={messages.sales.searchLabel}
-            placeholder={messages.sales.searchHint}
-            value={filters.text}
-            onFocus={({ target }) => target.select()}
-            onValue={(text) => update({ text })}
-            // A scanner ends each code with Enter. Select the text then, so that the next scan replaces it.
-            onKeyDown={({ key, currentTarget }) => key === 'Enter' && currentTarget.select()}
-          />
-
-          {filters !== NO_FILTERS && <IconButton icon={X} label={messages.sales.reset} onClick={reset} />}
-        </div>
-        <div className="sales-filters strip" data-open={showsAllFilters || filters.time.kind !== 'all' || filters.event !== ALL}>
-          <Picker
-            label={messages.sales.period}
-            value={filters.time.kind}
-            onChange={(kind) => update({ time: createPeriod(kind as PeriodKind, getSiteTime(), view.site.timeZone) })}
-            options={toOptions(PERIOD_KINDS, messages.sales.periods)}
-          />
-          <PeriodFields timeZone={view.site.timeZone} period={filters.time} onChange={(time) => update({ time })} />
-          {renderPicker('event', listEventOptions(view.events, view.site.timeZone))}
-        </div>
-        <Button icon={SlidersHorizontal} aria-expanded={showsAllFilters} onClick={() => setExpanded(!isExpanded)}>
-          {messages.sales.filters}
-        </Button>
-        {hasAccess(view.session, ['reports']) && <CsvButton label={messages.sales.export} query={{ what: 'sales', query: filter }} />}
-        {showsAllFilters && (
-          <div className="sales-filters strip sales-extra" data-open="true">
-            {renderPicker('clerk', clerkOptions)}
-            {renderPicker('kiosk', kioskOptions)}
-            {renderPicker('payment', toOptions(PAYMENT_KINDS, messages.payment.kinds))}
-            {renderPicker('status', toOptions(STATUSES, messages.sales.statuses))}
+    <Page
+      title={messages.nav.sales}
+      className="sales"
+      data-selected={selectedSale !== null}
+      filters={
+        <>
+          <div className="sales-find strip">
+            <SearchBox
+              className="sales-text fill"
+              label={messages.sales.searchLabel}
+              ref={field}
+              placeholder={messages.sales.searchHint}
+              value={filters.text}
+              onFocus={({ target }) => target.select()}
+              onValue={(text) => update({ text })}
+              // A scanner ends each code with Enter. Select the text then, so that the next scan replaces it.
+              onKeyDown={({ key, currentTarget }) => key === 'Enter' && currentTarget.select()}
+            />
+            {filters !== NO_FILTERS && <IconButton icon={X} label={messages.sales.reset} onClick={reset} />}
           </div>
-        )}
-      </div>
+          {isWide && mainFilters}
+        </>
+      }
+      actions={
+        <>
+          <Button icon={SlidersHorizontal} aria-expanded={showsAllFilters} onClick={() => setExpanded(!isExpanded)}>
+            {messages.sales.filters}
+          </Button>
+          {hasAccess(view.session, ['reports']) && <CsvButton label={messages.sales.export} query={{ what: 'sales', query: filter }} />}
+          <Button className="sales-back" icon={ArrowLeft} onClick={showList}>
+            {messages.sales.back}
+          </Button>
+        </>
+      }
+    >
+      {showsAllFilters && (
+        <div className="sales-filters cluster">
+          {!isWide && mainFilters}
+          <PeriodFields timeZone={view.site.timeZone} period={filters.time} onChange={(time) => update({ time })} />
+          {renderPicker('clerk', clerkOptions)}
+          {renderPicker('kiosk', kioskOptions)}
+          {renderPicker('payment', toOptions(PAYMENT_KINDS, messages.payment.kinds))}
+          {renderPicker('status', toOptions(STATUSES, messages.sales.statuses))}
+        </div>
+      )}
       <Refunds view={view} />
       <ErrorLine error={search.error} />
-      <div className="sales-columns">
+      <div className="sales-columns page-fill">
         <ScrollRegion
-          className="sales-list scroll"
+          className="sales-list stack scroll"
           aria-label={messages.nav.sales}
           data-testid="sales"
           onScroll={({ currentTarget }) => {
@@ -181,9 +201,22 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
             search.pinRows();
           }}
         >
-          {search.sales === null && search.error === null && <p className="empty">{messages.common.wait}</p>}
-          {search.sales?.length === 0 && <EmptyState title={messages.sales.none} hint={messages.sales.noneHint} />}
-          <ul className="stack" style={{ paddingBottom: (sales.length - drawnSales.length) * ROW_PX }}>
+          {sales.length === 0 && results === null && search.error === null && <p className="empty">{messages.common.wait}</p>}
+          {results?.length === 0 &&
+            (isFiltered ? (
+              <EmptyState title={messages.sales.none} hint={messages.sales.noneHint}>
+                <Button onClick={reset}>{messages.sales.reset}</Button>
+              </EmptyState>
+            ) : (
+              <EmptyState title={messages.sales.noneYet} hint={messages.sales.noneYetHint}>
+                {hasAccess(view.session, ['sell']) && (
+                  <Button kind="primary" onClick={onSell}>
+                    {messages.sales.sell}
+                  </Button>
+                )}
+              </EmptyState>
+            ))}
+          <List style={{ paddingBottom: (sales.length - drawnSales.length) * ROW_PX }}>
             {drawnSales.map((sale) => (
               <SaleRow
                 key={sale.sale}
@@ -196,31 +229,29 @@ export function SalesScreen({ view, onPrint }: SalesScreenProps) {
                 }}
               />
             ))}
-          </ul>
-          {search.hasMore && (
-            <Button className="sales-more" onClick={search.loadMore}>
-              {messages.sales.more}
-            </Button>
-          )}
+          </List>
+          {search.hasMore && <Button onClick={search.loadMore}>{messages.sales.more}</Button>}
         </ScrollRegion>
-        <section className="card sales-details scroll" aria-label={messages.sales.details}>
-          {selectedSale === null ? (
-            <div className="empty">
-              <ScanLine aria-hidden="true" size={48} />
-              <p>{messages.sales.choose}</p>
-            </div>
-          ) : (
-            <SaleDetails
-              key={selectedSale.sale}
-              sale={selectedSale}
-              scans={scans.filter(({ sale }) => sale === selectedSale.sale)}
-              view={view}
-              onPrint={onPrint}
-            />
-          )}
-        </section>
+        {(sales.length > 0 || selectedSale !== null) && (
+          <section className="card sales-details flex-column scroll" aria-label={messages.sales.details}>
+            {selectedSale === null ? (
+              <div className="empty">
+                <ScanLine aria-hidden="true" size={48} />
+                <p>{messages.sales.choose}</p>
+              </div>
+            ) : (
+              <SaleDetails
+                key={selectedSale.sale}
+                sale={selectedSale}
+                scans={scans.filter(({ sale }) => sale === selectedSale.sale)}
+                view={view}
+                onPrint={onPrint}
+              />
+            )}
+          </section>
+        )}
       </div>
-    </div>
+    </Page>
   );
 }
 
@@ -244,47 +275,38 @@ interface SaleRowProps {
   readonly onChoose: () => void;
 }
 
-/** A row names no more events than this. A season ticket has many. */
-const NAMED_EVENTS_MAX = 4;
-
 function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
   const { items, status } = sale;
-  // Omit the numbers of refunded tickets, because they may have been resold. A fully refunded sale shows all its numbers, struck through.
+  // Omit the numbers of refunded tickets, because they may have been resold. A fully refunded sale shows all its numbers.
   const numbers = items.flatMap(({ tickets, states }) => tickets.filter((_, index) => status !== 'live' || states[index] !== 'void'));
   const { singles } = groupByPackage(sale);
   const lines = [...listPackageCounts(sale), ...(singles.length === 0 ? [] : [formatSoldCategories(singles, messages)])];
   const events = groupByEvent(items);
   const refundedCount = items.flatMap(({ states }) => states).filter((state) => state === 'void').length;
+  const contents =
+    events.length > 1
+      ? [messages.commands.forEvents(items.flatMap(({ tickets }) => tickets).length, events.length)]
+      : [items[0]?.eventName, messages.result.numbers(formatTicketRanges(numbers))];
   return (
-    <li>
-      <button type="button" className={`row-button sale-row row-${status}`} aria-pressed={selected} onClick={onChoose}>
-        <span className="sale-line strip semibold">
-          <span className="sale-key">{formatShortDateTime(sale.at, view.site.timeZone, getSiteTime())}</span>
-          <span className="sale-what fill clamp">
-            {[sale.heldFor ?? sale.comp?.guest, messages.openSales.what(lines)].filter(Boolean).join(': ')}
-          </span>
-          <strong className="sale-what bold numeric">{formatMoney(sale.total, view.site.currency)}</strong>
-        </span>
-        {events.length > NAMED_EVENTS_MAX ? (
-          <span className="sale-event">{messages.commands.forEvents(items.flatMap(({ tickets }) => tickets).length, events.length)}</span>
-        ) : (
-          events.map((group) => (
-            <span key={group[0]!.event} className="sale-event clamp">
-              {spansSeveralEvents(items) ? formatSoldEvents(group, messages) : group[0]!.eventName}
-            </span>
-          ))
-        )}
-        <span className="sale-line strip note">
-          <span className="sale-key">{messages.result.sale(sale.sale)}</span>
-          <span className="sale-numbers fill truncate">
-            {!spansSeveralEvents(items) && messages.result.numbers(formatTicketRanges(numbers))}
-          </span>
-          {status !== 'live' && <span className="chip chip-removed">{messages.sales.statuses[status]}</span>}
+    <ListRow
+      className={`sale-row row-${status}`}
+      title={[sale.heldFor ?? sale.comp?.guest, messages.openSales.what(lines)].filter(Boolean).join(': ')}
+      detail={[formatShortDateTime(sale.at, view.site.timeZone, getSiteTime()), messages.result.sale(sale.sale), ...contents].join(' · ')}
+      value={
+        <>
+          {formatMoney(sale.total, view.site.currency)}
+          {status === 'live' ? (
+            <span className="quiet">{messages.payment.kinds[sale.payment.kind]}</span>
+          ) : (
+            <span className="chip chip-removed">{messages.sales.statuses[status]}</span>
+          )}
           {status === 'live' && refundedCount > 0 && <span className="chip chip-low">{messages.sales.refundedCount(refundedCount)}</span>}
-          {status === 'live' && <span>{messages.payment.kinds[sale.payment.kind]}</span>}
-        </span>
-        {sale.unreported && <span className="text-warn semibold">{messages.reserve.unreported}</span>}
-      </button>
-    </li>
+        </>
+      }
+      tone={status === 'live' ? undefined : 'quiet'}
+      selected={selected}
+      onOpen={onChoose}
+      footer={sale.unreported && <span className="text-warn semibold">{messages.reserve.unreported}</span>}
+    />
   );
 }

@@ -6,6 +6,7 @@ import { Keypad } from '../input/Keypad';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { formatExampleAmount, formatMoney, formatWrappableMoney } from '../ui/format';
+import { Section } from '../ui/layout';
 
 /** The text typed into each field of the cash count, keyed by the face value of the note or coin in cents. */
 export type CashCounts = Readonly<Record<number, string>>;
@@ -58,7 +59,7 @@ export function CashCount({ currency, counts, onCountsChange }: CashCountProps) 
       typed={counts[faceValue] ?? ''}
       value={value}
       valueText={valueText}
-      className={`count-cell flex-row numeric ${faceValue === OTHER_AMOUNT ? 'count-other' : ''} ${faceValue === active ? 'count-chosen' : ''}`}
+      className={`count-cell control numeric ${faceValue === OTHER_AMOUNT ? 'count-other' : ''} ${faceValue === active ? 'selected' : ''}`}
       onTyped={(typed) => setTyped(faceValue, typed)}
       onKey={onKey}
       onFocus={() => setActive(faceValue)}
@@ -75,8 +76,8 @@ export function CashCount({ currency, counts, onCountsChange }: CashCountProps) 
       `× ${n}`,
       <>
         <span className="count-face">{formatWrappableMoney(faceValue, currency, true)}</span>
-        <span className="count-entry flex-row">{counts[faceValue]}</span>
-        <span className="count-amount note">{n > 0 && `= ${formatWrappableMoney(faceValue * n, currency, true)}`}</span>
+        <span className={n > 0 ? 'count-entry' : 'count-entry quiet'}>{`×\u00a0${n}`}</span>
+        {n > 0 && <span className="count-amount note">{formatMoney(faceValue * n, currency, true)}</span>}
       </>,
     );
   };
@@ -86,15 +87,12 @@ export function CashCount({ currency, counts, onCountsChange }: CashCountProps) 
   const otherCents = parseTypedAmount(otherTyped, currency);
   return (
     <div className="count" ref={root}>
-      <div className="count-sheet">
+      <div className="stack">
         {notes.length > 0 &&
           (['notes', 'coins'] as const).map((group) => (
-            <div key={group} className="count-group">
-              <h3 className="label">
-                {texts[group]} · <span className="numeric">{formatMoney(sumPieces({ notes, coins }[group]), currency)}</span>
-              </h3>
-              {{ notes, coins }[group].map(renderPieces)}
-            </div>
+            <Section key={group} title={texts[group]} note={formatMoney(sumPieces({ notes, coins }[group]), currency)}>
+              <div className="count-group">{{ notes, coins }[group].map(renderPieces)}</div>
+            </Section>
           ))}
         {renderField(
           OTHER_AMOUNT,

@@ -8,6 +8,8 @@ import { CsvButton } from '../features/ExportButton';
 import { Picker } from '../features/filters';
 import { messages } from '../messages';
 import { formatMoney, formatTimeRange } from '../ui/format';
+import { List, ListRow } from '../ui/List';
+import { Section } from '../ui/layout';
 
 interface ShiftProps {
   readonly shift: ShiftHeader & Partial<Pick<ShiftView, 'closed'>>;
@@ -34,20 +36,19 @@ function formatShiftNumber({ shift, closed }: ShiftView): string {
 }
 
 function StateChip({ shift: { closed } }: Pick<ShiftProps, 'shift'>) {
-  return <span className={`chip ${closed ? 'chip-closed' : 'job-good'}`}>{messages.shift.states[closed ? 'closed' : 'open']}</span>;
+  return <span className={`chip ${closed ? 'chip-closed' : 'chip-member'}`}>{messages.shift.states[closed ? 'closed' : 'open']}</span>;
 }
 
-/** Shows a shift's kiosk and state, who opened it, and its hours. */
+/** A row with a shift's kiosk and state, who opened it, and its hours. */
 export function ShiftSummary(props: ShiftProps) {
   return (
-    <div className="shift-owner">
-      <h3>{formatKiosk(props)}</h3>
-      <StateChip shift={props.shift} />
-      <p className="note">
-        {props.shift.closed && `${messages.shift.numbered(props.shift.shift)} · `}
-        {formatOpener(props)} · <span>{formatShiftHours(props)}</span>
-      </p>
-    </div>
+    <ListRow
+      title={formatKiosk(props)}
+      detail={[props.shift.closed && messages.shift.numbered(props.shift.shift), formatOpener(props), formatShiftHours(props)]
+        .filter(Boolean)
+        .join(' · ')}
+      value={<StateChip shift={props.shift} />}
+    />
   );
 }
 
@@ -81,44 +82,38 @@ export function ShiftPicker({ shifts, selectedShiftNumber, view, onSelect }: Shi
 
 export function ShiftList({ shifts, selectedShiftNumber, view, onSelect }: ShiftListProps) {
   return (
-    <section className="card shift-list stack-wide" aria-label={messages.shift.shifts}>
-      <h3>{messages.shift.shifts}</h3>
+    <div className="shift-list stack not-printed">
+      <Section title={messages.shift.shifts}>
+        {shifts?.length === 0 && <p className="hint">{messages.shift.listEmpty}</p>}
+        <List className="scroll">
+          {shifts?.map((shift) => (
+            <ListRow
+              key={shift.shift}
+              title={`${messages.shift.numbered(shift.shift)} · ${formatKiosk({ shift, view })}`}
+              detail={`${formatOpener({ shift, view })} · ${formatShiftHours({ shift, view })}`}
+              value={
+                shift.closed === null ? (
+                  <StateChip shift={shift} />
+                ) : (
+                  <>
+                    <span className="chip chip-closed">{messages.shift.z(formatZNumber(shift.closed))}</span>
+                    <CashDifference closed={shift.closed} currency={view.site.currency} />
+                  </>
+                )
+              }
+              selected={shift.shift === selectedShiftNumber}
+              onOpen={() => onSelect(shift.shift)}
+            />
+          ))}
+        </List>
+      </Section>
       {hasAccess(view.session, ['reports']) && (
-        <div className="shift-exports">
+        <div className="cluster">
           <CsvButton query={{ what: 'shifts' }} label={`${messages.shift.shifts} (CSV)`} />
           <CsvButton query={{ what: 'pay-ins-and-outs' }} label={`${messages.shift.movements} (CSV)`} />
         </div>
       )}
-      {shifts?.length === 0 && <p className="empty">{messages.shift.listEmpty}</p>}
-      <ul className="stack scroll">
-        {shifts?.map((shift) => (
-          <li key={shift.shift}>
-            <button
-              type="button"
-              className="row-button flex-row"
-              aria-pressed={shift.shift === selectedShiftNumber}
-              onClick={() => onSelect(shift.shift)}
-            >
-              <span className="row-text">
-                <strong>
-                  {messages.shift.numbered(shift.shift)} · {formatKiosk({ shift, view })}
-                </strong>
-                <span>{formatOpener({ shift, view })}</span>
-                <span>{formatShiftHours({ shift, view })}</span>
-              </span>
-              <span className="row-amount flex-column numeric">
-                {shift.closed === null ? (
-                  <StateChip shift={shift} />
-                ) : (
-                  <span className="chip chip-closed">{messages.shift.z(formatZNumber(shift.closed))}</span>
-                )}
-                {shift.closed !== null && <CashDifference closed={shift.closed} currency={view.site.currency} />}
-              </span>
-            </button>
-          </li>
-        ))}
-      </ul>
-    </section>
+    </div>
   );
 }
 

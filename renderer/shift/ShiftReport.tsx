@@ -1,6 +1,5 @@
 import { useQueries } from '@tanstack/react-query';
 import { EyeOff, Pencil, Printer } from 'lucide-react';
-import type { ReactNode } from 'react';
 import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import { findName } from '../../shared/api/orderText';
 import { isInProgress } from '../../shared/api/printing';
@@ -27,6 +26,9 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { toDisplayError } from '../ui/errors';
 import { formatMoney, formatNumber, formatShortDateTime } from '../ui/format';
+import { List, ListRow } from '../ui/List';
+import { Section, StatusLine } from '../ui/layout';
+import { Table, Tiles } from '../ui/Table';
 
 interface ShiftReportProps {
   readonly shift: Report | BlindShiftReport;
@@ -49,19 +51,9 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
       onSuccess: () => queue === undefined && toast(messages.shift.queued),
       onError: (error) => toast(toDisplayError(error)),
     });
-  const floatRow = (floatNote !== null || onCorrectFloat !== undefined) && (
-    <div className="shift-float flex-row">
-      <p className="fill text-warn">{floatNote}</p>
-      {onCorrectFloat !== undefined && (
-        <Button className="not-printed" icon={Pencil} onClick={onCorrectFloat}>
-          {messages.shift.steps.float.title}
-        </Button>
-      )}
-    </div>
-  );
   return (
-    <section className="shift-report stack-wide" aria-label={title} data-testid="shift-report">
-      <header>
+    <section className="stack-wide" aria-label={title} data-testid="shift-report">
+      <header className="shift-head cluster">
         <div>
           <h3>{title}</h3>
           <p className="note">
@@ -71,7 +63,12 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
             <p className="note">{messages.shift.workedBy(shift.clerks.map((id) => findName(view.session.clerks, id)).join(', '))}</p>
           )}
         </div>
-        <div className="cluster not-printed">
+        <div className="page-actions cluster not-printed">
+          {onCorrectFloat !== undefined && (
+            <Button icon={Pencil} onClick={onCorrectFloat}>
+              {messages.shift.steps.float.title}
+            </Button>
+          )}
           <Button icon={Printer} disabled={print.isPending || (latestJob !== undefined && isInProgress(latestJob))} onClick={printReport}>
             {messages.common.print}
           </Button>
@@ -79,24 +76,21 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
         </div>
       </header>
       {queue !== undefined && latestJob !== undefined && (
-        <ul className="print-list card not-printed" aria-live="polite">
+        <List className="not-printed" aria-live="polite">
           <PrintJobRow key={latestJob.id} jobs={[latestJob]} view={view} queue={queue} />
-        </ul>
+        </List>
       )}
       {shift.closed === null && <UnreportedSalesWarning shift={shift} view={view} />}
+      {floatNote !== null && <p className="dialog-warning">{floatNote}</p>}
       {shift.totals === null ? (
         <>
-          <dl className="shift-results cluster">
-            <Amount label={messages.shift.float} cents={shift.float} currency={currency} />
-          </dl>
-          {floatRow}
-          <p className="shift-blind flex-row">
-            <EyeOff aria-hidden="true" />
-            {messages.shift.blindCountHint}
-          </p>
+          <Amounts lines={[{ label: messages.shift.float, cents: shift.float }]} currency={currency} />
+          <StatusLine icon={EyeOff}>
+            <span>{messages.shift.blindCountHint}</span>
+          </StatusLine>
         </>
       ) : (
-        <ShiftFigures shift={shift} currency={currency} floatRow={floatRow} />
+        <ShiftFigures shift={shift} currency={currency} />
       )}
       <EntryList
         title={messages.shift.corrections}
@@ -120,48 +114,32 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
   );
 }
 
-function ShiftFigures({ shift, currency, floatRow }: { shift: Report; currency: string; floatRow: ReactNode }) {
+function ShiftFigures({ shift, currency }: { shift: Report; currency: string }) {
+  const texts = messages.shift;
   const formatCash = (cents: number) => formatMoney(cents, currency);
+  const count: readonly ReportLine[] | null = shift.closed && [
+    { label: texts.counted, cents: shift.closed.counted },
+    { label: texts.difference, cents: shift.closed.difference, isDifference: true },
+  ];
   return (
     <>
-      <dl className="shift-results cluster">
-        <Amount label={messages.shift.expected} cents={shift.expected} currency={currency} />
-        {shift.closed !== null && (
-          <>
-            <Amount label={messages.shift.counted} cents={shift.closed.counted} currency={currency} />
-            <Amount label={messages.shift.difference} cents={shift.closed.difference} currency={currency} isDifference />
-          </>
-        )}
-      </dl>
-      <AmountList lines={listChangesSinceClosing(shift, messages)} currency={currency} />
-      {floatRow}
-      <div className="shift-figures cluster">
-        <div>
-          <h4>{messages.shift.drawer}</h4>
-          <AmountList lines={listCashFlow(shift, messages)} currency={currency} />
-        </div>
-        <table className="figures numeric">
-          <thead>
-            <tr>
-              <th scope="col">{messages.reports.sales}</th>
-              <th scope="col">{messages.shift.sold}</th>
-              <th scope="col">{messages.reports.refunded}</th>
-              <th scope="col">{messages.sales.net}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {listSalesRows(shift, messages, formatCash, formatNumber).map(({ label, values: [sold, back, net], isTotal }) => (
-              <tr key={label} className={isTotal ? 'shift-total' : undefined}>
-                <th scope="row">{label}</th>
-                <td>{sold}</td>
-                <td>{back}</td>
-                <td>{net}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+      <Amounts lines={[{ label: texts.expected, cents: shift.expected }, ...(count ?? [])]} currency={currency} />
+      <Amounts lines={listChangesSinceClosing(shift, messages)} currency={currency} />
+      <div className="tables">
+        <Table
+          title={texts.drawer}
+          columns={[texts.steps.in.amount]}
+          rows={listCashFlow(shift, messages).map((line) => [line.label, formatLineAmount(line, messages, formatCash)])}
+        />
+        <Table
+          title={messages.reports.sales}
+          columns={[texts.sold, messages.reports.refunded, messages.sales.net]}
+          rows={listSalesRows(shift, messages, formatCash, formatNumber).map(({ label, values, isTotal }) =>
+            [label, ...values].map((text) => (isTotal ? <strong key={text}>{text}</strong> : text)),
+          )}
+        />
       </div>
-      <AmountList lines={listCancelledCardSales(shift, messages)} currency={currency} />
+      <Amounts lines={listCancelledCardSales(shift, messages)} currency={currency} />
     </>
   );
 }
@@ -176,25 +154,25 @@ interface EntryListProps extends ShiftReportProps {
 function EntryList({ title, entries, shift, view: { site, session } }: EntryListProps) {
   if (entries.length === 0) return null;
   return (
-    <div>
-      <h4>{title}</h4>
-      <ul>
+    <Section title={title}>
+      <List>
         {entries.map(({ kind, cents, text, at, clerk, approver }, index) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: the rows have no state, and two of them can be equal
-          <li key={index} className="movement">
-            <span className="row-text">
-              <strong>{text}</strong>
-              <span>
+          <ListRow
+            // biome-ignore lint/suspicious/noArrayIndexKey: the rows have no state, and two of them can be equal
+            key={index}
+            title={text}
+            detail={
+              <>
                 {kind && `${kind} · `}
                 {formatShortDateTime(at, site.timeZone, shift.openedAt)} · {findName(session.clerks, clerk)}
                 {approver !== null && `, ${messages.shift.approvedBy(findName(session.clerks, approver))}`}
-              </span>
-            </span>
-            <strong className="numeric">{formatMoney(cents, site.currency)}</strong>
-          </li>
+              </>
+            }
+            value={formatMoney(cents, site.currency)}
+          />
         ))}
-      </ul>
-    </div>
+      </List>
+    </Section>
   );
 }
 
@@ -207,25 +185,15 @@ function UnreportedSalesWarning({ shift, view }: ShiftReportProps) {
   return warning !== null && <p className="dialog-warning">{warning}</p>;
 }
 
-function AmountList({ lines, currency }: { lines: readonly ReportLine[]; currency: string }) {
-  if (lines.length === 0) return null;
+/** Shows each amount on a tile. A difference is green when it is zero, and red otherwise. */
+function Amounts({ lines, currency }: { lines: readonly ReportLine[]; currency: string }) {
   return (
-    <dl className="flex-column">
-      {lines.map((line) => (
-        <Amount key={line.label} {...line} currency={currency} className={line.isDifference ? 'sum-strong' : ''} />
-      ))}
-    </dl>
-  );
-}
-
-/** An amount with its label. If `isDifference` is set, the amount is green when it is zero, and red otherwise. */
-function Amount({ currency, className = '', ...line }: ReportLine & { currency: string; className?: string }) {
-  const { label, cents, isDifference } = line;
-  const tone = cents === 0 ? 'sum-good' : 'sum-bad';
-  return (
-    <div className={`sum ${className} ${isDifference ? tone : ''}`}>
-      <dt className="note">{label}</dt>
-      <dd>{formatLineAmount(line, messages, (amount) => formatMoney(amount, currency))}</dd>
-    </div>
+    <Tiles
+      tiles={lines.map((line) => ({
+        label: line.label,
+        value: formatLineAmount(line, messages, (cents) => formatMoney(cents, currency)),
+        tone: line.isDifference ? (line.cents === 0 ? 'good' : 'bad') : undefined,
+      }))}
+    />
   );
 }

@@ -8,7 +8,8 @@ import { DrawerDialog, type DrawerOperation } from '../features/DrawerDialog';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
-import { EmptyState } from '../ui/layout';
+import { List, ListRow } from '../ui/List';
+import { EmptyState, Page } from '../ui/layout';
 import { CountDialog } from './CountDialog';
 import { ShiftList, ShiftPicker, ShiftSummary } from './ShiftList';
 import { ShiftReport } from './ShiftReport';
@@ -48,59 +49,67 @@ export function ShiftScreen({ view }: { view: KioskView }) {
   const mayTakeOver = isOwnShift && maySell && session.shift.clerk !== session.clerk?.id;
   const shown = report ?? (isOwnShift ? session.shift : null);
   const listProps = { shifts, selectedShiftNumber: shownNumber, view, onSelect: setSelectedShiftNumber };
+  const openButton = (
+    <Button kind="primary" disabled={!maySell} onClick={() => setDrawerStep('open')}>
+      {shown === null || shown.kiosk === view.kiosk.id ? messages.shift.open : messages.shift.openAt(view.kiosk.name)}
+    </Button>
+  );
   return (
-    <div className="page shift">
-      <h2 className="visually-hidden">{messages.shift.title}</h2>
+    <Page
+      title={messages.nav.shift}
+      actions={
+        <>
+          {session.shift !== null && !isOwnShift && (
+            <Button icon={ArrowLeft} onClick={() => setSelectedShiftNumber(null)}>
+              {messages.shift.backToOwn}
+            </Button>
+          )}
+          {report?.closed === null && !isOwnShift && (
+            <Button icon={LockKeyhole} disabled={!session.clerk?.permissions.includes('clerks')} onClick={() => startCount(report.shift)}>
+              {messages.shift.closeFor(report.shift)}
+            </Button>
+          )}
+          {session.shift === null && shownNumber !== null && openButton}
+          {isOwnShift && (
+            <>
+              <Button icon={ArrowDownToLine} onClick={() => setDrawerStep('in')}>
+                {messages.shift.in}
+              </Button>
+              <Button icon={ArrowUpFromLine} onClick={() => setDrawerStep('out')}>
+                {messages.shift.out}
+              </Button>
+              <Button kind="primary" icon={LockKeyhole} onClick={() => startCount(shownNumber)}>
+                {messages.shift.close}
+              </Button>
+            </>
+          )}
+        </>
+      }
+    >
       <ErrorLine error={error ?? reportError} />
       {showsList && <ShiftPicker {...listProps} />}
       <div className="shift-columns">
-        <div className="card shift-shown stack-wide scroll printable">
-          {/* The buttons are next to the kiosk's name, so that it is clear which drawer they affect. */}
-          <div className="shift-head">
-            {shown === null ? <h3>{messages.shift.title}</h3> : <ShiftSummary shift={shown} view={view} />}
-            <div className="cluster not-printed">
-              {session.shift !== null && !isOwnShift && (
-                <Button icon={ArrowLeft} onClick={() => setSelectedShiftNumber(null)}>
-                  {messages.shift.backToOwn}
-                </Button>
+        <div className="shift-shown stack-wide printable">
+          {shown !== null && (
+            <List>
+              <ShiftSummary shift={shown} view={view} />
+              {mayTakeOver && (
+                <ListRow
+                  className="not-printed"
+                  tone="quiet"
+                  title={messages.shift.takeOverHint(findName(session.clerks, session.shift.clerk))}
+                  action={{ label: messages.shift.takeOver, onClick: () => startCount(shownNumber, 'takeOver') }}
+                />
               )}
-              {report?.closed === null && !isOwnShift && (
-                <Button
-                  icon={LockKeyhole}
-                  disabled={!session.clerk?.permissions.includes('clerks')}
-                  onClick={() => startCount(report.shift)}
-                >
-                  {messages.shift.closeFor(report.shift)}
-                </Button>
-              )}
-              {session.shift === null && (
-                <Button kind="primary" disabled={!maySell} onClick={() => setDrawerStep('open')}>
-                  {shown === null || shown.kiosk === view.kiosk.id ? messages.shift.open : messages.shift.openAt(view.kiosk.name)}
-                </Button>
-              )}
-              {isOwnShift && (
-                <>
-                  <Button icon={ArrowDownToLine} onClick={() => setDrawerStep('in')}>
-                    {messages.shift.in}
-                  </Button>
-                  <Button icon={ArrowUpFromLine} onClick={() => setDrawerStep('out')}>
-                    {messages.shift.out}
-                  </Button>
-                  <Button kind="primary" icon={LockKeyhole} onClick={() => startCount(shownNumber)}>
-                    {messages.shift.close}
-                  </Button>
-                </>
-              )}
-            </div>
-          </div>
-          {mayTakeOver && (
-            <div className="shift-takeover flex-row not-printed">
-              <p className="fill">{messages.shift.takeOverHint(findName(session.clerks, session.shift.clerk))}</p>
-              <Button onClick={() => startCount(shownNumber, 'takeOver')}>{messages.shift.takeOver}</Button>
-            </div>
+            </List>
           )}
           {shownNumber === null && (
-            <EmptyState title={messages.shift.none} hint={maySell ? messages.shift.noneHint : messages.shift.chooseHint} />
+            <EmptyState
+              title={messages.shift.none}
+              hint={maySell ? messages.shift.noneHint : shifts?.length ? messages.shift.chooseHint : messages.shift.listEmpty}
+            >
+              {maySell && openButton}
+            </EmptyState>
           )}
           {report !== null && !isCounting && (
             <ShiftReport shift={report} view={view} onCorrectFloat={isOwnShift && maySell ? () => setDrawerStep('float') : undefined} />
@@ -122,6 +131,6 @@ export function ShiftScreen({ view }: { view: KioskView }) {
       {isCounting && report !== null && (
         <CountDialog shift={report} view={view} isTakeover={count === 'takeOver'} onClose={() => setCount(null)} />
       )}
-    </div>
+    </Page>
   );
 }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 
-interface TableProps {
+export interface TableProps {
   readonly title: string;
   readonly columns: readonly string[];
   /** Each row begins with its name, which is followed by a value for each of the `columns`. */
@@ -8,11 +8,19 @@ interface TableProps {
   readonly hint?: string;
 }
 
-/** A table of figures. It is not shown if it has no rows. */
+/** A table of figures. It is not shown if it has no rows, and a single row is shown as a line of labelled figures. */
 export function Table({ title, columns, rows, hint }: TableProps) {
   if (rows.length === 0) return null;
+  const note = hint !== undefined && <p className="note">{hint}</p>;
+  if (rows.length === 1)
+    return (
+      <div className="card breakdown" data-table={title}>
+        <Facts facts={[title, ...columns].map((label, at) => [label, rows[0]![at]])} />
+        {note}
+      </div>
+    );
   return (
-    <section className="card breakdown">
+    <section className="card breakdown" data-table={title}>
       <table className="figures numeric">
         <caption className="visually-hidden">{title}</caption>
         <thead>
@@ -36,8 +44,47 @@ export function Table({ title, columns, rows, hint }: TableProps) {
           ))}
         </tbody>
       </table>
-      {hint !== undefined && <p className="note">{hint}</p>}
+      {note}
     </section>
+  );
+}
+
+/** A line of values, each below its label. */
+export function Facts({ facts }: { facts: readonly (readonly [label: string, value: ReactNode])[] }) {
+  return (
+    <dl className="facts cluster">
+      {facts.map(([label, value]) => (
+        <div key={label}>
+          <dt className="label">{label}</dt>
+          <dd>{value}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+interface Tile {
+  readonly label: string;
+  readonly value: string;
+  readonly tone?: 'good' | 'bad' | undefined;
+  readonly note?: string | false;
+  readonly warning?: string | false;
+}
+
+/** The main figures of a page, in large type. */
+export function Tiles({ tiles }: { tiles: readonly Tile[] }) {
+  if (tiles.length === 0) return null;
+  return (
+    <ul className="tiles">
+      {tiles.map(({ label, value, tone, note, warning }) => (
+        <li key={label} className="card tile flex-column">
+          <span className="label">{label}</span>
+          <strong className={tone && `text-${tone}`}>{value}</strong>
+          {note && <span className="note">{note}</span>}
+          {warning && <span className="text-warn semibold">{warning}</span>}
+        </li>
+      ))}
+    </ul>
   );
 }
 

@@ -32,6 +32,7 @@ export const log: Catalogue['log'] = {
   newest: 'Neueste',
   oldest: 'Älteste',
   search: 'Verkauf, Ticket oder Name',
+  badSlot: 'Eine Zahl eingeben.',
   jump: 'Gehe zu Nr.',
   go: 'Los',
   allEvents: 'Alle Veranstaltungen',

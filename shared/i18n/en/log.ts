@@ -31,6 +31,7 @@ export const log = {
   newest: 'Newest',
   oldest: 'Oldest',
   search: 'Sale, ticket or name',
+  badSlot: 'Enter a number.',
   jump: 'Go to slot',
   go: 'Go',
   allEvents: 'All events',
