@@ -31,22 +31,20 @@ export function AttendanceTables({ attendance, timeZone }: { readonly attendance
           formatCount(row.noShows),
         ])}
       />
-      <div className="stack">
-        <Table
-          title={texts.perGate}
-          columns={[reports.admitted]}
-          rows={gates.map(({ kiosk, name, admitted }) => [messages.flows.kioskName(kiosk, name), formatNumber(admitted)])}
-        />
-        <Table
-          title={texts.perQuarter}
-          columns={[...QUARTER_MINUTES.map((minute) => `:${String(minute).padStart(2, '0')}`), texts.total]}
-          rows={groupByHour(quarters, timeZone).map(([hour, counts]) => [
-            formatHour(hour, timeZone),
-            ...counts.map(formatNumber),
-            formatNumber(counts.reduce((sum, n) => sum + n)),
-          ])}
-        />
-      </div>
+      <Table
+        title={texts.perGate}
+        columns={[reports.admitted]}
+        rows={gates.map(({ kiosk, name, admitted }) => [messages.flows.kioskName(kiosk, name), formatNumber(admitted)])}
+      />
+      <Table
+        title={texts.perQuarter}
+        columns={[...QUARTER_MINUTES.map((minute) => `:${String(minute).padStart(2, '0')}`), texts.total]}
+        rows={groupByHour(quarters, timeZone).map(([hour, counts]) => [
+          formatHour(hour, timeZone),
+          ...counts.map(formatNumber),
+          formatNumber(counts.reduce((sum, n) => sum + n)),
+        ])}
+      />
     </div>
   );
 }

@@ -2,7 +2,7 @@ import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import { findReplacements, type ReplacementView } from '../../shared/domain/sales';
 import { messages } from '../messages';
-import { describeEventDate, formatMoney } from '../ui/format';
+import { formatDayAndMonth, formatMoney } from '../ui/format';
 import { List, ListRow } from '../ui/List';
 
 /** A ticket that has not been refunded. */
@@ -65,7 +65,9 @@ export function TicketChoice({ label, view, tickets, selection, onChange }: Tick
   const money = (cents: number) => formatMoney(cents, view.site.currency);
   const describeEvent = ({ event: id, eventName }: ValidTicket) => {
     const event = view.events.find((other) => other.id === id);
-    return event?.starts === undefined ? eventName : `${eventName} · ${describeEventDate(event, view.site.timeZone)}`;
+    return event?.starts === undefined || event.postponed
+      ? eventName
+      : `${eventName} · ${formatDayAndMonth(event.starts, view.site.timeZone)}`;
   };
   return (
     <section className="ticket-choices">

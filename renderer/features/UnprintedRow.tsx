@@ -1,5 +1,5 @@
 import { Printer } from 'lucide-react';
-import { findName, formatSale, formatSoldItems, groupByEvent } from '../../shared/api/orderText';
+import { findName, formatSale, formatSoldCategories, formatSoldItems, groupByEvent } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
 import { useRoute } from '../api/queries';
 import { messages } from '../messages';
@@ -29,9 +29,11 @@ export function UnprintedRow({ id, view, isKioskUnreachable = false, onPrint }: 
   return (
     <ListRow
       data-testid="unprinted-sale"
-      title={eventCount > 1 ? messages.commands.forEvents(tickets.length, eventCount) : formatSoldItems(items, messages)}
+      title={eventCount > 1 ? formatSoldCategories(items, messages) : formatSoldItems(items, messages)}
       detail={[
-        formatSale(sale.sale, items, tickets, messages),
+        eventCount > 1
+          ? `${messages.result.sale(sale.sale)} · ${messages.commands.forEvents(tickets.length, eventCount)}`
+          : formatSale(sale.sale, items, tickets, messages),
         formatTimestamp(sale.at, view.site.timeZone),
         findName(view.session.clerks, sale.clerk),
         messages.common.kiosk(sale.kiosk),

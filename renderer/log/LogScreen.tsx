@@ -262,7 +262,6 @@ function SiteStatus({ view, freshness, event }: { view: KioskView; freshness: Fr
   return (
     <section className="log-state" aria-label={messages.log.state}>
       <div className="log-title cluster">
-        <h3>{messages.log.title}</h3>
         {freshness !== null && (
           <span className={`log-freshness flex-row semibold ${freshness.confirmed ? 'log-good' : 'log-bad'}`}>
             {freshness.confirmed ? <CircleCheck aria-hidden="true" /> : <CircleAlert aria-hidden="true" />}

@@ -5,7 +5,7 @@ import { applyAmountKey, parseTypedAmount } from '../input/amount';
 import { Keypad } from '../input/Keypad';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
-import { formatExampleAmount, formatMoney, formatWrappableMoney } from '../ui/format';
+import { formatExampleAmount, formatMoney } from '../ui/format';
 import { Section } from '../ui/layout';
 
 /** The text typed into each field of the cash count, keyed by the face value of the note or coin in cents. */
@@ -75,7 +75,7 @@ export function CashCount({ currency, counts, onCountsChange }: CashCountProps) 
       n,
       `× ${n}`,
       <>
-        <span className="count-face">{formatWrappableMoney(faceValue, currency, true)}</span>
+        <span className="count-face">{formatMoney(faceValue, currency, true)}</span>
         <span className={n > 0 ? 'count-entry' : 'count-entry quiet'}>{`×\u00a0${n}`}</span>
         {n > 0 && <span className="count-amount note">{formatMoney(faceValue * n, currency, true)}</span>}
       </>,

@@ -92,7 +92,7 @@ export function Tiles({ tiles }: { tiles: readonly Tile[] }) {
 export function Noted({ notes, children }: { notes: readonly (string | false)[]; children: string }) {
   return (
     <span className="flex-column">
-      {children}
+      <span>{children}</span>
       {notes.some(Boolean) && <span className="note">{notes.filter(Boolean).join(' · ')}</span>}
     </span>
   );
