@@ -115,7 +115,9 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
       onClick: () => onPrint(sale.sale),
     };
   const dismiss = mayDismiss && { label: messages.common.ok, onClick: ignoreDoubleTap(() => void acknowledge(command.requestId)) };
-  const [next, other]: RowAction[] = (isUnprinted ? [cancel, print, dismiss] : [cancel, dismiss, print]).flatMap((offer) => offer || []);
+  // Printing is the next step until every ticket has come out. The other button opens with the row.
+  const needsPrint = sale?.items.some(({ confirmed, states }) => states.some((ticket, index) => ticket !== 'void' && !confirmed[index]));
+  const [next, other]: RowAction[] = (needsPrint ? [cancel, print, dismiss] : [cancel, dismiss, print]).flatMap((offer) => offer || []);
   const subject =
     command.op === 'buy' && response?.ok && response.op === 'buy'
       ? describeSale(response, command.guest, site)
