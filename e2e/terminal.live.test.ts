@@ -78,13 +78,27 @@ it('the transcript in the README is true, and so is what it says to try next', a
   start(5);
   expect(await type(2, 'add_kiosk 5')).toEqual(['kiosk 5 is now a member; members 1 2 3 4 5']);
   expect(await type(2, 'add_kiosk 5')).toEqual(['kiosk 5 is already a member; members 1 2 3 4 5']);
+
+  // The partition leaves the leader on the side of the two.
+  await type(2, 'change leader 1');
+  for (const kiosk of [1, 2]) expect(normalize(await terminalOf(kiosk).enter('unplug 3 4 5'))).toEqual(['unplugged from kiosks 3 4 5']);
+  await expect.poll(() => demo.status(1)).toMatchObject({ connected: [2], majority: false });
+  await expect.poll(() => demo.status(3)).toMatchObject({ connected: [4, 5], notSelling: null, leader: expect.toBeOneOf([3, 4, 5]) });
+  const { committed } = await demo.status(1);
+  expect(normalize(await terminalOf(3).enter('buy 1'))).toEqual([expect.stringMatching(/^sold ticket 6 /)]);
+  for (const kiosk of [1, 2]) expect((await type(kiosk, 'buy 1', false)).join(' ')).toMatch(/^nothing was sold/);
+  expect(await demo.status(1)).toMatchObject({ connected: [2], committed });
+  for (const kiosk of [1, 2]) expect(normalize(await terminalOf(kiosk).enter('plug'))).toEqual(['plugged in']);
+  expect((await demo.waitForConvergence([...running])).state.events[0]).toMatchObject({ remaining: 94 });
+  for (const kiosk of running) expect((await demo.status(kiosk)).incidents).toBeUndefined();
+
   for (const kiosk of [3, 4, 5]) await type(kiosk, 'exit');
   await expect.poll(() => demo.status(1)).toMatchObject({ connected: [2] });
   expect((await type(1, 'buy 1', false)).join(' ')).toMatch(
     /^nothing was sold: .*majority.* kiosks 3 4 5 .* npm run kiosk -- 3 --headless$/,
   );
   start(5);
-  expect(await type(5, 'buy 95')).toEqual([expect.stringMatching(/^sold tickets 6-100 .*; 0 left$/)]);
+  expect(await type(5, 'buy 94')).toEqual([expect.stringMatching(/^sold tickets 7-100 .*; 0 left$/)]);
   const [refusal, advice = ''] = await type(1, 'buy 1');
   expect(refusal).toContain('UCSB v UCLA is sold out');
   expect(await type(1, advice.split('type: ')[1]!)).toEqual([expect.stringMatching(/^sold ticket \d+ for UCSB v Cal Poly/)]);

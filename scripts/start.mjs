@@ -202,7 +202,7 @@ The buttons at the bottom of each window lead the way:
   Watch          the messages of Paxos, live or in slow motion, with a guide through the story
   Show           the state and the committed log: every sale appears in every window
   Add kiosk      starts another kiosk and makes it a member
-  Unplug         cuts the kiosk off; it then sells only from its reserve, until you plug it in
+  Unplug         makes a partition: the kiosk is cut off, and sells only from its reserve until you plug it in
   Crash          or close the window: that kills its process like a power cut; ${afterCrash}
   Restart        brings the kiosk back, and so does npm run kiosk -- 2
   Command line   npm run -s client -- 1 buy 2    or show, status, help

@@ -1,5 +1,6 @@
 import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
+import type { Unplugged } from '../../shared/commands/cable';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import type { MeshIncident } from '../../shared/domain/incidents';
 import type { KioskSpec } from '../../shared/domain/site';
@@ -63,8 +64,8 @@ export class Links {
   private readonly linkedPeers = new Map<KioskId, { readonly hello: Hello; readonly address: string }>();
   private hasDuplicateId = false;
   private hasFailed = false;
-  /** Whether the demo is simulating an unplugged network cable. */
-  isUnplugged = false;
+  /** The links that the demo has cut. */
+  unplugged: Unplugged = [];
   /** Serializes unplugging and plugging in, because the port must be released before it can be bound again. */
   private plugQueue: Promise<void> = Promise.resolve();
   /** Handles the connections of machines that want to join. */
@@ -99,13 +100,17 @@ export class Links {
     if (this.closePromise === null) this.discoveryTimer = setTimeout(() => void this.startDiscovery(), DISCOVERY_DELAY_MS);
   }
 
-  /** Closes all links and the port, as if the cable were pulled, or opens them again. This is for the demo. */
-  setUnplugged(isUnplugged: boolean): Promise<void> {
-    if (isUnplugged === this.isUnplugged) return this.plugQueue;
-    this.isUnplugged = isUnplugged;
+  isUnpluggedFrom(kiosk: KioskId): boolean {
+    return this.unplugged === 'all' || this.unplugged.includes(kiosk);
+  }
+
+  /** Cuts these links, and restores the others. `all` closes the port too, as if the cable were pulled. This is for the demo. */
+  setUnplugged(unplugged: Unplugged): Promise<void> {
+    const wasPulled = this.unplugged === 'all';
+    this.unplugged = unplugged;
     this.plugQueue = this.plugQueue.then(async () => {
       if (this.closePromise !== null) return;
-      if (!isUnplugged) return this.startMesh();
+      if (unplugged !== 'all') return wasPulled ? this.startMesh() : this.tick();
       const closed = this.mesh?.close();
       this.deps.slowMotion.dropAll();
       for (const kiosk of this.linkedPeers.keys()) this.onDisconnected(kiosk);
@@ -127,6 +132,7 @@ export class Links {
       hello: this.buildHello(),
       buildDynamicHello: (to) => this.buildDynamicHello(to),
       findLinkRefusal: (hello) => this.findLinkRefusal(hello),
+      isUnpluggedFrom: (kiosk) => this.isUnpluggedFrom(kiosk),
       believes: (kiosk, type) => engine.peers.believes(kiosk, type),
       getLogStatus: () => engine.guard.logStatus,
       // The call is deferred, because the mesh is in the middle of a handshake.

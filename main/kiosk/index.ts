@@ -279,7 +279,7 @@ class Kiosk implements DriverListener {
 
   setUnplugged(isUnplugged: boolean): Promise<void> {
     this.feed.scheduleUrgentUpdate();
-    return this.links.setUnplugged(isUnplugged);
+    return this.links.setUnplugged(isUnplugged ? 'all' : []);
   }
 
   /** Reports whether this kiosk owns a sale, and so can print it without the network. */

@@ -186,6 +186,8 @@ export class Listener {
       else this.refuse(socket, check);
     };
     if (key === null || socket.alpnProtocol !== LINK_PROTOCOL) return void serve();
+    const { kiosk } = checkKey(this.options, key);
+    if (kiosk !== undefined && this.options.isUnpluggedFrom?.(kiosk)) return void tcpSocket.destroy();
     sendGreeting(socket, this.options, key);
     readGreeting(socket, (greeting) => {
       this.callbacks.onGreeting(key, greeting);

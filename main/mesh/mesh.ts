@@ -110,7 +110,7 @@ export class Mesh {
     const dialers = new Map<string, Dialer>();
     for (const peer of peers) {
       const key = toKey(peer);
-      if (dialers.has(key)) continue;
+      if (dialers.has(key) || this.options.isUnpluggedFrom?.(peer.kiosk)) continue;
       const dialer = oldDialers.get(key) ?? new Dialer(peer, this.options, this.callbacks, this.sharedByDialers);
       dialer.peer = peer;
       dialers.set(key, dialer);
@@ -170,7 +170,8 @@ export class Mesh {
     for (const [kiosk, { socket, hello, key }] of [...this.links]) {
       const refusal = findRefusal(this.options, key, hello);
       const since = this.disallowedSince.get(socket) ?? now;
-      if (refusal === null) this.disallowedSince.delete(socket);
+      if (this.options.isUnpluggedFrom?.(kiosk)) this.dropLink(kiosk, socket);
+      else if (refusal === null) this.disallowedSince.delete(socket);
       else if (refusal.reason === 'retired' && now - since < RETIRED_GRACE_MS) this.disallowedSince.set(socket, since);
       else {
         this.refusals.add(`ended a link: ${refusal.message}`);
@@ -209,6 +210,8 @@ export class Mesh {
   private addLink(socket: LinkSocket, hello: Hello, address: string, key: string | null): void {
     const oldLink = this.links.get(hello.kiosk);
     if (this.closed || oldLink?.socket === socket) return;
+    // The handshake may have begun before the link was cut.
+    if (this.options.isUnpluggedFrom?.(hello.kiosk)) return void socket.disconnect(true);
     if (oldLink !== undefined) {
       if (oldLink.hello.incarnation !== hello.incarnation) {
         this.refusals.add(`kiosk ${hello.kiosk} runs twice, with two data folders: end one of the two`);

@@ -51,6 +51,8 @@ export interface MeshOptions {
   buildDynamicHello(to: KioskId): DynamicHello;
   /** Returns the reason to refuse a link with this peer, or null to accept it. */
   findLinkRefusal(hello: Hello): LinkRefusal | null;
+  /** Reports whether the demo has cut the link to a kiosk. The mesh then neither dials nor answers it, and reports no incident. */
+  isUnpluggedFrom?(kiosk: KioskId): boolean;
   /** Reports whether a linked peer's messages of this type are believed. The others are dropped before they are validated. */
   believes(kiosk: KioskId, type: Message['t']): boolean;
   getLogStatus(): LogStatus;

@@ -38,6 +38,7 @@ import { DRAWER_DEADLINE_MS, needsCashDrawer } from './cashDrawer';
 import { addCodeDigests } from './codes';
 import { addRefusalDetails, buildAdmit, handleVerify, listGateTickets } from './handlers/admit';
 import { handleAttendance } from './handlers/attendance';
+import { handleCable } from './handlers/cable';
 import { addListsAsOf, addMissingGates, checkGateReady, excuseWhileLoading, handleClock } from './handlers/gate';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handlers/handler';
 import { handleImport } from './handlers/import';
@@ -315,6 +316,9 @@ export class Requests implements KioskService {
         } catch (error) {
           return { ok: false, op: 'backups', reason: 'bad_request', ...toMessageFields(describeError(error)) };
         }
+      case 'unplug':
+      case 'plug':
+        return handleCable(request, deps);
       case 'help':
         return respondToHelp(request.command);
       case 'stop':

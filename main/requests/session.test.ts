@@ -554,6 +554,7 @@ it('every command is checked for every role, and refused when signed out or lock
     ...(['invite', 'add_kiosk', 'change', 'retire', 'stolen', 'import', 'write-off', 'recover', 'reset-code', 'site'] as const).map(
       (op) => [op, ''] as const,
     ),
+    ...(['unplug', 'plug'] as const).map((op) => [op, ''] as const),
     ['update', '', { action: { kind: 'finish' } }],
     ['update', '', { action: { kind: 'take-turn' } }],
     ['change', 'kiosks', { change: 'leader' }],

@@ -227,7 +227,7 @@ export class Status {
       heldBack: listHeldBack(engine.tickets),
       reserve: this.requests.oldLedgers.addToView(engine.escrow.view()),
       backup: this.deps.backups.state,
-      isUnplugged: links.isUnplugged,
+      isUnplugged: links.unplugged === 'all' || links.unplugged.length > 0,
       isSlowMotion: links.isSlowMotion,
       update: this.requests.updater.view(),
     };
@@ -268,7 +268,7 @@ export class Status {
    * it.
    */
   private listLinkWarnings(): readonly LocalizedMessage[] {
-    const { driver, self } = this.deps;
+    const { driver, self, links } = this.deps;
     const { members, peers } = driver.view();
     const now = driver.now();
     const reachedPeers = peers.filter((peer) => peer.isReachable);
@@ -277,6 +277,7 @@ export class Status {
       .filter(
         (id) =>
           id !== self.id &&
+          !links.isUnpluggedFrom(id) &&
           !reachedPeers.some(({ node: kiosk }) => kiosk === id) &&
           reachedPeers.some(({ reaches }) => reaches?.includes(id)),
       );

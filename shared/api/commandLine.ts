@@ -34,6 +34,7 @@ More commands:
   office   event, package, clerk, shift, shifts, attendance, site
   kiosks   status, trace, stop, invite, retire, backups, update
   losses   stolen, import, write-off, recover
+  demo     unplug, plug
 
 help COMMAND explains a command and its options.`;
 

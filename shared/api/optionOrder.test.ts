@@ -64,6 +64,8 @@ const FORMS: readonly (readonly [string, string?, string?])[] = [
   ['recover', 'one gala=3'],
   ['backups', '/media/USB DISK'],
   ['update finish'],
+  ['unplug', '3 4'],
+  ['plug', '3 4'],
   ['stop'],
   ['exit'],
 ];

@@ -3,6 +3,7 @@ import { admit } from './admit';
 import { attendance } from './attendance';
 import { backups } from './backups';
 import { buy } from './buy';
+import { plug, unplug } from './cable';
 import { cancel } from './cancel';
 import { addKiosk, change, retire } from './change';
 import { clerk } from './clerk';
@@ -76,6 +77,8 @@ export const COMMANDS = [
   recover,
   backups,
   update,
+  unplug,
+  plug,
   stop,
   exit,
   help,

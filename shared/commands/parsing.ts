@@ -208,6 +208,12 @@ export function formatUnexpectedWord(word: string | undefined): string {
   return word === undefined ? '' : `, not ${quote(word)}`;
 }
 
+/** Returns the items of a list of kiosks, which people write as `4 5`, `4,5` or `4 and 5`. */
+export function splitKioskList(positional: readonly string[]): string[] {
+  const items = positional.flatMap((word) => word.split(',')).filter((word) => word !== '' && word !== 'and');
+  return items.length === 0 ? [...positional] : items;
+}
+
 /** Parses a kiosk id and an optional host:port. `command` is used in error messages. @throws ParseError if either is invalid */
 export function parseKioskAndAddress(command: string, positional: readonly string[]): { kiosk: number; host?: string; port?: number } {
   const [id, address, ...extra] = positional;

@@ -191,6 +191,8 @@ export const errors = {
   fault: (kiosk: number, kind: FaultKind) => `kiosk ${kiosk} ${FAULTS[kind].what}; ${FAULTS[kind].remedy}`,
   link_missing: (kiosk: number) =>
     `kiosk ${kiosk} is running, but has no link with this kiosk, so one more failure may stop sales; check both addresses and firewalls`,
+  cable_only_in_demo: () => 'only a kiosk of the demo can be unplugged by a command; at a real site, pull its network cable',
+  no_such_link: (kiosk: number) => `this kiosk has no link to kiosk ${kiosk}; name other kiosks of the site, or none for all links`,
   ledger_gone: () => 'this kiosk has a reserve, but its ledger is gone: it may have sold tickets that it has forgotten',
   nothing_to_import: (file: string) =>
     `${file} is not a readable data folder, backup or ledger of this site; give its full path on the machine of this kiosk`,
