@@ -76,8 +76,10 @@ it('the transcript in the README is true, and so is what it says to try next', a
   expect(abandoned.join(' ')).toMatch(/npm run kiosk -- 5 --headless.*outcome unknown.*--id c-/);
   expect(await type(2, 'change remove 5')).toEqual(['kiosk 5 is not a member; members 1 2 3 4', expect.stringContaining('retire 5')]);
   start(5);
-  expect(await type(2, 'add_kiosk 5')).toEqual(['kiosk 5 is now a member; members 1 2 3 4 5']);
-  expect(await type(2, 'add_kiosk 5')).toEqual(['kiosk 5 is already a member; members 1 2 3 4 5']);
+  expect(await type(2, 'add_kiosk 4 5')).toEqual([
+    'kiosk 4 is already a member; members 1 2 3 4',
+    'kiosk 5 is now a member; members 1 2 3 4 5',
+  ]);
 
   // The partition leaves the leader on the side of the two.
   await type(2, 'change leader 1');

@@ -81,7 +81,11 @@ export class Client {
     if (request.op === 'show') return this.show(connection, line, request);
     if (request.op === 'trace') return this.trace(line, request, signal);
     if (request.op === 'status' && request.watch) return this.watch(line, signal);
-    return this.printResponse(line, await this.executeWithProgress(connection, line, request), connection);
+    for (const next of [request, ...(parsed.further ?? [])]) {
+      const response = await this.executeWithProgress(connection, line, this.withRequestId(next));
+      await this.printResponse(line, response, connection);
+      if (!response.ok) return;
+    }
   }
 
   private async executeWithProgress(connection: Connection, line: number, request: Request): Promise<Response> {

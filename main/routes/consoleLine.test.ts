@@ -48,6 +48,20 @@ describe('a console line', () => {
     });
   });
 
+  it('adds several kiosks in turn, and stops at the first refusal', async () => {
+    const execute = async (request: Request): Promise<Response> => {
+      const { op, kiosk } = request as Extract<Request, { op: 'add_kiosk' }>;
+      const requestId = `r${kiosk}`;
+      if (kiosk === 6) return { ok: false, op, requestId, reason: 'not_allowed', message: 'refused' };
+      return { ok: true, op, requestId, change: 'add', kiosk, members: [kiosk], inForce: 9 };
+    };
+    expect(await runConsoleLine(execute, 'add_kiosk 4 5 6 7', SITE)).toMatchObject({
+      ok: false,
+      text: 'kiosk 4 is now a member; members 4\nkiosk 5 is now a member; members 5\nrefused',
+      requestIds: ['r4', 'r5', 'r6'],
+    });
+  });
+
   it('prints the trace as text or as JSON', async () => {
     const response = {
       ok: true,

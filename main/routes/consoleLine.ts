@@ -32,10 +32,16 @@ export async function runConsoleLine(
     const lines = [...details, ...show.formatEntries(response.log), ...show.finish(), ...describeOmissions(request, response)];
     return { summary, text: lines.join('\n'), ok: true };
   }
-  const text =
-    request.op === 'trace' && request.json ? JSON.stringify(response) : formatResponse(response, format, (id) => site.nameEvent(id));
-  const requestId = 'requestId' in response ? response.requestId : undefined;
-  return { text, ok: response.ok, requestId, needsPin: !response.ok && response.said?.code === 'needs_pin' };
+  const responses = [response];
+  for (const next of parsed.further ?? []) if (responses.at(-1)!.ok) responses.push(await execute(next));
+  const toText = (each: Response) =>
+    request.op === 'trace' && request.json ? JSON.stringify(each) : formatResponse(each, format, (id) => site.nameEvent(id));
+  return {
+    text: responses.map(toText).join('\n'),
+    ok: responses.every(({ ok }) => ok),
+    requestIds: responses.flatMap((each) => ('requestId' in each ? (each.requestId ?? []) : [])),
+    needsPin: !response.ok && response.said?.code === 'needs_pin',
+  };
 }
 
 /** Returns a note about the log entries that `show` omitted. Unlike the command-line client, the console prints only a limited number. */

@@ -49,10 +49,10 @@ export function useConsole(visible: boolean) {
       setEntries((old) => old.map((entry) => (entry.key === key ? { ...entry, ...output } : entry)));
     setEntries((old) => [...old, { key, line, text: null, ok: true }].slice(-ENTRIES_MAX));
     try {
-      const { requestId, ...output } = await send(line);
+      const { requestIds = [], ...output } = await send(line);
       setOutput(output);
       // Mark the outcome as seen only if the console is visible. Otherwise it is shown in the Messages dialog.
-      if (requestId !== undefined && isVisible.current) void acknowledge(requestId);
+      if (isVisible.current) for (const id of requestIds) void acknowledge(id);
     } catch (error) {
       setOutput({ text: toDisplayError(error).format(), ok: false });
     }

@@ -5,8 +5,9 @@ import { messages } from '../messages';
 /** Returns what the console shows in place of a command's output while it runs. If it waits for another kiosk, it says to start that. */
 export function getWaitingText(line: string, { kiosks, site }: KioskView): string {
   const parsed = parseLine(line, site);
-  const request = parsed?.ok ? parsed.request : null;
-  const needsKiosk = request?.op === 'add_kiosk' || (request?.op === 'change' && request.change === 'add');
-  if (!needsKiosk || kiosks.some(({ id, isConnected }) => id === request.kiosk && isConnected)) return messages.commandConsole.running;
-  return messages.kiosks.startFirst(request.kiosk);
+  const requests = parsed?.ok ? [parsed.request, ...(parsed.further ?? [])] : [];
+  const missing = requests
+    .flatMap((request) => (request.op === 'add_kiosk' || (request.op === 'change' && request.change === 'add') ? request.kiosk : []))
+    .find((kiosk) => !kiosks.some(({ id, isConnected }) => id === kiosk && isConnected));
+  return missing === undefined ? messages.commandConsole.running : messages.kiosks.startFirst(missing);
 }

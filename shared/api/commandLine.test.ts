@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { changesState } from '../commands/index';
+import { SYNONYMS } from '../commands/suggestions';
 import { LINE_WIDTH } from '../commands/typedText';
 import { VENUE_SETTINGS } from '../testing/venue';
 import { COMMAND_NAMES, COMMAND_OPTIONS, HELP_TEXT, parseLine, respondToHelp } from './commandLine';
@@ -296,12 +297,14 @@ describe('a wrong line is refused, and the message says what would be right', ()
     ]),
     ['add_kiosk 4 host:1 more', 'add_kiosk takes a kiosk id and host:port; what is "more"?'],
     ['change', 'say which change: change add|remove|leader|address <kiosk_id>'],
-    ['change drop 4', 'say which change: change add|remove|leader|address <kiosk_id>, not "drop"'],
+    ['change drop 4', 'say which change: change add|remove|leader|address <kiosk_id>, not "drop"; did you mean change remove 4?'],
+    ['add_kiosk 4 5 --id a', '--id names one request, so add one kiosk at a time with it'],
+    ['add_kiosk 4 256', 'a kiosk id is a whole number from 1 to 255, not "256"'],
     ['retire', 'say which kiosk, for example: retire 4'],
     ['retire 4 5', 'retire takes a kiosk id alone; what is "5"?'],
     ['change remove', 'say which kiosk, for example: change remove 4'],
     ['change remove 4 host:1', 'change remove takes a kiosk id alone; what is "host:1"?'],
-    ['sell 2', 'there is no command "sell"; try help'],
+    ['sell 2', 'there is no command "sell"; did you mean buy?'],
     ['byu 2', 'there is no command "byu"; did you mean buy?'],
     ['bu 2', 'there is no command "bu"; did you mean buy?'],
     ['Show', 'there is no command "Show"; did you mean show?'],
@@ -451,10 +454,36 @@ describe('help', () => {
     ['show --al', 'did you mean --all?'],
     ['buy 1 --timout 5', 'did you mean --timeout?'],
     ['buy 1 --colour red', 'try help buy'],
-    // Somebody who only wants to leave must not be told to kill the kiosk.
-    ['quit', 'try help'],
+    // Somebody who only wants to leave must know that exit kills the kiosk.
+    ...['quit', 'q', 'qiut', 'QUIT'].map((line) => [line, 'exit kills this kiosk, stop shuts it down cleanly']),
+    ...['remove_kiosk 3', 'remove kiosk 3', 'removeKiosk 3', 'remvoe_kiosk 3', 'rm-node 3', 'change_remove 3', 'change remvoe 3'].map(
+      (line) => [line, 'did you mean change remove 3?'],
+    ),
+    ['change_leader 2', 'did you mean change leader 2?'],
+    ['change retire 3', 'did you mean retire?'],
+    ['retire_kiosk 3', 'did you mean retire?'],
+    ['restart 3', 'start a kiosk in a terminal'],
+    ['--help', 'did you mean help?'],
+    ['xyzzy', 'try help'],
+    ['constructor', 'try help'],
   ])('%s: %s', (line, advice) => {
     expect(parseLine(line, VENUE_SETTINGS)).toMatchObject({ ok: false, message: expect.stringContaining(`; ${advice}`) });
+  });
+
+  it('suggests the command for each of its synonyms, also as a part of a word', () => {
+    for (const [command, words] of Object.entries(SYNONYMS)) {
+      expect(COMMAND_NAMES).toContain(command.split(' ')[0]);
+      for (const line of words.flatMap((word) => [word, word.toUpperCase(), `${word}_node`, `${word}-kiosk`]))
+        expect(parseLine(line, VENUE_SETTINGS), line).toMatchObject({ message: expect.stringContaining(`; did you mean ${command}?`) });
+    }
+  });
+
+  it.each(['add_kiosk', 'change add'])('%s takes several kiosks', (command) => {
+    for (const list of ['4 5', '4,5', '4, 5', '4 and 5', '4 gate:7404 5', '4 5 gate:7405'])
+      expect(parseLine(`${command} ${list} --timeout 9`, VENUE_SETTINGS), list).toMatchObject({
+        request: { kiosk: 4, timeoutMs: 9, ...(list.includes('7404') && { port: 7404 }) },
+        further: [{ kiosk: 5, timeoutMs: 9, ...(list.includes('7405') && { port: 7405 }) }],
+      });
   });
 
   it('suggests a command that is near the one asked about', () => {

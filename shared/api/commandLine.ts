@@ -1,6 +1,7 @@
 import type { CommandDefinition } from '../commands/definition';
 import { COMMANDS, changesState } from '../commands/index';
 import { ParseError, REQUEST_OPTIONS, UnknownOptionError } from '../commands/parsing';
+import { suggestCommand } from '../commands/suggestions';
 import { breakLine, findClosestName, quote } from '../commands/typedText';
 import { type Line, readOption, splitWords, unquote } from '../commands/words';
 import { requestIdSchema } from '../domain/ids';
@@ -10,7 +11,12 @@ import { type Request, requestSchema } from './requests';
 import type { Response } from './responses';
 
 export type ParsedLine =
-  | { readonly ok: true; readonly request: Request }
+  | {
+      readonly ok: true;
+      readonly request: Request;
+      /** The further requests of a line such as `add_kiosk 4 5`. Each is sent once the one before has succeeded. */
+      readonly further?: readonly Request[];
+    }
   | {
       readonly ok: false;
       readonly op: string;
@@ -56,7 +62,7 @@ export const COMMAND_OPTIONS: Readonly<Record<string, readonly string[]>> = Obje
 export function respondToHelp(command: string | undefined): Response {
   if (command === undefined) return { ok: true, op: 'help', text: HELP_TEXT };
   const forms = PARSEABLE_COMMANDS.find(({ op }) => op === command)?.help;
-  if (forms === undefined) return { ok: false, op: 'help', reason: 'bad_request', message: describeUnknownCommand(command, 'help ') };
+  if (forms === undefined) return { ok: false, op: 'help', reason: 'bad_request', message: describeUnknownCommand(command, [], 'help ') };
   const lines = [...forms, ...(changesState(command) ? [REQUEST_OPTIONS_HELP] : [])].flatMap(({ usage, description }) => [
     breakLine(usage, / (?=\[)/, '  '),
     breakLine(`    ${description}`, /(?<=;) /, '    '),
@@ -75,17 +81,23 @@ export function parseLine(line: Line, site: MoneyFormat | null): ParsedLine | nu
   if (words[0] === '--help') return parseLine(`help ${op.replace(/^-+/, '')}`, site);
   try {
     const command = PARSEABLE_COMMANDS.find((definition) => definition.op === op);
-    if (command?.parse === undefined) throw new ParseError(describeUnknownCommand(op));
-    // Round-trip the request through JSON to remove undefined fields, so that omitted options leave no key behind.
-    const { data: request, error } = requestSchema.safeParse(JSON.parse(JSON.stringify(command.parse(words, site))));
-    if (error !== undefined) throw new ParseError(describeIssue(error.issues[0]!));
-    return { ok: true, request };
+    if (command?.parse === undefined) throw new ParseError(describeUnknownCommand(op, words));
+    const [request, ...further] = [command.parse(words, site)].flat().map(toRequest);
+    return { ok: true, request: request!, ...(further.length === 0 ? {} : { further }) };
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
     const id = changesState(op) ? findRequestId(words) : undefined;
     const message = error instanceof UnknownOptionError ? `${error.message}; ${suggestOption(op, error.option)}` : error.message;
     return { ok: false, op, message, ...(id === undefined ? {} : { id }) };
   }
+}
+
+/** @throws ParseError if the fields are no valid request */
+function toRequest(fields: object): Request {
+  // Round-trip the request through JSON to remove undefined fields, so that omitted options leave no key behind.
+  const { data: request, error } = requestSchema.safeParse(JSON.parse(JSON.stringify(fields)));
+  if (error !== undefined) throw new ParseError(describeIssue(error.issues[0]!));
+  return request;
 }
 
 /** Returns the value of `--id` in a line that failed to parse, if that value is valid. */
@@ -98,9 +110,8 @@ function findRequestId(words: readonly string[]): string | undefined {
 }
 
 /** `prefix` is what has to be typed before the command that is suggested. */
-function describeUnknownCommand(op: string, prefix = ''): string {
-  const suggestion = findClosestName(op, COMMAND_NAMES);
-  return `there is no command ${quote(op)}; ${suggestion === null ? 'try help' : `did you mean ${prefix}${suggestion}?`}`;
+function describeUnknownCommand(op: string, rest: readonly string[], prefix = ''): string {
+  return `there is no command ${quote(op)}; ${suggestCommand(op, rest, COMMAND_NAMES, prefix) ?? 'try help'}`;
 }
 
 function suggestOption(op: string, option: string): string {

@@ -71,8 +71,8 @@ export interface ConsoleOutput {
   /** The text that the command-line client prints, after any `summary`. */
   readonly text: string;
   readonly ok: boolean;
-  /** Set if the command changes the state of the site. */
-  readonly requestId?: string | undefined;
+  /** The ids of the line's requests that change the state of the site. */
+  readonly requestIds?: readonly string[];
   /** True if the command was refused, but would be accepted with a manager's PIN. */
   readonly needsPin?: boolean;
 }

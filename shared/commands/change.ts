@@ -11,8 +11,10 @@ import {
   parseRequestOptions,
   REQUEST_OPTIONS,
   rejectExtraWords,
+  splitKioskList,
   splitOptions,
 } from './parsing';
+import { suggestCommand } from './suggestions';
 
 const CHANGE_KINDS = ['add', 'remove', 'leader', 'address'] as const;
 
@@ -72,12 +74,12 @@ export const change = {
     { usage: 'change add <kiosk_id>', description: 'the same as add_kiosk' },
     { usage: 'change address <kiosk_id> <host:port>', description: 'where the kiosk is found from now on' },
   ],
-  parse([word, ...words]): ChangeRequest {
+  parse([word, ...words]): ChangeRequest | readonly ChangeRequest[] {
     const kind = CHANGE_KINDS.find((candidate) => candidate === word);
-    if (kind === undefined)
-      throw new ParseError(`say which change: change ${CHANGE_KINDS.join('|')} <kiosk_id>${formatUnexpectedWord(word)}`);
+    if (kind === undefined) throw new ParseError(describeUnknownChange(word, words));
+    if (kind === 'add') return parseAdditions('change add', words).map((fields) => ({ op: 'change', change: kind, ...fields }));
     const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
-    if (kind !== 'add' && kind !== 'address') rejectExtraWords(positional.slice(1), `change ${kind} takes a kiosk id alone`);
+    if (kind !== 'address') rejectExtraWords(positional.slice(1), `change ${kind} takes a kiosk id alone`);
     if (kind === 'address' && positional.length === 1) throw new ParseError('say where: change address <kiosk_id> <host:port>');
     return { op: 'change', change: kind, ...parseKioskAndAddress(`change ${kind}`, positional), ...parseRequestOptions(options) };
   },
@@ -91,6 +93,26 @@ export const change = {
     result: (_: AppliedResult<'change'>) => ({}),
   }),
 } as const satisfies LoggedDefinition;
+
+function describeUnknownChange(word: string | undefined, rest: readonly string[]): string {
+  const suggestion = word === undefined ? null : suggestCommand(word, rest, ['retire']);
+  // Other commands are no kind of change.
+  const advice = suggestion?.match(/^did you mean (change|add_kiosk|retire)/) ? `; ${suggestion}` : '';
+  return `say which change: change ${CHANGE_KINDS.join('|')} <kiosk_id>${formatUnexpectedWord(word)}${advice}`;
+}
+
+/** Parses one or more kiosks, each with an optional address, and returns the fields of a request for each. @throws ParseError */
+function parseAdditions(command: string, words: readonly string[]) {
+  const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
+  const [first, ...rest] = splitKioskList(positional);
+  const groups = [first === undefined ? [] : [first]];
+  for (const word of rest) {
+    if (/^\d{1,3}$/.test(word)) groups.push([word]);
+    else groups.at(-1)!.push(word);
+  }
+  if (groups.length > 1 && options.has('id')) throw new ParseError('--id names one request, so add one kiosk at a time with it');
+  return groups.map((group) => ({ ...parseKioskAndAddress(command, group), ...parseRequestOptions(options) }));
+}
 
 function describeOutcome({ change, kiosk, members, inForce }: ChangeResponse): string {
   if (change === 'retire') return 'is retired';
@@ -116,11 +138,9 @@ export const addKiosk = {
       usage: 'add_kiosk <kiosk_id> [host:port]',
       description: 'give a kiosk a vote, once it is running and has caught up; change remove takes it back',
     },
+    { usage: 'add_kiosk <kiosk_id> <kiosk_id> ...', description: 'add several, one after the other, until one fails' },
   ],
-  parse(words): AddKioskRequest {
-    const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
-    return { op: 'add_kiosk', ...parseKioskAndAddress('add_kiosk', positional), ...parseRequestOptions(options) };
-  },
+  parse: (words): readonly AddKioskRequest[] => parseAdditions('add_kiosk', words).map((fields) => ({ op: 'add_kiosk', ...fields })),
   formatResponse: change.formatResponse,
 } as const satisfies CommandDefinition;
 

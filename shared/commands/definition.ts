@@ -33,7 +33,7 @@ export interface CommandDefinition {
   /** What `help COMMAND` says. Only commands that a user can type have `help` and `parse`. */
   readonly help?: readonly { readonly usage: string; readonly description: string }[];
   /**
-   * Parses the command's arguments into a request. Optional fields may be undefined; `parseLine` removes them.
+   * Parses the command's arguments into a request, or a list of them. Optional fields may be undefined; `parseLine` removes them.
    * @param words they still have their quotes; `splitOptions` reads them
    * @throws ParseError if the arguments are invalid
    */
