@@ -5,6 +5,7 @@ import type { ShowResponse } from '../../shared/api/responses';
 import type { ShowRequest } from '../../shared/commands/show';
 import { LINE_WIDTH } from '../../shared/commands/typedText';
 import type { EventState } from '../../shared/domain/events';
+import { localized, toEnglish } from '../../shared/i18n/messages';
 import { makeBuyResult } from '../../shared/testing/sale';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { formatLogEntry, ShowText } from './showText';
@@ -141,7 +142,8 @@ it("describes other commands as the window does, in the site's time zone", () =>
 });
 
 it('hides no alarm, and says if the event does not exist', () => {
-  expect(format({ ...SHOW, state: { ...SHOW.state, alarms: ['sold twice'] } })[1]).toBe('alarm: sold twice');
+  const alarms = ['sold twice', toEnglish(localized('reserve_without_vote', '12345.1', 5))];
+  expect(format({ ...SHOW, state: { ...SHOW.state, alarms } })).toEqual([...format(SHOW), ...alarms.map((alarm) => `alarm: ${alarm}`)]);
   const empty = { ...SHOW, state: { ...SHOW.state, events: [] }, log: [] };
   expect(format(empty, { event: 'opera' })).toEqual(['there is no event "opera"; show --all lists them']);
 });

@@ -30,7 +30,7 @@ type Cells = readonly [kiosk: string, entry: string];
 type Site = SiteFormat & Pick<SiteContext, 'events'>;
 
 /**
- * The text of `show`: the state, and then a table that accounts for every slot of the log. Call `formatState`, then `formatEntries` for
+ * The text of `show`: the state, a table that accounts for every slot of the log, and the alarms. Call `formatState`, then `formatEntries` for
  * each page, and then `finish`.
  */
 export class ShowText {
@@ -51,7 +51,7 @@ export class ShowText {
   /** Returns the lines before the table. The first one is the summary. */
   formatState(): readonly string[] {
     const { request, response, format, shownEvent } = this;
-    const { events, packages = [], reserves = [], heldBack = [], alarms = [] } = response.state;
+    const { events, packages = [], reserves = [], heldBack = [] } = response.state;
     if (request.event !== undefined && shownEvent === undefined)
       return [`there is no event ${quote(request.event)}; show --all lists them`];
     const details = [
@@ -64,7 +64,6 @@ export class ShowText {
       ...(request.all
         ? [...reserves.map((reserve) => formatReserve(reserve, format)), ...heldBack.map((held) => formatHeldBack(held, format))]
         : []),
-      ...alarms.map((alarm) => `alarm: ${alarm}`),
     ];
     return [show.formatResponse(response), ...details.map(breakLines)];
   }
@@ -74,8 +73,14 @@ export class ShowText {
     return entries.flatMap((entry) => this.formatEntry(entry));
   }
 
-  /** Returns the row that has been held back, if there is one. */
+  /** Returns the table's last row, and the alarms. They come last, so that a long log does not push them off the screen. */
   finish(): readonly string[] {
+    const { alarms = [] } = this.response.state;
+    return [...this.closeFold(), ...alarms.map((alarm) => breakLines(`alarm: ${alarm}`))];
+  }
+
+  /** Returns the row that has been held back, if there is one. */
+  private closeFold(): readonly string[] {
     const { fold } = this;
     this.fold = null;
     if (fold === null) return [];
@@ -100,7 +105,7 @@ export class ShowText {
     const { slot, ballot } = entry;
     const rows = this.listCells(entry);
     const lines: string[] = [];
-    if (rows.length > 0 || ballot !== this.ballot || slot !== (this.fold?.to ?? 0) + 1) lines.push(...this.finish());
+    if (rows.length > 0 || ballot !== this.ballot || slot !== (this.fold?.to ?? 0) + 1) lines.push(...this.closeFold());
     const leader = findBallotLeader(ballot);
     if (this.ballot === null) lines.push(this.formatRow('slot', 'ballot', ['kiosk', 'entry']));
     // The first leader follows the ballot of slot 1, which has none. That is no change of the leader.

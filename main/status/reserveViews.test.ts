@@ -48,7 +48,10 @@ it('says what has become of the holder of a lost reserve', () => {
   const office = new TestBoxOffice();
   const lost = { id: '3.1', kiosk: 1, since: 0, state: 'lost', items: [] } as const;
   const findCode = (fields = {}) => listReserveAlarms(office.tickets, [{ ...lost, ...fields }])[0]!.code;
+  office.setMembers(1, 2);
   expect(findCode()).toBe('reserve_lost');
+  office.setMembers(2);
+  expect(findCode()).toBe('reserve_without_vote');
   office.apply({ ...recovery(), members: [member(2)] });
   expect([findCode(), findCode({ isHandedIn: true })]).toEqual(['reserve_left', 'reserve_handed_in']);
 });

@@ -78,9 +78,11 @@ export function listReserveAlarms(tickets: Tickets, reserves: readonly ReserveVi
   ];
 }
 
-function describeLostReserve({ id, kiosk, isHandedIn }: ReserveView, { roster }: Tickets): LocalizedMessage {
+function describeLostReserve({ id, kiosk, isHandedIn }: ReserveView, { roster, memberships }: Tickets): LocalizedMessage {
   if (isHandedIn) return localized('reserve_handed_in', id, kiosk);
-  return localized(roster.stateOf(kiosk) === 'known' ? 'reserve_lost' : 'reserve_left', id, kiosk);
+  if (roster.stateOf(kiosk) !== 'known') return localized('reserve_left', id, kiosk);
+  const isMember = memberships.at(-1)!.members.some(({ node }) => node === kiosk);
+  return localized(isMember ? 'reserve_lost' : 'reserve_without_vote', id, kiosk);
 }
 
 function withNames<Note extends Extract<ReconciliationNote, { scan: unknown }>>(note: Note, { inventory, lists }: Tickets): Note {

@@ -20,6 +20,7 @@ export const REMEDIES: Partial<Record<MessageCode | NotSelling['kind'], Remedy>>
   states_differ: 'start_over',
   keeps_losing_data: 'start_over',
   reserve_lost: 'write_off',
+  reserve_without_vote: 'write_off',
   reserve_left: 'write_off',
   reserve_handed_in: 'write_off',
   own_reserve_lost: 'write_off',

@@ -152,7 +152,9 @@ export const errors: Catalogue['errors'] = {
   holder_runs: (kiosk) =>
     `Kiosk ${kiosk} läuft und kann noch aus diesem Vorrat verkaufen; setzen Sie den Vorrat auf 0, um die Tickets zurückzuholen`,
   reserve_lost: (reserve, kiosk) =>
-    `Kiosk ${kiosk} hat seine Daten oder seine Stimme verloren, daher ist sein Vorrat nicht im Verkauf; kommt er nicht mit seinen alten Daten zurück, bei Vorrat ${reserve} unter „Kioske“ „Abschreiben“ wählen`,
+    `Kiosk ${kiosk} hat seine Daten verloren, daher ist sein Vorrat nicht im Verkauf; kommt er nicht mit seinen alten Daten zurück, bei Vorrat ${reserve} unter „Kioske“ „Abschreiben“ wählen`,
+  reserve_without_vote: (reserve, kiosk) =>
+    `Kiosk ${kiosk} hat keine Stimme, hält aber einen Vorrat; ihn einschalten oder, wenn er verloren ist, bei Vorrat ${reserve} unter „Kioske“ „Abschreiben“ wählen`,
   reserve_left: (reserve, kiosk) =>
     `Kiosk ${kiosk} gehört nicht mehr zu diesem Standort, daher ist sein Vorrat nicht im Verkauf; fehlen seine Verkäufe, ihn neu anfangen lassen. Dann bei Vorrat ${reserve} unter „Kioske“ „Abschreiben“ wählen`,
   reserve_handed_in: (reserve, kiosk) =>

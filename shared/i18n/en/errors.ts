@@ -177,7 +177,9 @@ export const errors = {
   holder_runs: (kiosk: number) =>
     `kiosk ${kiosk} is running and can still sell from this reserve; to get the tickets back, set the number to keep to 0`,
   reserve_lost: (reserve: string, kiosk: number) =>
-    `kiosk ${kiosk} has lost its data or its vote, so its reserve is out of sale; if it is running again, it reports its old sales by itself, otherwise import its ledger.db if you have it; once it can never sell again with its old data: write-off ${formatId(reserve)}`,
+    `kiosk ${kiosk} has lost its data, so its reserve is out of sale; if it is running again, it reports its old sales by itself, otherwise import its ledger.db if you have it; once it can never sell again with its old data: write-off ${formatId(reserve)}`,
+  reserve_without_vote: (reserve: string, kiosk: number) =>
+    `kiosk ${kiosk} has no vote but holds a reserve; start it, or if it is lost: write-off ${formatId(reserve)}`,
   reserve_left: (reserve: string, kiosk: number) =>
     `kiosk ${kiosk} is no longer part of this site, so its reserve is out of sale; if its sales are missing, let it start over or import its data. Then: write-off ${formatId(reserve)}`,
   reserve_handed_in: (reserve: string, kiosk: number) =>

@@ -20,7 +20,9 @@ export const errors: MessageFormatters = {
   write_off_asks: (event, first, last, end) =>
     `the ${end === 'lowest' ? 'lowest' : 'highest'} ticket number of ${event} that was sold from this reserve is needed; enter a number from ${first} to ${last}, or 0 if none was`,
   reserve_lost: (reserve, kiosk) =>
-    `kiosk ${kiosk} has lost its data or its vote, so its reserve is out of sale; unless it comes back with its old data, write off reserve ${reserve} under Kiosks`,
+    `kiosk ${kiosk} has lost its data, so its reserve is out of sale; unless it comes back with its old data, write off reserve ${reserve} under Kiosks`,
+  reserve_without_vote: (reserve, kiosk) =>
+    `kiosk ${kiosk} has no vote but holds a reserve; switch it on, or if it is lost, write off reserve ${reserve} under Kiosks`,
   reserve_left: (reserve, kiosk) =>
     `kiosk ${kiosk} is no longer part of this site, so its reserve is out of sale; if its sales are missing, let it start over. Then write off reserve ${reserve} under Kiosks`,
   reserve_handed_in: (reserve, kiosk) =>
