@@ -88,7 +88,8 @@ it('the transcript in the README is true, and so is what it says to try next', a
   await expect.poll(() => demo.status(3)).toMatchObject({ connected: [4, 5], notSelling: null, leader: expect.toBeOneOf([3, 4, 5]) });
   const { committed } = await demo.status(1);
   expect(normalize(await terminalOf(3).enter('buy 1'))).toEqual([expect.stringMatching(/^sold ticket 6 /)]);
-  for (const kiosk of [1, 2]) expect((await type(kiosk, 'buy 1', false)).join(' ')).toMatch(/^nothing was sold/);
+  for (const kiosk of [1, 2])
+    expect((await type(kiosk, 'buy 1', false)).join(' ')).toMatch(/^nothing was sold.*unplugged from kiosk 3 4 5; .* type: plug$/);
   expect(await demo.status(1)).toMatchObject({ connected: [2], committed });
   for (const kiosk of [1, 2]) expect(normalize(await terminalOf(kiosk).enter('plug'))).toEqual(['plugged in']);
   expect((await demo.waitForConvergence([...running])).state.events[0]).toMatchObject({ remaining: 94 });

@@ -248,7 +248,7 @@ export class Client {
     this.status = Math.max(this.status, getExitStatus(response));
     if (json) return this.print(formatJson(line, response));
     const text = formatResponse(response, from?.format ?? NO_SITE, from?.nameEvent);
-    const silentKiosks = response.ok ? undefined : response.silentKiosks;
+    const silentKiosks = response.ok || response.cause !== undefined ? undefined : response.silentKiosks;
     return this.print(silentKiosks === undefined ? text : `${text}\n${formatSilence(silentKiosks, this.options.formatPeerStartCommand)}`);
   }
 

@@ -10,7 +10,8 @@ export function formatResponse(response: Response, site: SiteFormat, nameEvent: 
   return breakLines(response.ok ? findDefinition(response.op).formatResponse(response as never, site, nameEvent) : formatRefusal(response));
 }
 
-function formatRefusal({ message, next, reason, requestId }: Refusal): string {
+function formatRefusal({ message, next, reason, requestId, cause }: Refusal): string {
+  if (cause !== undefined && !message.includes(cause)) return `${message}\n${cause}`;
   // Only a request whose outcome is unknown needs its id, to be repeated or cancelled.
   if (reason === 'timeout' && requestId !== undefined && !message.includes(requestId))
     return `${message}\nthe id of this request is ${requestId}`;

@@ -171,7 +171,13 @@ export class Links {
   get linkError(): LocalizedMessage | null {
     const { engine, self } = this.deps;
     const doubled = this.hasDuplicateId ? localized('runs_twice', self.id) : null;
-    return engine.fences.reason ?? doubled ?? (engine.guard.isShutOut ? localized('shut_out') : null) ?? this.mesh?.linkError ?? null;
+    const shutOut = engine.guard.isShutOut ? localized('shut_out') : null;
+    return engine.fences.reason ?? doubled ?? shutOut ?? this.describeUnplugged() ?? this.mesh?.linkError ?? null;
+  }
+
+  private describeUnplugged(): LocalizedMessage | null {
+    if (this.unplugged === 'all') return localized('unplugged');
+    return this.unplugged.length === 0 ? null : localized('unplugged_from', this.unplugged.join(' '));
   }
 
   /** Returns the milliseconds since a disconnected kiosk was last heard from, or null if it has not been heard from since startup. */

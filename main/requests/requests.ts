@@ -24,7 +24,6 @@ import { type ReserveSale, toBuyItems } from '../../shared/domain/reserves';
 import { usesCard } from '../../shared/domain/takings';
 import type { SiteFormat } from '../../shared/i18n/formatters';
 import { describeError, messageFields, toMessageFields } from '../../shared/i18n/messages';
-import { isMember, isOnline } from '../../shared/readiness/members';
 import type { AutomaticBackups } from '../operator/automaticBackups';
 import type { Inviter } from '../pairing/inviter';
 import type { Reports } from '../reports/reports';
@@ -45,6 +44,7 @@ import { handleImport } from './handlers/import';
 import { createInviter, handleInvite } from './handlers/invite';
 import { buildListCommand, previewImport } from './handlers/lists';
 import { MembershipHandler } from './handlers/membership';
+import { addCause } from './handlers/noMajority';
 import { handleRecover } from './handlers/recover';
 import { handleRefunds } from './handlers/refunds';
 import { Reprinter } from './handlers/reprint';
@@ -126,10 +126,7 @@ export class Requests implements KioskService {
     if (response.ok) return actor.kind === 'operator' ? addMissingGates(response, this.deps) : response;
     if (response.reason !== 'no_majority') return addListsAsOf(response, this.deps);
     if (request.op === 'buy') this.onNoMajority();
-    const { kiosks, notSellingCause } = this.deps.feed.sharedView;
-    const members = notSellingCause?.kind === 'founding' ? notSellingCause.awaited : kiosks.filter(isMember).map(({ id }) => id);
-    const silentKiosks = members.filter((member) => !kiosks.some((kiosk) => kiosk.id === member && isOnline(kiosk)));
-    return silentKiosks.length === 0 ? response : { ...response, silentKiosks };
+    return addCause(response, this.deps.feed.sharedView);
   }
 
   private async respond(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response> {

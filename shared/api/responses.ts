@@ -69,6 +69,8 @@ export interface Refusal extends RefusalDetails {
   readonly listsAsOf?: number;
   /** For `no_majority`: the members that don't answer this kiosk. Omitted if there are none. */
   readonly silentKiosks?: readonly KioskId[];
+  /** For `no_majority`: why this kiosk can't sell, if starting other kiosks would not help. It may be unplugged or retired, for example. */
+  readonly cause?: string;
   /** For a buy whose event is sold out: the soonest event that has enough tickets, and the line that buys them. */
   readonly next?: { readonly name: string; readonly command: string };
 }

@@ -193,6 +193,8 @@ export const errors = {
   fault: (kiosk: number, kind: FaultKind) => `kiosk ${kiosk} ${FAULTS[kind].what}; ${FAULTS[kind].remedy}`,
   link_missing: (kiosk: number) =>
     `kiosk ${kiosk} is running, but has no link with this kiosk, so one more failure may stop sales; check both addresses and firewalls`,
+  unplugged: () => 'this kiosk is unplugged; to plug it in, type: plug',
+  unplugged_from: (kiosks: string) => `this kiosk is unplugged from kiosk ${kiosks}; to plug it in, type: plug`,
   cable_only_in_demo: () => 'only a kiosk of the demo can be unplugged by a command; at a real site, pull its network cable',
   no_such_link: (kiosk: number) => `this kiosk has no link to kiosk ${kiosk}; name other kiosks of the site, or none for all links`,
   ledger_gone: () => 'this kiosk has a reserve, but its ledger is gone: it may have sold tickets that it has forgotten',
