@@ -9,7 +9,7 @@ import { hasDisplay } from './setup/libraries.mjs';
 import { builtProgramPath, readJson, resolveFromInitCwd } from './setup/paths.mjs';
 import { exitWithError, log } from './setup/report.mjs';
 import { setup } from './setup.mjs';
-import { appHomeFolder, demoFolder, makeDemoSite } from './start/demo.mjs';
+import { appHomeFolder, demoFolder, describeOldDemo, makeDemoSite } from './start/demo.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
 import { electronCommand, forwardErrors, pictureFile } from './start/electron.mjs';
 
@@ -92,7 +92,11 @@ async function main() {
     virtualDisplay: isBench || (hasWindow && !hasDisplay()),
     faults: program === 'nemesis' || (program === 'bench' && args.includes('gray')),
   });
-  if (kiosk?.isDemo) await makeDemoSite();
+  if (kiosk?.isDemo) {
+    await makeDemoSite();
+    const note = describeOldDemo(Date.now());
+    if (note !== null) log(note);
+  }
   return hasWindow ? runWithWindow(kiosk) : runInProcess();
 }
 

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { Store } from '../main/storage';
 import { APP_VERSION } from '../main/version';
-import { DATA_FORMAT } from '../shared/constants';
+import { DATA_FORMAT, DAY_MS } from '../shared/constants';
 import { tempPath } from '../shared/testing/folder';
 import { skipOnWindows } from '../shared/testing/platform';
 import { encodeIcns, encodeIco } from './dist/icons.mjs';
@@ -14,9 +14,10 @@ import { isNodeSupported } from './setup/dependencies.mjs';
 import { packageName } from './setup/libraries.mjs';
 import { isAlive, withLock } from './setup/lock.mjs';
 import { log } from './setup/report.mjs';
-import { isDemoOfOtherVersion, lockDemo, setDemoAside } from './start/demo.mjs';
+import { describeOldDemo, isDemoOfOtherVersion, lockDemo, setDemoAside } from './start/demo.mjs';
 import { windowEnvironment } from './start/display.mjs';
 import { forwardErrors, isNoise } from './start/electron.mjs';
+import { createSeason } from './start/season.mjs';
 import { canRetry, countNemesis, countPlaywright, countVitest, mergeRetry, sumCounts, type TestOutcome } from './test/counts.mjs';
 
 const scriptsFolder = import.meta.dirname;
@@ -115,6 +116,15 @@ describe('npm start', () => {
       }
     },
   );
+
+  it('says how to begin afresh once the first game of the demo has begun', async () => {
+    vi.stubEnv('QUORUM_HOME', tempPath());
+    const createdAt = Date.parse('2027-03-01T12:00:00Z');
+    await mkdir(tempPath('demo'));
+    await writeFile(tempPath('demo', 'site.json'), JSON.stringify({ events: createSeason(createdAt) }));
+    expect(describeOldDemo(createdAt)).toBeNull();
+    for (const days of [2, 365]) expect(describeOldDemo(createdAt + days * DAY_MS)).toMatch(/began on 2027-03-01.*npm start -- --reset/s);
+  });
 
   it('runs once per demo folder, and takes over from a killed one', async () => {
     vi.stubEnv('QUORUM_HOME', tempPath());

@@ -97,6 +97,19 @@ export function isDemoOfOtherVersion() {
   });
 }
 
+/**
+ * Says why the demo site is not as a newcomer expects it, and how to begin afresh. Returns null if it is fresh.
+ * @param {number} now ms since 1970
+ */
+export function describeOldDemo(now) {
+  const starts = readJson(path.join(demoFolder(), 'site.json')).events?.[0]?.starts ?? '';
+  const advice = `To begin afresh, stop its kiosks, and run npm start -- --reset or delete ${demoFolder()}`;
+  if (isDemoOfOtherVersion()) return `Another version made the demo site.\n${advice}`;
+  if (Date.parse(starts) < now)
+    return `The demo's season began on ${starts.slice(0, 10)}. Once a game is over, buy sells the next one, and at last none.\n${advice}`;
+  return null;
+}
+
 /** Moves the demo's folder, with everything in it but the lock, to `_former`. @returns its new path */
 export function setDemoAside() {
   const formerSites = path.join(appHomeFolder(), '_former');
