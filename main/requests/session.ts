@@ -60,6 +60,7 @@ interface SignInState {
 export class ClerkSession {
   private signInState: SignInState | null = null;
   private hasAnybodySignedIn = false;
+  private isSigningInDemoClerk = false;
   /** True once a majority has confirmed that the site has no clerks. It is never reset, because clerks added later show up in the log. */
   private noClerksConfirmed = false;
   private isCheckingClerks = false;
@@ -71,7 +72,12 @@ export class ClerkSession {
   view(): SessionView {
     const { signInState } = this;
     const clerks = this.clerks.map(toClerkView);
-    const site = { clerks, hasResetCode: this.deps.engine.tickets.resetCodeHash !== null, demo: this.deps.isDemo };
+    const site = {
+      clerks,
+      hasResetCode: this.deps.engine.tickets.resetCodeHash !== null,
+      demo: this.deps.isDemo,
+      ...(this.isSigningInDemoClerk && { isSigningIn: true as const }),
+    };
     if (clerks.length === 0) return { state: 'set_up', clerk: OPERATOR_VIEW, shift: null, ...site };
     const clerk =
       clerks.find(({ id, active }) => active && id === signInState?.clerk && this.getPinHash(id) === signInState.pinHash) ?? null;
@@ -222,7 +228,11 @@ export class ClerkSession {
   }
 
   private async signInDemoClerk(): Promise<void> {
+    this.isSigningInDemoClerk = true;
+    this.deps.feed.scheduleUrgentUpdate();
     while (!(await this.trySignInDemoClerk())) await setTimeout(DEMO_RETRY_MS);
+    this.isSigningInDemoClerk = false;
+    this.deps.feed.scheduleUrgentUpdate();
   }
 
   /**

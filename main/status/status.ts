@@ -203,7 +203,8 @@ export class Status {
       msSinceHeard: (kiosk) => links.msSinceHeard(kiosk),
       fence: engine.fences.reasonFor('revoked'),
       isReplaced: engine.tickets.isReplaced(engine.config.self),
-      isPaired: files.keyring.log !== null && !files.site.members.includes(self.id),
+      // A spare of the site file has no log until it first meets the others, and has not lost one.
+      isPaired: (files.keyring.log !== null || engine.tickets.applied === 0) && !files.site.members.includes(self.id),
       keys: engine.keys,
       linkError: links.linkError,
       problem: engine.problem,

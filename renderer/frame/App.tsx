@@ -41,6 +41,7 @@ import { useEffect } from '../ui/effects';
 import { inputError, KioskIdContext, messageError, refusalError, toDisplayError } from '../ui/errors';
 import { useOnChange } from '../ui/Kept';
 import { ClerkScreens, useOwnScreen } from './ClerkScreens';
+import { isAboutToSignIn } from './connectionText';
 import { DemoBar } from './DemoBar';
 import { FullPageNotice, StartFailure } from './FullPageNotice';
 import { Header } from './Header';
@@ -81,6 +82,10 @@ export function App() {
     ) : (
       <FullPageNotice kind="loading" title={messages.state.loading} />
     );
+  if (isAboutToSignIn(view)) {
+    const cause = view.notSellingCause;
+    return <FullPageNotice kind="loading" title={messages.state.loading} text={cause ? messages.notSelling(cause, view.kiosk.id) : ''} />;
+  }
   if (view.update.isRestarting)
     return <FullPageNotice kind="loading" title={messages.flows.restarting} text={messages.flows.restart.backSoon} />;
   return (

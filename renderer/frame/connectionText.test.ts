@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { KioskView } from '../../shared/api/service';
-import { describeConnection, nameConnection } from './connectionText';
+import { describeConnection, isAboutToSignIn, nameConnection } from './connectionText';
 
 const waiting = (kind: string) => ({ connection: 'waiting', notSellingCause: { kind } });
 const signIn = (permission: string) => ({ session: { state: 'signed_in', clerk: { permissions: [permission] } } });
@@ -29,4 +29,19 @@ it.each([
     ...fields,
   } as unknown as KioskView;
   expect(`${nameConnection(view)}: ${describeConnection(view)}`).toBe(text);
+});
+
+it('hides the PIN pad of the demo only while its own sign-in can succeed', () => {
+  const session = { state: 'signed_out', isSigningIn: true };
+  const check = (fields: object) => isAboutToSignIn({ session, connection: 'selling', role: 'learner', problem: null, ...fields } as never);
+  const calm = [{}, { connection: 'waiting' }, { connection: 'starting', session: { ...session, state: 'set_up' } }];
+  const others = [
+    { session: { state: 'signed_out' } },
+    { session: { ...session, state: 'signed_in' } },
+    { session: { ...session, state: 'set_up' }, role: 'founding' },
+    { connection: 'cut_off' },
+    { role: 'removed' },
+    { problem: 'the disk is full' },
+  ];
+  expect([...calm, ...others].filter(check)).toEqual(calm);
 });

@@ -53,3 +53,9 @@ export function describeConnection(view: KioskView): string {
 export function findLeader(view: KioskView): number | null {
   return reachesMajority(view) && view.notSellingCause?.kind !== 'electing' ? view.leader : null;
 }
+
+/** Reports whether a window of the demo is about to sign in by itself. It shows no PIN pad meanwhile, unless something is wrong. */
+export function isAboutToSignIn({ session, isJoining, connection, role, problem }: KioskView): boolean {
+  if (!session.isSigningIn || connection === 'cut_off' || role === 'removed' || problem !== null) return false;
+  return session.state === 'signed_out' || (session.state === 'set_up' && (isJoining || role === 'learner'));
+}

@@ -23,6 +23,8 @@ export interface SessionView {
   readonly hasResetCode: boolean;
   /** True on a demo site, where each window starts with a signed-in clerk and an open shift. */
   readonly demo: boolean;
+  /** Set while a window of the demo waits for that clerk and shift. */
+  readonly isSigningIn?: true;
 }
 
 export const signInSchema = z.strictObject({ clerk: clerkIdSchema, pin: z.string().max(64) });
