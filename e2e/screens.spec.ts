@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { CALL_CHANNEL } from '../shared/api/ipc';
 import type { BuyResponse } from '../shared/commands/buy';
-import { expect, SEASON_ARGS, test } from './harness/cluster';
+import { type Cluster, expect, SEASON_ARGS, test } from './harness/cluster';
 import { writeSeason } from './harness/season';
 import { call, execute, executeOk } from './helpers/api';
 import { closeShift, scan } from './helpers/boxOffice';
@@ -26,8 +26,29 @@ import { createCampus, type Venue } from './helpers/venues';
 
 test.use({ site: SEASON_ARGS });
 
+const IS_TAKING_PICTURES = process.env.QK_PICTURES !== undefined;
+/** The pictures show a site of three. The checks need only one kiosk, which is faster. */
+const officeTest = IS_TAKING_PICTURES
+  ? test.extend<{ office: Cluster }>({ office: ({ cluster }, use) => use(cluster) })
+  : test.extend<{ office: Cluster }>({ office: ({ soloSite }, use) => use(soloSite) });
+
+/** Notes all tickets as printed, and makes a backup, so that the pictures have no message about either. */
+async function tidyUp(office: Cluster, page: Page): Promise<void> {
+  const { log } = await office.waitForConvergence([1, 2, 3]);
+  const commands = log.flatMap((entry) => entry.commands);
+  // The first sale was printed in the window.
+  for (const command of commands.filter((each) => each.op === 'buy').slice(1)) {
+    if (command.op !== 'buy' || !command.result.ok) continue;
+    const { sale, items } = command.result;
+    const tickets = items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => ({ event, number })));
+    for (const op of ['print', 'confirm'] as const) expect(await office.ask(1, { op, sale, tickets })).toMatchObject({ ok: true });
+  }
+  expect(await office.ask(1, { op: 'backups', target: office.folder })).toMatchObject({ ok: true });
+  await expect(page.getByText(/not printed|have no backup/)).toHaveCount(0);
+}
+
 /** Creates the data of a busy evening: large amounts, every price, holds and a partial refund. Returns the codes of some valid tickets. */
-async function fillWithSales(page: Page, { events, customers }: Venue): Promise<string[]> {
+async function fillWithSales(office: Cluster, page: Page, { events, customers }: Venue): Promise<string[]> {
   await createManager(page, 'Maria Lopez', '4711');
   await openShift(page, 10_000);
   await goToScreen(page, 'Sell');
@@ -41,6 +62,7 @@ async function fillWithSales(page: Page, { events, customers }: Venue): Promise<
   const items = [0, 2].map((index) => ({ event, category: categories[index]!.id, n: 2 }));
   const { sale, tickets } = (await execute(page, { op: 'buy', items })) as BuyResponse;
   const codes = (await call(page, 'tickets', sale)).map(({ code }) => code);
+  if (IS_TAKING_PICTURES) await tidyUp(office, page);
   const until = new Date(Date.now() + 600_000).toISOString();
   for (const customer of customers) await executeOk(page, { op: 'hold', action: { kind: 'make', event, n: 12, for: customer, until } });
   await executeOk(page, { op: 'void', sale, tickets: [{ number: tickets[3]! }], reason: 'One child is ill' });
@@ -97,7 +119,7 @@ async function* visitScenes(page: Page, { events }: Venue, codes: readonly strin
   yield 'shift';
 }
 
-test('axe finds nothing on any screen of an office, in three themes', async ({ soloSite }, info) => {
+officeTest('axe finds nothing on any screen of an office, in three themes', async ({ office }, info) => {
   const campus = createCampus();
   // In the pictures it is afternoon, whenever they are taken, and games begin on the hour or half hour.
   const hoursBehind = ((new Date().getUTCHours() + 21) % 24) - 12;
@@ -107,12 +129,12 @@ test('axe finds nothing on any screen of an office, in three themes', async ({ s
     starts.setUTCMinutes(starts.getUTCMinutes() < 30 ? 30 : 60, 0, 0);
     return { ...event, starts: starts.toISOString(), ...(index === 1 && { keep: 10 }) };
   });
-  await soloSite.editSite((file) => ({ ...file, timeZone, events }));
-  const { page } = await openSoloKiosk(soloSite);
+  await office.editSite((file) => ({ ...file, timeZone, events }));
+  const { page } = await (IS_TAKING_PICTURES ? office.openSite(1) : openSoloKiosk(office));
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  const codes = await fillWithSales(page, campus);
+  const codes = await fillWithSales(office, page, campus);
   for await (const name of visitScreens(page)) await auditScreen(page, name);
-  if (process.env.QK_PICTURES === undefined) return;
+  if (!IS_TAKING_PICTURES) return;
   for await (const name of visitScenes(page, campus, codes)) await page.screenshot({ path: info.outputPath(`${name}.png`) });
 });
 
