@@ -10,12 +10,6 @@ export function formatMoney(cents: number, currency: string, short = false): str
   return formatters.formatMoney(cents, { currency, region }, short);
 }
 
-/** Like `formatMoney`, but allows a line break between the currency and the amount, for narrow buttons. */
-export function formatWrappableMoney(cents: number, currency: string, short = false): string {
-  // A space between two digits separates thousands.
-  return formatMoney(cents, currency, short).replace(/(?<!\d)\u00a0|\u00a0(?!\d)/g, ' ');
-}
-
 /** Like `formatMoney`, but returns the currency symbol, the digits and the separators as separate parts. */
 export function formatMoneyParts(cents: number, currency: string) {
   return formatters.formatMoneyParts(cents, { currency, region });

@@ -60,15 +60,6 @@ function showContent({ currentTarget }: MouseEvent): void {
   requestAnimationFrame(() => currentTarget.closest('details[open]')?.scrollIntoView({ block: 'nearest' }));
 }
 
-export function PageHeader({ title, children }: { title: string; children: ReactNode }) {
-  return (
-    <div className="page-head">
-      <h2>{title}</h2>
-      <div className="page-actions cluster">{children}</div>
-    </div>
-  );
-}
-
 /** Says why there is nothing to show. `children` is the button for the next step, if this clerk can take one. */
 export function EmptyState({ title, hint, children }: { title: string; hint: string; children?: ReactNode }) {
   return (
