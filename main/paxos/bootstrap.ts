@@ -113,13 +113,12 @@ export class Bootstrapper {
   private buildEntry(): Bootstrap | null {
     const members: Member[] = [];
     for (const node of [...this.core.config.initialMembers].sort((a, b) => a - b)) {
-      if (node === this.core.config.self.node) members.push(this.core.config.self);
+      if (node === this.core.config.self.node) members.push(toMember(this.core.config.self));
       else {
         const neighbour = this.core.detector.neighbour(node);
         // If a peer already has a log, the cluster exists, and this node must learn that log instead of starting another.
         if (neighbour === undefined || neighbour.status === null || neighbour.status.commitIndex > 0) return null;
-        const { incarnation, name, host, port, priority } = neighbour.peer;
-        members.push({ node, incarnation, name, host, port, priority });
+        members.push(toMember(neighbour.peer));
       }
     }
     const { uid, getBootstrapFields } = this.core.config;
@@ -141,4 +140,9 @@ export class Bootstrapper {
 function bootstrapBallot(bootstrap: Bootstrap): Ballot {
   const firstMember = bootstrap.members[0]!;
   return { round: 0, priority: 0, node: firstMember.node, incarnation: firstMember.incarnation };
+}
+
+/** Drops all other fields. The nodes would otherwise sign different entries, and never start. */
+function toMember({ node, incarnation, name, host, port, priority }: Member): Member {
+  return { node, incarnation, name, host, port, priority };
 }

@@ -134,6 +134,15 @@ test('a node stops if its disk is older than its votes', async () => {
   expect(() => world.start(2)).toThrow('node 2 has lost votes');
 });
 
+test('a cluster starts although a node describes itself with a field of its own', async () => {
+  const world = new World();
+  world.start(1);
+  world.crash(1);
+  Object.assign(world.disks.get(1)!.self, { rack: 'A' });
+  world.start(1, 2, 3);
+  expect(await read(world)).toBe(0);
+});
+
 test('the README quotes the whole example, as it is', () => {
   const readFile = (name: string) => readFileSync(new URL(name, import.meta.url), 'utf8');
   const toLines = (text: string) => text.split('\n').flatMap((line) => line.trim() || []);
