@@ -12,7 +12,7 @@ export const ALL = '';
 
 /** A drop-down list for a toolbar. If `all` is given, an option with that label and the value `ALL` is added at the top. */
 export function Picker({ all, options, ...props }: ChoiceProps<string> & { all?: string }) {
-  return <SelectField className="picker" options={all === undefined ? options : [{ value: ALL, label: all }, ...options]} {...props} />;
+  return <SelectField options={all === undefined ? options : [{ value: ALL, label: all }, ...options]} {...props} />;
 }
 
 export function listEventOptions(events: readonly EventState[], timeZone: string): readonly Option[] {
