@@ -9,7 +9,7 @@ import { listPaperOptions } from '../features/paperOptions';
 import { ReceiptPrinterDialog } from '../features/ReceiptPrinterDialog';
 import { messages, region, useLanguage } from '../messages';
 import { Button, ToggleButton } from '../ui/Button';
-import { Checkbox, SegmentedControl } from '../ui/fields';
+import { Checkbox, FieldGroup, SegmentedControl } from '../ui/fields';
 import { StatusLine } from '../ui/layout';
 import { Step, type StepProps } from './Step';
 
@@ -65,8 +65,7 @@ export function MachineStep({ machine, error, ...step }: Omit<StepProps, 'title'
   return (
     <>
       <Step {...step} title={texts.machineTitle} error={error ?? testPrint.error}>
-        <fieldset className="options">
-          <legend className="label">{texts.printer}</legend>
+        <FieldGroup className="options" label={texts.printer}>
           {options.map(({ name, label, receipt }) => (
             <ToggleButton
               key={name ?? ''}
@@ -79,7 +78,7 @@ export function MachineStep({ machine, error, ...step }: Omit<StepProps, 'title'
           <Button icon={Plus} onClick={() => setEditedPrinter(null)}>
             {messages.receiptPrinter.add}
           </Button>
-        </fieldset>
+        </FieldGroup>
         {options.length === 1 && <p className="hint">{texts.noPrinter}</p>}
         {selected?.receipt !== undefined && (
           <div className="form-pair">

@@ -98,7 +98,8 @@ export function EventDialog({ event, model, isNewDate, view, onAsk, onClose }: E
     const result = toEventAction(form, event, view.events, view.site);
     if (!result.ok && (result.error === 'time' || result.error === 'order'))
       return setTimeError({ field: result.error === 'time' ? 'starts' : 'ends', text: describeFormError(result.error, currency) });
-    if (!result.ok) return setMistake(result);
+    // The form for a new date has no other fields that could show the mistake.
+    if (!result.ok) return isNewDate ? setError(inputError(() => describeFormError(result.error, currency))) : setMistake(result);
     if (isNewDate && form.starts === savedForm.starts) return setTimeError({ field: 'starts', text: texts.sameDate });
     if (result.action === null) return onClose();
     const newStart = form.starts === savedForm.starts || form.starts === '' ? null : fromDateTimeInput(form.starts, timeZone);

@@ -18,10 +18,9 @@ import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { call } from '../api/call';
 import { useSaleView } from '../api/queries';
 import { messages } from '../messages';
-import { Button } from '../ui/Button';
 import { type DisplayError, ErrorLine, ErrorText, toDisplayError } from '../ui/errors';
 import { formatTime } from '../ui/format';
-import { ListRow, type RowAction } from '../ui/List';
+import { ListRow, type RowAction, RowButton } from '../ui/List';
 import { describeRemedy, findBlockingPrinter, findPrintOutcome, formatPrinterName, mayHavePrinted, type PrintProgress } from './printStage';
 import { offerToOpen } from './Toast';
 import { VoidDialog } from './VoidDialog';
@@ -177,10 +176,8 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
           {/* A job that is stuck asks a question while the customer waits, so all its answers are in sight. */}
           {actions.length > 1 && (
             <div className="cluster">
-              {actions.map(({ label, ...props }) => (
-                <Button key={label} {...props}>
-                  {label}
-                </Button>
+              {actions.map((action) => (
+                <RowButton key={action.label} {...action} />
               ))}
             </div>
           )}

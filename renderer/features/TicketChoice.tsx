@@ -2,6 +2,7 @@ import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import { findReplacements, type ReplacementView } from '../../shared/domain/sales';
 import { messages } from '../messages';
+import { FieldGroup } from '../ui/fields';
 import { formatDayAndMonth, formatMoney } from '../ui/format';
 import { List, ListRow } from '../ui/List';
 
@@ -71,8 +72,7 @@ export function TicketChoice({ label, view, tickets, selection, onChange }: Tick
   };
   return (
     <section className="ticket-choices">
-      <fieldset>
-        <legend className="label">{label}</legend>
+      <FieldGroup label={label}>
         <List>
           {tickets.length > 1 && (
             <ListRow
@@ -95,12 +95,12 @@ export function TicketChoice({ label, view, tickets, selection, onChange }: Tick
                   )}
                 </>
               }
-              checked={keys.includes(ticketKey(ticket))}
+              checked={keys.includes(ticketKey(ticket)) || (selection === 'all' && 'included')}
               onOpen={() => toggle(ticketKey(ticket))}
             />
           ))}
         </List>
-      </fieldset>
+      </FieldGroup>
     </section>
   );
 }

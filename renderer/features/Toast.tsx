@@ -4,11 +4,10 @@ import { call } from '../api/call';
 import { windowMode } from '../api/queries';
 import { isRepeatedTap } from '../input/touch';
 import { messages } from '../messages';
-import { Button } from '../ui/Button';
 import { useLayoutEffect } from '../ui/effects';
 import { type DisplayError, ErrorText, toDisplayError } from '../ui/errors';
 import { useOnReturn } from '../ui/Kept';
-import type { RowAction } from '../ui/List';
+import { type RowAction, RowButton } from '../ui/List';
 import { GOOD_NEWS_MS, useGoodNews } from './useGoodNews';
 
 /** It takes longer to note where a file is, or to open it. */
@@ -75,7 +74,5 @@ export function offerToOpen(file: string, onError: (error: unknown) => void): Ro
 /** The button for `offerToOpen`. */
 export function OpenButton({ file, onError }: { file: string; onError: (error: unknown) => void }) {
   const action = offerToOpen(file, onError);
-  if (action === undefined) return null;
-  const { label, ...props } = action;
-  return <Button {...props}>{label}</Button>;
+  return action && <RowButton {...action} />;
 }

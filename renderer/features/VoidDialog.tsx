@@ -11,7 +11,7 @@ import { messages } from '../messages';
 import { ToggleButton } from '../ui/Button';
 import { DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, inputError, messageError, toDisplayError } from '../ui/errors';
-import { TextField } from '../ui/fields';
+import { FieldGroup, TextField } from '../ui/fields';
 import { formatTimestamp } from '../ui/format';
 import { RefundDue, showRefundToast } from './LargeAmount';
 import { OnlineDialog } from './OnlineDialog';
@@ -124,8 +124,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
       </div>
       <TicketChoice label={messages.voiding.tickets} view={view} tickets={tickets} selection={choice} onChange={setChoice} />
       <DialogForm onSubmit={submit}>
-        <fieldset className="options">
-          <legend className="label">{messages.common.reason}</legend>
+        <FieldGroup className="options" label={messages.common.reason}>
           {REASONS.map((key) => {
             const text = messages.voiding.reasons[key];
             return (
@@ -134,7 +133,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
               </ToggleButton>
             );
           })}
-        </fieldset>
+        </FieldGroup>
         <TextField label={messages.voiding.otherReason} maxLength={REASON_LENGTH_MAX} value={reason} onValue={setReason} />
       </DialogForm>
       <DialogActions close={messages.voiding.keep} confirm={describeNextStep()} danger disabled={busy || !isValid} />

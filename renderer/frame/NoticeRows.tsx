@@ -87,7 +87,8 @@ export function NoticeRows({ notices, onDone }: { notices: readonly Notice[]; on
             title={title}
             detail={
               <>
-                {capitalize(text?.replace(/^[.,;:]\s*/, '') ?? '')} {code !== undefined && <ErrorCode code={code} />}
+                {text?.startsWith(',') ? `…${text.slice(1)}` : capitalize(text?.replace(/^[.;:]\s*/, '') ?? '')}{' '}
+                {code !== undefined && <ErrorCode code={code} />}
               </>
             }
             action={action && { label: action.label, onClick: run }}

@@ -8,6 +8,7 @@ import { MessagesDialog } from './MessagesDialog';
 const run = () => {};
 const NOTICES: readonly Notice[] = [
   { id: 'offline', kind: 'problem', title: '[recover]', action: { label: 'Recover', run, needsManager: true } },
+  { id: 'disk', kind: 'problem', title: '[stopped]' },
   { id: 'update', kind: 'waiting', title: '[news]' },
   { id: 'printer-fault', kind: 'note', title: '[paper]', action: { label: 'Printers', run } },
 ];
@@ -23,10 +24,10 @@ const SALES = ['ben', 'ann'].map((clerk, index) => ({
 }));
 
 it.each([
-  [['sell'], ['[paper]', '[sale of ann]', '[recover]', '[news]', '[sale of ben]']],
+  [['sell'], ['[stopped]', '[paper]', '[sale of ann]', '[recover]', '[news]', '[sale of ben]']],
   [
     ['sell', 'kiosks'],
-    ['[recover]', '[paper]', '[sale of ann]', '[news]', '[sale of ben]'],
+    ['[recover]', '[stopped]', '[paper]', '[sale of ann]', '[news]', '[sale of ben]'],
   ],
 ])('lists first what Ann can act on if she has the permissions %j', (permissions, order) => {
   const client = new QueryClient();

@@ -14,11 +14,10 @@ import { NoticeRows } from '../frame/NoticeRows';
 import type { Notice } from '../frame/notices';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages, region } from '../messages';
-import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine, ErrorText, refusalError } from '../ui/errors';
 import { formatMoney, formatTimestamp } from '../ui/format';
-import { List, ListRow, type RowAction } from '../ui/List';
+import { List, ListRow, type RowAction, RowButton } from '../ui/List';
 import { ScrollRegion, Section, StatusLine } from '../ui/layout';
 import type { UnfinishedItems } from './useUnfinishedItems';
 
@@ -41,7 +40,9 @@ export function MessagesDialog({ notices, unfinishedItems, view, onPrint, onClos
   const sales = useQuery({ ...routeQuery('openSaleDetails'), enabled: unprinted.length > 0 }).data ?? [];
   const listUnprinted = (isOwn: boolean) =>
     unprinted.filter(({ sale: id }) => sales.some(({ sale, clerk }) => sale === id && (clerk === view.session.clerk?.id) === isOwn));
-  const mayAct = ({ action }: Notice) => action !== undefined && (!action.needsManager || hasAccess(view.session, ['kiosks']));
+  // A problem without a button has its remedy in its text.
+  const mayAct = ({ kind, action }: Notice) =>
+    action === undefined ? kind === 'problem' : !action.needsManager || hasAccess(view.session, ['kiosks']);
   const renderNotices = (title: string, list: readonly Notice[]) =>
     list.length > 0 && (
       <Section title={title}>
@@ -143,11 +144,7 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
         </>
       }
     >
-      {other && (
-        <Button className="self-start" icon={other.icon} onClick={other.onClick}>
-          {other.label}
-        </Button>
-      )}
+      {other && <RowButton className="self-start" {...other} />}
     </ListRow>
   );
 }

@@ -138,6 +138,7 @@ function PrinterRow({ printer, choice, onChoose, onEdit, mayOpenDrawer }: Printe
       tone={needsAttention(state) ? 'waits' : undefined}
       title={<span className="path">{formatPrinterName(printer)}</span>}
       detail={messages.print.printerStates[state]}
+      value={isSelected && needsTest ? messages.print.selected : undefined}
       action={
         needsTest
           ? testAction

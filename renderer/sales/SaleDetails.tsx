@@ -80,8 +80,8 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
               ? [messages.payment.givenAmount(money(payment.given)), messages.sales.change(money(payment.change))]
               : []),
             payment.rounding !== 0 && `${messages.shift.rounding} ${money(payment.rounding)}`,
-            refunded > 0 && `${messages.reports.refunded} ${money(refunded)}`,
           )}
+          footer={refunded > 0 && <p className="text-warn semibold">{`${messages.reports.refunded} ${money(refunded)}`}</p>}
           action={
             sale.status === 'live' && sale.total > 0
               ? { label: messages.sales.editPayment, onClick: () => setDialog('correct') }

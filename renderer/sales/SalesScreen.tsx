@@ -268,6 +268,9 @@ function toSearchFilter(filters: Filters, timeZone: string): SearchFilter {
   };
 }
 
+/** A row names the events of a doubleheader. Those of a season open with the row. */
+const NAMED_EVENTS_MAX = 2;
+
 interface SaleRowProps {
   readonly sale: SaleView;
   readonly view: KioskView;
@@ -283,9 +286,13 @@ function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
   const lines = [...listPackageCounts(sale), ...(singles.length === 0 ? [] : [formatSoldCategories(singles, messages)])];
   const events = groupByEvent(items);
   const refundedCount = items.flatMap(({ states }) => states).filter((state) => state === 'void').length;
+  const total = formatMoney(sale.total, view.site.currency);
   const contents =
     events.length > 1
-      ? [messages.commands.forEvents(items.flatMap(({ tickets }) => tickets).length, events.length)]
+      ? [
+          messages.commands.forEvents(items.flatMap(({ tickets }) => tickets).length, events.length),
+          ...(events.length > NAMED_EVENTS_MAX ? [] : events.map(([item]) => item!.eventName)),
+        ]
       : [items[0]?.eventName, messages.result.numbers(formatTicketRanges(numbers))];
   return (
     <ListRow
@@ -294,7 +301,7 @@ function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
       detail={[formatShortDateTime(sale.at, view.site.timeZone, getSiteTime()), messages.result.sale(sale.sale), ...contents].join(' · ')}
       value={
         <>
-          {formatMoney(sale.total, view.site.currency)}
+          {status === 'live' ? total : <s>{total}</s>}
           {status === 'live' ? (
             <span className="quiet">{messages.payment.kinds[sale.payment.kind]}</span>
           ) : (

@@ -67,7 +67,7 @@ function DateBadge({ event: { starts, allDay }, timeZone }: { event: EventState;
   return (
     <span className="event-stub flex-column">
       <span className="visually-hidden">{formatFullDate(starts, timeZone, allDay)}</span>
-      <span className="event-month bold note" aria-hidden="true">
+      <span className="bold note" aria-hidden="true">
         {month}
       </span>
       <span className="event-day numeric" aria-hidden="true">

@@ -230,7 +230,6 @@ export const DATE_STYLES = {
   year: { year: 'numeric' },
   /** Wed 19:45 */
   weekdayAndTime: { weekday: 'short', ...TIME },
-  /** February 2027 */
   /** Feb 2027 */
   shortMonthAndYear: { month: 'short', year: 'numeric' },
   /** 3 Feb */
