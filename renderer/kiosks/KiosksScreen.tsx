@@ -114,7 +114,7 @@ export function KiosksScreen({ view, change, activity, onFlowChange: openFlow, o
         </div>
       </div>
       {/* The demo's windows are small, and the kiosks matter most there. */}
-      {view.session.demo && <div className="page-actions cluster">{actions}</div>}
+      {view.session.demo && <section className="page-actions cluster">{actions}</section>}
       <SiteSettings view={view} onFlowChange={onFlowChange} />
       <ReserveList view={view} onFlowChange={onFlowChange} />
       <MembershipHistory view={view} />
