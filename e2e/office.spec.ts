@@ -399,7 +399,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await expect(verdict).toContainText('Already used');
   // On the Sales screen, a scan finds its sale wherever the focus is, even in a filter's drop-down list.
   await goToScreen(page, 'Sales');
-  await page.getByLabel('Period').selectOption('All');
+  await page.getByLabel('Period').selectOption('All dates');
   await page.getByRole('combobox', { name: 'Event' }).focus();
   await scan(code);
   const details = page.getByTestId('sale-details');

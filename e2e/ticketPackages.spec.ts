@@ -65,7 +65,7 @@ test('a family ticket and a late season ticket are made, sold in one cart, partl
 
   await goToScreen(page, 'Sales');
   const details = await selectSale(page);
-  await expect(details.locator('.details-sums')).toContainText(/Season ticket\$40\.00Family ticket\$30\.00/);
+  await expect(details.locator('.details-sums')).toContainText('Of which Season ticket $40.00, Family ticket $30.00');
   await press(details, 'Refund');
   await press(dialog, /^1 · Adult Soccer v Riverside.*\$13\.33$/);
   await press(dialog, 'Wrong tickets', /^Refund 1 ticket/);

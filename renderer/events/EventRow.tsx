@@ -64,7 +64,8 @@ export function EventRow({ event, now, view, onEdit, onCopy, onAsk, onReopen }: 
       }
       value={
         <>
-          {isOffline(view) ? messages.reserve.left(remaining) : messages.sell.left(remaining, formatNumber(event.capacity))}
+          {!event.cancelled &&
+            (isOffline(view) ? messages.reserve.left(remaining) : messages.sell.left(remaining, formatNumber(event.capacity)))}
           <span className={`event-row-state ${status.className}`}>{status.text}</span>
         </>
       }

@@ -1,3 +1,5 @@
+import { Fragment } from 'react';
+import { groupByEvent } from '../../shared/api/orderText';
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import { findReplacements, type ReplacementView } from '../../shared/domain/sales';
@@ -70,6 +72,25 @@ export function TicketChoice({ label, view, tickets, selection, onChange }: Tick
       ? eventName
       : `${eventName} · ${formatDayAndMonth(event.starts, view.site.timeZone)}`;
   };
+  // The tickets of a season each name their event. Where an event has several, it is named once above them.
+  const hasHeadings = groupByEvent(tickets).length < tickets.length;
+  const renderTicket = (ticket: ValidTicket) => (
+    <ListRow
+      key={ticketKey(ticket)}
+      title={`${ticket.number} · ${ticket.categoryName}`}
+      detail={hasHeadings ? <span className="visually-hidden">{describeEvent(ticket)}</span> : describeEvent(ticket)}
+      value={
+        <>
+          {money(ticket.price)}
+          {(ticket.isUsed || ticket.replacement) && (
+            <span className="chip chip-low">{messages.sales.states[ticket.isUsed ? 'used' : 'replaced']}</span>
+          )}
+        </>
+      }
+      checked={keys.includes(ticketKey(ticket)) || (selection === 'all' && 'included')}
+      onOpen={() => toggle(ticketKey(ticket))}
+    />
+  );
   return (
     <section className="ticket-choices">
       <FieldGroup label={label}>
@@ -82,22 +103,15 @@ export function TicketChoice({ label, view, tickets, selection, onChange }: Tick
               onOpen={() => onChange(selection === 'all' ? [] : 'all')}
             />
           )}
-          {tickets.map((ticket) => (
-            <ListRow
-              key={ticketKey(ticket)}
-              title={`${ticket.number} · ${ticket.categoryName}`}
-              detail={describeEvent(ticket)}
-              value={
-                <>
-                  {money(ticket.price)}
-                  {(ticket.isUsed || ticket.replacement) && (
-                    <span className="chip chip-low">{messages.sales.states[ticket.isUsed ? 'used' : 'replaced']}</span>
-                  )}
-                </>
-              }
-              checked={keys.includes(ticketKey(ticket)) || (selection === 'all' && 'included')}
-              onOpen={() => toggle(ticketKey(ticket))}
-            />
+          {groupByEvent(tickets).map((group) => (
+            <Fragment key={group[0]!.event}>
+              {hasHeadings && (
+                <li className="list-label semibold" aria-hidden="true">
+                  {describeEvent(group[0]!)}
+                </li>
+              )}
+              {group.map(renderTicket)}
+            </Fragment>
           ))}
         </List>
       </FieldGroup>

@@ -1,10 +1,12 @@
 import { Printer } from 'lucide-react';
-import { findName, formatSale, formatSoldCategories, formatSoldItems, groupByEvent } from '../../shared/api/orderText';
+import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
+import { getSiteTime } from '../api/clock';
 import { useRoute } from '../api/queries';
 import { messages } from '../messages';
-import { formatMoney, formatTimestamp } from '../ui/format';
+import { formatMoney, formatShortDateTime } from '../ui/format';
 import { ListRow } from '../ui/List';
+import { formatSaleTitle, listSaleContents } from './saleText';
 import { TerminalWarning } from './TerminalWarning';
 import { listValidItems } from './TicketChoice';
 
@@ -22,19 +24,16 @@ export function UnprintedRow({ id, view, isKioskUnreachable = false, onPrint }: 
   if (sale === undefined) return null;
   const items = listValidItems(sale);
   const total = sale.reversals.reduce((sum, refund) => sum - refund.total, sale.total);
-  const tickets = items.flatMap((item) => item.tickets);
   const hasPrintClaims = sale.items.some((item) => item.printed.some((claims) => claims > 0));
   const warning = sale.replacements === undefined ? messages.openSales.unfinished : messages.replacing.unprinted;
-  const eventCount = groupByEvent(items).length;
   return (
     <ListRow
       data-testid="unprinted-sale"
-      title={eventCount > 1 ? formatSoldCategories(items, messages) : formatSoldItems(items, messages)}
+      title={formatSaleTitle(sale.reversals.length === 0 ? sale : { items }, sale.heldFor ?? sale.comp?.guest)}
       detail={[
-        eventCount > 1
-          ? `${messages.result.sale(sale.sale)} · ${messages.commands.forEvents(tickets.length, eventCount)}`
-          : formatSale(sale.sale, items, tickets, messages),
-        formatTimestamp(sale.at, view.site.timeZone),
+        formatShortDateTime(sale.at, view.site.timeZone, getSiteTime()),
+        messages.result.sale(sale.sale),
+        ...listSaleContents(items),
         findName(view.session.clerks, sale.clerk),
         messages.common.kiosk(sale.kiosk),
       ].join(' · ')}

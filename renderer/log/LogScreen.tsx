@@ -325,6 +325,7 @@ function LogFilters({ events, timeZone, filter, onFilter }: LogFiltersProps) {
       />
       <SearchBox
         label={messages.log.search}
+        placeholder={messages.log.search}
         className="log-search"
         value={filter.search}
         onValue={(search) => onFilter({ ...filter, search })}
@@ -358,6 +359,7 @@ function LogJumps({ onNewest, onOldest, onJump }: LogJumpsProps) {
       </Button>
       <TextField
         label={messages.log.jump}
+        placeholder={messages.log.columns.slot}
         className="log-jump"
         inputMode="numeric"
         value={slotText}

@@ -43,6 +43,9 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
   const { payment, reversals, replacements = [], corrections = [] } = sale;
   const refunded = reversals.reduce((sum, { total }) => sum + total, 0);
   const money = (cents: number) => formatMoney(cents, currency);
+  const packages = groupByPackage(sale).packages.map(
+    ({ name, items }) => `${name} ${money(items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0))}`,
+  );
   const formatStart = (item: SaleView['items'][number]) => {
     const event = view.events.find(({ id }) => id === item.event);
     return event?.starts && describeEventDate(event, timeZone);
@@ -99,14 +102,11 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
         </Section>
       ))}
       <List className="details-sums">
-        {groupByPackage(sale).packages.map(({ name, items }) => (
-          <ListRow
-            key={`${items[0]!.event} ${items[0]!.tickets[0]}`}
-            title={name}
-            value={money(items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0))}
-          />
-        ))}
-        <ListRow title={messages.common.total} value={money(sale.total)} />
+        <ListRow
+          title={messages.common.total}
+          detail={packages.length > 0 && messages.sales.ofWhich(packages.join(', '))}
+          value={money(sale.total)}
+        />
         {sale.comp && <ListRow title={messages.comps.for(sale.comp.guest)} detail={formatApprover(sale.comp.approver ?? sale.clerk)} />}
         {reversals.map((reversal) => (
           <ListRow

@@ -1,12 +1,10 @@
 import { ArrowLeft, ScanLine, SlidersHorizontal, X } from 'lucide-react';
 import { useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { hasAccess } from '../../shared/api/access';
-import { formatSoldCategories, groupByEvent, listPackageCounts } from '../../shared/api/orderText';
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleStatus, SaleView } from '../../shared/api/service';
 import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
-import { groupByPackage } from '../../shared/domain/packages';
-import { formatId, formatTicketRanges } from '../../shared/i18n/ticketText';
+import { formatId } from '../../shared/i18n/ticketText';
 import { getSiteTime } from '../api/clock';
 import { useSaleView } from '../api/queries';
 import { CsvButton } from '../features/ExportButton';
@@ -21,6 +19,8 @@ import {
   Picker,
   resolvePeriod,
 } from '../features/filters';
+import { formatSaleTitle, listSaleContents } from '../features/saleText';
+import { listValidItems } from '../features/TicketChoice';
 import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
@@ -96,7 +96,7 @@ export function SalesScreen({ view, onPrint, onSell }: SalesScreenProps) {
   const renderPicker = (name: Exclude<keyof Filters, 'text' | 'time'>, options: readonly Option[]) => (
     <Picker
       label={messages.sales[name]}
-      all={messages.sales.all}
+      all={name === 'event' ? messages.log.allEvents : messages.sales.all}
       options={options}
       value={filters[name]}
       onChange={(value) => update({ [name]: value })}
@@ -130,7 +130,7 @@ export function SalesScreen({ view, onPrint, onSell }: SalesScreenProps) {
         label={messages.sales.period}
         value={filters.time.kind}
         onChange={(kind) => update({ time: createPeriod(kind as PeriodKind, getSiteTime(), view.site.timeZone) })}
-        options={toOptions(PERIOD_KINDS, messages.sales.periods)}
+        options={toOptions(PERIOD_KINDS, { ...messages.sales.periods, all: messages.sales.allDates })}
       />
       {renderPicker('event', listEventOptions(view.events, view.site.timeZone))}
     </>
@@ -268,9 +268,6 @@ function toSearchFilter(filters: Filters, timeZone: string): SearchFilter {
   };
 }
 
-/** A row names the events of a doubleheader. Those of a season open with the row. */
-const NAMED_EVENTS_MAX = 2;
-
 interface SaleRowProps {
   readonly sale: SaleView;
   readonly view: KioskView;
@@ -281,23 +278,13 @@ interface SaleRowProps {
 function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
   const { items, status } = sale;
   // Omit the numbers of refunded tickets, because they may have been resold. A fully refunded sale shows all its numbers.
-  const numbers = items.flatMap(({ tickets, states }) => tickets.filter((_, index) => status !== 'live' || states[index] !== 'void'));
-  const { singles } = groupByPackage(sale);
-  const lines = [...listPackageCounts(sale), ...(singles.length === 0 ? [] : [formatSoldCategories(singles, messages)])];
-  const events = groupByEvent(items);
+  const contents = listSaleContents(status === 'live' ? listValidItems(sale) : items);
   const refundedCount = items.flatMap(({ states }) => states).filter((state) => state === 'void').length;
   const total = formatMoney(sale.total, view.site.currency);
-  const contents =
-    events.length > 1
-      ? [
-          messages.commands.forEvents(items.flatMap(({ tickets }) => tickets).length, events.length),
-          ...(events.length > NAMED_EVENTS_MAX ? [] : events.map(([item]) => item!.eventName)),
-        ]
-      : [items[0]?.eventName, messages.result.numbers(formatTicketRanges(numbers))];
   return (
     <ListRow
       className={`sale-row row-${status}`}
-      title={[sale.heldFor ?? sale.comp?.guest, messages.openSales.what(lines)].filter(Boolean).join(': ')}
+      title={formatSaleTitle(sale, sale.heldFor ?? sale.comp?.guest)}
       detail={[formatShortDateTime(sale.at, view.site.timeZone, getSiteTime()), messages.result.sale(sale.sale), ...contents].join(' · ')}
       value={
         <>

@@ -110,7 +110,7 @@ export function CartList({ order, events, school, view, onRemove, onClear }: Car
       data-short={cart.length <= LINES_IN_SIGHT}
       ref={panel}
     >
-      {hold !== null && <h2 className="label">{messages.holds.cart(hold.for, hold.n)}</h2>}
+      {hold !== null && <h2 className="cart-hold">{messages.holds.cart(hold.for, hold.n)}</h2>}
       {hold !== null && heldCount !== hold.n && <p className="text-warn semibold">{messages.holds.inCart(heldCount)}</p>}
       <div className="cart-lines stack" ref={lines}>
         {groupBy(cart, findHeading).map((group) => (

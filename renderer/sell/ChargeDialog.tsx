@@ -1,10 +1,10 @@
 import { useRef, useState } from 'react';
-import { describeSale } from '../../shared/api/commandText';
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
 import { roundToCoins } from '../../shared/domain/money';
 import { computeTakings, usesCard } from '../../shared/domain/takings';
 import { useSaleView } from '../api/queries';
+import { formatSaleTitle, listSaleContents } from '../features/saleText';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -56,6 +56,7 @@ export function ChargeDialog({ sale, answers, view }: ChargeDialogProps) {
     text.current?.focus();
   }, [step]);
 
+  const items = response.items.map((item) => ({ ...item, eventName: findName(view.events, item.event) }));
   const isOnline = view.connection === 'selling';
   const cancelButton = (
     <Button className="charge-cancel" onClick={ignoreDoubleTap(() => void answer(() => answers.cancel(sale)))}>
@@ -72,7 +73,7 @@ export function ChargeDialog({ sale, answers, view }: ChargeDialogProps) {
       {step === 'card' && logged?.items.some(({ cancelled }) => cancelled) && <p className="dialog-warning">{texts.calledOff}</p>}
       {step === 'card' && cash > 0 && <p className="bold">{texts.cashPart(money(cash))}</p>}
       <p className="note">
-        {describeSale(response, command.guest, { ...view.site, events: view.events, packages: view.packages, clerks, messages })}
+        {[formatSaleTitle({ ...response, items }, command.guest), ...listSaleContents(items)].join(' · ')}
         <br />
         {messages.result.sale(response.sale)} · {formatTimestamp(command.at, timeZone)} · {findName(clerks, command.clerk)}
       </p>

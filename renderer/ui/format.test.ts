@@ -26,7 +26,11 @@ describe('format', () => {
     const now = new Date('2026-11-24T12:00:00Z');
     expect(formatEventDate('2026-11-29T03:00:00Z', ZONE, now)).toMatchObject({ month: 'Nov', day: '28' });
     expect(formatEventDate('2026-11-29T03:00:00Z', ZONE, now).weekdayAndTime).toMatch(/^Sat 7:00\sPM$/);
-    expect(formatEventDate('2027-02-19T21:00:00Z', ZONE, now)).toEqual({ month: 'Feb 2027', day: '19', weekdayAndTime: 'Fri 1:00 PM' });
+    expect(formatEventDate('2027-02-19T21:00:00Z', ZONE, now)).toEqual({
+      month: 'Feb 2027',
+      day: '19',
+      weekdayAndTime: 'Fri 1:00\u00a0PM',
+    });
     // New Year's Eve at the stadium is already next year in London.
     expect(formatEventDate('2027-01-01T03:00:00Z', ZONE, now).month).toBe('Dec');
   });

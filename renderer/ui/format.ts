@@ -71,7 +71,8 @@ export function formatEventDate(starts: string, timeZone: string, now: Date, all
   return {
     month: isToday ? messages.sales.periods.today : format(isSame('year') ? 'month' : 'shortMonthAndYear'),
     day: format('day'),
-    weekdayAndTime,
+    // The line may break after the weekday, but not before "PM".
+    weekdayAndTime: weekdayAndTime.replace(/(?<=\d) /, '\u00a0'),
   };
 }
 

@@ -136,7 +136,7 @@ export const reports: Catalogue['reports'] = {
   perKiosk: 'Nach Kiosk',
   perClerk: 'Nach Mitarbeiter',
   netRevenue: 'Umsatz',
-  allEvents: 'Alle',
+  allEvents: 'Alle Veranstaltungen',
   scope: 'Alle Kioske. Umsatz und Tabellen sind nach Erstattungen.',
   chart: { hour: 'Tickets nach Stunde', day: 'Tickets nach Tag' },
 };

@@ -18,6 +18,8 @@ export const sales: Catalogue['sales'] = {
   payment: 'Zahlungsart',
   status: 'Status',
   all: 'Alle',
+  ofWhich: (packages) => `Davon ${packages}`,
+  allDates: 'Alle Tage',
   statuses: { live: 'Verkauft', void: 'Erstattet', cancelled: 'Abgebrochen' },
   reset: 'Filter löschen',
   none: 'Keine passenden Verkäufe',

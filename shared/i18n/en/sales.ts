@@ -17,6 +17,8 @@ export const sales = {
   payment: 'Payment',
   status: 'Status',
   all: 'All',
+  ofWhich: (packages: string) => `Of which ${packages}`,
+  allDates: 'All dates',
   statuses: { live: 'Sold', void: 'Refunded', cancelled: 'Cancelled' },
   reset: 'Clear filters',
   none: 'No sales found',
