@@ -110,7 +110,7 @@ export async function printUnfinished(page: Page, messages: Locator, sale: strin
 }
 
 export async function closeMessagesWhenDone(messages: Locator): Promise<void> {
-  await expect(messages).toContainText('All done');
+  await expect(messages).toContainText('No sale is pending');
   await messages.getByRole('button', { name: 'Close' }).click();
 }
 

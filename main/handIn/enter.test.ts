@@ -168,7 +168,11 @@ describe('a hand-in', () => {
     for (const number of [1, 2]) other.refund('2.1', number);
     other.refund(other.sell(1)!, 1);
     other.sell(1);
-    expect(await site.enter(await other.handIn())).toMatchObject({ sales: { length: 2 }, notes: [], refunded: 3, differences: null });
+    const report = await site.enter(await other.handIn());
+    expect(report).toMatchObject({ sales: { length: 2 }, notes: [], refunded: 3 });
+    expect(await readFile(report.ok ? report.differences! : '', 'utf8')).toMatch(
+      /entered.\n\nrefunded seats of match that stay off sale.*: 1;.*\n$/,
+    );
     expect(site.tickets.events()[0]).toMatchObject({ sold: 1, heldBack: 1, remaining: 98 });
   });
 

@@ -1,5 +1,6 @@
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { HandInOutcome, ImportCommand } from '../../shared/commands/import';
+import { formatOffSale } from '../../shared/commands/invite';
 import type { OfflineSalesReport } from '../../shared/commands/settle';
 import type { StolenCommand } from '../../shared/commands/stolen';
 import { toEnglish } from '../../shared/i18n/messages';
@@ -32,7 +33,7 @@ export async function enterHandIn(
 ): Promise<HandInReport | Refusal> {
   const { engine, self } = receiver;
   const plan = await planHandIn(handIn, receiver);
-  const { refunded, used, lost, leftBehind, uncertain, warnings } = summarize(plan, engine.tickets);
+  const { refunded, used, lost, leftBehind, uncertain, warnings, offSale } = summarize(plan, engine.tickets);
   const send = (command: PlannedCommand) => {
     if (command.op === 'stolen') return submit({ op: 'stolen', ...buildBaseFields(), kiosks: [command.kiosk] });
     if (command.op !== 'import') return submit({ ...command, importedBy: self.id });
@@ -52,6 +53,7 @@ export async function enterHandIn(
   const lines = [
     ...warnings.map((warning) => toEnglish(warning)),
     ...plan.uncertain.flatMap(({ sale, history, isNew }) => describeUncertain(engine.tickets, sale, history, isNew)),
+    ...offSale.map(formatOffSale),
     ...plan.notEntered,
     ...compareStates(engine.tickets, findOwnLog(handIn, receiver)),
   ];

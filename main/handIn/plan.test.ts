@@ -87,6 +87,25 @@ function fork() {
   return { site, other };
 }
 
+it('the question counts the refunded seats that stay off sale, and a total that is so much higher sells every seat', async () => {
+  const step = fc.tuple(fc.constantFrom('sell', 'refund', 'admit'), fc.integer({ min: 1, max: 4 }));
+  const property = fc.asyncProperty(fc.array(step, { maxLength: 6 }), async (steps) => {
+    const site = new TestLog();
+    site.sell(4);
+    const other = site.fork();
+    for (const [op, n] of steps) {
+      if (op === 'sell') other.sell(n);
+      else other[op]('2.1', n);
+    }
+    const handIn = await other.handIn();
+    const { offSale } = await summarizeHandIn(handIn, site);
+    await site.enter(handIn);
+    const [[own], [there]] = [site.tickets.events(), other.tickets.events()];
+    expect(own!.remaining + (offSale[0]?.n ?? 0)).toBe(there!.remaining);
+  });
+  await fc.assert(property, { numRuns: byDepth({ quick: 50, all: 300, nightly: 3_000 }), examples: [[[['refund', 1]]]] });
+});
+
 it.each([
   [2, { sales: 1, cents: 3_600, refunded: 1, used: 1 }],
   [3, { sales: 0, cents: 0, refunded: 1, used: 1 }],

@@ -1,4 +1,5 @@
 import type { HandInSummary as Counts } from '../../shared/commands/invite';
+import { groupBy } from '../../shared/domain/groupBy';
 import type { SaleHistory } from '../../shared/domain/handIn';
 import { advanceKey, listKiosksIn, mergeKeys } from '../../shared/domain/keys';
 import type { Tickets } from '../tickets';
@@ -76,6 +77,7 @@ export function summarize({ stages, keys, lost, uncertain, warnings }: Plan, sta
   return {
     ...counts,
     printed: counts.printed + pages.size,
+    offSale: listOffSale(stages.flat(), state),
     shifts,
     stolen: [...thefts, ...listAdded('stolen')],
     leftBehind: listAdded('left_behind'),
@@ -92,6 +94,30 @@ export function summarize({ stages, keys, lost, uncertain, warnings }: Plan, sta
     },
     warnings,
   };
+}
+
+/** Counts, for each event, the seats of known sales that these commands refund, but that neither they nor a write-off put to use again. */
+function listOffSale(commands: readonly PlannedCommand[], state: Tickets): Counts['offSale'] {
+  const seats = new Map<string, string>();
+  const resold = new Set<string>();
+  for (const command of commands) {
+    if (command.op !== 'import' || listLostEvents(state, command.sale).length > 0) continue;
+    const { sale, history = { reversals: [], admissions: [] } } = command;
+    const own = state.sales.findReported(sale);
+    const reversed = history.reversals.flatMap(({ ticketIndexes }) => ticketIndexes);
+    const tickets = sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => ({ event, number })));
+    for (const [ticketIndex, { event, number }] of tickets.entries()) {
+      const isUsed =
+        history.admissions.some((admission) => admission.ticketIndex === ticketIndex) ||
+        (own !== null && state.admissions.find({ sale: own.row, ticketIndex }) !== null);
+      const isReleased = reversed.includes(ticketIndex) && !isUsed;
+      if (own === null && !isReleased) resold.add(`${event} ${number}`);
+      if (own !== null && isReleased && state.reserves.heldBack.findReaching(event, number) === undefined)
+        seats.set(`${event} ${number}`, event);
+    }
+  }
+  const events = [...seats].flatMap(([seat, event]) => (resold.has(seat) ? [] : event));
+  return groupBy(events, (event) => event).map((group) => ({ event: group[0]!, n: group.length }));
 }
 
 function countRefunded(history: SaleHistory | undefined): number {

@@ -42,11 +42,16 @@ export class HeldBack {
     this.inventory.get(event)!.heldBack += 1;
   }
 
+  /** Returns the newest reserve whose write-off could free a number, if that were held back. */
+  findReaching(event: string, number: number): HeldBackReserve | undefined {
+    return this.all.findLast((reserve) => isInRange(number, findItem(reserve, event)?.reach ?? [0, 0]));
+  }
+
   /** Takes a number off sale if it is free. A write-off can free it again only if it is within the reach of a recovery's reserve. */
   add(event: string, number: number): void {
     const pool = this.inventory.get(event)!;
     if (!pool.takeIfFree(number)) return;
-    const reserve = this.all.findLast((other) => isInRange(number, findItem(other, event)?.reach ?? [0, 0]));
+    const reserve = this.findReaching(event, number);
     if (reserve === undefined) pool.heldBack += 1;
     else this.adopt(reserve, event, number);
   }

@@ -41,6 +41,7 @@ export function EventRow({ event, now, view, onEdit, onCopy, onAsk, onReopen }: 
     postponed ? texts.oldDate(start) : start,
     texts.sold(formatNumber(event.sold)),
     event.holds !== undefined && messages.holds.count(formatNumber(countHeld(event))),
+    event.heldBack !== undefined && texts.heldBack(formatNumber(event.heldBack)),
     countListPlaces(event) > 0 && messages.lists.places(formatNumber(countListPlaces(event))),
     event.inside !== undefined && messages.gate.inside(formatNumber(event.inside)),
   ];

@@ -27,7 +27,7 @@ it.each([
   [['sell'], ['[stopped]', '[paper]', '[sale of ann]', '[recover]', '[news]', '[sale of ben]']],
   [
     ['sell', 'kiosks'],
-    ['[recover]', '[stopped]', '[paper]', '[sale of ann]', '[news]', '[sale of ben]'],
+    ['[stopped]', '[recover]', '[paper]', '[sale of ann]', '[news]', '[sale of ben]'],
   ],
 ])('lists first what Ann can act on if she has the permissions %j', (permissions, order) => {
   const client = new QueryClient();

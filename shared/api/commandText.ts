@@ -135,7 +135,11 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
       reserve === undefined ? texts.nothingLent : texts.lent(reserve, formatReserve(lent, site)),
   },
   settle: { formatCommand: ({ reserve }, texts) => texts.settle(reserve), formatResult: describeOfflineSalesReport },
-  import: { formatCommand: (_command, texts) => texts.import, formatResult: describeOfflineSalesReport },
+  import: {
+    formatCommand: (_command, texts) => texts.import,
+    formatResult: (result, texts, site) =>
+      result.sales.length + result.notes.length === 0 ? texts.knownSale : describeOfflineSalesReport(result, texts, site),
+  },
   'write-off': {
     formatCommand: ({ reserve, change }, texts) => (change === 'stolen' ? texts.writeOffStolen(reserve) : texts.writeOff(reserve)),
     formatResult: ({ freed, heldBack, counts }, texts, site) =>

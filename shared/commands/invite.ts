@@ -50,6 +50,8 @@ export const handInSummarySchema = z.object({
   refunded: z.int().min(0),
   used: z.int().min(0),
   printed: z.int().min(0),
+  /** The refunded seats that stay off sale, because the other log may have sold them again. No write-off frees them. */
+  offSale: z.array(z.object({ event: z.string(), n: z.int().min(1) })).default([]),
   /** How many scans of its ledger check a guest out, and how many take an entry back. */
   exits: z.int().min(0).default(0),
   undone: z.int().min(0).default(0),
@@ -148,6 +150,10 @@ export function formatLeftBehind(kiosk: KioskId): string {
   return `kiosk ${kiosk} is new to this site, and counts as left behind; while it runs with another log, it stops the sales here; retire ${kiosk} ends that`;
 }
 
+export function formatOffSale({ event, n }: HandInSummary['offSale'][number]): string {
+  return `refunded seats of ${event} that stay off sale, since the other side may have sold them again: ${n}; once it has handed in everything, raise the capacity by as many`;
+}
+
 function formatInvitation(view: InvitationView, site: MoneyFormat): string {
   switch (view.state) {
     case 'open':
@@ -161,6 +167,7 @@ function formatInvitation(view: InvitationView, site: MoneyFormat): string {
         `sales: ${asking.sales}, for ${formatMoney(asking.cents, site)}; refunded tickets: ${asking.refunded}; used tickets: ${asking.used}; printed tickets: ${asking.printed}`,
         ...(exits + undone === 0 ? [] : [`exits: ${exits}; undone scans: ${undone}`]),
         ...(shifts.count === 0 ? [] : [`opened shifts: ${shifts.count}, with floats of ${formatMoney(shifts.cents, site)}`]),
+        ...asking.offSale.map(formatOffSale),
         ...asking.stolen.map((other) => `that kiosk ${other} was stolen`),
         ...asking.leftBehind.map(formatLeftBehind),
         ...(uncertain.sales + uncertain.refunded + uncertain.used === 0 ? [] : [formatUncertain(uncertain, site)]),

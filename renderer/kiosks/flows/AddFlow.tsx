@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { findName } from '../../../shared/api/orderText';
 import type { KioskSummary } from '../../../shared/api/service';
 import type { InvitationView, OpenInvitation, StartedOver } from '../../../shared/commands/invite';
 import { MEMBERS_MAX, SECOND_MS } from '../../../shared/constants';
@@ -193,6 +194,9 @@ function StartingOver({ invitation: { kiosk, name, asking } }: { invitation: Ext
             {texts.lacks} <strong>{news}</strong>
           </p>
           {lost.sales > 0 && <Warning text={texts.createEvents(describeSales(lost, currency), lost.events.join(', '))} />}
+          {asking.offSale.length > 0 && (
+            <Warning text={texts.offSale(asking.offSale.map(({ event, n }) => `${n} × ${findName(view.events, event)}`).join(', '))} />
+          )}
           <p>{texts.acceptText}</p>
           <p>{texts.declineText}</p>
         </>

@@ -52,6 +52,7 @@ export const events: Catalogue['events'] = {
   openLabel: (name) => `${name} öffnen`,
   stocks: { low: 'Fast ausverkauft', sold_out: 'Ausverkauft' },
   sold: (n) => `${n} verkauft`,
+  heldBack: (n) => `${n} gesperrt`,
   left: (n) => `${n} übrig`,
   times: { starts: 'Beginn', ends: 'Ende', salesEnd: 'Verkauf bis' },
   tba: 'Zeit offen',

@@ -196,7 +196,7 @@ export const flows: Catalogue['flows'] = {
       'Wie viele Tickets können die fehlenden Kioske ohne diesen verkauft haben? So viele werden für den Verkauf gesperrt, bei Veranstaltungen mit Vorräten noch einige mehr. Vorgeschlagen ist ein Viertel der übrigen. Geben Sie im Zweifel mehr an: Die können Sie später abschreiben, bei zu wenigen werden Plätze vielleicht doppelt verkauft.',
     unseen: (event, left) => `${event}: vielleicht verkaufte Tickets, von ${left} übrigen`,
     confirm: 'Wiederherstellen',
-    done: 'Der Standort ist wiederhergestellt, und dieser Kiosk verkauft wieder.',
+    done: 'Der Standort ist wiederhergestellt. Dieser Kiosk verkauft alle Tickets, die nicht gesperrt sind.',
     quotas: (events) =>
       `Senken Sie unter „Veranstaltungen“ die Kontingente von ${events}, denn niemand weiß, wie viele der verlorenen Verkäufe dazu zählen.`,
     reserves:
@@ -257,6 +257,8 @@ export const flows: Catalogue['flows'] = {
     distrusted: (sales) =>
       `Sein Protokoll weicht von dem dieses Standorts ab${sales === null ? '' : ` und enthält zusätzlich ${sales}`}. Es wurde nicht eingetragen, weil ein gestohlener oder stillgelegter Kiosk es gefälscht haben kann. Importieren Sie seine alten Daten nur, wenn der Rechner ein Klon war, der allein verkauft hat.`,
     differences: (file) => `Was sich nicht eintragen ließ, etwa Schichten und Veranstaltungen, steht in ${file}`,
+    offSale: (seats) =>
+      `Diese erstatteten Plätze bleiben gesperrt, weil die andere Seite sie neu verkauft haben kann: ${seats}. Wenn alle ihre Geräte übergeben haben, erhöhen Sie unter „Programm“ die Zahl der Tickets um so viele.`,
     acceptText:
       'Wenn Sie annehmen, gilt das am Eingang, für Erstattungen und in den Berichten. Nehmen Sie nur an, wenn Sie dem Rechner trauen.',
     declineText:

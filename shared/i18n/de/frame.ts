@@ -131,7 +131,7 @@ export const openSales: Catalogue['openSales'] = {
   elsewhereTitle: 'An getrennten Kiosken verkauft und nicht gedruckt',
   view: 'Ansehen',
   more: (n) => (n === 1 ? '1 weitere Meldung' : `${n} weitere Meldungen`),
-  none: 'Alles erledigt: nichts ist offen, und alle Tickets sind gedruckt.',
+  none: 'Kein Verkauf ist offen, und alle Tickets sind gedruckt.',
   unprintedTitle: 'Verkauft und noch nicht gedruckt',
   toDo: 'Zu erledigen',
   toKnow: 'Zur Information',

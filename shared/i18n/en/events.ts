@@ -51,6 +51,7 @@ export const events = {
   openLabel: (name: string) => `Open ${name}`,
   stocks: { low: 'Nearly sold out', sold_out: 'Sold out' },
   sold: (n: string) => `${n} sold`,
+  heldBack: (n: string) => `${n} out of sale`,
   left: (n: string) => `${n} left`,
   times: { starts: 'Starts', ends: 'Ends', salesEnd: 'Sales end' },
   tba: 'TBA',

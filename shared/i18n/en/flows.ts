@@ -192,7 +192,7 @@ export const flows = {
       'How many tickets may the missing kiosks have sold without this one? So many are held back from sale, and a margin for reserves, if the event has any. The suggestion is a quarter of those left. If in doubt, enter more: you can write them off later, but too few may sell seats twice.',
     unseen: (event: string, left: string) => `${event}: tickets that may have been sold, of ${left} left`,
     confirm: 'Recover',
-    done: 'The site is recovered, and this kiosk sells again.',
+    done: 'The site is recovered. This kiosk sells all tickets that are not held back.',
     quotas: (events: string) => `Lower the quotas of ${events} under Events, because nobody knows how many of the lost sales they include.`,
     reserves: 'Once you know what was sold, write off the other kiosks’ reserves and the held-back tickets under Kiosks.',
     others: 'If one of the other kiosks turns up, choose Start over there. It then hands in its sales.',
@@ -248,6 +248,8 @@ export const flows = {
     distrusted: (sales: string | null) =>
       `Its log differs from this site’s${sales === null ? '' : `, and has ${sales} more`}. It was not entered, because a stolen or retired kiosk may have forged it. Only if the machine was a clone that sold by itself, import its old data.`,
     differences: (file: string) => `What could not be entered, such as shifts and events, is listed in ${file}`,
+    offSale: (seats: string) =>
+      `These refunded seats stay off sale, because the other side may have sold them again: ${seats}. Once all its machines have handed in, raise the total under Events by as many to sell them.`,
     acceptText: 'If you accept, these count at the gate, for refunds and in the reports. Accept only if you trust the machine.',
     declineText: 'If you decline, it starts over without them, and its tickets stay unknown here. Its data stay on its disk.',
     acceptList: 'If you accept, that list is saved. It starts over either way.',

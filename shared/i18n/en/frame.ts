@@ -130,7 +130,7 @@ export const openSales = {
   elsewhereTitle: 'Sold at unreachable kiosks, not printed',
   view: 'View',
   more: (n: number) => (n === 1 ? '1 more message' : `${n} more messages`),
-  none: 'All done: nothing is pending, and no ticket is waiting to be printed.',
+  none: 'No sale is pending, and no ticket is waiting to be printed.',
   unprintedTitle: 'Sold, not printed yet',
   toDo: 'To do',
   toKnow: 'Good to know',
