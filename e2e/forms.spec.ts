@@ -112,7 +112,7 @@ function readEntries(page: Page) {
     const dialogs = [...document.querySelectorAll('dialog[open]')];
     const top = document.elementFromPoint(innerWidth / 2, innerHeight / 2)?.closest('dialog') ?? document.querySelector('main')!;
     const fields = top.querySelectorAll<HTMLInputElement>(
-      'input:not([type=password]), select, [role=spinbutton], .choice[aria-pressed=true]',
+      'input:not([type=password]), select, [role=spinbutton], :is(.choice, .list-row-main)[aria-pressed=true]',
     );
     const values = [...fields].map((field) =>
       ['checkbox', 'radio'].includes(field.type) ? field.checked : field.matches('input, select') ? field.value : field.textContent,
