@@ -111,7 +111,7 @@ test('a hold whose tickets were sold while the clocks were wrong is listed until
   await clock.setOffset(0);
   await expect(row).toContainText('No longer held', { timeout: 60_000 });
   await expect(row.getByRole('button', { name: 'Sell to Smith' })).toHaveCount(0);
-  await expect(page.getByText(/lapsed while a clock was wrong.*see Holds/)).toBeVisible();
+  await expect(page.getByText(/lapsed while a clock was wrong.*release the lapsed ones under Holds/)).toBeVisible();
   await auditScreen(page, 'lost-hold');
   await press(row, 'Release hold for Smith');
   await expect(page.getByText(/lapsed while a clock was wrong/)).toHaveCount(0);

@@ -1,5 +1,5 @@
 import { type LucideIcon, Search } from 'lucide-react';
-import { type ComponentProps, type ReactNode, useId } from 'react';
+import { type ComponentProps, createContext, type ReactNode, useContext, useId } from 'react';
 import { messages } from '../messages';
 
 export interface Option<V extends string = string> {
@@ -17,12 +17,17 @@ export interface FieldProps {
   readonly className?: string | undefined;
 }
 
+/** True beside a page's title. Those controls say what they are themselves, so that the titles of all pages are level. */
+export const HidesLabels = createContext(false);
+
 /** A control with its label and its own error. */
 export function Field({ label, error, className = '', children }: FieldProps & { children: (control: ControlProps) => ReactNode }) {
   const id = useId();
   return (
     <div className={`field ${className}`}>
-      <label htmlFor={id}>{label}</label>
+      <label htmlFor={id} className={useContext(HidesLabels) ? 'visually-hidden' : undefined}>
+        {label}
+      </label>
       {children({ id, ...(error && { 'aria-invalid': true, 'aria-describedby': `${id}-error` }) })}
       <FieldError id={`${id}-error`} error={error} />
     </div>
@@ -133,7 +138,7 @@ export function SegmentedControl<V extends string>({ label, value, options, onCh
   const name = useId();
   return (
     <fieldset className="segmented cluster">
-      <legend className="label">{label}</legend>
+      <legend className={useContext(HidesLabels) ? 'visually-hidden' : 'label'}>{label}</legend>
       {options.map((option) => (
         <label key={option.value} className="segment">
           <input type="radio" name={name} checked={option.value === value} onChange={() => onChange(option.value)} />

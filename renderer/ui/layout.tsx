@@ -1,5 +1,6 @@
 import { ChevronDown, type LucideIcon } from 'lucide-react';
 import { type ComponentProps, type MouseEvent, type ReactNode, useId } from 'react';
+import { HidesLabels } from './fields';
 
 interface PageProps extends Omit<ComponentProps<'div'>, 'title'> {
   readonly title: string;
@@ -15,8 +16,10 @@ export function Page({ title, filters, actions, className = '', children, ...pro
     <div className={`page ${className}`} {...props}>
       <div className="page-head not-printed">
         <h2>{title}</h2>
-        {filters && <div className="page-filters cluster">{filters}</div>}
-        {actions && <div className="page-actions cluster">{actions}</div>}
+        <HidesLabels.Provider value>
+          {filters && <div className="page-filters cluster">{filters}</div>}
+          {actions && <div className="page-actions cluster">{actions}</div>}
+        </HidesLabels.Provider>
       </div>
       {children}
     </div>
@@ -29,8 +32,7 @@ export function Section({ title, note, children }: { title: ReactNode; note?: Re
   return (
     <section className="stack" aria-labelledby={id}>
       <h3 className="section-head">
-        <span id={id}>{title}</span>
-        {note && <span className="quiet">{note}</span>}
+        <span id={id}>{title}</span> {note && <span className="quiet">{note}</span>}
       </h3>
       {children}
     </section>
