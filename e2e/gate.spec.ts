@@ -475,9 +475,10 @@ test('a game is postponed by hand or by its feed, and its tickets follow it', as
   await goToScreen(page, 'Holds');
   await expect(page.locator('.holds')).toContainText(/Postponed.*Lee.*waits for the new date/);
   await goToScreen(page, 'Sales');
+  await press(page, 'Filters');
+  await expect(page.getByRole('option', { name: MEN })).toHaveText(`Postponed · ${MEN}`);
   await page.getByRole('button', { name: MEN }).click();
   await expect(page.getByTestId('sale-details')).toContainText(`${MEN} Postponed`);
-  await expect(page.getByRole('option', { name: MEN })).toHaveText(`Postponed · ${MEN}`);
   await goToScreen(page, 'Gate');
   await scanBarcode(page, unused);
   await expect(verdict).toContainText(/Postponed.*stay valid/);

@@ -481,8 +481,8 @@ test('events are created, changed and closed, but never reduced below the sold t
   await dialog.getByLabel('Amount of price 1').fill('20');
   await dialog.getByRole('button', { name: 'Save' }).click();
   await goToScreen(page, 'Sell');
-  await expect(eventTile(page, 'match')).toBeDisabled();
   await eventTile(page, 'Grand Gala').click();
+  await expect(eventTile(page, 'match')).toHaveCount(0);
   await page.getByRole('button', { name: '2', exact: true }).click();
   await expect(page.locator('.checkout-amount')).toHaveText('$40.00');
   await eventTile(page, 'final').click();
