@@ -119,7 +119,11 @@ test('a touch counts once if it ends inside its control, unless it scrolled', as
   await reentry.click({ trial: true });
   await reentry.evaluate((label) => label.scrollIntoView({ block: 'center' }));
   await form.evaluate((element) => element.scrollBy(0, -40));
-  const scrollTop = await form.evaluate((element) => element.scrollTop);
+  // The scroll event comes with the next frame, and would count against a touch that has begun by then.
+  const scrollTop = await form.evaluate(async (element) => {
+    for (let frame = 0; frame < 2; frame += 1) await new Promise(requestAnimationFrame);
+    return element.scrollTop;
+  });
   expect(await listClicks(reentry, 40, 0)).toHaveLength(1);
   await expect(reentry.getByRole('checkbox')).toBeChecked();
   // The form follows the finger, which therefore ends inside the label.
@@ -189,7 +193,11 @@ test('amounts are set in the bundled font, with digits of equal width', async ({
   const widthOf = async (n: string, total: string) => {
     await page.getByRole('button', { name: n, exact: true }).click();
     await expect(amount).toHaveText(total);
-    return (await amount.boundingBox())!.width;
+    return amount.evaluate((element) => {
+      const range = document.createRange();
+      range.selectNode(document.createTreeWalker(element, NodeFilter.SHOW_TEXT).nextNode()!);
+      return range.getBoundingClientRect().width;
+    });
   };
   expect(await widthOf('1', '$12.00')).toBe(await widthOf('4', '$48.00'));
 });
