@@ -11,7 +11,7 @@ import type { OpenInvitation } from '../shared/commands/invite';
 import { resolveTestPage } from './harness/chromium';
 import { type Cluster, expect, killApp, test } from './harness/cluster';
 import { launchApp } from './harness/launch';
-import { call } from './helpers/api';
+import { call, executeOk } from './helpers/api';
 import { signInByTouch } from './helpers/boxOffice';
 import {
   button,
@@ -423,6 +423,7 @@ test('the manual leads from a mistaken recovery to one site with every unsold se
     await newcomers.enrol(await invite(first.page, PIN), null);
     const third = await newcomers.open(3);
     await finishFlow(first.page, 'sells, and has a vote');
+    const { sale } = await site.askUntilOk<BuyResponse>(1, { op: 'buy', items: [{ n: 1 }] });
     await site.runClient(1, ['event', 'change', 'match', '--keep', '5']);
     await expect.poll(async () => (await call(third.page, 'view')).reserves.length).toBe(3);
     await Promise.all([killApp(first.app.process()), site.kill(2)]);
@@ -436,6 +437,7 @@ test('the manual leads from a mistaken recovery to one site with every unsold se
     await openShift(third.page, 0);
     await goToScreen(third.page, 'Sell');
     expect(await sellAndDismiss(third.page, 1)).toBe('Ticket 100');
+    await executeOk(third.page, { op: 'void', sale, reason: 'Ill' });
 
     await newcomers.start(2);
     const { page } = await site.open(1);
@@ -453,6 +455,8 @@ test('the manual leads from a mistaken recovery to one site with every unsold se
     await tapButtons(assistant, /^Start over with a code/);
     await typeByTouch(assistant.getByLabel('Code for joining'), (await invite(page, PIN, 'Sometimes off')).code.replaceAll(' ', '-'));
     await tapButtons(assistant, 'Start over');
+    await expect(flowDialog(page)).toContainText(/These refunded seats stay off sale.*1 × match.*raise the total/);
+    await auditScreen(page, 'accept-refund');
     await tapInFlow(page, 'Accept');
     await finishFlow(page, 'Kiosk 4 sells');
 
@@ -467,6 +471,12 @@ test('the manual leads from a mistaken recovery to one site with every unsold se
     await tapButtons(unfinished.getByTestId('unprinted-sale'), /^Print/);
     await print(page);
     await tapButtons(unfinished, 'Close');
+    await goToScreen(page, 'Events');
+    await expect(page.getByTestId('event-match')).toContainText('1 sold · 1 out of sale');
+    await tapButtons(page, 'Edit match');
+    await page.getByLabel('Total tickets').fill('101');
+    await tapButtons(page, 'Save');
+    await expect(page.getByTestId('event-match')).toContainText('99 of 101 left');
     // This site has never had a place for backups.
     await expect(page.locator('.notices li:not([data-testid=backup])')).toHaveText([]);
     const { events, heldBack, reserves } = await call(page, 'view');
@@ -475,7 +485,7 @@ test('the manual leads from a mistaken recovery to one site with every unsold se
       heldBack: [],
       states: ['open', 'open'],
     });
-    expect(events[0]!.heldBack).toBeUndefined();
+    expect(events[0]!.heldBack).toBe(1);
   } finally {
     await newcomers.close();
   }

@@ -79,7 +79,7 @@ async function sellAndFailToPrint(cluster: Cluster): Promise<void> {
 /** Prints the only unprinted sale from the list of messages, and checks that its tickets are originals. */
 async function printOriginals(page: Page): Promise<void> {
   const messages = await openMessages(page);
-  await expect(messages).toContainText('tickets 1-2');
+  await expect(messages).toContainText('No. 1-2');
   await press(messages, /Print sale/);
   await expect(button(printDialog(page), 'Print')).toBeEnabled();
   await expect(printDialog(page)).not.toContainText('COPY');
