@@ -106,7 +106,7 @@ export function TicketChoice({ label, view, tickets, selection, onChange }: Tick
           {groupByEvent(tickets).map((group) => (
             <Fragment key={group[0]!.event}>
               {hasHeadings && (
-                <li className="list-label semibold" aria-hidden="true">
+                <li className="list-label label" aria-hidden="true">
                   {describeEvent(group[0]!)}
                 </li>
               )}
