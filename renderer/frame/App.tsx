@@ -25,7 +25,6 @@ import { type KioskActivity, useKioskActivity } from '../kiosks/useKioskActivity
 import { useMembershipChange } from '../kiosks/useMembershipChange';
 import { useFreshness } from '../log/useFreshness';
 import { messages, useLanguage } from '../messages';
-import { MessagesDialog } from '../open-sales/MessagesDialog';
 import { useMessagesDialog, useUnfinishedItems } from '../open-sales/useUnfinishedItems';
 import { PrintDialog } from '../printing/PrintDialog';
 import { ChargeDialog } from '../sell/ChargeDialog';
@@ -45,6 +44,7 @@ import { isAboutToSignIn } from './connectionText';
 import { DemoBar } from './DemoBar';
 import { FullPageNotice, StartFailure } from './FullPageNotice';
 import { Header } from './Header';
+import { MessagesDialog } from './MessagesDialog';
 import {
   describeOfflineState,
   hasNoClerks,

@@ -158,7 +158,7 @@ export const result: Catalogue['result'] = {
 };
 
 export const holds: Catalogue['holds'] = {
-  title: 'Reservierte Tickets',
+  title: nav.holds,
   create: 'Neue Reservierung',
   text: 'Bis dahin kann sie niemand sonst kaufen. Übrige Tickets gehen danach zurück in den Verkauf.',
   quantityError: `Geben Sie eine Zahl von 1 bis ${MAX_TICKETS_PER_BUY} ein.`,

@@ -158,7 +158,7 @@ export const result = {
 };
 
 export const holds = {
-  title: 'Holds',
+  title: nav.holds,
   create: 'New hold',
   text: 'Unclaimed tickets go back on sale when the hold expires.',
   quantityError: `Enter a number from 1 to ${MAX_TICKETS_PER_BUY}.`,

@@ -10,16 +10,16 @@ import { RefundDue } from '../features/LargeAmount';
 import { isOffline } from '../features/offline';
 import { UnprintedRow } from '../features/UnprintedRow';
 import { acknowledge, getCheckingText, useAction } from '../features/useAction';
-import { NoticeRows } from '../frame/NoticeRows';
-import type { Notice } from '../frame/notices';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages, region } from '../messages';
+import type { UnfinishedItems } from '../open-sales/useUnfinishedItems';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine, ErrorText, refusalError } from '../ui/errors';
 import { formatMoney, formatTimestamp } from '../ui/format';
 import { List, ListRow, type RowAction, RowButton } from '../ui/List';
 import { ScrollRegion, Section, StatusLine } from '../ui/layout';
-import type { UnfinishedItems } from './useUnfinishedItems';
+import { NoticeRows } from './NoticeRows';
+import type { Notice } from './notices';
 
 const NO_UNFINISHED_ITEMS: UnfinishedItems = { actions: [], unprinted: [], remoteSales: [] };
 

@@ -2,8 +2,8 @@ import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { routeQuery } from '../api/queries';
-import type { Notice } from '../frame/notices';
 import { MessagesDialog } from './MessagesDialog';
+import type { Notice } from './notices';
 
 const run = () => {};
 const NOTICES: readonly Notice[] = [
