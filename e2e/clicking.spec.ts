@@ -31,6 +31,9 @@ test('random clicks never break the page: each has an effect, and everything sho
   process.stdout.write(`random clicks from seed ${seed}\n`);
   const actionLog: string[] = [];
   try {
+    // The audit must also follow a cancelled sale, which few runs make by chance.
+    await cluster.askUntilOk(1, { op: 'buy', items: [{ event: 'match', n: 1 }], id: 'first' });
+    await cluster.askUntilOk(1, { op: 'cancel', target: 'first' });
     await sellAndDismiss(page, 1);
     for (const action of fc.sample(actionArbitrary, { seed, numRuns: STEP_COUNT })) {
       const { targets, sold } = await page.evaluate(scanPage, REACTION_TIMEOUT_MS);

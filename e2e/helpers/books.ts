@@ -76,6 +76,13 @@ export function auditLog(log: readonly LogEntryView[]): ReadonlyMap<string, Logg
             saleByTicket.delete(name);
             sale.refunded.add(name);
           }
+      } else if (op === 'cancel' && result.sale !== undefined) {
+        // A card sale that the clerk cancels gives its tickets back.
+        for (const { event, tickets } of result.items!)
+          for (const name of tickets.map((number) => `${event}/${number}`)) {
+            expect(saleByTicket.get(name), `ticket ${name} of sale ${result.sale} is given back once`).toBe(result.sale);
+            saleByTicket.delete(name);
+          }
       } else if (op === 'print') sales.get(command.sale!)!.claims += command.n!;
     }
   }
