@@ -1,5 +1,6 @@
 import { randomInt } from 'node:crypto';
 import fc from 'fast-check';
+import { CATALOGUES } from '../shared/i18n';
 import { expect, test } from './harness/cluster';
 import { auditLog, readWholeLog } from './helpers/books';
 import { parseTicketNumbers } from './helpers/boxOffice';
@@ -8,6 +9,8 @@ import { sellAndDismiss } from './helpers/clerk';
 /** The number of random actions in one run, which takes about 20 seconds. `npm run nightly` repeats the run 45 times. */
 const STEP_COUNT = 300;
 const REACTION_TIMEOUT_MS = 5_000;
+/** The clicks may change the language. */
+const DELETE_KEYS = Object.values(CATALOGUES).map(({ keypad }) => keypad.erase);
 
 /** Generates one random action. `click` is an index into the clickable targets, taken modulo their number. */
 const actionArbitrary = fc.oneof(
@@ -36,7 +39,7 @@ test('random clicks never break the page: each has an effect, and everything sho
     await cluster.askUntilOk(1, { op: 'cancel', target: 'first' });
     await sellAndDismiss(page, 1);
     for (const action of fc.sample(actionArbitrary, { seed, numRuns: STEP_COUNT })) {
-      const { targets, sold } = await page.evaluate(scanPage, REACTION_TIMEOUT_MS);
+      const { targets, sold } = await page.evaluate(scanPage, { timeoutMs: REACTION_TIMEOUT_MS, deleteKeys: DELETE_KEYS });
       if (sold !== null) ticketsBySale.set(sold.sale, parseTicketNumbers(sold.tickets));
       if ('reload' in action) {
         actionLog.push('reload');
@@ -69,7 +72,7 @@ test('random clicks never break the page: each has an effect, and everything sho
  * Runs in the page. Returns the clickable targets and the sale on screen. It also sets `window.answered` to a promise that resolves with
  * true when the page next changes, or with false after `timeoutMs`.
  */
-function scanPage(timeoutMs: number) {
+function scanPage({ timeoutMs, deleteKeys }: { timeoutMs: number; deleteKeys: readonly string[] }) {
   const answered = new Promise<boolean>((resolve) => {
     const observer = new MutationObserver((records) => {
       // Ignore attributes that change without a click: the time, and React's generated ids.
@@ -92,7 +95,7 @@ function scanPage(timeoutMs: number) {
     if (element.matches(inertSelector) || !element.contains(document.elementFromPoint(x, y))) return [];
     const name = element.getAttribute('aria-label') ?? (element.textContent || element.outerHTML);
     // Expect no reaction from the keypad or from Delete, because digits do nothing in a full field and Delete does nothing in an empty one.
-    return [{ name, x, y, answers: element.closest('.keys-pad') === null && name !== 'Delete' }];
+    return [{ name, x, y, answers: element.closest('.keys-pad') === null && !deleteKeys.includes(name) }];
   });
   const result = document.querySelector('[data-testid="result"][data-state="sold"]');
   const sale = result
