@@ -16,6 +16,7 @@ export { createRecordSchema, type JournalRecord, type ObservedVote, type Persist
 export { createMessageSchema, type Message, type PeerStatus } from './messages';
 export { type Leadership, Replica } from './replica';
 export type { RoundTripEstimate } from './roundTrip';
+export type { Progress } from './snapshots';
 export { ALPHA, HEARTBEAT_MS, IDLE_AFTER_MS, LAG_SLOTS_MAX, type Millis, ROUND_TRIP_MAX_MS, SLOW_MS, STALL_MS, TICK_MS } from './timing';
 export {
   type App,

@@ -57,7 +57,7 @@ export type Input<A extends App = AnyApp> =
   | { readonly type: 'applied'; readonly slot: Slot }
   /**
    * The application has saved this snapshot. The replica compacts its log and offers the snapshot to nodes that are far behind. It also
-   * writes its observed votes again. Of the older records, the driver must keep the highest promise and the entries above the snapshot.
+   * writes its observed votes again. `WriteBatch.checkpoint` says which of the older records the driver may then delete.
    */
   | { readonly type: 'snapshot'; readonly snapshot: Snapshot<A['partKind']> }
   /** The snapshot from `Ready.install` is on disk, and the application has been restored from it. Report `snapshot` next. */

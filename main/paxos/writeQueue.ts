@@ -8,7 +8,7 @@ export interface WriteBatch<A extends App = AnyApp> {
   readonly records: readonly JournalRecord<A>[];
   /**
    * True for the first batch after a snapshot, which may be empty. Once it is on disk, the older records may be deleted, except for the
-   * highest promise, and the entries and commit indexes above the snapshot.
+   * entries and commit indexes above the snapshot. First save `Replica.promised`: a promise may be recorded only in a deleted `accept`.
    */
   readonly checkpoint: boolean;
 }

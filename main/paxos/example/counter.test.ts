@@ -60,7 +60,9 @@ test('a counter survives crashes, catches up by a snapshot, and changes its memb
   world.start(1, 4);
   expect(await read(world)).toBe(total + SNAPSHOT_INTERVAL_SLOTS);
   world.crash(4);
-  await expect(read(world)).rejects.toThrow('no leader answers');
+  const lonelyRead = world.node(1).read();
+  await world.run(10_000);
+  expect(await lonelyRead).toBeNull();
 });
 
 /** Cuts the power of all nodes at each millisecond of a command's life, and asks each majority for the count. */
