@@ -459,6 +459,9 @@ describe('help', () => {
     ...['remove_kiosk 3', 'remove kiosk 3', 'removeKiosk 3', 'remvoe_kiosk 3', 'rm-node 3', 'change_remove 3', 'change remvoe 3'].map(
       (line) => [line, 'did you mean change remove 3?'],
     ),
+    ...['delete sale 5', 'remove_event 3', 'dropClerk 2', 'rm hold 7'].map((line) => [line, 'try help']),
+    ...['kill 3', 'kill_kiosk 3', 'crash node 3', 'kill3'].map((line) => [line, 'type exit at the prompt of kiosk 3']),
+    ['stop_kiosk 3', 'type stop at the prompt of kiosk 3'],
     ['change_leader 2', 'did you mean change leader 2?'],
     ['change retire 3', 'did you mean retire?'],
     ['retire_kiosk 3', 'did you mean retire?'],

@@ -29,6 +29,8 @@ const ADVICE: ReadonlyMap<string, string> = new Map([
   ...['start', 'restart', 'run'].map((word) => [word, START_ADVICE] as const),
 ]);
 
+const KIOSK_NOUN = /^(kiosk|node|member|voter|peer|server)s?$/i;
+
 const COMMAND_BY_SYNONYM: ReadonlyMap<string, string> = new Map(
   Object.entries(SYNONYMS).flatMap(([command, words]) => words.map((word) => [word, command] as const)),
 );
@@ -46,8 +48,14 @@ export function suggestCommand(typed: string, rest: readonly string[], commands:
   const [word] = candidates.flatMap((text) => (known.includes(text) ? text : (findClosestName(text, commands) ?? findNear(text, known))));
   if (word === undefined) return null;
   const command = COMMAND_BY_SYNONYM.get(word) ?? word;
-  const kiosk = command.startsWith('change ') ? rest.find((text) => /^\d{1,3}$/.test(text)) : undefined;
-  return ADVICE.get(word) ?? `did you mean ${prefix}${command}${kiosk === undefined ? '' : ` ${kiosk}`}?`;
+  const words = [...parts, ...rest];
+  const kiosk = words.find((text) => /^\d{1,3}$/.test(text));
+  // `delete sale 5` must not lead to the removal of kiosk 5, nor `kill 3` to the end of this kiosk.
+  const namesOtherThing = words.filter((text) => /^\p{L}/u.test(text) && !KIOSK_NOUN.test(text)).length > 1;
+  if (command === 'change remove' && namesOtherThing) return null;
+  if (kiosk !== undefined && (command === 'exit' || command === 'stop')) return `type ${command} at the prompt of kiosk ${kiosk}`;
+  const argument = kiosk !== undefined && command.startsWith('change ') ? ` ${kiosk}` : '';
+  return ADVICE.get(word) ?? `did you mean ${prefix}${command}${argument}?`;
 }
 
 /** Nearly any short word is one typo away from a short synonym, so those count only if they are exact. */
