@@ -72,8 +72,8 @@ it('the transcript in the README is true, and so is what it says to try next', a
   }
 
   // Whoever stops waiting for a command gets its id, and can withdraw it.
-  const abandoned = await terminalOf(2).enter('add_kiosk 5', CTRL_C);
-  expect(abandoned.join(' ')).toMatch(/npm run kiosk -- 5 --headless.*outcome unknown.*--id c-/);
+  const abandoned = await terminalOf(2).enter('add_kiosk 5 4', CTRL_C);
+  expect(abandoned.join(' ')).toMatch(/npm run kiosk -- 5 --headless.*outcome unknown.*--id c-.*rest of the line was not run/);
   expect(await type(2, 'change remove 5')).toEqual(['kiosk 5 is not a member; members 1 2 3 4', expect.stringContaining('retire 5')]);
   start(5);
   expect(await type(2, 'add_kiosk 4 5')).toEqual([

@@ -81,10 +81,13 @@ export class Client {
     if (request.op === 'show') return this.show(connection, line, request);
     if (request.op === 'trace') return this.trace(line, request, signal);
     if (request.op === 'status' && request.watch) return this.watch(line, signal);
-    for (const next of [request, ...(parsed.further ?? [])]) {
+    const requests = [request, ...(parsed.further ?? [])];
+    for (const next of requests) {
       const response = await this.executeWithProgress(connection, line, this.withRequestId(next));
       await this.printResponse(line, response, connection);
-      if (!response.ok) return;
+      if (response.ok) continue;
+      if (next !== requests.at(-1) && !this.options.json) await this.print('the rest of the line was not run');
+      return;
     }
   }
 
@@ -248,7 +251,7 @@ export class Client {
     this.status = Math.max(this.status, getExitStatus(response));
     if (json) return this.print(formatJson(line, response));
     const text = formatResponse(response, from?.format ?? NO_SITE, from?.nameEvent);
-    const silentKiosks = response.ok || response.cause !== undefined ? undefined : response.silentKiosks;
+    const silentKiosks = response.ok ? undefined : response.silentKiosks;
     return this.print(silentKiosks === undefined ? text : `${text}\n${formatSilence(silentKiosks, this.options.formatPeerStartCommand)}`);
   }
 

@@ -126,7 +126,7 @@ export class Requests implements KioskService {
     if (response.ok) return actor.kind === 'operator' ? addMissingGates(response, this.deps) : response;
     if (response.reason !== 'no_majority') return addListsAsOf(response, this.deps);
     if (request.op === 'buy') this.onNoMajority();
-    return addCause(response, this.deps.feed.sharedView);
+    return addCause(response, this.deps.feed.sharedView, this.deps.links.unplugged);
   }
 
   private async respond(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response> {

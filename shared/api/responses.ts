@@ -67,9 +67,9 @@ export interface Refusal extends RefusalDetails {
   readonly undone?: AuditStamp;
   /** For a code that a cut-off gate has not found on its guest lists: up to when it knows their changes, in ms since 1970. */
   readonly listsAsOf?: number;
-  /** For `no_majority`: the members that don't answer this kiosk. Omitted if there are none. */
+  /** For `no_majority`: the members that don't answer this kiosk, unless `cause` explains that. Omitted if there are none. */
   readonly silentKiosks?: readonly KioskId[];
-  /** For `no_majority`: why this kiosk can't sell, if starting other kiosks would not help. It may be unplugged or retired, for example. */
+  /** For `no_majority`: what is wrong with this kiosk itself. It may be unplugged or retired, for example. */
   readonly cause?: string;
   /** For a buy whose event is sold out: the soonest event that has enough tickets, and the line that buys them. */
   readonly next?: { readonly name: string; readonly command: string };

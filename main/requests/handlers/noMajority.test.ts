@@ -7,9 +7,9 @@ import { addCause } from './noMajority';
 
 const KIOSKS = [1, 2, 3].map((id) => ({ id, membership: 'member', commitIndex: id === 3 ? 9 : null })) as unknown as KioskView['kiosks'];
 
-function refuse(notSellingCause: NotSelling, fields = messageFields('unable', 'sold', notSellingCause, 3)) {
+function refuse(notSellingCause: NotSelling, fields = messageFields('unable', 'sold', notSellingCause, 3), unplugged = [1, 2]) {
   const view = { kiosks: KIOSKS, notSellingCause, reason: formatNotSelling(notSellingCause, 3) };
-  return addCause({ ok: false, op: 'buy', reason: 'no_majority', ...fields }, view);
+  return addCause({ ok: false, op: 'buy', reason: 'no_majority', ...fields }, view, unplugged);
 }
 
 it.each<NotSelling>([
@@ -24,7 +24,7 @@ it.each<NotSelling>([
 ])('a refusal names its cause once, whether or not the kiosk has a reserve: %j', (why) => {
   const cause = formatNotSelling(why, 3);
   for (const refusal of [refuse(why), refuse(why, messageFields('no_reserve_here', 'Gala'))]) {
-    expect(refusal.cause).toBe(cause);
+    expect([refusal.silentKiosks, refusal.cause]).toEqual([undefined, cause]);
     expect(formatResponse(refusal, NO_SITE).replace(/\s+/g, ' ').split(cause)).toHaveLength(2);
   }
 });
@@ -32,4 +32,9 @@ it.each<NotSelling>([
 it('a kiosk that only misses the others blames their silence', () => {
   const refusal = refuse({ kind: 'no_majority', reached: 1, members: 3 });
   expect([refusal.silentKiosks, refusal.cause]).toEqual([[1, 2], undefined]);
+});
+
+it('a cut link does not hide that other kiosks are silent', () => {
+  const refusal = refuse({ kind: 'linkError', said: localized('unplugged_from', '2') }, undefined, [2]);
+  expect(refusal).toMatchObject({ silentKiosks: [1], cause: expect.stringContaining('unplugged from kiosk 2') });
 });
