@@ -280,6 +280,7 @@ test('the guide leads through the story, and the diagram has what the other kios
   await demoButton(page, 'Buy').click();
   await press(page, '1');
   await expect(page.locator('#sell-why')).toContainText('No reserve here');
+  await expect(page.getByTestId('cart')).toContainText('None left here for UCSB v UCLA');
   await expectCleanLayout(page, 'a refused sale');
   await press(page, 'Clear');
   await demoButton(page, 'Watch').click();

@@ -68,7 +68,7 @@ export function CartList({ order, events, school, view, onRemove, onClear }: Car
     const { eventName, categoryName } = findLineNames(line, events);
     const { price = null, package: offer } = findCategory(line, events.filter(canBeSold)) ?? {};
     const [shortage, ...moreShortages] = isOffline(view) && offer ? [] : listShortages(line, cart, events);
-    const shortageText = shortage && messages.cart.short(shortage, moreShortages.length);
+    const shortageText = shortage && messages.cart.short(shortage, moreShortages.length, isOffline(view));
     const warning = shortageText ?? (offer && ((!isOffline(view) && offer.obstacle) || describeLateness(offer)));
     const isSelected = order.event?.id === event && order.category?.id === category;
     return (

@@ -73,8 +73,8 @@ export const cart: Catalogue['cart'] = {
   clear: 'Leeren',
   remove: (line) => `${line} entfernen`,
   gone: 'nicht im Verkauf',
-  short: ({ event, price, left, needed }, more) =>
-    `${price === undefined ? '' : `${price}: `}${left === 0 ? 'Keine mehr' : `Nur noch ${left}`} für ${event}, ${needed} im Warenkorb${more === 0 ? '' : ` (und ${more} weitere knapp)`}`,
+  short: ({ event, price, left, needed }, more, isOffline) =>
+    `${price === undefined ? '' : `${price}: `}${left === 0 ? 'Keine mehr' : `Nur noch ${left}`}${isOffline ? ' an diesem Kiosk' : ''} für ${event}, ${needed} im Warenkorb${more === 0 ? '' : ` (und ${more} weitere knapp)`}`,
   restore: (n) => `Warenkorb zurückholen: ${formatTicketCount(n)}`,
 };
 

@@ -73,8 +73,12 @@ export const cart = {
   clear: 'Clear',
   remove: (line: string) => `Remove ${line}`,
   gone: 'not for sale',
-  short: ({ event, price, left, needed }: { event: string; price?: string; left: number; needed: number }, more: number) =>
-    `${price === undefined ? '' : `${price}: `}${left === 0 ? 'None' : `Only ${left}`} left for ${event}, ${needed} in the cart${more === 0 ? '' : ` (and ${more} more short)`}`,
+  short: (
+    { event, price, left, needed }: { event: string; price?: string; left: number; needed: number },
+    more: number,
+    isOffline: boolean,
+  ) =>
+    `${price === undefined ? '' : `${price}: `}${left === 0 ? 'None' : `Only ${left}`} left${isOffline ? ' here' : ''} for ${event}, ${needed} in the cart${more === 0 ? '' : ` (and ${more} more short)`}`,
   restore: (n: number) => `Bring the cart back: ${formatTicketCount(n)}`,
 };
 
