@@ -58,14 +58,14 @@ describe('responses', () => {
     ['kiosk 4 is already a member; members 1 4', changed('add', [1, 4])],
     ['kiosk 4 is not a member; members 1', changed('add', [1])],
     [
-      'kiosk 4 is no longer a member; members 1\nit can still sell; to take it out of the site for good: retire 4',
+      'kiosk 4 is no longer a member; members 1\nit may still sell while it runs; to take it out of the site for good: retire 4',
       changed('remove', [1], 21),
     ],
     ['kiosk 4 is the leader; members 1 4', changed('leader', [1, 4])],
     ['kiosk 4 is retired; members 1', changed('retire', [1], 21)],
     ['kiosk 4 has the new address; members 1 4', changed('address', [1, 4], 21)],
     ['kiosk 4 already has this address; members 1 4', changed('address', [1, 4])],
-    ['stopping: leadership is handed over, then this kiosk leaves', { ok: true, op: 'stop' }],
+    ['stopping; if this kiosk leads, it hands over first', { ok: true, op: 'stop' }],
     ['killed, as by a power cut', { ok: true, op: 'exit' }],
     [HELP_TEXT, { ok: true, op: 'help', text: HELP_TEXT }],
   ])('%s', (text, response) => {

@@ -85,7 +85,9 @@ export const change = {
   },
   formatResponse: (response: ChangeResponse) =>
     `kiosk ${response.kiosk} ${describeOutcome(response)}; members ${response.members.join(' ')}` +
-    (response.change === 'remove' ? `\nit can still sell; to take it out of the site for good: retire ${response.kiosk}` : ''),
+    (response.change === 'remove'
+      ? `\nit may still sell while it runs; to take it out of the site for good: retire ${response.kiosk}`
+      : ''),
   logView: defineLogView({
     command: ({ change }: ChangeCommand) => ({
       change: `${change.kind} ${change.kiosk}${change.kind === 'address' ? ` ${change.host}:${change.port}` : ''}`,

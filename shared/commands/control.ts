@@ -5,7 +5,7 @@ import { rejectExtraWords } from './parsing';
 export const stop = {
   ...defineWithoutArguments('stop', 'hand the leadership over and shut this kiosk down cleanly; the prompt ends too'),
   permission: 'kiosks',
-  formatResponse: (_: { readonly ok: true; readonly op: 'stop' }) => 'stopping: leadership is handed over, then this kiosk leaves',
+  formatResponse: (_: { readonly ok: true; readonly op: 'stop' }) => 'stopping; if this kiosk leads, it hands over first',
 } as const satisfies CommandDefinition;
 
 export const exit = {

@@ -20,8 +20,10 @@ export const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
 };
 
 const START_ADVICE = 'start a kiosk in a terminal of its own; add_kiosk makes it a member';
+const START_OVER_ADVICE =
+  'stop this kiosk, and start it with --join ADDRESS --code-file FILE --start-over; for the demo, run npm start -- --reset';
 /** Somebody who only wants to leave must know that `exit` kills the kiosk. */
-const LEAVE_ADVICE = 'exit kills this kiosk, stop shuts it down cleanly, and Ctrl-D ends only the client';
+const LEAVE_ADVICE = 'exit kills this kiosk, stop shuts it down cleanly; in a separate client, Ctrl-D leaves it running';
 
 /** The words for which no single command is right. */
 const ADVICE: ReadonlyMap<string, string> = new Map([
@@ -41,6 +43,7 @@ const COMMAND_BY_SYNONYM: ReadonlyMap<string, string> = new Map(
  * @param prefix what has to be typed before the command that is suggested
  */
 export function suggestCommand(typed: string, rest: readonly string[], commands: readonly string[], prefix = ''): string | null {
+  if (/^start[-_ ]?over\b/i.test([typed, ...rest].join(' '))) return START_OVER_ADVICE;
   const known = [...commands, ...COMMAND_BY_SYNONYM.keys(), ...ADVICE.keys()];
   // In `remove_kiosk`, `change-leader` or `killNode`, one part says what is meant.
   const parts = typed.split(/[-_]+|(?<=[a-z])(?=[A-Z])|(?<=[a-z])(?=kiosk|\d)/).filter((part) => part !== '' && part !== 'change');

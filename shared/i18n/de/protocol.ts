@@ -108,6 +108,6 @@ export const guide: Catalogue['guide'] = {
     caughtUp: (slot) => `Alle haben bis Eintrag ${slot} aufgeholt.`,
     fullSpeed: 'Die Zeitlupe ausschalten.',
     grow: (at, kiosk) => `An Kiosk ${at} unten „Erweitern“ drücken und Kiosk ${kiosk} aufnehmen.`,
-    end: 'Ein Verkauf braucht ein Accept, ein neuer Hauptkiosk Prepare. Für eine Partition: unplug 3 4 5 in der Konsole von Kiosk 1 und 2.',
+    end: 'Ein Verkauf braucht ein Accept, ein neuer Hauptkiosk Prepare. Für eine Partition: unplug 3 4 5 unter Verwalten, Konsole an Kiosk 1 und 2.',
   },
 };

@@ -111,6 +111,6 @@ export const guide = {
     caughtUp: (slot: number) => `All have caught up, to slot ${slot}.`,
     fullSpeed: 'Turn off Slow motion.',
     grow: (at: number, kiosk: number) => `At kiosk ${at}, press Add kiosk at the bottom, and then Add kiosk ${kiosk}.`,
-    end: 'A sale takes one Accept, a new leader Prepare. For a partition, type unplug 3 4 5 in the Console of kiosks 1 and 2.',
+    end: 'A sale takes one Accept, a new leader Prepare. For a partition, type unplug 3 4 5 under Manage, Console at kiosks 1 and 2.',
   },
 };
