@@ -36,6 +36,8 @@ import { buildCommit, findReleaseCommit, RELEASES } from './testing/releases';
 /** Updates a selling site from the last release, built from its commit, to the current sources as the next release. */
 
 const KIOSKS = [1, 2, 3];
+/** The last release before this version. A release would learn nothing from selling beside itself. */
+const LAST_RELEASE = RELEASES.findLast((version) => version !== APP_VERSION)!;
 const NEXT_VERSIONS = { app: '99.0.0', commands: COMMANDS_VERSION + 1 };
 /** The longest acceptable gap between sales while a kiosk restarts. It is generous because elections are slow on a busy machine. */
 const GAP_MAX_MS = 10_000;
@@ -147,7 +149,7 @@ async function enabledVersions(kiosk: number) {
 describe('the last release', () => {
   it('sells together with the next one, kiosk by kiosk, until all have that', { timeout: 400_000 }, async (context) => {
     const [oldProgram, nextProgram] = await Promise.all([
-      buildRelease(RELEASES.at(-1)!, context),
+      buildRelease(LAST_RELEASE, context),
       buildNextRelease(path.join(site.folder, 'next')),
     ]);
     site.programs = oldProgram;
