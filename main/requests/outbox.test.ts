@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { DELAY_THRESHOLD_MS } from '../../shared/api/actions';
@@ -232,15 +232,52 @@ describe('a card sale', () => {
     expect([readSaved(), actions.isUnpaid(SALE)]).toEqual([[], false]);
   });
 
-  it('from the console is not asked about, not even after a restart', async () => {
-    const { actions } = start();
-    await actions.run('b', { ...CARD_BUY, isPaid: true }, async () => ({
-      command: CARD_BUY,
-      send: async () => SOLD,
-      explain: (why) => why,
-    }));
-    expect(actions.isUnpaid(SALE)).toBe(false);
-    await expect.poll(readSaved).toEqual([]);
+  const runPaid = (actions: Outbox) =>
+    actions.run('b', { ...CARD_BUY, isPaid: true }, async () => ({ command: CARD_BUY, send: async () => SOLD, explain: (why) => why }));
+
+  /** How a card sale gets into the outbox, and its state after a restart. */
+  const ORIGINS: Record<string, [(outbox: ReturnType<typeof start>) => Promise<unknown>, string]> = {
+    'the window': [({ run }) => run(CARD_BUY, () => SOLD), 'asking'],
+    'the console': [({ actions }) => runPaid(actions), 'done'],
+    'a repeat after its approval': [
+      async ({ actions, run }) => {
+        await run(CARD_BUY, () => SOLD);
+        await actions.acknowledge('b', allVisible);
+        await runPaid(actions);
+      },
+      'done',
+    ],
+    '0.4.0, which took the card first': [async () => writeFileSync(file, JSON.stringify([CARD_BUY])), 'done'],
+  };
+
+  it.each(Object.entries(ORIGINS))('from %s is asked about after a restart only if it is unpaid', async (_, [save, state]) => {
+    await save(start());
+    const { actions } = start(SOLD);
+    await expect.poll(() => findState(actions)).toBe(state);
+    expect(actions.isUnpaid(SALE)).toBe(state === 'asking');
+  });
+
+  it('keeps its question while 0.4.0 runs, whose own card sales get none', async () => {
+    await start().run(CARD_BUY, () => SOLD);
+    writeFileSync(file, JSON.stringify([CARD_BUY, { ...CARD_BUY, requestId: 'old' }]));
+    const { actions } = start(SOLD, SOLD);
+    await expect.poll(() => actions.view(allVisible).actions.map(({ state }) => state)).toEqual(['asking', 'done']);
+  });
+
+  it('is neither saved nor sent before its question is on disk', async () => {
+    const { run } = start();
+    mkdirSync(tempPath('questions.json'));
+    expect(await run(CARD_BUY, () => expect.unreachable())).toMatchObject({ reason: 'faulty' });
+    expect(existsSync(file)).toBe(false);
+  });
+
+  it('is not taken for paid if the questions are damaged: the clerk is warned once', async () => {
+    await start().run(CARD_BUY, () => SOLD);
+    writeFileSync(tempPath('questions.json'), '["b');
+    const { actions } = start(SOLD);
+    expect([actions.warning?.code, findState(actions)]).toEqual(['actions_lost', undefined]);
+    await actions.endLostWarning();
+    expect(start().actions.warning).toBeNull();
   });
 
   it('is not approved while a cancellation is still being checked at this kiosk', async () => {

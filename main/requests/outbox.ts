@@ -2,9 +2,9 @@
 
 import { randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { ZodError } from 'zod';
+import { ZodError, z } from 'zod';
 import {
   ACTION_STATES,
   type ActionState,
@@ -37,6 +37,12 @@ import { type CommandBase, explainNotSent, explainOutcome, type HandlerDeps, ref
 
 export const RETRY_MS = 500;
 const ID_BYTES = 6;
+/**
+ * Beside the outbox: the ids of those of its card sales that are paid afterwards. The command does not show that, and the outbox may have
+ * been written by 0.4.0, which took the card first. Ids that the outbox no longer has mean nothing.
+ */
+const QUESTIONS_FILE = 'questions.json';
+export const questionsSchema = z.array(z.string());
 /** The polling interval for a request that arrives during startup and waits for the kiosk to read its log. */
 const STARTUP_POLL_MS = 100;
 
@@ -61,7 +67,7 @@ interface Intent {
   readonly op: string;
   /** For a `cancel`, the id of the request; for a `payment`, the id of the sale. See `findTarget`. */
   readonly target?: string | undefined;
-  /** Set if a card sale must not ask for the card, because it comes from the console or has been answered before. */
+  /** Set if a card sale must not ask for the card, because it comes from the console or from 0.4.0, or has been answered before. */
   readonly isPaid?: boolean;
 }
 
@@ -87,12 +93,14 @@ interface Action extends Intent {
  * id until its outcome is final, and is kept until the clerk has seen that outcome. So each action takes effect at most once and the
  * clerk learns how it ended, whether the network stalls, the page reloads or the kiosk restarts.
  *
- * A card sale stays here until it is paid or cancelled, and that is all the record there is of the question; see `ACTION_STATES`.
+ * A card sale stays here until it is paid or cancelled, and the log knows nothing of the question; see `ACTION_STATES`.
  */
 export class Outbox extends EventEmitter<{ change: [] }> {
   /** A warning for the clerk. It is set if the actions that were saved before the last restart could not be restored. */
   warning: LocalizedMessage | null = null;
   private readonly byId = new Map<RequestId, Action>();
+  /** What `QUESTIONS_FILE` holds, or null if that is unknown. */
+  private savedQuestions: readonly RequestId[] | null = [];
   private version = 0;
   private lastWrite: Promise<unknown> = Promise.resolve();
   /** The queued write, if any. Changes made before it starts are coalesced into it. */
@@ -109,7 +117,12 @@ export class Outbox extends EventEmitter<{ change: [] }> {
   /** Resumes the actions saved by an earlier process. Call it once, before `run`. */
   restore(): void {
     for (const command of this.read()) {
-      const action = this.add(command.requestId, { clerk: command.clerk, op: command.op, target: findTarget(command) }, null);
+      const { requestId, clerk, op } = command;
+      const action = this.add(
+        requestId,
+        { clerk, op, target: findTarget(command), isPaid: !this.savedQuestions!.includes(requestId) },
+        null,
+      );
       Object.assign(action, { command, mustPersist: true, isListed: true });
     }
   }
@@ -262,11 +275,6 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     const sale = isCardSale(action) ? action : this.findCardSale(action.target);
     if (action.command === null || (action.op === 'cancel' && (sale === undefined || !action.mustPersist))) this.forget(action);
     else if (action.isListed) this.notify();
-    // The file has only commands, so after a restart this sale would ask for its card.
-    if (action.isPaid && action.command?.op === 'buy' && usesCard(action.command.payment)) {
-      action.mustPersist = false;
-      void this.write();
-    }
     if (sale === undefined || sale.response === null) return;
     const answer = this.findCancellation(sale.id) ?? this.listAnswers(sale).find(({ response }) => isChangedToCash(response));
     if (answer?.response?.ok) this.forget(sale);
@@ -360,8 +368,16 @@ export class Outbox extends EventEmitter<{ change: [] }> {
     this.emit('change');
   }
 
+  private get questionsFile(): string {
+    return path.join(path.dirname(this.file), QUESTIONS_FILE);
+  }
+
   private read(): readonly Command[] {
     try {
+      if (statSync(this.questionsFile, { throwIfNoEntry: false }) !== undefined) {
+        this.savedQuestions = null;
+        this.savedQuestions = questionsSchema.parse(JSON.parse(readFileSync(this.questionsFile, 'utf8')));
+      }
       return commandSchema.array().parse(JSON.parse(readFileSync(this.file, 'utf8')));
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === 'ENOENT' && !hasQuarantinedActions(this.file)) return [];
@@ -373,11 +389,10 @@ export class Outbox extends EventEmitter<{ change: [] }> {
 
   /** Rewrites the outbox file once all earlier writes have finished. Resolves with the system's error code, or with null on success. */
   private write(): Promise<string | null> {
-    const durableCommands = () => [...this.byId.values()].filter(({ mustPersist }) => mustPersist).map(({ command }) => command);
     this.nextWrite ??= this.lastWrite
       .then(() => {
         this.nextWrite = null;
-        return writeDurably(this.file, JSON.stringify(durableCommands()));
+        return this.writeFiles();
       })
       .then(
         () => null,
@@ -388,6 +403,21 @@ export class Outbox extends EventEmitter<{ change: [] }> {
       );
     this.lastWrite = this.nextWrite;
     return this.nextWrite;
+  }
+
+  /** Saves the questions first, so that no crash leaves an unpaid sale without its question. @throws the system's error */
+  private async writeFiles(): Promise<void> {
+    const actions = [...this.byId.values()];
+    const durableActions = actions.filter(({ mustPersist }) => mustPersist);
+    const commands = durableActions.map(({ command }) => command);
+    const saved = this.savedQuestions;
+    if (saved === null || durableActions.some((action) => isCardSale(action) !== saved.includes(action.id))) {
+      const questions = actions.filter(isCardSale).map(({ id }) => id);
+      this.savedQuestions = null;
+      await writeDurably(this.questionsFile, JSON.stringify(questions));
+      this.savedQuestions = questions;
+    }
+    await writeDurably(this.file, JSON.stringify(commands));
   }
 }
 

@@ -6,6 +6,7 @@ import { valueSchema } from '../log/values';
 import { recordSchema } from '../operator/backupRecord';
 import { unattendedSchema } from '../pairing/unattended';
 import { choiceSchema, jobSchema, receiptPrintersSchema } from '../printing/store';
+import { questionsSchema } from '../requests/outbox';
 import { backOffSchema } from '../requests/pinGuard';
 import { installationSchema } from '../site/installation';
 import { fileSchema as incidentsSchema } from '../status/incidents';
@@ -24,6 +25,7 @@ const SCHEMAS: Readonly<Record<string, z.ZodType>> = {
   'jobs.db': jobSchema,
   'pins.json': backOffSchema,
   'printers.db': receiptPrintersSchema,
+  'questions.json': questionsSchema,
   'restart.json': handOverSchema,
   'window.db': settingsSchema,
   'an unattended set-up': unattendedSchema,
