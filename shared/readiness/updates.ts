@@ -37,6 +37,11 @@ export function listKiosksNotUpdated({ kiosks, appVersion }: Pick<KioskView, 'ki
   return kiosks.filter((kiosk) => (isOnline(kiosk) ? !runsVersion(kiosk, appVersion) : isMember(kiosk))).map(({ id }) => id);
 }
 
+/** Returns the kiosks without a vote that are off, and so may miss the end of an update. */
+export function listKiosksOff({ kiosks }: Pick<KioskView, 'kiosks'>): readonly KioskId[] {
+  return kiosks.filter((kiosk) => isNonVoter(kiosk) && !isOnline(kiosk)).map(({ id }) => id);
+}
+
 /** Returns the program's version in that of a package: 1.2.0 for 1.2.0-3. */
 export function toAppVersion(packageVersion: string): string {
   return packageVersion.replace(/-.*/, '');

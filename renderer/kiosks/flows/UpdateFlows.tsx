@@ -1,5 +1,5 @@
 import { isNonVoter } from '../../../shared/readiness/members';
-import { assessRestart, toAppVersion } from '../../../shared/readiness/updates';
+import { assessRestart, listKiosksOff, toAppVersion } from '../../../shared/readiness/updates';
 import { useCall } from '../../api/queries';
 import { messages } from '../../messages';
 import { BlockedStep, FlowDialog, MajorityWarning, Success, useFlow, Warning } from './FlowDialog';
@@ -37,12 +37,14 @@ export function FinishUpdateFlow() {
         <Warning text={texts.noBackups} />
       </FlowDialog>
     );
+  const kiosksOff = listKiosksOff(view);
   const run = () => void action.run({ op: 'update', action: { kind: 'finish' } }, approval);
   return (
     <>
       <FlowDialog action={{ label: texts.confirm, run, disabled: action.busy }} error={action.error}>
         <p>{texts.text(view.appVersion)}</p>
         <Warning text={texts.noWayBack} />
+        {kiosksOff.length > 0 && <p>{texts.kiosksOff(kiosksOff.join(', '))}</p>}
         {action.busy && view.backup.isRunning && <p role="status">{texts.backingUp}</p>}
         <MajorityWarning />
       </FlowDialog>

@@ -32,11 +32,12 @@ export const flows: Catalogue['flows'] = {
   },
 
   finishUpdate: {
-    notice: (version) => `Alle Kioske haben Version ${version}`,
+    notice: (version) => `Alle laufenden Kioske haben Version ${version}`,
     noticeText: 'Das Update abschließen, wenn es sich bewährt hat.',
     open: 'Update abschließen',
     text: (version) => `Nach einer Sicherung werden die Neuerungen von Version ${version} eingeschaltet. Der Verkauf läuft weiter.`,
     noWayBack: 'Danach führt kein Weg zur alten Version zurück.',
+    kiosksOff: (kiosks) => `Ausgeschaltet: Kiosk ${kiosks}. Ein Kiosk mit der alten Version arbeitet erst nach seinem Update wieder.`,
     noBackups: 'Zuerst ist eine Sicherung nötig. Hier Sicherungen einrichten oder das Update an einem Kiosk abschließen, der sichert.',
     confirm: 'Sichern und abschließen',
     backingUp: 'Die Sicherung läuft …',

@@ -32,11 +32,12 @@ export const flows = {
   },
 
   finishUpdate: {
-    notice: (version: string) => `All kiosks run version ${version}`,
+    notice: (version: string) => `All running kiosks have version ${version}`,
     noticeText: 'Finish the update once you have seen it work.',
     open: 'Finish the update',
     text: (version: string) => `This makes a backup, and then turns on what is new in version ${version}. Selling goes on meanwhile.`,
     noWayBack: 'Afterwards, the old version can’t be put back.',
+    kiosksOff: (kiosks: string) => `Switched off: kiosk ${kiosks}. A kiosk that still has the old version won’t work until it is updated.`,
     noBackups: 'A backup must be made first. Set up backups here, or finish the update at a kiosk that makes them.',
     confirm: 'Back up and finish',
     backingUp: 'Backing up …',
