@@ -10,11 +10,12 @@ describe.each(SEEDS)('lost data, seed %i', (seed) => {
     for (let sale = 0; sale < 10; sale += 1) awaitResult(site, site.buy(leader, 1));
     // Wait for the peers to journal the votes that they have seen, which they do once a second.
     site.run(2_500);
-    const restarted = source === 'memory' ? [follower] : [...[1, 2, 3].filter((kiosk) => kiosk !== follower), follower];
-    for (const kiosk of restarted) site.crash(kiosk);
+    for (const kiosk of source === 'memory' ? [follower] : [1, 2, 3]) site.crash(kiosk);
     site.loseRecords(follower, 14);
-    for (const kiosk of restarted) site.start(kiosk);
+    // The third kiosk comes last. It has seen none of these votes, so the follower could elect a leader with it before it meets the witness.
+    for (const kiosk of [leader, follower]) site.start(kiosk);
     waitUntil(site, () => site.kiosk(follower).stopped !== null, 3_000);
+    for (const kiosk of [1, 2, 3]) if (kiosk !== follower) site.start(kiosk);
     expect(site.kiosk(follower).stopped).toMatch(/the disk has lost data, so this kiosk must not vote/);
     site.wipe(follower, true);
     site.start(follower);
