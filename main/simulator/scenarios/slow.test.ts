@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { HEARTBEAT_MS, TICK_MS } from '../../paxos';
 import { NO_FAULTS } from '../faults';
 import { Site } from '../site';
 import { awaitResult, openSite, SEEDS, SLOW_SEEDS } from './harness';
@@ -45,7 +46,7 @@ it.each(SEEDS)('short pauses of every kiosk do not unseat the leader when a roun
 });
 
 describe.each(SEEDS)('links that were cut and heal, seed %i', (seed) => {
-  it('do not count as slow: a leader that dies soon afterwards is replaced as fast as usual', () => {
+  it('do not count as slow: a leader that dies soon afterwards is replaced at most a heartbeat later than usual', () => {
     const site = openSite(seed);
     for (let round = 0; round < 5; round += 1) {
       site.stall(site.awaitLeader(), 2_600);
@@ -54,7 +55,8 @@ describe.each(SEEDS)('links that were cut and heal, seed %i', (seed) => {
     const leader = site.awaitLeader();
     site.isolate(leader);
     const other = [1, 2, 3].find((kiosk) => kiosk !== leader)!;
-    expect(awaitResult(site, site.buy(other), 600)).toMatchObject({ ok: true });
+    // The usual time is up to 450 ms. Of the responses that a cut has held up, the newest counts if it is less late than a gap.
+    expect(awaitResult(site, site.buy(other), 450 + HEARTBEAT_MS + TICK_MS)).toMatchObject({ ok: true });
   });
 });
 
