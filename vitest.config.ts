@@ -24,6 +24,8 @@ const SLOW_FILES = [
   'scripts/{checkout,dependencies,programs,setup/runtime}.test.ts',
 ];
 const LEFT_OUT = process.env.QK_DEPTH === 'quick' ? SLOW_FILES : [];
+/** At night, a generated test tries up to 30 times as many cases. */
+const TIMEOUT_FACTOR = process.env.QK_DEPTH === 'nightly' ? 10 : 1;
 
 /**
  * Unit tests that need a process of their own, because they replace modules with `vi.mock`, change the state of the process, or measure
@@ -51,7 +53,7 @@ class SlowestFirst extends BaseSequencer {
 export default defineConfig({
   test: {
     // On a busy machine, starting a process takes long. Only a test that hangs should time out.
-    testTimeout: 120_000,
+    testTimeout: TIMEOUT_FACTOR * 120_000,
     hookTimeout: 60_000,
     expect: { poll: { timeout: 60_000 } },
     // Many tests wait for a disk or a timer, so three workers keep two cores busy.
@@ -69,7 +71,7 @@ export default defineConfig({
         },
       },
       { extends: true, test: { name: 'unit-isolated', include: ISOLATED, exclude: [LIVE, ...LEFT_OUT], setupFiles: [RESTORE] } },
-      { extends: true, test: { name: 'live', include: [`{main,e2e}/${LIVE}`, RED], testTimeout: 240_000 } },
+      { extends: true, test: { name: 'live', include: [`{main,e2e}/${LIVE}`, RED], testTimeout: TIMEOUT_FACTOR * 240_000 } },
       { extends: true, test: { name: 'platforms', include: [PLATFORMS] } },
     ],
   },

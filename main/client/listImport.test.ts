@@ -403,7 +403,7 @@ describe('generated files', () => {
       }
     });
     await fc.assert(property, { numRuns });
-  }, 600_000);
+  });
 
   it('admit no bad code if a manager taps the column in the window, and ticks no status', async () => {
     const property = fc.asyncProperty(recipes, async (recipe) => {
@@ -419,5 +419,5 @@ describe('generated files', () => {
       expect(goodCodes).toEqual(expect.arrayContaining(selectCodes(guests, filters, new Map()).codes));
     });
     await fc.assert(property, { numRuns });
-  }, 600_000);
+  });
 });

@@ -151,7 +151,7 @@ it('a log that takes the hand-in of a fork has every sale once, and an alarm for
   const sellMost = Array(5).fill({ kind: 'sell', pick: 2, byCard: false });
   const numRuns = byDepth({ quick: 20, all: 80, nightly: 2_000 });
   await fc.assert(property, { numRuns, examples: [[[], sellMost, sellMost, true, 2]] });
-}, 300_000);
+});
 
 describe('a hand-in', () => {
   /** Returns two logs that share the sale 2.1, of the tickets 1 and 2. */
