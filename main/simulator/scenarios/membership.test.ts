@@ -30,11 +30,11 @@ describe.each(SEEDS)('bootstrap, seed %i', (seed) => {
     site.start(3);
     site.run(30);
     for (const kiosk of [1, 2, 3]) site.crash(kiosk);
-    const bootstrapped = site.checker.length > 0;
     site.wipe(3);
     for (const kiosk of [1, 2, 3]) site.start(kiosk);
     site.run(5_000);
-    if (bootstrapped || site.checker.length > 0) expect(site.kiosk(1).tickets.memberships[0]!.members[2]!.incarnation).toBe('incarnation3');
+    // The entry counts only if it has reached a disk.
+    if (site.kiosk(1).tickets.applied > 0) expect(site.kiosk(1).tickets.memberships[0]!.members[2]!.incarnation).toBe('incarnation3');
     else expect(site.view(1).bootstrap).not.toBeNull();
     for (const kiosk of [1, 2]) expect(site.view(kiosk).role).not.toBe('learner');
   });
