@@ -163,16 +163,16 @@ slowIt('a finish that did not take effect at the time does not close the way bac
 
 // It is only a preference: a kiosk that asks a peer before that has noticed the loss must wait a heartbeat, and the next one may overtake it.
 it('priority usually decides between kiosks that could take over, and never replaces a leader that serves', () => {
-  const successors = ALL_SEEDS.flatMap((seed) => {
+  const successors = ALL_SEEDS.map((seed) => {
     const site = openSite(seed, { initialMembers: 5, priorities: new Map([[4, 9]]) });
-    site.run(2_000);
-    const firstLeader = site.leader()!;
+    site.run(1_000);
+    site.crash(4);
+    const firstLeader = site.awaitLeader();
+    site.start(4);
     site.run(3_000);
     expect(site.leader()).toBe(firstLeader);
-    if (firstLeader === 4) return [];
     site.crash(firstLeader);
-    waitUntil(site, () => site.leader() !== null && site.leader() !== firstLeader, 5_000);
-    return [site.leader()];
+    return site.awaitLeader();
   });
-  expect(successors.filter((kiosk) => kiosk === 4).length).toBeGreaterThan(successors.length / 2);
+  expect(successors.filter((kiosk) => kiosk === 4).length).toBeGreaterThanOrEqual(successors.length - 1);
 });
