@@ -16,6 +16,7 @@ import { runOfficeDay } from './officeDay';
 import { BACKUP_FILE, copyFiles, RESPONSES_FILE, type Responses, readResponses, SAMPLE_KIOSK } from './releases';
 
 const event = 'match';
+const SNAPSHOT_INTERVAL_SLOTS = 4;
 /** The files of a data folder that belong to one machine or one run. */
 const LOCAL_FILES = /\.anchor$|\.gitignore$|\.log$|client\.address$|lock/;
 
@@ -27,7 +28,9 @@ export async function recordSample(sample: string): Promise<void> {
   const site = await LiveSite.create({ kiosks: 3 });
   // This build takes snapshots so often that the last one has almost everything.
   site.programs = path.join(site.folder, 'build');
-  await bundleCli(site.programs, [['main/kiosk/timing.ts', 'SNAPSHOT_INTERVAL_SLOTS = 4_096', 'SNAPSHOT_INTERVAL_SLOTS = 4']]);
+  await bundleCli(site.programs, [
+    ['main/kiosk/timing.ts', 'SNAPSHOT_INTERVAL_SLOTS = 4_096', `SNAPSHOT_INTERVAL_SLOTS = ${SNAPSHOT_INTERVAL_SLOTS}`],
+  ]);
   await site.startSelling();
   const owner = { target: 'owner', name: 'Owner', permissions: [...PERMISSIONS], pin: '7294' };
   await site.askUntilOk(1, { op: 'clerk', action: { kind: 'add', ...owner, first: true }, id: 'owner' });
@@ -35,7 +38,9 @@ export async function recordSample(sample: string): Promise<void> {
   await site.askUntilOk(1, { op: 'stolen', kiosks: [await site.enrol(1, { noVote: true })], id: 'stolen' });
   const code = await sellAndPrint(site, 'unused');
   await loseTwoKiosks(site);
-  await expect.poll(() => new SnapshotFolder(site.dataFolder(1)).readLatestManifest()).not.toBeNull();
+  const { applied } = await site.status(1);
+  const readSnapshotSlot = async () => (await new SnapshotFolder(site.dataFolder(1)).readLatestManifest())?.slot ?? 0;
+  await expect.poll(readSnapshotSlot).toBeGreaterThanOrEqual(applied - SNAPSHOT_INTERVAL_SLOTS);
   await site.kill(1, 'SIGTERM');
 
   site.programs = BUILD_FOLDER;
