@@ -20,9 +20,9 @@ it('twelve kiosks without a vote sell and admit at games, and the box office nee
   const sellTicket = async (kiosk: number) => {
     const id = site.newId();
     const ticket = { event: 'match', number: (await site.sellWithRetry(kiosk, id))[0]! };
-    const { sale } = await site.askUntilOk<BuyResponse>(kiosk, { op: 'buy', items: [{ n: 1 }], id });
+    const { sale, slot } = await site.askUntilOk<BuyResponse>(kiosk, { op: 'buy', items: [{ n: 1 }], id });
     expect(await site.askUntilOk(kiosk, { op: 'print', sale, tickets: [ticket], id: `print-${id}` })).toMatchObject({ copies: [0] });
-    return encodeTicket(site, { ...ticket, sale, secret: await readSaleSecret(site, kiosk, id) }, kiosk);
+    return encodeTicket(site, { ...ticket, sale, secret: await readSaleSecret(site, kiosk, id, slot) }, kiosk);
   };
   const admit = (kiosk: number, code: string) => site.ask(kiosk, { op: 'admit', code, gate: 'match' });
   const listBorrowers = async (kiosk: number) => new Set((await site.status(kiosk)).reserves?.map((reserve) => reserve.kiosk));

@@ -7,13 +7,17 @@ import { signTicketCode } from '../../site/ticketCode';
 
 const WRITE_TIMEOUT_MS = 30_000;
 
-/** Returns the secret that goes into a sale's ticket codes. Only the log has it, so this searches the kiosk's data files. */
-export async function readSaleSecret(site: Site, kiosk: number, requestId: string): Promise<number> {
+/**
+ * Returns the secret that goes into a sale's ticket codes. Only the log has it, so this searches the kiosk's data files.
+ * @param slot the sale's slot. It is needed if the request may have been repeated, because each attempt has a secret of its own
+ */
+export async function readSaleSecret(site: Site, kiosk: number, requestId: string, slot?: number): Promise<number> {
+  const pattern = new RegExp(`${slot === undefined ? '' : `"slot":${slot},"ballot".*?`}"requestId":"${requestId}".*?"secret":(\\d+)`);
   // A kiosk can respond before its own write has ended, if the others form a majority.
   const deadline = performance.now() + WRITE_TIMEOUT_MS;
   while (performance.now() < deadline) {
     const texts = await readAllFiles(site.dataFolder(kiosk));
-    const match = new RegExp(`"requestId":"${requestId}".*?"secret":(\\d+)`).exec(texts.join('\n'));
+    const match = pattern.exec(texts.join('\n'));
     if (match !== null) return Number(match[1]);
   }
   throw new Error(`kiosk ${kiosk} has not written request ${requestId}`);
