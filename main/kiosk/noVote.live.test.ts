@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { LiveSite, THREE_KIOSKS } from '../../e2e/harness/liveSite';
+import type { Response } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
 import { byDepth } from '../../shared/testing/depth';
 import { encodeTicket, readSaleSecret } from './testing/codes';
@@ -29,7 +30,7 @@ it('twelve kiosks without a vote sell and admit at games, and the box office nee
 
   await site.startAll(running);
   for (const kiosk of running) {
-    expect(await admit(kiosk, await sellTicket(kiosk))).toMatchObject({ ok: true });
+    await site.askUntilOk(kiosk, { op: 'admit', code: await sellTicket(kiosk), gate: 'match', id: `admit-${kiosk}` });
     await site.expectStatus(kiosk, { role: 'learner', members: THREE_KIOSKS, notSelling: null, remedy: null });
   }
   await expect.poll(() => listBorrowers(1)).toEqual(new Set(THREE_KIOSKS));
@@ -59,7 +60,9 @@ it('twelve kiosks without a vote sell and admit at games, and the box office nee
   expect(await admit(gate, first)).toMatchObject({ ok: true, offline: true });
   await site.kill(gate);
   await site.start(gate);
-  expect(await admit(gate, first)).toMatchObject({ reason: 'already_used' });
+  let verdict: Response | undefined;
+  await expect.poll(async () => (verdict = await admit(gate, first))).not.toMatchObject({ reason: 'loading' });
+  expect(verdict).toMatchObject({ reason: 'already_used' });
   expect(await admit(gate, second)).toMatchObject({ ok: true, offline: true });
   expect(await site.buy(gate)).toMatchObject({ reason: 'no_majority' });
   await site.startAll(voters);
