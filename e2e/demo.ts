@@ -7,7 +7,8 @@ import { openMoreSettings } from './helpers/manage';
 
 const KIOSKS = [1, 2, 3];
 const NEW_KIOSK = 4;
-const RESERVE_SIZE = 10;
+/** Below a kiosk's fair share of the first game, which has only 100 tickets. A larger reserve would not be lent in full. */
+const RESERVE_SIZE = 5;
 /** The pause after each step: long enough to read a sentence and look at three windows. */
 const READING_PAUSE_MS = 9_000;
 const CLICK_PAUSE_MS = 900;
