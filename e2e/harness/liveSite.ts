@@ -14,7 +14,6 @@ import type { LogEntryView } from '../../shared/api/log';
 import type { Request } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
-import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../shared/commands/fields';
 import type { InviteRequest, OpenInvitation } from '../../shared/commands/invite';
 import { skipBecause } from '../../shared/testing/skip';
 import { Connections } from './connections';
@@ -41,6 +40,14 @@ export async function openHosts(context: TestContext, ids: readonly number[]): P
   return hosts;
 }
 
+/** Removes a site when the running test ends. If that has failed, it first prints how each of the site's processes has ended. */
+export function removeAfterTest(site: Site): void {
+  onTestFinished(({ task }) => {
+    if (task.result?.state === 'fail') process.stderr.write(`${task.name}\n${site.describeProcesses()}\n`);
+    return site.remove();
+  });
+}
+
 /** The site of a live test. It records the sales that its kiosks acknowledge, and is removed when the test ends. */
 export class LiveSite extends Site {
   readonly sold = new Map<string, readonly number[]>();
@@ -53,7 +60,7 @@ export class LiveSite extends Site {
 
   protected constructor() {
     super();
-    onTestFinished(() => this.remove());
+    removeAfterTest(this);
   }
 
   /** Creates a site without starting its kiosks. By default the site has one event, `match`, with 100,000 tickets. */
@@ -78,7 +85,7 @@ export class LiveSite extends Site {
   }
 
   /** Sends a request over a connection that stays open. If the kiosk is not running, the response has the reason `unreachable`. */
-  override ask(kiosk: number, request: Request): Promise<Response> {
+  protected override send(kiosk: number, request: Request): Promise<Response> {
     return this.connections.ask(kiosk, request);
   }
 
@@ -188,7 +195,7 @@ export class LiveSite extends Site {
     return `sale-${this.idCounter}`;
   }
 
-  async buy(kiosk: number, id = this.newId(), { n = 1, timeoutMs = DEFAULT_REQUEST_TIMEOUT_MS } = {}): Promise<Response> {
+  async buy(kiosk: number, id = this.newId(), { n = 1, timeoutMs }: { n?: number; timeoutMs?: number } = {}): Promise<Response> {
     const response = await this.ask(kiosk, { op: 'buy', items: [{ n }], id, timeoutMs });
     if (response.ok) {
       this.sold.set(id, (response as BuyResponse).tickets);
@@ -203,7 +210,7 @@ export class LiveSite extends Site {
     return this.sold.get(id)!;
   }
 
-  /** Sells single tickets one after another. Each request must succeed at the first attempt. */
+  /** Sells single tickets one after another. No request may be refused. */
   async sell(kiosk: number, count: number): Promise<void> {
     for (let sale = 0; sale < count; sale += 1) {
       const response = await this.buy(kiosk);

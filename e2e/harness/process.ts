@@ -1,4 +1,4 @@
-import { type ChildProcessWithoutNullStreams, execFile, type SpawnOptionsWithoutStdio, spawn } from 'node:child_process';
+import { type ChildProcess, type ChildProcessWithoutNullStreams, execFile, type SpawnOptionsWithoutStdio, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
@@ -19,6 +19,7 @@ const CODE_CACHE = path.join(ROOT, 'e2e/harness/codeCache.cjs');
 export const READY_PATTERN = /^ready \{/;
 
 const OUTPUT_MAX_BYTES = 64 * 1024 * 1024;
+const QUOTED_LINES = 5;
 
 export type Command = readonly string[];
 
@@ -56,6 +57,12 @@ export interface ProgramRun {
 interface ProcessOptions extends SpawnOptionsWithoutStdio {
   /** The text to write to standard input before closing it. If this is null, standard input stays open for the `type` method. */
   readonly input?: string | null;
+}
+
+/** Says whether a process runs, or with which exit status or signal it has ended, and whether the test had sent it a signal. */
+export function describeProcess({ pid, exitCode, signalCode, killed }: ChildProcess): string {
+  if (exitCode === null && signalCode === null) return `process ${pid}: running`;
+  return `process ${pid}: ended with ${signalCode ?? `status ${exitCode}`}${killed ? ', after a signal from the harness' : ''}`;
 }
 
 export class TestProcess {
@@ -107,6 +114,11 @@ export class TestProcess {
   async waitUntilReady(): Promise<this> {
     if ((await this.waitForLine(READY_PATTERN)) === null) throw new Error(`the kiosk ended with ${await this.ended}: ${this.stderr}`);
     return this;
+  }
+
+  /** Says whether the process runs or how it has ended, and quotes the end of its standard error. */
+  describe(): string {
+    return [describeProcess(this.child), ...this.stderr.split('\n').filter(Boolean).slice(-QUOTED_LINES)].join('\n  ');
   }
 
   type(line: string): void {

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { mkdtempSync } from 'node:fs';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
@@ -7,7 +8,7 @@ import { findEndpoint } from '../../main/client/address';
 import { Connection } from '../../main/client/connection';
 import { DISK_STALL_MS } from '../../main/engine/trust/splitBrainGuard';
 import { assignFreePorts } from '../../scripts/ports.mjs';
-import type { Request } from '../../shared/api/requests';
+import { isMutating, type Request } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { OkResponse } from '../../shared/commands';
 import type { StatusResponse } from '../../shared/commands/status';
@@ -16,6 +17,8 @@ import type { Hosts } from './hosts';
 import { BUILD_FOLDER, type Command, type ProgramRun, programCommand, programEnvironment, TestProcess } from './process';
 
 const ATTEMPTS_MAX = 20;
+/** The client's exit status if the outcome of a command is unknown. */
+const UNKNOWN_STATUS = 4;
 const CONVERGE_TIMEOUT_MS = 60_000;
 const POLL_INTERVAL_MS = 50;
 
@@ -54,6 +57,7 @@ export class Site {
   wrapper: (kiosk: number) => Command = () => [];
   /** Every kiosk process that was launched, oldest first. */
   private readonly launches: { readonly kiosk: number; readonly process: TestProcess }[] = [];
+  private isRemoved = false;
 
   constructor(
     readonly folder = mkdtempSync(path.join(os.tmpdir(), 'qk-site-')),
@@ -118,6 +122,7 @@ export class Site {
 
   /** Starts a kiosk's process, and does not wait for it. */
   launch(kiosk: number, { wrapper = [], env = {}, args = [] }: LaunchOptions = {}): TestProcess {
+    if (this.isRemoved) throw new Error(`kiosk ${kiosk} was not started, because its site is removed`);
     const command = [...programCommand('kiosk', this.programs), ...this.kioskArgs(kiosk), '--headless', ...args];
     // Run the kiosk outside the checkout, as it would run when started by a service or a desktop icon.
     const child = new TestProcess([...this.wrapper(kiosk), ...wrapper, ...command], { cwd: this.folder, env: programEnvironment(env) });
@@ -143,6 +148,11 @@ export class Site {
     return this.processesOf(kiosk).reduce((text, { stderr }) => text + stderr, '');
   }
 
+  /** Says of each kiosk process so far whether it runs or how it has ended, with its last lines of standard error. For a failure's report. */
+  describeProcesses(): string {
+    return this.launches.map(({ kiosk, process }) => `kiosk ${kiosk}, ${process.describe()}`).join('\n');
+  }
+
   signal(kiosk: number, signal: NodeJS.Signals): void {
     this.process(kiosk).signal(signal);
   }
@@ -162,13 +172,19 @@ export class Site {
     return { ...run, responses: run.stdout.split('\n').flatMap((line) => (line.startsWith('{') ? [JSON.parse(line)] : [])) };
   }
 
-  /** Runs the command-line client with one command. If `command` is empty, the client reads its commands from `input`. */
-  runClient(kiosk: number, command: readonly string[], { json = true, input = '' } = {}): Promise<ProgramResult> {
-    return this.runProgram(
-      'client',
-      [...this.kioskArgs(kiosk, this.dataForClients(kiosk)), ...(json ? ['--json'] : []), ...command],
-      input,
-    );
+  /**
+   * Runs the command-line client with one command, which it repeats as `ask` does. If `command` is empty, the client reads its commands
+   * from `input`.
+   */
+  async runClient(kiosk: number, command: readonly string[], { json = true, input = '' } = {}): Promise<ProgramResult> {
+    const args = [...this.kioskArgs(kiosk, this.dataForClients(kiosk)), ...(json ? ['--json'] : []), ...command];
+    const mayRepeat = command.length > 0 && !command.join(' ').includes('--timeout');
+    for (let attempts = 1; ; attempts += 1) {
+      const result = await this.runProgram('client', args, input);
+      const id = /--id\s+([\w.:-]*\w)/.exec(result.stdout)?.[1];
+      if (result.status !== UNKNOWN_STATUS || !mayRepeat || id === undefined || attempts === ATTEMPTS_MAX) return result;
+      if (!args.includes('--id')) args.push('--id', id);
+    }
   }
 
   /** Connects to a kiosk's local socket. Rejects with the system's error if the kiosk is not running. */
@@ -176,10 +192,21 @@ export class Site {
     return Connection.open(await findEndpoint(this.dataForClients(kiosk)));
   }
 
-  /** Sends one request as the operator, over a new connection. This is much faster than `runClient`, and rejects like `connect`. */
+  /**
+   * Sends a request as the operator. This is much faster than `runClient`, and rejects like `connect`. On a busy machine any outcome may be
+   * unknown at first, so the request is then repeated with the same id. A test that wants to see such a response sets `timeoutMs`.
+   */
   async ask(kiosk: number, request: Request): Promise<Response> {
-    const connection = await this.connect(kiosk);
-    return connection.execute(request).finally(() => connection.close());
+    if (!isMutating(request) || request.timeoutMs !== undefined) return this.send(kiosk, request);
+    const repeatable = withId(request);
+    let response = await this.send(kiosk, repeatable);
+    for (let attempts = 1; !response.ok && response.reason === 'timeout' && attempts < ATTEMPTS_MAX; attempts += 1) {
+      const next = await this.send(kiosk, repeatable).catch(() => null);
+      // If the kiosk has died, the outcome stays unknown.
+      if (next === null || (!next.ok && next.reason === 'unreachable')) break;
+      response = next;
+    }
+    return response;
   }
 
   async status(kiosk: number): Promise<StatusResponse> {
@@ -188,8 +215,9 @@ export class Site {
 
   /** Like `ask`, but retries while the kiosks elect a leader or a write is slow. Throws if the request is refused. */
   async askUntilOk<R extends OkResponse>(kiosk: number, request: Request): Promise<R> {
+    const repeatable = withId(request);
     for (let attempts = 1; ; attempts += 1) {
-      const response = await this.ask(kiosk, request);
+      const response = await this.send(kiosk, repeatable);
       if (response.ok) return response as R;
       if (attempts < ATTEMPTS_MAX && response.said?.code === 'disk_silent') await sleep(DISK_STALL_MS);
       else if (attempts === ATTEMPTS_MAX || (response.reason !== 'no_majority' && response.reason !== 'timeout'))
@@ -212,8 +240,15 @@ export class Site {
   }
 
   async remove(): Promise<void> {
+    this.isRemoved = true;
     await this.killAll();
     await removeFolder(this.folder);
+  }
+
+  /** Sends a request once, over a new connection. */
+  protected async send(kiosk: number, request: Request): Promise<Response> {
+    const connection = await this.connect(kiosk);
+    return connection.execute(request).finally(() => connection.close());
   }
 
   /** Returns the path under which a client finds a kiosk's data folder. */
@@ -224,6 +259,10 @@ export class Site {
   private processesOf(kiosk: number): readonly TestProcess[] {
     return this.launches.flatMap((entry) => (entry.kiosk === kiosk ? [entry.process] : []));
   }
+}
+
+function withId(request: Request): Request {
+  return isMutating(request) ? { ...request, id: request.id ?? randomUUID() } : request;
 }
 
 /** Deletes a folder. It retries, because the helper processes of a killed Chromium keep writing for a moment. */
