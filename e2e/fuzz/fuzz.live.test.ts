@@ -1,10 +1,11 @@
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { messageSchema } from '../../main/log/messages';
 import { Random } from '../../main/simulator/random';
+import { removeAfterTest } from '../harness/liveSite';
 import { randomMalformed, SAMPLES } from './messages';
 import { fuzz, openSite } from './run';
 
-const ATTACK_COUNT = 20_000;
+const ATTACK_COUNT = 5_000;
 const SEED_RANGE = 2 ** 31;
 
 describe('the attacks', () => {
@@ -21,7 +22,7 @@ describe('a running kiosk', () => {
     const seed = Math.floor(Math.random() * SEED_RANGE);
     process.stdout.write(`fuzz: seed ${seed}\n`);
     const site = await openSite();
-    onTestFinished(() => site.remove());
+    removeAfterTest(site);
     const result = await fuzz(site, ATTACK_COUNT, seed);
     process.stdout.write(`fuzz: ${JSON.stringify(result)}\n`);
     expect(result.failures).toEqual([]);

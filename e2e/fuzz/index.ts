@@ -1,6 +1,6 @@
 import { createProgram, FAILURE_STATUS, runProgram } from '../../main/cli/command';
 import { createIntegerParser } from '../../main/cli/options';
-import { type FuzzResult, fuzz, type Latencies, openSite } from './run';
+import { type FuzzResult, findStalls, fuzz, type Latencies, openSite } from './run';
 
 const DEFAULT_COUNT = 1_000_000;
 const SEED_RANGE = 2 ** 31;
@@ -13,11 +13,12 @@ async function main(options: { count: number; seed?: number; json?: true }): Pro
   const site = await openSite(import.meta.dirname);
   try {
     let lastReported = 0;
-    const result = await fuzz(site, count, seed, (sent) => {
+    const measured = await fuzz(site, count, seed, (sent) => {
       if (sent - lastReported < REPORT_EVERY) return;
       lastReported = sent;
       process.stderr.write(`${sent} sent\n`);
     });
+    const result = { ...measured, failures: [...measured.failures, ...findStalls(measured)] };
     process.stdout.write(json ? `${JSON.stringify(result)}\n` : formatResult(result));
     if (result.failures.length > 0) process.exitCode = FAILURE_STATUS;
   } finally {

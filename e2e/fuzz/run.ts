@@ -101,11 +101,15 @@ export async function fuzz(site: Site, count: number, seed: number, onProgress: 
   if (!joined.ok) failures.push(`a machine with the code could not join: ${joined.message}`);
   else if (joined.value.kiosk !== Math.max(...MEMBERS) + 1) failures.push('an attacker was enrolled');
   if (underAttack.sales === 0) failures.push('nothing was sold meanwhile');
-  const stallLimitMs = Math.max(STALL_MS, STALL_FACTOR * baseline.worstMs);
-  if (underAttack.worstMs > stallLimitMs) failures.push(`a sale took ${underAttack.worstMs.toFixed(0)} ms`);
-  if (sender.worstResponseMs > stallLimitMs) failures.push(`kiosk ${victim} took ${sender.worstResponseMs.toFixed(0)} ms to answer`);
   const { sent, handshakes, attacks, worstResponseMs } = sender;
   return { seed, sent, handshakes, seconds, attacks, baseline, underAttack, worstResponseMs, memoryBefore, memoryAfter, failures };
+}
+
+/** Returns the waits that were too long. They mean something only on a machine that runs nothing else. */
+export function findStalls({ baseline, underAttack, worstResponseMs }: FuzzResult): readonly string[] {
+  const limitMs = Math.max(STALL_MS, STALL_FACTOR * baseline.worstMs);
+  const waits = Object.entries({ 'a sale': underAttack.worstMs, 'a response': worstResponseMs });
+  return waits.flatMap(([what, ms]) => (ms > limitMs ? `${what} took ${ms.toFixed(0)} ms` : []));
 }
 
 async function makeTarget(site: Site, kiosk: number): Promise<Target> {

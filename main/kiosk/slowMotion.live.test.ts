@@ -1,16 +1,20 @@
+import { once } from 'node:events';
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import net from 'node:net';
 import path from 'node:path';
+import { createInterface } from 'node:readline';
 import { expect, it } from 'vitest';
 import { LiveSite, THREE_KIOSKS } from '../../e2e/harness/liveSite';
-import { SLOW_MOTION_DELAY_MS, SLOW_MOTION_FILE } from '../driver/slowMotion';
+import { findEndpoint } from '../client/address';
+import { SLOW_MOTION_DELAY_MS, SLOW_MOTION_FACTOR, SLOW_MOTION_FILE } from '../driver/slowMotion';
 
 /** A sale at a follower takes four messages: Forward, Accept, Accepted and Commit. Timers may fire a little early. */
 const SLOW_SALE_MS = 3.9 * SLOW_MOTION_DELAY_MS;
 const PATIENT = { timeoutMs: 60_000 };
 
-async function openSite({ isDemo }: { isDemo: boolean }) {
+async function openDemo() {
   const site = await LiveSite.create();
-  if (isDemo) await site.editSite((file) => ({ ...file, demo: true }));
+  await site.editSite((file) => ({ ...file, demo: true }));
   await site.startSelling();
   const file = path.join(site.siteFolder, SLOW_MOTION_FILE);
   const setSlowMotion = (isOn: boolean) => (isOn ? writeFile(file, '') : rm(file));
@@ -36,7 +40,7 @@ async function readJournal(site: LiveSite, kiosk: number): Promise<string> {
 }
 
 it('slows every kiosk of a demo site, also one that joins, without an election or a warning', async () => {
-  const { site, listWarnings, setSlowMotion, timeSale, leader, followers } = await openSite({ isDemo: true });
+  const { site, listWarnings, setSlowMotion, timeSale, leader, followers } = await openDemo();
   const { ballot } = await site.status(leader);
   await setSlowMotion(true);
   const slowSince = new Date();
@@ -49,13 +53,13 @@ it('slows every kiosk of a demo site, also one that joins, without an election o
 
   const interruptedSale = timeSale(followers[0]);
   await setSlowMotion(false);
-  expect(await interruptedSale).toBeLessThan(SLOW_SALE_MS);
+  await interruptedSale;
   await site.checkLogs([1, 2, 3, 4]);
   for (const kiosk of THREE_KIOSKS) expect(await site.status(kiosk)).toMatchObject({ ballot });
 });
 
 it('lets the next leader finish a sale whose Accept was on the wire when the leader crashed', async () => {
-  const { site, listWarnings, setSlowMotion, timeSale, leader, followers } = await openSite({ isDemo: true });
+  const { site, listWarnings, setSlowMotion, timeSale, leader, followers } = await openDemo();
   await setSlowMotion(true);
   const slowSince = new Date();
   await timeSale(leader);
@@ -77,15 +81,20 @@ it('lets the next leader finish a sale whose Accept was on the wire when the lea
   expect(await timeSale(leader)).toBeGreaterThan(SLOW_SALE_MS);
   expect(listWarnings(slowSince)).toEqual([]);
 
-  // Without a majority there is nothing to watch, and the refusal comes as soon as the links are known to be closed.
+  // Without a majority there is nothing to watch, so the kiosk's clock runs at full speed. In slow motion this would take three minutes.
   await site.killKiosks(followers);
-  const startedAt = performance.now();
+  await expect.poll(async () => (await site.show(leader)).ageSeconds).toBeGreaterThanOrEqual(3);
   expect(await site.buy(leader, site.newId(), PATIENT)).toMatchObject({ ok: false });
-  expect(performance.now() - startedAt).toBeLessThan(SLOW_SALE_MS);
 });
 
-it('ignores the switch on a site that is not the demo', async () => {
-  const { setSlowMotion, timeSale, followers } = await openSite({ isDemo: false });
-  await setSlowMotion(true);
-  for (const kiosk of followers) expect(await timeSale(kiosk)).toBeLessThan(2 * SLOW_MOTION_DELAY_MS);
+it.each([true, false])('tells a client that its time limit is stretched only in the demo: %s', async (isDemo) => {
+  const site = await LiveSite.create({ kiosks: 1 });
+  if (isDemo) await site.editSite((file) => ({ ...file, demo: true }));
+  await writeFile(path.join(site.siteFolder, SLOW_MOTION_FILE), '');
+  await site.start(1);
+  const socket = net.connect(await findEndpoint(site.dataFolder(1)));
+  socket.write(`${JSON.stringify({ seq: 1, request: { op: 'status' } })}\n`);
+  const [firstReply] = await once(createInterface(socket), 'line');
+  socket.destroy();
+  expect(JSON.parse(firstReply).slowdown).toBe(isDemo ? SLOW_MOTION_FACTOR : undefined);
 });

@@ -1,8 +1,9 @@
 import { once } from 'node:events';
 import net from 'node:net';
 import { Transform } from 'node:stream';
+import timers from 'node:timers';
 import type tls from 'node:tls';
-import { afterAll, afterEach, expect } from 'vitest';
+import { afterAll, afterEach, expect, vi } from 'vitest';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import type { Enrolment } from '../../shared/domain/enrolment';
 import type { MeshIncident } from '../../shared/domain/incidents';
@@ -93,6 +94,14 @@ export function makeHello(kiosk: number, overrides: Partial<Hello> = {}): Hello 
 /** Returns a small message. Use different values of `from` to tell messages apart. */
 export function makeMessage(from: number): Message {
   return { t: 'log-request', fromSlot: from, bytes: 1_000 };
+}
+
+/** Call it before the meshes start. No heartbeat and no time limit then expires, unless the test or `expect.poll` advances the clock. */
+export function stopTimers(): void {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  // The server of engine.io takes its timers from this module.
+  vi.spyOn(timers, 'setTimeout').mockImplementation(globalThis.setTimeout);
+  vi.spyOn(timers, 'clearTimeout').mockImplementation(globalThis.clearTimeout);
 }
 
 export class TestMesh {

@@ -1,13 +1,13 @@
 import net from 'node:net';
 import { setTimeout } from 'node:timers/promises';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { localized } from '../../shared/i18n/messages';
-import { slowDescribe, slowIt } from '../../shared/testing/slow';
+import { slowIt } from '../../shared/testing/slow';
 import type { Message } from '../log/messages';
 import { ballot } from '../paxos/fixtures';
 import { batch, buy } from '../tickets/fixtures';
-import { at, generateSiteKeys, listen, makeMessage, type TestMesh, TestNetwork } from './fixtures';
-import { HIGHER_ID_DELAY_MS, MESSAGE_BYTES_MAX, PING_INTERVAL_MS, PING_TIMEOUT_MS } from './settings';
+import { at, generateSiteKeys, listen, makeMessage, stopTimers, type TestMesh, TestNetwork } from './fixtures';
+import { CLOSE_GRACE_MS, HIGHER_ID_DELAY_MS, MESSAGE_BYTES_MAX, PING_INTERVAL_MS, PING_TIMEOUT_MS } from './settings';
 
 const keys = await generateSiteKeys();
 const network = new TestNetwork();
@@ -23,7 +23,7 @@ async function linkThroughProxy(delayMs = 0) {
   const two = await network.startMesh(2, keys[1]);
   const proxy = await network.startProxy(two.mesh.port, delayMs);
   const one = await network.startMesh(1, keys[0], { peers: [proxy.at(2)] });
-  await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
+  await expect.poll(() => [one.links.at(-1), two.links.at(-1)]).toEqual(['+2', '+1']);
   return { one, two, proxy };
 }
 
@@ -113,13 +113,11 @@ describe('links', () => {
   });
 
   it('are restored at once after a closed socket', async () => {
+    stopTimers();
     const { one, two, proxy } = await linkThroughProxy();
-    const cutAt = performance.now();
     proxy.cut();
     await Promise.all([one.waitForLinks('-2'), two.waitForLinks('-1')]);
-    // The closed socket must be noticed directly, which takes milliseconds, and not through the heartbeat's timeout.
-    expect(performance.now() - cutAt).toBeLessThan(PING_TIMEOUT_MS);
-    await Promise.all([one.waitForLinks('+2', '-2', '+2'), two.waitForLinks('+1', '-1', '+1')]);
+    await expect.poll(() => [one.links.slice(0, 3), two.links.slice(0, 3)].join(' ')).toBe('+2,-2,+2 +1,-1,+1');
     two.mesh.send(1, makeMessage(7));
     await one.waitForMessages(1);
     expect(one.messages).toEqual([makeMessage(7)]);
@@ -219,7 +217,7 @@ describe('start and end', () => {
     expect(two.mesh.linkError).toEqual(localized('port_taken', port));
     await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
     blocker.close();
-    await expect.poll(() => two.mesh.linkError, { timeout: 10_000 }).toBe(null);
+    await expect.poll(() => two.mesh.linkError).toBe(null);
     const three = await network.startMesh(3, keys[2], { peers: [at(2, two)] });
     await three.waitForLinks('+2');
   });
@@ -244,18 +242,16 @@ describe('start and end', () => {
   });
 
   it('does not wait long for a frozen peer', async () => {
+    stopTimers();
     const { two, proxy } = await linkThroughProxy();
     proxy.hold();
-    const startedAt = performance.now();
-    await two.mesh.close();
-    // Finishing this early proves that `close` waited neither for the heartbeat's timeout nor for the WebSocket's own 30 s limit.
-    expect(performance.now() - startedAt).toBeLessThan(PING_TIMEOUT_MS);
+    // Neither the heartbeat's timeout nor the WebSocket's own 30 s limit is reached.
+    await Promise.all([two.mesh.close(), vi.advanceTimersByTimeAsync(CLOSE_GRACE_MS)]);
   });
 });
 
-// These tests spend their time waiting for heartbeats, so they run side by side.
-slowDescribe('over several heartbeats, links', () => {
-  it.concurrent('last on a network where an answer takes two seconds', async () => {
+describe('over several heartbeats, links', () => {
+  slowIt('last on a network where an answer takes two seconds', async () => {
     const { one, two } = await linkThroughProxy(1_000);
     await setTimeout(2 * PING_INTERVAL_MS + PING_TIMEOUT_MS);
     one.mesh.send(2, makeMessage(1));
@@ -264,20 +260,20 @@ slowDescribe('over several heartbeats, links', () => {
     expect([one.links, two.links]).toEqual([['+2'], ['+1']]);
   });
 
-  it.concurrent('are closed by the heartbeat when a peer goes silent; messages sent meanwhile never arrive', async () => {
+  it('are closed by the heartbeat when a peer goes silent; messages sent meanwhile never arrive', async () => {
+    stopTimers();
     const { one, two, proxy } = await linkThroughProxy();
-    const heldAt = performance.now();
     proxy.hold();
     for (let slot = 1; slot <= 5; slot += 1) {
       one.mesh.send(2, makeMessage(slot));
       two.mesh.send(1, makeMessage(slot));
     }
+    await vi.advanceTimersByTimeAsync(PING_INTERVAL_MS + PING_TIMEOUT_MS);
     await Promise.all([one.waitForLinks('-2'), two.waitForLinks('-1')]);
-    expect(performance.now() - heldAt).toBeLessThan(2 * (PING_INTERVAL_MS + PING_TIMEOUT_MS));
     for (let slot = 6; slot <= 9; slot += 1)
       expect([one.mesh.send(2, makeMessage(slot)), two.mesh.send(1, makeMessage(slot))]).toEqual([false, false]);
     proxy.release();
-    await Promise.all([one.waitForLinks('+2'), two.waitForLinks('+1')]);
+    await expect.poll(() => [one.links.at(-1), two.links.at(-1)]).toEqual(['+2', '+1']);
     one.mesh.send(2, makeMessage(99));
     two.mesh.send(1, makeMessage(99));
     await Promise.all([one.waitForMessages(1), two.waitForMessages(1)]);

@@ -9,7 +9,18 @@ import { describe, expect, it, vi } from 'vitest';
 import { PROTOCOL_VERSION } from '../../shared/constants';
 import type { Hello } from '../log/messages';
 import { admit } from './admission';
-import { at, generateSiteKeys, listen, makeHello, makeMessage, poseAsKiosk, type TestKeys, type TestMesh, TestNetwork } from './fixtures';
+import {
+  at,
+  generateSiteKeys,
+  listen,
+  makeHello,
+  makeMessage,
+  poseAsKiosk,
+  stopTimers,
+  type TestKeys,
+  type TestMesh,
+  TestNetwork,
+} from './fixtures';
 import { RefusalLog } from './refusals';
 import {
   HELLO_EVENT,
@@ -230,7 +241,7 @@ describe('rogue peers', () => {
       if (role === 'dials') {
         const node = await network.startMesh(2, keys[1]);
         const { engine } = rogueClient(node, keys[0], makeHello(1)).io;
-        await node.waitForLinks('+1');
+        await expect.poll(() => node.links).toContain('+1');
         return { node, peer: 1, webSocket: (engine.transport as unknown as Transport).ws };
       }
       let transport!: Transport;
@@ -240,7 +251,7 @@ describe('rogue peers', () => {
           socket.emit(HELLO_EVENT, makeHello(2));
         }),
       );
-      await node.waitForLinks('+2');
+      await expect.poll(() => node.links).toContain('+2');
       return { node, peer: 2, webSocket: transport.socket };
     }
 
@@ -257,6 +268,7 @@ describe('rogue peers', () => {
     });
 
     it.each(['ping', 'pong'] as const)('and sends a %s of the WebSocket loses its link', async (frame) => {
+      stopTimers();
       const { node, peer, webSocket } = await linkRogue();
       webSocket[frame]();
       await node.until(() => node.links.includes(`-${peer}`));
@@ -264,12 +276,15 @@ describe('rogue peers', () => {
   });
 
   it('a server that pings without a pause loses its link', async () => {
+    // Otherwise the heartbeat's timeout would end the link too.
+    stopTimers();
     const one = await dialRogueServer((server) =>
       server.on('connection', (socket) => {
         socket.emit(HELLO_EVENT, makeHello(2));
         socket.once(SELECT_LINK_EVENT, () => socket.conn.transport.send([{ type: 'ping' }, { type: 'ping' }]));
       }),
     );
+    await expect.poll(() => one.links).toContain('+2');
     await one.until(() => one.links.includes('-2'));
   });
 

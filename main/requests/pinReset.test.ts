@@ -74,7 +74,7 @@ it('without a majority the new PIN allows a recovery, and then enters the log wi
   expect(approved).toMatchObject({ approver: 'mia' });
   tickets.apply(tickets.applied + 1, { ...recovery(), keys: [fakeKey(2, 'stolen')] });
   fake.hasMajority = true;
-  await expect.poll(() => tickets.resetCodeHash, { timeout: 10_000 }).toBeNull();
+  await expect.poll(() => tickets.resetCodeHash).toBeNull();
   expect(session.view().state).toBe('signed_in');
 });
 

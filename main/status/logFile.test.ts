@@ -7,7 +7,7 @@ import { LOG_BYTES_MAX, LOG_FOLDER, LogFile, ROTATED_LOGS_MAX } from './logFile'
 
 const folder = () => tempPath(LOG_FOLDER);
 const read = (name: string) => readFileSync(path.join(folder(), name), 'utf8');
-const waitForSuffix = (text: string) => expect.poll(() => read('kiosk.log').endsWith(text), { timeout: 30_000 }).toBe(true);
+const waitForSuffix = (text: string) => expect.poll(() => read('kiosk.log').endsWith(text)).toBe(true);
 
 describe('the log file', () => {
   it('continues the file of an earlier process, and only its owner can read it', async () => {

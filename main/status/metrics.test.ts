@@ -57,7 +57,7 @@ describe('metrics', () => {
     expect(text).not.toContain('peer="2"');
   });
 
-  it('are only served to this machine by default, and nothing else is served', { timeout: 30_000 }, async () => {
+  it('are only served to this machine by default, and nothing else is served', async () => {
     const [port = 0] = await findFreePorts(1);
     expect(parseMetricsAddress(String(port))).toEqual({ host: '127.0.0.1', port });
     const logLines: string[] = [];
@@ -78,7 +78,7 @@ describe('metrics', () => {
     // If the port is in use, the error is logged once, and the server binds the port as soon as it is free.
     await start('b 2\n');
     await firstServer.close();
-    await expect.poll(() => get(port, '/metrics').catch(() => null), { timeout: 20_000 }).toMatchObject({ body: 'b 2\n' });
+    await expect.poll(() => get(port, '/metrics').catch(() => null)).toMatchObject({ body: 'b 2\n' });
     expect(logLines).toEqual([expect.stringMatching(/can't be served at 127\.0\.0\.1:\d+ \(EADDRINUSE\)/)]);
   });
 
