@@ -240,6 +240,18 @@ describe('a replica', () => {
     expect(joiner.commands).toEqual(['before', 'after']);
   });
 
+  it('that is suspended does not offer itself as a relay, because it would drop the commands', () => {
+    const { cluster, follower, other } = elect();
+    const offers = [false, true].map((isSuspended) => {
+      follower.step({ type: 'condition', isSuspended, isReluctant: false });
+      cluster.queue.length = 0;
+      other.tick(HEARTBEAT_MS);
+      for (const { to, message } of cluster.queue.splice(0)) if (to === follower.id) follower.receive(other.id, message);
+      return follower.sentMessages('pong').map(({ status }) => status.serves);
+    });
+    expect(offers).toEqual([[true], [false]]);
+  });
+
   it('that is suspended does not vote, and one that is reluctant hands over', () => {
     const { cluster, leader, follower, other } = elect();
     const suspend = (node: TestReplica, isSuspended: boolean) => node.step({ type: 'condition', isSuspended, isReluctant: false });

@@ -57,6 +57,12 @@ it.each([
     }
 });
 
+it('a node that is installing a snapshot refuses a recovery, which the snapshot would undo', () => {
+  const node = new TestReplica(1);
+  fetchChunks(node, startSource(2, FIRST), 10);
+  expect(() => node.step({ type: 'recover' })).toThrow('would undo a recovery');
+});
+
 it('a late page of another snapshot is not spliced in', () => {
   const [node, other] = [new TestReplica(1), startSource(2, snapshot(30, 'one', 'dcba', 'hgfe'))];
   fetchChunks(new TestReplica(1), other, 4);
