@@ -6,22 +6,30 @@ import './scripts/test/state.mjs';
 const LIVE = '**/*.live.test.ts';
 /** The test that the simulator finds deliberately injected bugs. It is CPU-bound, so it runs alongside the mostly idle live tests. */
 const RED = 'main/simulator/red.test.ts';
-/** Tests that need Wine or actionlint. */
+/** Live tests that load the machine, with busy processes or fifteen kiosks. Only the nightly run has them, one at a time after the others. */
+const HEAVY = 'main/kiosk/{busy,noVote}.live.test.ts';
+/** Tests that need a new user, Wine or actionlint. */
 const PLATFORMS = 'e2e/platforms/*.test.ts';
 /** Restores timers, spies, environment variables and globals after each test. */
 const RESTORE = 'shared/testing/restore.ts';
 
-/** Unit tests that `npm test` leaves to `npm test -- all`, because most of their cases start programs, make keys, or run for long. */
+/** Unit tests that `npm test` leaves to `npm test -- all`, because they need system tools, start programs, make keys, or run for long. */
 const SLOW_FILES = [
-  'main/history/history.test.ts',
+  'e2e/**',
+  'main/client/{client,endpoint,listImport,watch}.test.ts',
+  'main/handIn/{enter,plan}.test.ts',
+  'main/{history,operator,pairing,window/setup}/**',
   'main/mesh/{floods,servers,strangers,trust}.test.ts',
-  'main/operator/{audit,automaticBackups,backup,doctor/doctor,newSite,ownFiles,retiredBackup}.test.ts',
-  'main/printing/{queue,escpos/profiles}.test.ts',
+  'main/printing/{cups,queue,testing/*,escpos/{faults,link,profiles,spooler}}.test.ts',
+  'main/reports/{attendanceTotals,evenings,reports}.test.ts',
   'main/requests/{codes,pinGuard,pinReset}.test.ts',
-  'main/simulator/scenarios/{adversary,cutOff,idle,quiet}.test.ts',
-  'main/storage/{anchor,diskErrors,ledgerFile}.test.ts',
-  'main/window/setup/*.test.ts',
-  'scripts/{checkout,dependencies,programs,setup/runtime}.test.ts',
+  'main/simulator/{gray.test.ts,scenarios/!(choosing|clients|membership|pending|splits|undo).test.ts}',
+  'main/site/{installation,site}.test.ts',
+  'main/storage/{anchor,collection,diskErrors,history,ledgerFile,owner,store}.test.ts',
+  'main/tickets/{roster,scans,total}.test.ts',
+  'renderer/input/scan{ner,Queue}.test.ts',
+  'scripts/{checkout,dependencies,programs,dist/site,setup/*}.test.ts',
+  'shared/api/optionOrder.test.ts',
 ];
 const LEFT_OUT = process.env.QK_DEPTH === 'quick' ? SLOW_FILES : [];
 /** At night, a generated test tries up to 30 times as many cases. */
@@ -71,7 +79,20 @@ export default defineConfig({
         },
       },
       { extends: true, test: { name: 'unit-isolated', include: ISOLATED, exclude: [LIVE, ...LEFT_OUT], setupFiles: [RESTORE] } },
-      { extends: true, test: { name: 'live', include: [`{main,e2e}/${LIVE}`, RED], testTimeout: TIMEOUT_FACTOR * 240_000 } },
+      {
+        extends: true,
+        test: { name: 'live', include: [`{main,e2e}/${LIVE}`, RED], exclude: [HEAVY], testTimeout: TIMEOUT_FACTOR * 240_000 },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'live-alone',
+          include: process.env.QK_DEPTH === 'nightly' ? [HEAVY] : [],
+          maxWorkers: 1,
+          testTimeout: TIMEOUT_FACTOR * 240_000,
+          sequence: { groupOrder: 1 },
+        },
+      },
       { extends: true, test: { name: 'platforms', include: [PLATFORMS] } },
     ],
   },

@@ -15,10 +15,10 @@ import { Verdict } from './verdict';
 
 const STEP_COUNT = 10;
 const WALK_TIMEOUT_MS = 600_000;
-/** The three seeds of `all` are chosen so that together they take most kinds of steps, and sell numbers twice. */
+/** `.ci/run` takes one walk. Together, 2, 13 and 14 take most kinds of steps, and sell numbers twice. */
 const SEEDS =
   process.env.SEED?.split(',').map(Number) ??
-  byDepth({ quick: [], all: [2, 13, 14], nightly: Array.from({ length: 30 }, (_, index) => index + 1) });
+  byDepth({ quick: [], all: [13], nightly: Array.from({ length: 30 }, (_, index) => index + 1) });
 
 slowDescribe('after a random walk, the remedies lead to one site that honours its tickets', () => {
   it.for(SEEDS)('seed %i', { timeout: WALK_TIMEOUT_MS }, async (seed, context) => {

@@ -149,7 +149,7 @@ it('a log that takes the hand-in of a fork has every sale once, and an alarm for
     for (const { slot, value, results } of site.entries) model.check(slot, value, results);
   });
   const sellMost = Array(5).fill({ kind: 'sell', pick: 2, byCard: false });
-  const numRuns = byDepth({ quick: 20, all: 80, nightly: 2_000 });
+  const numRuns = byDepth({ quick: 20, all: 40, nightly: 2_000 });
   await fc.assert(property, { numRuns, examples: [[[], sellMost, sellMost, true, 2]] });
 });
 

@@ -4,7 +4,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
 import { skipBecause } from '../../shared/testing/skip';
 
-/** The busy processes and the kiosks all share one core, which leaves the other cores to the tests that run meanwhile. */
+/** The busy processes and the kiosks all share one core, and no other test runs meanwhile (vitest.config.ts). */
 const BUSY_PROCESS_COUNT = 15;
 /** The busy processes exit after this time, in case the test fails to kill them. */
 const BUSY_SECONDS = 100;

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { FakeClock, findClockLibrary } from '../../e2e/harness/clock';
 import { LiveSite } from '../../e2e/harness/liveSite';
 import { skipBecause } from '../../shared/testing/skip';
+import { nightlyIt } from '../../shared/testing/slow';
 
 const HOUR_S = 3_600;
 const YEAR_S = 365 * 24 * HOUR_S;
@@ -45,7 +46,7 @@ it('kiosks link with their clocks in 1969 and 2100, and the one in 1969 sells on
   expect((await site.status(3)).warnings.join()).toMatch(/says 06\/30\/2100.*can't be right/);
 });
 
-it('recovers by itself from a start a year ahead, and sells beside a dead battery with the third kiosk off', async (context) => {
+nightlyIt('recovers by itself from a start a year ahead, and sells beside a dead battery with the third kiosk off', async (context) => {
   const library = findClockLibrary() ?? skipBecause(context, 'libfaketime is not installed');
   const site = await LiveSite.create();
   const inHours = (hours: number) => new Date(Date.now() + hours * HOUR_S * 1_000).toISOString();

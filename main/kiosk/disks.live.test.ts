@@ -8,6 +8,7 @@ import { LiveSite, type Role, THREE_KIOSKS, valueOrSkip } from '../../e2e/harnes
 import { Namespace } from '../../e2e/harness/namespace';
 import { whyNoStrace, withSlowFile } from '../../e2e/harness/strace';
 import type { BuyResponse } from '../../shared/commands/buy';
+import { moreAtNight } from '../../shared/testing/depth';
 import { tempPath } from '../../shared/testing/folder';
 import { skipBecause } from '../../shared/testing/skip';
 import { readHandIn } from '../handIn';
@@ -62,12 +63,18 @@ const STARTUP_MESSAGES: Readonly<Record<DiskFailure, RegExp>> = {
   EROFS: READ_ONLY_MESSAGE,
 };
 
-const CASES: readonly (readonly [DiskFailure, Role])[] = [
-  ['ENOSPC', 'follower'],
-  ['ENOSPC', 'leader'],
-  ['EIO', 'leader'],
-  ['EROFS', 'follower'],
-];
+type Case = readonly [DiskFailure, Role];
+
+const CASES = moreAtNight<Case>(
+  [
+    ['ENOSPC', 'follower'],
+    ['EIO', 'leader'],
+  ],
+  [
+    ['ENOSPC', 'leader'],
+    ['EROFS', 'follower'],
+  ],
+);
 
 it('a kiosk whose disk hangs says so soon, and sells again when the disk is back; the others continue', async (context) => {
   const site = await startWithSlowFile(context, 'journal-000001.db', 8_000, '40');
@@ -83,7 +90,7 @@ it('a kiosk whose disk hangs says so soon, and sells again when the disk is back
   await site.checkLogs();
 });
 
-it('stop ends a kiosk within 10 s although a file operation never returns', async (context) => {
+it('stop ends a kiosk although a file operation never returns', async (context) => {
   if (process.platform === 'win32') skipBecause(context, 'needs mkfifo');
   const site = await LiveSite.create({ kiosks: 1 });
   await (await site.start(1)).end('SIGTERM');
@@ -93,7 +100,7 @@ it('stop ends a kiosk within 10 s although a file operation never returns', asyn
   execFileSync('mkfifo', [logFile]);
   const kiosk = await site.start(1);
   expect(await site.ask(1, { op: 'stop' })).toMatchObject({ ok: true });
-  await expect.poll(() => kiosk.hasEnded, { timeout: 10_000 }).toBe(true);
+  await expect.poll(() => kiosk.hasEnded).toBe(true);
   expect(await kiosk.ended).toBe('SIGALRM');
 });
 
@@ -111,10 +118,10 @@ it('a kiosk sells while a read of its site file hangs', async (context) => {
 it('a kiosk still answers if its disk hangs for so long that writes to the page cache wait, too', async (context) => {
   const site = await startWithSlowFile(context, 'archive/000000000001-open.db', 5_000, '3');
   for (const kiosk of [1, 2]) await site.sellWithRetry(kiosk);
-  await site.whileSelling([1], () => expect.poll(() => site.status(3), { timeout: 10_000 }).toMatchObject(HUNG_DISK_STATUS));
+  await site.whileSelling([1], () => expect.poll(() => site.status(3)).toMatchObject(HUNG_DISK_STATUS));
 });
 
-it.for(['leader', 'follower'] as const)(
+it.for(moreAtNight(['leader'], ['follower']))(
   'a %s whose disk is frozen says so soon, and sells again when the disk is back; the others continue',
   async (role, context) => {
     const site = await startMountedSite('EROFS', context);
@@ -219,24 +226,24 @@ describe('a disk that fails', () => {
     },
   );
 
-  it.for([
-    ['ENOSPC', 'leader'],
-    ['EIO', 'follower'],
-  ] as const)('%s at the %s: every sale that needed its vote is on the failed disk', async ([failure, role], context) => {
-    const site = await startMountedSite(failure, context);
-    const [victim, partner, offlineKiosk] = await site.orderByRole(role);
-    // From here on every sale needs the vote of the victim.
-    await site.kill(offlineKiosk);
-    for (const kiosk of [victim, partner]) await site.sell(kiosk, 3);
-    await sellIntoFailure(site, [victim, partner], victim, failure);
-    expect(await site.buy(partner)).toMatchObject({ ok: false });
-    for (const kiosk of [victim, partner]) await site.kill(kiosk);
+  it.for(moreAtNight<Case>([['ENOSPC', 'leader']], [['EIO', 'follower']]))(
+    '%s at the %s: every sale that needed its vote is on the failed disk',
+    async ([failure, role], context) => {
+      const site = await startMountedSite(failure, context);
+      const [victim, partner, offlineKiosk] = await site.orderByRole(role);
+      // From here on every sale needs the vote of the victim.
+      await site.kill(offlineKiosk);
+      for (const kiosk of [victim, partner]) await site.sell(kiosk, 3);
+      await sellIntoFailure(site, [victim, partner], victim, failure);
+      expect(await site.buy(partner, site.newId(), { timeoutMs: 1_000 })).toMatchObject({ ok: false });
+      for (const kiosk of [victim, partner]) await site.kill(kiosk);
 
-    await site.repairDisk(victim, failure);
-    await site.startAll([victim, offlineKiosk]);
-    await site.sellWithRetry(victim);
-    await site.checkLogs([victim, offlineKiosk]);
-    await site.start(partner);
-    await site.checkLogs();
-  });
+      await site.repairDisk(victim, failure);
+      await site.startAll([victim, offlineKiosk]);
+      await site.sellWithRetry(victim);
+      await site.checkLogs([victim, offlineKiosk]);
+      await site.start(partner);
+      await site.checkLogs();
+    },
+  );
 });

@@ -4,6 +4,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { LiveSite, THREE_KIOSKS } from '../../e2e/harness/liveSite';
 import type { ShowResponse } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
+import { moreAtNight } from '../../shared/testing/depth';
 import type { JournalRecord } from '../log/journal';
 import { highWaterMarkFolder } from '../site/folders';
 import { scan } from '../storage/line';
@@ -140,7 +141,7 @@ describe('a repeated request', () => {
     }
     await site.sellWithRetry(laggard, 'kept');
     await site.killKiosks([leader, follower]);
-    expect(await site.buy(laggard, 'kept')).toMatchObject({
+    expect(await site.buy(laggard, 'kept', { timeoutMs: 1_000 })).toMatchObject({
       ok: false,
       reason: 'timeout',
       message: expect.stringMatching(/it was sold, but without a majority it is unknown/),
@@ -149,7 +150,7 @@ describe('a repeated request', () => {
 
   it('is answered "cancelled" by a kiosk that learns the sale and its cancel from different pages of the log', async () => {
     const [, follower, laggard] = await site.orderByRole('leader');
-    for (const round of [0, 1, 2]) {
+    for (const round of moreAtNight([0], [1, 2])) {
       const id = `unheard-${round}`;
       await site.kill(laggard);
       expect(await site.buy(follower, id, { n: 2 })).toMatchObject({ ok: true });

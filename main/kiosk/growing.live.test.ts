@@ -3,6 +3,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
 import { findFreePorts } from '../../scripts/ports.mjs';
+import { nightlyIt } from '../../shared/testing/slow';
 import { SNAPSHOT_INTERVAL_COMMANDS } from './timing';
 
 it('a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and loses or repeats no sale', async () => {
@@ -16,7 +17,7 @@ it('a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and loses 
   });
   const expectMoreSales = () => expect.poll(() => site.sold.size).toBeGreaterThan(site.sold.size + 5);
   for (const kiosk of [2, 3, 4, 5]) {
-    expect(await site.ask(1, { op: 'add_kiosk', kiosk, timeoutMs: 30_000 })).toMatchObject({ ok: true });
+    expect(await site.ask(1, { op: 'add_kiosk', kiosk })).toMatchObject({ ok: true });
     await expectMoreSales();
   }
   await site.expectStatus(5, { members: [1, 2, 3, 4, 5] });
@@ -35,11 +36,11 @@ it('a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and loses 
   for (const kiosk of [3, 4, 5]) expect(await site.show(kiosk)).toMatchObject({ firstSlot: 1, state: { members: [3, 4, 5] } });
 });
 
-it('after a site has grown from three to five kiosks, three of them can decide and two cannot', async () => {
+nightlyIt('after a site has grown from three to five kiosks, three of them can decide and two cannot', async () => {
   const site = await LiveSite.create();
   await site.startAll([1, 2, 3, 4, 5]);
   await site.sellWithRetry(1, 'first');
-  for (const kiosk of [4, 5]) expect(await site.ask(1, { op: 'add_kiosk', kiosk, timeoutMs: 30_000 })).toMatchObject({ ok: true });
+  for (const kiosk of [4, 5]) expect(await site.ask(1, { op: 'add_kiosk', kiosk })).toMatchObject({ ok: true });
   // Kiosks 3, 4 and 5 sell while the first two are suspended.
   await expect.poll(() => site.ask(4, { op: 'change', change: 'leader', kiosk: 3 })).toMatchObject({ ok: true });
   for (const kiosk of [1, 2]) site.signal(kiosk, 'SIGSTOP');
@@ -57,7 +58,7 @@ it('after a site has grown from three to five kiosks, three of them can decide a
   expect(await site.sellWithRetry(3, 'alone')).toEqual([4]);
 });
 
-it('a kiosk that has moved is found again, also after restarts that only have its address in a snapshot', async () => {
+nightlyIt('a kiosk that has moved is found again, also after restarts that only have its address in a snapshot', async () => {
   const site = await LiveSite.create({ kiosks: 2, members: 1 });
   const originalSite = await site.readSite();
   const [wrongPort = 0, newPort = 0] = await findFreePorts(2);

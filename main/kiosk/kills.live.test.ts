@@ -18,7 +18,8 @@ import {
   withSyscallLog,
 } from '../../e2e/harness/strace';
 import { type Ballot, compareBallots } from '../../shared/ballot';
-import { DEPTH } from '../../shared/testing/depth';
+import { DEPTH, sample } from '../../shared/testing/depth';
+import { nightlyIt } from '../../shared/testing/slow';
 import { SNAPSHOT_INTERVAL_COMMANDS } from './timing';
 
 /** The tests sell until the first snapshot is only this many sales away. */
@@ -66,7 +67,7 @@ async function expectPromiseKept(site: DiskSite, kiosk: number, previousBallot: 
 
 describe('kill -9 at every step', () => {
   it.for([
-    ['leader', LEADER_CRASHES],
+    ['leader', sample(LEADER_CRASHES, { all: 2 })],
     ['follower', FOLLOWER_CRASHES],
   ] as const)('of a %s: every sale that needed its vote is on its disk', async ([role, points]) => {
     const site = await DiskSite.make(3);
@@ -164,7 +165,7 @@ describe('kill -9 at every step', () => {
     }
   });
 
-  it('of all three during their snapshots: no sale is lost, and all have the same log', async () => {
+  nightlyIt('of all three during their snapshots: no sale is lost, and all have the same log', async () => {
     const site = await DiskSite.make(3);
     await site.startSelling(TRACEABLE);
     await site.sellUpTo(1, SNAPSHOT_INTERVAL_COMMANDS - SALES_BEFORE_SNAPSHOT);

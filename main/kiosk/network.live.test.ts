@@ -98,7 +98,7 @@ it('the members find a kiosk that was away while the members changed', async () 
   await expectSale(1, 'first', 1);
   await site.kill(1);
   await site.startAll([4, 5]);
-  for (const kiosk of [4, 5]) expect(await site.ask(2, { op: 'add_kiosk', kiosk, timeoutMs: 40_000 })).toMatchObject({ ok: true });
+  for (const kiosk of [4, 5]) expect(await site.ask(2, { op: 'add_kiosk', kiosk })).toMatchObject({ ok: true });
   for (const kiosk of [2, 3]) expect(await site.changeMembership(4, 'remove', kiosk)).toMatchObject({ ok: true });
   await site.killKiosks([2, 3]);
   // Kiosk 1 has an old site file.

@@ -2,13 +2,10 @@ import { expect, it } from 'vitest';
 import { LiveSite, THREE_KIOSKS } from '../../e2e/harness/liveSite';
 import type { Response } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
-import { byDepth } from '../../shared/testing/depth';
 import { encodeTicket, readSaleSecret } from './testing/codes';
 import { KEPT_SLOTS, SNAPSHOT_INTERVAL_COMMANDS } from './timing';
 
 const LAPTOPS = 12;
-/** The others are paired, but never start. */
-const RUNNING_LAPTOPS = byDepth({ quick: 3, all: 3, nightly: LAPTOPS });
 
 it('twelve kiosks without a vote sell and admit at games, and the box office needs none of them in between', async () => {
   const site = await LiveSite.create({ kiosks: 3 });
@@ -16,8 +13,7 @@ it('twelve kiosks without a vote sell and admit at games, and the box office nee
   await site.startSelling();
   const laptops: number[] = [];
   while (laptops.length < LAPTOPS) laptops.push(await site.enrol(1, { noVote: true }));
-  const running = laptops.slice(0, RUNNING_LAPTOPS);
-  const [straggler = 0, gate = 0] = running;
+  const [straggler = 0, gate = 0] = laptops;
   const sellTicket = async (kiosk: number) => {
     const id = site.newId();
     const ticket = { event: 'match', number: (await site.sellWithRetry(kiosk, id))[0]! };
@@ -28,8 +24,8 @@ it('twelve kiosks without a vote sell and admit at games, and the box office nee
   const admit = (kiosk: number, code: string) => site.ask(kiosk, { op: 'admit', code, gate: 'match' });
   const listBorrowers = async (kiosk: number) => new Set((await site.status(kiosk)).reserves?.map((reserve) => reserve.kiosk));
 
-  await site.startAll(running);
-  for (const kiosk of running) {
+  await site.startAll(laptops);
+  for (const kiosk of laptops) {
     await site.askUntilOk(kiosk, { op: 'admit', code: await sellTicket(kiosk), gate: 'match', id: `admit-${kiosk}` });
     await site.expectStatus(kiosk, { role: 'learner', members: THREE_KIOSKS, notSelling: null, remedy: null });
   }
@@ -37,7 +33,7 @@ it('twelve kiosks without a vote sell and admit at games, and the box office nee
   expect((await site.status(1)).incidents).toBeUndefined();
 
   // The season goes on without them, beyond a snapshot. A new voter waits for none of them.
-  await site.killKiosks(running);
+  await site.killKiosks(laptops);
   await site.sellUpTo(1, KEPT_SLOTS, 1);
   await site.sellUpTo(1, SNAPSHOT_INTERVAL_COMMANDS + KEPT_SLOTS);
   const successor = await site.pair(2);
@@ -47,7 +43,7 @@ it('twelve kiosks without a vote sell and admit at games, and the box office nee
   const voters = [2, 3, successor];
   await site.expectStatus(2, { members: voters, warnings: [] });
 
-  const returning = running.filter((kiosk) => kiosk !== straggler);
+  const returning = laptops.filter((kiosk) => kiosk !== straggler);
   await site.startAll(returning);
   for (const kiosk of returning) await site.sellWithRetry(kiosk);
   expect(site.stderr(gate)).toContain('continues from the state of slot');

@@ -31,7 +31,7 @@ async function continueWithoutThird(): Promise<void> {
 /** Checks that kiosk 3 remembers its `reason` for not selling when all kiosks are killed and it is restarted alone. */
 async function expectToRemember(reason: RegExp): Promise<void> {
   await start(3);
-  await expect.poll(async () => (await site.status(3)).notSelling, { timeout: 20_000, interval: 5 }).toMatch(reason);
+  await expect.poll(async () => (await site.status(3)).notSelling, { interval: 5 }).toMatch(reason);
   await site.killKiosks([3, 1, 2]);
   await start(3);
   expect(await site.buy(3, 'twice')).toMatchObject({ ok: false });
@@ -138,7 +138,10 @@ describe('a reserve', () => {
     expect(await site.runTextCommand(1, `write-off ${reserveId} match=${offlineSale.tickets[1]}`)).toMatch(/8 of match .* back/);
     await site.expectStatus(3, { warnings: [] });
     expect((await site.waitForConvergence([1, 2, 3])).state.events).toMatchObject([{ sold: 2, remaining: 198 }]);
-    expect((await site.log(1)).flatMap(({ commands }) => commands.filter(({ op }) => op === 'import'))).toMatchObject([{ kiosk: 3 }]);
+    // A kiosk that is still catching up may send the sale again, which has no effect.
+    const imports = (await site.log(1)).flatMap(({ commands }) => commands.filter(({ op }) => op === 'import'));
+    expect(imports).toMatchObject(imports.map((_, index) => ({ kiosk: 3, result: { sales: { length: index === 0 ? 1 : 0 }, notes: [] } })));
+    expect(imports).not.toEqual([]);
     await site.kill(2, 'SIGTERM');
     expect((await site.runProgram('audit', [site.dataFolder(2)])).stdout).toMatch(/1 sale: \$24.00 taken.*\n.*IS VERIFIED/);
   });

@@ -3,6 +3,8 @@ import { LiveSite, THREE_KIOSKS, valueOrSkip } from '../../e2e/harness/liveSite'
 import { type LinkQuality, SlowNetwork } from '../../e2e/harness/slowNetwork';
 import type { Response } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
+import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../shared/commands/fields';
+import { nightlyIt } from '../../shared/testing/slow';
 import { encodeTicket, readSaleSecret } from './testing/codes';
 import { SNAPSHOT_INTERVAL_COMMANDS } from './timing';
 
@@ -29,7 +31,7 @@ async function openSite(context: TestContext) {
   return { network, site };
 }
 
-it('three kiosks on a slow network elect a leader, sell, and continue after it was killed', async (context) => {
+nightlyIt('three kiosks on a slow network elect a leader, sell, and continue after it was killed', async (context) => {
   const runOnNetwork = async ({ name, line, from1 = line }: (typeof NETWORKS)[number]) => {
     const { network, site } = await openSite(context);
     for (const kiosk of THREE_KIOSKS) network.setQuality(kiosk, line);
@@ -76,7 +78,7 @@ it('a kiosk that was off catches up over a slow link and says so, admits no used
   const responses: Response[] = [];
   const sellAndGetApplied = async () => {
     for (const code of [first, last]) scans.push(site.ask(3, { op: 'admit', code }), site.ask(3, { op: 'verify', code }));
-    responses.push(await site.buy(3));
+    responses.push(await site.buy(3, site.newId(), { timeoutMs: DEFAULT_REQUEST_TIMEOUT_MS }));
     return (await site.status(3)).applied;
   };
   await expect.poll(sellAndGetApplied).toBeGreaterThanOrEqual(applied);

@@ -5,6 +5,7 @@ import { LiveSite, valueOrSkip } from '../../e2e/harness/liveSite';
 import { whyNoStrace, withSlowFile } from '../../e2e/harness/strace';
 import type { ChangeResponse } from '../../shared/commands/change';
 import { findKey } from '../../shared/domain/keys';
+import { nightlyIt } from '../../shared/testing/slow';
 import { unwrap } from '../cli/command';
 import { keysFolder, readKeyring, writeKeyring } from '../site/keyFiles';
 import { EMPTY_KEYRING } from '../site/keyring';
@@ -63,7 +64,7 @@ it('a vote can be taken and given again, which is no incident; a key is revoked 
   await site.checkLogs([1, 2]);
 });
 
-it('a kiosk that was off while another got its vote back forms a majority with that one, even from behind a snapshot', async () => {
+nightlyIt('a kiosk that was off while another got its vote back forms a majority with that one, even from behind a snapshot', async () => {
   const site = await LiveSite.open({ kiosks: 4, members: 4 });
   expect(await site.changeMembership(1, 'remove', 4)).toMatchObject({ ok: true });
   await site.expectStatus(2, { members: [1, 2, 3] });

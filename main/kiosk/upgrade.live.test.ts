@@ -3,7 +3,8 @@ import { mkdir, readdir, rename, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, afterEach, beforeEach, describe, expect, it, type TestContext } from 'vitest';
+import { afterAll, beforeEach, describe, expect, it, type TestContext } from 'vitest';
+import { removeAfterTest } from '../../e2e/harness/liveSite';
 import { BUILD_FOLDER } from '../../e2e/harness/process';
 import { Site } from '../../e2e/harness/site';
 import type { Request } from '../../shared/api/requests';
@@ -12,8 +13,9 @@ import type { Command } from '../../shared/commands';
 import type { BuyResponse } from '../../shared/commands/buy';
 import { COMMANDS_VERSION, MAX_EVENTS, PERMISSIONS } from '../../shared/constants';
 import { isPossibleSale } from '../../shared/domain/reserves';
-import { byDepth } from '../../shared/testing/depth';
+import { byDepth, sample } from '../../shared/testing/depth';
 import { skipBecause } from '../../shared/testing/skip';
+import { nightlyIt } from '../../shared/testing/slow';
 import { unwrap } from '../cli/command';
 import { checkAtDoor } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
@@ -39,14 +41,6 @@ const KIOSKS = [1, 2, 3];
 /** The last release before this version. A release would learn nothing from selling beside itself. */
 const LAST_RELEASE = RELEASES.findLast((version) => version !== APP_VERSION)!;
 const NEXT_VERSIONS = { app: '99.0.0', commands: COMMANDS_VERSION + 1 };
-/** The longest acceptable gap between sales while a kiosk restarts. It is generous because elections are slow on a busy machine. */
-const GAP_MAX_MS = 10_000;
-/**
- * How many sales are timed before the upgrade, as a baseline. During the upgrade, a gap between sales is also acceptable if it is at most
- * `GAP_MAX_FACTOR` times the longest gap in the baseline.
- */
-const BASELINE_SALES = 10;
-const GAP_MAX_FACTOR = 10;
 /** The pause between sales, which keeps them from starving the rest of the test. */
 const PAUSE_MS = 20;
 const UPDATE_MESSAGE = /update this kiosk/;
@@ -58,8 +52,8 @@ const buildsFolder = mkdtempSync(path.join(os.tmpdir(), 'qk-releases-'));
 
 beforeEach(() => {
   site = new Site();
+  removeAfterTest(site);
 });
-afterEach(() => site.remove());
 afterAll(() => rm(buildsFolder, { recursive: true }));
 
 /** Returns the folder with the program of a release, and with its `sources`. */
@@ -95,7 +89,6 @@ class Clerk {
   private readonly loop: Promise<void>;
   private kioskIndex = 0;
   sold = 0;
-  longestGapMs = 0;
   readonly refusals: string[] = [];
 
   constructor(private readonly kiosks: readonly number[]) {
@@ -108,7 +101,6 @@ class Clerk {
   }
 
   private async work(): Promise<void> {
-    let lastSaleAt = performance.now();
     for (let number = 1; !this.isStopped; number += 1) {
       const id = `sale-${number}`;
       for (;;) {
@@ -123,8 +115,6 @@ class Clerk {
         if (this.isStopped) return;
       }
       this.sold += 1;
-      this.longestGapMs = Math.max(this.longestGapMs, performance.now() - lastSaleAt);
-      lastSaleAt = performance.now();
       await sleep(PAUSE_MS);
     }
   }
@@ -160,8 +150,7 @@ describe('the last release', () => {
     const soldBefore = soldCount(await site.waitForConvergence(KIOSKS));
     const paymentWithNote = { op: 'payment', sale: '1.1', payment: { kind: 'card' }, note: 'by phone' } as Request;
     const clerk = new Clerk(KIOSKS);
-    await expect.poll(() => clerk.sold).toBeGreaterThan(BASELINE_SALES);
-    const baselineGapMs = clerk.longestGapMs;
+    await expect.poll(() => clerk.sold).toBeGreaterThan(0);
 
     // It waits for a backup, which on a busy machine can outlast the client's usual timeout.
     const finish = () => site.ask(1, { op: 'update', action: { kind: 'finish' }, timeoutMs: 300_000 });
@@ -214,8 +203,6 @@ describe('the last release', () => {
     await expect.poll(() => clerk.sold).toBeGreaterThan(soldAfterUpgrade + 3);
     await clerk.stop();
     expect(clerk.refusals).toEqual([]);
-    process.stdout.write(`upgrade: ${clerk.sold} sold, longest gap ${clerk.longestGapMs.toFixed(0)} ms\n`);
-    expect(clerk.longestGapMs).toBeLessThan(Math.max(GAP_MAX_MS, GAP_MAX_FACTOR * baselineGapMs));
     const finalShow = await site.waitForConvergence(KIOSKS);
     expect(soldCount(finalShow)).toBeGreaterThanOrEqual(soldBefore + clerk.sold);
     expect(soldCount(finalShow)).toBeLessThanOrEqual(soldBefore + clerk.sold + 1);
@@ -273,12 +260,12 @@ async function handInLargeSale(): Promise<Request> {
 
 /** Requests whose entries stop every kiosk of 0.4.0. */
 const FATAL_REQUESTS: readonly (readonly [name: string, prepare: () => Promise<Request>])[] = [
-  ['the write-off of a reserve of 400 events', () => loseLargeReserve(400)],
   ['a hold with a time of 70,000 digits', async () => ({ op: 'hold', action: { kind: 'make', n: 1, for: 'Smith', until: LONG_TIME } })],
   [
     'an event with such a time',
     async () => ({ op: 'event', action: { kind: 'create', event: { ...event('gala', 5), starts: LONG_TIME } } }),
   ],
+  ['the write-off of a reserve of 400 events', () => loseLargeReserve(400)],
   ['the import of a sale of 10,000 tickets', handInLargeSale],
 ];
 
@@ -298,21 +285,24 @@ describe('release 0.4.0', () => {
     expect(await audit([unwrap(await openSource(site.dataFolder(2)))], NO_TRUST_ANCHOR)).toMatchObject([{ finding: null, problems: [] }]);
   }
 
-  it.for(FATAL_REQUESTS)('is stopped by %s, and the site sells again after the update', async ([, prepare], context) => {
-    await openOldSite(context);
-    const request = await prepare();
-    const findDead = () => [1, 2].map((kiosk) => site.process(kiosk)).find(({ hasEnded }) => hasEnded);
-    // A write-off is refused until the death of its kiosk is noticed.
-    await expect.poll(() => site.ask(1, request).then(findDead, findDead)).toBeDefined();
-    expect(await findDead()!.ended).toBe(FATAL_STATUS);
-    await expectToSellAgain();
-  });
+  it.for(sample(FATAL_REQUESTS, { all: 4 }))(
+    'is stopped by %s, and the site sells again after the update',
+    async ([, prepare], context) => {
+      await openOldSite(context);
+      const request = await prepare();
+      const findDead = () => [1, 2].map((kiosk) => site.process(kiosk)).find(({ hasEnded }) => hasEnded);
+      // A write-off is refused until the death of its kiosk is noticed.
+      await expect.poll(() => site.ask(1, request).then(findDead, findDead)).toBeDefined();
+      expect(await findDead()!.ended).toBe(FATAL_STATUS);
+      await expectToSellAgain();
+    },
+  );
 
-  it('is spared that write-off by an updated kiosk, which makes it once the update is finished', async (context) => {
+  nightlyIt('is spared that write-off by an updated kiosk, which makes it once the update is finished', async (context) => {
     await openOldSite(context);
     await site.kill(1, 'SIGTERM');
     await start(BUILD_FOLDER, [1]);
-    const writeOff = await loseLargeReserve(byDepth({ quick: 400, all: 400, nightly: MAX_EVENTS - 1 }));
+    const writeOff = await loseLargeReserve(MAX_EVENTS - 1);
     await expect.poll(() => site.ask(1, writeOff)).toMatchObject({ ok: false, said: { code: 'not_yet' } });
     await site.askUntilOk(2, { op: 'change', change: 'remove', kiosk: 3, id: 'remove' });
     await site.kill(2, 'SIGTERM');

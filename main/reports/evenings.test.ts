@@ -8,15 +8,14 @@ import { SHIFT_PAYMENT_KINDS, type TotalsByPaymentKind } from '../../shared/doma
 import { CATALOGUES } from '../../shared/i18n';
 import { sumCashSinceClosing } from '../../shared/i18n/shiftText';
 import { formatId } from '../../shared/i18n/ticketText';
-import { sample } from '../../shared/testing/depth';
-import { slowIt } from '../../shared/testing/slow';
+import { DEPTH } from '../../shared/testing/depth';
 import { toLogEntryView } from '../history/logEntryView';
 import { HistoryVerifier } from '../operator/historyVerifier';
 import { Random } from '../simulator/random';
 import { Reports, type ReportsDeps } from './reports';
 import { type Deed, EVENTS, Evening, FIRST_DAY, isValid, sum, TIME_ZONE } from './testing/evening';
 
-const SEEDS = Array.from({ length: 30 }, (_, seed) => seed);
+const SEEDS = Array.from({ length: DEPTH === 'nightly' ? 30 : 10 }, (_, seed) => seed);
 const STEP_COUNT = 80;
 const DAY_MS = 24 * HOUR_MS;
 const QUERIES: readonly ReportQuery[] = [{ from: FIRST_DAY, to: FIRST_DAY + DAY_MS }, { from: FIRST_DAY + DAY_MS }, { event: 'women' }, {}];
@@ -345,38 +344,35 @@ async function checkSalesAndAudit(evening: Evening, reports: Reports): Promise<v
   expect(taken - givenBack).toBe(revenue);
 }
 
-it.each(sample(SEEDS, { quick: 7 }))(
-  'reports, exports, Z reports and the audit agree with a tally of what the clerks and guests did: seed %i',
-  async (seed) => {
-    const evening = new Evening(new Random(seed), seed % 2 === 0 ? 'USD' : 'CHF');
-    const reports = new Reports({
-      site: 'ucsb',
-      tickets: () => evening.tickets,
-      now: () => evening.now,
-      history: { range: async (from: number, to: number) => evening.entries.slice(from - 1, to).map(toLogEntryView) },
-      venueSettings: () => ({ currency: evening.currency, timeZone: TIME_ZONE, region: 'US' }),
-      kioskName: (kiosk: number) => `Gate ${kiosk}`,
-    } as unknown as ReportsDeps);
-    for (let step = 1; step <= STEP_COUNT; step += 1) {
-      evening.step();
-      // An open screen updates its figures instead of computing them anew.
-      await checkAttendance(evening, reports);
-      if (step % 10 !== 0) continue;
-      evening.reportSales();
-      await checkReport(evening, reports, {});
-    }
-    evening.crowd.reconnect();
+it.each(SEEDS)('reports, exports, Z reports and the audit agree with a tally of what the clerks and guests did: seed %i', async (seed) => {
+  const evening = new Evening(new Random(seed), seed % 2 === 0 ? 'USD' : 'CHF');
+  const reports = new Reports({
+    site: 'ucsb',
+    tickets: () => evening.tickets,
+    now: () => evening.now,
+    history: { range: async (from: number, to: number) => evening.entries.slice(from - 1, to).map(toLogEntryView) },
+    venueSettings: () => ({ currency: evening.currency, timeZone: TIME_ZONE, region: 'US' }),
+    kioskName: (kiosk: number) => `Gate ${kiosk}`,
+  } as unknown as ReportsDeps);
+  for (let step = 1; step <= STEP_COUNT; step += 1) {
+    evening.step();
+    // An open screen updates its figures instead of computing them anew.
     await checkAttendance(evening, reports);
-    for (const query of QUERIES) {
-      await checkReport(evening, reports, query);
-      await checkAttendanceExports(evening, reports, query);
-    }
-    await checkShifts(evening, reports);
-    await checkSalesAndAudit(evening, reports);
-  },
-);
+    if (step % 10 !== 0) continue;
+    evening.reportSales();
+    await checkReport(evening, reports, {});
+  }
+  evening.crowd.reconnect();
+  await checkAttendance(evening, reports);
+  for (const query of QUERIES) {
+    await checkReport(evening, reports, query);
+    await checkAttendanceExports(evening, reports, query);
+  }
+  await checkShifts(evening, reports);
+  await checkSalesAndAudit(evening, reports);
+});
 
-slowIt('the evenings have everything that moves money or tickets', () => {
+it('the evenings have everything that moves money or tickets', () => {
   const happenings = SEEDS.flatMap((seed) => {
     const evening = new Evening(new Random(seed), 'USD');
     for (let step = 0; step < STEP_COUNT; step += 1) evening.step();

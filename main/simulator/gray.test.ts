@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { byDepth, sample } from '../../shared/testing/depth';
+import { DEPTH, moreAtNight, sample } from '../../shared/testing/depth';
 import { slowIt } from '../../shared/testing/slow';
 import { ALPHA, TICK_MS } from '../paxos';
 import { NO_FAULTS } from './faults';
 import { CELLS, type Cell, describeCell, pickCell, runGray } from './gray';
 import { fillLog, type GrayFaultName } from './grayFaults';
 import { checkIdle } from './idle';
-import { awaitResult, leaderFirst, openSite, SLOW_SEEDS, sell, waitUntil } from './scenarios/harness';
+import { awaitResult, leaderFirst, openSite, SEEDS, sell, waitUntil } from './scenarios/harness';
 import { type ClientRequest, Site } from './site';
 
 /** The suite runs every this many-th cell. The numbers are prime, so the cells differ in every dimension. `--gray` runs them all. */
-const CELL_STRIDE = byDepth({ quick: CELLS.length, all: 149, nightly: 47 });
+const CELL_STRIDE = DEPTH === 'nightly' ? 47 : 449;
 
 describe('while faults last, healthy kiosks serve their customers in time', () => {
   const withSecond = (fault: GrayFaultName): Cell[] => [
@@ -21,12 +21,10 @@ describe('while faults last, healthy kiosks serve their customers in time', () =
   ];
   const commonFaults = ['fsync hangs', 'fsync takes 3 s', 'fsync takes 0.7 s', '30 % loss', '56 kbit/s', 'clock ten years behind'] as const;
   const partlyLinked: Cell = { members: 5, reserves: false, atLeader: true, faults: ['linked to half of the others', 'fsync hangs'] };
-  it.each(byDepth({ quick: [], all: [1, 2], nightly: [1, 2, 3, 4] }))(`${describeCell(partlyLinked)}, seed %i`, (seed) =>
-    runGray(seed, partlyLinked),
-  );
+  it.each(moreAtNight([1], [2, 3, 4]))(`${describeCell(partlyLinked)}, seed %i`, (seed) => runGray(seed, partlyLinked));
   // A lossy leader is slow only by chance, its hand-over may be late, and it may be the last to hear of its successor.
   const lossyLeader: Cell = { members: 3, reserves: true, atLeader: true, faults: ['30 % loss'] };
-  it.each(sample([19, 88, 91, 105, 170, 255], { quick: 6 }))(`${describeCell(lossyLeader)}, seed %i`, (seed) => runGray(seed, lossyLeader));
+  it.each([19, 88, 91, 105, 170, 255])(`${describeCell(lossyLeader)}, seed %i`, (seed) => runGray(seed, lossyLeader));
   const twoSlowDisks: Cell = { members: 3, reserves: false, atLeader: true, faults: ['fsync takes 3 s', 'fsync takes 0.7 s'] };
   slowIt(`${describeCell(twoSlowDisks)}, with a sale during the hand-over`, () => runGray(300735, twoSlowDisks));
   // The only majority needs a narrow link, whose queue of several seconds must not pass for its latency.
@@ -38,7 +36,7 @@ describe('while faults last, healthy kiosks serve their customers in time', () =
   });
   slowIt('a queue behind lost packets', () => runGray(1052228330178, narrowLink(false, '30 % loss')));
   slowIt('a queue behind a catch-up', () => runGray(56501537140, narrowLink(true, 'far behind, at 1 Mbit/s')));
-  it.each(sample(commonFaults.flatMap(withSecond), { quick: 7 }).map((cell) => [describeCell(cell), cell] as const))('%s', (_, cell) =>
+  it.each(sample(commonFaults.flatMap(withSecond), { all: 3 }).map((cell) => [describeCell(cell), cell] as const))('%s', (_, cell) =>
     runGray(1, cell),
   );
 
@@ -64,7 +62,7 @@ function expectSoldOnline(site: Site, sales: readonly ClientRequest[]): void {
   expect(sales.filter(({ result, failure }) => !result!.ok || 'unreported' in result! || failure !== undefined)).toEqual([]);
 }
 
-describe.each(SLOW_SEEDS)('a kiosk whose commands commit stays online, seed %i', (seed) => {
+describe.each(SEEDS)('a kiosk whose commands commit stays online, seed %i', (seed) => {
   it.each([
     { delayMin: 600, delayMax: 600 },
     { delayMin: 250, delayMax: 550 },
@@ -118,7 +116,7 @@ describe.each(SLOW_SEEDS)('a kiosk whose commands commit stays online, seed %i',
   });
 });
 
-describe.each(SLOW_SEEDS)('the leadership, seed %i', (seed) => {
+describe.each(SEEDS)('the leadership, seed %i', (seed) => {
   it.each<[string, (site: Site, kiosk: number) => void]>([
     ['a disk that takes 0.7 s', (site, kiosk) => site.slowDisk(kiosk, 700)],
     ['a link that takes 100 ms each way', (site, kiosk) => site.lines.set(kiosk, { delayMs: 100 })],

@@ -6,7 +6,7 @@ import { shrink } from './shrink';
 import { exploreLargeBounds } from './spec/exploreLarge';
 
 const DEFAULT_RUNS = 100;
-const DEFAULT_SPEC_MINUTES = 60;
+const DEFAULT_SPEC_MINUTES = 30;
 const TRACE_TAIL_LINES = 60;
 
 interface Options {

@@ -6,7 +6,7 @@ import { BranchCoverage } from './coverage';
 import type { CrashPoint } from './kiosk';
 import { Random } from './random';
 
-const SEED_COUNT = Number(process.env.QK_SEEDS ?? byDepth({ quick: 2, all: 32, nightly: 100 }));
+const SEED_COUNT = Number(process.env.QK_SEEDS ?? byDepth({ quick: 1, all: 12, nightly: 100 }));
 const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1_000);
 /** The number of message types, except the six for the history, the reports, the addresses and the lists' keys, which only real kiosks have. */
 const MESSAGE_TYPE_COUNT = messageSchema.options.length - 6;
@@ -31,8 +31,8 @@ async function runSeeds(count: number, reserves: boolean) {
 describe('random runs', () => {
   // Too few seeds to cover everything.
   if (DEPTH === 'quick')
-    it.each([false, true])('keep every rule, with reserves: %s', async (reserves) => {
-      await runSeeds(reserves ? 1 : SEED_COUNT, reserves);
+    it('keep every rule', async () => {
+      await runSeeds(SEED_COUNT, true);
     });
 
   slowIt(`keep every rule in ${SEED_COUNT} seeds from ${FIRST_SEED}, and cover the protocol`, async () => {

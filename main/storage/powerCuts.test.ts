@@ -15,7 +15,7 @@ import { Disk, MOUNT_POINT, mount, openStore } from './testing/disk';
 
 skipAllBecause(IS_WINDOWS ? 'the simulated disk needs folders to be synced, which Windows does not offer' : null);
 
-const SEED_COUNT = Number(process.env.QK_SEEDS ?? byDepth({ quick: 10, all: 80, nightly: 400 }));
+const SEED_COUNT = Number(process.env.QK_SEEDS ?? byDepth({ quick: 10, all: 40, nightly: 400 }));
 const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1_000);
 const RUNS_PER_SEED = 12;
 const OPTIONS = { folder: `${MOUNT_POINT}/kiosk-1`, marksFolder: `${MOUNT_POINT}/marks`, kiosk: 1, uid: 'uid00000' };

@@ -14,7 +14,7 @@ import { drawListCommand } from './testing/lists';
 import { listTickets, Model } from './testing/model';
 import { drawPackageCommand } from './testing/packages';
 
-const SEEDS = Array.from({ length: byDepth({ quick: 10, all: 200, nightly: 200 }) }, (_, seed) => seed);
+const SEEDS = Array.from({ length: byDepth({ quick: 5, all: 200, nightly: 200 }) }, (_, seed) => seed);
 const SLOT_COUNT = 60;
 const EVENTS = [event('match', 30), { ...event('gala', 7), reentry: true }, event('solo', 1)];
 

@@ -9,7 +9,7 @@ import { fakeDigests, fakeList } from './testing/lists';
 import { Model } from './testing/model';
 import { Tickets } from './tickets';
 
-const SEEDS = Array.from({ length: byDepth({ quick: 40, all: 300, nightly: 5_000 }) }, (_, index) => index + 1);
+const SEEDS = Array.from({ length: byDepth({ quick: 40, all: 100, nightly: 5_000 }) }, (_, index) => index + 1);
 const LIST = fakeList('a');
 const TICKETS = [
   { sale: '2.1', number: 1 },

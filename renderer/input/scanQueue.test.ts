@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { listPossibleCodes, normalizeCode } from '../../shared/domain/listCodes';
+import { DEPTH } from '../../shared/testing/depth';
 import { LAYOUT_NAMES, listScannerKeys, type ScannerKey, type ScannerSetup } from '../../shared/testing/scanner';
 import type { ScannedText } from './layouts';
 import { type ExpectedInput, hasTrack, ScanReader } from './scanner';
@@ -121,7 +122,7 @@ describe('a reader of any speed', () => {
       expect(readings).toHaveLength(codes.length);
       expect(readings).toEqual(expect.arrayContaining(codes.map((code) => expect.arrayContaining([code]))));
     });
-    await fc.assert(property, { numRuns: 300 });
+    await fc.assert(property, { numRuns: DEPTH === 'nightly' ? 1_000 : 100 });
   });
 
   it('keeps a swipe one scan at the gate, even if its first track has no number', async () => {
@@ -178,7 +179,7 @@ describe('a swipe', () => {
       // The sentinel and the format code come first.
       expect(passed.length).toBeLessThanOrEqual(input === 'anything' ? 7 : 2);
     });
-    await fc.assert(property, { numRuns: 300 });
+    await fc.assert(property, { numRuns: DEPTH === 'nightly' ? 1_000 : 100 });
   });
 
   it.each<[string, number, ScannerSetup]>([

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { changesState } from '../commands/index';
 import { SYNONYMS } from '../commands/suggestions';
 import { LINE_WIDTH } from '../commands/typedText';
+import { DEPTH } from '../testing/depth';
 import { VENUE_SETTINGS } from '../testing/venue';
 import { COMMAND_NAMES, COMMAND_OPTIONS, HELP_TEXT, parseLine, respondToHelp } from './commandLine';
 import { type Request, requestSchema } from './requests';
@@ -415,7 +416,7 @@ describe('any line', () => {
           }
         },
       ),
-      { numRuns: 2_000 },
+      { numRuns: DEPTH === 'quick' ? 200 : 2_000 },
     );
   });
 });

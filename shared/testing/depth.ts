@@ -9,7 +9,12 @@ export function byDepth<T>(values: Readonly<Record<Depth, T>>): T {
   return values[DEPTH];
 }
 
-/** Returns the cases of a matrix: for `npm test` only the first and then every `quick`-th, and otherwise all of them. */
-export function sample<T>(cases: readonly T[], { quick }: { readonly quick: number }): readonly T[] {
-  return DEPTH === 'quick' ? cases.filter((_, index) => index % quick === 0) : cases;
+/** Returns the first case of a matrix, and then every `quick`-th or `all`-th at those depths. The nightly run gets every case. */
+export function sample<T>(cases: readonly T[], { quick = 1, all = 1 }: { readonly quick?: number; readonly all?: number }): readonly T[] {
+  return cases.filter((_, index) => index % byDepth({ quick, all, nightly: 1 }) === 0);
+}
+
+/** Returns the cases that are always tested, followed in the nightly run by the others. */
+export function moreAtNight<const T>(always: readonly T[], atNight: readonly T[]): readonly T[] {
+  return DEPTH === 'nightly' ? [...always, ...atNight] : always;
 }

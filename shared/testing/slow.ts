@@ -12,3 +12,8 @@ export function slowIt(name: string, test: TestFunction): void {
 export function slowDescribe(name: string, defineTests: () => void): void {
   if (DEPTH !== 'quick') describe(name, () => defineTests());
 }
+
+/** Like `it`, for a slow test that only the nightly run has, because cheaper ones cover its promise. */
+export function nightlyIt(name: string, test: TestFunction): void {
+  if (DEPTH === 'nightly') it(name, test);
+}

@@ -1,6 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { isAwaitingDecision, type PrinterState } from '../../../shared/api/printing';
-import { sample } from '../../../shared/testing/depth';
 import { advanceBy, advanceUntil, installFakeClock, PrintStation, ROWS, readPaper } from '../testing/station';
 
 // Injects each fault into each kind of printer while it prints five tickets. The socket is real, and the clock is simulated.
@@ -52,32 +51,30 @@ const MOMENTS: Record<string, number> = {
 describe.each(['GS ( H', 'GS r', 'nothing'] as const)(
   'a printer that answers %s loses no ticket and prints no original twice',
   (answers) => {
-    it.each(
-      sample(
-        Object.keys(FAULTS).flatMap((fault) => Object.keys(MOMENTS).map((moment) => [fault, moment])),
-        { quick: 7 },
-      ),
-    )('%s %s', async (fault, moment) => {
-      const station = await PrintStation.start(TICKETS.length, { answers, dots: 384, rowsPerSecond: 1600 });
-      const [strike, ...steps] = FAULTS[fault]!;
-      await Promise.all([station.atRow(MOMENTS[moment]!, () => strike!(station)), station.print()]);
-      for (const step of steps) await step(station);
+    it.each(Object.keys(FAULTS).flatMap((fault) => Object.keys(MOMENTS).map((moment) => [fault, moment])))(
+      '%s %s',
+      async (fault, moment) => {
+        const station = await PrintStation.start(TICKETS.length, { answers, dots: 384, rowsPerSecond: 1600 });
+        const [strike, ...steps] = FAULTS[fault]!;
+        await Promise.all([station.atRow(MOMENTS[moment]!, () => strike!(station)), station.print()]);
+        for (const step of steps) await step(station);
 
-      // The clerk reprints every ticket that the kiosk asks about, without checking the paper.
-      const isConfirmed = () => !station.log.item.confirmed.includes(false);
-      const findQuestion = () => station.jobs.find(isAwaitingDecision);
-      while (!isConfirmed()) {
-        await advanceUntil(() => isConfirmed() || findQuestion() !== undefined);
-        if (!isConfirmed()) await station.queue.executeDecision(findQuestion()!.id, 'copy');
-      }
-      await advanceUntil(() => answers !== 'nothing' || readPaper(station.printer).includes('5'));
+        // The clerk reprints every ticket that the kiosk asks about, without checking the paper.
+        const isConfirmed = () => !station.log.item.confirmed.includes(false);
+        const findQuestion = () => station.jobs.find(isAwaitingDecision);
+        while (!isConfirmed()) {
+          await advanceUntil(() => isConfirmed() || findQuestion() !== undefined);
+          if (!isConfirmed()) await station.queue.executeDecision(findQuestion()!.id, 'copy');
+        }
+        await advanceUntil(() => answers !== 'nothing' || readPaper(station.printer).includes('5'));
 
-      const paper = readPaper(station.printer);
-      const isVictim = (piece: string) => fault in SEVERE_FAULTS && piece.includes(`${VICTIM}`);
-      expect(paper.filter((piece) => !isVictim(piece))).toEqual(TICKETS.filter((ticket) => !isVictim(ticket)));
-      expect(paper.filter((piece) => piece.includes(`${VICTIM}`)).join(', ')).toMatch(/^(3|(part of )?3, 3 copy 1)$/);
-      for (const { isProven = false } of station.jobs) expect(isProven).toBe(answers !== 'nothing');
-      expect(station.printer).toMatchObject({ pulses: 0, firedInImages: [] });
-    });
+        const paper = readPaper(station.printer);
+        const isVictim = (piece: string) => fault in SEVERE_FAULTS && piece.includes(`${VICTIM}`);
+        expect(paper.filter((piece) => !isVictim(piece))).toEqual(TICKETS.filter((ticket) => !isVictim(ticket)));
+        expect(paper.filter((piece) => piece.includes(`${VICTIM}`)).join(', ')).toMatch(/^(3|(part of )?3, 3 copy 1)$/);
+        for (const { isProven = false } of station.jobs) expect(isProven).toBe(answers !== 'nothing');
+        expect(station.printer).toMatchObject({ pulses: 0, firedInImages: [] });
+      },
+    );
   },
 );

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { DEPTH } from '../../../shared/testing/depth';
 import { slowIt } from '../../../shared/testing/slow';
 import { ALPHA } from '../../paxos';
 import { NO_FAULTS } from '../faults';
@@ -142,7 +143,7 @@ describe.each(SEEDS)('choosing values, seed %i', (seed) => {
   });
 });
 
-slowIt('all messages of three elections and two restarts, repeated 10,000 slots later, change nothing', () => {
+slowIt('all messages of three elections and two restarts, repeated some snapshots later, change nothing', () => {
   const site = openSite(1, { capacity: 100_000, snapshotEvery: 1_000, kiosks: 4 });
   site.recordMessages();
   for (let round = 0; round < 3; round += 1) {
@@ -157,7 +158,7 @@ slowIt('all messages of three elections and two restarts, repeated 10,000 slots 
       awaitConvergence(site);
     }
   }
-  const targetLength = site.checker.length + 10_000;
+  const targetLength = site.checker.length + (DEPTH === 'nightly' ? 10_000 : 2_100);
   while (site.checker.length < targetLength) {
     for (let sale = 0; sale < ALPHA; sale += 1) site.buy(site.leader() ?? 1, 1);
     site.run(15);

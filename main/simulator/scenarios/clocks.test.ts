@@ -35,7 +35,7 @@ describe.each(SEEDS)('clocks, seed %i', (seed) => {
   });
 });
 
-describe.each(sample([-70 * YEAR_MS, -10 * YEAR_MS, -YEAR_MS, -13 * HOUR_MS, 13 * HOUR_MS, 10 * YEAR_MS, 100 * YEAR_MS], { quick: 4 }))(
+describe.each(sample([-70 * YEAR_MS, -10 * YEAR_MS, -YEAR_MS, -13 * HOUR_MS, 13 * HOUR_MS, 10 * YEAR_MS, 100 * YEAR_MS], { all: 2 }))(
   'a clock that is off by %i ms',
   (errorMs) => {
     const isPossible = errorMs >= -YEAR_MS && errorMs <= 10 * YEAR_MS;

@@ -1,14 +1,12 @@
 import { expect } from 'vitest';
-import { byDepth, DEPTH } from '../../../shared/testing/depth';
+import { byDepth } from '../../../shared/testing/depth';
 import type { CommandBody } from '../../engine';
 import { type ClientRequest, Site, type SiteOptions } from '../site';
 
 /** The seeds of a scenario, which change the delays. A red variant that shows with only some of them tries all. */
 export const ALL_SEEDS = [1, 2, 3, 4, 5, 6, 7, 8] as const;
 /** The seeds that each scenario runs with. */
-export const SEEDS = ALL_SEEDS.slice(0, byDepth({ quick: 1, all: 2, nightly: ALL_SEEDS.length }));
-/** The same for scenarios that take seconds, which `npm test` leaves out. */
-export const SLOW_SEEDS = DEPTH === 'quick' ? [] : SEEDS;
+export const SEEDS = ALL_SEEDS.slice(0, byDepth({ quick: 1, all: 1, nightly: ALL_SEEDS.length }));
 
 /** Runs a scenario with a random seed, or with `$SEED`. An error names the seed. */
 export function withRandomSeed(run: (seed: number) => void): void {

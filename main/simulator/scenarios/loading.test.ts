@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { LOAD_STALL_MS } from '../../engine/health/loadMonitor';
 import { CUT_OFF_MS } from '../../engine/health/progress';
-import { awaitConvergence, awaitResult, openSite, SEEDS, SLOW_SEEDS, waitUntil } from './harness';
+import { awaitConvergence, awaitResult, openSite, SEEDS, waitUntil } from './harness';
 import { type Absence, admitWithoutGate, GATE } from './loading';
 
 const FAR: Absence = { missedSlots: 900, kbitPerSecond: 500 };
@@ -43,7 +43,7 @@ describe.each(SEEDS)('a gate that has just started, seed %i', (seed) => {
   });
 });
 
-describe.each(SLOW_SEEDS)('a gate that has missed a part of the log, seed %i', (seed) => {
+describe.each(SEEDS)('a gate that has missed a part of the log, seed %i', (seed) => {
   it.each<[string, Absence]>([
     ['many pages', FAR],
     ['a few pages, each of which takes longer than a stall', NEAR],
@@ -94,7 +94,7 @@ describe.each(SLOW_SEEDS)('a gate that has missed a part of the log, seed %i', (
   });
 });
 
-it.each(SLOW_SEEDS)('no gate waits because it trails a busy leader, with or without a vote or a link to it, seed %i', (seed) => {
+it.each(SEEDS)('no gate waits because it trails a busy leader, with or without a vote or a link to it, seed %i', (seed) => {
   const site = openSite(seed, { kiosks: 4, capacity: 10_000 });
   const leader = site.awaitLeader();
   const relayed = (leader % 3) + 1;

@@ -5,7 +5,7 @@ import { Random } from '../random';
 import { awaitResult, openSite, restartOffline, SEEDS, sell } from './harness';
 import { printAroundPowerCut, reconnect, scanTwiceAtOnce, sellThree } from './offline';
 
-it.each(sample(FLAP_PATTERNS, { quick: 5 }))('every customer gets a printed ticket in time while links come and go: %s', (pattern) => {
+it.each(sample(FLAP_PATTERNS, { all: 2 }))('every customer gets a printed ticket in time while links come and go: %s', (pattern) => {
   expect(checkFlapping(openSite(1, { keep: 10 }), new Random(1), pattern, 60_000)).toBe(1);
 });
 

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { sample } from '../../../shared/testing/depth';
 import { messageSchema } from '../../log/messages';
 import { listAttacks } from '../attacks';
 import { Attack, checkRule, KEYS, type Key, MEMBERS, TARGETS } from './adversary';
@@ -11,8 +10,8 @@ it('every attack is a valid message, so that it gets past the mesh', () => {
   for (const message of Object.values(attacks).flat()) expect(messageSchema.safeParse(message).error, message.t).toBeUndefined();
 });
 
-describe.each(sample(TARGETS, { quick: TARGETS.length }))('at %s', (target) => {
-  it.each(sample(Object.keys(KEYS) as Key[], { quick: 3 }))('the %s key says everything, and gets only what its standing allows', (key) => {
+describe.each(TARGETS)('at %s', (target) => {
+  it.each(Object.keys(KEYS) as Key[])('the %s key says everything, and gets only what its standing allows', (key) => {
     withRandomSeed((seed) => checkRule(new Attack(key, target), seed));
   });
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { HEARTBEAT_MS, TICK_MS } from '../../paxos';
 import { NO_FAULTS } from '../faults';
 import { Site } from '../site';
-import { awaitResult, openSite, SEEDS, SLOW_SEEDS } from './harness';
+import { awaitResult, openSite, SEEDS } from './harness';
 
 /** The one-way delays, in ms, of a quiet network, busy Wi-Fi, LTE, and worse. Each message gets a random delay within the range. */
 const NETWORKS = [
@@ -60,7 +60,7 @@ describe.each(SEEDS)('links that were cut and heal, seed %i', (seed) => {
   });
 });
 
-describe.each(SLOW_SEEDS)('a kiosk that comes back over 1 Mbit/s, seed %i', (seed) => {
+describe.each(SEEDS)('a kiosk that comes back over 1 Mbit/s, seed %i', (seed) => {
   it('catches up from the log or a snapshot while the others sell, also if its vote is needed', () => {
     const site = openSite(seed, { capacity: 100_000, snapshotEvery: 1_000, keptSlots: 100 });
     site.crash(3);

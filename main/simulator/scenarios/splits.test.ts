@@ -46,7 +46,7 @@ describe('a duel', () => {
   it('ends with one leader within a few election timeouts, for three and five kiosks, with loss and jitter', {
     timeout: 600_000,
   }, () => {
-    for (let seed = 1; seed <= byDepth({ quick: 20, all: 200, nightly: 1_000 }); seed += 1) {
+    for (let seed = 1; seed <= byDepth({ quick: 10, all: 50, nightly: 1_000 }); seed += 1) {
       const n = seed % 2 === 0 ? 3 : 5;
       const site = new Site({
         seed,
