@@ -34,6 +34,7 @@ export default defineConfig({
           worker: entry('main/window/worker.ts'),
           cli: entry('main/cli/index.ts'),
           prompt: entry('main/cli/prompt.ts'),
+          story: entry('e2e/story/index.ts'),
           simulate: entry('main/simulator/index.ts'),
           bench: entry('e2e/bench/index.ts'),
           flooder: entry('e2e/bench/flooder.ts'),

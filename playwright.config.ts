@@ -2,9 +2,10 @@ import { defineConfig } from '@playwright/test';
 import { findChromium } from './scripts/setup/libraries.mjs';
 import { isFallbackRuntime } from './scripts/setup/runtime.mjs';
 import './scripts/test/state.mjs';
+import { DEPTH } from './shared/testing/depth';
 
-/** A current Chromium that shows the pages if Electron is the old fallback runtime. Exploit, package and @electron tests don't use it. */
-const chromium: string | null = isFallbackRuntime() ? findChromium() : null;
+/** A current Chromium that shows the pages if Electron is the old fallback runtime. `npm test`, and exploit, package and @electron tests, don't use it. */
+const chromium: string | null = isFallbackRuntime() && DEPTH !== 'quick' ? findChromium() : null;
 
 // Keep the tests away from this machine's print server. A test that needs a printer starts its own.
 delete process.env.CUPS_SERVER;
@@ -31,7 +32,7 @@ export default defineConfig({
   expect: { timeout: 60_000 },
   forbidOnly: Boolean(process.env.CI),
   outputDir: 'test-results/e2e',
-  reporter: [[process.env.QK_DEPTH === 'quick' ? 'dot' : 'list'], ['json', { outputFile: 'test-results/e2e.json' }]],
+  reporter: [[DEPTH === 'quick' ? 'dot' : 'list'], ['json', { outputFile: 'test-results/e2e.json' }]],
   projects: [
     // These tests all build in release/, so only one of them can run at a time.
     { name: 'packages', testMatch: 'packages/*.spec.ts', workers: 1, fullyParallel: false },

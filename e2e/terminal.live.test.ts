@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs';
+import { mkdir, readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it, type TestContext } from 'vitest';
 import { tempPath } from '../shared/testing/folder';
+import { skipBecause } from '../shared/testing/skip';
 import { valueOrSkip } from './harness/liveSite';
 import { Namespace } from './harness/namespace';
 import { ROOT } from './harness/process';
@@ -134,4 +136,24 @@ it('a kiosk survives the end of its input and the background, and the prompts en
   expect(await terminal.enter('exit')).toContain('killed, as by a power cut');
   expect(terminal.lines.at(-1)).toBe('$ ');
   await expect.poll(() => demo.status(1).catch(() => 'gone')).toBe('gone');
+});
+
+it('without a display, npm start resets the demo, plays the story, and leaves its site to the user', async (context) => {
+  if (process.platform !== 'linux') skipBecause(context, 'needs script from util-linux');
+  await mkdir(tempPath('demo'));
+  await mkdir(tempPath('tmp'));
+  const terminal = new Terminal([], { QUORUM_HOME: tempPath(), TMPDIR: tempPath('tmp'), DISPLAY: ':9999', WAYLAND_DISPLAY: '' });
+  context.onTestFinished(() => terminal.close());
+  const enter = async (line: string) => (await terminal.enter(line)).join('\n');
+  expect(await enter('npm start -- --reset --yes')).toMatch(/begins afresh.*display :9999 does not answer.*the same log.*site is yours/s);
+  expect(await enter('exit --help')).toMatch(/^exit/);
+  expect(await enter('exit')).toMatch(/^killed/);
+  expect(await enter('buy 1')).toMatch(/start it with: start 1$/);
+  expect(await enter('start 1')).toMatch(/kiosk 1 has started/);
+  await enter('kiosk 5');
+  expect(await enter('buy 2 --timeout 60000')).toMatch(/^sold tickets 15-16/);
+  expect(terminal.lines.at(-1)).toBe('kiosk 5> ');
+  expect(await enter(CTRL_D)).toContain('their site is deleted');
+  expect(await enter('echo $?')).toBe('0');
+  expect(await readdir(tempPath(), { recursive: true })).toEqual(['tmp']);
 });

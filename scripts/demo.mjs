@@ -1,11 +1,10 @@
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { hasDisplay } from './setup/libraries.mjs';
 import { parseOptions } from './setup/options.mjs';
 import { ROOT, resolveFromInitCwd } from './setup/paths.mjs';
 import { exitWithError, log, SetupError } from './setup/report.mjs';
 import { setup } from './setup.mjs';
-import { startDisplay, windowEnvironment } from './start/display.mjs';
+import { startDisplay, whyNoDisplay, windowEnvironment } from './start/display.mjs';
 
 const HELP = `npm run demo [-- --pictures DIR] [--fast]
 
@@ -22,8 +21,8 @@ const STEP_MAX_MS = 240_000;
 async function main() {
   const { values } = parseOptions('npm run demo', HELP, { options: { pictures: { type: 'string' }, fast: { type: 'boolean' } } });
   const pictureFolder = values.pictures === undefined ? path.join(ROOT, 'test-results', 'demo') : resolveFromInitCwd(values.pictures);
-  const isHeadless = !hasDisplay();
-  await setup({ window: true, virtualDisplay: isHeadless });
+  const isHeadless = (await whyNoDisplay()) !== null;
+  await setup(isHeadless ? ['windows', 'virtual displays'] : ['windows']);
   if (values.pictures === undefined) rmSync(pictureFolder, { recursive: true, force: true });
   else if (existsSync(pictureFolder) && readdirSync(pictureFolder).length > 0)
     throw new SetupError(`${pictureFolder} is not empty: choose another folder for the pictures`);

@@ -48,7 +48,7 @@ async function main() {
   });
   const siteSource = values.site === undefined ? null : resolveFromInitCwd(values.site);
   const targets = await filterTargets(chooseTargets(requestedNames, process.platform), requestedNames.length > 0);
-  await setup({ window: true });
+  await setup(['windows']);
   process.chdir(ROOT);
   const require = createRequire(import.meta.url);
   const { build, Platform } = require('electron-builder');

@@ -6,59 +6,56 @@ import { exitWithError, log } from './setup/report.mjs';
 import { setup } from './setup.mjs';
 import { startDisplay, windowEnvironment } from './start/display.mjs';
 
-const HELP = `npm run nightly [-- --minutes 30]
+const MAIN = [path.join(ROOT, 'scripts', 'main.mjs')];
+const UNIT = [path.join(ROOT, 'node_modules', 'vitest', 'vitest.mjs'), 'run', '--project', 'unit*'];
+const [SIMULATE = '', NEMESIS = '', FUZZ = ''] = ['simulate', 'nemesis', 'fuzz'].map(builtProgramPath);
 
-Long versions of the tests and the benches, one after another. They take up to 270 minutes, of which 90 are simulation:
+/** Each part, with what it is and its commands. None may take longer than 40 minutes on two cores. @type {Record<string, [string, ...string[][]]>} */
+const PARTS = {
+  'unit-1': ['half of the unit tests, with all their seeds', [...UNIT, '--shard=1/2']],
+  'unit-2': ['the other half', [...UNIT, '--shard=2/2']],
+  live: ['real kiosks with all their cases, 30 random walks and 20 card evenings', [...MAIN, 'test', 'live']],
+  e2e: ['tests with windows, in every theme and size', [...MAIN, 'test', 'e2e']],
+  long: ['the long tests with windows, and with packages', [...MAIN, 'test', 'long']],
+  simulation: ['30 minutes of random seeds', [SIMULATE, '--minutes', '30']],
+  reserves: ['the same with reserves', [SIMULATE, '--reserves', '--minutes', '30']],
+  gray: ['the same with gray failures', [SIMULATE, '--gray', '--minutes', '30']],
+  spec: ['the specifications in large bounds', [SIMULATE, '--spec']],
+  nemesis: [
+    '20 runs with real kiosks, every cut of three and of five, and 10 runs with reserves',
+    [NEMESIS, '--runs', '20', '--seconds', '20'],
+    [NEMESIS, '--cuts', '3'],
+    [NEMESIS, '--cuts', '5'],
+    [NEMESIS, '--reserves', '--runs', '10'],
+  ],
+  fuzz: ['a million malformed messages, and 45 runs of random clicks', [FUZZ], [PLAYWRIGHT, 'test', 'clicking', '--repeat-each', '45']],
+  demo: ['the demo without pauses', [...MAIN, 'demo', '--fast']],
+};
 
-  all tests   as npm test -- all, but with every seed, 30 random walks on real kiosks, and the slowest tests in windows
-  simulation  random seeds for this many minutes, then as long with reserves, and as long with gray failures
-  spec        every state of the specifications in large bounds, for at most an hour
-  nemesis     20 runs of 20 s with real kiosks, cuts of every minority of three and of five kiosks, and 10 runs with reserves
-  fuzz        1,000,000 malformed frames and messages to a running kiosk
-  clicks      15 minutes of random clicks and keys in a kiosk's window
-  demo        the demo without pauses
-  benches     next to etcd, a log with 1,000,000 sales, the window, a sell-out, and half-broken kiosks; with their bounds
-`;
+const HELP = `npm run nightly [-- PART ...]
 
-/**
- * @param {string} minutes
- * @returns {[name: string, ...command: string[]][]}
- */
-function listParts(minutes) {
-  return [
-    ['all tests', path.join(ROOT, 'scripts', 'test.mjs'), 'all'],
-    ['simulation', builtProgramPath('simulate'), '--minutes', minutes],
-    ['simulation with reserves', builtProgramPath('simulate'), '--reserves', '--minutes', minutes],
-    ['simulation of gray failures', builtProgramPath('simulate'), '--gray', '--minutes', minutes],
-    ['specification', builtProgramPath('simulate'), '--spec'],
-    ['nemesis', builtProgramPath('nemesis'), '--runs', '20', '--seconds', '20'],
-    ['cuts of three', builtProgramPath('nemesis'), '--cuts', '3'],
-    ['cuts of five', builtProgramPath('nemesis'), '--cuts', '5'],
-    ['reserves', builtProgramPath('nemesis'), '--reserves', '--runs', '10'],
-    ['fuzz', builtProgramPath('fuzz')],
-    ['random clicks', PLAYWRIGHT, 'test', 'clicking', '--repeat-each', '45'],
-    ['demo', path.join(ROOT, 'scripts', 'demo.mjs'), '--fast'],
-    ['bench against etcd', builtProgramPath('bench'), 'compare'],
-    ['bench of a long history', builtProgramPath('bench'), 'growth'],
-    ['bench of the window', builtProgramPath('bench'), 'window'],
-    ['bench of a sell-out', builtProgramPath('bench'), 'gate'],
-    ['bench of gray failures', builtProgramPath('bench'), 'gray'],
-  ];
-}
+Runs the long tests: these parts, or else all. Each takes at most 40 minutes on two cores.
+
+${Object.entries(PARTS)
+  .map(([name, [description]]) => `  ${name.padEnd(14)}${description}\n`)
+  .join('')}`;
 
 async function main() {
-  const { minutes = '30' } = parseOptions('npm run nightly', HELP, { options: { minutes: { type: 'string' } } }).values;
-  if (!/^[1-9]\d{0,3}$/.test(minutes)) exitWithUsage('npm run nightly', `--minutes is a whole number from 1 to 9999, not "${minutes}"`);
-  await setup({ window: true, virtualDisplay: process.platform === 'linux', faults: true, browser: true });
+  const { positionals } = parseOptions('npm run nightly', HELP, { allowPositionals: true });
+  const unknownName = positionals.find((name) => !Object.hasOwn(PARTS, name));
+  if (unknownName !== undefined) exitWithUsage('npm run nightly', `there is no part "${unknownName}"`);
+  const parts = Object.entries(PARTS).filter(([name]) => positionals.length === 0 || positionals.includes(name));
+  await setup(['windows', 'virtual displays', 'faults', 'printing', 'a current browser']);
   const display = process.platform === 'linux' ? await startDisplay() : null;
-  const parts = listParts(minutes);
   const failedParts = [];
-  for (const [name, ...command] of parts) {
-    log(`\n== ${name}`);
+  for (const [name, [, ...commands]] of parts) {
+    log(`\n== nightly ${name}`);
     const startedAt = performance.now();
-    const status = await runNode(command, { ...windowEnvironment(display), QK_DEPTH: 'nightly' });
-    log(`== ${name}: ${status === 0 ? 'good' : `ended with ${status}`}, ${((performance.now() - startedAt) / 60_000).toFixed(1)} min`);
-    if (status !== 0) failedParts.push(name);
+    let isGood = true;
+    for (const command of commands)
+      if ((await runNode(command, { ...windowEnvironment(display), QK_DEPTH: 'nightly' })) !== 0) isGood = false;
+    log(`== nightly ${name}: ${isGood ? 'passed' : 'failed'}, ${((performance.now() - startedAt) / 60_000).toFixed(1)} min`);
+    if (!isGood) failedParts.push(name);
   }
   await display?.stop();
   process.stdout.write(

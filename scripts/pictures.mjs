@@ -40,7 +40,7 @@ async function main() {
     .filter(({ file }) => wanted.length === 0 || wanted.includes(file));
   const unknown = wanted.find((name) => !pictures.some(({ file }) => file === name));
   if (unknown !== undefined) throw new SetupError(`no test takes the picture ${unknown}`);
-  await setup({ window: true, virtualDisplay: true });
+  await setup(['windows', 'virtual displays', 'printing', 'a current browser']);
   const display = await startDisplay();
   const resultsFolder = path.join(ROOT, 'test-results', 'e2e');
   try {

@@ -3,15 +3,14 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
-import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
-import { hasDisplay } from './setup/libraries.mjs';
 import { builtProgramPath, readJson, resolveFromInitCwd } from './setup/paths.mjs';
+import { runHere } from './setup/processes.mjs';
 import { exitWithError, log } from './setup/report.mjs';
-import { setup } from './setup.mjs';
+import { setup, whyNoWindow } from './setup.mjs';
 import { appHomeFolder, demoFolder, describeOldDemo, makeDemoSite } from './start/demo.mjs';
-import { startDisplay, windowEnvironment } from './start/display.mjs';
-import { electronCommand, forwardErrors, pictureFile } from './start/electron.mjs';
+import { windowEnvironment } from './start/display.mjs';
+import { electronCommand, forwardErrors } from './start/electron.mjs';
 
 /** `npm run <program> -- ...`: installs what is missing, then runs the program. */
 const [program = '', ...args] = process.argv.slice(2);
@@ -19,28 +18,17 @@ const [program = '', ...args] = process.argv.slice(2);
 /** The developers' programs have bundles of their own. All others are subcommands of cli.js. */
 const DEVELOPER_PROGRAMS = ['simulate', 'bench', 'nemesis', 'fuzz'];
 
-/** Runs the program in this process, so that it gets all signals and standard streams. */
-async function runInProcess() {
-  const [name, programArgs] = DEVELOPER_PROGRAMS.includes(program) ? [program, args] : ['cli', [program, ...args]];
-  const file = builtProgramPath(name);
-  process.argv = [process.execPath, file, ...programArgs];
-  await import(pathToFileURL(file).href);
-}
-
 /** @param {NonNullable<ReturnType<typeof findKiosk>>} kiosk */
-async function runWithWindow({ id, siteFile, paths }) {
-  const display = hasDisplay() ? null : await startDisplay({ endsWithLastWindow: true });
-  const picture = pictureFile(siteFile, id);
-  if (display !== null) log(`There is no display, so the window is on a virtual one. Its current picture is ${picture}`);
+function runWithWindow({ id, siteFile, paths }) {
   const { command, args: electronArgs } = electronCommand();
   // A restarted kiosk of the demo site gets its old window position beside the others.
   const tileArgs = path.dirname(siteFile) === demoFolder() ? [`--window-tile=${id}`] : [];
   // Electron can't read a terminal on Windows, so the prompt runs here, and the kiosk's output passes through it.
   /** @type {typeof import('../main/cli/prompt')} */
   const { print, printError, runKioskPrompt } = createRequire(import.meta.url)(builtProgramPath('prompt'));
-  const child = spawn(command, [...tileArgs, ...(display === null ? [] : [`--picture=${picture}`]), ...electronArgs, ...args], {
+  const child = spawn(command, [...tileArgs, ...electronArgs, ...args], {
     stdio: ['ignore', 'pipe', 'pipe'],
-    env: windowEnvironment(display),
+    env: windowEnvironment(null),
   });
   forwardErrors(child, printError);
   createInterface({ input: child.stdout }).on('line', (line) => {
@@ -48,10 +36,7 @@ async function runWithWindow({ id, siteFile, paths }) {
     if (line.startsWith('ready {')) void runKioskPrompt(JSON.parse(line.slice('ready '.length)).kiosk, paths, () => child.kill('SIGKILL'));
   });
   for (const signal of ['SIGTERM', 'SIGINT']) process.on(signal, () => child.kill('SIGTERM'));
-  child.on('close', async (code, signal) => {
-    await display?.stop();
-    process.exit(code ?? (signal === 'SIGKILL' ? 137 : 1));
-  });
+  child.on('close', (code, signal) => process.exit(code ?? (signal === 'SIGKILL' ? 137 : 1)));
 }
 
 /** Returns the kiosk that the arguments name. It returns null for `--help` and wrong arguments, which cli.js handles. */
@@ -72,7 +57,7 @@ function findKiosk() {
     const [id] = values['start-over'] ? [] : positionals;
     const joinedFile = path.join(appHomeFolder(), 'joined.json');
     const joinedId = existsSync(joinedFile) ? String(readJson(joinedFile).kiosk) : null;
-    // A kiosk that joins a site has no id and no site file yet, so its screenshot is saved under the home folder.
+    // A kiosk that joins a site has no id and no site file yet.
     if (id === undefined)
       return join === undefined && joinedId === null ? null : { id: 'joined', siteFile: joinedFile, paths, headless, isDemo: false };
     const isDemo = site === undefined && id !== joinedId && /^\d+$/.test(id);
@@ -84,20 +69,20 @@ function findKiosk() {
 
 async function main() {
   const kiosk = program === 'kiosk' ? findKiosk() : null;
-  const hasWindow = kiosk?.headless === false;
-  // Programs without a window don't need Electron.
-  const isBench = program === 'bench' && !args.includes('--help');
-  await setup({
-    window: hasWindow || isBench,
-    virtualDisplay: isBench || (hasWindow && !hasDisplay()),
-    faults: program === 'nemesis' || (program === 'bench' && args.includes('gray')),
-  });
+  if (program === 'bench' && !args.includes('--help')) await setup(['windows', 'virtual displays', 'faults']);
+  else await setup(program === 'nemesis' ? ['faults'] : []);
   if (kiosk?.isDemo) {
     await makeDemoSite();
     const note = describeOldDemo(Date.now());
     if (note !== null) log(note);
   }
-  return hasWindow ? runWithWindow(kiosk) : runInProcess();
+  if (kiosk?.headless === false) {
+    const reason = await whyNoWindow({ mayAsk: true });
+    if (reason === null) return runWithWindow(kiosk);
+    log(`The kiosk runs without a window, as with --headless, because ${reason}`);
+    args.push('--headless');
+  }
+  return DEVELOPER_PROGRAMS.includes(program) ? runHere(program, args) : runHere('cli', [program, ...args]);
 }
 
 main().catch(exitWithError);

@@ -1,6 +1,7 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import net from 'node:net';
 import path from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { Store } from '../main/storage';
@@ -10,12 +11,11 @@ import { tempPath } from '../shared/testing/folder';
 import { skipOnWindows } from '../shared/testing/platform';
 import { encodeIcns, encodeIco } from './dist/icons.mjs';
 import { chooseTargets } from './dist/targets.mjs';
-import { isNodeSupported } from './setup/dependencies.mjs';
 import { packageName } from './setup/libraries.mjs';
 import { isAlive, withLock } from './setup/lock.mjs';
 import { log } from './setup/report.mjs';
 import { describeOldDemo, isDemoOfOtherVersion, lockDemo, setDemoAside } from './start/demo.mjs';
-import { windowEnvironment } from './start/display.mjs';
+import { whyNoDisplay, windowEnvironment } from './start/display.mjs';
 import { forwardErrors, isNoise } from './start/electron.mjs';
 import { createSeason } from './start/season.mjs';
 import { canRetry, countNemesis, countPlaywright, countVitest, mergeRetry, sumCounts, type TestOutcome } from './test/counts.mjs';
@@ -23,9 +23,10 @@ import { canRetry, countNemesis, countPlaywright, countVitest, mergeRetry, sumCo
 const scriptsFolder = import.meta.dirname;
 
 describe('the set-up', () => {
-  it('knows which Node is recent enough', () => {
-    expect(['20.18.9', '18.20.0', '19.9.0'].map(isNodeSupported)).toEqual([false, false, false]);
-    expect(['20.19.0', '20.20.2', '22.0.0', '26.1.0'].map(isNodeSupported)).toEqual([true, true, true, true]);
+  it.each(['12.22.9', '18.19.0', '20.18.9', '20.19.0', '22.0.0'])('says in one sentence if Node %s is too old', (version) => {
+    const preload = `data:text/javascript,Object.defineProperty(process.versions, 'node', { value: '${version}' })`;
+    const { stderr } = spawnSync(process.execPath, ['--import', preload, path.join(scriptsFolder, 'main.mjs'), 'setup/paths']);
+    expect(String(stderr)).toMatch(version < '20.19' ? /^Quorum Kiosk needs Node 20\.19 or later.*\n$/ : /^$/);
   });
 
   it.each([
@@ -135,9 +136,9 @@ describe('npm start', () => {
     // A lock with our own process id is stale: the id was reused.
     lockDemo();
     release();
-    const fakeScript = tempPath('start.mjs');
+    const fakeScript = tempPath('main.mjs');
     await writeFile(fakeScript, 'console.log("up"); setInterval(() => {}, 1000);');
-    const child = spawn(process.execPath, [fakeScript]);
+    const child = spawn(process.execPath, [fakeScript, 'start']);
     try {
       await once(child.stdout, 'data');
       await writeFile(pidFile, String(child.pid));
@@ -158,6 +159,17 @@ describe('npm start', () => {
     vi.stubEnv('DISPLAY', undefined);
     expect(windowEnvironment(null)).toMatchObject({ XDG_SESSION_TYPE: 'wayland' });
     expect(windowEnvironment({ name: ':7' })).toMatchObject({ DISPLAY: ':7', XDG_SESSION_TYPE: 'x11' });
+  });
+
+  it.runIf(process.platform === 'linux')('takes only a display that answers', async () => {
+    const server = net.createServer((socket) => socket.destroy());
+    await once(server.listen(tempPath('wayland-0')), 'listening');
+    const wayland = { WAYLAND_DISPLAY: 'wayland-0', XDG_RUNTIME_DIR: tempPath() };
+    expect(await whyNoDisplay(wayland)).toBeNull();
+    await once(server.close(), 'close');
+    for (const env of [wayland, { DISPLAY: ':9999.0' }, { DISPLAY: '127.0.0.1:3999' }, { DISPLAY: 'nonsense' }])
+      expect(await whyNoDisplay(env)).toMatch(/^the display \S+ does not answer$/);
+    expect(await whyNoDisplay({ DISPLAY: '' })).toBe('there is no display');
   });
 
   it("hides Chromium's harmless messages, but not the kiosk's own or the reason of a crash", () => {
@@ -199,8 +211,8 @@ describe('the count of tests', () => {
           status: 'passed',
           name: 'a.test.ts',
           assertionResults: [
-            { status: 'passed', fullName: 'a' },
-            { status: 'skipped', fullName: 'b' },
+            { status: 'passed', fullName: 'a', duration: 500 },
+            { status: 'skipped', fullName: 'b', duration: 1_000 },
             { status: 'skipped', fullName: 'p', meta: { skipReason: 'not installed here: /usr/sbin/cupsd' } },
             { status: 'failed', fullName: 'c', failureMessages: ['\u001b[31mexpected 1 to be 2\u001b[39m\n    at x.ts'] },
           ],
@@ -208,7 +220,8 @@ describe('the count of tests', () => {
         { status: 'failed', assertionResults: [], name: 'g.test.ts', message: 'no such module' },
       ],
     });
-    expect(unit).toEqual({
+    expect(unit).toMatchObject({
+      seconds: { 'a.test.ts': 1.5 },
       passed: 1,
       failed: [
         { name: 'c', reason: 'expected 1 to be 2', file: 'a.test.ts' },
@@ -237,14 +250,17 @@ describe('the count of tests', () => {
             {
               title: 'f',
               file: 'f.spec.ts',
-              tests: [{ projectName: 'chromium', status: 'unexpected', results: [{ error: { message: 'not seen\nlog' } }] }],
+              tests: [
+                { projectName: 'chromium', status: 'unexpected', results: [{ duration: 2_000, error: { message: 'not seen\nlog' } }] },
+              ],
             },
           ],
         },
       ],
       errors: [{}],
     });
-    expect(e2e).toEqual({
+    expect(e2e).toMatchObject({
+      seconds: { 'e2e/f.spec.ts': 2 },
       passed: 1,
       failed: [
         { name: 'f (chromium)', reason: 'not seen', file: 'f.spec.ts' },
@@ -300,6 +316,7 @@ describe('the count of tests', () => {
       failed: [],
       flaky: [timeoutFailure],
       skipped: [],
+      seconds: {},
     });
   });
 });

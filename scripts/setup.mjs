@@ -1,65 +1,64 @@
+import { spawnSync } from 'node:child_process';
+import os from 'node:os';
 import path from 'node:path';
 import { build, isBuildFresh } from './setup/build.mjs';
-import { areDependenciesFresh, checkNode, installDependencies } from './setup/dependencies.mjs';
-import {
-  findMissingPackages,
-  hasDisplay,
-  installBrowser,
-  installDesktops,
-  installFaultTools,
-  installLibraries,
-  installPrintTools,
-  installWine,
-} from './setup/libraries.mjs';
+import { areDependenciesFresh, installDependencies } from './setup/dependencies.mjs';
+import { adviseInstall, findChromium, findMissingPackages, installSystemPackages } from './setup/libraries.mjs';
 import { withLock } from './setup/lock.mjs';
 import { ROOT } from './setup/paths.mjs';
-import { exitWithError, log, SetupError } from './setup/report.mjs';
-import { installRuntime, isFallbackRuntime, isRuntimeFresh } from './setup/runtime.mjs';
+import { confirm, log, SetupError } from './setup/report.mjs';
+import { FALLBACK_OFFER, installRuntime, isFallbackRuntime, isRuntimeFresh } from './setup/runtime.mjs';
 import { ACTIONLINT, installTool, WINDOWS_NODE } from './setup/tools.mjs';
+import { whyNoDisplay, windowEnvironment } from './start/display.mjs';
+import { electronCommand } from './start/electron.mjs';
+
+const PROBE_TIMEOUT_MS = 120_000;
 
 /**
- * Installs and builds whatever is missing in this checkout. If another program is already doing so, it waits.
- * @param {{ window: boolean, virtualDisplay?: boolean, faults?: boolean, printing?: boolean, browser?: boolean, platforms?: boolean,
- *   desktops?: boolean }} needs
- *   `window` installs Electron and its system libraries. `virtualDisplay` adds Xvfb, even if there is a real display. `faults`, `printing`,
- *   `platforms` and `desktops` install the tools for those tests. `browser` installs a current Chromium if Electron is the fallback runtime.
+ * Installs and builds whatever is missing in this checkout. If another program is already doing so, it waits. Without needs, Node and npm
+ * are enough. With them, root on Debian also gets their system packages.
+ * @param {import('./setup/libraries.mjs').Need[]} needs
+ * @throws SetupError if windows or virtual displays are needed, and can't be had
  */
-export async function setup({
-  window,
-  virtualDisplay = !hasDisplay(),
-  faults = false,
-  printing = false,
-  browser = false,
-  platforms = false,
-  desktops = false,
-}) {
-  checkNode();
-  if (!isReady(window, virtualDisplay)) {
-    await withCheckoutLock(async () => {
-      await installDependencies();
-      if (window) {
-        await installLibraries(virtualDisplay);
-        await installRuntime();
-      }
-      await build();
-    });
-  }
-  if (faults) await installFaultTools();
-  if (printing) await installPrintTools();
-  if (desktops) await installDesktops();
-  if (browser && isFallbackRuntime()) await installBrowser();
-  if (platforms && process.platform === 'linux' && process.arch === 'x64') {
-    await installWine();
+export async function setup(needs = [], wantsFallback = false) {
+  if (!areDependenciesFresh() || !isBuildFresh()) await withCheckoutLock(() => installDependencies().then(build));
+  await installSystemPackages(needs.filter((need) => need !== 'a current browser'));
+  if (findMissingPackages(...needs.filter((need) => need === 'windows' || need === 'virtual displays')).length > 0)
+    throw new SetupError('Install them, and try again.');
+  if (needs.includes('windows') && !isRuntimeFresh()) await withCheckoutLock(() => installRuntime(() => wantsFallback));
+  if (needs.includes('a current browser') && isFallbackRuntime() && findChromium() === null)
+    await installSystemPackages(['a current browser']);
+  if (needs.includes('Node for Windows') && process.platform === 'linux' && process.arch === 'x64')
     for (const tool of [WINDOWS_NODE, ACTIONLINT]) await installTool(tool);
-  }
 }
 
 /**
- * @param {boolean} window
- * @param {boolean} virtualDisplay
+ * Fetches Electron if a window could open, and tries it. It installs no system package. Call `setup` first.
+ * @param {{ display?: { name: string } | null, mayAsk?: boolean }} options a virtual display to use instead of the user's own, and whether
+ *   a user at a terminal is offered the fallback runtime
+ * @returns {Promise<string | null>} null if a window can open, and otherwise the end of a line that says why not, and what helps
  */
-function isReady(window, virtualDisplay) {
-  return areDependenciesFresh() && isBuildFresh() && (!window || (isRuntimeFresh() && findMissingPackages(virtualDisplay).length === 0));
+export async function whyNoWindow({ display = null, mayAsk = false }) {
+  const env = windowEnvironment(display);
+  const displayProblem = await whyNoDisplay(env);
+  if (displayProblem !== null) return displayProblem;
+  const missing = findMissingPackages('windows');
+  if (missing.length > 0) return `system libraries are missing. ${adviseInstall(missing)}`;
+  /** @param {string} problem */
+  const ask = (problem) => mayAsk && confirm(`${problem}.\nFetch and run ${FALLBACK_OFFER}?`);
+  try {
+    if (!isRuntimeFresh()) await withCheckoutLock(() => installRuntime(ask));
+  } catch (error) {
+    if (error instanceof SetupError) return error.message.replace(/:?\n.*/s, '');
+    throw error;
+  }
+  // Only a start shows whether the display lets this user in.
+  const { command, args } = electronCommand(path.join(ROOT, 'scripts', 'start', 'probe.cjs'));
+  // A failed start may leave a core dump in its working directory.
+  const options = { cwd: os.tmpdir(), env, timeout: PROBE_TIMEOUT_MS };
+  const { status, signal, stderr } = spawnSync(command, args, { ...options, encoding: 'utf8', killSignal: 'SIGKILL' });
+  const message = stderr?.split('\n').find((line) => line !== '' && !/\bd?bus\b/i.test(line));
+  return status === 0 ? null : `Electron does not start here: ${message?.replace(/^\[.*?\] /, '') ?? signal ?? status}`;
 }
 
 /** Runs `work` under a lock in out/, a folder that exists before node_modules and is never deleted. @param {() => Promise<void>} work */
@@ -74,5 +73,3 @@ async function withCheckoutLock(work) {
     );
   }
 }
-
-if (process.argv[1] === import.meta.filename) setup({ window: true }).catch(exitWithError);

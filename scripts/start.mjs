@@ -2,14 +2,12 @@ import { spawn } from 'node:child_process';
 import { existsSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { createInterface as readLines } from 'node:readline';
-import { createInterface } from 'node:readline/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { hasDisplay } from './setup/libraries.mjs';
 import { parseOptions } from './setup/options.mjs';
-import { isRunning, wasKilled } from './setup/processes.mjs';
-import { exitWithError, log, SetupError } from './setup/report.mjs';
+import { isRunning, runHere, wasKilled } from './setup/processes.mjs';
+import { confirm, exitWithError, log, SetupError } from './setup/report.mjs';
 import { isFallbackRuntime, runtimeVersion } from './setup/runtime.mjs';
-import { setup } from './setup.mjs';
+import { setup, whyNoWindow } from './setup.mjs';
 import {
   ALL_KIOSKS,
   addGuestList,
@@ -26,10 +24,11 @@ import {
   resetGuide,
   setDemoAside,
 } from './start/demo.mjs';
-import { startDisplay, windowEnvironment } from './start/display.mjs';
-import { electronCommand, forwardErrors, pictureFile } from './start/electron.mjs';
+import { windowEnvironment } from './start/display.mjs';
+import { electronCommand, forwardErrors } from './start/electron.mjs';
 
 const HELP = `npm start                     open three kiosks of a demo site, side by side; Ctrl-C stops them and keeps their data
+npm start -- --headless       play the story as text, on a site of its own; so does npm start where no window can open
 npm start -- --reset          delete the demo site and its sales first (asks; --yes skips the question)
 npm start -- --help           show this text
 
@@ -46,7 +45,7 @@ npm run dev                   like npm start, but the windows follow your edits 
 npm test                      run the quick tests
 npm run simulate              several kiosks in a simulated world with faults
 npm run nemesis               real kiosks with real faults
-npm run nightly               the long tests and the benches
+npm run nightly               the long tests
 npm run bench                 measure the product
 npm run dist                  make installers
 `;
@@ -55,9 +54,8 @@ npm run dist                  make installers
 const SLOW_START_MS = 60_000;
 /** A kiosk ends within 10 s of being told to stop, even if its disk hangs. */
 const STOP_TIMEOUT_MS = 10_000;
-/** How long the welcome waits for the season and the pictures. Both still come if they take longer. */
+/** How long the welcome waits for the season, which still comes if it takes longer. */
 const WELCOME_DELAY_MAX_MS = 20_000;
-const POLL_MS = 100;
 
 /**
  * @typedef {ReturnType<typeof launch>} Kiosk
@@ -69,28 +67,19 @@ async function confirmReset() {
   if (!existsSync(demoFolder())) return true;
   if (!process.stdin.isTTY)
     throw new SetupError('--reset would delete all sales of the demo site; there is no terminal to ask, so use --reset --yes.');
-  const prompt = createInterface({ input: process.stdin, output: process.stderr });
-  // Ctrl-C and Ctrl-D reject the promise, which counts as answering no.
-  const answer = await prompt.question(`Forget all sales of the demo site in ${demoFolder()}? [y/N] `).catch(() => {
-    log('');
-    return '';
-  });
-  prompt.close();
-  return /^y(es)?$/i.test(answer.trim());
+  return confirm(`Forget all sales of the demo site in ${demoFolder()}?`);
 }
 
 /**
  * @param {number} id
  * @param {string} site
- * @param {import('./start/display.mjs').Display | null} display
  * @param {readonly string[]} devArgs
  */
-function launch(id, site, display, devArgs) {
+function launch(id, site, devArgs) {
   const { command, args } = electronCommand();
-  const pictureArgs = display === null ? [] : [`--picture=${pictureFile(site, id)}`];
   // Each kiosk gets its own process group, so that Ctrl-C only reaches this script, which then shuts down the kiosks.
-  const child = spawn(command, ['--demo', `--window-tile=${id}`, ...pictureArgs, ...devArgs, ...args, String(id), '--site', site], {
-    env: windowEnvironment(display),
+  const child = spawn(command, ['--demo', `--window-tile=${id}`, ...devArgs, ...args, String(id), '--site', site], {
+    env: windowEnvironment(null),
     stdio: ['ignore', 'pipe', 'pipe'],
     detached: process.platform !== 'win32',
   });
@@ -100,13 +89,7 @@ function launch(id, site, display, devArgs) {
     child,
     ready: waitForReady(id, child),
     /** @type {Promise<Exit>} */
-    exited: new Promise((resolve) =>
-      child.once('exit', (code, signal) => {
-        // Delete the window's last screenshot, which would still say "Selling" although the kiosk has exited.
-        rmSync(pictureFile(site, id), { force: true });
-        resolve({ code, signal });
-      }),
-    ),
+    exited: new Promise((resolve) => child.once('exit', (code, signal) => resolve({ code, signal }))),
   };
 }
 
@@ -185,10 +168,9 @@ function describeQuorum(members) {
 
 /**
  * @param {Ready[]} readyMessages
- * @param {string[]} pictures
  * @param {readonly number[]} members
  */
-function printWelcome(readyMessages, pictures, members) {
+function printWelcome(readyMessages, members) {
   const afterCrash =
     majoritySize(members) < DEMO_KIOSKS.length ? 'the other two continue to sell' : `${majoritySize(members)} must be running to sell`;
   const pids = readyMessages.map(({ kiosk, pid }) => `kiosk ${kiosk}: process ${pid}`).join(', ');
@@ -210,15 +192,6 @@ The buttons at the bottom of each window lead the way:
 Data: ${demoFolder()}
 Runtime: Electron ${runtimeVersion()}${isFallbackRuntime() ? ' (the fallback: for development and tests, not for production)' : ''}
 Ctrl-C stops them all. Their data is kept. See also npm start -- --help`);
-  if (pictures.length > 0)
-    log(
-      `\nThere is no display, so the windows are on a virtual one. Their current pictures are\n${pictures.map((file) => `  ${file}`).join('\n')}`,
-    );
-}
-
-/** @param {string[]} pictures */
-async function waitForPictures(pictures) {
-  while (pictures.some((file) => !existsSync(file))) await sleep(POLL_MS);
 }
 
 /** @param {string} site */
@@ -231,42 +204,44 @@ async function assertPortsFree(site, kiosks = DEMO_KIOSKS) {
   );
 }
 
-async function assertDemoStopped() {
+/**
+ * Runs `work` on the folder of the demo site, which must be stopped.
+ * @param {() => void} work
+ */
+async function withStoppedDemo(work) {
+  const releaseLock = lockDemo();
   const site = path.join(demoFolder(), 'site.json');
   if (existsSync(site)) await assertPortsFree(site, ALL_KIOSKS);
+  work();
+  releaseLock();
 }
 
 async function main() {
-  const { values: options } = parseOptions('npm start', HELP, {
-    options: { dev: { type: 'boolean' }, reset: { type: 'boolean' }, yes: { type: 'boolean' } },
-  });
-  const isHeadless = !hasDisplay();
-  await setup({ window: true, virtualDisplay: isHeadless });
-  let releaseLock = lockDemo();
-  process.on('exit', () => releaseLock());
+  const flag = /** @type {const} */ ({ type: 'boolean' });
+  const { values: options } = parseOptions('npm start', HELP, { options: { dev: flag, headless: flag, reset: flag, yes: flag } });
   if (options.reset) {
-    if (!options.yes && !(await confirmReset())) {
-      log('Nothing was changed.');
-      return;
-    }
-    await assertDemoStopped();
-    rmSync(demoFolder(), { recursive: true, force: true });
-    log('The demo site was deleted.');
-    releaseLock = lockDemo();
-  } else if (isDemoOfOtherVersion()) {
-    await assertDemoStopped();
-    log(`Another version made the demo site, and this one can't read it. It was moved to ${setDemoAside()}.`);
-    releaseLock = lockDemo();
+    if (!options.yes && !(await confirmReset())) return log('Nothing was changed.');
+    await withStoppedDemo(() => rmSync(demoFolder(), { recursive: true, force: true }));
+    log('The demo begins afresh: its site is deleted.');
   }
+  await setup();
+  const reason = options.headless ? 'you gave --headless' : await whyNoWindow({ mayAsk: true });
+  if (reason === null) return openWindows(options.dev === true);
+  log(`The story plays as text, without windows, because ${reason}`);
+  return runHere('story', []);
+}
+
+/** @param {boolean} isDev */
+async function openWindows(isDev) {
+  if (isDemoOfOtherVersion())
+    await withStoppedDemo(() => log(`Another version made the demo site, and this one can't read it. It was moved to ${setDemoAside()}.`));
+  process.on('exit', lockDemo());
   const site = await makeDemoSite();
   await assertPortsFree(site);
   endSlowMotion();
   resetGuide();
   // Import Vite only now, because a fresh clone did not have it before the set-up.
-  const devArgs = options.dev ? await (await import('./start/pageServer.mjs')).startPageServer() : [];
-  const display = isHeadless ? await startDisplay({ endsWithLastWindow: true }) : null;
-  const pictures = isHeadless ? DEMO_KIOSKS.map((id) => pictureFile(site, id)) : [];
-  for (const file of pictures) rmSync(file, { force: true });
+  const devArgs = isDev ? await (await import('./start/pageServer.mjs')).startPageServer() : [];
   /** @type {Kiosk[]} */
   const kiosks = [];
   /** @type {Promise<void> | null} */
@@ -274,7 +249,7 @@ async function main() {
   /** @param {number} id */
   const open = (id) => {
     if (shutdown !== null || filterRunning(kiosks).some((other) => other.id === id)) return;
-    const kiosk = launch(id, site, display, devArgs);
+    const kiosk = launch(id, site, devArgs);
     kiosks.push(kiosk);
     // A window asks for another kiosk with the line "start 4".
     readLines({ input: kiosk.child.stdout }).on('line', (line) => {
@@ -300,7 +275,6 @@ async function main() {
       log('\nStopping the kiosks ...');
       endSlowMotion();
       await stopKiosks(kiosks);
-      await display?.stop();
       log('Stopped. Their data is kept; npm start opens them again.');
       const busyPorts = await findBusyPorts(site, ALL_KIOSKS);
       if (busyPorts.length > 0)
@@ -318,22 +292,20 @@ async function main() {
     });
     // The welcome does not wait for this.
     void renewal.then(() => addGuestList(site));
-    await Promise.race([Promise.all([renewal, waitForPictures(pictures)]), sleep(WELCOME_DELAY_MAX_MS)]);
+    await Promise.race([renewal, sleep(WELCOME_DELAY_MAX_MS)]);
     const members = await fetchMembers(site);
     // A kiosk whose port is in use runs in another terminal.
     for (const id of listAddedKiosks(members)) if ((await findBusyPorts(site, [id])).length === 0) open(id);
-    if (shutdown === null) printWelcome(readyMessages, pictures, members);
+    if (shutdown === null) printWelcome(readyMessages, members);
   } catch (error) {
     if (shutdown === null) {
       await stopKiosks(kiosks);
-      await display?.stop();
       throw error;
     }
   }
   // Wait until all kiosks have exited, including any that are added to the list during this loop.
   for (const { exited } of kiosks) await exited;
   if (shutdown !== null) return shutdown;
-  await display?.stop();
   log('\nAll windows are closed. The sales are saved; npm start opens the kiosks again.');
   process.exit(0);
 }

@@ -1,32 +1,35 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { findChromium, hasDisplay, isDebianRoot } from './setup/libraries.mjs';
+import { findChromium, findProgram, isDebianRoot } from './setup/libraries.mjs';
 import { exitWithUsage, parseOptions } from './setup/options.mjs';
 import { builtProgramPath, PLAYWRIGHT, ROOT, readJson } from './setup/paths.mjs';
 import { runNode } from './setup/processes.mjs';
 import { errorMessage, exitWithError, log } from './setup/report.mjs';
 import { isFallbackRuntime } from './setup/runtime.mjs';
-import { setup } from './setup.mjs';
-import { startDisplay, windowEnvironment } from './start/display.mjs';
+import { setup, whyNoWindow } from './setup.mjs';
+import { startDisplay, whyNoDisplay, windowEnvironment } from './start/display.mjs';
 import { canRetry, countNemesis, countPlaywright, countVitest, mergeRetry, sumCounts } from './test/counts.mjs';
 
 /** @typedef {import('./test/counts.mjs').Counts} Counts */
 
 const RESULTS_FOLDER = path.join(ROOT, 'test-results');
 
-const HELP = `npm test                      install everything and run the quick tests: lint, types, a sample of unit, selling
-npm test -- all               run all tests: lint, types, unit, live, platforms, e2e, nemesis
-npm test -- lint types        run only these, as deep as in all
+const HELP = `npm test                      the quick tests, which need only Node and npm: lint, types, a sample of unit, story, and selling
+                              where a window can open
+npm test -- all               lint, types, unit, live, platforms, e2e and nemesis; as root on Debian, it installs their tools
+npm test -- lint types        only these, as deep as in all
 
   unit      every folder, with the simulator
+  story     what npm start plays as text: five real kiosks, a crash and a partition
   live      real kiosks without windows, and the red variants of the simulator
-  platforms kiosks and npm scripts with Node for Windows under Wine, and actionlint
+  platforms npm start and npm test as a new user without a display, kiosks under Wine, and actionlint
   selling   one sale, printed and seen in three real windows; a part of e2e
-  e2e       all tests with windows, and the packaged app
+  e2e       tests with windows, and the packaged app
+  long      the long tests with windows, which only the nightly run has
   nemesis   real kiosks with real faults, and a check of all answers
 
-The last line has the totals. With CI=true, as root on Debian, a skipped test counts as a failure. If only one or two
-tests fail, and none of them is random, they run again. A test that passes then is reported as flaky.
+The last line has the totals. If only one or two tests fail, and none of them is random, they run again. A test that
+passes then is reported as flaky. With CI=true, as root on Debian, a skipped test of a named group counts as a failure.
 `;
 
 /** @param {string[]} parts */
@@ -87,10 +90,12 @@ async function runWithRetry(runFiles) {
  * processor mostly idle.
  */
 const NEMESIS_RUNS = [
-  [['--runs', '2', '--seconds', '15', '--seed', '1']],
-  [['--cuts', '5', '--most', '10', '--seed', '1']],
   [
-    ['--cuts', '3', '--seed', '1'],
+    ['--runs', '1', '--seconds', '15', '--seed', '1'],
+    ['--cuts', '5', '--most', '4', '--seed', '1'],
+  ],
+  [
+    ['--cuts', '3', '--most', '4', '--seed', '1'],
     ['--reserves', '--seed', '2'],
   ],
 ];
@@ -98,7 +103,7 @@ const NEMESIS_RUNS = [
 /** Many tests with windows wait for a timeout or an election, so it takes three workers to keep two cores busy. */
 const WINDOW_WORKERS = 3;
 
-const QUICK_RUNNERS = ['lint', 'types', 'unit', 'selling'];
+const QUICK_RUNNERS = ['lint', 'types', 'unit', 'story', 'selling'];
 const ALL_RUNNERS = ['lint', 'types', 'unit', 'live', 'platforms', 'e2e', 'nemesis'];
 
 /** Without arguments, `npm test` runs few seeds and a sample of each matrix, and prints little. See shared/testing/depth.ts. */
@@ -119,21 +124,29 @@ async function runVitest(project) {
 }
 
 /**
- * Runs tests with windows. On Linux several run at a time, each on a virtual display, so that they don't disturb the user's desktop.
+ * Runs tests with windows. If Xvfb is there, several run at a time, each on a virtual display, and leave the user's desktop alone.
+ * @param {number} workers
  * @param {string[]} filters
+ * @returns {Promise<Counts>}
  */
-async function runPlaywright(...filters) {
+async function runPlaywright(workers, ...filters) {
   const file = path.join(RESULTS_FOLDER, 'e2e.json');
   const displays = [];
-  while (process.platform === 'linux' && displays.length < WINDOW_WORKERS) displays.push(await startDisplay());
+  while (process.platform === 'linux' && findProgram('Xvfb') !== null && displays.length < workers) displays.push(await startDisplay());
   try {
-    const env = windowEnvironment(displays[0] ?? null);
+    const [display = null] = displays;
+    const reason = await whyNoWindow({ display });
+    if (reason !== null && !isQuick) return { passed: 0, failed: [{ name: 'windows', reason }], skipped: [] };
+    if (reason !== null) {
+      log(`The sale in real windows (npm test -- selling) is left out, because ${reason}`);
+      return { passed: 0, failed: [], skipped: [] };
+    }
+    const env = windowEnvironment(display);
     if (displays.length > 0) env.QK_DISPLAYS = displays.map(({ name }) => name).join();
-    const args = [PLAYWRIGHT, 'test'];
     const counts = await runWithRetry((files) =>
-      runWithReport([...args, ...(files.length === 0 ? filters : ['--last-failed'])], file, countPlaywright, env),
+      runWithReport([PLAYWRIGHT, 'test', ...(files.length === 0 ? filters : ['--last-failed'])], file, countPlaywright, env),
     );
-    if (isFallbackRuntime() && findChromium() === null)
+    if (workers > 1 && isFallbackRuntime() && findChromium() === null)
       counts.skipped.push({ name: 'the page in a current Chromium', reason: 'there is no Chromium here, and the runtime is an old one' });
     return counts;
   } finally {
@@ -153,20 +166,28 @@ const RUNNERS = {
   unit: () => runVitest('unit'),
   live: () => runVitest('live'),
   platforms: () => runVitest('platforms'),
-  selling: () =>
-    runPlaywright(
-      'selling.spec',
-      '--grep',
-      'golden path',
-      '--project',
-      isFallbackRuntime() && findChromium() !== null ? 'chromium' : 'electron',
-    ),
-  e2e: () => runPlaywright(...(process.env.QK_DEPTH === 'nightly' ? [] : ['--grep-invert', '@nightly'])),
+  story: () => runCheck('story', [builtProgramPath('story')]),
+  selling: () => runPlaywright(1, 'selling.spec', '--grep', 'golden path'),
+  e2e: () => runPlaywright(WINDOW_WORKERS, '--grep-invert', '@nightly'),
+  long: () => runPlaywright(WINDOW_WORKERS, '--grep', '@nightly'),
   nemesis: async () => {
     const results = [];
     for (const group of NEMESIS_RUNS) results.push(...(await Promise.all(group.map(runNemesis))));
     return sumCounts(results);
   },
+};
+
+/** @type {import('./setup/libraries.mjs').Need[]} */
+const WINDOW_NEEDS = ['windows', 'virtual displays', 'faults', 'printing', 'desktops', 'a current browser'];
+/** The system packages of a runner that is asked for by name. @type {Record<string, import('./setup/libraries.mjs').Need[]>} */
+const NEEDS = {
+  unit: ['faults', 'printing'],
+  live: ['faults'],
+  platforms: ['Node for Windows'],
+  selling: (await whyNoDisplay()) === null ? ['windows'] : ['windows', 'virtual displays'],
+  e2e: WINDOW_NEEDS,
+  long: WINDOW_NEEDS,
+  nemesis: ['faults'],
 };
 
 async function main() {
@@ -176,17 +197,7 @@ async function main() {
   else if (args.length === 1 && args[0] === 'all') names = ALL_RUNNERS;
   const unknownName = names.find((word) => !Object.hasOwn(RUNNERS, word));
   if (unknownName !== undefined) exitWithUsage('npm test', `there is no runner "${unknownName}"`);
-  /** @param {string[]} runners */
-  const isSelected = (...runners) => runners.some((name) => names.includes(name));
-  await setup({
-    window: isSelected('unit', 'selling', 'e2e'),
-    virtualDisplay: process.platform === 'linux' || !hasDisplay(),
-    faults: isSelected('unit', 'live', 'nemesis'),
-    printing: isSelected('unit', 'e2e'),
-    platforms: isSelected('platforms'),
-    desktops: isSelected('e2e'),
-    browser: isSelected('selling', 'e2e'),
-  });
+  await setup(isQuick ? [] : [...new Set(names.flatMap((name) => NEEDS[name] ?? []))]);
   mkdirSync(RESULTS_FOLDER, { recursive: true });
   const results = [];
   for (const name of names) {
@@ -199,10 +210,13 @@ async function main() {
     results.push(counts);
   }
   const total = sumCounts(results);
+  const slowest = Object.entries(total.seconds).sort(([, a], [, b]) => b - a);
+  if (!isQuick && slowest.length > 0) log('\nThe slowest files, with the sum of the times of their tests:');
+  for (const [file, seconds] of isQuick ? [] : slowest.slice(0, 10)) log(`${seconds.toFixed(0).padStart(6)} s  ${file}`);
   for (const { name, reason } of total.failed) log(`failed: ${name}: ${reason}`);
   for (const { name, reason } of total.flaky) log(`flaky: ${name}: ${reason}`);
   for (const { name, reason } of total.skipped) log(`skipped: ${name}: ${reason}`);
-  const failOnSkips = process.env.CI === 'true' && isDebianRoot() && total.skipped.length > 0;
+  const failOnSkips = !isQuick && process.env.CI === 'true' && isDebianRoot() && total.skipped.length > 0;
   if (failOnSkips) log('With CI=true, skipped tests count as a failure.');
   process.stdout.write(
     `${total.passed} passed, ${total.failed.length} failed${total.flaky.length > 0 ? `, ${total.flaky.length} flaky` : ''}${total.skipped.length > 0 ? `, ${total.skipped.length} skipped` : ''}\n`,

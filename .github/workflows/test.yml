@@ -39,7 +39,7 @@ jobs:
         run: |
           Stop-Service -Name Spooler -Force
           Set-DisplayResolution -Width 1920 -Height 1080 -Force
-      - run: node scripts/setup.mjs
+      - run: npm run setup
       - name: Check that Electron is the official one, not the fallback
         id: electron
         run: node -e "import('./scripts/setup/runtime.mjs').then((runtime) => process.exit(Number(runtime.isFallbackRuntime())))"

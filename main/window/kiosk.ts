@@ -12,7 +12,6 @@ import type { Installation } from '../site/installation';
 import { isInstalled } from '../site/remedies';
 import { LogFile } from '../status/logFile';
 import { writeLines } from '../terminal';
-import { readSwitch } from './commandLine';
 import { findReplacement } from './debianPackage';
 import { app, openPath, powerMonitor } from './electron';
 import { exitApp, exitWithError } from './exit';
@@ -22,7 +21,6 @@ import { createBitmapRenderer, encodeBand, warmUpBitmapRenderer } from './print/
 import { HiddenPage } from './print/hiddenPage';
 import { createPdfRenderer, printWindowToPdf } from './print/pdf';
 import { SystemSpooler } from './print/systemSpooler';
-import { setupScreenshots } from './screenshots';
 import { clearStartFailure, relaunchAfterFailure, showStartFailure } from './startFailure';
 import { watchKioskThread } from './threadWatchdog';
 import { type KioskWindow, openWindow, relaunch } from './window';
@@ -124,7 +122,6 @@ export async function startKioskInWorker(
     },
     onUpdate(route, update) {
       if (isShowingKiosk()) ipc.send(route, update);
-      void updateScreenshot?.();
     },
     onMenuTexts(texts) {
       // In `counter` mode, the window has no menu.
@@ -146,8 +143,6 @@ export async function startKioskInWorker(
     },
     timeout: -1,
   });
-  const screenshotFile = readSwitch('picture');
-  const updateScreenshot = screenshotFile === '' ? null : setupScreenshots(window, kiosk.isSelling, screenshotFile, log);
 
   const systemLanguage = matchLanguage(app.getLocale());
   /** Starts the kiosk, and gives it the window. Returns null if the process is ending instead. */

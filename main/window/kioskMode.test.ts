@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 
-vi.mock('electron', () => ({ powerSaveBlocker: {} }));
+vi.mock('./electron', () => ({ powerSaveBlocker: {} }));
 const { isBlockedKey } = await import('./kioskMode');
 
 const noModifiers = { control: false, meta: false, alt: false };

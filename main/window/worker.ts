@@ -43,7 +43,6 @@ export interface KioskThread {
   /** Starts the kiosk. After a failure it may be called again. */
   start(options: StartOptions): Promise<Result<RunningKiosk['readyInfo']>>;
   call(route: unknown, argument: unknown): Promise<IpcReply>;
-  isSelling(): boolean;
   /** A heartbeat in both directions: the call proves that the main thread is alive, and the response proves that the kiosk's thread is. */
   ping(): void;
   /** Tells the kiosk that the machine is going to sleep or has woken up. */
@@ -99,7 +98,6 @@ const kioskThread: KioskThread = {
     if (route === 'trace') publishNextTraceChange();
     return router(route, argument);
   },
-  isSelling: () => runningKiosk?.service.view().connection === 'selling',
   // Kill a kiosk with a hung main thread only if systemd will restart it. Otherwise it is better left running, because it still votes.
   ping: isSupervised() ? watchMainThread() : () => undefined,
   onSuspendOrResume: () => runningKiosk?.onSleepOrWake(),

@@ -9,7 +9,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { tempPath } from '../../shared/testing/folder';
 import { skipAllBecause } from '../../shared/testing/skip';
 import { installPackages } from './apt.mjs';
-import { findChromium, installBrowser } from './libraries.mjs';
+import { findChromium, installSystemPackages } from './libraries.mjs';
 
 const CONTROL_FILE = 'Package: qk-tiny\nVersion: 1\nArchitecture: all\nMaintainer: nobody <nobody@example.invalid>\nDescription: empty\n';
 /** A Perl script that locks a file in the same way as apt and dpkg, and holds the lock until its standard input ends. */
@@ -75,16 +75,14 @@ it('gives up in the end, and says who still holds the lock', async () => {
 it('continues without a test tool that can’t be installed, and says why', async () => {
   await symlink('/usr/bin/apt-get', tempPath('apt-get'));
   vi.stubEnv('PATH', tempPath());
-  await installBrowser();
-  expect(stderrLines.at(-1)).toMatch(/^The page can't be tested in a current browser: .*chromium/);
+  await installSystemPackages(['a current browser']);
+  expect(stderrLines.at(-1)).toMatch(/^Packages are missing for a current browser: .*chromium/);
 });
 
-it('finds a browser by any of its names, and then installs none', async () => {
+it('finds a browser by any of its names', async () => {
   vi.stubEnv('PATH', `/nowhere:${tempPath()}`);
   expect(findChromium()).toBeNull();
   const chrome = tempPath('google-chrome');
   await writeFile(chrome, '', { mode: 0o755 });
   expect(findChromium()).toBe(chrome);
-  await installBrowser();
-  expect(stderrLines).toEqual([]);
 });

@@ -15,6 +15,7 @@ export const SOURCES = [
   'e2e/fuzz',
   'e2e/harness',
   'e2e/nemesis',
+  'e2e/story',
   'scripts',
   'electron.vite.config.ts',
   'package.json',

@@ -1,42 +1,26 @@
-import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { run } from './command.mjs';
 import { ROOT, readJson } from './paths.mjs';
 import { SetupError, step } from './report.mjs';
 
-const NODE_MINIMUM = /** @type {const} */ ([20, 19]);
-const STAMP_FILE = path.join(ROOT, 'node_modules', '.quorum-kiosk-lock');
+/** @typedef {Record<string, { version: string, optional?: boolean }>} Packages by their folders */
 
-/** @param {string} version for example "20.19.0" */
-export function isNodeSupported(version) {
-  const [major = 0, minor = 0] = version.split('.').map(Number);
-  return major > NODE_MINIMUM[0] || (major === NODE_MINIMUM[0] && minor >= NODE_MINIMUM[1]);
-}
-
-export function checkNode() {
-  if (!isNodeSupported(process.versions.node)) {
-    throw new SetupError(
-      `Quorum Kiosk needs Node ${NODE_MINIMUM.join('.')} or later, this is ${process.versions.node}; install a current one and try again.`,
-    );
-  }
-}
-
-function hashLockFile() {
-  return createHash('sha256')
-    .update(readFileSync(path.join(ROOT, 'package-lock.json')))
-    .digest('hex');
-}
-
+/**
+ * Reports whether node_modules has what the lock file names, whoever has installed it. npm writes its list of installed packages last. An
+ * npm that was interrupted may leave an old list, and one that was told to omit packages lists too few.
+ */
 export function areDependenciesFresh() {
-  return existsSync(STAMP_FILE) && readFileSync(STAMP_FILE, 'utf8') === hashLockFile() && isComplete();
-}
-
-/** Reports whether all packages that npm lists as installed really exist. An interrupted npm leaves some of them missing. */
-function isComplete() {
   try {
-    const { packages } = readJson(path.join(ROOT, 'node_modules', '.package-lock.json'));
-    return Object.keys(packages).every((folder) => existsSync(path.join(ROOT, folder, 'package.json')));
+    /** @type {Packages} */
+    const { '': _, ...wanted } = readJson(path.join(ROOT, 'package-lock.json')).packages;
+    /** @type {Packages} */
+    const listed = readJson(path.join(ROOT, 'node_modules', '.package-lock.json')).packages;
+    /** @param {[string, Packages[string]]} entry */
+    const isThere = ([folder, { version }]) => listed[folder]?.version === version && existsSync(path.join(ROOT, folder, 'package.json'));
+    // The tools' native code is in optional packages, of which each system gets only its own.
+    const required = Object.entries(wanted).filter(([folder, { optional }]) => !optional || folder in listed);
+    return required.every(isThere) && required.some(([, { optional }]) => optional);
   } catch {
     return false;
   }
@@ -45,8 +29,10 @@ function isComplete() {
 export async function installDependencies() {
   if (areDependenciesFresh()) return;
   await step('dependencies (npm ci; half a minute or more)', async () => {
-    await run('npm', ['ci', '--loglevel=error', '--no-audit', '--no-fund'], { cwd: ROOT });
-    if (!isComplete()) throw new SetupError('npm ci ended, but packages are missing. Another npm may have removed them: try again.');
-    writeFileSync(STAMP_FILE, hashLockFile());
+    await run('npm', ['ci', '--include=dev', '--include=optional', '--loglevel=error', '--no-audit', '--no-fund', '--no-update-notifier'], {
+      cwd: ROOT,
+    });
+    if (!areDependenciesFresh())
+      throw new SetupError('npm ci ended, but packages are missing. Another npm may have removed them: try again.');
   });
 }

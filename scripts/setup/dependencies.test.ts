@@ -1,18 +1,32 @@
-import { createHash } from 'node:crypto';
 import { cp, mkdir, writeFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
 import { tempPath } from '../../shared/testing/folder';
 
-it('packages are installed again if an interrupted npm left them incomplete', async () => {
-  await cp(import.meta.dirname, tempPath('scripts/setup'), { recursive: true });
-  await mkdir(tempPath('node_modules/react'), { recursive: true });
-  await writeFile(tempPath('package-lock.json'), 'wanted');
-  await writeFile(tempPath('node_modules/.quorum-kiosk-lock'), createHash('sha256').update('wanted').digest('hex'));
-  const { areDependenciesFresh } = await import(tempPath('scripts/setup/dependencies.mjs'));
+const WANTED = {
+  react: { version: '1' },
+  vite: { version: '1' },
+  linux: { version: '1', optional: true },
+  mac: { version: '1', optional: true },
+};
+const { react, vite, linux } = WANTED;
 
-  expect(areDependenciesFresh(), 'no list of what is installed').toBe(false);
-  await writeFile(tempPath('node_modules/.package-lock.json'), JSON.stringify({ packages: { 'node_modules/react': {} } }));
-  expect(areDependenciesFresh(), 'an empty package').toBe(false);
-  await writeFile(tempPath('node_modules/react/package.json'), '{}');
-  expect(areDependenciesFresh()).toBe(true);
+it.each<[string, object | null, readonly string[], boolean]>([
+  ['all that this system needs', { react, vite, linux }, ['react', 'vite', 'linux'], true],
+  ['no list, after an interrupted npm', null, ['react', 'vite', 'linux'], false],
+  ['an empty package', { react, vite, linux }, ['react', 'vite'], false],
+  ['no build tools, after NODE_ENV=production', { react, linux }, ['react', 'linux'], false],
+  ['no native code, after --omit=optional', { react, vite }, ['react', 'vite'], false],
+  ['an older version', { react: { version: '0' }, vite, linux }, ['react', 'vite', 'linux'], false],
+])('node_modules with %s', async (_, listed, folders, isFresh) => {
+  const format = (packages: object) =>
+    JSON.stringify({ packages: Object.fromEntries(Object.entries(packages).map(([name, entry]) => [`node_modules/${name}`, entry])) });
+  await cp(import.meta.dirname, tempPath('scripts/setup'), { recursive: true });
+  await writeFile(tempPath('package-lock.json'), format(WANTED));
+  for (const name of folders) {
+    await mkdir(tempPath('node_modules', name), { recursive: true });
+    await writeFile(tempPath('node_modules', name, 'package.json'), '{}');
+  }
+  if (listed !== null) await writeFile(tempPath('node_modules/.package-lock.json'), format(listed));
+  const { areDependenciesFresh } = await import(tempPath('scripts/setup/dependencies.mjs'));
+  expect(areDependenciesFresh()).toBe(isFresh);
 });

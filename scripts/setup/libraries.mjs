@@ -1,77 +1,72 @@
-import { execFileSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { constants, existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { installPackages } from './apt.mjs';
 import { canAccess } from './paths.mjs';
-import { errorMessage, log, SetupError, step } from './report.mjs';
+import { errorMessage, log, step } from './report.mjs';
 
 /**
- * A Debian package, with a file or a library that shows whether it is installed. For `t64`, see `packageName`.
- * @typedef {{ name: string, file?: string, library?: string, t64?: boolean }} Package
+ * A Debian package, with a program, a file or a library that shows whether it is installed. For `t64`, see `packageName`.
+ * @typedef {{ name: string, program?: string, file?: string, library?: string, t64?: boolean }} Package
  */
 
-const WINDOW_LIBRARIES = [
-  { name: 'libgtk-3-0', library: 'libgtk-3.so.0', t64: true },
-  { name: 'libnss3', library: 'libnss3.so' },
-  { name: 'libasound2', library: 'libasound.so.2', t64: true },
-  { name: 'libgbm1', library: 'libgbm.so.1' },
-  { name: 'libx11-xcb1', library: 'libX11-xcb.so.1' },
-];
-const XVFB_PACKAGES = [
-  { name: 'xvfb', file: '/usr/bin/Xvfb' },
-  { name: 'xauth', file: '/usr/bin/xauth' },
-];
+/** The system packages, by what needs them. Neither `npm start` nor a plain `npm test` installs any. */
+const PACKAGES = {
+  windows: [
+    { name: 'libgtk-3-0', library: 'libgtk-3.so.0', t64: true },
+    { name: 'libnss3', library: 'libnss3.so' },
+    { name: 'libasound2', library: 'libasound.so.2', t64: true },
+    { name: 'libgbm1', library: 'libgbm.so.1' },
+    { name: 'libx11-xcb1', library: 'libX11-xcb.so.1' },
+  ],
+  'virtual displays': [
+    { name: 'xvfb', program: 'Xvfb' },
+    { name: 'xauth', program: 'xauth' },
+  ],
+  // Network cuts, full, failing and slow disks, interrupted system calls, and clock jumps.
+  faults: [
+    { name: 'iproute2', program: 'tc' },
+    { name: 'iptables', program: 'iptables' },
+    { name: 'util-linux', program: 'unshare' },
+    { name: 'e2fsprogs', program: 'mkfs.ext4' },
+    { name: 'strace', program: 'strace' },
+    { name: 'gcc', program: 'gcc' },
+    { name: 'libc6-dev', file: '/usr/include/stdio.h' },
+    { name: 'libfaketime', file: `/usr/lib/${process.arch === 'arm64' ? 'aarch64' : 'x86_64'}-linux-gnu/faketime/libfaketimeMT.so.1` },
+  ],
+  // A private print spooler, and tools to read the printed pages.
+  printing: [
+    { name: 'cups-daemon', program: 'cupsd' },
+    { name: 'cups-client', program: 'lpadmin' },
+    { name: 'poppler-utils', program: 'pdftotext' },
+    { name: 'zbar-tools', program: 'zbarimg' },
+  ],
+  // Node for Windows comes as a zip file. The wine package pulls in wine64.
+  'Node for Windows': [
+    { name: 'wine', program: 'wine' },
+    { name: 'unzip', program: 'unzip' },
+  ],
+  // A Wayland compositor, which can run without a screen, and a window manager for X with the tools to command and ask it.
+  desktops: [
+    { name: 'weston', program: 'weston' },
+    { name: 'openbox', program: 'openbox' },
+    { name: 'wmctrl', program: 'wmctrl' },
+    { name: 'x11-utils', program: 'xprop' },
+  ],
+  // The fallback runtime has an old Chromium. The headless build is a third faster.
+  'a current browser': [{ name: 'chromium-headless-shell', program: 'chromium-headless-shell' }],
+};
 
-/** The packages for tests with real faults: network cuts, full, failing and slow disks, interrupted system calls, and clock jumps. */
-const FAULT_TOOLS = [
-  { name: 'iproute2', file: '/usr/sbin/tc' },
-  { name: 'iptables', file: '/usr/sbin/iptables' },
-  { name: 'util-linux', file: '/usr/bin/unshare' },
-  { name: 'e2fsprogs', file: '/usr/sbin/mkfs.ext4' },
-  { name: 'strace', file: '/usr/bin/strace' },
-  { name: 'gcc', file: '/usr/bin/gcc' },
-  { name: 'libc6-dev', file: '/usr/include/stdio.h' },
-  { name: 'libfaketime', file: `/usr/lib/${process.arch === 'arm64' ? 'aarch64' : 'x86_64'}-linux-gnu/faketime/libfaketimeMT.so.1` },
-];
+/** @typedef {keyof typeof PACKAGES} Need */
 
-/** The packages for the printing tests: a private print spooler, and tools to read the printed pages. */
-const PRINT_TOOLS = [
-  { name: 'cups-daemon', file: '/usr/sbin/cupsd' },
-  { name: 'cups-client', file: '/usr/sbin/lpadmin' },
-  { name: 'poppler-utils', file: '/usr/bin/pdftotext' },
-  { name: 'zbar-tools', file: '/usr/bin/zbarimg' },
-];
-
-/** The packages for running Node for Windows, which comes as a zip file. The wine package pulls in wine64. */
-const WINE_PACKAGES = [
-  { name: 'wine', file: '/usr/bin/wine' },
-  { name: 'unzip', file: '/usr/bin/unzip' },
-];
-
-/** A Wayland compositor, which can run without a screen, and a window manager for X with the tools to command and ask it. */
-const DESKTOP_PACKAGES = [
-  { name: 'weston', file: '/usr/bin/weston' },
-  { name: 'openbox', file: '/usr/bin/openbox' },
-  { name: 'wmctrl', file: '/usr/bin/wmctrl' },
-  { name: 'x11-utils', file: '/usr/bin/xprop' },
-];
-
-export function hasDisplay() {
-  return process.platform !== 'linux' || Boolean(process.env.DISPLAY || process.env.WAYLAND_DISPLAY);
-}
-
-/** Returns the system packages that windows need but that are missing. @param {boolean} virtualDisplay also check those for Xvfb */
-export function findMissingPackages(virtualDisplay) {
-  return findMissing(virtualDisplay ? [...XVFB_PACKAGES, ...WINDOW_LIBRARIES] : WINDOW_LIBRARIES);
-}
-
-/** @param {readonly Package[]} packages */
-function findMissing(packages) {
+/** Returns the names of the system packages that are missing for these needs. @param {Need[]} needs */
+export function findMissingPackages(...needs) {
   if (process.platform !== 'linux') return [];
-  const libraryList = listLibraries();
-  return packages
-    .filter(({ file, library }) => (file === undefined ? !libraryList.includes(`${library} `) : !existsSync(file)))
-    .map((entry) => packageName(entry));
+  const libraryList = needs.includes('windows') ? listLibraries() : '';
+  /** @param {Package} entry */
+  const isThere = ({ program, file, library }) =>
+    program ? findProgram(program) : file ? existsSync(file) : libraryList.includes(`${library} `);
+  return needs.flatMap((need) => PACKAGES[need].flatMap((entry) => (isThere(entry) ? [] : packageName(entry))));
 }
 
 /**
@@ -85,14 +80,7 @@ export function packageName({ name, t64 }, statusFile = '/var/lib/dpkg/status') 
 }
 
 function listLibraries() {
-  for (const ldconfig of ['/sbin/ldconfig', 'ldconfig']) {
-    try {
-      return execFileSync(ldconfig, ['-p'], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
-    } catch {
-      // Try the next path.
-    }
-  }
-  return '';
+  return spawnSync(findProgram('ldconfig') ?? '/sbin/ldconfig', ['-p'], { encoding: 'utf8' }).stdout ?? '';
 }
 
 function isDebian() {
@@ -108,59 +96,9 @@ export function isDebianRoot() {
   return isDebian() && process.getuid?.() === 0;
 }
 
-/** Installs the libraries that Electron needs or, if this user can't, throws an error that lists them. @param {boolean} virtualDisplay */
-export async function installLibraries(virtualDisplay) {
-  const missing = findMissingPackages(virtualDisplay);
-  if (missing.length === 0) return;
-  if (!isDebian())
-    throw new SetupError(
-      `The windows need system libraries that are missing here. On Debian their packages are: ${missing.join(' ')}. Install them and try again.`,
-    );
-  if (!isDebianRoot())
-    throw new SetupError(
-      `The windows need system libraries that only root may install. Run this, then try again:\n\n    sudo ${installCommand(missing)}\n`,
-    );
-  log(`Installing missing system libraries with apt-get: ${missing.join(' ')}`);
-  await step('system libraries', () => installPackages(missing));
-  const stillMissing = findMissingPackages(virtualDisplay);
-  if (stillMissing.length > 0) throw new SetupError(`These system libraries are still missing: ${stillMissing.join(' ')}`);
-}
-
-/** Installs the tools for tests with real faults if this user may do so. Without them, those tests are skipped. */
-export function installFaultTools() {
-  return installTools(findMissing(FAULT_TOOLS), 'the tests of faults', "Some faults can't be tested");
-}
-
-export function installPrintTools() {
-  return installTools(findMissing(PRINT_TOOLS), 'the tests of printing', "Printing can't be tested");
-}
-
-export function installDesktops() {
-  return installTools(findMissing(DESKTOP_PACKAGES), 'the tests of desktops', "Wayland and kiosk mode can't be tested");
-}
-
-export function installWine() {
-  return installTools(findMissing(WINE_PACKAGES), 'the tests of Windows', "Windows can't be tested");
-}
-
-/**
- * Installs a current browser for the tests unless there is one, because the fallback runtime has an old Chromium. It installs the headless
- * build, which is a third faster.
- */
-export function installBrowser() {
-  return installTools(
-    findChromium() === null ? [HEADLESS_CHROMIUM] : [],
-    'the tests of windows',
-    "The page can't be tested in a current browser",
-  );
-}
-
-/** The name of Debian's package for headless Chromium, which is also the name of the executable. */
-const HEADLESS_CHROMIUM = 'chromium-headless-shell';
-
 /** Returns the absolute path of a Chromium or Chrome on PATH, or null if there is none. */
 export function findChromium() {
-  return findProgram(HEADLESS_CHROMIUM, 'chromium', 'chromium-browser', 'google-chrome');
+  return findProgram('chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome');
 }
 
 /** Returns the absolute path of the first of these programs that is on PATH, or null. @param {string[]} names */
@@ -171,25 +109,22 @@ export function findProgram(...names) {
 }
 
 /**
- * Installs packages. A failure is not fatal: the tests that need them are skipped with a reason.
- * @param {readonly string[]} missing
- * @param {string} purpose
- * @param {string} consequence
+ * Installs the packages for these needs if this user may, and otherwise says how. A failure is printed, not thrown: the tests that need
+ * the packages are then skipped.
+ * @param {Need[]} needs
  */
-async function installTools(missing, purpose, consequence) {
+export async function installSystemPackages(needs) {
+  const unmet = needs.filter((need) => findMissingPackages(need).length > 0);
+  const missing = findMissingPackages(...unmet);
   if (missing.length === 0) return;
-  if (!isDebianRoot()) {
-    log(`${consequence} without ${missing.join(', ')}. On Debian: sudo ${installCommand(missing)}`);
-    return;
-  }
-  try {
-    await step(`tools for ${purpose}: ${missing.join(' ')}`, () => installPackages(missing));
-  } catch (error) {
-    log(`${consequence}: ${/^E: .*/m.exec(errorMessage(error))?.[0] ?? errorMessage(error).split('\n')[0]}`);
-  }
+  const problem = `Packages are missing for ${unmet.join(', ')}`;
+  if (!isDebianRoot()) return log(`${problem}. ${adviseInstall(missing)}`);
+  await step(`system packages: ${missing.join(' ')}`, () => installPackages(missing)).catch((error) =>
+    log(`${problem}: ${/^E: .*/m.exec(errorMessage(error))?.[0] ?? errorMessage(error).split('\n')[0]}`),
+  );
 }
 
 /** @param {readonly string[]} packages */
-function installCommand(packages) {
-  return `apt-get install -y --no-install-recommends ${packages.join(' ')}`;
+export function adviseInstall(packages) {
+  return `On Debian: ${process.getuid?.() === 0 ? '' : 'sudo '}apt-get install --no-install-recommends ${packages.join(' ')}`;
 }

@@ -1,5 +1,9 @@
 import { spawn, spawnSync } from 'node:child_process';
-import { ROOT } from './paths.mjs';
+import { existsSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
+import { builtProgramPath, PLAYWRIGHT, ROOT } from './paths.mjs';
+
+const SETPRIV = '/usr/bin/setpriv';
 
 /**
  * Returns the program and the arguments to pass to spawn or execFile. On Windows npm is a batch file, which only cmd.exe can run.
@@ -40,6 +44,22 @@ export function isRunning(child) {
  * @returns {Promise<number>} its exit status
  */
 export function runNode(args, env = process.env) {
-  const child = spawn(process.execPath, args, { cwd: ROOT, stdio: ['ignore', 'inherit', 'inherit'], env });
+  // As root, Chromium would raise its threads' priority above that of the kiosks that it waits for.
+  const wrapper =
+    args[0] === PLAYWRIGHT && process.getuid?.() === 0 && existsSync(SETPRIV)
+      ? [SETPRIV, '--bounding-set=-sys_nice', '--inh-caps=-sys_nice']
+      : [];
+  const [command = '', ...rest] = [...wrapper, process.execPath, ...args];
+  const child = spawn(command, rest, { cwd: ROOT, stdio: ['ignore', 'inherit', 'inherit'], env });
   return new Promise((resolve) => child.on('close', (code) => resolve(code ?? 1)));
+}
+
+/**
+ * Runs a built program in this process, so that it gets all signals and standard streams.
+ * @param {string} name
+ * @param {readonly string[]} args
+ */
+export async function runHere(name, args) {
+  process.argv = [process.execPath, builtProgramPath(name), ...args];
+  await import(pathToFileURL(builtProgramPath(name)).href);
 }

@@ -1,3 +1,5 @@
+import { createInterface } from 'node:readline';
+
 /**
  * Progress of the set-up: one line per step on stderr, so that stdout only has the program's own output. A step with nothing to do prints
  * nothing.
@@ -9,6 +11,15 @@ export class SetupError extends Error {}
 /** Writes a line to standard error. @param {string} line */
 export function log(line) {
   process.stderr.write(`${line}\n`);
+}
+
+/** Asks the user at the terminal. Without one, and after Ctrl-D, the answer is no. Ctrl-C ends the process. @param {string} question */
+export async function confirm(question) {
+  if (!process.stdin.isTTY) return false;
+  const prompt = createInterface({ input: process.stdin, output: process.stderr }).on('SIGINT', () => process.exit(130));
+  const answer = await new Promise((resolve) => prompt.on('close', () => resolve('')).question(`${question} [y/N] `, resolve));
+  prompt.close();
+  return /^\s*y(es)?\s*$/i.test(answer);
 }
 
 /**

@@ -243,11 +243,11 @@ export function lockDemo() {
   throw new SetupError(`another npm start has just begun; try again`);
 }
 
-/** Reports whether a process is running start.mjs. A live pid is not enough, because pids are reused. @param {number} pid */
+/** Reports whether a process is npm start. A live pid is not enough, because pids are reused. @param {number} pid */
 function isStartScript(pid) {
   if (process.platform !== 'linux') return true;
   try {
-    return readFileSync(`/proc/${pid}/cmdline`, 'utf8').includes('start.mjs');
+    return readFileSync(`/proc/${pid}/cmdline`, 'utf8').includes('main.mjs\0start');
   } catch {
     return false;
   }

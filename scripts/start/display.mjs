@@ -1,12 +1,13 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import net from 'node:net';
+import path from 'node:path';
 import { isRunning } from '../setup/processes.mjs';
 import { SetupError } from '../setup/report.mjs';
 
-/** @typedef {Awaited<ReturnType<typeof startDisplay>>} Display */
-
 /** Only a server that hangs takes this long. */
 const START_TIMEOUT_MS = 120_000;
+const CONNECT_TIMEOUT_MS = 5_000;
 
 /**
  * Returns the environment variables for opening windows. It prefers X, because on Wayland programs can't position their windows.
@@ -22,6 +23,26 @@ export function windowEnvironment(display) {
 }
 
 /**
+ * Returns why no window can be shown with these environment variables, or null if their display answers.
+ * @returns {Promise<string | null>}
+ */
+export async function whyNoDisplay({ DISPLAY, WAYLAND_DISPLAY, XDG_RUNTIME_DIR = '', SSH_CONNECTION } = process.env) {
+  if (process.platform !== 'linux') return SSH_CONNECTION ? 'an ssh session has no display' : null;
+  const name = DISPLAY || WAYLAND_DISPLAY;
+  if (!name) return 'there is no display';
+  const [, host = '', number = ''] = /^(?:unix)?(.*):(\d{1,4})\b/.exec(DISPLAY ?? '') ?? [];
+  const socket = DISPLAY ? `/tmp/.X11-unix/X${number}` : path.resolve(XDG_RUNTIME_DIR, name);
+  // An X server may listen on a file, on an abstract socket of the same name, or on a port.
+  for (const address of host ? [{ host, port: 6000 + Number(number) }] : [{ path: socket }, { path: `\0${socket}` }]) {
+    const connection = net.connect({ ...address, signal: AbortSignal.timeout(CONNECT_TIMEOUT_MS) });
+    const isOpen = await once(connection, 'connect').catch(() => false);
+    connection.destroy();
+    if (isOpen) return null;
+  }
+  return `the display ${name} does not answer`;
+}
+
+/**
  * Starts a virtual X server on a free display number.
  * @param {object} [options]
  * @param {boolean} [options.endsWithLastWindow] exit with the last window, so that the server is not left behind if this process is killed
@@ -30,7 +51,8 @@ export function windowEnvironment(display) {
  */
 export async function startDisplay({ endsWithLastWindow = false, size = '1920x1080', wrapper = [] } = {}) {
   const [program = '', ...args] = [...wrapper, 'Xvfb', '-displayfd', '3', '-screen', '0', `${size}x24`, '-nolisten', 'tcp'];
-  if (endsWithLastWindow) args.push('-terminate');
+  // By default the server resets when its last client leaves, and may then refuse the next one.
+  args.push(endsWithLastWindow ? '-terminate' : '-noreset');
   const server = spawn(program, args, { stdio: ['ignore', 'ignore', 'ignore', 'pipe'], detached: true });
   const pipe = /** @type {import('node:stream').Readable} */ (server.stdio[3]);
   const timer = setTimeout(() => server.kill('SIGKILL'), START_TIMEOUT_MS);

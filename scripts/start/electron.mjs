@@ -6,19 +6,10 @@ import { log } from '../setup/report.mjs';
 import { sandboxArguments } from './sandbox.mjs';
 
 /** Returns the executable and the arguments that start the app in this checkout. */
-export function electronCommand() {
+export function electronCommand(app = ROOT) {
   const folder = path.join(ROOT, 'node_modules', 'electron');
   const command = path.join(folder, 'dist', readFileSync(path.join(folder, 'path.txt'), 'utf8').trim());
-  return { command, args: [...sandboxArguments(command), ROOT] };
-}
-
-/**
- * Returns the path of the file that holds the latest screenshot of a kiosk's window when there is no real display.
- * @param {string} siteFile
- * @param {number | string} kiosk
- */
-export function pictureFile(siteFile, kiosk) {
-  return path.join(path.dirname(siteFile), 'pictures', `kiosk-${kiosk}.png`);
+  return { command, args: [...sandboxArguments(command), app] };
 }
 
 /**

@@ -1,9 +1,12 @@
+import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
+import { ROOT } from '../setup/paths.mjs';
 
 /**
  * Converts the runners' JSON reports to common counts.
  * @typedef {{ name: string, reason: string, file?: string | undefined }} TestOutcome file: the failed test's file, if known
- * @typedef {{ passed: number, failed: TestOutcome[], flaky?: TestOutcome[], skipped: TestOutcome[] }} Counts
+ * @typedef {{ passed: number, failed: TestOutcome[], flaky?: TestOutcome[], skipped: TestOutcome[], seconds?: Record<string, number> }} Counts
+ *   seconds: the time that the tests of each file have taken, by its path in the checkout
  */
 
 const NO_REASON = 'no reason given';
@@ -15,17 +18,25 @@ function firstLine(message) {
 }
 
 /**
- * @typedef {{ status: string, fullName: string, failureMessages?: string[], meta?: { skipReason?: string } }} VitestTest
+ * @param {Required<Counts>} counts
+ * @param {string} file
+ */
+function addTime({ seconds }, file, ms = 0) {
+  seconds[file] = (seconds[file] ?? 0) + ms / 1_000;
+}
+
+/**
+ * @typedef {{ status: string, fullName: string, duration?: number, failureMessages?: string[], meta?: { skipReason?: string } }} VitestTest
  * @param {{ testResults: { status: string, name: string, message?: string, assertionResults: VitestTest[] }[] }} report
  */
 export function countVitest(report) {
-  /** @type {Counts} */
-  const counts = { passed: 0, failed: [], skipped: [] };
+  const counts = sumCounts([]);
   for (const file of report.testResults) {
     // A file that could not be loaded has no tests, so count the file itself as a failure.
     if (file.status === 'failed' && file.assertionResults.length === 0)
       counts.failed.push({ name: file.name, reason: firstLine(file.message), file: file.name });
     for (const test of file.assertionResults) {
+      addTime(counts, path.relative(ROOT, file.name), test.duration);
       if (test.status === 'passed') counts.passed += 1;
       else if (test.status === 'failed')
         counts.failed.push({ name: test.fullName, reason: firstLine(test.failureMessages?.[0]), file: file.name });
@@ -37,19 +48,19 @@ export function countVitest(report) {
 
 /**
  * @typedef {{ message?: string }} PlaywrightError
- * @typedef {{ status: string, projectName?: string, annotations?: { type: string, description?: string }[], results?: { error?: PlaywrightError }[] }} PlaywrightTest
+ * @typedef {{ status: string, projectName?: string, annotations?: { type: string, description?: string }[], results?: { duration?: number, error?: PlaywrightError }[] }} PlaywrightTest
  * @typedef {{ suites?: Suite[], specs?: { title: string, file?: string, tests: PlaywrightTest[] }[] }} Suite
  * @param {{ suites: Suite[], errors?: PlaywrightError[] }} report
  */
 export function countPlaywright(report) {
-  /** @type {Counts} */
-  const counts = { passed: 0, failed: [], skipped: [] };
+  const counts = sumCounts([]);
   /** @param {Suite} suite */
   const visit = (suite) => {
     for (const child of suite.suites ?? []) visit(child);
     for (const spec of suite.specs ?? []) {
       for (const test of spec.tests) {
         const name = `${spec.title} (${test.projectName})`;
+        addTime(counts, `e2e/${spec.file}`, test.results?.at(-1)?.duration);
         if (test.status === 'skipped')
           counts.skipped.push({
             name,
@@ -106,7 +117,7 @@ export function canRetry({ failed }) {
 export function mergeRetry(first, second) {
   const failedAgain = new Set(second.failed.map(({ name }) => name));
   const flaky = first.failed.filter(({ name }) => !failedAgain.has(name));
-  return { passed: first.passed, failed: second.failed, flaky, skipped: first.skipped };
+  return { ...first, failed: second.failed, flaky };
 }
 
 /**
@@ -119,5 +130,6 @@ export function sumCounts(results) {
     failed: results.flatMap(({ failed }) => failed),
     flaky: results.flatMap(({ flaky }) => flaky ?? []),
     skipped: results.flatMap(({ skipped }) => skipped),
+    seconds: Object.assign({}, ...results.map(({ seconds }) => seconds)),
   };
 }

@@ -8,11 +8,13 @@ import { promisify } from 'node:util';
 
 const execFileAsync = promisify(execFile);
 const CUPSD = '/usr/sbin/cupsd';
+const CUPSENABLE = '/usr/sbin/cupsenable';
+const LPADMIN = '/usr/sbin/lpadmin';
 const START_TIMEOUT_MS = 30_000;
 const POLL_MS = 20;
 /** Debian's CUPS runs its backends as this user when root starts it. */
 const LP_USER = { uid: 7, gid: 7 };
-const TOOLS = [CUPSD, '/usr/bin/pdftotext', '/usr/bin/pdftoppm', '/usr/bin/zbarimg'];
+const TOOLS = [CUPSD, CUPSENABLE, LPADMIN, '/usr/bin/pdftotext', '/usr/bin/pdftoppm', '/usr/bin/zbarimg'];
 
 /**
  * What the simulated printer does with the next page: print it, wait without paper, fail, stop the queue, cancel the job, or die after
@@ -26,7 +28,7 @@ export function cupsSkipReason(): string | null {
   const missingFiles = TOOLS.filter((file) => !existsSync(file));
   return missingFiles.length === 0
     ? null
-    : `not installed here: ${missingFiles.join(', ')} (on Debian: cups-daemon, poppler-utils, zbar-tools)`;
+    : `not installed here: ${missingFiles.join(', ')} (on Debian: cups-daemon, cups-client, poppler-utils, zbar-tools)`;
 }
 
 /** A CUPS server for tests, with two printers. They write their pages to a folder, and fail as `setMode` tells them to. */
@@ -110,11 +112,11 @@ export class TestCupsServer {
   }
 
   async enablePrinter(printer: string): Promise<void> {
-    await execFileAsync('cupsenable', [printer], { env: { ...process.env, CUPS_SERVER: this.socket } });
+    await execFileAsync(CUPSENABLE, [printer], { env: { ...process.env, CUPS_SERVER: this.socket } });
   }
 
   async removePrinter(printer: string): Promise<void> {
-    await execFileAsync('lpadmin', ['-x', printer], { env: { ...process.env, CUPS_SERVER: this.socket } });
+    await execFileAsync(LPADMIN, ['-x', printer], { env: { ...process.env, CUPS_SERVER: this.socket } });
   }
 
   log(): Promise<string> {
