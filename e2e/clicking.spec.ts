@@ -1,14 +1,16 @@
 import { randomInt } from 'node:crypto';
 import fc from 'fast-check';
 import { CATALOGUES } from '../shared/i18n';
+import { DEPTH } from '../shared/testing/depth';
 import { expect, test } from './harness/cluster';
 import { auditLog, readWholeLog } from './helpers/books';
 import { parseTicketNumbers } from './helpers/boxOffice';
 import { sellAndDismiss } from './helpers/clerk';
 
-/** The number of random actions in one run, which takes about 20 seconds. `npm run nightly` repeats the run 45 times. */
-const STEP_COUNT = 300;
-const REACTION_TIMEOUT_MS = 5_000;
+/** The number of random actions in one run. `npm run nightly` repeats the run 45 times. */
+const STEP_COUNT = DEPTH === 'nightly' ? 300 : 100;
+/** Only a click that has no effect waits this long. */
+const REACTION_TIMEOUT_MS = 60_000;
 /** The clicks may change the language. */
 const DELETE_KEYS = Object.values(CATALOGUES).map(({ keypad }) => keypad.erase);
 

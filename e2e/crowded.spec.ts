@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { expect, test } from './harness/cluster';
+import { expect, NIGHTLY, test } from './harness/cluster';
 import { saveSettings } from './helpers/api';
 import { goToScreen, HUMAN_PACE, openSoloKiosk, resize, resultPanel } from './helpers/clerk';
 import { expectCleanLayout } from './helpers/looks';
@@ -47,62 +47,66 @@ function findOverflows(page: Page): Promise<string[]> {
   });
 }
 
-test('many events, long names and large amounts at 1024 x 600: selection, total and errors stay visible', async ({ soloSite }, info) => {
-  const categories = CATEGORIES.map(([name, price], index) => ({ id: `c${index}`, name, price }));
-  const events = Array.from({ length: EVENT_COUNT }, (_, index) => ({
-    id: `e${index}`,
-    name: EVENT_NAMES[index] ?? `Spieltag ${index}`,
-    capacity: 1_000_000,
-    categories: index === 0 ? categories : categories.slice(0, 2),
-  }));
-  await soloSite.editSite((site) => ({ ...site, currency: 'BHD', region: 'DE', events }));
-  const { app, page } = await openSoloKiosk(soloSite);
-  await saveSettings(page, { language: 'de', theme: 'light', lockMinutes: 0, printsAtOnce: false });
-  await page.reload();
-  await resize(app, page, 1024, 600);
-  const checkLayout = async (name: string) => {
-    await page.screenshot({ path: info.outputPath(`${name}.png`) });
-    expect.soft(await findOverflows(page), name).toEqual([]);
-    await expectCleanLayout(page, name);
-  };
+test(
+  'many events, long names and large amounts at 1024 x 600: selection, total and errors stay visible',
+  NIGHTLY,
+  async ({ soloSite }, info) => {
+    const categories = CATEGORIES.map(([name, price], index) => ({ id: `c${index}`, name, price }));
+    const events = Array.from({ length: EVENT_COUNT }, (_, index) => ({
+      id: `e${index}`,
+      name: EVENT_NAMES[index] ?? `Spieltag ${index}`,
+      capacity: 1_000_000,
+      categories: index === 0 ? categories : categories.slice(0, 2),
+    }));
+    await soloSite.editSite((site) => ({ ...site, currency: 'BHD', region: 'DE', events }));
+    const { app, page } = await openSoloKiosk(soloSite);
+    await saveSettings(page, { language: 'de', theme: 'light', lockMinutes: 0, printsAtOnce: false });
+    await page.reload();
+    await resize(app, page, 1024, 600);
+    const checkLayout = async (name: string) => {
+      await page.screenshot({ path: info.outputPath(`${name}.png`) });
+      expect.soft(await findOverflows(page), name).toEqual([]);
+      await expectCleanLayout(page, name);
+    };
 
-  // Wait until an event is selected, which shows that the page is ready to receive keys.
-  await expect(page.locator('.event[aria-pressed="true"]')).toBeVisible();
-  for (let event = 1; event < EVENT_COUNT; event += 1) await page.keyboard.press('ArrowDown');
-  await expect(page.locator('.event[aria-pressed="true"]')).toContainText(`Spieltag ${EVENT_COUNT - 1}`);
-  await expect(page.locator('.event[aria-pressed="true"]')).toBeInViewport({ ratio: 0.9 });
-  await checkLayout('last event');
-  await page.locator('.event').first().click();
-  for (const [index] of CATEGORIES.entries()) {
-    if (index === 0) await page.locator('.categories .choice').first().click();
-    else await page.keyboard.press('ArrowRight');
-    await page.keyboard.press('3');
-    await expect(page.locator('.categories [aria-pressed="true"]')).toBeInViewport({ ratio: 0.9 });
-    await expect(page.locator('.cart-line[data-chosen="true"]')).toBeInViewport({ ratio: 0.9 });
-  }
-  await expect(page.locator('.checkout-amount')).toHaveText('30.267,597 BHD');
-  await checkLayout('cart');
-  await page.getByRole('button', { name: 'Anderer Betrag' }).click();
-  await page.keyboard.type('99999,999', HUMAN_PACE);
-  await expect(page.getByRole('spinbutton')).toHaveText('99.999,999 BHD');
-  await page.keyboard.press('Enter');
-  await page.locator('.sell-button').click();
-  await page.getByRole('button', { name: 'Später' }).click();
-  await expect(page.getByTestId('change-due')).toBeInViewport({ ratio: 0.9 });
-  await expect(page.getByTestId('change-due')).toContainText('69.732,402 BHD');
-  await expect(resultPanel(page).getByRole('listitem')).toHaveCount(CATEGORIES.length);
-  await checkLayout('sold');
-  await page.keyboard.press('1');
-  await expect(page.locator('.categories [aria-pressed="true"]')).toContainText('Erwachsene');
-  await expect(page.locator('.checkout-amount')).toHaveText('12,500 BHD');
-  await expect(page.getByRole('button', { name: 'Passend' })).toHaveAttribute('aria-pressed', 'true');
-  await expect(page.locator('.checkout-change')).toHaveCount(0);
+    // Wait until an event is selected, which shows that the page is ready to receive keys.
+    await expect(page.locator('.event[aria-pressed="true"]')).toBeVisible();
+    for (let event = 1; event < EVENT_COUNT; event += 1) await page.keyboard.press('ArrowDown');
+    await expect(page.locator('.event[aria-pressed="true"]')).toContainText(`Spieltag ${EVENT_COUNT - 1}`);
+    await expect(page.locator('.event[aria-pressed="true"]')).toBeInViewport({ ratio: 0.9 });
+    await checkLayout('last event');
+    await page.locator('.event').first().click();
+    for (const [index] of CATEGORIES.entries()) {
+      if (index === 0) await page.locator('.categories .choice').first().click();
+      else await page.keyboard.press('ArrowRight');
+      await page.keyboard.press('3');
+      await expect(page.locator('.categories [aria-pressed="true"]')).toBeInViewport({ ratio: 0.9 });
+      await expect(page.locator('.cart-line[data-chosen="true"]')).toBeInViewport({ ratio: 0.9 });
+    }
+    await expect(page.locator('.checkout-amount')).toHaveText('30.267,597 BHD');
+    await checkLayout('cart');
+    await page.getByRole('button', { name: 'Anderer Betrag' }).click();
+    await page.keyboard.type('99999,999', HUMAN_PACE);
+    await expect(page.getByRole('spinbutton')).toHaveText('99.999,999 BHD');
+    await page.keyboard.press('Enter');
+    await page.locator('.sell-button').click();
+    await page.getByRole('button', { name: 'Später' }).click();
+    await expect(page.getByTestId('change-due')).toBeInViewport({ ratio: 0.9 });
+    await expect(page.getByTestId('change-due')).toContainText('69.732,402 BHD');
+    await expect(resultPanel(page).getByRole('listitem')).toHaveCount(CATEGORIES.length);
+    await checkLayout('sold');
+    await page.keyboard.press('1');
+    await expect(page.locator('.categories [aria-pressed="true"]')).toContainText('Erwachsene');
+    await expect(page.locator('.checkout-amount')).toHaveText('12,500 BHD');
+    await expect(page.getByRole('button', { name: 'Passend' })).toHaveAttribute('aria-pressed', 'true');
+    await expect(page.locator('.checkout-change')).toHaveCount(0);
 
-  await goToScreen(page, 'Events');
-  await checkLayout('events');
-  await page.getByRole('button', { name: 'UCSB v UCLA ändern' }).click();
-  await expect(page.getByRole('textbox', { name: 'Betrag von Preis 1' })).toHaveValue('12,500');
-  await page.getByLabel('Tickets insgesamt').fill('1');
-  await page.getByRole('button', { name: 'Speichern' }).click();
-  await expect(page.getByRole('dialog').getByRole('alert')).toBeInViewport({ ratio: 0.9 });
-});
+    await goToScreen(page, 'Events');
+    await checkLayout('events');
+    await page.getByRole('button', { name: 'UCSB v UCLA ändern' }).click();
+    await expect(page.getByRole('textbox', { name: 'Betrag von Preis 1' })).toHaveValue('12,500');
+    await page.getByLabel('Tickets insgesamt').fill('1');
+    await page.getByRole('button', { name: 'Speichern' }).click();
+    await expect(page.getByRole('dialog').getByRole('alert')).toBeInViewport({ ratio: 0.9 });
+  },
+);

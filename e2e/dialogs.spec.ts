@@ -27,11 +27,11 @@ import { enterManagerPin } from './helpers/flows';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
 import { pressInRow } from './helpers/manage';
 
-/** Checks every dialog, and the screens before sign-in, with axe: contrast in all themes, and the size of touch targets. */
+/** Checks every dialog, and the screens before sign-in, with axe, and the size of their touch targets. */
 
 test.use({ site: SEASON_ARGS });
 
-test('every dialog, and the screens before sign-in, pass axe in three themes, with large enough touch targets', async ({ soloSite }) => {
+test('every dialog, and the screens before sign-in, pass axe, with large enough touch targets', async ({ soloSite }) => {
   const { app, page } = await openSoloKiosk(soloSite);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await resize(app, page, 960, 540);

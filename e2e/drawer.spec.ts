@@ -3,7 +3,6 @@ import { expect, test } from './harness/cluster';
 import { executeOk } from './helpers/api';
 import {
   countAndClose,
-  createManager,
   goToScreen,
   openShift,
   openSoloKiosk,
@@ -11,6 +10,7 @@ import {
   refund,
   resize,
   selectSale,
+  setUpManager,
   signIn,
   signOut,
   typeAmount,
@@ -32,7 +32,7 @@ test('a break, a manager’s refund, corrections and a handover leave the count 
   const report = page.getByTestId('shift-report');
   const dialog = page.getByRole('dialog').last();
   const sell = (n: number) => executeOk(page, { op: 'buy', items: [{ n }] });
-  await createManager(page, MANAGER, '4711');
+  await setUpManager(page, MANAGER, '4711');
   for (const [target, name] of Object.entries({ ann: ANN, ben: BEN }))
     await executeOk(page, { op: 'clerk', action: { kind: 'add', target, name, pin: '2222', permissions: ['sell'] } });
 

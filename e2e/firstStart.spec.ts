@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { chown, cp, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { test as base, type ElectronApplication, type Page } from '@playwright/test';
+import { test as base, type ElectronApplication, type Page, type TestInfo } from '@playwright/test';
 import { BACKUP_EXTENSION } from '../main/operator/backupFile';
 import { TEST_CODE } from '../main/printing/singlePages';
 import { cupsSkipReason, TestCupsServer } from '../main/printing/testing/cups';
@@ -15,7 +15,7 @@ import { localized } from '../shared/i18n/messages';
 import { resolveTestPage } from './harness/chromium';
 import { Cluster, expect, killApp, onlyInElectron, START_TIMEOUT_MS } from './harness/cluster';
 import { buildAppCommand, launchApp } from './harness/launch';
-import { execOutput, ROOT, runProgram } from './harness/process';
+import { describeProcess, execOutput, ROOT, runProgram } from './harness/process';
 import { UserSystemd, whyNoUserSystemd } from './harness/userManager';
 import { whyNoWindowManager, withWindowManager } from './harness/windowManager';
 import { call } from './helpers/api';
@@ -81,7 +81,7 @@ class Machine {
     const app = await launchApp(['--installed'], { env: { ...this.environment, ...environment } });
     // Keep the process object now, because Playwright can't return it after the process has exited.
     this.child = app.process();
-    const page = await resolveTestPage(app, await app.firstWindow());
+    const page = await resolveTestPage(await app.firstWindow());
     // If the page runs in a separate Chromium, give it the same size as the setup assistant's window.
     if (page.viewportSize() !== null) await page.setViewportSize({ width: 1024, height: 720 });
     return { app, page };
@@ -97,19 +97,20 @@ class Machine {
     if (this.child !== null) await killApp(this.child);
   }
 
-  async remove(): Promise<void> {
+  async finish(info: TestInfo): Promise<void> {
+    if (info.status !== info.expectedStatus && this.child !== null) process.stderr.write(`the machine, ${describeProcess(this.child)}\n`);
     await this.kill();
-    await this.cluster.remove();
+    await this.cluster.finish(info);
   }
 }
 
 const test = base.extend<{ machine: Machine }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the names of a fixture's needs from this pattern.
-  machine: async ({}, use) => {
+  machine: async ({}, use, info) => {
     const machine = new Machine(await Cluster.make(['--event', 'match=100:1200'], 1, 1));
     await mkdir(machine.home);
     await use(machine);
-    await machine.remove();
+    await machine.finish(info);
   },
 });
 
@@ -121,7 +122,7 @@ async function expectSelling(page: Page): Promise<void> {
 async function waitForKiosk(app: ElectronApplication): Promise<Page> {
   const findWindow = () => app.windows().find((window) => window.url().endsWith('/index.html'));
   await expect.poll(findWindow, { timeout: START_TIMEOUT_MS }).toBeDefined();
-  const page = await resolveTestPage(app, findWindow()!);
+  const page = await resolveTestPage(findWindow()!);
   await expectSelling(page);
   return page;
 }

@@ -9,13 +9,12 @@ import { findFreePorts } from '../scripts/ports.mjs';
 import type { BuyResponse } from '../shared/commands/buy';
 import type { OpenInvitation } from '../shared/commands/invite';
 import { resolveTestPage } from './harness/chromium';
-import { type Cluster, expect, killApp, test } from './harness/cluster';
+import { type Cluster, expect, killApp, NIGHTLY, test } from './harness/cluster';
 import { launchApp } from './harness/launch';
 import { call, executeOk } from './helpers/api';
 import { signInByTouch } from './helpers/boxOffice';
 import {
   button,
-  createManager,
   enterPin,
   goToScreen,
   openKioskWithShift,
@@ -23,6 +22,7 @@ import {
   openShift,
   print,
   sellAndDismiss,
+  setUpManager,
 } from './helpers/clerk';
 import {
   addKiosk,
@@ -85,7 +85,7 @@ class Newcomers {
     const app = await launchApp(['--installed'], { env: { TMPDIR: home, QUORUM_HOME: home, XDG_CONFIG_HOME: home } });
     const child = app.process();
     this.windows.push(child);
-    const page = await resolveTestPage(app, await app.firstWindow());
+    const page = await resolveTestPage(await app.firstWindow());
     // Replace the relaunch with exit status 42, which the test can observe. Playwright could not control a relaunched process.
     await app.evaluate(({ app }) => {
       app.relaunch = () => {
@@ -103,7 +103,7 @@ class Newcomers {
 
 test.use({ site: ['--event', 'match=100:1200'] });
 
-test('a manager grows, recovers, repairs and shrinks a site by touch', async ({ soloSite: site }) => {
+test('a manager grows, recovers, repairs and shrinks a site by touch', NIGHTLY, async ({ soloSite: site }) => {
   const { page } = await openKioskWithShift(site);
   const newcomers = new Newcomers(site);
   const dialog = flowDialog(page);
@@ -303,7 +303,7 @@ test('a manager accepts what a kiosk hands in, and writes off the rest of its re
   await cluster.start(2);
   const { page } = await cluster.open(1);
   await cluster.waitUntilSelling(1);
-  await createManager(page, 'Maria', PIN);
+  await setUpManager(page, 'Maria', PIN);
   const old = await readOldKiosk(3, cluster.siteFile, cluster.dataFolder(3), cluster.folder);
   const joined = joinSite({ ...(await invite(page, PIN)), name: 'Gate', expectedSite: null, old });
   const dialog = flowDialog(page);
@@ -323,7 +323,7 @@ test('a dead kiosk with a default name and an open shift is replaced, and the si
   cluster,
 }) => {
   const { page } = await cluster.openSite(1);
-  await createManager(page, 'Maria', PIN);
+  await setUpManager(page, 'Maria', PIN);
   await cluster.askUntilOk(3, { op: 'shift', clerk: 'maria', action: { kind: 'open', float: 500 } });
   await cluster.kill(3);
   const newcomers = new Newcomers(cluster);
@@ -356,7 +356,7 @@ test('a dead kiosk with a default name and an open shift is replaced, and the si
 
 test('a forgotten PIN and a theft without a majority lead on to a recovery, and are then entered in the log', async ({ cluster }) => {
   const { page } = await cluster.openSite(1);
-  await createManager(page, 'Maria', '8316');
+  await setUpManager(page, 'Maria', '8316');
   const code = await call(page, 'drawResetCode');
   await cluster.askUntilOk(1, { op: 'reset-code', code });
   await cluster.killKiosks([2, 3]);
@@ -415,78 +415,84 @@ test('another log in sight stops the sales, and its kiosks can start over althou
   }
 });
 
-test('the manual leads from a mistaken recovery to one site with every unsold seat on sale, and no message', async ({ soloSite: site }) => {
-  const first = await openKioskWithShift(site);
-  const newcomers = new Newcomers(site);
-  try {
-    await addKiosk(first.page, PIN, async (invitation) => newcomers.start(await newcomers.enrol(invitation, null)));
-    await newcomers.enrol(await invite(first.page, PIN), null);
-    const third = await newcomers.open(3);
-    await finishFlow(first.page, 'sells, and has a vote');
-    const { sale } = await site.askUntilOk<BuyResponse>(1, { op: 'buy', items: [{ n: 1 }] });
-    await site.runClient(1, ['event', 'change', 'match', '--keep', '5']);
-    await expect.poll(async () => (await call(third.page, 'view')).reserves.length).toBe(3);
-    await Promise.all([killApp(first.app.process()), site.kill(2)]);
+test(
+  'the manual leads from a mistaken recovery to one site with every unsold seat on sale, and no message',
+  NIGHTLY,
+  async ({ soloSite: site }) => {
+    const first = await openKioskWithShift(site);
+    const newcomers = new Newcomers(site);
+    try {
+      await addKiosk(first.page, PIN, async (invitation) => newcomers.start(await newcomers.enrol(invitation, null)));
+      await newcomers.enrol(await invite(first.page, PIN), null);
+      const third = await newcomers.open(3);
+      await finishFlow(first.page, 'sells, and has a vote');
+      const { sale } = await site.askUntilOk<BuyResponse>(1, { op: 'buy', items: [{ n: 1 }] });
+      await site.runClient(1, ['event', 'change', 'match', '--keep', '5']);
+      await expect.poll(async () => (await call(third.page, 'view')).reserves.length).toBe(3);
+      await Promise.all([killApp(first.app.process()), site.kill(2)]);
 
-    await expect(third.page.getByTestId('offline')).toBeAttached();
-    await expect.poll(async () => (await call(third.page, 'view')).remedy).toBe('recover');
-    await openFlowFromNotice(third.page, /Recover$/, PIN);
-    await expect(flowDialog(third.page)).toContainText('Recover at one kiosk only');
-    await auditScreen(third.page, 'recover-once');
-    await confirmRecovery(third.page, [1, 2], { Match: 10 });
-    await openShift(third.page, 0);
-    await goToScreen(third.page, 'Sell');
-    expect(await sellAndDismiss(third.page, 1)).toBe('Ticket 100');
-    await executeOk(third.page, { op: 'void', sale, reason: 'Ill' });
+      await expect(third.page.getByTestId('offline')).toBeAttached();
+      await expect.poll(async () => (await call(third.page, 'view')).remedy).toBe('recover');
+      await openFlowFromNotice(third.page, /Recover$/, PIN);
+      await expect(flowDialog(third.page)).toContainText('Recover at one kiosk only');
+      await auditScreen(third.page, 'recover-once');
+      await confirmRecovery(third.page, [1, 2], { Match: 10 });
+      await openShift(third.page, 0);
+      await goToScreen(third.page, 'Sell');
+      expect(await sellAndDismiss(third.page, 1)).toBe('Ticket 100');
+      await executeOk(third.page, { op: 'void', sale, reason: 'Ill' });
 
-    await newcomers.start(2);
-    const { page } = await site.open(1);
-    await signInByTouch(page, { id: 'maria', name: 'Maria', pin: PIN });
-    await expect(page.getByTestId('problem')).toContainText(
-      /2 running kiosks \(no. 1, 2\), and its log began when the site was opened. Keep/,
-    );
-    await expect(third.page.getByTestId('problem')).toContainText(/1 running kiosk \(no. 3\), .* a restore \(\d.*Keep the side with more/);
-    await openFlowFromNotice(third.page, 'Start over', PIN);
-    await expect(flowDialog(third.page)).toContainText(/1 running kiosk.*a kiosk of the site that you keep/);
-    await auditScreen(third.page, 'start-over-side');
-    await tapInFlow(third.page, 'Stop this kiosk');
-    expect(await third.restarted).toBe(true);
-    const { page: assistant } = await newcomers.open(3, false);
-    await tapButtons(assistant, /^Start over with a code/);
-    await typeByTouch(assistant.getByLabel('Code for joining'), (await invite(page, PIN, 'Sometimes off')).code.replaceAll(' ', '-'));
-    await tapButtons(assistant, 'Start over');
-    await expect(flowDialog(page)).toContainText(/These refunded seats stay off sale.*1 × match.*raise the total/);
-    await auditScreen(page, 'accept-refund');
-    await tapInFlow(page, 'Accept');
-    await finishFlow(page, 'Kiosk 4 sells');
+      await newcomers.start(2);
+      const { page } = await site.open(1);
+      await signInByTouch(page, { id: 'maria', name: 'Maria', pin: PIN });
+      await expect(page.getByTestId('problem')).toContainText(
+        /2 running kiosks \(no. 1, 2\), and its log began when the site was opened. Keep/,
+      );
+      await expect(third.page.getByTestId('problem')).toContainText(
+        /1 running kiosk \(no. 3\), .* a restore \(\d.*Keep the side with more/,
+      );
+      await openFlowFromNotice(third.page, 'Start over', PIN);
+      await expect(flowDialog(third.page)).toContainText(/1 running kiosk.*a kiosk of the site that you keep/);
+      await auditScreen(third.page, 'start-over-side');
+      await tapInFlow(third.page, 'Stop this kiosk');
+      expect(await third.restarted).toBe(true);
+      const { page: assistant } = await newcomers.open(3, false);
+      await tapButtons(assistant, /^Start over with a code/);
+      await typeByTouch(assistant.getByLabel('Code for joining'), (await invite(page, PIN, 'Sometimes off')).code.replaceAll(' ', '-'));
+      await tapButtons(assistant, 'Start over');
+      await expect(flowDialog(page)).toContainText(/These refunded seats stay off sale.*1 × match.*raise the total/);
+      await auditScreen(page, 'accept-refund');
+      await tapInFlow(page, 'Accept');
+      await finishFlow(page, 'Kiosk 4 sells');
 
-    await expect(page.getByTestId('reserve_handed_in')).toContainText('Kiosk 3 has handed in its sales');
-    await openFlowFromNotice(page, 'Write off', PIN);
-    await expect(flowDialog(page).getByLabel('match:')).toHaveValue('0');
-    await auditScreen(page, 'write-off-handed-in');
-    await tick(page, 'can never sell again');
-    await tapInFlow(page, 'Write off');
-    await finishFlow(page, 'Back on sale: 5. Counted as sold: 0.');
-    const unfinished = await openMessages(page);
-    await tapButtons(unfinished.getByTestId('unprinted-sale'), /^Print/);
-    await print(page);
-    await tapButtons(unfinished, 'Close');
-    await goToScreen(page, 'Events');
-    await expect(page.getByTestId('event-match')).toContainText('1 sold · 1 out of sale');
-    await tapButtons(page, 'Edit match');
-    await page.getByLabel('Total tickets').fill('101');
-    await tapButtons(page, 'Save');
-    await expect(page.getByTestId('event-match')).toContainText('99 of 101 left');
-    // This site has never had a place for backups.
-    await expect(page.locator('.notices li:not([data-testid=backup])')).toHaveText([]);
-    const { events, heldBack, reserves } = await call(page, 'view');
-    expect({ events, heldBack, states: reserves.map(({ state }) => state) }).toMatchObject({
-      events: [{ sold: 1 }],
-      heldBack: [],
-      states: ['open', 'open'],
-    });
-    expect(events[0]!.heldBack).toBe(1);
-  } finally {
-    await newcomers.close();
-  }
-});
+      await expect(page.getByTestId('reserve_handed_in')).toContainText('Kiosk 3 has handed in its sales');
+      await openFlowFromNotice(page, 'Write off', PIN);
+      await expect(flowDialog(page).getByLabel('match:')).toHaveValue('0');
+      await auditScreen(page, 'write-off-handed-in');
+      await tick(page, 'can never sell again');
+      await tapInFlow(page, 'Write off');
+      await finishFlow(page, 'Back on sale: 5. Counted as sold: 0.');
+      const unfinished = await openMessages(page);
+      await tapButtons(unfinished.getByTestId('unprinted-sale'), /^Print/);
+      await print(page);
+      await tapButtons(unfinished, 'Close');
+      await goToScreen(page, 'Events');
+      await expect(page.getByTestId('event-match')).toContainText('1 sold · 1 out of sale');
+      await tapButtons(page, 'Edit match');
+      await page.getByLabel('Total tickets').fill('101');
+      await tapButtons(page, 'Save');
+      await expect(page.getByTestId('event-match')).toContainText('99 of 101 left');
+      // This site has never had a place for backups.
+      await expect(page.locator('.notices li:not([data-testid=backup])')).toHaveText([]);
+      const { events, heldBack, reserves } = await call(page, 'view');
+      expect({ events, heldBack, states: reserves.map(({ state }) => state) }).toMatchObject({
+        events: [{ sold: 1 }],
+        heldBack: [],
+        states: ['open', 'open'],
+      });
+      expect(events[0]!.heldBack).toBe(1);
+    } finally {
+      await newcomers.close();
+    }
+  },
+);

@@ -3,7 +3,7 @@ import { formatId } from '../shared/i18n/ticketText';
 import { expect, test } from './harness/cluster';
 import { writeSeason } from './harness/season';
 import { call, execute } from './helpers/api';
-import { countAndClose, createManager, goToScreen, openShift, openSoloKiosk, refund, selectSale, signIn, signOut } from './helpers/clerk';
+import { countAndClose, goToScreen, openShift, openSoloKiosk, refund, selectSale, setUpManager, signIn, signOut } from './helpers/clerk';
 import { pressInRow } from './helpers/manage';
 import { middayArgs } from './helpers/timeZone';
 
@@ -108,8 +108,7 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
 
 test('screens and routes follow the permissions of whoever is signed in', async ({ soloSite }) => {
   const { page } = await openSoloKiosk(soloSite);
-  await createManager(page, 'Maria', '4711');
-  await openShift(page, 0);
+  await setUpManager(page, 'Maria', '4711', 0);
   const buyRequest = { op: 'buy' as const, id: 'marias', items: [{ n: 3 }] };
   const { sale } = (await execute(page, buyRequest)) as BuyResponse;
   await execute(page, { op: 'clerk', action: { kind: 'add', target: 'ann', name: 'Ann', pin: '1111', permissions: ['sell', 'void'] } });

@@ -2,6 +2,7 @@ import type { ElectronApplication, Page } from '@playwright/test';
 import { CALL_CHANNEL } from '../shared/api/ipc';
 import { PERMISSIONS } from '../shared/constants';
 import { buildCalendar, buildGame } from '../shared/testing/calendar';
+import { DEPTH } from '../shared/testing/depth';
 import { expect, test } from './harness/cluster';
 import { call, saveSettings } from './helpers/api';
 import { button, clerkChip, enterPin, goToScreen, press, type ScreenName, scanBarcode, selectSale, typeAmount } from './helpers/clerk';
@@ -44,7 +45,7 @@ const withFile =
   };
 const CALENDAR = buildCalendar(buildGame('a', 'Cup', ':20900109T190000'));
 
-const FORMS: readonly Form[] = [
+const ALL_FORMS: readonly Form[] = [
   { name: 'count', screen: 'Shift', open: ['Count and close'], enter: amount('Other amount', 38_000) },
   { name: 'pay in', screen: 'Shift', open: ['Pay in'], enter: amount('Amount', 1_250) },
   { name: 'pay out', screen: 'Shift', open: ['Pay out'] },
@@ -105,6 +106,19 @@ const FORMS: readonly Form[] = [
   { name: 'search of the log', screen: 'Log' },
   { name: 'command', screen: 'Console' },
 ];
+/** The forms keep their entries in the same way. `.ci/run` takes one of each kind, and the nightly run all. */
+const SAMPLED_FORMS = [
+  'count',
+  'pay in',
+  'guest of a comp',
+  'refund',
+  'ticket number',
+  'games to import',
+  'new clerk',
+  'backup folder',
+  'command',
+];
+const FORMS = ALL_FORMS.filter(({ name }) => DEPTH === 'nightly' || SAMPLED_FORMS.includes(name));
 
 /** Returns the entries in the topmost dialog, or else on the screen, and the number of open dialogs. */
 function readEntries(page: Page) {
@@ -171,7 +185,7 @@ test('every form keeps its entries, for its own clerk only', async ({ cluster })
   };
   const lock = () => call(page, 'lock').then(expectLocked);
   const entered = new Map<Form, Awaited<ReturnType<typeof readEntries>>>();
-  const expectKept = (form: Form) => expect.poll(() => readEntries(page), { timeout: 20_000 }).toEqual(entered.get(form));
+  const expectKept = (form: Form) => expect.poll(() => readEntries(page)).toEqual(entered.get(form));
 
   await signIn('c0');
   await saveSettings(page, { lockMinutes: 1 });

@@ -10,17 +10,16 @@ import { expect, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
 import { call, execute, executeOk } from './helpers/api';
 import {
-  createManager,
   enterPin,
   goToScreen,
   lockScreen,
   openKioskWithShift,
-  openShift,
   press,
   resize,
   SCREEN_NAMES,
   scanBarcode,
   scanWithGermanLayout,
+  setUpManager,
   signIn,
   signOut,
   typeAsScanner,
@@ -352,8 +351,7 @@ test('the gate admits the codes and cards of guest lists, and a bank card leaves
 
 test('a steward at a cut-off gate, which has slept for a week', async ({ cluster }) => {
   const { app, page } = await cluster.openSite(1);
-  await createManager(page, 'Maria', '4711');
-  await openShift(page, 0);
+  await setUpManager(page, 'Maria', '4711', 0);
   const [old] = await sellGame(page, 'women', WOMEN, { starts: inHours(0) });
   const [student] = await sellGame(page, 'men', MEN, { starts: inHours(7 * 24) });
   await executeOk(page, { op: 'event', action: { kind: 'change', event: 'men', idChecks: ['price-0'] } });

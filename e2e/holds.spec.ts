@@ -3,7 +3,7 @@ import { MINUTE_MS } from '../shared/constants';
 import { FakeClock, findClockLibrary } from './harness/clock';
 import { expect, test } from './harness/cluster';
 import { execute, executeOk } from './helpers/api';
-import { createManager, eventTile, goToScreen, openKioskWithShift, press } from './helpers/clerk';
+import { eventTile, goToScreen, openKioskWithShift, press, setUpManager } from './helpers/clerk';
 import { auditScreen } from './helpers/looks';
 import { createCampus } from './helpers/venues';
 
@@ -95,7 +95,7 @@ test('a hold whose tickets were sold while the clocks were wrong is listed until
   for (const id of [2, 3]) cluster.launch(id, { env: clock.environment });
   const { page } = await cluster.open(1);
   await cluster.waitUntilSelling(1);
-  await createManager(page, 'Maria', '4711');
+  await setUpManager(page, 'Maria', '4711');
   const until = new Date(Date.now() + 3_600_000).toISOString();
   expect(await cluster.ask(1, { op: 'hold', action: { kind: 'make', event: 'match', n: 4, for: 'Smith', until } })).toMatchObject({
     ok: true,
@@ -106,10 +106,10 @@ test('a hold whose tickets were sold while the clocks were wrong is listed until
 
   await clock.setOffset(86_400);
   await expect(page.getByText(/the clocks disagree/i)).toBeVisible();
-  await expect(row).toBeHidden({ timeout: 60_000 });
+  await expect(row).toBeHidden();
   await cluster.askUntilOk(1, { op: 'buy', items: [{ n: 3 }], id: 'lapsed' });
   await clock.setOffset(0);
-  await expect(row).toContainText('No longer held', { timeout: 60_000 });
+  await expect(row).toContainText('No longer held');
   await expect(row.getByRole('button', { name: 'Sell to Smith' })).toHaveCount(0);
   await expect(page.getByText(/lapsed while a clock was wrong.*release the lapsed ones under Holds/)).toBeVisible();
   await auditScreen(page, 'lost-hold');

@@ -19,7 +19,7 @@ test('guessing at one kiosk is slowed down over a power cut, and a manager at an
       await signIn(cluster.page(2), 'Mia', pin);
       await expect(failure()).toContainText(pin === '1212' ? 'Try again in' : /wrong PIN/i);
     }
-    await expect(failure()).toHaveText('You can try again now.', { timeout: 15_000 });
+    await expect(failure()).toHaveText('You can try again now.');
     await cluster.restart(2);
     // The kiosk may not have saved that the wait is over. Either this attempt is refused unseen, or it is the fifth and starts a longer wait.
     await signIn(cluster.page(2), 'Mia', '7777');

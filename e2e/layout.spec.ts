@@ -3,9 +3,10 @@ import type { BuyResponse } from '../shared/commands/buy';
 import { LIST_NAME_LENGTH_MAX, MINUTE_MS } from '../shared/constants';
 import type { MoneyFormat } from '../shared/i18n/formatters';
 import { LANGUAGES } from '../shared/i18n/languages';
+import { sample } from '../shared/testing/depth';
 import { type Cluster, expect, NIGHTLY, test } from './harness/cluster';
 import { call, execute, executeOk, saveSettings } from './helpers/api';
-import { createManager, goToScreen, openShift, openSoloKiosk, resize, SCREEN_NAMES } from './helpers/clerk';
+import { goToScreen, openSoloKiosk, resize, SCREEN_NAMES, setUpManager } from './helpers/clerk';
 import { expectCleanLayout, VIEWPORT_SIZES } from './helpers/looks';
 import { expectReadable, findReadingProblems } from './helpers/reading';
 import { createCampus, generateVenue, type Venue } from './helpers/venues';
@@ -22,8 +23,7 @@ async function openVenue(site: Cluster, { kiosk: name, events, clerks, customers
   await site.editSite((file) => ({ ...file, ...format, events: [...events], kiosks: file.kiosks.map((kiosk) => ({ ...kiosk, name })) }));
   const kiosk = await openSoloKiosk(site);
   const { page } = kiosk;
-  await createManager(page, clerks[0]!, '4711');
-  await openShift(page, 10_000);
+  await setUpManager(page, clerks[0]!, '4711', 10_000);
   const [{ id: event }] = events as [Venue['events'][number]];
   const until = new Date(Date.now() + 20 * MINUTE_MS).toISOString();
   for (const customer of customers) await executeOk(page, { op: 'hold', action: { kind: 'make', event, n: 12, for: customer, until } });
@@ -114,8 +114,9 @@ for (const [venueName, createVenue] of Object.entries(VENUES))
         await saveSettings(page, { language, printsAtOnce: false });
         await page.reload();
         await expect(page.locator('html')).toHaveAttribute('lang', language);
+        // `.ci/run` shares the sizes between the two venues.
         for await (const screen of visitScreens(page))
-          for (const [width, height] of VIEWPORT_SIZES) {
+          for (const [width, height] of sample(createVenue === createCampus ? VIEWPORT_SIZES.toReversed() : VIEWPORT_SIZES, { all: 2 })) {
             const name = `${screen}, ${width}x${height}`;
             const errorCount = info.errors.length;
             await resize(app, page, width, height);
@@ -123,13 +124,13 @@ for (const [venueName, createVenue] of Object.entries(VENUES))
             await expectReadable(page, name);
             if (createVenue === createCampus && screen === 'cart')
               for (const price of await page.locator('.categories .choice').all())
-                await expect.soft(price, name).toBeInViewport({ ratio: 0.99, timeout: 1_000 });
+                await expect.soft(price, name).toBeInViewport({ ratio: 0.99 });
             if (createVenue === createCampus && screen === 'events' && width === 1_366)
-              await expect.soft(page.locator('[data-phase].list-row').nth(7), name).toBeInViewport({ ratio: 0.99, timeout: 1_000 });
+              await expect.soft(page.locator('[data-phase].list-row').nth(7), name).toBeInViewport({ ratio: 0.99 });
             if (screen === 'events dialog')
-              await expect.soft(page.locator('.price-row input').nth(1), name).toBeInViewport({ ratio: 0.99, timeout: 1_000 });
+              await expect.soft(page.locator('.price-row input').nth(1), name).toBeInViewport({ ratio: 0.99 });
             if (createVenue === createCampus && screen === 'events dialog' && width >= 1_024) {
-              await expect.soft(page.locator('.event-form .button').first(), name).toBeInViewport({ ratio: 0.99, timeout: 1_000 });
+              await expect.soft(page.locator('.event-form .button').first(), name).toBeInViewport({ ratio: 0.99 });
               const findCut = (fields: HTMLInputElement[]) =>
                 fields.flatMap((field) => (field.scrollWidth > field.clientWidth ? field.value : []));
               expect.soft(await page.locator('.event-form input').evaluateAll(findCut), name).toEqual([]);

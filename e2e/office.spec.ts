@@ -426,7 +426,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   await press(page, 'By number', '1');
   await press(page.getByTestId('gate-tickets'), 'Check in');
   await expect(verdict).toContainText('Checked in (manual)');
-  await expect(verdict).toContainText('Ready to scan', { timeout: 10_000 });
+  await expect(verdict).toContainText('Ready to scan');
   await expect(page.getByRole('button', { name: 'Undo scan' })).toBeEnabled();
   await scan(code, ['Enter', 'Control+j']);
   await expect(verdict).toContainText('Checked in manually');

@@ -12,13 +12,13 @@ import { call, execute } from './helpers/api';
 import {
   button,
   clerkChip,
-  createManager,
   goToScreen,
   openShift,
   openSoloKiosk,
   resultPanel,
   selectSale,
   sell,
+  setUpManager,
   signIn,
   signOut,
   typeAmount,
@@ -231,7 +231,7 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
 test('the actions of a manager', async ({ cluster }) => {
   const { page } = await cluster.openSite(1);
   const text = (content: string) => page.getByText(content).first();
-  await createManager(page, 'Maria', '4711');
+  await setUpManager(page, 'Maria', '4711');
   await goToScreen(page, 'Events');
   await button(page, 'New event').click();
   await dialog(page).getByLabel('Name').first().fill('Derby');
@@ -319,7 +319,7 @@ test('the actions of a manager', async ({ cluster }) => {
 
 test('an outcome finds its clerk after a closed dialog, a reload, a lock and a crash', async ({ cluster }) => {
   let { page } = await cluster.openSite(1);
-  await createManager(page, 'Maria', '4711');
+  await setUpManager(page, 'Maria', '4711');
   await execute(page, { op: 'clerk', action: { kind: 'add', target: 'ann', name: 'Ann', pin: '1111', permissions: ['sell'] } });
   await signOut(page, 'Maria');
   await signIn(page, 'Ann', '1111');

@@ -7,7 +7,6 @@ import { type Cluster, expect, test } from './harness/cluster';
 import { call, execute } from './helpers/api';
 import {
   button,
-  createManager,
   enterPin,
   eventTile,
   goToScreen,
@@ -16,6 +15,7 @@ import {
   printDialog,
   resultPanel,
   sell,
+  setUpManager,
 } from './helpers/clerk';
 import { auditScreen } from './helpers/looks';
 import { readPrintedTickets } from './helpers/paper';
@@ -284,7 +284,7 @@ test('a receipt printer is added in the window, and its drawer opens once for ea
   await expect(page.getByTestId('print-row')).toHaveAttribute('data-progress', 'printed');
   expect(printer.pieces).toHaveLength(piecesBefore + 1);
   // A count opens the drawer when it begins, and not again when its form returns after a lock.
-  await createManager(page, 'Maria', '4711');
+  await setUpManager(page, 'Maria', '4711');
   await goToScreen(page, 'Shift');
   const waitForCount = () => expect(page.getByRole('dialog')).toContainText('Counted');
   expect(await countPulsesDuring(() => press(page, 'Count and close').then(waitForCount))).toBe(1);

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import type { BuyResponse } from '../shared/commands/buy';
 import type { TraceResponse } from '../shared/commands/trace';
-import { type Cluster, expect, test } from './harness/cluster';
+import { type Cluster, expect, NIGHTLY, test } from './harness/cluster';
 import { call, saveSettings } from './helpers/api';
 import { button, goToScreen, press, resize, runInConsole } from './helpers/clerk';
 import { listMessages, readArrows } from './helpers/diagram';
@@ -98,7 +98,7 @@ test('the diagram shows a sale and an election, can be paused and scrolled back,
   }
 });
 
-test('at 200 sales a second the diagram skips and says so, and the election before them is kept', async ({ cluster }) => {
+test('at 200 sales a second the diagram skips and says so, and the election before them is kept', NIGHTLY, async ({ cluster }) => {
   const { page } = await cluster.openSite(1);
   await cluster.makeLeader(1);
   const { slot } = await buy(cluster, 2);

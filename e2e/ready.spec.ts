@@ -6,7 +6,7 @@ import { FakeClock, findClockLibrary } from './harness/clock';
 import { expect, test } from './harness/cluster';
 import { Namespace } from './harness/namespace';
 import { executeOk, saveSettings } from './helpers/api';
-import { button, createManager, goToScreen, lockScreen, openMessages, openSoloKiosk, press, resize, signIn } from './helpers/clerk';
+import { button, goToScreen, lockScreen, openMessages, openSoloKiosk, press, resize, setUpManager, signIn } from './helpers/clerk';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
 
 test('"Ready for tonight?" shows the faults of every kiosk with their remedies, and which kiosk can be switched off', async ({
@@ -35,7 +35,7 @@ test('"Ready for tonight?" shows the faults of every kiosk with their remedies, 
     cluster.launch(3, { wrapper: mounts.commandPrefix, env: { ...sameRules } });
     const { app, page } = await cluster.open(1);
     await cluster.waitUntilSelling(1);
-    await createManager(page, 'Maria', '4711');
+    await setUpManager(page, 'Maria', '4711');
     await press(page, /Maria/, /Ready for tonight/);
     const site = page.getByTestId('ready-site');
     const kiosk = (id: number) => page.getByTestId(`ready-${id}`);
@@ -93,7 +93,7 @@ test('a shift that was left open two weeks ago is named at sign-in, to a seller 
   await soloSite.askUntilOk(1, { op: 'event', action: { kind: 'cancel', event: 'match' } });
   await soloSite.kill(1);
   const { page } = await openSoloKiosk(soloSite);
-  await createManager(page, 'Maria', '4711');
+  await setUpManager(page, 'Maria', '4711');
   await executeOk(page, { op: 'clerk', action: { kind: 'add', target: 'sam', name: 'Sam', pin: '2222', permissions: ['sell'] } });
   await press(page, /Maria/, /Ready for tonight/);
   await expect(page.getByTestId('ready-site')).toContainText(/has been open for 1[345] days.*3 tickets left to refund/);

@@ -1,5 +1,6 @@
+import { sample } from '../shared/testing/depth';
 import { expect, test } from './harness/cluster';
-import { button, createManager, goToScreen, signIn } from './helpers/clerk';
+import { button, goToScreen, setUpManager, signIn } from './helpers/clerk';
 import { enterAsStolen, flowDialog, retireKiosk, tapInFlow } from './helpers/flows';
 import { expectCleanLayout } from './helpers/looks';
 
@@ -9,10 +10,10 @@ const CASES = [
   { how: 'stolen', chip: 'Stolen', why: 'was marked as stolen', history: /^Take the vote of kiosk 3 \(stolen\)Voters.*Maria/ },
 ] as const;
 
-for (const { how, chip, why, history } of CASES)
+for (const { how, chip, why, history } of sample(CASES, { all: 2 }))
   test(`a kiosk that was ${how} while it was off says so, can change nothing, and leaves its incidents behind`, async ({ cluster }) => {
     const { page } = await cluster.openSite(1, 3);
-    await createManager(page, 'Maria', PIN);
+    await setUpManager(page, 'Maria', PIN);
     for (const pin of ['1234', '0000', '1111']) {
       await signIn(cluster.page(3), 'Maria', pin);
       await expect(cluster.page(3).getByTestId('sign-in-failure')).toContainText(/wrong PIN/i);

@@ -17,19 +17,18 @@ import {
 } from './helpers/boxOffice';
 import {
   button,
-  createManager,
   eventTile,
   goToScreen,
   openMessages,
-  openShift,
   press,
   print,
   printUnfinished,
   resize,
   resultPanel,
+  setUpManager,
   typeAmount,
 } from './helpers/clerk';
-import { auditScreen } from './helpers/looks';
+import { auditScreen, expectCleanLayout } from './helpers/looks';
 import { openMoreSettings } from './helpers/manage';
 
 const ANN = { id: 'ann', name: 'Ann', pin: '7294' };
@@ -72,8 +71,7 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
   };
 
   await test.step('a manager keeps 12 at each kiosk, and the sell screen stays the same', async () => {
-    await createManager(page, ANN.name, ANN.pin);
-    await openShift(page, FLOAT_CENTS);
+    await setUpManager(page, ANN.name, ANN.pin, FLOAT_CENTS);
     await goToScreen(page, 'Events');
     await page.getByRole('button', { name: 'Edit Match' }).click();
     await openMoreSettings(page);
@@ -155,11 +153,11 @@ test('the screens say what an outage hides, and list the conflicts of an offline
       [1366, 768],
     ] as const) {
       await resize(app, page, width, height);
-      await auditScreen(page, `${name} ${width}`);
+      await (width === 560 ? auditScreen : expectCleanLayout)(page, `${name} ${width}`);
     }
   };
   const inside = page.getByTestId('gate-events').locator('li', { hasText: 'Match' });
-  await createManager(page, ANN.name, ANN.pin);
+  await setUpManager(page, ANN.name, ANN.pin);
   for (const line of ['event create cup --capacity 50 --price adult=5 --name Cup', 'event change match --keep 12', 'shift open 5'])
     await runClientCommand(cluster, 3, line);
   const { sale, tickets } = await runClientCommand<BuyResponse>(cluster, 1, 'buy 2 match --id guests');

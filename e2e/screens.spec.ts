@@ -1,15 +1,14 @@
 import type { Page } from '@playwright/test';
 import { CALL_CHANNEL } from '../shared/api/ipc';
 import type { BuyResponse } from '../shared/commands/buy';
+import { DEPTH } from '../shared/testing/depth';
 import { type Cluster, expect, SEASON_ARGS, test } from './harness/cluster';
 import { writeSeason } from './harness/season';
 import { call, execute, executeOk } from './helpers/api';
 import { closeShift, scan } from './helpers/boxOffice';
 import {
   button,
-  createManager,
   goToScreen,
-  openShift,
   openSoloKiosk,
   press,
   print,
@@ -17,8 +16,9 @@ import {
   runInConsole,
   SCREEN_NAMES,
   sell,
+  setUpManager,
 } from './helpers/clerk';
-import { auditScreen } from './helpers/looks';
+import { auditScreen, THEMES } from './helpers/looks';
 import { keyboard, tap } from './helpers/touch';
 import { createCampus, type Venue } from './helpers/venues';
 
@@ -49,8 +49,7 @@ async function tidyUp(office: Cluster, page: Page): Promise<void> {
 
 /** Creates the data of a busy evening: large amounts, every price, holds and a partial refund. Returns the codes of some valid tickets. */
 async function fillWithSales(office: Cluster, page: Page, { events, customers }: Venue): Promise<string[]> {
-  await createManager(page, 'Maria Lopez', '4711');
-  await openShift(page, 10_000);
+  await setUpManager(page, 'Maria Lopez', '4711', 10_000);
   await goToScreen(page, 'Sell');
   await sell(page, 2);
   await print(page);
@@ -133,16 +132,16 @@ officeTest('axe finds nothing on any screen of an office, in three themes', asyn
   const { page } = await (IS_TAKING_PICTURES ? office.openSite(1) : openSoloKiosk(office));
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const codes = await fillWithSales(office, page, campus);
-  for await (const name of visitScreens(page)) await auditScreen(page, name);
+  for await (const name of visitScreens(page)) await auditScreen(page, name, THEMES);
   if (!IS_TAKING_PICTURES) return;
   for await (const name of visitScenes(page, campus, codes)) await page.screenshot({ path: info.outputPath(`${name}.png`) });
 });
 
 test.describe(() => {
-  const ENTRY_COUNT = 100_000;
+  const ENTRY_COUNT = DEPTH === 'nightly' ? 100_000 : 20_000;
   test.use({ site: ['--event', `match=${ENTRY_COUNT}:1200`] });
 
-  test('a log of 100,000 entries draws only the visible rows, and does not load those that fly past', async ({ soloSite }) => {
+  test('a long log draws only the visible rows, and does not load those that fly past', async ({ soloSite }) => {
     const FRAME_COUNT = 100;
     /** How far each frame scrolls: far enough to land on another page of the log. */
     const ROWS_PER_FRAME = 150;
@@ -186,9 +185,9 @@ test.describe(() => {
     expect(loadedCount).toBeGreaterThan(0);
     // The list loads its visible rows at the start and whenever scrolling pauses. Each load covers at most two pages of 25 entries.
     expect(loadedCount).toBeLessThanOrEqual((1 + rests) * 50);
-    await page.getByLabel('Go to slot').fill('50000');
+    await page.getByLabel('Go to slot').fill('2000');
     await page.getByRole('button', { name: 'Go', exact: true }).click();
-    await expect(page.locator('.log-row', { hasText: '50000-1' })).toContainText('49999');
+    await expect(page.locator('.log-row', { hasText: /\b2000-1/ })).toContainText('1999');
     await page.getByRole('button', { name: 'Oldest' }).click();
     await expect(page.locator('.log-row').last()).toContainText('Site opened by kiosks 1 with 1 event');
     await page.getByLabel('Go to slot').fill(String(ENTRY_COUNT + 1));

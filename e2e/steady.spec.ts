@@ -3,7 +3,6 @@ import { expect, SEASON_ARGS, test } from './harness/cluster';
 import { call, execute, saveSettings } from './helpers/api';
 import {
   addClerk,
-  createManager,
   eventTile,
   goToScreen,
   openShift,
@@ -11,6 +10,7 @@ import {
   resize,
   resultPanel,
   sellAndDismiss,
+  setUpManager,
   signIn,
   signOut,
 } from './helpers/clerk';
@@ -86,7 +86,7 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
   const changeEvent = (event: string, fields: object) => execute(page, { op: 'event', action: { kind: 'change', event, ...fields } });
 
   await expectSteady('a new site');
-  await createManager(page, 'Maria Lopez', '4711');
+  await setUpManager(page, 'Maria Lopez', '4711');
   await expectSteady('no shift');
   await openShift(page, 10_000);
   await goToScreen(page, 'Sell');
@@ -156,7 +156,7 @@ function measureChangeDue(page: Page) {
 
 test('three touches sell and print a ticket, the change is the largest on screen, and Undo needs no manager', async ({ soloSite }) => {
   const { app, page } = await openSoloKiosk(soloSite);
-  await createManager(page, 'Maria Lopez', '4711');
+  await setUpManager(page, 'Maria Lopez', '4711');
   await addClerk(page, 'Tom Fischer', '0815', ['Sell']);
   await signOut(page, 'Maria Lopez');
   await signIn(page, 'Tom Fischer', '0815');

@@ -38,7 +38,7 @@ const test = base.extend<{ desktop: string; startArgs: string[]; windowOf: (kios
     await writeFile(hook, PRELOAD_SCRIPT);
     const display = await startDisplay({ size: desktop });
     const env = { ...windowEnvironment(display), QUORUM_HOME: home, TMPDIR: home, LANGUAGE: 'en' };
-    const startProcess = spawn(process.execPath, ['--require', hook, path.join(ROOT, 'scripts/start.mjs'), ...startArgs], {
+    const startProcess = spawn(process.execPath, ['--require', hook, path.join(ROOT, 'scripts/main.mjs'), 'start', ...startArgs], {
       env,
       stdio: 'ignore',
     });
@@ -122,6 +122,8 @@ test(
     await expect(resultPanel(buyPage).getByRole('img')).toHaveAccessibleName('Kiosks that agree: 3 of 3');
     await checkThemes(kiosksPage, 'the demo');
 
+    await demoButton(logPage, 'Watch').click();
+    await expect(logPage.getByRole('region', { name: 'Guide' }).locator('[data-done=true]')).toHaveCount(1);
     await demoButton(logPage, 'Crash').click();
     await checkThemes(logPage, 'crash');
     // A stall may have changed the leader since the hand-over. Crashing a follower would not cause an election.
@@ -207,148 +209,156 @@ function confirmCrash(page: Page): Promise<void> {
     .catch(() => undefined);
 }
 
-test('the guide leads through the story, and the diagram has what the other kiosks received', ELECTRON_ONLY, async ({ windowOf }, info) => {
-  const pages = await Promise.all([windowOf(1), windowOf(2), windowOf(3)]);
-  const [buyPage, page, leaderPage] = pages;
-  const guide = page.getByRole('region', { name: 'Guide' });
-  const sentence = page.getByTestId('protocol-sentence');
-  const expectTicks = (count: number) => expect(guide.locator('[data-done=true]')).toHaveCount(count);
-  /** Waits until the paused diagram has, from the message with the given text on, just what these windows' kiosks have recorded. */
-  const compareWith = (others: readonly Page[], since: string) =>
-    expect(async () => {
-      await press(page, 'Pause', 'Housekeeping');
-      try {
-        for (const other of others) await expectSameMessages(page, 2, await call(other, 'trace', { after: 0 }), since);
-      } finally {
-        await press(page, 'Housekeeping', 'Resume');
-      }
-    }).toPass({ timeout: START_TIMEOUT_MS });
-  const animation = new Animation();
-  await expectTiled(pages, 1366, 768, 0.81);
-  // Kiosk 3 leads first. If it was slow to start, it may be kiosk 2, which shows the protocol too.
-  await expect(page.getByTestId('majority-bar')).toContainText(/[23] leads/);
-  if ((await call(page, 'view')).leader !== 3) await execute(page, { op: 'change', change: 'leader', kiosk: 3 });
-  await expect(guide).toContainText('At kiosk 1, press Buy and sell a ticket');
-  await expectTicks(0);
-  for (const watcher of [page, leaderPage]) {
-    await expectLargeDiagram(watcher);
-    await expect(watcher.locator('.diagram-row[data-type=accept], .protocol-slot').filter({ hasText: /lend|clerk|shift/ })).toHaveCount(0);
-  }
-  expect(await leaderPage.locator('.identity-name').evaluate((box) => box.scrollWidth <= box.clientWidth)).toBe(true);
-  await checkThemes(page, 'the guide');
-  await animation.addFrame('Three kiosks sell from one pool of tickets, without a server.', 2.5, pages);
+test(
+  'the guide leads through the story, and the diagram has what the other kiosks received',
+  { ...ELECTRON_ONLY, tag: [ELECTRON_ONLY.tag, NIGHTLY.tag] },
+  async ({ windowOf }, info) => {
+    const pages = await Promise.all([windowOf(1), windowOf(2), windowOf(3)]);
+    const [buyPage, page, leaderPage] = pages;
+    const guide = page.getByRole('region', { name: 'Guide' });
+    const sentence = page.getByTestId('protocol-sentence');
+    const expectTicks = (count: number) => expect(guide.locator('[data-done=true]')).toHaveCount(count);
+    /** Waits until the paused diagram has, from the message with the given text on, just what these windows' kiosks have recorded. */
+    const compareWith = (others: readonly Page[], since: string) =>
+      expect(async () => {
+        await press(page, 'Pause', 'Housekeeping');
+        try {
+          for (const other of others) await expectSameMessages(page, 2, await call(other, 'trace', { after: 0 }), since);
+        } finally {
+          await press(page, 'Housekeeping', 'Resume');
+        }
+      }).toPass({ timeout: START_TIMEOUT_MS });
+    const animation = new Animation();
+    await expectTiled(pages, 1366, 768, 0.81);
+    // Kiosk 3 leads first. If it was slow to start, it may be kiosk 2, which shows the protocol too.
+    await expect(page.getByTestId('majority-bar')).toContainText(/[23] leads/);
+    if ((await call(page, 'view')).leader !== 3) await execute(page, { op: 'change', change: 'leader', kiosk: 3 });
+    await expect(guide).toContainText('At kiosk 1, press Buy and sell a ticket');
+    await expectTicks(0);
+    for (const watcher of [page, leaderPage]) {
+      await expectLargeDiagram(watcher);
+      await expect(watcher.locator('.diagram-row[data-type=accept], .protocol-slot').filter({ hasText: /lend|clerk|shift/ })).toHaveCount(
+        0,
+      );
+    }
+    expect(await leaderPage.locator('.identity-name').evaluate((box) => box.scrollWidth <= box.clientWidth)).toBe(true);
+    await checkThemes(page, 'the guide');
+    await animation.addFrame('Three kiosks sell from one pool of tickets, without a server.', 2.5, pages);
 
-  await sell(buyPage, 2);
-  await press(buyPage, 'Later');
-  await expectTicks(1);
-  await expect(sentence).toContainText(/is chosen.*one round of Accept is enough/);
-  await expect(leaderPage.getByTestId('protocol-sentence')).toContainText(/[23] of 3 accepted it/);
-  await expect(leaderPage.locator('.diagram-row[data-type=accept]').last().locator('[data-to]')).toHaveCount(2);
-  await compareWith([leaderPage], ': buy 2');
-  await animation.addFrame('Kiosk 1 sells two tickets. A stable leader needs one Accept.', 3.5, [leaderPage, buyPage, page]);
+    await sell(buyPage, 2);
+    await press(buyPage, 'Later');
+    await expectTicks(1);
+    await expect(sentence).toContainText(/is chosen.*one round of Accept is enough/);
+    await expect(leaderPage.getByTestId('protocol-sentence')).toContainText(/[23] of 3 accepted it/);
+    await expect(leaderPage.locator('.diagram-row[data-type=accept]').last().locator('[data-to]')).toHaveCount(2);
+    await compareWith([leaderPage], ': buy 2');
+    await animation.addFrame('Kiosk 1 sells two tickets. A stable leader needs one Accept.', 3.5, [leaderPage, buyPage, page]);
 
-  await press(page, 'Slow motion');
-  await expect(guide).toContainText('At kiosk 3, the leader, press Crash and then Mid-sale. At kiosk 1, press Buy');
-  await checkThemes(page, 'slow motion');
-  await demoButton(leaderPage, 'Crash').click();
-  await press(leaderPage, 'Mid-sale');
-  await expect(leaderPage.getByRole('dialog')).toContainText('Now sell a ticket at another kiosk');
-  await sell(buyPage, 3);
-  await expect(page.locator('[data-type=disconnected]').last()).toContainText('kiosk 3');
-  await expect(guide).toContainText('Watch the election');
-  await animation.addCloseUp('In slow motion: the leader proposes a sale, and crashes.', 5, page, buyPage);
-  await expect(resultPanel(buyPage)).toContainText('Slow motion is on');
-  await expect(page.locator('[data-type=promise]').last()).toContainText(/slot \d+: buy 3, accepted in \d+\.2\.3/);
-  await animation.addCloseUp('The others hold an election. A promise reports the open sale …', 5, page, buyPage);
-  await expectTicks(2);
-  await expect(sentence).toContainText(/The sale in slot \d+ is saved/);
-  await expectLargeDiagram(page);
-  await expect(resultPanel(buyPage)).toContainText('Tickets 3');
-  await press(buyPage, 'Later');
-  await animation.addCloseUp('… and the new leader finishes it. No sale is lost.', 5, page, buyPage);
-  await compareWith([buyPage], `prepare ballot ${(await call(page, 'view')).ballot}`);
+    await press(page, 'Slow motion');
+    await expect(guide).toContainText('At kiosk 3, the leader, press Crash and then Mid-sale. At kiosk 1, press Buy');
+    await checkThemes(page, 'slow motion');
+    await demoButton(leaderPage, 'Crash').click();
+    await press(leaderPage, 'Mid-sale');
+    await expect(leaderPage.getByRole('dialog')).toContainText('Now sell a ticket at another kiosk');
+    await sell(buyPage, 3);
+    await expect(page.locator('[data-type=disconnected]').last()).toContainText('kiosk 3');
+    await expect(guide).toContainText('Watch the election');
+    await animation.addCloseUp('In slow motion: the leader proposes a sale, and crashes.', 5, page, buyPage);
+    await expect(resultPanel(buyPage)).toContainText('Slow motion is on');
+    await expect(page.locator('[data-type=promise]').last()).toContainText(/slot \d+: buy 3, accepted in \d+\.2\.3/);
+    await animation.addCloseUp('The others hold an election. A promise reports the open sale …', 5, page, buyPage);
+    await expectTicks(2);
+    await expect(sentence).toContainText(/The sale in slot \d+ is saved/);
+    await expectLargeDiagram(page);
+    await expect(resultPanel(buyPage)).toContainText('Tickets 3');
+    await press(buyPage, 'Later');
+    await animation.addCloseUp('… and the new leader finishes it. No sale is lost.', 5, page, buyPage);
+    await compareWith([buyPage], `prepare ballot ${(await call(page, 'view')).ballot}`);
 
-  await expectTicks(2);
-  await expect(guide).toContainText('Crash kiosk 1 too');
-  await demoButton(buyPage, 'Crash').click();
-  await confirmCrash(buyPage);
-  await expect(guide).toContainText('Press Buy below, and try to sell');
-  await expectTicks(2);
-  // The header has room for one message, and counts the unprinted sales of kiosk 1.
-  await expect(page.locator('.notices-count')).toHaveText('+1');
-  await expect(page.locator('.notices li:not(.visually-hidden)')).toHaveText([/^Keep working/]);
-  await demoButton(page, 'Buy').click();
-  await press(page, '1');
-  await expect(page.locator('#sell-why')).toContainText('No reserve here');
-  await expect(page.getByTestId('cart')).toContainText('None left here for UCSB v UCLA');
-  await expectCleanLayout(page, 'a refused sale');
-  await press(page, 'Clear');
-  await demoButton(page, 'Watch').click();
-  await expectTicks(3);
-  await expect(page.locator('.diagram-lane[data-unlinked=true]')).toHaveText(['Kiosk 1', 'Kiosk 3']);
-  await expect(sentence).toHaveText(
-    /^This kiosk reaches 1 of 3 kiosks\. Without a majority, nothing can be chosen\.It sells only its reserve/,
-  );
-  await animation.addFrame('One kiosk of three is no majority, and chooses nothing.', 3, [page]);
+    await expectTicks(2);
+    await expect(guide).toContainText('Crash kiosk 1 too');
+    await demoButton(buyPage, 'Crash').click();
+    await confirmCrash(buyPage);
+    await expect(guide).toContainText('Press Buy below, and try to sell');
+    await expectTicks(2);
+    // The header has room for one message, and counts the unprinted sales of kiosk 1.
+    await expect(page.locator('.notices-count')).toHaveText('+1');
+    await expect(page.locator('.notices li:not(.visually-hidden)')).toHaveText([/^Keep working/]);
+    await demoButton(page, 'Buy').click();
+    await press(page, '1');
+    await expect(page.locator('#sell-why')).toContainText('No reserve here');
+    await expect(page.getByTestId('cart')).toContainText('None left here for UCSB v UCLA');
+    await expectCleanLayout(page, 'a refused sale');
+    await press(page, 'Clear');
+    await demoButton(page, 'Watch').click();
+    await expectTicks(3);
+    await expect(page.locator('.diagram-lane[data-unlinked=true]')).toHaveText(['Kiosk 1', 'Kiosk 3']);
+    await expect(sentence).toHaveText(
+      /^This kiosk reaches 1 of 3 kiosks\. Without a majority, nothing can be chosen\.It sells only its reserve/,
+    );
+    await animation.addFrame('One kiosk of three is no majority, and chooses nothing.', 3, [page]);
 
-  await demoButton(page, 'Restart').click();
-  const [firstPage, thirdPage] = await Promise.all([windowOf(1), windowOf(3)]);
-  await expectTicks(4);
-  await expect(guide).toContainText(/All have caught up, to slot \d+/);
-  await demoButton(thirdPage, 'Show').click();
-  await expect(thirdPage.locator('.log-state')).toContainText('95 of 100 left');
-  // A window that has restarted finds the ticks and the switch as they are.
-  await demoButton(firstPage, 'Watch').click();
-  await expect(firstPage.locator('.guide [data-done=true]')).toHaveCount(4);
-  await expect(button(firstPage, 'Slow motion')).toHaveAttribute('aria-pressed', 'true');
-  await press(firstPage, 'Slow motion');
-  await expect(button(page, 'Slow motion')).toHaveAttribute('aria-pressed', 'false');
-  await demoButton(firstPage, 'Buy').click();
-  await expect(page.getByTestId('toast')).toBeHidden();
-  const windows = [page, firstPage, thirdPage];
-  await animation.addFrame('The others restart, and catch up.', 2.5, windows);
-
-  await demoButton(thirdPage, 'Add kiosk').click();
-  for (const kiosk of [4, 5]) {
+    await demoButton(page, 'Restart').click();
+    const [firstPage, thirdPage] = await Promise.all([windowOf(1), windowOf(3)]);
     await expectTicks(4);
-    await expect(guide).toContainText(`At kiosk 3, press Add kiosk at the bottom, and then Add kiosk ${kiosk}.`);
-    // The button is in sight in the first window too, which has half its height once kiosk 4 runs.
-    await demoButton(firstPage, 'Add kiosk').click();
-    for (const other of [firstPage, thirdPage]) await expect(button(other, `Add kiosk ${kiosk}`)).toBeInViewport({ ratio: 0.99 });
+    await expect(guide).toContainText(/All have caught up, to slot \d+/);
+    await demoButton(thirdPage, 'Show').click();
+    await expect(thirdPage.locator('.log-state')).toContainText('95 of 100 left');
+    // A window that has restarted finds the ticks and the switch as they are.
+    await demoButton(firstPage, 'Watch').click();
+    await expect(firstPage.locator('.guide [data-done=true]')).toHaveCount(4);
+    await expect(button(firstPage, 'Slow motion')).toHaveAttribute('aria-pressed', 'true');
+    await press(firstPage, 'Slow motion');
+    await expect(button(page, 'Slow motion')).toHaveAttribute('aria-pressed', 'false');
     await demoButton(firstPage, 'Buy').click();
-    await press(thirdPage, `Add kiosk ${kiosk}`);
-    // The good news is a line on the Kiosks screen and a toast on the others. Both go away without a tap.
-    if (kiosk === 5) await demoButton(thirdPage, 'Watch').click();
-    const news = thirdPage.getByTestId(kiosk === 5 ? 'toast' : 'change-result');
-    await expect(news).toContainText(`Kiosk ${kiosk} has a vote`, { timeout: START_TIMEOUT_MS });
-    windows.push(await windowOf(kiosk));
-    await expect(news).toBeHidden();
-  }
-  await expectTicks(5);
-  // Nothing is left over for a dialog at the next start.
-  await expect.poll(async () => (await call(thirdPage, 'actions')).actions).toEqual([]);
-  await expect(guide).toContainText('That was Multi-Paxos');
-  await expect(sentence).toContainText('makes kiosks 1, 2, 3, 4, 5 the members');
-  await expect(thirdPage.locator('.diagram-lane')).toHaveCount(5);
-  await checkThemes(thirdPage, 'the guide in a half window');
-  for (const watcher of [page, thirdPage])
-    for (const part of await watcher.locator('.diagram-lane, .protocol-sentence, .protocol-slot:last-child, .diagram-row:last-child').all())
-      await expect(part).toBeInViewport({ ratio: 0.99 });
-  await demoButton(thirdPage, 'Show').click();
-  await animation.addFrame('Kiosks 4 and 5 join, by an entry in the log.', 3, windows);
-  await press(page, 'Hide the guide');
-  await expect(guide).toBeHidden();
-  await execute(page, { op: 'change', change: 'leader', kiosk: 2 });
-  await expect(page.getByTestId('protocol-state')).toContainText('Leader');
-  await sell(windows[4]!, 4);
-  await press(windows[4]!, 'Later');
-  await expect(sentence).toContainText(/[345] of 5 accepted it/);
-  await compareWith(windows.slice(1), ': buy 4');
-  await animation.addFrame('Kiosk 5 sells. A majority is now three of five.', 4, windows);
-  await animation.save(info.outputPath('demo.gif'), page);
-  await press(page, 'Guide');
-  await expectTicks(5);
-});
+    await expect(page.getByTestId('toast')).toBeHidden();
+    const windows = [page, firstPage, thirdPage];
+    await animation.addFrame('The others restart, and catch up.', 2.5, windows);
+
+    await demoButton(thirdPage, 'Add kiosk').click();
+    for (const kiosk of [4, 5]) {
+      await expectTicks(4);
+      await expect(guide).toContainText(`At kiosk 3, press Add kiosk at the bottom, and then Add kiosk ${kiosk}.`);
+      // The button is in sight in the first window too, which has half its height once kiosk 4 runs.
+      await demoButton(firstPage, 'Add kiosk').click();
+      for (const other of [firstPage, thirdPage]) await expect(button(other, `Add kiosk ${kiosk}`)).toBeInViewport({ ratio: 0.99 });
+      await demoButton(firstPage, 'Buy').click();
+      await press(thirdPage, `Add kiosk ${kiosk}`);
+      // The good news is a line on the Kiosks screen and a toast on the others. Both go away without a tap.
+      if (kiosk === 5) await demoButton(thirdPage, 'Watch').click();
+      const news = thirdPage.getByTestId(kiosk === 5 ? 'toast' : 'change-result');
+      await expect(news).toContainText(`Kiosk ${kiosk} has a vote`, { timeout: START_TIMEOUT_MS });
+      windows.push(await windowOf(kiosk));
+      await expect(news).toBeHidden();
+    }
+    await expectTicks(5);
+    // Nothing is left over for a dialog at the next start.
+    await expect.poll(async () => (await call(thirdPage, 'actions')).actions).toEqual([]);
+    await expect(guide).toContainText('That was Multi-Paxos');
+    await expect(sentence).toContainText('makes kiosks 1, 2, 3, 4, 5 the members');
+    await expect(thirdPage.locator('.diagram-lane')).toHaveCount(5);
+    await checkThemes(thirdPage, 'the guide in a half window');
+    for (const watcher of [page, thirdPage])
+      for (const part of await watcher
+        .locator('.diagram-lane, .protocol-sentence, .protocol-slot:last-child, .diagram-row:last-child')
+        .all())
+        await expect(part).toBeInViewport({ ratio: 0.99 });
+    await demoButton(thirdPage, 'Show').click();
+    await animation.addFrame('Kiosks 4 and 5 join, by an entry in the log.', 3, windows);
+    await press(page, 'Hide the guide');
+    await expect(guide).toBeHidden();
+    await execute(page, { op: 'change', change: 'leader', kiosk: 2 });
+    await expect(page.getByTestId('protocol-state')).toContainText('Leader');
+    await sell(windows[4]!, 4);
+    await press(windows[4]!, 'Later');
+    await expect(sentence).toContainText(/[345] of 5 accepted it/);
+    await compareWith(windows.slice(1), ': buy 4');
+    await animation.addFrame('Kiosk 5 sells. A majority is now three of five.', 4, windows);
+    await animation.save(info.outputPath('demo.gif'), page);
+    await press(page, 'Guide');
+    await expectTicks(5);
+  },
+);
 
 test.describe('a large screen', NIGHTLY, () => {
   test.use({ desktop: '3840x2160' });

@@ -3,7 +3,7 @@ import type { BuyResponse } from '../../shared/commands/buy';
 import { expect, test } from '../harness/cluster';
 import { call } from '../helpers/api';
 import { closeShift } from '../helpers/boxOffice';
-import { button, createManager, goToScreen, openShift, press, printDialog, resize, resultPanel, signIn } from '../helpers/clerk';
+import { button, goToScreen, press, printDialog, resize, resultPanel, setUpManager, signIn } from '../helpers/clerk';
 import { auditScreen, expectCleanLayout } from '../helpers/looks';
 
 /** Tests what the page shows of a card sale. `cards.live.test.ts` takes the kiosk through far more faults. */
@@ -20,8 +20,7 @@ async function sellByCard(page: Page, n: number): Promise<void> {
 
 test('a card sale is made first, and its question stays until a clerk answers it', async ({ cluster }) => {
   let { app, page } = await cluster.openSite(1);
-  await createManager(page, 'Maria', '4711');
-  await openShift(page, 0);
+  await setUpManager(page, 'Maria', '4711', 0);
   await cluster.askUntilOk(2, { op: 'clerk', action: { kind: 'add', target: 'ann', name: 'Ann', pin: '1111', permissions: ['sell'] } });
   await goToScreen(page, 'Sell');
 

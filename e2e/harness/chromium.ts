@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { type Browser, chromium, type ElectronApplication, expect, type LaunchOptions, type Page, test } from '@playwright/test';
+import { type Browser, chromium, type LaunchOptions, type Page, test } from '@playwright/test';
 import { ASSISTANT_URL, CONTENT_SECURITY_POLICY, PAGE_URL, resolvePageFile } from '../../main/window/pages';
 import type { Bridge } from '../../shared/api/ipc';
 
@@ -20,30 +20,27 @@ interface Globals {
 
 let browser: Promise<Browser> | undefined;
 
-/** Returns the page to test: Electron's own or, if the Playwright project has launch options, the same page in a separate Chromium. */
-export async function resolveTestPage(app: ElectronApplication, electronPage: Page): Promise<Page> {
+/** Returns how to launch the separate Chromium, or undefined if the page is tested in Electron. */
+function findLaunchOptions(): LaunchOptions | undefined {
   // The demo also calls this, but outside a test, where `test.info()` would throw.
-  const launchOptions = process.env.TEST_WORKER_INDEX === undefined ? undefined : test.info().project.use.launchOptions;
-  if (launchOptions === undefined) return electronPage;
-  // Wait until the window is visible before emptying its page, because a window whose page never paints stays hidden. Retry the whole call,
-  // because V8 may garbage-collect the result before Playwright receives it.
-  await expect(async () => {
-    const window = await app.browserWindow(electronPage);
-    expect(await window.evaluate((browserWindow) => browserWindow.isVisible())).toBe(true);
-  }).toPass();
-  return showInChromium(electronPage, launchOptions);
+  return process.env.TEST_WORKER_INDEX === undefined ? undefined : test.info().project.use.launchOptions;
 }
 
-/**
- * Shows the page in Chromium. Electron's page is emptied, because two live pages would overwrite each other's cart. The preload script in
- * Electron's page stays, and connects the page in Chromium to the real main process.
- */
+/** Returns the arguments that Electron needs before the app's folder, so that `resolveTestPage` can show its page. */
+export function listPageArguments(): readonly string[] {
+  return findLaunchOptions() === undefined ? [] : ['-r', path.join(import.meta.dirname, 'emptyPage.cjs')];
+}
+
+/** Returns the page to test: Electron's own or, if the Playwright project has launch options, the same page in a separate Chromium. */
+export async function resolveTestPage(electronPage: Page): Promise<Page> {
+  const launchOptions = findLaunchOptions();
+  return launchOptions === undefined ? electronPage : showInChromium(electronPage, launchOptions);
+}
+
+/** Shows the page in Chromium. Electron's page has only its preload script, which connects the page in Chromium to the real main process. */
 async function showInChromium(electronPage: Page, options: LaunchOptions): Promise<Page> {
   await electronPage.waitForURL((url) => [PAGE_URL, ASSISTANT_URL].includes(url.href));
   const address = electronPage.url();
-  // Stop loading at the point where the preload script has run, but the page's own scripts have not.
-  await electronPage.addInitScript(() => window.stop());
-  await electronPage.reload({ waitUntil: 'commit' });
   browser ??= chromium.launch(options);
   const context = await (await browser).newContext({ viewport: { width: 1280, height: 800 }, locale: 'en-US' });
   electronPage.once('close', () => void context.close());

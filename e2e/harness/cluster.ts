@@ -1,13 +1,13 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { test as base, expect as baseExpect, type ElectronApplication, type Page } from '@playwright/test';
+import { test as base, expect as baseExpect, type ElectronApplication, type Page, type TestInfo } from '@playwright/test';
 import { cupsSkipReason, TestCupsServer } from '../../main/printing/testing/cups';
 import { isRunning, killProcess, wasKilled } from '../../scripts/setup/processes.mjs';
 import { writeSeasonFile } from '../../scripts/start/season.mjs';
 import { resolveTestPage } from './chromium';
 import { runInKioskThread } from './kioskThread';
 import { buildAppCommand, launchApp } from './launch';
-import { TestProcess } from './process';
+import { describeProcess, TestProcess } from './process';
 import { removeFolder, Site } from './site';
 
 /** The time limit for a window to start. It is long because three may start at once on a busy machine with a cold disk cache. */
@@ -48,7 +48,7 @@ export class Cluster extends Site {
     const electronPage = await app.firstWindow({ timeout: START_TIMEOUT_MS });
     // Register the window before waiting for its page, so that `remove` kills it even if the wait fails.
     this.windows.set(id, { id, app, page: electronPage, child });
-    const page = await resolveTestPage(app, electronPage);
+    const page = await resolveTestPage(electronPage);
     const kiosk = { id, app, page, child };
     this.windows.set(id, kiosk);
     await expect(page.getByTestId('majority-bar')).toBeVisible({ timeout: START_TIMEOUT_MS });
@@ -166,6 +166,21 @@ export class Cluster extends Site {
     for (const id of ids) await expect(this.page(id).getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling');
   }
 
+  override describeProcesses(): string {
+    const windows = [...this.windows.values()].map(({ id, child }) => `kiosk ${id} with a window, ${describeProcess(child)}`);
+    return [...windows, super.describeProcesses()].join('\n');
+  }
+
+  /** Removes the site at the end of a test. If that has failed, it first records how the processes have ended, and what the windows show. */
+  async finish(info: TestInfo): Promise<void> {
+    if (info.status !== info.expectedStatus) {
+      process.stderr.write(`${info.title}\n${this.describeProcesses()}\n`);
+      for (const { id, page } of this.windows.values())
+        await page.screenshot({ path: info.outputPath(`kiosk-${id}.png`), timeout: 5_000 }).catch(() => undefined);
+    }
+    await this.remove();
+  }
+
   override async remove(): Promise<void> {
     await Promise.all([...this.windows.values()].map(({ child }) => killApp(child)));
     await super.remove();
@@ -189,19 +204,13 @@ export const test = base.extend<{ cluster: Cluster; soloSite: Cluster; cups: Tes
   cluster: async ({ site }, use, info) => {
     const cluster = await Cluster.make(site);
     await use(cluster);
-    if (info.status !== info.expectedStatus) {
-      for (const id of [1, 2, 3, 4, 5]) {
-        const page = cluster.kiosk(id)?.page;
-        await page?.screenshot({ path: info.outputPath(`kiosk-${id}.png`), timeout: 5_000 }).catch(() => undefined);
-      }
-    }
-    await cluster.remove();
+    await cluster.finish(info);
   },
   /** A site of a single kiosk, for tests of screens. */
-  soloSite: async ({ site }, use) => {
+  soloSite: async ({ site }, use, info) => {
     const cluster = await Cluster.make(site, 1, 1);
     await use(cluster);
-    await cluster.remove();
+    await cluster.finish(info);
   },
   /** A printing system with the printer `front`, for the windows that the test opens. */
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads which fixtures are wanted from this pattern.

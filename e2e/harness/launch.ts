@@ -1,6 +1,7 @@
 import { createRequire } from 'node:module';
 import { _electron, type ElectronApplication } from '@playwright/test';
 import { hasSandbox, sandboxArguments } from '../../scripts/start/sandbox.mjs';
+import { listPageArguments } from './chromium';
 import { ROOT } from './process';
 
 interface LaunchOptions {
@@ -33,7 +34,7 @@ export async function launchApp(
   const options = {
     executablePath,
     chromiumSandbox: hasSandbox(ELECTRON_PATH),
-    args: ['--lang=en-US', ...switches, ROOT, ...args],
+    args: ['--lang=en-US', ...switches, ...listPageArguments(), ROOT, ...args],
     // On Linux, Chromium takes its language from LANGUAGE, not from --lang.
     env: { CUPS_SERVER: '/nowhere', ...process.env, ELECTRON_RENDERER_URL: '', LANGUAGE: 'en', ...env },
   };

@@ -1,7 +1,10 @@
 import type { ElectronApplication, Locator, Page } from '@playwright/test';
+import { PERMISSIONS } from '../../shared/constants';
+import { makeSlug } from '../../shared/domain/slug';
 import { formatId } from '../../shared/i18n/ticketText';
 import { listScannerKeys, type ScannerSetup } from '../../shared/testing/scanner';
 import { type Cluster, expect } from '../harness/cluster';
+import { executeOk } from './api';
 
 export const SCREEN_NAMES = [
   'Sell',
@@ -137,6 +140,18 @@ export async function createManager(page: Page, name: string, pin: string): Prom
   await expect(clerkChip(page, name)).toBeVisible();
 }
 
+/** Like `createManager`, but by a request, which is much faster. With `float`, in cents, the manager also opens a shift. */
+export async function setUpManager(page: Page, name: string, pin: string, float?: number): Promise<void> {
+  await expect(page.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling');
+  const target = makeSlug(name, [], 'manager');
+  await executeOk(page, { op: 'clerk', action: { kind: 'add', target, name, pin, permissions: [...PERMISSIONS], first: true } });
+  await expect(clerkChip(page, name)).toBeVisible();
+  if (float === undefined) return;
+  await executeOk(page, { op: 'shift', action: { kind: 'open', float } });
+  await goToScreen(page, 'Shift');
+  await expect(page.getByTestId('shift-report')).toContainText('X report');
+}
+
 export function clerkChip(page: Page, name: string) {
   return page.getByRole('button', { name: `${name}: shift, lock and sign out` });
 }
@@ -231,8 +246,7 @@ export async function openSoloKiosk(cluster: Cluster) {
 /** Like `openSoloKiosk`. The manager Maria, whose PIN is 4711, then opens a shift with a float of 100.00, and stays on the Shift screen. */
 export async function openKioskWithShift(cluster: Cluster) {
   const kiosk = await openSoloKiosk(cluster);
-  await createManager(kiosk.page, 'Maria', '4711');
-  await openShift(kiosk.page, 10_000);
+  await setUpManager(kiosk.page, 'Maria', '4711', 10_000);
   return kiosk;
 }
 

@@ -1,5 +1,6 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
+import { DEPTH, moreAtNight } from '../../shared/testing/depth';
 
 /** Checks that apply to every screen and dialog: axe's accessibility rules, contrast in each theme, and the size and spacing of buttons. */
 
@@ -7,13 +8,18 @@ export const THEMES = ['light', 'dark', 'contrast'] as const;
 /** Viewport sizes in CSS pixels, from the narrowest to the widest. Other windows are zoomed. The largest text gives 533 x 853 and 960 x 540. */
 export const VIEWPORT_SIZES = [
   [533, 853],
-  [640, 800],
-  [800, 1280],
-  [800, 600],
+  ...moreAtNight(
+    [],
+    [
+      [640, 800],
+      [800, 1280],
+      [800, 600],
+    ],
+  ),
   [960, 540],
   [1024, 600],
   [1366, 768],
-  [1440, 810],
+  ...moreAtNight([], [[1440, 810]]),
 ] as const;
 /** The minimum size of a touch target, and the minimum gap between two, in pixels. */
 export const TARGET_SIZE_PX = 56;
@@ -21,20 +27,32 @@ export const TARGET_GAP_PX = 8;
 /** Selects the amounts that a clerk reads out to a customer. They must meet a stricter contrast rule. */
 const AMOUNT_SELECTOR = '.checkout-amount, .amount-value, .given-total strong, .given-change, .result-total, .result-change, .row-amount';
 
-/** Saves a picture of the page as `name`.png among the test's results, and applies `expectCleanLayout` and `checkThemes`. */
-export async function auditScreen(page: Page, name: string): Promise<void> {
-  await page.screenshot({ path: test.info().outputPath(`${name}.png`) });
+/**
+ * Applies `expectCleanLayout` and `checkThemes`. After a finding, at night and with QK_PICTURES, it also saves a picture of the page as
+ * `name`.png among the test's results.
+ */
+export async function auditScreen(page: Page, name: string, themes = pickThemes(name)): Promise<void> {
+  const info = test.info();
+  const errorCount = info.errors.length;
+  const takePicture = () => page.screenshot({ path: info.outputPath(`${name}.png`) });
+  const wantsPicture = DEPTH === 'nightly' || process.env.QK_PICTURES !== undefined;
+  if (wantsPicture) await takePicture();
   await expectCleanLayout(page, name);
-  await checkThemes(page, name);
+  await checkThemes(page, name, themes);
+  if (!wantsPicture && info.errors.length > errorCount) await takePicture();
 }
 
-/** Checks the current page in all three themes: axe's rules, and contrast wherever colours differ. */
-export async function checkThemes(page: Page, name: string): Promise<void> {
+/** Returns all themes at night, and otherwise one, which depends on the name. Screens share their parts, so those are seen in every theme. */
+function pickThemes(name: string): readonly string[] {
+  return DEPTH === 'nightly' ? THEMES : [THEMES[Buffer.from(name).reduce((sum, byte) => sum + byte, 0) % THEMES.length]!];
+}
+
+/** Checks the current page with all of axe's rules in the first of these themes, and its contrasts in each. */
+export async function checkThemes(page: Page, name: string, themes = pickThemes(name)): Promise<void> {
   const originalTheme = await page.evaluate(() => document.documentElement.dataset.theme ?? 'system');
-  for (const theme of THEMES) {
+  for (const theme of themes) {
     await applyTheme(page, theme);
-    if (theme === 'light') await expectAccessible(page, name);
-    else await expectAccessible(page, `${name}, ${theme}`, 'color-contrast');
+    await expectAccessible(page, `${name}, ${theme}`, theme === themes[0] ? undefined : 'color-contrast');
     if (theme === 'contrast') expect.soft(await page.evaluate(findMisstyledButtons), `disabled buttons of ${name}`).toEqual([]);
     await expectAccessible(page, `amounts of ${name}, ${theme}`, 'color-contrast-enhanced', AMOUNT_SELECTOR);
   }

@@ -2,6 +2,7 @@ import { readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { listPackage } from '@electron/asar';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
+import { moreAtNight } from '../../shared/testing/depth';
 import { expect, NIGHTLY, test } from '../harness/cluster';
 import { execOutput, ROOT, TestProcess } from '../harness/process';
 import { whyNoUserSystemd } from '../harness/userManager';
@@ -34,14 +35,14 @@ test.beforeAll(async () => {
   // Delete old packages first, because those of an earlier version would otherwise stay next to the new ones.
   for (const name of await readdir(RELEASE_FOLDER).catch(() => []))
     if (/\.(deb|tar\.gz)$/.test(name)) await rm(path.join(RELEASE_FOLDER, name));
-  const buildOutput = await runDist('dir', 'tar.gz', 'deb');
+  const buildOutput = await runDist(...moreAtNight(['dir'], ['tar.gz', 'deb']));
   expect(buildOutput).toContain('The packages are in');
 });
 
 test('the package has the app without any build files; every fuse is set', async () => {
   const files = listPackage(path.join(UNPACKED_FOLDER, 'resources/app.asar'), { isPack: false });
   expect(files).toContain('/out/main/window.cjs');
-  expect(files.filter((file) => /\.(map|key|ts|tsx)$|\.test\.|nemesis|simulate|\/e2e\/|node_modules/.test(file))).toEqual([]);
+  expect(files.filter((file) => /\.(map|key|ts|tsx)$|\.test\.|nemesis|simulate|\/story|\/e2e\/|node_modules/.test(file))).toEqual([]);
   expect((await readdir(path.join(UNPACKED_FOLDER, 'resources'))).includes('default_app.asar')).toBe(false);
   const wire = await getCurrentFuseWire(path.join(UNPACKED_FOLDER, 'quorum-kiosk'));
   const states = Object.keys(FUSES).map((name) => [name, wire[FuseV1Options[name as keyof typeof FUSES]] === FUSE_ON]);
@@ -66,7 +67,7 @@ test('the packaged program refuses to run without the sandbox, and ignores debug
   }
 });
 
-test('the deb and the tar.gz have the program, icons in all sizes, a man page and a menu entry', async () => {
+test('the deb and the tar.gz have the program, icons in all sizes, a man page and a menu entry', NIGHTLY, async () => {
   const names = await readdir(RELEASE_FOLDER);
   const tarListing = await execOutput('tar', '-tzf', await findRelease(/\.tar\.gz$/, names));
   expect(tarListing).toMatch(/\/quorum-kiosk$/m);
@@ -123,7 +124,7 @@ test('from the first start to five kiosks, a theft and a restore, by touches alo
   }
 });
 
-test('under Wayland, with no X server, the windows appear and a ticket is sold, printed and admitted', async ({ cups }, info) => {
+test('under Wayland, with no X server, the windows appear and a ticket is sold, printed and admitted', NIGHTLY, async ({ cups }, info) => {
   const skipReason = whyNoUser() ?? whyNoWayland();
   test.skip(skipReason !== null, skipReason ?? '');
   const venue = await Venue.open(await findRelease(/\.tar\.gz$/, await readdir(RELEASE_FOLDER)), [1], cups.socket, 'wayland');
@@ -135,7 +136,7 @@ test('under Wayland, with no X server, the windows appear and a ticket is sold, 
   }
 });
 
-test('three selling kiosks take turns to update, one goes back, and a manager finishes the update', async ({ cups }, info) => {
+test('three selling kiosks take turns to update, one goes back, and a manager finishes the update', NIGHTLY, async ({ cups }, info) => {
   const skipReason = whyNoUser() ?? whyNoUserSystemd();
   test.skip(skipReason !== null, skipReason ?? '');
   test.slow();
