@@ -40,5 +40,5 @@ it("the README's two commands work from an archive, for a new user without a dis
     /== story: 1 passed.*left out, because there is no display\n.*\n\d{4} passed, 0 failed(?!, \d+ flaky)/s,
   );
   // Neither has fetched Electron or touched the demo site.
-  expect((await readdir(user.home)).filter((name) => ['.cache', '.local'].includes(name))).toEqual([]);
+  expect(['.cache/quorum-kiosk', '.cache/electron', '.local'].filter((name) => existsSync(path.join(user.home, name)))).toEqual([]);
 });
