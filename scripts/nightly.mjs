@@ -34,7 +34,7 @@ const PARTS = {
 
 const HELP = `npm run nightly [-- PART ...]
 
-Runs the long tests: these parts, or else all. Each takes at most 40 minutes on two cores.
+Runs the long tests: these parts, or else all. The aim for each is 40 minutes on two cores.
 
 ${Object.entries(PARTS)
   .map(([name, [description]]) => `  ${name.padEnd(14)}${description}\n`)
