@@ -94,7 +94,7 @@ test('a page that was printed although the printer reported an error: "Already p
   // When the printer works again and the kiosk restarts, these pages are not printed, and the clerk is not asked about them again.
   await cups.setMode('ok');
   await soloSite.close(1);
-  const { page: reopenedPage } = await openSoloKiosk(soloSite);
+  const reopenedPage = await openWithPrinter(soloSite);
   await sell(reopenedPage, 1);
   await printButton(reopenedPage).click();
   await expect(printDialog(reopenedPage)).toBeHidden();
