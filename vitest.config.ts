@@ -43,6 +43,7 @@ const ISOLATED = [
   'main/*.test.ts',
   '{main/{driver,kiosk,storage,window},preload,scripts}/**/*.test.ts',
   'renderer/**/*.test.tsx',
+  'main/operator/powerCuts.test.ts',
   'main/printing/escpos/link.test.ts',
   'main/simulator/random.test.ts',
 ];

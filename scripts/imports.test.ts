@@ -77,6 +77,11 @@ const RULES: readonly Rule[] = [
     never: 'main/paxos',
   },
   { why: 'this folder does not apply the log', files: 'main/(storage|printing|site|client)', never: 'main/(tickets|engine)' },
+  {
+    why: 'no single file has the whole log after a power cut: use main/handIn/dataFolder.ts',
+    files: 'main/(?!storage/|handIn/dataFolder\\.ts).*',
+    never: 'main/storage/(archive|journal|snapshots)',
+  },
 
   ...keepOrder('shared', SHARED),
   {
@@ -157,6 +162,7 @@ it.each([
   ['main/engine/a.ts', './testing/a'],
   ['main/tickets/commands/a.ts', '../../paxos'],
   ['main/storage/a.ts', '../engine'],
+  ['main/operator/a.ts', '../storage/archive'],
   ['shared/a.ts', 'node:fs'],
   ['shared/domain/a.ts', '../commands'],
   ['shared/commands/a.ts', '../calendar/read'],

@@ -1,6 +1,8 @@
 import os from 'node:os';
 import { type Command, Option } from 'commander';
 import type { KioskId } from '../../shared/ballot';
+import { pluralize } from '../../shared/i18n/pluralize';
+import { formatUncertainLines } from '../operator/audit';
 import { writeBackup } from '../operator/backup';
 import { BACKUP_JOBS, type BackupJobs } from '../operator/backupJobs';
 import { readCodeFile, writeCodeFile } from '../operator/encryptedFile';
@@ -20,7 +22,7 @@ export function defineSubcommand(command: Command, installedSite?: string): void
     .description(
       'Writes everything that was sold into one file, which can be checked (audit) and restored (restore). The kiosk can sell ' +
         "meanwhile; later sales are in the next backup. The history is checked first, and the file is signed with the kiosk's key. " +
-        "An old backup of that name is replaced once the new one is complete. It includes this kiosk's offline sales. Those of " +
+        "An old backup of that name is replaced once the new one is complete. It includes this kiosk's offline sales and scans. Those of " +
         'another kiosk are included once that one has reported them.\n\n' +
         "A backup has no secret keys, but it has all sales, and clerks' PINs as hashes, which can be guessed. So encrypt every " +
         'backup that leaves this machine. Nobody can open it without the code, so keep a copy of the code, but not with the backups.',
@@ -63,9 +65,12 @@ async function createCode(file: string): Promise<void> {
 async function backUp(kiosk: KioskId, file: string, options: Options): Promise<void> {
   const location = unwrap(await locateKiosk(kiosk, options));
   const code = options.codeFile === undefined ? null : unwrap(await readCodeFile(options.codeFile, true));
-  const { slots, hash, offline, unsignedReason } = unwrap(await writeBackup(location, file, code));
+  const { slots, hash, offline, scans, uncertain, site, notes, unsignedReason } = unwrap(await writeBackup(location, file, code));
   print(`wrote ${file}: slots 1 to ${slots}, hash ${hash}${code === null ? '' : ', encrypted'}`);
   if (offline > 0) print(`it includes ${offline} offline sales that are not in the log yet`);
+  if (scans > 0) print(`it includes ${pluralize(scans, 'offline scan')} that the log lacks`);
+  for (const note of notes) print(`note: ${note}`);
+  for (const line of formatUncertainLines(uncertain, site)) print(line);
   if (code === null)
     printError(
       `it is not encrypted: anybody who gets it can find out the clerks' PINs; --code-file FILE encrypts it, see ${toolCommand('backup')} --help`,

@@ -5,7 +5,7 @@ import type { KioskId } from '../../shared/ballot';
 import { MAX_CAPACITY } from '../../shared/constants';
 import { listPinnedEnrolments } from '../../shared/domain/site';
 import { pluralize } from '../../shared/i18n/pluralize';
-import { formatReport, formatSigner } from '../operator/audit';
+import { formatReport, formatSigner, formatUncertainLines } from '../operator/audit';
 import { readCodeFile } from '../operator/encryptedFile';
 import { findBackups } from '../operator/findBackups';
 import { compareWithOtherBackups } from '../operator/laterBackup';
@@ -77,11 +77,13 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options, in
   const { later, uncompared } = await compareWithOtherBackups(inspected, await findBackups());
   if (later !== null)
     printError(
-      `warning: this backup has ${pluralize(summary.sales, 'sale')}, and ends before ${later.path}, which has ${later.sales}: restore that one, unless you distrust it${inspected.offlineSales.length > 0 ? ', and then import this one for its offline sales' : ''}`,
+      `warning: this backup has ${pluralize(summary.sales, 'sale')}, and ends before ${later.path}, which has ${later.sales}: restore that one, unless you distrust it${audit.offline + audit.offlineScans > 0 ? ', and then import this one for its offline sales' : ''}`,
     );
   if (uncompared > 0)
     printError(`note: ${uncompared} of the other backups need another code, are damaged or took too long, and may be newer`);
   const data = options.data ?? dataFolder(summary.site, kiosk);
+  if (nothingSince && summary.isDamaged)
+    throw new CommandError(`${audit.notes.join('; ')}. Give --unseen for each event, instead of --nothing-since`);
   const problem = checkUnseen(audit, unseen, nothingSince) ?? ((await isUnfinished(data)) ? null : await checkEmpty(data));
   if (problem !== null) throw new CommandError(problem);
   const self = { id: kiosk, host: os.hostname(), port: BASE_PORT };
@@ -89,15 +91,18 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options, in
   await writeKioskFiles(folder, restored);
   await noteDataFolder(folder, kiosk, data);
   printRestoreResult(data, restored);
+  for (const line of formatUncertainLines(audit.uncertain, audit.totals)) print(line);
+  if (restored.uncertainFile !== null) print(`the numbers of these sales are held back; the list is also in ${restored.uncertainFile}`);
   const newFingerprint = formatFingerprint(summary.uid, listPinnedEnrolments(restored.site)[0]!);
   print(`write these down, for the backups from now on: fingerprint ${newFingerprint}, backup code ${restored.keys.backupCode}`);
   print(`next: start kiosk ${kiosk} with --site ${quotePath(siteFile)}; then let the other machines start over, or join it`);
 }
 
-function printRestoreResult(data: string, { slot, generation, offline, notes, signer, heldBack }: RestoreResult): void {
+function printRestoreResult(data: string, { slot, generation, offline, offlineScans, notes, signer, heldBack }: RestoreResult): void {
   print(`restored ${data}: everything that was sold up to slot ${slot - 1}. Generation ${generation} of the site begins with slot ${slot}`);
   if (signer !== null) print(formatSigner(signer));
   if (offline > 0) print(`${offline} offline sales were entered into the log`);
+  if (offlineScans > 0) print(`${pluralize(offlineScans, 'offline scan')} entered into the log`);
   for (const note of notes) print(`note: ${note}`);
   for (const { event, n } of heldBack) print(`${n} of ${event} are held back from sale`);
 }

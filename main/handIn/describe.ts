@@ -1,18 +1,22 @@
+import type { Command } from '../../shared/commands';
+import type { CommandResult } from '../../shared/commands/results';
 import { formatPlainAmount } from '../../shared/domain/money';
 import { toDate } from '../../shared/i18n/formatters';
 import { pluralize } from '../../shared/i18n/pluralize';
 import { formatId } from '../../shared/i18n/ticketText';
-import { formatSaleId, selectTickets, type Tickets, toSoldItems } from '../tickets';
+import { formatSaleId, listUsedNumbers, selectTickets, type Tickets, toSoldItems } from '../tickets';
 import { TEXT_LENGTH_MAX } from './handIn';
 
 export const formatTime = (at: number) => `${toDate(at).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 
 /**
- * Describes the parts of a state that a hand-in does not enter: events, holds, packages, clerks, shifts, corrected payments and replacements.
+ * Describes the parts of a state that a hand-in does not enter: events, holds, packages, clerks, shifts, corrected payments, replacements
+ * and the guests of lists.
  * @returns a text for each of them, by its name, such as "shift 3". Two logs agree on a part if they give it the same text. Two machines
  * compare these texts, so they follow no region
  */
-export function describeState({ inventory, packages, clerks, shifts, sales, venueSettings }: Tickets): Map<string, string> {
+export function describeState(state: Tickets): Map<string, string> {
+  const { inventory, packages, clerks, shifts, sales, lists, venueSettings } = state;
   const money = (cents: number) => formatPlainAmount(cents, venueSettings!.currency);
   const texts = new Map<string, string>();
   const add = (name: string, ...parts: readonly (string | false | undefined)[]) =>
@@ -53,5 +57,23 @@ export function describeState({ inventory, packages, clerks, shifts, sales, venu
       `replaced at kiosk ${kiosk} by ${clerk} ${formatTime(at)}`,
     );
   }
+  for (const { id, name, events } of lists.current)
+    for (const { event } of events) {
+      const { length } = listUsedNumbers(state, id, event, lists.listNumbers(id));
+      if (length > 0) add(`guest list ${name} at ${event}`, `${pluralize(length, 'guest')} admitted`);
+    }
   return texts;
+}
+
+/** The name of a scan's description is this, and its request id. */
+export const SCAN_PREFIX = 'scan ';
+
+/** Describes an exit or an undone scan, which the history of a sale does not show. Returns nothing for any other command. */
+export function describeOtherScan(command: Command, result: CommandResult): [name: string, text: string][] {
+  if (command.op !== 'admit' || command.action === 'in' || !result.ok || result.duplicate) return [];
+  const { requestId, action, list, event, number, kiosk, clerk, at } = command;
+  const who = list === undefined ? `ticket ${event} ${number}` : `a guest of ${event}`;
+  return [
+    [SCAN_PREFIX + requestId, `${action === 'out' ? 'exit' : 'undone entry'} of ${who} (kiosk ${kiosk}, ${clerk}, ${formatTime(at)})`],
+  ];
 }

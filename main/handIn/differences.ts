@@ -8,8 +8,10 @@ import { sha256 } from '../hash';
 import { FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 import { escapeControls } from '../terminal';
 import { findVisit, type Sale, type Tickets } from '../tickets';
-import { describeState, formatTime } from './describe';
+import { describeState, formatTime, SCAN_PREFIX } from './describe';
 import type { HandedInLog } from './handIn';
+
+export const UNCERTAIN_PREFIX = 'may have happened: ';
 
 interface SaleWithHistory {
   readonly sale: ReserveSale;
@@ -59,7 +61,7 @@ export function describeUncertain(tickets: Tickets, sale: ReserveSale, history: 
       reversal.ticketIndexes.map((index) => describe(index, reversal.status === 'void' ? 'refunded' : 'cancelled', reversal)),
     ),
     ...history.admissions.map((admission) => describe(admission.ticketIndex, 'used', admission)),
-  ].map((line) => `may have happened: ${line}`);
+  ].map((line) => UNCERTAIN_PREFIX + line);
 }
 
 /**
@@ -93,16 +95,23 @@ export function compareStates(tickets: Tickets, log: HandedInLog | null): string
     descriptions.flatMap(([name, text]) =>
       own.get(name) === text ? [] : [prefix + name, `  there: ${text}`, `  here:  ${own.get(name) ?? 'none'}`],
     );
-  return [...compare(log?.descriptions), ...compare(log?.uncertain?.descriptions, 'may have happened: ')];
+  const isKnownScan = (name: string) => name.startsWith(SCAN_PREFIX) && tickets.findStoredResult(name.slice(SCAN_PREFIX.length)) !== null;
+  const uncertain = log?.uncertain?.descriptions.filter(([name]) => !isKnownScan(name));
+  return [...compare(log?.descriptions), ...compare(uncertain, UNCERTAIN_PREFIX)];
 }
 
 /** Returns the file's path, or null if there are no lines. It is named after its contents, so that a repeated hand-in makes no second one. */
 export async function writeDifferences(lines: readonly string[], dataFolder: string): Promise<string | null> {
   if (lines.length === 0) return null;
   const title = 'The handed-in data ("there") differ from the log of this site ("here"). None of this was entered.';
-  const text = `${[title, '', ...lines].map(escapeControls).join('\n')}\n`;
+  return writeList('hand-in', [title, '', ...lines], dataFolder);
+}
+
+/** Writes lines into a data folder's exports, and returns the file's path. @throws the system's error */
+export async function writeList(prefix: string, lines: readonly string[], dataFolder: string): Promise<string> {
+  const text = `${lines.map(escapeControls).join('\n')}\n`;
   const folder = path.join(dataFolder, 'exports');
-  const file = path.join(folder, `hand-in-${sha256(text).slice(0, 8)}.txt`);
+  const file = path.join(folder, `${prefix}-${sha256(text).slice(0, 8)}.txt`);
   await makeFolder(folder, FOLDER_MODE);
   await writeDurably(file, text);
   return file;

@@ -6,16 +6,21 @@ import type { ReserveSale } from '../../shared/domain/reserves';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
 import { findNewHistory, findTicketIndex, formatSaleId, Ledger, type Sale, SaleMatcher, type Tickets } from '../tickets';
-import { describeConflicts, describeLostSale, describeUnknownAdmission, nameTickets } from './differences';
+import { describeConflicts, describeLostSale, describeUnknownAdmission, nameTickets, UNCERTAIN_PREFIX } from './differences';
 import { type HandedInLedger, type HandedInLog, type HandedInSale, type HandIn, visitAll } from './handIn';
 import { isOfSite } from './ledgers';
 import { toHandedInSale } from './read';
 
-/** The kiosk that takes a hand-in. The handlers' dependencies have this shape. */
-export interface Receiver {
-  readonly self: { readonly id: KioskId };
-  readonly engine: { readonly tickets: Tickets; readonly config: { readonly dataFolder: string } };
+/** The site that a hand-in is compared with. */
+interface Site {
+  readonly engine: { readonly tickets: Tickets };
   readonly files: { readonly site: { readonly uid: string } };
+}
+
+/** The kiosk that takes a hand-in. The handlers' dependencies have this shape. */
+export interface Receiver extends Site {
+  readonly self: { readonly id: KioskId };
+  readonly engine: Site['engine'] & { readonly config: { readonly dataFolder: string } };
 }
 
 export interface PlannedImport {
@@ -52,11 +57,11 @@ export interface UncertainSale extends Pick<HandedInSale, 'sale' | 'history'> {
 }
 
 /** Compares a hand-in with this kiosk's log, and changes nothing. */
-export function planHandIn(handIn: HandIn, receiver: Receiver): Promise<Plan> {
+export function planHandIn(handIn: HandIn, receiver: Site): Promise<Plan> {
   return new Planner(handIn, receiver).plan();
 }
 
-export function findOwnLog({ log }: HandIn, { files }: Receiver): HandIn['log'] {
+export function findOwnLog({ log }: HandIn, { files }: Site): HandIn['log'] {
   return log?.uid === files.site.uid ? log : null;
 }
 
@@ -84,7 +89,7 @@ class Planner {
 
   constructor(
     private readonly handIn: HandIn,
-    private readonly receiver: Receiver,
+    private readonly receiver: Site,
   ) {
     this.log = findOwnLog(handIn, receiver);
     this.handedInIds = new Set(this.log?.sales.map(({ sale }) => sale.sale));
@@ -242,7 +247,7 @@ class Planner {
     });
     for (const admission of log.uncertain.admissions) {
       const found = this.findAdmittedSale(admission);
-      if (found === null) this.notEntered.push(`may have happened: ${describeUnknownAdmission(admission)}`);
+      if (found === null) this.notEntered.push(UNCERTAIN_PREFIX + describeUnknownAdmission(admission));
       else sales.push({ ...found, isNew: false });
     }
     return sales.flatMap(({ sale, history, isNew }) => {

@@ -7,19 +7,13 @@ import type { ReserveSale } from '../../shared/domain/reserves';
 import { pickExtras } from '../../shared/domain/saleExtras';
 import type { ShiftView } from '../../shared/domain/shifts';
 import { formatId } from '../../shared/i18n/ticketText';
-import { InvariantError } from '../../shared/invariant';
-import { countCommonEpochs } from '../log/epochs';
-import type { LedgerRecord } from '../log/ledger';
-import type { Value } from '../log/values';
-import { readArchive, SnapshotFolder, StorageError } from '../storage';
+import type { LedgerRecord, ScanRecord } from '../log/ledger';
+import type { UndecidedEntry } from '../log/values';
+import { StorageError } from '../storage';
 import { impossibleDataError, isNewerData } from '../storage/errors';
-import { exists, nullIfNoSuchPath } from '../storage/files';
-import { readOwner, requireFolderFormat, requireKnownCommands } from '../storage/format';
-import { readJournalValues } from '../storage/journal';
-import { LEDGER_FILE, listQuarantinedLedgers } from '../storage/ledgerFile';
-import { listQuarantinedFolders } from '../storage/quarantine';
 import { findVisit, formatSaleId, Ledger, listUnreportedAdmissions, type Sale, Tickets, toReserveItem, toTicketSaleId } from '../tickets';
-import { describeState } from './describe';
+import { listLedgers, readStoredLog, requireReadableFormat, UNDECIDED_SLOTS_MAX } from './dataFolder';
+import { describeOtherScan, describeState } from './describe';
 import {
   type HandedInLedger,
   type HandedInLog,
@@ -31,17 +25,16 @@ import {
 } from './handIn';
 import { readLedgerIfRegularFile } from './ledgers';
 
-/** A folder's applied state, and the values that its journal has for later slots. */
-interface StoredLog {
-  readonly uid: string;
-  readonly tickets: Tickets;
-  readonly tail: ReadonlyMap<Slot, Value>;
+/** What a data folder or a backup has beside its chosen entries. */
+export interface Unlogged {
+  /** Its kiosk's offline sales and scans that are not in those entries. They have happened. */
+  readonly sales: readonly ReserveSale[];
+  readonly scans: readonly ScanRecord[];
+  /** These only may have happened. */
+  readonly undecided: readonly UndecidedEntry[];
 }
 
-/** The gaps in a tail are filled slot by slot, so a forged slot number must not count. */
-const TAIL_SLOTS_MAX = 100_000;
-
-const emptyLog = (uid = ''): StoredLog => ({ uid, tickets: new Tickets(), tail: new Map() });
+export const NOTHING_UNLOGGED: Unlogged = { sales: [], scans: [], undecided: [] };
 
 export interface ReadOptions {
   /** Leaves the log out, because it may be false. */
@@ -56,49 +49,57 @@ export interface ReadOptions {
  * @throws StorageError if the folder has another version's format, or the system's error if it can't be listed
  */
 export async function readHandIn(dataFolder: string, { ledgersOnly = false, keys }: ReadOptions = {}): Promise<HandIn> {
-  await requireFolderFormat(dataFolder).catch(nullIfNoSuchPath);
-  await requireKnownCommands(dataFolder);
-  const { uid, tickets, tail, unread } = ledgersOnly ? { ...emptyLog(), unread: [] } : await readLongestLog(dataFolder);
-  const handIn = await toHandIn(uid, tickets, keys);
-  handIn.unread = [...unread, ...handIn.unread];
-  const current = path.join(dataFolder, LEDGER_FILE);
-  for (const file of [...(await listQuarantinedLedgers(dataFolder)), ...((await exists(current)) ? [current] : [])]) {
+  const log = ledgersOnly ? await requireReadableFormat(dataFolder) : await readStoredLog(dataFolder);
+  const { uid = '', tickets = new Tickets(), undecided = [], unread = [] } = log ?? {};
+  const handIn = await toHandIn(uid, tickets, keys, { ...NOTHING_UNLOGGED, undecided }, dataFolder);
+  handIn.unread = [...new Set([...unread, ...handIn.unread])];
+  for (const file of await listLedgers(dataFolder)) {
     const ledger = await readLedger(file, tickets).catch((error: unknown) => (isNewerData(error) ? Promise.reject(error) : null));
     if (ledger === null) handIn.unread.push(file);
     else handIn.ledgers.push(ledger);
   }
-  // This comes last, because it changes `tickets`.
-  if (handIn.log !== null && !(await addUncertain(handIn.log, tickets, tail))) handIn.unread.push(dataFolder);
   return handIn;
 }
 
-/** Applies the entries that may never have been chosen, and adds what they did to `log`. Returns false if one can't be applied. */
-async function addUncertain(log: HandedInLog, tickets: Tickets, tail: StoredLog['tail']): Promise<boolean> {
-  const { applied } = tickets;
-  const firstNewRow = tickets.sales.count;
+/**
+ * Adds to a hand-in what its source has beside the entries that led to `tickets`.
+ * @param name the source's path. It counts as unread if an undecided entry can't be applied
+ */
+export async function addUnlogged(handIn: HandIn, name: string, tickets: Tickets, { sales, scans, undecided }: Unlogged): Promise<void> {
+  const { log } = handIn;
+  if (log === null) return;
+  for (const sale of sales) log.sales.push({ sale, history: { reversals: [], admissions: [] }, claims: [] });
+  if (scans.length > 0)
+    handIn.ledgers.push({ file: name, records: [{ t: 'begun', uid: log.uid }, ...scans], missingRecords: [], missingSales: [] });
+  if (undecided.length > 0 && !(await addUncertain(log, tickets, undecided))) handIn.unread.push(name);
+}
+
+/** Applies undecided entries to a copy of a state, and adds what they did to `log`. Returns false if one can't be applied. */
+async function addUncertain(log: HandedInLog, state: Tickets, undecided: Unlogged['undecided']): Promise<boolean> {
+  const { applied } = state;
+  const tickets = new Tickets(state.snapshot());
+  const otherScans: [string, string][] = [];
   let isWhole = true;
   try {
-    for (const [slot, value] of [...tail].sort(([a], [b]) => a - b)) {
-      if (value.kind !== 'batch') continue;
-      while (tickets.applied < slot - 1) tickets.apply(tickets.applied + 1, { kind: 'no-op' });
-      tickets.apply(slot, value);
+    for (const { slot, value } of undecided) {
+      while (tickets.applied < Math.min(slot - 1, applied + 2 * UNDECIDED_SLOTS_MAX)) tickets.apply(tickets.applied + 1, { kind: 'no-op' });
+      const results = tickets.apply(slot, value);
+      otherScans.push(...value.commands.flatMap((command, index) => describeOtherScan(command, results[index]!)));
     }
-  } catch (error) {
-    if (!(error instanceof InvariantError)) throw error;
+  } catch {
     isWhole = false;
   }
-  if (tickets.applied === applied) return isWhole;
   const sales: HandedInSale[] = [];
   await visitAll(Array(tickets.sales.count).keys(), (row) => {
     const sale = tickets.sales.read(row);
     if (sale.status === 'never' || tickets.sales.findByRequest(sale.requestId)?.row !== row) return;
     const item = toHandedInSale(tickets, sale, [], false, applied);
-    if (row >= firstNewRow || item.history.reversals.length + item.history.admissions.length > 0) sales.push(item);
+    if (row >= state.sales.count || item.history.reversals.length + item.history.admissions.length > 0) sales.push(item);
   });
   const { shape } = handedInLogSchema;
-  const certain = new Map(log.descriptions);
+  const certain = describeState(state);
   const uncertain = {
-    descriptions: [...describeState(tickets)].filter(([name, text]) => certain.get(name) !== text),
+    descriptions: [...[...describeState(tickets)].filter(([name, text]) => certain.get(name) !== text), ...otherScans],
     sales: sales.filter((item) => shape.sales.element.safeParse(item).success),
     admissions: listAdmissionsByNumber(tickets, applied).filter((item) => shape.admissions.element.safeParse(item).success),
   };
@@ -116,18 +117,19 @@ export async function readLedgerHandIn(file: string): Promise<HandIn | null> {
 
 /**
  * Returns the hand-in of a log's state.
- * @param offlineSales sales that were made at the same kiosk, and are not in that log
+ * @param name the path of the data folder or backup that it comes from
  */
 export async function toHandIn(
   uid: string,
   tickets: Tickets,
   keyring: readonly KeyRecord[] = [],
-  offlineSales: readonly ReserveSale[] = [],
+  unlogged = NOTHING_UNLOGGED,
+  name = '',
 ): Promise<HandIn> {
   const log = tickets.applied === 0 ? null : await toLog(uid, tickets);
-  for (const sale of offlineSales) log?.sales.push({ sale, history: { reversals: [], admissions: [] }, claims: [] });
   const handIn: HandIn = { log, ledgers: [], keys: mergeKeys(tickets.roster.keys, keyring).slice(0, HANDED_IN_KEYS_MAX), unread: [] };
   if (log === null) return handIn;
+  await addUnlogged(handIn, name, tickets, unlogged);
   // A log has what it was given, also beyond the bounds. That must not keep the rest from being handed in.
   const { sales, admissions, shifts } = handedInLogSchema.shape;
   const possibleSales: HandedInSale[] = [];
@@ -139,54 +141,6 @@ export async function toHandIn(
   log.admissions = log.admissions.filter((item) => admissions.element.safeParse(item).success);
   log.shifts = log.shifts.filter((item) => shifts.element.safeParse(item).success);
   return handIn;
-}
-
-/**
- * Reads the folder's log, or one that was set aside before the kiosk could load as much again. One that lacks an epoch of a later log does not
- * count: the kiosk has gone on without it, and it may be false.
- */
-async function readLongestLog(dataFolder: string): Promise<StoredLog & { unread: string[] }> {
-  let longest = await readLog(dataFolder);
-  const unread = longest.isWhole ? [] : [dataFolder];
-  for (const folder of (await listQuarantinedFolders(dataFolder)).toReversed()) {
-    const log = await readLog(folder).catch(() => ({ ...emptyLog(), isWhole: false }));
-    const { applied, epochs } = longest.tickets;
-    if (log.tickets.applied < applied || countCommonEpochs({ epochs }, log.tickets) < epochs.length) continue;
-    if (log.tickets.applied > applied) longest = log;
-    if (!log.isWhole) unread.push(folder);
-  }
-  return { ...longest, unread };
-}
-
-/** Applies the entries after the snapshot. Either the archive or the journal may have more of them, and each makes up for the other's damage. */
-async function readLog(dataFolder: string): Promise<StoredLog & { isWhole: boolean }> {
-  const uid = (await readOwner(dataFolder))?.uid;
-  const journal = await readJournalValues(dataFolder).catch(nullIfNoSuchPath);
-  const owner = uid ?? journal?.uid;
-  if (owner === undefined) return { ...emptyLog(), isWhole: journal?.isWhole ?? true };
-  const tickets = await new SnapshotFolder(dataFolder)
-    .read()
-    .then((snapshot) => new Tickets(snapshot))
-    .catch(() => new Tickets());
-  let isArchiveDamaged = false;
-  const archive = readArchive(dataFolder, tickets.applied + 1);
-  try {
-    for (;;) {
-      const next = await archive.next().catch(() => ({ done: true, value: { kind: 'damaged' } }) as const);
-      isArchiveDamaged = next.done === true && next.value.kind !== 'end';
-      if (next.done) break;
-      tickets.apply(next.value.slot, next.value.value);
-    }
-    const slotInArchive = tickets.applied;
-    const { values = new Map<Slot, Value>(), commitIndex = 0 } = journal ?? {};
-    for (let slot = slotInArchive + 1; slot <= commitIndex && values.has(slot); slot += 1) tickets.apply(slot, values.get(slot)!);
-    const isWhole = journal?.isWhole === true && tickets.applied >= commitIndex && !(isArchiveDamaged && tickets.applied === slotInArchive);
-    const tail = new Map([...values].filter(([slot]) => slot > tickets.applied && slot <= tickets.applied + TAIL_SLOTS_MAX));
-    return { uid: owner, tickets, tail, isWhole };
-  } catch (error) {
-    if (!(error instanceof InvariantError)) throw error;
-    return { ...emptyLog(owner), isWhole: false };
-  }
 }
 
 async function readLedger(file: string, tickets: Tickets): Promise<HandedInLedger | null> {

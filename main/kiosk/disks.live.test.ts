@@ -12,7 +12,7 @@ import { moreAtNight } from '../../shared/testing/depth';
 import { tempPath } from '../../shared/testing/folder';
 import { skipBecause } from '../../shared/testing/skip';
 import { readHandIn } from '../handIn';
-import { readJournalValues } from '../storage/journal';
+import { readJournal } from '../storage/journal';
 
 const HUNG_DISK_STATUS = { problem: expect.stringMatching(/the disk .* does not answer/) };
 
@@ -178,7 +178,7 @@ it('a disk hands in its last sale: as one that may have happened after a power c
   const { log } = await readHandIn(cut.disk);
   expect([...log!.sales, ...(log!.uncertain?.sales ?? [])].map(({ sale }) => sale.sale)).toEqual([cut.sale]);
   const stopped = await sellAndEnd('stopped', () => site.process(1).end('SIGTERM'));
-  expect((await readJournalValues(stopped.disk)).commitIndex).toBeGreaterThanOrEqual(stopped.slot);
+  expect((await readJournal(stopped.disk)).commitIndex).toBeGreaterThanOrEqual(stopped.slot);
 });
 
 describe('a disk that fails', () => {

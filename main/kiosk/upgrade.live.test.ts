@@ -25,7 +25,7 @@ import { writeBackupFile } from '../operator/backupFile';
 import { openSource } from '../operator/source';
 import { NO_TRUST_ANCHOR } from '../operator/trustAnchor';
 import { Random } from '../simulator/random';
-import { readArchive } from '../storage';
+import { readArchive } from '../storage/archive';
 import { Tickets } from '../tickets';
 import { event, offlineSale } from '../tickets/fixtures';
 import { LogGenerator } from '../tickets/testing/generate';

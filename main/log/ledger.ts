@@ -16,6 +16,10 @@ const offlineCommandSchema = z.discriminatedUnion('op', [
 ]);
 export type OfflineCommand = z.infer<typeof offlineCommandSchema>;
 
+const commandRecordSchema = z.strictObject({ t: z.literal('command'), command: offlineCommandSchema, result: z.custom<CommandResult>() });
+export const scanRecordSchema = commandRecordSchema.extend({ command: admit.commandSchema });
+export type ScanRecord = z.infer<typeof scanRecordSchema>;
+
 /** A record of the ledger, in which a kiosk writes what it does offline. Records are only appended and never deleted. */
 export const ledgerRecordSchema = z.discriminatedUnion('t', [
   /**
@@ -28,7 +32,7 @@ export const ledgerRecordSchema = z.discriminatedUnion('t', [
   /** An offline sale. If its shift had no number yet, `opening` is the request id of the command that opened the shift. */
   z.strictObject({ t: z.literal('sale'), sale: reserveSaleSchema, opening: requestIdSchema.optional() }),
   /** A command that succeeded offline. `command` is what will be reported to the log, and `result` is what the client was told. */
-  z.strictObject({ t: z.literal('command'), command: offlineCommandSchema, result: z.custom<CommandResult>() }),
+  commandRecordSchema,
   /** The kiosk has stopped selling from this reserve. */
   z.strictObject({ t: z.literal('closed'), reserve: reserveIdSchema }),
   /**

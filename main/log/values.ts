@@ -84,6 +84,10 @@ const batchSchema = z.strictObject({
   commands: z.array(commandSchema).max(999) as z.ZodType<readonly Command[]>,
 });
 
+/** Commands that a disk has after the last entry that it knows to be chosen. They may have taken effect, perhaps in another slot. */
+export const undecidedEntrySchema = z.strictObject({ slot: z.int().min(1), value: batchSchema });
+export type UndecidedEntry = z.infer<typeof undecidedEntrySchema>;
+
 /** All members support this version of the command set, so commands of that version may be proposed from the next slot on. */
 const versionSchema = z.strictObject({ kind: z.literal('version'), version: z.int().min(1) });
 

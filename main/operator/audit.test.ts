@@ -163,7 +163,7 @@ describe('the audit of a data folder', () => {
 
   it('finds entries removed from the end', async () => {
     expect((await auditFolder(entries.slice(0, LAST_SLOT - 5), tickets)).problems).toEqual([
-      expect.stringMatching(/it ends at slot 55, but there is a snapshot of slot 60: the entries between are missing/),
+      expect.stringMatching(/ends at slot 55, but there is a snapshot of slot 60/),
     ]);
     const [fullResult, truncatedResult] = await auditAll([
       await writeFolder('whole'),

@@ -1,11 +1,13 @@
-import type { ReserveSale } from '../../shared/domain/reserves';
-import { formatMoney } from '../../shared/i18n/formatters';
+import type { Uncertain } from '../../shared/api/backups';
+import { formatMoney, type MoneyFormat } from '../../shared/i18n/formatters';
 import { localized, toEnglish } from '../../shared/i18n/messages';
 import { pluralize } from '../../shared/i18n/pluralize';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
+import { findUncertain, NOTHING_UNLOGGED } from '../handIn';
 import { escapeControls } from '../terminal';
 import type { HistoryEnd } from './backupFile';
 import { formatEntry, HistoryVerifier, type InvalidEntry, type SiteMetadata, type Totals } from './historyVerifier';
+import type { OfflineWork } from './offlineSales';
 import { checkRetiredBackup } from './retiredBackup';
 import type { HistorySource } from './source';
 import { checkSignature, type SignatureCheck, type Signer, type TrustAnchor } from './trustAnchor';
@@ -16,7 +18,11 @@ export interface AuditResult {
   readonly totals: Totals;
   /** How many of the sales in the totals were made offline and are not in the log yet. */
   readonly offline: number;
-  /** Messages for the operator about offline sales. They do not fail the audit. */
+  /** How many scans were made offline and are not in the log yet. */
+  readonly offlineScans: number;
+  /** What may have happened after the last slot. It is not in the totals. */
+  readonly uncertain: Uncertain | null;
+  /** Messages for the operator, for example about offline sales. They do not fail the audit. */
   readonly notes: readonly string[];
   /** The first entry that is invalid or differs from another history, or null if there is none. */
   readonly finding: InvalidEntry | null;
@@ -41,14 +47,14 @@ export function audit(sources: readonly HistorySource[], anchor: TrustAnchor): P
   return compare(sources.map((source) => new HistoryReader(source, anchor)));
 }
 
-/** Verifies one history. Besides the result, it returns the offline sales to restore, what it records about the site, and whether it is newer. */
+/** Verifies one history. Besides the result, it returns the offline work to restore, what it records about the site, and whether it is newer. */
 export async function auditOne(
   source: HistorySource,
   anchor: TrustAnchor,
-): Promise<{ result: AuditResult; offlineSales: readonly ReserveSale[]; metadata: SiteMetadata | null; isNewer: boolean }> {
+): Promise<{ result: AuditResult; offlineWork: OfflineWork; metadata: SiteMetadata | null; isNewer: boolean }> {
   const reader = new HistoryReader(source, anchor);
   const [result] = await compare([reader]);
-  return { result: result!, offlineSales: reader.offlineSales, metadata: reader.verifier.metadata, isNewer: reader.isNewer };
+  return { result: result!, offlineWork: reader.offlineWork, metadata: reader.verifier.metadata, isNewer: reader.isNewer };
 }
 
 async function compare(readers: readonly HistoryReader[]): Promise<readonly AuditResult[]> {
@@ -70,12 +76,13 @@ class HistoryReader {
   isReading = true;
   /** Whether the reading has ended at an entry that needs a newer program. */
   isNewer = false;
-  offlineSales: readonly ReserveSale[] = [];
+  offlineWork: OfflineWork = NOTHING_UNLOGGED;
   readonly verifier = new HistoryVerifier();
   private finding: InvalidEntry | null = null;
   private signature: AuditResult['signature'];
   private signer: Signer | null = null;
   private offline = 0;
+  private uncertain: Uncertain | null = null;
   private readonly notes: string[] = [];
   private readonly problems: string[] = [];
 
@@ -84,16 +91,18 @@ class HistoryReader {
     private readonly anchor: TrustAnchor,
   ) {
     this.signature = source.header === null ? 'none' : 'not_checked';
+    this.notes.push(...source.notes);
     if (anchor.uid !== null && source.uid !== anchor.uid)
       this.problems.push(`it belongs to another site (uid ${source.uid}), not to this one (uid ${anchor.uid})`);
   }
 
   async result(longest: HistoryReader): Promise<AuditResult> {
-    const { verifier, offline, notes, finding, problems, signature, signer } = this;
+    const { verifier, offline, uncertain, notes, finding, problems, signature, signer } = this;
     const slots = longest.verifier.slots - verifier.slots;
     const behind = finding !== null || this.isNewer || slots === 0 ? null : { source: longest.source.name, slots };
     const totals = await verifier.computeTotals();
-    return { source: this.source.name, totals, offline, notes, finding, problems, behind, signature, signer };
+    const offlineScans = this.offlineWork.scans.length;
+    return { source: this.source.name, totals, offline, offlineScans, uncertain, notes, finding, problems, behind, signature, signer };
   }
 
   async readSlot(slot: number): Promise<void> {
@@ -111,7 +120,7 @@ class HistoryReader {
       else this.finding ??= finding;
       this.isNewer = finding.isNewer ?? false;
       this.isReading = false;
-      await this.source.entries.return({ kind: 'whole', trailer: null, offline: [] });
+      await this.source.entries.return({ kind: 'broken', what: 'not read to its end' });
       return;
     }
     const entry = next.value as { readonly hash: unknown };
@@ -139,8 +148,10 @@ class HistoryReader {
     const { header } = this.source;
     const isDoubted = header !== null && this.anchor.believed?.includes(header.kiosk) === false;
     // A doubted signer may add sales from its reserve, but `gaveUp` would also cancel a sale of the log.
-    this.offlineSales = isDoubted ? end.offline.map(({ gaveUp: _, ...sale }) => sale) : end.offline;
-    const { added, notes } = this.verifier.addOfflineSales(this.offlineSales);
+    const { sales, scans } = end.unlogged;
+    this.offlineWork = { sales: isDoubted ? sales.map(({ gaveUp: _, ...sale }) => sale) : sales, scans };
+    if (this.verifier.slots > 0) this.uncertain = await findUncertain(this.source.uid, this.verifier.tickets, end.unlogged);
+    const { added, notes } = this.verifier.addOfflineSales(this.offlineWork.sales);
     this.offline = added;
     this.notes.push(...notes.map((note) => toEnglish(describeReconciliationNote(note))), ...this.verifier.overbooking.map(toEnglish));
     for (const kiosk of this.verifier.reserveHolders)
@@ -149,11 +160,6 @@ class HistoryReader {
     for (const { id, capacity, sold, remaining } of events)
       if (sold + remaining > capacity) this.problems.push(`${id}: ${sold} sold and ${remaining} left are more than ${capacity}`);
     if (slots === 0) this.problems.push('it has no entries');
-    const { snapshot } = this.source;
-    if (snapshot !== null && snapshot.slot > slots)
-      this.problems.push(
-        `it ends at slot ${slots}, but there is a snapshot of slot ${snapshot.slot}: the entries between are missing. A running kiosk fetches missing entries from the others; else somebody removed them`,
-      );
     const { trailer } = end;
     if (header === null || trailer === null) return;
     if (trailer.slots !== slots || trailer.hash !== hash)
@@ -162,13 +168,13 @@ class HistoryReader {
       );
     const check = checkSignature(header, trailer, this.anchor);
     const isRetired = check.problem === null && isDoubted;
-    const problem = isRetired ? await checkRetiredBackup(header, trailer, end.offline, this.anchor) : check.problem;
+    const problem = isRetired ? await checkRetiredBackup(header, trailer, sales, this.anchor) : check.problem;
     this.signature = problem === null ? check.signature : 'not_checked';
     this.signer = check.signer;
     if (problem !== null) this.problems.push(problem);
     else if (isRetired)
       this.notes.push(
-        `kiosk ${header.kiosk} is retired, so this backup's commands and results were compared with the log; details such as its name, date and ballots, and sales from its unsettled reserve, rest on its word`,
+        `kiosk ${header.kiosk} is retired, so this backup's commands and results were compared with the log; details such as its name, date and ballots, sales from its unsettled reserve, offline scans and what may have happened rest on its word`,
       );
   }
 }
@@ -186,8 +192,19 @@ export function formatSigner({ chain, stolen, fingerprint }: Signer): string {
   return `signer: ${kiosks.join(', enrolled by ')}; fingerprint ${fingerprint ?? 'unknown'}`;
 }
 
+/** Returns the lines in which `audit`, `backup` and `restore` name what may have happened. */
+export function formatUncertainLines(uncertain: Uncertain | null, site: MoneyFormat): string[] {
+  if (uncertain === null) return [];
+  const { sales, cents, refunded, used, lines } = uncertain;
+  return [
+    `UNCERTAIN, and not in the books: ${pluralize(sales, 'sale')} for ${formatMoney(cents, site)}, ${pluralize(refunded, 'refunded ticket')}, ${pluralize(used, 'used ticket')}. The kiosk had not yet noted whether these took effect; check them against the drawer and the card terminal`,
+    ...lines.map((line) => `  ${escapeControls(line)}`),
+  ];
+}
+
 /** Formats a result as the text that `audit` prints, without a final newline. */
-export function formatReport({ source, totals, offline, notes, finding, problems, behind, signature, signer }: AuditResult): string {
+export function formatReport(result: AuditResult): string {
+  const { source, totals, offline, offlineScans, uncertain, notes, finding, problems, behind, signature, signer } = result;
   const lines = [source];
   lines.push(
     totals.slots === 0
@@ -211,6 +228,8 @@ export function formatReport({ source, totals, offline, notes, finding, problems
     `  ${pluralize(totals.sales, 'sale')}: ${revenue} taken, ${refunds} refunded for ${pluralize(totals.returned, 'ticket')}, ${netRevenue} in all`,
   );
   if (offline > 0) lines.push(`  ${offline} of these sales were made offline and are not in the log yet`);
+  if (offlineScans > 0) lines.push(`  scans that were made offline and are not in the log yet: ${offlineScans}`);
+  lines.push(...formatUncertainLines(uncertain, totals).map((line) => `  ${line}`));
   lines.push(isVerified({ finding, problems }) ? '  THE HISTORY IS VERIFIED' : '  THE HISTORY IS NOT VERIFIED');
   // A backup's texts could otherwise start a line of their own, and show another verdict.
   return lines.map(escapeControls).join('\n');

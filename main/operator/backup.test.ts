@@ -125,7 +125,7 @@ describe('a backup', () => {
 
   it.each([
     ['has lost its end', (slot: number) => slot <= 50, /ends at slot 50, but there is a snapshot of slot 60/],
-    ['has lost its beginning', (slot: number) => slot > 10, /history up to slot 10 is still being fetched/],
+    ['has lost its beginning', (slot: number) => slot > 10, /history up to slot 10 is not complete yet/],
   ])('of a history that %s is not written', async (_what, keepSlot, pattern) => {
     await writeDataFolder(
       tempPath('data'),

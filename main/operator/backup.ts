@@ -1,29 +1,35 @@
 import path from 'node:path';
+import type { Uncertain } from '../../shared/api/backups';
+import type { MoneyFormat } from '../../shared/i18n/formatters';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
+import { findUncertain, NOTHING_UNLOGGED } from '../handIn';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { readKeyring, readKeys } from '../site/keyFiles';
 import { buildKeyring, EMPTY_KEYRING } from '../site/keyring';
 import type { KioskLocation } from '../site/load';
 import { type Result, toFailure } from '../site/load';
-import { readArchive, SnapshotFolder } from '../storage';
 import { readOwner } from '../storage/format';
 import { APP_VERSION } from '../version';
-import { HistoryError, mayOverwriteWithBackup, writeBackupFile } from './backupFile';
-import { readOfflineSales } from './offlineSales';
-import { checkFolderFormat } from './source';
+import { type HistoryEnd, HistoryError, mayOverwriteWithBackup, writeBackupFile } from './backupFile';
+import { type HistorySource, openSource } from './source';
 
 export interface WrittenBackup {
   /** The last slot in the backup, and its hash. */
   readonly slots: number;
   readonly hash: string;
-  /** The number of offline sales in the backup that are not in the log yet. */
+  /** The numbers of offline sales and scans in the backup that are not in the log yet. */
   readonly offline: number;
+  readonly scans: number;
+  readonly uncertain: Uncertain | null;
+  /** How the site writes amounts. */
+  readonly site: MoneyFormat;
+  readonly notes: readonly string[];
   /** Why the backup is not signed, or null if it is. */
   readonly unsignedReason: string | null;
 }
 
 /**
- * Writes a kiosk's history and offline sales to a file. The kiosk may be running. An existing file is only replaced if it is a backup.
+ * Writes a kiosk's history, its offline work and what may have happened to a file. The kiosk may be running. An existing file is only replaced if it is a backup.
  * @param code the backup code to encrypt with, or null for no encryption
  */
 export async function writeBackup(
@@ -38,32 +44,33 @@ export async function writeBackup(
     return toFailure(
       `the data folder ${data} belongs to kiosk ${owner.kiosk} of the site with uid ${owner.uid}: --site FILE and --data DIR have to be of the same kiosk`,
     );
-  const failure = await checkFolderFormat(data);
-  if (failure !== null) return failure;
-  const offlineSales = await readOfflineSales(data, uid);
-  const notWritten = (why: string) => ({
-    ...toFailure(localized('backup_failed', why)),
-    message: `no backup of kiosk ${kiosk} was written: ${why}`,
-  });
-  if (!offlineSales.ok) return notWritten(offlineSales.message);
+  const source = await openSource(data);
+  if (!source.ok) return source;
+  const { unlogged: { sales, scans, undecided } = NOTHING_UNLOGGED, notes } = source.value;
   const keys = readKeys(path.dirname(siteFile), kiosk);
   const saved = readKeyring(path.dirname(siteFile), kiosk);
   // A damaged keyring must not prevent a backup. The log entries in the backup contain the same keys.
   const keyring = buildKeyring(site, saved.ok ? saved.value : EMPTY_KEYRING);
   try {
     if (!(await mayOverwriteWithBackup(file))) return toFailure(`${file} exists and is not a backup: choose another name`);
-    const header = { site: site.site, uid, kiosk, version: APP_VERSION, at: Date.now(), keys: keyring.keys };
-    const result = await writeBackupFile(
+    const header = { site: site.site, uid, kiosk, version: APP_VERSION, at: Date.now(), keys: keyring.keys, scans, undecided };
+    const { tickets, ...result } = await writeBackupFile(
       file,
       header,
-      readFullHistory(data),
+      readFullHistory(source.value),
       keys.ok ? keys.value.signing : null,
       code,
-      offlineSales.value,
+      sales,
     );
-    return { ok: true, value: { ...result, unsignedReason: keys.ok ? null : keys.message } };
+    const uncertain = await findUncertain(uid, tickets, { sales, scans, undecided });
+    const unsignedReason = keys.ok ? null : keys.message;
+    return { ok: true, value: { ...result, scans: scans.length, uncertain, site: tickets.venueSettings!, notes, unsignedReason } };
   } catch (error) {
-    if (error instanceof HistoryError) return notWritten(error.message);
+    if (error instanceof HistoryError)
+      return {
+        ...toFailure(localized('backup_failed', error.message)),
+        message: `no backup of kiosk ${kiosk} was written: ${error.message}`,
+      };
     const { code, message } = error as NodeJS.ErrnoException;
     const advice = `${file} can't be written (${code ?? message}): choose a folder that you can write to, with enough space`;
     return { ...toFailure(describeTargetError(error)), message: advice };
@@ -79,31 +86,7 @@ export function describeTargetError(error: unknown): LocalizedMessage {
 }
 
 /** Yields the entries of a data folder's history. After the last one, it throws a HistoryError if the history is incomplete. */
-async function* readFullHistory(data: string): AsyncGenerator<AppliedEntry> {
-  // The archive must extend at least to the snapshot's slot. Read the snapshot first, because a running kiosk may write a newer one while
-  // the archive is being read.
-  const snapshot = await new SnapshotFolder(data).readLatestManifest();
-  let lastSlot = 0;
-  const archive = readArchive(data);
-  let next = await archive.next();
-  for (; !next.done; next = await archive.next()) {
-    lastSlot = next.value.slot;
-    yield next.value;
-  }
-  const end = next.value;
-  switch (end.kind) {
-    case 'end':
-      if (snapshot === null || lastSlot >= snapshot.slot) return;
-      throw new HistoryError(
-        `its history ends at slot ${lastSlot}, but there is a snapshot of slot ${snapshot.slot}: start the kiosk, which fetches the rest from the others, or back up another kiosk`,
-      );
-    case 'gap':
-      throw new HistoryError(
-        `its history up to slot ${end.last} is still being fetched from the other kiosks: try later, or back up another kiosk`,
-      );
-    case 'damaged':
-      throw new HistoryError(
-        `its file ${end.file} is damaged or was changed at slot ${end.slot}: start the kiosk, which fetches it from the others, or back up another kiosk`,
-      );
-  }
+async function* readFullHistory({ entries }: HistorySource): AsyncGenerator<AppliedEntry> {
+  const end = yield* entries as AsyncGenerator<AppliedEntry, HistoryEnd>;
+  if (end.kind === 'broken') throw new HistoryError(end.what);
 }

@@ -10,19 +10,23 @@ import { keyListSchema } from '../../shared/domain/keys';
 import { possibleSaleSchema, type ReserveSale } from '../../shared/domain/reserves';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { LineReader } from '../client/protocol';
+import type { Unlogged } from '../handIn';
 import { tryParseJson } from '../json';
 import type { AppliedEntry } from '../log/appliedEntry';
+import { scanRecordSchema } from '../log/ledger';
+import { undecidedEntrySchema } from '../log/values';
 import { isSignedBy } from '../site/keys';
 import { type Result, toFailure } from '../site/load';
 import { checkFormat, hasUnknownParts } from '../storage/errors';
 import { fileSize, writeDurably } from '../storage/files';
 import { ignoreFileInGit } from '../storage/gitignore';
+import type { Tickets } from '../tickets';
 import { DecryptionError, decryptFile, encrypt, isEncryptedFile } from './encryptedFile';
 import { HistoryVerifier } from './historyVerifier';
 
 /**
  * A backup is a gzipped file of JSON lines, optionally encrypted. It contains, in this order:
- * - a header, which names the site and lists its public keys;
+ * - a header, which names the site and lists its public keys, the offline scans and the undecided entries;
  * - one line per log entry, as in the archive;
  * - one line per offline sale that is not in those entries;
  * - a trailer with the last slot, the hashes and the kiosk's signature.
@@ -55,6 +59,9 @@ const headerSchema = labelSchema.extend({
   at: z.int(),
   /** That kiosk's keyring. */
   keys: keyListSchema,
+  /** See `Unlogged`. These two are in the header because releases before 0.6.0 ignore new fields only there. */
+  scans: z.array(scanRecordSchema).readonly().optional(),
+  undecided: z.array(undecidedEntrySchema).readonly().optional(),
 });
 export type BackupHeader = z.infer<typeof headerSchema>;
 
@@ -73,8 +80,8 @@ export type BackupTrailer = z.infer<typeof trailerSchema>;
 
 /** The result of reading all entries of a history. */
 export type HistoryEnd =
-  /** The history is complete. `offline` lists the kiosk's offline sales, some of which may also be in the log entries. */
-  | { readonly kind: 'whole'; readonly trailer: BackupTrailer | null; readonly offline: readonly ReserveSale[] }
+  /** The history is complete. */
+  | { readonly kind: 'whole'; readonly trailer: BackupTrailer | null; readonly unlogged: Unlogged }
   /** Entries or offline sales are missing. */
   | { readonly kind: 'broken'; readonly what: string };
 
@@ -89,7 +96,7 @@ function buildSignedMessage(uid: string, { slots, hash, digest }: Omit<BackupTra
  * Writes a backup atomically, and verifies each entry as it is written.
  * @param code the backup code to encrypt with, or null for no encryption
  * @param offline the kiosk's offline sales; only those that are not yet in the entries are written
- * @returns the last slot, its hash, and the number of offline sales written
+ * @returns the last slot, its hash, the state after it, and the number of offline sales written
  * @throws HistoryError, or a system error if the file can't be written
  */
 export async function writeBackupFile(
@@ -99,11 +106,12 @@ export async function writeBackupFile(
   key: KeyObject | null,
   code: string | null = null,
   offline: readonly ReserveSale[] = [],
-): Promise<{ readonly slots: number; readonly hash: string; readonly offline: number }> {
+): Promise<{ readonly slots: number; readonly hash: string; readonly offline: number; readonly tickets: Tickets }> {
   const digest = createHash('sha256');
   const verifier = new HistoryVerifier();
   const encodeLine = (value: unknown) => {
     const text = `${JSON.stringify(value)}\n`;
+    if (Buffer.byteLength(text) > LINE_BYTES_MAX) throw new HistoryError('one of its records is too large to be read back');
     digest.update(text);
     return text;
   };
@@ -126,8 +134,8 @@ export async function writeBackupFile(
   // The rejection can be ignored, because the same error is thrown when `gzip` is read below.
   void pipeline(Readable.from(generateLines()), gzip).catch(() => undefined);
   await writeDurably(file, code === null ? gzip : encrypt(gzip, code)).finally(() => gzip.destroy());
-  const { slots, hash } = verifier;
-  return { slots, hash, offline: verifier.filterUnreported(offline).length };
+  const { slots, hash, tickets } = verifier;
+  return { slots, hash, tickets, offline: verifier.filterUnreported(offline).length };
 }
 
 /** Reports whether a backup may overwrite the file, that is, whether the file is missing, empty, or itself a backup. */
@@ -182,6 +190,7 @@ export async function openBackupFile(file: string, code: string | null): Promise
   if (!header.success)
     return label.success && hasUnknownParts(header.error) ? toFailure(localized('data_newer', file)) : createOpenFailure(notABackup);
   digest.update(`${firstLine.value}\n`);
+  const { scans = [], undecided = [] } = header.data;
   async function* readEntries(): AsyncGenerator<unknown, HistoryEnd> {
     const offline: ReserveSale[] = [];
     // The last line is the trailer, so a line is yielded only after the next one has been read.
@@ -205,7 +214,7 @@ export async function openBackupFile(file: string, code: string | null): Promise
     const trailer = trailerSchema.safeParse(tryParseJson(previousLine ?? ''));
     if (!trailer.success) return { kind: 'broken', what: 'the file has no valid end: it is cut short, or was changed' };
     if (trailer.data.digest !== digest.digest('hex')) return { kind: 'broken', what: 'the file was changed after it was written' };
-    return { kind: 'whole', trailer: trailer.data, offline };
+    return { kind: 'whole', trailer: trailer.data, unlogged: { sales: offline, scans, undecided } };
   }
   return { ok: true, value: { header: header.data, entries: readEntries() } };
 }

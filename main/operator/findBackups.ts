@@ -3,8 +3,8 @@ import path from 'node:path';
 import type { FoundBackup } from '../../shared/api/backups';
 import { isPossibleTime } from '../../shared/clocks';
 import { DAY_MS } from '../../shared/constants';
+import { peekAtLog } from '../handIn';
 import { appHomeFolder } from '../site/folders';
-import { readLastBatchTime } from '../storage';
 import { readOwner } from '../storage/format';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { BACKUP_EXTENSION, BACKUPS_FOLDER, parseFileTime, readPlainHeader } from './backupFile';
@@ -80,8 +80,9 @@ async function findDataFolders(folder: string, depth: number, drive: string | nu
 }
 
 async function describeDataFolder(folder: string, drive: string | null): Promise<readonly FoundBackup[]> {
-  if ((await readOwner(folder)) === null) return [];
-  if ((await listFolder(path.join(folder, 'archive'))).length === 0 || (await isUnfinished(folder))) return [];
-  const at = toBelievableTime(await readLastBatchTime(folder).catch(() => null));
+  if ((await readOwner(folder)) === null || (await isUnfinished(folder))) return [];
+  const log = await peekAtLog(folder).catch(() => ({ at: null }));
+  if (log === null) return [];
+  const at = toBelievableTime(log.at);
   return [{ path: folder, name: path.relative(path.dirname(findSiteFolder(folder)), folder), drive, at, isEncrypted: false }];
 }

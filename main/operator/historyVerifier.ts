@@ -121,7 +121,8 @@ export class HistoryVerifier {
    */
   addOfflineSales(sales: readonly ReserveSale[]): { readonly added: number; readonly notes: readonly ReconciliationNote[] } {
     const { tickets } = this;
-    const results = this.slots === 0 ? [] : planImports(tickets, sales).flatMap((value) => tickets.apply(tickets.applied + 1, value));
+    const results =
+      this.slots === 0 ? [] : planImports(tickets, { sales, scans: [] }).flatMap((value) => tickets.apply(tickets.applied + 1, value));
     this.countRows();
     const reports = results.flatMap((result) => (result.ok && result.op === 'import' ? result : []));
     return { added: reports.flatMap(({ sales }) => sales).length, notes: reports.flatMap(({ notes }) => notes) };

@@ -1,5 +1,7 @@
 /** Tests reports of offline sales that arrive after their reserve was written off, perhaps with too low a number. */
+
 import { expect, it } from 'vitest';
+import { NOTHING_UNLOGGED } from '../handIn';
 import { listReserveAlarms } from '../status/reserveViews';
 import { buy, recovery } from '../tickets/fixtures';
 import { Model } from '../tickets/testing/model';
@@ -19,9 +21,12 @@ function hold(office: TestBoxOffice, n: number) {
 async function auditReport({ entries }: TestBoxOffice): Promise<string> {
   async function* read(): HistorySource['entries'] {
     yield* entries;
-    return { kind: 'whole', trailer: null, offline: [] };
+    return { kind: 'whole', trailer: null, unlogged: NOTHING_UNLOGGED };
   }
-  const [result] = await audit([{ name: 'log', uid: '', kiosk: 1, entries: read(), header: null, snapshot: null }], NO_TRUST_ANCHOR);
+  const [result] = await audit(
+    [{ name: 'log', uid: '', kiosk: 1, entries: read(), header: null, snapshot: null, notes: [], isDamaged: false }],
+    NO_TRUST_ANCHOR,
+  );
   return formatReport(result!);
 }
 

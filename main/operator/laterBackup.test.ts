@@ -15,7 +15,7 @@ import { writeBackupFile } from './backupFile';
 import { findBackupsIn } from './findBackups';
 import { compareWithOtherBackups } from './laterBackup';
 import { inspectBackup, restoreAsNewSite } from './newSite';
-import { readOfflineSales } from './offlineSales';
+import { readOfflineWork } from './offlineSales';
 import { applyCommands, makeHistory, UID, useCheapKeyDerivation, writeDataFolder, writeOfflineFolder } from './testing/sold';
 
 const CODE = 'ABCDE-ABCDE-ABCDE-ABCDE';
@@ -85,7 +85,7 @@ it('the command line warns too, here of a data folder that ends later', async ()
 
 it('of two that end at one slot, the one with more offline sales is later', async () => {
   const entries = await writeOfflineFolder(tempPath('data'), 3, 0);
-  const sales = unwrap(await readOfflineSales(tempPath('data'), UID));
+  const { sales } = unwrap(await readOfflineWork(tempPath('data'), UID));
   const [few, all] = await Promise.all([1, 3].map((n) => backUp(`stick/${n}.backup`, entries, { offline: sales.slice(0, n) })));
   expect([(await compare(few!)).later, (await compare(all!)).later]).toMatchObject([{ path: all, sales: 3 }, null]);
 });

@@ -33,7 +33,7 @@ export async function compareWithOtherBackups(
 ): Promise<BackupComparison> {
   const all = new Map([...(await findBackupsIn(path.dirname(chosen.path))), ...found].map((other) => [path.resolve(other.path), other]));
   all.delete(path.resolve(chosen.path));
-  const own: End = { ...chosen.audit.totals, offline: chosen.offlineSales };
+  const own: End = { ...chosen.audit.totals, offline: chosen.offlineWork.sales };
   const ownSales = new Set(own.offline.map(({ sale }) => sale));
   const deadline = performance.now() + timeoutMs;
   const candidates: { backup: FoundBackup; end: End }[] = [];
@@ -77,5 +77,5 @@ async function readEnd(name: string, { code, summary }: InspectedBackup, deadlin
   }
   await entries.return({ kind: 'broken', what: 'not read to its end' });
   if (uid !== summary.uid) return 'other site';
-  return next.done && next.value.kind === 'whole' ? { generation, slots, offline: next.value.offline } : null;
+  return next.done && next.value.kind === 'whole' ? { generation, slots, offline: next.value.unlogged.sales } : null;
 }

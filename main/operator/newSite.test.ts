@@ -13,7 +13,7 @@ import { buildKeyring } from '../site/keyring';
 import { enrolRoot, formatFingerprint, generateKeys } from '../site/keys';
 import { loadSite, locateKiosk, siteFilePath } from '../site/load';
 import { signTicketCode, verifyCode } from '../site/ticketCode';
-import { readArchive } from '../storage';
+import { readArchive } from '../storage/archive';
 import { quarantine } from '../storage/quarantine';
 import { writeBackup } from './backup';
 import { writeBackupFile } from './backupFile';

@@ -5,7 +5,6 @@ import type { KioskId } from '../../shared/ballot';
 import { KIOSK_ID_MAX } from '../../shared/constants';
 import { findKey, type KeyRecord, mergeKeys, toKnownKey } from '../../shared/domain/keys';
 import { toKnownTimeZone } from '../../shared/domain/region';
-import type { ReserveSale } from '../../shared/domain/reserves';
 import { type KioskSpec, type SiteFile, siteIdSchema } from '../../shared/domain/site';
 import { localized } from '../../shared/i18n/messages';
 import { generateBackupCode } from '../site/backupCode';
@@ -18,6 +17,7 @@ import { FOLDER_MODE, makeFolder, syncFolder, writeDurably } from '../storage/fi
 import { escapeControls } from '../terminal';
 import { type AuditResult, auditOne } from './audit';
 import type { SiteMetadata } from './historyVerifier';
+import type { OfflineWork } from './offlineSales';
 import { type RestoreResult, writeDataFolder } from './restore';
 import { findSiteFolder, isUnfinished, openSource, RESTORE_MARKER_FILE } from './source';
 import { loadTrustAnchor, NO_TRUST_ANCHOR, NO_TRUST_ANCHOR_MESSAGE, type TrustAnchor } from './trustAnchor';
@@ -36,7 +36,7 @@ export interface InspectedBackup {
   readonly path: string;
   readonly code: string | null;
   readonly audit: AuditResult;
-  readonly offlineSales: readonly ReserveSale[];
+  readonly offlineWork: OfflineWork;
   readonly metadata: SiteMetadata;
   /** The keys of the log and of the backup, and those that this machine knows. A backup from before a theft must not undo that theft. */
   readonly keys: readonly KeyRecord[];
@@ -58,7 +58,7 @@ export async function inspectBackup(
   const { uid, header } = source.value;
   const anchor = localAnchor.uid === uid ? localAnchor : { ...NO_TRUST_ANCHOR, fingerprint: localAnchor.fingerprint };
   if (anchor.problem !== null) return toFailure(anchor.problem);
-  const { result, offlineSales, metadata, isNewer } = await auditOne(source.value, anchor);
+  const { result, offlineWork, metadata, isNewer } = await auditOne(source.value, anchor);
   if (isNewer) return toFailure(localized('data_newer', backup));
   const problem = result.finding?.what ?? result.problems.find((text) => text !== NO_TRUST_ANCHOR_MESSAGE);
   if (problem !== undefined || metadata === null) return toFailure(localized('backup_not_verified', escapeControls(problem ?? '')));
@@ -84,15 +84,18 @@ export async function inspectBackup(
       isStolen: findKey(keys, id)?.state === 'stolen',
     })),
     sales: result.totals.sales,
+    currency: result.totals.currency,
+    uncertain: result.uncertain,
+    isDamaged: source.value.isDamaged,
     events: result.totals.events.filter(({ remaining }) => remaining > 0),
   };
-  return { ok: true, value: { summary, path: backup, code, audit: result, offlineSales, metadata, keys } };
+  return { ok: true, value: { summary, path: backup, code, audit: result, offlineWork, metadata, keys } };
 }
 
 export interface NewSiteOptions {
   /** The new kiosk. `id` defaults to the next number that the site has never used. `name` defaults to "Kiosk N". */
   readonly self: Pick<KioskSpec, 'host' | 'port'> & Partial<Pick<KioskSpec, 'id' | 'name'>>;
-  /** Maps each event id to how many tickets may have been sold after the backup. Nothing is held back of the other events. */
+  /** Maps each event id to how many tickets may have been sold after the backup. Of the other events, only what may have happened is held back. */
   readonly unseen: ReadonlyMap<string, number>;
   /** The folder that holds the user's sites. The data folder is created in it. */
   readonly home?: string | undefined;
@@ -106,7 +109,7 @@ export interface NewSiteOptions {
  * Existing data is never changed.
  */
 export async function restoreAsNewSite(
-  { summary, path: backup, code, audit, offlineSales, metadata, keys: oldKeys }: InspectedBackup,
+  { summary, path: backup, code, audit, offlineWork, metadata, keys: oldKeys }: InspectedBackup,
   { self, unseen, home, data }: NewSiteOptions,
 ): Promise<Result<KioskFiles & RestoreResult>> {
   const { site: siteId, uid } = summary;
@@ -150,7 +153,7 @@ export async function restoreAsNewSite(
       data: folder,
       source: source.value,
       audit,
-      offlineSales,
+      offlineWork,
       self: { node: kiosk, ...member },
       unseen,
       keys: [...oldKeys, toKnownKey(root)],

@@ -43,7 +43,7 @@ async function readBackup({ name, uid, header, entries }: HistorySource): Promis
     finding = verifier.verify(next.value);
     if (finding !== null) break;
   }
-  if (next.done) return next.value.kind === 'whole' ? toHandIn(uid, verifier.tickets, header!.keys, next.value.offline) : null;
+  if (next.done) return next.value.kind === 'whole' ? toHandIn(uid, verifier.tickets, header!.keys, next.value.unlogged, name) : null;
   await entries.return({ kind: 'broken', what: '' });
   return finding?.isNewer ? localized('data_newer', name) : null;
 }

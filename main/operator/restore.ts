@@ -1,8 +1,9 @@
 import { readdir } from 'node:fs/promises';
 import type { Ballot } from '../../shared/ballot';
+import { MAX_CAPACITY } from '../../shared/constants';
 import type { KeyRecord } from '../../shared/domain/keys';
-import type { ReserveSale } from '../../shared/domain/reserves';
 import { suggestUnseenCount } from '../../shared/domain/unseen';
+import { writeList } from '../handIn';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { markLog } from '../log/epochs';
 import { type Member, type Recovery, type Value, valueSchema } from '../log/values';
@@ -12,9 +13,9 @@ import { generateLogTag } from '../site/logTag';
 import { toolCommand } from '../site/remedies';
 import { StorageError, Store } from '../storage';
 import { Tickets } from '../tickets';
-import type { AuditResult } from './audit';
+import { type AuditResult, formatUncertainLines } from './audit';
 import type { HistoryEnd } from './backupFile';
-import { planImports } from './offlineSales';
+import { type OfflineWork, planImports } from './offlineSales';
 import type { HistorySource } from './source';
 
 /** A folder counts as empty if it contains only these files and folders. A new disk or a failed start can leave them behind. */
@@ -23,7 +24,9 @@ const BATCH_SIZE = 1_000;
 /** No site holds this many elections. The hash chain does not cover ballots, so a forger could otherwise use up the rounds. */
 const RESTORED_ROUND_MAX = 2 ** 31;
 
-export interface RestoreResult extends Pick<AuditResult, 'offline' | 'notes' | 'signer'> {
+export interface RestoreResult extends Pick<AuditResult, 'offline' | 'offlineScans' | 'notes' | 'signer'> {
+  /** The file that lists what may have happened, or null if there is nothing. */
+  readonly uncertainFile: string | null;
   readonly generation: number;
   /** The slot of the recovery entry that starts this generation. */
   readonly slot: number;
@@ -57,8 +60,8 @@ interface WriteDataFolderOptions {
   /** The history to restore, which must not have been read yet. `audit` is the result of verifying it in an earlier pass. */
   readonly source: HistorySource;
   readonly audit: AuditResult;
-  /** The offline sales as the audit has counted them. */
-  readonly offlineSales: readonly ReserveSale[];
+  /** The offline sales and scans as the audit has counted them. */
+  readonly offlineWork: OfflineWork;
   readonly self: Omit<Member, 'incarnation'>;
   readonly unseen: ReadonlyMap<string, number>;
   /** The keys for the recovery entry, including the new kiosk's. */
@@ -67,16 +70,16 @@ interface WriteDataFolderOptions {
 
 /**
  * Writes a data folder with the restored history and a snapshot of its state. It also appends a recovery entry, which makes a new
- * incarnation of this kiosk the only member.
+ * incarnation of this kiosk the only member. The numbers of sales that may have happened are held back, beside those that are `unseen`.
  * @throws StorageError
  */
 export async function writeDataFolder({
   data,
   source,
   audit,
-  offlineSales,
+  offlineWork,
   self,
-  unseen,
+  unseen: unseenByOperator,
   keys,
 }: WriteDataFolderOptions): Promise<RestoreResult & { readonly keyring: SavedKeyring }> {
   const { uid } = source;
@@ -106,6 +109,8 @@ export async function writeDataFolder({
     const { incarnation } = store;
     const countHeldBack = () => tickets.events().map(({ id, heldBack = 0 }) => ({ event: id, n: heldBack }));
     const heldBackBefore = countHeldBack();
+    const unseen = new Map(unseenByOperator);
+    for (const { event, n } of audit.uncertain?.unseen ?? []) unseen.set(event, Math.min(MAX_CAPACITY, n + (unseen.get(event) ?? 0)));
     const value: Recovery = {
       kind: 'recovery',
       generation,
@@ -126,15 +131,17 @@ export async function writeDataFolder({
     const heldBack = countHeldBack()
       .map(({ event, n }, index) => ({ event, n: n - heldBackBefore[index]!.n }))
       .filter(({ n }) => n > 0);
-    // Import the offline sales after the recovery entry. If they came before it, they could conflict with entries that the old generation
+    // Import the offline work after the recovery entry. If they came before it, they could conflict with entries that the old generation
     // committed after the backup was made.
-    for (const imports of planImports(tickets, offlineSales)) apply(imports);
+    for (const imports of planImports(tickets, offlineWork, self.node)) apply(imports);
     await store.archive.append(batch);
     await store.saveSnapshot(tickets.snapshot());
     // Begin the new journal with a promise, so that this kiosk's next ballot is higher than all honest ones in the restored history.
     await store.checkpoint([{ t: 'promise', ballot }]);
     const keyring = { keys: tickets.roster.keys, log: markLog(tickets) };
-    return { keyring, generation, slot, heldBack, offline: audit.offline, notes: audit.notes, signer: audit.signer };
+    const { offline, offlineScans, uncertain, totals, notes, signer } = audit;
+    const uncertainFile = uncertain && (await writeList('restore', formatUncertainLines(uncertain, totals), data));
+    return { keyring, generation, slot, heldBack, offline, offlineScans, uncertainFile, notes, signer };
   } finally {
     await store.close();
   }

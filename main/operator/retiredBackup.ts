@@ -3,9 +3,9 @@ import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
 import { mergeKeys } from '../../shared/domain/keys';
 import type { ReserveSale } from '../../shared/domain/reserves';
+import { readHistory, readStoredLog } from '../handIn';
 import { canonicalJson } from '../hash';
 import { commandsIn } from '../log/values';
-import { readArchive } from '../storage';
 import { checkSigner, Tickets } from '../tickets';
 import type { BackupHeader, BackupTrailer } from './backupFile';
 import type { TrustAnchor } from './trustAnchor';
@@ -54,10 +54,10 @@ interface OwnLog {
  */
 async function readLog(folder: string, slot: number, needsSales: boolean): Promise<OwnLog | null> {
   const log = { hash: null as string | null, tickets: new Tickets(), reported: new Map<string, string>() };
-  const archive = readArchive(folder);
-  let next = await archive.next();
+  const history = readHistory((await readStoredLog(folder)).history);
+  let next = await history.next();
   if (next.done) return null;
-  for (; !next.done; next = await archive.next()) {
+  for (; !next.done; next = await history.next()) {
     const entry = next.value;
     if (entry.slot === slot) log.hash = entry.hash;
     if (!needsSales && log.hash !== null) return log;
@@ -65,7 +65,7 @@ async function readLog(folder: string, slot: number, needsSales: boolean): Promi
     const results = log.tickets.apply(entry.slot, entry.value);
     for (const [index, command] of commandsIn(entry.value).entries()) noteRecordedSales(log, command, results[index]!);
   }
-  return next.value.kind === 'end' ? log : null;
+  return next.value === null ? log : null;
 }
 
 /**

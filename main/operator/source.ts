@@ -1,16 +1,19 @@
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
+import { readHistory, readStoredLog, requireReadableFormat, type StoredHistory, type Unlogged } from '../handIn';
 import { type Failure, type Result, toFailure } from '../site/load';
-import { readArchive, SnapshotFolder } from '../storage';
-import { isNewerData, StorageError } from '../storage/errors';
+import { StorageError } from '../storage/errors';
 import { exists } from '../storage/files';
-import { readOwner, requireFolderFormat } from '../storage/format';
-import { isSetAside } from '../storage/quarantine';
+import { readOwner } from '../storage/format';
+import { isSetAside, QUARANTINE_FOLDER } from '../storage/quarantine';
 import { type BackupHeader, createOpenFailure, type HistoryEnd, openBackupFile } from './backupFile';
-import { readOfflineSales } from './offlineSales';
+import { readOfflineWork } from './offlineSales';
 
 /** A marker file that exists in a data folder while a restore is writing it. The history in such a folder may be incomplete. */
 export const RESTORE_MARKER_FILE = 'journal.restoring';
+
+const OTHER_SOURCE = "Otherwise use another kiosk's data or a backup. If you restore from those, import this folder afterwards";
+const DAMAGE_REMEDY = `Use another kiosk's data or a backup. If you restore from those, import this folder afterwards. If it is the only copy, put it into a folder named ${QUARANTINE_FOLDER}, where its intact part counts`;
 
 /** A history to verify, read from either a backup or a kiosk's data folder. The folder may belong to a running kiosk. */
 export interface HistorySource {
@@ -21,7 +24,13 @@ export interface HistorySource {
   readonly entries: AsyncGenerator<unknown, HistoryEnd>;
   /** The backup's header, or null for a data folder. */
   readonly header: BackupHeader | null;
-  readonly snapshot: { readonly slot: number; readonly hash: string } | null;
+  readonly snapshot: StoredHistory['snapshot'];
+  /** What an intact data folder has beside its entries. A backup tells that only at its end. */
+  readonly unlogged?: Unlogged | undefined;
+  /** What the operator should know about where the entries come from. */
+  readonly notes: readonly string[];
+  /** True for data that were set aside, and are damaged so that their last entries may be missing. */
+  readonly isDamaged: boolean;
 }
 
 /** Opens a data folder or a backup. `code` is needed if the backup is encrypted. */
@@ -33,26 +42,48 @@ export async function openSource(name: string, code: string | null = null): Prom
     const backup = await openBackupFile(name, code);
     if (!backup.ok) return backup;
     const { header, entries } = backup.value;
-    return { ok: true, value: { name, uid: header.uid, kiosk: header.kiosk, header, snapshot: null, entries } };
+    return {
+      ok: true,
+      value: { name, uid: header.uid, kiosk: header.kiosk, header, snapshot: null, entries, notes: [], isDamaged: false },
+    };
   }
-  const failure = await checkFolderFormat(name);
-  if (failure !== null) return failure;
+  try {
+    return await openFolder(name);
+  } catch (error) {
+    if (error instanceof StorageError) return toFailure(error.said);
+    const { code, message } = error as NodeJS.ErrnoException;
+    return createOpenFailure(`can't read ${name} (${code ?? message}): check the disk, and that this user may read the folder`);
+  }
+}
+
+/** @throws StorageError if the folder has another version's format, or the system's error */
+async function openFolder(name: string): Promise<Result<HistorySource>> {
+  const { uid, tickets, history, undecided, damage, isWhole } = await readStoredLog(name);
   const owner = await readOwner(name);
   if (owner === null)
     return createOpenFailure(
       `${name} is not a kiosk's data folder: look for the site's name in the user's data folder, or where --data pointed`,
     );
   if (await isUnfinished(name)) return createOpenFailure(`${name} is left from a restore that was interrupted: use the backup instead`);
-  try {
-    // The snapshot only serves to check the history, and may be the very thing for which the data were set aside.
-    const snapshot = await new SnapshotFolder(name).readLatestManifest().catch((error: unknown) => {
-      if (isSetAside(name)) return null;
-      throw error;
-    });
-    return { ok: true, value: { name, ...owner, header: null, snapshot, entries: readFolderEntries(name, owner.uid) } };
-  } catch (error) {
-    return isNewerData(error) ? toFailure(error.said) : createOpenFailure((error as Error).message);
-  }
+  const offline = await readOfflineWork(name, uid, tickets);
+  // Damage is the very reason why data are set aside, and they may be the only copy.
+  const problem = damage === null || isSetAside(history.folder) ? null : `${damage}. ${DAMAGE_REMEDY}`;
+  const end: HistoryEnd = !offline.ok
+    ? { kind: 'broken', what: offline.message }
+    : problem !== null
+      ? { kind: 'broken', what: problem }
+      : { kind: 'whole', trailer: null, unlogged: { ...offline.value, undecided } };
+  const isDamaged = problem === null && !isWhole;
+  const notes = [
+    ...(history.folder === name ? [] : [`the log is read from ${history.folder}, because the kiosk has not loaded as much again`]),
+    ...(isDamaged ? [`the last sales may be missing, because ${damage}`] : []),
+  ];
+  const entries = readFolderEntries(history, end);
+  const unlogged = end.kind === 'whole' ? end.unlogged : undefined;
+  return {
+    ok: true,
+    value: { name, uid, kiosk: owner.kiosk, header: null, snapshot: history.snapshot, entries, notes, isDamaged, unlogged },
+  };
 }
 
 /** Like `openSource`, but falls back to `siteCode` if `code` is null. `siteCode` decrypts the site's automatic backups. */
@@ -61,9 +92,9 @@ export async function openSourceWithSiteCode(name: string, code: string | null, 
   return source.ok || code !== null ? source : openSource(name);
 }
 
-/** Returns a failure if a data folder has another version's format. Any other fault is left to the code that reads the folder. */
+/** Returns a failure if a data folder has another version's format or commands. Any other fault is left to the code that reads the folder. */
 export function checkFolderFormat(data: string): Promise<Failure | null> {
-  return requireFolderFormat(data).then(
+  return requireReadableFormat(data).then(
     () => null,
     (error: unknown) => (error instanceof StorageError ? toFailure(error.said) : null),
   );
@@ -83,22 +114,7 @@ export function isUnfinished(data: string): Promise<boolean> {
   return exists(path.join(data, RESTORE_MARKER_FILE));
 }
 
-async function* readFolderEntries(data: string, uid: string): AsyncGenerator<unknown, HistoryEnd> {
-  const end = yield* readArchive(data);
-  switch (end.kind) {
-    case 'end': {
-      const offline = await readOfflineSales(data, uid);
-      return offline.ok ? { kind: 'whole', trailer: null, offline: offline.value } : { kind: 'broken', what: offline.message };
-    }
-    case 'gap':
-      return {
-        kind: 'broken',
-        what: `the history up to slot ${end.last} is not complete yet: a running kiosk fetches it from the others. Try later, or use another kiosk's`,
-      };
-    case 'damaged':
-      return {
-        kind: 'broken',
-        what: `the file ${end.file} is damaged or was changed at slot ${end.slot}: a running kiosk fetches it again from the others; or use another kiosk's`,
-      };
-  }
+async function* readFolderEntries(history: StoredHistory, end: HistoryEnd): AsyncGenerator<unknown, HistoryEnd> {
+  const why = yield* readHistory(history);
+  return why === null ? end : { kind: 'broken', what: `${why}. ${OTHER_SOURCE}` };
 }

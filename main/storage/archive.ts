@@ -3,10 +3,11 @@ import path from 'node:path';
 import type { Slot } from '../../shared/ballot';
 import { localized } from '../../shared/i18n/messages';
 import { invariant } from '../../shared/invariant';
+import { tryParseJson } from '../json';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { ioError, StorageError } from './errors';
-import { FILE_MODE, FOLDER_MODE, nullIfMissing, syncFolder, TEMP_SUFFIX, writeDurably } from './files';
-import { encodeLines, escapeNonAscii, lineBytes, scan, writeLine } from './line';
+import { FILE_MODE, FOLDER_MODE, nullIfMissing, nullIfNoSuchPath, syncFolder, TEMP_SUFFIX, writeDurably } from './files';
+import { encodeLines, escapeNonAscii, isUnwrittenLine, lineBytes, salvage, scan, writeLine } from './line';
 
 export const ARCHIVE_FOLDER = 'archive';
 const SEALED_FILE_PATTERN = /^(\d{12})-(\d{12})\.db$/;
@@ -315,12 +316,16 @@ function openFileName(first: Slot): string {
   return `${padSlot(first)}-open.db`;
 }
 
-export type ArchiveEnd =
+export type ArchiveEnd = (
   | { readonly kind: 'end' }
   /** Slots up to `last` are missing; later ones exist. */
   | { readonly kind: 'gap'; readonly last: Slot }
   /** A file has a corrupt line, or fewer entries than its name says. `slot` is the first missing slot. */
-  | { readonly kind: 'damaged'; readonly file: string; readonly slot: Slot };
+  | { readonly kind: 'damaged'; readonly file: string; readonly slot: Slot }
+) & {
+  /** The intact entries that follow a torn or corrupt line in the last file that was read. */
+  readonly strays?: readonly AppliedEntry[];
+};
 
 interface ArchiveFile {
   readonly name: string;
@@ -331,7 +336,8 @@ interface ArchiveFile {
 
 /**
  * Reads the archive of a data folder from slot `from`. It only reads, so it is safe to call while the kiosk is running. A file that is renamed
- * during the read is found under its new name. Entries appended after the newest file was read are left out.
+ * during the read is found under its new name. Entries appended after the newest file was read are left out. After a power cut, the archive
+ * lacks confirmed sales, so only `handIn/dataFolder.ts` may use this.
  * @returns the reason why it stopped
  * @throws the system's error
  */
@@ -345,45 +351,41 @@ export async function* readArchive(dataFolder: string, from: Slot = 1): AsyncGen
       const laterStarts = files.map(({ first }) => first).filter((first) => first > nextSlot);
       return laterStarts.length === 0 ? { kind: 'end' } : { kind: 'gap', last: Math.min(...laterStarts) - 1 };
     }
-    const bytes = await readFile(path.join(folder, file.name)).catch(nullIfMissing);
-    // The file was sealed or replaced since the folder was listed.
-    if (bytes === null) continue;
+    const filePath = path.join(folder, file.name);
+    const bytes = await readFile(filePath).catch(() => null);
+    if (bytes === null) {
+      // The file may have been sealed or replaced since the folder was listed.
+      if ((await listFiles(folder)).some(({ name }) => name === file.name)) return { kind: 'damaged', file: filePath, slot: nextSlot };
+      continue;
+    }
     let expectedSlot = file.first;
-    const { payloads, tail } = scan(bytes);
+    const { payloads, tail, intactBytes } = scan(bytes);
     for (const payload of payloads) {
-      const entry = JSON.parse(payload) as AppliedEntry;
-      if (entry.slot !== expectedSlot) break;
+      const entry = tryParseJson(payload) as AppliedEntry | undefined;
+      if (entry?.slot !== expectedSlot) break;
       expectedSlot += 1;
       if (entry.slot < nextSlot) continue;
       nextSlot += 1;
       yield entry;
     }
-    // The file that is still being written may end in the middle of a line, which is not damage.
-    const isComplete = file.last === null ? tail !== 'damaged' && expectedSlot === file.first + payloads.length : expectedSlot > file.last;
-    if (!isComplete) return { kind: 'damaged', file: path.join(folder, file.name), slot: expectedSlot };
-    if (file.last === null) return { kind: 'end' };
+    const strays = salvage(bytes.subarray(intactBytes)).map((payload) => tryParseJson(payload) as AppliedEntry);
+    // The file that is still being written may end in the middle of a line, and a power cut may leave holes in it. Neither is damage.
+    const isIntact = (tail !== 'damaged' || isUnwrittenLine(bytes, intactBytes)) && expectedSlot === file.first + payloads.length;
+    if (file.last === null ? !isIntact : expectedSlot <= file.last) return { kind: 'damaged', file: filePath, slot: expectedSlot, strays };
+    if (file.last === null) return { kind: 'end', strays };
   }
 }
 
-/**
- * Returns the time of the last batch in a data folder's archive, in ms since 1970, or null if its two newest files have none.
- * @throws the system's error
- */
-export async function readLastBatchTime(dataFolder: string): Promise<number | null> {
-  const starts = (await listFiles(path.join(dataFolder, ARCHIVE_FOLDER))).map(({ first }) => first).sort((a, b) => b - a);
-  for (const from of starts.slice(0, 2)) {
-    let at: number | null = null;
-    for await (const { value } of readArchive(dataFolder, from)) if (value.kind === 'batch') at = value.at;
-    if (at !== null) return at;
-  }
-  return null;
+/** Returns the first slot of each file of a data folder's archive, in ascending order. @throws the system's error */
+export async function listArchiveStarts(dataFolder: string): Promise<readonly Slot[]> {
+  return (await listFiles(path.join(dataFolder, ARCHIVE_FOLDER))).map(({ first }) => first).sort((a, b) => a - b);
 }
 
 async function listFiles(folder: string): Promise<readonly ArchiveFile[]> {
-  const files = (await readdir(folder)).flatMap((name): ArchiveFile[] => {
+  const files = ((await readdir(folder).catch(nullIfNoSuchPath)) ?? []).flatMap((name): ArchiveFile[] => {
     const [, first, last] = SEALED_FILE_PATTERN.exec(name) ?? OPEN_FILE_PATTERN.exec(name) ?? [];
     return first === undefined ? [] : [{ name, first: Number(first), last: last === undefined ? null : Number(last) }];
   });
-  // Sort by last slot, highest first, so that of two overlapping files the one that reaches further is used. The open file sorts last.
-  return files.sort((a, b) => (b.last ?? 0) - (a.last ?? 0));
+  // Of two overlapping files, the one that reaches further comes first. Open files come last. A power cut may bring an old one back.
+  return files.sort((a, b) => (b.last ?? 0) - (a.last ?? 0) || b.first - a.first);
 }

@@ -2,6 +2,7 @@ import { readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
 import {
+  type Ballot,
   ballotSchema,
   compareBallots,
   incarnationSchema,
@@ -11,13 +12,14 @@ import {
   type Slot,
   ZERO_BALLOT,
 } from '../../shared/ballot';
+import type { Command } from '../../shared/commands';
 import { tryParseJson } from '../json';
 import { type JournalRecord, journalRecordSchema } from '../log/journal';
 import { bootstrapSchema, type Value } from '../log/values';
 import { type DataFile, openAppendOnlyFile } from './dataFile';
 import { newerFormatError, requireFormat, StorageError, schemaError } from './errors';
-import { backUpAndTruncate, syncFolder } from './files';
-import { scan, scanWholeGroups } from './line';
+import { backUpAndTruncate, nullIfNoSuchPath, syncFolder } from './files';
+import { salvage, scanWholeGroups } from './line';
 
 export const SEGMENT_NAME = /^journal-(\d{6})\.db$/;
 
@@ -88,41 +90,64 @@ export async function listSegments(folder: string): Promise<number[]> {
     .sort((a, b) => a - b);
 }
 
+export interface JournalContents {
+  /** The uid of the site. It is undefined if no segment is readable. */
+  readonly uid: string | undefined;
+  /** The last entry that was written for each slot. Those up to `commitIndex` are chosen. */
+  readonly entries: ReadonlyMap<Slot, { readonly ballot: Ballot; readonly value: Value }>;
+  readonly commitIndex: Slot;
+  /** The kiosk's own commands that have been in flight, oldest first. */
+  readonly pending: readonly Command[];
+  /** The first damage, or null. A torn last write is none. */
+  readonly damage: string | null;
+}
+
 /**
- * Reads a journal's entries, up to its first damage. It changes nothing.
- * @returns their values by slot, of which those up to `commitIndex` are chosen, and the uid of the site, which is undefined if no segment is readable
- * @throws the system's error if the folder can't be listed
+ * Reads a journal, and changes nothing. The kiosk may be running. Intact records after a fault are read too, but don't raise the commit
+ * index, because a record that is lost may have replaced an entry.
+ * @throws the system's error if the folder exists, but can't be listed
  */
-export async function readJournalValues(folder: string) {
-  const numbers = await listSegments(folder);
+export async function readJournal(folder: string): Promise<JournalContents> {
+  const list = async () => (await listSegments(folder).catch(nullIfNoSuchPath)) ?? [];
+  const numbers = await list();
   // The segments before a gap are stale, and may hold values that were overwritten since.
-  const current = numbers.slice(
-    Math.max(
-      0,
-      numbers.findLastIndex((number, index) => number - 1 !== (numbers[index - 1] ?? 0)),
-    ),
-  );
+  const firstIndex = numbers.findLastIndex((number, index) => number - 1 !== (numbers[index - 1] ?? 0));
+  const current = numbers.slice(Math.max(0, firstIndex));
   const summary = new JournalSummary();
-  const values = new Map<Slot, Value>();
-  let uid: string | undefined;
-  let isWhole = true;
+  const entries = new Map<Slot, { ballot: Ballot; value: Value }>();
+  const pending: Command[] = [];
+  let header: SegmentHeader | undefined;
+  let lastId: number | undefined;
+  let damage: string | null = null;
   for (const number of current) {
-    const bytes = await readFile(segmentFile(folder, number)).catch(() => null);
-    const { payloads, tail } = bytes === null ? { payloads: [], tail: 'damaged' } : scan(bytes);
-    for (const payload of payloads) {
-      const document = tryParseJson(payload) as { h?: unknown; r?: unknown } | undefined;
-      const header = headerSchema.safeParse(document?.h).data;
-      const record = journalRecordSchema.safeParse(document?.r).data;
-      isWhole = header !== undefined || record !== undefined;
-      if (!isWhole) break;
-      uid ??= header?.uid;
-      if ((record?.t === 'accept' || record?.t === 'learn') && record.slot > summary.commitIndex) values.set(record.slot, record.value);
-      summary.add(record ?? { t: 'commit', commitIndex: header!.commitIndex });
+    const file = segmentFile(folder, number);
+    const bytes = await readFile(file).catch((error: NodeJS.ErrnoException) => error);
+    if (bytes instanceof Error) {
+      // A running kiosk may have deleted the segment since it was listed.
+      if (!(await list()).includes(number)) return readJournal(folder);
+      damage ??= `the journal ${file} can't be read (${bytes.code})`;
+      continue;
     }
-    isWhole &&= tail === 'whole' || (tail === 'torn' && number === current.at(-1));
-    if (!isWhole) break;
+    // Half of a recovery would commit entries that nobody has chosen.
+    const { payloads, intactBytes, tail } = scanWholeGroups(bytes);
+    for (const [index, payload] of [...payloads, ...salvage(bytes.subarray(intactBytes))].entries()) {
+      const document = tryParseJson(payload) as { _id?: number; h?: unknown; r?: unknown } | undefined;
+      const head = headerSchema.safeParse(document?.h).data;
+      const record = head ? ({ t: 'commit', commitIndex: head.commitIndex } as const) : journalRecordSchema.safeParse(document?.r).data;
+      const isIntact = index < payloads.length;
+      if (isIntact && (record === undefined || document?._id !== (lastId ?? head?.last ?? Number.NaN) + 1))
+        damage ??= `the journal ${file} is damaged after record ${lastId ?? 0}`;
+      if (isIntact) lastId = document?._id;
+      header = head ?? header;
+      if (record?.t === 'pending') pending.push(record.command);
+      if ((record?.t === 'accept' || record?.t === 'learn') && record.slot > summary.commitIndex) entries.set(record.slot, record);
+      if (record !== undefined && isIntact && damage === null) summary.add(record);
+    }
+    if (tail === 'damaged' || (tail === 'torn' && number !== current.at(-1)))
+      damage ??= `the journal ${file} is damaged at byte ${intactBytes}`;
   }
-  return { uid, commitIndex: summary.commitIndex, isWhole, values };
+  if (header !== undefined && current[0]! > header.first) damage ??= `the journal in ${folder} lacks its segment ${current[0]! - 1}`;
+  return { uid: header?.uid, entries, commitIndex: summary.commitIndex, pending, damage };
 }
 
 /** Checks and loads the segments in order. NeDB rewrites them, so the data folder must be locked. */

@@ -150,6 +150,12 @@ export function scanWholeGroups(bytes: Buffer): ScanResult {
   return { payloads: result.payloads.slice(0, whole.count), intactBytes: whole.bytes, tail: 'torn' };
 }
 
+/** Reports whether the line at `offset` reaches into a sector that was never written. In a file that is not synced, intact lines may follow. */
+export function isUnwrittenLine(bytes: Buffer, offset: number): boolean {
+  const newline = bytes.indexOf(NEWLINE, offset);
+  return hasZeroedSector(bytes, offset, newline === -1 ? bytes.length : newline + 1);
+}
+
 /** Reports whether a torn write can explain an unreadable header: the header is cut short, or lies in sectors that were never written. */
 function isTornHeader(bytes: Buffer, offset: number, groupEnd: number | null): boolean {
   const rest = bytes.subarray(offset);

@@ -7,7 +7,7 @@ import { localized } from '../../shared/i18n/messages';
 import { SNAPSHOT_PART_BYTES, type Snapshot, type SnapshotPart } from '../log/snapshot';
 import { SNAPSHOT_PART_KINDS } from '../log/values';
 import { newerFormatError, requireFormat, StorageError } from './errors';
-import { FOLDER_MODE, nullIfMissing, syncFolder, writeDurably } from './files';
+import { FOLDER_MODE, nullIfMissing, nullIfNoSuchPath, syncFolder, writeDurably } from './files';
 import { encodeLines, scan } from './line';
 
 const FOLDER = 'snapshot';
@@ -57,10 +57,17 @@ export class SnapshotFolder {
     return snapshot;
   }
 
-  /** Like `load`, but changes nothing. @throws StorageError if the snapshot is damaged, or the system's error */
+  /** Like `load`, but changes nothing. The kiosk may be running. @throws StorageError if the snapshot is damaged, or the system's error */
   async read(): Promise<Snapshot | null> {
-    const manifest = await this.readLatestManifest();
-    return manifest && this.readParts(manifest);
+    const name = await this.findLatestManifest();
+    try {
+      const manifest = await this.readLatestManifest();
+      return manifest && (await this.readParts(manifest));
+    } catch (error) {
+      // The kiosk deletes a snapshot once it has saved the next.
+      if ((await this.findLatestManifest()) === name) throw error;
+      return this.read();
+    }
   }
 
   /** Saves a snapshot, and deletes the previous one only when the new one is durable. Calls must not overlap. */
@@ -88,10 +95,7 @@ export class SnapshotFolder {
 
   /** Returns the newest manifest, or null, without changing any file. @throws StorageError if it is damaged */
   async readLatestManifest(): Promise<Manifest | null> {
-    const name = (await readdir(this.folder))
-      .filter((fileName) => MANIFEST_NAME.test(fileName))
-      .sort()
-      .at(-1);
+    const name = await this.findLatestManifest();
     if (name === undefined) return null;
     const file = path.join(this.folder, name);
     const { payloads, tail } = scan(await readFile(file));
@@ -102,6 +106,14 @@ export class SnapshotFolder {
     if (!parsed.success) throw newerFormatError(file);
     if (this.manifestFile(parsed.data.slot) !== file) throw damagedError(file);
     return parsed.data;
+  }
+
+  private async findLatestManifest(): Promise<string | undefined> {
+    const names = (await readdir(this.folder).catch(nullIfNoSuchPath)) ?? [];
+    return names
+      .filter((name) => MANIFEST_NAME.test(name))
+      .sort()
+      .at(-1);
   }
 
   private async readParts(manifest: Manifest): Promise<Snapshot> {

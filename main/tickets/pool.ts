@@ -430,6 +430,14 @@ export class Pool {
     return { event: this.spec.id, downward, first: ranges[0]?.[0] ?? highestNumber, ranges, reach };
   }
 
+  /** Returns the `unseen` with which `recover` reaches all of these numbers, whether they are free or lent. */
+  countUpTo(numbers: readonly number[]): number {
+    const downward = this.sellsHighestFirst;
+    const furthest = numbers.reduce((a, b) => (downward ? Math.min(a, b) : Math.max(a, b)));
+    const countBefore = ([first, count]: Range) => Math.max(0, Math.min(count, downward ? first + count - 1 - furthest : furthest - first));
+    return this.freeRanges.reduce((sum, range) => sum + countBefore(range), 1);
+  }
+
   /** Returns the event's state as screens and clients see it. */
   view(): EventState {
     const { heldBack, lent } = this;

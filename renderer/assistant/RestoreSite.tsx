@@ -3,6 +3,7 @@ import { useState } from 'react';
 import type { BackupComparison, BackupSummary, FoundBackup } from '../../shared/api/backups';
 import type { Unseen } from '../../shared/commands/recover';
 import { getMachineTimeZone } from '../../shared/domain/region';
+import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { useCall, useDeviceRoute } from '../api/queries';
 import { toUnseenField, useEventFields } from '../features/useEventFields';
 import { CodeField } from '../input/CodeField';
@@ -10,7 +11,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { describeTypo } from '../ui/errors';
 import { Checkbox } from '../ui/fields';
-import { formatDateTime, formatNumber } from '../ui/format';
+import { formatDateTime, formatMoney, formatNumber } from '../ui/format';
 import { List, ListRow } from '../ui/List';
 import { MachineStep, useMachineSetup } from './MachineStep';
 import { type FlowProps, Step, type StepProps, useSteps } from './Step';
@@ -140,6 +141,8 @@ function VerifyBackupStep({ summary, onOpened, ...navigation }: VerifyBackupStep
       error={inspect.error}
     >
       <p>{texts.backupSummary(place || site, formatDateTime(at, 'dateAndTime', timeZone), formatNumber(sales))}</p>
+      {summary.isDamaged && <p className="dialog-warning">{texts.damagedData}</p>}
+      <UncertainList summary={summary} />
       {later !== null && (
         <>
           <p className="dialog-warning">{texts.laterBackup(later.name, formatNumber(later.sales))}</p>
@@ -168,6 +171,24 @@ function VerifyBackupStep({ summary, onOpened, ...navigation }: VerifyBackupStep
       )}
       <Checkbox label={fingerprint === null ? texts.trusted : texts.fingerprintMatches} checked={isConfirmed} onChecked={setConfirmed} />
     </Step>
+  );
+}
+
+/** Names what may have happened just before the kiosk stopped. The restore leaves it out of the books. */
+function UncertainList({ summary: { uncertain, currency, timeZone } }: { readonly summary: BackupSummary }) {
+  if (uncertain === null) return null;
+  const texts = messages.assistant.uncertain;
+  return (
+    <>
+      <p className="dialog-warning">{uncertain.changes.length === 0 ? texts.others : texts.hint}</p>
+      <List>
+        {uncertain.changes.map(({ kind, kiosk, at, cents, items }) => {
+          const title = texts[kind](items.map(({ name, tickets }) => `${name} ${formatTicketRanges(tickets)}`).join(' + '));
+          const detail = texts.where(kiosk, formatDateTime(at, 'dateAndTime', timeZone));
+          return <ListRow key={title + at} title={title} detail={detail} value={kind !== 'used' && formatMoney(cents, currency)} />;
+        })}
+      </List>
+    </>
   );
 }
 

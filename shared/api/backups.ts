@@ -29,6 +29,33 @@ export interface TrustChainLink {
   readonly isStolen: boolean;
 }
 
+/** A sale, a refund or an admission that may have happened. */
+export interface UncertainChange {
+  readonly kind: 'sold' | 'refunded' | 'used';
+  readonly kiosk: KioskId;
+  /** In ms since 1970. */
+  readonly at: number;
+  /** The price of the tickets. */
+  readonly cents: number;
+  /** The ticket numbers, by the name of their event. */
+  readonly items: readonly { readonly name: string; readonly tickets: readonly number[] }[];
+}
+
+/** What a kiosk had on its disk without knowing whether a majority had it too. It is never entered into the books. */
+export interface Uncertain {
+  /** How many sales there are, their sum, and how many tickets were refunded and used. */
+  readonly sales: number;
+  readonly cents: number;
+  readonly refunded: number;
+  readonly used: number;
+  /** Oldest first. */
+  readonly changes: readonly UncertainChange[];
+  /** The same in English, and all other changes, such as those to shifts. */
+  readonly lines: readonly string[];
+  /** How many tickets of each event a restore must hold back to cover these sales. */
+  readonly unseen: readonly { readonly event: string; readonly n: number }[];
+}
+
 /** The details of a verified backup that the user must check before restoring it. */
 export interface BackupSummary {
   readonly site: string;
@@ -49,6 +76,10 @@ export interface BackupSummary {
    */
   readonly chain: readonly TrustChainLink[];
   readonly sales: number;
+  readonly currency: string;
+  readonly uncertain: Uncertain | null;
+  /** True for data that were set aside, and are damaged so that their last entries may be missing. */
+  readonly isDamaged: boolean;
   /** The events that have tickets left. */
   readonly events: readonly EventTotals[];
 }

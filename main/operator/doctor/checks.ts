@@ -8,7 +8,7 @@ import { formatFingerprint } from '../../site/keys';
 import { checkOwnFolders } from '../../site/load';
 import { isAccessibleToOthers, writeDurably } from '../../storage/files';
 import { readOwner } from '../../storage/format';
-import { readOfflineSales } from '../offlineSales';
+import { readOfflineWork } from '../offlineSales';
 import { checkFolderFormat } from '../source';
 
 export function goodCheck(name: string, what: string): Check {
@@ -87,9 +87,10 @@ export async function checkDataFolder(data: string, uid: string, kiosk: number):
 
 /** Checks that the offline sales in a data folder can be read. Returns null if there are none. */
 export async function checkLedger(data: string, uid: string): Promise<Check | null> {
-  const sales = await readOfflineSales(data, uid);
-  if (!sales.ok) return badCheck('ledger', sales.message);
-  return sales.value.length === 0 ? null : goodCheck('ledger', `it has ${sales.value.length} offline sales, reported or not`);
+  const work = await readOfflineWork(data, uid);
+  if (!work.ok) return badCheck('ledger', work.message);
+  const { length } = work.value.sales;
+  return length === 0 ? null : goodCheck('ledger', `it has ${length} offline sales, reported or not`);
 }
 
 /** Checks that a durable write succeeds on the data folder's disk. */

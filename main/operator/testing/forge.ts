@@ -23,7 +23,7 @@ export async function forgeBackup(from: string, to: string, key: KeyObject, chan
   let next = await entries.next();
   for (; !next.done; next = await entries.next()) backup.values.push((next.value as AppliedEntry).value);
   invariant(next.value.kind === 'whole', `${from} is damaged`);
-  backup.offline.push(...next.value.offline);
+  backup.offline.push(...next.value.unlogged.sales);
   change(backup);
   const tickets = new Tickets();
   const forged = backup.values.map((value, index): AppliedEntry => {

@@ -220,7 +220,8 @@ export class Disk {
   stat(file: string | number): fs.Stats {
     const node = typeof file === 'number' ? this.getOpenFile(file).node : this.get(file);
     const size = node instanceof File ? node.bytes.length : 0;
-    return { ino: node.inode, size, birthtimeNs: BigInt(node.inode), isDirectory: () => node instanceof Folder } as unknown as fs.Stats;
+    const kind = { isDirectory: () => node instanceof Folder, isFile: () => node instanceof File };
+    return { ino: node.inode, size, birthtimeNs: BigInt(node.inode), ...kind } as unknown as fs.Stats;
   }
 
   mkdir(folder: string, { recursive = false } = {}): void {

@@ -70,6 +70,15 @@ export const assistant: Catalogue['assistant'] = {
   backupSummary: (site, time, sales) => `Standort ${site}, Stand ${time}. Verkäufe: ${sales}.`,
   kiosk: (id, name) => (name === `Kiosk ${id}` ? name : `${name} (Nr. ${id})`),
   laterBackup: (name, sales) => `Das ist nicht die neueste: ${name} endet später. Verkäufe dort: ${sales}.`,
+  damagedData: 'Diese Daten sind beschädigt, daher fehlen vielleicht ihre letzten Verkäufe.',
+  uncertain: {
+    hint: 'Auch das Folgende ist vielleicht geschehen. Es wird nicht gebucht, und diese Tickets werden nicht noch einmal verkauft. Vergleichen Sie es mit Kasse und Kartenterminal. Die Wiederherstellung speichert die Liste im Datenordner unter „exports“.',
+    others: 'Die letzten Änderungen fehlen vielleicht. Die Wiederherstellung listet sie im Datenordner unter „exports“ auf.',
+    sold: (tickets) => `Verkauft: ${tickets}`,
+    refunded: (tickets) => `Erstattet: ${tickets}`,
+    used: (tickets) => `Eingelassen: ${tickets}`,
+    where: (kiosk, time) => `Kiosk ${kiosk} · ${time}`,
+  },
   useLaterBackup: 'Die neueste verwenden',
   uncompared: (n) =>
     `Andere Sicherungen, die nicht verglichen werden konnten: ${n}. Sie brauchen einen anderen Code, sind beschädigt oder dauerten zu lange. Vielleicht sind sie neuer.`,

@@ -61,6 +61,15 @@ export const assistant = {
   backupSummary: (site: string, time: string, sales: string) => `Site ${site}, as of ${time}. Sales: ${sales}.`,
   kiosk: (id: number, name: string) => (name === `Kiosk ${id}` ? name : `${name} (no. ${id})`),
   laterBackup: (name: string, sales: string) => `This is not the newest: ${name} ends later. Sales there: ${sales}.`,
+  damagedData: 'These data are damaged, so their last sales may be missing.',
+  uncertain: {
+    hint: 'The following may have happened too. It stays out of the books, and these tickets are not sold again. Check it against the drawer and the card terminal. The restore saves the list in the data folder, under “exports”.',
+    others: 'The last changes may be missing. The restore lists them in the data folder, under “exports”.',
+    sold: (tickets: string) => `Sold: ${tickets}`,
+    refunded: (tickets: string) => `Refunded: ${tickets}`,
+    used: (tickets: string) => `Admitted: ${tickets}`,
+    where: (kiosk: number, time: string) => `Kiosk ${kiosk} · ${time}`,
+  },
   useLaterBackup: 'Use the newest',
   uncompared: (n: string) =>
     `Other backups that could not be compared: ${n}. They need another code, are damaged or took too long, and may be newer.`,

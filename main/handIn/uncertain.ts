@@ -1,0 +1,61 @@
+import type { Uncertain, UncertainChange } from '../../shared/api/backups';
+import { groupBy } from '../../shared/domain/groupBy';
+import type { Tickets } from '../tickets';
+import { SCAN_PREFIX } from './describe';
+import { describeUncertain, listValidPrices, sum, UNCERTAIN_PREFIX } from './differences';
+import type { HandIn } from './handIn';
+import { planHandIn, type UncertainSale } from './plan';
+import { addUnlogged, type Unlogged } from './read';
+import { summarize } from './summary';
+
+/**
+ * Names what a data folder or a backup has that only may have happened, as a hand-in would.
+ * @param tickets the state after its chosen entries. It is not changed
+ * @returns null if there is nothing
+ */
+export async function findUncertain(uid: string, tickets: Tickets, unlogged: Unlogged): Promise<Uncertain | null> {
+  if (unlogged.undecided.length === 0) return null;
+  const handIn: HandIn = { log: { uid, sales: [], admissions: [], shifts: [], descriptions: [] }, ledgers: [], keys: [], unread: [] };
+  await addUnlogged(handIn, uid, tickets, unlogged);
+  const plan = await planHandIn(handIn, { engine: { tickets }, files: { site: { uid } } });
+  // A scan that was sent, and then served offline, has happened for certain.
+  const certain = new Set(unlogged.scans.flatMap(({ command }) => [command.requestId, command.offline].map((id) => SCAN_PREFIX + id)));
+  const descriptions = handIn.log!.uncertain?.descriptions.filter(([name]) => !certain.has(name)) ?? [];
+  const others = [
+    ...plan.notEntered.filter((line) => line.startsWith(UNCERTAIN_PREFIX)),
+    ...descriptions.map(([name, text]) => `${UNCERTAIN_PREFIX}${name}: ${text}`),
+    ...handIn.unread.map(() => `an entry after slot ${tickets.applied} can't be applied, so it and the later ones are left out`),
+  ];
+  const lines = [...plan.uncertain.flatMap(({ sale, history, isNew }) => describeUncertain(tickets, sale, history, isNew)), ...others];
+  if (lines.length === 0) return null;
+  const soldItems = plan.uncertain.flatMap(({ sale, isNew }) => (isNew ? sale.items : []));
+  const unseen = groupBy(soldItems, ({ event }) => event).flatMap((items) => {
+    const pool = tickets.inventory.get(items[0]!.event);
+    return pool === undefined ? [] : { event: pool.spec.id, n: pool.countUpTo(items.flatMap((item) => item.tickets)) };
+  });
+  const changes = plan.uncertain.flatMap((sale) => listChanges(tickets, sale)).sort((a, b) => a.at - b.at);
+  return { ...summarize(plan, tickets).uncertain, changes, lines, unseen };
+}
+
+function listChanges({ inventory }: Tickets, { sale, history, isNew }: UncertainSale): UncertainChange[] {
+  const all = sale.items.flatMap(({ event, tickets }) => tickets.map((number) => ({ event, number })));
+  const prices = listValidPrices({ sale });
+  const toChange = (kind: UncertainChange['kind'], indexes: readonly number[], { kiosk, at }: Pick<UncertainChange, 'kiosk' | 'at'>) => ({
+    kind,
+    kiosk,
+    at,
+    cents: sum(indexes.map((index) => prices[index]!)),
+    items: groupBy(
+      indexes.map((index) => all[index]!),
+      ({ event }) => event,
+    ).map((group) => ({
+      name: inventory.get(group[0]!.event)?.spec.name ?? group[0]!.event,
+      tickets: group.map(({ number }) => number),
+    })),
+  });
+  return [
+    ...(isNew ? [toChange('sold', [...all.keys()], sale)] : []),
+    ...history.reversals.map((reversal) => toChange('refunded', reversal.ticketIndexes, reversal)),
+    ...history.admissions.map((admission) => toChange('used', [admission.ticketIndex], admission)),
+  ];
+}
