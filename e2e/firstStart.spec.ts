@@ -4,9 +4,12 @@ import { chown, cp, mkdir, readdir, readFile, rename, rm, writeFile } from 'node
 import path from 'node:path';
 import { test as base, type ElectronApplication, type Page, type TestInfo } from '@playwright/test';
 import { BACKUP_EXTENSION } from '../main/operator/backupFile';
+import { ballot } from '../main/paxos/fixtures';
 import { TEST_CODE } from '../main/printing/singlePages';
 import { cupsSkipReason, TestCupsServer } from '../main/printing/testing/cups';
 import { type Installation, readInstallation, writeInstallation } from '../main/site/installation';
+import { Store } from '../main/storage';
+import { batch, bootstrap, buy, event } from '../main/tickets/fixtures';
 import { computeZoomFactor } from '../main/window/layout';
 import { buildUnitFile, SYSTEMD_UNIT } from '../main/window/setup/supervisor';
 import { findFreePorts } from '../scripts/ports.mjs';
@@ -268,6 +271,40 @@ test('a site is created by touch and sells, and its backup is restored by touch 
   await sellAsManager(restoredPage, 1);
   // Of the 50 tickets, two were sold, five are held back, and one more has just been sold.
   expect((await call(restoredPage, 'view')).events).toMatchObject([{ remaining: 42 }]);
+});
+
+test('a restore from a disk that lost its power names what may have happened, and keeps that list', async ({ machine }) => {
+  const disk = path.join(machine.home, 'disk', 'kiosk-1');
+  const founding = bootstrap({ ...event('match', 100), name: 'Match' });
+  const sales = ['a', 'b', 'c', 'd', 'e'].map((id) => ({ ...buy(id, '2 match'), secret: 7 }));
+  const refund = { op: 'void', sale: '5.1', requestId: 'f', kiosk: 1, clerk: 'ann', issued: 1, at: 0 } as const;
+  const values = [founding, ...[...sales, refund].map((command) => ({ ...batch(command), at: Date.now() }))];
+  const store = await Store.open({ folder: disk, marksFolder: path.join(machine.home, 'marks'), kiosk: 1, uid: founding.uid });
+  // Only the journal has the sales, and it does not know whether the sale in slot 6 and the refund in slot 7 were chosen.
+  await store.append(
+    values.map((value, index) => ({ t: 'accept', slot: index + 1, ballot: ballot(1), value, commitIndex: Math.min(index, 5) })),
+  );
+  await store.close();
+  const { app, page } = await machine.start();
+  await app.evaluate(({ dialog }, folder) => {
+    dialog.showOpenDialog = async () => ({ canceled: false, filePaths: [folder] });
+  }, disk);
+  await restoreSite(page, {
+    backup: /kiosk-1/,
+    browse: true,
+    sheet: {},
+    unseen: { Match: 0 },
+    async onOpened() {
+      await expect(page.getByText(/Sales: 4\./)).toBeVisible();
+      await expect(page.getByRole('listitem').filter({ hasText: 'Match' })).toHaveText([
+        /^Refunded: Match 7.8.*\$24/,
+        /^Sold: Match 9.10.*\$24/,
+      ]);
+      await auditScreen(page, 'restore, may have happened');
+    },
+  });
+  expect((await call(await waitForKiosk(app), 'view')).events).toMatchObject([{ sold: 8, heldBack: 2 }]);
+  expect(await readdir(path.join(machine.quorumHome, 'disk/kiosk-2/exports'))).toEqual([expect.stringMatching(/^restore-/)]);
 });
 
 test('a machine joins a site by touch; the next start asks nothing', async ({ machine }) => {

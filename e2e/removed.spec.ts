@@ -1,8 +1,8 @@
 import { sample } from '../shared/testing/depth';
 import { expect, test } from './harness/cluster';
-import { button, goToScreen, setUpManager, signIn } from './helpers/clerk';
-import { enterAsStolen, flowDialog, retireKiosk, tapInFlow } from './helpers/flows';
-import { expectCleanLayout } from './helpers/looks';
+import { button, goToScreen, sellAndDismiss, setUpManager, signIn } from './helpers/clerk';
+import { confirmRecovery, enterAsStolen, enterManagerPin, flowDialog, retireKiosk, tapInFlow } from './helpers/flows';
+import { auditScreen, expectCleanLayout } from './helpers/looks';
 
 const PIN = '4711';
 const CASES = [
@@ -35,7 +35,7 @@ for (const { how, chip, why, history } of sample(CASES, { all: 2 }))
     await expect(removed.locator('.page-actions').getByRole('button')).toHaveText(['Ready for tonight?', 'Backups', 'Start over']);
     await expect(removed.getByTestId('kiosk-3').locator('.chip')).toHaveText(chip);
     await expect(removed.getByTestId('kiosk-3')).not.toContainText('In sync');
-    await expect(removed.locator('.page .list').getByRole('button')).toHaveCount(1);
+    await expect(removed.locator('.page .list').getByRole('button')).toHaveText(Array(5).fill(/More$/));
     await expectCleanLayout(removed, how);
     await button(removed, 'More for kiosk 3').click();
     await expect(flowDialog(removed)).toBeVisible();
@@ -43,3 +43,32 @@ for (const { how, chip, why, history } of sample(CASES, { all: 2 }))
     const response = await cluster.ask(3, { op: 'recover', site: 'e2e', nothingSince: true });
     expect(response).toMatchObject({ said: { code: 'recover_removed' } });
   });
+
+test('a kiosk that a thief has marked as stolen says how to keep its log, and a manager can do just that', async ({ cluster }) => {
+  const { page: before } = await cluster.openSite(1);
+  await setUpManager(before, 'Maria', PIN, 0);
+  await cluster.close(1);
+  await cluster.askUntilOk(3, { op: 'stolen', kiosks: [1], id: 'thief' });
+  await cluster.waitForConvergence([2, 3]);
+  await cluster.kill(3);
+
+  const { page } = await cluster.open(1);
+  await signIn(page, 'Maria', PIN);
+  await goToScreen(page, 'Kiosks');
+  await expect(page.locator('.page > .dialog-warning')).toContainText(/says kiosk 2.*mark the kiosks that say so as stolen, and recover/);
+  await auditScreen(page, 'told that it is stolen');
+  for (const kiosk of [2, 3]) {
+    await enterAsStolen(page, kiosk, PIN);
+    await expect(flowDialog(page)).toContainText('Before you connect anything');
+    if (kiosk === 2) await auditScreen(page, 'locked out at this kiosk only');
+    await tapInFlow(page, 'Close');
+  }
+  await page
+    .locator('.page-actions')
+    .getByRole('button', { name: /Recover/ })
+    .click();
+  await enterManagerPin(page, PIN);
+  await confirmRecovery(page, [], {});
+  await goToScreen(page, 'Sell');
+  await sellAndDismiss(page, 1);
+});

@@ -333,6 +333,30 @@ test('the log describes every kind of entry, and shows its age without a majorit
   await expect(page.locator('.chip', { hasText: 'Generation 2 of the site' })).toBeVisible();
 });
 
+test('a sale from before a crash is not made again from the reserve, even if the journal knows nothing of it', async ({ cluster }) => {
+  await cluster.openSite(1);
+  expect(await cluster.runClient(1, ['event', 'change', 'match', '--keep', '5'])).toMatchObject({ status: 0 });
+  await expect.poll(async () => (await cluster.status(1)).reserve?.left).toEqual([{ event: 'match', n: 5 }]);
+  // This saves the commit index, so that the kiosk still knows its reserve after the crash.
+  await cluster.askUntilOk(1, { op: 'stolen', kiosks: [5], id: 'spare' });
+  await cluster.close(1);
+  const first = await cluster.askUntilOk<BuyResponse>(2, { op: 'buy', items: [{ n: 1 }], id: 'first' });
+  const items = [{ event: 'match', category: 'adult', n: 1 }];
+  const saved = { op: 'buy', requestId: 'first', kiosk: 1, clerk: 'operator', issued: first.slot - 1, at: Date.now(), items, secret: 7 };
+  await writeFile(path.join(cluster.dataFolder(1), 'actions.json'), JSON.stringify([saved]));
+  await cluster.killKiosks(OTHER_KIOSKS);
+
+  const { page } = await cluster.open(1);
+  await expect(statusStrip(page)).toBeVisible();
+  const offline = await cluster.askUntilOk<BuyResponse>(1, { op: 'buy', items: [{ n: 1 }], id: 'second' });
+  expect(offline).toMatchObject({ unreported: true, remaining: 4 });
+  cluster.launchHeadless(...OTHER_KIOSKS);
+  await expect(statusStrip(page)).toContainText('1 late result');
+  await expect.poll(async () => (await cluster.status(1)).reserve?.unreported).toEqual([]);
+  expect((await cluster.status(1)).warnings).toEqual([]);
+  expect(await cluster.ask(1, { op: 'show' })).toMatchObject({ state: { events: [{ sold: 2 }] } });
+});
+
 const SIZES = [
   [640, 800],
   [1024, 600],

@@ -250,8 +250,7 @@ export class LiveSite extends Site {
   }
 
   /**
-   * Waits until a kiosk's archive has the newest sale. The archive is written a moment after a sale is applied, and it is what `backup`,
-   * `restore` and `audit` read.
+   * Waits until a kiosk's archive has the newest sale. If the kiosk is killed before that, its disk may not know that the sale was chosen.
    */
   async waitUntilArchived(kiosk: number): Promise<void> {
     const id = [...this.sold.keys()].at(-1);

@@ -2,6 +2,7 @@ import { PassThrough, type Writable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { CommandError, print } from '../../main/cli/command';
 import { Client } from '../../main/client/client';
+import { isKioskRunning } from '../../main/client/connection';
 import type { ShowResponse } from '../../shared/api/responses';
 import type { StatusResponse } from '../../shared/commands/status';
 import { Site } from '../harness/site';
@@ -88,6 +89,7 @@ export class Story extends Site {
       dataFolder: { ok: true, value: this.dataFolder(kiosk) },
       startCommand: `start ${kiosk}`,
       formatPeerStartCommand: (peer) => `start ${peer}`,
+      isPeerRunning: (peer) => isKioskRunning(this.dataFolder(peer)),
       output,
       printProgress: print,
     });

@@ -1,5 +1,6 @@
 import type { Random } from '../../main/simulator/random';
 import type { StatusResponse } from '../../shared/commands/status';
+import { errors } from '../../shared/i18n/en/errors';
 import { guessUnseen, hasLeader } from './steps';
 import { type Kiosk, type Log, type Venue, waitFor } from './venue';
 
@@ -92,7 +93,10 @@ export class Manager {
   private tidy(kept: readonly Kiosk[], pickOffice: () => Kiosk): Procedure | 'done' | undefined {
     const { venue, random, statuses } = this;
     // A kiosk that has a leader names that remedy only while another log is in sight, and this log is the one to keep.
-    const isToldTo = (kiosk: Kiosk) => statuses.get(kiosk)!.remedy === 'start_over' && !hasLeader(statuses.get(kiosk)!);
+    const isToldTo = (kiosk: Kiosk) => {
+      const status = statuses.get(kiosk)!;
+      return (status.remedy === 'start_over' || status.warnings.includes(errors.strangers_sell())) && !hasLeader(status);
+    };
     const old = [...venue.off, ...venue.running.filter((kiosk) => !kept.includes(kiosk) || isToldTo(kiosk))][0];
     if (old !== undefined) {
       if (kept.includes(old)) venue.note(`${old} says: ${statuses.get(old)!.notSelling}`);

@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isatty } from 'node:tty';
@@ -6,9 +7,11 @@ import type { KioskId } from '../../shared/ballot';
 import { NO_SITE } from '../../shared/i18n/formatters';
 import { runCommand } from '../childProcess';
 import { Client } from '../client/client';
+import { isKioskRunning } from '../client/connection';
 import { formatResponse } from '../client/format';
 import { createLineScheduler } from '../client/lineOrder';
 import { locateKiosk, type Result } from '../site/load';
+import { readLocalKiosks } from '../site/localKiosks';
 import { isInstalled, quotePath, toolCommand } from '../site/remedies';
 import { setPrompt, writeLines } from '../terminal';
 import { print, printError } from './command';
@@ -44,6 +47,7 @@ export async function createClient(kiosk: KioskId, flags: ClientFlags): Promise<
     dataFolder: await findDataFolder(kiosk, flags),
     startCommand: formatStartCommand(kiosk, flags),
     formatPeerStartCommand: (peer) => formatStartCommand(peer, peerFlags),
+    isPeerRunning: (peer) => isRunningHere(peer, peerFlags),
     output: process.stdout,
     printProgress: printError,
   });
@@ -54,6 +58,13 @@ async function findDataFolder(kiosk: KioskId, options: PathOptions): Promise<Res
   if (options.data !== undefined) return { ok: true, value: options.data };
   const location = await locateKiosk(kiosk, options);
   return location.ok ? { ok: true, value: location.value.data } : location;
+}
+
+async function isRunningHere(kiosk: KioskId, options: PathOptions): Promise<boolean> {
+  const location = await locateKiosk(kiosk, options);
+  if (!location.ok) return false;
+  const { siteFile, data } = location.value;
+  return isKioskRunning(readLocalKiosks(path.dirname(siteFile)).kiosks.find((other) => other.kiosk === kiosk)?.dataFolder ?? data);
 }
 
 function formatStartCommand(kiosk: KioskId, { site, data, headless }: ClientFlags): string {

@@ -16,7 +16,7 @@ import { type Result, toFailure } from '../site/load';
 import { writeLines } from '../terminal';
 import { findEndpoint } from './address';
 import { Connection, createClientRefusal } from './connection';
-import { formatProgress, formatResponse, formatSilence } from './format';
+import { formatProgress, formatResponse, formatSilence, formatUnlinked } from './format';
 import type { Execute } from './importArguments';
 import { collectShowResponse, startShow } from './show';
 import { ShowText } from './showText';
@@ -35,6 +35,8 @@ export interface ClientOptions {
   readonly startCommand: string;
   /** Returns the command that starts another kiosk of the site. It is suggested if that kiosk is needed, and does not answer. */
   readonly formatPeerStartCommand: (kiosk: KioskId) => string;
+  /** Reports whether another kiosk of the site runs on this machine. It must not reject. */
+  readonly isPeerRunning: (kiosk: KioskId) => Promise<boolean>;
   readonly output: Writable;
   readonly printProgress: (text: string) => void;
 }
@@ -252,7 +254,17 @@ export class Client {
     if (json) return this.print(formatJson(line, response));
     const text = formatResponse(response, from?.format ?? NO_SITE, from?.nameEvent);
     const silentKiosks = response.ok ? undefined : response.silentKiosks;
-    return this.print(silentKiosks === undefined ? text : `${text}\n${formatSilence(silentKiosks, this.options.formatPeerStartCommand)}`);
+    if (silentKiosks === undefined) return this.print(text);
+    return this.outputQueue.run(async () => {
+      const { isPeerRunning, formatPeerStartCommand } = this.options;
+      const runs = await Promise.all(silentKiosks.map(isPeerRunning));
+      const [running, others] = [true, false].map((isRunning) => silentKiosks.filter((_, index) => runs[index] === isRunning));
+      const advice = [
+        running!.length > 0 && formatUnlinked(running!),
+        others!.length > 0 && formatSilence(others!, formatPeerStartCommand),
+      ];
+      await this.write([text, ...advice].filter(Boolean).join('\n'));
+    });
   }
 
   private print(text: string): Promise<void> {

@@ -8,7 +8,7 @@ import { NO_SITE, type SiteFormat } from '../../shared/i18n/formatters';
 import { tryParseJson } from '../json';
 import { withTimeout } from '../timeout';
 import { findEndpoint } from './address';
-import { type EndpointReply, LineReader } from './protocol';
+import { type EndpointReply, LineReader, REQUEST_LINE_MAX_BYTES } from './protocol';
 
 /** The maximum size of a response, in bytes. Even `show` with 10,000 full log entries stays far below this limit. */
 const REPLY_LINE_MAX_BYTES = 256 * 1024 * 1024;
@@ -83,8 +83,11 @@ export class Connection {
       return Promise.resolve(createClientRefusal(request, 'unreachable', 'the kiosk has ended; this request was not sent'));
     this.seq += 1;
     const { seq } = this;
+    const line = JSON.stringify({ seq, request });
+    if (Buffer.byteLength(line) > REQUEST_LINE_MAX_BYTES)
+      return Promise.resolve(createClientRefusal(request, 'bad_request', 'this request is too large, and was not sent'));
     const response = new Promise<Response>((resolve) => this.pending.set(seq, { request, resolve, onProgress }));
-    this.socket.write(`${JSON.stringify({ seq, request })}\n`);
+    this.socket.write(`${line}\n`);
     const timeoutMs = responseTimeoutMs(request);
     return withTimeout(response, timeoutMs, request.op)
       .catch((error: Error) => {
@@ -143,6 +146,6 @@ function createFallbackResponse(request: Request, cause: string): Response {
 }
 
 /** Builds a refusal on the client side, for a request that the kiosk did not answer. */
-export function createClientRefusal(request: Request, reason: 'timeout' | 'unreachable', message: string): Response {
+export function createClientRefusal(request: Request, reason: 'timeout' | 'unreachable' | 'bad_request', message: string): Response {
   return { ok: false, op: request.op, ...('id' in request && request.id !== undefined ? { requestId: request.id } : {}), reason, message };
 }

@@ -51,6 +51,11 @@ export function formatSilence(kiosks: readonly number[], formatStartCommand: (ki
   return breakLines(`no answer from ${formatKiosks(kiosks)} yet; ${advice}`);
 }
 
+/** Says which kiosks don't answer, although they run. */
+export function formatUnlinked(kiosks: readonly number[]): string {
+  return breakLines(`no answer from ${formatKiosks(kiosks)}, running on this machine; see status there`);
+}
+
 function formatKiosks(kiosks: readonly number[]): string {
   return `kiosk${kiosks.length === 1 ? '' : 's'} ${kiosks.join(' ')}`;
 }

@@ -36,6 +36,7 @@ describe('status --watch', () => {
       startCommand: 'start it',
       output: stream,
       formatPeerStartCommand: String,
+      isPeerRunning: async () => false,
       printProgress: () => undefined,
     });
     watch(client, 'status --watch');
@@ -73,6 +74,7 @@ describe('trace --watch', () => {
         startCommand: 'start it',
         output,
         formatPeerStartCommand: String,
+        isPeerRunning: async () => false,
         printProgress: () => undefined,
       }),
       'trace --watch',

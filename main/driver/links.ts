@@ -7,7 +7,7 @@ import type { KioskSpec } from '../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import type { Engine } from '../engine';
 import type { History } from '../history/history';
-import { areOtherLogs, type Hello, type Message } from '../log/messages';
+import { areOtherLogs, type Hello, INCARNATIONS_MAX, type Message } from '../log/messages';
 import { commandsIn, type Member, type Value } from '../log/values';
 import { AddressBook, chooseListenHost } from '../mesh/addresses';
 import type { Discovery } from '../mesh/discovery';
@@ -296,7 +296,7 @@ export class Links {
     return {
       log: guard.logStatus.log,
       ...(peers.mayTell(to, 'epochs') ? peers.epochs : { applied: 0, epochs: [] }),
-      remembers: peers.mayTell(to, 'remembered-votes') ? [...this.deps.engine.observedVotes(to)] : [],
+      remembers: peers.mayTell(to, 'remembered-votes') ? this.deps.engine.observedVotes(to).slice(-INCARNATIONS_MAX) : [],
     };
   }
 

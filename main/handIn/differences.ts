@@ -64,6 +64,15 @@ export function describeUncertain(tickets: Tickets, sale: ReserveSale, history: 
   ].map((line) => UNCERTAIN_PREFIX + line);
 }
 
+/** Returns the other log's refund of each ticket that this log has given back at another time or place. */
+export function listRefundedTwice(tickets: Tickets, own: Sale, { reversals }: SaleHistory) {
+  return reversals.flatMap(({ status, ticketIndexes, kiosk, clerk, at }) => {
+    const others = tickets.reversals.findBySale(own.row).filter((other) => other.at !== at || other.kiosk !== kiosk);
+    const twice = ticketIndexes.filter((index) => status === 'void' && others.some((other) => other.ticketIndexes.includes(index)));
+    return twice.map((ticketIndex) => ({ ticketIndex, kiosk, clerk, at }));
+  });
+}
+
 /**
  * Describes what the other log has done with a sale, and this one can't follow.
  * @param own the sale as this log has it
@@ -74,12 +83,8 @@ export function describeConflicts(tickets: Tickets, own: Sale, sale: ReserveSale
   const names = nameTickets(sale);
   if (history.reversals.some(({ status }) => status === 'cancelled') && own.status === 'live' && news.reversals.length === 0)
     lines.push('cancelled there, but printed, used or partly refunded here');
-  for (const { status, ticketIndexes, kiosk, clerk, at } of history.reversals) {
-    const others = tickets.reversals.findBySale(own.row).filter((other) => other.at !== at || other.kiosk !== kiosk);
-    const twice = ticketIndexes.filter((index) => status === 'void' && others.some((other) => other.ticketIndexes.includes(index)));
-    for (const index of twice)
-      lines.push(`ticket ${names[index]} was refunded twice; the books lack the refund at kiosk ${kiosk}, ${clerk}, ${formatTime(at)}`);
-  }
+  for (const { ticketIndex, kiosk, clerk, at } of listRefundedTwice(tickets, own, history))
+    lines.push(`ticket ${names[ticketIndex]} was refunded twice; the books lack the refund at kiosk ${kiosk}, ${clerk}, ${formatTime(at)}`);
   for (const { ticketIndex, at, leftAt } of history.admissions) {
     const last = findVisit(tickets, own, ticketIndex);
     if (leftAt === undefined || last === null || last.leftAt !== undefined || last.at > at) continue;

@@ -17,7 +17,7 @@ import { listReserveAlarms } from '../status/reserveViews';
 import { Tickets } from '../tickets';
 import { bootstrap, event, PIN, recovery } from '../tickets/fixtures';
 import { Model } from '../tickets/testing/model';
-import { summarizeHandIn } from '.';
+import { countNews, summarizeHandIn } from '.';
 import { TestLog, UID } from './testing/log';
 
 function listSales({ tickets }: TestLog): SaleView[] {
@@ -261,7 +261,7 @@ describe('a hand-in', () => {
     expect(await site.enter(await other.handIn())).toMatchObject({ notes: [{ kind: 'admitted_twice' }, { kind: 'admitted_invalid' }] });
   });
 
-  it('lists a ticket that was refunded on each side, but no refund that both have', async () => {
+  it('counts and lists a ticket that was refunded on each side, but no refund that both have', async () => {
     const site = new TestLog([bootstrap(event('match', 24))]);
     site.sell(3);
     site.refund('2.1', 1);
@@ -269,7 +269,11 @@ describe('a hand-in', () => {
     site.refund('2.1', 2);
     site.apply({ kind: 'batch', at: 9_000, commands: [] });
     for (const number of [2, 3]) other.refund('2.1', number, { at: 5_000 });
-    await site.enter(await other.handIn());
+    const refundedTwice = { tickets: 1, cents: 1_200 };
+    expect(await site.enter(await other.handIn())).toMatchObject({ refunded: 1, refundedTwice });
+    // The manager is asked even if there is nothing else.
+    const question = await summarizeHandIn(await other.handIn(), site);
+    expect([question.refundedTwice, countNews(question)]).toEqual([refundedTwice, 1]);
     const { differences } = (await site.enter(await other.handIn())) as { differences: string };
     expect((await readFile(differences, 'utf8')).match(/ticket .* refunded twice/g)).toEqual(['ticket match 2 was refunded twice']);
   });

@@ -33,7 +33,7 @@ export async function enterHandIn(
 ): Promise<HandInReport | Refusal> {
   const { engine, self } = receiver;
   const plan = await planHandIn(handIn, receiver);
-  const { refunded, used, lost, leftBehind, uncertain, warnings, offSale } = summarize(plan, engine.tickets);
+  const { refunded, used, lost, leftBehind, uncertain, refundedTwice, warnings, offSale } = summarize(plan, engine.tickets);
   const send = (command: PlannedCommand) => {
     if (command.op === 'stolen') return submit({ op: 'stolen', ...buildBaseFields(), kiosks: [command.kiosk] });
     if (command.op !== 'import') return submit({ ...command, importedBy: self.id });
@@ -68,6 +68,7 @@ export async function enterHandIn(
     differences: await writeDifferences(lines, engine.config.dataFolder),
     ...(leftBehind.length > 0 && { leftBehind }),
     ...(countUncertain(uncertain) > 0 && { uncertain }),
+    ...(refundedTwice.tickets > 0 && { refundedTwice }),
   };
 }
 

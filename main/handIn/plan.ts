@@ -6,7 +6,15 @@ import type { ReserveSale } from '../../shared/domain/reserves';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
 import { findNewHistory, findTicketIndex, formatSaleId, Ledger, type Sale, SaleMatcher, type Tickets } from '../tickets';
-import { describeConflicts, describeLostSale, describeUnknownAdmission, nameTickets, UNCERTAIN_PREFIX } from './differences';
+import {
+  describeConflicts,
+  describeLostSale,
+  describeUnknownAdmission,
+  listRefundedTwice,
+  listValidPrices,
+  nameTickets,
+  UNCERTAIN_PREFIX,
+} from './differences';
 import { type HandedInLedger, type HandedInLog, type HandedInSale, type HandIn, visitAll } from './handIn';
 import { isOfSite } from './ledgers';
 import { toHandedInSale } from './read';
@@ -45,6 +53,8 @@ export interface Plan {
   readonly lost: readonly PlannedImport[];
   /** What may never have been chosen, and is neither in the log nor among the commands. It is never entered. */
   readonly uncertain: readonly UncertainSale[];
+  /** The price of each ticket that both logs have refunded, in cents. The books can take only one of the two refunds. */
+  readonly refundedTwice: readonly number[];
   /** Lines for the file of differences. */
   readonly notEntered: readonly string[];
   /** What is damaged or belongs to another site, and so can't be entered. */
@@ -84,6 +94,7 @@ class Planner {
   private readonly ledgerStages: (readonly PlannedCommand[])[] = [];
   /** The new sales and the offline commands so far. Two ledgers may be copies of each other. */
   private readonly seen = new Set<string>();
+  private readonly refundedTwice: number[] = [];
   private readonly notEntered: string[] = [];
   private readonly warnings: LocalizedMessage[];
 
@@ -104,7 +115,7 @@ class Planner {
   }
 
   async plan(): Promise<Plan> {
-    const { handIn, log, knownSales, newSales, lost, notEntered, warnings } = this;
+    const { handIn, log, knownSales, newSales, lost, refundedTwice, notEntered, warnings } = this;
     const thefts = this.planThefts();
     await visitAll(log?.sales ?? [], (sale) => this.addLoggedSale(sale));
     await visitAll(log?.admissions ?? [], (admission) => {
@@ -122,7 +133,7 @@ class Planner {
     const stages = [knownSales, newSales, alarms, ...this.ledgerStages, thefts];
     const hasImports = stages.some((stage) => stage.some(({ op }) => op === 'import'));
     const keys = hasImports ? handIn.keys.filter(({ enrolment }) => roster.findByKey(enrolment) === undefined) : [];
-    return { stages, keys, lost, uncertain: this.listUncertain(stages.flat()), notEntered, warnings };
+    return { stages, keys, lost, uncertain: this.listUncertain(stages.flat()), refundedTwice, notEntered, warnings };
   }
 
   /** A snapshot may replace the state while the plan is made. */
@@ -155,6 +166,8 @@ class Planner {
       return;
     }
     this.notEntered.push(...describeConflicts(tickets, own, sale, history, news));
+    for (const { ticketIndex } of listRefundedTwice(tickets, own, history))
+      this.refundedTwice.push(listValidPrices({ sale })[ticketIndex] ?? 0);
     const printed = own.isHandedIn ? 0 : claims.filter((count, ticketIndex) => count > own.claims[ticketIndex]!).length;
     if (!isEmpty(news) || printed > 0) this.knownSales.push({ ...command, printed });
   }

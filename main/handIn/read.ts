@@ -74,7 +74,7 @@ export async function addUnlogged(handIn: HandIn, name: string, tickets: Tickets
   if (undecided.length > 0 && !(await addUncertain(log, tickets, undecided))) handIn.unread.push(name);
 }
 
-/** Applies undecided entries to a copy of a state, and adds what they did to `log`. Returns false if one can't be applied. */
+/** Applies undecided entries to a copy of a state, and adds what they did to `log`. Returns false if one can't be applied, or is beyond the bounds. */
 async function addUncertain(log: HandedInLog, state: Tickets, undecided: Unlogged['undecided']): Promise<boolean> {
   const { applied } = state;
   const tickets = new Tickets(state.snapshot());
@@ -104,7 +104,7 @@ async function addUncertain(log: HandedInLog, state: Tickets, undecided: Unlogge
     admissions: listAdmissionsByNumber(tickets, applied).filter((item) => shape.admissions.element.safeParse(item).success),
   };
   if (Object.values(uncertain).some(({ length }) => length > 0)) log.uncertain = uncertain;
-  return isWhole;
+  return isWhole && uncertain.sales.length === sales.length;
 }
 
 /** Reads a single ledger file as a hand-in. Returns null if it is none. @throws StorageError if it has another version's format, or is beyond the bounds */

@@ -13,8 +13,10 @@ export interface HandInSummary extends Readonly<Counts>, Pick<Plan, 'warnings'> 
 }
 
 /** Returns how many things a hand-in has that the log lacks. If it is 0, entering the hand-in submits no command. */
-export function countNews({ sales, refunded, used, printed, exits, undone, shifts, stolen, lost, uncertain }: Counts): number {
-  return sales + refunded + used + printed + exits + undone + shifts.count + stolen.length + lost.sales + countUncertain(uncertain);
+export function countNews(counts: Counts): number {
+  const { sales, refunded, used, printed, exits, undone, shifts, stolen, lost, uncertain, refundedTwice } = counts;
+  const notEntered = lost.sales + countUncertain(uncertain) + refundedTwice.tickets;
+  return sales + refunded + used + printed + exits + undone + shifts.count + stolen.length + notEntered;
 }
 
 export function countUncertain({ sales, refunded, used }: Counts['uncertain']): number {
@@ -24,7 +26,7 @@ export function countUncertain({ sales, refunded, used }: Counts['uncertain']): 
 const SCAN_COUNTS = { in: 'used', out: 'exits', undo: 'undone' } as const;
 
 /** Counts what a plan's commands will do to this state. */
-export function summarize({ stages, keys, lost, uncertain, warnings }: Plan, state: Tickets): HandInSummary {
+export function summarize({ stages, keys, lost, uncertain, refundedTwice, warnings }: Plan, state: Tickets): HandInSummary {
   const counts = { sales: 0, tickets: 0, cents: 0, refunded: 0, used: 0, printed: 0, exits: 0, undone: 0 };
   const shifts = { count: 0, cents: 0 };
   const thefts: number[] = [];
@@ -92,6 +94,7 @@ export function summarize({ stages, keys, lost, uncertain, warnings }: Plan, sta
       refunded: sum(uncertain.map(({ history }) => countRefunded(history))),
       used: sum(uncertain.map(({ history }) => history.admissions.length)),
     },
+    refundedTwice: { tickets: refundedTwice.length, cents: sum(refundedTwice) },
     warnings,
   };
 }

@@ -24,7 +24,7 @@ export async function findUncertain(uid: string, tickets: Tickets, unlogged: Unl
   const others = [
     ...plan.notEntered.filter((line) => line.startsWith(UNCERTAIN_PREFIX)),
     ...descriptions.map(([name, text]) => `${UNCERTAIN_PREFIX}${name}: ${text}`),
-    ...handIn.unread.map(() => `an entry after slot ${tickets.applied} can't be applied, so it and the later ones are left out`),
+    ...handIn.unread.map(() => `an entry after slot ${tickets.applied} can't be applied, so this list may lack it and the later ones`),
   ];
   const lines = [...plan.uncertain.flatMap(({ sale, history, isNew }) => describeUncertain(tickets, sale, history, isNew)), ...others];
   if (lines.length === 0) return null;

@@ -6,7 +6,9 @@ import { tempPath } from '../../shared/testing/folder';
 import type { Driver } from '../driver/driver';
 import { HistoryExchange } from '../driver/historyExchange';
 import type { AppliedEntry } from '../log/appliedEntry';
-import type { Message } from '../log/messages';
+import { type Message, messageSchema } from '../log/messages';
+import { isTooLarge } from '../mesh/mesh';
+import { Random } from '../simulator/random';
 import { Archive } from '../storage';
 import { chainHash, INITIAL_HASH } from '../tickets';
 import { History } from './history';
@@ -29,6 +31,9 @@ class TestKiosk {
   readonly faults: Error[] = [];
   readonly logLines: string[] = [];
   readonly sent: Message[] = [];
+  /** The kiosk to which the last message was sent. */
+  lastReceiver = 0;
+  peers = [2];
   firstSlot = 0;
   now = 0;
   readonly historyExchange: HistoryExchange;
@@ -41,11 +46,16 @@ class TestKiosk {
     const driver = {
       now: () => this.now,
       engine: { estimateRoundTrip: () => ({ baseMs: 0, timeoutMs: 0 }) },
-      view: () => ({ peers: [{ node: 2, firstSlot: 1, applied: 1 }] }),
+      view: () => ({ peers: this.peers.map((node) => ({ node, firstSlot: 1, applied: 1 })) }),
       dispatch: ({ firstSlot }: { firstSlot: number }) => Object.assign(this, { firstSlot }),
       fail: (error: Error) => this.faults.push(error),
     };
-    const links = { send: (_to: number, message: Message) => this.sent.push(message) };
+    const links = {
+      send: (to: number, message: Message) => {
+        this.lastReceiver = to;
+        this.sent.push(message);
+      },
+    };
     this.historyExchange = new HistoryExchange(history, driver as unknown as Driver, links, (line) => this.logLines.push(line));
   }
 
@@ -74,6 +84,10 @@ class TestKiosk {
   }
 }
 
+function expectReceivable(message: Message): void {
+  expect([isTooLarge(message), messageSchema.safeParse(message).error]).toEqual([false, undefined]);
+}
+
 /** Exchanges messages until none are left, and returns the number of pages transferred. */
 async function exchange(receiver: TestKiosk, sender: TestKiosk): Promise<number> {
   let pageCount = 0;
@@ -87,6 +101,7 @@ async function exchange(receiver: TestKiosk, sender: TestKiosk): Promise<number>
     await expect.poll(() => sender.sent.length + sender.logLines.length, { interval: 2 }).toBeGreaterThan(0);
     const page = sender.sent.shift();
     if (page === undefined) return pageCount;
+    expectReceivable(page);
     pageCount += 1;
     const firstSlotBefore = receiver.firstSlot;
     receiver.historyExchange.onMessage(2, page);
@@ -174,5 +189,53 @@ describe('missing history', () => {
     await rm(path.join(receiver.folder, 'archive'), { recursive: true });
     await exchange(receiver, sender);
     expect(receiver.faults.map(({ message }) => message)).toEqual([expect.stringContaining('write the history in')]);
+  });
+});
+
+describe('an entry that is too large for a message', () => {
+  /** Returns 30 entries, of which slots 10 and 11 take 1.5 MB each. Kiosks differ in their ballots, which are not hashed. */
+  function makeLargeLog(round: number): AppliedEntry[] {
+    let hash = INITIAL_HASH;
+    return makeLog(30).map(({ slot, value }) => {
+      const results = slot === 10 || slot === 11 ? [{ ok: true, op: 'change', slot, text: '€'.repeat(500_000) } as const] : [];
+      hash = chainHash(hash, slot, value, results);
+      return { slot, ballot: { ...BALLOT, round }, value, results, hash };
+    });
+  }
+
+  it.for([1, 2, 3, 4])('arrives in slices, although messages are lost or doubled, sources go, and one is old (seed %i)', async (seed) => {
+    const random = new Random(seed);
+    const logs = new Map([2, 3, 4].map((kiosk) => [kiosk, makeLargeLog(10 ** kiosk)]));
+    const senders = new Map<number, TestKiosk>();
+    for (const [kiosk, entries] of logs) {
+      senders.set(kiosk, await TestKiosk.open(`sender-${kiosk}`));
+      await senders.get(kiosk)!.add(entries);
+    }
+    const receiver = await TestKiosk.open('receiver', logs.get(2)![29]!);
+    receiver.peers = [2, 3, 4];
+    const departure = random.int(8, 14);
+    for (let step = 0; receiver.firstSlot !== 1; step += 1) {
+      expect(step).toBeLessThan(500);
+      if (step === departure) receiver.peers = [2, 4];
+      // This lets a write end, which is followed by the next request.
+      await receiver.history.flush();
+      await new Promise(setImmediate);
+      if (receiver.sent.length === 0) {
+        receiver.now += 100_000;
+        receiver.historyExchange.tick();
+      }
+      const request = receiver.sent.splice(0).at(-1);
+      if (request?.t !== 'history-request') continue;
+      const from = receiver.lastReceiver;
+      // Kiosk 2 knows no slices, as 0.5.0 does.
+      const page = (await senders.get(from)!.history.readPage(request.to, request.bytes, from === 2 ? undefined : request.offset))!;
+      if (from === 2 && isTooLarge(page)) continue;
+      expectReceivable(page);
+      expect(page.slice?.bytes.length ?? 0).toBeLessThanOrEqual(request.bytes);
+      for (let count = random.pick([0, 1, 1, 1, 1, 1, 1, 1, 2]); count > 0; count -= 1) receiver.historyExchange.onMessage(from, page);
+    }
+    for (const slot of [10, 11])
+      expect([3, 4].map((kiosk) => logs.get(kiosk)![slot - 1])).toContainEqual((await receiver.archive.read(slot, 1))[0]);
+    expect(receiver.faults).toEqual([]);
   });
 });

@@ -2,7 +2,7 @@ import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import type { Slot } from '../../shared/ballot';
 import { PAGE_BYTES } from '../../shared/constants';
 import { type AppliedEntry, appliedEntrySchema } from '../log/appliedEntry';
-import type { Message } from '../log/messages';
+import { HISTORY_ENTRIES_MAX, type Message } from '../log/messages';
 import { SerialQueue } from '../serialQueue';
 import type { Archive } from '../storage';
 import { chainHash, INITIAL_HASH } from '../tickets';
@@ -18,6 +18,8 @@ const WRITE_BATCH_SIZE = 8;
 const FLUSH_THRESHOLD = 512;
 /** The maximum size of a page that is sent to another kiosk. It leaves room for the other fields of the message. */
 const PEER_PAGE_BYTES = PAGE_BYTES - 4 * 1024;
+
+export type HistoryPage = Extract<Message, { t: 'history-page' }>;
 
 /** The last slot that a snapshot covers, and the state hash at that slot. The archive may lack the entries up to that slot. */
 export interface SnapshotBase {
@@ -36,6 +38,8 @@ export class History {
   private readonly writes = new SerialQueue();
   private timer: NodeJS.Timeout | null = null;
   private hasFailed = false;
+  /** The entry that a peer is fetching in slices, so that it is not encoded again for each. */
+  private sliced: { readonly to: Slot; readonly before: string; readonly json: Buffer } | null = null;
 
   constructor(
     private readonly archive: Archive,
@@ -94,18 +98,32 @@ export class History {
     return this.firstSlot <= 1 ? null : this.firstSlot - 1;
   }
 
-  /** Returns the page that another kiosk has requested, or null if this kiosk lacks those entries. */
-  async readPage(to: Slot, bytes: number): Promise<Extract<Message, { t: 'history-page' }> | null> {
+  /**
+   * Returns the page that another kiosk has requested, or null if this kiosk lacks those entries. If the entry in slot `to` is too large for
+   * a page, and the request has an `offset`, the page has a slice of that entry.
+   */
+  async readPage(to: Slot, bytes: number, offset?: number): Promise<HistoryPage | null> {
     await this.flush();
-    const entries = await this.archive.readBackward(to, Math.min(bytes, PEER_PAGE_BYTES));
-    const first = entries[0];
-    if (first === undefined) return null;
-    const previousHash = first.slot === 1 ? INITIAL_HASH : (await this.archive.readBackward(first.slot - 1, 1)).at(-1)?.hash;
-    return previousHash === undefined ? null : { t: 'history-page', to, before: previousHash, entries: [...entries] };
+    const pageBytes = Math.min(bytes, PEER_PAGE_BYTES);
+    if (offset === undefined || this.sliced?.to !== to) {
+      const entries = (await this.archive.readBackward(to, pageBytes)).slice(-HISTORY_ENTRIES_MAX);
+      const first = entries[0];
+      if (first === undefined) return null;
+      const before = first.slot === 1 ? INITIAL_HASH : (await this.archive.readBackward(first.slot - 1, 1)).at(-1)?.hash;
+      if (before === undefined) return null;
+      const json = entries.length === 1 && offset !== undefined ? Buffer.from(JSON.stringify(first)) : null;
+      if (json === null || json.length <= pageBytes) return { t: 'history-page', to, before, entries };
+      this.sliced = { to, before, json };
+    }
+    const { before, json } = this.sliced!;
+    const from = offset! < json.length ? offset! : 0;
+    const slice = { offset: from, size: json.length, bytes: json.subarray(from, from + pageBytes) };
+    if (from + pageBytes >= json.length) this.sliced = null;
+    return { t: 'history-page', to, before, entries: [], slice };
   }
 
   /** Stores a page of entries from a peer. Returns false if its slots and hashes do not connect to the oldest entry that this kiosk has. */
-  async storePage(message: Extract<Message, { t: 'history-page' }>): Promise<boolean> {
+  async storePage(message: HistoryPage): Promise<boolean> {
     const { firstSlot } = this;
     const entries = appliedEntrySchema.array().safeParse(message.entries).data ?? [];
     if (entries.length === 0 || entries.some(({ slot }, index) => slot !== firstSlot - entries.length + index)) return false;

@@ -12,6 +12,7 @@ import { moreAtNight } from '../../shared/testing/depth';
 import { tempPath } from '../../shared/testing/folder';
 import { skipBecause } from '../../shared/testing/skip';
 import { readHandIn } from '../handIn';
+import type { AuditResult } from '../operator/audit';
 import { readJournal } from '../storage/journal';
 
 const HUNG_DISK_STATUS = { problem: expect.stringMatching(/the disk .* does not answer/) };
@@ -179,6 +180,28 @@ it('a disk hands in its last sale: as one that may have happened after a power c
   expect([...log!.sales, ...(log!.uncertain?.sales ?? [])].map(({ sale }) => sale.sale)).toEqual([cut.sale]);
   const stopped = await sellAndEnd('stopped', () => site.process(1).end('SIGTERM'));
   expect((await readJournal(stopped.disk)).commitIndex).toBeGreaterThanOrEqual(stopped.slot);
+});
+
+it('a restore from a disk that lost its power has every sale, or names it and holds its number back', async (context) => {
+  const mounts = valueOrSkip(context, await Namespace.open());
+  const site = await DiskSite.make(1, mounts);
+  valueOrSkip(context, await site.mount(1, 'EROFS'));
+  await site.start(1);
+  await site.whileSelling([1], async () => {
+    await site.sellUpTo(1, 30, 4);
+    await site.cutPower(1);
+  });
+  const disk = tempPath('disk');
+  await mounts.run('cp -a $1 $2', site.dataFolder(1), disk);
+  const { stdout } = await site.runProgram('audit', [disk, '--json']);
+  const { totals, uncertain, problems } = JSON.parse(stdout) as AuditResult;
+  const uncertainNumbers = uncertain?.changes.flatMap(({ items }) => items[0]!.tickets) ?? [];
+  const last = Math.max(totals.sales, ...uncertainNumbers);
+  expect([problems, totals.sales + uncertainNumbers.length]).toEqual([[], last]);
+  expect(Math.max(...[...site.sold.values()].flat())).toBeLessThanOrEqual(last);
+  const restored = await site.restore(disk, 1);
+  await site.expectStatus(restored, { notSelling: null });
+  expect(await site.firstEvent(restored)).toMatchObject({ sold: totals.sales, remaining: totals.events[0]!.capacity - last });
 });
 
 describe('a disk that fails', () => {

@@ -4,7 +4,9 @@ import { expect, it } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
 import { findFreePorts } from '../../scripts/ports.mjs';
 import { nightlyIt } from '../../shared/testing/slow';
-import { SNAPSHOT_INTERVAL_COMMANDS } from './timing';
+import { MESSAGE_BYTES_MAX } from '../mesh/settings';
+import { readArchive } from '../storage/archive';
+import { KEPT_SLOTS, SNAPSHOT_INTERVAL_COMMANDS } from './timing';
 
 it('a site grows from 1 to 3 to 5 kiosks and shrinks to 3 under load, and loses or repeats no sale', async () => {
   const site = await LiveSite.create({ members: 1 });
@@ -89,4 +91,23 @@ nightlyIt('a kiosk that has moved is found again, also after restarts that only 
   await site.kill(1);
   await site.start(1);
   await site.sellWithRetry(1, 'found-again');
+});
+
+nightlyIt('a new kiosk gets the whole history, and can be backed up, although one entry is larger than a message', async () => {
+  const games = Array.from({ length: 50 }, (_, index) => `game-${index}-${'x'.repeat(50)}`);
+  const site = await LiveSite.open({ members: 1, events: ['match=20000:1200', ...games.map((game) => `${game}=1000:1200`)] });
+  const create = `package create season --price 100 --tickets adult=1 --events ${games.join()}`;
+  expect(await site.runJsonCommand(1, create)).toMatchObject({ ok: true });
+  const buy = (id: string) => site.askUntilOk(1, { op: 'buy', items: [], packages: [{ package: 'season', n: 2 }], id });
+  await Promise.all(Array.from({ length: 400 }, (_, index) => buy(`season-${index}`)));
+  await site.sellUpTo(1, KEPT_SLOTS, 1);
+  await site.sellUpTo(1, SNAPSHOT_INTERVAL_COMMANDS + KEPT_SLOTS);
+  let largest = 0;
+  for await (const entry of readArchive(site.dataFolder(1))) largest = Math.max(largest, JSON.stringify(entry).length);
+  expect(largest).toBeGreaterThan(MESSAGE_BYTES_MAX);
+  await site.start(2);
+  await expect.poll(() => site.stderr(2)).toContain('continues from the state');
+  const args = ['2', path.join(site.folder, 'backup'), '--site', site.siteFile, '--data', site.dataFolder(2)];
+  await expect.poll(() => site.runProgram('backup', args)).toMatchObject({ status: 0 });
+  expect(site.stderr(2)).not.toContain('closed the link');
 });

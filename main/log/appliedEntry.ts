@@ -3,6 +3,12 @@ import { type Ballot, ballotSchema, type Slot } from '../../shared/ballot';
 import type { CommandResult } from '../../shared/commands/results';
 import { type Value, valueSchema } from './values';
 
+/**
+ * The most that an applied entry takes as JSON. Its commands fit into a message, but their results need not: 256 purchases of 100 tickets
+ * for as many events, with the longest names, take about 32 MB.
+ */
+export const APPLIED_ENTRY_BYTES_MAX = 64 * 1024 * 1024;
+
 /** An applied entry of the log, with the result of each command. */
 export interface AppliedEntry {
   readonly slot: Slot;

@@ -7,10 +7,11 @@ import type { KeyState } from '../../shared/domain/keys';
 import { listIdSchema } from '../../shared/domain/lists';
 import { hostSchema, portSchema } from '../../shared/domain/site';
 import { createMessageSchema } from '../paxos';
+import { APPLIED_ENTRY_BYTES_MAX } from './appliedEntry';
 import { epochListSchema } from './epochs';
 import { SHOP_SCHEMAS } from './values';
 
-const HISTORY_ENTRIES_MAX = 1_024;
+export const HISTORY_ENTRIES_MAX = 1_024;
 
 const paxosMessageSchema = createMessageSchema(SHOP_SCHEMAS, PAGE_BYTES);
 const PAXOS_TYPES: ReadonlySet<string> = new Set(paxosMessageSchema.options.map((option) => option.shape.t.value));
@@ -37,6 +38,9 @@ const shopStatusSchema = z.object({
 });
 export type ShopStatus = z.infer<typeof shopStatusSchema>;
 
+const entryOffsetSchema = z.int().min(0).max(APPLIED_ENTRY_BYTES_MAX);
+const sliceBytesSchema = z.custom<Uint8Array>((bytes) => bytes instanceof Uint8Array && bytes.length > 0 && bytes.length <= PAGE_BYTES);
+
 const [pingSchema, pongSchema, ...otherPaxosSchemas] = paxosMessageSchema.options;
 
 /** All messages between kiosks, including those of Paxos. They have no sender field, because the link identifies the sender. */
@@ -54,14 +58,26 @@ export const messageSchema = z.discriminatedUnion('t', [
     hasLeader: z.boolean(),
     wantsResponse: z.boolean(),
   }),
-  /** Requests roughly `bytes` bytes of applied entries, ending at slot `to`. The peer reads them from its archive. */
-  z.object({ t: z.literal('history-request'), to: slotSchema, bytes: z.int().min(1).max(PAGE_BYTES) }),
-  /** The response to `history-request`: consecutive entries ending at slot `to`. `before` is the state hash before the first entry. */
+  /**
+   * Requests roughly `bytes` bytes of applied entries, ending at slot `to`. The peer reads them from its archive. `offset` says how many
+   * bytes of the entry in that slot have arrived already. Releases before 0.6.0 omit it, and can't take slices.
+   */
+  z.object({
+    t: z.literal('history-request'),
+    to: slotSchema,
+    bytes: z.int().min(1).max(PAGE_BYTES),
+    offset: entryOffsetSchema.optional(),
+  }),
+  /**
+   * The response to `history-request`: consecutive entries ending at slot `to`. `before` is the state hash before the first entry. An entry
+   * that is too large for a page comes in slices instead: the `bytes` from `offset` on, of JSON that is `size` bytes long.
+   */
   z.object({
     t: z.literal('history-page'),
     to: slotSchema,
     before: z.string().max(64),
     entries: z.array(z.unknown()).max(HISTORY_ENTRIES_MAX),
+    slice: z.object({ offset: entryOffsetSchema, size: entryOffsetSchema, bytes: sliceBytesSchema }).optional(),
   }),
   /** The state of the sender's machine: its version, clock, disk, printer, reserve and backups. */
   z.object({ t: z.literal('report'), report: kioskReportSchema }),
@@ -81,7 +97,7 @@ export function isPaxosMessage(message: Message): message is Extract<Message, z.
 }
 
 /** The maximum length of a hello's `remembers`, which has one item per incarnation. */
-const INCARNATIONS_MAX = 1_000;
+export const INCARNATIONS_MAX = 1_000;
 
 export const LOG_ID_LENGTH = 16;
 

@@ -19,7 +19,7 @@ export type Admission = { readonly ok: true; readonly hello: Hello } | RefusalRe
 type KeyOptions = Pick<MeshOptions, 'keyring'>;
 
 const REVOCATION_TEXTS: Readonly<Record<Revocation, string>> = {
-  left_behind: 'was left behind by a recovery or a restore: start over on that machine',
+  left_behind: 'was left behind by a recovery or a restore',
   retired: 'was retired: start over on that machine',
   stolen: 'was marked as stolen, so its keys are refused',
 };

@@ -10,7 +10,7 @@ import type { AddressGroup } from './meter';
 import { type LinkCallbacks, type LinkSocket, type MeshOptions, type PeerAddress, refusalNoticeSchema } from './options';
 import { createQuickCheck } from './quickCheck';
 import { RefusalLog, sanitizeForLog, sanitizeTexts } from './refusals';
-import { LINK_REFUSED_EVENT, MESSAGE_EVENT, RETIRED_GRACE_MS } from './settings';
+import { LINK_REFUSED_EVENT, MESSAGE_BYTES_MAX, MESSAGE_EVENT, RETIRED_GRACE_MS } from './settings';
 
 const KNOWN_TYPES: ReadonlySet<string> = new Set(messageSchema.options.map((option) => option.shape.t.value));
 const isRefusalNotice = createQuickCheck(refusalNoticeSchema);
@@ -93,11 +93,18 @@ export class Mesh {
     return [...this.links.keys()].sort((a, b) => a - b);
   }
 
-  /** Sends a message without queueing it, and returns false if there is no link. Delivery is not guaranteed. */
+  /**
+   * Sends a message without queueing it. Delivery is not guaranteed.
+   * @returns false if there is no link, or if the message is so large that the peer would close the link
+   */
   send(to: KioskId, message: Message): boolean {
     invariant(to !== this.options.hello.kiosk, 'a kiosk sends a message to itself');
     const socket = this.links.get(to)?.socket;
     if (socket === undefined || !socket.connected) return false;
+    if (isTooLarge(message)) {
+      this.refusals.add(`did not send a "${message.t}" message to kiosk ${to}: it has more than ${MESSAGE_BYTES_MAX} bytes`);
+      return false;
+    }
     socket.emit(MESSAGE_EVENT, message);
     return true;
   }
@@ -263,6 +270,12 @@ export class Mesh {
       );
     }
   }
+}
+
+/** Bytes travel in a frame of their own, and the schema keeps them below the limit. */
+export function isTooLarge(message: Message): boolean {
+  if (message.t === 'snapshot-page' || (message.t === 'history-page' && message.slice !== undefined)) return false;
+  return Buffer.byteLength(`42${JSON.stringify([MESSAGE_EVENT, message])}`) > MESSAGE_BYTES_MAX;
 }
 
 /** Returns undefined if the schema throws, as it does for bytes in place of a read-only list, or for very many mistakes. */

@@ -12,7 +12,7 @@ import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/m
 import { LineReader } from '../client/protocol';
 import type { Unlogged } from '../handIn';
 import { tryParseJson } from '../json';
-import type { AppliedEntry } from '../log/appliedEntry';
+import { APPLIED_ENTRY_BYTES_MAX, type AppliedEntry } from '../log/appliedEntry';
 import { scanRecordSchema } from '../log/ledger';
 import { undecidedEntrySchema } from '../log/values';
 import { isSignedBy } from '../site/keys';
@@ -42,9 +42,6 @@ export const FILE_TIME_PATTERN = /(\d{4}-\d\d-\d\dT\d\d)-(\d\d)-(\d\d)-(\d{3})Z/
  * ticket.
  */
 const SIGNATURE_CONTEXT = 'quorum-kiosk export 1';
-
-/** Far more than the largest entry with its results. A file of 16 KB can unpack to this much. */
-const LINE_BYTES_MAX = 16 * 1024 * 1024;
 
 /** The fields by which a backup of any version is recognized. */
 const labelSchema = z.object({ export: z.literal('quorum-kiosk'), format: z.int() });
@@ -111,7 +108,7 @@ export async function writeBackupFile(
   const verifier = new HistoryVerifier();
   const encodeLine = (value: unknown) => {
     const text = `${JSON.stringify(value)}\n`;
-    if (Buffer.byteLength(text) > LINE_BYTES_MAX) throw new HistoryError('one of its records is too large to be read back');
+    if (Buffer.byteLength(text) > APPLIED_ENTRY_BYTES_MAX) throw new HistoryError('one of its records is too large to be read back');
     digest.update(text);
     return text;
   };
@@ -230,7 +227,8 @@ async function* readLines(compressed: Readable): AsyncGenerator<string> {
   // Pipeline errors are thrown by the loop below.
   void pipeline(compressed, gunzip).catch(() => undefined);
   const lines: string[] = [];
-  const reader = new LineReader(LINE_BYTES_MAX, {
+  // A file of a few KB can unpack to a line of any length.
+  const reader = new LineReader(APPLIED_ENTRY_BYTES_MAX, {
     onLine: (line) => lines.push(line),
     onTooLong: () => gunzip.destroy(new Error('a line is too long')),
   });

@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
-import { readHistory, readStoredLog, requireReadableFormat, type StoredHistory, type Unlogged } from '../handIn';
-import { type Failure, type Result, toFailure } from '../site/load';
+import { readHistory, readStoredLog, type StoredHistory, type Unlogged } from '../handIn';
+import { type Result, toFailure } from '../site/load';
 import { StorageError } from '../storage/errors';
 import { exists } from '../storage/files';
 import { readOwner } from '../storage/format';
@@ -90,14 +90,6 @@ async function openFolder(name: string): Promise<Result<HistorySource>> {
 export async function openSourceWithSiteCode(name: string, code: string | null, siteCode: string | null): Promise<Result<HistorySource>> {
   const source = await openSource(name, code ?? siteCode);
   return source.ok || code !== null ? source : openSource(name);
-}
-
-/** Returns a failure if a data folder has another version's format or commands. Any other fault is left to the code that reads the folder. */
-export function checkFolderFormat(data: string): Promise<Failure | null> {
-  return requireReadableFormat(data).then(
-    () => null,
-    (error: unknown) => (error instanceof StorageError ? toFailure(error.said) : null),
-  );
 }
 
 /**

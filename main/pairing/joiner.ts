@@ -16,6 +16,7 @@ import { APP_VERSION } from '../version';
 import { type OldKiosk, readOldData } from './oldKiosk';
 import {
   Channel,
+  EARLIER_EPOCHS_MAX,
   HAND_IN_BYTES_MAX,
   type HandInScope,
   handInRequestSchema,
@@ -112,7 +113,8 @@ function describeOldKiosk({ uid, kiosk, keys, keyring }: OldKiosk, channel: Chan
   if (uid === null) return undefined;
   const key = keys && { ...derivePublicKeys(keys), proof: channel.proveKey(keys.signing) };
   const { id = '', epochs = [] } = keyring?.log ?? {};
-  return { uid, kiosk, key, log: epochs.length === 0 ? null : { id, epoch: epochs.at(-1)! } };
+  const earlier = epochs.slice(-1 - EARLIER_EPOCHS_MAX, -1);
+  return { uid, kiosk, key, log: epochs.length === 0 ? null : { id, epoch: epochs.at(-1)!, earlier } };
 }
 
 /** Waits for the welcome or a refusal, and hands in the old kiosk's data if it is asked to. Returns null if the connection ends first. */

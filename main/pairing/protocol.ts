@@ -33,6 +33,8 @@ const POSSESSION_CONTEXT = 'quorum-kiosk start over 1';
 export const STEP_TIMEOUT_MS = 5_000;
 /** How many free ports a joiner offers in its request. */
 export const PORTS_OFFERED = 32;
+/** How many epochs before its last one a machine names when it starts over. More would not fit into its request. */
+export const EARLIER_EPOCHS_MAX = 10;
 const NEWLINE = 0x0a;
 
 /** Steps 1 and 2: each side proves that it knows the code. */
@@ -45,8 +47,8 @@ const oldKioskSchema = z.object({
   kiosk: kioskIdSchema,
   /** Null if the machine has lost its keys. `proof` is from `Channel.proveKey`. */
   key: z.object({ link: publicKeySchema, signing: publicKeySchema, proof: z.string().regex(/^[\w-]{86}$/) }).nullable(),
-  /** The mark in its keyring, with only the last epoch. */
-  log: z.object({ id: epochSchema.shape.hash, epoch: epochSchema }).nullable(),
+  /** The mark in its keyring, with only the last epoch, and a few `earlier` ones. Releases before 0.6.0 omit those. */
+  log: z.object({ id: epochSchema.shape.hash, epoch: epochSchema, earlier: z.array(epochSchema).optional() }).nullable(),
 });
 
 /**

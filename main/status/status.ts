@@ -11,6 +11,7 @@ import { type KioskSpec, pickVenueSettings, type VenueSettings } from '../../sha
 import { isOlderVersion } from '../../shared/domain/versions';
 import { formatClockTime } from '../../shared/i18n/formatters';
 import { describeError, type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
+import { REMEDIES } from '../../shared/readiness/remedies';
 import type { Driver } from '../driver/driver';
 import type { Links } from '../driver/links';
 import { DISK_STALL_MS, type Engine } from '../engine';
@@ -223,7 +224,12 @@ export class Status {
       // The log of a kiosk that was removed stands still.
       leftovers:
         cluster.role === 'removed' ? [] : listLeftovers(engine.tickets, engine.siteTime, (id) => files.keyring.stateOf(id) === 'known'),
-      incidents: this.deps.incidents.view(),
+      // Which side has to start over is for the message about the other log to say.
+      incidents: this.deps.incidents
+        .view()
+        .map((incident) =>
+          engine.otherLog !== null && incident.reason === 'left_behind' ? { ...incident, reason: 'other-log' } : incident,
+        ),
       reserves: listReserves(driver),
       heldBack: listHeldBack(engine.tickets),
       reserve: this.requests.oldLedgers.addToView(engine.escrow.view()),
@@ -258,7 +264,7 @@ export class Status {
     const { driver, links } = this.deps;
     const replica = driver.view();
     return this.faultFilter.filter(
-      listFaults(replica, links.reports),
+      listFaults(replica, links.reports).filter(({ kiosk }) => !links.isUnpluggedFrom(kiosk)),
       replica.peers.map(({ node }) => node),
       driver.now(),
     );
@@ -312,21 +318,27 @@ export class Status {
     const reserves = listReserves(driver);
     // The gaps in an old ledger matter until its reserve is written off.
     const awaitsWriteOff = reserves.some(({ kiosk, state }) => kiosk === this.deps.self.id && state === 'lost');
-    return [
-      ...listReserveAlarms(engine.tickets, reserves),
-      ...(awaitsWriteOff ? this.requests.oldLedgers.warnings : []),
-      ...listMissingReserveWarnings(engine.tickets),
-      ...this.listLinkWarnings(),
-      ...this.listVersionWarnings(),
-      lostReserve === null ? null : localized('own_reserve_lost', lostReserve.id),
-      stalledFile === null ? null : localized('write_stalled', stalledFile),
-      files.isKeyringSaved ? null : localized('keyring_not_saved'),
-      this.requests.outbox.warning,
-      this.findClockWarning(),
-      findLostHoldsWarning(engine.tickets),
-      isTimeZone(timeZone) ? null : localized('time_zone_unknown', timeZone),
-      checkCurrency(files.site, engine.tickets.venueSettings),
-    ].filter((warning) => warning !== null);
+    return (
+      [
+        ...listReserveAlarms(engine.tickets, reserves),
+        ...(awaitsWriteOff ? this.requests.oldLedgers.warnings : []),
+        ...listMissingReserveWarnings(engine.tickets),
+        ...this.listLinkWarnings(),
+        ...this.listVersionWarnings(),
+        lostReserve === null ? null : localized('own_reserve_lost', lostReserve.id),
+        stalledFile === null ? null : localized('write_stalled', stalledFile),
+        files.isKeyringSaved ? null : localized('keyring_not_saved'),
+        this.requests.outbox.warning,
+        this.findClockWarning(),
+        findLostHoldsWarning(engine.tickets),
+        isTimeZone(timeZone) ? null : localized('time_zone_unknown', timeZone),
+        checkCurrency(files.site, engine.tickets.venueSettings),
+        engine.guard.hearsStrangers ? localized('strangers_sell') : null,
+      ]
+        .filter((warning) => warning !== null)
+        // While two logs are in sight, the one remedy is to keep one of them.
+        .filter(({ code }) => engine.otherLog === null || REMEDIES[code] === undefined)
+    );
   }
 }
 

@@ -92,8 +92,11 @@ function findExclusion({ replica, self, keyring, fence, isReplaced }: ExclusionS
   const key = keyring.stateOf(self.id);
   // One kiosk's word does not count against a kiosk that the majority still sells with.
   const hearsay = replica.canPropose ? undefined : fence?.code;
-  if (key === 'stolen' || hearsay === 'own_certificate_revoked') return { kind: 'stolen' };
-  if (key !== 'known' || hearsay === 'own_key_retired') return { kind: 'removed' };
+  if (key === 'stolen') return { kind: 'stolen' };
+  const by = fence?.values[1] as KioskId | undefined;
+  if (hearsay === 'own_certificate_revoked') return { kind: 'stolen', by };
+  if (key !== 'known') return { kind: 'removed' };
+  if (hearsay === 'own_key_retired') return { kind: 'removed', by };
   return isReplaced || hearsay === 'own_vote_replaced' ? { kind: 'problem', said: localized('own_vote_replaced', self.id) } : null;
 }
 
@@ -136,10 +139,14 @@ export function classifyConnection(
 }
 
 function explainNotSelling(sources: ViewSources, reached: readonly number[]): NotSelling {
-  const { replica, reports, linkError } = sources;
+  const { replica, reports, linkError, keyring, roster } = sources;
   const exclusion = findExclusion(sources);
   if (exclusion !== null) return exclusion;
   const isCutOff = !replica.reachesMajority && !replica.canPropose && replica.bootstrap?.kind !== 'disagreement';
+  // Until a majority knows of a theft, the usual advice to start the others may bring back a kiosk that the thief has reached.
+  const thefts = listKiosksIn(keyring.keys, 'stolen').filter((kiosk) => !roster.isStolen(kiosk));
+  if (thefts.length > 0 && isCutOff && replica.applied > 0)
+    return { kind: 'linkError', said: localized('stolen_only_here', thefts.join(', ')) };
   if (linkError !== null && isCutOff) return { kind: 'linkError', said: linkError };
   if (replica.bootstrap !== null) return replica.bootstrap;
   if (replica.catchUpProgress !== null) return { kind: 'fetching', have: replica.catchUpProgress.done, of: replica.catchUpProgress.total };

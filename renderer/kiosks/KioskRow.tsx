@@ -25,10 +25,11 @@ interface KioskRowProps {
 
 export function KioskRow(props: KioskRowProps) {
   const { view, kiosk } = props;
-  // A kiosk that was removed can change nothing but itself.
+  // A kiosk that was removed can change nothing but itself. If only a peer says so, it can also mark the others as stolen.
   const isReadOnly = view.role === 'removed';
   const isActive = isKnown(kiosk) && kiosk.membership !== 'removed' && isOnline(kiosk);
-  const hasMenu = !isReadOnly || kiosk.isSelf;
+  const isHearsay = view.notSellingCause !== null && 'by' in view.notSellingCause;
+  const hasMenu = !isReadOnly || kiosk.isSelf || isHearsay;
   return (
     <ListRow
       data-testid={`kiosk-${kiosk.id}`}

@@ -3,7 +3,7 @@ import { EVENT_NAME_LENGTH_MAX, MAX_LISTS } from '../constants';
 import { FAILURES } from '../domain/faults';
 import { incidentReportSchema } from '../domain/incidents';
 import { listIdSchema } from '../domain/lists';
-import { PRINTER_STATES } from './printing';
+import { PRINTER_ADDRESSES_MAX, PRINTER_LABEL_LENGTH_MAX, PRINTER_STATES } from './printing';
 
 /** A time in ms since 1970, in the range of a `Date`. */
 const timeSchema = z.int().min(-8.64e15).max(8.64e15);
@@ -35,9 +35,9 @@ export const kioskReportSchema = z.object({
   /** The kiosk's printer, or null if the kiosk runs without a window. */
   printer: z
     .object({
-      label: z.string().max(200).nullable(),
+      label: z.string().max(PRINTER_LABEL_LENGTH_MAX).nullable(),
       state: z.enum(PRINTER_STATES),
-      addresses: z.array(z.string().max(300)).max(100).readonly().optional(),
+      addresses: z.array(z.string().max(300)).max(PRINTER_ADDRESSES_MAX).readonly().optional(),
     })
     .nullable(),
   /** True if the kiosk should currently hold a reserve of tickets for at least one event. */

@@ -175,13 +175,18 @@ export interface PrintQueueView {
   readonly choice: PrintChoice;
 }
 
+/** The limits of a `PrinterSummary`. The other kiosks would refuse a whole report that exceeds them. */
+export const PRINTER_LABEL_LENGTH_MAX = 200;
+export const PRINTER_ADDRESSES_MAX = 100;
+
 /** Returns the label and state of this kiosk's selected printer, for reporting to the other kiosks. */
 export function toPrinterSummary({ printers, choice }: PrintQueueView): PrinterSummary {
   const printer = printers.find(({ name }) => name === choice.printer);
+  const addresses = printers.flatMap(({ receipt }) => (receipt?.proof && !isUsbAddress(receipt.address) ? [receipt.address] : []));
   return {
-    label: choice.printer === null ? null : (printer?.label ?? choice.printer),
+    label: choice.printer === null ? null : (printer?.label ?? choice.printer).slice(0, PRINTER_LABEL_LENGTH_MAX),
     state: printer?.state ?? 'none',
-    addresses: printers.flatMap(({ receipt }) => (receipt?.proof && !isUsbAddress(receipt.address) ? [receipt.address] : [])),
+    addresses: addresses.slice(0, PRINTER_ADDRESSES_MAX),
   };
 }
 

@@ -7,7 +7,7 @@ import type { MoneyFormat } from '../i18n/formatters';
 import { pluralize } from '../i18n/pluralize';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
-import { formatLeftBehind, formatUncertain, type HandInSummary } from './invite';
+import { formatLeftBehind, formatRefundedTwice, formatUncertain, type HandInSummary } from './invite';
 import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
 import { formatSalesReport, type OfflineSalesReport } from './settle';
 
@@ -46,6 +46,8 @@ export interface HandInOutcome {
   readonly leftBehind?: readonly KioskId[];
   /** What may have happened, and was not entered. It is absent if there is nothing. */
   readonly uncertain?: HandInSummary['uncertain'];
+  /** The tickets that were refunded both there and here. It is absent if there are none. */
+  readonly refundedTwice?: HandInSummary['refundedTwice'];
   /** The path of the file that lists what else differs, or null if nothing does. */
   readonly differences: string | null;
 }
@@ -54,7 +56,7 @@ export interface HandInOutcome {
 const LISTED_SALES_MAX = 25;
 
 function formatResponse(response: ResponseTo<ImportResult> & Partial<HandInOutcome>, site: MoneyFormat): string {
-  const { sales, notes, refunded = 0, used = 0, leftBehind = [], uncertain, differences } = response;
+  const { sales, notes, refunded = 0, used = 0, leftBehind = [], uncertain, refundedTwice, differences } = response;
   const doubled = notes.filter(({ kind }) => kind === 'sold_twice').length;
   const summary = `${pluralize(sales.length, 'sale')}${doubled === 0 ? '' : `; tickets sold twice: ${doubled} (see status)`}`;
   return [
@@ -62,6 +64,7 @@ function formatResponse(response: ResponseTo<ImportResult> & Partial<HandInOutco
     ...(refunded + used === 0 ? [] : [`tickets refunded there: ${refunded}; used there: ${used}`]),
     ...leftBehind.map(formatLeftBehind),
     ...(uncertain ? [formatUncertain(uncertain, site)] : []),
+    ...(refundedTwice ? [formatRefundedTwice(refundedTwice, site)] : []),
     ...(differences ? [`what else differs is listed in ${differences}`] : []),
   ].join('\n');
 }

@@ -41,7 +41,7 @@ export interface OpenInvitation {
   readonly expiresAt: number;
 }
 
-/** What a machine that starts over has, and the site lacks. Release 0.4.0 does not send the fields that have a default. */
+/** What a machine that starts over has, and the site lacks. Older releases do not send all fields that have a default. */
 export const handInSummarySchema = z.object({
   sales: z.int().min(0),
   /** The sum of those sales. */
@@ -65,6 +65,8 @@ export const handInSummarySchema = z.object({
   uncertain: z
     .object({ sales: z.int().min(0), cents: z.int(), refunded: z.int().min(0), used: z.int().min(0) })
     .default({ sales: 0, cents: 0, refunded: 0, used: 0 }),
+  /** The tickets that were refunded both there and here, and their prices. The books lack that much. */
+  refundedTwice: z.object({ tickets: z.int().min(0), cents: z.int() }).default({ tickets: 0, cents: 0 }),
   /** Further sales, which can't be entered until the site has the events with these ids. */
   lost: z.object({ sales: z.int().min(0), cents: z.int(), events: z.array(z.string()) }),
 });
@@ -79,6 +81,7 @@ export interface StartedOver {
   readonly lost?: HandInSummary['lost'];
   /** What may have happened, and was not entered. */
   readonly uncertain?: HandInSummary['uncertain'];
+  readonly refundedTwice?: HandInSummary['refundedTwice'];
   /** Set if the site has taken only its ledgers, although its log has more. It counts the sales among that, and their sum in cents. */
   readonly distrusted?: { readonly sales: number; readonly cents: number };
   /** The file at the inviting kiosk that lists what else differed, and was not entered. */
@@ -146,6 +149,10 @@ export function formatUncertain({ sales, cents, refunded, used }: HandInSummary[
   return `may have happened, and can't be entered: sales: ${sales}, for ${formatMoney(cents, site)}; refunded tickets: ${refunded}; used tickets: ${used}`;
 }
 
+export function formatRefundedTwice({ tickets, cents }: HandInSummary['refundedTwice'], site: MoneyFormat): string {
+  return `tickets refunded twice, there and here: ${tickets}, for ${formatMoney(cents, site)}; that much more was paid out than the books say`;
+}
+
 export function formatLeftBehind(kiosk: KioskId): string {
   return `kiosk ${kiosk} is new to this site, and counts as left behind; while it runs with another log, it stops the sales here; retire ${kiosk} ends that`;
 }
@@ -161,12 +168,13 @@ function formatInvitation(view: InvitationView, site: MoneyFormat): string {
     case 'starting_over': {
       const { kiosk, asking } = view;
       if (asking === null) return `kiosk ${kiosk} is starting over`;
-      const { exits, undone, shifts, uncertain } = asking;
+      const { exits, undone, shifts, uncertain, refundedTwice } = asking;
       return [
         `kiosk ${kiosk} starts over, and hands in what this site lacks:`,
         `sales: ${asking.sales}, for ${formatMoney(asking.cents, site)}; refunded tickets: ${asking.refunded}; used tickets: ${asking.used}; printed tickets: ${asking.printed}`,
         ...(exits + undone === 0 ? [] : [`exits: ${exits}; undone scans: ${undone}`]),
         ...(shifts.count === 0 ? [] : [`opened shifts: ${shifts.count}, with floats of ${formatMoney(shifts.cents, site)}`]),
+        ...(refundedTwice.tickets === 0 ? [] : [formatRefundedTwice(refundedTwice, site)]),
         ...asking.offSale.map(formatOffSale),
         ...asking.stolen.map((other) => `that kiosk ${other} was stolen`),
         ...asking.leftBehind.map(formatLeftBehind),
@@ -180,7 +188,7 @@ function formatInvitation(view: InvitationView, site: MoneyFormat): string {
     case 'used': {
       const { kiosk, name, startedOver } = view;
       if (startedOver === undefined) return `a machine has joined as kiosk ${kiosk} (${name})`;
-      const { handIn, lost, uncertain, distrusted, differences, lastSold = [] } = startedOver;
+      const { handIn, lost, uncertain, refundedTwice, distrusted, differences, lastSold = [] } = startedOver;
       return [
         `kiosk ${startedOver.kiosk} has started over as kiosk ${kiosk} (${name}); ${distrusted && handIn === 'none' ? 'nothing was entered' : HAND_IN_OUTCOMES[handIn]}`,
         ...(lost === undefined
@@ -189,9 +197,10 @@ function formatInvitation(view: InvitationView, site: MoneyFormat): string {
         ...(distrusted === undefined
           ? []
           : [
-              `its log differs, and was not entered, because a revoked kiosk may have forged it${distrusted.sales === 0 ? '' : ` (sales: ${distrusted.sales}, for ${formatMoney(distrusted.cents, site)})`}; only if it was a clone that sold by itself, import its old data`,
+              `its log differs, and was not entered, because a revoked kiosk may have forged it${distrusted.sales === 0 ? '' : ` (sales: ${distrusted.sales}, for ${formatMoney(distrusted.cents, site)})`}; import its old data only if you are sure that no thief has reached it`,
             ]),
         ...(uncertain === undefined ? [] : [formatUncertain(uncertain, site)]),
+        ...(refundedTwice === undefined ? [] : [formatRefundedTwice(refundedTwice, site)]),
         ...(differences === undefined ? [] : [`what was not entered is listed in ${differences}`]),
         ...lastSold.map(
           ({ reserve, event, upTo }) =>

@@ -14,6 +14,7 @@ export const REMEDIES: Partial<Record<MessageCode | NotSelling['kind'], Remedy>>
   own_key_retired: 'start_over',
   own_vote_replaced: 'start_over',
   shut_out: 'start_over',
+  strangers_sell: 'start_over',
   deceived: 'start_over',
   runs_twice: 'start_over',
   other_log_sells: 'start_over',

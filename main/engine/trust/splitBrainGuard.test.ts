@@ -24,6 +24,7 @@ function startGuard(savedFences: FencesByKind = {}, commitIndex = 5) {
     tickets: () => ({ isReplaced: () => false }),
     statuses: { divergence: view, clusterTime: { isKnown: true } },
     replica: { health: view, commitIndex, canPropose: false },
+    progress: { isCutOff: true },
     now: () => clock.now,
     emit: (effect: Effect) => effects.push(effect),
   } as unknown as EngineDeps;
@@ -107,4 +108,16 @@ it.each([
   keyring.markStolen([2]);
   expect([hear(2), fences.reason, fences.reasonFor('revoked')]).toEqual([true, null, null]);
   expect(hear(3)).toBe(false);
+});
+
+it.each([
+  ['a known kiosk that does not know this one', 2, true],
+  ['a stolen kiosk', 4, false],
+  ['a stranger', 5, false],
+])('%s that reports a leader replaces the advice to check the network only if it is believed', (_, kiosk, isBelieved) => {
+  const { guard, wait } = startGuard();
+  guard.onGreeting(enrol(kiosk).link, { log: guard.logStatus.log, hasLeader: true, yourKey: 'unknown' });
+  expect([guard.isShutOut, guard.hearsStrangers]).toEqual([isBelieved, !isBelieved]);
+  wait(OTHER_LOG_TTL_MS + 1);
+  expect([guard.isShutOut, guard.hearsStrangers]).toEqual([false, false]);
 });

@@ -34,8 +34,9 @@ export class SplitBrainGuard {
   otherLog: LocalizedMessage | null = null;
   /** When each kiosk has last reported a leader on another log. */
   private readonly rivals = new Map<KioskId, Millis>();
-  /** When somebody with whom this kiosk can't link has last reported a leader. */
-  private outsiderLedAt: Millis = Number.NEGATIVE_INFINITY;
+  /** When a known kiosk that refuses this one, and when an unknown or revoked key, has last reported a leader. */
+  private refuserLedAt: Millis = Number.NEGATIVE_INFINITY;
+  private strangerLedAt: Millis = Number.NEGATIVE_INFINITY;
   private evaluatedAt: Millis = 0;
   private isLeaving = false;
 
@@ -54,10 +55,15 @@ export class SplitBrainGuard {
     return this.problem === null && !this.fences.isFenced;
   }
 
-  /** Whether this kiosk has no leader, while kiosks that it can't follow have one. Anybody can claim that, so it only changes the advice. */
+  /** Whether this kiosk has no leader, while known kiosks that it can't follow have one. That only changes the advice. */
   get isShutOut(): boolean {
     const { progress, now } = this.deps;
-    return progress.isCutOff && (now() - this.outsiderLedAt <= OTHER_LOG_TTL_MS || this.peers.hasDissenterWithLeader);
+    return progress.isCutOff && (now() - this.refuserLedAt <= OTHER_LOG_TTL_MS || this.peers.hasDissenterWithLeader);
+  }
+
+  /** Whether this kiosk has no leader, while an unknown or revoked key reports one. Anybody can do that, so it only adds a warning. */
+  get hearsStrangers(): boolean {
+    return this.deps.progress.isCutOff && this.deps.now() - this.strangerLedAt <= OTHER_LOG_TTL_MS;
   }
 
   /** The id comes from the keyring, because a kiosk that loads a recovered log passes through the old one. Strangers get only a hash. */
@@ -84,12 +90,13 @@ export class SplitBrainGuard {
     const { config, replica, now } = this.deps;
     const { hasLeader, yourKey } = greeting;
     const key = config.keyring.findByLink(link);
-    if (hasLeader && (key?.state !== 'known' || yourKey !== 'known')) this.outsiderLedAt = now();
+    if (hasLeader && key?.state !== 'known') this.strangerLedAt = now();
+    else if (hasLeader && yourKey !== 'known') this.refuserLedAt = now();
     // One kiosk's word does not count against a kiosk that the majority still sells with.
     if (key?.state === 'known' && (yourKey === 'retired' || yourKey === 'stolen') && !replica.canPropose)
       this.fences.raise(
         'revoked',
-        localized(yourKey === 'stolen' ? 'own_certificate_revoked' : 'own_key_retired', config.self.node),
+        localized(yourKey === 'stolen' ? 'own_certificate_revoked' : 'own_key_retired', config.self.node, key.enrolment.kiosk),
         key.enrolment.kiosk,
       );
     if (key === undefined || !isHeeded(key.state) || !hasLeader || !areOtherLogs(greeting, this.logStatus)) return;

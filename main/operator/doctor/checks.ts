@@ -1,15 +1,18 @@
 import { constants } from 'node:fs';
-import { access, lstat, rm, stat } from 'node:fs/promises';
+import { access, lstat, readFile, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
+import { FIRST_RELEASES } from '../../../shared/constants';
 import type { Check } from '../../../shared/domain/findings';
+import { readStoredLog } from '../../handIn';
 import { keysFile, keysFolder } from '../../site/keyFiles';
 import type { Keyring } from '../../site/keyring';
 import { formatFingerprint } from '../../site/keys';
 import { checkOwnFolders } from '../../site/load';
+import { isNewerData, StorageError } from '../../storage/errors';
 import { isAccessibleToOthers, writeDurably } from '../../storage/files';
 import { readOwner } from '../../storage/format';
+import { APP_VERSION } from '../../version';
 import { readOfflineWork } from '../offlineSales';
-import { checkFolderFormat } from '../source';
 
 export function goodCheck(name: string, what: string): Check {
   return { name, state: 'good', what, remedy: null };
@@ -73,8 +76,9 @@ export async function checkDataFolder(data: string, uid: string, kiosk: number):
   if (foreign !== null) return badCheck(name, foreign.message);
   if (isAccessibleToOthers(stats))
     return warningCheck(name, `${data} can be opened by others on this machine`, `chmod 700 ${data}; the kiosk does so when it starts`);
-  const failure = await checkFolderFormat(data);
-  if (failure !== null) return badCheck(name, failure.message);
+  const log = await readStoredLog(data).catch((error: Error) => error);
+  if (log instanceof StorageError && log.fault === 'format') return badCheck(name, log.message, await describeNeededVersion(data, log));
+  if (log instanceof Error) return badCheck(name, `${data} can't be read (${log.message})`, userRemedy);
   const owner = await readOwner(data);
   if (owner !== null && (owner.uid !== uid || owner.kiosk !== kiosk))
     return badCheck(
@@ -82,7 +86,18 @@ export async function checkDataFolder(data: string, uid: string, kiosk: number):
       `${data} belongs to kiosk ${owner.kiosk} of the site with uid ${owner.uid}`,
       'give this kiosk a folder of its own, with --data',
     );
-  return goodCheck(name, owner === null ? `${data} is empty` : `${data} is this kiosk's own`);
+  if (owner === null) return goodCheck(name, `${data} is empty`);
+  if (log.damage !== null && log.history.folder === data)
+    return warningCheck(name, log.damage, 'start the kiosk while the others run, and it loads what is missing from them');
+  return goodCheck(name, `${data} is this kiosk's own, and needs version ${FIRST_RELEASES[log.tickets.commandsVersion - 1]} or later`);
+}
+
+/** Names the version for data that this program can't read. Only the kiosk's log file knows it. */
+async function describeNeededVersion(data: string, error: StorageError): Promise<string> {
+  const text = await readFile(path.join(data, 'logs', 'kiosk.log'), 'utf8').catch(() => '');
+  const version = [...text.matchAll(/ runs: version ([\w.+-]{1,40}),/g)].at(-1)?.[1] ?? APP_VERSION;
+  if (version !== APP_VERSION) return `it needs version ${version}, with which it was last used`;
+  return `it needs a version ${isNewerData(error) ? 'after' : 'before'} ${APP_VERSION}`;
 }
 
 /** Checks that the offline sales in a data folder can be read. Returns null if there are none. */

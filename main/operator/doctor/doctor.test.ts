@@ -10,7 +10,7 @@ import { Namespace } from '../../../e2e/harness/namespace';
 import { findFreePorts } from '../../../scripts/ports.mjs';
 import type { Response } from '../../../shared/api/responses';
 import type { KioskService } from '../../../shared/api/service';
-import { DATA_FORMAT } from '../../../shared/constants';
+import { COMMANDS_VERSION, DATA_FORMAT } from '../../../shared/constants';
 import type { Check } from '../../../shared/domain/findings';
 import type { SiteFile } from '../../../shared/domain/site';
 import { tempPath } from '../../../shared/testing/folder';
@@ -19,10 +19,14 @@ import { skipBecause } from '../../../shared/testing/skip';
 import { unwrap } from '../../cli/command';
 import { cli } from '../../cli/testing/run';
 import { startEndpoint } from '../../client/endpoint';
+import type { AppliedEntry } from '../../log/appliedEntry';
 import { tlsOptions } from '../../mesh/tls';
+import { highWaterMarkFolder } from '../../site/folders';
 import { keysFile, loadKeys, readKeys } from '../../site/keyFiles';
 import { siteFilePath } from '../../site/load';
-import { saveKeyStates } from '../testing/sold';
+import { Store } from '../../storage';
+import { APP_VERSION } from '../../version';
+import { makeHistory, saveKeyStates } from '../testing/sold';
 import { checkRuntime } from './checks';
 import { runChecks } from './doctor';
 import { checkAddress, checkPeer } from './network';
@@ -94,6 +98,19 @@ describe('the doctor', () => {
     for (const server of [await startPeer(2, 2, otherFolder), await startPeer(3)]) server.on('request', onRequest);
     expect(await examine()).toMatchObject({ 'kiosk 2': check('bad', 'its key is not known here'), 'kiosk 3': check('bad', 'stolen') });
     expect(onRequest).not.toHaveBeenCalled();
+  });
+
+  it('names the version that a data folder needs', async () => {
+    const store = await Store.open({ folder: data, marksFolder: highWaterMarkFolder(), kiosk: 1, uid: site.uid });
+    const [{ slot, ballot, value }] = makeHistory(1).entries as [AppliedEntry];
+    await store.append([{ t: 'learn', slot, ballot, value }]);
+    expect(await examine()).toMatchObject({ 'data folder': check('good', 'needs version 0.5.0 or later') });
+    await store.append([{ t: 'learn', slot: 2, ballot, value: { kind: 'version', version: COMMANDS_VERSION + 1 } }]);
+    await store.close();
+    expect(await examine()).toMatchObject({ 'data folder': check('bad', 'newer version', `a version after ${APP_VERSION}`) });
+    await mkdir(path.join(data, 'logs'));
+    await writeFile(path.join(data, 'logs', 'kiosk.log'), 'kiosk 1 of site test runs: version 9.1.0, incarnation 0\n');
+    expect(await examine()).toMatchObject({ 'data folder': check('bad', 'newer version', 'it needs version 9.1.0') });
   });
 
   it('finds faults of keys and data folder', async (context) => {

@@ -5,6 +5,7 @@ import type { EnrolCommand } from '../../../shared/commands/enrol';
 import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../../shared/commands/fields';
 import type { StolenCommand } from '../../../shared/commands/stolen';
 import type { Enrolment } from '../../../shared/domain/enrolment';
+import { listKiosksIn } from '../../../shared/domain/keys';
 import { type LocalizedMessage, localized, messageFields } from '../../../shared/i18n/messages';
 import { chooseKioskNumber } from '../../site/keyring';
 import { type PublicKeys, signEnrolment } from '../../site/keys';
@@ -73,7 +74,8 @@ export async function lockOutStolen(command: StolenCommand, deps: HandlerDeps): 
   const refuse = refusalFactory(op, requestId);
   if (kiosks.includes(self.id)) return refuse('not_allowed', messageFields('stolen_self', self.id));
   const unknown = kiosks.find((kiosk) => files.keyring.stateOf(kiosk) === 'unknown');
-  if (unknown !== undefined) return refuse('unknown_kiosk', messageFields('no_such_kiosk', unknown));
+  if (unknown !== undefined)
+    return refuse('unknown_kiosk', messageFields('no_such_kiosk', unknown, listKiosksIn(files.keyring.keys, 'known').join(', ')));
 
   files.keyring.markStolen(kiosks);
   await files.saveKeyring();
@@ -90,7 +92,7 @@ export async function sendStolen(command: StolenCommand, submitter: Submitter, d
   const outcome = await submitter.sendForOutcome(command, timeoutMs);
   const refuseLockedOut = (reason: Refusal['reason']) =>
     refuse(reason, messageFields(files.isKeyringSaved ? 'stolen_only_here' : 'stolen_not_saved', kiosks.join(', ')));
-  if ('ok' in outcome) return outcome.reason === 'no_majority' ? refuseLockedOut(outcome.reason) : outcome;
+  if ('ok' in outcome) return outcome.reason === 'no_majority' || outcome.reason === 'timeout' ? refuseLockedOut(outcome.reason) : outcome;
   const { result } = outcome;
   if (!result.ok && result.reason !== 'id_reused') return refuse(result.reason, result);
   if (!result.ok || result.op !== op) return refuseLockedOut('id_reused');

@@ -63,14 +63,21 @@ function isStolen({ key, kiosk }: FormerKiosk, { files: { keyring } }: HandlerDe
 }
 
 /**
- * Reports whether a machine's log may be false, although no recovery lies between it and the site's. It is if it has an epoch that the site's
- * lacks, and it may be if it lacks another kiosk's revocation. An honest one has nothing that the site lacks, unless the machine is a clone.
+ * Reports whether a machine's log may be false.
+ * - If no recovery lies between it and the site's, it is false if it has an epoch that the site's lacks, and may be if it lacks another
+ *   kiosk's revocation. An honest one has nothing that the site lacks, unless the machine is a clone.
+ * - Across a recovery, honest logs differ too. It may be false if a theft follows the last epoch that the two have in common.
  */
 function mayBeDeceived({ log, kiosk: own }: FormerKiosk, { files, engine }: HandlerDeps): boolean {
-  if ((log?.id ?? '') !== (files.keyring.log?.id ?? '')) return false;
   const { epochs, roster } = engine.tickets;
-  if (log !== null && !epochs.some(({ slot, hash }) => slot === log.epoch.slot && hash === log.epoch.hash)) return true;
-  return roster.keys.some(({ enrolment: { kiosk } }) => kiosk !== own && (roster.findRevocationSlot(kiosk) ?? 0) > (log?.epoch.slot ?? 0));
+  const isSameLog = (log?.id ?? '') === (files.keyring.log?.id ?? '');
+  const theirs = log === null ? [] : [...(log.earlier ?? []), log.epoch];
+  const common = theirs.findLast((epoch) => epochs.some(({ slot, hash }) => slot === epoch.slot && hash === epoch.hash));
+  if (isSameLog && common !== log?.epoch) return true;
+  return roster.keys.some(
+    ({ enrolment: { kiosk }, state }) =>
+      kiosk !== own && (isSameLog || state === 'stolen') && (roster.findRevocationSlot(kiosk) ?? 0) > (common?.slot ?? 0),
+  );
 }
 
 /** Fetches what may be entered, and compares it with the log. Returns null if the data have not arrived. */
@@ -132,6 +139,7 @@ async function takeHandIn(
     ...leftOut,
     ...(report.lost.sales > 0 && { lost: report.lost }),
     ...(report.uncertain && { uncertain: report.uncertain }),
+    ...(report.refundedTwice && { refundedTwice: report.refundedTwice }),
     ...(report.differences !== null && { differences: report.differences }),
     ...(isWhole && kiosk !== undefined && { lastSold: listLastSold(handIn, kiosk, deps.engine.tickets) }),
   };

@@ -16,9 +16,13 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
     const { title, detail } = describeIncident(incident, texts.incidents, (id) => id);
     return { ...incident, text: detail === null ? title : `${title}. ${detail}` };
   });
-  // A kiosk that has failed or was removed has no links, which says nothing about the others.
+  // A kiosk that has failed, was removed or has locked out a thief has its own advice. Its lack of links says nothing about the others.
+  const cause = view.notSellingCause;
+  const isAfterTheft = cause?.kind === 'linkError' && cause.said.code === 'stolen_only_here';
   const faults =
-    role === 'faulty' || role === 'removed' ? [] : kiosks.flatMap(({ id, fault }) => (fault === null ? [] : { kiosk: id, kind: fault }));
+    role === 'faulty' || role === 'removed' || isAfterTheft
+      ? []
+      : kiosks.flatMap(({ id, fault }) => (fault === null ? [] : { kiosk: id, kind: fault }));
   const awaitingVote = kiosks.flatMap(({ id, isJoining, awaitedVoters: awaited }) =>
     isJoining && awaited.length > 0 ? { kiosk: id, awaited } : [],
   );

@@ -155,7 +155,8 @@ export class Attack {
       sell(site, victim);
       return;
     }
-    expect(mustStartOver() || kiosk.engine!.guard.isShutOut, 'the victim is told to start over').toBe(true);
+    const isAdvised = () => kiosk.engine!.guard.isShutOut || kiosk.engine!.guard.hearsStrangers;
+    expect(mustStartOver() || isAdvised(), 'the victim is told to start over').toBe(true);
     this.hasStartedOver = true;
     site.crash(victim);
     execute(site, honest, { op: 'change', change: { kind: 'retire', kiosk: victim } });

@@ -104,7 +104,7 @@ describe.each(SEEDS)('kiosks without a vote, seed %i', (seed) => {
     expect(site.soldCount(laptops[0]!)).toBe(224);
   });
 
-  it('one that knows none of the running kiosks is shut out, but not one that is merely cut off', () => {
+  it('one that knows none of the running kiosks hears of strangers, but not one that is merely cut off', () => {
     const site = openSite(seed, { initialMembers: 1 });
     const laptop = pair(site, 1, false);
     restartOffline(site, laptop);
@@ -114,9 +114,10 @@ describe.each(SEEDS)('kiosks without a vote, seed %i', (seed) => {
     site.crash(1);
     site.isolate(laptop, true);
     site.run(20_000);
-    expect(site.kiosk(laptop).engine!.guard.isShutOut).toBe(false);
+    expect(site.kiosk(laptop).engine!.guard.hearsStrangers).toBe(false);
     site.heal();
-    waitUntil(site, () => site.kiosk(laptop).engine!.guard.isShutOut);
+    waitUntil(site, () => site.kiosk(laptop).engine!.guard.hearsStrangers);
+    expect(site.kiosk(laptop).engine!.guard.isShutOut).toBe(false);
   });
 
   slowIt('a tenth kiosk sells, and gets its vote when one is given up', () => {

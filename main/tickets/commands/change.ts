@@ -5,7 +5,7 @@ import { isOutOfEpochs } from '../../log/epochs';
 import { refuse, refuseWithdrawnChange } from '../refusals';
 import type { CommandHandler, State } from './handler';
 import { refuseAsLent } from './recall';
-import { refuseRevoked } from './roster';
+import { refuseRevoked, refuseUnknownKiosk } from './roster';
 
 /** Records the outcome of a membership change. The leader decides the outcome and writes it into the command. */
 export const change: CommandHandler<ChangeCommand> = {
@@ -28,7 +28,9 @@ export const change: CommandHandler<ChangeCommand> = {
       case 'change_pending':
         return refuse('change', 'change_pending', 'change_pending');
       case 'unknown_kiosk':
-        return refuse('change', 'unknown_kiosk', roster.stateOf(kiosk) === 'unknown' ? 'no_such_kiosk' : 'no_member', kiosk);
+        return roster.stateOf(kiosk) === 'unknown'
+          ? refuseUnknownKiosk('change', state, kiosk)
+          : refuse('change', 'unknown_kiosk', 'no_member', kiosk);
       case 'lent':
         reserves.banFromBorrowing(kiosk, now);
         return refuseAsLent(

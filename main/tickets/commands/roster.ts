@@ -60,9 +60,13 @@ export function checkTheftReport(state: State, issuer: KioskId, kiosks: readonly
   const { roster, members } = state;
   if (kiosks.includes(issuer)) return refuse('stolen', 'not_allowed', 'stolen_self', issuer);
   const unknown = kiosks.find((kiosk) => roster.stateOf(kiosk) === 'unknown');
-  if (unknown !== undefined) return refuse('stolen', 'unknown_kiosk', 'no_such_kiosk', unknown);
+  if (unknown !== undefined) return refuseUnknownKiosk('stolen', state, unknown);
   const keepsMember = members.some(({ node }) => !kiosks.includes(node) && !roster.isStolen(node));
   return refuseRevoked('stolen', state, issuer) ?? (keepsMember ? null : refuse('stolen', 'not_allowed', 'stolen_all_members'));
+}
+
+export function refuseUnknownKiosk(op: 'change' | 'stolen', { roster }: State, kiosk: KioskId): Refused {
+  return refuse(op, 'unknown_kiosk', 'no_such_kiosk', kiosk, listKiosksIn(roster.keys, 'known').join(', '));
 }
 
 /** Returns a refusal that says why a kiosk's key is revoked, or null if it is not. */

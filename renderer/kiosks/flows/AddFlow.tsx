@@ -16,7 +16,7 @@ import { StatusLine } from '../../ui/layout';
 import { JoinSteps } from '../ChangeStatus';
 import { FlowDialog, MajorityWarning, Success, useFlow, Warning } from './FlowDialog';
 import { describeKiosk, describeVoteWait, findInheritedName, findInvitedKiosk, findJoinProgress, findSuccessor } from './flow';
-import { describeNews, describeSales, describeUncertain } from './handInText';
+import { describeNews, describeRefundedTwice, describeSales, describeUncertain } from './handInText';
 import { RetireFlow } from './RetireFlow';
 
 const POLL_MS = 500;
@@ -202,6 +202,7 @@ function StartingOver({ invitation: { kiosk, name, asking } }: { invitation: Ext
         </>
       )}
       {leftBehind.length > 0 && <Warning text={texts.leftBehind(leftBehind.join(', '))} />}
+      <Warning text={describeRefundedTwice(asking.refundedTwice, currency)} />
       <Warning text={describeUncertain(asking.uncertain, currency)} />
       {news === '' && <p>{texts.acceptList}</p>}
       <div className="cluster">
@@ -253,6 +254,7 @@ function JoiningKiosk({ id, name, old, startedOver, onNewCode }: JoiningKioskPro
       )}
       {lost && <Warning text={handIn.lost(describeSales(lost, view.site.currency), lost.events.join(', '))} />}
       {distrusted && <Warning text={handIn.distrusted(distrusted.sales === 0 ? null : describeSales(distrusted, view.site.currency))} />}
+      <Warning text={describeRefundedTwice(startedOver?.refundedTwice, view.site.currency)} />
       <Warning text={describeUncertain(startedOver?.uncertain, view.site.currency)} />
       {startedOver?.differences && <p className="quiet">{handIn.differences(startedOver.differences)}</p>}
       {reserve && <Warning text={handIn.reserveLeft} />}

@@ -95,9 +95,9 @@ function FlowMenu({ kiosk, onChange }: { kiosk: KioskSummary } & Pick<FlowHostPr
   };
   const choices = [
     ['replace', belongs],
-    ['retire', belongs || kiosk.key === 'left_behind'],
+    ['retire', belongs || (kiosk.key === 'left_behind' && view.role !== 'removed')],
     ['stolen', !isSelf],
-    ['address', !isSelf && isMember(kiosk) && !stolen],
+    ['address', belongs && !isSelf && isMember(kiosk) && !stolen],
     ['startOver', isSelf && isInstalled],
     ['restore', isSelf && isInstalled && view.connection !== 'selling'],
   ] as const;

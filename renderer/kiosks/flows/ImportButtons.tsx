@@ -6,7 +6,7 @@ import { CodeField } from '../../input/CodeField';
 import { messages } from '../../messages';
 import { List, ListRow } from '../../ui/List';
 import { useFlow } from './FlowDialog';
-import { describeUncertain } from './handInText';
+import { describeRefundedTwice, describeUncertain } from './handInText';
 
 function needsCode(response: Response | null): boolean {
   return response?.ok === false && response.said?.code === 'import_needs_code';
@@ -22,10 +22,11 @@ export function ImportButtons({ onImported }: { onImported: (text: string) => vo
     const response = await action.run({ op: 'import', file: path, ...(isEncrypted && code ? { code } : {}) }, approval);
     if (needsCode(response)) setCode(code ?? '');
     if (!response?.ok || response.op !== 'import') return;
-    const { sales, uncertain, leftBehind, differences } = response;
+    const { sales, uncertain, refundedTwice, leftBehind, differences } = response;
     const sentences = [
       writeOff.imported(sales.length),
       leftBehind && handIn.leftBehind(leftBehind.join(', ')),
+      describeRefundedTwice(refundedTwice, view.site.currency),
       describeUncertain(uncertain, view.site.currency),
       differences && writeOff.differences(differences),
     ];

@@ -18,11 +18,12 @@ export function StartOverFlow() {
   const { mutate, isPending, isSuccess, error } = useCall('startOver');
   if (isPending || isSuccess) return <RestartingDialog />;
   if (isInstalled === false) return <BlockedStep reason={texts.notInstalled} />;
-  const said = view.notSellingCause?.kind === 'problem' ? view.notSellingCause.said : null;
+  // The message also says when not to start over, as after a theft.
+  const cause = view.remedy === 'start_over' ? view.notSellingCause : null;
   const stopsSales = view.remedy !== 'start_over' && isMajorityDependentOn(view, [view.kiosk.id]);
   return (
     <FlowDialog action={{ label: texts.confirm, run: () => mutate({ approval, language }), danger: true }} error={error}>
-      {said?.code === 'other_log_sells' && <Warning text={`${capitalize(messages.formatMessage(said))}.`} />}
+      {cause !== null && <Warning text={`${capitalize(messages.notSelling(cause, view.kiosk.id))}.`} />}
       <ol className="flow-list">
         <li>{texts.stop}</li>
         <li>{texts.handIn}</li>

@@ -59,7 +59,7 @@ export function StolenFlow({ id }: { id: number }) {
       ) : (
         <>
           <Success text={doneText(name)} />
-          <MajorityWarning />
+          {stolen === 'here' ? <Warning text={texts.beforeConnecting} /> : <MajorityWarning />}
         </>
       )}
       {enrolled.length > 0 && <p>{texts.enrolled}</p>}

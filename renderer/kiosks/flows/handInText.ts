@@ -33,3 +33,8 @@ export function describeUncertain(uncertain: HandInSummary['uncertain'] | undefi
   const counts = uncertain === undefined ? [] : listCounts(uncertain, currency).filter(Boolean);
   return counts.length === 0 ? null : messages.flows.handIn.uncertain(counts.join(', '));
 }
+
+/** Says how much was paid out twice, or returns null if nothing was. */
+export function describeRefundedTwice(twice: HandInSummary['refundedTwice'] | undefined, currency: string): string | null {
+  return twice?.tickets ? messages.flows.handIn.refundedTwice(twice.tickets, formatMoney(twice.cents, currency)) : null;
+}

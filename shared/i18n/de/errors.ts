@@ -9,6 +9,14 @@ import { pluralize } from '../pluralize';
 import { formatId } from '../ticketText';
 import { formatTicketCount } from './plurals';
 
+function adviseRevoked(by: number | undefined): string {
+  const otherwise =
+    by === undefined
+      ? 'eine Sicherung von davor einspielen'
+      : 'die Kioske, die das melden, als gestohlen eintragen und den Standort wiederherstellen';
+  return `${by === undefined ? '' : `, meldet Kiosk ${by}`}: um diesen Rechner wieder zu benutzen, neu anfangen. War es aber niemand von Ihrer Leitung, ${otherwise}`;
+}
+
 function describeSide({ kiosks, hasMajority, recovery }: OwnSide): string {
   const start =
     recovery === null ? 'der Eröffnung des Standorts' : `einer Wiederherstellung${recovery.time === null ? '' : ` (${recovery.time})`}`;
@@ -75,7 +83,7 @@ function joinNames(names: readonly string[], more: number): string {
 }
 
 const FAULTS: Record<FaultKind, { readonly what: string; readonly remedy: string }> = {
-  silent: { what: 'antwortet nicht', remedy: 'ihn starten oder seine Verbindung prüfen' },
+  silent: { what: 'antwortet nicht', remedy: 'seine Verbindung prüfen oder ihn starten, falls er aus ist' },
   suspended: { what: 'stimmt nicht mehr mit ab', remedy: 'sein Bildschirm nennt den Grund und was zu tun ist' },
   disk_full: { what: 'hat angehalten, weil seine Festplatte voll ist', remedy: 'dort Platz schaffen und ihn neu starten' },
   disk_error: { what: 'hat angehalten, weil seine Festplatte einen Fehler meldet', remedy: 'sie prüfen oder ersetzen und ihn neu starten' },
@@ -101,9 +109,9 @@ export function notSelling(cause: NotSelling, kiosk: number): string {
     case 'founding':
       return `wartet auf Kiosk ${cause.awaited.join(' und ')}, um den Standort zu eröffnen`;
     case 'removed':
-      return errors.own_key_retired(kiosk);
+      return errors.own_key_retired(kiosk, cause.by);
     case 'stolen':
-      return errors.own_certificate_revoked(kiosk);
+      return errors.own_certificate_revoked(kiosk, cause.by);
     case 'fetching':
       return `dieser Kiosk liegt weit zurück und lädt die Verkäufe (${cause.have} von ${cause.of})`;
     case 'no_majority':
@@ -304,12 +312,13 @@ export const errors: Catalogue['errors'] = {
   needed_for_majority: (kiosk) =>
     `ohne die Stimme von Kiosk ${kiosk} laufen zu wenige Mitglieder, daher wurde nichts geändert; die anderen einschalten oder zuerst außer Betrieb nehmen`,
   kiosk_retired: (kiosk) => `Kiosk ${kiosk} ist endgültig außer Betrieb; um den Rechner wieder zu benutzen, dort neu anfangen`,
-  no_such_kiosk: (kiosk) => `dieser Standort hat keinen Kiosk ${kiosk}, daher wurde nichts geändert; bitte die Nummer prüfen`,
+  no_such_kiosk: (kiosk, kiosks) =>
+    `dieser Standort hat keinen Kiosk ${kiosk}, daher wurde nichts geändert; ${kiosks ? `seine Kioske sind ${kiosks}` : 'bitte die Nummer prüfen'}`,
   kiosk_stolen: (kiosk) =>
     `Kiosk ${kiosk} ist als gestohlen eingetragen und bleibt ausgesperrt; ist der Rechner wieder da, muss er neu anfangen`,
   stolen_self: (kiosk) => `Kiosk ${kiosk} kann sich nicht selbst als gestohlen eintragen; bitte an einem anderen Kiosk wiederholen`,
   stolen_only_here: (kiosks) =>
-    `Kiosk ${kiosks} ist an diesem Kiosk ausgesperrt, die anderen folgen, sobald es eine Mehrheit gibt; sie einschalten oder, wenn auch sie verloren sind, den Standort wiederherstellen`,
+    `Kiosk ${kiosks} ist nur an diesem Kiosk ausgesperrt; bevor Sie etwas verbinden, jeden Kiosk als gestohlen eintragen, den der Dieb erreicht haben kann. Dann die übrigen verbinden oder, wenn sie keine Mehrheit sind, den Standort wiederherstellen`,
   stolen_not_saved: (kiosks) =>
     `Kiosk ${kiosks} ist nur bis zum Neustart dieses Kiosks ausgesperrt, weil sich das nicht speichern lässt; die Festplatte prüfen und den Diebstahl auch an den anderen eintragen`,
   stolen_not_logged: (kiosks) =>
@@ -488,7 +497,7 @@ export const errors: Catalogue['errors'] = {
   other_site: (ownSite, site) => `dieser Kiosk gehört zum Standort ${ownSite}, nicht zu ${site}; den Standort nennen, zu dem er gehört`,
   no_log: () => 'dieser Kiosk hat noch kein Protokoll zum Wiederherstellen; mit einem anderen Kiosk verbinden',
   recover_removed: () =>
-    'dieser Kiosk wurde entfernt oder als gestohlen eingetragen und würde Tickets erneut verkaufen, die andere seither verkauft haben; an einem Mitglied wiederherstellen oder eine Sicherung einspielen',
+    'dieser Kiosk wurde entfernt oder als gestohlen eingetragen und würde Tickets erneut verkaufen, die andere seither verkauft haben; an einem Mitglied wiederherstellen oder eine Sicherung einspielen. War es aber niemand von Ihrer Leitung, zuerst die Kioske, die das melden, als gestohlen eintragen',
   recover_while_fetching: () =>
     'dieser Kiosk übernimmt gerade den Stand eines anderen, mit Verkäufen, die er noch nicht kennt; danach erneut versuchen',
   recover_asks: () =>
@@ -624,10 +633,10 @@ export const errors: Catalogue['errors'] = {
     'Ausgang unbekannt: die Festplatte hat die Wiederherstellung nicht bestätigt; die Festplatte prüfen und erneut wiederherstellen, falls nichts verkauft wird',
 
   other_log_sells: (kiosk, side) =>
-    `Kiosk ${kiosk} hat ein anderes Protokoll dieses Standorts, daher wird hier nichts verkauft; ${side === undefined ? 'siehe die Meldung auf jeder Seite' : describeSide(side)}. ${
+    `Kiosk ${kiosk} hat ein anderes Protokoll dieses Standorts, daher wird hier nichts verkauft; ${side === undefined ? 'siehe die Meldung auf jeder Seite' : describeSide(side)}. Behalten Sie nach einem Diebstahl die Seite, die immer in Ihrer Hand war und die der Dieb nicht erreichen konnte. Sonst ${
       side?.hasMajority === false
-        ? 'Schalten Sie ihre anderen Kioske ein; gibt es keine, lassen Sie dieses Gerät neu anfangen'
-        : 'Behalten Sie die Seite mit mehr Kiosken, bei Gleichstand das ältere Protokoll, und lassen Sie jedes Gerät der anderen Seite neu anfangen'
+        ? 'schalten Sie ihre anderen Kioske ein; gibt es keine, lassen Sie dieses Gerät neu anfangen'
+        : 'behalten Sie die Seite mit mehr Kiosken, bei Gleichstand das ältere Protokoll, und lassen Sie jedes Gerät der anderen Seite neu anfangen'
     }. Verkäufe werden in jedem Fall übergeben; andere Änderungen werden aufgelistet und sind von Hand zu wiederholen`,
   kiosk_left_behind: (kiosk) => `Kiosk ${kiosk} wurde bei einer Wiederherstellung zurückgelassen: auf diesem Gerät neu anfangen`,
   states_differ: (self, others) =>
@@ -657,11 +666,14 @@ export const errors: Catalogue['errors'] = {
     `die Standortdatei dieses Kiosks enthält ${file}, aber für den Standort gilt ${site}: die Datei durch die des Standorts ersetzen`,
 
   port_taken: (port) => `wartet auf Port ${port}, den noch ein anderer Prozess benutzt: wenn das so bleibt, diesen Prozess beenden`,
-  own_certificate_revoked: (kiosk) => `Kiosk ${kiosk} wurde als gestohlen eingetragen: um diesen Rechner wieder zu benutzen, neu anfangen`,
-  own_key_retired: (kiosk) => `Kiosk ${kiosk} wurde außer Betrieb genommen: um diesen Rechner wieder zu benutzen, neu anfangen`,
+  own_certificate_revoked: (kiosk, by) => `Kiosk ${kiosk} wurde als gestohlen eingetragen${adviseRevoked(by)}`,
+  own_key_retired: (kiosk, by) => `Kiosk ${kiosk} wurde außer Betrieb genommen${adviseRevoked(by)}`,
   own_vote_replaced: (kiosk) =>
     `der Standort arbeitet mit einer anderen Kopie von Kiosk ${kiosk} weiter: um diesen Rechner wieder zu benutzen, neu anfangen`,
-  shut_out: () => 'dieser Kiosk kann sich mit keinem der Kioske verbinden, die verkaufen: hier neu anfangen',
+  shut_out: () =>
+    'dieser Kiosk kann sich mit keinem der Kioske verbinden, die verkaufen: hier neu anfangen. Kann aber ein Dieb jene erreicht haben, sie als gestohlen eintragen und den Standort wiederherstellen',
+  strangers_sell: () =>
+    'Rechner, die dieser Kiosk nicht kennt oder ausgesperrt hat, melden, dass sie verkaufen; das kann jeder behaupten. Nur wenn sie Ihr eigener Standort sind und kein Dieb sie erreicht hat, hier neu anfangen',
   deceived: () => 'ein gestohlener oder stillgelegter Kiosk hat diesem falsche Einträge gegeben: hier neu anfangen',
   fences_unreadable: (file) =>
     `${file} ist beschädigt, darum weiß dieser Kiosk nicht, ob er ohne Netz verkaufen darf: ihn mit den anderen Kiosken verbinden`,

@@ -160,7 +160,9 @@ export const flows: Catalogue['flows'] = {
     afterRetiring: 'Er ist noch nicht ausgesperrt. Wählen Sie „Weiter“ und tragen Sie ihn als gestohlen ein.',
     confirmMore: 'Auch diese als gestohlen eintragen',
     done: (kiosk) => `${kiosk} ist ausgesperrt.`,
-    onlyHere: (kiosk) => `${kiosk} ist an diesem Kiosk ausgesperrt. Die anderen folgen, sobald eine Mehrheit verbunden ist.`,
+    onlyHere: (kiosk) => `${kiosk} ist nur an diesem Kiosk ausgesperrt.`,
+    beforeConnecting:
+      'Bevor Sie etwas verbinden, tragen Sie jeden Kiosk als gestohlen ein, den der Dieb erreicht haben kann. Verbinden Sie dann die übrigen oder, wenn sie keine Mehrheit sind, stellen Sie den Standort wieder her.',
     backups: (id) =>
       `Der Dieb hat den Sicherungscode und könnte jede Sicherung lesen, die er in die Hände bekommt, auch eine spätere. Schließen Sie die Sicherungen weg und notieren Sie „Kiosk ${id} gestohlen“ auf dem Notfallblatt, damit niemand eine von ihm signierte Sicherung wiederherstellt.`,
     changePins: 'PINs ändern',
@@ -248,6 +250,8 @@ export const flows: Catalogue['flows'] = {
     shifts: (n, total) => `${n === 1 ? '1 Schicht' : `${n} Schichten`} mit ${total} Anfangsbestand`,
     uncertain: (what) =>
       `Vielleicht geschehen, kurz bevor jener Kiosk ausfiel: ${what}. Seine Daten sagen es nicht sicher, darum steht das nur in einer Datei und wird nicht eingetragen. Vergleichen Sie die Liste mit der Kasse und dem Kartenterminal.`,
+    refundedTwice: (n, total) =>
+      `${n === 1 ? '1 Ticket wurde' : `${n} Tickets wurden`} doppelt erstattet, dort und hier. Ausgezahlt wurde also mehr als gebucht: ${total}.`,
     leftBehind: (ids) =>
       `Diese Daten nennen Kioske, die dieser Standort noch nicht kannte: ${ids}. Sie gelten als zurückgelassen. Läuft einer davon mit einem anderen Protokoll, stoppt er hier den Verkauf, bis Sie ihn stilllegen.`,
     stolen: (id) => `den Diebstahl von Kiosk ${id}`,
@@ -256,7 +260,7 @@ export const flows: Catalogue['flows'] = {
     lost: (sales, events) =>
       `Nicht eingetragen: ${sales}, denn diesem Standort fehlen Veranstaltungen (${events}). Legen Sie sie an, und importieren Sie die alten Daten jenes Rechners, bevor Sie Tickets dafür verkaufen.`,
     distrusted: (sales) =>
-      `Sein Protokoll weicht von dem dieses Standorts ab${sales === null ? '' : ` und enthält zusätzlich ${sales}`}. Es wurde nicht eingetragen, weil ein gestohlener oder stillgelegter Kiosk es gefälscht haben kann. Importieren Sie seine alten Daten nur, wenn der Rechner ein Klon war, der allein verkauft hat.`,
+      `Sein Protokoll weicht von dem dieses Standorts ab${sales === null ? '' : ` und enthält zusätzlich ${sales}`}. Es wurde nicht eingetragen, weil ein gestohlener oder stillgelegter Kiosk es gefälscht haben kann. Importieren Sie seine alten Daten nur, wenn sicher kein Dieb den Rechner erreicht hat.`,
     differences: (file) => `Was sich nicht eintragen ließ, etwa Schichten und Veranstaltungen, steht in ${file}`,
     offSale: (seats) =>
       `Diese erstatteten Plätze bleiben gesperrt, weil die andere Seite sie neu verkauft haben kann: ${seats}. Wenn alle ihre Geräte übergeben haben, erhöhen Sie unter „Programm“ die Zahl der Tickets um so viele.`,

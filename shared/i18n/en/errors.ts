@@ -32,8 +32,8 @@ export type NotSelling =
   | { readonly kind: 'problem'; readonly said: LocalizedMessage }
   /** The kiosk can't connect to its peers until the network, the clock or a port is fixed. */
   | { readonly kind: 'linkError'; readonly said: LocalizedMessage }
-  | { readonly kind: 'removed' }
-  | { readonly kind: 'stolen' }
+  /** `by` is the peer that says so. Without it, this kiosk's own log does. */
+  | { readonly kind: 'removed' | 'stolen'; readonly by?: number | undefined }
   /** The kiosk is downloading a snapshot. `have` is the amount received so far, and `of` is the total. */
   | { readonly kind: 'fetching'; readonly have: number; readonly of: number }
   | { readonly kind: 'no_majority'; readonly reached: number; readonly members: number }
@@ -55,6 +55,12 @@ function describeSide({ kiosks, hasMajority, recovery }: OwnSide): string {
     recovery === null ? 'when the site was opened' : `with a recovery or a restore${recovery.time === null ? '' : ` (${recovery.time})`}`;
   const count = kiosks.length === 1 ? '1 running kiosk' : `${kiosks.length} running kiosks`;
   return `this side has ${count} (no. ${kiosks.join(', ')})${hasMajority ? '' : ' and no majority'}, and its log began ${start}`;
+}
+
+/** A thief who has a majority can revoke any key. `by` is the peer that says so, unless the kiosk has taken that entry into its own log. */
+function adviseRevoked(by: number | undefined): string {
+  const otherwise = by === undefined ? 'restore a backup from before' : 'mark the kiosks that say so as stolen, and recover';
+  return `${by === undefined ? '' : `, says kiosk ${by}`}; to use this machine again, let it start over. But if none of your managers did that, ${otherwise}`;
 }
 
 /** Joins names with commas. `more` is the number of names that are left out. */
@@ -132,7 +138,7 @@ const PERMITTED_ACTIONS = {
  * print spooler or a library.
  */
 const FAULTS: Record<FaultKind, { readonly what: string; readonly remedy: string }> = {
-  silent: { what: 'does not answer', remedy: 'start it, or check its connection' },
+  silent: { what: 'does not answer', remedy: 'check its connection, or start it if it is off' },
   suspended: { what: 'has stopped voting', remedy: 'its screen says why, and what to do' },
   disk_full: { what: 'has stopped because its disk is full', remedy: 'free some space there, then restart it' },
   disk_error: { what: 'has stopped because its disk reports an error', remedy: 'check or replace that disk, then restart it' },
@@ -316,12 +322,13 @@ export const errors = {
   needed_for_majority: (kiosk: number) =>
     `without the vote of kiosk ${kiosk}, too few members are running, so nothing was changed; switch the others on, or retire them first`,
   kiosk_retired: (kiosk: number) => `kiosk ${kiosk} is retired for good; to use that machine again, let it start over`,
-  no_such_kiosk: (kiosk: number) => `this site has no kiosk ${kiosk}, so nothing was changed; check the number`,
+  no_such_kiosk: (kiosk: number, kiosks?: string) =>
+    `this site has no kiosk ${kiosk}, so nothing was changed; ${kiosks ? `its kiosks are ${kiosks}` : 'check the number'}`,
   kiosk_stolen: (kiosk: number) =>
     `kiosk ${kiosk} is marked as stolen and stays locked out; if you have the machine back, let it start over`,
   stolen_self: (kiosk: number) => `kiosk ${kiosk} can't mark itself as stolen; do this at another kiosk`,
   stolen_only_here: (kiosks: string) =>
-    `kiosk ${kiosks} is locked out at this kiosk, and the others will follow once there is a majority; switch them on or, if they are lost too, recover the site`,
+    `kiosk ${kiosks} is locked out at this kiosk only; before you connect anything, mark every kiosk that the thief may have reached as stolen too. Then connect the rest or, if they are no majority, recover the site`,
   stolen_not_saved: (kiosks: string) =>
     `kiosk ${kiosks} is locked out only until this kiosk restarts, because that can't be saved; check this kiosk's disk, and mark the theft at the others too`,
   stolen_not_logged: (kiosks: string) =>
@@ -492,7 +499,7 @@ export const errors = {
   other_site: (ownSite: string, site: string) => `this is a kiosk of site ${ownSite}, not of ${site}; use that name`,
   no_log: () => 'this kiosk has no log yet, so there is nothing to recover; connect it with another kiosk',
   recover_removed: () =>
-    'this kiosk was retired or marked as stolen, so it would sell tickets again that others have sold since; recover at another kiosk, or restore a backup',
+    'this kiosk was retired or marked as stolen, so it would sell tickets again that others have sold since; recover at another kiosk, or restore a backup. But if none of your managers did that, first mark the kiosks that say so as stolen',
   recover_while_fetching: () => 'this kiosk is still receiving sales from another one; try again when that is done',
   recover_asks: (site: string, events: readonly { readonly id: string; readonly n: number }[], absentIds: readonly number[]) =>
     `nothing was changed: tickets that others have sold without this kiosk would be sold again; say how many that may be, and if in doubt, a quarter of those left: recover ${site} ${events.map(({ id, n }) => `${id}=${n}`).join(' ')}. Not reached from here: kiosk ${absentIds.join(', ')}. If one of them is still running, it may be selling now: stop it first. Recover at one kiosk only: two would both sell the same tickets, whatever count you give`,
@@ -625,10 +632,10 @@ export const errors = {
 
   /** A fence stores only `kiosk`. */
   other_log_sells: (kiosk: number, side?: OwnSide) =>
-    `kiosk ${kiosk} has another log of this site, so nothing is sold here; ${side === undefined ? 'see the message at each side' : describeSide(side)}. ${
+    `kiosk ${kiosk} has another log of this site, so nothing is sold here; ${side === undefined ? 'see the message at each side' : describeSide(side)}. After a theft, keep the side that never left your hands, and that the thief can't have reached. Otherwise ${
       side?.hasMajority === false
-        ? 'Switch its other kiosks on; if there are none, let this machine start over'
-        : 'Keep the side with more kiosks or, if they are equal, the older log, and let each machine of the other side start over'
+        ? "switch this side's other kiosks on; if there are none, let this machine start over"
+        : 'keep the side with more kiosks or, if they are equal, the older log, and let each machine of the other side start over'
     }. Sales are handed in either way; other changes are listed, to be repeated by hand`,
   kiosk_left_behind: (kiosk: number) => `kiosk ${kiosk} was left behind by a recovery or a restore: start over on that machine`,
   states_differ: (self: number, others: readonly number[]) =>
@@ -659,11 +666,14 @@ export const errors = {
 
   // Conditions that make a kiosk wait. It resumes automatically once they are resolved.
   port_taken: (port: number) => `waiting for port ${port}, which another process is using; if this does not change, end that process`,
-  own_certificate_revoked: (kiosk: number) => `kiosk ${kiosk} was marked as stolen; to use this machine again, let it start over`,
-  own_key_retired: (kiosk: number) => `kiosk ${kiosk} was retired; to use this machine again, let it start over`,
+  own_certificate_revoked: (kiosk: number, by?: number) => `kiosk ${kiosk} was marked as stolen${adviseRevoked(by)}`,
+  own_key_retired: (kiosk: number, by?: number) => `kiosk ${kiosk} was retired${adviseRevoked(by)}`,
   own_vote_replaced: (kiosk: number) =>
     `the site has gone on with another copy of kiosk ${kiosk}; to use this machine again, let it start over`,
-  shut_out: () => "this kiosk can't link with any of the kiosks that are selling; let it start over",
+  shut_out: () =>
+    "this kiosk can't link with any of the kiosks that are selling; let it start over. But if a thief may have reached those, mark them as stolen, and recover",
+  strangers_sell: () =>
+    'machines that this kiosk does not know, or has locked out, say that they are selling; anybody can say so. Only if they are your own site, and no thief has reached them, let this kiosk start over',
   deceived: () => 'a stolen or retired kiosk has given this one false entries; let it start over',
   fences_unreadable: (file: string) =>
     `${file} is damaged, so this kiosk does not know whether it may sell offline; connect it to the other kiosks`,
@@ -750,9 +760,9 @@ export function notSelling(why: NotSelling, kiosk: number): string {
     case 'founding':
       return `waiting for kiosk ${why.awaited.join(' and ')} to open the site`;
     case 'removed':
-      return errors.own_key_retired(kiosk);
+      return errors.own_key_retired(kiosk, why.by);
     case 'stolen':
-      return errors.own_certificate_revoked(kiosk);
+      return errors.own_certificate_revoked(kiosk, why.by);
     case 'fetching':
       return `this kiosk is far behind and is loading the sales (${why.have} of ${why.of})`;
     case 'no_majority':

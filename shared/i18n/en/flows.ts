@@ -158,7 +158,9 @@ export const flows = {
     afterRetiring: 'It is not locked out yet. Continue, and mark it as stolen.',
     confirmMore: 'Mark these as stolen too',
     done: (kiosk: string) => `${kiosk} is locked out.`,
-    onlyHere: (kiosk: string) => `${kiosk} is locked out at this kiosk. The others follow as soon as a majority is connected.`,
+    onlyHere: (kiosk: string) => `${kiosk} is locked out at this kiosk only.`,
+    beforeConnecting:
+      'Before you connect anything, mark every kiosk that the thief may have reached as stolen too. Then connect the rest or, if they are no majority, recover the site.',
     backups: (id: number) =>
       `The thief has the backup code, and could read any backup that he gets hold of, even a later one. Keep the backups locked away, and write “kiosk ${id} stolen” on the emergency sheet, so that nobody restores a backup that it has signed.`,
     changePins: 'Change the PINs',
@@ -239,6 +241,8 @@ export const flows = {
     shifts: (n: number, total: string) => (n === 1 ? `1 shift with a float of ${total}` : `${n} shifts with floats of ${total}`),
     uncertain: (what: string) =>
       `May have happened just before that kiosk stopped: ${what}. Its data don’t say for sure, so this is only listed in a file, and not entered. Check the list against the drawer and the card terminal.`,
+    refundedTwice: (n: number, total: string) =>
+      `${n === 1 ? '1 ticket was' : `${n} tickets were`} refunded twice, there and here. So ${total} more was paid out than the books say.`,
     leftBehind: (ids: string) =>
       `These data name kiosks that are new to this site: ${ids}. They count as left behind, and one that runs with another log stops the sales here. Retiring it ends that.`,
     stolen: (id: number) => `the theft of kiosk ${id}`,
@@ -247,7 +251,7 @@ export const flows = {
     lost: (sales: string, events: string) =>
       `Not entered: ${sales}, because this site lacks their events: ${events}. Create them, and import that machine’s old data before you sell tickets for them.`,
     distrusted: (sales: string | null) =>
-      `Its log differs from this site’s${sales === null ? '' : `, and has ${sales} more`}. It was not entered, because a stolen or retired kiosk may have forged it. Only if the machine was a clone that sold by itself, import its old data.`,
+      `Its log differs from this site’s${sales === null ? '' : `, and has ${sales} more`}. It was not entered, because a stolen or retired kiosk may have forged it. Import its old data only if you are sure that no thief has reached it.`,
     differences: (file: string) => `What could not be entered, such as shifts and events, is listed in ${file}`,
     offSale: (seats: string) =>
       `These refunded seats stay off sale, because the other side may have sold them again: ${seats}. Once all its machines have handed in, raise the total under Events by as many to sell them.`,
