@@ -87,7 +87,11 @@ export class HistoryExchange {
     this.sizer.onArrival(this.driver.now() - requestedAt, this.driver.engine.estimateRoundTrip(kiosk));
     const page = this.assemble(message);
     try {
-      if (page !== null && !(await this.history.storePage(page))) return;
+      if (page !== null && !(await this.history.storePage(page))) {
+        // Its slices would count as responses again, so this source would never be left.
+        if (message.slice !== undefined) this.source!.misses = MISSES_MAX;
+        return;
+      }
     } catch (error) {
       this.driver.fail(error as Error);
       return;

@@ -9,7 +9,7 @@ import type { Slot } from '../../shared/ballot';
 import { type AppliedEntry, appliedEntrySchema } from '../log/appliedEntry';
 import { countCommonEpochs } from '../log/epochs';
 import type { Snapshot } from '../log/snapshot';
-import { commandsIn, type UndecidedEntry, type Value } from '../log/values';
+import type { UndecidedEntry, Value } from '../log/values';
 import { type ArchiveEnd, listArchiveStarts, readArchive } from '../storage/archive';
 import { exists, nullIfNoSuchPath } from '../storage/files';
 import { readOwner, requireFolderFormat, requireKnownCommands } from '../storage/format';
@@ -39,31 +39,51 @@ export interface StoredLog {
   readonly tickets: Tickets;
   readonly history: StoredHistory;
   readonly undecided: readonly UndecidedEntry[];
+  /** The highest slot that any of its files has, whether or not the entries before it are there. */
+  readonly lastSlot: Slot;
   /** What is damaged, or null. What a power cut leaves behind is not damage. */
   readonly damage: string | null;
   /** False if the damage may have cost entries. Otherwise another file has made up for it. */
   readonly isWhole: boolean;
 }
 
+interface Unread {
+  readonly folder: string;
+  readonly damage: string;
+}
+
 /**
  * Reads the folder's log, or one that was set aside before the kiosk could load as much again. One that lacks an epoch of a later log does
- * not count: the kiosk has gone on without it, and it may be false. A folder that is missing or empty has an empty log.
+ * not count: the kiosk has gone on without it, and it may be false. What the others have beyond it is undecided. A folder that is missing
+ * or empty has an empty log.
  * @returns the log, and in `unread` the folders that may have had more
  * @throws StorageError if the folder has another version's format, or the system's error if it can't be listed
  */
-export async function readStoredLog(dataFolder: string): Promise<StoredLog & { readonly unread: readonly string[] }> {
+export async function readStoredLog(dataFolder: string): Promise<StoredLog & { readonly unread: readonly Unread[] }> {
   await requireReadableFormat(dataFolder);
-  let longest = await readOneLog(dataFolder);
-  const unread = longest.isWhole ? [] : [dataFolder];
+  const logs = [await readOneLog(dataFolder)];
+  let longest = logs[0]!;
   for (const folder of (await listQuarantinedFolders(dataFolder)).toReversed()) {
-    const log = await readOneLog(folder).catch(() => null);
+    const log = await readOneLog(folder).catch((error: Error) => toUnreadableLog(folder, error));
     const { applied, epochs } = longest.tickets;
-    const other = log?.tickets ?? new Tickets();
-    if (other.applied < applied || countCommonEpochs({ epochs }, other) < epochs.length) continue;
-    if (other.applied > applied) longest = log!;
-    if (!log?.isWhole) unread.push(folder);
+    // Damage may hide the later epochs.
+    const isCutShort = !log.isWhole && log.tickets.applied < applied;
+    if (!isCutShort && countCommonEpochs({ epochs }, log.tickets) < epochs.length) continue;
+    logs.push(log);
+    if (log.tickets.applied > applied) longest = log;
   }
-  return { ...longest, unread };
+  const { applied } = longest.tickets;
+  const others = logs.filter((log) => log !== longest);
+  const undecided = [...longest.undecided];
+  for (const { slot, value } of others.flatMap((log) => log.undecided))
+    if (slot > applied) appendUndecided(undecided, longest.tickets, slot, value);
+  const damaged = logs.filter((log, index) => !log.isWhole && (index === 0 || log.lastSlot >= applied));
+  return { ...longest, undecided, unread: damaged.map(({ history, damage }) => ({ folder: history.folder, damage: damage! })) };
+}
+
+function toUnreadableLog(folder: string, { message }: Error): StoredLog {
+  const history = { folder, lastArchivedSlot: 0, journaled: [], snapshot: null };
+  return { uid: '', tickets: new Tickets(), history, undecided: [], lastSlot: 0, damage: message, isWhole: false };
 }
 
 /** @throws StorageError if the folder has another version's format or commands, or the system's error if it can't be listed */
@@ -128,11 +148,13 @@ async function readOneLog(folder: string): Promise<StoredLog> {
     end === null && `the entry in slot ${next} is damaged or was changed`,
     !isStopped && next <= journal.commitIndex && `the entry in slot ${next} is missing`,
   ].find((what) => typeof what === 'string');
+  const undecided = listUndecided(tickets, journal, end?.strays ?? []);
   return {
     uid: journal.uid ?? owner?.uid ?? '',
     tickets,
     history,
-    undecided: listUndecided(tickets, journal, end?.strays ?? []),
+    undecided,
+    lastSlot: Math.max(tickets.applied, journal.commitIndex, undecided.at(-1)?.slot ?? 0),
     damage: loss ?? archiveDamage ?? snapshotDamage,
     isWhole: loss === undefined,
   };
@@ -200,13 +222,15 @@ function listUndecided(tickets: Tickets, { entries, pending }: JournalContents, 
   const undecided = [...values]
     .flatMap(([slot, value]) => (slot > applied && slot <= applied + UNDECIDED_SLOTS_MAX && value.kind === 'batch' ? { slot, value } : []))
     .sort((a, b) => a.slot - b.slot);
-  const ids = new Set(undecided.flatMap(({ value }) => commandsIn(value).map(({ requestId }) => requestId)));
-  for (const command of pending) {
-    if (ids.has(command.requestId) || tickets.findKnownResult(command) !== null) continue;
-    ids.add(command.requestId);
-    undecided.push({ slot: (undecided.at(-1)?.slot ?? applied) + 1, value: { kind: 'batch', at: command.at, commands: [command] } });
-  }
+  for (const command of pending) appendUndecided(undecided, tickets, applied + 1, { kind: 'batch', at: command.at, commands: [command] });
   return undecided.filter(({ value }) => value.commands.length > 0);
+}
+
+/** Appends those commands of a batch that are new, in its own slot or else in the next free one. */
+function appendUndecided(undecided: UndecidedEntry[], tickets: Tickets, slot: Slot, value: UndecidedEntry['value']): void {
+  const isListed = (id: string) => undecided.some((entry) => entry.value.commands.some(({ requestId }) => requestId === id));
+  const commands = value.commands.filter((command) => !isListed(command.requestId) && tickets.findKnownResult(command) === null);
+  if (commands.length > 0) undecided.push({ slot: Math.max(slot, (undecided.at(-1)?.slot ?? 0) + 1), value: { ...value, commands } });
 }
 
 function describeArchiveEnd(end: ArchiveEnd): string | null {

@@ -92,6 +92,32 @@ it('reads a log that is set aside, unless the kiosk has since loaded more of it,
   expect(await heal(other.entries)).toEqual([]);
 });
 
+it.each(['nothing', 'journal', 'archive'])('names the undecided sales of a log that is set aside, with damage to %s', async (part) => {
+  const folder = tempPath('data');
+  const log = new TestLog();
+  const sales = [log.sell(1), log.sell(1), log.sell(1)];
+  const store = await openStore(folder);
+  await store.archive.append(log.entries.slice(0, 3));
+  for (const { slot, value } of log.entries.slice(2))
+    await store.append([{ t: 'accept', slot, ballot: ballot(1), value, commitIndex: slot - 1 }]);
+  await store.close();
+  const names = await readdir(folder, { recursive: true });
+  const file = names.find((name) => name.startsWith(part) && name.endsWith('.db'));
+  if (file !== undefined)
+    await writeFile(path.join(folder, file), (await readFile(path.join(folder, file), 'utf8')).replace('"batch"', '"botch"'));
+  expect(file === undefined).toBe(part === 'nothing');
+  await (await openStore(folder, true)).close();
+  await writeDataFolder(folder, log.entries.slice(0, 3));
+  const { log: handedIn, unread } = await readHandIn(folder);
+  expect(handedIn?.uncertain?.sales.map(({ sale }) => sale.sale)).toEqual(sales.slice(2));
+  expect(unread).toHaveLength(part === 'nothing' ? 0 : 1);
+
+  await (await openStore(folder, true)).close();
+  log.sell(1);
+  await writeDataFolder(folder, log.entries);
+  expect(await readHandIn(folder)).toMatchObject({ unread: [], log: expect.not.objectContaining({ uncertain: expect.anything() }) });
+});
+
 it('has nothing to hand in from a missing folder', async () => {
   expect(await readHandIn(tempPath('missing'))).toEqual({ log: null, ledgers: [], keys: [], unread: [] });
 });

@@ -52,7 +52,7 @@ export async function readHandIn(dataFolder: string, { ledgersOnly = false, keys
   const log = ledgersOnly ? await requireReadableFormat(dataFolder) : await readStoredLog(dataFolder);
   const { uid = '', tickets = new Tickets(), undecided = [], unread = [] } = log ?? {};
   const handIn = await toHandIn(uid, tickets, keys, { ...NOTHING_UNLOGGED, undecided }, dataFolder);
-  handIn.unread = [...new Set([...unread, ...handIn.unread])];
+  handIn.unread = [...new Set([...unread.map(({ folder }) => folder), ...handIn.unread])];
   for (const file of await listLedgers(dataFolder)) {
     const ledger = await readLedger(file, tickets).catch((error: unknown) => (isNewerData(error) ? Promise.reject(error) : null));
     if (ledger === null) handIn.unread.push(file);

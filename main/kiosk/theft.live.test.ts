@@ -69,7 +69,7 @@ it.for(moreAtNight(['stolen 1'], ['retire 1']))('the thief types `%s`: kiosk 1 s
   const site = await openAndLoseKiosk();
   await letThiefWork(site, [line]);
   await site.start(2);
-  const advice = /says kiosk 2;.* if none of your managers did that, mark the kiosks that say so as stolen, and recover/;
+  const advice = /says kiosk 2; if none of your managers did that, mark the kiosks that say so as stolen, and recover/;
   await site.expectStatus(1, { notSelling: expect.stringMatching(advice) });
   expect(await site.runTextCommand(1, 'recover test match=10')).toContain('first mark the kiosks that say so as stolen');
   await site.runTextCommand(1, 'stolen 2');

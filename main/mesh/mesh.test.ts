@@ -7,7 +7,7 @@ import type { Message } from '../log/messages';
 import { ballot } from '../paxos/fixtures';
 import { batch, buy } from '../tickets/fixtures';
 import { at, generateSiteKeys, listen, makeMessage, stopTimers, type TestMesh, TestNetwork } from './fixtures';
-import { CLOSE_GRACE_MS, HIGHER_ID_DELAY_MS, MESSAGE_BYTES_MAX, PING_INTERVAL_MS, PING_TIMEOUT_MS } from './settings';
+import { CLOSE_GRACE_MS, HIGHER_ID_DELAY_MS, MESSAGE_BYTES_MAX, MESSAGE_EVENT, PING_INTERVAL_MS, PING_TIMEOUT_MS } from './settings';
 
 const keys = await generateSiteKeys();
 const network = new TestNetwork();
@@ -188,7 +188,11 @@ describe('links', () => {
     async (from) => {
       const { one, two } = await linkDirectly();
       const [sender, to, receiver] = from === 'dialler' ? [one, 2, two] : [two, 1, one];
-      sender.mesh.send(to, { t: 'read', id: 'x'.repeat(MESSAGE_BYTES_MAX), hops: 0 });
+      const message = { t: 'read', id: 'x'.repeat(MESSAGE_BYTES_MAX), hops: 0 } as const;
+      expect(sender.mesh.send(to, message)).toBe(false);
+      // Only a sender of an earlier version does this.
+      // biome-ignore lint/complexity/useLiteralKeys: the links are private
+      sender.mesh['links'].get(to)!.socket.emit(MESSAGE_EVENT, message);
       await receiver.waitForRefusal(/sent a message of more than 1000000 bytes/);
       await Promise.all([one.waitForLinks('+2', '-2', '+2'), two.waitForLinks('+1', '-1', '+1')]);
       expect([...one.messages, ...two.messages]).toEqual([]);

@@ -10,6 +10,7 @@ import { formatEntry, HistoryVerifier, type InvalidEntry, type SiteMetadata, typ
 import type { OfflineWork } from './offlineSales';
 import { checkRetiredBackup } from './retiredBackup';
 import type { HistorySource } from './source';
+import { listNotes } from './source';
 import { checkSignature, type SignatureCheck, type Signer, type TrustAnchor } from './trustAnchor';
 
 /** The result of auditing one history. `audit --json` prints it as is, so its field names and values must not change. */
@@ -91,7 +92,7 @@ class HistoryReader {
     private readonly anchor: TrustAnchor,
   ) {
     this.signature = source.header === null ? 'none' : 'not_checked';
-    this.notes.push(...source.notes);
+    this.notes.push(...listNotes(source));
     if (anchor.uid !== null && source.uid !== anchor.uid)
       this.problems.push(`it belongs to another site (uid ${source.uid}), not to this one (uid ${anchor.uid})`);
   }
@@ -147,9 +148,10 @@ class HistoryReader {
     }
     const { header } = this.source;
     const isDoubted = header !== null && this.anchor.believed?.includes(header.kiosk) === false;
-    // A doubted signer may add sales from its reserve, but `gaveUp` would also cancel a sale of the log.
+    // A doubted signer may add sales from its reserve, but `gaveUp` would also cancel a sale of the log, and a scan would use it up.
     const { sales, scans } = end.unlogged;
-    this.offlineWork = { sales: isDoubted ? sales.map(({ gaveUp: _, ...sale }) => sale) : sales, scans };
+    this.offlineWork = isDoubted ? { sales: sales.map(({ gaveUp: _, ...sale }) => sale), scans: [] } : { sales, scans };
+    if (isDoubted && scans.length > 0) this.notes.push(`${pluralize(scans.length, 'offline scan')} left out; import it if you trust it`);
     if (this.verifier.slots > 0) this.uncertain = await findUncertain(this.source.uid, this.verifier.tickets, end.unlogged);
     const { added, notes } = this.verifier.addOfflineSales(this.offlineWork.sales);
     this.offline = added;
@@ -174,7 +176,7 @@ class HistoryReader {
     if (problem !== null) this.problems.push(problem);
     else if (isRetired)
       this.notes.push(
-        `kiosk ${header.kiosk} is retired, so this backup's commands and results were compared with the log; details such as its name, date and ballots, sales from its unsettled reserve, offline scans and what may have happened rest on its word`,
+        `kiosk ${header.kiosk} is retired, so this backup's commands and results were compared with the log; details such as its name, date and ballots, sales from its unsettled reserve and what may have happened rest on its word`,
       );
   }
 }
@@ -197,7 +199,7 @@ export function formatUncertainLines(uncertain: Uncertain | null, site: MoneyFor
   if (uncertain === null) return [];
   const { sales, cents, refunded, used, lines } = uncertain;
   return [
-    `UNCERTAIN, and not in the books: ${pluralize(sales, 'sale')} for ${formatMoney(cents, site)}, ${pluralize(refunded, 'refunded ticket')}, ${pluralize(used, 'used ticket')}. The kiosk had not yet noted whether these took effect; check them against the drawer and the card terminal`,
+    `UNCERTAIN, and not in the books: ${pluralize(sales, 'sale')} for ${formatMoney(cents, site)}, ${pluralize(refunded, 'refunded ticket')}, ${pluralize(used, 'used ticket')}. The kiosk had not yet noted whether these took effect, or with just these numbers; check them against the drawer and the card terminal`,
     ...lines.map((line) => `  ${escapeControls(line)}`),
   ];
 }

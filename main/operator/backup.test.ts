@@ -1,4 +1,4 @@
-import { readdir, readFile, stat, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
@@ -171,6 +171,22 @@ describe('offline sales', () => {
     await store.archive.append(entries);
     await store.close();
     expect(await runAudit(tempPath('data'))).toMatchObject(FULL_AUDIT);
+  });
+
+  it.each([
+    ['its first record', (text: string) => text.replace('begun', 'began'), 5],
+    ['its last record', (text: string) => `${text.replace('offline-5', 'offline-7')}damage\n`, 4],
+    ['all', () => '', 0],
+  ])('are not missed silently if a ledger that was set aside has lost %s, and a backup says so too', async (_, damage, count) => {
+    await writeOfflineFolder(tempPath('data'), 5, 0);
+    await mkdir(tempPath('data/aside/1'), { recursive: true });
+    await writeFile(tempPath('data/aside/1/ledger.db'), damage(await readFile(tempPath('data/ledger.db'), 'utf8')));
+    await rm(tempPath('data/ledger.db'));
+    expect(await backup()).toMatchObject({ status: 0 });
+    const warning = expect.stringContaining('the last sales may be missing');
+    for (const source of ['data', 'backup'])
+      expect(await runAudit(tempPath(source))).toMatchObject({ offline: count, notes: expect.arrayContaining([warning]) });
+    expect(await restore('backup', '--nothing-since')).toMatchObject(failure('Give --unseen'));
   });
 
   it('cannot be changed in a backup', async () => {

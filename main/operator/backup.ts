@@ -11,7 +11,7 @@ import { type Result, toFailure } from '../site/load';
 import { readOwner } from '../storage/format';
 import { APP_VERSION } from '../version';
 import { type HistoryEnd, HistoryError, mayOverwriteWithBackup, writeBackupFile } from './backupFile';
-import { type HistorySource, openSource } from './source';
+import { type HistorySource, listNotes, openSource } from './source';
 
 export interface WrittenBackup {
   /** The last slot in the backup, and its hash. */
@@ -44,16 +44,17 @@ export async function writeBackup(
     return toFailure(
       `the data folder ${data} belongs to kiosk ${owner.kiosk} of the site with uid ${owner.uid}: --site FILE and --data DIR have to be of the same kiosk`,
     );
-  const source = await openSource(data);
+  const source = await openSource(data, null, true);
   if (!source.ok) return source;
-  const { unlogged: { sales, scans, undecided } = NOTHING_UNLOGGED, notes } = source.value;
+  const { unlogged: { sales, scans, undecided } = NOTHING_UNLOGGED, gaps } = source.value;
+  const notes = listNotes(source.value);
   const keys = readKeys(path.dirname(siteFile), kiosk);
   const saved = readKeyring(path.dirname(siteFile), kiosk);
   // A damaged keyring must not prevent a backup. The log entries in the backup contain the same keys.
   const keyring = buildKeyring(site, saved.ok ? saved.value : EMPTY_KEYRING);
   try {
     if (!(await mayOverwriteWithBackup(file))) return toFailure(`${file} exists and is not a backup: choose another name`);
-    const header = { site: site.site, uid, kiosk, version: APP_VERSION, at: Date.now(), keys: keyring.keys, scans, undecided };
+    const header = { site: site.site, uid, kiosk, version: APP_VERSION, at: Date.now(), keys: keyring.keys, scans, undecided, gaps };
     const { tickets, ...result } = await writeBackupFile(
       file,
       header,

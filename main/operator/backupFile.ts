@@ -56,9 +56,10 @@ const headerSchema = labelSchema.extend({
   at: z.int(),
   /** That kiosk's keyring. */
   keys: keyListSchema,
-  /** See `Unlogged`. These two are in the header because releases before 0.6.0 ignore new fields only there. */
+  /** See `Unlogged` and `HistorySource`. These three are in the header because releases before 0.6.0 ignore new fields only there. */
   scans: z.array(scanRecordSchema).readonly().optional(),
   undecided: z.array(undecidedEntrySchema).readonly().optional(),
+  gaps: z.array(z.string()).readonly().optional(),
 });
 export type BackupHeader = z.infer<typeof headerSchema>;
 

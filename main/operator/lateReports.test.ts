@@ -24,7 +24,7 @@ async function auditReport({ entries }: TestBoxOffice): Promise<string> {
     return { kind: 'whole', trailer: null, unlogged: NOTHING_UNLOGGED };
   }
   const [result] = await audit(
-    [{ name: 'log', uid: '', kiosk: 1, entries: read(), header: null, snapshot: null, notes: [], isDamaged: false }],
+    [{ name: 'log', uid: '', kiosk: 1, entries: read(), header: null, snapshot: null, notes: [], gaps: [] }],
     NO_TRUST_ANCHOR,
   );
   return formatReport(result!);

@@ -86,7 +86,7 @@ export async function inspectBackup(
     sales: result.totals.sales,
     currency: result.totals.currency,
     uncertain: result.uncertain,
-    isDamaged: source.value.isDamaged,
+    isDamaged: source.value.gaps.length > 0,
     events: result.totals.events.filter(({ remaining }) => remaining > 0),
   };
   return { ok: true, value: { summary, path: backup, code, audit: result, offlineWork, metadata, keys } };

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { MAX_SALES_PER_SETTLE, possibleSaleSchema, type ReserveSale } from '../../shared/domain/reserves';
-import { listLedgers, type Unlogged } from '../handIn';
+import { isOfSite, listLedgers, type Unlogged } from '../handIn';
 import type { ScanRecord } from '../log/ledger';
 import type { Value } from '../log/values';
 import { type Result, toFailure } from '../site/load';
@@ -16,9 +16,17 @@ export type OfflineWork = Pick<Unlogged, 'sales' | 'scans'>;
 /**
  * Reads the offline sales and scans in a data folder that a log lacks. The sales have their latest print status. The intact parts of
  * quarantined ledgers are included. This function only reads, so the kiosk may be running.
- * @returns them, or an error if the current ledger is damaged or any ledger can't be read or is beyond the bounds
+ * @returns them, with the quarantined ledgers that are damaged, whether there is a ledger at all, and the one in use.
+ * Or an error if the current ledger is damaged or any ledger can't be read or is beyond the bounds
  */
-export async function readOfflineWork(data: string, uid: string, tickets = new Tickets()): Promise<Result<OfflineWork>> {
+export async function readOfflineWork(
+  data: string,
+  uid: string,
+  tickets = new Tickets(),
+): Promise<Result<OfflineWork & { readonly damaged: readonly string[]; readonly hasLedger: boolean; readonly current: Ledger | null }>> {
+  const damaged: string[] = [];
+  let hasLedger = false;
+  let current: Ledger | null = null;
   const sales = new Map<string, ReserveSale>();
   const scans = new Map<string, ScanRecord>();
   try {
@@ -28,8 +36,11 @@ export async function readOfflineWork(data: string, uid: string, tickets = new T
         return toFailure(
           `${file} is damaged, so offline sales may be missing: stop the kiosk and move that file into a new folder under ${path.join(data, QUARANTINE_FOLDER)}, where its intact part still counts`,
         );
-      if (records[0]?.t !== 'begun' || records[0].uid !== uid) continue;
+      if (tail === 'damaged') damaged.push(file);
       const ledger = new Ledger(() => tickets, records);
+      if (!isOfSite(records, ledger, { engine: { tickets }, files: { site: { uid } } })) continue;
+      hasLedger = true;
+      if (file === path.join(data, LEDGER_FILE) && tail !== 'damaged') current = ledger;
       for (const sale of ledger.unreportedSales()) {
         const { error } = possibleSaleSchema.safeParse(sale);
         if (error !== undefined) throw impossibleDataError(file, error);
@@ -42,7 +53,7 @@ export async function readOfflineWork(data: string, uid: string, tickets = new T
   } catch (error) {
     return toFailure(`the offline sales in ${data} can't be read: ${(error as Error).message}`);
   }
-  return { ok: true, value: { sales: [...sales.values()], scans: [...scans.values()] } };
+  return { ok: true, value: { sales: [...sales.values()], scans: [...scans.values()], damaged, hasLedger, current } };
 }
 
 /** Returns the offline sales that the log does not contain yet. */

@@ -35,7 +35,7 @@ async function readFileHandIn(file: string, code: string | null, siteCode: strin
   return backup.said === undefined || backup.said.code === 'backup_unreadable' ? readLedgerHandIn(file) : backup.said;
 }
 
-async function readBackup({ name, uid, header, entries }: HistorySource): Promise<HandIn | LocalizedMessage | null> {
+async function readBackup({ name, uid, header, entries, gaps }: HistorySource): Promise<HandIn | LocalizedMessage | null> {
   const verifier = new HistoryVerifier();
   let next = await entries.next();
   let finding: InvalidEntry | null = null;
@@ -43,7 +43,11 @@ async function readBackup({ name, uid, header, entries }: HistorySource): Promis
     finding = verifier.verify(next.value);
     if (finding !== null) break;
   }
-  if (next.done) return next.value.kind === 'whole' ? toHandIn(uid, verifier.tickets, header!.keys, next.value.unlogged, name) : null;
+  if (next.done) {
+    const handIn = next.value.kind === 'whole' ? await toHandIn(uid, verifier.tickets, header!.keys, next.value.unlogged, name) : null;
+    if (gaps.length > 0) handIn?.unread.push(name);
+    return handIn;
+  }
   await entries.return({ kind: 'broken', what: '' });
   return finding?.isNewer ? localized('data_newer', name) : null;
 }

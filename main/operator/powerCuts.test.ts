@@ -74,7 +74,13 @@ async function listFiles(folder: string): Promise<string[]> {
 }
 
 /** Flips a bit in a file, and then puts it back. The folder must be refused as damaged, unless the bit made no difference. */
-async function checkDamage(file: string, { totals, offline, offlineScans }: AuditResult, disk: Disk, random: Random): Promise<void> {
+async function checkDamage(
+  file: string,
+  location: KioskLocation,
+  { totals, offline, offlineScans }: AuditResult,
+  disk: Disk,
+  random: Random,
+): Promise<void> {
   const bytes = await readFile(file);
   if (bytes.length === 0) return;
   const offset = random.int(0, bytes.length - 1);
@@ -84,6 +90,7 @@ async function checkDamage(file: string, { totals, offline, offlineScans }: Audi
   const where = `byte ${offset} of ${file}`;
   if (inspected.ok) expect(inspected.value.audit, where).toMatchObject({ totals, offline, offlineScans });
   else expect(inspected.message, where).toMatch(/\(.* is damaged/);
+  if (file.includes('snapshot')) expect(await writeBackup(location, tempPath('despite-damage'), null), where).toMatchObject({ ok: true });
   expect(disk.calls.slice(callCount), 'changes to a damaged folder').toEqual([]);
   await writeFile(file, bytes);
 }
@@ -163,7 +170,7 @@ async function checkOnePowerCut(setting: Setting, location: KioskLocation, seed:
   expect(disk.calls.slice(callCount), 'changes to the disk').toEqual([]);
 
   const { history } = await readStoredLog(FOLDER);
-  for (const file of await listFiles(FOLDER)) await checkDamage(file, sources[0]!.audit, disk, random);
+  for (const file of await listFiles(FOLDER)) await checkDamage(file, location, sources[0]!.audit, disk, random);
   const kinds = { journal: history.journaled.length, snapshot: history.snapshot, uncertain, offline, offlineScans };
   return Object.entries(kinds).flatMap(([kind, value]) => (value ? kind : []));
 }

@@ -11,6 +11,7 @@ import { tempPath } from '../../shared/testing/folder';
 import { unwrap } from '../cli/command';
 import { OPERATOR_COMMANDS, runCli } from '../cli/program';
 import { capture, cli } from '../cli/testing/run';
+import { APPLIED_ENTRY_BYTES_MAX } from '../log/appliedEntry';
 import { keysFolder, readKeyring, readKeys, writeKeyring } from '../site/keyFiles';
 import { derivePublicKeys, formatFingerprint, generateKeys, signEnrolment } from '../site/keys';
 import { loadSite } from '../site/load';
@@ -37,9 +38,9 @@ const saveKeyring = (state: KeyState) => saveKeyStates(siteFolder(), 2, { 1: sta
 const getFingerprint = () => formatFingerprint(UID, pins[0]!);
 
 /** Restores a backup as kiosk 7 with new keys. `installedSite` is the site that the machine was set up for. */
-async function restoreWithNewKeys(name: string, installedSite?: string) {
+async function restoreWithNewKeys(name: string, installedSite?: string, unseen = '--nothing-since') {
   const options = ['--fingerprint', getFingerprint(), '--site', tempPath('new/site.json'), '--data', tempPath('new/data')];
-  return capture(() => runCli(OPERATOR_COMMANDS, ['restore', tempPath(name), '7', '--nothing-since', ...options], installedSite));
+  return capture(() => runCli(OPERATOR_COMMANDS, ['restore', tempPath(name), '7', unseen, ...options], installedSite));
 }
 
 /** Lists the keys that the restored kiosk starts with. */
@@ -205,7 +206,7 @@ it.each([0, 1, -2])('stops reading a backup whose line %i is endless', async (in
   const lines = gunzipSync(await readFile(tempPath('earlier')))
     .toString()
     .split('\n');
-  lines.splice(index, 1, ' '.repeat(17 * 1024 * 1024) + lines.at(index));
+  lines.splice(index, 1, ' '.repeat(APPLIED_ENTRY_BYTES_MAX + 1024 * 1024) + lines.at(index));
   await writeFile(tempPath('padded'), gzipSync(lines.join('\n')));
   const { status, stdout, stderr } = await audit('padded');
   expect([status, stdout + stderr]).toEqual([index === 0 ? 2 : 1, expect.stringContaining('a line is too long')]);
@@ -266,7 +267,8 @@ describe('a restore', () => {
   it('does so too from the data folder of a kiosk that has missed the news', async () => {
     await cp(siteFile, tempPath('other/site.json'));
     await writeDataFolder(tempPath('other/data'), office.entries);
-    expect(await restoreWithNewKeys('other/data', siteFile)).toMatchObject({ status: 0 });
+    expect(await restoreWithNewKeys('other/data', siteFile)).toMatchObject({ stderr: expect.stringContaining('its ledger is gone') });
+    expect(await restoreWithNewKeys('other/data', siteFile, '--unseen=match=0')).toMatchObject({ status: 0 });
     expect(listRestoredKeys()).toBe(EXPECTED_KEYS);
   });
 

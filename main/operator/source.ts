@@ -29,12 +29,15 @@ export interface HistorySource {
   readonly unlogged?: Unlogged | undefined;
   /** What the operator should know about where the entries come from. */
   readonly notes: readonly string[];
-  /** True for data that were set aside, and are damaged so that their last entries may be missing. */
-  readonly isDamaged: boolean;
+  /** Why its last sales may be missing. A backup keeps the gaps of its folder. */
+  readonly gaps: readonly string[];
 }
 
-/** Opens a data folder or a backup. `code` is needed if the backup is encrypted. */
-export async function openSource(name: string, code: string | null = null): Promise<Result<HistorySource>> {
+/**
+ * Opens a data folder or a backup. `code` is needed if the backup is encrypted.
+ * @param isForBackup accepts damage that has cost no entry, because a failing disk needs its backup most
+ */
+export async function openSource(name: string, code: string | null = null, isForBackup = false): Promise<Result<HistorySource>> {
   const stats = await stat(name).catch((error: NodeJS.ErrnoException) => error);
   if (stats instanceof Error)
     return createOpenFailure(`can't read ${name} (${stats.code ?? String(stats)}): give a kiosk's data folder or a backup`);
@@ -44,11 +47,11 @@ export async function openSource(name: string, code: string | null = null): Prom
     const { header, entries } = backup.value;
     return {
       ok: true,
-      value: { name, uid: header.uid, kiosk: header.kiosk, header, snapshot: null, entries, notes: [], isDamaged: false },
+      value: { name, uid: header.uid, kiosk: header.kiosk, header, snapshot: null, entries, notes: [], gaps: header.gaps ?? [] },
     };
   }
   try {
-    return await openFolder(name);
+    return await openFolder(name, isForBackup);
   } catch (error) {
     if (error instanceof StorageError) return toFailure(error.said);
     const { code, message } = error as NodeJS.ErrnoException;
@@ -57,8 +60,8 @@ export async function openSource(name: string, code: string | null = null): Prom
 }
 
 /** @throws StorageError if the folder has another version's format, or the system's error */
-async function openFolder(name: string): Promise<Result<HistorySource>> {
-  const { uid, tickets, history, undecided, damage, isWhole } = await readStoredLog(name);
+async function openFolder(name: string, isForBackup: boolean): Promise<Result<HistorySource>> {
+  const { uid, tickets, history, undecided, damage, isWhole, unread } = await readStoredLog(name);
   const owner = await readOwner(name);
   if (owner === null)
     return createOpenFailure(
@@ -67,23 +70,35 @@ async function openFolder(name: string): Promise<Result<HistorySource>> {
   if (await isUnfinished(name)) return createOpenFailure(`${name} is left from a restore that was interrupted: use the backup instead`);
   const offline = await readOfflineWork(name, uid, tickets);
   // Damage is the very reason why data are set aside, and they may be the only copy.
-  const problem = damage === null || isSetAside(history.folder) ? null : `${damage}. ${DAMAGE_REMEDY}`;
+  const problem = damage === null || isSetAside(history.folder) || (isForBackup && isWhole) ? null : `${damage}. ${DAMAGE_REMEDY}`;
   const end: HistoryEnd = !offline.ok
     ? { kind: 'broken', what: offline.message }
     : problem !== null
       ? { kind: 'broken', what: problem }
-      : { kind: 'whole', trailer: null, unlogged: { ...offline.value, undecided } };
-  const isDamaged = problem === null && !isWhole;
+      : { kind: 'whole', trailer: null, unlogged: { sales: offline.value.sales, scans: offline.value.scans, undecided } };
+  const gaps = problem === null ? unread.map((other) => other.damage) : [];
+  for (const { id, kiosk, incarnation } of tickets.reserves.open) {
+    if (!offline.ok || kiosk !== owner.kiosk) continue;
+    const { damaged, hasLedger, current } = offline.value;
+    if (current?.mayBeMissingSales(id)) gaps.push(`the ledger has lost records of reserve ${id}`);
+    else if (current === null || !tickets.isMember(incarnation)) gaps.push(...damaged.map((file) => `${file} is damaged`));
+    if (!hasLedger) gaps.push(`kiosk ${kiosk} holds reserve ${id}, but its ledger is gone`);
+  }
   const notes = [
     ...(history.folder === name ? [] : [`the log is read from ${history.folder}, because the kiosk has not loaded as much again`]),
-    ...(isDamaged ? [`the last sales may be missing, because ${damage}`] : []),
+    ...(problem === null && isWhole && damage !== null ? [`${damage}; no entry is lost`] : []),
   ];
   const entries = readFolderEntries(history, end);
   const unlogged = end.kind === 'whole' ? end.unlogged : undefined;
   return {
     ok: true,
-    value: { name, uid, kiosk: owner.kiosk, header: null, snapshot: history.snapshot, entries, notes, isDamaged, unlogged },
+    value: { name, uid, kiosk: owner.kiosk, header: null, snapshot: history.snapshot, entries, notes, gaps, unlogged },
   };
+}
+
+/** Returns what the operator should know about a source. */
+export function listNotes({ notes, gaps }: HistorySource): readonly string[] {
+  return [...notes, ...gaps.map((gap) => `the last sales may be missing, because ${gap}`)];
 }
 
 /** Like `openSource`, but falls back to `siteCode` if `code` is null. `siteCode` decrypts the site's automatic backups. */

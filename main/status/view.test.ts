@@ -202,7 +202,7 @@ describe('the list of kiosks', () => {
       bootstrap: { kind: 'founding', awaited: [2] },
     };
     expect(view({}, freshReplica).notSellingCause).toMatchObject({ kind: 'founding' });
-    expect(view(RETIRED, freshReplica).notSellingCause).toEqual({ kind: 'removed' });
+    expect(view(RETIRED, freshReplica).notSellingCause).toEqual({ kind: 'removed', by: 0 });
   });
 
   it('offers a recovery whenever the members that decide are missing', () => {

@@ -93,7 +93,7 @@ function findExclusion({ replica, self, keyring, fence, isReplaced }: ExclusionS
   // One kiosk's word does not count against a kiosk that the majority still sells with.
   const hearsay = replica.canPropose ? undefined : fence?.code;
   if (key === 'stolen') return { kind: 'stolen' };
-  const by = fence?.values[1] as KioskId | undefined;
+  const by = (fence?.values[1] as KioskId | undefined) ?? 0;
   if (hearsay === 'own_certificate_revoked') return { kind: 'stolen', by };
   if (key !== 'known') return { kind: 'removed' };
   if (hearsay === 'own_key_retired') return { kind: 'removed', by };

@@ -274,7 +274,7 @@ describe('change', () => {
     expect(results).toMatchObject([
       { ok: true, op: 'change', slot: 2 },
       { ok: false, op: 'change', reason: 'change_pending', message: 'another membership change is still pending; try again later' },
-      { ok: false, op: 'change', reason: 'unknown_kiosk', message: 'this site has no kiosk 7, so nothing was changed; check the number' },
+      { ok: false, op: 'change', reason: 'unknown_kiosk', message: 'this site has no kiosk 7, so nothing was changed; its kiosks are 1' },
       { ok: false, op: 'change', reason: 'not_allowed', message: "kiosk 7 is the last member and can't be removed; add another one first" },
     ]);
     expect(applyOne(tickets, change('plain', 'add', 4))).toMatchObject({ ok: false, reason: 'not_allowed' });

@@ -32,5 +32,6 @@ export function addCause(
   const isPartlyUnplugged = notSellingCause?.kind === 'linkError' && notSellingCause.said.code === 'unplugged_from';
   const isExplained = (member: KioskId) => (isPartlyUnplugged && unplugged !== 'all' ? unplugged.includes(member) : cause !== null);
   const silentKiosks = members.filter((member) => !isExplained(member) && !kiosks.some((kiosk) => kiosk.id === member && isOnline(kiosk)));
-  return { ...refusal, ...(silentKiosks.length === 0 ? {} : { silentKiosks }), ...(cause === null ? {} : { cause }) };
+  const isSaid = notSellingCause?.kind === 'linkError' && notSellingCause.said.code === refusal.said?.code;
+  return { ...refusal, ...(silentKiosks.length === 0 ? {} : { silentKiosks }), ...(cause === null || isSaid ? {} : { cause }) };
 }

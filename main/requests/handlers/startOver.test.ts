@@ -50,7 +50,9 @@ it.each<[string, (site: TestLog, other: TestLog) => unknown, boolean]>([
     (site) => site.apply({ kind: 'configuration', command: change('c', 'retire', 3), members: [member(1), member(2)] }),
     true,
   ],
-  ['was left behind by a recovery', (site) => [steal(site, 4), site.apply(recovery())], true],
+  ['was left behind by a recovery', (site) => site.apply(recovery()), true],
+  ['was left behind after a theft', (site) => [steal(site, 4), site.apply(recovery())], false],
+  ['was left behind before a theft', (site) => [site.apply(recovery()), steal(site, 4)], false],
   ["has missed another kiosk's revocation", (site) => steal(site, 4), false],
   ['has an epoch that the site lacks', (_, other) => steal(other, 4), false],
 ])('the log of a machine that %s is entered, or else the manager is told of it', async (_what, prepare, isEntered) => {
@@ -108,28 +110,7 @@ it('a hand-in marks a revoked key as stolen, and never a known one', async () =>
   const { site, other, startOver } = fork();
   site.apply(recovery());
   other.execute({ op: 'stolen', kiosk: 2, kiosks: [1, 4] });
-  await startOver();
+  expect(await startOver()).toMatchObject({ outcome: { differences: expect.any(String) } });
+  expect(await startOver()).toMatchObject({ outcome: { handIn: 'none' } });
   expect(site.tickets.roster.keys.map(({ state }) => state)).toEqual(['known', 'left_behind', 'left_behind', 'stolen']);
-  expect(await startOver()).toMatchObject({ outcome: { handIn: 'none', differences: expect.any(String) } });
-});
-
-it.each([
-  ['its key', fakeKey(2, 'stolen'), true],
-  ['its number, if it has lost its key', fakeKey(2, 'stolen'), false],
-  ['its key, which is the second of its number', fakeKey(3, 'stolen', 'other'), true],
-])('a machine that is known as stolen by %s hands in nothing', async (_what, record, hasKey) => {
-  const keyring = new Keyring('uid', [], { keys: [fakeKey(3), record], log: null });
-  const tickets = { roster: { stateOf: () => 'stolen' } };
-  const files = { site: { uid: 'uid' }, keyring };
-  const deps = { self: { id: 1 }, files, engine: { tickets }, feed: { view: { kiosks: [] } } } as unknown as HandlerDeps;
-  const { kiosk } = record.enrolment;
-  const old: FormerKiosk = {
-    uid: 'uid',
-    kiosk,
-    key: hasKey ? { ...record.enrolment, proof: '' } : null,
-    log: null,
-    fetchHandIn: vi.fn(),
-    ask: vi.fn(),
-  };
-  expect(await closeFormerKiosk(old, { clerk: 'mia' }, {} as Submitter, deps)).toEqual({ kiosk, handIn: 'stolen' });
 });

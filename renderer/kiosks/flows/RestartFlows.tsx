@@ -20,10 +20,12 @@ export function StartOverFlow() {
   if (isInstalled === false) return <BlockedStep reason={texts.notInstalled} />;
   // The message also says when not to start over, as after a theft.
   const cause = view.remedy === 'start_over' ? view.notSellingCause : null;
+  const rumour = view.warnings.find(({ code }) => code === 'strangers_sell');
   const stopsSales = view.remedy !== 'start_over' && isMajorityDependentOn(view, [view.kiosk.id]);
   return (
     <FlowDialog action={{ label: texts.confirm, run: () => mutate({ approval, language }), danger: true }} error={error}>
       {cause !== null && <Warning text={`${capitalize(messages.notSelling(cause, view.kiosk.id))}.`} />}
+      {rumour && <Warning text={`${capitalize(messages.formatMessage(rumour))}.`} />}
       <ol className="flow-list">
         <li>{texts.stop}</li>
         <li>{texts.handIn}</li>

@@ -14,7 +14,7 @@ function adviseRevoked(by: number | undefined): string {
     by === undefined
       ? 'eine Sicherung von davor einspielen'
       : 'die Kioske, die das melden, als gestohlen eintragen und den Standort wiederherstellen';
-  return `${by === undefined ? '' : `, meldet Kiosk ${by}`}: um diesen Rechner wieder zu benutzen, neu anfangen. War es aber niemand von Ihrer Leitung, ${otherwise}`;
+  return `${by ? `, meldet Kiosk ${by}` : ''}: war es niemand von Ihrer Leitung, ${otherwise}. Sonst neu anfangen, um diesen Rechner wieder zu benutzen`;
 }
 
 function describeSide({ kiosks, hasMajority, recovery }: OwnSide): string {
@@ -318,7 +318,7 @@ export const errors: Catalogue['errors'] = {
     `Kiosk ${kiosk} ist als gestohlen eingetragen und bleibt ausgesperrt; ist der Rechner wieder da, muss er neu anfangen`,
   stolen_self: (kiosk) => `Kiosk ${kiosk} kann sich nicht selbst als gestohlen eintragen; bitte an einem anderen Kiosk wiederholen`,
   stolen_only_here: (kiosks) =>
-    `Kiosk ${kiosks} ist nur an diesem Kiosk ausgesperrt; bevor Sie etwas verbinden, jeden Kiosk als gestohlen eintragen, den der Dieb erreicht haben kann. Dann die übrigen verbinden oder, wenn sie keine Mehrheit sind, den Standort wiederherstellen`,
+    `Kiosk ${kiosks} ist nur an diesem Kiosk ausgesperrt, daher dasselbe an jedem laufenden Kiosk tun; bevor Sie etwas verbinden, jeden Kiosk als gestohlen eintragen, den der Dieb erreicht haben kann, auch wenn er aus ist. Dann die übrigen verbinden oder, wenn sie keine Mehrheit sind, den Standort wiederherstellen`,
   stolen_not_saved: (kiosks) =>
     `Kiosk ${kiosks} ist nur bis zum Neustart dieses Kiosks ausgesperrt, weil sich das nicht speichern lässt; die Festplatte prüfen und den Diebstahl auch an den anderen eintragen`,
   stolen_not_logged: (kiosks) =>

@@ -162,7 +162,7 @@ export const flows: Catalogue['flows'] = {
     done: (kiosk) => `${kiosk} ist ausgesperrt.`,
     onlyHere: (kiosk) => `${kiosk} ist nur an diesem Kiosk ausgesperrt.`,
     beforeConnecting:
-      'Bevor Sie etwas verbinden, tragen Sie jeden Kiosk als gestohlen ein, den der Dieb erreicht haben kann. Verbinden Sie dann die übrigen oder, wenn sie keine Mehrheit sind, stellen Sie den Standort wieder her.',
+      'Tun Sie dasselbe an jedem laufenden Kiosk. Bevor Sie etwas verbinden, tragen Sie jeden Kiosk als gestohlen ein, den der Dieb erreicht haben kann, auch wenn er aus ist. Verbinden Sie dann die übrigen oder, wenn sie keine Mehrheit sind, stellen Sie den Standort wieder her.',
     backups: (id) =>
       `Der Dieb hat den Sicherungscode und könnte jede Sicherung lesen, die er in die Hände bekommt, auch eine spätere. Schließen Sie die Sicherungen weg und notieren Sie „Kiosk ${id} gestohlen“ auf dem Notfallblatt, damit niemand eine von ihm signierte Sicherung wiederherstellt.`,
     changePins: 'PINs ändern',

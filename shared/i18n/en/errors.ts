@@ -57,10 +57,10 @@ function describeSide({ kiosks, hasMajority, recovery }: OwnSide): string {
   return `this side has ${count} (no. ${kiosks.join(', ')})${hasMajority ? '' : ' and no majority'}, and its log began ${start}`;
 }
 
-/** A thief who has a majority can revoke any key. `by` is the peer that says so, unless the kiosk has taken that entry into its own log. */
+/** A thief who has a majority can revoke any key. `by` is the peer that says so, or 0 if that was not saved. It is missing if the own log does. */
 function adviseRevoked(by: number | undefined): string {
   const otherwise = by === undefined ? 'restore a backup from before' : 'mark the kiosks that say so as stolen, and recover';
-  return `${by === undefined ? '' : `, says kiosk ${by}`}; to use this machine again, let it start over. But if none of your managers did that, ${otherwise}`;
+  return `${by ? `, says kiosk ${by}` : ''}; if none of your managers did that, ${otherwise}. Otherwise, to use this machine again, let it start over`;
 }
 
 /** Joins names with commas. `more` is the number of names that are left out. */
@@ -328,7 +328,7 @@ export const errors = {
     `kiosk ${kiosk} is marked as stolen and stays locked out; if you have the machine back, let it start over`,
   stolen_self: (kiosk: number) => `kiosk ${kiosk} can't mark itself as stolen; do this at another kiosk`,
   stolen_only_here: (kiosks: string) =>
-    `kiosk ${kiosks} is locked out at this kiosk only; before you connect anything, mark every kiosk that the thief may have reached as stolen too. Then connect the rest or, if they are no majority, recover the site`,
+    `kiosk ${kiosks} is locked out at this kiosk only, so do the same at every kiosk that is running; before you connect anything, mark every kiosk that the thief may have reached as stolen too, even if it is off. Then connect the rest or, if they are no majority, recover the site`,
   stolen_not_saved: (kiosks: string) =>
     `kiosk ${kiosks} is locked out only until this kiosk restarts, because that can't be saved; check this kiosk's disk, and mark the theft at the others too`,
   stolen_not_logged: (kiosks: string) =>

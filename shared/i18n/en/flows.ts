@@ -160,7 +160,7 @@ export const flows = {
     done: (kiosk: string) => `${kiosk} is locked out.`,
     onlyHere: (kiosk: string) => `${kiosk} is locked out at this kiosk only.`,
     beforeConnecting:
-      'Before you connect anything, mark every kiosk that the thief may have reached as stolen too. Then connect the rest or, if they are no majority, recover the site.',
+      'Do the same at every kiosk that is running. Before you connect anything, mark every kiosk that the thief may have reached as stolen too, even if it is off. Then connect the rest or, if they are no majority, recover the site.',
     backups: (id: number) =>
       `The thief has the backup code, and could read any backup that he gets hold of, even a later one. Keep the backups locked away, and write “kiosk ${id} stolen” on the emergency sheet, so that nobody restores a backup that it has signed.`,
     changePins: 'Change the PINs',
