@@ -8,7 +8,7 @@ import { isNewerData } from '../storage/errors';
 import { listQuarantinedLedgers } from '../storage/ledgerFile';
 import { deriveReserveId, findSignerStanding, Ledger } from '../tickets';
 import type { HandlerDeps } from './handlers/handler';
-import type { Submitter } from './outbox';
+import type { Submitter } from './submitter';
 
 interface OldLedger {
   readonly file: string;

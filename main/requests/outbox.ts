@@ -1,6 +1,3 @@
-/** Submits this kiosk's commands. `Outbox` saves and retries a clerk's commands until they finish. `Submitter` makes a single attempt. */
-
-import { randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
@@ -17,34 +14,26 @@ import { toCommandView } from '../../shared/api/log';
 import type { MutatingRequest } from '../../shared/api/requests';
 import { isFinal, type ProgressListener, type ProgressResponse, type Refusal, type Response } from '../../shared/api/responses';
 import type { SaleRef } from '../../shared/api/service';
-import { type Command, commandSchema, findLoggedDefinition } from '../../shared/commands';
+import { type Command, commandSchema } from '../../shared/commands';
 import type { BuyResponse } from '../../shared/commands/buy';
 import type { CancelRequest } from '../../shared/commands/cancel';
-import type { ChangeCommand } from '../../shared/commands/change';
-import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../shared/commands/fields';
 import type { PaymentRequest } from '../../shared/commands/payment';
-import type { CommandResult } from '../../shared/commands/results';
-import { OPERATOR, usesDrawer } from '../../shared/domain/clerks';
 import type { RequestId } from '../../shared/domain/ids';
 import { usesCard } from '../../shared/domain/takings';
 import { appError, describeError, type LocalizedMessage, localized, messageFields, toMessageFields } from '../../shared/i18n/messages';
-import { checkAtDoor, NO_MAJORITY_MS, type Outcome } from '../engine';
 import { hasUnknownParts } from '../storage/errors';
 import { writeDurably } from '../storage/files';
 import { QUARANTINE_FOLDER } from '../storage/quarantine';
 import { commandFingerprint } from '../tickets';
-import { type CommandBase, explainNotSent, explainOutcome, type HandlerDeps, refusalFactory } from './handlers/handler';
+import { refusalFactory } from './handlers/handler';
 
 export const RETRY_MS = 500;
-const ID_BYTES = 6;
 /**
  * Beside the outbox: the ids of those of its card sales that are paid afterwards. The command does not show that, and the outbox may have
  * been written by 0.4.0, which took the card first. Ids that the outbox no longer has mean nothing.
  */
 const QUESTIONS_FILE = 'questions.json';
 export const questionsSchema = z.array(z.string());
-/** The polling interval for a request that arrives during startup and waits for the kiosk to read its log. */
-const STARTUP_POLL_MS = 100;
 
 /** A request that has been checked and turned into a command, but not sent yet. */
 export interface Submission {
@@ -436,105 +425,6 @@ function isChangedToCash(response: Response | null): boolean {
 
 function isCardSale({ command, isPaid }: Action): boolean {
   return command?.op === 'buy' && usesCard(command.payment) && !isPaid;
-}
-
-/** Submits the commands of this kiosk's clients to the engine, and turns their outcomes into responses. */
-export class Submitter {
-  private requestCount = 0;
-
-  constructor(private readonly deps: HandlerDeps) {}
-
-  /** Returns an id that can't be guessed from earlier ones. */
-  newRequestId(): string {
-    this.requestCount += 1;
-    return `k${this.deps.self.id}-${randomBytes(ID_BYTES).toString('hex')}:${this.requestCount}`;
-  }
-
-  /** Returns the fields common to all commands. `approver` is the manager who authorized the request, if any. */
-  buildBaseFields(
-    request: { readonly id?: string | undefined; readonly clerk?: string | undefined },
-    approver: string | undefined,
-  ): CommandBase {
-    const requestId = request.id ?? this.newRequestId();
-    return {
-      requestId,
-      kiosk: this.deps.self.id,
-      clerk: request.clerk ?? OPERATOR,
-      issued: this.deps.engine.requests.findIssuedSlot(requestId) ?? this.deps.engine.tickets.applied,
-      at: this.deps.engine.siteTime,
-      ...(approver === undefined ? {} : { approver }),
-    };
-  }
-
-  /** Returns a command's `shift` field: this kiosk's open shift, or nothing if there is none or the clerk does not use its drawer. */
-  buildShiftField(clerk: string): { shift?: number } {
-    const openShift = this.deps.engine.tickets.shifts.findOpen(this.deps.self.id);
-    return openShift !== null && usesDrawer(clerk, openShift) ? { shift: openShift.shift } : {};
-  }
-
-  /** Returns a refusal if a command must not be sent now. It comes before the outbox's write, which a broken disk would hold up. */
-  async check(command: Command): Promise<Refusal | null> {
-    const { op, requestId } = command;
-    // A theft is reported even by a kiosk that must not sell, and a kiosk may ask to be added before it has a log.
-    const refusal = op === 'stolen' || op === 'change' ? null : await this.checkReady(op, requestId);
-    const atDoor = refusal === null ? checkAtDoor(command, this.deps.engine.tickets) : null;
-    return atDoor === null ? refusal : refusalFactory(op, requestId)(atDoor.reason, toMessageFields(atDoor.why));
-  }
-
-  /** Returns a refusal if the kiosk can't submit commands. It first waits briefly in case the kiosk is still reading its log at startup. */
-  async checkReady(op: Command['op'], requestId: string): Promise<Refusal | null> {
-    const { deps } = this;
-    const refuse = refusalFactory(op, requestId);
-    const problem = deps.engine.problem;
-    if (problem !== null) return refuse('faulty', toMessageFields(problem));
-    const deadline = performance.now() + NO_MAJORITY_MS;
-    while (deps.engine.tickets.applied === 0 && performance.now() < deadline)
-      await new Promise((resolve) => setTimeout(resolve, STARTUP_POLL_MS));
-    if (deps.engine.tickets.applied > 0) return null;
-    return refuse('no_majority', explainNotSent(op === 'cancel' ? 'known_cancelled' : findLoggedDefinition(op).refusalPhrase, deps));
-  }
-
-  /** Checks and sends a command that is one of several steps of a request. */
-  async submit(command: Exclude<Command, ChangeCommand>, timeoutMs?: number): Promise<Response> {
-    return (await this.check(command)) ?? this.send(command, timeoutMs);
-  }
-
-  async send(command: Exclude<Command, ChangeCommand>, timeoutMs?: number): Promise<Response> {
-    const outcome = await this.sendForOutcome(command, timeoutMs);
-    return 'ok' in outcome ? outcome : resultToResponse(command.op, command.requestId, outcome.result);
-  }
-
-  /** Resolves with a command's result, or with a refusal that says why there is none. */
-  async sendForOutcome(command: Command, timeoutMs = DEFAULT_REQUEST_TIMEOUT_MS): Promise<Extract<Outcome, { kind: 'applied' }> | Refusal> {
-    const { op, requestId } = command;
-    const outcome = await this.deps.driver.request(command, timeoutMs);
-    if (outcome.kind === 'applied') return outcome;
-    return refusalFactory(op, requestId)(...explainOutcome(outcome, requestId, findLoggedDefinition(op).refusalPhrase, this.deps));
-  }
-}
-
-/**
- * Turns the log's result into a response. It does not handle membership changes or theft reports, whose handlers build their own responses.
- */
-export function resultToResponse(op: Exclude<Command['op'], 'change'>, requestId: string, result: CommandResult): Response {
-  if (
-    result.ok &&
-    (result.op === 'change' || result.op === 'stolen' || result.op === 'enrol' || result.op === 'lend' || result.op === 'settle')
-  )
-    return refusalFactory(op, requestId)('id_reused', messageFields('id_reused', requestId));
-  if (result.ok && result.op === 'buy') {
-    // List the fields explicitly, because copying them with a rest pattern measurably slows down a sale.
-    const { sale, items, packages, total, payment, shift, remaining, slot, voided, unreported } = result;
-    const event = items[0]!.event;
-    const tickets = items.length === 1 ? items[0]!.tickets : items.flatMap((item) => item.tickets);
-    const response = { ok: true, op: 'buy', sale, items, total, payment, shift, remaining, slot, requestId, event, tickets } as const;
-    if (unreported) return { ...response, unreported };
-    if (packages !== undefined) return { ...response, packages, ...(voided && { voided }) };
-    return voided === undefined ? response : { ...response, voided };
-  }
-  const { duplicate: _, ...fields } = result;
-  if (!fields.ok) return { ...fields, op, requestId };
-  return 'items' in fields ? { ...fields, requestId, tickets: fields.items.flatMap((item) => item.tickets) } : { ...fields, requestId };
 }
 
 /**

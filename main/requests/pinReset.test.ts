@@ -5,8 +5,8 @@ import { generateResetCode, hashResetCode } from '../site/backupCode';
 import { Tickets } from '../tickets';
 import { applyOne, bootstrap, event, fakeKey, recovery } from '../tickets/fixtures';
 import { refusalFactory } from './handlers/handler';
-import { resultToResponse } from './outbox';
 import { PinReset } from './pinReset';
+import { resultToResponse } from './submitter';
 import { createSession, hashTestPin } from './testing/session';
 
 const [OLD_PIN, NEW_PIN] = ['4711', '7294'];

@@ -8,8 +8,9 @@ import type { Driver } from '../driver/driver';
 import type { Engine } from '../engine';
 import { hashResetCode } from '../site/backupCode';
 import { checkResetCode } from '../tickets';
-import { RETRY_MS, type Submitter } from './outbox';
+import { RETRY_MS } from './outbox';
 import { hashPin } from './pins';
+import type { Submitter } from './submitter';
 
 interface PinResetDeps {
   readonly engine: Pick<Engine, 'tickets'>;

@@ -55,11 +55,12 @@ import { handleStatus } from './handlers/status';
 import { handleTrace } from './handlers/trace';
 import { buildUpdate } from './handlers/update';
 import { OldLedgers } from './oldLedgers';
-import { findTarget, Outbox, resultToResponse, type Submission, Submitter } from './outbox';
+import { findTarget, Outbox, type Submission } from './outbox';
 import type { PinGuard } from './pinGuard';
 import { PinReset } from './pinReset';
 import { hashPin } from './pins';
 import { ClerkSession } from './session';
+import { resultToResponse, Submitter } from './submitter';
 import { Updater } from './updater';
 
 /** How long `exit` waits before it kills the process, so that its response can reach the client. */

@@ -12,9 +12,9 @@ import { createRouter, createRunningRoutes, type RouteDeps } from '../routes/rou
 import { Tickets } from '../tickets';
 import { applyOne, bootstrap, event } from '../tickets/fixtures';
 import { refusalFactory } from './handlers/handler';
-import { resultToResponse } from './outbox';
 import { hashPin, verifyPin } from './pins';
 import type { ClerkSession } from './session';
+import { resultToResponse } from './submitter';
 import { createPinGuard, createSession, hashTestPin } from './testing/session';
 
 /** The requests whose outcome is unknown, by id. */

@@ -15,7 +15,7 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { BACKUP_JOBS } from '../operator/backupJobs';
 import { Reports, type ReportsDeps } from '../reports/reports';
 import { needsCashDrawer } from '../requests/cashDrawer';
-import { resultToResponse } from '../requests/outbox';
+import { resultToResponse } from '../requests/submitter';
 import { createSession, hashTestPin } from '../requests/testing/session';
 import { Tickets } from '../tickets';
 import { batch, bootstrapSite, event } from '../tickets/fixtures';

@@ -11,7 +11,7 @@ import { UID, useCheapKeyDerivation, writeDataFolder, writeOfflineFolder } from 
 import { LEDGER_FILE, readLedger } from '../../storage/ledgerFile';
 import { encodeLines } from '../../storage/line';
 import type { PartialCommand } from '../../tickets/fixtures';
-import type { Submitter } from '../outbox';
+import type { Submitter } from '../submitter';
 import type { HandlerDeps } from './handler';
 import { findImports, handleImport } from './import';
 

@@ -11,7 +11,7 @@ import { readCodeFile } from '../../operator/encryptedFile';
 import { findBackupsIn } from '../../operator/findBackups';
 import { openHandIn } from '../../operator/openHandIn';
 import { LEDGER_FILE } from '../../storage/ledgerFile';
-import type { Submitter } from '../outbox';
+import type { Submitter } from '../submitter';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handler';
 import { sendStolen } from './roster';
 

@@ -8,7 +8,7 @@ import { chooseListenHost, formatAddress, isLoopback, listLocalIpAddresses } fro
 import type { PeerAddress } from '../../mesh/options';
 import { type EnrolHandler, Inviter, type Joiner } from '../../pairing/inviter';
 import type { Welcome } from '../../pairing/protocol';
-import type { Submitter } from '../outbox';
+import type { Submitter } from '../submitter';
 import { explainNotSent, type HandlerDeps } from './handler';
 import { enrolKiosk, type JoiningKiosk } from './roster';
 import { closeFormerKiosk } from './startOver';

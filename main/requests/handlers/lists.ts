@@ -13,7 +13,7 @@ import { foldCode, learnCardRules, listCases, normalizeCode, readsBankCards } fr
 import type { GuestList } from '../../../shared/domain/lists';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { checkListPlan, listEventIds, listUsedNumbers } from '../../tickets';
-import type { Submitter } from '../outbox';
+import type { Submitter } from '../submitter';
 import { type CommandBase, type HandlerDeps, refusalFactory } from './handler';
 
 /** How many codes are hashed before the kiosk attends to other work. That takes a few milliseconds. */

@@ -9,7 +9,7 @@ import { Keyring } from '../../site/keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from '../../site/keys';
 import { batch, fakeEnrolment, fakeKey } from '../../tickets/fixtures';
 import { TestBoxOffice } from '../../tickets/testing/office';
-import { Submitter } from '../outbox';
+import { Submitter } from '../submitter';
 import type { HandlerDeps } from './handler';
 import { handleInvite } from './invite';
 import { MembershipHandler } from './membership';

@@ -12,7 +12,7 @@ import { type PublicKeys, signEnrolment } from '../../site/keys';
 import { formatSuccessionId } from '../../status/reserveViews';
 import { listEnrolledBy } from '../../status/view';
 import { checkTheftReport } from '../../tickets';
-import type { Submitter } from '../outbox';
+import type { Submitter } from '../submitter';
 import { type HandlerDeps, refusalFactory } from './handler';
 
 /**

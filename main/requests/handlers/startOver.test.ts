@@ -6,7 +6,7 @@ import { ALPHA } from '../../paxos';
 import { member } from '../../paxos/fixtures';
 import { Keyring } from '../../site/keyring';
 import { bootstrap, change, event, fakeKey, type PartialCommand, recovery } from '../../tickets/fixtures';
-import { resultToResponse, type Submitter } from '../outbox';
+import { resultToResponse, type Submitter } from '../submitter';
 import type { HandlerDeps } from './handler';
 import { closeFormerKiosk } from './startOver';
 

@@ -7,7 +7,7 @@ import { isMember, isOnline } from '../../../shared/readiness/members';
 import { countNews, type HandIn, type HandInSummary, summarizeHandIn } from '../../handIn';
 import type { FormerKiosk, RefusalReason } from '../../pairing/inviter';
 import { deriveReserveId, type Tickets } from '../../tickets';
-import type { Submitter } from '../outbox';
+import type { Submitter } from '../submitter';
 import type { CommandBase, HandlerDeps } from './handler';
 import { acceptHandIn } from './import';
 
