@@ -35,7 +35,7 @@ const OUTBOX = 'main/requests/outbox.ts';
 const RED_VARIANTS: readonly [string, SourcePatch, Pick<Customer, 'ending' | 'faults'>, RegExp][] = [
   [
     'prints before the answer',
-    [REQUESTS, 'sale !== null && this.outbox.isUnpaid(sale)', 'false'],
+    [REQUESTS, 'sale !== null && this.actions.isUnpaid(sale)', 'false'],
     { ending: 'approved', faults: {} },
     /can be printed/,
   ],
@@ -49,8 +49,8 @@ const RED_VARIANTS: readonly [string, SourcePatch, Pick<Customer, 'ending' | 'fa
     'does not save an approval',
     [
       OUTBOX,
-      'const errorCode = await this.write();\n    if (errorCode !== null) {',
-      'const errorCode = null;\n    if (errorCode !== null) {',
+      'action.isLeaving = true;\n    const errorCode = await this.write();',
+      'action.isLeaving = true;\n    const errorCode = null;',
     ],
     { ending: 'approved', faults: { 'after the answer': ['kill'] } },
     /asked about again/,

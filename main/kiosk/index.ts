@@ -16,6 +16,7 @@ import { Engine, type StopReason } from '../engine';
 import { History } from '../history/history';
 import { AutomaticBackups, createJobRunner } from '../operator/automaticBackups';
 import { Reports } from '../reports/reports';
+import type { Actions } from '../requests/actions';
 import { readCode, signCode } from '../requests/codes';
 import { listAddresses } from '../requests/handlers/invite';
 import type { Outbox } from '../requests/outbox';
@@ -120,6 +121,7 @@ export async function startKiosk(options: KioskOptions): Promise<{ readonly ok: 
 class Kiosk implements DriverListener {
   readonly service: Requests;
   readonly outbox: Outbox;
+  readonly actions: Actions;
   readonly session: ClerkSession;
   readonly reports: Reports;
   readonly unprintedSales: UnprintedSales;
@@ -228,6 +230,7 @@ class Kiosk implements DriverListener {
     const parts = { self, files, history, engine, driver, links, backups, feed, log };
     this.service = new Requests({ ...parts, reports, pins, stop: () => void this.stop() });
     this.outbox = this.service.outbox;
+    this.actions = this.service.actions;
     this.session = this.service.session;
     this.status = new Status({ ...parts, incidents }, this.service);
     this.unprintedSales = new UnprintedSales(engine);

@@ -6,6 +6,7 @@ import type { RefusalReason, Response } from '../../shared/api/responses';
 import type { Command } from '../../shared/commands';
 import { tempPath } from '../../shared/testing/folder';
 import { quarantine } from '../storage/quarantine';
+import { Actions } from './actions';
 import { findTarget, Outbox, RETRY_MS, type Resubmit } from './outbox';
 
 const BASE = { kiosk: 1, clerk: 'ann', issued: 7, at: 0 };
@@ -27,11 +28,13 @@ const readSaved = (): unknown => JSON.parse(readFileSync(file, 'utf8'));
 /** Creates the outbox as a new process would. Its retries get the given responses in order. */
 function start(...retryResponses: Response[]) {
   const resubmit = vi.fn<Resubmit>(async () => retryResponses.shift()!);
-  const actions = new Outbox(file, resubmit, () => undefined);
-  actions.restore();
+  const outbox = new Outbox(file, resubmit, () => undefined);
+  const actions = new Actions(outbox);
+  outbox.restore();
   const run = (command: Command, send: () => Response | Promise<Response>) =>
-    actions.run(command.requestId, { ...command, target: findTarget(command) }, async () => ({
+    outbox.run(command.requestId, { ...command, target: findTarget(command) }, async () => ({
       command,
+      isCardStep: command.op === 'buy' && command.payment !== undefined,
       send: async () => send(),
       explain: (refusal) => refusal,
     }));
@@ -49,7 +52,7 @@ function start(...retryResponses: Response[]) {
           ),
       );
     });
-  return { actions, resubmit, run, startInFlight };
+  return { outbox, actions, resubmit, run, startInFlight };
 }
 
 it('saves a command before it is sent, and keeps it until its own clerk has seen the outcome', async () => {
@@ -105,23 +108,23 @@ it('says that nothing was done only when no restart can send the command', async
 });
 
 it('warns if it cannot read what an earlier process has saved, until that is dealt with', async () => {
-  expect(start().actions.warning).toBeNull();
+  expect(start().outbox.warning).toBeNull();
   writeFileSync(file, '[{');
-  const { actions } = start();
-  expect(actions.warning).toMatchObject({ code: 'actions_lost' });
-  await actions.endLostWarning();
-  expect([actions.warning, start().actions.warning]).toEqual([null, null]);
+  const { outbox } = start();
+  expect(outbox.warning).toMatchObject({ code: 'actions_lost' });
+  await outbox.endLostWarning();
+  expect([outbox.warning, start().outbox.warning]).toEqual([null, null]);
 });
 
 it('warns of the actions that went into quarantine with the data folder, and does not send them', async () => {
   await start().startInFlight(PAY_OUT);
   await quarantine(path.dirname(file));
-  const { actions } = start();
-  expect(actions.warning).toMatchObject({ code: 'actions_lost' });
-  expect(actions.findPendingCommand('a')).toBeNull();
+  const { outbox } = start();
+  expect(outbox.warning).toMatchObject({ code: 'actions_lost' });
+  expect(outbox.findPendingCommand('a')).toBeNull();
   writeFileSync(file, '[]');
   await quarantine(path.dirname(file));
-  expect(start().actions.warning).toBeNull();
+  expect(start().outbox.warning).toBeNull();
 });
 
 it('sends nothing that it cannot save', async () => {
@@ -160,20 +163,20 @@ it.each([
 });
 
 it('shows a cancellation only once it is on disk', async () => {
-  const { actions, startInFlight } = start();
+  const { outbox, actions, startInFlight } = start();
   await startInFlight(BUY);
   vi.advanceTimersByTime(DELAY_THRESHOLD_MS);
   const pendingSend = startInFlight(CANCEL);
   // Only microtasks run here, so the write can't have finished.
-  while (actions.findPendingCommand('c') !== CANCEL) await Promise.resolve();
+  while (outbox.findPendingCommand('c') !== CANCEL) await Promise.resolve();
   expect(actions.view(allVisible).actions).toMatchObject([{ state: 'checking' }]);
   await pendingSend;
   expect(actions.view(allVisible).actions).toMatchObject([{ state: 'cancelling' }]);
 });
 
 it('refuses a request that throws before it is saved, and frees its id', async () => {
-  const { actions, run } = start();
-  expect(await actions.run('a', PAY_OUT, () => Promise.reject(new Error('bug')))).toMatchObject({ reason: 'faulty' });
+  const { outbox, run } = start();
+  expect(await outbox.run('a', PAY_OUT, () => Promise.reject(new Error('bug')))).toMatchObject({ reason: 'faulty' });
   expect(await run(PAY_OUT, () => SUCCESS)).toBe(SUCCESS);
 });
 
@@ -189,7 +192,7 @@ describe('a card sale', () => {
   const SOLD = { ok: true, op: 'buy', sale: '8.1', requestId: 'b', payment: { kind: 'card' } } as Response;
   const TO_CASH: Command = { ...BASE, op: 'payment', requestId: 'p', sale: '8.1', payment: { kind: 'cash' } };
   const SALE = { sale: '8.1', requestId: 'b' };
-  const findState = (outbox: Outbox) => outbox.view(allVisible).actions.find(({ command }) => command.op === 'buy')?.state;
+  const findState = (actions: Actions) => actions.view(allVisible).actions.find(({ command }) => command.op === 'buy')?.state;
 
   /** How to reach each state, and whether the sale is then unpaid, whether it is open, and which answers it takes. */
   const STATES: Record<string, [(outbox: ReturnType<typeof start>) => Promise<unknown>, boolean, boolean, string]> = {
@@ -202,9 +205,9 @@ describe('a card sale', () => {
   };
 
   it.each(Object.entries(STATES))('in the state %s takes only its answers', async (state, [reach, isUnpaid, isOpen, answers]) => {
-    const outbox = start();
-    const { actions } = outbox;
-    await reach(outbox);
+    const kiosk = start();
+    const { actions } = kiosk;
+    await reach(kiosk);
     vi.advanceTimersByTime(DELAY_THRESHOLD_MS);
     expect([findState(actions), actions.isUnpaid(SALE), actions.hasOpenCardSale, actions.hasOpenAction]).toEqual([
       state,
@@ -232,18 +235,18 @@ describe('a card sale', () => {
     expect([readSaved(), actions.isUnpaid(SALE)]).toEqual([[], false]);
   });
 
-  const runPaid = (actions: Outbox) =>
-    actions.run('b', { ...CARD_BUY, isPaid: true }, async () => ({ command: CARD_BUY, send: async () => SOLD, explain: (why) => why }));
+  const runPaid = (outbox: Outbox) =>
+    outbox.run('b', CARD_BUY, async () => ({ command: CARD_BUY, send: async () => SOLD, explain: (why) => why }));
 
   /** How a card sale gets into the outbox, and its state after a restart. */
   const ORIGINS: Record<string, [(outbox: ReturnType<typeof start>) => Promise<unknown>, string]> = {
     'the window': [({ run }) => run(CARD_BUY, () => SOLD), 'asking'],
-    'the console': [({ actions }) => runPaid(actions), 'done'],
+    'the console': [({ outbox }) => runPaid(outbox), 'done'],
     'a repeat after its approval': [
-      async ({ actions, run }) => {
+      async ({ outbox, actions, run }) => {
         await run(CARD_BUY, () => SOLD);
         await actions.acknowledge('b', allVisible);
-        await runPaid(actions);
+        await runPaid(outbox);
       },
       'done',
     ],
@@ -274,16 +277,16 @@ describe('a card sale', () => {
   it('is not taken for paid if the questions are damaged: the clerk is warned once', async () => {
     await start().run(CARD_BUY, () => SOLD);
     writeFileSync(tempPath('questions.json'), '["b');
-    const { actions } = start(SOLD);
-    expect([actions.warning?.code, findState(actions)]).toEqual(['actions_lost', undefined]);
-    await actions.endLostWarning();
-    expect(start().actions.warning).toBeNull();
+    const { outbox, actions } = start(SOLD);
+    expect([outbox.warning?.code, findState(actions)]).toEqual(['actions_lost', undefined]);
+    await outbox.endLostWarning();
+    expect(start().outbox.warning).toBeNull();
   });
 
   it('is not approved while a cancellation is still being checked at this kiosk', async () => {
-    const { actions, run } = start();
+    const { outbox, actions, run } = start();
     await run(CARD_BUY, () => SOLD);
-    void actions.run('c', CANCEL, () => new Promise(() => {}));
+    void outbox.run('c', CANCEL, () => new Promise(() => {}));
     await expect(actions.acknowledge('b', allVisible)).rejects.toThrow('another answer');
   });
 

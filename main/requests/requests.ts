@@ -33,6 +33,7 @@ import { MetricsCollector } from '../status/metricsCollector';
 import { getVenueSettings, listGuestLists } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
 import { restoreTerminal } from '../terminal';
+import { Actions } from './actions';
 import { DRAWER_DEADLINE_MS, needsCashDrawer } from './cashDrawer';
 import { addCodeDigests } from './codes';
 import { addRefusalDetails, buildAdmit, handleVerify, listGateTickets } from './handlers/admit';
@@ -85,6 +86,7 @@ interface RequestsDeps extends HandlerDeps {
  */
 export class Requests implements KioskService {
   readonly outbox: Outbox;
+  readonly actions: Actions;
   readonly session: ClerkSession;
   readonly pinReset: PinReset;
   readonly reprinter: Reprinter;
@@ -102,6 +104,7 @@ export class Requests implements KioskService {
   constructor(private readonly deps: RequestsDeps) {
     const { self, files, engine, driver, feed, log } = deps;
     this.outbox = new Outbox(path.join(engine.config.dataFolder, 'actions.json'), (...args) => this.resubmit(...args), log);
+    this.actions = new Actions(this.outbox);
     this.submitter = new Submitter(deps);
     this.pinReset = new PinReset(deps, this.submitter);
     this.session = new ClerkSession({
@@ -138,15 +141,18 @@ export class Requests implements KioskService {
     }
     const { op, id = this.submitter.newRequestId() } = request;
     const isRepeat = this.hasResult(id);
-    const isCardAnswer = (request.op === 'cancel' || request.op === 'payment') && this.outbox.isCardAnswer(request);
-    const intent = { op, clerk, target: findTarget(request), isPaid: isRepeat || (actor.kind === 'clerk' && actor.isConsole === true) };
+    const isCardAnswer = this.actions.isCardAnswer(request);
+    // The console has no terminal, and a repeated request has had its question.
+    const mayAsk = !isRepeat && !(actor.kind === 'clerk' && actor.isConsole === true);
     // Only the first call with this id may open the drawer. The outbox skips the callback for an id that it already has.
     let drawerDeadline = 0;
-    const response = await this.outbox.run(id, intent, () => {
+    const response = await this.outbox.run(id, { op, clerk, target: findTarget(request) }, async () => {
       if (!isRepeat) drawerDeadline = performance.now() + DRAWER_DEADLINE_MS;
-      return this.prepare({ ...request, id }, actor, onProgress, isCardAnswer);
+      const submission = await this.prepare({ ...request, id }, actor, onProgress, isCardAnswer);
+      if ('ok' in submission) return submission;
+      return { ...submission, isCardStep: mayAsk && submission.command.op === 'buy' && usesCard(submission.command.payment) };
     });
-    if (performance.now() < drawerDeadline && this.session.clerk?.id === clerk && !this.outbox.isCardSale(id))
+    if (performance.now() < drawerDeadline && this.session.clerk?.id === clerk && !this.actions.isCardSale(id))
       this.openDrawerIfNeeded(request, response);
     if (clerk === OPERATOR) this.session.onResponse(response);
     // Delay the view update after a sale. The page renders the sale from the response, and building a new view now would slow that down.
@@ -154,9 +160,9 @@ export class Requests implements KioskService {
     return response;
   }
 
-  /** Records that a clerk has seen an outcome, or has approved a card payment; see `Outbox.acknowledge`. */
+  /** Records that a clerk has seen an outcome, or has approved a card payment; see `Actions.acknowledge`. */
   async acknowledge(id: string, isVisible: (clerk: string, op: string) => boolean): Promise<void> {
-    const paidSale = await this.outbox.acknowledge(id, isVisible);
+    const paidSale = await this.actions.acknowledge(id, isVisible);
     const sale = paidSale && this.sale(paidSale.sale);
     if (sale?.status === 'live') this.openDrawerIfNeeded(null, { ...paidSale!, payment: sale.payment });
   }
@@ -169,7 +175,7 @@ export class Requests implements KioskService {
   /** Reports whether a sale is a card sale of this kiosk that has not been paid. Nothing of it may be printed here. */
   isUnpaid(id: string): boolean {
     const sale = this.sale(id);
-    return sale !== null && this.outbox.isUnpaid(sale);
+    return sale !== null && this.actions.isUnpaid(sale);
   }
 
   private hasResult(id: string): boolean {
@@ -179,7 +185,7 @@ export class Requests implements KioskService {
 
   /**
    * Checks a request and turns it into a command. A request that needs none, or is refused here, gets its response instead.
-   * @param isCardAnswer see `Outbox.isCardAnswer`
+   * @param isCardAnswer see `Actions.isCardAnswer`
    */
   private async prepare(input: Request, actor: Actor, onProgress?: ProgressListener, isCardAnswer = false): Promise<Submission | Response> {
     const authorization =
@@ -404,7 +410,7 @@ export class Requests implements KioskService {
       if (error !== undefined) return refusalFactory('list', command.requestId)('timeout', messageFields('list_key_not_deleted', error));
     }
     // The card is asked for only once this kiosk would still know of the sale after a power cut, without a network.
-    if (this.outbox.isCardSale(command.requestId) && !(await deps.driver.saveCommitIndex(DELAY_THRESHOLD_MS)))
+    if (this.actions.isCardSale(command.requestId) && !(await deps.driver.saveCommitIndex(DELAY_THRESHOLD_MS)))
       return refusalFactory(command.op, command.requestId)('timeout', messageFields('unknown_yet', command.requestId));
     return response.op === 'replace' ? this.reprinter.printReplacements(response) : response;
   }
@@ -606,7 +612,7 @@ export class Requests implements KioskService {
     const ownShift = this.deps.engine.tickets.shifts.findOpen(this.deps.self.id)?.shift;
     const shift = action.shift ?? ownShift;
     if (shift === undefined) return refuse('no_shift', messageFields('no_open_shift'));
-    if (action.kind === 'close' && shift === ownShift && this.outbox.hasOpenCardSale)
+    if (action.kind === 'close' && shift === ownShift && this.actions.hasOpenCardSale)
       return refuse('not_allowed', messageFields('card_open'));
     return { op: 'shift', ...base, action: { ...action, shift } };
   }

@@ -64,7 +64,7 @@ async function createKiosk(drives: readonly Drive[] = []) {
     });
   };
   const session = createSession(state.tickets);
-  const outbox = { view: () => ({ actions: [{ response: apply(payOut(100)) }] }) };
+  const actions = { view: () => ({ actions: [{ response: apply(payOut(100)) }] }) };
   const log = vi.fn();
   const backups = {
     listDrives: async () => drives,
@@ -76,7 +76,7 @@ async function createKiosk(drives: readonly Drive[] = []) {
     mode: 'counter',
     exportFolder: tempPath('exports'),
     getPrintDeps: () => ({ language: 'en' }),
-    kiosk: { service: { handle, acknowledge() {}, format: VENUE_SETTINGS, view: () => ({}) }, session, reports, outbox, backups },
+    kiosk: { service: { handle, acknowledge() {}, format: VENUE_SETTINGS, view: () => ({}) }, session, reports, actions, backups },
   } as unknown as RouteDeps);
   await session.signIn('ann', MIA.pin);
   const execute = (request: object) => routes.execute.handle(request as never);

@@ -18,8 +18,13 @@ function openKiosk() {
   const sale = (id: string) => ({ sale: id, requestId: id, kiosk: id === 'other' ? 2 : 1, status: 'live', items: ITEMS });
   const subscribe = vi.fn();
   const unpaid = new Set<string>();
-  const outbox = { on() {}, isUnpaid: (ref: { sale: string }) => unpaid.has(ref.sale) };
-  const kiosk = { outbox, service: { view: () => view, sale, subscribe }, unprintedSales: { list: () => ['own', 'other'].map(sale) } };
+  const actions = { isUnpaid: (ref: { sale: string }) => unpaid.has(ref.sale) };
+  const kiosk = {
+    outbox: { on() {} },
+    actions,
+    service: { view: () => view, sale, subscribe },
+    unprintedSales: { list: () => ['own', 'other'].map(sale) },
+  };
   const openSales = new OpenSales(
     kiosk as never,
     { view: () => ({ jobs }), forSale: (id: string) => (id === 'own' ? jobs : []), subscribe } as never,

@@ -66,7 +66,7 @@ function routesFor(session: Session, mode: WindowMode = 'plain', service: object
           return activeClerk(session);
         },
       },
-      outbox: {
+      actions: {
         view: (isVisible: (...action: string[]) => boolean) => ({
           actions: ['ann void', 'bob buy', 'bob void', 'bob shift']
             .filter((name) => isVisible(...name.split(' ')))

@@ -185,7 +185,7 @@ export function createStartupRoutes(
 /** The routes of a running kiosk. Each has an access rule, an argument schema and a handler. */
 export function createRunningRoutes(deps: RouteDeps) {
   const { kiosk, exportFolder, queue, openSales, desktop, lifecycle, getPrintDeps, drivers, mode } = deps;
-  const { service, session, reports, outbox } = kiosk;
+  const { service, session, reports, actions } = kiosk;
   /** The newest export. Only the clerk who made it may open it. */
   let lastExport: { readonly file: string; readonly clerk: string } | null = null;
   const currentClerkId = () => session.clerk!.id;
@@ -217,7 +217,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     return hideExpectedCash(response);
   };
   const listActions = () => {
-    const view = outbox.view(isActionVisible);
+    const view = actions.view(isActionVisible);
     return {
       ...view,
       actions: view.actions.map((action) => ({ ...action, response: action.response && hideExpectedCash(action.response) })),

@@ -27,7 +27,7 @@ export async function watchPackage(
   log: (line: string) => void,
 ): Promise<void> {
   if (!isDebianPackage()) return;
-  const { service, session, outbox, backups } = kiosk;
+  const { service, session, actions, backups } = kiosk;
   const file = await openStateFile(path.join(kiosk.dataFolder, 'restart.json'), handOverSchema, log);
   const { at, choices = {}, signIn = null } = file.saved ?? {};
   if (at !== undefined) {
@@ -44,7 +44,7 @@ export async function watchPackage(
     resume();
   }
   const machine: UpdaterMachine = {
-    isBusy: () => queue.view().inProgressCount > 0 || backups.state.isRunning || outbox.hasOpenAction,
+    isBusy: () => queue.view().inProgressCount > 0 || backups.state.isRunning || actions.hasOpenAction,
     restart(choices) {
       log('the package has been replaced, and the kiosk restarts');
       void file.save({ at: Date.now(), choices, signIn: session.handOver() }).then(restart);

@@ -18,7 +18,7 @@ interface StateRules {
 }
 
 /**
- * The states of a sale, and of any other action of a clerk. `Outbox` derives them; nothing stores them. A card sale is made first, and paid
+ * The states of a sale, and of any other action of a clerk. `Actions` derives them; nothing stores them. A card sale is made first, and paid
  * afterwards:
  *
  *     checking -> asking -> (approved: the outbox forgets it)
@@ -43,10 +43,6 @@ export const ACTION_STATES = {
 } as const satisfies Record<string, StateRules>;
 
 export type ActionState = keyof typeof ACTION_STATES;
-
-export function acceptsAnswer(state: ActionState, answer: CardAnswer): boolean {
-  return (ACTION_STATES[state] as StateRules).answers.includes(answer);
-}
 
 /** Reports whether an action is a card sale whose question is on the screen of every seller. */
 export function isAsked({ state }: ActionView): boolean {
