@@ -182,6 +182,20 @@ test('the next event is sold first, and a past one only after a manager has reop
   await expect(page.locator('.event').first()).toHaveAttribute('aria-pressed', 'true');
   await sellAndDismiss(page, 2);
   await expect(resultPanel(page)).toContainText('Tonight');
+
+  // A game that is sold out stays selected, also after Escape and a restart, and a new hold is for it too.
+  await executeOk(page, { op: 'event', action: { kind: 'change', event: 'tonight', capacity: 2 } });
+  const selected = page.locator('.event[aria-pressed="true"]');
+  await expect(selected).toContainText(/Tonight.*Sold out/);
+  await page.keyboard.press('Escape');
+  await expect(selected).toContainText('Tonight');
+  await page.reload();
+  await expect(selected).toContainText('Tonight');
+  await page.screenshot({ path: test.info().outputPath('sold-out.png') });
+  await goToScreen(page, 'Holds');
+  await press(page, 'New hold');
+  await expect(page.getByRole('dialog').getByRole('combobox')).toHaveValue('tonight');
+  await press(page, 'Cancel');
   await goToScreen(page, 'Events');
   await expect(page.getByTestId('event-last')).toBeHidden();
   await page.getByText('Past events (1)').click();
@@ -201,7 +215,7 @@ test('the next event is sold first, and a past one only after a manager has reop
   // An event that closes under the clerk's hand stays selected, so that no other is sold in its place.
   await press(page, 'Later');
   await executeOk(page, { op: 'event', action: { kind: 'cancel', event: 'next' } });
-  await expect(page.locator('.event[aria-pressed="true"]')).toContainText(/Next match.*Cancelled/);
+  await expect(selected).toContainText(/Next match.*Cancelled/);
   await eventTile(page, 'Last match').click();
   await expect(names).toHaveText(['Last match']);
   await goToScreen(page, 'Holds');

@@ -1,8 +1,8 @@
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
-import { getSalesEndTime } from '../../shared/domain/eventTimes';
 import { mayBeSellingOffline } from '../../shared/readiness/members';
 import { getSiteTime } from '../api/clock';
+import { isOnSale } from './stock';
 
 type View = Pick<KioskView, 'reserve' | 'connection' | 'events'>;
 
@@ -21,8 +21,7 @@ export function getEventsWithLocalStock(view: View, now = getSiteTime()): readon
   if (!isOffline(view)) return view.events;
   return view.events.map((event) => {
     const remaining = view.reserve?.left.find((stock) => stock.event === event.id)?.n ?? 0;
-    const end = event.reopened ? null : getSalesEndTime(event);
-    return { ...event, remaining, capacity: Math.max(remaining, event.keep ?? 0), open: event.open && (end === null || now < end) };
+    return { ...event, remaining, capacity: Math.max(remaining, event.keep ?? 0), open: isOnSale(event, now) };
   });
 }
 

@@ -9,7 +9,7 @@ import { countHeld } from '../../shared/domain/holds';
 import { matchesSearch } from '../../shared/domain/search';
 import { getSiteTime, useNow } from '../api/clock';
 import { listEventOptions } from '../features/filters';
-import { canBeSold } from '../features/stock';
+import { canBeSold, findDefaultEvent } from '../features/stock';
 import { useAction } from '../features/useAction';
 import { DateField } from '../input/DateField';
 import { ignoreDoubleTap } from '../input/touch';
@@ -211,7 +211,8 @@ function HoldDialog({ view, edited, onClose }: { view: KioskView; edited: HoldLi
   const [eventId, setEventId] = useState(edited?.event ?? '');
   // The selected event stays in the list even if it sells out, so that the selection never changes unnoticed.
   const events = sortByDate(view.events, getSiteTime()).filter((other) => (edited === null && canBeSold(other)) || other.id === eventId);
-  if (eventId === '' && events[0] !== undefined) setEventId(events[0].id);
+  const defaultEvent = findDefaultEvent(view.events, getSiteTime());
+  if (eventId === '' && defaultEvent !== undefined) setEventId(defaultEvent.id);
   // The hold's expiry is derived from the selected event until the clerk edits it.
   const defaultExpiry = edited?.hold.until ?? getDefaultHoldExpiry(events.find(({ id }) => id === eventId) ?? {}, getSiteTime());
   const [until = toDateTimeInput(defaultExpiry, timeZone), setUntil] = useState<string>();

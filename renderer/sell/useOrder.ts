@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { CartLine, CheckoutState } from '../../shared/api/checkout';
 import { EMPTY_CHECKOUT } from '../../shared/api/defaults';
-import { DAY_MS, MINUTE_MS } from '../../shared/constants';
+import { MINUTE_MS } from '../../shared/constants';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { notify } from '../api/call';
 import { useNow } from '../api/clock';
@@ -13,12 +13,8 @@ import { useOnReturn } from '../ui/Kept';
 import { type Cart, getLineQuantity, toPrice, withLine } from './cart';
 import { beginLine, enterHold, enterNumber, enterPrice, stepToPrice } from './entry';
 import type { Quantity } from './quantity';
+import { followCalendar, type Selection, selectForNextCustomer } from './selection';
 import { EXACT_CASH } from './tender';
-
-/** After a sale, the selection returns to the default event if that event starts within this period. */
-const PRESELECT_WINDOW_MS = DAY_MS;
-/** The selection stays on an event that starts this soon after the default event, as at a doubleheader. */
-const SAME_DAY_MS = DAY_MS / 2;
 
 export type OrderEditor = ReturnType<typeof useOrder>;
 
@@ -28,7 +24,7 @@ export function useOrder(allEvents: readonly EventWithOffers[]) {
   const [entry, setEntry] = useState(() => beginLine(getSavedCheckout().cart));
   const { cart } = entry;
   const [holdId, setHoldId] = useState(() => getSavedCheckout().hold);
-  const [selection, setSelection] = useState<{ event: string; category?: string | undefined } | null>(cart.at(-1) ?? null);
+  const [selection, setSelection] = useState<Selection | null>(cart.at(-1) ?? null);
   const [isTyping, setIsTyping] = useState(false);
   const [tender, setTender] = useState(() => getSavedCheckout().tender);
   const [cleared, setCleared] = useState<Pick<CheckoutState, 'hold' | 'tender'> & { readonly cart: Cart }>();
@@ -50,10 +46,11 @@ export function useOrder(allEvents: readonly EventWithOffers[]) {
   // An event that closes while it is selected or in the cart stays, so that the clerk sees why, and does not sell another in its place.
   const isInUse = (id: string) => id === selection?.event || cart.some((line) => line.event === id);
   const events = listEventsOnSale(allEvents, now).filter(({ id, open }) => open || isInUse(id));
-  const defaultEvent = events.find(canBeSold) ?? events[0];
-  // Store the default event as the selection, so that the selection does not jump to another event when this one sells out.
-  if (selection === null && defaultEvent !== undefined) setSelection({ event: defaultEvent.id });
-  const event = events.find(({ id }) => id === selection?.event) ?? defaultEvent ?? null;
+  const followed = followCalendar(selection, events, now);
+  // The selection does not move in the middle of an order.
+  if (followed !== selection && cart.length === 0) setSelection(followed);
+  const findEvent = (chosen: Selection | null) => events.find(({ id }) => id === chosen?.event);
+  const event = findEvent(selection) ?? findEvent(followed) ?? null;
   // If the selected event gets a new date, return to the default event, or the next customer would get tickets for that date.
   const [seen, setSeen] = useState(event);
   if (seen?.id !== event?.id || seen?.starts !== event?.starts) {
@@ -65,7 +62,7 @@ export function useOrder(allEvents: readonly EventWithOffers[]) {
 
   const heldEvent = allEvents.find(({ holds }) => holds?.some(({ id }) => id === holdId));
   const select = (eventId: string, categoryId?: string) => {
-    setSelection({ event: eventId, category: categoryId });
+    setSelection({ ...(eventId === selection?.event && selection), event: eventId, category: categoryId });
     setIsTyping(false);
   };
   /** Replaces the cart. If that removes the selected line, the last line is selected. */
@@ -86,10 +83,8 @@ export function useOrder(allEvents: readonly EventWithOffers[]) {
     if (next.length > 0) return;
     // Reset the payment, the category and the event, so that they do not carry over to the next customer.
     setTender(EXACT_CASH);
-    const [defaultStart, start] = [Date.parse(defaultEvent?.starts ?? ''), Date.parse(event?.starts ?? '')];
-    const isSameDay = event !== null && canBeSold(event) && Math.abs(start - defaultStart) < SAME_DAY_MS;
-    const nextEvent = defaultStart <= now + PRESELECT_WINDOW_MS && !isSameDay ? defaultEvent! : event;
-    if (nextEvent !== null) select(nextEvent.id);
+    setIsTyping(false);
+    setSelection(selection && selectForNextCustomer(selection, events, now));
   };
   const quantity: Quantity = { value: selected === null ? 0 : getLineQuantity(cart, selected.event, selected.category), isTyping };
   return {
@@ -103,7 +98,8 @@ export function useOrder(allEvents: readonly EventWithOffers[]) {
     /** Selects an event, with the price of its last line in the cart, or else with its first price. */
     selectEvent: (id: string) => {
       const line = cart.findLast((other) => other.event === id);
-      select(id, line?.category);
+      setSelection({ event: id, category: line?.category });
+      setIsTyping(false);
       setEntry(beginLine(cart, line === undefined ? 'nothing' : 'both'));
     },
     /** Returns to the default event if the selected one has closed, unless a sale is under way. */
@@ -123,6 +119,12 @@ export function useOrder(allEvents: readonly EventWithOffers[]) {
       const next = change(quantity);
       setIsTyping(next.isTyping);
       setEntry(enterNumber(entry, selected, next.value));
+    },
+    /** Returns a function that takes back whatever number is typed from now on. */
+    markTyping: () => () => {
+      setEntry(entry);
+      setIsTyping(isTyping);
+      setCleared(cleared);
     },
     /** The hold that the customer collects, or null. It stays with the cart until that is sold or cleared. */
     hold: heldEvent?.holds?.find(({ id }) => id === holdId) ?? null,

@@ -1,0 +1,39 @@
+// Which event is selected on the Sell screen. That follows from the calendar and the clerk's taps alone, so these functions see no stock:
+// if the selection left a game that is sold out, or has no reserve here, the next "1, Sell" would sell another one.
+
+import { DAY_MS } from '../../shared/constants';
+import { type CalendarEvent, findDefaultEvent, isOnSale } from '../features/stock';
+
+/** After a sale, the selection returns to the default event if that event starts within this period. */
+const PRESELECT_WINDOW_MS = DAY_MS;
+/** The selection stays on an event that starts this soon after the default event, as at a doubleheader. */
+const SAME_DAY_MS = DAY_MS / 2;
+
+export interface Selection {
+  readonly event: string;
+  readonly category?: string | undefined;
+  /** True as long as the calendar has chosen the event, and not the clerk. */
+  readonly isPreselected?: boolean;
+}
+
+/**
+ * Returns the selection for the calendar as it is now. A preselected event gives way to an earlier one, of which a kiosk that was off learns
+ * late. It does not give way to a later one when it closes, because the clerk must see why it can't be sold.
+ * @param events those that the screen lists, by date
+ */
+export function followCalendar(selection: Selection | null, events: readonly CalendarEvent[], now: number): Selection | null {
+  const first = findDefaultEvent(events, now) ?? events[0];
+  if (first === undefined) return selection;
+  const index = events.findIndex(({ id }) => id === selection?.event);
+  const givesWay = index === -1 || (selection?.isPreselected && events.indexOf(first) < index);
+  return givesWay ? { event: first.id, isPreselected: true } : selection;
+}
+
+/** Returns the selection for the next customer, after a sale or after the cart was cleared. */
+export function selectForNextCustomer(selection: Selection, events: readonly CalendarEvent[], now: number): Selection {
+  const [first, selected] = [findDefaultEvent(events, now), events.find(({ id }) => id === selection.event)];
+  const [firstStart, start] = [Date.parse(first?.starts ?? ''), Date.parse(selected?.starts ?? '')];
+  const isSameDay = selected !== undefined && isOnSale(selected, now) && Math.abs(start - firstStart) < SAME_DAY_MS;
+  const returns = first !== undefined && (first === selected || (firstStart <= now + PRESELECT_WINDOW_MS && !isSameDay));
+  return returns ? { event: first.id, isPreselected: true } : { ...selection, category: undefined };
+}
