@@ -34,6 +34,7 @@ import {
   signIn,
   signOut,
   typeAmount,
+  typeAsScanner,
 } from './helpers/clerk';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
 import { openMoreSettings, pressInRow } from './helpers/manage';
@@ -316,10 +317,16 @@ test('a barcode scanned into an amount, a text or a PIN types nothing, and its E
   await createManager(page, 'Maria', '4711');
   const dialog = page.getByRole('dialog');
   const amount = page.getByRole('spinbutton');
+  const swipeStudentCards = async () => {
+    for (const ending of ['\r', '\t']) await typeAsScanner(page, `7100003${ending}`, {}, 50);
+  };
   const expectScanIgnored = async (field: Locator, value: string) => {
     await field.focus();
     await scanWithGermanLayout(page, '4006381333931');
-    await (field === amount ? expect(field).toHaveAttribute('aria-valuenow', value) : expect(field).toHaveValue(value));
+    await swipeStudentCards();
+    const isAmount = (await field.getAttribute('role')) === 'spinbutton';
+    await (isAmount ? expect(field).toHaveAttribute('aria-valuenow', value) : expect(field).toHaveValue(value));
+    await expect(field).toBeFocused();
     await expect(dialog).toBeVisible();
   };
   await goToScreen(page, 'Shift');
@@ -339,19 +346,30 @@ test('a barcode scanned into an amount, a text or a PIN types nothing, and its E
   await expectScanIgnored(amount, '500');
   await press(page, 'Cancel');
   await page.getByRole('button', { name: 'Count and close' }).click();
-  await dialog.getByRole('spinbutton', { name: 'Other amount' }).focus();
-  await scanWithGermanLayout(page, '4006381333931');
+  await expectScanIgnored(dialog.getByRole('spinbutton', { name: 'Other amount' }), '0');
+  await expectScanIgnored(amount.first(), '0');
   await expect(dialog).toContainText('Counted $0.00');
   await expect(dialog.getByRole('button', { name: 'Close the shift' })).toBeDisabled();
   await page.keyboard.press('Escape');
+  await goToScreen(page, 'Sales');
+  await expect(page.getByRole('textbox')).toBeFocused();
+  await swipeStudentCards();
+  await expect(page.getByTestId('toast')).toContainText('not one of your tickets');
+  await expect(page.getByRole('textbox')).toHaveValue('');
+  await auditScreen(page, 'sales-foreign-scan');
   await goToScreen(page, 'Sell');
   await page.getByRole('button', { name: '1', exact: true }).click();
+  // This reader sends nothing after the number.
+  await typeAsScanner(page, '7100003', {}, 50);
+  await expect(page.getByTestId('toast')).toContainText('This scan was not checked');
+  await expect(page.getByTestId('quantity')).toHaveText('1');
   await page.getByRole('button', { name: 'Other amount' }).click();
   await expectScanIgnored(amount, '0');
   await page.keyboard.press('Escape');
   await lockScreen(page, 'Maria');
   await page.getByLabel('PIN for Maria').focus();
   await scanWithGermanLayout(page, '4006381333931');
+  await swipeStudentCards();
   await expect(page.getByLabel('PIN for Maria')).toHaveValue('');
   await expect(page.getByTestId('sign-in-failure')).toHaveCount(0);
 });

@@ -181,9 +181,9 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
   const mayPrint = hasAccess(view.session, PRINT_ACCESS);
   const [saleToPrint, setSaleToPrint] = useState<string | null>(null);
   const onPrint = mayPrint ? setSaleToPrint : () => toast(messageError(localized('no_permission')));
-  useIgnoredScan((isBlockedByDialog) => {
+  useIgnoredScan((reason) => {
     playSound('refused');
-    toast(inputError(() => (isBlockedByDialog ? messages.gate.dialogOpen : messages.gate.otherScreen)));
+    toast(inputError(() => messages.gate[reason]));
   });
   const [{ printsAtOnce }] = useSettings();
   const order = useOrder(withPackages(getEventsWithLocalStock(view), view.packages));

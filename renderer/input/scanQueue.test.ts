@@ -3,8 +3,9 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { listPossibleCodes, normalizeCode } from '../../shared/domain/listCodes';
 import { DEPTH } from '../../shared/testing/depth';
 import { LAYOUT_NAMES, listScannerKeys, type ScannerKey, type ScannerSetup } from '../../shared/testing/scanner';
-import type { ScannedText } from './layouts';
-import { type ExpectedInput, hasTrack, ScanReader } from './scanner';
+import { matches, type ScannedText } from './layouts';
+import type { ExpectedInput } from './pace';
+import { ScanReader } from './scanner';
 import { type Scan, ScanQueue } from './scanQueue';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -55,6 +56,7 @@ const setup = fc.record({
 });
 const prefix = fc.constantFrom('', '\x02', ']Q1', '\\000026', ']Q2\\000026');
 const ending = fc.constantFrom('\r', '\t', '\r\r', '\r\n', '\n', '\x03\r');
+const AWAY_FROM_GATE = ['shortcuts', 'amount', 'pin', 'date', 'search', 'anything'] as const;
 const RUNS = { numRuns: 200 };
 
 describe('another shop’s code', () => {
@@ -116,7 +118,7 @@ describe('a reader of any speed', () => {
       // ETX delays the Enter by one key, which tips a short code near the limit.
       if (pauseMs < (after === '\x03\r' ? 108 : 130)) expect(typed).toEqual([]);
       // In the wrong layout, a code may look like a track, which nobody types.
-      if (pauseMs >= 130) expect(scans.filter((scan) => !hasTrack(scan))).toEqual([]);
+      if (pauseMs >= 130) expect(scans.filter((scan) => !matches(scan, /(?:%[A-Z]?|;)\d|[%;+].*\?/))).toEqual([]);
       expect(scans.filter(({ kind }) => kind !== 'foreign')).toEqual([]);
       const readings = [...scans, ...typed].map(listReadings);
       expect(readings).toHaveLength(codes.length);
@@ -145,12 +147,70 @@ describe('a reader of any speed', () => {
 
   it.each([
     ['4711', 10],
-    ['4711081', 50],
+    ['471108', 60],
     ['47110815', 80],
     ['471108154711', 130],
   ])('leaves the PIN %s alone at %i ms a key', async (pin, pauseMs) => {
     const keys = listScannerKeys(`${pin}\r`);
     expect(await read(keys, pauseMs, 'pin')).toEqual({ scans: [], typed: [], passed: keys });
+  });
+});
+
+describe('away from the gate', () => {
+  const student = fc.oneof(text(DIGITS, 6, 11), fc.constantFrom('7100003', '7100000', '54321'));
+  const code = fc.oneof(student, join('A', student, 'B'), join('04', text(`${DIGITS}ABCDEF`, 6, 12)), join('ab1', text(PRETIX, 2, 29)));
+  const anyEnding = fc.oneof(ending, fc.constantFrom('', '\x03'));
+  const expectScan = async (code: string, after: string, scanner: ScannerSetup, pauseMs: number, input: ExpectedInput) => {
+    const { scans, passed } = await read(listScannerKeys(code + after, scanner), pauseMs, input);
+    expect(scans.map(listReadings)).toEqual([expect.arrayContaining([code])]);
+    expect(passed.filter(({ key, ctrlKey }) => key === 'Enter' || key === 'Tab' || ctrlKey)).toEqual([]);
+  };
+
+  it('a short code is a scan in every field, with any ending or none, and its ending does nothing', async () => {
+    const [pause, field] = [fc.integer({ min: 5, max: 59 }), fc.constantFrom(...AWAY_FROM_GATE)];
+    const property = fc.asyncProperty(code, anyEnding, setup, pause, field, async (...args) => {
+      fc.pre(args[4] !== 'date' || !/^(\d{4}20\d\d|20\d{6})$/.test(args[0]));
+      await expectScan(...args);
+    });
+    await fc.assert(property, { numRuns: 500 });
+  });
+
+  it('a student’s number is a scan even from a slow reader, where nobody types such a number', async () => {
+    const [number, pause] = [join(text(DIGITS, 6, 10), text('123456789', 1)), fc.integer({ min: 60, max: 129 })];
+    const field = fc.constantFrom<ExpectedInput>('shortcuts', 'amount', 'search');
+    await fc.assert(fc.asyncProperty(number, anyEnding, setup, pause, field, expectScan), RUNS);
+  });
+
+  it('an amount that a person types quickly is no scan', async () => {
+    const whole = (max: number) => fc.integer({ min: 1, max }).map(String);
+    const from = (min: number) => fc.integer({ min, max: 400 });
+    const typing = fc.oneof(
+      fc.tuple(whole(9_999), from(35)),
+      fc.tuple(join(whole(9_999_999), fc.constantFrom('.', ','), text(DIGITS, 0, 2)), from(35)),
+      fc.tuple(join(whole(999), '00'), from(35)),
+      fc.tuple(join(whole(9_999_999), '00'), from(60)),
+      fc.tuple(whole(999_999), from(60)),
+    );
+    const [field, machine] = [fc.constantFrom<ExpectedInput>('amount', 'anything'), fc.constantFrom(...LAYOUT_NAMES)];
+    const after = fc.constantFrom('\r', '\t', '');
+    const property = fc.asyncProperty(typing, after, field, machine, async ([amount, pauseMs], end, input, layout) => {
+      const keys = listScannerKeys(amount + end, { machine: layout, isLocal: true });
+      expect(await read(keys, pauseMs, input)).toEqual({ scans: [], typed: [], passed: keys });
+    });
+    await fc.assert(property, { numRuns: 500 });
+  });
+
+  it.each([
+    ['261220991930', 50, 'date'],
+    ['2026-11-28', 50, 'date'],
+    ['192.168.1.20:7000', 50, 'anything'],
+    ['8055550123', 90, 'anything'],
+    ['buy 100000', 50, 'anything'],
+    ['Rodriguez', 50, 'search'],
+    ['1042-1001', 90, 'search'],
+  ] as const)('%s at %i ms a key is no scan', async (typed, pauseMs, input) => {
+    const keys = listScannerKeys(`${typed}\r`);
+    expect(await read(keys, pauseMs, input)).toEqual({ scans: [], typed: [], passed: keys });
   });
 });
 
@@ -166,7 +226,7 @@ it('a ticket code is delivered without what the scanner adds, and needs no endin
 describe('a swipe', () => {
   const [ONE, TWO, THREE] = ['%B4111111111111111^DOE/JO ANN^2806120?', ';4111111111111111=28061208303?', '+0123456789=00?'];
   const tracks = fc.constantFrom([ONE, TWO], [ONE, TWO, THREE], [ONE], [TWO], [TWO, THREE], ['%E?', TWO], [';1570=912345678=00=6017?']);
-  const expected = fc.constantFrom<ExpectedInput>('numbers', 'date', 'pin', 'keys', 'anything');
+  const expected = fc.constantFrom<ExpectedInput>('numbers', ...AWAY_FROM_GATE);
 
   it('is one scan at any speed and in any number of lines, of which at most five digits reach a text field', async () => {
     const separator = fc.constantFrom('', '\r', '\r\n', '\t');
@@ -175,9 +235,8 @@ describe('a swipe', () => {
       const { scans, passed } = await read(listScannerKeys(`${lines.join(between)}\r`, scanner), pauseMs, input);
       expect(scans.map(({ kind }) => kind)).toEqual(['foreign']);
       expect(listReadings(scans[0]!)).toContain(lines.join(''));
-      expect(hasTrack(scans[0]!)).toBe(true);
       // The sentinel and the format code come first.
-      expect(passed.length).toBeLessThanOrEqual(input === 'anything' ? 7 : 2);
+      expect(passed.length).toBeLessThanOrEqual(input === 'anything' || input === 'search' ? 7 : 2);
     });
     await fc.assert(property, { numRuns: DEPTH === 'nightly' ? 1_000 : 100 });
   });
@@ -191,8 +250,8 @@ describe('a swipe', () => {
     expect(scans.map(({ usLayout }) => usLayout)).toEqual([TWO, next]);
   });
 
-  it('is incomplete, and still a swipe, if it breaks off', async () => {
+  it('is incomplete if it breaks off', async () => {
     const { scans } = await read(listScannerKeys(`${ONE}\r;41111111`), 5);
-    expect(scans.map((scan) => [scan.kind, hasTrack(scan)])).toEqual([['incomplete', true]]);
+    expect(scans.map((scan) => scan.kind)).toEqual(['incomplete']);
   });
 });

@@ -1,15 +1,8 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { CODE_HEAD_LENGTH } from '../../shared/domain/codes';
-import {
-  type ExpectedInput,
-  INITIAL_TYPING_STATE,
-  listTicketCodes,
-  type RawScan,
-  ScanReader,
-  type TypingState,
-  trackTyping,
-} from './scanner';
+import type { ExpectedInput } from './pace';
+import { listTicketCodes, type RawScan, ScanReader } from './scanner';
 import { ScanQueue } from './scanQueue';
 
 /** The keys of a US keyboard. `LAYOUTS` lists what the same keys type under each layout, with Shift held for the letter keys. */
@@ -29,46 +22,6 @@ function keyPress(character: string, timeStamp: number, layout: string = US_LAYO
     ? { key: character, code: character, timeStamp }
     : { key: layout[US_LAYOUT.indexOf(character)]!, code: kind + character, shiftKey: kind === 'Key', timeStamp };
 }
-
-/** Types the keys at a fixed interval, and returns for each whether it is attributed to a scanner. */
-function classifyKeys(keys: readonly string[], intervalMs: number, layout?: string): boolean[] {
-  let typing: TypingState = INITIAL_TYPING_STATE;
-  return keys.map((key, index) => {
-    typing = trackTyping(typing, keyPress(key, index * intervalMs, layout));
-    return typing.isScanner;
-  });
-}
-
-describe('a scanner', () => {
-  it('is recognised by the first letter, until a pause', () => {
-    expect(classifyKeys([...'QK31A4', 'Enter'], 5)).toEqual(Array(7).fill(true));
-    expect(classifyKeys(['Q', '2', 'Enter'], 300)).toEqual([true, false, false]);
-  });
-
-  it.each(Object.entries(LAYOUTS))('is recognised by more digits than an order has, so that its Enter does not sell: %s', (_, layout) => {
-    expect(classifyKeys([...'0012345678905', 'Enter'], 5, layout)).toEqual([false, false, false, ...Array(11).fill(true)]);
-    expect(classifyKeys([...'00123457', 'Enter'], 100, layout).at(-1)).toBe(true);
-  });
-
-  it('also typed the digits before a letter, which are then removed', () => {
-    expect(trackTyping(trackTyping(INITIAL_TYPING_STATE, keyPress('4', 0)), keyPress('A', 5))).toEqual({
-      at: 5,
-      digits: 1,
-      isScanner: true,
-    });
-    expect(trackTyping(trackTyping(INITIAL_TYPING_STATE, keyPress('4', 0)), keyPress('A', 300))).toEqual({
-      at: 300,
-      digits: 0,
-      isScanner: true,
-    });
-  });
-
-  it('is not confused with a person who types an order', () => {
-    expect(classifyKeys(['1', '0', '0', 'Enter'], 60)).toEqual([false, false, false, false]);
-    expect(classifyKeys(['1', '2', 'Backspace', '0', 'ArrowDown', '1', '0', '0', 'Enter'], 60)).toEqual(Array(9).fill(false));
-    expect(classifyKeys([...'1234', 'Enter'], 300)).toEqual(Array(5).fill(false));
-  });
-});
 
 describe('the reader', () => {
   /** The prefix also occurs inside this code, as it does in some real ones. */
@@ -157,9 +110,25 @@ describe('the reader', () => {
     expect(type([...CODE, 'Enter'], pace).codes).toEqual([CODE]);
   });
 
+  it.each(Object.entries(LAYOUTS))('lets no letter or long number press a button or sell, even at a slow pace: %s', (_, layout) => {
+    for (const text of ['4A5', 'Q', '1234', '00123457', 'QK31A4'])
+      for (const pauseMs of [5, 100, 290])
+        expect(type([...text, 'Enter'], [pauseMs], 'shortcuts', layout).passed, `${text} ${pauseMs}`).not.toContain('Enter');
+    expect(type([...'A B'], [200], 'shortcuts', layout).passed).toBe('A');
+  });
+
+  it('leaves a person alone who types an order', () => {
+    for (const [keys, pauseMs] of [
+      [['1', '2', 'Backspace', '0', 'ArrowDown', '1', '0', '0', 'Enter'], 60],
+      [[...'1234', 'Enter'], 300],
+      [['Q', '2', 'Enter'], 300],
+    ] as const)
+      expect(type(keys, [pauseMs], 'shortcuts')).toMatchObject({ codes: [], passed: keys.join(' ') });
+  });
+
   it.each([
     ['a name', 'santa barbara youth soccer', 60, 'anything'],
-    ['an amount', '12000000', 60, 'keys'],
+    ['an amount', '12000000', 60, 'amount'],
     ['a date', '122620261930', 80, 'date'],
     ['a code', CODE, 150, 'anything'],
     ['a ticket number', '1000000', 150, 'numbers'],

@@ -2,20 +2,14 @@ import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { CODE_HEAD_LENGTH, CODE_PREFIX } from '../../shared/domain/codes';
 import { LIST_CODE_LENGTH_MIN } from '../../shared/domain/listCodes';
 import { decodeKeys, hasControl, isCharacter, type Key, matches, type ScannedText, sliceText } from './layouts';
+import { type ExpectedInput, findCodePauseMs, SLOW_PAUSE_MS } from './pace';
 
 /** A pause this long ends a burst of key presses. Only a person pauses this long: a scanner sends a key every few milliseconds. */
 const HUMAN_PAUSE_MS = 300;
-/** The maximum number of digits in a ticket quantity. A longer number must come from a scanner. */
-const DIGITS_MAX = String(MAX_TICKETS_PER_BUY).length;
+/** What is no shortcut: a letter, or a number that is too long for a quantity of tickets. */
+const NO_SHORTCUT_PATTERN = new RegExp(`[a-z]|\\d{${String(MAX_TICKETS_PER_BUY).length + 1}}`, 'i');
 /** If the average pause between keys is shorter than this, the input is too fast for a person and must come from a scanner. */
 const FAST_PAUSE_MS = 35;
-/**
- * The longest average pause between keys expected from a slow Bluetooth scanner. A good typist is just as fast, so at this speed the text
- * counts as a scan only if it also looks like a code. At the gate, a code that is slower counts as typed by hand.
- */
-const SLOW_PAUSE_MS = 130;
-/** In a PIN field, this many keys with an average pause below `pauseMs` are a badge. Checking it would count as a wrong PIN. */
-const BADGE = { length: 8, pauseMs: 80 };
 /** The minimum and the typical number of digits in a product barcode. */
 export const BARCODE_LENGTH = { min: 6, usual: 12 };
 /**
@@ -47,42 +41,6 @@ const TRACK_PATTERNS = {
 };
 /** How many extra terminator keys may follow the one that ends a scan. For example, a scanner may send CR and then LF. */
 const EXTRA_TERMINATORS_MAX = 2;
-
-/** Returns the letter or digit on this physical key in the US layout, or an empty string if it has neither. */
-function getUsLayoutCharacter({ key, code }: Key): string {
-  return key.length === 1 || key === 'Dead' ? (/^(?:Key|Digit|Numpad)([A-Z\d])$/.exec(code)?.[1] ?? '') : '';
-}
-
-/** The state used to tell a scanner from a person. Both produce ordinary key events. */
-export interface TypingState {
-  /** The timestamp of the last key press. */
-  readonly at: number;
-  /** The number of digits typed so far without a pause. */
-  readonly digits: number;
-  /** True if the current burst of keys comes from a scanner. */
-  readonly isScanner: boolean;
-}
-
-export const INITIAL_TYPING_STATE: TypingState = { at: Number.NEGATIVE_INFINITY, digits: 0, isScanner: false };
-
-/**
- * Returns the state after a key press. After a letter, or a number too long to be a quantity, all input is attributed to a scanner until
- * the next pause.
- */
-export function trackTyping(state: TypingState, key: Key): TypingState {
-  const at = key.timeStamp;
-  const isSameBurst = at - state.at < HUMAN_PAUSE_MS;
-  const character = getUsLayoutCharacter(key);
-  const isDigit = /\d/.test(character);
-  const digits = character === '' ? 0 : (isSameBurst ? state.digits : 0) + Number(isDigit);
-  return { at, digits, isScanner: (isSameBurst && state.isScanner) || (character !== '' && !isDigit) || digits > DIGITS_MAX };
-}
-
-/**
- * The kind of input that the page expects from a person. The more restricted the input, the sooner a scan can be recognised. `keys` is for
- * shortcuts and amounts, and `numbers` for the gate, where a line end ends a code at any speed.
- */
-export type ExpectedInput = 'numbers' | 'date' | 'pin' | 'keys' | 'anything';
 
 /** All that a scanner or a card reader has typed for one guest. The lines of a swipe are joined. */
 export interface RawScan extends ScannedText {
@@ -125,7 +83,10 @@ export class ScanReader {
       return this.isReading;
     }
     const at = key.timeStamp;
-    if (!this.isReading && isLineEnd(key) && this.endsScan(key, expected)) this.start();
+    if (!this.isReading && this.endsScan(key, expected)) {
+      this.start();
+      this.finishAfter(at, SCAN_TIMEOUT_MS);
+    }
     if (this.isReading) {
       const text = decodeKeys(this.burst);
       if (isLineEnd(key) && matches(text, TRACK_PATTERNS.line)) {
@@ -142,16 +103,38 @@ export class ScanReader {
     if (expected === 'numbers' && hasControl(key) && key.code === 'KeyC') return false;
     const isTaken = isLineEnd(key) && this.endsCodeAtGate(key, expected) && this.listener.onTyped(decodeKeys(this.burst));
     if (isTaken) this.swallowTerminators(at);
+    clearTimeout(this.timer);
     this.burst = [];
     return isTaken;
   }
 
-  /** A short code is recognised only together with its line end. */
-  private endsScan(lineEnd: Key, expected: ExpectedInput): boolean {
-    const keys = [...this.burst, lineEnd];
+  /** A short code is recognised only at its end. */
+  private endsScan(key: Key, expected: ExpectedInput): boolean {
+    const isEnd = isLineEnd(key) || isControlCharacter(key);
+    if (isEnd && this.continuesBurst(key.timeStamp, expected) && this.isWholeCode(expected)) return true;
+    if (!isLineEnd(key)) return false;
+    const keys = [...this.burst, key];
     if (isFasterThan(keys, BARCODE_LENGTH.min, FAST_PAUSE_MS)) return true;
-    if (!this.endsCodeAtGate(lineEnd, expected)) return false;
+    if (expected === 'shortcuts') return this.continuesBurst(key.timeStamp, expected) && this.isNoShortcut();
+    if (!this.endsCodeAtGate(key, expected)) return false;
     return isFasterThan(keys, keys.length, SLOW_PAUSE_MS) || matches(decodeKeys(this.burst), TRACK_PATTERNS.line);
+  }
+
+  private isWholeCode(expected: ExpectedInput): boolean {
+    return expected !== 'numbers' && isFasterThan(this.burst, this.burst.length, findCodePauseMs(decodeKeys(this.burst), expected));
+  }
+
+  private isNoShortcut(): boolean {
+    // Without Num Lock, a person's arrow keys on the numpad would count as digits.
+    return NO_SHORTCUT_PATTERN.test(decodeKeys(this.burst.filter(({ key }) => key.length === 1)).usLayout);
+  }
+
+  /** Takes the burst for a scan unless it goes on. A reader may send nothing after its code. */
+  private startAfterPause(at: number): void {
+    this.timer = setTimeout(() => {
+      this.start();
+      this.finishAfter(at + HUMAN_PAUSE_MS, SCAN_TIMEOUT_MS - HUMAN_PAUSE_MS);
+    }, HUMAN_PAUSE_MS);
   }
 
   private endsCodeAtGate(lineEnd: Key, expected: ExpectedInput): boolean {
@@ -170,7 +153,11 @@ export class ScanReader {
     this.trailingKeys.keysLeft = 0;
     const text = decodeKeys(this.burst);
     if (!this.isReading) {
-      if (!this.isScan(text, expected)) return;
+      clearTimeout(this.timer);
+      if (!this.isScan(text, expected)) {
+        if (this.isWholeCode(expected)) this.startAfterPause(at);
+        return;
+      }
       this.start();
     }
     if (endsWithNextCode(text)) {
@@ -207,8 +194,9 @@ export class ScanReader {
   private isScan(text: ScannedText, expected: ExpectedInput): boolean {
     const { burst } = this;
     if (this.isFast() || matches(text, TRACK_PATTERNS.certain)) return true;
-    if (expected !== 'anything' && matches(text, TRACK_PATTERNS.start)) return true;
-    if (expected === 'pin' && isFasterThan(burst, BADGE.length, BADGE.pauseMs)) return true;
+    if (expected !== 'anything' && expected !== 'search' && matches(text, TRACK_PATTERNS.start)) return true;
+    // A space would press the button that has the focus.
+    if (expected === 'shortcuts' && (burst.length >= LIST_CODE_LENGTH_MIN || matches(text, / $/)) && this.isNoShortcut()) return true;
     if (expected === 'numbers') {
       // A person may type a student's number, and is not that fast throughout.
       const count = matches(text, /^\d+$/) ? Math.min(burst.length, BARCODE_LENGTH.usual) : CODE_PREFIX.length;
@@ -257,7 +245,7 @@ const MODIFIERS = new Set(['Shift', 'Control', 'Alt', 'CapsLock', 'NumLock', 'Al
 
 /** Reports whether the last `count` keys came with an average pause below `pauseMs`. */
 function isFasterThan(keys: readonly Key[], count: number, pauseMs: number): boolean {
-  return keys.length >= count && keys.at(-1)!.timeStamp - keys.at(-count)!.timeStamp < pauseMs * (count - 1);
+  return count > 1 && keys.length >= count && keys.at(-1)!.timeStamp - keys.at(-count)!.timeStamp < pauseMs * (count - 1);
 }
 
 /** Scanners send CR as Enter or Ctrl-M, LF as Enter, Ctrl-J or the down arrow, and a tab as Tab or Ctrl-I. */
@@ -270,11 +258,6 @@ function isLineEnd(key: Key): boolean {
 /** Control characters, such as STX and ETX, arrive as Ctrl plus a letter. */
 function isControlCharacter(key: Key): boolean {
   return hasControl(key) && /^[a-z]$/i.test(key.key);
-}
-
-/** Reports whether a scan contains a magnetic track, or a part of one. */
-export function hasTrack(text: ScannedText): boolean {
-  return matches(text, TRACK_PATTERNS.start) || matches(text, /[%;+].*\?/);
 }
 
 /** Reports whether a swipe has the reader's mark for an error, or breaks off within a track. */

@@ -4,7 +4,8 @@ import { call, send } from '../api/call';
 import { isDialogOpen } from '../ui/Dialog';
 import { useEffect, useLayoutEffect } from '../ui/effects';
 import { type ScannedText, sliceText } from './layouts';
-import { type ExpectedInput, hasTrack, INITIAL_TYPING_STATE, ScanReader, trackTyping } from './scanner';
+import type { ExpectedInput } from './pace';
+import { ScanReader } from './scanner';
 import { type Scan, ScanQueue } from './scanQueue';
 import { writeField } from './writeField';
 
@@ -25,7 +26,10 @@ interface Receiver {
 }
 
 const receivers: Record<'screen' | 'dialog', Receiver | null> = { screen: null, dialog: null };
-let ignoredHandler: ((isBlockedByDialog: boolean) => void) | null = null;
+/** Why a scan was ignored: a dialog covers the screen that takes scans, the screen takes none, or it takes only tickets. */
+type IgnoredReason = 'dialogOpen' | 'otherScreen' | 'noTicket';
+let ignoredHandler: ((reason: IgnoredReason) => void) | null = null;
+let markScreen: (() => () => void) | null = null;
 
 function useReceiver(place: keyof typeof receivers, receiver: Receiver): void {
   useEffect(() => {
@@ -37,8 +41,8 @@ function useReceiver(place: keyof typeof receivers, receiver: Receiver): void {
 }
 
 /**
- * Calls `onCode` with the text of each scan, regardless of which element has the focus. The text may be any barcode, but is never a
- * magnetic track. While a dialog is open, `onCode` is not called; the dialog can receive scans with `useDialogScan`.
+ * Calls `onCode` with the code of each scanned ticket, regardless of which element has the focus. It gets no other scan, which may be a
+ * student's number or a bank card. While a dialog is open, `onCode` is not called; the dialog can receive scans with `useDialogScan`.
  */
 export function useScan(onCode: (code: string) => void): void {
   useReceiver('screen', { onCode });
@@ -69,7 +73,7 @@ export function useCardScan(onCard: CardHandler): void {
 }
 
 /** Calls `onIgnored` for each scan that neither the screen nor a dialog takes, so that the clerk can be told. */
-export function useIgnoredScan(onIgnored: (isBlockedByDialog: boolean) => void): void {
+export function useIgnoredScan(onIgnored: (reason: IgnoredReason) => void): void {
   useEffect(() => {
     ignoredHandler = onIgnored;
     return () => {
@@ -78,8 +82,21 @@ export function useIgnoredScan(onIgnored: (isBlockedByDialog: boolean) => void):
   });
 }
 
-/** The field with the focus, and its text before the current burst of keys. */
-let fieldSnapshot: { readonly element: Element; readonly value: string | null } | null = null;
+/**
+ * For a screen that takes keys outside any field. `mark` is called before each burst of keys, and returns the function that takes them back
+ * if they turn out to be a scan's.
+ */
+export function useScanUndo(mark: () => () => void): void {
+  useLayoutEffect(() => {
+    markScreen = mark;
+    return () => {
+      markScreen = null;
+    };
+  });
+}
+
+/** What the current burst of keys may change: the field with the focus, with its text before the burst, and the screen. */
+let beforeBurst: { readonly element: Element; readonly value: string | null; readonly undoScreen: (() => void) | undefined } | null = null;
 
 const queue = new ScanQueue({
   onScanningChange: (isReading) => receivers.screen?.onScanningChange?.(isReading),
@@ -90,12 +107,13 @@ const queue = new ScanQueue({
 const reader = new ScanReader({
   onBurst() {
     const { activeElement: element } = document;
-    fieldSnapshot = element && { element, value: readField(element) };
+    beforeBurst = element && { element, value: readField(element), undoScreen: isDialogOpen() ? undefined : markScreen?.() };
   },
   onStart() {
-    // The first characters have already reached the field, so restore its value.
-    if (fieldSnapshot !== null && fieldSnapshot.value !== null) writeField(fieldSnapshot.element, fieldSnapshot.value);
-    fieldSnapshot = null;
+    // The first characters have already had their effect.
+    if (beforeBurst !== null && beforeBurst.value !== null) writeField(beforeBurst.element, beforeBurst.value);
+    beforeBurst?.undoScreen?.();
+    beforeBurst = null;
     queue.start();
   },
   onHead: (head) => queue.addHead(head),
@@ -103,7 +121,7 @@ const reader = new ScanReader({
   onTyped(text) {
     const onTyped = findReceiver()?.onTyped;
     // A person may pause within a number, and the rest of it may be another student's.
-    if (onTyped === undefined || fieldSnapshot?.value) return false;
+    if (onTyped === undefined || beforeBurst?.value) return false;
     onTyped(toScannedCode(sliceText(text, 0, CODE_LENGTH_MAX)));
     return true;
   },
@@ -119,7 +137,6 @@ export function isScanning(): boolean {
  * where it is. Every page must call this: it is what keeps a bank card's tracks out of all fields.
  */
 export function interceptScans(): void {
-  let typing = INITIAL_TYPING_STATE;
   /** On Windows, a scanner may type each character as Alt and a number on the numpad. Only `keypress` then tells the character. */
   let isAltCode = false;
   document.addEventListener(
@@ -134,19 +151,9 @@ export function interceptScans(): void {
     'keydown',
     (event) => {
       isAltCode = event.altKey && !event.ctrlKey && /^Numpad\d$/.test(event.code);
-      if (event.metaKey || isAltCode) return;
-      const { activeElement: element } = document;
-      if (reader.read(event, getExpectedInput(element))) {
-        typing = INITIAL_TYPING_STATE;
-        event.preventDefault();
-        event.stopPropagation();
-        return;
-      }
-      if (event.ctrlKey || event.altKey || event.repeat) return;
-      // Nobody types text while a button has the focus, so any letter or long number must come from a scanner. This check stops a scan from
-      // pressing the button even if the scan is too short or too slow for `reader` to recognise.
-      typing = element instanceof HTMLButtonElement ? trackTyping(typing, event) : INITIAL_TYPING_STATE;
-      if (typing.isScanner && ['Enter', 'Tab', ' '].includes(event.key)) event.preventDefault();
+      if (event.metaKey || isAltCode || !reader.read(event, getExpectedInput(document.activeElement))) return;
+      event.preventDefault();
+      event.stopPropagation();
     },
     true,
   );
@@ -155,9 +162,12 @@ export function interceptScans(): void {
 function getExpectedInput(element: Element | null): ExpectedInput {
   if (element instanceof HTMLInputElement && 'date' in element.dataset) return 'date';
   if (findGate() !== undefined) return 'numbers';
-  if (isTextField(element)) return element.type === 'password' ? 'pin' : 'anything';
-  // Cards are also expected in a dialog that takes them, and in one that covers the gate.
-  return (receivers.dialog?.onCard ?? receivers.screen?.onCard) === undefined ? 'keys' : 'numbers';
+  if (element?.hasAttribute('data-typed')) return 'amount';
+  // Typing into a drop-down list chooses from it.
+  if (element instanceof HTMLSelectElement) return 'anything';
+  if (!isTextField(element)) return 'shortcuts';
+  if (element.type === 'password') return 'pin';
+  return findReceiver()?.onCode === undefined ? 'anything' : 'search';
 }
 
 function findReceiver(): Receiver | null {
@@ -183,12 +193,13 @@ async function takeHead(head: string): Promise<number | null> {
 
 async function dispatchScan(scan: Scan): Promise<void> {
   const { kind, usLayout, localLayout } = scan;
-  const ignore = () => ignoredHandler?.(isDialogOpen() && receivers.screen !== null);
+  const ignore = () => ignoredHandler?.(isDialogOpen() && receivers.screen !== null ? 'dialogOpen' : 'otherScreen');
   const { onCard, onCode } = findReceiver() ?? {};
   if (onCard !== undefined) return onCard(kind === 'incomplete' ? null : toScannedCode(scan));
-  if (onCode === undefined || hasTrack(scan)) return ignore();
+  if (onCode === undefined) return ignore();
+  if (kind !== 'ticket') return ignoredHandler?.('noTicket');
   // If the two keyboard layouts yield different ticket codes, check the signature to find out which one is right.
-  const verification = kind === 'ticket' && usLayout !== localLayout ? await send({ op: 'verify', code: localLayout }) : null;
+  const verification = usLayout !== localLayout ? await send({ op: 'verify', code: localLayout }) : null;
   // Only a steward may verify what does not even look like a ticket.
   const isWrongLayout = verification?.ok === false && ['bad_code', 'not_permitted'].includes(verification.reason);
   (findReceiver()?.onCode ?? ignore)(isWrongLayout ? usLayout : localLayout);

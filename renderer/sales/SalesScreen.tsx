@@ -1,3 +1,4 @@
+import { hashKey } from '@tanstack/react-query';
 import { ArrowLeft, ScanLine, SlidersHorizontal, X } from 'lucide-react';
 import { useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { hasAccess } from '../../shared/api/access';
@@ -162,7 +163,7 @@ export function SalesScreen({ view, onPrint, onSell }: SalesScreenProps) {
               // A scanner ends each code with Enter. Select the text then, so that the next scan replaces it.
               onKeyDown={({ key, currentTarget }) => key === 'Enter' && currentTarget.select()}
             />
-            {filters !== NO_FILTERS && <IconButton icon={X} label={messages.sales.reset} onClick={reset} />}
+            {hashKey([filters]) !== hashKey([NO_FILTERS]) && <IconButton icon={X} label={messages.sales.reset} onClick={reset} />}
           </div>
           {isWide && mainFilters}
         </>

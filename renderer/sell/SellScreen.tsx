@@ -10,7 +10,7 @@ import { getEventsWithLocalStock } from '../features/offline';
 import { withPackages } from '../features/packages';
 import { addHoldToStock, canBeSold } from '../features/stock';
 import { VoidDialog } from '../features/VoidDialog';
-import { INITIAL_TYPING_STATE, trackTyping } from '../input/scanner';
+import { useScanUndo } from '../input/useScan';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { isDialogOpen } from '../ui/Dialog';
@@ -231,10 +231,8 @@ function NothingToSell({ events, onEvents }: Pick<SellScreenProps['view'], 'even
 
 /** Installs the keyboard shortcuts: digits set the quantity, the arrow keys select, Escape empties the cart and Enter sells. */
 function useShortcuts(order: OrderEditor, onSell: () => void, onClear: () => void): void {
-  const { event, category, quantity } = order;
-  const typing = useRef(INITIAL_TYPING_STATE);
-  /** The quantity before the current burst of digits. It is restored if the digits turn out to come from a scanner. */
-  const previousQuantity = useRef(quantity);
+  const { event, category } = order;
+  useScanUndo(order.markTyping);
 
   // Use a layout effect, so that the shortcuts work from the first frame.
   useLayoutEffect(() => {
@@ -242,15 +240,6 @@ function useShortcuts(order: OrderEditor, onSell: () => void, onClear: () => voi
       // Disable the shortcuts while a dialog is open.
       if (isDialogOpen()) return;
       if (keyEvent.ctrlKey || keyEvent.metaKey || keyEvent.altKey || keyEvent.defaultPrevented || isField(keyEvent.target)) return;
-      const previousTyping = typing.current;
-      typing.current = trackTyping(previousTyping, keyEvent);
-      // Ignore a scanner's input, because its digits would set a quantity and its final Enter would make a sale.
-      if (typing.current.isScanner) {
-        if (!previousTyping.isScanner && typing.current.digits > 0) order.setQuantity(() => previousQuantity.current);
-        keyEvent.preventDefault();
-        return;
-      }
-      if (typing.current.digits === 1) previousQuantity.current = quantity;
       if (/^\d$/.test(keyEvent.key)) order.setQuantity((old) => typeDigit(old, Number(keyEvent.key)));
       else if (keyEvent.key === 'Backspace') order.setQuantity(eraseDigit);
       else if (keyEvent.key === 'Escape' && !keyEvent.repeat) onClear();

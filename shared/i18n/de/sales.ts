@@ -126,6 +126,7 @@ export const gate: Catalogue['gate'] = {
   noId: 'Kein Ausweis: Ticket zurückgeben',
   dialogOpen: 'Dieser Scan wurde nicht geprüft. Den Dialog schließen und das Ticket erneut scannen.',
   otherScreen: 'Dieser Scan wurde nicht geprüft. Um den Gast einzulassen, das Ticket unter „Eingang“ scannen.',
+  noTicket: 'Dieser Scan wurde nicht geprüft: Er ist kein Ticket dieses Standorts oder unvollständig.',
   notChecked: 'Ticket nicht geprüft',
   signedOut: 'Die PIN eingeben und das Ticket erneut scannen.',
   byNumber: 'Per Nummer',

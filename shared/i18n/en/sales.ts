@@ -126,6 +126,7 @@ export const gate = {
   noId: 'No ID: give the ticket back',
   dialogOpen: 'This scan was not checked. Close the dialog, and scan the ticket again.',
   otherScreen: 'This scan was not checked. To let the guest in, scan the ticket under Gate.',
+  noTicket: 'This scan was not checked: it is not one of your tickets, or was cut short.',
   notChecked: 'Ticket not checked',
   signedOut: 'Enter your PIN, and scan the ticket again.',
   byNumber: 'By number',
