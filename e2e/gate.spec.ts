@@ -171,6 +171,7 @@ test('the gate admits the codes and cards of guest lists, and a bank card leaves
     const [status, number] = [dialog.getByRole('status'), dialog.getByLabel('Number on the card')];
     const teach = async (card: string, typed: string) => {
       await typeAsScanner(page, card, { machine: 'German' });
+      await expect(dialog.getByRole('alert')).toBeHidden();
       await expect(status).toHaveText('The card was read.');
       await expect(number).not.toHaveValue(/6397/);
       await number.fill(typed);
@@ -191,7 +192,11 @@ test('the gate admits the codes and cards of guest lists, and a bank card leaves
     await press(dialog, 'Forget cards');
     await expect(status).toContainText('forgotten');
     await teach(swipe('999999999'), '999999999');
-    await expect(status).toContainText('This card is not on the list');
+    await expect(dialog.getByRole('alert')).toContainText(`This number is not on the list ${STUDENTS}`);
+    await expect(dialog.getByRole('button', { name: 'Forget cards' })).toBeHidden();
+    await auditScreen(page, 'card-not-listed');
+    await teach(swipe('912345678'), '912345678');
+    await expect(status).toContainText('now read cards like this one. This card is on the list');
     await typeAsScanner(page, swipe('900000001'));
     await expect(status).toHaveText(`This card is on the list ${STUDENTS}.`);
     await page.screenshot({ path: test.info().outputPath('card-tried.png') });

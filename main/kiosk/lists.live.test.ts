@@ -35,6 +35,9 @@ it("no file ever has a student's number or a bank card, and after Erase none has
   const { site, change, admit, waitForKeys } = await openSite();
   const name = 'Students';
   expect(await change(1, { kind: 'import', name, events: ['match', 'gala'], codes: STUDENTS })).toMatchObject({ count: STUDENTS.length });
+  const stranger = { kind: 'card' as const, name, number: '123456789', readings: [swipe('123456789')] };
+  expect(await change(1, stranger)).toMatchObject({ ok: false, said: { code: 'card_not_listed' } });
+  expect(await site.ask(1, { op: 'lists' })).toMatchObject({ lists: [{ cards: [] }] });
   expect(await change(1, { kind: 'card', name, number: STUDENTS[0]!, readings: [swipe(STUDENTS[0]!)] })).toMatchObject({ ok: true });
   for (const kiosk of THREE_KIOSKS) {
     await waitForKeys(kiosk, 1);

@@ -107,6 +107,36 @@ it("takes no stranger's card for a student's, whichever card it was taught", () 
   expect(learnCardRules([';4111115000000012=2806?'], '4111115')!.map(readsBankCards)).toEqual([true]);
 });
 
+describe('a Codabar card', () => {
+  const read = (taught: string, scan: string, number = '7100001') =>
+    listPossibleCodes([scan], learnCardRules([taught], number)!).filter((code) => code.toUpperCase() !== scan.toUpperCase());
+
+  it('is read with any start and stop letter, in either case', () => {
+    const [start, stop] = [fc.constantFrom(...'ABCDabcd'), fc.constantFrom(...'ABCDabcdTN*E')];
+    const around = fc.constantFrom(['', ''], ['21234', ''], ['00', '7']);
+    const property = fc.property(start, stop, start, stop, around, (a, b, c, d, [before, after]) => {
+      expect(read(`${a}${before}7100001${after}${b}`, `${c}${before}7100002${after}${d}`)).toEqual(['7100002']);
+    });
+    fc.assert(property);
+  });
+
+  it.each([
+    ['A7100001B', 'X7100002B'],
+    ['A7100001B', '97100002B'],
+    ['A7100001B', 'B71000029'],
+    ['A7100001B', 'B71000021B'],
+    ['A212347100001B', 'B299997100002B'],
+    ['S7100001B', 'A7100002B'],
+    ['A7100001', 'B710000B'],
+  ])('%s teaches nothing about %s', (taught, scan) => {
+    expect(read(taught, scan)).toEqual([]);
+  });
+
+  it('keeps a letter that is part of its number', () => {
+    expect(read('A7100001B', 'B7100002B', 'A7100001')).toEqual(['b7100002', 'B7100002']);
+  });
+});
+
 it('finds no number in what looks like one of our tickets', () => {
   const rules = learnCardRules([`CAMPUS912345678${'X'.repeat(20)}`], '912345678')!;
   expect(listPossibleCodes([`CAMPUS912345679${'Y'.repeat(20)}`], rules)).toContain('912345679');

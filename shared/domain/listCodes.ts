@@ -25,6 +25,8 @@ const ISSUER_LENGTH = 8;
 const BANK_NUMBER_LENGTH_MIN = 13;
 /** The start of a card that is no name: a single letter, digits, and the end of their field. */
 const IMPERSONAL_PATTERN = /^(?:[A-Za-z](?![A-Za-z]))?(?:\d+[=^]?)?/;
+/** A Codabar barcode has a start and a stop letter. They differ between cards, and in case between scanners, and identify nobody. */
+const CODABAR_PATTERN = /^[A-D][\d$:/.+-]+[A-DTN*E]$/i;
 /** A first field without the number may be a serial number, so a rule keeps less of it. */
 const FIRST_FIELD_LENGTH = 4;
 
@@ -101,7 +103,10 @@ function splitFields(track: string): string[] {
 function applyRule({ prefix, field, part }: CardRule, track: string): string | null {
   // A rule for a barcode must not read a track.
   const isSameKind = isSwipe(track) === /^[%;+]/.test(prefix);
-  const text = isSameKind && track.startsWith(prefix) ? splitFields(track)[field] : undefined;
+  // A letter that is part of the number, or that no stop letter follows, is no start letter.
+  const isCodabar = /^[A-D]/i.test(prefix) && part !== undefined && part.end < part.length && CODABAR_PATTERN.test(track);
+  const hasPrefix = isCodabar ? track.startsWith(prefix.slice(1), 1) : track.startsWith(prefix);
+  const text = isSameKind && hasPrefix ? splitFields(track)[field] : undefined;
   if (text === undefined || part === undefined) return text ?? null;
   return text.length === part.length ? text.slice(part.start, part.end) : null;
 }

@@ -69,6 +69,12 @@ export async function buildListCommand(
       const learned = learnCardRules(action.readings, action.number);
       if (learned === null) return refuse('bad_request', messageFields('card_lacks_number'));
       if (learned.some(readsBankCards)) return refuse('not_allowed', messageFields('card_like_bank_card'));
+      // Only a number that the list has shows that the rule reads the right digits. A repeated request has been checked already.
+      if (earlier === undefined) {
+        const listed = await findListed(current, [action.number], deps);
+        if (listed === null) return refuse('cannot_check', messageFields('list_key_missing', current.name));
+        if (listed.size === 0) return refuse('not_allowed', messageFields('card_not_listed', current.name));
+      }
       const rules = [...current.cards, ...learned.filter((rule) => !current.cards.some((other) => isDeepStrictEqual(rule, other)))];
       if (rules.length > LIST_CARD_RULES_MAX) return refuse('not_allowed', messageFields('card_rules_full', current.name));
       return { ...fields, action: { kind: 'cards', rules } };

@@ -456,6 +456,8 @@ export const errors: Catalogue['errors'] = {
   card_lacks_number: () =>
     'die Karte enthält diese Nummer nicht; die Nummer wie auf der Karte gedruckt eingeben und die Karte erneut durchziehen',
   card_like_bank_card: () => 'nichts unterscheidet diese Karte von einer Bankkarte; die Nummer prüfen oder den Barcode der Karte scannen',
+  card_not_listed: (list) =>
+    `diese Nummer steht nicht auf der Liste ${list}; sie prüfen oder die Karte einer Person nehmen, die darauf steht`,
   card_rules_full: (list) => `${list} kennt zu viele Arten von Karten; sie vergessen lassen und nur die gebräuchlichen neu anlernen`,
   card_misread: () => 'die Karte wurde nicht richtig gelesen; noch einmal gleichmäßig durchziehen',
   code_incomplete: () =>

@@ -455,6 +455,7 @@ export const errors = {
     `the list needs ${pluralize(needed, 'more place')} for ${event}, but only ${remaining} can be had, because a kiosk that holds a reserve does not answer; switch it on`,
   card_lacks_number: () => 'the card does not hold this number; type the number as it is printed on the card, and swipe it again',
   card_like_bank_card: () => "nothing tells this card from a bank card; check the number, or scan the card's barcode instead",
+  card_not_listed: (list: string) => `this number is not on the list ${list}; check it, or take the card of somebody who is on the list`,
   card_rules_full: (list: string) => `${list} knows too many kinds of card; let it forget them, and teach it those that are in use`,
   card_misread: () => 'the reader could not read the card; swipe it again, at an even speed',
   code_incomplete: () =>
