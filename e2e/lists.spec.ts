@@ -39,6 +39,22 @@ test('a manager imports a guest list, imports it again, and erases it when remin
     [['Notes']],
   );
   await writeFile(path.join(downloads, 'later.xlsx'), later);
+  const columns = ['Major', 'College', 'Level', 'Hall', 'Advisor', 'Section', 'Campus', 'Sport'];
+  const netIds = [...Array.from({ length: 20 }, (_, n) => `ab${100 + n}`), 'alopezruiz', 'ab100', 'ab101'];
+  const roster = netIds.map((id, n) => [
+    ...[
+      id,
+      `Ana${n}`,
+      n % 2 ? '' : `Maria${n}`,
+      `Lopez${n}`,
+      'Fall 2027',
+      n === 22 ? 'withdrawn' : 'enrolled',
+      n === 5 ? '2027-01-05' : '',
+    ],
+    ...columns.map((column) => `${column} ${n % 3}`),
+  ]);
+  const rosterHeader = ['NetID', 'First Name', 'Middle Name', 'Last Name', 'Term', 'Status', 'Left on', ...columns];
+  await writeFile(path.join(downloads, 'roster.csv'), [rosterHeader, ...roster, ['Total']].join('\n'));
   await writeFile(path.join(downloads, 'ruined.csv'), 'Barcode #\n7.52327E+20\n');
   const { id: event, capacity } = (await call(page, 'view')).events[0]!;
   const countLeft = async () => (await call(page, 'view')).events[0]!.remaining;
@@ -48,6 +64,26 @@ test('a manager imports a guest list, imports it again, and erases it when remin
   await press(page, 'Guest lists', 'New guest list', /^ruined\.csv/);
   await expect(dialog.getByRole('alert')).toContainText('A spreadsheet has rounded the codes, as in row 2');
   await expect(button(dialog, 'Continue')).toBeDisabled();
+  await press(page, 'Cancel', 'New guest list', /^roster\.csv/, 'NetID');
+  await dialog.getByLabel('alopezruiz').check();
+  await dialog.getByLabel('Leave out this row').check();
+  await expect(dialog).toContainText('2 codes are in several rows');
+  await expect(button(dialog, 'Continue')).toBeDisabled();
+  await dialog.getByLabel('Each code admits once').check();
+  await checkLayout('roster-table');
+  await press(dialog, 'Continue');
+  await dialog.getByRole('checkbox').first().check();
+  await press(dialog, 'Continue', 'Continue');
+  await expect(dialog.getByRole('alert')).toBeInViewport();
+  await expect(dialog.getByLabel('No, every value')).toBeInViewport();
+  await expect(dialog.locator('summary')).toContainText(/different\s*Middle Name · Term$/);
+  await checkLayout('roster-filters');
+  await dialog.getByLabel('No, every value').check();
+  await press(dialog, 'Continue');
+  await expect(dialog).toContainText(/ab101: row 3 would admit, but in row 24, Status is withdrawn.*Codes on the list20/);
+  await scanBarcode(page, 'ab101');
+  await expect(dialog.getByRole('status')).toContainText('because its Status is withdrawn');
+  await checkLayout('roster-difference');
   await press(page, 'Cancel', 'New guest list', /^Presale\.xlsx/);
   await expect(dialog.getByRole('status')).toHaveText('Export of Hi.Events · 3,000 rowsThe codes are in the column Public ID.');
   await press(dialog, 'Continue');
@@ -82,7 +118,7 @@ test('a manager imports a guest list, imports it again, and erases it when remin
   await checkLayout('list-table');
   await dialog.getByLabel('Leave out this row').check();
   await press(dialog, 'Continue', 'Continue', 'Continue');
-  await expect(dialog.getByRole('alert')).toContainText('Tick the values of Stand that admit');
+  await expect(dialog.getByRole('alert')).toContainText('Tick this answer');
   await expect(dialog.getByLabel('Chargeback (1)')).not.toBeChecked();
   await dialog.getByLabel('No, every value').check();
   await checkLayout('list-filters');

@@ -6,7 +6,9 @@ import { ANY_TEXT, type Answers, type Filter, getAdmitting, getAllValues, isOpen
 import { lacksBarcodes } from '../../shared/guestFiles/known';
 import {
   formatPlace,
+  type Guest,
   type Guests,
+  listEnds,
   listTopRows,
   proposeHeader,
   proposeSheet,
@@ -18,11 +20,16 @@ import {
 } from '../../shared/guestFiles/layout';
 import type { Sheet } from '../../shared/guestFiles/tables';
 import { AppError, type LocalizedMessage, localized } from '../../shared/i18n/messages';
+import { pluralize } from '../../shared/i18n/pluralize';
 
-export const CHOICE_OPTIONS = ['sheets', 'header', 'column', 'admit', 'ignore'];
-export const SKIP_FLAG = 'skip-no-code';
+export const CHOICE_OPTIONS = ['sheets', 'header', 'column', 'as-codes', 'admit', 'ignore'];
+const SKIP_FLAG = 'skip-no-code';
+const ONCE_FLAG = 'each-once';
+export const CHOICE_FLAGS = [SKIP_FLAG, ONCE_FLAG];
 /** How many rows, or cells of a column, a question shows. */
 const SHOWN_MAX = 3;
+/** How many words a question shows that may be codes. */
+const SHOWN_WORDS_MAX = 40;
 
 /** A refusal that an option answers. `lines` show what there is to choose from, and the option. */
 export class Question extends AppError {
@@ -70,14 +77,40 @@ export function chooseGuests(sheets: readonly Sheet[], options: Options): Guests
     const parts = options.get(option)?.split(',');
     return chosen.length > 1 && parts?.length === chosen.length ? parts[index]!.trim() : options.get(option);
   };
-  const guests = readGuests(chosen.map((sheet, index) => chooseTable(sheet, getOption('header', index), getOption('column', index))));
-  const { odd } = guests;
-  if (odd.length > 0 && !options.has(SKIP_FLAG))
-    throw new Question(localized('guests_bad_code', formatPlace(odd[0]!)), [
-      ...odd.slice(0, SHOWN_MAX).map((guest) => `  row ${formatPlace(guest)}: ${quote(guest.code)}`),
-      `to leave out ${odd.length === 1 ? 'this row' : `all ${odd.length} such rows`}, add: --${SKIP_FLAG}`,
+  const tables = chosen.map((sheet, index) => chooseTable(sheet, getOption('header', index), getOption('column', index)));
+  // No code is as short as `all`.
+  const typedCodes = new Set(options.get('as-codes')?.split(/\s*,\s*/));
+  const guests = readGuests(tables, (word) => typedCodes.has('all') || typedCodes.has(toTyped(word)));
+  const { odd, repeated } = guests;
+  if (odd.length > 0 && !options.has(SKIP_FLAG)) throw askAboutOdd(guests);
+  if (repeated.length > 0 && !options.has(ONCE_FLAG))
+    throw new Question(localized('guests_duplicate', formatPlace(repeated[0]![0]!), formatPlace(repeated[0]![1]!)), [
+      `${pluralize(repeated.length, 'code is', 'codes are')} in several rows:`,
+      ...repeated
+        .slice(0, SHOWN_MAX)
+        .map((rows) => `  rows ${rows.slice(0, SHOWN_MAX).map(formatPlace).join(', ')}: ${quote(rows[0]!.code)}`),
+      `to let each admit once, unless its rows disagree about admitting, add: --${ONCE_FLAG}`,
     ]);
   return guests;
+}
+
+function askAboutOdd({ odd, words: allWords }: Guests): Question {
+  const wordSet = new Set(allWords);
+  const [words, others] = [odd.filter((row) => wordSet.has(row)), odd.filter((row) => !wordSet.has(row))];
+  const formatRow = (row: Guest) => `  row ${formatPlace(row)}: ${quote(row.code)}`;
+  return new Question(localized('guests_bad_code', formatPlace(odd[0]!)), [
+    ...(others.length === 0
+      ? []
+      : ['these repeat the header, or are not 5 to 256 plain characters without spaces:', ...others.slice(0, SHOWN_MAX).map(formatRow)]),
+    ...(words.length === 0
+      ? []
+      : [
+          `${pluralize(words.length, 'row has', 'rows have')} no digit, unlike most:`,
+          ...listEnds(words, SHOWN_WORDS_MAX).map(formatRow),
+          'if these are codes, add: --as-codes all; or name those that are: --as-codes WORD,WORD',
+        ]),
+    `to leave out ${odd.length === 1 ? 'this row' : `all ${odd.length} such rows`}, add: --${SKIP_FLAG}`,
+  ]);
 }
 
 function chooseTable(sheet: Sheet, typedHeader: string | undefined, typedColumn: string | undefined): Table {
@@ -147,8 +180,13 @@ export function chooseValues(filters: readonly Filter[], options: Options): Answ
     `--${option} "${[options.get(option) ?? [], parts].flat().join(separator)}"`;
   // The proposal has only values that we know to be good, so copying it admits nobody by mistake.
   const propose = (filter: Filter) => `${toTyped(filter.name)}=${[...getAdmitting(filter, answers)].map(toTyped).join(',') || 'VALUE'}`;
-  throw new Question(open[0]!.problem ?? localized('guests_choose_values', open.map(({ name }) => name).join(', ')), [
-    ...open.map(({ name, values }) => `  ${toTyped(name)}: ${values.map(({ value, count }) => `${toTyped(value)} (${count})`).join(', ')}`),
+  const [shown, folded] = [open.filter(({ isFolded }) => !isFolded), open.filter(({ isFolded }) => isFolded)];
+  const named = (shown.length > 0 ? shown : folded).map(({ name }) => name);
+  throw new Question(open[0]!.problem ?? localized('guests_choose_values', named.join(', ')), [
+    ...shown.map(
+      ({ name, values }) => `  ${toTyped(name)}: ${values.map(({ value, count }) => `${toTyped(value)} (${count})`).join(', ')}`,
+    ),
+    ...(folded.length > 0 ? [`  names, or all alike or all different: ${folded.map(({ name }) => toTyped(name)).join(', ')}`] : []),
     `name the values that admit, with commas between them: ${extend('admit', asked.length > 0 ? asked.map(propose) : ['COLUMN=VALUE'], ';')}`,
     `name the columns in which every value admits: ${extend('ignore', others.length > 0 ? others.map(({ name }) => toTyped(name)) : ['COLUMN'], ',')}`,
   ]);

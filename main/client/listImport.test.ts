@@ -137,10 +137,11 @@ describe('the exports of ticket shops', () => {
     expect((await readError(csv('Secret,Status', 'abcde1,paid', 'ABCDE1,paid')))[0]).toBe('guests_duplicate');
   });
 
-  it('leave out a blocked ticket, and warn of a code that two rows disagree about', async () => {
-    const { codes, text } = await read(csv('Secret,Status,Blocked', `${A},paid,`, `${B},paid,Yes`, `${A},refunded,`));
-    expect(codes).toEqual([A]);
-    expect(text).toContain('warning: 1 code admits by one row');
+  it('leave out a blocked ticket, and a code that two rows disagree about', async () => {
+    const bytes = csv('Secret,Status,Blocked', `${A},paid,`, `${B},paid,Yes`, `${A},refunded,`, `${C},paid,`);
+    const { codes, text, contradicted } = await read(bytes, '--each-once');
+    expect([codes, contradicted]).toEqual([[C], 1]);
+    expect(text).toContain(`1 code does not admit, because its rows disagree\n  ${A}: row 2 would admit, but row 4 has Status=refunded`);
   });
 
   it('the example has the code that the demo shows', async () => {
@@ -166,6 +167,10 @@ describe('a series', () => {
     ['Date', 'Derby - Oct. 3, 2027, 7 p.m.', 'Cup - Oct. 3, 2027, 12:30 p.m.'],
   ])('gives the codes of the event’s date: %s, %s', async (header, ...dates) => {
     expect(await read(series(header, ...dates))).toMatchObject({ codes: [A], leftOut: { otherDates: 1 } });
+  });
+
+  it('admits a pass that has a row for each date', async () => {
+    expect((await read(csv('Secret,Start date', `${A},2027-09-26`, `${A},2027-10-03`), '--each-once')).codes).toEqual([A]);
   });
 
   it('tells two games of one day apart in a workbook', async () => {
@@ -246,6 +251,62 @@ describe('any other file', () => {
     expect((await read(sheets, '--sheets S1')).text).toContain('the sheet S2 is left out');
     const twice = buildWorkbook([['Perm'], ['7100001']], [['Perm'], ['7100001']]);
     expect(await readError(twice, '--sheets S1,S2')).toEqual(['guests_duplicate', '2 (S1)', '2 (S2)']);
+  });
+
+  it('counts the codes that are there twice before it asks about values, and admits each once', async () => {
+    const rows = Array.from({ length: 20_300 }, (_, n) => `${7_100_000 + (n % 20_000)},${n % 2 ? 'Art' : 'Law'}`);
+    const bytes = csv('Perm,Major', ...rows);
+    expect((await run(bytes, '--column Perm')).text).toMatch(/300 codes are in several rows.*--each-once/s);
+    const { codes, leftOut } = await read(bytes, '--column Perm --each-once --ignore Major');
+    expect([codes.length, leftOut?.repeated]).toEqual([20_000, 300]);
+  });
+
+  it('admits a code once if all its rows admit, and otherwise not at all', async () => {
+    const file = tempPath('repeated');
+    const row = fc.record({
+      n: fc.nat(5),
+      zero: fc.constantFrom('', '0'),
+      status: fc.constantFrom('paid', 'paid', 'void'),
+      isIn: fc.boolean(),
+    });
+    const property = fc.asyncProperty(fc.array(row), async (some) => {
+      const rows = [{ n: 9, zero: '', status: 'paid', isIn: true }, ...some];
+      const bytes = csv(
+        'Perm,Status,Stav',
+        ...rows.map(({ n, zero, status, isIn }) => `${zero}710000${n},${status},${isIn ? 'ano' : 'ne'}`),
+      );
+      const { codes, leftOut } = await read(bytes, '--column Perm --each-once --admit Stav=ano', [DERBY], 'US', file);
+      const isGood = (n: number) => rows.every((other) => other.n !== n || (other.status === 'paid' && other.isIn));
+      expect(codes.map(Number)).toEqual([...new Set(rows.map(({ n }) => n))].filter(isGood).map((n) => 7_100_000 + n));
+      expect(Object.values(leftOut!).reduce((sum, count) => sum + count, codes.length)).toBe(rows.length);
+    });
+    await fc.assert(property, { numRuns: 50 });
+  });
+
+  it('takes a word for a code only if it is told to', async () => {
+    const ids = ['ab123', 'jsmith2', 'mgarcia', 'kwong14', 'cd456', 'alopezruiz'];
+    const bytes = csv('NetID', ...ids, 'Total', 'NetID');
+    expect((await run(bytes)).text).toMatch(/2 rows have no digit, unlike most:\n {2}row 7: "alopezruiz".*--as-codes.*--skip-no-code/s);
+    expect((await read(bytes, '--skip-no-code')).codes).toEqual(ids.slice(0, -1));
+    expect(await readError(bytes, '--as-codes alopezruiz')).toEqual(['guests_bad_code', 8]);
+    expect((await read(bytes, '--as-codes alopezruiz --skip-no-code')).codes).toEqual(ids);
+    expect((await read(csv('NetID', ...ids), '--as-codes all')).codes).toEqual(ids);
+  });
+
+  it.each<[string, (n: number) => string, boolean]>([
+    ['Middle Name', (n) => (n % 2 ? '' : `Maria${n}`), true],
+    ['Term', () => 'Fall 2027', true],
+    ['City', (n) => `Town ${'ABCDEFGHIJ'[n]}`, true],
+    ['Major', (n) => (n % 2 ? 'Art' : 'Law'), false],
+    ['Left on', (n) => (n < 8 ? '' : `2027-01-0${n}`), false],
+    ['Standing', () => 'Suspended', false],
+    ['May enter', () => 'N', false],
+    ['Note', (n) => `Refunded on day ${n}`, false],
+  ])('asks about %s, and folds its values away only if it is no status', async (name, toCell, isFolded) => {
+    const bytes = csv(`Perm,${name}`, ...Array.from({ length: 10 }, (_, n) => `710000${n},${toCell(n)}`));
+    const { codes, text } = await run(bytes, '--column Perm');
+    expect(codes).toEqual([]);
+    expect(text).toContain(isFolded ? `all different: ${name}\n` : `\n  ${name}: `);
   });
 
   it('may be as long as a list, but no longer', async () => {
@@ -398,7 +459,9 @@ describe('generated files', () => {
           const isGood = (typed: string) =>
             recipe.status[1].some((value) => value === (typed === '(empty)' ? '' : decodeURIComponent(typed)));
           if (shown.has(getName(1))) options.set('--admit', `"${getName(1)}=${shown.get(getName(1))!.filter(isGood).join()}"`);
-          options.set('--ignore', `"${getName(2)},${getName(3)}"`);
+          // The manager also passes over a status that is folded away.
+          const folded = /all different: (.*)/.exec(text)?.[1]?.split(', ') ?? [];
+          options.set('--ignore', `"${[...folded, getName(2), getName(3)].join()}"`);
         }
       }
     });

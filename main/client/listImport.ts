@@ -6,7 +6,14 @@ import { LIST_NAME_LENGTH_MAX } from '../../shared/constants';
 import type { EventState } from '../../shared/domain/events';
 import { listEventIds } from '../../shared/domain/listEvents';
 import { listNameSchema } from '../../shared/domain/lists';
-import { findDateColumn, type LeftOut, listFilters, type Selection, selectCodes } from '../../shared/guestFiles/filters';
+import {
+  DISAGREEMENTS_SHOWN,
+  findDateColumn,
+  type LeftOut,
+  listFilters,
+  type Selection,
+  selectCodes,
+} from '../../shared/guestFiles/filters';
 import type { Shop } from '../../shared/guestFiles/known';
 import { readSheets } from '../../shared/guestFiles/tables';
 import { NO_SITE } from '../../shared/i18n/formatters';
@@ -16,9 +23,9 @@ import { resolveUserPath } from '../site/folders';
 import { readImportFile } from '../storage/importFile';
 import { formatResponse } from './format';
 import { type Execute, type ImportArguments, parseImportArguments, toImportRefusal } from './importArguments';
-import { CHOICE_OPTIONS, chooseGuests, chooseValues, Question, SKIP_FLAG, toTyped } from './listChoices';
+import { CHOICE_FLAGS, CHOICE_OPTIONS, chooseGuests, chooseValues, Question, toTyped } from './listChoices';
 
-const FLAGS = [SKIP_FLAG, 'dry-run', 'yes'];
+const FLAGS = [...CHOICE_FLAGS, 'dry-run', 'yes'];
 const OPTIONS = ['name', ...LIST_SETTINGS_OPTIONS, ...CHOICE_OPTIONS, ...FLAGS, ...REQUEST_OPTIONS];
 const LEFT_OUT_TEXTS: Readonly<Record<keyof LeftOut, string>> = {
   cancelled: 'cancelled',
@@ -28,6 +35,8 @@ const LEFT_OUT_TEXTS: Readonly<Record<keyof LeftOut, string>> = {
   other: 'with a value that does not admit',
   odd: 'with something else than a code',
   aboveHeader: 'above the header',
+  repeated: 'with a code that admits already',
+  overruled: 'with a code that another row refuses',
 };
 const SAMPLE_COUNT = 3;
 
@@ -41,6 +50,8 @@ interface ListImportReport {
     /** The first few codes. */
     readonly sample: readonly string[];
     readonly sheetsLeftOut: readonly string[];
+    /** How many `disagreements` there are. */
+    readonly contradicted: number;
   };
   readonly preview: ListPreview;
 }
@@ -52,7 +63,10 @@ export type ListImportResponse =
 /** Runs `list import` with the arguments in `text`. The client reads the file, and sends only its codes. */
 export async function importList(text: Line, execute: Execute): Promise<ListImportResponse> {
   try {
-    return await runImport(parseImportArguments(text, OPTIONS, FLAGS, ['name', 'column', 'sheets', 'admit', 'ignore']), execute);
+    return await runImport(
+      parseImportArguments(text, OPTIONS, FLAGS, ['name', 'column', 'sheets', 'as-codes', 'admit', 'ignore']),
+      execute,
+    );
   } catch (error) {
     return { ...toImportRefusal('list', error), ...(error instanceof Question && { question: error.lines }) };
   }
@@ -79,7 +93,8 @@ async function runImport({ file: path, options }: ImportArguments, execute: Exec
   if (!preview.ok || preview.op !== 'list-preview') return { ...(preview as Refusal), op: 'list' };
   const column = tables[0]!.names[tables[0]!.column!]!;
   const sheetsLeftOut = sheets.filter((sheet) => tables.every((table) => table.sheet !== sheet)).map((sheet) => sheet.name);
-  const file = { shop, column, ...selection, sample: codes.slice(0, SAMPLE_COUNT), sheetsLeftOut };
+  const contradicted = selection.disagreements.length;
+  const file = { shop, column, ...selection, contradicted, sample: codes.slice(0, SAMPLE_COUNT), sheetsLeftOut };
   const report = { op: 'list', dryRun: options.has('dry-run'), file, preview } as const;
   if (report.dryRun) return { ok: true, ...report };
   const response = await execute({ op: 'list', action: { kind: 'import', ...fields, confirmed: options.has('yes') }, ...requestOptions });
@@ -118,7 +133,15 @@ export function formatListImport(response: ListImportResponse): string {
     ...file.refused.map(({ column, value, count }) => `${toTyped(column)}=${toTyped(value)} does not admit: ${count}`),
     ...(file.contradicted === 0
       ? []
-      : [`warning: ${pluralize(file.contradicted, 'code admits', 'codes admit')} by one row, although another row's status does not`]),
+      : [
+          `warning: ${pluralize(file.contradicted, 'code does not admit, because its', 'codes do not admit, because their')} rows disagree`,
+        ]),
+    ...file.disagreements
+      .slice(0, DISAGREEMENTS_SHOWN)
+      .map(
+        ({ code, admittingRow, refusingRow, column, value }) =>
+          `  ${code}: row ${admittingRow} would admit, but row ${refusingRow} has ${toTyped(column)}=${toTyped(value)}`,
+      ),
     ...(leftOut.length === 0 ? [] : [`left out: ${leftOut.join(', ')}`]),
     listPreview.formatResponse(preview),
     `it admits to ${preview.events.join(', ')}, and ${preview.takesPlaces ? 'takes places' : 'is only counted'}`,

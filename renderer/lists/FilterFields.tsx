@@ -4,11 +4,16 @@ import { type Answers, createRowCheck, type Filter, getAdmitting, getAllValues }
 import type { Guests } from '../../shared/guestFiles/layout';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
+import { DialogForm } from '../ui/Dialog';
 import { ErrorText, messageError } from '../ui/errors';
 import { Checkbox, FieldGroup } from '../ui/fields';
 import { formatNumber } from '../ui/format';
 import { List, ListRow } from '../ui/List';
+import { Fold } from '../ui/layout';
 import { formatValue, shorten } from './cells';
+
+/** A column with more values gets a line of its own. */
+const NARROW_VALUES_MAX = 5;
 
 function formatCounted({ value, count }: Filter['values'][number]): string {
   return `${formatValue(value)} (${formatNumber(count)})`;
@@ -20,10 +25,11 @@ interface FilterFieldsProps {
   /** The column that keeps the manager from going on, because none of its values admits. */
   readonly unanswered?: Filter | undefined;
   readonly onChange: (answers: Answers) => void;
+  readonly onSubmit: () => void;
 }
 
-/** A checkbox for each value of the columns that matter. The other columns are shown with their values, and share one question. */
-export function FilterFields({ filters, answers, unanswered, onChange }: FilterFieldsProps) {
+/** A checkbox for each value of the columns that matter. The other columns share one question, which stays in sight below the form. */
+export function FilterFields({ filters, answers, unanswered, onChange, onSubmit }: FilterFieldsProps) {
   const texts = messages.lists;
   const admitsAll = (filter: Filter) => filter.values.every(({ value }) => getAdmitting(filter, answers).has(value));
   const [opened, setOpened] = useState(() =>
@@ -37,61 +43,79 @@ export function FilterFields({ filters, answers, unanswered, onChange }: FilterF
   };
   const answer = (some: readonly Filter[], getValues: (filter: Filter) => Iterable<string>) =>
     onChange(new Map([...answers, ...some.map((filter) => [filter.name, new Set(getValues(filter))] as const)]));
+  const folded = others.filter(({ isFolded }) => isFolded);
+  const renderRows = (some: readonly Filter[]) => (
+    <List>
+      {some.map((filter) => (
+        <ListRow
+          key={filter.name}
+          data-wide={filter.values.length > NARROW_VALUES_MAX}
+          title={shorten(filter.name)}
+          detail={filter.values.map(formatCounted).join(' · ')}
+          onOpen={() => open(filter)}
+        />
+      ))}
+    </List>
+  );
   return (
     <>
-      {opened.length > 0 && <p className="hint">{texts.filterHint}</p>}
-      {opened.map((filter) => {
-        const { name, kind, values, problem } = filter;
-        const admitting = getAdmitting(filter, answers);
-        const unknown = values.filter(({ value, meaning }) => meaning === undefined && !admitting.has(value));
-        return (
-          <FieldGroup
-            key={name}
-            ref={filter === opened.at(-1) ? lastOpened : undefined}
-            className="list-values"
-            label={shorten(name)}
-            error={filter === unanswered ? texts.needsValue(name) : null}
-          >
-            {values.map((entry) => (
-              <Checkbox
-                key={entry.value}
-                label={formatCounted(entry)}
-                checked={admitting.has(entry.value)}
-                onChecked={(checked) =>
-                  answer([filter], () => (checked ? [...admitting, entry.value] : [...admitting].filter((other) => other !== entry.value)))
-                }
-              />
-            ))}
-            {kind !== 'date' && values.length > 2 && values.every(({ meaning }) => meaning === undefined) && (
-              <Button onClick={() => answer([filter], getAllValues)}>{texts.tickAll}</Button>
-            )}
-            {problem !== undefined && (
-              <p className="dialog-warning">
-                <ErrorText error={messageError(problem)} />
-              </p>
-            )}
-            {problem === undefined && (kind === 'status' || admitting.size > 0) && unknown.length > 0 && (
-              <p className="dialog-warning">{texts.unknownValues(unknown.map(({ value }) => formatValue(value)).join(', '))}</p>
+      <DialogForm onSubmit={onSubmit}>
+        {opened.length > 0 && <p className="hint">{texts.filterHint}</p>}
+        {opened.map((filter) => {
+          const { name, kind, values, problem } = filter;
+          const admitting = getAdmitting(filter, answers);
+          const unknown = values.filter(({ value, meaning }) => meaning === undefined && !admitting.has(value));
+          return (
+            <FieldGroup
+              key={name}
+              ref={filter === opened.at(-1) ? lastOpened : undefined}
+              className="list-values"
+              label={shorten(name)}
+              error={filter === unanswered ? texts.needsValue(name) : null}
+            >
+              {values.map((entry) => (
+                <Checkbox
+                  key={entry.value}
+                  label={formatCounted(entry)}
+                  checked={admitting.has(entry.value)}
+                  onChecked={(checked) =>
+                    answer([filter], () =>
+                      checked ? [...admitting, entry.value] : [...admitting].filter((other) => other !== entry.value),
+                    )
+                  }
+                />
+              ))}
+              {kind !== 'date' && values.length > 2 && values.every(({ meaning }) => meaning === undefined) && (
+                <Button onClick={() => answer([filter], getAllValues)}>{texts.tickAll}</Button>
+              )}
+              {problem !== undefined && (
+                <p className="dialog-warning">
+                  <ErrorText error={messageError(problem)} />
+                </p>
+              )}
+              {problem === undefined && (kind === 'status' || admitting.size > 0) && unknown.length > 0 && (
+                <p className="dialog-warning">{texts.unknownValues(unknown.map(({ value }) => formatValue(value)).join(', '))}</p>
+              )}
+            </FieldGroup>
+          );
+        })}
+        {others.length > 0 && (
+          <FieldGroup className="stack list-others" label={texts.otherColumns}>
+            {renderRows(others.filter(({ isFolded }) => !isFolded))}
+            {folded.length > 0 && (
+              <Fold title={texts.foldedColumns} summary={folded.map(({ name }) => shorten(name)).join(' · ')}>
+                {renderRows(folded)}
+              </Fold>
             )}
           </FieldGroup>
-        );
-      })}
+        )}
+      </DialogForm>
       {others.length > 0 && (
         <FieldGroup
-          className="stack list-others"
-          label={texts.otherColumns}
-          error={unanswered && others.includes(unanswered) ? texts.needsOthers(unanswered.name) : null}
+          className="list-question"
+          label={texts.othersQuestion}
+          error={unanswered && others.includes(unanswered) ? texts.needsOthers : null}
         >
-          <List>
-            {others.map((filter) => (
-              <ListRow
-                key={filter.name}
-                title={shorten(filter.name)}
-                detail={filter.values.map(formatCounted).join(' · ')}
-                onOpen={() => open(filter)}
-              />
-            ))}
-          </List>
           <Checkbox
             label={texts.othersAdmit}
             checked={others.every(admitsAll)}
@@ -103,14 +127,14 @@ export function FilterFields({ filters, answers, unanswered, onChange }: FilterF
   );
 }
 
-export function AdmittingCount({ guests: { withCode }, filters, answers }: Omit<FilterFieldsProps, 'onChange'> & { guests: Guests }) {
+export function AdmittingCount({ guests, filters, answers }: Pick<FilterFieldsProps, 'filters' | 'answers'> & { guests: Guests }) {
   const count = useMemo(() => {
-    const findRefusing = createRowCheck(filters, answers);
-    return withCode.filter((guest) => findRefusing(guest) === undefined).length;
-  }, [withCode, filters, answers]);
+    const findObjection = createRowCheck(guests, filters, answers);
+    return guests.withCode.filter((guest) => findObjection(guest) === undefined).length;
+  }, [guests, filters, answers]);
   return (
     <p role="status" className="semibold numeric">
-      {messages.lists.admitting(formatNumber(count), formatNumber(withCode.length))}
+      {messages.lists.admitting(formatNumber(count), formatNumber(guests.withCode.length))}
     </p>
   );
 }

@@ -4,7 +4,7 @@ import type { KioskView } from '../../shared/api/service';
 import type { ListPreview } from '../../shared/commands/list';
 import { listPossibleCodes, normalizeCode } from '../../shared/domain/listCodes';
 import type { CardRule } from '../../shared/domain/lists';
-import { type Answers, createRowCheck, type Filter, type Selection } from '../../shared/guestFiles/filters';
+import { type Answers, createRowCheck, DISAGREEMENTS_SHOWN, type Filter, type Selection } from '../../shared/guestFiles/filters';
 import type { Guests } from '../../shared/guestFiles/layout';
 import type { Sheet } from '../../shared/guestFiles/tables';
 import { localized } from '../../shared/i18n/messages';
@@ -25,7 +25,7 @@ interface DifferenceProps {
 }
 
 /** Shows what an import would change, a few of its codes, and what is left out. */
-export function Difference({ preview, selection: { codes, leftOut, refused, contradicted }, sheetsLeftOut, view }: DifferenceProps) {
+export function Difference({ preview, selection: { codes, leftOut, refused, disagreements }, sheetsLeftOut, view }: DifferenceProps) {
   const texts = messages.lists;
   const { name, isNew, count, added, removed, removedUsed, takesPlaces, overlaps } = preview;
   const events = view.events.filter(({ id }) => preview.events.includes(id));
@@ -38,7 +38,7 @@ export function Difference({ preview, selection: { codes, leftOut, refused, cont
           [texts.figures.removed, removed],
         ] as const)),
     ...refused.map(({ column, value, count }) => [texts.leftOutValue(shorten(column), formatValue(value)), count] as const),
-    ...(['blank', 'odd', 'aboveHeader'] as const)
+    ...(['overruled', 'repeated', 'blank', 'odd', 'aboveHeader'] as const)
       .filter((why) => leftOut[why] > 0)
       .map((why) => [texts.figures[why], leftOut[why]] as const),
     ...sheetsLeftOut.map((sheet) => [texts.leftOutSheet(sheet.name), sheet.rows.filter((row) => row.some(Boolean)).length] as const),
@@ -51,7 +51,17 @@ export function Difference({ preview, selection: { codes, leftOut, refused, cont
           {texts.overlap(other.name, formatNumber(other.count))}
         </p>
       ))}
-      {contradicted > 0 && <p className="dialog-warning">{texts.contradicted(formatNumber(contradicted))}</p>}
+      {disagreements.length > 0 && (
+        <div>
+          <p className="dialog-warning">{texts.disagreeing(formatNumber(disagreements.length))}</p>
+          <ScrollRegion className="list-disagreements" aria-label={texts.disagreeing(formatNumber(disagreements.length))}>
+            {disagreements.slice(0, DISAGREEMENTS_SHOWN).map(({ code, admittingRow, refusingRow, column, value }) => (
+              <p key={code}>{texts.disagreement(shorten(code), admittingRow, refusingRow, shorten(column), formatValue(value))}</p>
+            ))}
+            {disagreements.length > DISAGREEMENTS_SHOWN && <p>{texts.moreEvents(disagreements.length - DISAGREEMENTS_SHOWN)}</p>}
+          </ScrollRegion>
+        </div>
+      )}
       <div>
         <h3 className="label">{texts.firstCodes}</h3>
         <p className="list-sample">{codes.slice(0, SAMPLE_COUNT).map(shorten).join(' · ')}</p>
@@ -96,9 +106,9 @@ export function TrialScan({ guests, filters, answers, cards }: TrialScanProps) {
     const codes = listPossibleCodes([code, otherLayout ?? code], cards);
     const isScanned = (cell: string) => codes.includes(normalizeCode(cell));
     const rows = guests.withCode.filter((guest) => isScanned(guest.code));
-    const refusing = rows.map(createRowCheck(filters, answers));
-    if (refusing.includes(undefined)) return texts.admits;
-    if (refusing[0] !== undefined) return texts.leftOut(shorten(refusing[0].name), formatValue(refusing[0].read(rows[0]!)!));
+    const objections = rows.map(createRowCheck(guests, filters, answers));
+    if (objections.includes(undefined)) return texts.admits;
+    if (objections[0] !== undefined) return texts.leftOut(shorten(objections[0].filter.name), formatValue(objections[0].value));
     const other = guests.withCode.find(({ cells }) => cells.some(isScanned));
     return other === undefined ? texts.missing : texts.otherColumn(shorten(other.table.names[other.cells.findIndex(isScanned)]!));
   };

@@ -92,6 +92,7 @@ function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: Impo
     ...getSettings(list),
     takesPlaces: list?.takesPlaces ?? tables.some(({ shop }) => shop !== null),
   });
+  const [codeWords, setCodeWords] = useState<ReadonlySet<string>>(new Set());
   const [answers, setAnswers] = useState<Answers>(new Map());
   const [step, setStep] = useState<Step>({ kind: 'table' });
   const { run, busy, error, setError, dialog } = useAction(onClose);
@@ -154,11 +155,19 @@ function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: Impo
   if (step.kind === 'table') {
     const changeTables = (next: readonly Table[]) => {
       setTables(next);
+      setCodeWords(new Set());
       setAnswers(new Map());
     };
     return renderStep(
       fileTitle,
-      <TableStep sheets={sheets} tables={tables} onChange={changeTables} onContinue={(guests) => goTo({ kind: 'settings', guests })} />,
+      <TableStep
+        sheets={sheets}
+        tables={tables}
+        onChange={changeTables}
+        codeWords={codeWords}
+        onCodeWords={setCodeWords}
+        onContinue={(guests) => goTo({ kind: 'settings', guests })}
+      />,
     );
   }
   const { guests } = step;
@@ -190,9 +199,13 @@ function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: Impo
     return renderStep(
       texts.filterTitle,
       <>
-        <DialogForm onSubmit={() => submit(unanswered === undefined)}>
-          <FilterFields filters={filters} answers={answers} unanswered={isSubmitted ? unanswered : undefined} onChange={changeAnswers} />
-        </DialogForm>
+        <FilterFields
+          filters={filters}
+          answers={answers}
+          unanswered={isSubmitted ? unanswered : undefined}
+          onChange={changeAnswers}
+          onSubmit={() => submit(unanswered === undefined)}
+        />
         {error === null ? <AdmittingCount guests={guests} filters={filters} answers={answers} /> : <ErrorLine error={error} />}
         <DialogActions confirm={messages.common.continue} disabled={isWaiting}>
           {renderBack({ kind: 'settings', guests })}

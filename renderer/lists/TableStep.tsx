@@ -1,7 +1,16 @@
 import { Check } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { lacksBarcodes } from '../../shared/guestFiles/known';
-import { formatPlace, type Guests, listTopRows, proposeHeader, readGuests, type Table, toTable } from '../../shared/guestFiles/layout';
+import {
+  formatPlace,
+  type Guests,
+  listEnds,
+  listTopRows,
+  proposeHeader,
+  readGuests,
+  type Table,
+  toTable,
+} from '../../shared/guestFiles/layout';
 import type { Sheet } from '../../shared/guestFiles/tables';
 import { localized } from '../../shared/i18n/messages';
 import { messages } from '../messages';
@@ -16,6 +25,10 @@ import { shorten } from './cells';
 const SHOWN_ROWS = 5;
 /** How many cells tell the rows apart that may be the header. */
 const NAMED_CELLS = 4;
+/** How many rows a warning names. */
+const NAMED_ROWS = 2;
+/** How many words that may be codes have a tick of their own. */
+const SHOWN_WORDS = 200;
 
 /** Returns a sheet with the header and the column that we propose. If another table's column has a name that it has too, that is it. */
 export function proposeTable(sheet: Sheet, others: readonly Table[] = [], header = proposeHeader(sheet).header): Table {
@@ -30,23 +43,28 @@ interface TableStepProps {
   /** One for each chosen sheet, in the order of the sheets. */
   readonly tables: readonly Table[];
   readonly onChange: (tables: readonly Table[]) => void;
+  /** The words that the manager has said to be codes. */
+  readonly codeWords: ReadonlySet<string>;
+  readonly onCodeWords: (words: ReadonlySet<string>) => void;
   readonly onContinue: (guests: Guests) => void;
 }
 
 /** Shows the first rows of a file, and lets the manager choose its sheets, their headers and their columns of codes. */
-export function TableStep({ sheets, tables, onChange, onContinue }: TableStepProps) {
+export function TableStep({ sheets, tables, onChange, codeWords, onCodeWords, onContinue }: TableStepProps) {
   const texts = messages.lists;
-  /** The rows without a code that the manager has agreed to leave out. */
-  const [skipped, setSkipped] = useState<Guests['odd'] | null>(null);
+  /** The tables for which the manager has agreed to leave out the rows without a code, and to let each code admit once. */
+  const [skippedIn, setSkippedIn] = useState<readonly Table[] | null>(null);
+  const [onceIn, setOnceIn] = useState<readonly Table[] | null>(null);
   const { guests, error } = useMemo(() => {
     try {
-      return { guests: tables.length > 0 && tables.every(({ column }) => column !== null) ? readGuests(tables) : null, error: null };
+      const isChosen = tables.length > 0 && tables.every(({ column }) => column !== null);
+      return { guests: isChosen ? readGuests(tables, (word) => codeWords.has(word)) : null, error: null };
     } catch (failure) {
       return { guests: null, error: toDisplayError(failure) };
     }
-  }, [tables]);
-  const odd = guests?.odd ?? [];
-  const isReady = guests !== null && (odd.length === 0 || skipped === odd);
+  }, [tables, codeWords]);
+  const { odd = [], words = [], repeated = [] } = guests ?? {};
+  const isReady = guests !== null && (odd.length === 0 || skippedIn === tables) && (repeated.length === 0 || onceIn === tables);
   const unanswered = tables.find(({ column }) => column === null);
   const findTable = (sheet: Sheet) => tables.find((table) => table.sheet === sheet);
   const replace = (sheet: Sheet, next: Table | null) =>
@@ -75,26 +93,62 @@ export function TableStep({ sheets, tables, onChange, onContinue }: TableStepPro
           <SheetTable key={table.sheet.name} table={table} isNamed={sheets.length > 1} onChange={(next) => replace(table.sheet, next)} />
         ))}
       </DialogForm>
-      {odd.length > 0 && (
-        <div className="list-odd">
-          <p className="dialog-warning">
-            {odd
-              .slice(0, 2)
-              .map((guest) => texts.row(formatPlace(guest), shorten(guest.code)))
-              .concat(odd.length > 2 ? texts.moreEvents(odd.length - 2) : [])
-              .join(' · ')}
-          </p>
-          <Checkbox
-            label={texts.skipOdd(odd.length, formatNumber(odd.length))}
-            checked={skipped === odd}
-            onChecked={(checked) => setSkipped(checked ? odd : null)}
-          />
+      {odd.length + words.length + repeated.length > 0 && (
+        <div className="list-questions stack">
+          {words.length > 0 && <WordFields words={words} codeWords={codeWords} onCodeWords={onCodeWords} />}
+          {odd.length > 0 && (
+            <div className="list-question">
+              <p className="dialog-warning">
+                {texts.noCode(
+                  odd
+                    .slice(0, NAMED_ROWS)
+                    .map((guest) => texts.row(formatPlace(guest), shorten(guest.code)))
+                    .concat(odd.length > NAMED_ROWS ? texts.moreEvents(odd.length - NAMED_ROWS) : [])
+                    .join(' · '),
+                )}
+              </p>
+              <Checkbox
+                label={texts.skipOdd(odd.length, formatNumber(odd.length))}
+                checked={skippedIn === tables}
+                onChecked={(checked) => setSkippedIn(checked ? tables : null)}
+              />
+            </div>
+          )}
+          {repeated.length > 0 && (
+            <div className="list-question">
+              <p className="dialog-warning">
+                {texts.repeated(repeated.length, formatNumber(repeated.length), shorten(repeated[0]![0]!.code))}
+              </p>
+              <Checkbox label={texts.eachOnce} checked={onceIn === tables} onChecked={(checked) => setOnceIn(checked ? tables : null)} />
+            </div>
+          )}
         </div>
       )}
       {tables.length > 1 && unanswered !== undefined && <p className="dialog-warning">{texts.needsColumn(unanswered.sheet.name)}</p>}
       <ErrorLine error={error} />
       <DialogActions confirm={messages.common.continue} disabled={!isReady} />
     </>
+  );
+}
+
+function WordFields({ words, codeWords, onCodeWords }: Pick<Guests, 'words'> & Pick<TableStepProps, 'codeWords' | 'onCodeWords'>) {
+  const texts = messages.lists;
+  const all = new Set(words.map(({ code }) => code));
+  const tick = (word: string, checked: boolean) =>
+    onCodeWords(new Set(checked ? [...codeWords, word] : [...codeWords].filter((other) => other !== word)));
+  return (
+    <FieldGroup className="list-words cluster" label={texts.words}>
+      {all.size > 2 && (
+        <Checkbox
+          label={texts.allWords(formatNumber(all.size))}
+          checked={codeWords.size === all.size}
+          onChecked={(checked) => onCodeWords(checked ? all : new Set())}
+        />
+      )}
+      {[...new Set(listEnds(words, SHOWN_WORDS).map(({ code }) => code))].map((word) => (
+        <Checkbox key={word} label={shorten(word)} checked={codeWords.has(word)} onChecked={(checked) => tick(word, checked)} />
+      ))}
+    </FieldGroup>
   );
 }
 

@@ -142,6 +142,10 @@ export const list = {
       description: 'which sheets and rows are read; the import asks for these if it needs them',
     },
     {
+      usage: 'list import ... [--as-codes all|WORD,...] [--each-once]',
+      description: 'which cells are codes although they look like words; a code that is in several rows admits once',
+    },
+    {
       usage: 'list import ... [--admit "COLUMN=VALUE,...;..."] [--ignore COLUMN,...]',
       description: 'which values of a column admit, such as a status; in which columns all do',
     },

@@ -3,7 +3,8 @@ export function groupBy<T>(items: readonly T[], getKey: (item: T) => string): re
   const groups = new Map<string, T[]>();
   for (const item of items) {
     const key = getKey(item);
-    groups.set(key, [...(groups.get(key) ?? []), item]);
+    if (!groups.has(key)) groups.set(key, []);
+    groups.get(key)!.push(item);
   }
   return [...groups.values()];
 }

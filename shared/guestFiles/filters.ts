@@ -10,8 +10,10 @@ import {
   findBadWord,
   findDateHeader,
   findStatusReader,
+  hintsAtStatus,
   isFlag,
   isHarmlessHeader,
+  isPersonalHeader,
   isProductHeader,
   type Meaning,
   mayBeStatusHeader,
@@ -22,6 +24,8 @@ import { formatPlace, type Guest, type Guests } from './layout';
 const FEW_VALUES = 12;
 /** Up to so many are few if they repeat, unlike names. */
 const VALUES_MAX = 100;
+/** So many words may be a status even if no two rows have the same. */
+const STATUSES_MAX = 6;
 /** In a column with many values, this stands for all but the empty one and statuses. A date of refund matters by being there. */
 export const ANY_TEXT = '\0';
 
@@ -40,6 +44,8 @@ export interface Filter {
   readonly kind: (typeof KINDS)[number];
   /** The most frequent first. */
   readonly values: readonly FilterValue[];
+  /** Set if an `other` column is so unlike a status that its values need not be in sight. It needs an answer all the same. */
+  readonly isFolded?: boolean;
   /** Why no date is proposed. */
   readonly problem?: LocalizedMessage;
   /** Returns a row's value, or undefined if its sheet lacks the column. */
@@ -49,16 +55,40 @@ export interface Filter {
 /** The values that admit, by the name of their filter. */
 export type Answers = ReadonlyMap<string, ReadonlySet<string>>;
 
-/** How many rows are left out, by reason. `odd` rows have something else than a code, and `other` ones a value that was not chosen. */
-export type LeftOut = Record<'cancelled' | 'unpaid' | 'otherDates' | 'other' | 'blank' | 'odd' | 'aboveHeader', number>;
+/**
+ * How many rows are left out, by reason. `odd` rows have something else than a code, and `other` ones a value that was not chosen. The code
+ * of a `repeated` row admits by an earlier one. An `overruled` row would admit, but another row with its code does not.
+ */
+export type LeftOut = Record<
+  'cancelled' | 'unpaid' | 'otherDates' | 'other' | 'blank' | 'odd' | 'aboveHeader' | 'repeated' | 'overruled',
+  number
+>;
+
+/** Why a row does not admit: a value of its own, or of another row with its code. */
+interface Objection {
+  readonly row: Guest;
+  readonly filter: Filter;
+  readonly value: string;
+}
+
+/** A code that does not admit, because two of its rows disagree. */
+interface Disagreement {
+  readonly code: string;
+  readonly admittingRow: number | string;
+  readonly refusingRow: number | string;
+  readonly column: string;
+  readonly value: string;
+}
+
+/** How many disagreements are listed for people. */
+export const DISAGREEMENTS_SHOWN = 100;
 
 export interface Selection {
   readonly codes: string[];
   readonly leftOut: LeftOut;
   /** The values that leave rows out. A row counts only for the first filter that does so. */
   readonly refused: readonly { readonly column: string; readonly value: string; readonly count: number }[];
-  /** How many of the codes are also in a row that is left out for its status. */
-  readonly contradicted: number;
+  readonly disagreements: readonly Disagreement[];
 }
 
 const WORDS = /^\p{L}[\p{L} _-]*$/u;
@@ -129,9 +159,20 @@ export function listFilters(guests: Guests, events: Events, site: TimeFormat): F
     )
       ? 'admits'
       : undefined;
-    return isFew || blankCount > 0 ? create('other', () => meaning, read) : [];
+    return isFew || blankCount > 0 ? { ...create('other', () => meaning, read), isFolded: isUnlikeStatus(name, cells) } : [];
   });
-  return filters.sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind));
+  // Of the other columns, those that are most like a status come first, where they are seen.
+  const isHinted = (filter: Filter) => filter.kind === 'other' && hintsAtStatus(filter.name, [...getAllValues(filter)]);
+  return filters.sort((a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) || Number(isHinted(b)) - Number(isHinted(a)));
+}
+
+/** Names are unlike a status, and so are values that are all alike or all different. A cell that only some rows have may be a status. */
+function isUnlikeStatus(name: string, cells: readonly { value: string; count: number }[]): boolean {
+  const values = cells.map(({ value }) => value);
+  if (hintsAtStatus(name, values)) return false;
+  const areDifferent = cells.every(({ value, count }) => value !== '' && count === 1);
+  const mayBeWords = cells.length <= STATUSES_MAX && values.some((value) => !/[\d@]/.test(value));
+  return isPersonalHeader(name) || cells.length === 1 || (areDifferent && !mayBeWords);
 }
 
 function countValues(guests: readonly Guest[], read: Filter['read']): { value: string; count: number }[] {
@@ -157,37 +198,60 @@ export function isOpen({ name, values }: Filter, answers: Answers): boolean {
   return !answers.has(name) && values.some(({ meaning }) => meaning === undefined);
 }
 
-/** Returns a function that gives the first filter that leaves a row out, or undefined if the row admits. */
-export function createRowCheck(filters: readonly Filter[], answers: Answers): (guest: Guest) => Filter | undefined {
+/** Returns a function that says why a row does not admit, or undefined if it does. The rows of one code admit only if they all agree. */
+export function createRowCheck({ repeated }: Guests, filters: readonly Filter[], answers: Answers): (row: Guest) => Objection | undefined {
   const strict = filters
     .map((filter) => ({ filter, admitting: getAdmitting(filter, answers) }))
     .filter(({ filter, admitting }) => filter.values.some(({ value }) => !admitting.has(value)));
-  return (guest) =>
-    strict.find(({ filter, admitting }) => {
-      const value = filter.read(guest);
-      return value !== undefined && !admitting.has(value);
-    })?.filter;
+  const findOwn = (row: Guest): Objection | undefined => {
+    for (const { filter, admitting } of strict) {
+      const value = filter.read(row);
+      if (value !== undefined && !admitting.has(value)) return { row, filter, value };
+    }
+    return undefined;
+  };
+  const ofOtherRows = new Map(
+    repeated.flatMap((rows) => {
+      // A pass may have a row for each date of a series. Those for other dates say nothing about this one.
+      const objection = rows.map(findOwn).find((own) => own !== undefined && own.filter.kind !== 'date');
+      return rows.map((row) => [row, objection] as const);
+    }),
+  );
+  return (row) => findOwn(row) ?? ofOtherRows.get(row);
 }
 
-/** Returns the codes that admit, and what is left out. @throws AppError if there is none, too many, or one twice */
-export function selectCodes({ tables, withCode, odd, blankCount }: Guests, filters: readonly Filter[], answers: Answers): Selection {
-  const findRefusing = createRowCheck(filters, answers);
-  const admitted = new Map<string, Guest>();
-  const refusedRows = new Map(filters.map((filter) => [filter, [] as Guest[]]));
-  for (const guest of withCode) {
-    const filter = findRefusing(guest);
-    const earlier = admitted.get(foldCode(guest.code));
-    if (filter !== undefined) refusedRows.get(filter)!.push(guest);
-    else if (earlier !== undefined) throw appError('guests_duplicate', formatPlace(earlier), formatPlace(guest));
-    else admitted.set(foldCode(guest.code), guest);
-  }
-  if (admitted.size === 0) throw appError('guests_none_valid');
-  if (admitted.size > LIST_CODES_MAX) throw appError('guests_too_many', LIST_CODES_MAX);
-
+/** Returns the codes that admit, each once, and what is left out. @throws AppError if there is none, or too many */
+export function selectCodes(guests: Guests, filters: readonly Filter[], answers: Answers): Selection {
+  const { tables, withCode, odd, blankCount } = guests;
   const aboveHeader = tables
     .flatMap(({ sheet, header }) => sheet.rows.slice(0, (header ?? 1) - 1))
     .filter((row) => row.some(Boolean)).length;
-  const leftOut: LeftOut = { cancelled: 0, unpaid: 0, blank: blankCount, otherDates: 0, other: 0, odd: odd.length, aboveHeader };
+  const counts = { cancelled: 0, unpaid: 0, otherDates: 0, other: 0, repeated: 0, overruled: 0 };
+  const leftOut: LeftOut = { ...counts, blank: blankCount, odd: odd.length, aboveHeader };
+  const findObjection = createRowCheck(guests, filters, answers);
+  const codes = new Map<string, string>();
+  const disagreements = new Map<string, Disagreement>();
+  const refusedRows = new Map(filters.map((filter) => [filter, [] as Guest[]]));
+  for (const guest of withCode) {
+    const { code } = guest;
+    const objection = findObjection(guest);
+    if (objection?.row === guest) refusedRows.get(objection.filter)!.push(guest);
+    else if (objection !== undefined) {
+      const { row, filter, value } = objection;
+      leftOut.overruled += 1;
+      disagreements.set(foldCode(code), {
+        code,
+        admittingRow: formatPlace(guest),
+        refusingRow: formatPlace(row),
+        column: filter.name,
+        value,
+      });
+    } else if (codes.has(foldCode(code))) leftOut.repeated += 1;
+    else codes.set(foldCode(code), code);
+  }
+  if (codes.size === 0) throw appError('guests_none_valid');
+  if (codes.size > LIST_CODES_MAX) throw appError('guests_too_many', LIST_CODES_MAX);
+
   const refused = [...refusedRows].flatMap(([filter, rows]) =>
     countValues(rows, filter.read).map(({ value, count }) => {
       const { meaning = 'other' } = filter.values.find((other) => other.value === value)!;
@@ -195,7 +259,5 @@ export function selectCodes({ tables, withCode, odd, blankCount }: Guests, filte
       return { column: filter.name, value, count };
     }),
   );
-  const badCodes = [...refusedRows].flatMap(([{ kind }, rows]) => (kind === 'status' ? rows.map(({ code }) => foldCode(code)) : []));
-  const contradicted = new Set(badCodes.filter((code) => admitted.has(code))).size;
-  return { codes: [...admitted.values()].map(({ code }) => code), leftOut, refused, contradicted };
+  return { codes: [...codes.values()], leftOut, refused, disagreements: [...disagreements.values()] };
 }

@@ -125,6 +125,20 @@ export function mayBeStatusHeader(header: string): boolean {
   return /status|cancel|refund|void|storn/i.test(header);
 }
 
+/** This and `hintsAtStatus` only decide where a column is shown. It is asked about either way. */
+export function isPersonalHeader(header: string): boolean {
+  return /^name$|(?:first|middle|last|given|family|preferred|full|nick|sur|vor|nach)[ _-]?name|initial|mail$|phone|telefon/i.test(header);
+}
+
+/** Reports whether a column has a sign of a status that is too weak to ask about each of its values. */
+export function hintsAtStatus(header: string, values: readonly string[]): boolean {
+  return (
+    /\?$|stat|standing|eligib|enrol|regist|activ|aktiv|valid|gültig|paid|zahl|hold|block|sperr|suspend|drop|withdr|expir/i.test(header) ||
+    values.some((value) => isYes(value) || isNo(value) || STATUSES.admits(value)) ||
+    values.every((value) => /^[yjn01x]?$/i.test(value))
+  );
+}
+
 /** Reports whether a column says yes for some rows, and no or nothing for the others, as one of blocked tickets would. */
 export function isFlag(values: readonly string[]): boolean {
   return values.some(isYes) && values.every((value) => value === '' || isYes(value) || isNo(value));

@@ -1,6 +1,7 @@
 // The first choices of an import: the sheets, the header of each, and its column of codes.
 
-import { LIST_CODE_PATTERN, normalizeCode, removeNumberSign } from '../domain/listCodes';
+import { groupBy } from '../domain/groupBy';
+import { foldCode, LIST_CODE_PATTERN, normalizeCode, removeNumberSign } from '../domain/listCodes';
 import { appError } from '../i18n/messages';
 import { findShop, type Shop } from './known';
 import type { Sheet } from './tables';
@@ -49,6 +50,10 @@ export interface Guests {
   readonly withCode: readonly Guest[];
   /** Rows such as a total, whose cell is no code. They never admit, and somebody must agree to that. */
   readonly odd: readonly Guest[];
+  /** Rows whose cell could be a code, but looks like a word among the others. They are `odd` until somebody says that they are codes. */
+  readonly words: readonly Guest[];
+  /** The rows of each code that is in several. It may be the wrong column, so somebody must agree that each code admits once. */
+  readonly repeated: readonly (readonly Guest[])[];
   readonly blankCount: number;
 }
 
@@ -105,26 +110,40 @@ export function toTable(sheet: Sheet, header: number | null): Table {
   return { sheet, header, names, rows, shop: known?.shop ?? null, column: known?.column ?? (width === 1 ? 0 : null) };
 }
 
-/** Reads the column of codes, which each table must have. @throws AppError if one of them has no codes, or ruined ones */
-export function readGuests(tables: readonly Table[]): Guests {
+/**
+ * Reads the column of codes, which each table must have.
+ * @param isCode whether somebody has said of a word that it is a code
+ * @throws AppError if one of the tables has no codes, or ruined ones
+ */
+export function readGuests(tables: readonly Table[], isCode = (_word: string) => false): Guests {
   const parts = tables.map((table) => {
     const guests = table.rows
       .map(({ number, cells }) => ({ number, cells, table, code: removeNumberSign(cells[table.column!] ?? '') }))
       .filter(({ code }) => code !== '');
     checkForRuin(guests);
     const isWord = createWordTest(guests.map(({ code }) => code));
-    const hasCode = ({ code }: Guest) => LIST_CODE_PATTERN.test(code) && !isWord(code) && code !== table.names[table.column!];
+    const mayBeCode = (code: string) => LIST_CODE_PATTERN.test(code) && code !== table.names[table.column!];
+    const hasCode = ({ code }: Guest) => mayBeCode(code) && (!isWord(code) || isCode(code));
     const withCode = guests.filter(hasCode);
     if (withCode.length === 0) throw appError('guests_empty_column', table.names[table.column!] ?? '');
-    return { withCode, odd: guests.filter((guest) => !hasCode(guest)), blankCount: table.rows.length - guests.length };
+    const words = guests.filter(({ code }) => mayBeCode(code) && isWord(code));
+    return { withCode, words, odd: guests.filter((guest) => !hasCode(guest)), blankCount: table.rows.length - guests.length };
   });
+  const withCode = parts.flatMap((part) => part.withCode);
   return {
     tables,
     shop: tables.every(({ shop }) => shop === tables[0]!.shop) ? tables[0]!.shop : null,
-    withCode: parts.flatMap(({ withCode }) => withCode),
+    withCode,
     odd: parts.flatMap(({ odd }) => odd),
+    words: parts.flatMap(({ words }) => words),
+    repeated: groupBy(withCode, ({ code }) => foldCode(code)).filter((rows) => rows.length > 1),
     blankCount: parts.reduce((sum, { blankCount }) => sum + blankCount, 0),
   };
+}
+
+/** Returns the rows to show of many: the first ones, and the last ones, where a total would be. */
+export function listEnds(rows: readonly Guest[], countMax: number): readonly Guest[] {
+  return rows.filter((_, index) => index < countMax / 2 || index >= rows.length - countMax / 2);
 }
 
 /** Returns a row's number and, in a workbook, its sheet. */

@@ -380,10 +380,9 @@ export const errors: Catalogue['errors'] = {
   guests_empty_column: (column) => `die Spalte ${column} hat keinen Code aus 5 bis 256 Zeichen ohne Leerzeichen; eine andere Spalte wählen`,
   guests_none_valid: () =>
     'keine Zeile gewährt Einlass; die gewählten Werte prüfen und ob es die richtige Datei ist, oder die Liste löschen',
-  guests_bad_code: (row) =>
-    `Zeile ${row} enthält etwas anderes als einen Code (ein Code hat mindestens 5 Zeichen und keine Leerzeichen); diese Zeile korrigieren oder auslassen`,
+  guests_bad_code: (row) => `Zeile ${row} sieht nicht aus wie die anderen Codes; sie prüfen oder auslassen`,
   guests_duplicate: (first, second) =>
-    `die Zeilen ${first} und ${second} haben denselben Code; eine löschen oder eine andere Spalte wählen`,
+    `die Zeilen ${first} und ${second} haben denselben Code; jeden Code einmal gelten lassen oder eine andere Spalte wählen`,
   guests_ruined: (row) =>
     `eine Tabellenkalkulation hat die Codes gerundet, etwa in Zeile ${row}; die Datei erneut als CSV exportieren und importieren, ohne sie zu öffnen`,
   guests_other_date: (event, dates) =>

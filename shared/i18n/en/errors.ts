@@ -385,10 +385,9 @@ export const errors = {
   guests_choose_values: (columns: string) => `it is not clear which rows admit; choose the values that do in: ${columns}`,
   guests_empty_column: (column: string) => `the column ${column} has no code of 5 to 256 characters without spaces; choose another column`,
   guests_none_valid: () => 'no row admits; check the values that admit, and that it is the right file, or erase the list',
-  guests_bad_code: (row: number | string) =>
-    `row ${row} has something else than a code, which has at least 5 characters and no spaces; correct that row, or leave it out`,
+  guests_bad_code: (row: number | string) => `row ${row} does not look like the other codes; check it, or leave it out`,
   guests_duplicate: (first: number | string, second: number | string) =>
-    `rows ${first} and ${second} have the same code; delete one, or choose another column`,
+    `rows ${first} and ${second} have the same code; let each code admit once, or choose another column`,
   guests_ruined: (row: number | string) =>
     `a spreadsheet has rounded the codes, as in row ${row}; export the file again as CSV, and import it without opening it`,
   guests_other_date: (event: string, dates: string) =>
