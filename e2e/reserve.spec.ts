@@ -119,7 +119,7 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
 
   await test.step('connected again, it reports, and the drawer and all logs agree', async () => {
     cable.repair();
-    await expect(page.getByTestId('reported')).toContainText(/4 sales reported.*The price has changed.*3 more sales/);
+    await expect(page.getByTestId('reported')).toHaveText('4 sales reported');
     await expect(resultPanel(page).getByRole('img', { name: 'Kiosks that agree: 3 of 3' })).toBeVisible();
     await (await openMessages(page)).locator('.list-row', { hasText: '4 sales reported' }).getByRole('button', { name: 'OK' }).click();
     await page.reload();

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import type { KioskView } from '../../shared/api/service';
 import { localized } from '../../shared/i18n/messages';
 import { AWAY, createSite } from '../../shared/readiness/fixtures';
+import { selectNotesToShow } from '../features/notes';
 import { messages } from '../messages';
 import {
   describeOfflineState,
@@ -17,18 +18,27 @@ import {
 
 it('groups the notes of a report by their cause, and names each sale that somebody has to look at', () => {
   const sales = ['4.1001', '4.1002', '4.1003'];
-  expect(formatNotes(sales.map((sale) => ({ kind: 'price_changed', sale })))).toBe(
-    'The price has changed meanwhile; sale 4-1001 keeps the price that was paid. The same goes for 2 more sales.',
+  expect(formatNotes(sales.map((sale) => ({ kind: 'event_cancelled', sale, event: 'Cup' })))).toBe(
+    'Cup was cancelled meanwhile; sale 4-1001 is on the list of refunds. The same goes for 2 more sales.',
   );
   const text = formatNotes(sales.map((sale) => ({ kind: 'request_cancelled', sale })));
   for (const sale of sales) expect(text).toContain(sale.replace('.', '-'));
 });
 
-it('puts the most important note first, and tells of a replaced sale only if there is nothing else', () => {
-  const replacedNote = { kind: 'replaced', sale: '4.1001', other: '5.1' } as const;
-  const text = formatNotes([replacedNote, { kind: 'price_changed', sale: '4.1002' }, { kind: 'request_cancelled', sale: '4.1003' }]);
-  expect([...new Set(text.match(/4-100\d/g))]).toEqual(['4-1003', '4-1002']);
-  expect(formatNotes([replacedNote])).toContain('4-1001');
+it('shows only the notes on which somebody must act, the most important first', () => {
+  const sale = '4.1001';
+  const notes = selectNotesToShow([
+    { kind: 'replaced', sale, other: '5.1' },
+    ...(['price_changed', 'shift_closed', 'clerk_disabled', 'clock_wrong'] as const).map((kind) => ({ kind, sale })),
+    ...(['event_closed', 'quota_exceeded', 'event_cancelled'] as const).map((kind) => ({ kind, sale, event: 'cup' })),
+    { kind: 'request_cancelled', sale },
+  ]);
+  expect(notes.map(({ kind }) => kind)).toEqual(['request_cancelled', 'event_cancelled']);
+});
+
+it('puts a refund that is due above the news that sales were reported', () => {
+  const notices = ['reported', 'leftover-refunds'].map((id): Notice => ({ id, kind: 'note', title: id }));
+  expect(sortByUrgency(notices)[0]!.id).toBe('leftover-refunds');
 });
 
 it('counts the sales whose printing needs the network, but only while the kiosk sells alone', () => {

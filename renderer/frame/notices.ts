@@ -250,11 +250,12 @@ export function describeOfflineState(view: KioskView, screen?: Page, event?: Eve
 
 /**
  * Sorts notices by their kind, because the header shows only the first. The notice about working offline is the last of its kind: it may
- * stay for hours, and the status beside it says the same.
+ * stay for hours, and the status beside it says the same. So is the one that only says that sales were reported.
  */
 export function sortByUrgency(notices: readonly Notice[]): readonly Notice[] {
   const rank = ({ kind }: Notice) => NOTICE_KINDS.indexOf(kind);
-  return notices.toSorted((a, b) => rank(a) - rank(b) || Number(a.id === 'offline') - Number(b.id === 'offline'));
+  const isLast = ({ id, kind }: Notice) => id === 'offline' || (id === 'reported' && kind === 'note');
+  return notices.toSorted((a, b) => rank(a) - rank(b) || Number(isLast(a)) - Number(isLast(b)));
 }
 
 function createOfflineNotice(view: KioskView): Notice {
@@ -292,11 +293,9 @@ export function listPrinterNotices(queue: PrintQueueView | null, showPrinters: (
     });
 }
 
-/** Turns the log's notes about offline sales into sentences. Notes with the same cause, such as a price change, share a sentence. */
+/** Turns the log's notes about offline sales into sentences. Notes with the same cause, such as a cancelled event, share a sentence. */
 export function formatNotes(notes: readonly ReconciliationNote[]): string {
-  const groups = groupBy(selectNotesToShow(notes), (note) =>
-    JSON.stringify(note.kind === 'request_cancelled' ? note : { ...note, sale: null }),
-  );
+  const groups = groupBy(notes, (note) => JSON.stringify(note.kind === 'request_cancelled' ? note : { ...note, sale: null }));
   const sentences = groups.map(([first, ...rest]) => {
     const text = capitalize(messages.formatMessage(describeReconciliationNote(first!)));
     return rest.length === 0 ? `${text}.` : `${text}. ${messages.reserve.moreSales(rest.length)}`;
@@ -335,10 +334,11 @@ type OfflineReport = NonNullable<LocalReserveView['reported']>;
 const getDismissalKey = ({ reserve, sales, notes }: OfflineReport) => `reported ${reserve} ${sales} ${notes.length}`;
 
 /**
- * Returns notices for offline sales that have reached the log. If the report has notes, such as a warning about a changed price, its notice
- * stays until a clerk dismisses it.
+ * Returns notices for offline sales that have reached the log. If the report has notes on which somebody must act, its notice stays until a
+ * clerk dismisses it.
  */
-export function useOfflineReportNotices(latestReport: OfflineReport | null): readonly Notice[] {
+export function useOfflineReportNotices(reported: OfflineReport | null): readonly Notice[] {
+  const latestReport = reported && { ...reported, notes: selectNotesToShow(reported.notes) };
   const [reports, setReports] = useState<readonly OfflineReport[]>([]);
   const dismiss = (report: OfflineReport) => {
     sessionStorage.setItem(getDismissalKey(report), 'seen');
