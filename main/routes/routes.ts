@@ -354,7 +354,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     checkManager: route('clerk', signInSchema, (approval) => session.requireManager(approval)),
     machine: route('clerk', noArgument, () => ({ isInstalled: lifecycle.isInstalled, addresses: kiosk.addresses })),
     /** Lists what the `import` command can take from the drives that are plugged in. */
-    imports: route('clerk', noArgument, () => findImports()),
+    imports: route(['kiosks'], noArgument, () => findImports()),
     importFiles: route(['events'], importKindSchema, (kind) => findImportFiles(kind)),
     /**
      * Returns the contents of a file listed by `importFiles`, in base64. Parsing is left to the page, so that a malformed file can't stall

@@ -56,7 +56,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   cancelInvitation: { roles: 'anyone', validArgument: undefined },
   checkManager: { roles: 'clerk', validArgument: approval },
   machine: { roles: 'clerk', validArgument: undefined },
-  imports: { roles: 'clerk', validArgument: undefined },
+  imports: { roles: 'kiosks', validArgument: undefined },
   importFiles: { roles: 'events', validArgument: 'guests' },
   importFile: { roles: 'events', validArgument: { kind: 'calendar', file: '/media/stick/season.ics' } },
   stepUpdate: { roles: 'anyone', validArgument: { isIdle: false, choices: { screen: 'sell' } } },

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { hasAccess } from '../../../shared/api/access';
 import { findName } from '../../../shared/api/orderText';
 import type { KioskSummary } from '../../../shared/api/service';
 import type { TicketNumbers } from '../../../shared/domain/reserves';
@@ -146,7 +147,7 @@ export function WriteOffFlow({ id }: { id: string }) {
             {heldBack?.items.some(({ downward }) => downward) && <Warning text={`${writeOff.lowestNumbers} ${writeOff.onlyFrees}`} />}
           </>
         )}
-        <ImportButtons onImported={setImported} />
+        {hasAccess(view.session, ['kiosks']) ? <ImportButtons onImported={setImported} /> : <p>{writeOff.signInToImport}</p>}
         {imported !== null && <Success text={imported} />}
         {fields}
         {!isOwn && (

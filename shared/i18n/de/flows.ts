@@ -119,6 +119,7 @@ export const flows: Catalogue['flows'] = {
       'Waren die Daten eines Geräts eine alte Kopie, oder hat es einen Klon, wurde vielleicht mehr verkauft. Geben Sie dann die zuletzt verkaufte Nummer ein.',
     entered: 'Übergebene und importierte Verkäufe sind nicht fraglich. Gab es keine anderen, geben Sie 0 ein.',
     ownText: 'Dieser Kiosk weiß nicht sicher, welche dieser Tickets er verkauft hat, daher sind sie nicht im Verkauf.',
+    signInToImport: 'Um vorher Verkäufe von einem USB-Stick zu importieren, muss die Schichtleitung angemeldet sein.',
     ledger:
       'Läuft er wieder, meldet er seine Verkäufe selbst. Ist sonst seine Festplatte lesbar, kopieren Sie seinen Datenordner auf einen USB-Stick und stecken ihn hier ein, um zuerst seine Verkäufe zu importieren.',
     import: (file) => `${file} importieren`,

@@ -118,6 +118,7 @@ export const flows = {
     copies: 'If a machine’s data were an old copy, or it has a clone, more may have been sold. Then enter the last number sold instead.',
     entered: 'Sales that were handed in or imported are not in question. If there were no others, enter 0.',
     ownText: 'This kiosk can’t be sure which of these tickets it has sold, so they are out of sale.',
+    signInToImport: 'To import sales from a USB stick first, sign in as a manager.',
     ledger:
       'If it is running again, it reports its sales by itself. Otherwise, if its disk can be read, copy its data folder to a USB stick and plug that in here, to import its sales first.',
     import: (file: string) => `Import ${file}`,
