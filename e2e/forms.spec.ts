@@ -59,7 +59,7 @@ const ALL_FORMS: readonly Form[] = [
   { name: 'new hold', screen: 'Holds', open: ['New hold'] },
   { name: 'search of holds', screen: 'Holds' },
   { name: 'refund', screen: 'Sales', open: ofSale('Refund'), enter: (page) => press(page, 'Wrong tickets') },
-  { name: 'replacement', screen: 'Sales', open: ofSale('Replace'), enter: (page) => press(page, /^2 · /) },
+  { name: 'replacement', screen: 'Sales', open: ofSale('Replace'), enter: (page) => press(page, /^No\. 2 · /) },
   { name: 'payment', screen: 'Sales', open: ofSale('Edit payment', 'Part in cash'), enter: amount('Part in cash', 500) },
   {
     name: 'refund that is due',

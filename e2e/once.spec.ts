@@ -113,7 +113,7 @@ async function tapDuringStall(
 }
 
 /** Presses a button that needs the manager's PIN, and enters it. Returns the button that sends the request. */
-async function fillPinFor(page: Page, name: string): Promise<Locator> {
+async function fillPinFor(page: Page, name: string | RegExp): Promise<Locator> {
   await button(page, name).click();
   await dialog(page).getByLabel('PIN', { exact: true }).fill('4711');
   return button(dialog(page), 'Continue');
@@ -218,7 +218,7 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   await button(page, 'Edit payment').click();
   await tapDuringStall(cluster, button(page, 'Cash'), page.locator('.details-payment strong', { hasText: /Cash$/ }));
   await button(page, 'Replace').click();
-  await button(page, /^1 · /).click();
+  await button(page, /^No\. 1 · /).click();
   await tapDuringStall(cluster, button(page, 'Replace and print 1 ticket'), text('Ticket 1 has a new code.'));
   await tapDuringStall(cluster, await fillRefundDialog(page), refundNotice('$36.00'));
 
@@ -304,7 +304,8 @@ test('the actions of a manager', async ({ cluster }) => {
   const handOver = page.getByText(/Kiosk 4 (is now|has not become) the leader/i).first();
   await button(page, 'More for kiosk 4').click();
   await tapDuringStall(cluster, button(page, /^Make leader/), handOver, progress);
-  await tapDuringStall(cluster, await fillPinFor(page, 'Take vote from kiosk 4'), text('Kiosk 4 sells on without a vote'), progress);
+  await button(page, 'More for kiosk 4').click();
+  await tapDuringStall(cluster, await fillPinFor(page, /^Take vote/), text('Kiosk 4 sells on without a vote'), progress);
   await openFlow(page, 4, 'Retire', '4711');
   await tapDuringStall(cluster, button(page, 'Retire'), text('Kiosk 4 is retired'), progress);
   await button(page, 'Close').click();

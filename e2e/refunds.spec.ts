@@ -36,7 +36,7 @@ test('single tickets are refunded, and a used one only by a manager', async ({ s
   await dialog.getByRole('button', { name: 'All 3 tickets' }).click();
   await expect(dialog.getByRole('button', { name: 'Choose tickets' })).toBeDisabled();
   await dialog.getByRole('button', { name: 'All 3 tickets' }).click();
-  await dialog.getByRole('button', { name: /^2 · / }).click();
+  await dialog.getByRole('button', { name: /^No\. 2 · / }).click();
   await expect(dialog).toContainText('Refund amount (cash) $12.00');
   await dialog.getByRole('button', { name: 'Refund 1 ticket' }).click();
   await expect(page.getByTestId('toast')).toContainText('Give back in cash $12.00');
@@ -68,7 +68,7 @@ test('a lost ticket is replaced, and only scans of current codes select tickets 
   const scan = (code: string) => scanBarcode(page, code);
   const dialog = page.getByRole('dialog');
   await press(details, 'Replace');
-  await press(dialog, /^1 · /, 'Replace and print 1 ticket');
+  await press(dialog, /^No\. 1 · /, 'Replace and print 1 ticket');
   await expect.poll(async () => (await call(page, 'sale', sale))!.items[0]!.confirmed).toEqual([true, false, false, false]);
   const pdf = (await call(page, 'printQueue')).jobs[0]!.file!;
   expect(await readText(pdf)).toContain('REPLACEMENT 1');
@@ -83,9 +83,9 @@ test('a lost ticket is replaced, and only scans of current codes select tickets 
   await expect(dialog).toContainText('The scanned code is no longer valid');
   await scan(third);
   await expect(dialog).toContainText('Refund amount (cash) $24.00');
-  await press(dialog, /^1 · /);
+  await press(dialog, /^No\. 1 · /);
   await expect(dialog).toContainText('Refund only against the new ticket');
-  await press(dialog, /^1 · /, 'Wrong tickets', 'Refund 2 tickets');
+  await press(dialog, /^No\. 1 · /, 'Wrong tickets', 'Refund 2 tickets');
   await expect(details).toContainText('No. 2-3 refunded');
 
   await goToScreen(page, 'Gate');

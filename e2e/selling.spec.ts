@@ -90,7 +90,8 @@ test('two more kiosks sell without a vote, and get one from the window', async (
   expect(await sellAndDismiss(cluster.page(4), 1)).toBe('Ticket 7');
   await retireKiosk(page, 2, null, { isOff: true });
   await expect(card(2)).toContainText('Retired');
-  await keys.activate('Take vote from kiosk 3');
+  await keys.activate('More for kiosk 3');
+  await keys.activate(/^Take vote/);
   await expect(page.getByTestId('change-result')).toContainText('Kiosk 3 sells on without a vote. Voters now: 1 4 5');
   await expect(card(3).locator('.text-warn')).toHaveCount(0);
 });

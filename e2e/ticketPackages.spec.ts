@@ -1,7 +1,7 @@
 import { DAY_MS } from '../shared/constants';
 import { expect, test } from './harness/cluster';
 import { executeOk } from './helpers/api';
-import { goToScreen, openKioskWithShift, press, resultPanel, selectSale } from './helpers/clerk';
+import { button, goToScreen, openKioskWithShift, press, resultPanel, selectSale } from './helpers/clerk';
 import { auditScreen } from './helpers/looks';
 import { pressInRow } from './helpers/manage';
 
@@ -52,6 +52,10 @@ test('a family ticket and a late season ticket are made, sold in one cart, partl
   await expect(page.locator('.checkout-total')).toContainText(/8 tickets.*\$75\.00/);
   await auditScreen(page, 'cart with packages');
   await page.locator('.sell-button').click();
+  // A receipt leaves the tickets still to be printed.
+  await press(dialog, 'Receipt only');
+  await expect(dialog.getByTestId('print-job')).toContainText('Receipt · Saved as PDF');
+  await expect(button(dialog, 'Print')).toBeFocused();
   await press(page, 'Later');
   await expect(resultPanel(page)).toContainText('1 × Season ticket + 1 × Family ticket');
 
@@ -67,7 +71,9 @@ test('a family ticket and a late season ticket are made, sold in one cart, partl
   const details = await selectSale(page);
   await expect(details.locator('.details-sums')).toContainText('Of which Season ticket $40.00, Family ticket $30.00');
   await press(details, 'Refund');
-  await press(dialog, /^1 · Adult Soccer v Riverside.*\$13\.33$/);
+  await expect(dialog).toContainText('price is split over its tickets');
+  await auditScreen(page, 'refund of a package');
+  await press(dialog, /^No\. 1 · Adult Soccer v Riverside.*Share of Season ticket \$13\.33$/);
   await press(dialog, 'Wrong tickets', /^Refund 1 ticket/);
   await expect(details).toContainText('Refunded $13.33');
   await expect(details.locator('.details-sums')).toContainText('Soccer v Riverside');

@@ -2,6 +2,7 @@ import { Fragment } from 'react';
 import { groupByEvent } from '../../shared/api/orderText';
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleView } from '../../shared/api/service';
+import { findPackageName } from '../../shared/domain/packages';
 import { findReplacements, type ReplacementView } from '../../shared/domain/sales';
 import { messages } from '../messages';
 import { FieldGroup } from '../ui/fields';
@@ -15,6 +16,8 @@ export interface ValidTicket {
   readonly number: number;
   readonly categoryName: string;
   readonly price: number;
+  /** Set if the price is a share of this package's. */
+  readonly packageName: string | undefined;
   readonly isUsed: boolean;
   /** The ticket's most recent replacement, if any. */
   readonly replacement: ReplacementView | undefined;
@@ -28,13 +31,15 @@ export function ticketKey({ event, number }: { readonly event: string; readonly 
 }
 
 export function listValidTickets(sale: SaleView): readonly ValidTicket[] {
-  return sale.items.flatMap(({ event, eventName, categoryName, price, tickets, states }) =>
-    tickets.flatMap((number, index) => {
+  return sale.items.flatMap((item) => {
+    const { event, eventName, categoryName, price, tickets, states } = item;
+    const packageName = findPackageName(sale, item);
+    return tickets.flatMap((number, index) => {
       if (states[index] === 'void') return [];
       const replacement = findReplacements(sale, { event, number }).at(-1);
-      return [{ event, eventName, number, categoryName, price, isUsed: states[index] === 'used', replacement }];
-    }),
-  );
+      return [{ event, eventName, number, categoryName, price, packageName, isUsed: states[index] === 'used', replacement }];
+    });
+  });
 }
 
 /** Returns the items of a sale with refunded tickets removed. Fully refunded items are omitted. */
@@ -77,8 +82,16 @@ export function TicketChoice({ label, view, tickets, selection, onChange }: Tick
   const renderTicket = (ticket: ValidTicket) => (
     <ListRow
       key={ticketKey(ticket)}
-      title={`${ticket.number} · ${ticket.categoryName}`}
-      detail={hasHeadings ? <span className="visually-hidden">{describeEvent(ticket)}</span> : describeEvent(ticket)}
+      title={`${messages.result.numbers(String(ticket.number))} · ${ticket.categoryName}`}
+      detail={
+        <>
+          <span className={hasHeadings ? 'visually-hidden' : undefined}>
+            {describeEvent(ticket)}
+            {ticket.packageName && ' · '}
+          </span>
+          {ticket.packageName && messages.packages.share(ticket.packageName)}
+        </>
+      }
       value={
         <>
           {money(ticket.price)}
@@ -93,7 +106,8 @@ export function TicketChoice({ label, view, tickets, selection, onChange }: Tick
   );
   return (
     <section className="ticket-choices">
-      <FieldGroup label={label}>
+      <FieldGroup className="stack" label={label}>
+        {tickets.some(({ packageName }) => packageName) && <p className="note">{messages.packages.sharesHint}</p>}
         <List>
           {tickets.length > 1 && (
             <ListRow

@@ -200,7 +200,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
   });
   const newSaleId = sale.state.kind === 'sold' && sale.state.fresh ? sale.state.sold.sale : null;
   const [autoPrintedSale, setAutoPrintedSale] = useState<string | null>(null);
-  const jobs = queue?.jobs.filter((job) => job.sale === newSaleId) ?? [];
+  const jobs = queue?.jobs.filter((job) => job.sale === newSaleId && job.kind === 'tickets') ?? [];
   const isPrinting = (printsAtOnce && newSaleId !== null && newSaleId !== autoPrintedSale) || jobs.some(isInProgress);
   const unfinishedItems = useUnfinishedItems(view, saleToPrint ?? (isPrinting ? newSaleId : null));
   // On the Gate screen, delayed scans don't open the Messages dialog, because a dialog blocks scanning. The Gate screen lists them instead.
@@ -333,9 +333,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
       {sale.dialog}
       {membershipChange.pinDialog}
       <Suspense>
-        {flow !== null && (
-          <FlowHost flow={flow} view={view} onChange={membershipChange.run} onFlowChange={setFlow} onNavigate={setScreen} />
-        )}
+        {flow !== null && <FlowHost flow={flow} view={view} change={membershipChange} onFlowChange={setFlow} onNavigate={setScreen} />}
       </Suspense>
       {messagesOpen && (
         <MessagesDialog

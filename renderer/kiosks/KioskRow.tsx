@@ -73,7 +73,7 @@ function StandingChip({ kiosk }: { kiosk: KioskSummary }) {
   );
 }
 
-/** Gives or takes the kiosk's vote. The demo also starts kiosks here. */
+/** Gives the kiosk a vote, or cancels that. The demo also starts kiosks here. */
 function getAction({ view, kiosk, canStart, isBlocked, onChange }: KioskRowProps): RowAction | undefined {
   const { id } = kiosk;
   const texts = messages.kiosks;
@@ -88,10 +88,10 @@ function getAction({ view, kiosk, canStart, isBlocked, onChange }: KioskRowProps
     if (!kiosk.isConnected) notify('startKiosk', id);
     onChange({ op: 'add_kiosk', kiosk: id });
   };
-  const takeVote = () => onChange({ op: 'change', change: 'remove', kiosk: id });
+  const cancelVote = () => onChange({ op: 'change', change: 'remove', kiosk: id });
   if (canStart) return { label: texts.start, 'aria-label': texts.startLabel(id), onClick: () => startKiosks([id]) };
-  if (isMember(kiosk)) return view.memberCount === 1 ? undefined : changeProps(texts.takeVote, texts.takeVoteLabel(id), takeVote);
-  if (kiosk.isJoining) return changeProps(texts.cancelVote, texts.cancelVoteLabel(id), takeVote);
+  if (isMember(kiosk)) return undefined;
+  if (kiosk.isJoining) return changeProps(texts.cancelVote, texts.cancelVoteLabel(id), cancelVote);
   if (view.memberCount >= MEMBERS_MAX) return undefined;
   if (!view.session.demo) return changeProps(texts.giveVote, texts.giveVoteLabel(id), giveVote);
   return { icon: Plus, ...changeProps(texts.addLabel(id), texts.addLabel(id), giveVote) };

@@ -65,6 +65,7 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
   const [isChoosing, setChoosing] = useState(false);
   const hasUsablePrinter = printerView !== undefined && isPrinterUsable(printerView.state);
   const [jobIds, setJobIds] = useState<readonly string[]>([]);
+  const [hasQueuedTickets, setHasQueuedTickets] = useState(false);
   /** The preview images as they were when Print was tapped. Refetched previews would already show the next copy number. */
   const [frozenSvgs, setFrozenSvgs] = useState<ReadonlyMap<string, string>>(new Map());
   const [printError, setPrintError] = useState<DisplayError | null>(null);
@@ -114,7 +115,10 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
       const newJobIds = await call('print', { sale, printer, paper, ...content });
       // Keep tracking the earlier jobs that have not finished.
       setJobIds([...jobs.filter(({ state }) => state !== 'done').map(({ id }) => id), ...newJobIds]);
-      setOverrides(new Map());
+      if ('tickets' in content) {
+        setHasQueuedTickets(true);
+        setOverrides(new Map());
+      }
       // A kiosk that prints at once keeps its printer. Otherwise one copy as a PDF would divert all later sales, and nobody would see it.
       if (choice !== null && !currentSettings().printsAtOnce) await call('printChoice', { printer, paper });
     } catch (failure) {
@@ -133,13 +137,16 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
   const isPrintingReceipt = jobs.some((job) => job.kind === 'receipt' && isInProgress(job));
   const unconfirmedJobs = jobs.filter(mayHavePrinted);
   const needsConfirmation = stage === 'needs_clerk' && unconfirmedJobs.length > 0;
-  const isDismissible = stage === 'finished' || stage === 'in_progress';
   const isStalled = stage === 'in_progress' && jobs.some((job) => findBlockingPrinter(job, queue.printers) !== undefined);
   const confirmAllPrinted = () => {
     setPrintError(null);
     decideJobs(unconfirmedJobs, 'printed').catch(showError);
   };
   const isWaitingForMajority = jobs.some(({ reason }) => reason === 'no_majority');
+  // A receipt does not finish a sale whose tickets are still to be printed.
+  const needsTickets =
+    !hasQueuedTickets && !isRefunded && tickets?.some(({ isPrinted }) => !isPrinted) && !isStalled && !isWaitingForMajority;
+  const isDismissible = (stage === 'finished' || stage === 'in_progress') && !needsTickets;
   const cancelJobs = () => void decideJobs(jobs.filter(isInProgress), 'drop').then(onClose, showError);
 
   return (
@@ -403,8 +410,9 @@ function JobStatusLine({ jobs, stage, queue, selectedPrinter, error, onError, ch
   if (stage === 'finished') {
     const outcome = findPrintOutcome(jobs);
     const what = first.kind === 'receipt' ? messages.print.receipt : messages.common.tickets(countTickets(jobs));
-    const text =
-      outcome === 'printed' || outcome === 'sent' ? messages.print[outcome](what, printer) : messages.print.progressLabels[outcome];
+    const label = messages.print.progressLabels[outcome];
+    const saved = first.kind === 'receipt' ? `${what} · ${label}` : label;
+    const text = outcome === 'printed' || outcome === 'sent' ? messages.print[outcome](what, printer) : saved;
     return (
       <StatusLine tone="good" icon={outcome === 'sent' ? Send : CircleCheckBig} data-testid="print-job" data-stage={stage}>
         <span>{text}</span>

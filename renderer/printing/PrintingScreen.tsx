@@ -21,8 +21,8 @@ interface PrintingScreenProps {
 /** Shows this kiosk's printers, print jobs and unprinted sales, and after them the unprinted sales of other kiosks. */
 export function PrintingScreen({ view, queue, unprinted, remoteSales, onPrint }: PrintingScreenProps) {
   const blockedJobs = queue.jobs.filter(isAwaitingDecision);
-  /** The unprinted sales, except those already listed in `blockedJobs`. */
-  const otherUnprintedSales = unprinted.filter(({ sale }) => !blockedJobs.some((job) => job.sale === sale));
+  /** The unprinted sales, except those whose tickets are already listed in `blockedJobs`. */
+  const otherUnprintedSales = unprinted.filter(({ sale }) => !blockedJobs.some((job) => job.sale === sale && job.kind === 'tickets'));
   const activeJobs = queue.jobs.filter(isInProgress);
   const finishedJobs = queue.jobs.filter(({ state }) => state === 'done').reverse();
   const renderRows = (jobs: typeof queue.jobs, total: number) => (

@@ -6,7 +6,7 @@ import { useAction } from '../../features/useAction';
 import { messages } from '../../messages';
 import { List, ListRow } from '../../ui/List';
 import { BackupsDialog } from '../BackupsDialog';
-import type { ChangeRequest } from '../useMembershipChange';
+import { type ChangeController, findBlockedReason } from '../useMembershipChange';
 import { AddFlow, ReplaceFlow } from './AddFlow';
 import { AddressFlow } from './AddressFlow';
 import { FlowContext, FlowDialog, type FlowScreen, useFlow } from './FlowDialog';
@@ -23,14 +23,14 @@ type PinProtectedFlow = Exclude<Flow, { kind: 'backups' }>;
 interface FlowHostProps {
   readonly flow: Flow;
   readonly view: KioskView;
-  /** Starts a change that needs no guidance. The Kiosks screen shows its progress. */
-  readonly onChange: (request: ChangeRequest) => void;
+  /** Runs the changes that need no guidance. The Kiosks screen shows their progress. */
+  readonly change: ChangeController;
   readonly onFlowChange: (flow: Flow | null) => void;
   readonly onNavigate: (screen: FlowScreen) => void;
 }
 
 /** Asks for a manager's PIN, and then shows a flow. */
-export function FlowHost({ flow, view, onChange, onFlowChange, onNavigate: showScreen }: FlowHostProps) {
+export function FlowHost({ flow, view, change, onFlowChange, onNavigate: showScreen }: FlowHostProps) {
   const action = useAction();
   // Don't ask for the PIN here. The Backups dialog prompts for it only in the steps that need it.
   if (flow.kind === 'backups') return <BackupsDialog view={view} onClose={() => onFlowChange(null)} />;
@@ -43,14 +43,14 @@ export function FlowHost({ flow, view, onChange, onFlowChange, onNavigate: showS
     <ManagerPinGuard title={title} skipsPin={flow.kind === 'menu'} onClose={() => onFlowChange(null)}>
       {(approval) => (
         <FlowContext.Provider value={{ view, title, approval, action, onFlowChange, onNavigate }}>
-          <CurrentFlow key={JSON.stringify(flow)} flow={flow} onChange={onChange} />
+          <CurrentFlow key={JSON.stringify(flow)} flow={flow} change={change} />
         </FlowContext.Provider>
       )}
     </ManagerPinGuard>
   );
 }
 
-function CurrentFlow({ flow, onChange }: { flow: PinProtectedFlow } & Pick<FlowHostProps, 'onChange'>) {
+function CurrentFlow({ flow, change }: { flow: PinProtectedFlow } & Pick<FlowHostProps, 'change'>) {
   const { view } = useFlow();
   switch (flow.kind) {
     case 'add':
@@ -78,20 +78,24 @@ function CurrentFlow({ flow, onChange }: { flow: PinProtectedFlow } & Pick<FlowH
     case 'retire':
       return <RetireFlow kiosk={findKiosk(view, flow.kiosk)} isStolen={flow.isStolen ?? false} />;
     case 'menu':
-      return <FlowMenu kiosk={findKiosk(view, flow.kiosk)} onChange={onChange} />;
+      return <FlowMenu kiosk={findKiosk(view, flow.kiosk)} change={change} />;
   }
 }
 
 /** Lists what can be done with a kiosk, each with a short description. */
-function FlowMenu({ kiosk, onChange }: { kiosk: KioskSummary } & Pick<FlowHostProps, 'onChange'>) {
+function FlowMenu({ kiosk, change }: { kiosk: KioskSummary } & Pick<FlowHostProps, 'change'>) {
   const { view, onFlowChange } = useFlow();
   const isInstalled = useRoute('machine').data?.isInstalled === true;
   const { id, isSelf, stolen } = kiosk;
   const belongs = isKnown(kiosk) && view.role !== 'removed';
   const mayLead = kiosk.membership === 'member' && isOnline(kiosk) && !kiosk.isLeader && view.connection === 'selling';
-  const lead = () => {
-    onFlowChange(null);
-    onChange({ op: 'change', change: 'leader', kiosk: id });
+  const blockedReason = findBlockedReason(view, change);
+  const renderChange = (kind: 'leader' | 'remove', title: string, hint: string) => {
+    const start = () => {
+      onFlowChange(null);
+      void change.run({ op: 'change', change: kind, kiosk: id });
+    };
+    return <ListRow title={title} detail={blockedReason ?? hint} disabled={blockedReason !== null} onOpen={start} />;
   };
   const choices = [
     ['replace', belongs],
@@ -114,7 +118,11 @@ function FlowMenu({ kiosk, onChange }: { kiosk: KioskSummary } & Pick<FlowHostPr
               onOpen={() => onFlowChange({ kind, kiosk: id })}
             />
           ))}
-        {mayLead && <ListRow title={messages.kiosks.makeLeader} detail={messages.kiosks.makeLeaderHint} onOpen={lead} />}
+        {mayLead && renderChange('leader', messages.kiosks.makeLeader, messages.kiosks.makeLeaderHint)}
+        {belongs &&
+          isMember(kiosk) &&
+          view.memberCount > 1 &&
+          renderChange('remove', messages.kiosks.takeVote, messages.kiosks.takeVoteHint)}
       </List>
     </FlowDialog>
   );

@@ -228,7 +228,7 @@ export const kiosks: Catalogue['kiosks'] = {
   giveVote: 'Stimme geben',
   giveVoteLabel: (id) => `Stimme geben: Kiosk ${id}`,
   takeVote: 'Stimme nehmen',
-  takeVoteLabel: (id) => `Stimme nehmen: Kiosk ${id}`,
+  takeVoteHint: 'Er verkauft weiter, hat aber keine Reserve und zählt nicht mehr für die Mehrheit.',
   cancelVote: 'Keine Stimme',
   cancelVoteLabel: (id) => `Keine Stimme für Kiosk ${id}`,
   more: 'Mehr',

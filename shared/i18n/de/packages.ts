@@ -41,5 +41,7 @@ export const packages: Catalogue['packages'] = {
     price: (event) => `Ein Preis des Pakets fehlt: ${event}`,
   },
   acceptChange: (n, total) => `Änderung übernehmen: ${formatTicketCount(n)}, ${total}`,
+  share: (name) => `Anteil an ${name}`,
+  sharesHint: 'Der Preis eines Pakets ist nach den Einzelpreisen auf seine Tickets verteilt. Gerundete Anteile können leicht abweichen.',
   reportHint: 'Ihre Tickets zählen auch in den anderen Tabellen. Ein Paket gilt als erstattet, sobald alle seine Tickets erstattet sind.',
 };

@@ -204,7 +204,7 @@ export const kiosks = {
   giveVote: 'Give vote',
   giveVoteLabel: (id: number) => `Give vote to kiosk ${id}`,
   takeVote: 'Take vote',
-  takeVoteLabel: (id: number) => `Take vote from kiosk ${id}`,
+  takeVoteHint: 'It goes on selling, but keeps no reserve, and no longer counts for the majority.',
   cancelVote: 'Cancel vote',
   cancelVoteLabel: (id: number) => `Cancel vote for kiosk ${id}`,
   more: 'More',

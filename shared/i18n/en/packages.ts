@@ -43,5 +43,7 @@ export const packages = {
     price: (event: string) => `Lacks a price of the package: ${event}`,
   },
   acceptChange: (n: number, total: string) => `Use it as it is now: ${formatTicketCount(n)}, ${total}`,
+  share: (name: string) => `Share of ${name}`,
+  sharesHint: 'A package’s price is split over its tickets by their ordinary prices. The shares are rounded, so they may differ a little.',
   reportHint: 'Their tickets also count in the other tables. A package counts as refunded once all its tickets are.',
 };
