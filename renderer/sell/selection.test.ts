@@ -13,13 +13,13 @@ const preselected = (event: string) => ({ event, isPreselected: true });
 describe('the selected event', () => {
   it('is the first one on sale, or the one tapped for today, whatever is left of any', () => {
     const stock = fc.array(fc.nat(1), { minLength: SEASON.length, maxLength: SEASON.length });
-    const step = fc.tuple(fc.constantFrom('wait', 'sell', 'lock', ...SEASON.map(({ id }) => id)), stock);
+    const step = fc.tuple(fc.constantFrom('wait', 'sell', 'reload', ...SEASON.map(({ id }) => id)), stock);
     const property = fc.property(fc.array(step), (steps) => {
       let selection: Selection | null = null;
       let expected = NOON.id;
       for (const [action, left] of steps) {
         const events = SEASON.map((event, index) => ({ ...event, remaining: left[index]!, capacity: 1 }));
-        if (action === 'lock') [selection, expected] = [null, NOON.id];
+        if (action === 'reload') [selection, expected] = [null, NOON.id];
         else if (action === 'sell') {
           selection = selection && selectForNextCustomer(selection, events, NOW);
           if (expected === NEXT_WEEK.id) expected = NOON.id;
@@ -44,6 +44,7 @@ describe('the selected event', () => {
 
   it('stays when it closes', () => {
     expect(followCalendar(preselected('noon'), [{ ...NOON, open: false }, EVENING], NOW)).toEqual(preselected('noon'));
+    expect(selectForNextCustomer(preselected('noon'), [{ ...NOON, open: false }, EVENING], NOW)).toMatchObject({ event: 'noon' });
   });
 
   it('stays for the next customer on a day without a game, but its price does not', () => {

@@ -7,7 +7,7 @@ import { type CalendarEvent, findDefaultEvent, isOnSale } from '../features/stoc
 /** After a sale, the selection returns to the default event if that event starts within this period. */
 const PRESELECT_WINDOW_MS = DAY_MS;
 /** The selection stays on an event that starts this soon after the default event, as at a doubleheader. */
-const SAME_DAY_MS = DAY_MS / 2;
+export const SAME_DAY_MS = DAY_MS / 2;
 
 export interface Selection {
   readonly event: string;
@@ -33,7 +33,9 @@ export function followCalendar(selection: Selection | null, events: readonly Cal
 export function selectForNextCustomer(selection: Selection, events: readonly CalendarEvent[], now: number): Selection {
   const [first, selected] = [findDefaultEvent(events, now), events.find(({ id }) => id === selection.event)];
   const [firstStart, start] = [Date.parse(first?.starts ?? ''), Date.parse(selected?.starts ?? '')];
-  const isSameDay = selected !== undefined && isOnSale(selected, now) && Math.abs(start - firstStart) < SAME_DAY_MS;
+  // An earlier game that has closed stays, so that the later one is not sold in its place.
+  const isSameDay =
+    selected !== undefined && (isOnSale(selected, now) || start <= firstStart) && Math.abs(start - firstStart) < SAME_DAY_MS;
   const returns = first !== undefined && (first === selected || (firstStart <= now + PRESELECT_WINDOW_MS && !isSameDay));
   return returns ? { event: first.id, isPreselected: true } : { ...selection, category: undefined };
 }

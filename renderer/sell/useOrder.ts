@@ -13,7 +13,7 @@ import { useOnReturn } from '../ui/Kept';
 import { type Cart, getLineQuantity, toPrice, withLine } from './cart';
 import { beginLine, enterHold, enterNumber, enterPrice, stepToPrice } from './entry';
 import type { Quantity } from './quantity';
-import { followCalendar, type Selection, selectForNextCustomer } from './selection';
+import { followCalendar, SAME_DAY_MS, type Selection, selectForNextCustomer } from './selection';
 import { EXACT_CASH } from './tender';
 
 export type OrderEditor = ReturnType<typeof useOrder>;
@@ -34,7 +34,7 @@ export function useOrder(allEvents: readonly EventWithOffers[]) {
     const saved = getSavedCheckout();
     setEntry(beginLine(saved.cart));
     setHoldId(saved.hold);
-    setSelection(saved.cart.at(-1) ?? null);
+    setSelection((old) => saved.cart.at(-1) ?? (old && selectForNextCustomer(old, events, now)));
     setIsTyping(false);
     setTender(saved.tender);
     setCleared(undefined);
@@ -55,7 +55,8 @@ export function useOrder(allEvents: readonly EventWithOffers[]) {
   const [seen, setSeen] = useState(event);
   if (seen?.id !== event?.id || seen?.starts !== event?.starts) {
     setSeen(event);
-    if (seen?.id === event?.id && cart.length === 0) setSelection(null);
+    const isSameDay = Math.abs(Date.parse(seen?.starts ?? '') - Date.parse(event?.starts ?? '')) < SAME_DAY_MS;
+    if (seen?.id === event?.id && !isSameDay && cart.length === 0) setSelection(null);
   }
   const category = event?.categories.find(({ id }) => id === selection?.category) ?? event?.categories[0] ?? null;
   const selected = event && category && toPrice(event.id, category);
