@@ -17,6 +17,12 @@ export const SLOW_PAUSE_MS = 130;
 const QUICK_PAUSE_MS = 80;
 /** Nobody keeps up this pace for five keys, except on one and the same key. */
 const RUSHED_PAUSE_MS = 60;
+/** Nobody keeps up this pace for five keys, even if the last two are the same. */
+const ROUND_PAUSE_MS = 45;
+
+const [DAY, MONTH, YEAR] = ['(?:0[1-9]|[12]\\d|3[01])', '(?:0[1-9]|1[0-2])', '20\\d\\d'];
+/** A date in any usual order: only digits, perhaps with a time, or with dashes. */
+const DATE_PATTERN = new RegExp(`^(?:${MONTH}${DAY}${YEAR}|${DAY}${MONTH}${YEAR}|${YEAR}${MONTH}${DAY})(?:\\d{4})?$|^\\d+-\\d+-\\d+$`);
 
 interface Pace {
   readonly pattern: RegExp;
@@ -28,15 +34,20 @@ interface Pace {
 
 /** The first row that fits decides. What people type quickly comes first. */
 const PACES: readonly Pace[] = [
-  // An amount with decimals, an address or a date.
-  { pattern: /^\d*[.,:/][\d.,:/]*$/, pauseMs: 0, fields: ['amount', 'date', 'search', 'anything'] },
-  { pattern: /^(?:\d{4}20\d\d|20\d{6})(?:\d{4})?$|^\d+-\d+-\d+$/, pauseMs: 0, fields: ['date'] },
+  // An amount with decimals or groups of digits, a sale number, an address or a date.
+  { pattern: /^(?:\d*[.,]\d{0,3}|\d{1,3}(?:[., ]\d{3})+(?:[.,]\d{0,3})?)$/, pauseMs: 0, fields: ['amount', 'search'] },
+  { pattern: /^\d+[-.,]\d{1,5}$/, pauseMs: 0, fields: ['search'] },
+  { pattern: /^\d*[.,:/][\d.,:/]*$/, pauseMs: 0, fields: ['date', 'anything'] },
+  { pattern: DATE_PATTERN, pauseMs: 0, fields: ['date'] },
   // A round amount, which is long in some currencies.
-  { pattern: /^\d{3}00$/, pauseMs: 0, fields: ['amount', 'anything'] },
-  { pattern: /^[1-9]\d{3,6}00$/, pauseMs: RUSHED_PAUSE_MS, fields: ['amount', 'anything'] },
+  { pattern: /^\d{2}000$/, pauseMs: 0, fields: ['amount', 'anything'] },
+  { pattern: /^\d{3}00$/, pauseMs: ROUND_PAUSE_MS, fields: ['amount', 'anything'] },
+  { pattern: /^[1-9]\d{2,5}000$/, pauseMs: RUSHED_PAUSE_MS, fields: ['amount', 'anything'] },
   // What nobody types into such a field.
   { pattern: /^\d{7,}$/, pauseMs: SLOW_PAUSE_MS, fields: ['shortcuts', 'amount', 'search'] },
   { pattern: /^(?=.*[a-z]).{5,}$/i, pauseMs: SLOW_PAUSE_MS, fields: ['amount', 'pin'] },
+  { pattern: /^.{7,}$/, pauseMs: QUICK_PAUSE_MS, fields: ['amount'] },
+  { pattern: /^.{5,}$/, pauseMs: RUSHED_PAUSE_MS, fields: ['amount'] },
   // One word with a digit in it.
   { pattern: /^(?=.*\d)\S{7,}$/, pauseMs: QUICK_PAUSE_MS },
   { pattern: /^(?=.*\d)\S{5,}$/, pauseMs: RUSHED_PAUSE_MS },

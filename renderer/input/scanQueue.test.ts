@@ -187,8 +187,9 @@ describe('away from the gate', () => {
     const typing = fc.oneof(
       fc.tuple(whole(9_999), from(35)),
       fc.tuple(join(whole(9_999_999), fc.constantFrom('.', ','), text(DIGITS, 0, 2)), from(35)),
-      fc.tuple(join(whole(999), '00'), from(35)),
-      fc.tuple(join(whole(9_999_999), '00'), from(60)),
+      fc.tuple(join(whole(99), '000'), from(35)),
+      fc.tuple(join(whole(999), '00'), from(45)),
+      fc.tuple(join(whole(999_999), '000'), from(60)),
       fc.tuple(whole(999_999), from(60)),
     );
     const [field, machine] = [fc.constantFrom<ExpectedInput>('amount', 'anything'), fc.constantFrom(...LAYOUT_NAMES)];

@@ -130,6 +130,12 @@ describe('the reader', () => {
     ['a name', 'santa barbara youth soccer', 60, 'anything'],
     ['an amount', '12000000', 60, 'amount'],
     ['a date', '122620261930', 80, 'date'],
+    ['a round amount', '12500', 50, 'amount'],
+    ['an amount with decimals', '1250.50', 50, 'amount'],
+    ['an amount in groups', '1,250.50', 50, 'amount'],
+    ['a date with the year first', '20261226', 50, 'date'],
+    ['a date with the day first', '26122026', 50, 'date'],
+    ['a sale number in a search', '82-1001', 75, 'search'],
     ['a code', CODE, 150, 'anything'],
     ['a ticket number', '1000000', 150, 'numbers'],
     ['a sale number', '104233.1001', 150, 'numbers'],
@@ -140,6 +146,23 @@ describe('the reader', () => {
   ] as const)('leaves a person alone who types %s', (_, text, pauseMs, expected) => {
     const keys = [...text, 'Tab', 'Enter'];
     expect(type(keys, [pauseMs], expected)).toMatchObject({ codes: [], passed: keys.join(' ') });
+  });
+
+  it.each([
+    ['21/48213', [50], 'amount'],
+    ['21/48213', [50], 'search'],
+    ['831.2457', [50], 'amount'],
+    ['831 2457', [50], 'amount'],
+    ['8312457', [20, 20, 20, 320, 20, 20, 20, 20], 'amount'],
+    ['8312400', [70], 'amount'],
+    ['83100', [40], 'amount'],
+    ['20231457', [50], 'date'],
+  ] as const)('takes %s at %j ms for a scan where a person types: %s', (text, pace, expected) => {
+    for (const ending of ['Enter', 'Tab']) {
+      const { codes, passed } = type([...text, ending], pace, expected);
+      expect(codes).toEqual([text]);
+      expect(passed).not.toContain(ending);
+    }
   });
 
   describe('at a gate', () => {

@@ -10,6 +10,8 @@ const HUMAN_PAUSE_MS = 300;
 const NO_SHORTCUT_PATTERN = new RegExp(`[a-z]|\\d{${String(MAX_TICKETS_PER_BUY).length + 1}}`, 'i');
 /** If the average pause between keys is shorter than this, the input is too fast for a person and must come from a scanner. */
 const FAST_PAUSE_MS = 35;
+/** A person may hit this many keys almost at once. */
+const ROLLED_KEYS_MAX = 2;
 /** The minimum and the typical number of digits in a product barcode. */
 export const BARCODE_LENGTH = { min: 6, usual: 12 };
 /**
@@ -175,7 +177,9 @@ export class ScanReader {
   private continuesBurst(at: number, expected: ExpectedInput): boolean {
     const pauseMs = at - (this.burst.at(-1)?.timeStamp ?? Number.NEGATIVE_INFINITY);
     if (pauseMs < HUMAN_PAUSE_MS) return true;
-    return pauseMs < SCAN_TIMEOUT_MS && (expected === 'numbers' || matches(decodeKeys(this.burst), /QK?$|QK3|[%;](?! )/i));
+    if (pauseMs >= SCAN_TIMEOUT_MS) return false;
+    const isTooFast = isFasterThan(this.burst, Math.max(this.burst.length, ROLLED_KEYS_MAX + 1), FAST_PAUSE_MS);
+    return isTooFast || expected === 'numbers' || matches(decodeKeys(this.burst), /QK?$|QK3|[%;](?! )/i);
   }
 
   /** A slow reader may still be typing when the next guest swipes, so there a track like the first one belongs to another card. */
