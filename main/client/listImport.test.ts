@@ -144,6 +144,42 @@ describe('the exports of ticket shops', () => {
     expect(text).toContain(`1 code does not admit, because its rows disagree\n  ${A}: row 2 would admit, but row 4 has Status=refunded`);
   });
 
+  it.each([
+    ['05100106', "'05100106"],
+    ['05100106', '05100106\u200b'],
+    ['jsmith2', 'JSMITH2'],
+  ])('leave out %s if %s is withdrawn', (code, other) => {
+    const rows = [
+      ['ID', 'Status'],
+      [code, 'enrolled'],
+      [other, 'withdrawn'],
+      ['7100001', 'enrolled'],
+    ];
+    const guests = readGuests([{ ...toTable({ name: '', rows }, 1), column: 0 }]);
+    const filters = listFilters(guests, [], { timeZone: TIME_ZONE, region: 'US' });
+    expect(selectCodes(guests, filters, new Map())).toMatchObject({ codes: ['7100001'], disagreements: [{ code, value: 'withdrawn' }] });
+  });
+
+  it('leave out a pass that is cancelled in a row without a date', () => {
+    const rows = [
+      ['Secret', 'Status', 'Start date'],
+      [A, 'paid', '2027-10-03'],
+      [A, 'canceled', ''],
+      [B, 'paid', '2027-10-03'],
+    ];
+    const guests = readGuests([toTable({ name: '', rows }, 1)]);
+    const filters = listFilters(guests, [DERBY], { timeZone: TIME_ZONE, region: 'US' });
+    expect(selectCodes(guests, filters, new Map())).toMatchObject({ codes: [B], disagreements: [{ code: A }] });
+  });
+
+  it.each([40, 400])('ask about %i different dates under "Valid until"', (length) => {
+    const rows = [['No', 'Valid until'], ...Array.from({ length }, (_, n) => [`${7100000 + n}`, `${2000 + n}-01-01`])];
+    const guests = readGuests([{ ...toTable({ name: '', rows }, 1), column: 0 }]);
+    const filters = listFilters(guests, [], { timeZone: TIME_ZONE, region: 'US' });
+    expect(filters).toMatchObject([{ name: 'Valid until', isFolded: false }]);
+    expect(() => selectCodes(guests, filters, new Map())).toThrow();
+  });
+
   it('the example has the code that the demo shows', async () => {
     const { codes } = await read(
       readFileSync(path.resolve(import.meta.dirname, '../../docs/examples/ucsb-soccer/presale.csv')),

@@ -7,17 +7,15 @@ const SITE = { timeZone: 'UTC', region: 'US' };
 const toSheet = (name: string, ...rows: string[]) => ({ name, rows: rows.map((row) => row.split(',')) });
 
 it('proposes the same choices for a file whose rows and columns have moved, and no new value', () => {
-  const tables = [
-    { ...toTable(toSheet('Fall', 'Perm,Stav,Major', '7100001,ano,Art', '7100002,ne,Law', '7100003,ano,Math'), 1), column: 0 },
-  ];
+  const tables = [{ ...toTable(toSheet('Fall', 'Perm,Stav,Name', '7100001,ano,Ann', '7100002,ne,Bo', '7100003,ano,Cy'), 1), column: 0 }];
   const answers = new Map([
     ['Stav', new Set(['ano'])],
-    ['Major', new Set(['Art', 'Law', 'Math'])],
+    ['Name', new Set(['Ann', 'Bo', 'Cy'])],
   ]);
   const last = toLastChoices(tables, listFilters(readGuests(tables), [], SITE), answers);
   expect([...last].join()).toMatch(/^[\da-f,]+$/);
 
-  const rows = ['Major,Stav,Perm', 'Music,ano,7100001', 'Law,ne,7100002', 'Art,snad,7100003'];
+  const rows = ['Name,Stav,Perm', 'Di,ano,7100001', 'Bo,ne,7100002', 'Ann,snad,7100003'];
   const recalled = recallTables(last, [toSheet('Staff', ...rows), toSheet('Fall', 'Roster', ...rows)]);
   expect(recalled).toMatchObject([{ sheet: { name: 'Fall' }, header: 2, column: 2 }]);
   const guests = readGuests(recalled);
@@ -35,4 +33,15 @@ it('does not let a new value admit because all of its column did last time', () 
   const last = toLastChoices(before.tables, filtersBefore, new Map([['Stav', new Set(['ano'])]]));
   const [guests, filters] = read('7100001,ano', '7100002,ne');
   expect(selectCodes(guests, filters, recallAnswers(last, filters)).codes).toEqual(['7100001']);
+});
+
+it('does not let new remarks admit because the last ones did', () => {
+  const read = (...rows: string[]) => {
+    const guests = readGuests([{ ...toTable(toSheet('', 'Perm,Remark', '7100001,', ...rows), 1), column: 0 }]);
+    return [guests, listFilters(guests, [], SITE)] as const;
+  };
+  const [before, filtersBefore] = read('7100002,wheelchair', '7100003,team captain');
+  const last = toLastChoices(before.tables, filtersBefore, new Map([['Remark', new Set(['', 'wheelchair', 'team captain'])]]));
+  const [guests, filters] = read('7100002,wheelchair', '7100003,banned', '7100004,expelled');
+  expect(selectCodes(guests, filters, recallAnswers(last, filters)).codes).toEqual(['7100001', '7100002']);
 });

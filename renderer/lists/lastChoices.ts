@@ -20,6 +20,13 @@ function hash(...choice: Choice): string {
   return (sum >>> 0).toString(16);
 }
 
+/** Reports whether a column's new values need no question: we know it to be harmless, or it is folded away and like names. */
+function canBeIgnored({ kind, values, isFolded = false }: Filter): boolean {
+  const filled = values.filter(({ value }) => value !== '');
+  const isLikeNames = isFolded && filled.length > 1 && filled.every(({ count }) => count === 1);
+  return kind === 'other' && (isLikeNames || values.every(({ meaning }) => meaning === 'admits'));
+}
+
 /** A series' date follows the list's events, and is not remembered. */
 export function toLastChoices(tables: readonly Table[], filters: readonly Filter[], answers: Answers): LastChoices {
   return new Set([
@@ -27,10 +34,7 @@ export function toLastChoices(tables: readonly Table[], filters: readonly Filter
     ...filters.flatMap((filter) => {
       const { name, kind, values } = filter;
       const admitting = getAdmitting(filter, answers);
-      const filled = values.filter(({ value }) => value !== '');
-      const isLikeNames = filled.length > 1 && filled.every(({ count }) => count === 1);
-      const isIgnored = values.every(({ value, meaning }) => admitting.has(value) && (isLikeNames || meaning === 'admits'));
-      if (kind === 'other' && isIgnored) return hash('ignored', name);
+      if (canBeIgnored(filter) && values.every(({ value }) => admitting.has(value))) return hash('ignored', name);
       return kind === 'date' ? [] : values.map(({ value }) => hash('value', name, value, admitting.has(value)));
     }),
   ]);
@@ -53,8 +57,8 @@ export function recallTables(last: LastChoices, sheets: readonly Sheet[]): Table
 export function recallAnswers(last: LastChoices, filters: readonly Filter[]): Answers {
   return new Map(
     filters.flatMap((filter) => {
-      const { name, kind, values } = filter;
-      if (kind === 'other' && last.has(hash('ignored', name))) return [[name, getAllValues(filter)]];
+      const { name, values } = filter;
+      if (canBeIgnored(filter) && last.has(hash('ignored', name))) return [[name, getAllValues(filter)]];
       const recall = (value: string) => [true, false].find((admits) => last.has(hash('value', name, value, admits)));
       if (values.every(({ value }) => recall(value) === undefined)) return [];
       return [[name, new Set(values.flatMap(({ value, meaning }) => ((recall(value) ?? meaning === 'admits') ? value : [])))]];

@@ -2,7 +2,8 @@
 
 import { LIST_CODES_MAX } from '../constants';
 import type { EventState } from '../domain/events';
-import { foldCode } from '../domain/listCodes';
+import { groupBy } from '../domain/groupBy';
+import { foldCode, removeNumberSign } from '../domain/listCodes';
 import type { TimeFormat } from '../i18n/formatters';
 import { AppError, appError, type LocalizedMessage } from '../i18n/messages';
 import { createDateReader, findEventDate } from './dates';
@@ -46,6 +47,8 @@ export interface Filter {
   readonly values: readonly FilterValue[];
   /** Set if an `other` column is so unlike a status that its values need not be in sight. It needs an answer all the same. */
   readonly isFolded?: boolean;
+  /** Reports whether a value of a `date` column can be read as one. */
+  readonly isDate?: (value: string) => boolean;
   /** Why no date is proposed. */
   readonly problem?: LocalizedMessage;
   /** Returns a row's value, or undefined if its sheet lacks the column. */
@@ -136,16 +139,19 @@ export function listFilters(guests: Guests, events: Events, site: TimeFormat): F
       );
       const dates = [...new Set(cells.flatMap(({ value }) => readDate(value) ?? []))];
       const chosen = dates.length === 0 ? undefined : findEventDate(dates, events, site);
-      if (chosen instanceof AppError) return { ...create('date', () => undefined), problem: chosen.said };
-      return create('date', (value) => (readDate(value) === null ? undefined : readDate(value) === chosen ? 'admits' : 'otherDates'));
+      const isDate = (value: string) => readDate(value) !== null;
+      if (chosen instanceof AppError) return { ...create('date', () => undefined), isDate, problem: chosen.said };
+      return { ...create('date', (value) => (!isDate(value) ? undefined : readDate(value) === chosen ? 'admits' : 'otherDates')), isDate };
     }
     const readStatus = findStatusReader(name);
     const isStatus = readStatus !== null || mayBeStatusHeader(name) || cells.some(({ value }) => findBadWord(value));
     const isProduct = shop !== null && isProductHeader(name);
     const blankCount = cells.find(({ value }) => value === '')?.count ?? 0;
+    const values = cells.map(({ value }) => value);
+    const isHinted = hintsAtStatus(name, values);
     const isFew =
       cells.length <= FEW_VALUES ||
-      (cells.length <= VALUES_MAX && (isStatus || isProduct || 2 * cells.length <= withCode.length - blankCount));
+      (cells.length <= VALUES_MAX && (isStatus || isHinted || isProduct || 2 * cells.length <= withCode.length - blankCount));
     const readRoughly = (guest: Guest) => {
       const cell = readCell(guest);
       return !cell || readStatus?.(cell) ? cell : (isStatus && findBadWord(cell)) || ANY_TEXT;
@@ -153,13 +159,8 @@ export function listFilters(guests: Guests, events: Events, site: TimeFormat): F
     const read = isFew ? readCell : readRoughly;
     if (isStatus) return create('status', (value) => readStatus?.(value), read);
     if (isProduct) return create('product', () => (cells.length === 1 ? 'admits' : undefined), read);
-    const meaning = isHarmless(
-      name,
-      cells.map(({ value }) => value),
-    )
-      ? 'admits'
-      : undefined;
-    return isFew || blankCount > 0 ? { ...create('other', () => meaning, read), isFolded: isUnlikeStatus(name, cells) } : [];
+    const meaning = isHarmless(name, values) ? 'admits' : undefined;
+    return isFew || isHinted || blankCount > 0 ? { ...create('other', () => meaning, read), isFolded: isUnlikeStatus(name, cells) } : [];
   });
   // Of the other columns, those that are most like a status come first, where they are seen.
   const isHinted = (filter: Filter) => filter.kind === 'other' && hintsAtStatus(filter.name, [...getAllValues(filter)]);
@@ -198,22 +199,32 @@ export function isOpen({ name, values }: Filter, answers: Answers): boolean {
   return !answers.has(name) && values.some(({ meaning }) => meaning === undefined);
 }
 
+/** Returns the same text for codes that may be one person's, even if a gate tells them apart. */
+function toLooseKey({ code }: Guest): string {
+  const visible = code.replace(/[\s\p{Cc}\p{Cf}\p{Default_Ignorable_Code_Point}]/gu, '');
+  return foldCode(removeNumberSign(visible.replace(/^['‘’]+/, '')).toLowerCase());
+}
+
 /** Returns a function that says why a row does not admit, or undefined if it does. The rows of one code admit only if they all agree. */
-export function createRowCheck({ repeated }: Guests, filters: readonly Filter[], answers: Answers): (row: Guest) => Objection | undefined {
-  const strict = filters
-    .map((filter) => ({ filter, admitting: getAdmitting(filter, answers) }))
-    .filter(({ filter, admitting }) => filter.values.some(({ value }) => !admitting.has(value)));
+export function createRowCheck(
+  { withCode, odd }: Guests,
+  filters: readonly Filter[],
+  answers: Answers,
+): (row: Guest) => Objection | undefined {
+  const checks = filters.map((filter) => ({ filter, admitting: getAdmitting(filter, answers) }));
   const findOwn = (row: Guest): Objection | undefined => {
-    for (const { filter, admitting } of strict) {
+    for (const { filter, admitting } of checks) {
       const value = filter.read(row);
       if (value !== undefined && !admitting.has(value)) return { row, filter, value };
     }
     return undefined;
   };
+  // An invisible character can make a row odd. It may still cancel its code.
+  const alike = groupBy([...withCode, ...odd], toLooseKey).filter((rows) => rows.length > 1);
   const ofOtherRows = new Map(
-    repeated.flatMap((rows) => {
-      // A pass may have a row for each date of a series. Those for other dates say nothing about this one.
-      const objection = rows.map(findOwn).find((own) => own !== undefined && own.filter.kind !== 'date');
+    alike.flatMap((rows) => {
+      // A pass may have a row for each date of a series. Those for other dates say nothing about this one, but one without a date may.
+      const objection = rows.map(findOwn).find((own) => own !== undefined && !own.filter.isDate?.(own.value));
       return rows.map((row) => [row, objection] as const);
     }),
   );

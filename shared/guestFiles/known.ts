@@ -125,7 +125,7 @@ export function mayBeStatusHeader(header: string): boolean {
   return /status|cancel|refund|void|storn/i.test(header);
 }
 
-/** This and `hintsAtStatus` only decide where a column is shown. It is asked about either way. */
+/** This only decides where a column is shown. It is asked about either way. */
 export function isPersonalHeader(header: string): boolean {
   return /^name$|(?:first|middle|last|given|family|preferred|full|nick|sur|vor|nach)[ _-]?name|initial|mail$|phone|telefon/i.test(header);
 }
