@@ -1,14 +1,21 @@
 import type { Page } from '@playwright/test';
 import type { BuyResponse } from '../../shared/commands/buy';
+import { byDepth } from '../../shared/testing/depth';
 import { expect, test } from '../harness/cluster';
 import { call } from '../helpers/api';
 import { closeShift } from '../helpers/boxOffice';
-import { button, goToScreen, press, printDialog, resize, resultPanel, setUpManager, signIn } from '../helpers/clerk';
+import { goToScreen, press, printDialog, resize, resultPanel, setUpManager, signIn } from '../helpers/clerk';
 import { auditScreen, expectCleanLayout } from '../helpers/looks';
 
 /** Tests what the page shows of a card sale. `cards.live.test.ts` takes the kiosk through far more faults. */
 
 test.use({ site: ['--event', 'match=100:1200'] });
+
+const SCREENS_BEHIND = byDepth<Parameters<typeof goToScreen>[1][]>({
+  quick: [],
+  all: ['Sales'],
+  nightly: ['Sell', 'Gate', 'Shift', 'Printing', 'Events', 'Reports', 'Kiosks', 'Log', 'Sales'],
+});
 
 const findQuestion = (page: Page, amount: string) => page.getByRole('dialog', { name: `${amount} by card` });
 
@@ -49,6 +56,9 @@ test('a card sale is made first, and its question stays until a clerk answers it
     await press(findQuestion(page, '$24.00'), 'Cash instead');
     await auditScreen(page, 'cash instead');
     await press(page.getByRole('dialog'), '$30.00 received');
+    await expect(page.getByTestId('cash-change')).toContainText('$6.00');
+    await auditScreen(page, 'take the cash');
+    await press(page, 'Cash taken');
     await expect(page.getByTestId('change-due')).toContainText('$6.00');
     await press(printDialog(page), 'Later');
   });
@@ -75,7 +85,7 @@ test('a card sale is made first, and its question stays until a clerk answers it
     for (const other of [2, 3]) cluster.signal(other, 'SIGSTOP');
     ({ app, page } = await cluster.restart(1));
     await signIn(page, 'Ann', '1111');
-    await expect(button(findQuestion(page, '$36.00'), 'Cash instead')).toBeDisabled();
+    await expect(findQuestion(page, '$36.00')).toContainText('may be paid already: check the terminal');
     await resize(app, page, 533, 853);
     await auditScreen(page, 'question, cut off');
     await resize(app, page, 960, 540);
@@ -102,13 +112,50 @@ test('a card sale is made first, and its question stays until a clerk answers it
     await expect(row.getByRole('button')).toBeHidden();
     await auditScreen(page, 'not cancelled');
     await cluster.askUntilOk(2, { op: 'void', sale });
-    await expect(row).toContainText('refunded later');
+    await expect(row).toContainText('Z report will show $24.00 more by card than the terminal');
     await press(page, 'OK');
   });
 
+  await test.step('a rival refunds one of three tickets, and the question is about the other two', async () => {
+    await sellByCard(page, 3);
+    await expect(findQuestion(page, '$36.00')).toBeVisible();
+    const { sale, tickets } = (await call(page, 'actions')).actions[0]!.response as BuyResponse;
+    await cluster.askUntilOk(2, { op: 'void', sale, tickets: [{ number: tickets[0]! }] });
+    await expect(findQuestion(page, '$24.00')).toContainText('$12.00 more by card');
+    await auditScreen(page, 'partly refunded');
+    await cluster.askUntilOk(2, { op: 'void', sale });
+    await expect(page.getByRole('dialog', { name: 'Don’t charge the card' })).toContainText('$36.00 more by card');
+    await auditScreen(page, 'refunded');
+    await press(page, 'OK');
+  });
+
+  await test.step('cash is taken while cut off, and its change is seen whatever screen is behind the dialog', async () => {
+    await call(page, 'signOut');
+    await signIn(page, 'Maria', '4711');
+    for (const screen of SCREENS_BEHIND) {
+      await goToScreen(page, screen);
+      await call(page, 'execute', { op: 'buy', items: [{ n: 1 }], payment: { kind: 'card' }, id: `behind-${screen}` });
+      const isCutOff = screen === SCREENS_BEHIND.at(-1);
+      if (isCutOff) for (const other of [2, 3]) cluster.signal(other, 'SIGSTOP');
+      await press(findQuestion(page, '$12.00'), 'Cash instead');
+      await press(page.getByRole('dialog'), '$20.00 received');
+      await expect(page.getByTestId('cash-change')).toContainText('$8.00');
+      await press(page, 'Cash taken');
+      await expect(page.getByTestId(screen === 'Sell' ? 'change-due' : 'toast')).toContainText('$8.00');
+      await press(printDialog(page), 'Later');
+    }
+    await goToScreen(page, 'Sell');
+    await expect(resultPanel(page)).toContainText('$20.00 received');
+    expect((await call(page, 'actions')).actions).toMatchObject([{ state: 'changing' }]);
+    for (const other of [2, 3]) cluster.signal(other, 'SIGCONT');
+    await expect.poll(async () => (await call(page, 'actions')).actions).toEqual([]);
+    await cluster.waitUntilSelling(1);
+  });
+
   await test.step('the Z report lists the cancelled sale, and can no longer be corrected', async () => {
-    const { sums, kinds } = await closeShift(page, 2_400);
-    expect([sums['1 cancelled card sale'], kinds.Cash![0], kinds.Card![0]]).toEqual(['$24.00', '$24.00', '$60.00']);
+    const cents = 2_400 + 1_200 * SCREENS_BEHIND.length;
+    const { sums, kinds } = await closeShift(page, cents);
+    expect([sums['1 cancelled card sale'], kinds.Cash![0], kinds.Card![0]]).toEqual(['$24.00', `$${cents / 100}.00`, '$96.00']);
     await auditScreen(page, 'z report');
     const correction = await cluster.ask(1, { op: 'shift', action: { kind: 'float', float: 1, shift: 1 } });
     expect(correction).toMatchObject({ message: expect.stringContaining('shift 1 is closed') });

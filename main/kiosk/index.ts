@@ -285,9 +285,9 @@ class Kiosk implements DriverListener {
     return this.links.setUnplugged(isUnplugged ? 'all' : []);
   }
 
-  /** Reports whether this kiosk owns a sale, and so can print it without the network. */
-  ownsSale(sale: string): boolean {
-    return this.engine.escrow.offlineHandler.ownsSale(sale);
+  /** Reports whether this kiosk can print a sale without the network. */
+  canPrintOffline(sale: string): boolean {
+    return this.engine.escrow.offlineHandler.canPrint(sale);
   }
 
   /** Reports whether a sale belongs to another kiosk, or to an earlier incarnation of this one. This kiosk then prints only copies. */

@@ -24,7 +24,7 @@ export class Claims {
 
   constructor(
     private readonly jobs: Jobs,
-    private readonly deps: Pick<QueueDeps, 'ownsSale' | 'isOffline' | 'execute'>,
+    private readonly deps: Pick<QueueDeps, 'canPrintOffline' | 'isOffline' | 'execute'>,
   ) {}
 
   /**

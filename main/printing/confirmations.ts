@@ -21,7 +21,7 @@ export class Confirmations {
 
   constructor(
     private readonly jobs: Jobs,
-    private readonly deps: Pick<QueueDeps, 'findSale' | 'ownsSale' | 'isOffline' | 'execute' | 'log'>,
+    private readonly deps: Pick<QueueDeps, 'findSale' | 'canPrintOffline' | 'isOffline' | 'execute' | 'log'>,
   ) {
     for (const { id } of jobs.inState('done')) this.printedAt.set(id, 0);
   }

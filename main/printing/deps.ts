@@ -22,8 +22,8 @@ export interface QueueDeps {
   /** Whether this kiosk is cancelling the sale with this request id. If so, the queue does not claim the sale's tickets. */
   readonly isBeingCancelled: (requestId: string) => boolean;
   readonly isOffline: () => boolean;
-  /** Whether this kiosk owns a sale, which means that it can claim the sale's tickets for printing even while it is offline. */
-  readonly ownsSale: (sale: string) => boolean;
+  /** Whether this kiosk can claim a sale's tickets for printing even while it is offline. */
+  readonly canPrintOffline: (sale: string) => boolean;
   readonly execute: (request: PrintRequest | ConfirmRequest) => Promise<Response>;
   /**
    * Renders a job in the format that its printer's spooler needs, or as a PDF if it goes to the PDF folder. On failure, it rejects with a
@@ -36,11 +36,11 @@ export interface QueueDeps {
 }
 
 /**
- * Reports whether printing a sale has to wait for the network. An offline kiosk can claim and confirm only the sales that it owns. It does
+ * Reports whether printing a sale has to wait for the network. An offline kiosk can claim and confirm only the sales that it has made. It does
  * not attempt other sales, because each failed attempt would delay the next customer's tickets.
  */
-export function mustWaitForNetwork(deps: Pick<QueueDeps, 'ownsSale' | 'isOffline'>, sale: string): boolean {
-  return sale !== NO_SALE && deps.isOffline() && !deps.ownsSale(sale);
+export function mustWaitForNetwork(deps: Pick<QueueDeps, 'canPrintOffline' | 'isOffline'>, sale: string): boolean {
+  return sale !== NO_SALE && deps.isOffline() && !deps.canPrintOffline(sale);
 }
 
 /** A request to print a sale's tickets or its receipt. */

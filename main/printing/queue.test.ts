@@ -118,7 +118,7 @@ describe('the print queue of a kiosk that is cut off', () => {
     await openQueue({
       findSale: (id) => logFor(id).sale,
       isOffline: () => offline,
-      ownsSale: (sale) => logFor(sale) === ledger,
+      canPrintOffline: (sale) => logFor(sale) === ledger,
       execute: (request) => {
         offline ||= request.op === disconnectOnOp;
         if (offline && logFor(request.sale) === log) log.refusals.push(request.op === 'print' ? 'timeout' : 'no_majority');

@@ -8,18 +8,12 @@ export const DRAWER_DEADLINE_MS = 15_000;
 /**
  * Reports whether a clerk needs the cash drawer after an action. It is not needed after closing a shift, because the clerk has already
  * opened it to count the cash.
- * @param request null for a card sale that has just been approved
  * @param isOwnSale reports whether a sale was made at this kiosk, in which case its cash belongs in this drawer
  */
-export function needsCashDrawer(
-  request: Request | null,
-  response: Response,
-  currency: string,
-  isOwnSale: (sale: string) => boolean,
-): boolean {
+export function needsCashDrawer(request: Request, response: Response, currency: string, isOwnSale: (sale: string) => boolean): boolean {
   if (!response.ok) return false;
   if (response.op === 'buy') return response.voided !== true && computeTakings(response.payment, response.total, currency).cash > 0;
   if (response.op === 'payment') return isOwnSale(response.sale) && computeTakings(response.payment, response.total, currency).cash > 0;
   if (response.op === 'void') return response.refund.cash > 0;
-  return request?.op === 'shift' && request.action.kind !== 'close' && request.action.kind !== 'float';
+  return request.op === 'shift' && request.action.kind !== 'close' && request.action.kind !== 'float';
 }

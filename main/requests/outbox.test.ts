@@ -6,7 +6,7 @@ import type { RefusalReason, Response } from '../../shared/api/responses';
 import type { Command } from '../../shared/commands';
 import { tempPath } from '../../shared/testing/folder';
 import { quarantine } from '../storage/quarantine';
-import { Actions } from './actions';
+import { Actions, type ActionsDeps } from './actions';
 import { findTarget, Outbox, RETRY_MS, type Resubmit } from './outbox';
 
 const BASE = { kiosk: 1, clerk: 'ann', issued: 7, at: 0 };
@@ -18,7 +18,11 @@ const allVisible = () => true;
 const refusal = (reason: RefusalReason): Response => ({ ok: false, op: 'shift', reason, message: '' });
 
 let file: string;
+/** Sale 8.1, as the log has it. */
+let sale: NonNullable<ReturnType<ActionsDeps['findSale']>>;
 beforeEach(() => {
+  const payment = { kind: 'card', given: 900, change: 0, rounding: 0 } as const;
+  sale = { requestId: 'b', kiosk: 1, clerk: 'ann', status: 'live', total: 900, payment, reversals: [] };
   file = tempPath('actions.json');
   vi.useFakeTimers({ toFake: ['setTimeout'] });
 });
@@ -29,12 +33,12 @@ const readSaved = (): unknown => JSON.parse(readFileSync(file, 'utf8'));
 function start(...retryResponses: Response[]) {
   const resubmit = vi.fn<Resubmit>(async () => retryResponses.shift()!);
   const outbox = new Outbox(file, resubmit, () => undefined);
-  const actions = new Actions(outbox);
+  const actions = new Actions(outbox, { findSale: (id) => (id === '8.1' ? sale : null), getCurrency: () => 'USD', getSignIn: () => 1 });
   outbox.restore();
   const run = (command: Command, send: () => Response | Promise<Response>) =>
-    outbox.run(command.requestId, { ...command, target: findTarget(command) }, async () => ({
+    outbox.run(command.requestId, { ...command, target: findTarget(command), signIn: 1 }, async () => ({
       command,
-      isCardStep: command.op === 'buy' && command.payment !== undefined,
+      isCardStep: 'payment' in command,
       send: async () => send(),
       explain: (refusal) => refusal,
     }));
@@ -198,7 +202,7 @@ describe('a card sale', () => {
   const STATES: Record<string, [(outbox: ReturnType<typeof start>) => Promise<unknown>, boolean, boolean, string]> = {
     checking: [({ startInFlight }) => startInFlight(CARD_BUY), true, true, 'cancel'],
     asking: [({ run }) => run(CARD_BUY, () => SOLD), true, true, 'cancel payment approved'],
-    changing: [({ run, startInFlight }) => run(CARD_BUY, () => SOLD).then(() => startInFlight(TO_CASH)), true, true, 'cancel'],
+    asking_cash: [({ run, startInFlight }) => run(CARD_BUY, () => SOLD).then(() => startInFlight(TO_CASH)), true, true, 'cancel'],
     cancelling: [({ run, startInFlight }) => run(CARD_BUY, () => SOLD).then(() => startInFlight(CANCEL)), true, true, ''],
     not_cancelled: [({ run }) => run(CARD_BUY, () => SOLD).then(() => run(CANCEL, () => refusal('printed'))), true, false, ''],
     refused: [({ run }) => run(CARD_BUY, () => refusal('sold_out')), false, false, ''],
@@ -231,7 +235,7 @@ describe('a card sale', () => {
     rmSync(file, { recursive: true });
     const approval = actions.acknowledge('b', allVisible);
     expect([actions.isCardAnswer(CANCEL), actions.isUnpaid(SALE)]).toEqual([false, true]);
-    expect(await approval).toBe(SOLD);
+    expect(await approval).toEqual({ cash: 0, card: 900 });
     expect([readSaved(), actions.isUnpaid(SALE)]).toEqual([[], false]);
   });
 
@@ -263,7 +267,7 @@ describe('a card sale', () => {
   it('keeps its question while 0.4.0 runs, whose own card sales get none', async () => {
     await start().run(CARD_BUY, () => SOLD);
     writeFileSync(file, JSON.stringify([CARD_BUY, { ...CARD_BUY, requestId: 'old' }]));
-    const { actions } = start(SOLD, SOLD);
+    const { actions } = start(SOLD, { ...SOLD, sale: '9.1' } as Response);
     await expect.poll(() => actions.view(allVisible).actions.map(({ state }) => state)).toEqual(['asking', 'done']);
   });
 
@@ -287,33 +291,79 @@ describe('a card sale', () => {
     const { outbox, actions, run } = start();
     await run(CARD_BUY, () => SOLD);
     void outbox.run('c', CANCEL, () => new Promise(() => {}));
-    await expect(actions.acknowledge('b', allVisible)).rejects.toThrow('another answer');
+    await expect(actions.acknowledge('b', allVisible)).rejects.toThrow('has just changed');
   });
 
-  it.each([CANCEL, TO_CASH])('is forgotten no later than its $op', async (answer) => {
+  const IN_CASH = { cash: 900, card: 0 };
+  const listStates = (actions: Actions) => actions.view(allVisible).actions.map(({ command, state }) => `${command.op} ${state}`);
+
+  it('is forgotten together with its cancellation, and with a change to cash that still waits', async () => {
+    const kiosk = start();
+    await STATES.asking_cash![0](kiosk);
+    await kiosk.run(CANCEL, () => SUCCESS);
+    expect([listStates(kiosk.actions), kiosk.actions.hasOpenAction]).toEqual([[], false]);
+    await expect.poll(readSaved).toEqual([]);
+  });
+
+  it('does not take a change to cash for paid if a restart finds the sale cancelled', async () => {
+    const kiosk = start();
+    await STATES.asking_cash![0](kiosk);
+    await kiosk.startInFlight(CANCEL);
+    start(refusal('cancelled'), SUCCESS, refusal('cancelled'));
+    await expect.poll(readSaved).toEqual([]);
+  });
+
+  it('asks for the cash until it is taken, also after a restart', async () => {
+    await STATES.asking_cash![0](start());
+    sale = { ...sale, payment: { ...sale.payment, kind: 'cash' } };
+    const { actions } = start(SOLD, SUCCESS);
+    await expect.poll(() => actions.view(allVisible).actions).toMatchObject([{ state: 'asking_cash', card: { mayBePaid: true } }]);
+    await actions.acknowledge('p', allVisible);
+    expect(await actions.acknowledge('b', allVisible, IN_CASH)).toEqual(IN_CASH);
+    expect(readSaved()).toEqual([]);
+  });
+
+  it.each([
+    [SUCCESS, []],
+    [refusal('no_shift'), ['payment not_changed']],
+  ])('takes cash without a network, and never asks again: the log responds %j', async (response, states) => {
+    const { actions, run, resubmit } = start();
+    resubmit.mockReturnValue(new Promise(() => {}));
+    await run(CARD_BUY, () => SOLD);
+    void run(TO_CASH, () => refusal('no_majority'));
+    await expect.poll(() => resubmit.mock.calls).toHaveLength(1);
+    await actions.acknowledge('b', allVisible, IN_CASH);
+    expect([readSaved(), listStates(actions)]).toEqual([[TO_CASH], ['payment changing']]);
+    expect([actions.isUnpaid(SALE), actions.isChanging('8.1'), actions.hasOpenCardSale]).toEqual([false, true, true]);
+    const restarted = start(response).actions;
+    await expect.poll(() => listStates(restarted)).toEqual(states);
+    await expect.poll(readSaved).toEqual(response.ok ? [] : [TO_CASH]);
+  });
+
+  it('is asked about again if the change is refused before the cash is taken', async () => {
     const { actions, run } = start();
     await run(CARD_BUY, () => SOLD);
-    await run(answer, () => ({ ...answer, ok: true }) as never);
-    expect(findState(actions)).toBeUndefined();
-    await expect.poll(readSaved).toEqual(answer === CANCEL ? [] : [answer]);
+    await run(TO_CASH, () => refusal('no_shift'));
+    expect([listStates(actions), actions.isCardAnswer(TO_CASH)]).toEqual([['buy asking'], true]);
+    await expect(actions.acknowledge('b', allVisible, IN_CASH)).rejects.toThrow('has just changed');
   });
 
-  it.each([refusal('no_majority'), { ok: true, op: 'payment', payment: { kind: 'split' } }])(
-    'is asked about again after %j',
-    async (response) => {
-      const { actions, run } = start();
-      await run(CARD_BUY, () => SOLD);
-      await run(TO_CASH, () => response as Response);
-      expect([findState(actions), actions.isCardAnswer(TO_CASH)]).toEqual(['asking', true]);
-    },
-  );
+  it('is approved only for the amount that it owes now', async () => {
+    const { actions, run } = start();
+    await run(CARD_BUY, () => SOLD);
+    sale = { ...sale, reversals: [{ kiosk: 2, clerk: 'bob', total: 300 }] };
+    for (const taken of [undefined, { cash: 0, card: 900 }, { cash: 0, card: 0 }])
+      await expect(actions.acknowledge('b', allVisible, taken)).rejects.toThrow('has just changed');
+    await actions.acknowledge('b', allVisible, { cash: 0, card: 600 });
+    expect(readSaved()).toEqual([]);
+  });
 
   it('keeps a refused cancellation across a restart, until the clerk has seen it', async () => {
     await STATES.not_cancelled![0](start());
     const { actions } = start(refusal('printed'), SOLD);
     await expect
       .poll(() => actions.view(allVisible).actions)
-      .toMatchObject([{ state: 'not_cancelled', cancelRefusal: { reason: 'printed' } }]);
+      .toMatchObject([{ state: 'not_cancelled', answerRefusal: { reason: 'printed' } }]);
     await actions.acknowledge('c', allVisible);
     expect(findState(actions)).toBe('not_cancelled');
     await actions.acknowledge('b', allVisible);

@@ -16,8 +16,8 @@ import { refusalFactory } from './handlers/handler';
 
 export const RETRY_MS = 500;
 /**
- * Beside the outbox: the ids of those of its card sales that are paid afterwards. The command does not show that, and the outbox may have
- * been written by 0.4.0, which took the card first. Ids that the outbox no longer has mean nothing.
+ * Beside the outbox: the ids of its card sales that are paid afterwards, and of their answers. A command does not show that, and the outbox
+ * may have been written by 0.4.0, which took the card first. Ids that the outbox no longer has mean nothing.
  */
 const QUESTIONS_FILE = 'questions.json';
 export const questionsSchema = z.array(z.string());
@@ -25,7 +25,7 @@ export const questionsSchema = z.array(z.string());
 /** A request that has been checked and turned into a command, but not sent yet. */
 export interface Submission {
   readonly command: Command;
-  /** Set for a card sale that is paid afterwards; see `QUESTIONS_FILE`. */
+  /** Set for a card sale that is paid afterwards, and for its change to cash; see `QUESTIONS_FILE`. */
   readonly isCardStep?: boolean;
   /** Makes the first attempt. */
   send(onProgress?: ProgressListener): Promise<Response>;
@@ -43,8 +43,10 @@ export type Resubmit = (command: Command, restored: boolean, onProgress: Progres
 interface Intent {
   readonly clerk: string;
   readonly op: string;
-  /** For a `cancel`, the id of the request; for a `payment`, the id of the sale. See `findTarget`. */
+  /** For a `cancel`, the id of the request; for a change to cash, the id of the sale. See `findTarget`. */
   readonly target?: string | undefined;
+  /** How many sign-ins this process had seen at the time of the request. A restored action has none. */
+  readonly signIn?: number;
 }
 
 export interface Action extends Intent {
@@ -157,7 +159,7 @@ export class Outbox extends EventEmitter<{ change: []; finish: [Action] }> {
       const onProgress = (progress: ProgressResponse) => this.update(action, { progress, isListed: true });
       const firstResponse = prepare === null ? null : await this.tryOnce(id, action, () => this.start(action, prepare, onProgress));
       action.response = await this.retryUntilFinal(action, firstResponse, onProgress);
-      this.emit('finish', action);
+      if (this.byId.get(id) === action) this.emit('finish', action);
       if (this.byId.get(id) === action && action.isListed) this.notify();
       return action.response;
     });
@@ -183,10 +185,12 @@ export class Outbox extends EventEmitter<{ change: []; finish: [Action] }> {
     return errorCode === null ? send(onProgress) : explain(refuse('faulty', messageFields('action_unsaved', errorCode)));
   }
 
-  /** Retries until the response is final, and returns it. `firstResponse` is null for an action restored from disk. */
+  /** Retries until the response is final or the action is forgotten. `firstResponse` is null for an action restored from disk. */
   private async retryUntilFinal(action: Action, firstResponse: Response | null, onProgress: ProgressListener): Promise<Response> {
     if (firstResponse !== null && !action.mustPersist) return firstResponse;
-    if (firstResponse?.ok === false && firstResponse.reason !== 'timeout' && !isFinal(firstResponse) && action.op !== 'cancel') {
+    // The customer has left, or is paying in cash, so these wait for the network.
+    const mustBeSent = action.op === 'cancel' || (action.op === 'payment' && action.isCardStep);
+    if (firstResponse?.ok === false && firstResponse.reason !== 'timeout' && !isFinal(firstResponse) && !mustBeSent) {
       // The command never left this kiosk. Remove it from disk before reporting the refusal, or a restart could still send it.
       action.mustPersist = false;
       if ((await this.write()) === null) return firstResponse;
@@ -197,7 +201,7 @@ export class Outbox extends EventEmitter<{ change: []; finish: [Action] }> {
       const cancellation = this.findCancellation(command.requestId);
       // A successful cancellation undoes the sale, even if the last attempt succeeded. Discard that attempt's response and resubmit.
       if (!isCancelled && cancellation !== undefined && (await cancellation.outcome).ok) [response, isCancelled] = [null, true];
-      if (response !== null && isFinal(response)) return response;
+      if (response !== null && (isFinal(response) || this.byId.get(action.id) !== action)) return response;
       const pause = new Promise((resolve) => setTimeout(resolve, RETRY_MS).unref());
       response = await this.tryOnce(command.requestId, action, () => this.resubmit(command, firstResponse === null, onProgress));
       // The log forgets old results, so an `expired` refusal of a restored command does not prove that the command had no effect.
@@ -290,9 +294,9 @@ export class Outbox extends EventEmitter<{ change: []; finish: [Action] }> {
   }
 }
 
-/** Returns what a request or command answers: the id of the request that it cancels, or of the sale whose payment it changes. */
+/** Returns what a request or command answers: the id of the request that it cancels, or of the sale that it changes to cash. */
 export function findTarget(request: MutatingRequest | Command): string | undefined {
-  return request.op === 'cancel' ? request.target : request.op === 'payment' ? request.sale : undefined;
+  return request.op === 'cancel' ? request.target : request.op === 'payment' && request.payment.kind === 'cash' ? request.sale : undefined;
 }
 
 /**

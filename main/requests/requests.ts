@@ -23,7 +23,7 @@ import { findNextTimeOfDay } from '../../shared/domain/day';
 import { type ReserveSale, toBuyItems } from '../../shared/domain/reserves';
 import { usesCard } from '../../shared/domain/takings';
 import type { SiteFormat } from '../../shared/i18n/formatters';
-import { describeError, messageFields, toMessageFields } from '../../shared/i18n/messages';
+import { describeError, type LocalizedMessage, localized, messageFields, toMessageFields } from '../../shared/i18n/messages';
 import type { AutomaticBackups } from '../operator/automaticBackups';
 import type { Inviter } from '../pairing/inviter';
 import type { Reports } from '../reports/reports';
@@ -33,6 +33,7 @@ import { MetricsCollector } from '../status/metricsCollector';
 import { getVenueSettings, listGuestLists } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
 import { restoreTerminal } from '../terminal';
+import { resolvePayment } from '../tickets';
 import { Actions } from './actions';
 import { DRAWER_DEADLINE_MS, needsCashDrawer } from './cashDrawer';
 import { addCodeDigests } from './codes';
@@ -104,7 +105,11 @@ export class Requests implements KioskService {
   constructor(private readonly deps: RequestsDeps) {
     const { self, files, engine, driver, feed, log } = deps;
     this.outbox = new Outbox(path.join(engine.config.dataFolder, 'actions.json'), (...args) => this.resubmit(...args), log);
-    this.actions = new Actions(this.outbox);
+    this.actions = new Actions(this.outbox, {
+      findSale: (id) => this.sale(id),
+      getCurrency: () => this.format.currency,
+      getSignIn: () => this.session.signInCount,
+    });
     this.submitter = new Submitter(deps);
     this.pinReset = new PinReset(deps, this.submitter);
     this.session = new ClerkSession({
@@ -144,38 +149,39 @@ export class Requests implements KioskService {
     const isCardAnswer = this.actions.isCardAnswer(request);
     // The console has no terminal, and a repeated request has had its question.
     const mayAsk = !isRepeat && !(actor.kind === 'clerk' && actor.isConsole === true);
+    const intent = { op, clerk, target: findTarget(request), signIn: this.session.signInCount };
     // Only the first call with this id may open the drawer. The outbox skips the callback for an id that it already has.
     let drawerDeadline = 0;
-    const response = await this.outbox.run(id, { op, clerk, target: findTarget(request) }, async () => {
+    const response = await this.outbox.run(id, intent, async () => {
       if (!isRepeat) drawerDeadline = performance.now() + DRAWER_DEADLINE_MS;
       const submission = await this.prepare({ ...request, id }, actor, onProgress, isCardAnswer);
       if ('ok' in submission) return submission;
-      return { ...submission, isCardStep: mayAsk && submission.command.op === 'buy' && usesCard(submission.command.payment) };
+      const { command } = submission;
+      return { ...submission, isCardStep: command.op === 'buy' ? mayAsk && usesCard(command.payment) : isCardAnswer && op === 'payment' };
     });
-    if (performance.now() < drawerDeadline && this.session.clerk?.id === clerk && !this.actions.isCardSale(id))
-      this.openDrawerIfNeeded(request, response);
+    // The drawer of a card sale opens when its question ends.
+    const isPaid = !isCardAnswer && !this.actions.isCardSale(id);
+    if (isPaid && performance.now() < drawerDeadline && this.session.clerk?.id === clerk) {
+      const isOwnSale = (sale: string) => this.sale(sale)?.kiosk === this.deps.self.id;
+      if (needsCashDrawer(request, response, this.format.currency, isOwnSale)) this.openDrawer();
+    }
     if (clerk === OPERATOR) this.session.onResponse(response);
     // Delay the view update after a sale. The page renders the sale from the response, and building a new view now would slow that down.
     this.deps.feed.scheduleUrgentUpdate(response.ok && op === 'buy' ? FOLLOW_UP_VIEW_MS : 0);
     return response;
   }
 
-  /** Records that a clerk has seen an outcome, or has approved a card payment; see `Actions.acknowledge`. */
-  async acknowledge(id: string, isVisible: (clerk: string, op: string) => boolean): Promise<void> {
-    const paidSale = await this.actions.acknowledge(id, isVisible);
-    const sale = paidSale && this.sale(paidSale.sale);
-    if (sale?.status === 'live') this.openDrawerIfNeeded(null, { ...paidSale!, payment: sale.payment });
+  /** Records that a clerk has seen an outcome, or has taken the payment of a card sale; see `Actions.acknowledge`. */
+  async acknowledge(...args: Parameters<Actions['acknowledge']>): Promise<void> {
+    const taken = await this.actions.acknowledge(...args);
+    if (taken !== null && taken.cash > 0) this.openDrawer();
   }
 
-  private openDrawerIfNeeded(request: Request | null, response: Response): void {
-    const isOwnSale = (sale: string) => this.sale(sale)?.kiosk === this.deps.self.id;
-    if (needsCashDrawer(request, response, this.format.currency, isOwnSale)) this.openDrawer();
-  }
-
-  /** Reports whether a sale is a card sale of this kiosk that has not been paid. Nothing of it may be printed here. */
-  isUnpaid(id: string): boolean {
+  /** Returns why this kiosk must not do something with a sale yet, or null. */
+  findObstacle(id: string, use: 'tickets' | 'receipt' | 'money'): LocalizedMessage | null {
     const sale = this.sale(id);
-    return sale !== null && this.actions.isUnpaid(sale);
+    if (sale !== null && use !== 'money' && this.actions.isUnpaid(sale)) return localized('card_unpaid', id);
+    return sale !== null && use !== 'tickets' && this.actions.isChanging(sale.sale) ? localized('change_waits', id) : null;
   }
 
   private hasResult(id: string): boolean {
@@ -203,8 +209,8 @@ export class Requests implements KioskService {
     const command = await this.buildCommand(request, this.submitter.buildBaseFields(request, approver));
     if ('ok' in command) return measure(command);
     const explain = (refusal: Refusal) => this.explain(command, refusal);
-    // The customer has left without paying, so the cancellation is saved even if this kiosk can't send it now.
-    if (isCardAnswer && command.op === 'cancel') return { command, send: () => this.resubmit(command, false, () => {}), explain };
+    // The customer is at the counter, so the answer is saved even if this kiosk can't send it now.
+    if (isCardAnswer) return this.checkTender(command) ?? { command, send: () => this.resubmit(command, false, () => {}), explain };
     const refusal = await this.submitter.check(command);
     if (refusal !== null) return measure(explain(refusal));
     const send = (onOutboxProgress?: ProgressListener) =>
@@ -213,6 +219,13 @@ export class Requests implements KioskService {
         onProgress?.(progress);
       }).then(measure);
     return { command, send, explain };
+  }
+
+  /** Refuses a change to cash that does not cover the sale. The log would say so only after the cash is taken. */
+  private checkTender(command: Command): Refusal | null {
+    if (command.op !== 'payment') return null;
+    const paid = resolvePayment('payment', command.payment, this.sale(command.sale)!.total, this.format);
+    return 'ok' in paid ? { ...paid, op: 'payment', requestId: command.requestId } : null;
   }
 
   /**
@@ -340,8 +353,9 @@ export class Requests implements KioskService {
   /** Turns a request into its command. `base` has the fields that all commands share. `reprint` and `import` have no single command. */
   private async buildCommand(request: MutatingRequest, base: CommandBase): Promise<Command | Response> {
     const { deps, submitter } = this;
-    if ((request.op === 'print' || request.op === 'reprint' || request.op === 'replace') && this.isUnpaid(request.sale))
-      return refusalFactory(request.op, base.requestId)('not_allowed', messageFields('card_unpaid', request.sale));
+    const use = findUse(request);
+    const obstacle = use && this.findObstacle(...use);
+    if (obstacle) return refusalFactory(request.op, base.requestId)('not_allowed', toMessageFields(obstacle));
     switch (request.op) {
       case 'buy':
         return this.buy(request, base);
@@ -615,5 +629,20 @@ export class Requests implements KioskService {
     if (action.kind === 'close' && shift === ownShift && this.actions.hasOpenCardSale)
       return refuse('not_allowed', messageFields('card_open'));
     return { op: 'shift', ...base, action: { ...action, shift } };
+  }
+}
+
+/** Returns the sale that a request works on, and what for; see `findObstacle`. */
+function findUse(request: MutatingRequest): Parameters<Requests['findObstacle']> | null {
+  switch (request.op) {
+    case 'print':
+    case 'reprint':
+    case 'replace':
+      return [request.sale, 'receipt' in request && request.receipt ? 'receipt' : 'tickets'];
+    case 'void':
+    case 'payment':
+      return [request.sale, 'money'];
+    default:
+      return null;
   }
 }

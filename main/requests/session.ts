@@ -58,8 +58,9 @@ interface SignInState {
  * a reload of the page, but not a restart of the kiosk, unless an update hands it over.
  */
 export class ClerkSession {
+  /** How often somebody has signed in or unlocked the screen since the start. */
+  signInCount = 0;
   private signInState: SignInState | null = null;
-  private hasAnybodySignedIn = false;
   private isSigningInDemoClerk = false;
   /** True once a majority has confirmed that the site has no clerks. It is never reset, because clerks added later show up in the log. */
   private noClerksConfirmed = false;
@@ -102,7 +103,7 @@ export class ClerkSession {
 
   /** Continues a session of the previous run, unless somebody has signed in since. */
   resume(state: SignInState | null): void {
-    if (!this.hasAnybodySignedIn) this.signInState = state;
+    if (this.signInCount === 0) this.signInState = state;
     this.deps.feed.scheduleUrgentUpdate();
   }
 
@@ -295,7 +296,7 @@ export class ClerkSession {
   }
 
   private startSession(clerk: string): void {
-    this.hasAnybodySignedIn = true;
+    this.signInCount += 1;
     this.signInState = { clerk, pinHash: this.getPinHash(clerk), isLocked: false };
     this.deps.feed.scheduleUrgentUpdate();
   }

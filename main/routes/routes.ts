@@ -25,7 +25,7 @@ import { type ShiftView, toBlindReport } from '../../shared/domain/shifts';
 import { describeIssue, nameIdSchema } from '../../shared/domain/site';
 import { pageChoicesSchema } from '../../shared/domain/updates';
 import { LANGUAGES, type Language } from '../../shared/i18n/languages';
-import { appError, describeError, localized } from '../../shared/i18n/messages';
+import { AppError, appError, describeError, localized } from '../../shared/i18n/messages';
 import { formatZNumber } from '../../shared/i18n/ticketText';
 import { selectLeftovers } from '../../shared/readiness/leftovers';
 import { isMember } from '../../shared/readiness/members';
@@ -182,6 +182,8 @@ export function createStartupRoutes(
   } satisfies RouteTable;
 }
 
+const takenSchema = z.strictObject({ id: requestIdSchema, taken: z.strictObject({ cash: z.int(), card: z.int() }) });
+
 /** The routes of a running kiosk. Each has an access rule, an argument schema and a handler. */
 export function createRunningRoutes(deps: RouteDeps) {
   const { kiosk, exportFolder, queue, openSales, desktop, lifecycle, getPrintDeps, drivers, mode } = deps;
@@ -256,10 +258,11 @@ export function createRunningRoutes(deps: RouteDeps) {
     lastExport = { file, clerk };
     return file;
   };
-  const findPrintableSale = (id: string) => {
+  const findPrintableSale = (id: string, isReceipt = false) => {
     const sale = service.sale(id);
     if (sale === null) throw appError('not_committed', id);
-    if (service.isUnpaid(id)) throw appError('card_unpaid', id);
+    const obstacle = service.findObstacle(id, isReceipt ? 'receipt' : 'tickets');
+    if (obstacle !== null) throw new AppError(obstacle);
     return sale;
   };
   /** Returns the access rule for a print request. Sellers may print originals and refund receipts. A copy needs the `reprint` permission. */
@@ -315,9 +318,10 @@ export function createRunningRoutes(deps: RouteDeps) {
       runConsoleLine((request) => execute(request, approval, true), line, service),
     ),
     actions: route('clerk', noArgument, listActions),
-    /** Records that the clerk has seen the outcome of an action, or that a card was approved. Returns the remaining actions. */
-    acknowledge: route('clerk', requestIdSchema, async (id) => {
-      await service.acknowledge(id, isActionVisible);
+    /** Records that the clerk has seen the outcome of an action, or has taken a card sale's amounts. Returns the remaining actions. */
+    acknowledge: route('clerk', z.union([requestIdSchema, takenSchema]), async (seen) => {
+      const { id, taken } = typeof seen === 'string' ? { id: seen, taken: undefined } : seen;
+      await service.acknowledge(id, isActionVisible, taken);
       return listActions();
     }),
 
@@ -443,7 +447,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     print: route(
       ({ sale, tickets, receipt }) => getPrintAccess(sale, tickets, receipt),
       printRequestSchema,
-      (order) => queue.add({ ...order, sale: findPrintableSale(order.sale), clerk: currentClerkId() }),
+      (order) => queue.add({ ...order, sale: findPrintableSale(order.sale, order.receipt), clerk: currentClerkId() }),
     ),
     printDecision: route(
       ({ id, decision }) => {

@@ -35,6 +35,9 @@ export class ReserveChecker {
    */
   private readonly originals = new Map<string, string>();
   private readonly printedSales = new Set<string>();
+  /** For a sale without an owner, the kiosk that has printed it offline. Any other kiosk may still cancel it. */
+  private readonly printedWithoutOwner = new Map<string, number>();
+  private readonly cancelledBy = new Map<string, number>();
   /** The requests with which each gate has admitted a ticket, by "incarnation sale event number". */
   private readonly admissions = new Map<string, Set<string>>();
   /** An event's id for each time that its used tickets were made valid again. Each allows one more admission. */
@@ -67,7 +70,7 @@ export class ReserveChecker {
       else this.servedOffline += 1;
     }
     if (command.op === 'print' && result.op === 'print' && !this.repeatableActions.has(`print ${command.sale}`))
-      this.onPrinted(command, result);
+      this.onPrinted(command, result, fromLedger && this.lacksOwner(kiosk, command.sale));
     if (command.op !== 'admit' || this.repeatableActions.has(`admit ${command.sale ?? command.list}`)) return;
     const ticket = `${kiosk.member.incarnation} ${command.sale ?? command.list} ${command.event} ${command.number}`;
     // Check only admissions that were decided offline. A result from the log may be for a request that was first made at another gate, and
@@ -99,6 +102,7 @@ export class ReserveChecker {
     if (command.op === 'settle' && result.op === 'settle') this.onReport(command.sales, result);
     if (command.op === 'import' && result.op === 'import') this.onReport([command.sale], result);
     if (command.op === 'event' && command.action.kind === 'revalidate') this.revalidations.push(command.action.event);
+    if (result.op === 'cancel' && result.sale !== null) this.cancelledBy.set(result.sale, command.kiosk);
     if (result.op === 'cancel') this.onCancelled(result.sale);
     if (result.op === 'settle' || result.op === 'import')
       for (const note of result.notes) if (note.kind === 'replaced') this.onCancelled(note.other);
@@ -151,8 +155,14 @@ export class ReserveChecker {
     this.spec.onSold(sale, result.items);
   }
 
-  private onPrinted({ requestId, sale, tickets }: PrintCommand, { copies }: PrintResult): void {
-    this.printedSales.add(sale);
+  private lacksOwner({ id, tickets }: SimulatedKiosk, saleId: string): boolean {
+    const sale = tickets.sales.find(saleId);
+    return sale?.kiosk === id && tickets.findOwner(sale) === null;
+  }
+
+  private onPrinted({ requestId, sale, tickets, kiosk }: PrintCommand, { copies }: PrintResult, isUnprotected: boolean): void {
+    if (isUnprotected) this.printedWithoutOwner.set(sale, kiosk);
+    else this.printedSales.add(sale);
     if (this.model.sales.get(sale)?.status === 'cancelled') this.onCancelled(sale);
     for (const { event, number } of tickets.filter((_, index) => copies[index] === 0)) {
       const ticket = `${sale} ${event} ${number}`;
@@ -167,7 +177,9 @@ export class ReserveChecker {
   }
 
   private onCancelled(sale: string | null): void {
-    const isPrinted = sale !== null && this.printedSales.has(sale) && !this.repeatableActions.has(`print ${sale}`);
+    if (sale === null || this.repeatableActions.has(`print ${sale}`)) return;
+    const printer = this.printedWithoutOwner.get(sale);
+    const isPrinted = this.printedSales.has(sale) || (printer !== undefined && printer === this.cancelledBy.get(sale));
     assertRule(!isPrinted, 'printed stays sold', `sale ${sale} is both printed and cancelled`);
   }
 

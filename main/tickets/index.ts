@@ -1,6 +1,7 @@
 export { type Booking, bookRefund, bookSale } from './bookings';
 export { digestCode } from './codeDigests';
 export { findVisit, hasUnknownSecret, identifySoldTicket, listUnreportedAdmissions, type Scan } from './commands/admit';
+export { resolvePayment } from './commands/buy';
 export { checkResetCode } from './commands/clerk';
 export { findNewHistory } from './commands/handIn';
 export { checkListPlan, listUsedNumbers } from './commands/list';

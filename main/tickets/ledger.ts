@@ -491,8 +491,8 @@ function replayPrints(sale: Sale, commands: readonly OfflineCommand[]): { marks:
   const results = commands.map((command) => {
     if (command.op === 'confirm') return confirm.apply({ sales }, command, sale.slot);
     invariant(command.op === 'print', `a ${command.op} is applied to the paper of sale ${formatSaleId(sale)}`);
-    // Only a sale's owner prints offline, so treat the command's incarnation as the owner. If the ledger may have lost print claims, the
-    // command has no incarnation. It then fails the owner check, and gets copies instead of originals.
+    // Treat the command's incarnation as the owner. It has none if the sale has no owner, or if the ledger may have lost print claims. It
+    // then fails the owner check, and gets copies instead of originals.
     return print.apply({ sales, findOwner: () => command.incarnation ?? '' }, command, sale.slot);
   });
   return { marks, result: results.at(-1) };

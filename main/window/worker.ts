@@ -227,6 +227,7 @@ function setupServices(
   });
   router = createRouter({ ...routes, ...otherRoutes }, () => kiosk.session.view(), log);
   kiosk.outbox.on('change', () => void publisher.publish('actions')).restore();
+  kiosk.service.subscribe(() => kiosk.actions.onLogChange());
   kiosk.session.open();
   void watchPackage(kiosk, queue, () => main.restart(), log);
 }

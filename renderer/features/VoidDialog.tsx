@@ -1,4 +1,5 @@
 import { useRef, useState } from 'react';
+import { findCashTaken } from '../../shared/api/actions';
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import { REASON_LENGTH_MAX } from '../../shared/constants';
@@ -9,12 +10,13 @@ import { call } from '../api/call';
 import { useDialogScan } from '../input/useScan';
 import { messages } from '../messages';
 import { ToggleButton } from '../ui/Button';
-import { DialogActions, DialogForm } from '../ui/Dialog';
+import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, inputError, messageError, toDisplayError } from '../ui/errors';
 import { FieldGroup, TextField } from '../ui/fields';
 import { formatTimestamp } from '../ui/format';
 import { RefundDue, showRefundToast } from './LargeAmount';
 import { OnlineDialog } from './OnlineDialog';
+import { findRefundDue, isPaymentFailed } from './refundDue';
 import { TerminalWarning } from './TerminalWarning';
 import {
   filterSelected,
@@ -72,10 +74,9 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
   const total = selection.reduce((sum, { price }) => sum + price, 0);
   const refundableCents = tickets.reduce((sum, { price }) => sum + price, 0);
   const { cash, card } = computeRefund(sale.payment, refundableCents, refundableCents - total, view.site.currency);
-  const isUnpaid = useDelayedActions().some(
-    ({ state, response }) => state === 'not_cancelled' && response?.ok && response.op === 'buy' && response.sale === sale.sale,
-  );
-  const owed = isUnpaid ? { cash: 0, card: 0 } : { cash, card };
+  const actions = useDelayedActions();
+  const owed = findRefundDue(sale, { cash, card }, reason, actions);
+  const cashTaken = findCashTaken(actions, sale.sale);
   const usedCount = selection.filter((ticket) => ticket.isUsed).length;
   const isValid = reason.trim() !== '' && selection.length > 0;
   const refundBasis = `${sale.payment.kind} ${refundableCents}`;
@@ -104,10 +105,18 @@ export function VoidDialog({ sale, view, reason: initialReason = '', event, scan
     if (!isValid) return messages.voiding.chooseReason;
     return selection.length === tickets.length ? messages.voiding.confirm : messages.voiding.confirmPartial(selection.length);
   };
+  if (cashTaken?.state === 'changing')
+    return (
+      <Dialog title={messages.voiding.title(sale.sale)} onClose={onClose}>
+        <ErrorLine error={messageError(localized('change_waits', sale.sale))} />
+        <DialogActions close={messages.common.close} />
+      </Dialog>
+    );
   return (
     <OnlineDialog className="refund-dialog" title={messages.voiding.title(sale.sale)} onClose={onClose}>
       <div className="refund-summary stack" data-ready={isValid}>
         <RefundDue refund={owed} currency={view.site.currency} isPlanned />
+        {owed.cash > 0 && isPaymentFailed(reason) && <p className="dialog-warning">{messages.payment.onlyIfTaken}</p>}
         <TerminalWarning sale={sale} className="dialog-warning" />
         <ReplacedCodeWarning sale={sale} scans={scans} view={view} />
         {unscannedReplacements.length > 0 && (

@@ -46,8 +46,13 @@ function isDelayedAction(id: string): boolean {
  */
 export function getCheckingText(): string {
   const view = getCached('view');
-  if (view?.role === 'removed' || view?.role === 'faulty') return messages.actions.askElsewhere;
+  if (isUnableToSubmit()) return messages.actions.askElsewhere;
   return view?.isSlowMotion ? messages.demo.slowMotion.waiting : messages.actions.checkingText;
+}
+
+export function isUnableToSubmit(): boolean {
+  const role = getCached('view')?.role;
+  return role === 'removed' || role === 'faulty';
 }
 
 export function useDelayedActions(): readonly ActionView[] {

@@ -189,7 +189,7 @@ function SignedIn({ view, requestedScreen, activity, reports, setScreen, onSetUp
   const order = useOrder(withPackages(getEventsWithLocalStock(view), view.packages));
   useResumedChoice(view, 'event', { value: order.event?.id ?? '', options: order.events.map(({ id }) => id), restore: order.selectEvent });
   const queue = useQuery({ ...routeQuery('printQueue'), enabled: mayPrint }).data ?? null;
-  const sale = useSale(view, order.cart.length > 0);
+  const sale = useSale(view, order.cart.length > 0, screen === 'sell');
   const refusal = sale.state.kind === 'refused' ? sale.state.refusal : null;
   // Return to the Sell screen to show a refusal, because the clerk may have switched screens while the sale was pending. An open
   // dialog would be lost that way.

@@ -5,11 +5,15 @@ import { ACTION_STATES, type ActionView } from '../../shared/api/actions';
 import { describeCommand, describeCount, describeSale } from '../../shared/api/commandText';
 import { findName, formatSale } from '../../shared/api/orderText';
 import type { KioskView, SaleView } from '../../shared/api/service';
+import type { VoidResponse } from '../../shared/commands/void';
+import { usesCard } from '../../shared/domain/takings';
 import { routeQuery, useQuery, useSaleView } from '../api/queries';
 import { RefundDue } from '../features/LargeAmount';
 import { isOffline } from '../features/offline';
+import { findRefundDue } from '../features/refundDue';
+import { ExcessWarning } from '../features/TerminalWarning';
 import { UnprintedRow } from '../features/UnprintedRow';
-import { acknowledge, getCheckingText, useAction } from '../features/useAction';
+import { acknowledge, getCheckingText, isUnableToSubmit, useAction, useDelayedActions } from '../features/useAction';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages, region } from '../messages';
 import type { UnfinishedItems } from '../open-sales/useUnfinishedItems';
@@ -95,7 +99,9 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
   const { command, response } = action;
   const cancelAction = useAction();
   const sale = useSaleView(response?.ok && (response.op === 'buy' || response.op === 'payment') ? response.sale : null);
-  const state = response?.ok === false && response.said?.code === 'outcome_forgotten' ? 'unknown' : action.state;
+  const { currency } = view.site;
+  const state =
+    action.state === 'refused' && response?.ok === false && response.said?.code === 'outcome_forgotten' ? 'unknown' : action.state;
   const { isOpen, isUnpaid } = ACTION_STATES[action.state];
   const isUnprinted =
     sale === null || sale.items.some(({ printed, states }) => states.some((ticket, index) => ticket !== 'void' && printed[index] === 0));
@@ -127,7 +133,7 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
     <ListRow
       data-testid="delayed-action"
       data-state={state}
-      tone={state === 'done' ? undefined : state === 'refused' || state === 'not_cancelled' ? 'bad' : 'waits'}
+      tone={state === 'done' ? undefined : ['refused', 'not_cancelled', 'not_changed'].includes(state) ? 'bad' : 'waits'}
       title={`${messages.actions.states[state]} · ${subject}`}
       detail={`${formatTimestamp(command.at, view.site.timeZone)} · ${findName(clerks, command.clerk)}`}
       action={next}
@@ -136,9 +142,10 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
           <span>
             {sale !== null && sale.status !== 'live' && !isOpen
               ? messages.openSales.voidedText(sale.sale)
-              : describeOutcome(action, view.site.currency)}
+              : describeOutcome(action, currency)}
           </span>
-          {action.cancelRefusal && sale?.status === 'live' && <ErrorText error={refusalError(action.cancelRefusal)} />}
+          {action.card && isUnpaid && <ExcessWarning excess={action.card.excess} currency={currency} />}
+          {action.answerRefusal && (sale?.status ?? 'live') === 'live' && <ErrorText error={refusalError(action.answerRefusal)} />}
           <ErrorLine error={cancelAction.error} />
           {cancelAction.approval}
         </>
@@ -149,18 +156,33 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
   );
 }
 
+function LateRefund({ response, reason, currency }: { response: VoidResponse; reason: string | undefined; currency: string }) {
+  const [sale, actions] = [useSaleView(response.sale), useDelayedActions()];
+  return (
+    <span className="refund-row flex-column">
+      {sale && <RefundDue refund={findRefundDue(sale, response.refund, reason, actions)} currency={currency} />}
+    </span>
+  );
+}
+
 function describePaid({ total, payment }: Pick<SaleView, 'total' | 'payment'>, currency: string): string {
   const changeText = payment.change > 0 ? ` · ${messages.result.changeDue} ${formatMoney(payment.change, currency)}` : '';
   return `${formatMoney(total, currency)} ${messages.payment.kinds[payment.kind]}${changeText}`;
 }
 
 /** Describes the outcome of an action, and what the clerk still has to do. */
-function describeOutcome({ response, state }: ActionView, currency: string): ReactNode {
+function describeOutcome({ command, response, state, card, quote }: ActionView, currency: string): ReactNode {
+  if (command.op === 'payment' && card !== undefined) {
+    if (state === 'done') return messages.actions.doneText;
+    const [cash, byCard] = [formatMoney(card.owed.cash, currency), formatMoney(card.excess.card, currency)];
+    if (state === 'not_changed') return messages.payment.notChanged(command.sale, cash, byCard);
+    return messages.payment[isUnableToSubmit() ? 'changeElsewhere' : 'changing'](command.sale, cash);
+  }
   if (state === 'cancelling') return messages.openSales.cancellingText;
   if (response === null) return getCheckingText();
   if (!response.ok)
     return response.op === 'buy' && response.reason === 'cancelled' ? (
-      messages.result.cancelledText
+      [messages.result.cancelledText, usesCard(quote) && messages.payment.cancelledElsewhere].filter(Boolean).join(' ')
     ) : (
       <ErrorText error={refusalError(response)} />
     );
@@ -173,11 +195,7 @@ function describeOutcome({ response, state }: ActionView, currency: string): Rea
     case 'payment':
       return describePaid(response, currency);
     case 'void':
-      return (
-        <span className="refund-row flex-column">
-          <RefundDue refund={response.refund} currency={currency} />
-        </span>
-      );
+      return <LateRefund response={response} reason={command.op === 'void' ? command.reason : undefined} currency={currency} />;
     case 'replace':
       return response.notQueued ? messages.replacing.notQueued : messages.replacing.queued;
     case 'admit':

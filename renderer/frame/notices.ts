@@ -307,8 +307,10 @@ export function formatNotes(notes: readonly ReconciliationNote[]): string {
 export function listUnfinishedItemNotices({ actions, unprinted, remoteSales }: UnfinishedItems): readonly Notice[] {
   const count = (...states: readonly ActionState[]) => actions.filter(({ state }) => states.includes(state)).length;
   const counts = [
-    ['checking', 'waiting', count('checking', 'asking', 'changing')],
+    ['checking', 'waiting', count('checking', 'asking', 'asking_cash', 'refunded')],
     ['notCancelled', 'waiting', count('not_cancelled')],
+    ['notChanged', 'waiting', count('not_changed')],
+    ['changing', 'note', count('changing')],
     ['cancelling', 'note', count('cancelling')],
     ['finished', 'note', count('done', 'refused')],
     ['unprinted', 'note', unprinted.length],

@@ -98,7 +98,7 @@ function ResultContent(props: ResultPanelProps) {
       </>
     );
   };
-  if (sale.card.sale !== null) return <ResultHeading icon={CreditCard} title={messages.actions.states.asking} />;
+  if (sale.card.sale !== null) return <ResultHeading icon={CreditCard} title={messages.actions.states[sale.card.sale.state]} />;
   switch (state.kind) {
     case 'idle':
       if (sale.unwatchedSale !== null) {
@@ -163,6 +163,7 @@ function ResultContent(props: ResultPanelProps) {
         <>
           <ResultHeading icon={Undo2} title={messages.result.undone} />
           {sale.wasUndoneHere && total > 0 && <RefundDue refund={computeRefund(payment, total, 0, currency)} currency={currency} />}
+          {sale.wasUndoneHere && usesCard(payment) && <p>{messages.payment.onlyIfCharged}</p>}
           <p>{messages.result.undoneText}</p>
           <p className="result-id">{messages.result.sale(state.sold.sale)}</p>
         </>

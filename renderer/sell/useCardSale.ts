@@ -1,6 +1,6 @@
 import { useRef } from 'react';
 import { hasAccess } from '../../shared/api/access';
-import { type ActionView, isAsked } from '../../shared/api/actions';
+import { type ActionView, type CardAnswer, type CardView, isAsked } from '../../shared/api/actions';
 import type { CommandView } from '../../shared/api/log';
 import type { KioskView } from '../../shared/api/service';
 import type { BuyResponse } from '../../shared/commands/buy';
@@ -8,7 +8,7 @@ import type { Payment } from '../../shared/domain/payment';
 import { call, send } from '../api/call';
 import { queryClient } from '../api/queries';
 import { toast } from '../features/Toast';
-import { newRequestId, useAction, useDelayedActions } from '../features/useAction';
+import { newRequestId, useDelayedActions } from '../features/useAction';
 import { messages } from '../messages';
 import { type DisplayError, refusalError, toDisplayError } from '../ui/errors';
 import { useOnChange } from '../ui/Kept';
@@ -18,6 +18,8 @@ export interface CardSale extends ActionView {
   readonly command: CommandView<'buy'>;
   readonly response: BuyResponse;
   readonly quote: NonNullable<ActionView['quote']>;
+  readonly card: CardView;
+  readonly answers: readonly CardAnswer[];
 }
 
 /** The clerk's answers. Each resolves with an error if it was not taken, and the question then stays. */
@@ -33,7 +35,6 @@ interface CardListeners {
 /** Returns the card sale to ask about, or null. The outbox keeps it, whoever has made it and whenever. */
 export function useCardSale(view: KioskView, { onPaid, onCancelled }: CardListeners) {
   const actions = useDelayedActions();
-  const change = useAction();
   const cancelledId = useRef<string>(null);
   /** The sale whose cancellation the clerk has stopped waiting for. */
   const waitingId = useRef<string>(null);
@@ -44,23 +45,17 @@ export function useCardSale(view: KioskView, { onPaid, onCancelled }: CardListen
     waitingId.current = offlineCancellation;
     toast(messages.payment.cancelSaved);
   });
-  const dismiss = ({ command }: CardSale): Promise<DisplayError | null> =>
-    call('acknowledge', command.requestId).then((remaining) => {
-      queryClient.setQueryData(['actions'], remaining);
-      return null;
-    }, toDisplayError);
   const answers = {
-    dismiss,
-    async approve(sale: CardSale) {
-      const error = await dismiss(sale);
-      if (error === null) onPaid(sale.response);
-      return error;
-    },
-    async payCash({ response: sale }: CardSale, payment: Payment) {
-      const response = await change.run({ op: 'payment', sale: sale.sale, payment });
-      if (response?.ok && response.op === 'payment' && cancelledId.current !== sale.requestId)
-        onPaid({ ...sale, payment: response.payment });
-      return response?.ok === false ? refusalError(response) : null;
+    /** *Approved*, *Cash taken*, or *OK* after a refund. */
+    acknowledge: ({ command, state, response, card }: CardSale): Promise<DisplayError | null> =>
+      call('acknowledge', { id: command.requestId, taken: card.owed }).then((remaining) => {
+        queryClient.setQueryData(['actions'], remaining);
+        if (state !== 'refunded') onPaid({ ...response, payment: card.payment });
+        return null;
+      }, toDisplayError),
+    async payCash({ response: { sale } }: CardSale, payment: Payment) {
+      const response = await send({ op: 'payment', sale, payment, id: newRequestId() });
+      return response.ok ? null : refusalError(response);
     },
     async cancel({ command }: CardSale) {
       cancelledId.current = command.requestId;

@@ -1,4 +1,5 @@
 import { useRef, useState } from 'react';
+import { findCashTaken } from '../../shared/api/actions';
 import type { Order, PendingSale } from '../../shared/api/checkout';
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskSummary, KioskView, SaleView } from '../../shared/api/service';
@@ -14,7 +15,7 @@ import { isOffline } from '../features/offline';
 import { playSound } from '../features/sound';
 import { listValidItems } from '../features/TicketChoice';
 import { toast } from '../features/Toast';
-import { newRequestId, useAction, useUnwatchedActions } from '../features/useAction';
+import { newRequestId, useAction, useDelayedActions, useUnwatchedActions } from '../features/useAction';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { refusalError } from '../ui/errors';
@@ -115,8 +116,12 @@ export function canBeginSale(state: SaleState): boolean {
 
 export type SaleController = ReturnType<typeof useSale>;
 
-/** Runs the window's sales, one at a time, and resumes a pending one after a reload. `isOrdering` is true while the cart has items. */
-export function useSale(view: KioskView, isOrdering: boolean) {
+/**
+ * Runs the window's sales, one at a time, and resumes a pending one after a reload.
+ * @param isOrdering true while the cart has items
+ * @param isOnScreen whether the Sell screen is shown, which has the result
+ */
+export function useSale(view: KioskView, isOrdering: boolean, isOnScreen: boolean) {
   const [buy, cancel, refund] = [useAction(), useAction(), useAction()];
   const [{ pending: resumedSale, lastSaleId }, setSaved] = useState(getSavedCheckout);
   /**
@@ -132,7 +137,13 @@ export function useSale(view: KioskView, isOrdering: boolean) {
   });
 
   const saleId = storedState === null ? lastSaleId : storedState.kind === 'sold' ? storedState.sold.sale : null;
-  const loggedSale = useSaleView(saleId, (sale) => storedState === null || stateAfterSaleUpdate(storedState, sale) !== storedState);
+  const waitingChange = findCashTaken(useDelayedActions(), saleId);
+  const withChange = (sale: SaleView) => (waitingChange?.card ? { ...sale, payment: waitingChange.card.payment } : sale);
+  const saleView = useSaleView(
+    saleId,
+    (sale) => storedState === null || stateAfterSaleUpdate(storedState, withChange(sale)) !== storedState,
+  );
+  const loggedSale = saleView && withChange(saleView);
   if (storedState === null && loggedSale?.status === 'live')
     setState({ kind: 'sold', sold: toCompletedSale(loggedSale), fresh: false, printed: false });
   if (storedState !== null && loggedSale !== null) setState(stateAfterSaleUpdate(storedState, loggedSale));
@@ -172,7 +183,7 @@ export function useSale(view: KioskView, isOrdering: boolean) {
       // A late card sale must not hide the next customer's sale, and so its own result may not be seen.
       const isBusy = getSavedCheckout().pending !== null;
       if (!isBusy) transition({ kind: 'sold', sold, fresh: true, printed: false });
-      if ((isBusy || isOrdering) && sold.payment.change > 0)
+      if ((isBusy || isOrdering || !isOnScreen) && sold.payment.change > 0)
         toast(messages.payment.change(formatMoney(sold.payment.change, view.site.currency)), { stays: true });
     },
     onCancelled: (id) =>

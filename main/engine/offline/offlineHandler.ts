@@ -2,6 +2,7 @@ import { doClocksAgree } from '../../../shared/clocks';
 import type { Command } from '../../../shared/commands';
 import type { BuyCommand } from '../../../shared/commands/buy';
 import type { CancelCommand } from '../../../shared/commands/cancel';
+import type { PrintCommand } from '../../../shared/commands/print';
 import type { RequestId } from '../../../shared/domain/ids';
 import type { LocalReserveView, Reserve, ReserveSale } from '../../../shared/domain/reserves';
 import { describeIssue } from '../../../shared/domain/site';
@@ -65,15 +66,9 @@ export class OfflineHandler {
     return plan !== null && 'ok' in plan ? plan : null;
   }
 
-  /** Reports whether this kiosk owns a sale, and so can print it without the network. */
-  ownsSale(id: string): boolean {
-    const { tickets, config } = this.deps;
-    if (this.ledger.findUnreportedSale(id) !== null) return true;
-    const sale = tickets().sales.find(id);
-    // The same request may have made two sales, one in the log and one offline. The sale in the log will be cancelled when the offline sale
-    // is reported, so this kiosk must not print the one in the log.
-    const isReplaced = sale !== null && (this.ledger.findByRequest(sale.requestId)?.sale ?? id) !== id;
-    return sale !== null && !isReplaced && tickets().findOwner(sale) === config.self.incarnation;
+  /** Reports whether this kiosk can print a sale without the network: one that it owns, or one that it has made and that has no owner. */
+  canPrint(id: string): boolean {
+    return this.findPrintRight(id) !== null;
   }
 
   /**
@@ -228,10 +223,22 @@ export class OfflineHandler {
     return true;
   }
 
+  private findPrintRight(id: string): 'originals' | 'copies' | null {
+    const { tickets, config } = this.deps;
+    if (this.ledger.findUnreportedSale(id) !== null) return 'originals';
+    const sale = tickets().sales.find(id);
+    // The same request may have made two sales, one in the log and one offline. The sale in the log will be cancelled when the offline sale
+    // is reported, so this kiosk must not print the one in the log.
+    if (sale === null || (this.ledger.findByRequest(sale.requestId)?.sale ?? id) !== id) return null;
+    const owner = tickets().findOwner(sale);
+    if (owner !== null) return owner === config.self.incarnation ? 'originals' : null;
+    // The log gives the originals to whoever asks first. An imported sale is left out, because its claims would never be reported.
+    return sale.kiosk === config.self.node && sale.offlineId === undefined ? 'copies' : null;
+  }
+
   private canExecute(command: OfflineCommand): boolean {
     const tickets = this.deps.tickets();
-    // Only a sale's owner prints it offline, because no other kiosk can know whether the originals have been printed.
-    if (command.op === 'print' || command.op === 'confirm') return this.ownsSale(command.sale);
+    if (command.op === 'print' || command.op === 'confirm') return this.canPrint(command.sale);
     // A scan requires a known event, because the event's date has to be checked. Opening a shift requires a reserve, because there would be
     // nothing to sell without one.
     return command.op === 'admit' ? tickets.inventory.get(command.event) !== undefined : this.reserve !== null;
@@ -249,8 +256,12 @@ export class OfflineHandler {
       !('offline' in other) && !ledger.has(other.requestId) && deps.tickets().findKnownResult(other) === null;
     // A command in flight counts as applied, because the log may have chosen it without this kiosk's knowledge.
     const inFlight = this.requests.listJournaled().filter((other) => other.requestId !== command.requestId && isUndecided(other));
-    const request = command.op === 'print' ? this.withOwnerIncarnation(command, command.sale) : command;
-    this.finish(command, ledger.planCommand(request, this.siteTime, inFlight));
+    this.finish(command, ledger.planCommand(command.op === 'print' ? this.toOfflineClaim(command) : command, this.siteTime, inFlight));
+  }
+
+  /** The ledger takes a claim's incarnation for the owner's, and gives originals only then. */
+  private toOfflineClaim({ incarnation: _, ...claim }: PrintCommand): PrintCommand {
+    return this.findPrintRight(claim.sale) === 'originals' ? this.withOwnerIncarnation(claim, claim.sale) : claim;
   }
 
   /**

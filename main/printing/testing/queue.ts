@@ -36,7 +36,7 @@ export function startQueue(log: FakeLog, deps: Partial<QueueDeps>): PrintQueue {
     receiptSpooler: { ...EMPTY_SPOOLER },
     findSale: (id) => (id === log.sale.sale ? log.sale : null),
     isOffline: () => false,
-    ownsSale: () => false,
+    canPrintOffline: () => false,
     isBeingCancelled: () => false,
     execute: log.execute,
     render: () => expect.unreachable(),

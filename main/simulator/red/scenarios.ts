@@ -15,7 +15,7 @@ import { fakeDigests, fakeList } from '../../tickets/testing/lists';
 import { Model } from '../../tickets/testing/model';
 import { checkIdle } from '../idle';
 import { ALL_SEEDS, awaitResult, execute, openSite, restartOffline, sell } from '../scenarios/harness';
-import { reconnect, sellThree } from '../scenarios/offline';
+import { reconnect, sellThree, sellWithoutVote } from '../scenarios/offline';
 
 export { runRandomSimulation } from '../run';
 export {
@@ -201,6 +201,11 @@ export function printAtOtherKiosk(): void {
   site.run(1_000);
   awaitResult(site, site.cancel(3, 'sold'));
   reconnect(site);
+}
+
+export function printWithoutOwner(): void {
+  const { laptop, print } = sellWithoutVote();
+  for (const kiosk of [laptop, 1]) print(kiosk);
 }
 
 export function scanAroundRestart(): void {

@@ -349,9 +349,15 @@ const OFFLINE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'prints the sales of other kiosks offline',
-    patches: [patch(OFFLINE, "'confirm') return this.ownsSale(command.sale)", "'confirm') return true")],
+    patches: [patch(OFFLINE, "'confirm') return this.canPrint(command.sale)", "'confirm') return true")],
     scenario: (scenarios) => scenarios.printAtOtherKiosk(),
     caughtBy: /two originals|printed stays sold/,
+  },
+  {
+    name: 'prints originals of a sale without an owner offline',
+    patches: [patch(OFFLINE, "? 'copies' : null", "? 'originals' : null")],
+    scenario: (scenarios) => scenarios.printWithoutOwner(),
+    caughtBy: /two originals/,
   },
   {
     name: 'prints originals from a ledger that may lack claims',

@@ -3,7 +3,7 @@ import { sample } from '../../../shared/testing/depth';
 import { checkFlapping, FLAP_PATTERNS } from '../flapping';
 import { Random } from '../random';
 import { awaitResult, openSite, restartOffline, SEEDS, sell } from './harness';
-import { printAroundPowerCut, reconnect, scanTwiceAtOnce, sellThree } from './offline';
+import { printAroundPowerCut, reconnect, scanTwiceAtOnce, sellThree, sellWithoutVote } from './offline';
 
 it.each(sample(FLAP_PATTERNS, { all: 2 }))('every customer gets a printed ticket in time while links come and go: %s', (pattern) => {
   expect(checkFlapping(openSite(1, { keep: 10 }), new Random(1), pattern, 60_000)).toBe(1);
@@ -20,6 +20,22 @@ describe.each(SEEDS)('an offline kiosk, seed %i', (seed) => {
     expect(print(3, 2)).toMatchObject({ copies: [1] });
     reconnect(site);
     expect([print(3, 2), print(3, 3)]).toMatchObject([{ copies: [4] }, { copies: [0] }]);
+  });
+
+  it('prints its sales as copies if it has no vote, and its claims reach the log', () => {
+    const { site, laptop, print } = sellWithoutVote(seed);
+    expect([print(laptop), print(laptop, 2), print(1)]).toMatchObject([{ copies: [1], offline: true }, { copies: [1] }, { copies: [0] }]);
+    expect(awaitResult(site, site.cancel(laptop, 'sold'))).toMatchObject({ reason: 'printed' });
+    reconnect(site);
+    expect([print(1, 2), print(laptop, 3)]).toMatchObject([{ copies: [1] }, { copies: [0] }]);
+  });
+
+  it('can’t keep another kiosk from cancelling what it has printed without a vote', () => {
+    const { site, laptop, print } = sellWithoutVote(seed);
+    print(laptop);
+    expect(awaitResult(site, site.cancel(1, 'sold'))).toMatchObject({ ok: true });
+    reconnect(site);
+    expect(print(laptop)).toMatchObject({ reason: 'cancelled' });
   });
 
   it('prints and admits the old code of a ticket that was replaced elsewhere, and its reports leave the new code valid', () => {

@@ -19,6 +19,18 @@ export function sellThree(seed: number, options: Partial<SiteOptions> = {}) {
   return { site, sale, print, scan };
 }
 
+/** Makes a sale at a kiosk without a vote, and cuts that kiosk off. */
+export function sellWithoutVote(seed = 1) {
+  const site = openSite(seed);
+  const laptop = site.addMachine();
+  awaitResult(site, site.enrol(1, laptop, false));
+  site.run(5_000);
+  const { sale } = sell(site, laptop, 3, 'sold');
+  site.isolate(laptop);
+  const print = (id: number, number = 1) => awaitResult(site, site.print(id, sale, [number]));
+  return { site, laptop, print };
+}
+
 export function reconnect(site: Site): void {
   site.heal();
   site.run(2_000);

@@ -9,7 +9,7 @@ it('jobs that wait for a printer cost the kiosk no views, and follow it offline'
   const subscribe = vi.fn<(listener: (view: KioskView) => void) => void>();
   const printers = vi.fn(async () => []);
   const queue = setupPrinting({
-    kiosk: { service: { view, subscribe, sale: () => null }, ownsSale: () => false },
+    kiosk: { service: { view, subscribe, sale: () => null }, canPrintOffline: () => false },
     savedQueue: makeSavedQueue([]),
     drivers: {
       system: { spooler: { printers } },

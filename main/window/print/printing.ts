@@ -25,7 +25,7 @@ const FIRST_POLL_MS = 1_000;
 const RESUME_DELAY_MS = 100;
 
 export interface PrintingDeps {
-  readonly kiosk: Pick<RunningKiosk, 'service' | 'site' | 'encodeTicket' | 'ownsSale'>;
+  readonly kiosk: Pick<RunningKiosk, 'service' | 'site' | 'encodeTicket' | 'canPrintOffline'>;
   /** Where tickets are written if the chosen printer is "PDF to a folder". */
   readonly ticketFolder: string;
   readonly savedQueue: SavedQueue;
@@ -66,7 +66,7 @@ export function setupPrinting(deps: PrintingDeps): PrintQueue {
     findSale: (id) => service.sale(id),
     isBeingCancelled: (requestId) => isBeingCancelled(service.view(), requestId),
     isOffline: () => latestView.connection !== 'selling',
-    ownsSale: (sale) => deps.kiosk.ownsSale(sale),
+    canPrintOffline: (sale) => deps.kiosk.canPrintOffline(sale),
     // Attribute each print claim to the clerk who is signed in now, because that clerk hands the ticket out.
     execute: (request) => service.handle({ ...request, clerk: service.view().session.clerk?.id }, { kind: 'operator' }),
     render: (job, subject) =>

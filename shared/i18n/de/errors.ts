@@ -532,8 +532,11 @@ export const errors: Catalogue['errors'] = {
   operator_only: () => 'das kann nur der Betreiber; die Kommandozeile verwenden',
   card_unpaid: (sale) =>
     `Verkauf ${sale} ist nicht bezahlt und lässt sich nicht drucken; seine Frage im Fenster beantworten oder unter Meldungen nachsehen`,
-  card_open: () => 'ein Kartenverkauf an diesem Kiosk ist nicht abgeschlossen; seine Frage beantworten oder warten, bis er abgebrochen ist',
-  card_answered: () => 'dieser Kartenverkauf wurde gerade anders beantwortet; siehe Meldungen',
+  card_open: () =>
+    'ein Kartenverkauf an diesem Kiosk ist nicht abgeschlossen; seine Frage beantworten oder warten, bis die Antwort die anderen Kioske erreicht hat',
+  change_waits: (sale) =>
+    `die neue Zahlart von Verkauf ${sale} hat die anderen Kioske noch nicht erreicht; erneut versuchen, wenn das Netzwerk zurück ist`,
+  card_answered: () => 'dieser Kartenverkauf hat sich gerade geändert; den Bildschirm noch einmal lesen',
   shift_final: (shift, z) =>
     `Schicht ${shift} ist geschlossen, und ihr Z-Bericht ${z} lässt sich nicht ändern; bei einem Fehler die Leitung informieren`,
   not_open: () => 'das ist schon abgeschlossen und lässt sich nicht abbrechen; einen Verkauf unter Verkäufe erstatten',

@@ -94,21 +94,43 @@ export const payment: Catalogue['payment'] = {
   cashDue: (amount) => `${amount} in bar`,
   steps: {
     card: 'Die Tickets sind verkauft. Am Terminal kassieren. Wird eine Karte abgelehnt, eine andere versuchen.',
-    cash: 'Den angebotenen Betrag antippen. Das Geld erst nehmen, wenn „Verkauft“ erscheint.',
-    changing: 'Die Zahlung wird auf bar geändert. Noch kein Geld nehmen und noch nichts herausgeben.',
-    changed:
-      'Dieser Verkauf wurde inzwischen erstattet, oder seine Zahlung wurde geändert. Vor dem Kassieren unter Verkäufe nachsehen. Ist die Karte schon belastet, die Leitung informieren.',
+    tender: 'Den angebotenen Betrag antippen.',
+    cash: 'Das Bargeld nehmen und „Bar erhalten“ antippen. Die Karte nicht belasten.',
+    refunded:
+      'Dieser Verkauf wurde inzwischen erstattet oder abgebrochen. Nichts herausgeben. Kassiertes und noch nicht erstattetes Geld zurückgeben.',
   },
+  mayBePaid: {
+    card: 'Dieser Verkauf ist vielleicht schon bezahlt: die letzte Zahlung am Terminal prüfen. Ist es diese, „Bezahlt“ antippen, sonst kassieren.',
+    cash: 'Das Bargeld ist vielleicht schon kassiert: nachfragen. Nur wenn nicht, kassieren. Dann „Bar erhalten“ antippen. Die Karte nicht belasten.',
+  },
+  changed:
+    'Dieser Verkauf hat sich inzwischen geändert. Kassiertes und noch nicht erstattetes Geld zuerst zurückgeben, dann den Betrag oben kassieren.',
+  checkFirst: 'Vielleicht ist schon bezahlt: das Terminal prüfen und nachfragen.',
+  noCashNow: 'Nach einer Erstattung lässt sich dieser Verkauf nicht bar bezahlen. Dafür abbrechen und neu verkaufen.',
+  onlyIfCharged: 'Nur auf die Karte erstatten, wenn sie belastet wurde.',
+  onlyIfTaken: 'Das Bargeld nur zurückgeben, wenn es kassiert wurde.',
+  changeElsewhere: (sale, cash) =>
+    `Verkauf ${formatId(sale)} ist mit ${cash} bar bezahlt, und dieser Kiosk kann das jetzt nicht buchen. An einem anderen Kiosk prüfen und dort die Zahlart ändern.`,
+  excess: {
+    card: (amount) =>
+      `Tickets daraus wurden anderswo erstattet. Der Z-Bericht dieser Schicht zeigt daher ${amount} mehr mit Karte als das Terminal.`,
+    cash: (amount) => `Tickets daraus wurden anderswo erstattet. Im Z-Bericht dieser Schicht fehlen daher ${amount} in der Kasse.`,
+  },
+  changing: (sale, cash) =>
+    `Verkauf ${formatId(sale)} ist mit ${cash} bar bezahlt. Das wird gebucht, wenn das Netzwerk zurück ist. Beleg, Erstattung und Schichtabschluss warten bis dahin.`,
+  notChanged: (sale, cash, card) =>
+    `Verkauf ${formatId(sale)} wurde mit ${cash} bar bezahlt, bleibt aber mit ${card} per Karte gebucht. Die Kasse hat daher zu viel, und der Z-Bericht zeigt mehr mit Karte als das Terminal. Die Leitung informieren.`,
+  cancelledElsewhere: 'Ist die Karte schon belastet, am Terminal erstatten.',
   calledOff: 'Eine Veranstaltung dieses Verkaufs wurde gerade abgesagt. Den Verkauf abbrechen, wenn die Karte noch nicht belastet ist.',
   changedTitle: 'Karte nicht belasten',
   cashPart: (amount) => `Nach der Kartenzahlung ${amount} bar kassieren.`,
   approved: 'Bezahlt',
+  cashTaken: 'Bar erhalten',
   cashInstead: 'Doch bar',
   backToCard: 'Zurück zur Karte',
   cancel: 'Verkauf abbrechen',
   holdNotRestored: 'Bei einem Abbruch gehen die Tickets in den Verkauf: Die Reservierung kommt nicht zurück.',
   notBackInReserve: 'Bei einem Abbruch lassen sich die Tickets erst wieder verkaufen, wenn das Netzwerk zurück ist.',
-  cashNeedsNetwork: '„Doch bar“ braucht das Netzwerk.',
   cancelSaved: 'Der Verkauf wird abgebrochen, sobald das Netzwerk zurück ist. Sie können weiterverkaufen.',
   notYet: 'Die Karte noch nicht belasten.',
   notCancelled: (sale) =>

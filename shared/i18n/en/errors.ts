@@ -534,8 +534,10 @@ export const errors = {
   operator_only: () => 'only the operator can do this; use the command-line client',
   card_unpaid: (sale: string) =>
     `sale ${formatId(sale)} has not been paid, so it can't be printed; answer its question in the window, or see Messages`,
-  card_open: () => 'a card sale at this kiosk is not finished; answer its question, or wait until it is cancelled',
-  card_answered: () => 'this card sale has just got another answer; see Messages',
+  card_open: () => 'a card sale at this kiosk is not finished; answer its question, or wait until its answer has reached the other kiosks',
+  change_waits: (sale: string) =>
+    `the new payment of sale ${formatId(sale)} has not reached the other kiosks yet; try again when the network is back`,
+  card_answered: () => 'this card sale has just changed; read the screen again',
   shift_final: (shift: number, z: string) =>
     `shift ${shift} is closed, and its Z report ${z} can't be changed; tell a manager if it is wrong`,
   not_open: () => "this is already finished, so it can't be cancelled; refund a sale under Sales",

@@ -98,21 +98,43 @@ export const payment = {
   cashDue: (amount: string) => `${amount} in cash`,
   steps: {
     card: 'The tickets are sold. Take the payment at the terminal. If a card is declined, try another one.',
-    cash: 'Tap the amount that the customer holds out. Take it when the screen says Sold.',
-    changing: 'The payment is being changed to cash. Take no money, and hand nothing over yet.',
-    changed:
-      'This sale was refunded, or its payment was changed, in the meantime. Look it up under Sales before you take any money, and tell a manager if the card is already charged.',
+    tender: 'Tap the amount that the customer holds out.',
+    cash: 'Take the cash, and tap Cash taken. Don’t charge the card.',
+    refunded:
+      'This sale was refunded or cancelled meanwhile. Hand nothing over. If the customer has paid and got nothing back, give it back.',
   },
+  mayBePaid: {
+    card: 'This sale may be paid already: check the terminal’s last payment. If it is this one, tap Approved. If not, take the payment.',
+    cash: 'The cash may have been taken already: ask the customer. Take it only if not, and tap Cash taken. Don’t charge the card.',
+  },
+  changed:
+    'This sale has changed meanwhile. If the customer has paid and got nothing back, give it back first. Then take the amount above.',
+  checkFirst: 'It may be paid already: check the terminal, and ask the customer.',
+  noCashNow: 'After a refund, this sale can’t be paid in cash. For that, cancel it and sell again.',
+  onlyIfCharged: 'Refund the card only if it was charged.',
+  onlyIfTaken: 'Give the cash back only if it was taken.',
+  changeElsewhere: (sale: string, cash: string) =>
+    `Sale ${formatId(sale)} is paid with ${cash} in cash, and this kiosk can’t record that now. Check it at another kiosk, and use Edit payment there.`,
+  excess: {
+    card: (amount: string) =>
+      `Tickets of it were refunded elsewhere, so this shift’s Z report will show ${amount} more by card than the terminal.`,
+    cash: (amount: string) => `Tickets of it were refunded elsewhere, so this shift’s Z report will show the drawer ${amount} short.`,
+  },
+  changing: (sale: string, cash: string) =>
+    `Sale ${formatId(sale)} is paid with ${cash} in cash. That is recorded when the network is back. Its receipt, a refund and the close of the shift wait until then.`,
+  notChanged: (sale: string, cash: string, card: string) =>
+    `Sale ${formatId(sale)} was paid with ${cash} in cash, but stays recorded with ${card} by card. So the drawer will be over, and the Z report will show more by card than the terminal. Tell a manager.`,
+  cancelledElsewhere: 'If the card is already charged, refund it at the terminal.',
   calledOff: 'An event of this sale has just been called off. Cancel the sale, unless the card is already charged.',
   changedTitle: 'Don’t charge the card',
   cashPart: (amount: string) => `Once the card is approved, take ${amount} in cash.`,
   approved: 'Approved',
+  cashTaken: 'Cash taken',
   cashInstead: 'Cash instead',
   backToCard: 'Back to the card',
   cancel: 'Cancel the sale',
   holdNotRestored: 'If you cancel, the tickets go on sale: the hold is not restored.',
   notBackInReserve: 'If you cancel, the tickets can’t be sold again until the network is back.',
-  cashNeedsNetwork: 'Cash instead needs the network.',
   cancelSaved: 'The sale is cancelled as soon as the network is back. Serve the next customer.',
   notYet: 'Don’t take the card yet.',
   notCancelled: (sale: string) =>
