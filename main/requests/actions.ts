@@ -163,6 +163,8 @@ export class Actions {
    * without a network, this kiosk's log may lack the answer, and the question would return.
    */
   private onFinish(action: Action): void {
+    // This refusal is no late result: the lockout holds, the log gets it later, and the top of the screen says what to do.
+    if (action.response?.ok === false && action.response.said?.code === 'stolen_only_here') this.forget(action);
     const owner = this.findCardSale(action.target) ?? (action.isCardStep && action.op !== 'cancel' ? action : undefined);
     if (action.command === null || (this.isAnswer(action) && (owner === undefined || !action.mustPersist))) this.forget(action);
     if (owner === undefined) return;
