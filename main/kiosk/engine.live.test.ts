@@ -287,7 +287,7 @@ describe('members and leaders', () => {
     const members = [1, 2, 3, 4].filter((kiosk) => kiosk !== leader);
     await site.expectStatus(follower, { leader: expect.toBeOneOf(members) });
     // Poll, because a member that has not applied the retirement yet may briefly link with the retired kiosk.
-    const removedRefusal = { ok: false, reason: 'no_majority', message: expect.stringMatching(/was retired; /) };
+    const removedRefusal = { ok: false, reason: 'no_majority', message: expect.stringMatching(/was retired(, says kiosk \d)?; /) };
     await expect.poll(() => site.buy(leader)).toMatchObject(removedRefusal);
     const [survivor = 0, lastRemoved = 0] = [1, 2, 3, 4].filter((kiosk) => kiosk !== leader && kiosk !== follower);
     expect(await site.changeMembership(survivor, 'remove', follower)).toMatchObject({ ok: true });

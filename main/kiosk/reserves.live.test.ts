@@ -190,8 +190,7 @@ describe('a reserve', () => {
     await site.expectStatus(3, { warnings: [expect.stringContaining('kiosk 2 does not answer')], reserve: { left: [{ n: 10 }] } });
   });
 
-  it('has its sales in a backup, from which a restored kiosk admits them and sells on', async () => {
-    // A backup has no unreported scans, so the restored kiosk admits this ticket again.
+  it('has its sales and scans in a backup, from which a restored kiosk admits the rest and sells on', async () => {
     expect(await site.ask(3, { op: 'admit', code: codes[0]!, gate: 'match' })).toMatchObject({ ok: true, offline: true });
     const backup = path.join(site.folder, 'backup');
     const locationArgs = ['--site', site.siteFile, '--data', site.dataFolder(3)];
@@ -200,7 +199,8 @@ describe('a reserve', () => {
     const restored = await site.restore(backup, 3);
     await site.askUntilOk(restored, { op: 'buy', items: [{ n: 1 }], id: 'next' });
     expect(await site.buy(restored, 'first', { n: 2 })).toMatchObject({ sale: offlineSale.sale, tickets: offlineSale.tickets });
-    expect(await site.ask(restored, { op: 'admit', code: codes[0]!, gate: 'match' })).toMatchObject({ ok: true });
+    expect(await site.ask(restored, { op: 'admit', code: codes[0]!, gate: 'match' })).toMatchObject({ reason: 'already_used' });
+    expect(await site.ask(restored, { op: 'admit', code: codes[1]!, gate: 'match' })).toMatchObject({ ok: true });
     expect(await site.firstEvent(restored)).toMatchObject({ sold: 3 });
   });
 

@@ -22,7 +22,7 @@ import type { AppliedEntry } from '../log/appliedEntry';
 import { commandsIn } from '../log/values';
 import { audit } from '../operator/audit';
 import { writeBackupFile } from '../operator/backupFile';
-import { openSource } from '../operator/source';
+import { type HistorySource, openSource } from '../operator/source';
 import { NO_TRUST_ANCHOR } from '../operator/trustAnchor';
 import { Random } from '../simulator/random';
 import { readArchive } from '../storage/archive';
@@ -208,8 +208,13 @@ describe('the last release', () => {
     expect(soldCount(finalShow)).toBeLessThanOrEqual(soldBefore + clerk.sold + 1);
 
     // Replaying each entry must give the result that the log records, whichever version was the leader at the time.
-    const history = unwrap(await openSource(site.dataFolder(1)));
-    // These sources can do that as far as the entry that turns on the next version.
+    // These sources refuse the folder as a whole, but can replay its archive as far as the entry that turns on the next version.
+    expect(await openSource(site.dataFolder(1))).toMatchObject({ ok: false, message: expect.stringContaining('newer version') });
+    async function* readEntries(): HistorySource['entries'] {
+      yield* readArchive(site.dataFolder(1));
+      return { kind: 'broken', what: 'the archive has no entry of the next version' };
+    }
+    const history = { name: 'archive', uid: '', kiosk: 1, entries: readEntries(), header: null, snapshot: null, notes: [], gaps: [] };
     const [audited] = await audit([history], NO_TRUST_ANCHOR);
     expect(audited).toMatchObject({ finding: null, problems: [expect.stringContaining('newer version')] });
     expect(audited!.totals.slots).toBeGreaterThanOrEqual((finished as { readonly slot: number }).slot);
