@@ -7,6 +7,8 @@ import type { CrashPoint } from './kiosk';
 import { Random } from './random';
 
 const SEED_COUNT = Number(process.env.QK_SEEDS ?? byDepth({ quick: 1, all: 12, nightly: 100 }));
+/** Most runs have hardly any recall, so fewer seeds may not cover it. */
+const RESERVE_SEED_COUNT = Math.max(5, Math.ceil(SEED_COUNT / 4));
 const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1_000);
 /** The number of message types, except the six for the history, the reports, the addresses and the lists' keys, which only real kiosks have. */
 const MESSAGE_TYPE_COUNT = messageSchema.options.length - 6;
@@ -51,9 +53,9 @@ describe('random runs', () => {
     expect(seenTypes.size).toBe(MESSAGE_TYPE_COUNT);
   });
 
-  slowIt(`keep every rule with reserves in ${SEED_COUNT / 4} seeds from ${FIRST_SEED}, and sell offline`, async () => {
+  slowIt(`keep every rule with reserves in ${RESERVE_SEED_COUNT} seeds from ${FIRST_SEED}, and sell offline`, async () => {
     const { LEDGER_CRASH_POINTS } = await import('./kiosk');
-    const { results, sum, countCrashes } = await runSeeds(SEED_COUNT / 4, true);
+    const { results, sum, countCrashes } = await runSeeds(RESERVE_SEED_COUNT, true);
     expect(sum(({ soldOffline }) => soldOffline)).toBeGreaterThan(2 * results.length);
     expect(sum(({ recalls }) => recalls)).toBeGreaterThan(results.length);
     for (const point of LEDGER_CRASH_POINTS) expect(countCrashes(point), point).toBeGreaterThan(0);
