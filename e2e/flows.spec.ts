@@ -449,7 +449,7 @@ test(
         /2 running kiosks \(no. 1, 2\), and its log began when the site was opened. Keep/,
       );
       await expect(third.page.getByTestId('problem')).toContainText(
-        /1 running kiosk \(no. 3\), .* a restore \(\d.*Keep the side with more/,
+        /1 running kiosk \(no. 3\), .* a restore \(\d.*keep the side with more/,
       );
       await openFlowFromNotice(third.page, 'Start over', PIN);
       await expect(flowDialog(third.page)).toContainText(/1 running kiosk.*a kiosk of the site that you keep/);
