@@ -90,12 +90,12 @@ export function Success({ text }: { text: string }) {
 }
 
 /** Shows a warning while this kiosk can't write to the log. If this kiosk could recover the site, a button opens the recovery flow. */
-export function MajorityWarning() {
+export function MajorityWarning({ text = messages.flows.needsMajority }: { text?: string }) {
   const { view, onFlowChange } = useFlow();
   if (view.connection === 'selling') return null;
   return (
     <>
-      <Warning text={messages.flows.needsMajority} />
+      <Warning text={text} />
       {view.remedy === 'recover' && <Button onClick={() => onFlowChange({ kind: 'recover' })}>{messages.flows.recover.offer}</Button>}
     </>
   );

@@ -59,7 +59,7 @@ export function StolenFlow({ id }: { id: number }) {
       ) : (
         <>
           <Success text={doneText(name)} />
-          {stolen === 'here' ? <Warning text={texts.beforeConnecting} /> : <MajorityWarning />}
+          {stolen === 'here' ? <MajorityWarning text={texts.beforeConnecting} /> : <MajorityWarning />}
         </>
       )}
       {enrolled.length > 0 && <p>{texts.enrolled}</p>}
