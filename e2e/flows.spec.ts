@@ -446,7 +446,7 @@ test(
       const { page } = await site.open(1);
       await signInByTouch(page, { id: 'maria', name: 'Maria', pin: PIN });
       await expect(page.getByTestId('problem')).toContainText(
-        /2 running kiosks \(no. 1, 2\), and its log began when the site was opened. Keep/,
+        /2 running kiosks \(no. 1, 2\), and its log began when the site was opened. After a theft/,
       );
       await expect(third.page.getByTestId('problem')).toContainText(
         /1 running kiosk \(no. 3\), .* a restore \(\d.*keep the side with more/,

@@ -49,7 +49,10 @@ export async function drag(target: Locator, dx: number, dy: number, beforeLiftin
 
 async function touch(target: Locator): Promise<void> {
   const page = target.page();
-  const { x, y, width, height } = (await target.boundingBox())!;
+  // The element may be replaced between being found and being measured, when a dialog goes on to its next step.
+  let box = await target.boundingBox();
+  while (box === null) box = await target.waitFor().then(() => target.boundingBox());
+  const { x, y, width, height } = box;
   const point = { x: x + width / 2, y: y + height / 2 };
   await avoidDoubleTap(lastTaps.get(page), { target: String(target), ...point });
   const devtools = await getSession(page);
