@@ -1,6 +1,5 @@
-import { isClaimed, type PrintJob, type PrintReason } from '../../shared/api/printing';
+import type { PrintJob } from '../../shared/api/printing';
 import { isFinal } from '../../shared/api/responses';
-import { SerialQueue } from '../serialQueue';
 import { mustWaitForNetwork, type QueueDeps } from './deps';
 import { findTicketStatus, hasOldCode, type Jobs, toTicketRef } from './jobs';
 
@@ -9,15 +8,11 @@ const CONFIRM_BATCH_DELAY_MS = 2_000;
 /** The delay before a failed confirmation is retried. */
 export const CONFIRM_RETRY_MS = 2_000;
 
-/** These failure reasons guarantee that the page never reached a printer or a file. */
-const UNPRINTED_REASONS: ReadonlySet<PrintReason | null> = new Set(['not_rendered', 'not_written', 'not_taken', 'not_sent', 'restarted']);
-
 /** Reports printed tickets to the log, so that no other kiosk offers to print them. */
 export class Confirmations {
   /** Maps the id of each printed but unconfirmed job to the `performance.now` time at which it finished. */
   private readonly printedAt = new Map<string, number>();
   private retryAt = 0;
-  private readonly reportQueue = new SerialQueue();
 
   constructor(
     private readonly jobs: Jobs,
@@ -34,8 +29,9 @@ export class Confirmations {
     return this.printedAt.has(job.id);
   }
 
-  /** Schedules the confirmation of a job that is done. Receipts and reports need none, so they are removed from disk at once. */
-  async add(job: PrintJob): Promise<void> {
+  /** Marks a job as done, and schedules its confirmation. Receipts and reports need none, so they are removed from disk at once. */
+  async finish(job: PrintJob, change: Partial<PrintJob>): Promise<void> {
+    if ((await this.jobs.update(job, { ...change, state: 'done', reason: null, detail: null })) === null) return;
     if (job.kind === 'tickets') this.printedAt.set(job.id, performance.now());
     else await this.jobs.removeFromDisk(job);
   }
@@ -44,33 +40,8 @@ export class Confirmations {
     this.printedAt.delete(job.id);
   }
 
-  /** Releases the claims of pages that certainly were not printed, so that their next print is not marked as a copy. */
-  async releaseUnprintedClaims(): Promise<void> {
-    for (const job of this.jobs.getIndex('unreleased', hasUnusedClaim).list()) {
-      if (mustWaitForNetwork(this.deps, job.sale)) continue;
-      const tickets = job.tickets.filter(({ copy }) => copy !== null);
-      const unprintedCopies = [job, ...tickets].flatMap(({ copy }) => copy ?? []);
-      const response = await this.deps.execute({
-        op: 'confirm',
-        // Derive the request id from the job. A retry is then ignored as a duplicate, and can't release a later claim of these tickets.
-        id: `${job.id}-missing`,
-        sale: job.sale,
-        clerk: job.clerk,
-        tickets: tickets.map(toTicketRef),
-        ...(job.kind === 'receipt' ? { receipt: true } : {}),
-        missing: unprintedCopies,
-      });
-      if (!isFinal(response)) return;
-      await this.jobs.update(job, { copy: null, tickets: job.tickets.map((ticket) => ({ ...ticket, copy: null })) });
-    }
-  }
-
-  /** Releases unused claims, and confirms printed tickets. Concurrent calls are serialized. */
-  report(): Promise<void> {
-    return this.reportQueue.run(() => this.releaseUnprintedClaims().then(() => this.flush()));
-  }
-
-  private async flush(): Promise<void> {
+  /** Confirms the printed tickets that are due. Calls must not overlap. */
+  async flush(): Promise<void> {
     const now = performance.now();
     if (now < this.retryAt) return;
     const printedJobs = this.jobs.inState('done').filter(({ id }) => this.printedAt.has(id));
@@ -108,8 +79,4 @@ export class Confirmations {
     this.deps.log(`tickets of sale ${saleId} could not be confirmed as printed: ${response.message}`);
     return true;
   }
-}
-
-function hasUnusedClaim(job: PrintJob): boolean {
-  return job.state === 'failed' && UNPRINTED_REASONS.has(job.reason) && isClaimed(job);
 }

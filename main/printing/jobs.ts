@@ -1,4 +1,4 @@
-import { isAwaitingDecision, isInProgress, type PrintJob, type PrintState } from '../../shared/api/printing';
+import { isAwaitingDecision, isInProgress, isUnsent, type PrintJob, type PrintState } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
 import { findReplacements } from '../../shared/domain/sales';
 import { SerialQueue } from '../serialQueue';
@@ -39,7 +39,7 @@ export class JobIndex {
 }
 
 /**
- * The jobs of a print queue. A job is changed on disk before it is changed in memory. Thousands of jobs may wait while a printer is off, so
+ * The jobs of a print queue. `update` changes a job on disk first, and then in memory. Thousands of jobs may wait while a printer is off, so
  * they are indexed by sale and by `JobIndex`, and a change touches only the jobs of one sale.
  */
 export class Jobs {
@@ -49,6 +49,8 @@ export class Jobs {
   readonly all = new JobIndex(() => true);
   readonly inProgress = this.getIndex('in progress', isInProgress);
   readonly needingClerk = this.getIndex('need a clerk', isAwaitingDecision);
+  /** The queued jobs, except those marked as waiting for a majority. */
+  readonly unblocked = this.getIndex('unblocked', ({ state, reason }) => state === 'queued' && reason === null);
   /** Jobs that have been added but are not durable yet. */
   private unsavedJobs: readonly PrintJob[] = [];
   private readonly writeQueue = new SerialQueue();
@@ -102,18 +104,17 @@ export class Jobs {
     this.onChange();
   }
 
-  /** Applies a change to the latest version of a job. A job that was removed in the meantime stays removed. */
-  update(job: PrintJob, change: Partial<PrintJob>): Promise<PrintJob> {
-    return this.writeQueue.run(async () => {
-      const current = this.forSale(job.sale).find(({ id }) => id === job.id);
-      if (current === undefined) return { ...job, ...change };
-      const updated = { ...current, ...change };
-      await this.store.save(updated);
-      const saleJobs = this.forSale(job.sale).map((other) => (other.id === job.id ? updated : other));
-      this.reindexSale(job.sale, saleJobs);
-      this.onChange();
-      return updated;
-    });
+  /**
+   * Applies a change to the latest version of a job, and saves it. Resolves with null, and changes nothing, if the job has been removed or
+   * has left `job.state` in the meantime. So a job can't be both submitted and taken back.
+   */
+  update(job: PrintJob, change: Partial<PrintJob>): Promise<PrintJob | null> {
+    return this.change(job, change, (updated) => this.store.save(updated));
+  }
+
+  /** Like `update`, for a change that a crash may undo. The job's next `update` saves it. */
+  updateInMemory(job: PrintJob, change: Partial<PrintJob>): Promise<PrintJob | null> {
+    return this.change(job, change, null);
   }
 
   async remove(job: PrintJob): Promise<void> {
@@ -125,6 +126,19 @@ export class Jobs {
   /** Removes the job from disk only. It stays in memory, so the clerk can still see it in the queue. */
   removeFromDisk(job: PrintJob): Promise<void> {
     return this.writeQueue.run(() => this.store.remove(job.id));
+  }
+
+  private change(job: PrintJob, change: Partial<PrintJob>, save: ((job: PrintJob) => Promise<void>) | null): Promise<PrintJob | null> {
+    return this.writeQueue.run(async () => {
+      const current = this.forSale(job.sale).find(({ id }) => id === job.id);
+      if (current?.state !== job.state) return null;
+      const updated = { ...current, ...change };
+      if (save !== null) await save(updated);
+      const saleJobs = this.forSale(job.sale).map((other) => (other.id === job.id ? updated : other));
+      this.reindexSale(job.sale, saleJobs);
+      this.onChange();
+      return updated;
+    });
   }
 
   private append(jobs: readonly PrintJob[]): void {
@@ -143,7 +157,7 @@ export class Jobs {
  * After a restart, marks a job as failed if it never reached a printer. The customer may have left, so a clerk decides whether to print it.
  */
 function failIfUnsent(job: PrintJob): PrintJob {
-  return job.state === 'queued' || job.state === 'rendering' ? { ...job, state: 'failed', reason: 'restarted' } : job;
+  return isUnsent(job) ? { ...job, state: 'failed', reason: 'restarted' } : job;
 }
 
 export type TicketRef = { readonly event: string; readonly number: number };

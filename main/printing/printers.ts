@@ -1,4 +1,4 @@
-import { isPrinterUsable, type PrintChoice, type PrinterState, type PrinterView } from '../../shared/api/printing';
+import { isPrinterUsable, type PrintChoice, type PrinterState, type PrinterView, type PrintJob } from '../../shared/api/printing';
 import { isReceiptPrinter } from '../../shared/api/receiptPrinter';
 import type { QueueDeps } from './deps';
 import type { Jobs } from './jobs';
@@ -56,14 +56,21 @@ export class Printers {
     return isReceiptPrinter(printer) && this.find(printer) === undefined;
   }
 
-  /** Returns how many more pages a printer can take now. The PDF folder (`printer` is null) has no limit. */
-  freeCapacity(printer: string | null): number {
-    if (printer === null) return Number.POSITIVE_INFINITY;
-    if (!this.isSpoolerResponding(printer)) return 0;
+  /** Reports whether a printer can take another page now. The PDF folder (`printer` is null) has no limit. */
+  hasRoom(printer: string | null): boolean {
+    if (printer === null) return true;
+    if (!this.isSpoolerResponding(printer)) return false;
     const state = this.find(printer)?.state ?? 'none';
     // A receipt printer gets one page at a time, so that a fault leaves at most one ticket with an unknown outcome.
     const limit = isReceiptPrinter(printer) ? Number(isPrinterUsable(state)) : IN_FLIGHT_MAX[state];
-    return Math.max(0, limit - this.jobs.inState('submitted', 'printing').filter((job) => job.printer === printer).length);
+    return this.listInFlight(printer).length < limit;
+  }
+
+  /** Returns the sale whose page a receipt printer is printing. It is undefined if the printer is idle, has a fault or is of another kind. */
+  findSaleBeingPrinted(printer: string | null): string | undefined {
+    return isReceiptPrinter(printer) && isPrinterUsable(this.find(printer)?.state ?? 'none')
+      ? this.listInFlight(printer)[0]?.sale
+      : undefined;
   }
 
   /** For a receipt printer, replaces the chosen paper with the roll in the printer's settings. Other choices are returned unchanged. */
@@ -88,6 +95,10 @@ export class Printers {
     }
     printers.push({ name: null, label: '', isDefault: this.defaultChoice().printer === null, state: 'ready', detail: null });
     return printers;
+  }
+
+  private listInFlight(printer: string | null): readonly PrintJob[] {
+    return this.jobs.inState('submitted', 'printing').filter((job) => job.printer === printer);
   }
 
   private find(printer: string | null): PrinterView | undefined {

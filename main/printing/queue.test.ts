@@ -380,9 +380,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     await add('front', [1]);
     await waitForStates('unknown');
     expect(sentDocuments).toEqual(['ticket 1 copy 0']);
-    const [first, second, third, fourth] = log.requests.map(({ id }) => id);
-    expect(second).not.toBe(first);
-    expect([third, fourth]).toEqual([second, second]);
+    expect(log.requests.map(({ id }) => id)).toEqual(Array(4).fill(log.requests[0]!.id));
     expect(log.item.printed).toEqual([1, 0]);
   });
 
@@ -475,7 +473,7 @@ describe('the print queue with a real CUPS', () => {
     const names = (await cups.printedPages()).map((page) => /-(qk-1-\w+-\d+)\.pdf$/.exec(page)![1]);
     expect(names.sort()).toEqual([...ids].sort());
     await vi.waitFor(() => expect(log.item.confirmed).toEqual([true, true, true]), WAIT);
-    expect(log.requests.map(({ op }) => op)).toEqual(['print', 'confirm']);
+    expect(log.requests.map(({ op }) => op)).toEqual(['print', 'print', 'print', 'confirm']);
     // No job is left on disk.
     await vi.waitFor(async () => expect(await loadSavedJobs()).toEqual([]), WAIT);
   });

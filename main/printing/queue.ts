@@ -2,7 +2,9 @@ import { randomBytes } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import {
   isAwaitingDecision,
+  isClaimed,
   isInProgress,
+  isUnsent,
   MAX_LISTED_JOBS,
   NO_SALE,
   type PrintChoice,
@@ -11,18 +13,18 @@ import {
   type PrintQueueView,
 } from '../../shared/api/printing';
 import { isReceiptPrinter } from '../../shared/api/receiptPrinter';
-import type { SaleView } from '../../shared/api/service';
 import type { Paper } from '../../shared/domain/paper';
-import { appError, describeError, localized } from '../../shared/i18n/messages';
+import { appError } from '../../shared/i18n/messages';
 import { Claims } from './claims';
 import { CONFIRM_RETRY_MS, Confirmations } from './confirmations';
 import { mustWaitForNetwork, type PrintOrder, type QueueDeps } from './deps';
-import { pdfExists, writePdf } from './folder';
+import { pdfExists } from './folder';
 import { hasOldCode, includesTicket, isObsolete, isVoid, Jobs, type TicketRef } from './jobs';
-import { Lane } from './lane';
+import { Loop } from './loop';
 import { Printers } from './printers';
+import { Sender } from './sender';
 import type { Slip } from './slip';
-import type { Printout, SpooledState, Spooler } from './spooler';
+import type { SpooledState, Spooler } from './spooler';
 
 const BUSY_POLL_MS = 250;
 const IDLE_POLL_MS = 5_000;
@@ -35,9 +37,18 @@ const RECENT_ORDERS_LISTED = 10;
 const SALES_PER_ROUND = 50;
 const ID_BYTES = 8;
 
+/** A subset of the printers, with a loop of its own. So if CUPS hangs, the receipt printers keep printing. */
+interface Lane {
+  readonly name: string;
+  readonly spooler: Spooler;
+  /** Reports whether a printer belongs to this lane. Null stands for the PDF folder. */
+  readonly handlesPrinter: (printer: string | null) => boolean;
+  readonly loop: Loop;
+}
+
 /**
  * The print queue of a kiosk. Each job goes through these steps:
- * 1. It is saved to disk, claimed in the log and rendered.
+ * 1. It is saved to disk, claimed in the log and rendered; see `Sender`.
  * 2. It is marked as submitted on disk, and handed to the spooler with its id as the job name.
  * 3. The spooler is polled until the job is printed.
  * 4. The print is confirmed in the log.
@@ -48,13 +59,15 @@ export class PrintQueue {
   private readonly jobs: Jobs;
   private readonly printers: Printers;
   private readonly lanes: readonly Lane[];
+  private readonly claims: Claims;
   private readonly confirmations: Confirmations;
+  private readonly sender: Sender;
+  /** Tells the log what was printed and what was not. No printer waits for that. */
+  private readonly reportLoop: Loop;
   private savedChoice: PrintChoice | null;
   private version = 0;
   private publishedView: Omit<PrintQueueView, 'version'> | null = null;
   private recentSales: readonly string[] = [];
-  /** The layout of each queued report, by job id. These are kept only in memory, because a restart marks every queued job as failed. */
-  private readonly reportSlips = new Map<string, Slip>();
   private readonly pendingDecisions = new Map<string, Promise<void>>();
   private readonly listeners = new Set<(view: PrintQueueView) => void>();
 
@@ -63,10 +76,15 @@ export class PrintQueue {
     this.jobs = new Jobs(store, jobs, () => this.publish());
     this.printers = new Printers(deps, this.jobs);
     this.confirmations = new Confirmations(this.jobs, deps);
+    this.claims = new Claims(this.jobs, deps);
+    this.sender = new Sender(deps, this.jobs, this.printers, this.claims, this.confirmations);
+    this.reportLoop = new Loop(() => this.report(), deps.firstPollMs ?? 0);
     this.savedChoice = choice;
     void this.printers.refresh(deps.receiptSpooler);
-    const createLane = (name: string, spooler: Spooler, handlesPrinter: Lane['handlesPrinter']) =>
-      new Lane(name, spooler, new Claims(this.jobs, deps), handlesPrinter, (lane) => this.runRound(lane), deps.firstPollMs ?? 0);
+    const createLane = (name: string, spooler: Spooler, handlesPrinter: Lane['handlesPrinter']) => {
+      const lane: Lane = { name, spooler, handlesPrinter, loop: new Loop(() => this.runRound(lane), deps.firstPollMs ?? 0) };
+      return lane;
+    };
     const isBuiltIn = (printer: string | null) => printer === null || isReceiptPrinter(printer);
     this.lanes = [
       createLane('system', deps.spooler, (printer) => !isBuiltIn(printer)),
@@ -106,7 +124,7 @@ export class PrintQueue {
 
   /** Runs a round of the queue as soon as possible. Call it when something has happened that jobs may be waiting for. */
   wake(): void {
-    for (const lane of this.lanes) lane.wake();
+    for (const { loop } of this.lanes) loop.wake();
   }
 
   /**
@@ -116,7 +134,7 @@ export class PrintQueue {
   async add({ sale, clerk, tickets, receipt = false, skipQueued = false, ...target }: PrintOrder): Promise<readonly string[]> {
     const { printer, paper } = this.printers.withLoadedPaper(target);
     if (this.printers.isRemoved(printer)) throw appError('printer_removed');
-    await this.confirmations.releaseUnprintedClaims();
+    if (!(await this.claims.releaseUnused(sale.sale))) throw appError('print_unreleased');
     const requestedTickets = receipt
       ? []
       : (tickets ?? sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => ({ event, number }))));
@@ -151,7 +169,7 @@ export class PrintQueue {
         (job) => job.kind === 'tickets' && isAwaitingDecision(job) && job.tickets.every((ticket) => includesTicket(uniqueTickets, ticket)),
       );
     for (const job of supersededJobs) await this.remove(job);
-    this.findLane(printer).wake();
+    this.findLoop(printer).wake();
     return jobs.map(({ id }) => id);
   }
 
@@ -165,10 +183,10 @@ export class PrintQueue {
     if (this.jobs.unfinishedForSale(NO_SALE).some((job) => isSameShift(job) && job.report?.z === report.z))
       throw appError('report_under_way');
     const job: PrintJob = { ...this.createJob(NO_SALE, clerk, this.choice), kind: 'report', report };
-    this.reportSlips.set(job.id, slip);
+    this.sender.reportSlips.set(job.id, slip);
     await this.jobs.add([job]);
     for (const failedJob of this.forSale(NO_SALE).filter(isSameShift).filter(isAwaitingDecision)) await this.remove(failedJob);
-    this.findLane(job.printer).wake();
+    this.findLoop(job.printer).wake();
     return job.id;
   }
 
@@ -194,7 +212,7 @@ export class PrintQueue {
   async onReceiptPrinterChange(): Promise<void> {
     await this.printers.refresh(this.deps.receiptSpooler);
     this.publish();
-    this.findLane(null).wake();
+    this.findLoop(null).wake();
   }
 
   /** Waits up to `timeoutMs` for the jobs in progress, and then stops the queue. */
@@ -206,7 +224,8 @@ export class PrintQueue {
 
   /** Stops the queue after the current round. The next process resumes from the saved jobs. */
   async stop(): Promise<void> {
-    await Promise.all(this.lanes.map((lane) => lane.stop()));
+    await Promise.all(this.lanes.map(({ loop }) => loop.stop()));
+    await this.reportLoop.stop();
   }
 
   private createJob(sale: string, clerk: string, choice: PrintChoice): Omit<PrintJob, 'kind'> {
@@ -214,8 +233,8 @@ export class PrintQueue {
     return { id, sale, clerk, ...choice, tickets: [], copy: null, state: 'queued', reason: null, detail: null, file: null, at: Date.now() };
   }
 
-  private findLane(printer: string | null): Lane {
-    return this.lanes.find((lane) => lane.handlesPrinter(printer))!;
+  private findLoop(printer: string | null): Loop {
+    return this.lanes.find((lane) => lane.handlesPrinter(printer))!.loop;
   }
 
   private async applyDecision(id: string, decision: PrintDecision): Promise<void> {
@@ -226,7 +245,7 @@ export class PrintQueue {
         return this.printAgain(job);
       case 'printed':
         if (!isAwaitingDecision(job) || job.tickets.some(({ copy }) => copy === null)) throw appError('print_never_given');
-        await this.finish(job, { isProven: true });
+        await this.confirmations.finish(job, { isProven: true });
         return this.wake();
       case 'drop':
         return this.drop(job);
@@ -244,14 +263,30 @@ export class PrintQueue {
       const spooledJobs = this.jobs.inState('submitted', 'printing').filter(isInLane);
       await this.pollSpooler([...spooledJobs, ...waitingJobs.filter(({ state }) => state === 'unknown')]);
       await this.prune(lane, waitingJobs);
-      await this.confirmations.report();
       await this.send(lane);
     } catch (error) {
       this.deps.log(`printing: ${(error as Error).message}`);
     }
+    this.reportLoop.wake();
     this.publish();
     const isBusy = this.jobs.getIndex(`in progress in ${lane.name}`, (job) => isInLane(job) && isInProgress(job)).size > 0;
-    return isBusy ? BUSY_POLL_MS : this.confirmations.hasPending ? CONFIRM_RETRY_MS : IDLE_POLL_MS;
+    return isBusy ? BUSY_POLL_MS : IDLE_POLL_MS;
+  }
+
+  /** Releases unused claims, confirms printed tickets and forgets old jobs. Returns the pause before the next round, in ms. */
+  private async report(): Promise<number> {
+    try {
+      await this.claims.releaseUnused();
+      await this.confirmations.flush();
+      const confirmedJobs = this.jobs.inState('done').filter((job) => !this.confirmations.isPending(job));
+      // An order is listed whole or not at all. The newest stays, because the print dialog shows how many of its jobs are done.
+      const listedSales = [this.recentSales.at(-1), ...confirmedJobs.slice(-DONE_JOBS_LISTED).map(({ sale }) => sale)];
+      for (const job of confirmedJobs.slice(0, -DONE_JOBS_LISTED))
+        if (job.kind !== 'tickets' || !listedSales.includes(job.sale)) await this.remove(job);
+    } catch (error) {
+      this.deps.log(`printing: ${(error as Error).message}`);
+    }
+    return this.confirmations.hasPending ? CONFIRM_RETRY_MS : IDLE_POLL_MS;
   }
 
   /** Asks the spooler for the state of the submitted jobs. A spooler that does not respond is not asked again in this round. */
@@ -265,7 +300,7 @@ export class PrintQueue {
         if (spooled === undefined) {
           const reason = printer === null || this.printers.findSpooler(printer).tracksJobs ? 'vanished' : 'not_told';
           if (job.state !== 'unknown') await this.jobs.update(job, { state: 'unknown', reason, detail: null });
-        } else if (spooled.state === 'done') await this.finish(job, spooled);
+        } else if (spooled.state === 'done') await this.confirmations.finish(job, spooled);
         else if (spooled.state === 'failed') await this.jobs.update(job, spooled);
         else if (spooled.state !== job.state)
           await this.jobs.update(job, { ...spooled, reason: spooled.state === 'unknown' ? 'no_proof' : null, detail: null });
@@ -282,27 +317,22 @@ export class PrintQueue {
     return states;
   }
 
-  /** Marks a job as done, and schedules its confirmation in the log. */
-  private async finish(job: PrintJob, change: Partial<PrintJob>): Promise<void> {
-    await this.jobs.update(job, { ...change, state: 'done', reason: null, detail: null });
-    await this.confirmations.add(job);
-  }
-
   /**
    * Removes the jobs that are no longer needed, because their tickets were refunded or printed at another kiosk. To limit the work, it
    * checks only the sales of `waitingJobs` and the sales that are next in line for each printer.
    */
   private async prune(lane: Lane, waitingJobs: readonly PrintJob[]): Promise<void> {
-    const nextJobs = [...this.jobs.printers].filter(lane.handlesPrinter).flatMap((printer) => this.nextGroup(printer));
+    const nextJobs = [...this.jobs.printers].filter(lane.handlesPrinter).flatMap((printer) => this.sender.findNext(printer) ?? []);
     const sales = new Set([...waitingJobs, ...nextJobs].map(({ sale }) => sale));
     for (const job of [...sales].flatMap((sale) => this.forSale(sale).filter(isWaiting))) {
       if (!lane.handlesPrinter(job.printer)) continue;
       // Drop a job whose receipt printer was removed. Its tickets then reappear in the list of unprinted sales.
-      if (job.state === 'queued' && this.printers.isRemoved(job.printer)) {
-        await this.remove(job);
+      if (isUnsent(job) && this.printers.isRemoved(job.printer)) {
+        await this.drop(job);
         continue;
       }
-      if (job.kind === 'report') continue;
+      // A claim in flight must be repeated with the same tickets.
+      if (job.kind === 'report' || (job.state === 'rendering' && !isClaimed(job))) continue;
       const sale = this.deps.findSale(job.sale);
       // An unreported sale exists only in this kiosk's offline ledger, so its job can be printed without waiting for a majority.
       if (sale?.unreported && job.reason === 'no_majority') await this.jobs.update(job, { reason: null });
@@ -310,112 +340,16 @@ export class PrintQueue {
       const isUnneeded = isAwaitingDecision(job) ? isObsolete : isVoid;
       const tickets = job.tickets.filter((ticket) => !isUnneeded(sale, ticket));
       if (tickets.length === 0) await this.remove(job);
-      else if (job.state === 'queued' && tickets.length < job.tickets.length) await this.jobs.update(job, { tickets });
+      else if (isUnsent(job) && tickets.length < job.tickets.length) await this.jobs.update(job, { tickets });
     }
-    const confirmedJobs = this.jobs.inState('done').filter((job) => !this.confirmations.isPending(job));
-    // An order is listed whole or not at all. The newest stays, because the print dialog shows how many of its jobs are done.
-    const listedSales = [this.recentSales.at(-1), ...confirmedJobs.slice(-DONE_JOBS_LISTED).map(({ sale }) => sale)];
-    for (const job of confirmedJobs.slice(0, -DONE_JOBS_LISTED))
-      if (job.kind !== 'tickets' || !listedSales.includes(job.sale)) await this.remove(job);
   }
 
-  /** Sends each printer as many pages as it can take. */
+  /** Advances the next job of each printer. */
   private async send(lane: Lane): Promise<void> {
-    for (const job of this.deps.isOffline() ? this.unblockedJobs() : [])
+    for (const job of this.deps.isOffline() ? this.jobs.unblocked.list() : [])
       if (lane.handlesPrinter(job.printer) && mustWaitForNetwork(this.deps, job.sale))
         await this.jobs.update(job, { reason: 'no_majority' });
-    await this.renderAndSubmit(lane, await lane.claims.retry());
-    for (const printer of [...this.jobs.printers].filter(lane.handlesPrinter)) {
-      if (lane.claims.isWaiting) return;
-      const group = this.nextGroup(printer);
-      if (group.length > 0) await this.sendGroup(lane, group);
-    }
-  }
-
-  /** Returns the queued jobs, except those marked as waiting for a majority. */
-  private unblockedJobs(): readonly PrintJob[] {
-    return this.jobs.getIndex('unblocked', ({ state, reason }) => state === 'queued' && reason === null).list();
-  }
-
-  /** Returns the next jobs to send to a printer: its oldest queued jobs, all from one sale, and no more than it can take now. */
-  private nextGroup(printer: string | null): readonly PrintJob[] {
-    // A job stays in this index while it is being claimed, so it keeps its place if the claim fails.
-    const printerJobs = this.jobs.getIndex(
-      `in progress at ${JSON.stringify(printer)}`,
-      (job) => job.printer === printer && isInProgress(job),
-    );
-    const oldestJobs = this.deps.isOffline()
-      ? this.unblockedJobs()
-      : printerJobs.list(this.jobs.inState('rendering', 'submitted', 'printing').length + 1);
-    const queuedJobs = oldestJobs.filter(
-      (job) => job.state === 'queued' && job.printer === printer && !mustWaitForNetwork(this.deps, job.sale),
-    );
-    const [first] = queuedJobs;
-    if (first === undefined) return [];
-    const capacity = this.printers.freeCapacity(printer);
-    return (
-      queuedJobs
-        .filter(({ sale, kind, clerk }) => sale === first.sale && kind === first.kind && clerk === first.clerk)
-        // Only ticket jobs are grouped. Receipts and reports are sent one at a time, because a claim can cover only one receipt.
-        .slice(0, first.kind === 'tickets' ? capacity : Math.min(1, capacity))
-    );
-  }
-
-  private async sendGroup(lane: Lane, group: readonly PrintJob[]): Promise<void> {
-    if (group[0]!.kind === 'report') return this.sendReport(lane, group[0]!);
-    const sale = this.deps.findSale(group[0]!.sale);
-    if (sale === null) return;
-    if (!this.deps.isBeingCancelled(sale.requestId)) return this.renderAndSubmit(lane, await lane.claims.claim(group));
-    for (const job of group)
-      await this.jobs.update(job, { state: 'failed', reason: 'refused', detail: localized('being_cancelled', sale.sale) });
-  }
-
-  private async sendReport(lane: Lane, queuedJob: PrintJob): Promise<void> {
-    const job = await this.jobs.update(queuedJob, { state: 'rendering' });
-    const slip = this.reportSlips.get(job.id);
-    // `slip` is undefined if a clerk has removed the job in the meantime.
-    if (slip !== undefined) await this.submit(job, slip);
-    this.reportSlips.delete(job.id);
-    lane.wake();
-  }
-
-  /** Renders and submits jobs that have been claimed. Tickets that are no longer valid are left out. */
-  private async renderAndSubmit(lane: Lane, jobs: readonly PrintJob[]): Promise<void> {
-    for (const claimedJob of jobs) {
-      const sale = this.deps.findSale(claimedJob.sale);
-      if (sale === null) continue;
-      // Some tickets may have been refunded or replaced while the claim was in flight.
-      const tickets = claimedJob.tickets.filter((ticket) => !isVoid(sale, ticket));
-      if (claimedJob.kind === 'tickets' && tickets.length === 0) {
-        await this.remove(claimedJob);
-        continue;
-      }
-      const job = tickets.length === claimedJob.tickets.length ? claimedJob : await this.jobs.update(claimedJob, { tickets });
-      await this.submit(job, sale);
-    }
-    if (jobs.length > 0) lane.wake();
-  }
-
-  /** Renders a job and submits it. Once the job is marked as submitted, only the spooler can report its outcome. */
-  private async submit(job: PrintJob, subject: SaleView | Slip): Promise<void> {
-    let printout: Printout;
-    try {
-      // A receipt printer may have been switched to a different roll width while the job was waiting.
-      printout = await this.deps.render({ ...job, ...this.printers.withLoadedPaper(job) }, subject);
-    } catch (error) {
-      await this.jobs.update(job, { state: 'failed', reason: 'not_rendered', detail: describeError(error) });
-      return;
-    }
-    await this.jobs.update(job, { state: 'submitted' });
-    const { id: name, printer } = job;
-    if (printer === null) {
-      const result = await writePdf(this.deps.ticketFolder, job, printout.document);
-      if (result.ok) await this.finish(job, { file: result.file });
-      else await this.jobs.update(job, { state: 'failed', reason: 'not_written', detail: result.detail });
-    } else {
-      const result = await this.printers.findSpooler(printer).submit({ name, printer, ...printout });
-      if (result.kind === 'refused') await this.jobs.update(job, { state: 'failed', reason: 'not_taken', detail: result.detail });
-    }
+    for (const printer of [...this.jobs.printers].filter(lane.handlesPrinter)) if (await this.sender.advance(printer)) lane.loop.wake();
   }
 
   private async printAgain(job: PrintJob): Promise<void> {
@@ -431,14 +365,18 @@ export class PrintQueue {
       case 'printing':
         if (job.printer !== null) await this.printers.findSpooler(job.printer).cancel(job.printer, job.id);
         return this.wake();
-      case 'rendering':
-        if (job.reason !== 'no_majority') throw appError('print_leaving');
-        return this.remove(job);
+      case 'rendering': {
+        // On disk it stays `rendering` until its claim is released, so that a restart would release it too.
+        const current = (await this.jobs.updateInMemory(job, { state: 'failed', reason: 'not_sent' })) ?? this.find(job.id);
+        return current && this.drop(current);
+      }
+      case 'failed':
+        // Only the job knows of its claim, so it stays if that can't be released yet.
+        return (await this.claims.releaseUnused(job.sale)) ? this.remove(job) : undefined;
       case 'unknown':
         if (job.kind === 'tickets') throw appError('print_undecided');
         return this.remove(job);
       case 'queued':
-      case 'failed':
       case 'done':
         return this.remove(job);
     }
@@ -446,7 +384,7 @@ export class PrintQueue {
 
   private async remove(job: PrintJob): Promise<void> {
     this.confirmations.drop(job);
-    this.reportSlips.delete(job.id);
+    this.sender.reportSlips.delete(job.id);
     await this.jobs.remove(job);
   }
 
@@ -475,5 +413,5 @@ export class PrintQueue {
 
 /** Reports whether a job is waiting for its printer or for a clerk, which may take hours. */
 function isWaiting(job: PrintJob): boolean {
-  return job.state === 'queued' || isAwaitingDecision(job);
+  return isUnsent(job) || isAwaitingDecision(job);
 }

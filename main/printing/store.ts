@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { z } from 'zod';
-import { isClaimed, NO_SALE, PRINT_REASONS, PRINT_STATES, type PrintChoice, type PrintJob } from '../../shared/api/printing';
+import { isUnsafeIfStale, NO_SALE, PRINT_REASONS, PRINT_STATES, type PrintChoice, type PrintJob } from '../../shared/api/printing';
 import {
   ACK_KINDS,
   PRINTER_LABEL_MAX,
@@ -128,15 +128,6 @@ export class PrintQueueStore {
   private readonly throwUnwritable = (error: NodeJS.ErrnoException): never => {
     throw appError('queue_unwritable', this.folder, error.code ?? String(error));
   };
-}
-
-/**
- * Reports whether a saved job is unsafe to load when its later updates may have been lost. This applies to a job that holds a print claim
- * and looks unprinted, because the queue would release the claim. If the page had in fact been printed, the next print would be a second
- * original.
- */
-function isUnsafeIfStale(job: PrintJob): boolean {
-  return (job.state === 'rendering' || job.state === 'failed') && isClaimed(job);
 }
 
 export function getPrintFolder(dataFolder: string): string {

@@ -4,6 +4,7 @@ import { spansSeveralEvents } from '../../shared/api/orderText';
 import {
   isAwaitingDecision,
   isInProgress,
+  isUnsent,
   type PrintDecision,
   type PrinterView,
   type PrintJob,
@@ -114,30 +115,30 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
     return Promise.all(list.map(({ id }) => call('printDecision', { id, decision })));
   };
   const offer = (decision: PrintDecision, label: string) => ({ label, onClick: () => void decideJobs(jobs, decision).catch(showError) });
-  const queuedJobs = jobs.filter(({ state }) => state === 'queued');
+  const unsentJobs = jobs.filter(isUnsent);
   const moveToSelectedPrinter = async () => {
-    await decideJobs(queuedJobs, 'drop');
-    const tickets = queuedJobs.flatMap((queued) => queued.tickets).map(({ event, number }) => ({ event, number }));
+    await decideJobs(unsentJobs, 'drop');
+    const tickets = unsentJobs.flatMap((unsent) => unsent.tickets).map(({ event, number }) => ({ event, number }));
     await call('print', { sale: job.sale, ...choice, ...(job.kind === 'receipt' ? { receipt: true } : { tickets }) });
   };
   const problem = findJobError(job, printers);
   const progress = findRowProgress(job, problem !== null);
   const Icon = ICONS[progress];
-  const isClaimed = job.tickets.some(({ copy }) => copy !== null);
+  const isInDoubt = job.kind === 'tickets' && mayHavePrinted(job);
   const tickets = jobs.flatMap((each) => each.tickets);
   const event = spansSeveralEvents(tickets) ? undefined : view.events.find(({ id }) => id === tickets[0]?.event);
   const isVoid = offersReprint && sale !== null && sale.status !== 'live';
   const offers: (RowAction | false | undefined)[] = [
     job.file !== null && offerToOpen(job.file, showError),
     offersReprint && !isVoid && { label: messages.result.reprint, onClick: () => onReprint(job.sale) },
-    queuedJobs.length > 0 &&
+    unsentJobs.length > 0 &&
       job.kind !== 'report' &&
       job.printer !== choice.printer && { label: messages.print.move, onClick: () => void moveToSelectedPrinter().catch(showError) },
     isInProgress(job) && (job.printer !== null || job.state === 'queued') && offer('drop', messages.print.cancelJob),
     ...(isAwaitingDecision(job)
       ? [
-          offer('copy', isClaimed ? messages.print.printCopy : messages.print.printAgain),
-          isClaimed && offer('printed', messages.print.alreadyPrinted),
+          offer('copy', isInDoubt ? messages.print.printCopy : messages.print.printAgain),
+          isInDoubt && offer('printed', messages.print.alreadyPrinted),
           job.kind === 'tickets'
             ? { label: messages.common.refund, onClick: () => setRefundOpen(true) }
             : offer('drop', messages.print.removeJob),

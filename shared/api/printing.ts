@@ -5,7 +5,7 @@ import { isUsbAddress, type ReceiptPrinterSettings, type UsbPrinter } from './re
 /**
  * The states of a print job.
  * - queued: the job is waiting in this kiosk's queue.
- * - rendering: its tickets are being claimed for printing in the log, or its page is being rendered.
+ * - rendering: its tickets are being claimed for printing in the log, its page is being rendered, or it waits for the page before it.
  * - submitted: it has been handed to the spooler, or is about to be.
  * - done: the kiosk has finished with it. It is known to have been printed only if `isProven` is set.
  * - unknown: only a clerk can tell whether it was printed, because the spooler has no record of it or the printer's confirmation was lost.
@@ -204,9 +204,23 @@ export function isInProgress({ state }: Pick<PrintJob, 'state'>): boolean {
   return state === 'queued' || state === 'rendering' || state === 'submitted' || state === 'printing';
 }
 
+/** Reports whether a job is in progress but not at its printer yet, so that it can still be taken back. */
+export function isUnsent({ state }: Pick<PrintJob, 'state'>): boolean {
+  return state === 'queued' || state === 'rendering';
+}
+
 /** Reports whether the log has recorded a print claim for the job's receipt or for any of its tickets. */
 export function isClaimed(job: PrintJob): boolean {
   return [job, ...job.tickets].some(({ copy }) => copy !== null);
+}
+
+/**
+ * Reports whether a saved job is unsafe to load when its later updates may have been lost. This applies to a job that may hold a claim
+ * and looks unprinted, because the queue would release the claim. If the page had in fact been printed, the next print would be a second
+ * original.
+ */
+export function isUnsafeIfStale(job: PrintJob): boolean {
+  return job.state === 'rendering' || (job.state === 'failed' && isClaimed(job));
 }
 
 /** Reports whether a job is waiting for a clerk's decision. */

@@ -43,22 +43,22 @@ describe('a receipt printer behind the print queue', () => {
     ['cover', 'cover_open'],
     ['cutter', 'faulty'],
   ] as const)('reports a fault of its %s, and then continues without sending anything again', async (fault, state) => {
-    const station = await PrintStation.start(3);
+    const station = await PrintStation.start(4);
     const { printer, log } = station;
     await station.waitForState('ready');
     printer.setFault(fault, true);
     await station.waitForState(state);
     await station.print();
     await advanceBy(1_000);
-    expect(log.item.printed).toEqual([0, 0, 0]);
+    expect(log.item.printed).toEqual([0, 0, 0, 0]);
     printer.setFault(fault, false);
     await station.duringTicket(2, () => printer.setFault(fault, true));
     await station.waitForState(state);
-    await station.waitForJobs('done submitted queued');
-    expect(log.item.printed).toEqual([1, 1, 0]);
+    await station.waitForJobs('done submitted rendering queued');
+    expect(log.item.printed).toEqual([1, 1, 1, 0]);
     printer.setFault(fault, false);
-    await station.waitForJobs('done done done');
-    expect(readPaper(printer)).toEqual(['1', '2', '3']);
+    await station.waitForJobs('done done done done');
+    expect(readPaper(printer)).toEqual(['1', '2', '3', '4']);
   });
 
   it.each([

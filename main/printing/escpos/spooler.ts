@@ -74,7 +74,8 @@ interface Printer extends PrinterContext {
 export class ReceiptSpooler implements Spooler {
   readonly tracksJobs = true;
   private readonly byName = new Map<string, Printer>();
-  private readonly pages = new Map<string, { readonly page: Page; state: SpooledState }>();
+  /** A page's bitmap is kept only until it has an outcome. */
+  private readonly pages = new Map<string, { readonly page?: Page; readonly state: SpooledState }>();
   private readonly events = new EventEmitter<{ change: [] }>();
   private readonly writeQueue = new SerialQueue();
   private foreignPrinters: readonly ForeignPrinter[] = [];
@@ -320,8 +321,7 @@ export class ReceiptSpooler implements Spooler {
   }
 
   private setPageState(name: string, state: SpooledState): void {
-    const entry = this.pages.get(name);
-    if (entry !== undefined) entry.state = state;
+    if (this.pages.has(name)) this.pages.set(name, { state });
     this.events.emit('change');
   }
 
@@ -329,7 +329,7 @@ export class ReceiptSpooler implements Spooler {
   private withdraw(printer: Printer, pages: readonly Page[]): void {
     printer.pendingPages = printer.pendingPages.filter((page) => !pages.includes(page));
     for (const [name, { page }] of this.pages)
-      if (pages.includes(page)) this.setPageState(name, { state: 'failed', reason: 'not_sent', detail: null });
+      if (page !== undefined && pages.includes(page)) this.setPageState(name, { state: 'failed', reason: 'not_sent', detail: null });
   }
 
   private start(settings: ReceiptPrinterSettings, isInterrupted: boolean, chosen: string | null): void {

@@ -135,6 +135,7 @@ export class PrintStation {
       ticketFolder: tempPath(),
       spooler: { ...EMPTY_SPOOLER, printers: () => new Promise(() => {}) },
       receiptSpooler: this.spooler,
+      canPrintOffline: () => true,
       execute: (request) => (isAlive() ? log.execute(request) : Promise.reject(new Error('killed'))),
       render: async ({ tickets: [ticket], paper }) => drawTicket(ticket!.number, ticket!.copy!, paper),
       log: (line) => isAlive() && expect.unreachable(line),

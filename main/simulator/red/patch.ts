@@ -54,8 +54,8 @@ export function readPatched(patches: readonly Patch[]): Map<string, string> {
   return sources;
 }
 
-/** Returns the exports of `scenarios.ts`, on a copy of the simulator and the product that has these patches. */
-export async function loadPatched(patches: readonly Patch[]): Promise<Scenarios> {
+/** Returns the exports of `entry`, on a copy of the sources that has these patches. */
+export async function loadPatched<T = Scenarios>(patches: readonly Patch[], entry = 'main/simulator/red/scenarios.ts'): Promise<T> {
   const sources = readPatched(patches);
   const { output } = (await build({
     root: ROOT,
@@ -63,7 +63,7 @@ export async function loadPatched(patches: readonly Patch[]): Promise<Scenarios>
     logLevel: 'error',
     plugins: [{ name: 'patches', enforce: 'pre', load: (id) => sources.get(id) }],
     build: {
-      ssr: 'main/simulator/red/scenarios.ts',
+      ssr: entry,
       write: false,
       target: 'esnext',
       rolldownOptions: { treeshake: false, output: { format: 'cjs' } },
@@ -74,5 +74,5 @@ export async function loadPatched(patches: readonly Patch[]): Promise<Scenarios>
   const packages = new Map(await Promise.all(imports.map(async (name) => [name, await import(name)] as const)));
   const exports = {};
   compileFunction(`'use strict';${code}`, ['exports', 'require'])(exports, (name: string) => packages.get(name));
-  return exports as Scenarios;
+  return exports as T;
 }

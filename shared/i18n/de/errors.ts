@@ -571,7 +571,8 @@ export const errors: Catalogue['errors'] = {
   print_gone: () => 'dieser Druckauftrag ist nicht mehr in der Warteschlange; den Verkauf ansehen',
   print_never_given: () => 'diese Tickets wurden nie an einen Drucker gesendet: bitte drucken',
   print_not_failed: () => 'dieser Druckauftrag ist nicht fehlgeschlagen: eine Wiederholung ist nicht nötig',
-  print_leaving: () => 'dieser Druckauftrag wird gerade gesendet; bitte kurz warten',
+  print_unreleased: () =>
+    'ein früherer Druckauftrag dieses Verkaufs wird noch zurückgenommen; erneut versuchen, sobald dieser Kiosk verbunden ist',
   print_undecided: () => 'es ist unklar, ob diese Tickets gedruckt wurden: zuerst „Kopie drucken“ oder „Schon gedruckt“ wählen',
   queue_unwritable: (folder, code) =>
     `die Druckwarteschlange in ${folder} lässt sich nicht schreiben (${code}); Speicherplatz freigeben und erneut drucken`,

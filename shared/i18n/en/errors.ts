@@ -573,7 +573,7 @@ export const errors = {
   print_gone: () => 'this print job is no longer in the queue; see its sale',
   print_never_given: () => 'these tickets were never sent to a printer: print them',
   print_not_failed: () => 'this print job has not failed: there is nothing to print again',
-  print_leaving: () => 'this print job is being sent to the printer; wait a moment',
+  print_unreleased: () => 'an earlier print job of this sale is still being taken back; try again once this kiosk is connected',
   print_undecided: () => 'it is unknown whether these tickets were printed: choose "print a copy" or "already printed" first',
   queue_unwritable: (folder: string, code: string) =>
     `the print queue can't be saved in ${folder} (${code}); free some space and print again`,

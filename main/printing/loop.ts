@@ -1,26 +1,13 @@
-import type { Claims } from './claims';
-import type { Spooler } from './spooler';
-
-/**
- * The polling loop for a subset of the printers. Each iteration is called a round, and a lane runs one round at a time. Lanes are
- * independent, so if CUPS hangs, the receipt printers keep printing.
- */
-export class Lane {
+/** A polling loop. Each iteration is called a round, and a loop runs one round at a time. */
+export class Loop {
   private timer: NodeJS.Timeout;
   private currentRound: Promise<void> | null = null;
   private isWakeRequested = false;
   private isStopped = false;
 
-  /**
-   * @param handlesPrinter reports whether a printer belongs to this lane. Null stands for the PDF folder
-   * @param runRound runs one round, and resolves with the pause before the next one, in ms. It must not reject
-   */
+  /** @param runRound runs one round, and resolves with the pause before the next one, in ms. It must not reject */
   constructor(
-    readonly name: string,
-    readonly spooler: Spooler,
-    readonly claims: Claims,
-    readonly handlesPrinter: (printer: string | null) => boolean,
-    private readonly runRound: (lane: Lane) => Promise<number>,
+    private readonly runRound: () => Promise<number>,
     firstPauseMs: number,
   ) {
     this.timer = setTimeout(() => this.wake(), firstPauseMs);
@@ -32,7 +19,7 @@ export class Lane {
     this.isWakeRequested = this.currentRound !== null;
     if (this.isWakeRequested) return;
     clearTimeout(this.timer);
-    this.currentRound = Promise.resolve(this)
+    this.currentRound = Promise.resolve()
       .then(this.runRound)
       .then((pauseMs) => {
         this.currentRound = null;
