@@ -12,19 +12,11 @@ import { measureGate } from './gate';
 import { GRAY_PARTS } from './gray';
 import { measureGrowth } from './growth';
 import { defineProgram, type Options } from './options';
+import { measurePaper } from './paper';
 import { checkBound, drawChart, formatGrid, formatTable, type Row } from './report';
 import { measureImport, measureSellOut } from './sellOut';
 import { ensureInstalled, logProgress } from './system';
-import {
-  measureFirstByte,
-  measureFrames,
-  measureMemory,
-  measureScrolling,
-  measureStart,
-  measureTaps,
-  measureWatching,
-  withBaseline,
-} from './window';
+import { measureFrames, measureMemory, measureScrolling, measureStart, measureTaps, measureWatching, withBaseline } from './window';
 
 /** One part of a bench. `folder` is an empty folder for its files. If a part throws, the bench kills the part's programs and exits. */
 type Part = (folder: string, options: Options) => Promise<Row[]>;
@@ -34,12 +26,12 @@ const BENCHES: Record<string, Record<string, Part>> = {
   window: {
     start: withBaseline(measureStart),
     click: withBaseline(measureTaps),
-    printer: measureFirstByte,
     gate: measureGate,
     memory: measureMemory,
     frames: measureFrames,
     protocol: measureWatching,
     scroll: measureScrolling,
+    paper: measurePaper,
   },
   growth: { growth: measureGrowth },
   durability: { durability: checkDurability },

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Site } from '../harness/site';
 import type { Program } from './processes';
+import { quantile } from './report';
 import { waitFor } from './system';
 
 export const MANY_CLIENTS = 64;
@@ -49,6 +50,12 @@ export async function sell(cluster: Cluster, node: number, clientCount: number, 
     }),
   );
   return { latencies, perSecond: (1_000 * latencies.length) / (performance.now() - start) };
+}
+
+/** @throws Error if a sale was faster than the `delayMs` that were put in its way, so that it must have gone round them */
+export function assertDelayed(latencies: readonly number[], delayMs: number): void {
+  const fastestMs = quantile(latencies, 0);
+  if (fastestMs < delayMs) throw new Error(`the delay of ${delayMs} ms does not apply: a sale took ${fastestMs.toFixed(1)} ms`);
 }
 
 /** Starts sales at a constant rate, without waiting for earlier ones to complete. Returns their latencies in ms. */

@@ -24,12 +24,12 @@ Benches and their parts:
               evening   the processor time of a kiosk while clerks sell and print one sale per second
   window      start     the start of a kiosk next to an empty window, --rounds times
               click     from a tap to the result and to the printed tickets, for ten sales per round
-              printer   from a tap to the first byte at a receipt printer, next to the PDF, for five sales each per round
               gate      from a scanner's first key to the verdict at 5, 10 and 20 ms a key, for --rounds tickets each
               memory    before and after --count sales
               frames    dropped frames on each screen while others sell
               protocol  a sale's latency at 200 a second, with the leader's Protocol screen open and closed
               scroll    scrolling a log with --count entries
+              paper     from a tap to 1, 4 and 20 tickets at a receipt printer, with slow disks and links; needs root
   growth      memory, pauses, restart and search at a tenth of --count sales, and at all of them
   durability  checks that every acknowledged sale survives a simulated power cut; needs root
   flapping    how many of --rounds customers per kiosk get a printed ticket in time while links come and go; needs root
@@ -63,7 +63,7 @@ export function defineProgram(benches: readonly string[], run: (options: Options
     .option('--only <part>', 'run one part of compare, window, gate, gray or flood')
     .option(
       '--passes <n>',
-      'how often latency, evening, protocol, growth and flood repeat a measurement',
+      'how often latency, evening, protocol, paper, growth and flood repeat a measurement',
       createIntegerParser('--passes', 1, 100),
       5,
     )
@@ -73,7 +73,7 @@ export function defineProgram(benches: readonly string[], run: (options: Options
       createIntegerParser('--seconds', 1, 30),
       3,
     )
-    .option('--rounds <n>', 'how often outage, start, click, printer and gate repeat', createIntegerParser('--rounds', 1, 1_000), 20)
+    .option('--rounds <n>', 'how often outage, start, click and gate repeat', createIntegerParser('--rounds', 1, 1_000), 20)
     .option(
       '--count <n>',
       'the number of sales (default: 100000 for window, 1000000 for growth)',
@@ -81,7 +81,7 @@ export function defineProgram(benches: readonly string[], run: (options: Options
     )
     .option(
       '--baseline <dir>',
-      "another built checkout to measure in compare, start, click and gray; the evening's bound is a third of its time",
+      "another built checkout to measure in compare, start, click, paper and gray; the evening's bound is a third of its time",
       parsePath,
     )
     .option('--data <dir>', 'the folder for all data, on the disk to measure', parsePath, os.tmpdir())

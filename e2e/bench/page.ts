@@ -90,13 +90,12 @@ export class Page {
     await this.tap('.sell-button');
   }
 
-  /** Sells two tickets, and prints them from the dialog. After a PDF that takes another tap; after paper it closes by itself. */
-  async sellAndPrint(pauseMs: number, isOnPaper = false): Promise<void> {
+  /** Sells two tickets, and prints them to a PDF from the dialog. */
+  async sellAndPrint(pauseMs: number): Promise<void> {
     await this.sell(pauseMs);
     await sleep(pauseMs);
     await this.tap('dialog[open] .button-primary', 'Print');
     await sleep(pauseMs);
-    if (isOnPaper) return this.waitFor('body:not(:has(dialog[open]))');
     await this.waitFor(PRINTED_SELECTOR);
     await this.tap('dialog[open] button', 'Done');
   }

@@ -59,6 +59,11 @@ export function compareSamples<R>(name: string, [ours, theirs]: readonly R[][]) 
   });
 }
 
+/** Labels a row as the baseline's, and removes its bound. */
+export function toBaselineRow({ atMost: _, ...row }: Row): Row {
+  return { ...row, what: `baseline: ${row.what}` };
+}
+
 function computeRatios({ samples, reference }: Row): number[] | undefined {
   return reference?.samples.map((theirs, pass) => samples[pass]! / theirs);
 }

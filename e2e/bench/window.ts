@@ -1,13 +1,11 @@
-import { mkdirSync, watch } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ReceiptPrinter } from '../../main/printing/testing/receiptPrinter';
 import { writeSeason } from '../harness/season';
 import { App, ROOT } from './app';
 import { MANY_CLIENTS, sell, sellAtRate } from './load';
 import type { Options } from './options';
 import { Page, PRINTED_SELECTOR, SOLD_SELECTOR } from './page';
-import { compareSamples, measureInterleaved, median, quantile, type Row, sum } from './report';
+import { compareSamples, measureInterleaved, median, quantile, type Row, sum, toBaselineRow } from './report';
 import { Site } from './site';
 import { waitFor } from './system';
 
@@ -45,7 +43,7 @@ export function withBaseline(part: (folder: string, options: Options, checkout: 
   return async (folder: string, options: Options): Promise<Row[]> => {
     const rows = await part(folder, options, ROOT);
     const baselineRows = options.baseline === undefined ? [] : await part(path.join(folder, 'baseline'), options, options.baseline);
-    return [...rows, ...baselineRows.map(({ atMost: _, ...row }) => ({ ...row, what: `baseline: ${row.what}` }))];
+    return [...rows, ...baselineRows.map(toBaselineRow)];
   };
 }
 
@@ -101,39 +99,6 @@ export async function measureTaps(folder: string, { rounds }: Options, checkout:
   }
   await site.kill();
   return rows;
-}
-
-/**
- * Measures the time from a tap on Print until a receipt printer gets the first byte of a ticket's image, compared with the time until the
- * PDF has appeared. The same kiosk prints to each in turn.
- */
-export async function measureFirstByte(folder: string, { rounds }: Options): Promise<Row[]> {
-  const [site, receiptPrinter] = [await prepareSite(folder), await ReceiptPrinter.start()];
-  const page = await Page.open(site, KIOSK);
-  const form = { name: null, label: 'Bench', address: `127.0.0.1:${receiptPrinter.port}`, paper: 'roll80', hasDrawer: true } as const;
-  const name = await page.call('saveReceiptPrinter', form);
-  await page.call('testReceiptPrinter', { name, language: 'en' });
-  await page.evaluate(() => addEventListener('click', ({ timeStamp }) => performance.mark('tap', { startTime: timeStamp }), true));
-  // Time the PDF with a file watcher. The file's timestamp is too coarse, because the kernel rounds it down by several ms.
-  const ticketFolder = path.join(site.files.dataFolder(KIOSK), 'tickets');
-  const appearedAt = new Map<string | null, number>();
-  mkdirSync(ticketFolder, { recursive: true });
-  const watcher = watch(ticketFolder, (_, file) => appearedAt.set(file, performance.timeOrigin + performance.now()));
-  const measure = async (printer: string | null) => {
-    await page.call('printChoice', { printer, paper: 'roll80' });
-    await page.sellAndPrint(BETWEEN_TAPS_MS, printer !== null);
-    // After a PDF, the last tap was on Done, and the one before it on Print.
-    const index = printer === null ? -2 : -1;
-    const tappedAt = await page.evaluate((at) => performance.timeOrigin + performance.getEntriesByName('tap').at(at)!.startTime, index);
-    const { file } = (await page.call('printQueue')).jobs.at(-1)!;
-    return (printer === null ? appearedAt.get(path.basename(file!))! : receiptPrinter.pieces.at(-2)!.startedAt!) - tappedAt;
-  };
-  await measureInterleaved([name, null], WARM_UP_SALES / 2, measure);
-  const pickSamples = compareSamples('PDF', await measureInterleaved([name, null], 5 * rounds, measure));
-  await site.kill();
-  await receiptPrinter.close();
-  watcher.close();
-  return [{ what: 'tap on Print to the first byte of two tickets', unit: 'ms', ...pickSamples((ms) => ms), atMost: 1 }];
 }
 
 /** Runs in the page. Records the time from each tap on a button to the first task after the frame that shows the result. */

@@ -29,8 +29,7 @@ export class Cable {
   static async open(port: number): Promise<Cable | string> {
     const hosts = await Hosts.open([HOST]);
     if (typeof hosts === 'string') return hosts;
-    const listen = `const server = require('node:net').createServer().listen(${port}, '127.0.0.1', () => process.send('server', server));`;
-    return new Cable(hosts, await hosts.openSocket<Server>(HOST, listen), port);
+    return new Cable(hosts, await hosts.listen(HOST, port), port);
   }
 
   /** The command prefix that runs a program at the other end of the cable, in the network namespace. */

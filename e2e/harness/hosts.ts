@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import type { Server } from 'node:net';
 import { Namespace } from './namespace';
 import type { Command } from './process';
 
@@ -90,6 +91,12 @@ export class Hosts {
     helper.kill('SIGKILL');
     await once(helper, 'exit');
     return handle;
+  }
+
+  /** Returns a TCP server of this process that listens on a host's 127.0.0.1. */
+  listen(id: number, port: number): Promise<Server> {
+    const script = `const server = require('node:net').createServer().listen(${port}, '127.0.0.1', () => process.send('server', server));`;
+    return this.openSocket(id, script);
   }
 
   async close(): Promise<void> {

@@ -2,6 +2,7 @@
 //
 // A seccomp filter hands these calls to a helper process, which lets each one continue when it is due: see seccomp_unotify(2). LD_PRELOAD
 // would miss programs that bypass the C library, such as etcd.
+#define _GNU_SOURCE
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 #include <poll.h>
@@ -50,9 +51,10 @@ static int intercept_syncs(void) {
 // The delay is read again and again, so that a call that hangs returns once the disk is repaired.
 static void delay_calls(int listener, const char *delay_file) {
   struct { __u64 id; double since; } calls[CALLS_MAX];
+  double wait_ms = POLL_MS;
   for (int count = 0;;) {
     struct pollfd waiting = {listener, count < CALLS_MAX ? POLLIN : 0, 0};
-    poll(&waiting, 1, count == 0 ? -1 : POLL_MS);
+    ppoll(&waiting, 1, count == 0 ? NULL : &(struct timespec){0, wait_ms * 1e6}, NULL);
     if (waiting.revents & POLLHUP) return;
     struct seccomp_notif call = {0};
     if ((waiting.revents & POLLIN) && ioctl(listener, SECCOMP_IOCTL_NOTIF_RECV, &call) == 0) {
@@ -67,6 +69,9 @@ static void delay_calls(int listener, const char *delay_file) {
       else if (ioctl(listener, SECCOMP_IOCTL_NOTIF_ID_VALID, &response.id) == 0) continue;
       calls[index] = calls[--count];
     }
+    wait_ms = POLL_MS;
+    for (int index = 0; index < count; index++)
+      if (calls[index].since - due < wait_ms) wait_ms = calls[index].since - due;
   }
 }
 

@@ -33,7 +33,7 @@ export class SlowNetwork {
   private readonly queues = new Map<string, PacketQueue>();
 
   private constructor(
-    private readonly hosts: Hosts,
+    readonly hosts: Hosts,
     private readonly kiosks: readonly number[],
     private readonly socket: Socket,
   ) {
@@ -86,6 +86,11 @@ export class SlowNetwork {
 
   setQuality(kiosk: number, quality: LinkQuality, directions: readonly ('from' | 'to')[] = ['from', 'to']): void {
     for (const direction of directions) this.queue(direction, kiosk).quality = quality;
+  }
+
+  /** Makes a round trip between any two kiosks take `ms` longer. */
+  setRoundTrip(ms: number): void {
+    for (const kiosk of this.kiosks) this.setQuality(kiosk, { delayMs: ms / 2 }, ['from']);
   }
 
   receivedBytes(kiosk: number): number {

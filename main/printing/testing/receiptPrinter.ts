@@ -71,6 +71,8 @@ export interface Piece {
   rows: Buffer[];
   /** When the printer began its first image, in milliseconds since 1970. Undefined if it is blank. */
   startedAt: number | undefined;
+  /** When the paper reaches the cutter, in milliseconds since 1970. */
+  cutAt: number;
 }
 
 /** The interpreter pauses until more bytes have arrived, or to let the printer stop between two steps. */
@@ -107,6 +109,7 @@ export class ReceiptPrinter {
   private paper: Buffer[] = [];
   private startedAt: number | undefined;
   private busyUntil = 0;
+  private isPaperMoving = false;
   private timer?: NodeJS.Timeout;
   private running = false;
 
@@ -227,11 +230,14 @@ export class ReceiptPrinter {
     if (this.running) return;
     this.running = true;
     clearTimeout(this.timer);
+    // A printer does not make up for the time that it stood still.
+    if (!this.isPaperMoving) this.busyUntil = Math.max(this.busyUntil, performance.now());
     for (;;) {
       const received = this.receive();
       const waitMs = this.busyUntil - performance.now();
-      if (waitMs > 1) this.timer = setTimeout(() => this.run(), waitMs);
-      const stepped = !this.offline && waitMs <= 1 && this.interpreter.next().value === 'step';
+      this.isPaperMoving = waitMs > 1;
+      if (this.isPaperMoving) this.timer = setTimeout(() => this.run(), waitMs);
+      const stepped = !this.offline && !this.isPaperMoving && this.interpreter.next().value === 'step';
       this.events.emit('step');
       if (!received && !stepped) break;
       clearTimeout(this.timer);
@@ -400,7 +406,7 @@ export class ReceiptPrinter {
 
   private feed(rows: number): void {
     for (let y = 0; y < rows; y++) this.paper.push(Buffer.alloc(this.rowBytes));
-    // Catch up by at most 20 ms after a late timer, so that idle time does not make later printing faster.
+    // Catch up by at most 20 ms after a late timer.
     if (this.model.rowsPerSecond)
       this.busyUntil = Math.max(this.busyUntil, performance.now() - 20) + (rows * 1000) / this.model.rowsPerSecond;
   }
@@ -408,7 +414,8 @@ export class ReceiptPrinter {
   private cut(): void {
     const rows = this.paper.splice(0, this.paper.length - CUTTER_ROWS);
     if (this.paper.some((row) => row.some(Boolean))) this.errors.push('The cut goes through the print, because the paper was not fed');
-    if (rows.length > 0) this.output.push({ kind: 'piece', rows, startedAt: this.startedAt });
+    const cutAt = performance.timeOrigin + Math.max(this.busyUntil, performance.now());
+    if (rows.length > 0) this.output.push({ kind: 'piece', rows, startedAt: this.startedAt, cutAt });
     this.startedAt = undefined;
   }
 }
