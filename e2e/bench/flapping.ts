@@ -31,7 +31,7 @@ export async function measureFlapping(folder: string, { rounds }: Options): Prom
   if (typeof hosts === 'string') throw new Error(hosts);
   await site.files.placeOn(hosts);
   await site.files.editSite((file) => ({ ...file, events: file.events.map((event) => ({ ...event, keep: RESERVE_SIZE })) }));
-  const pages = await Promise.all(site.nodes.map((kiosk) => Page.open(site, kiosk, { wrapper: hosts.on(kiosk) })));
+  const pages = await Promise.all(site.nodes.map((kiosk) => Page.open(site, kiosk)));
   // Make one unmeasured sale at each kiosk, because the first sale loads the printing code.
   await Promise.all(pages.map(serve));
   const rows: Row[] = [];

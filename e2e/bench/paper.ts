@@ -27,9 +27,11 @@ export async function measurePaper(folder: string, { passes, baseline }: Options
   return [...online, ...cutOff];
 }
 
-/** A busy machine only ever adds time, so the shortest of several is the best one to count by. */
-function findShortest(orders: readonly OrderTimes[], time: keyof OrderTimes): number {
-  return Math.min(...orders.map((order) => order[time]));
+/** Compares the shortest times, because a busy machine only ever adds time. A count below 0 is noise, and gives NaN, which meets no bound. */
+function countSteps(slowed: readonly OrderTimes[], usual: readonly OrderTimes[], time: keyof OrderTimes): number {
+  const findShortest = (orders: readonly OrderTimes[]) => Math.min(...orders.map((order) => order[time]));
+  const count = Math.round((findShortest(slowed) - findShortest(usual)) / STEP_MS);
+  return count < 0 ? Number.NaN : count;
 }
 
 async function measureOrders(
@@ -71,8 +73,7 @@ async function measureOrders(
     // Slow the printer down too, so that what the kiosk does while a ticket prints still fits into that time.
     const conditions = { ...USUAL, [delay]: USUAL[delay] + STEP_MS, paperMmPerSecond: USUAL.paperMmPerSecond / 3 };
     const slowed = await serve(FAMILY, longPasses, conditions);
-    const count = (time: keyof OrderTimes) =>
-      slowed.map((orders, counter) => [Math.round((findShortest(orders, time) - findShortest(family[counter]!, time)) / STEP_MS)]);
+    const count = (time: keyof OrderTimes) => slowed.map((orders, counter) => [countSteps(orders, family[counter]!, time)]);
     addRows(count('firstMs').map((samples) => ({ what: `${state}, in series before the first ticket`, unit, samples, ...first })));
     addRows(count('gapMs').map((samples) => ({ what: `${state}, in series between two tickets`, unit, samples, ...between })));
   }

@@ -1,6 +1,7 @@
 import type { Server } from 'node:net';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
 import { ReceiptPrinter } from '../../main/printing/testing/receiptPrinter';
 import { SettingsFile } from '../../main/routes/settings';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
@@ -12,13 +13,15 @@ import { assertDelayed, sell } from './load';
 import { Page } from './page';
 import { sum } from './report';
 import { Site } from './site';
-import { waitFor } from './system';
+import { logProgress, waitFor } from './system';
 
 const KIOSK = 3;
 /** These have no windows. At a real site, their drawing would not take the processor from the measured kiosk either. */
 const OTHER_KIOSKS = [1, 2];
 const PRINTER_PORT = 9_100;
 const BETWEEN_TAPS_MS = 150;
+/** On a busy machine, an order may meet an election or be sold from the reserve. It then does not count. */
+const ATTEMPTS_MAX = 3;
 
 export interface Conditions {
   /** What is added to each sync of every kiosk. */
@@ -67,7 +70,7 @@ export class PaperCounter {
     files.programs = path.join(checkout, 'out/main');
     process.prependListener('exit', () => void files.killAll());
     await files.startAll(OTHER_KIOSKS);
-    const page = await Page.open(site, KIOSK, { wrapper: files.wrapper(KIOSK) });
+    const page = await Page.open(site, KIOSK);
     const counter = new PaperCounter(site, page, network, [...disks.values()], await network.hosts.listen(KIOSK, PRINTER_PORT));
     const form = { name: null, label: 'Bench', address: `127.0.0.1:${PRINTER_PORT}`, paper: 'roll80', hasDrawer: true } as const;
     const name = await page.call('saveReceiptPrinter', form);
@@ -87,10 +90,12 @@ export class PaperCounter {
     await waitFor('the kiosk to be alone', async () => (await this.site.files.status(KIOSK)).reserve?.alone);
   }
 
-  /** Sells an order in the window. Throws if the delays don't apply, or if it was not sold as intended: at a follower, or cut off. */
-  async serve(tickets: number, conditions: Conditions): Promise<OrderTimes> {
-    const { page, printer, site } = this;
+  /** Sells an order in the window. Throws if the delays don't apply, or if it can't be sold as intended: at a follower, or cut off. */
+  async serve(tickets: number, conditions: Conditions, attempt = 1): Promise<OrderTimes> {
+    const { page, printer, site, isCutOff } = this;
     await this.prepare(conditions);
+    const before = await site.files.status(KIOSK);
+    const probe = await sell(site, KIOSK, 1, { sales: 1 });
     const printedBefore = printer.pieces.length;
     for (const digit of `${tickets}`) await page.tap('.key', digit);
     await sleep(BETWEEN_TAPS_MS);
@@ -101,8 +106,14 @@ export class PaperCounter {
     const pieces = printer.pieces.slice(printedBefore);
     if (pieces.length !== tickets) throw new Error(`${pieces.length} pieces were printed for ${tickets} tickets`);
     const { leader, reserve } = await site.files.status(KIOSK);
-    const isAsIntended = this.isCutOff ? reserve!.alone : leader !== KIOSK && reserve!.unreported.length === 0 && !reserve!.reported?.sales;
-    if (!isAsIntended) throw new Error(`the order was not sold ${this.isCutOff ? 'cut off' : 'online at a follower'}`);
+    const hasUsedReserve = reserve!.unreported.length > 0 || !isDeepStrictEqual(reserve!.reported, before.reserve!.reported);
+    if (isCutOff ? !reserve!.alone : hasUsedReserve || leader !== before.leader) {
+      const problem = `the kiosk did not stay ${isCutOff ? 'cut off' : 'online with one leader'} during an order`;
+      if (attempt === ATTEMPTS_MAX) throw new Error(problem);
+      logProgress(`  ${problem}; repeating it`);
+      return this.serve(tickets, conditions, attempt + 1);
+    }
+    assertDelayed(probe.latencies, conditions.syncMs + (isCutOff ? 0 : conditions.roundTripMs));
     const tappedAt = await page.evaluate(() => performance.timeOrigin + performance.getEntriesByName('tap').at(-1)!.startTime);
     return {
       firstMs: pieces[0]!.startedAt! - tappedAt,
@@ -129,7 +140,5 @@ export class PaperCounter {
     this.printer.model.rowsPerSecond = paperMmPerSecond * DOTS_PER_MM;
     this.network.setRoundTrip(roundTripMs);
     await Promise.all(this.disks.map((disk) => disk.setDelay(syncMs)));
-    const { latencies } = await sell(site, KIOSK, 1, { sales: 1 });
-    assertDelayed(latencies, syncMs + (isCutOff ? 0 : roundTripMs));
   }
 }

@@ -40,7 +40,7 @@ export class Site implements Cluster {
 
   /** Starts a kiosk, and resolves when it responds to clients. Its window may still be loading. */
   async launch(kiosk: number, options: LaunchOptions = {}): Promise<App> {
-    const app = await App.launch([this.checkout, ...this.files.kioskArgs(kiosk)], options);
+    const app = await App.launch([this.checkout, ...this.files.kioskArgs(kiosk)], { wrapper: this.files.wrapper(kiosk), ...options });
     this.apps.set(kiosk, app);
     await app.waitForOutput(/^ready /m);
     return app;
