@@ -2,9 +2,11 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { SettingsFile } from '../../main/routes/settings';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
+import type { Placement } from '../harness/hosts';
+import { SlowNetwork } from '../harness/slowNetwork';
 import { ROOT } from './app';
 import { Etcd } from './etcd';
-import { type Cluster, MANY_CLIENTS, measureOutage, sell } from './load';
+import { assertDelayed, type Cluster, MANY_CLIENTS, measureOutage, sell } from './load';
 import type { Options } from './options';
 import { Page } from './page';
 import { PROCESS_TYPES, type ProcessorTime } from './processes';
@@ -13,6 +15,8 @@ import { Site } from './site';
 import { logProgress } from './system';
 
 const KIOSK_COUNT = 3;
+const ROUND_TRIP_MS = 10;
+const PROBE_ROUND_TRIP_MS = 100;
 const SETTLE_MS = 500;
 const BETWEEN_TAPS_MS = 200;
 /**
@@ -22,10 +26,11 @@ const BETWEEN_TAPS_MS = 200;
 const WARM_UP_SALES = 20;
 const PRINT_DRAIN_MS = 2_000;
 
-/** Starts this checkout's kiosks, etcd, and the baseline's kiosks if there is one. */
-async function startClusters(folder: string, baseline: string | undefined): Promise<readonly Cluster[]> {
-  const clusters: Cluster[] = [await Site.create(folder, KIOSK_COUNT), await Etcd.create(folder)];
+/** Starts this checkout's kiosks, etcd, and the baseline's kiosks if there is one. Without `hosts`, they run on loopback. */
+async function startClusters(folder: string, baseline: string | undefined, hosts?: Placement): Promise<readonly Cluster[]> {
+  const clusters: Cluster[] = [await Site.create(folder, KIOSK_COUNT), await Etcd.create(folder, hosts)];
   if (baseline !== undefined) clusters.push(await Site.create(path.join(folder, 'baseline'), KIOSK_COUNT, baseline));
+  for (const cluster of clusters) if (hosts !== undefined && cluster instanceof Site) await cluster.files.placeOn(hosts);
   await Promise.all(clusters.flatMap((cluster) => cluster.nodes.map((node) => cluster.start(node))));
   return clusters;
 }
@@ -43,28 +48,37 @@ function measureNodes(cluster: Cluster): () => ProcessorTime[] {
   return () => meters.map((read) => read());
 }
 
-/** Measures the latency and the rate of sales with one client and with many, compared with etcd. */
-export async function measureLatency(folder: string, { passes, seconds, baseline }: Options): Promise<Row[]> {
-  const clusters = await startClusters(folder, baseline);
+/** Lets clients sell at each cluster in turn. Throws if a sale is faster than `roundTripMs`. */
+async function measureClients(
+  clusters: readonly Cluster[],
+  { passes, seconds }: Options,
+  clientCount: number,
+  role: 'leader' | 'follower',
+  roundTripMs = 0,
+) {
   const passMs = 1_000 * seconds;
-  const measureClients = async (clientCount: number, role: 'leader' | 'follower') => {
-    logProgress(`  ${clientCount} at the ${role}`);
-    const runPass = async (cluster: Cluster, durationMs: number) => {
-      const leader = await cluster.waitForLeader();
-      const node = role === 'leader' ? leader : cluster.nodes.find((other) => other !== leader)!;
-      await sell(cluster, node, clientCount, { ms: passMs / 3 });
-      const readUsage = measureNodes(cluster);
-      const { latencies, perSecond } = await sell(cluster, node, clientCount, { ms: durationMs });
-      const processorMs = sum(readUsage().map(({ total }) => total)) / latencies.length;
-      return { p50: median(latencies), p99: quantile(latencies, 0.99), perSecond, processorMs };
-    };
-    // The first pass does not count, because V8 compiles a kiosk's code while it runs.
-    for (const cluster of clusters) await runPass(cluster, 3 * passMs);
-    return compareClusters(await measureInterleaved(clusters, passes, (cluster) => runPass(cluster, passMs)));
+  logProgress(`  ${clientCount} at the ${role}`);
+  const runPass = async (cluster: Cluster, durationMs: number) => {
+    const leader = await cluster.waitForLeader();
+    const node = role === 'leader' ? leader : cluster.nodes.find((other) => other !== leader)!;
+    await sell(cluster, node, clientCount, { ms: passMs / 3 });
+    const readUsage = measureNodes(cluster);
+    const { latencies, perSecond } = await sell(cluster, node, clientCount, { ms: durationMs });
+    assertDelayed(latencies, roundTripMs);
+    const processorMs = sum(readUsage().map(({ total }) => total)) / latencies.length;
+    return { p50: median(latencies), p99: quantile(latencies, 0.99), perSecond, processorMs };
   };
-  const manyClients = await measureClients(MANY_CLIENTS, 'leader');
-  const follower = await measureClients(1, 'follower');
-  const oneClient = await measureClients(1, 'leader');
+  // The first pass does not count, because V8 compiles a kiosk's code while it runs.
+  for (const cluster of clusters) await runPass(cluster, 3 * passMs);
+  return compareClusters(await measureInterleaved(clusters, passes, (cluster) => runPass(cluster, passMs)));
+}
+
+/** Measures the latency and the rate of sales with one client and with many, compared with etcd. */
+export async function measureLatency(folder: string, options: Options): Promise<Row[]> {
+  const clusters = await startClusters(folder, options.baseline);
+  const manyClients = await measureClients(clusters, options, MANY_CLIENTS, 'leader');
+  const follower = await measureClients(clusters, options, 1, 'follower');
+  const oneClient = await measureClients(clusters, options, 1, 'leader');
   for (const cluster of clusters) await cluster.kill();
   return [
     ...oneClient({ what: '1 client at the leader, p50', unit: 'ms', atMost: 2 }, (pass) => pass.p50),
@@ -76,6 +90,31 @@ export async function measureLatency(folder: string, { passes, seconds, baseline
     ...oneClient({ what: 'processor time per sale, 1 client', unit: 'ms' }, (pass) => pass.processorMs),
     ...manyClients({ what: 'processor time per sale, 64 clients', unit: 'ms' }, (pass) => pass.processorMs),
   ];
+}
+
+/** Measures the latency of one client while the nodes are a round trip apart. All clusters share the same hosts and links. */
+export async function measureNetwork(folder: string, options: Options): Promise<Row[]> {
+  const network = await SlowNetwork.open(Array.from({ length: KIOSK_COUNT }, (_, index) => index + 1));
+  if (typeof network === 'string') throw new Error(network);
+  const clusters = await startClusters(folder, options.baseline, network);
+  // With the delay, one client makes too few sales for V8 to compile a kiosk's code.
+  for (const cluster of clusters) await sell(cluster, await cluster.waitForLeader(), MANY_CLIENTS, { ms: 3_000 * options.seconds });
+  network.setRoundTrip(ROUND_TRIP_MS);
+  const rows: Row[] = [];
+  for (const role of ['leader', 'follower'] as const) {
+    const makeRows = await measureClients(clusters, options, 1, role, ROUND_TRIP_MS);
+    const what = `${ROUND_TRIP_MS} ms round trip, ${role}`;
+    rows.push(...makeRows({ what: `${what}, p50`, unit: 'ms', atMost: 2 }, (pass) => pass.p50));
+    rows.push(...makeRows({ what: `${what}, p99`, unit: 'ms', atMost: 3 }, (pass) => pass.p99));
+  }
+  // On a slow machine a sale takes a round trip's time anyway, so check each node with a delay that can't be missed.
+  network.setRoundTrip(PROBE_ROUND_TRIP_MS);
+  for (const cluster of clusters) {
+    for (const node of cluster.nodes) assertDelayed((await sell(cluster, node, 1, { sales: 3 })).latencies, PROBE_ROUND_TRIP_MS);
+    await cluster.kill();
+  }
+  await network.close();
+  return rows;
 }
 
 /** Measures how long nothing can be sold after the leader is killed or paused, compared with etcd. */

@@ -4,7 +4,7 @@ import net from 'node:net';
 import path from 'node:path';
 import { json } from 'node:stream/consumers';
 import { findFreePorts } from '../../scripts/ports.mjs';
-import type { GrayHosts } from '../harness/grayHosts';
+import type { Placement } from '../harness/hosts';
 import { EtcdClient } from './etcdClient';
 import type { Client, Cluster } from './load';
 import { Program } from './processes';
@@ -32,11 +32,11 @@ export class Etcd implements Cluster {
   private constructor(
     private readonly folder: string,
     private readonly ports: readonly number[],
-    private readonly hosts: GrayHosts | undefined,
+    private readonly hosts: Placement | undefined,
   ) {}
 
   /** With `hosts`, each node runs on its own host, and clients reach it through a socket file, as they reach a kiosk. */
-  static async create(folder: string, hosts?: GrayHosts): Promise<Etcd> {
+  static async create(folder: string, hosts?: Placement): Promise<Etcd> {
     ensureInstalled('etcd', 'etcd-server');
     logProgress(`  ${run(ETCD_PATH, '--version').split('\n')[0]}`);
     return new Etcd(folder, await findFreePorts(6), hosts);

@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { FAILURE_STATUS, runProgram, UsageError } from '../../main/cli/command';
 import { ROOT } from './app';
-import { measureEvening, measureFailover, measureLatency } from './compare';
+import { measureEvening, measureFailover, measureLatency, measureNetwork } from './compare';
 import { checkDurability } from './durability';
 import { measureFlapping } from './flapping';
 import { FLOOD_PARTS } from './flood';
@@ -22,7 +22,7 @@ import { measureFrames, measureMemory, measureScrolling, measureStart, measureTa
 type Part = (folder: string, options: Options) => Promise<Row[]>;
 
 const BENCHES: Record<string, Record<string, Part>> = {
-  compare: { latency: measureLatency, outage: measureFailover, evening: measureEvening },
+  compare: { latency: measureLatency, network: measureNetwork, outage: measureFailover, evening: measureEvening },
   window: {
     start: withBaseline(measureStart),
     click: withBaseline(measureTaps),

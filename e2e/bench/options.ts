@@ -20,7 +20,8 @@ export interface Options {
 const BENCHES_HELP = `
 Benches and their parts:
   compare     latency   three kiosks next to three nodes of etcd: one client, and 64 clients
-              outage    the same after the leader is killed (--rounds times) or paused (half as often)
+              network   one client, with a round trip of 10 ms between the nodes of both; needs root
+              outage    both on loopback, after the leader is killed (--rounds times) or paused (half as often)
               evening   the processor time of a kiosk while clerks sell and print one sale per second
   window      start     the start of a kiosk next to an empty window, --rounds times
               click     from a tap to the result and to the printed tickets, for ten sales per round
@@ -63,13 +64,13 @@ export function defineProgram(benches: readonly string[], run: (options: Options
     .option('--only <part>', 'run one part of compare, window, gate, gray or flood')
     .option(
       '--passes <n>',
-      'how often latency, evening, protocol, paper, growth and flood repeat a measurement',
+      'how often latency, network, evening, protocol, paper, growth and flood repeat a measurement',
       createIntegerParser('--passes', 1, 100),
       5,
     )
     .option(
       '--seconds <n>',
-      'the length of a pass; the warm-up of latency, a pass of the evening and a fault of gray take three times as long',
+      'the length of a pass; the warm-up of latency and network, a pass of the evening and a fault of gray take three times as long',
       createIntegerParser('--seconds', 1, 30),
       3,
     )

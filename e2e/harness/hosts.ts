@@ -7,6 +7,9 @@ import type { Command } from './process';
 /** The id under which the network switch is stored among the hosts. No kiosk has this id. */
 const SWITCH = 0;
 
+/** Where the nodes of a cluster run. */
+export type Placement = Pick<Hosts, 'address' | 'on'>;
+
 /**
  * A simulated machine for each kiosk, with its own address, firewall and mounts. The network device of host N is called `cableN`. It is
  * plugged into a switch that has no connection to the real network.

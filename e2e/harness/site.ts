@@ -13,7 +13,7 @@ import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { OkResponse } from '../../shared/commands';
 import type { StatusResponse } from '../../shared/commands/status';
 import type { SiteFile } from '../../shared/domain/site';
-import type { Hosts } from './hosts';
+import type { Placement } from './hosts';
 import { BUILD_FOLDER, type Command, type ProgramRun, programCommand, programEnvironment, TestProcess } from './process';
 
 const ATTEMPTS_MAX = 20;
@@ -115,7 +115,7 @@ export class Site {
   }
 
   /** Runs each kiosk on its own host from now on, and writes the hosts' addresses into the site file. */
-  async placeOn(hosts: Pick<Hosts, 'address' | 'on'>): Promise<void> {
+  async placeOn(hosts: Placement): Promise<void> {
     this.wrapper = (kiosk) => hosts.on(kiosk);
     await this.editSite((site) => ({ ...site, kiosks: site.kiosks.map((kiosk) => ({ ...kiosk, host: hosts.address(kiosk.id) })) }));
   }
