@@ -5,7 +5,7 @@ import type { RequestId } from '../../../shared/domain/ids';
 import type { JournalRecord } from '../../log/journal';
 import type { Message } from '../../log/messages';
 import { commandsIn, type Value } from '../../log/values';
-import { isSameIdentity, type Millis, NO_OP, type Route, TICK_MS } from '../../paxos';
+import { type Identity, isSameIdentity, type Millis, NO_OP, type Route, TICK_MS } from '../../paxos';
 import { findCancelTarget } from '../../tickets';
 import type { EngineDeps } from '../effects';
 import type { Mark } from '../health/progress';
@@ -35,8 +35,11 @@ export class Forwarder {
   private unsent: Outgoing[] = [];
   private route: Route | null = null;
   private retriesCheckedAt: Millis = Number.NEGATIVE_INFINITY;
-  /** The requests that were uncommitted when this kiosk stepped down as leader, or pending when it restarted. */
-  private readonly unacknowledged: Set<RequestId>;
+  /**
+   * The commands in the log that this kiosk was the first to propose, and of which it would know if it had committed them. Any other may
+   * have been confirmed although it is above the commit index: by an earlier leader, or by this kiosk before a power cut.
+   */
+  private readonly introduced: WeakSet<Command>;
 
   constructor(
     private readonly deps: Pick<EngineDeps, 'config' | 'replica' | 'progress' | 'tickets' | 'now' | 'enqueueInput' | 'emit'>,
@@ -47,7 +50,7 @@ export class Forwarder {
     const { replica, config } = deps;
     const pending = new Map<RequestId, Command>();
     for (const record of journal) if (record.t === 'pending') pending.set(record.command.requestId, record.command);
-    this.unacknowledged = new Set(pending.keys());
+    this.introduced = new WeakSet(listAbandoned(journal, config.self));
     // A proposer could name this kiosk in a command of its own, so only this kiosk's own records may make it resend a command.
     for (const command of replica.listEntries(replica.commitIndex + 1).flatMap(({ value }) => commandsIn(value)))
       if (command.kiosk === config.self.node && !getTraits(command).resumesAfterRestart) pending.set(command.requestId, command);
@@ -130,35 +133,42 @@ export class Forwarder {
 
   /** Called when any kiosk's command has entered the log at this kiosk, which leads. */
   onProposed(command: Command): void {
+    this.introduced.add(command);
     this.requests.onInFlight(command.requestId);
     if (command.kiosk === this.deps.config.self.node) this.requests.onLogged(command);
   }
 
-  /** Notes the commands that this kiosk has proposed as leader but not committed. Its own become pending, as if they had been forwarded. */
+  /** Makes this kiosk's own commands pending that it has proposed as leader but not committed, as if they had been forwarded. */
   onLeadershipLost(): void {
     // The message that has deposed this kiosk may already have replaced some of its entries.
     const logged = [...this.requests.all()].flatMap(({ sent, journal }) => (journal === 'none' && sent) || []);
-    for (const command of [...logged, ...this.listOwnProposals().flatMap(({ value }) => commandsIn(value))]) {
-      this.unacknowledged.add(command.requestId);
+    const uncommitted = new Set(this.listOwnProposals().flatMap(({ value }) => commandsIn(value)));
+    for (const command of new Set([...logged, ...uncommitted])) {
       // A value from a promise could name this kiosk too, so only its own copy of a command may be resent after a restart.
       const own = getTraits(command).resumesAfterRestart ? this.outgoing.get(command.requestId)?.command : command;
-      if (own?.kiosk === this.deps.config.self.node) this.requests.journal(own, false);
+      if (own?.kiosk !== this.deps.config.self.node || this.requests.findJournaled(own.requestId) !== null) continue;
+      this.requests.journal(own, false);
+      // The second record is for `listAbandoned`.
+      if (uncommitted.has(own) && this.mayDrop(own))
+        this.deps.enqueueInput({ type: 'write', record: { t: 'pending', command: own }, isDeferred: false });
     }
   }
 
   /**
-   * Returns what a recovery commits in place of this kiosk's uncommitted proposals. It leaves out the buys and holds of which this kiosk
-   * has told nobody that they succeeded, because the old majority may still be running, and may have sold the same tickets.
+   * Returns what a recovery commits in place of this kiosk's uncommitted proposals. It leaves out the buys and holds that neither this
+   * kiosk nor an earlier leader can have confirmed, because the old majority may still be running, and may have sold the same tickets.
    */
   planRecovery(): ReadonlyMap<Slot, Value> {
-    if (this.deps.replica.leadership !== null) this.onLeadershipLost();
-    const isKept = (command: Command) => !getTraits(command).isDroppedByRecovery || !this.unacknowledged.has(command.requestId);
     const replace = (value: Value): Value => {
       if (value.kind !== 'batch') return value;
-      const commands = value.commands.filter(isKept);
+      const commands = value.commands.filter((command) => !this.mayDrop(command));
       return commands.length === 0 ? NO_OP : { ...value, commands };
     };
     return new Map(this.listOwnProposals().map(({ slot, value }) => [slot, replace(value)]));
+  }
+
+  private mayDrop(command: Command): boolean {
+    return getTraits(command).isDroppedByRecovery && this.introduced.has(command);
   }
 
   private listOwnProposals() {
@@ -210,6 +220,21 @@ export class Forwarder {
     this.requests.onInFlight(command.requestId);
     this.requests.journal(command, getTraits(command).journal === 'deferred');
   }
+}
+
+/**
+ * Returns the accepted commands that this kiosk had introduced but not committed when it stepped down, unless it has taken part in Paxos
+ * since. Only those have two `pending` records in a row. A single one may date from before the command was committed.
+ */
+function listAbandoned(journal: readonly JournalRecord[], self: Identity): readonly Command[] {
+  const tail = journal.slice(journal.findLastIndex(({ t }) => t === 'promise' || t === 'accept' || t === 'learn') + 1);
+  const ids = tail.map((record) => (record.t === 'pending' ? record.command.requestId : null));
+  const doubled = ids.filter((id, index) => id !== null && id === ids[index + 1]);
+  if (doubled.length === 0) return [];
+  const accepted = journal.flatMap((record) =>
+    record.t === 'accept' && isSameIdentity(record.ballot, self) ? commandsIn(record.value) : [],
+  );
+  return doubled.flatMap((id) => accepted.findLast(({ requestId }) => requestId === id) ?? []);
 }
 
 /** Divides commands among messages. A message that is too large would close the link, again at every retry. */

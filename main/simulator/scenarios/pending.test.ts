@@ -6,6 +6,14 @@ function listPending(site: Site, kiosk: number): string[] {
   return site.view(kiosk).pending.map(({ requestId }) => requestId);
 }
 
+/** Recovers a kiosk that lags behind the log, which the checker can't follow. */
+function recoverUnchecked(site: Site, id: number) {
+  const kiosk = site.kiosk(id);
+  const soldBefore = site.soldCount(id);
+  kiosk.engine!.step(kiosk.clock(), { type: 'recover', at: 0, tag: 'new' });
+  return { soldBefore, soldAfter: site.soldCount(id) };
+}
+
 describe.each(SEEDS)('pending commands, seed %i', (seed) => {
   it('after a restart, are only those that the journal does not show as committed', () => {
     const site = openSite(seed);
@@ -85,5 +93,35 @@ describe.each(SEEDS)('pending commands, seed %i', (seed) => {
     site.recover(leader);
     site.run(500);
     expect(site.soldCount(leader)).toBe(1);
+  });
+
+  it('are kept by a recovery if their leader has them from an earlier one', () => {
+    const site = openSite(seed);
+    const [first, ...others] = leaderFirst(site);
+    awaitConvergence(site);
+    site.onApplied = () => site.isolate(first, true);
+    site.onSent = (from, _to, { t }) => t === 'accept' && from !== first && site.isolate(from);
+    sell(site, first);
+    waitUntil(site, () => others.includes(site.leader()!));
+    const second = site.leader()!;
+    waitUntil(site, () => !site.view(second).reachesMajority);
+    expect(recoverUnchecked(site, second)).toEqual({ soldBefore: 0, soldAfter: 1 });
+  });
+
+  it('are kept by a recovery if their kiosk has forwarded them, confirmed them as leader, and lost power', () => {
+    const site = openSite(seed, {
+      priorities: new Map([
+        [1, 2],
+        [2, 1],
+      ]),
+    });
+    awaitConvergence(site);
+    site.crash(1);
+    const request = site.buy(2);
+    site.onApplied = (kiosk) => kiosk === 2 && site.runLater(0, () => request.result && site.crash(2));
+    expect(awaitResult(site, request).ok).toBe(true);
+    expect(site.view(3).ballot.node).toBe(2);
+    restartOffline(site, 2);
+    expect(recoverUnchecked(site, 2)).toEqual({ soldBefore: 0, soldAfter: 1 });
   });
 });
