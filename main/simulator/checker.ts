@@ -17,7 +17,7 @@ import { isMajority } from './spec/paxos';
 import { nameOf, PaxosConformance } from './spec/paxosConformance';
 import { assertRule } from './violation';
 
-interface ChosenEntry {
+export interface ChosenEntry {
   readonly entry: Entry<Shop>;
   readonly hash: string;
   /** The members that the entry names, if any. */
@@ -62,6 +62,8 @@ export class Checker {
   /** The requests that have reached the log, either as a command or as a reported offline sale. */
   private readonly executedIds = new Set<string>();
   private highestAcknowledgedSlot = 0;
+  /** The entry of each sale that a client has got from the log, by request id. */
+  readonly confirmedSales = new Map<string, ChosenEntry>();
 
   constructor(private readonly kiosks: ReadonlyMap<number, SimulatedKiosk>) {}
 
@@ -284,6 +286,7 @@ export class Checker {
       `${command.requestId} was answered ${JSON.stringify(result)}, which was never its result`,
     );
     this.highestAcknowledgedSlot = Math.max(this.highestAcknowledgedSlot, version.slot);
+    if (result.ok && result.op === 'buy') this.confirmedSales.set(command.requestId, this.chosen[versions[0]!.slot - 1]!);
   }
 
   /** Returns the highest slot whose result a client has received. A read that begins now must reflect at least that slot. */

@@ -50,6 +50,8 @@ describe('random runs', () => {
     expect(branches.total).toBeGreaterThan(250);
     expect(branches.run / branches.total, `never run: ${branches.uncalledFunctions.join(', ')}`).toBeGreaterThan(0.75);
     expect(slots).toBeGreaterThan(SEED_COUNT * 10);
+    expect(sum(({ laggingRecoveries }) => laggingRecoveries)).toBeGreaterThan(SEED_COUNT / 2);
+    expect(sum(({ acceptedSales }) => acceptedSales)).toBeGreaterThan(0);
     expect(seenTypes.size).toBe(MESSAGE_TYPE_COUNT);
   });
 

@@ -7,7 +7,7 @@ import type { Random } from './random';
 import type { Site } from './site';
 import { assertRule } from './violation';
 
-// The last phase of some random runs, in which machines join, with or without a vote, and kiosks are retired and stolen.
+// A late phase of some random runs, in which machines join, with or without a vote, and kiosks are retired and stolen.
 
 const PHASE_MS = 8_000;
 const STEP_MS = 100;
@@ -69,7 +69,8 @@ export function checkRoster(site: Site, random: Random, faults: Faults): void {
   assertRule(undoneStep === null, 'liveness', undoneStep ?? '');
 }
 
-function restoreAll(site: Site): void {
+/** Starts every kiosk, and restores every link. */
+export function restoreAll(site: Site): void {
   for (const id of site.kiosks.keys()) site.start(id);
   site.heal();
 }

@@ -4,6 +4,7 @@ import { type Faults, randomFaults } from './faults';
 import { checkFlapping, FLAP_PATTERNS } from './flapping';
 import { checkIdle } from './idle';
 import { Random } from './random';
+import { checkRecoveries, type RecoveryCounts } from './recoveryRun';
 import { randomBuy, randomRequest } from './requests';
 import { addOfflineCustomer, checkManyEvents, checkReserves, cutPowerAfterSettles, injectReserveFaults, RESERVE_SIZES } from './reserveRun';
 import { checkRoster } from './rosterRun';
@@ -38,7 +39,7 @@ export interface RunOptions {
   readonly faults?: Partial<Faults>;
 }
 
-export interface RunResult {
+export interface RunResult extends Readonly<RecoveryCounts> {
   readonly seed: number;
   readonly steps: number;
   readonly slots: number;
@@ -108,7 +109,7 @@ export function runRandomSimulation(options: RunOptions): RunResult {
   for (const id of survivors) checkOnline(site, id);
   if (options.reserves) checkManyEvents(site, random);
   if (random.chance(0.5)) checkRoster(site, random, faults);
-  return {
+  const result = {
     seed: options.seed,
     steps: site.steps,
     slots: site.checker.length,
@@ -119,6 +120,7 @@ export function runRandomSimulation(options: RunOptions): RunResult {
     messages: site.messageCounts,
     crashPoints: site.crashPoints,
   };
+  return { ...result, ...checkRecoveries(site, random, faults) };
 }
 
 function injectFaults(site: Site, random: Random, faults: Faults, ids: readonly number[], diskRestorers: Map<number, () => void>): void {

@@ -6,6 +6,7 @@ import { PAXOS_VARIANTS } from './paxos';
 import { anyOf, DISAGREEMENT, type RedVariant } from './variant';
 
 const ENGINE = 'main/engine/engine.ts';
+const FORWARDER = 'main/engine/requests/forwarder.ts';
 const BORROWER = 'main/engine/offline/borrower.ts';
 const OFFLINE = 'main/engine/offline/offlineHandler.ts';
 const WRITE_QUEUE = 'main/paxos/writeQueue.ts';
@@ -97,6 +98,33 @@ const ENGINE_VARIANTS: readonly RedVariant[] = [
     patches: [patch(ROSTER, 'if (kiosk !== survivor)', 'if (kiosk !== survivor && kiosk <= 3)')],
     scenario: ({ addLeftBehindKiosk }) => addLeftBehindKiosk(1),
     caughtBy: /a recovery is final|has no answer|model:/,
+  },
+  {
+    name: 'lets a follower learn before the leader',
+    // Of three voters, the leader and one follower are a majority. Paxos allows this, if the leader's vote is durable before it asks.
+    patches: [
+      patch('main/paxos/leader.ts', 'out.send(node, message)', 'out.sendAfterWrites(node, message)'),
+      patch(
+        'main/paxos/replica.ts',
+        'core.out.setDurable(input.lsn);',
+        `$& const slot = core.log.commitIndex + 1;
+        const ballot = core.log.get(slot)?.ballot;
+        const votes = core.voters.filter(({ incarnation }) => [ballot?.incarnation, core.config.self.incarnation].includes(incarnation));
+        const isChosen = votes.length === 2 && core.voters.length <= 3;
+        if (isChosen && core.out.isDurable(core.out.lastLsn) && !core.installing) core.log.markChosen(slot);`,
+      ),
+    ],
+    caughtBy: /recovery keeps confirmed sales/,
+  },
+  {
+    name: "drops an earlier leader's sales in a recovery",
+    patches: [patch(FORWARDER, '&& this.introduced.has(command)', '')],
+    caughtBy: /recovery keeps confirmed sales/,
+  },
+  {
+    name: 'drops what it has only accepted in a recovery',
+    patches: [patch('main/paxos/recovery.ts', 'replacements?.get(slot) ?? value', 'NO_OP')],
+    caughtBy: /recovery keeps confirmed sales/,
   },
 ];
 
