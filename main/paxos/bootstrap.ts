@@ -2,6 +2,7 @@ import type { Ballot, NodeId } from '../../shared/ballot';
 import { canonicalJson } from '../hash';
 import { isSameIdentity } from './configurations';
 import type { Core } from './core';
+import { memberSchema } from './misuse';
 import { HEARTBEAT_MS, type Millis } from './timing';
 import type { AnyApp, App, Bootstrap, Identity, Member } from './values';
 
@@ -109,7 +110,7 @@ export class Bootstrapper {
     this.core.out.sendAfterWrites(node, { t: 'sign', bootstrap: this.core.signedBootstrap });
   }
 
-  /** Returns the bootstrap entry, or null while an initial member is not connected. */
+  /** Returns the bootstrap entry, or null while an initial member is not connected, or describes itself wrongly. */
   private buildEntry(): Bootstrap | null {
     const members: Member[] = [];
     for (const node of [...this.core.config.initialMembers].sort((a, b) => a - b)) {
@@ -118,6 +119,7 @@ export class Bootstrapper {
         const neighbour = this.core.detector.neighbour(node);
         // If a peer already has a log, the cluster exists, and this node must learn that log instead of starting another.
         if (neighbour === undefined || neighbour.status === null || neighbour.status.commitIndex > 0) return null;
+        if (!memberSchema.safeParse(neighbour.peer).success) return null;
         members.push(toMember(neighbour.peer));
       }
     }

@@ -3,7 +3,10 @@ import type { Proposal } from './io';
 import { ALPHA } from './timing';
 import type { AnyApp, App, Bootstrap, Member, Snapshot, Value } from './values';
 
-/** The parameters of a replica. Its callbacks are called from within `step`. They may read the replica, but must not step it. */
+/**
+ * The parameters of a replica. Its callbacks are called from within `step`. They may read the replica, but must not step it.
+ * `misuse.ts` has the allowed values. The timing is no parameter: it is fixed in `timing.ts`.
+ */
 export interface ReplicaConfig<A extends App = AnyApp> {
   /** This node, as it would appear in a configuration. */
   readonly self: Member;
@@ -15,7 +18,10 @@ export interface ReplicaConfig<A extends App = AnyApp> {
    */
   readonly firstRound: number;
 
-  /** Called while this node leads and has a free slot. Returns what to propose in that slot, or null if there is nothing. */
+  /**
+   * Called while this node leads and has a free slot. Returns what to propose in that slot, or null if there is nothing. If
+   * `Leadership.findProposalError` refuses the value, `step` throws before it is journaled or sent.
+   */
   readonly nextProposal: () => Proposal<A> | null;
   /** Returns a random number in [0, 1). It is used to randomize the backoff after a failed election. */
   readonly random: () => number;

@@ -7,6 +7,7 @@ import type { Core } from './core';
 import { getResendMs, isOverdue } from './delays';
 import type { Lsn, Proposal } from './io';
 import { entryBytes, type Message, type MessageOf } from './messages';
+import { findProposalError } from './misuse';
 import type { Promises } from './promises';
 import { BATCH_WAIT_MS, HAND_OVER_TIMEOUT_MS, type Millis, RESEND_MAX_MS, RESEND_MS, STALL_MS } from './timing';
 import { type Identity, NO_OP, type Value } from './values';
@@ -94,11 +95,19 @@ export class Leader {
     if (forcedValue !== null) return { value: forcedValue };
     const proposal = leaving || this.successor !== null || this.isPipelineFull(slot) ? null : config.nextProposal();
     if (proposal !== null) {
+      const error = this.findProposalError(proposal.value);
+      invariant(error === null, `a proposal is refused: ${error}`);
       invariant(proposal.value.kind !== 'configuration' || !this.isChangePending, `slot ${slot}: one change at a time`);
       return proposal;
     }
     // A new configuration must come into force even if no commands arrive, so fill the log with no-ops up to and including its first slot.
     return slot <= log.configurations.newest!.fromSlot ? { value: NO_OP } : null;
+  }
+
+  findProposalError(value: Value): string | null {
+    const { log, detector } = this.core;
+    const { members } = log.configurations.newest!;
+    return findProposalError(value, (member) => isMember(members, member) || detector.findLinkedNeighbour(member) !== undefined);
   }
 
   /** Phase 2a at this node, which also votes for its own proposal. */

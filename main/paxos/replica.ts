@@ -19,6 +19,7 @@ import { Leader } from './leader';
 import { LeaderMonitor } from './leaderMonitor';
 import { Learner } from './learner';
 import type { Message, PeerStatus } from './messages';
+import { findConfigError } from './misuse';
 import { Reads } from './reads';
 import { forceRecovery } from './recovery';
 import { replayJournal } from './replay';
@@ -34,6 +35,8 @@ const ENTRIES_PER_READY_MAX = 1_000;
 /** What the application may know about this node's leadership, in order to decide what to propose. */
 export interface Leadership<A extends App = AnyApp> extends Pick<Leader, 'ballot' | 'isChangePending'> {
   isAnyProposed(predicate: (value: Value<A>) => boolean): boolean;
+  /** Returns why `nextProposal` must not return this value, or null. For a configuration, the answer may change with the links. */
+  findProposalError(value: Value<A>): string | null;
 }
 
 /**
@@ -69,16 +72,20 @@ export class Replica<A extends App = AnyApp> {
    * Restores a replica from what is on disk, or creates an empty one. After a restore, `takeReady` returns all committed entries above the
    * snapshot again, so that the application can replay them.
    * @param memberships the membership entries that the application kept in the snapshot
-   * @throws InvariantError if the journal contradicts itself
+   * @throws InvariantError if a parameter is wrong, or the journal contradicts itself
    */
   constructor(
     config: ReplicaConfig<A>,
     { snapshot, promised, records }: PersistedState<A> = { snapshot: null, promised: ZERO_BALLOT, records: [] },
-    memberships: readonly MembershipEntry[] = [],
+    memberships?: readonly MembershipEntry[],
   ) {
-    const start = snapshot === null ? null : { slot: snapshot.slot, memberships };
+    const fullConfig = withDefaults(config as unknown as ReplicaConfig);
+    const error = findConfigError(fullConfig);
+    invariant(error === null, `wrong parameter ${error}`);
+    invariant(snapshot === null || memberships !== undefined, 'a snapshot needs its memberships');
+    const start = snapshot === null ? null : { slot: snapshot.slot, memberships: memberships! };
     const durable = replayJournal(records as readonly JournalRecord[], start, promised);
-    const core = new Core(withDefaults(config as unknown as ReplicaConfig), durable, () => ({
+    const core = new Core(fullConfig, durable, () => ({
       claims: this.role.kind !== 'follower',
       serves: this.role.kind === 'leader' && !core.leaving,
       overdueMs: this.role.kind === 'leader' ? this.role.overdueMs : 0,

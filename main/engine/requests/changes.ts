@@ -23,7 +23,14 @@ export type Plan = ConfigurationEntry | ChangeCommand;
  * Decides what the leader proposes for a change command. Returns null if the command has to stay queued, for example until the new kiosk
  * has caught up. Only one configuration may be pending at a time.
  */
-export function planChange(deps: ChangeDeps, { isChangePending }: Leadership<Shop>, command: ChangeCommand): Plan | null {
+export function planChange(deps: ChangeDeps, leadership: Leadership<Shop>, command: ChangeCommand): Plan | null {
+  const plan = draftPlan(deps, leadership, command);
+  // The members come from a peer's hello and from earlier leaders' entries. Wrong ones must not stop this leader.
+  const isRefused = plan !== null && 'kind' in plan && leadership.findProposalError(plan) !== null;
+  return isRefused ? { ...command, outcome: 'not_allowed' } : plan;
+}
+
+function draftPlan(deps: ChangeDeps, { isChangePending }: Leadership<Shop>, command: ChangeCommand): Plan | null {
   const { config, replica } = deps;
   const tickets = deps.tickets();
   const { members } = replica.configurations.newest!;

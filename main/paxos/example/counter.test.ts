@@ -145,6 +145,21 @@ test('a cluster starts although a node describes itself with a field of its own'
   expect(await read(world)).toBe(0);
 });
 
+test('a leader refuses wrong proposals, and goes on', async () => {
+  const world = await openCluster();
+  world.start(4);
+  const change = (...ids: number[]) => world.node(1).propose({ kind: 'configuration', members: ids.map((id) => world.node(id).self) });
+  expect(() => change()).toThrow('at least one');
+  await expect(world.node(1).add(command(1, Number.NaN))).rejects.toThrow('JSON');
+  // The second change becomes wrong while it waits for the first.
+  change(1, 2);
+  change(1, 4);
+  world.crash(4);
+  await addAll(world, 1, 1);
+  expect(await read(world)).toBe(1);
+  expect(world.node(1).replica.view().members).toMatchObject([{ node: 1 }, { node: 2 }]);
+});
+
 test('the README quotes the whole example, as it is', () => {
   const readFile = (name: string) => readFileSync(new URL(name, import.meta.url), 'utf8');
   const toLines = (text: string) => text.split('\n').flatMap((line) => line.trim() || []);

@@ -189,9 +189,14 @@ export class CounterNode {
     return isDone ? this.state.count : null;
   }
 
-  /** Returns false unless this node leads. Even then, the value is lost if the leader changes too soon. */
+  /**
+   * Returns false unless this node leads. Even then, the value is lost if the leader changes too soon.
+   * @throws Error if the value is refused. The node goes on.
+   */
   propose(value: Value<Counter>): boolean {
     if (this.replica.leadership === null) return false;
+    const error = this.replica.leadership.findProposalError(value);
+    if (error !== null) throw new Error(error);
     this.proposals.push(value);
     this.step({ type: 'activity' });
     return true;
@@ -201,7 +206,8 @@ export class CounterNode {
     const [value] = this.proposals;
     if (value === undefined || (value.kind === 'configuration' && this.replica.leadership?.isChangePending)) return null;
     this.proposals.shift();
-    return { value };
+    // New members may have lost their links while the value has waited.
+    return this.replica.leadership!.findProposalError(value) === null ? { value } : this.nextProposal();
   }
 
   private async waitUntil(isDone: () => boolean): Promise<boolean> {

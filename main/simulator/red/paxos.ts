@@ -94,6 +94,18 @@ export const PAXOS_VARIANTS: readonly RedVariant[] = [
     caughtBy: /the first value of the new members/,
   },
   {
+    name: 'proposes a wrong value',
+    patches: [patch(LEADER, 'this.findProposalError(proposal.value)', 'null')],
+    scenario: (scenarios) => scenarios.proposeNoMembers(),
+    caughtBy: /a configuration without members/,
+  },
+  {
+    name: 'lets a wrong value from a peer stop the leader',
+    patches: [patch('main/engine/requests/changes.ts', 'leadership.findProposalError(plan) !== null', 'false')],
+    scenario: (scenarios) => scenarios.addMalformedKiosk(),
+    caughtBy: /a proposal is refused: members.3.incarnation/,
+  },
+  {
     name: 'lets two changes of the members overlap',
     // The engine's own rule, that a change follows the applied log directly, would hide the fault.
     patches: [

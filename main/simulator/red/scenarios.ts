@@ -31,6 +31,7 @@ export { releaseLongHold, submitInvalidCommand } from '../scenarios/door';
 export { addKioskWithoutKeys, pairBehindVoter, retireNeededVoter, returnReplacedVoter, takeNeededVote } from '../scenarios/keys';
 export { scanWhileLoading } from '../scenarios/loading';
 export { loseCounter } from '../scenarios/lostCounter';
+export { addMalformedKiosk } from '../scenarios/misuse';
 export { printAroundPowerCut, scanTwiceAtOnce } from '../scenarios/offline';
 export { addLeftBehindKiosk, meetOtherLog, startOldMinority } from '../scenarios/recovery';
 export { removeWithHalfTheHistory } from '../scenarios/roster';
@@ -40,6 +41,12 @@ export function receiveInvalidVotes(): void {
   const node = new TestReplica(1);
   sendInvalidVotes(node);
   expect(node.applied.slice(1), 'the slots chosen by invalid votes').toEqual([]);
+}
+
+export function proposeNoMembers(): void {
+  const node = new TestReplica(1);
+  node.becomeLeader();
+  expect(() => node.propose(configuration()), 'a configuration without members').toThrow();
 }
 
 export function findTwoValues(): void {
