@@ -8,7 +8,7 @@ files:
   - "!out/**/*.map"
   - "!out/.sources"
   # Developer tools, which a kiosk does not need.
-  - "!out/main/{nemesis,bench,flooder,simulate,fuzz,story}.js"
+  - "!out/main/{nemesis,bench,flooder,simulate,fuzz,story,counter}.js"
   # All code is bundled, with its licences in out/{main,renderer}/licences.md.
   - "!node_modules/**"
   - package.json

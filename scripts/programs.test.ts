@@ -23,6 +23,7 @@ describe('every program has a help text', () => {
     ['out/main/cli.js doctor', 'npm run doctor'],
     ['out/main/fuzz.js', '--count'],
     ['out/main/simulate.js', '--seed <n>'],
+    ['scripts/run.mjs counter', 'npm run counter'],
     ['out/main/bench.js', '--seconds'],
     ['out/main/nemesis.js', '--cuts'],
     ['scripts/run.mjs kiosk', '--start-over'],

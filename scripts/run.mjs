@@ -16,7 +16,7 @@ import { electronCommand, forwardErrors } from './start/electron.mjs';
 const [program = '', ...args] = process.argv.slice(2);
 
 /** The developers' programs have bundles of their own. All others are subcommands of cli.js. */
-const DEVELOPER_PROGRAMS = ['simulate', 'bench', 'nemesis', 'fuzz'];
+const DEVELOPER_PROGRAMS = ['simulate', 'bench', 'nemesis', 'fuzz', 'counter'];
 
 /** @param {NonNullable<ReturnType<typeof findKiosk>>} kiosk */
 function runWithWindow({ id, siteFile, paths }) {

@@ -3,7 +3,7 @@
  *
  * README.md explains how to use it, and in which order to read it. This file exports all that a user needs.
  */
-export { type Ballot, type Incarnation, type NodeId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
+export { type Ballot, ballotSchema, type Incarnation, type NodeId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
 export { InvariantError } from '../../shared/invariant';
 export type { BootstrapStatus } from './bootstrap';
 export { ChunkSizer } from './chunkSizer';
@@ -14,6 +14,7 @@ export type { Fitness } from './fitness';
 export type { Amnesia, Envelope, Input, LogStart, Lsn, Peer, Proposal, Ready, Route, WriteRequest } from './io';
 export { createRecordSchema, type JournalRecord, type ObservedVote, type PersistedState } from './journal';
 export { createMessageSchema, type Message, type PeerStatus } from './messages';
+export { memberSchema } from './misuse';
 export { type Leadership, Replica } from './replica';
 export type { RoundTripEstimate } from './roundTrip';
 export type { Progress } from './snapshots';

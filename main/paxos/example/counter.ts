@@ -66,7 +66,7 @@ export interface Io {
   random(): number;
 }
 
-/** The first thing that each end of a new link sends. */
+/** The first thing that each end of a new link sends: first the dialler, and then the listener. */
 export interface Hello {
   readonly self: Member;
   readonly observedVotes: readonly ObservedVote[];
