@@ -1,5 +1,5 @@
 import { describeCommand, describeOutcome, type SiteContext } from '../../shared/api/commandText';
-import { isHousekeeping } from '../../shared/api/housekeeping';
+import { isHousekeeping, isStep } from '../../shared/api/housekeeping';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import { groupByEvent } from '../../shared/api/orderText';
 import type { ShowResponse } from '../../shared/api/responses';
@@ -144,9 +144,8 @@ export function formatLogEntry(entry: LogEntryView, site: Site): string {
 /** Reports whether a command is only a step of another: a sale's first print, a part of an import, or an attempt that is repeated once reserves are back. */
 function isSideStep(command: LoggedCommand): boolean {
   if (!command.result.ok) return command.result.reason === 'lent';
-  if (command.op === 'list') return command.change === 'stage';
-  if (command.op === 'print') return command.result.copies.every((copy) => copy === 0);
-  return command.op === 'confirm' && !command.missing;
+  const isCopy = command.op === 'print' && command.result.copies.some((copy) => copy > 0);
+  return isStep(command) && !isCopy;
 }
 
 function formatHolds({ name, holds = [] }: EventState, site: TimeFormat): readonly string[] {

@@ -2,7 +2,7 @@
  * What the trace keeps of messages and values. An outline is small however large the original is, and it has no secrets and no names: of a
  * command it keeps only the operation and, for a sale, the number of tickets.
  */
-import { isAutomatic } from '../../shared/api/housekeeping';
+import { isAutomatic, isStep } from '../../shared/api/housekeeping';
 import type { Ballot, Slot } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
 import type { SlotRange } from '../../shared/commands/trace';
@@ -96,7 +96,8 @@ export function outlineValue(value: Value): ValueOutline {
 function outlineCommands(commands: readonly Command[]): CommandOutline {
   const sale = commands.find((command) => command.op === 'buy');
   const tickets = sale?.items.reduce((sum, { n }) => sum + n, 0) ?? 0;
-  const asked = sale ?? commands.find((command) => !isAutomatic(command, command.op === 'settle' && command.sales.length > 0));
+  const asked =
+    sale ?? commands.find((command) => !isStep(command) && !isAutomatic(command, command.op === 'settle' && command.sales.length > 0));
   // A batch without commands only sets the log's time.
   const op = (asked ?? commands[0])?.op ?? 'time';
   return { kind: 'command', op, tickets, count: commands.length, isHousekeeping: asked === undefined };

@@ -113,6 +113,7 @@ describe('the trace', () => {
     const command = (op: string, fields = {}) => ({ ...BASE, op, ...fields }) as Command;
     const [lend, shift] = [command('lend'), command('shift')];
     const automatic = [lend, command('settle', { sales: [] }), ...['clerk', 'shift'].map((op) => command(op, { requestId: `demo-${op}` }))];
+    automatic.push(command('print'), command('confirm'), command('list', { action: { kind: 'stage' } }));
     const housekeeping: Value[] = [{ kind: 'no-op' }, { kind: 'version', version: 2 }, batch([]), ...automatic.map((one) => batch([one]))];
     const listMarked = (value: Value) =>
       playElection(value)
@@ -121,6 +122,8 @@ describe('the trace', () => {
         .map(nameTraceEvent);
     for (const value of housekeeping) expect(listMarked(value)).toEqual(['accept', 'chosen']);
     for (const asked of [[lend, buy(1)], [lend, shift], [command('settle', { sales: [{}] })]]) expect(listMarked(batch(asked))).toEqual([]);
+    for (const news of [command('confirm', { missing: [0] }), command('list', { action: { kind: 'change' } })])
+      expect(listMarked(batch([news]))).toEqual([]);
 
     const { trace, log, paxos } = playElection(batch([buy(1)]));
     for (const value of [...housekeeping, ...housekeeping, ...housekeeping]) log.push({ slot: ++paxos.commitIndex, ballot: SECOND, value });

@@ -1,5 +1,6 @@
 // This file imports no schemas, because the page loads it at start-up.
 
+import type { Command } from '../commands';
 import { DEMO_REQUEST_PREFIX } from '../constants';
 import type { LoggedCommand } from './log';
 
@@ -16,4 +17,13 @@ export function isAutomatic({ op, requestId }: Pick<LoggedCommand, 'op' | 'reque
 export function isHousekeeping(command: LoggedCommand): boolean {
   if (!command.result.ok) return false;
   return isAutomatic(command, command.op === 'settle' && command.result.sales.length + command.result.notes.length > 0);
+}
+
+/**
+ * Reports whether a command is only a step of another: of printing a sale, or of importing a list. It needs no result, so it also judges a
+ * command that is not chosen yet.
+ */
+export function isStep(command: Command | LoggedCommand): boolean {
+  if (command.op === 'list') return ('action' in command ? command.action.kind : command.change) === 'stage';
+  return command.op === 'print' || (command.op === 'confirm' && !command.missing);
 }

@@ -18,7 +18,7 @@ export const protocol: Catalogue['protocol'] = {
   diagram: 'Nachrichten, die dieser Kiosk gesendet und empfangen hat',
   scope: 'Nur eigene Nachrichten',
   housekeeping: 'Routine',
-  housekeepingHint: 'Auch zeigen, was die Kioske von selbst tun, etwa leere Einträge und Vorräte',
+  housekeepingHint: 'Auch zeigen, was die Kioske von selbst tun, etwa leere Einträge, Druckvermerke und Vorräte',
   leads: 'führt',
   arrow: (from, to) => `Von Kiosk ${from} an ${to}:`,
   skipped: (count) => `${count} ausgelassen`,

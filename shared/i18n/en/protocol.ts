@@ -19,7 +19,7 @@ export const protocol = {
   diagram: 'Messages that this kiosk sent and received',
   scope: 'Only its own messages',
   housekeeping: 'Housekeeping',
-  housekeepingHint: 'Also show what the kiosks do by themselves, such as no-ops and taking reserves',
+  housekeepingHint: 'Also show what the kiosks do by themselves, such as no-ops, recording prints and taking reserves',
   leads: 'leads',
   arrow: (from: number, to: string) => `From kiosk ${from} to ${to}:`,
   skipped: (count: number) => `${count} skipped`,
