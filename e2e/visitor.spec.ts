@@ -11,7 +11,7 @@ import { ROOT } from './harness/process';
 import { Site } from './harness/site';
 import { Animation } from './helpers/animation';
 import { call, execute } from './helpers/api';
-import { button, goToScreen, press, resultPanel, sell } from './helpers/clerk';
+import { button, goToScreen, press, printDialog, resultPanel, sell } from './helpers/clerk';
 import { expectSameMessages } from './helpers/diagram';
 import { checkThemes, expectCleanLayout } from './helpers/looks';
 
@@ -64,6 +64,14 @@ test.skip(process.platform !== 'linux', 'it needs a virtual display');
 
 function demoButton(page: Page, name: string) {
   return page.getByRole('complementary').getByRole('button', { name: new RegExp(`^${name}`) });
+}
+
+/** Clicks a demo button while a sale's print dialog is open. The dialog's backdrop gets the click, so Playwright has to be forced. */
+async function clickBesidePrintDialog(page: Page, name: string): Promise<void> {
+  const { y, height } = (await printDialog(page).boundingBox())!;
+  expect(y + height).toBeLessThan((await demoButton(page, name).boundingBox())!.y);
+  await demoButton(page, name).click({ force: true });
+  await expect(printDialog(page)).toBeHidden();
 }
 
 /**
@@ -133,8 +141,7 @@ test(
     await expect(activity).toContainText(/Kiosk [13] leads.*Lost contact with kiosk 2/);
     await sell(buyPage, 1);
     await expect(resultPanel(buyPage)).toContainText('Ticket 3');
-    const laterButton = dialog.getByRole('button', { name: 'Later' });
-    await laterButton.click();
+    await clickBesidePrintDialog(buyPage, 'Buy');
     await demoButton(kiosksPage, 'Restart').click();
     const restartedPage = await windowOf(2);
     await demoButton(restartedPage, 'Show').click();
@@ -157,6 +164,9 @@ test(
     const fifthPage = windows[4]!;
     await sell(fifthPage, 1);
     await expect(resultPanel(fifthPage)).toContainText('Ticket 4');
+    // A dialog with entries stays open.
+    await printDialog(fifthPage).locator('.preview').click();
+    await demoButton(fifthPage, 'Show').click({ force: true });
     await fifthPage.getByRole('button', { name: 'Later' }).click();
 
     await execute(restartedPage, { op: 'change', change: 'leader', kiosk: 1 });
@@ -166,8 +176,7 @@ test(
     await nextEvent.click();
     await sell(buyPage, 1);
     await expect(resultPanel(buyPage)).toContainText('not yet reported');
-    await laterButton.click();
-    await demoButton(buyPage, 'Crash').click();
+    await clickBesidePrintDialog(buyPage, 'Crash');
     await expect(dialog).toContainText('it will be plugged in again');
     await dialog.getByRole('button', { name: 'Cancel' }).click();
     // Only a kiosk that has crashed can be started, whichever side of the pulled cable a window is on.

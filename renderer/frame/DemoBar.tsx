@@ -26,7 +26,7 @@ export function DemoBar({ view, screen, onNavigate }: { view: KioskView; screen:
   const stoppedKiosks = useStoppedKiosks(view);
   const restart = () => startKiosks(stoppedKiosks);
   return (
-    <aside className="demo-bar strip not-printed" aria-label={demo.title}>
+    <aside className="demo-bar strip not-printed" aria-label={demo.title} data-closes-dialogs>
       <p className="demo-label bold">{demo.label}</p>
       {DEMO_STEPS.map((step) => (
         <Step

@@ -42,7 +42,8 @@ function listOpenDialogs(fromRank = 0): HTMLDialogElement[] {
 
 /**
  * A modal dialog. It traps the focus while it is open, and restores the previous focus when it closes. Escape closes it until something is
- * entered in its form. From then on, only its buttons do.
+ * entered in its form. From then on, only its buttons do. While Escape would close it, so does a tap on a button inside an element with
+ * `data-closes-dialogs`, and that button is pressed.
  */
 export function Dialog({ title, className = '', isDismissible = false, hasEntries = false, onClose, children }: DialogProps) {
   const ref = useRef<HTMLDialogElement>(null);
@@ -72,20 +73,22 @@ export function Dialog({ title, className = '', isDismissible = false, hasEntrie
   const noteUse = (event: SyntheticEvent) => {
     wasUsed.current ||= !('key' in event && event.key === 'Escape');
   };
-  useStrayKeyGuard(
-    ref,
-    (dialog) => onClose === null || hasEntries || (wasUsed.current && ![firstEntries.current, ''].includes(readEntries(dialog))),
-  );
+  const mustStay = (dialog: HTMLDialogElement) =>
+    onClose === null || hasEntries || (wasUsed.current && ![firstEntries.current, ''].includes(readEntries(dialog)));
+  useStrayKeyGuard(ref, mustStay);
   // The close event is asynchronous, so the dialog may have been reopened since. It also comes when the dialog is only hidden.
   const handleClose = () => {
     if (ref.current?.open !== false || !openDialogs.has(ref.current)) return;
     if (onClose === null) ref.current.showModal();
     else onClose();
   };
-  const handleClick = ({ target, currentTarget, clientX: x, clientY: y }: MouseEvent) => {
-    const { left, right, top, bottom } = currentTarget.getBoundingClientRect();
-    const isOutside = target === currentTarget && (x < left || x > right || y < top || y > bottom);
-    if (onClose === null || !isDismissible || hasEntries || !isOutside) return;
+  const handleClick = ({ target, currentTarget, clientX: x, clientY: y }: MouseEvent<HTMLDialogElement>) => {
+    const isHit = (element: Element) => {
+      const { left, right, top, bottom } = element.getBoundingClientRect();
+      return x >= left && x < right && y >= top && y < bottom;
+    };
+    if (onClose === null || target !== currentTarget || isHit(currentTarget) || mustStay(currentTarget)) return;
+    if (!isDismissible && ![...document.querySelectorAll('[data-closes-dialogs] button:enabled')].some(isHit)) return;
     flushSync(onClose);
     document.elementFromPoint(x, y)?.closest('button')?.click();
   };
