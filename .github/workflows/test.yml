@@ -48,7 +48,7 @@ jobs:
       - run: npm run dist
         id: dist
         if: ${{ !cancelled() && steps.electron.outcome == 'success' }}
-      - name: Start the packaged app, and sell a ticket
+      - name: Sell in the packaged app, and pair, kill and restart a second kiosk
         if: ${{ !cancelled() && steps.dist.outcome == 'success' }}
         shell: bash
         run: |
@@ -63,7 +63,8 @@ jobs:
       - uses: actions/upload-artifact@v6
         if: ${{ !cancelled() && steps.dist.outcome == 'success' }}
         with:
-          name: installers-${{ matrix.os }}
+          # Installers of a system that has failed can be examined, but are not published.
+          name: installers-${{ job.status }}-${{ matrix.os }}
           if-no-files-found: error
           compression-level: 0
           path: |
@@ -79,7 +80,8 @@ jobs:
           path: test-results
 
   release:
-    if: github.event_name == 'push' && github.ref_type == 'tag'
+    # A system that fails does not hold back the others. If it passes when it is run again, its installers are added.
+    if: ${{ !cancelled() && github.event_name == 'push' && github.ref_type == 'tag' }}
     needs: test
     runs-on: ubuntu-24.04
     timeout-minutes: 15
@@ -91,7 +93,7 @@ jobs:
           persist-credentials: false
       - uses: actions/download-artifact@v7
         with:
-          pattern: installers-*
+          pattern: installers-success-*
           merge-multiple: true
           path: installers
       - name: Publish the installers, with this version's section of the changelog
@@ -102,6 +104,14 @@ jobs:
           if [ "$GITHUB_REF_NAME" != "v$version" ]; then
             echo "The tag is $GITHUB_REF_NAME, but package.json has version $version." >&2
             exit 1
+          fi
+          if ! compgen -G 'installers/*' > /dev/null; then
+            echo "No system has passed its tests." >&2
+            exit 1
+          fi
+          if gh release view "$GITHUB_REF_NAME" > /dev/null 2>&1; then
+            gh release upload "$GITHUB_REF_NAME" installers/* --clobber
+            exit
           fi
           awk -v version="$version" '$1 == "##" { isWanted = $2 == version; next } isWanted' CHANGELOG.md > notes.md
           gh release create "$GITHUB_REF_NAME" installers/* --verify-tag --title "Quorum Kiosk $version" --notes-file notes.md

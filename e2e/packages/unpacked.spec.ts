@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
-import { chromium, expect, test } from '@playwright/test';
+import { chromium, expect, type Page, test } from '@playwright/test';
 import { PAGE_URL } from '../../main/window/pages';
 import { type Command, execOutput, TestProcess } from '../harness/process';
-import { Site } from '../harness/site';
+import { removeFolder, Site } from '../harness/site';
 import { print, resultPanel, sell } from '../helpers/clerk';
 import { BUILD_TIMEOUT_MS, RELEASE_FOLDER, runDist, UNPACKED_FOLDER } from './release';
 import { TemporaryUser, whyNoUser } from './user';
@@ -27,31 +27,61 @@ async function installFor(user: TemporaryUser): Promise<Command> {
   return user.wrapCommand(path.join(folder, 'quorum-kiosk'), [], { DISPLAY: await user.startDisplay() });
 }
 
-test('the packaged app starts, sells a ticket and prints it', async () => {
+/** Returns the kiosk's page of an app that was started with a debugging port. */
+async function connectTo(app: TestProcess): Promise<Page> {
+  const announcement = await app.waitForLine(/^DevTools listening on /);
+  expect(announcement, app.stderr).not.toBeNull();
+  const [context] = (await chromium.connectOverCDP(announcement!.split(' ').at(-1)!)).contexts();
+  const findPage = () => context!.pages().find((page) => page.url() === PAGE_URL);
+  await expect.poll(findPage).toBeDefined();
+  return findPage()!;
+}
+
+test('the packaged app sells and prints, and pairs a second kiosk, which is killed and restarts with its vote', async () => {
   test.setTimeout(BUILD_TIMEOUT_MS);
   if (!existsSync(PROGRAM)) await runDist('dir');
   // The packaged app needs Chromium's sandbox, which does not work for root.
   const user = whyNoUser() === null ? await TemporaryUser.create() : null;
   const site = new Site(await mkdtemp(path.join(user?.home ?? os.tmpdir(), 'qk-site-')));
-  let app: TestProcess | undefined;
+  const apps: TestProcess[] = [];
   try {
     await site.createFiles({ kiosks: 1 });
     const command = user === null ? [PROGRAM] : await installFor(user);
-    const env = { ...process.env, QUORUM_HOME: site.folder, XDG_STATE_HOME: site.folder, LANGUAGE: 'en' };
-    app = new TestProcess([...command, ...site.kioskArgs(1), '--remote-debugging-port=0'], { env });
-    const announcement = await app.waitForLine(/^DevTools listening on /);
-    expect(announcement, app.stderr).not.toBeNull();
-    const [context] = (await chromium.connectOverCDP(announcement!.split(' ').at(-1)!)).contexts();
-    const findPage = () => context!.pages().find((page) => page.url() === PAGE_URL);
-    await expect.poll(findPage).toBeDefined();
-    const page = findPage()!;
-    await sell(page, 1);
-    await expect(resultPanel(page)).toContainText('Ticket 1');
-    await print(page);
-    expect(await site.ask(1, { op: 'show' })).toMatchObject({ state: { events: [{ sold: 1 }] } });
+    const start = (machine: string, ...args: readonly string[]) => {
+      const home = path.join(site.folder, machine);
+      const env = { ...process.env, QUORUM_HOME: home, XDG_STATE_HOME: home, XDG_CONFIG_HOME: home, LANGUAGE: 'en' };
+      apps.push(new TestProcess([...command, ...args, '--remote-debugging-port=0'], { env }));
+      return connectTo(apps.at(-1)!);
+    };
+    const first = await start('first', ...site.kioskArgs(1));
+    await sell(first, 1);
+    await expect(resultPanel(first)).toContainText('Ticket 1');
+    await print(first);
+
+    const { code, addresses } = JSON.parse((await site.runClient(1, ['invite'])).stdout);
+    const codeFile = path.join(site.folder, 'code');
+    await writeFile(codeFile, code);
+    const second = await start('second', '--join', addresses[0], '--code-file', codeFile);
+    await expect(second.getByTestId('majority-bar')).toContainText('2 of 2');
+    await expect(second.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling');
+    await sell(second, 1);
+    await expect(resultPanel(second)).toContainText('Ticket 2');
+    await print(second);
+
+    await apps.at(-1)!.end('SIGKILL');
+    await expect(first.getByTestId('majority-bar')).not.toHaveAttribute('data-connection', 'selling');
+    // A site of two needs both votes, so it sells again only if the killed kiosk has kept its keys and its journal.
+    const restarted = await start('second');
+    await expect(restarted.getByTestId('majority-bar')).toHaveAttribute('data-connection', 'selling');
+    await sell(restarted, 1);
+    await expect(resultPanel(restarted)).toContainText('Ticket 3');
+    await expect.poll(() => site.ask(1, { op: 'show' })).toMatchObject({ state: { members: [1, 2], events: [{ sold: 3 }] } });
+  } catch (error) {
+    for (const app of apps) process.stderr.write(`${app.describe()}\n`);
+    throw error;
   } finally {
-    await app?.end();
+    await Promise.all(apps.map((app) => app.end()));
     await user?.remove();
-    await rm(site.folder, { recursive: true, force: true, maxRetries: 5 });
+    await removeFolder(site.folder);
   }
 });

@@ -25,9 +25,16 @@ it("a tag publishes the installers with its section of the changelog, unless it 
   const script = readFileSync(path.join(FOLDER, 'test.yml'), 'utf8').split('run: |').at(-1)!;
   const cwd = tempPath('checkout');
   for (const file of ['package.json', 'CHANGELOG.md']) cpSync(path.join(ROOT, file), path.join(cwd, file));
+  const publish = (tag: string, isReleased = false) => {
+    const gh = `gh() { echo "$@"; [ "$2" != view ] || ${isReleased}; }`;
+    return spawnSync('bash', ['-ec', `${gh}; GITHUB_REF_NAME=${tag}; ${script}`], { cwd, encoding: 'utf8' });
+  };
+  expect(publish(`v${APP_VERSION}`)).toMatchObject({ status: 1, stdout: '', stderr: 'No system has passed its tests.\n' });
   cpSync(path.join(ROOT, 'LICENSE'), path.join(cwd, 'installers/a.deb'));
-  const publish = (tag: string) =>
-    spawnSync('bash', ['-ec', `gh() { echo "$@"; }; GITHUB_REF_NAME=${tag}; ${script}`], { cwd, encoding: 'utf8' });
+  expect(publish(`v${APP_VERSION}`, true)).toMatchObject({
+    status: 0,
+    stdout: `release upload v${APP_VERSION} installers/a.deb --clobber\n`,
+  });
   expect(publish('v99.0.0')).toMatchObject({ status: 1, stdout: '' });
   expect(publish(`v${APP_VERSION}`).stdout).toContain(`release create v${APP_VERSION} installers/a.deb `);
   const notes = readFileSync(path.join(cwd, 'notes.md'), 'utf8');
