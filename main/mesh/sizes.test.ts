@@ -1,4 +1,4 @@
-/** No kiosk may send what its receiver must refuse. This checks the largest messages, and that docs/protocol.md lists every kind. */
+/** No kiosk may send what its receiver must refuse. This checks the largest messages, and that docs/above-paxos.md lists every kind. */
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
@@ -111,7 +111,7 @@ it('the largest request to start over fits', () => {
 });
 
 it('the documentation says what bounds each kind', () => {
-  const [, section = ''] = readFileSync(new URL('../../docs/protocol.md', import.meta.url), 'utf8').split('### The size of messages');
-  const table = section.split('###')[0]!;
+  const [, section = ''] = readFileSync(new URL('../../docs/above-paxos.md', import.meta.url), 'utf8').split('## The size of messages');
+  const table = section.split('##')[0]!;
   expect(KINDS.map(([kind]) => kind).filter((kind) => !table.includes(`\`${kind}\``))).toEqual([]);
 });

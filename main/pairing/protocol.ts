@@ -14,7 +14,7 @@ import { savedKeyringSchema } from '../site/keyring';
 import { isSignedBy } from '../site/keys';
 import { withTimeout } from '../timeout';
 
-/** The messages with which a new machine joins a site. See "Pairing" in docs/protocol.md. */
+/** The messages with which a new machine joins a site. See "Pairing" in docs/above-paxos.md. */
 
 /** The length of a pairing code: 80 bits. A shorter code would not be safe, because whoever receives a proof can test guesses offline. */
 const CODE_BYTES = 10;

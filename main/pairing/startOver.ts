@@ -26,7 +26,7 @@ import { copySettings, findKeptName, keepBackupTarget, type OldKiosk, readOldKio
 
 /**
  * Starting over: a stopped kiosk hands in its data, and becomes a new kiosk. No file changes before the site has welcomed it, and whatever a
- * crash leaves after that can start over again. See "Pairing" in docs/protocol.md.
+ * crash leaves after that can start over again. See "Pairing" in docs/above-paxos.md.
  */
 
 export interface StartOverOptions extends Omit<JoinOptions, 'old'> {
