@@ -30,7 +30,8 @@ export class Claims {
 
   /**
    * Claims a job that is `rendering`. Returns it with its copy numbers, which are not saved yet, or null if it may not be printed now.
-   * @param isAhead whether the printer is still busy. Only then is there time to wait for the disk before the claim is sent
+   * @param isAhead whether the printer is still busy. Only then is there time to wait for the disk before the claim is sent.
+   * Otherwise both happen at once, and a crash during that sync may make the next print a copy
    */
   async claim(job: PrintJob, isAhead: boolean): Promise<PrintJob | null> {
     this.inFlight.add(job.id);
@@ -61,9 +62,10 @@ export class Claims {
     const isUnused = (job: PrintJob) =>
       job.state === 'failed' && UNPRINTED_REASONS.has(job.reason) && (isClaimed(job) || this.inFlight.has(job.id));
     const list = () => (sale === undefined ? this.jobs.getIndex('unused', isUnused).list() : this.jobs.forSale(sale)).filter(isUnused);
-    if (list().length > 0)
+    const findNext = () => list().find((job) => !mustWaitForNetwork(this.deps, job.sale));
+    if (findNext() !== undefined)
       await this.releaseQueue.run(async () => {
-        for (const job of list()) if (!mustWaitForNetwork(this.deps, job.sale) && !(await this.release(job))) return;
+        for (let job = findNext(); job !== undefined; job = findNext()) if (!(await this.release(job))) return;
       });
     return list().length === 0;
   }

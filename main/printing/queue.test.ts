@@ -1,3 +1,4 @@
+import { EventEmitter, once } from 'node:events';
 import { cp, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -382,6 +383,26 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     expect(sentDocuments).toEqual(['ticket 1 copy 0']);
     expect(log.requests.map(({ id }) => id)).toEqual(Array(4).fill(log.requests[0]!.id));
     expect(log.item.printed).toEqual([1, 0]);
+  });
+
+  it('takes an order although another claim of the sale has become unused during a release', async () => {
+    await queue.stop();
+    const unusedJob = { ...makeJob(1), sale: log.sale.sale, state: 'rendering' as const };
+    const gate = new EventEmitter();
+    const savedQueue = makeSavedQueue([
+      unusedJob,
+      { ...makeJob(2), sale: log.sale.sale, state: 'submitted', tickets: [{ event: 'match', number: 2, copy: log.claim(2) }] },
+    ]);
+    const isOpen = once(gate, 'open');
+    const find: Spooler['find'] = async () => new Map([[makeJob(2).id, { state: 'failed', reason: 'not_sent', detail: null }]]);
+    const execute: QueueDeps['execute'] = (request) => isOpen.then(() => log.execute(request));
+    queue = startQueue(log, { savedQueue, spooler: { ...spooler, find }, render: renderTickets, execute });
+    const order = add();
+    await waitForStates('failed', 'failed');
+    gate.emit('open');
+    await order;
+    await waitForStates('unknown', 'unknown');
+    expect(sentDocuments).toEqual(['ticket 1 copy 0', 'ticket 2 copy 0']);
   });
 
   it('a voided sale is not printed, and the clerk is no longer asked about it', async () => {
