@@ -5,7 +5,7 @@ import { type Conditions, type OrderTimes, PaperCounter } from './paperCounter';
 import { compareSamples, measureInterleaved, type Row, toBaselineRow } from './report';
 import { logProgress } from './system';
 
-/** Counter printers are rated at 150 to 300 mm/s. The emulated cutter takes no time, which makes the kiosk's pauses weigh more. */
+/** The emulated cutter takes no time, which makes the kiosk's pauses weigh more. */
 const USUAL: Conditions = { syncMs: 15, roundTripMs: 30, paperMmPerSecond: 200 };
 const WARM_UP: Conditions = { syncMs: 0, roundTripMs: 0, paperMmPerSecond: Number.POSITIVE_INFINITY };
 const [FAMILY, SEASON] = [4, 20];
