@@ -425,7 +425,7 @@ test(
         expect(loggedSale).toMatchObject({ kiosk, clerk: CLERKS[kiosk].id, shift: day.tills[kiosk].shift, pay: order.pay, total, change });
         expect(loggedSale.tickets.map(({ number }) => number)).toEqual(tickets);
         expect(loggedSale.refunded.size).toBe(day.isRefunded(sale) ? tickets.length : 0);
-        // The log has one print claim for each ticket. A ticket that was printed again has two, and a receipt has none.
+        // The log has one unreleased claim for each ticket. A ticket that was printed again has two, and a receipt has none.
         expect(loggedSale.claims).toBe(tickets.length * (sale === reprintedSale || sale === tornSale ? 2 : 1));
       }
       expect(sales.get(saleToVoid.sale)!.voided).toEqual({ clerk: 'ben', approver: 'mia', reason: 'Customer changed their mind' });

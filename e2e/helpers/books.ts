@@ -84,6 +84,7 @@ export function auditLog(log: readonly LogEntryView[]): ReadonlyMap<string, Logg
             saleByTicket.delete(name);
           }
       } else if (op === 'print') sales.get(command.sale!)!.claims += command.n!;
+      else if (op === 'confirm' && command.missing) sales.get(command.sale!)!.claims -= command.n!;
     }
   }
   return sales;
