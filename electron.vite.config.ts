@@ -36,7 +36,7 @@ export default defineConfig({
           prompt: entry('main/cli/prompt.ts'),
           story: entry('e2e/story/index.ts'),
           simulate: entry('main/simulator/index.ts'),
-          counter: entry('main/paxos/example/main.ts'),
+          counter: entry('main/example/main.ts'),
           bench: entry('e2e/bench/index.ts'),
           flooder: entry('e2e/bench/flooder.ts'),
           nemesis: entry('e2e/nemesis/index.ts'),

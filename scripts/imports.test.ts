@@ -57,7 +57,6 @@ const RULES: readonly Rule[] = [
     files: '(main|shared|renderer|preload)(?!/simulator)',
     never: '.*/(testing|([^/]*\\.)?fixtures)',
   },
-  { why: 'the example is a program of its own', files: 'main/(?!paxos/example/).*', never: 'main/paxos/example' },
   ...keepOrder('main', MAIN),
   { why: 'the files directly in main/ are below all its folders', files: 'main/[^/]+\\.ts', never: anyOf('main', MAIN) },
   { why: 'main knows nothing of the page or the tools', files: 'main', never: 'renderer|preload|e2e|scripts' },
@@ -70,6 +69,7 @@ const RULES: readonly Rule[] = [
     only: 'main/(paxos|hash)|shared/(ballot|clocks|invariant)|zod|vitest|fast-check|node:fs',
     testsToo: true,
   },
+  { why: 'the example knows nothing of the shop', files: 'main/example', only: 'main/(example|paxos|storage/(files|line))|zod|node:.*' },
   { why: 'the engine uses the interfaces of its two halves', files: 'main/engine', never: 'main/(paxos|tickets)/.+' },
   { why: 'what reaches these folders is already parsed', files: 'main/(tickets|engine)', never: 'zod' },
   {
@@ -108,19 +108,11 @@ const RULES: readonly Rule[] = [
   { why: 'the benchmarks run on plain Node', files: 'e2e/bench', never: 'electron|main/window' },
 ];
 
-/** The example's program does I/O, so it has this rule in place of the others. */
-const EXAMPLE: Rule = {
-  why: 'the example is to be copied, and knows nothing of the shop',
-  files: 'main/paxos/example/(disk|links|main)\\..*',
-  only: 'main/paxos/(index|example)|main/storage/(files|line)|zod|node:.*',
-};
-
 const matches = (pattern: string, name: string) => new RegExp(`^(${pattern})(/|$)`).test(name);
 
 /** Returns a line for each import in `source` that breaks a rule. Imports of types, re-exports and dynamic imports count too. */
 function findViolations(file: string, source: string): string[] {
-  const candidates = matches(EXAMPLE.files, file) ? [EXAMPLE] : RULES;
-  const rules = candidates.filter(({ files, testsToo }) => matches(files, file) && (testsToo || !TEST_CODE.test(file)));
+  const rules = RULES.filter(({ files, testsToo }) => matches(files, file) && (testsToo || !TEST_CODE.test(file)));
   return [...source.matchAll(/\b(?:from '|import '|(?:import|require)\((?:\s|\/\*.*?\*\/)*['`])([\w@.][\w./:?-]*)['`$]/g)].flatMap(
     ([, specifier = '']) => {
       const target = specifier.startsWith('.') ? path.posix.join(file, '..', specifier) : specifier;

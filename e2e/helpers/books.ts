@@ -19,7 +19,7 @@ export interface LoggedSale {
   /** The refunded tickets, each as "event/number". */
   readonly refunded: Set<string>;
   voided: { readonly clerk: string; readonly approver: string | undefined; readonly reason: string | undefined } | null;
-  /** The number of print claims in the log, summed over all tickets of the sale. */
+  /** The number of unreleased print claims in the log, summed over all tickets of the sale. */
   claims: number;
 }
 

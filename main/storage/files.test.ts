@@ -63,7 +63,7 @@ const READ_ONLY_IMPORTS =
 const EXCEPTIONS = {
   'status/logFile.ts': ['appendFile', 'appendFileSync', 'rename'], // appends and rotates
   'pairing/oldKiosk.ts': ['rename'], // moves
-  'paxos/example/disk.ts': ['open'], // appends
+  'example/disk.ts': ['open'], // appends
   'printing/escpos/link.ts': ['open'], // talks to a USB printer
   'site/installation.ts': ['rename'], // moves
   'storage/archive.ts': ['open', 'rename'], // appends and seals

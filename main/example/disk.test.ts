@@ -1,7 +1,7 @@
 import { open, readFile, rm, writeFile } from 'node:fs/promises';
 import { expect, test, vi } from 'vitest';
-import { tempPath } from '../../../shared/testing/folder';
-import { member } from '../fixtures';
+import { tempPath } from '../../shared/testing/folder';
+import { member } from '../paxos/fixtures';
 import { openDisk } from './disk';
 
 const reopen = () => openDisk(tempPath(), member(1));

@@ -3,12 +3,12 @@ import { connect } from 'node:net';
 import path from 'node:path';
 import { build } from 'vite';
 import { afterEach, expect, test } from 'vitest';
-import { ROOT, TestProcess } from '../../../e2e/harness/process';
-import { findFreePorts } from '../../../scripts/ports.mjs';
-import { tempPath } from '../../../shared/testing/folder';
-import { type Patch, patch, readPatched } from '../../simulator/red/patch';
-import { member } from '../fixtures';
-import { SNAPSHOT_INTERVAL_SLOTS } from './counter';
+import { ROOT, TestProcess } from '../../e2e/harness/process';
+import { findFreePorts } from '../../scripts/ports.mjs';
+import { tempPath } from '../../shared/testing/folder';
+import { SNAPSHOT_INTERVAL_SLOTS } from '../paxos/example/counter';
+import { member } from '../paxos/fixtures';
+import { type Patch, patch, readPatched } from '../simulator/red/patch';
 
 const POLL = { interval: 2 };
 const processes: TestProcess[] = [];
@@ -31,7 +31,7 @@ async function prepare(...patches: Patch[]): Promise<void> {
     logLevel: 'error',
     plugins: [{ name: 'patches', enforce: 'pre', load: (id) => sources.get(id) }],
     ssr: { noExternal: true },
-    build: { ssr: 'main/paxos/example/main.ts', outDir: tempPath(), rolldownOptions: { output: { entryFileNames: 'counter.mjs' } } },
+    build: { ssr: 'main/example/main.ts', outDir: tempPath(), rolldownOptions: { output: { entryFileNames: 'counter.mjs' } } },
   });
   ports = await findFreePorts(3);
 }
@@ -98,7 +98,7 @@ test('no acknowledged command is lost if the leader is killed, and then all thre
 });
 
 test('one is lost if the journal is not written', async () => {
-  await prepare(patch('main/paxos/example/disk.ts', 'await handle.writeFile(line);', ''));
+  await prepare(patch('main/example/disk.ts', 'await handle.writeFile(line);', ''));
   await add([1, 2, 3].map(start));
   await expect(killAllAndCount()).rejects.toThrow('an acknowledged command is lost');
 });

@@ -3,8 +3,8 @@ import { randomInt } from 'node:crypto';
 import { realpath } from 'node:fs/promises';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
-import { type NodeId, TICK_MS } from '../index';
-import { type Counter, CounterNode, type Io } from './counter';
+import { type NodeId, TICK_MS } from '../paxos';
+import { type Counter, CounterNode, type Io } from '../paxos/example/counter';
 import { openDisk } from './disk';
 import { HOST, Links } from './links';
 

@@ -2,8 +2,8 @@
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { z } from 'zod';
-import { ballotSchema, createMessageSchema, type Member, type Message, memberSchema, type NodeId } from '../index';
-import type { Counter, CounterNode } from './counter';
+import { ballotSchema, createMessageSchema, type Member, type Message, memberSchema, type NodeId } from '../paxos';
+import type { Counter, CounterNode } from '../paxos/example/counter';
 import { fromJson, toJson } from './json';
 
 export const HOST = '127.0.0.1';
