@@ -52,6 +52,14 @@ const waitForPrinter = (printer: string, state: PrinterState, fields = {}) =>
 const describeTickets = ({ tickets }: PrintJob) => tickets.map(({ number, copy }) => `ticket ${number} copy ${copy}`).join(' ');
 const renderTickets = async (job: PrintJob) => toPrintout(describeTickets(job));
 
+it('leaves no timer running when it is stopped while a spooler hangs', async () => {
+  vi.useFakeTimers();
+  const hangingQueue = startQueue(new FakeLog(1), { spooler: { ...EMPTY_SPOOLER, printers: () => new Promise(() => {}) } });
+  await vi.advanceTimersByTimeAsync(100);
+  void hangingQueue.stop();
+  expect(vi.getTimerCount()).toBe(0);
+});
+
 describe('a long print queue', () => {
   it('looks up a few sales in each round, and all of them in turn', async () => {
     const jobs = Array.from({ length: 500 }, (_, index) => ({ ...makeJob(1), id: `job-${index}`, sale: `${index + 1}.1` }));

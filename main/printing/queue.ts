@@ -224,8 +224,7 @@ export class PrintQueue {
 
   /** Stops the queue after the current round. The next process resumes from the saved jobs. */
   async stop(): Promise<void> {
-    await Promise.all(this.lanes.map(({ loop }) => loop.stop()));
-    await this.reportLoop.stop();
+    await Promise.all([...this.lanes.map(({ loop }) => loop.stop()), this.reportLoop.stop()]);
   }
 
   private createJob(sale: string, clerk: string, choice: PrintChoice): Omit<PrintJob, 'kind'> {
