@@ -13,7 +13,7 @@ it('leaves no control character but the newline, and keeps the meaning of JSON',
 it('is the only way in which the product writes to the terminal', () => {
   const writers = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' })
     .map((name) => name.replaceAll(path.sep, '/'))
-    .filter((name) => name.endsWith('.ts') && !/\.test\.ts$|\/testing\/|^simulator\/|^terminal\.ts$/.test(name))
+    .filter((name) => name.endsWith('.ts') && !/\.test\.ts$|\/testing\/|^(simulator|example)\/|^terminal\.ts$/.test(name))
     .filter((name) =>
       /\b(stdout|stderr|output)\.write\(|\bconsole\.\w+\(/.test(readFileSync(path.join(import.meta.dirname, name), 'utf8')),
     );

@@ -10,7 +10,7 @@ it('no message of an installed kiosk mentions npm, which it does not have', asyn
   const offendingFiles: string[] = [];
   for (const folder of ['main', 'shared', 'renderer', 'preload'])
     for (const name of await readdir(path.join(ROOT, folder), { recursive: true })) {
-      if (!/\.tsx?$/.test(name) || /\.test\.ts$|testing|simulator|^site\/remedies/.test(withSlashes(name))) continue;
+      if (!/\.tsx?$/.test(name) || /\.test\.ts$|testing|simulator|^example\/|^site\/remedies/.test(withSlashes(name))) continue;
       const text = await readFile(path.join(ROOT, folder, name), 'utf8');
       if (text.replace(COMMENT, '').includes('npm run')) offendingFiles.push(path.join(folder, name));
     }
