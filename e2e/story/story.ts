@@ -54,7 +54,8 @@ export class Story extends Site {
     print('\n5. The network splits. Two of five are a minority and refuse to sell, while the other three go on.');
     for (const kiosk of [1, 2]) await this.type(kiosk, 'unplug 3 4 5', /^unplugged/);
     // While kiosk 2 still seems to lead or to reach the leader, a sale would be sent to it, and its outcome would be unknown.
-    for (const kiosk of [2, 1]) await this.waitFor(kiosk, 'notice the split', (status) => !status.majority && status.leader === null);
+    // A kiosk blames the plug only once it has no route to a leader, not even through a relay.
+    for (const kiosk of [2, 1]) await this.waitFor(kiosk, 'notice the split', ({ notSelling }) => /unplugged/.test(notSelling ?? ''));
     await this.type(1, 'buy 1', /^nothing was sold/);
     await this.buy(4, 1);
 
