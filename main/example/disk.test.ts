@@ -28,6 +28,11 @@ test.each(['self', 'snapshot', 'journal'])('a folder is refused if its %s is dam
   await expect(reopen()).rejects.toThrow('ENOENT');
 });
 
+test('the folder of another node is refused', async () => {
+  await reopen();
+  await expect(openDisk(tempPath(), member(2))).rejects.toThrow('belongs to node 1');
+});
+
 // Killing a process can't show this, because the system still has what was written.
 test('an append fails unless it is synced to the same journal', async () => {
   const { disk } = await reopen();

@@ -12,7 +12,7 @@ type Disk = Pick<Io, 'appendToJournal' | 'replaceJournal' | 'replaceSnapshot'>;
 
 /**
  * Reads a node's folder, or creates it with a new incarnation. No other process may use the folder.
- * @throws Error if a file is missing or damaged, or the system's error
+ * @throws Error if a file is missing, damaged or another node's, or the system's error
  */
 export async function openDisk(folder: string, member: Omit<Member, 'incarnation'>): Promise<{ disk: Disk; stored: Stored }> {
   const selfFile = path.join(folder, 'self');
@@ -25,7 +25,8 @@ export async function openDisk(folder: string, member: Omit<Member, 'incarnation
     // This comes last, so that after a crash the folder is either whole or still new.
     await writeDurably(selfFile, toLine({ ...member, incarnation: randomBytes(8).toString('hex') }));
   }
-  const [self] = await load(selfFile, 1);
+  const [self] = (await load(selfFile, 1)) as [Member];
+  if (self.node !== member.node) throw new Error(`${folder} belongs to node ${self.node}`);
   const [snapshot] = await load(snapshotFile, 1);
   const journal = (await load(journalFile, 0)).flat();
   return {

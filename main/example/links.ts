@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { z } from 'zod';
 import { ballotSchema, createMessageSchema, type Member, type Message, memberSchema, type NodeId } from '../paxos';
-import type { Counter, CounterNode } from '../paxos/example/counter';
+import { type Counter, type CounterNode, commandSchema } from '../paxos/example/counter';
 import { fromJson, toJson } from './json';
 
 export const HOST = '127.0.0.1';
@@ -16,7 +16,7 @@ const BUFFER_BYTES_MAX = 4 * 1024 * 1024;
 const members = z.array(memberSchema);
 const bootstrap = z.object({ kind: z.literal('bootstrap'), uid: z.string(), members });
 const value = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('add'), client: z.number(), sequence: z.number(), amount: z.number() }),
+  commandSchema,
   bootstrap,
   z.object({ kind: z.literal('configuration'), members }),
   z.object({ kind: z.literal('no-op') }),

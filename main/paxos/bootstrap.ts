@@ -1,8 +1,9 @@
 import type { Ballot, NodeId } from '../../shared/ballot';
+import { invariant } from '../../shared/invariant';
 import { canonicalJson } from '../hash';
 import { isSameIdentity } from './configurations';
 import type { Core } from './core';
-import { memberSchema } from './misuse';
+import { areBootstrapFieldsValid, memberSchema } from './misuse';
 import { HEARTBEAT_MS, type Millis } from './timing';
 import type { AnyApp, App, Bootstrap, Identity, Member } from './values';
 
@@ -124,7 +125,9 @@ export class Bootstrapper {
       }
     }
     const { uid, getBootstrapFields } = this.core.config;
-    return { kind: 'bootstrap', uid, members, ...getBootstrapFields() };
+    const fields = getBootstrapFields();
+    invariant(areBootstrapFieldsValid(fields), 'wrong parameter getBootstrapFields: it must return JSON without kind, uid or members');
+    return { kind: 'bootstrap', uid, members, ...fields };
   }
 
   private commitIfSigned(signed: Bootstrap): void {

@@ -107,7 +107,10 @@ export class Leader {
   findProposalError(value: Value): string | null {
     const { log, detector } = this.core;
     const { members } = log.configurations.newest!;
-    return findProposalError(value, (member) => isMember(members, member) || detector.findLinkedNeighbour(member) !== undefined);
+    // A member that is down may return. One whose node is linked under another incarnation has lost its disk, and will not.
+    return findProposalError(value, (member) =>
+      detector.neighbour(member.node) === undefined ? isMember(members, member) : detector.findLinkedNeighbour(member) !== undefined,
+    );
   }
 
   /** Phase 2a at this node, which also votes for its own proposal. */

@@ -41,8 +41,18 @@ describe('a replica does not start', () => {
 
   it('from a snapshot without its memberships', () => {
     const snapshot = { slot: 5, hash: '', parts: [] };
-    expect(() => new Replica(config, { snapshot, promised: ZERO_BALLOT, records: [] })).toThrow('needs its memberships');
+    for (const memberships of [undefined, []])
+      expect(() => new Replica(config, { snapshot, promised: ZERO_BALLOT, records: [] }, memberships)).toThrow('needs its memberships');
   });
+
+  it.each([{ kind: 'other' }, { uid: 'other' }, { members: [] }, { at: new Date(0) }])(
+    'a cluster with the bootstrap fields %j',
+    (fields) => {
+      const replica = new Replica({ ...config, getBootstrapFields: () => fields });
+      expect(() => replica.step(0, { type: 'tick' })).toThrow('wrong parameter getBootstrapFields');
+      expect(replica.takeReady().writes).toEqual([]);
+    },
+  );
 });
 
 it.each([
@@ -87,6 +97,15 @@ describe('a leader', () => {
     node.step({ type: 'disconnected', node: 3 });
     node.propose(value);
     expect(node.records.at(-1)).toMatchObject({ t: 'accept', value });
+  });
+
+  it('does not count on a member that has come back without its disk', () => {
+    const node = new TestReplica(1);
+    node.becomeLeader();
+    node.step({ type: 'disconnected', node: 3 });
+    node.step({ type: 'connected', peer: { ...peer(3), incarnation: 'another0' } });
+    expect(node.replica.leadership!.findProposalError(configuration(1, 2, 3))).toBeNull();
+    expect(() => node.propose(configuration(1, 3))).toThrow('a majority must be linked');
   });
 
   it('still finishes a wrong value that it has accepted, because that may be chosen', () => {

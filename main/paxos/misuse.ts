@@ -53,6 +53,11 @@ export function findConfigError(config: Required<ReplicaConfig>): string | null 
   return findSchemaError(configSchema, config);
 }
 
+/** Reports whether the application may add these fields to the bootstrap entry. A node signs only one, so it could not correct them. */
+export function areBootstrapFieldsValid(fields: object): boolean {
+  return survivesJson(fields, 0) && !['kind', 'uid', 'members'].some((key) => key in fields);
+}
+
 /**
  * Returns why a value must not be proposed, or null if it may be.
  * @param isKnown reports whether this incarnation is known to exist
@@ -67,7 +72,7 @@ export function findProposalError(value: Value, isKnown: (member: Member) => boo
   // Only a majority of the new members could correct a mistyped id or incarnation.
   return value.members.filter(isKnown).length >= majoritySize(value.members)
     ? null
-    : 'members: a majority must be linked, or members already';
+    : 'members: a majority must be linked, or members that may return';
 }
 
 function findSchemaError(schema: z.ZodType, data: unknown): string | null {

@@ -82,7 +82,7 @@ export class Replica<A extends App = AnyApp> {
     const fullConfig = withDefaults(config as unknown as ReplicaConfig);
     const error = findConfigError(fullConfig);
     invariant(error === null, `wrong parameter ${error}`);
-    invariant(snapshot === null || memberships !== undefined, 'a snapshot needs its memberships');
+    invariant(snapshot === null || memberships?.[0] !== undefined, 'a snapshot needs its memberships');
     const start = snapshot === null ? null : { slot: snapshot.slot, memberships: memberships! };
     const durable = replayJournal(records as readonly JournalRecord[], start, promised);
     const core = new Core(fullConfig, durable, () => ({

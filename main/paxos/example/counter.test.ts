@@ -151,6 +151,8 @@ test('a leader refuses wrong proposals, and goes on', async () => {
   const change = (...ids: number[]) => world.node(1).propose({ kind: 'configuration', members: ids.map((id) => world.node(id).self) });
   expect(() => change()).toThrow('at least one');
   await expect(world.node(1).add(command(1, Number.NaN))).rejects.toThrow('JSON');
+  for (const wrong of [{ kind: 'other' }, { amount: '5' }, { amount: 1e308 }, { sequence: 0 }, { note: 'of any size' }])
+    await expect(world.node(1).add({ ...command(1, 1), ...(wrong as object) })).rejects.toThrow(Object.keys(wrong)[0]);
   // The second change becomes wrong while it waits for the first.
   change(1, 2);
   change(1, 4);

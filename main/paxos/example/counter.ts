@@ -1,4 +1,5 @@
 /** A complete node, to be copied: a replicated counter that survives crashes. ../README.md explains it, and quotes all of it. */
+import { z } from 'zod';
 import {
   type App,
   getFirstGovernedSlot,
@@ -24,9 +25,11 @@ import {
   ZERO_BALLOT,
 } from '../index';
 
+/** A client numbers its commands from 1, and repeats each until it is acknowledged. */
+export const commandSchema = z.strictObject({ kind: z.literal('add'), client: z.int(), sequence: z.int().min(1), amount: z.int() });
+
 export interface Counter extends App {
-  /** A client numbers its commands from 1, and repeats each until it is acknowledged. */
-  readonly command: { readonly kind: 'add'; readonly client: number; readonly sequence: number; readonly amount: number };
+  readonly command: z.infer<typeof commandSchema>;
   readonly record: never;
 }
 
@@ -197,6 +200,8 @@ export class CounterNode {
     if (this.replica.leadership === null) return false;
     const error = this.replica.leadership.findProposalError(value);
     if (error !== null) throw new Error(error);
+    // The peers parse commands with this schema. A value that they refuse would block the log.
+    if (value.kind !== 'configuration') commandSchema.parse(value);
     this.proposals.push(value);
     this.step({ type: 'activity' });
     return true;
