@@ -66,7 +66,11 @@ export class Confirmations {
     if (sale === null) return false;
     const tickets = jobs
       .flatMap((job) => job.tickets)
-      .filter((ticket) => findTicketStatus(sale, ticket)?.isConfirmed === false && !hasOldCode(sale, ticket));
+      .filter((ticket) => {
+        const status = findTicketStatus(sale, ticket);
+        // A ticket that was refunded while it was printed offline has no claim, and would get the whole confirmation refused.
+        return status?.isConfirmed === false && !(status.isVoid && status.claimCount === 0) && !hasOldCode(sale, ticket);
+      });
     if (tickets.length === 0) return true;
     const response = await this.deps.execute({
       op: 'confirm',

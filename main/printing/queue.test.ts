@@ -384,6 +384,16 @@ describe('the print queue on a system that reports nothing about its jobs', () =
     expect(jobs()[0]!.tickets).toEqual([{ event: 'match', number: 2, copy: 0 }]);
   });
 
+  it('confirms the other tickets of a page if one has lost its offline claim to a refund', async () => {
+    await add('front');
+    await waitForStates('unknown', 'unknown');
+    log.refund(1);
+    await log.execute({ op: 'confirm', sale: log.sale.sale, tickets: [{ event: 'match', number: 1 }], missing: [0] });
+    const { length } = log.requests;
+    for (const { id } of jobs()) await queue.executeDecision(id, 'printed');
+    await vi.waitFor(() => expect(log.requests.slice(length)).toMatchObject([{ op: 'confirm', tickets: [{ number: 2 }] }]), WAIT);
+  });
+
   it('without a majority nothing is printed, and a claim without an answer is repeated with the same id', async () => {
     log.refusals.push('no_majority', 'timeout', 'timeout');
     await add('front', [1]);

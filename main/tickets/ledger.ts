@@ -12,6 +12,7 @@ import type { RequestId } from '../../shared/domain/ids';
 import type { Reserve, ReserveSale, SalePrintState } from '../../shared/domain/reserves';
 import { pickExtras } from '../../shared/domain/saleExtras';
 import { invariant } from '../../shared/invariant';
+import { sha256 } from '../hash';
 import type { LedgerRecord, OfflineCommand } from '../log/ledger';
 import { deriveDigestKey, digestCode, toDigestKey } from './codeDigests';
 import { checkOfflineScan, findIdCheckCategory, type Scan } from './commands/admit';
@@ -33,6 +34,7 @@ import {
 import { commandFingerprint, type Tickets } from './tickets';
 
 type SaleRecord = Extract<LedgerRecord, { t: 'sale' }>;
+type PaperCommand = Extract<OfflineCommand, { op: 'print' | 'confirm' }>;
 type CommandRecord = Extract<LedgerRecord, { t: 'command' }>;
 
 /**
@@ -360,7 +362,7 @@ export class Ledger {
       }
       default: {
         const sale = this.findSale(command.sale);
-        return sale === null ? refuseUnknownSale(command.op, command.sale) : replayPrints(sale, [...earlierCommands, command]).result!;
+        return sale === null ? refuseUnknownSale(command.op, command.sale) : replayPrints(sale, earlierCommands).apply(command);
       }
     }
   }
@@ -390,9 +392,16 @@ export class Ledger {
 
   private listUnreported(subject: string): readonly OfflineCommand[] {
     const commands = this.commandsToReport.get(subject) ?? [];
-    while (commands.length > 0 && this.isReported(commands[0]!)) commands.shift();
+    while (commands.length > 0 && this.isReported(commands[0]!)) commands.splice(0, 1, ...this.listFollowUps(commands[0]!));
     if (commands.length === 0) this.commandsToReport.delete(subject);
     return commands;
+  }
+
+  /** Returns what has to be reported in place of a command that the log has refused. */
+  private listFollowUps(command: OfflineCommand): OfflineCommand[] {
+    if (command.op !== 'print' && command.op !== 'confirm') return [];
+    const sale = this.state().findStoredResult(command.requestId)?.result.ok === false ? this.state().sales.find(command.sale) : null;
+    return (sale?.status === 'live' && splitAfterRefund(command, sale)) || [];
   }
 
   /**
@@ -475,8 +484,24 @@ function toUnreportedResult({ sale, items, payment, shift, remaining }: ReserveS
   return { ok: true, op: 'buy', sale, items: soldItems, total, payment, shift, remaining, slot: parseSaleSlot(sale), unreported: true };
 }
 
-/** Applies `print` and `confirm` commands to a copy of a sale's print state. Returns the new state and the last command's result. */
-function replayPrints(sale: Sale, commands: readonly OfflineCommand[]): { marks: SalePrintState; result: CommandResult | undefined } {
+/**
+ * The log refuses a whole page if one of its tickets was refunded meanwhile, but the others are on paper all the same. Returns a command for
+ * each of those, or null if none is refunded. The ids are derived from the page's, so that nothing is reported again after a restart.
+ */
+function splitAfterRefund(command: PaperCommand, sale: Sale): PaperCommand[] | null {
+  const isRefunded = command.tickets.map(({ event, number }) => sale.returned[findTicketIndex(sale, event, number)]);
+  if (!isRefunded.includes(true)) return null;
+  return command.tickets.flatMap((ticket, index) => {
+    if (isRefunded[index]) return [];
+    const single = { tickets: [ticket], requestId: `offline:${sha256(command.requestId, 'base64url')}:${index}` };
+    return command.op === 'print'
+      ? { ...command, ...single, ...(command.digests && { digests: command.digests.slice(index, index + 1) }) }
+      : { ...command, ...single, ...(command.missing && { missing: command.missing.slice(index, index + 1) }) };
+  });
+}
+
+/** Applies earlier `print` and `confirm` commands to a copy of a sale's print state. Returns that, and a function that applies a new one. */
+function replayPrints(sale: Sale, commands: readonly OfflineCommand[]) {
   const marks = { claims: [...sale.claims], confirmed: [...sale.confirmed], receipts: sale.receipts };
   const sales: PrintState['sales'] = {
     find: () => ({ ...sale, ...marks }),
@@ -488,12 +513,15 @@ function replayPrints(sale: Sale, commands: readonly OfflineCommand[]): { marks:
       marks.confirmed[ticketIndex] = true;
     },
   };
-  const results = commands.map((command) => {
-    if (command.op === 'confirm') return confirm.apply({ sales }, command, sale.slot);
-    invariant(command.op === 'print', `a ${command.op} is applied to the paper of sale ${formatSaleId(sale)}`);
-    // Treat the command's incarnation as the owner. It has none if the sale has no owner, or if the ledger may have lost print claims. It
-    // then fails the owner check, and gets copies instead of originals.
-    return print.apply({ sales, findOwner: () => command.incarnation ?? '' }, command, sale.slot);
-  });
-  return { marks, result: results.at(-1) };
+  // Treat the command's incarnation as the owner. It has none if the sale has no owner, or if the ledger may have lost print claims. It
+  // then fails the owner check, and gets copies instead of originals.
+  const apply = (command: PaperCommand): CommandResult =>
+    command.op === 'confirm'
+      ? confirm.apply({ sales }, command, sale.slot)
+      : print.apply({ sales, findOwner: () => command.incarnation ?? '' }, command, sale.slot);
+  for (const command of commands) {
+    invariant(command.op === 'print' || command.op === 'confirm', `a ${command.op} is applied to the paper of sale ${formatSaleId(sale)}`);
+    if (!apply(command).ok) for (const single of splitAfterRefund(command, sale) ?? []) apply(single);
+  }
+  return { marks, apply };
 }

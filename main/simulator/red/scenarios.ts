@@ -32,7 +32,7 @@ export { addKioskWithoutKeys, pairBehindVoter, retireNeededVoter, returnReplaced
 export { scanWhileLoading } from '../scenarios/loading';
 export { loseCounter } from '../scenarios/lostCounter';
 export { addMalformedKiosk } from '../scenarios/misuse';
-export { printAroundPowerCut, scanTwiceAtOnce } from '../scenarios/offline';
+export { printAroundPowerCut, printAroundRefund, scanTwiceAtOnce } from '../scenarios/offline';
 export { addLeftBehindKiosk, meetOtherLog, startOldMinority } from '../scenarios/recovery';
 export { removeWithHalfTheHistory } from '../scenarios/roster';
 export { jumpAndReturn, YEAR_MS } from '../scenarios/wrongClocks';

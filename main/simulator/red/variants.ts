@@ -406,6 +406,12 @@ const OFFLINE_VARIANTS: readonly RedVariant[] = [
     caughtBy: /two originals/,
   },
   {
+    name: 'forgets a page that it has printed offline if one of its tickets is refunded',
+    patches: [patch('main/tickets/ledger.ts', ', ...this.listFollowUps(commands[0]!)', '')],
+    scenario: (scenarios) => scenarios.printAroundRefund(),
+    caughtBy: /two originals/,
+  },
+  {
     name: 'cancels a sale that it has printed offline',
     patches: [patch(OFFLINE, 'return isClaimed ?', 'return false ?')],
     scenario: (scenarios) => scenarios.cancelAfterOfflinePrint(),

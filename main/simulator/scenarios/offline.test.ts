@@ -3,7 +3,7 @@ import { sample } from '../../../shared/testing/depth';
 import { checkFlapping, FLAP_PATTERNS } from '../flapping';
 import { Random } from '../random';
 import { awaitResult, openSite, restartOffline, SEEDS, sell } from './harness';
-import { printAroundPowerCut, reconnect, scanTwiceAtOnce, sellThree, sellWithoutVote } from './offline';
+import { printAroundPowerCut, printAroundRefund, reconnect, scanTwiceAtOnce, sellThree, sellWithoutVote } from './offline';
 
 it.each(sample(FLAP_PATTERNS, { all: 2 }))('every customer gets a printed ticket in time while links come and go: %s', (pattern) => {
   expect(checkFlapping(openSite(1, { keep: 10 }), new Random(1), pattern, 60_000)).toBe(1);
@@ -21,6 +21,8 @@ describe.each(SEEDS)('an offline kiosk, seed %i', (seed) => {
     reconnect(site);
     expect([print(3, 2), print(3, 3)]).toMatchObject([{ copies: [4] }, { copies: [0] }]);
   });
+
+  it('reports the rest of a page if one of its tickets was refunded elsewhere', () => printAroundRefund(seed));
 
   it('prints its sales as copies if it has no vote, and its claims reach the log', () => {
     const { site, laptop, print } = sellWithoutVote(seed);

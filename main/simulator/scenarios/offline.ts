@@ -48,6 +48,22 @@ export function printAroundPowerCut(): void {
   }
 }
 
+/** Prints a page of three tickets offline while one is refunded elsewhere. The log refuses that claim, but the other two have their paper. */
+export function printAroundRefund(seed = 1): void {
+  const { site, sale, print } = sellThree(seed);
+  const tickets = [1, 2, 3].map((number) => ({ event: 'demo', number }));
+  site.isolate(3);
+  site.run(1_000);
+  expect(awaitResult(site, site.submit(1, { op: 'void', sale, tickets: [tickets[0]!] }))).toMatchObject({ ok: true });
+  expect(awaitResult(site, site.print(3, sale, [1, 2, 3]))).toMatchObject({ copies: [0, 0, 0], offline: true });
+  expect(awaitResult(site, site.submit(3, { op: 'confirm', sale, tickets }))).toMatchObject({ ok: true });
+  reconnect(site);
+  restartOffline(site, 3);
+  reconnect(site);
+  expect(print(3, 2)).toMatchObject({ copies: [1] });
+  expect(site.kiosk(3).tickets.sales.find(sale)).toMatchObject({ claims: [0, 2, 1], confirmed: [false, true, true] });
+}
+
 /** Scans one ticket twice at one gate. The first scan is lost on its way to the leader, and the result of the second on its way back. */
 export function scanTwiceAtOnce(): void {
   const { site, sale } = sellThree(1);
