@@ -1,5 +1,5 @@
 import { mkdtempSync } from 'node:fs';
-import { readFile, rm, writeFile } from 'node:fs/promises';
+import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -9,6 +9,7 @@ import { Connection } from '../../main/client/connection';
 import { inspectBackup, restoreAsNewSite } from '../../main/operator/newSite';
 import { BASE_PORT, writeKioskFiles } from '../../main/site/create';
 import { dataFolder, installedSiteFile } from '../../main/site/folders';
+import { FORMER_FOLDER } from '../../main/storage/quarantine';
 import type { Request } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { InvitationView, OpenInvitation } from '../../shared/commands/invite';
@@ -247,12 +248,18 @@ export class Venue {
   async startOver(old: Kiosk, inviter: Kiosk, hasVote: boolean): Promise<void> {
     await this.switchOff(old, 'SIGTERM');
     const receipts = await listRecorded(this.receipts, old.data);
+    const formerCount = (await readdir(path.join(old.data, FORMER_FOLDER)).catch(() => [])).length;
     const kiosk = await this.join(old.machine, old.home, [...old.args, '--start-over'], inviter, hasVote);
     if (kiosk === null) return;
     old.end = 'handed_in';
     const invitation = await demand('the invitation is shown', () => this.showInvitation(inviter));
-    const handIn = invitation.state === 'used' ? invitation.startedOver?.handIn : undefined;
+    const { handIn, distrusted } = (invitation.state === 'used' && invitation.startedOver) || {};
     this.note(`${old} has started over as ${kiosk}; its hand-in: ${handIn}`);
+    // After a theft, its log may be left out. No thief has forged any here, so the manager imports it, as the message says.
+    if (distrusted !== undefined && this.kiosks.some(({ revoked }) => revoked === 'stolen')) {
+      const file = path.join(old.data, FORMER_FOLDER, String(formerCount + 1), `kiosk-${old.id}`);
+      await this.command(inviter, { op: 'import', file });
+    }
     if (handIn !== 'stolen' || old.revoked !== 'stolen') for (const receipt of receipts) kiosk.log.owed.add(receipt);
   }
 

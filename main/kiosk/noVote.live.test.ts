@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { LiveSite, THREE_KIOSKS } from '../../e2e/harness/liveSite';
 import type { Response } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';
+import { errors } from '../../shared/i18n/en/errors';
 import { encodeTicket, readSaleSecret } from './testing/codes';
 import { KEPT_SLOTS, SNAPSHOT_INTERVAL_COMMANDS } from './timing';
 
@@ -66,12 +67,12 @@ it('twelve kiosks without a vote sell and admit at games, and the box office nee
   for (const code of [first, second]) expect(await admit(2, code)).toMatchObject({ reason: 'already_used', first: { kiosk: gate } });
   await site.checkLogs([2, gate]);
 
-  // One has been off for so long that it knows none of the running kiosks.
+  // One has been off for so long that it knows none of the running kiosks. They are strangers to it, and so only cause a warning.
   await site.killKiosks(returning);
   for (const kiosk of [2, 3]) await expect.poll(() => site.retire(successor, kiosk)).toMatchObject({ ok: true });
   await site.killKiosks([2, 3]);
   await site.start(straggler);
-  await site.expectStatus(straggler, { notSelling: expect.stringContaining("can't link with any"), remedy: 'start_over' });
+  await site.expectStatus(straggler, { connected: [], warnings: expect.arrayContaining([errors.strangers_sell()]) });
   await site.kill(straggler);
   await site.sellWithRetry(await site.startOver(straggler, successor));
 });
