@@ -244,7 +244,8 @@ async function loseLargeReserve(eventCount: number): Promise<Request> {
   const ids = Array.from({ length: eventCount }, (_, index) => String(index).padStart(64, 'e'));
   const create = (id: string) => site.askUntilOk(1, { op: 'event', action: { kind: 'create', event: { ...event(id, 100), keep: 1 } }, id });
   for (let first = 0; first < ids.length; first += 50) await Promise.all(ids.slice(first, first + 50).map(create));
-  const findReserve = async () => (await site.status(1)).reserves?.find(({ kiosk, items }) => kiosk === 3 && items.length >= 400);
+  // A smaller one is about to be replaced, and its `settle` may still be committed after the kill.
+  const findReserve = async () => (await site.status(1)).reserves?.find(({ kiosk, items }) => kiosk === 3 && items.length === eventCount);
   await expect.poll(findReserve).toBeDefined();
   await site.kill(3);
   const { id, items } = (await findReserve())!;
@@ -317,7 +318,7 @@ describe('release 0.4.0', () => {
     await expect
       .poll(() => site.ask(1, { op: 'update', action: { kind: 'finish' }, id: 'finish', timeoutMs: 300_000 }))
       .toMatchObject({ ok: true });
-    await expect.poll(() => site.ask(1, writeOff)).toMatchObject({ ok: true });
+    await expect.poll(() => site.ask(1, writeOff).then((response) => response.ok || response.message)).toBe(true);
     await site.waitForConvergence([1, 2]);
   });
 
