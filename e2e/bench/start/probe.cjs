@@ -9,7 +9,10 @@ const source = readFileSync(path.join(__dirname, script), 'utf8');
 app.on('web-contents-created', (_event, contents) => {
   contents.on('dom-ready', async () => {
     if (!contents.getURL().startsWith(urlPrefix)) return;
-    const readyAt = await contents.executeJavaScript(source);
+    const readyAt = await contents.executeJavaScript(source).catch((error) => {
+      process.stderr.write(`${error.message}\n`);
+      process.exit(1);
+    });
     const window = BrowserWindow.fromWebContents(contents);
     // The page can be drawn before its window is visible.
     if (!window.isVisible()) await new Promise((resolve) => window.once('show', resolve));

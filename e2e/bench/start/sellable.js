@@ -1,9 +1,11 @@
 // Resolves with the time (ms since 1970) at which the kiosk's page showed that it was ready to sell. To confirm that, the script
 // immediately sells tickets, and only resolves if the sale succeeds.
-new Promise((resolve) => {
+new Promise((resolve, reject) => {
+  const TIMEOUT_MS = 30_000;
   const find = (selector) => document.querySelector(selector);
   let step = 'wait';
   let readyAt = 0;
+  setTimeout(() => reject(new Error(`no sale at step "${step}". The page shows:\n${document.body.textContent}`)), TIMEOUT_MS);
   const advance = () => {
     const keyTwo = [...document.querySelectorAll('.key')].find(({ textContent }) => textContent === '2');
     if (step === 'wait' && keyTwo !== undefined && find('[data-testid="majority-bar"]')?.dataset.connection === 'selling') {
