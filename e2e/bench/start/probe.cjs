@@ -11,8 +11,8 @@ app.on('web-contents-created', (_event, contents) => {
     if (!contents.getURL().startsWith(urlPrefix)) return;
     const readyAt = await contents.executeJavaScript(source).catch((error) => {
       process.stderr.write(`${error.message}\n`);
-      process.exit(1);
     });
+    if (readyAt === undefined) return app.exit(1);
     const window = BrowserWindow.fromWebContents(contents);
     // The page can be drawn before its window is visible.
     if (!window.isVisible()) await new Promise((resolve) => window.once('show', resolve));
