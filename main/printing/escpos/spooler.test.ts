@@ -43,7 +43,8 @@ describe('a receipt printer behind the print queue', () => {
     ['cover', 'cover_open'],
     ['cutter', 'faulty'],
   ] as const)('reports a fault of its %s, and then continues without sending anything again', async (fault, state) => {
-    const station = await PrintStation.start(4);
+    // Printing must take time on the fake clock, or the fault could arrive before the queue's next round has claimed ticket 3.
+    const station = await PrintStation.start(4, { rowsPerSecond: 1600 });
     const { printer, log } = station;
     await station.waitForState('ready');
     printer.setFault(fault, true);
