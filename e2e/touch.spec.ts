@@ -9,6 +9,8 @@ import { drag, keyboard, tap } from './helpers/touch';
 
 /** Chromium makes no tap of a finger that rests this long. */
 const LONG_PRESS_MS = 1_200;
+/** For 100 ms after a scroll event, the page takes a touch for one that stops a gliding list. This value leaves a margin. */
+const GLIDE_MS = 150;
 
 async function press(page: Page, ...keys: string[]): Promise<void> {
   for (const name of keys) await tap(keyboard(page).getByRole('button', { name, exact: true }));
@@ -124,6 +126,7 @@ test('a touch counts once if it ends inside its control, unless it scrolled', as
     for (let frame = 0; frame < 2; frame += 1) await new Promise(requestAnimationFrame);
     return element.scrollTop;
   });
+  await sleep(GLIDE_MS);
   expect(await listClicks(reentry, 40, 0)).toHaveLength(1);
   await expect(reentry.getByRole('checkbox')).toBeChecked();
   // The form follows the finger, which therefore ends inside the label.
