@@ -126,6 +126,10 @@ it('every folder of main has one place in the order', () => {
   expect(MAIN.toSorted()).toEqual(listFolders('main').sort());
 });
 
+it('whatever screens share is in the folder of its subject', () => {
+  expect(FILES.filter((file) => path.posix.dirname(file) === 'renderer/features')).toEqual([]);
+});
+
 it('every import keeps the rules', () => {
   expect(FILES.flatMap((file) => findViolations(file, read(file)))).toEqual([]);
 });

@@ -1,6 +1,6 @@
 import type { AssistantState } from '../../shared/api/assistant';
 import { useCall } from '../api/queries';
-import { EmergencySheetCard } from '../features/EmergencySheetCard';
+import { EmergencySheetCard } from '../features/site-setup/EmergencySheetCard';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Step } from './Step';

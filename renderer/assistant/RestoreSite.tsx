@@ -5,7 +5,7 @@ import type { Unseen } from '../../shared/commands/recover';
 import { getMachineTimeZone } from '../../shared/domain/region';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { useCall, useDeviceRoute } from '../api/queries';
-import { toUnseenField, useEventFields } from '../features/useEventFields';
+import { toUnseenField, useEventFields } from '../features/event-forms/useEventFields';
 import { CodeField } from '../input/CodeField';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { matchesSearch } from '../../shared/domain/search';
 import { siteIdSchema } from '../../shared/domain/site';
-import { listTimeZones } from '../features/timeZones';
+import { listTimeZones } from '../features/site-setup/timeZones';
 import { guessCurrency, makeSiteId } from './siteDefaults';
 
 it.each([

@@ -7,8 +7,8 @@ import { DEFAULT_PERMISSIONS, PERMISSIONS, type Permission } from '../../shared/
 import type { ClerkView } from '../../shared/domain/clerks';
 import { makeSlug } from '../../shared/domain/slug';
 import { isTrivialPin } from '../../shared/domain/trivialPin';
-import { toast } from '../features/Toast';
-import { useAction } from '../features/useAction';
+import { useAction } from '../features/actions/useAction';
+import { toast } from '../features/feedback/Toast';
 import { PIN_DIGITS_MIN, PinField } from '../input/PinField';
 import { isPinConfirmed, RepeatedPinFields } from '../input/RepeatedPinFields';
 import { messages } from '../messages';

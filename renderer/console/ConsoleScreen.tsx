@@ -1,7 +1,7 @@
 import { type FormEvent, type KeyboardEvent, useRef, useState } from 'react';
 import { COMMAND_NAMES, COMMAND_OPTIONS } from '../../shared/api/commandLine';
 import type { KioskView } from '../../shared/api/service';
-import { ManagerPinDialog } from '../features/ApprovalDialog';
+import { ManagerPinDialog } from '../features/actions/ApprovalDialog';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';

@@ -2,7 +2,7 @@ import { useRef, useState } from 'react';
 import type { ConsoleOutput } from '../../shared/api/ipc';
 import type { Approval } from '../../shared/api/session';
 import { call } from '../api/call';
-import { acknowledge } from '../features/useAction';
+import { acknowledge } from '../features/actions/useAction';
 import { useEffect } from '../ui/effects';
 import { toDisplayError } from '../ui/errors';
 import { useOnReturn } from '../ui/Kept';

@@ -6,6 +6,7 @@ import { fromDateTimeInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { formatTypedDate } from '../../shared/i18n/formatters';
 import { getSiteTime } from '../api/clock';
+import { useAction } from '../features/actions/useAction';
 import {
   createFormLike,
   describeFormError,
@@ -16,9 +17,8 @@ import {
   type TIME_FIELDS,
   toEventAction,
   toEventForm,
-} from '../features/eventForm';
-import { toast } from '../features/Toast';
-import { useAction } from '../features/useAction';
+} from '../features/event-forms/eventForm';
+import { toast } from '../features/feedback/Toast';
 import { DateField } from '../input/DateField';
 import { messages, region } from '../messages';
 import { Button } from '../ui/Button';

@@ -17,11 +17,11 @@ import {
 import type { readCalendar } from '../../shared/calendar/read';
 import { localized } from '../../shared/i18n/messages';
 import { getSiteTime } from '../api/clock';
-import { type FormMistake, toEventAction } from '../features/eventForm';
-import { FileChooser } from '../features/FileChooser';
-import { ALL } from '../features/filters';
-import { useAction } from '../features/useAction';
-import { runInWorker } from '../features/workers';
+import { useAction } from '../features/actions/useAction';
+import { type FormMistake, toEventAction } from '../features/event-forms/eventForm';
+import { FileChooser } from '../features/files/FileChooser';
+import { runInWorker } from '../features/files/workers';
+import { ALL } from '../input/filters';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';

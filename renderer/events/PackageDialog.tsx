@@ -8,10 +8,10 @@ import { countPackageTickets, findMissingCategory, isStillToCome } from '../../s
 import { makeSlug } from '../../shared/domain/slug';
 import { parseCount } from '../../shared/i18n/formatters';
 import { getSiteTime } from '../api/clock';
-import { EventChecklist } from '../features/EventChecklist';
-import { describeFormError } from '../features/eventForm';
-import { toast } from '../features/Toast';
-import { useAction } from '../features/useAction';
+import { useAction } from '../features/actions/useAction';
+import { EventChecklist } from '../features/event-forms/EventChecklist';
+import { describeFormError } from '../features/event-forms/eventForm';
+import { toast } from '../features/feedback/Toast';
 import { messages } from '../messages';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';

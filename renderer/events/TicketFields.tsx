@@ -15,7 +15,7 @@ import {
   type FormError,
   type FormMistake,
   toEventForm,
-} from '../features/eventForm';
+} from '../features/event-forms/eventForm';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { Checkbox, FieldGroup, TextField } from '../ui/fields';

@@ -8,7 +8,7 @@ import { LANGUAGES } from '../../shared/i18n/languages';
 import { useNow } from '../api/clock';
 import { useRoute } from '../api/queries';
 import { useSettings } from '../api/useSettings';
-import { AgreementDots } from '../features/AgreementDots';
+import { AgreementDots } from '../features/cluster/AgreementDots';
 import { messages, useLanguage } from '../messages';
 import { sellingStatus } from '../sell/sellCheck';
 import { IconButton } from '../ui/Button';

@@ -1,7 +1,7 @@
 import type { KioskView } from '../../shared/api/service';
 import { isTooOld } from '../../shared/readiness/updates';
-import { showsProtocol } from '../features/AgreementDots';
-import { isOffline } from '../features/offline';
+import { showsProtocol } from '../features/cluster/AgreementDots';
+import { isOffline } from '../features/stock/offline';
 import { messages } from '../messages';
 import { sellingStatus } from '../sell/sellCheck';
 

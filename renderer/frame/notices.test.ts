@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { KioskView } from '../../shared/api/service';
 import { localized } from '../../shared/i18n/messages';
 import { AWAY, createSite } from '../../shared/readiness/fixtures';
-import { selectNotesToShow } from '../features/notes';
+import { selectNotesToShow } from '../features/stock/notes';
 import { messages } from '../messages';
 import {
   describeOfflineState,

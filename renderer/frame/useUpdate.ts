@@ -1,6 +1,6 @@
 import type { KioskView } from '../../shared/api/service';
 import { notify } from '../api/call';
-import { currentChoices } from '../features/useResumedChoice';
+import { currentChoices } from '../api/useResumedChoice';
 import { INPUT_EVENTS } from '../sign-in/useAutoLock';
 import { useEffect } from '../ui/effects';
 import { wasFormHidden } from '../ui/Kept';

@@ -2,7 +2,7 @@ import { DoorOpen, TriangleAlert, Undo2, Users } from 'lucide-react';
 import { useState } from 'react';
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
-import { isGateConflict } from '../features/offline';
+import { isGateConflict } from '../features/stock/offline';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';

@@ -3,7 +3,7 @@ import type { SyntheticEvent } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { CODE_LENGTH_MAX } from '../../shared/constants';
 import { routeQuery, useQuery } from '../api/queries';
-import { ALL, listEventOptions, Picker } from '../features/filters';
+import { ALL, listEventOptions, Picker } from '../input/filters';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';

@@ -5,7 +5,7 @@ import type { AdmitRequest, ManualTicketRef } from '../../shared/commands/admit'
 import { LIST_CODE_PATTERN } from '../../shared/domain/listCodes';
 import { LOG_TAG_PATTERN } from '../../shared/i18n/ticketText';
 import { routeQuery, useQuery } from '../api/queries';
-import { isOffline } from '../features/offline';
+import { isOffline } from '../features/stock/offline';
 import { Keypad } from '../input/Keypad';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';

@@ -1,6 +1,6 @@
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
-import { acknowledge, useUnwatchedActions } from '../features/useAction';
+import { acknowledge, useUnwatchedActions } from '../features/actions/useAction';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { formatTime } from '../ui/format';

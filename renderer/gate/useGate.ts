@@ -6,8 +6,8 @@ import type { AdmitRequest, ManualTicketRef } from '../../shared/commands/admit'
 import { LIST_CODE_LENGTH_MIN } from '../../shared/domain/listCodes';
 import { messageFields } from '../../shared/i18n/messages';
 import { call, send } from '../api/call';
-import { useAction } from '../features/useAction';
-import { useResumedChoice } from '../features/useResumedChoice';
+import { useResumedChoice } from '../api/useResumedChoice';
+import { useAction } from '../features/actions/useAction';
 import { TICKET_PATTERN } from '../input/scanner';
 import { type ScannedCode, useGateScan, useScannerField } from '../input/useScan';
 import { useChosenEvent } from './chosenEvent';

@@ -2,7 +2,7 @@ import { useRef, useState } from 'react';
 import type { Response } from '../../shared/api/responses';
 import { messageFields } from '../../shared/i18n/messages';
 import { getSiteTime } from '../api/clock';
-import { playSound } from '../features/sound';
+import { playSound } from '../features/feedback/sound';
 import { isMisreadSwipe } from '../input/scanner';
 import { useEffect } from '../ui/effects';
 import type { TicketInput } from './ManualEntry';

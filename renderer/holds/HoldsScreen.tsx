@@ -8,10 +8,10 @@ import { type EventTimes, getSalesEndTime, parseTime, sortByDate } from '../../s
 import { countHeld } from '../../shared/domain/holds';
 import { matchesSearch } from '../../shared/domain/search';
 import { getSiteTime, useNow } from '../api/clock';
-import { listEventOptions } from '../features/filters';
-import { canBeSold, findDefaultEvent } from '../features/stock';
-import { useAction } from '../features/useAction';
+import { useAction } from '../features/actions/useAction';
+import { canBeSold, findDefaultEvent } from '../features/stock/stock';
 import { DateField } from '../input/DateField';
+import { listEventOptions } from '../input/filters';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';

@@ -6,7 +6,7 @@ import { isFailure } from '../../shared/domain/faults';
 import { isKnown, isMember, isNonVoter, isOnline } from '../../shared/readiness/members';
 import { assessSwitchOff } from '../../shared/readiness/switchOff';
 import { notify } from '../api/call';
-import { startKiosks } from '../features/startKiosks';
+import { startKiosks } from '../features/cluster/startKiosks';
 import { messages } from '../messages';
 import { ListRow, type RowAction } from '../ui/List';
 import { describeVoteWait, findSuccessor } from './flows/flow';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { KioskSummary } from '../../shared/api/service';
-import { getReplicationState } from '../features/AgreementDots';
+import { getReplicationState } from '../features/cluster/AgreementDots';
 import { diffKiosks } from './useKioskActivity';
 
 const kiosk = (id: number, overrides: Partial<KioskSummary> = {}) =>

@@ -5,12 +5,12 @@ import type { KioskView } from '../../shared/api/service';
 import type { Approval } from '../../shared/api/session';
 import type { KioskId } from '../../shared/ballot';
 import type { MembershipChangeSpec } from '../../shared/commands/change';
-import { toast } from '../features/Toast';
-import { newRequestId, useAction } from '../features/useAction';
-import { useGoodNews } from '../features/useGoodNews';
+import { newRequestId, useAction } from '../features/actions/useAction';
+import { toast } from '../features/feedback/Toast';
 import { messages } from '../messages';
 import { refusalError } from '../ui/errors';
 import { useOnChange } from '../ui/Kept';
+import { useGoodNews } from '../ui/useGoodNews';
 
 export type ChangeRequest = Extract<Request, { op: 'add_kiosk' | 'change' | 'retire' }>;
 

@@ -8,7 +8,7 @@ import { type Answers, createRowCheck, DISAGREEMENTS_SHOWN, type Filter, type Se
 import type { Guests } from '../../shared/guestFiles/layout';
 import type { Sheet } from '../../shared/guestFiles/tables';
 import { localized } from '../../shared/i18n/messages';
-import { listEventOptions } from '../features/filters';
+import { listEventOptions } from '../input/filters';
 import { type ScannedCode, useCardScan } from '../input/useScan';
 import { messages } from '../messages';
 import { capitalize, formatNumber } from '../ui/format';

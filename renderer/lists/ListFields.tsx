@@ -1,7 +1,7 @@
 import type { KioskView } from '../../shared/api/service';
 import { listEventIds } from '../../shared/domain/listEvents';
 import type { ListView } from '../../shared/domain/lists';
-import { EventChecklist } from '../features/EventChecklist';
+import { EventChecklist } from '../features/event-forms/EventChecklist';
 import { messages } from '../messages';
 import { SegmentedControl, toOptions } from '../ui/fields';
 

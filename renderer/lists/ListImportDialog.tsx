@@ -9,10 +9,10 @@ import { type Guests, proposeSheet, type Table } from '../../shared/guestFiles/l
 import type { readSheets, Sheet } from '../../shared/guestFiles/tables';
 import { localized } from '../../shared/i18n/messages';
 import { send } from '../api/call';
-import { FileChooser } from '../features/FileChooser';
-import { toast } from '../features/Toast';
-import { useAction } from '../features/useAction';
-import { runInWorker } from '../features/workers';
+import { useAction } from '../features/actions/useAction';
+import { toast } from '../features/feedback/Toast';
+import { FileChooser } from '../features/files/FileChooser';
+import { runInWorker } from '../features/files/workers';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';

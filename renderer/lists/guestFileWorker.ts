@@ -1,4 +1,4 @@
 import { readSheets } from '../../shared/guestFiles/tables';
-import { serveInWorker } from '../features/workers';
+import { serveInWorker } from '../features/files/workers';
 
 serveInWorker(readSheets);

@@ -14,7 +14,7 @@ import { findName, formatSoldItems } from '../../shared/api/orderText';
 import { findBallotLeader } from '../../shared/ballot';
 import { SYSTEM_CLERK } from '../../shared/constants';
 import { useSaleView } from '../api/queries';
-import { isConflictNote } from '../features/notes';
+import { isConflictNote } from '../features/stock/notes';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';

@@ -4,7 +4,7 @@ import { ACTION_STATES, type ActionView, isAsked } from '../../shared/api/action
 import type { RemoteSale } from '../../shared/api/ipc';
 import type { KioskView, SaleRef } from '../../shared/api/service';
 import { routeQuery, useQuery } from '../api/queries';
-import { useUnwatchedActions } from '../features/useAction';
+import { useUnwatchedActions } from '../features/actions/useAction';
 
 export interface UnfinishedItems {
   readonly actions: readonly ActionView[];

@@ -18,8 +18,9 @@ import { localized } from '../../shared/i18n/messages';
 import { call } from '../api/call';
 import { useQuery, useRoute } from '../api/queries';
 import { currentSettings } from '../api/useSettings';
-import { describeJobs, findJobError, findPrinterName, toPrinterError } from '../features/PrintJobRow';
-import { listPaperOptions } from '../features/paperOptions';
+import { OpenButton } from '../features/feedback/Toast';
+import { describeJobs, findJobError, findPrinterName, toPrinterError } from '../features/print-jobs/PrintJobRow';
+import { listPaperOptions } from '../features/print-jobs/paperOptions';
 import {
   confirmsPages,
   countTickets,
@@ -29,10 +30,9 @@ import {
   formatPrinterName,
   mayHavePrinted,
   type PrintStage,
-} from '../features/printStage';
-import { TerminalWarning } from '../features/TerminalWarning';
-import { ticketKey } from '../features/TicketChoice';
-import { OpenButton } from '../features/Toast';
+} from '../features/print-jobs/printStage';
+import { TerminalWarning } from '../features/sold-tickets/TerminalWarning';
+import { ticketKey } from '../features/sold-tickets/TicketChoice';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog } from '../ui/Dialog';

@@ -5,10 +5,10 @@ import { isPrinterUsable, needsAttention, type PrintChoice, type PrinterView, ty
 import { isUsbAddress, type ReceiptPrinterSettings, type UsbPrinter } from '../../shared/api/receiptPrinter';
 import type { SessionView } from '../../shared/api/session';
 import { useCall } from '../api/queries';
-import { listPaperOptions } from '../features/paperOptions';
-import { confirmsPages, describeRemedy, formatPrinterName } from '../features/printStage';
-import { formatUsbPrinter, ReceiptPrinterDialog, TestPageDialog, TestProgress } from '../features/ReceiptPrinterDialog';
-import { toast } from '../features/Toast';
+import { toast } from '../features/feedback/Toast';
+import { listPaperOptions } from '../features/print-jobs/paperOptions';
+import { confirmsPages, describeRemedy, formatPrinterName } from '../features/print-jobs/printStage';
+import { formatUsbPrinter, ReceiptPrinterDialog, TestPageDialog, TestProgress } from '../features/print-jobs/ReceiptPrinterDialog';
 import { messages, useLanguage } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine, toDisplayError } from '../ui/errors';

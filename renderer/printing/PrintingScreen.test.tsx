@@ -6,11 +6,11 @@ import { queryClient } from '../api/queries';
 import { messages } from '../messages';
 import { PrintingScreen } from './PrintingScreen';
 
-vi.mock('../features/PrintJobRow', () => ({
+vi.mock('../features/print-jobs/PrintJobRow', () => ({
   PrintJobRow: () => <li data-job="" />,
   groupJobs: (jobs: unknown[]) => jobs.map((job) => [job]),
 }));
-vi.mock('../features/UnprintedRow', () => ({ UnprintedRow: () => <li data-sale="" /> }));
+vi.mock('../features/print-jobs/UnprintedRow', () => ({ UnprintedRow: () => <li data-sale="" /> }));
 vi.mock('./Printers', () => ({ Printers: () => null, AddPrinter: () => null }));
 
 it('draws 50 rows of each list, and counts the other jobs of the whole queue', () => {

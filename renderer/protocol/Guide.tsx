@@ -2,7 +2,7 @@ import { Check, X } from 'lucide-react';
 import { GUIDE_STEPS, type GuideStep } from '../../shared/api/guide';
 import type { KioskView } from '../../shared/api/service';
 import { notify } from '../api/call';
-import { useStoppedKiosks } from '../features/useStoppedKiosks';
+import { useStoppedKiosks } from '../features/cluster/useStoppedKiosks';
 import { messages } from '../messages';
 import { IconButton } from '../ui/Button';
 import { describeStep } from './steps';

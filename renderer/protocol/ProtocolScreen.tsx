@@ -8,7 +8,7 @@ import { MEMBERS_MAX } from '../../shared/constants';
 import { isKnown, isMember, isNonVoter } from '../../shared/readiness/members';
 import { notify } from '../api/call';
 import { useRoute, windowMode } from '../api/queries';
-import { countLocalStock, isOffline } from '../features/offline';
+import { countLocalStock, isOffline } from '../features/stock/offline';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';

@@ -2,7 +2,7 @@ import type { GuideStep } from '../../shared/api/guide';
 import type { KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import { isMember, isNonVoter } from '../../shared/readiness/members';
-import { getFirstDemoScreen } from '../features/demoScreens';
+import { getFirstDemoScreen } from '../features/cluster/demoScreens';
 import { messages } from '../messages';
 
 /**

@@ -1,8 +1,8 @@
 import type { ReportQuery } from '../../shared/api/reports';
 import type { Attendance } from '../../shared/domain/attendance';
 import { sortByDate } from '../../shared/domain/eventTimes';
-import { AttendanceTables, formatCount, summarizeKinds } from '../features/AttendanceTables';
-import { CsvButton } from '../features/ExportButton';
+import { AttendanceTables, formatCount, summarizeKinds } from '../features/attendance/AttendanceTables';
+import { CsvButton } from '../features/files/ExportButton';
 import { messages } from '../messages';
 import { describeEventDate, formatDate, formatNumber } from '../ui/format';
 import { Noted, Table } from '../ui/Table';

@@ -5,7 +5,7 @@ import type { KioskView } from '../../shared/api/service';
 import type { DueRefund, RefundsResponse } from '../../shared/commands/refunds';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { routeQuery, useQuery, useSaleView } from '../api/queries';
-import { VoidDialog } from '../features/VoidDialog';
+import { VoidDialog } from '../features/sold-tickets/VoidDialog';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { formatMoney } from '../ui/format';

@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
-import { OnlineDialog } from '../features/OnlineDialog';
-import { filterSelected, listValidTickets, TicketChoice, type TicketSelection } from '../features/TicketChoice';
-import { toast } from '../features/Toast';
-import { useAction } from '../features/useAction';
+import { OnlineDialog } from '../features/actions/OnlineDialog';
+import { useAction } from '../features/actions/useAction';
+import { toast } from '../features/feedback/Toast';
+import { filterSelected, listValidTickets, TicketChoice, type TicketSelection } from '../features/sold-tickets/TicketChoice';
 import { messages } from '../messages';
 import { DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';

@@ -8,7 +8,9 @@ import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
 import { formatId } from '../../shared/i18n/ticketText';
 import { getSiteTime } from '../api/clock';
 import { useSaleView } from '../api/queries';
-import { CsvButton } from '../features/ExportButton';
+import { CsvButton } from '../features/files/ExportButton';
+import { formatSaleTitle, listSaleContents } from '../features/sold-tickets/saleText';
+import { listValidItems } from '../features/sold-tickets/TicketChoice';
 import {
   ALL,
   createPeriod,
@@ -19,9 +21,7 @@ import {
   type PeriodKind,
   Picker,
   resolvePeriod,
-} from '../features/filters';
-import { formatSaleTitle, listSaleContents } from '../features/saleText';
-import { listValidItems } from '../features/TicketChoice';
+} from '../input/filters';
 import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';

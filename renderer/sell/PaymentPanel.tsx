@@ -1,7 +1,7 @@
 import { Banknote, CreditCard, Keyboard } from 'lucide-react';
 import { useState } from 'react';
 import { roundToCoins } from '../../shared/domain/money';
-import { findLargestBanknote } from '../features/denominations';
+import { findLargestBanknote } from '../features/cash/denominations';
 import { AmountPad } from '../input/AmountPad';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';

@@ -1,7 +1,7 @@
 import { Layers } from 'lucide-react';
 import type { ComponentProps, CSSProperties } from 'react';
 import { countPerEvent } from '../../shared/domain/packages';
-import type { Offer } from '../features/packages';
+import type { Offer } from '../features/stock/packages';
 import { messages } from '../messages';
 import { ToggleButton } from '../ui/Button';
 import { formatMoney, formatNumber } from '../ui/format';

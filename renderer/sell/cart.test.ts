@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { EventState } from '../../shared/domain/events';
-import { withPackages } from '../features/packages';
+import { withPackages } from '../features/stock/packages';
 import {
   type Cart,
   countTickets,

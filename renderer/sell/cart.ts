@@ -2,7 +2,7 @@ import type { CartLine } from '../../shared/api/checkout';
 import type { BuyRequest } from '../../shared/commands/buy';
 import type { EventState } from '../../shared/domain/events';
 import { countPerEvent, toPackageId } from '../../shared/domain/packages';
-import type { EventWithOffers, Offer } from '../features/packages';
+import type { EventWithOffers, Offer } from '../features/stock/packages';
 
 /** The cart: one line per category or package, in the order they were added. */
 export type Cart = readonly CartLine[];

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { EventState } from '../../shared/domain/events';
 import type { PackageSpec } from '../../shared/domain/packageSpec';
-import { describeLateness, withPackages } from '../features/packages';
+import { describeLateness, withPackages } from '../features/stock/packages';
 import { type Cart, countTickets, findCategory, findUnderstockedEvent, toBuyFields, toPrice, withCurrentPrices } from './cart';
 import { enterHold, enterPrice } from './entry';
 import { findDisabledReason, type SellContext } from './sellCheck';

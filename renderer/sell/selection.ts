@@ -2,7 +2,7 @@
 // if the selection left a game that is sold out, or has no reserve here, the next "1, Sell" would sell another one.
 
 import { DAY_MS } from '../../shared/constants';
-import { type CalendarEvent, findDefaultEvent, isOnSale } from '../features/stock';
+import { type CalendarEvent, findDefaultEvent, isOnSale } from '../features/stock/stock';
 
 /** After a sale, the selection returns to the default event if that event starts within this period. */
 const PRESELECT_WINDOW_MS = DAY_MS;

@@ -3,7 +3,7 @@ import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import type { ClerkView } from '../../shared/domain/clerks';
 import type { EventState } from '../../shared/domain/events';
 import type { ShiftView } from '../../shared/domain/shifts';
-import { getEventsWithLocalStock } from '../features/offline';
+import { getEventsWithLocalStock } from '../features/stock/offline';
 import { findDisabledReason, type SellContext } from './sellCheck';
 import { EXACT_CASH } from './tender';
 import type { SaleState } from './useSale';

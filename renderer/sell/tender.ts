@@ -1,7 +1,7 @@
 import type { CheckoutState } from '../../shared/api/checkout';
 import { getCentsPerCurrencyUnit } from '../../shared/domain/money';
 import type { Payment } from '../../shared/domain/payment';
-import { findDenominations } from '../features/denominations';
+import { findDenominations } from '../features/cash/denominations';
 
 /** The selected payment. For cash, `given: null` means the exact amount. For a card, `cash` is the part that is paid in cash. */
 export type Tender = CheckoutState['tender'];

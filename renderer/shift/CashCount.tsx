@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type ReactNode, useRef, useState } from 'react';
-import { findDenominations } from '../features/denominations';
+import { findDenominations } from '../features/cash/denominations';
 import { createAmountKey, NumberField, TypedAmount } from '../input/AmountPad';
 import { applyAmountKey, parseTypedAmount } from '../input/amount';
 import { Keypad } from '../input/Keypad';

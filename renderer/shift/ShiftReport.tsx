@@ -19,9 +19,9 @@ import {
 } from '../../shared/i18n/shiftText';
 import { formatZNumber } from '../../shared/i18n/ticketText';
 import { routeQuery, useCall, useQuery } from '../api/queries';
-import { PdfButton } from '../features/ExportButton';
-import { PrintJobRow } from '../features/PrintJobRow';
-import { toast } from '../features/Toast';
+import { toast } from '../features/feedback/Toast';
+import { PdfButton } from '../features/files/ExportButton';
+import { PrintJobRow } from '../features/print-jobs/PrintJobRow';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { toDisplayError } from '../ui/errors';

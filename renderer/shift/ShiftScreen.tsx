@@ -4,7 +4,7 @@ import { hasAccess } from '../../shared/api/access';
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
 import { routeQuery, useQuery, useRoute } from '../api/queries';
-import { DrawerDialog, type DrawerOperation } from '../features/DrawerDialog';
+import { DrawerDialog, type DrawerOperation } from '../features/cash/DrawerDialog';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';

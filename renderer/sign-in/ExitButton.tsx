@@ -4,7 +4,7 @@ import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import { send } from '../api/call';
 import { windowMode } from '../api/queries';
-import { ApprovalDialog } from '../features/ApprovalDialog';
+import { ApprovalDialog } from '../features/actions/ApprovalDialog';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorCode, refusalError } from '../ui/errors';

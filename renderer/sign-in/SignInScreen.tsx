@@ -4,7 +4,7 @@ import type { KioskView } from '../../shared/api/service';
 import type { SignInResult } from '../../shared/api/session';
 import { DEMO_CLERK, SECOND_MS } from '../../shared/constants';
 import { useCall } from '../api/queries';
-import { playSound } from '../features/sound';
+import { playSound } from '../features/feedback/sound';
 import { PIN_DIGITS_MIN, PinField } from '../input/PinField';
 import { useIgnoredScan } from '../input/useScan';
 import { messages } from '../messages';

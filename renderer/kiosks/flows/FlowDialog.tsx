@@ -4,7 +4,7 @@ import { CircleCheckBig } from 'lucide-react';
 import { createContext, type ReactNode, useContext, useState } from 'react';
 import type { KioskView } from '../../../shared/api/service';
 import type { Approval } from '../../../shared/api/session';
-import type { Action } from '../../features/useAction';
+import type { Action } from '../../features/actions/useAction';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../../ui/Dialog';

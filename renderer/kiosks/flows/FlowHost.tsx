@@ -1,8 +1,8 @@
 import type { KioskSummary, KioskView } from '../../../shared/api/service';
 import { isKnown, isMember, isOnline } from '../../../shared/readiness/members';
 import { useRoute } from '../../api/queries';
-import { ManagerPinGuard } from '../../features/ApprovalDialog';
-import { useAction } from '../../features/useAction';
+import { ManagerPinGuard } from '../../features/actions/ApprovalDialog';
+import { useAction } from '../../features/actions/useAction';
 import { messages } from '../../messages';
 import { List, ListRow } from '../../ui/List';
 import { BackupsDialog } from '../BackupsDialog';

@@ -4,7 +4,7 @@ import type { RecoverRequest } from '../../../shared/commands/recover';
 import { countUnsold } from '../../../shared/domain/holds';
 import { isMember, isOnline } from '../../../shared/readiness/members';
 import { send } from '../../api/call';
-import { toUnseenField, useEventFields } from '../../features/useEventFields';
+import { toUnseenField, useEventFields } from '../../features/event-forms/useEventFields';
 import { messages } from '../../messages';
 import { refusalError } from '../../ui/errors';
 import { Checkbox } from '../../ui/fields';

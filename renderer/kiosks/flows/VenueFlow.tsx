@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import type { MutatingRequest } from '../../../shared/api/requests';
 import type { TimeFormat } from '../../../shared/i18n/formatters';
-import { keepLocalTimes } from '../../features/timeZones';
-import { ZoneAndRegion } from '../../features/ZoneAndRegion';
+import { keepLocalTimes } from '../../features/site-setup/timeZones';
+import { ZoneAndRegion } from '../../features/site-setup/ZoneAndRegion';
 import { messages } from '../../messages';
 import { Checkbox, TextField } from '../../ui/fields';
 import { FlowDialog, MajorityWarning, Success, useFlow } from './FlowDialog';

@@ -1,0 +1,215 @@
+import { type ReactNode, useRef, useState } from 'react';
+import { hasAccess } from '../../../shared/api/access';
+import { findLineNames, findName } from '../../../shared/api/orderText';
+import type { PageRequest } from '../../../shared/api/requests';
+import type { Response } from '../../../shared/api/responses';
+import type { KioskView } from '../../../shared/api/service';
+import type { Approval } from '../../../shared/api/session';
+import type { Permission } from '../../../shared/constants';
+import { call, send } from '../../api/call';
+import { routeQuery, useQuery, useRoute } from '../../api/queries';
+import { PinField } from '../../input/PinField';
+import { messages } from '../../messages';
+import { Dialog, DialogActions, DialogForm } from '../../ui/Dialog';
+import { useEffect } from '../../ui/effects';
+import { type DisplayError, ErrorLine, refusalError, toDisplayError } from '../../ui/errors';
+import { SelectField } from '../../ui/fields';
+import { formatMoney } from '../../ui/format';
+import { Kept } from '../../ui/Kept';
+
+interface PinDialogProps {
+  /** The permission that the approver must have. */
+  readonly requiredPermission: Permission;
+  /** Overrides the dialog's texts. By default, a clerk is asked to get a manager, and a signed-in manager is asked to reenter their PIN. */
+  readonly texts?: { readonly title: string; readonly text: string; readonly allow: string };
+  /** Says what is to be approved. */
+  readonly subject?: ReactNode;
+  /** See `Dialog`. */
+  readonly hasEntries?: boolean;
+  /** Called with the entered PIN. Resolves with an error to show in the dialog, or with null if there is none. */
+  readonly onSubmit: (approval: Approval) => Promise<DisplayError | null>;
+  readonly onClose: () => void;
+}
+
+interface ApprovalDialogProps extends Pick<PinDialogProps, 'requiredPermission' | 'texts'> {
+  readonly request: PageRequest;
+  /** Receives the response, or null if nobody approved the request. */
+  readonly onEnd: (response: Response | null) => void;
+}
+
+/** Asks somebody with the required permission to approve a single request with their PIN. This does not sign them in. */
+export function ApprovalDialog({ request, onEnd, ...props }: ApprovalDialogProps) {
+  /** Closing the dialog can't cancel a request in flight, so `onEnd` is then deferred until the response arrives. */
+  const state = useRef({ isSending: false, wasClosed: false }).current;
+  const close = () => {
+    state.wasClosed = true;
+    if (!state.isSending) onEnd(null);
+  };
+  const submit = async (approval: Approval) => {
+    state.isSending = true;
+    const response = await send(request, approval);
+    state.isSending = false;
+    if (!state.wasClosed && !response.ok && (response.reason === 'wrong_pin' || response.reason === 'not_permitted'))
+      return refusalError(response);
+    onEnd(response);
+    return null;
+  };
+  return <PinDialog {...props} subject={<Subject request={request} />} onSubmit={submit} onClose={close} />;
+}
+
+/** Says what a request does and how much money it moves, because the dialog covers the screen that said so. */
+function Subject({ request }: { request: PageRequest }) {
+  const view = useRoute('view').data!;
+  const { data: sale } = useQuery({ ...routeQuery('sale', 'sale' in request ? request.sale : ''), enabled: request.op === 'payment' });
+  const { data: shift } = useQuery({ ...routeQuery('shiftReport', view.session.shift?.shift ?? 0), enabled: request.op === 'shift' });
+  const [action, ...amounts] = describeRequest(request, view, { saleTotal: sale?.total, oldFloat: shift?.float });
+  if (action === undefined) return null;
+  return (
+    <p className="approval-subject flex-column" data-testid="approval-subject">
+      {action}
+      {amounts.map((amount) => (
+        <strong key={amount}>{amount}</strong>
+      ))}
+    </p>
+  );
+}
+
+/** Returns the action and then its amounts. It returns nothing for a request whose dialog or console line already names it. */
+function describeRequest(
+  request: PageRequest,
+  { site, session, events }: KioskView,
+  { saleTotal, oldFloat }: Record<'saleTotal' | 'oldFloat', number | undefined>,
+): readonly string[] {
+  const texts = messages.approval.actions;
+  const money = (cents: number) => formatMoney(cents, site.currency);
+  switch (request.op) {
+    case 'void': {
+      const { cash = 0, card = 0 } = request.expects ?? {};
+      return [
+        texts.refund(request.sale),
+        ...(cash > 0 ? [texts.inCash(money(cash))] : []),
+        ...(card > 0 ? [texts.toCard(money(card))] : []),
+      ];
+    }
+    case 'payment':
+      return [texts.payment(request.sale, messages.payment.kinds[request.payment.kind]), ...(saleTotal ? [money(saleTotal)] : [])];
+    case 'shift': {
+      const { action } = request;
+      if (action.kind === 'close') return [messages.shift.close, money(action.counted)];
+      if (action.kind === 'float' && (action.shift ?? session.shift?.shift) === session.shift?.shift && oldFloat !== undefined)
+        return [messages.shift.steps.float.title, messages.shift.fromTo(money(oldFloat), money(action.float))];
+      if (action.kind === 'open' || action.kind === 'float') return [messages.shift.steps[action.kind].title, money(action.float)];
+      return [`${messages.shift[action.kind]}: ${action.reason}`, money(action.cents)];
+    }
+    case 'buy': {
+      if (request.guest === undefined) return [];
+      const lines = request.items.map(
+        ({ n, event = '', category = '' }) => `${n} × ${findLineNames({ event, category }, events).categoryName}`,
+      );
+      return [messages.comps.for(request.guest), lines.join(', ')];
+    }
+    case 'replace':
+      return [texts.replace(request.sale)];
+    case 'admit':
+      if (request.action === 'undo') return [texts.undoScan];
+      return request.manual ? [messages.gate.modes[request.action ?? 'in'], messages.gate.lists.typed] : [];
+    case 'event':
+      return request.action.kind === 'revalidate' ? [messages.events.revalidate, findName(events, request.action.event)] : [];
+    case 'clerk':
+      return [texts.clerk(request.action.name ?? findName(session.clerks, request.action.target))];
+    default:
+      return [];
+  }
+}
+
+interface ManagerPinGuardProps {
+  readonly title: string;
+  /** If true, the content is shown without asking for a PIN. */
+  readonly skipsPin?: boolean;
+  readonly onClose: () => void;
+  /** Renders the content, which must send `approval` with each of its calls. `approval` is undefined if no PIN is needed. */
+  readonly children: (approval: Approval | undefined) => ReactNode;
+}
+
+/** Asks for a manager's PIN before showing `children`. After a lock it asks again, and then shows them as they were. */
+export function ManagerPinGuard({ title, skipsPin = false, onClose, children }: ManagerPinGuardProps) {
+  const { session } = useRoute('view').data!;
+  const [approval, setApproval] = useState<Approval>();
+  const isExempt = skipsPin || session.state === 'set_up' || (session.demo && hasAccess(session, ['kiosks']));
+  const isAllowed = approval !== undefined || isExempt;
+  const wasAllowed = useRef(false);
+  wasAllowed.current ||= approval !== undefined;
+  useEffect(() => () => setApproval(undefined), []);
+  return (
+    <>
+      <Kept isShown={isAllowed}>{children(approval)}</Kept>
+      {!isAllowed && (
+        <ManagerPinDialog
+          title={title}
+          hasEntries={wasAllowed.current}
+          onEnd={(entered) => (entered === null ? onClose() : setApproval(entered))}
+        />
+      )}
+    </>
+  );
+}
+
+interface ManagerPinDialogProps extends Pick<PinDialogProps, 'hasEntries'> {
+  readonly title: string;
+  readonly onEnd: (approval: Approval | null) => void;
+}
+
+/** Asks for a manager's PIN until a correct one is entered. `onEnd` receives the approval, or null if the dialog was closed. */
+export function ManagerPinDialog({ title, onEnd, ...props }: ManagerPinDialogProps) {
+  const check = (entered: Approval) =>
+    call('checkManager', entered).then(() => {
+      onEnd(entered);
+      return null;
+    }, toDisplayError);
+  const texts = { title, text: messages.flows.pin, allow: messages.common.continue };
+  return <PinDialog {...props} requiredPermission="kiosks" texts={texts} onSubmit={check} onClose={() => onEnd(null)} />;
+}
+
+/** Asks for the name and the PIN of a clerk who has the permission `requiredPermission`. */
+function PinDialog({ requiredPermission, texts: customTexts, subject, hasEntries = false, onSubmit, onClose }: PinDialogProps) {
+  const { session } = useRoute('view').data!;
+  const texts = customTexts ?? (hasAccess(session, [requiredPermission]) ? messages.approval.own : messages.approval);
+  const approvers = session.clerks.filter(({ active, permissions }) => active && permissions.includes(requiredPermission));
+  const [selectedId, setSelectedId] = useState(session.clerk?.id);
+  const clerk = (approvers.find(({ id }) => id === selectedId) ?? approvers[0])?.id ?? '';
+  const [pin, setPin] = useState('');
+  const [busy, setBusy] = useState(false);
+  const [error, setError] = useState<DisplayError | null>(null);
+  const submit = async () => {
+    setBusy(true);
+    setError(null);
+    setError(await onSubmit({ clerk, pin }));
+    setBusy(false);
+    setPin('');
+  };
+  return (
+    <Dialog title={texts.title} hasEntries={hasEntries} onClose={onClose}>
+      {approvers.length === 0 ? (
+        <p>{messages.approval.nobody}</p>
+      ) : (
+        <DialogForm onSubmit={submit}>
+          <div className="form-pair form-pair-top">
+            <div className="stack-wide">
+              {subject}
+              <p>{texts.text}</p>
+              <SelectField
+                label={messages.approval.who}
+                value={clerk}
+                options={approvers.map(({ id, name }) => ({ value: id, label: name }))}
+                onChange={setSelectedId}
+              />
+              <ErrorLine error={error} />
+            </div>
+            <PinField label={messages.approval.pin} pin={pin} onPinChange={setPin} disabled={busy} />
+          </div>
+        </DialogForm>
+      )}
+      <DialogActions confirm={approvers.length > 0 ? texts.allow : undefined} disabled={busy || pin === ''} />
+    </Dialog>
+  );
+}

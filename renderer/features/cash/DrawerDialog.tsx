@@ -1,0 +1,95 @@
+import { useState } from 'react';
+import type { KioskView } from '../../../shared/api/service';
+import { compareWithLastCount } from '../../../shared/i18n/shiftText';
+import { routeQuery, useQuery, useRoute } from '../../api/queries';
+import { AmountPad } from '../../input/AmountPad';
+import { messages } from '../../messages';
+import { ToggleButton } from '../../ui/Button';
+import { Dialog, DialogActions, DialogForm } from '../../ui/Dialog';
+import { ErrorLine } from '../../ui/errors';
+import { TextField } from '../../ui/fields';
+import { formatMoney } from '../../ui/format';
+import { OnlineDialog } from '../actions/OnlineDialog';
+import { useAction } from '../actions/useAction';
+import { toast } from '../feedback/Toast';
+import { findLargestBanknote } from './denominations';
+
+/** The keypad warns of a missing decimal point if the amount exceeds this multiple of the currency's largest banknote. */
+const PLAUSIBLE_BANKNOTES_MAX = 5;
+
+/** A cash drawer operation: opening the shift, correcting its starting cash, paying in or paying out. */
+export type DrawerOperation = 'open' | 'float' | 'in' | 'out';
+
+interface DrawerDialogProps {
+  readonly step: DrawerOperation;
+  readonly view: KioskView;
+  readonly onDone: () => void;
+  readonly onClose: () => void;
+}
+
+/** Asks for the starting cash (the float) of a shift, or for an amount of cash to add to or remove from the drawer. */
+export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps) {
+  const [cents, setCents] = useState<number | null>(step === 'float' ? null : 0);
+  const [reason, setReason] = useState('');
+  const { run, busy, error, dialog } = useAction(onClose);
+  const isCashMovement = step === 'in' || step === 'out';
+  const lastCount = useRoute('lastCount').data ?? null;
+  const money = (amount: number) => formatMoney(amount, view.site.currency);
+  const canSubmit = !busy && cents !== null && (!isCashMovement || (cents > 0 && reason.trim() !== ''));
+  const { shift } = view.session;
+  // The shift may be closed, and another one opened, while this form waits behind the lock.
+  const [correctedShift] = useState(step === 'float' ? shift?.shift : undefined);
+  const report = useQuery({ ...routeQuery('shiftReport', correctedShift ?? 0), enabled: step === 'float' }).data;
+  const texts = messages.shift.steps[step];
+  const floatWarning = cents ? compareWithLastCount({ float: cents, lastCount }, messages, money) : null;
+  // A missing decimal point would make the starting cash about a hundred times the last count.
+  const maxPlausibleCents = Math.max(
+    PLAUSIBLE_BANKNOTES_MAX * findLargestBanknote(view.site.currency),
+    isCashMovement ? 0 : 50 * (lastCount ?? 0),
+  );
+  const submit = async () => {
+    if (!canSubmit) return;
+    const action = isCashMovement
+      ? { kind: step, cents, reason: reason.trim() }
+      : { kind: step, float: cents, ...(correctedShift && { shift: correctedShift }) };
+    if (!(await run({ op: 'shift', action }))?.ok) return;
+    onDone();
+    if (step !== 'open') toast(messages.shift.moved[step](money(cents)));
+  };
+  // A shift can be opened offline.
+  const Frame = step === 'open' ? Dialog : OnlineDialog;
+  return (
+    <Frame title={texts.title} onClose={onClose}>
+      <p>
+        {step !== 'open' && shift !== null
+          ? messages.shift.owner(view.kiosk.name, correctedShift ?? shift.shift)
+          : messages.shift.floatHint}
+      </p>
+      {step === 'float' && report && <p className="semibold">{messages.shift.floatNow(money(report.float))}</p>}
+      {!isCashMovement && lastCount !== null && (
+        <p className={floatWarning === null ? undefined : 'text-warn'} role="status">
+          {floatWarning ?? messages.shift.lastCount(money(lastCount))}
+        </p>
+      )}
+      <DialogForm className="form-beside form-drawer" onSubmit={submit}>
+        {isCashMovement && <TextField label={messages.common.reason} maxLength={200} value={reason} onValue={setReason} />}
+        {isCashMovement && (
+          <div className="options">
+            {Object.values(messages.shift.reasons[step]).map((text) => (
+              <ToggleButton key={text} pressed={reason === text} onClick={() => setReason(text)}>
+                {text}
+              </ToggleButton>
+            ))}
+          </div>
+        )}
+        <AmountPad label={texts.amount} currency={view.site.currency} maxPlausibleCents={maxPlausibleCents} onAmountChange={setCents} />
+        <ErrorLine error={error} />
+      </DialogForm>
+      <DialogActions
+        confirm={cents === null && step === 'float' ? messages.common.save : texts.done(money(cents ?? 0))}
+        disabled={!canSubmit}
+      />
+      {dialog}
+    </Frame>
+  );
+}

@@ -1,0 +1,45 @@
+import type { KioskView } from '../../../shared/api/service';
+import { isOver } from '../../../shared/domain/eventTimes';
+import { getSiteTime } from '../../api/clock';
+import { listEventOptions } from '../../input/filters';
+import { messages } from '../../messages';
+import { Button } from '../../ui/Button';
+import { FieldGroup, type FieldProps } from '../../ui/fields';
+import { List } from '../../ui/List';
+
+interface EventChecklistProps extends FieldProps {
+  readonly view: KioskView;
+  /** The ids of the events that were chosen when the form was last saved, and of those that are chosen now. */
+  readonly saved: readonly string[];
+  readonly chosen: readonly string[];
+  readonly onChange: (chosen: string[]) => void;
+}
+
+/** A checkbox for each event. Past and cancelled events are offered only if they are saved or chosen. */
+export function EventChecklist({ view, saved, chosen, onChange, ...field }: EventChecklistProps) {
+  const upcoming = view.events.filter((event) => !event.cancelled && !isOver(event, getSiteTime())).map(({ id }) => id);
+  const offered = view.events.filter(({ id }) => [upcoming, saved, chosen].some((ids) => ids.includes(id)));
+  const select = (ids: readonly string[], isChecked: boolean) =>
+    onChange([...chosen.filter((id) => !ids.includes(id)), ...(isChecked ? ids : [])]);
+  const areAllSelected = upcoming.every((id) => chosen.includes(id));
+  return (
+    <FieldGroup className="stack list-events" {...field}>
+      {upcoming.length > 1 && (
+        <Button className="self-start" onClick={() => select(upcoming, !areAllSelected)}>
+          {areAllSelected ? messages.calendar.selectNone : messages.calendar.selectAll(upcoming.length)}
+        </Button>
+      )}
+      <List>
+        {listEventOptions(offered, view.site.timeZone).map(({ value, label }) => (
+          <li key={value} className="list-row">
+            <label className="check list-row-main">
+              <input type="checkbox" checked={chosen.includes(value)} onChange={({ target }) => select([value], target.checked)} />
+              <span>{label}</span>
+            </label>
+          </li>
+        ))}
+      </List>
+      {offered.length === 0 && <p className="text-warn">{messages.lists.noEvents}</p>}
+    </FieldGroup>
+  );
+}

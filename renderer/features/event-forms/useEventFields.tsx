@@ -1,0 +1,38 @@
+import { useState } from 'react';
+import { MAX_CAPACITY } from '../../../shared/constants';
+import { suggestUnseenCount } from '../../../shared/domain/unseen';
+import { messages } from '../../messages';
+import { TextField } from '../../ui/fields';
+import { formatNumber } from '../../ui/format';
+
+interface EventField {
+  readonly event: string;
+  readonly label: string;
+  /** Without it, the input starts empty. */
+  readonly initial?: number | undefined;
+}
+
+/**
+ * Provides one input per event (`fields`), for a ticket number or a count of tickets, and the values entered (`numbers`). `numbers` is null
+ * until all of them are valid.
+ */
+export function useEventFields(events: readonly EventField[]) {
+  const [texts, setTexts] = useState<ReadonlyMap<string, string>>(new Map());
+  const getText = ({ event, initial }: EventField) => texts.get(event) ?? String(initial ?? '');
+  const numbers = events.map((field) => ({ event: field.event, n: Number.parseInt(getText(field), 10) }));
+  const fields = events.map((field) => (
+    <TextField
+      key={field.event}
+      label={field.label}
+      inputMode="numeric"
+      value={getText(field)}
+      onValue={(text) => setTexts(new Map(texts).set(field.event, text.replace(/\D/g, '')))}
+    />
+  ));
+  return { fields, numbers: numbers.every(({ n }) => n <= MAX_CAPACITY) ? numbers : null };
+}
+
+/** Returns the field that asks how many of an event's `remaining` tickets may have been sold unseen. It starts with the suggestion. */
+export function toUnseenField({ id, name }: { readonly id: string; readonly name: string }, remaining: number): EventField {
+  return { event: id, label: messages.flows.recover.unseen(name, formatNumber(remaining)), initial: suggestUnseenCount(remaining) };
+}

@@ -1,0 +1,78 @@
+import { ExternalLink } from 'lucide-react';
+import { isValidElement, type ReactElement, useRef, useState } from 'react';
+import { call } from '../../api/call';
+import { windowMode } from '../../api/queries';
+import { isRepeatedTap } from '../../input/touch';
+import { messages } from '../../messages';
+import { useLayoutEffect } from '../../ui/effects';
+import { type DisplayError, ErrorText, toDisplayError } from '../../ui/errors';
+import { useOnReturn } from '../../ui/Kept';
+import { type RowAction, RowButton } from '../../ui/List';
+import { GOOD_NEWS_MS, useGoodNews } from '../../ui/useGoodNews';
+
+/** It takes longer to note where a file is, or to open it. */
+const SAVED_FILE_MS = 3 * GOOD_NEWS_MS;
+
+interface ToastMessage {
+  readonly content: string | ReactElement | DisplayError;
+  /** The path of a saved file, for which the toast gets an Open button. */
+  readonly file?: string;
+  /** Set if something is still to be done, such as paying out a refund. */
+  readonly stays?: boolean;
+}
+
+let showToast: ((message: ToastMessage | null) => void) | null = null;
+
+/** Shows the outcome of an action until the next tap. Unless it is an error or `stays`, it also goes away by itself. */
+export function toast(content: ToastMessage['content'], options?: Omit<ToastMessage, 'content'>): void {
+  showToast?.({ content, ...options });
+}
+
+export function hideToast(): void {
+  showToast?.(null);
+}
+
+/** Displays the message passed to `toast()`. It floats above the screen, so the layout does not shift, and taps pass through it. */
+export function Toast() {
+  const [message, setMessage] = useState<ToastMessage | null>(null);
+  const popover = useRef<HTMLDivElement>(null);
+  useOnReturn(() => setMessage(null));
+  useLayoutEffect(() => {
+    showToast = setMessage;
+    popover.current?.togglePopover(message !== null);
+    const hide = (click: MouseEvent) => {
+      // Ignore the second tap of a double tap, which would hide the toast before anybody has read it.
+      if (!isRepeatedTap(click) && !popover.current?.contains(click.target as Node)) setMessage(null);
+    };
+    document.addEventListener('click', hide, true);
+    return () => {
+      document.removeEventListener('click', hide, true);
+      showToast = null;
+    };
+  }, [message]);
+  const { content = '', file, stays } = message ?? {};
+  const isSuccess = typeof content === 'string' || isValidElement(content);
+  useGoodNews(isSuccess && !stays ? message : null, hideToast, file === undefined ? GOOD_NEWS_MS : SAVED_FILE_MS);
+  return (
+    <div aria-live="polite">
+      <div ref={popover} className="toast not-printed" popover="manual">
+        <p className={`job ${isSuccess ? 'job-good' : 'job-bad'}`}>
+          <span data-testid="toast">{isSuccess ? content : <ErrorText error={content as DisplayError} />}</span>
+          {file !== undefined && <OpenButton file={file} onError={(error) => toast(toDisplayError(error))} />}
+        </p>
+      </div>
+    </div>
+  );
+}
+
+/** Returns the action that opens a saved file in its default application. There is none when the app runs full-screen at a counter. */
+export function offerToOpen(file: string, onError: (error: unknown) => void): RowAction | undefined {
+  if (windowMode() === 'counter') return undefined;
+  return { label: messages.common.open, icon: ExternalLink, onClick: () => void call('openFile', file).catch(onError) };
+}
+
+/** The button for `offerToOpen`. */
+export function OpenButton({ file, onError }: { file: string; onError: (error: unknown) => void }) {
+  const action = offerToOpen(file, onError);
+  return action && <RowButton {...action} />;
+}

@@ -1,0 +1,163 @@
+import { useRef, useState } from 'react';
+import { findCashTaken } from '../../../shared/api/actions';
+import type { ScannedTicket } from '../../../shared/api/reports';
+import type { KioskView, SaleView } from '../../../shared/api/service';
+import { REASON_LENGTH_MAX } from '../../../shared/constants';
+import { computeRefund } from '../../../shared/domain/takings';
+import { localized } from '../../../shared/i18n/messages';
+import { formatTicketRanges } from '../../../shared/i18n/ticketText';
+import { call } from '../../api/call';
+import { useDialogScan } from '../../input/useScan';
+import { messages } from '../../messages';
+import { ToggleButton } from '../../ui/Button';
+import { Dialog, DialogActions, DialogForm } from '../../ui/Dialog';
+import { ErrorLine, inputError, messageError, toDisplayError } from '../../ui/errors';
+import { FieldGroup, TextField } from '../../ui/fields';
+import { formatTimestamp } from '../../ui/format';
+import { OnlineDialog } from '../actions/OnlineDialog';
+import { useAction, useDelayedActions } from '../actions/useAction';
+import { RefundDue, showRefundToast } from '../cash/LargeAmount';
+import { findRefundDue, isPaymentFailed } from './refundDue';
+import { TerminalWarning } from './TerminalWarning';
+import {
+  filterSelected,
+  findSupersedingReplacement,
+  listValidTickets,
+  TicketChoice,
+  type TicketSelection,
+  ticketKey,
+} from './TicketChoice';
+
+const REASONS = ['changed', 'wrong', 'payment', 'duplicate'] as const;
+
+interface VoidDialogProps {
+  /** The latest state of the sale to refund. It may change while the dialog is open. */
+  readonly sale: SaleView;
+  readonly view: KioskView;
+  /** The initial value of the reason field. */
+  readonly reason?: string;
+  /** If set, only this event's tickets are selected initially. */
+  readonly event?: string;
+  /** Tickets that the clerk has already scanned. If there are any, only those whose code is still current are selected initially. */
+  readonly scans?: readonly ScannedTicket[];
+  readonly onClose: () => void;
+}
+
+/** Refunds a sale or some of its tickets. Asks for a reason, and for a manager's PIN if the clerk lacks the permission. */
+export function VoidDialog({ sale, view, reason: initialReason = '', event, scans: initialScans = [], onClose }: VoidDialogProps) {
+  const [reason, setReason] = useState(initialReason);
+  const tickets = listValidTickets(sale);
+  const [scans, setScans] = useState(initialScans);
+  const listCurrentKeys = (list: readonly ScannedTicket[]) => list.filter((scan) => !findSupersedingReplacement(sale, scan)).map(ticketKey);
+  const [choice, setChoice] = useState<TicketSelection>(() => {
+    if (scans.length > 0) return listCurrentKeys(scans);
+    const eventTickets = tickets.filter((ticket) => ticket.event === (event ?? ticket.event));
+    return eventTickets.length === tickets.length ? 'all' : eventTickets.map(ticketKey);
+  });
+  const { run, busy, error, setError, dialog } = useAction(onClose);
+  /** The default selection, which the first scan replaces rather than extends. Null if the dialog was opened with scanned tickets. */
+  const defaultChoice = useRef(scans.length === 0 ? choice : null).current;
+  const addScan = async (text: string) => {
+    const { scanned } = await call('search', { text, limit: 1 });
+    if (scanned?.sale !== sale.sale) return setError(inputError(() => messages.voiding.otherSale(sale.sale)));
+    const isValid = tickets.some((ticket) => ticketKey(ticket) === ticketKey(scanned));
+    setError(isValid ? null : messageError(localized('ticket_refunded', sale.sale)));
+    setScans((old) => [...old, scanned]);
+    setChoice((old) => [...(old === 'all' || old === defaultChoice ? [] : old), ...listCurrentKeys([scanned])]);
+  };
+  useDialogScan((text) => busy || void addScan(text).catch((cause) => setError(toDisplayError(cause))));
+  const selection = filterSelected(tickets, choice);
+  // Warn about replaced tickets unless their new code was scanned, because the customer may be somebody who found the lost original.
+  const unscannedReplacements = selection
+    .filter((ticket) => !listCurrentKeys(scans).includes(ticketKey(ticket)))
+    .flatMap(({ replacement }) => replacement ?? []);
+  const total = selection.reduce((sum, { price }) => sum + price, 0);
+  const refundableCents = tickets.reduce((sum, { price }) => sum + price, 0);
+  const { cash, card } = computeRefund(sale.payment, refundableCents, refundableCents - total, view.site.currency);
+  const actions = useDelayedActions();
+  const owed = findRefundDue(sale, { cash, card }, reason, actions);
+  const cashTaken = findCashTaken(actions, sale.sale);
+  const usedCount = selection.filter((ticket) => ticket.isUsed).length;
+  const isValid = reason.trim() !== '' && selection.length > 0;
+  const refundBasis = `${sale.payment.kind} ${refundableCents}`;
+  const [confirmedBasis, setConfirmedBasis] = useState(refundBasis);
+  const submit = async () => {
+    if (!isValid || busy) return;
+    setConfirmedBasis(refundBasis);
+    // If the sale changed while the dialog was open, warn once: the clerk may have counted out the old amount already.
+    if (refundBasis !== confirmedBasis && error?.code !== 'refund_changed')
+      return setError(messageError(localized('refund_changed', sale.sale)));
+    const response = await run({
+      op: 'void',
+      sale: sale.sale,
+      reason: reason.trim(),
+      // List each ticket, so that the request is refused if somebody else has refunded one of them meanwhile.
+      tickets: selection.map(({ event: id, number }) => ({ event: id, number })),
+      ...(usedCount > 0 ? { manager: true } : {}),
+      expects: { cash, card },
+    });
+    if (!response?.ok) return;
+    onClose();
+    showRefundToast(owed, view.site.currency);
+  };
+  const describeNextStep = () => {
+    if (selection.length === 0) return messages.voiding.chooseTickets;
+    if (!isValid) return messages.voiding.chooseReason;
+    return selection.length === tickets.length ? messages.voiding.confirm : messages.voiding.confirmPartial(selection.length);
+  };
+  if (cashTaken?.state === 'changing')
+    return (
+      <Dialog title={messages.voiding.title(sale.sale)} onClose={onClose}>
+        <ErrorLine error={messageError(localized('change_waits', sale.sale))} />
+        <DialogActions close={messages.common.close} />
+      </Dialog>
+    );
+  return (
+    <OnlineDialog className="refund-dialog" title={messages.voiding.title(sale.sale)} onClose={onClose}>
+      <div className="refund-summary stack" data-ready={isValid}>
+        <RefundDue refund={owed} currency={view.site.currency} isPlanned />
+        {owed.cash > 0 && isPaymentFailed(reason) && <p className="dialog-warning">{messages.payment.onlyIfTaken}</p>}
+        <TerminalWarning sale={sale} className="dialog-warning" />
+        <ReplacedCodeWarning sale={sale} scans={scans} view={view} />
+        {unscannedReplacements.length > 0 && (
+          <p className="dialog-warning">
+            {messages.voiding.replaced(formatTicketRanges(unscannedReplacements.map(({ number }) => number)), unscannedReplacements.length)}
+          </p>
+        )}
+        {usedCount > 0 ? (
+          <p className="dialog-warning">{messages.voiding.used(usedCount)}</p>
+        ) : (
+          <p className="hint">{messages.voiding.text}</p>
+        )}
+        <ErrorLine error={error ?? (tickets.length === 0 && !busy ? messageError(localized('already_void', sale.sale)) : null)} />
+      </div>
+      <TicketChoice label={messages.voiding.tickets} view={view} tickets={tickets} selection={choice} onChange={setChoice} />
+      <DialogForm onSubmit={submit}>
+        <FieldGroup className="options" label={messages.common.reason}>
+          {REASONS.map((key) => {
+            const text = messages.voiding.reasons[key];
+            return (
+              <ToggleButton key={key} pressed={reason === text} onClick={() => setReason(text)}>
+                {text}
+              </ToggleButton>
+            );
+          })}
+        </FieldGroup>
+        <TextField label={messages.voiding.otherReason} maxLength={REASON_LENGTH_MAX} value={reason} onValue={setReason} />
+      </DialogForm>
+      <DialogActions close={messages.voiding.keep} confirm={describeNextStep()} danger disabled={busy || !isValid} />
+      {dialog}
+    </OnlineDialog>
+  );
+}
+
+/** Shows a warning if a scanned code belongs to a ticket that has since been replaced. The warning includes the time of the replacement. */
+export function ReplacedCodeWarning({ sale, scans, view }: { sale: SaleView; scans: readonly ScannedTicket[]; view: KioskView }) {
+  const replacement = scans.flatMap((scan) => findSupersedingReplacement(sale, scan) ?? []).at(-1);
+  if (replacement === undefined) return null;
+  return (
+    <p className="dialog-warning" role="status">
+      {messages.sales.oldCode(replacement.number, formatTimestamp(replacement.at, view.site.timeZone))}
+    </p>
+  );
+}

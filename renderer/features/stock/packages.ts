@@ -1,0 +1,79 @@
+import type { KioskView } from '../../../shared/api/service';
+import type { CategoryState, EventState } from '../../../shared/domain/events';
+import type { PackageSpec } from '../../../shared/domain/packageSpec';
+import { countPerEvent, findMissingCategory, isStillToCome, PACKAGE_PREFIX } from '../../../shared/domain/packages';
+import { getSiteTime } from '../../api/clock';
+import { messages } from '../../messages';
+
+/** A package as it would be sold now. */
+export interface PackageOffer {
+  readonly spec: PackageSpec;
+  /** The ids of the events that it has tickets for. */
+  readonly events: readonly string[];
+  /** Why it can't be sold whole, or null if it can. */
+  readonly obstacle: string | null;
+}
+
+/** What a clerk can tap: a price of an event, or a package, whose id begins with `PACKAGE_PREFIX`. */
+export interface Offer extends CategoryState {
+  readonly package?: PackageOffer;
+}
+
+export interface EventWithOffers extends EventState {
+  readonly categories: readonly Offer[];
+}
+
+/** Adds each package to the prices of the events that it is sold for, so that it is sold like any price. `now` is in ms since 1970. */
+export function withPackages(
+  events: readonly EventState[],
+  packages: KioskView['packages'],
+  now = getSiteTime(),
+): readonly EventWithOffers[] {
+  if (packages.length === 0) return events;
+  const toOffer = (spec: PackageSpec, left: readonly EventState[]): Offer => ({
+    id: PACKAGE_PREFIX + spec.id,
+    name: spec.name,
+    price: spec.price,
+    package: { spec, events: left.map(({ id }) => id), obstacle: findObstacle(spec, left) },
+  });
+  const toCome = events.filter((event) => isStillToCome(event, now));
+  const seasons = packages.map(
+    (spec) =>
+      spec.events &&
+      toOffer(
+        spec,
+        toCome.filter(({ id }) => spec.events!.includes(id)),
+      ),
+  );
+  return events.map((event) => {
+    const offers = packages.flatMap((spec, index) => {
+      const season = seasons[index];
+      if (season !== undefined) return season.package!.events.includes(event.id) ? season : [];
+      return findMissingCategory(spec, event.categories) === undefined ? toOffer(spec, [event]) : [];
+    });
+    return { ...event, categories: [...event.categories, ...offers] };
+  });
+}
+
+function findObstacle(spec: PackageSpec, events: readonly EventState[]): string | null {
+  const texts = messages.packages.obstacles;
+  for (const { name, open, postponed, categories, remaining } of events) {
+    if (!open && !postponed) return texts.closed(name);
+    if (findMissingCategory(spec, categories) !== undefined) return texts.price(name);
+    const exceedsQuota = spec.tickets.some(({ category, n }) => n > (categories.find(({ id }) => id === category)!.left ?? n));
+    if (exceedsQuota || countPerEvent(spec) > remaining) return texts.sold_out(name);
+  }
+  return null;
+}
+
+/** Describes what a package has, for example "2 × Adult + 2 × Child". The prices have the names that they have in `events`. */
+export function describeContents({ tickets }: Pick<PackageSpec, 'tickets'>, events: readonly EventState[]): string {
+  const categories = events.flatMap((event) => event.categories);
+  const lines = tickets.map(({ category, n }) => messages.sell.order(n, categories.find(({ id }) => id === category)?.name ?? category));
+  return messages.openSales.what(lines);
+}
+
+/** Says that a package has lost some of its events, or returns null if it has them all. */
+export function describeLateness({ spec, events }: PackageOffer): string | null {
+  return events.length < (spec.events?.length ?? 1) ? messages.packages.late(events.length, spec.events!.length) : null;
+}
