@@ -13,10 +13,12 @@ import {
 } from '@tanstack/react-query';
 import { applyPatch, type Operation } from 'fast-json-patch';
 import { useRef } from 'react';
+import { createStore } from 'zustand/vanilla';
 import type { WindowMode } from '../../shared/api/ipc';
 import type { KioskView, SaleView } from '../../shared/api/service';
-import { region, setRegion } from '../messages';
+import { setRegion } from '../messages';
 import { useIsHidden } from '../ui/Kept';
+import { useSelect } from '../ui/select';
 import { type Argument, type Arguments, call, type Result, type RouteName } from './call';
 
 /**
@@ -96,6 +98,21 @@ export function getCached<N extends RouteName>(route: N): Result<N> | undefined 
   return queryClient.getQueryData([route]);
 }
 
+/** Calls `listener` with each result of a route that reaches the cache. Returns a function that ends this. */
+export function onResult<N extends RouteName>(route: N, listener: (result: Result<N>) => void): () => void {
+  return queryClient.getQueryCache().subscribe((event) => {
+    if (event.type === 'updated' && event.action.type === 'success' && event.query.queryKey[0] === route) listener(event.query.state.data);
+  });
+}
+
+const latestView = createStore<KioskView | null>(() => null);
+onResult('view', (view) => latestView.setState(view, true));
+
+/** Returns the part of the kiosk's view that a component shows; see `useSelect`. The view must have been loaded. */
+export function useView<T>(select: (view: KioskView) => T): T {
+  return useSelect(latestView, (view) => select(view!));
+}
+
 export function windowMode(): WindowMode {
   return getCached('windowMode') ?? 'plain';
 }
@@ -113,7 +130,7 @@ export function subscribeToKiosk(): void {
    * fetches also write to it.
    */
   const lastResults = new Map<string, object>();
-  queryClient.getQueryCache().subscribe(() => setRegion(getCached('view')?.site.region ?? region));
+  onResult('view', ({ site }) => setRegion(site.region));
   window.kiosk.onUpdate((route, update) => {
     const base = lastResults.get(route);
     const result = 'result' in update ? update.result : base && applyPatch(base, update.patch as Operation[], false, false).newDocument;

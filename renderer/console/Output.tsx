@@ -1,6 +1,6 @@
-import { type CSSProperties, memo } from 'react';
-import { useLanguage } from '../messages';
+import type { CSSProperties } from 'react';
 import { formatTimestamp } from '../ui/format';
+import { memo } from '../ui/select';
 
 /** Output with more lines than this is shown as plain text, because formatting each line would be slow. */
 const FORMATTED_LINES_MAX = 500;
@@ -9,7 +9,6 @@ const UTC_TIME = /(?<=^|\s)\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z/g;
 
 /** Displays a command's output, with UTC times converted to `timeZone`. Long lines wrap at punctuation, with a hanging indent. */
 export const Output = memo(function Output({ text, timeZone }: { text: string; timeZone: string }) {
-  useLanguage();
   const localize = (part: string) => part.replace(UTC_TIME, (time) => formatTimestamp(Date.parse(time), timeZone));
   const lines = text.split(/(?<=\n)/);
   if (lines.length > FORMATTED_LINES_MAX) return localize(text);

@@ -1,11 +1,12 @@
 import { Crown } from 'lucide-react';
-import { type CSSProperties, memo, type ReactNode, type Ref } from 'react';
+import type { CSSProperties, ReactNode, Ref } from 'react';
 import type { KioskId } from '../../shared/ballot';
 import type { TraceEventName, TraceTopic } from '../../shared/commands/trace';
 import { nameTraceEvent } from '../../shared/commands/traceEvents';
-import { messages, useLanguage } from '../messages';
+import { messages } from '../messages';
 import { formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
+import { memo } from '../ui/select';
 import { isAbout, type Row } from './rows';
 
 /** The colour of a message: phase 1, phase 2, or trouble. All others are grey. */
@@ -103,7 +104,6 @@ interface DiagramRowProps extends Omit<Row, 'receivers'> {
 
 const DiagramRow = memo(function DiagramRow(props: DiagramRowProps) {
   const { event, lastSeq, skippedCount, showsTime, self, isMarked, timeZone } = props;
-  useLanguage();
   const texts = messages.protocol;
   const lanes = props.lanes.split(',').map(Number);
   const receivers = props.receivers.split(',').map(Number);

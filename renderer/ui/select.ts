@@ -1,0 +1,35 @@
+import { replaceEqualDeep } from '@tanstack/react-query';
+// biome-ignore lint/style/noRestrictedImports: this file wraps it
+import { type ReactNode, memo as reactMemo, useRef, useSyncExternalStore } from 'react';
+import { useLanguage } from '../messages';
+import { useIsHidden } from './Kept';
+
+interface Store<State> {
+  getState(): State;
+  subscribe(listener: () => void): () => void;
+}
+
+/**
+ * Returns what `select` makes of a store's state, and renders the component again only if that differs in content. Unchanged parts keep
+ * their identity. While a clerk's screens are hidden the state is a colleague's, so they keep what they had.
+ */
+export function useSelect<State, T>(store: Store<State>, select: (state: State) => T): T {
+  const last = useRef<{ readonly state: State; readonly select: unknown; readonly value: T }>(null);
+  const value = useSyncExternalStore(store.subscribe, () => {
+    const state = store.getState();
+    if (last.current === null || last.current.state !== state || last.current.select !== select)
+      last.current = { state, select, value: replaceEqualDeep(last.current?.value, select(state)) };
+    return last.current.value;
+  });
+  const shown = useRef(value);
+  if (!useIsHidden()) shown.current = value;
+  return shown.current;
+}
+
+/** React's `memo`, except that the component also follows the language and the region, which are no props. */
+export function memo<Props extends object>(render: (props: Props) => ReactNode) {
+  return reactMemo((props: Props) => {
+    useLanguage();
+    return render(props);
+  });
+}
