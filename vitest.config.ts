@@ -42,7 +42,6 @@ const TIMEOUT_FACTOR = process.env.QK_DEPTH === 'nightly' ? 10 : 1;
 const ISOLATED = [
   'main/*.test.ts',
   '{main/{driver,kiosk,storage,window},preload,scripts}/**/*.test.ts',
-  'renderer/**/*.test.tsx',
   'main/operator/powerCuts.test.ts',
   'main/printing/escpos/link.test.ts',
   'main/simulator/random.test.ts',
@@ -73,10 +72,20 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'unit',
-          include: ['{main,preload,shared,renderer,scripts,e2e}/**/*.test.{ts,tsx}'],
+          include: ['{main,preload,shared,renderer,scripts,e2e}/**/*.test.ts'],
           exclude: [LIVE, RED, PLATFORMS, ...ISOLATED, ...LEFT_OUT],
           isolate: false,
           setupFiles: [RESTORE],
+        },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'unit-components',
+          include: ['renderer/**/*.test.tsx'],
+          environment: 'happy-dom',
+          isolate: false,
+          setupFiles: [RESTORE, 'renderer/testing/setup.ts'],
         },
       },
       { extends: true, test: { name: 'unit-isolated', include: ISOLATED, exclude: [LIVE, ...LEFT_OUT], setupFiles: [RESTORE] } },
