@@ -10,6 +10,8 @@ const RED = 'main/simulator/red.test.ts';
 const HEAVY = 'main/kiosk/{busy,noVote}.live.test.ts';
 /** Tests that need a new user, Wine or actionlint. */
 const PLATFORMS = 'e2e/platforms/*.test.ts';
+/** The real page against a real kiosk. The page can start only once in a process. */
+const STORIES = 'renderer/stories.test.ts';
 /** Restores timers, spies, environment variables and globals after each test. */
 const RESTORE = 'shared/testing/restore.ts';
 
@@ -42,13 +44,15 @@ const TIMEOUT_FACTOR = process.env.QK_DEPTH === 'nightly' ? 10 : 1;
 const ISOLATED = [
   'main/*.test.ts',
   '{main/{driver,kiosk,storage,window},preload,scripts}/**/*.test.ts',
+  STORIES,
   'main/operator/powerCuts.test.ts',
   'main/printing/escpos/link.test.ts',
   'main/simulator/random.test.ts',
 ];
 
 /** The files that take longest. If one of them started last, the other workers would be idle until it has finished. */
-const SLOWEST = /\/(random|red|store|runtime)\.test|(disks|slowLinks|reserves|engine|network|kills|growing|fuzz|walks|cards)\.live/;
+const SLOWEST =
+  /\/(random|red|store|runtime|stories)\.test|(disks|slowLinks|reserves|engine|network|kills|growing|fuzz|walks|cards)\.live|\/components\.ts/;
 
 /** Runs the slowest files first, then all files that share workers in one block, because an isolated file would end a shared worker. */
 class SlowestFirst extends BaseSequencer {
@@ -67,6 +71,8 @@ export default defineConfig({
     // Many tests wait for a disk or a timer, so three workers keep two cores busy.
     maxWorkers: 3,
     sequence: { sequencer: SlowestFirst },
+    // Node can load the built page as it is.
+    server: { deps: { external: [/\/out\/renderer\/assets\//] } },
     projects: [
       {
         extends: true,
@@ -82,7 +88,7 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'unit-components',
-          include: ['renderer/**/*.test.tsx'],
+          include: [process.env.QK_DEPTH === 'quick' ? 'renderer/testing/components.ts' : 'renderer/**/*.test.tsx'],
           environment: 'happy-dom',
           isolate: false,
           setupFiles: [RESTORE, 'renderer/testing/setup.ts'],

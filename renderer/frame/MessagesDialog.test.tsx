@@ -1,7 +1,24 @@
-import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
-import { renderToStaticMarkup } from 'react-dom/server';
-import { expect, it } from 'vitest';
-import { routeQuery } from '../api/queries';
+import { expect, it, vi } from 'vitest';
+import type { ActionState, ActionView } from '../../shared/api/actions';
+import type { CommandView } from '../../shared/api/log';
+import type { Response } from '../../shared/api/responses';
+import {
+  ANN,
+  APPLIED,
+  findAll,
+  kiosk,
+  makeAdmission,
+  makeRefund,
+  makeRefusal,
+  makeSale,
+  makeSaleItem,
+  makeSession,
+  makeView,
+  render,
+  tap,
+  textOf,
+  texts,
+} from '../testing';
 import { MessagesDialog } from './MessagesDialog';
 import type { Notice } from './notices';
 
@@ -12,16 +29,9 @@ const NOTICES: readonly Notice[] = [
   { id: 'update', kind: 'waiting', title: '[news]' },
   { id: 'printer-fault', kind: 'note', title: '[paper]', action: { label: 'Printers', run } },
 ];
-const SALES = ['ben', 'ann'].map((clerk, index) => ({
-  sale: `${index + 1}.1`,
-  clerk,
-  kiosk: 1,
-  at: 0,
-  total: 0,
-  payment: { kind: 'free' },
-  reversals: [],
-  items: [{ event: 'match', eventName: `[sale of ${clerk}]`, categoryName: 'Adult', tickets: [1], states: ['valid'], printed: [0] }],
-}));
+const SALES = ['ben', 'ann'].map((clerk, index) =>
+  makeSale({ sale: `${index + 1}.1`, clerk, items: [makeSaleItem({ eventName: `[sale of ${clerk}]` })] }),
+);
 
 it.each([
   [['sell'], ['[stopped]', '[paper]', '[sale of ann]', '[recover]', '[news]', '[sale of ben]']],
@@ -29,18 +39,63 @@ it.each([
     ['sell', 'kiosks'],
     ['[stopped]', '[recover]', '[paper]', '[sale of ann]', '[news]', '[sale of ben]'],
   ],
-])('lists first what Ann can act on if she has the permissions %j', (permissions, order) => {
-  const client = new QueryClient();
-  client.setQueryData<unknown>(routeQuery('openSaleDetails').queryKey, SALES);
-  const view = {
-    site: { currency: 'USD', timeZone: 'UTC' },
-    session: { state: 'signed_in', clerk: { id: 'ann', permissions }, clerks: [] },
-  };
+] as const)('lists first what Ann can act on if she has the permissions %j', async (permissions, order) => {
+  const view = makeView({ session: makeSession({ clerk: { ...ANN, permissions: [...permissions] } }) });
   const items = { actions: [], unprinted: SALES, remoteSales: [] };
-  const html = renderToStaticMarkup(
-    <QueryClientProvider client={client}>
-      <MessagesDialog notices={NOTICES} unfinishedItems={items as never} view={view as never} onPrint={run} onClose={run} />
-    </QueryClientProvider>,
-  );
-  expect(html.match(/\[[a-z ]+\]/g)).toEqual(order);
+  kiosk.answer({ view, openSaleDetails: SALES });
+  await render(<MessagesDialog notices={NOTICES} unfinishedItems={items} view={view} onPrint={run} onClose={run} />);
+  expect(textOf().match(/\[[a-z ]+\]/g)).toEqual(order);
+});
+
+const STAMP = { requestId: 'w1-late', kiosk: 1, clerk: 'ann', at: 0 };
+const ITEM = { event: 'match', category: 'adult', categoryName: 'Adult', n: 2, price: 1_200, tickets: [1, 2] };
+const BUY: CommandView = { ...STAMP, op: 'buy', n: 2, event: 'match', items: [ITEM] };
+const VOID: CommandView = { ...STAMP, op: 'void', sale: '4.1' };
+const ADMIT: CommandView = { ...STAMP, op: 'admit', sale: '4.1', event: 'match', number: 7, change: 'in' };
+const payment = { kind: 'cash', given: 5_000, change: 2_600, rounding: 0 } as const;
+const SOLD: Response = { ...APPLIED, ...ITEM, op: 'buy', sale: '4.1', items: [ITEM], total: 2_400, payment, shift: 1, remaining: 9 };
+
+async function open(state: ActionState, command: CommandView, response: Response | null, sale = makeSale()) {
+  const actions: ActionView[] = [{ state, command, response, progress: null }];
+  const [items, onPrint] = [{ actions, unprinted: [], remoteSales: [] }, vi.fn()];
+  kiosk.answer({ sale, execute: makeRefusal('cancel', 'faulty') });
+  await render(<MessagesDialog notices={[]} unfinishedItems={items} view={makeView()} onPrint={onPrint} onClose={run} />);
+  return onPrint;
+}
+const offers = () => texts('.list-row > .button');
+
+it.each<[ActionState, RegExp, CommandView, Response | null, string | undefined, string[]]>([
+  ['checking', /^Checking .* hand nothing over yet/, BUY, null, 'waits', ['Cancel sale']],
+  ['checking', /^Checking .* hand nothing over yet/, VOID, null, 'waits', []],
+  ['cancelling', /^Cancelling/, BUY, SOLD, 'waits', []],
+  ['not_cancelled', /^Not cancelled .* pay nothing back/, BUY, SOLD, 'bad', []],
+  ['done', /^Done .* \$24.00 Cash · Change.* \$26.00$/, BUY, SOLD, undefined, ['Print']],
+  ['done', /^Done .* Give back in cash \$5.00 and \$7.00 at the card terminal$/, VOID, makeRefund(500, 700), undefined, ['OK']],
+  ['done', /^Done .* Nothing to give back/, { ...VOID, reason: 'Payment failed' }, makeRefund(0, 700), undefined, ['OK']],
+  ['done', /^Done .* Checked in · Student: check ID$/, ADMIT, makeAdmission({ check: 'Student' }), undefined, ['OK']],
+  ['refused', /^Not done .* Refused as already_void$/, VOID, makeRefusal('void', 'already_void'), 'bad', ['OK']],
+])('shows an action in the state %s as %s', async (state, text, command, response, tone, buttons) => {
+  await open(state, command, response);
+  const [row] = findAll('[data-testid=delayed-action]');
+  expect(textOf(row)).toMatch(text);
+  expect([row!.dataset.tone, offers()]).toEqual([tone, buttons]);
+});
+
+it('prints and dismisses the sale of its row', async () => {
+  const onPrint = await open('done', BUY, SOLD);
+  await tap('Print', /^Done/, 'OK');
+  expect(onPrint.mock.calls).toEqual([['4.1']]);
+  expect(kiosk.calls('acknowledge')).toEqual([STAMP.requestId]);
+});
+
+it('cancels the sale of its row', async () => {
+  await open('checking', BUY, null);
+  await tap('Cancel sale');
+  expect(kiosk.calls('execute')).toMatchObject([{ op: 'cancel', target: STAMP.requestId }]);
+});
+
+it('offers neither change nor tickets for a sale that has been refunded since', async () => {
+  await open('done', BUY, SOLD, makeSale({ status: 'void' }));
+  expect(textOf()).not.toContain('$26.00');
+  expect(offers()).toEqual(['OK']);
 });

@@ -8,8 +8,13 @@ export function textOf(node: Node = front()): string {
   return join(node).replace(/\s+/g, ' ').trim();
 }
 
+function isShown(element: Element | null): boolean {
+  if (element === null) return true;
+  return !element.hasAttribute('hidden') && !element.getAttribute('style')?.includes('display: none') && isShown(element.parentElement);
+}
+
 export function findAll(selector: string, root: Element = front()): HTMLElement[] {
-  return [...root.querySelectorAll<HTMLElement>(selector)].filter((element) => !element.closest('[hidden], [style*="display: none"]'));
+  return [...root.querySelectorAll<HTMLElement>(selector)].filter(isShown);
 }
 
 export function texts(selector: string, root?: Element): string[] {

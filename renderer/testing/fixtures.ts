@@ -1,9 +1,11 @@
 import type { PrintJob, PrintQueueView } from '../../shared/api/printing';
+import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import type { SessionView } from '../../shared/api/session';
 import { PERMISSIONS } from '../../shared/constants';
 import type { ClerkView } from '../../shared/domain/clerks';
 import type { EventState } from '../../shared/domain/events';
+import type { ShiftReport } from '../../shared/domain/shifts';
 import { createSite } from '../../shared/readiness/fixtures';
 
 /** What the main process tells the page, on a day without faults. Each function takes the fields that differ. None needs a DOM. */
@@ -136,6 +138,48 @@ export function makePrintQueue(fields: Partial<PrintQueueView> = {}): PrintQueue
     blockedSaleCount: 0,
     printers: [{ name: null, label: '', isDefault: true, state: 'ready', detail: null }],
     choice: { printer: null, paper: 'roll80' },
+    ...fields,
+  };
+}
+
+/** The fields that every response to a logged request has. */
+export const APPLIED = { ok: true, requestId: 'w1-1', slot: 9 } as const;
+
+export function makeRefusal(op: string, reason: Refusal['reason'], fields: Partial<Refusal> = {}): Refusal {
+  return { ok: false, op, reason, message: `refused as ${reason}`, ...fields };
+}
+
+type Admission = Extract<Response, { ok: true; op: 'admit' }>;
+
+export function makeAdmission(fields: Partial<Admission> = {}): Admission {
+  return { ...APPLIED, op: 'admit', action: 'in', sale: '4.1', event: 'match', number: 7, check: null, inside: 1, ...fields };
+}
+
+export function makeRefund(cash: number, card: number): Response {
+  return { ...APPLIED, op: 'void', sale: '4.1', items: [], used: [], tickets: [], total: cash + card, refund: { cash, card, rounding: 0 } };
+}
+
+/** An open shift, in which no two amounts are equal. */
+export function makeShift(fields: Partial<ShiftReport> = {}): ShiftReport {
+  const sum = (tickets: number, cents: number) => ({ sales: 1, tickets, cents });
+  const sold = { cash: sum(5, 6_000), card: sum(3, 3_600), free: sum(4, 0) };
+  const back = { cash: sum(1, 1_200), card: sum(1, 500), free: sum(1, 0) };
+  return {
+    shift: 3,
+    kiosk: 1,
+    clerk: ANN.id,
+    openedAt: 0,
+    openedSlot: 2,
+    float: 10_000,
+    lastCount: null,
+    clerks: [ANN.id],
+    totals: { sold, back, cashIn: 2_000, cashOut: 700, rounding: 0 },
+    expected: 16_100,
+    closed: null,
+    corrections: [],
+    cancelledCardSales: { sales: 0, cents: 0 },
+    movements: [],
+    hasAllMovements: true,
     ...fields,
   };
 }

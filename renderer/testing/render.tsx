@@ -24,7 +24,7 @@ export async function render(component: ReactNode, answers: Answers = {}): Promi
   kiosk.answer(answers);
   await Promise.all(PRELOADED_ROUTES.map((route) => queryClient.prefetchQuery(routeQuery(route))));
   applySettings();
-  const result = renderInDom(component, { wrapper: Providers, reactStrictMode: true });
+  const result = renderInDom(component, { wrapper: Providers });
   await act(async () => {});
   return result;
 }

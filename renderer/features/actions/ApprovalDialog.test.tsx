@@ -1,0 +1,66 @@
+import { expect, it, vi } from 'vitest';
+import type { MutatingRequest } from '../../../shared/api/requests';
+import {
+  ANN,
+  BEN,
+  fill,
+  kiosk,
+  makeRefund,
+  makeRefusal,
+  makeSale,
+  makeSession,
+  makeShift,
+  makeView,
+  render,
+  tap,
+  texts,
+} from '../../testing';
+import { ApprovalDialog } from './ApprovalDialog';
+
+const CLERKS = [ANN, BEN, { ...ANN, id: 'mia', name: 'Mia' }, { ...ANN, id: 'old', name: 'Old', active: false }];
+const REFUND = { op: 'void', id: 'w1-1', sale: '4.1' } as const;
+
+async function open(request: MutatingRequest) {
+  const onEnd = vi.fn();
+  const view = makeView({ session: makeSession({ clerk: BEN, clerks: CLERKS, shift: makeShift() }) });
+  await render(<ApprovalDialog request={{ ...request, id: REFUND.id }} requiredPermission="void" onEnd={onEnd} />, {
+    view,
+    sale: makeSale(),
+    shiftReport: makeShift(),
+  });
+  return onEnd;
+}
+
+it.each<[string, MutatingRequest]>([
+  ['Refund of sale 4-1 $5.00 in cash', { ...REFUND, expects: { cash: 500, card: 0 } }],
+  ['Refund of sale 4-1 $7.00 to the card', { ...REFUND, expects: { cash: 0, card: 700 } }],
+  ['Refund of sale 4-1 $5.00 in cash $7.00 to the card', { ...REFUND, expects: { cash: 500, card: 700 } }],
+  ['Change the payment of sale 4-1 to: Card $24.00', { op: 'payment', sale: '4.1', payment: { kind: 'card' } }],
+  ['Open a shift $80.00', { op: 'shift', action: { kind: 'open', float: 8_000 } }],
+  ['Correct the starting cash from $100.00 to $80.00', { op: 'shift', action: { kind: 'float', float: 8_000 } }],
+  ['Pay in: Bank $3.50', { op: 'shift', action: { kind: 'in', cents: 350, reason: 'Bank' } }],
+  ['Pay out: Safe $3.50', { op: 'shift', action: { kind: 'out', cents: 350, reason: 'Safe' } }],
+  ['Count and close $99.00', { op: 'shift', action: { kind: 'close', counted: 9_900 } }],
+  ['Comps for Kim 3 × Child', { op: 'buy', guest: 'Kim', items: [{ event: 'match', category: 'child', n: 3 }] }],
+  ['Undo a check-in', { op: 'admit', action: 'undo', code: 'A' }],
+])('tells the manager: %s', async (subject, request) => {
+  await open(request);
+  expect(texts('.approval-subject')).toEqual([subject]);
+});
+
+it('sends the request with the chosen manager’s PIN, and asks again after a wrong one', async () => {
+  const onEnd = await open(REFUND);
+  kiosk.answer({ approve: ({ approval }) => (approval.pin === '4711' ? makeRefund(500, 0) : makeRefusal('void', 'wrong_pin')) });
+  expect(texts('option')).toEqual(['Ann', 'Mia']);
+  await fill('Approved by', 'mia');
+  await tap(...'1234', 'Approve', ...'4711', 'Approve');
+  expect(kiosk.calls('approve')).toEqual(['1234', '4711'].map((pin) => ({ request: REFUND, approval: { clerk: 'mia', pin } })));
+  expect(onEnd.mock.calls).toEqual([[makeRefund(500, 0)]]);
+});
+
+it('sends nothing if it is cancelled', async () => {
+  const onEnd = await open(REFUND);
+  await tap('4', 'Cancel');
+  expect(kiosk.calls('approve')).toEqual([]);
+  expect(onEnd.mock.calls).toEqual([[null]]);
+});

@@ -1,0 +1,123 @@
+import fc from 'fast-check';
+import type { ComponentProps } from 'react';
+import { expect, it, vi } from 'vitest';
+import {
+  cleanUp,
+  isDisabled,
+  kiosk,
+  makeRefund,
+  makeRefusal,
+  makeSale,
+  makeSaleItem,
+  makeView,
+  render,
+  tap,
+  textOf,
+  texts,
+} from '../../testing';
+import { Toast } from '../feedback/Toast';
+import { VoidDialog } from './VoidDialog';
+
+/** Two tickets share a number, and each selection has a total of its own. */
+const TICKETS = [
+  { event: 'match', number: 1, categoryName: 'Adult', price: 1_200 },
+  { event: 'match', number: 2, categoryName: 'Child', price: 500 },
+  { event: 'cup', number: 1, categoryName: 'Senior', price: 900 },
+];
+const ITEMS = TICKETS.map(({ number, ...fields }) => makeSaleItem({ ...fields, tickets: [number] }));
+const SALE = makeSale({ items: ITEMS });
+const CONFIRM = /^Refund (the sale|\d tickets?)$/;
+
+const dialog = (props: Partial<ComponentProps<typeof VoidDialog>> = {}) => (
+  <>
+    <VoidDialog sale={SALE} view={makeView()} reason="Rain" onClose={() => {}} {...props} />
+    <Toast />
+  </>
+);
+const due = () => texts('.refund-due')[0];
+const ticked = () => texts('.ticket-choices [aria-pressed=true] strong');
+
+it('shows and refunds exactly the ticked tickets, after any taps', async () => {
+  const property = fc.asyncProperty(fc.array(fc.constantFrom<'all' | number>('all', 0, 1, 2), { maxLength: 8 }), async (taps) => {
+    await render(dialog(), { execute: makeRefund(0, 0) });
+    let isAll = true;
+    const ticks = new Set<number>();
+    for (const target of taps) {
+      await tap(target === 'all' ? 'All 3 tickets $26.00' : new RegExp(TICKETS[target]!.categoryName));
+      isAll = target === 'all' && !isAll;
+      if (target === 'all') ticks.clear();
+      else if (!ticks.delete(target)) ticks.add(target);
+    }
+    const chosen = TICKETS.filter((_, index) => isAll || ticks.has(index));
+    expect(ticked()).toEqual(isAll ? ['All 3 tickets'] : chosen.map(({ number, categoryName }) => `No. ${number} · ${categoryName}`));
+    if (chosen.length === 0) return void expect(isDisabled('Choose tickets')).toBe(true);
+    const cash = chosen.reduce((sum, { price }) => sum + price, 0);
+    expect(due()).toBe(`Refund amount (cash) $${cash / 100}.00`);
+    await tap(['Refund 1 ticket', 'Refund 2 tickets', 'Refund the sale'][chosen.length - 1]!);
+    const tickets = chosen.map(({ event, number }) => ({ event, number }));
+    expect(kiosk.calls('execute')).toEqual([
+      { op: 'void', id: expect.any(String), sale: '4.1', reason: 'Rain', tickets, expects: { cash, card: 0 } },
+    ]);
+  });
+  await fc.assert(property.afterEach(cleanUp), { numRuns: 12, examples: [[[]], [['all']], [[0, 1, 0]], [[0, 1, 2, 1]]] });
+});
+
+it.each([
+  ['cash', 5_000, ['Wrong tickets'], 'Give back in cash $26.00', 2_600, 0],
+  ['card', 2_600, ['Wrong tickets'], 'Refund at the card terminal $26.00', 0, 2_600],
+  ['split', 1_000, ['Wrong tickets'], 'Give back in cash $10.00 and $16.00 at the card terminal', 1_000, 1_600],
+  ['split', 1_000, ['Wrong tickets', /Child/], 'Refund at the card terminal $5.00', 0, 500],
+  ['card', 2_600, ['Payment failed'], 'Nothing to give back $0.00', 0, 2_600],
+] as const)('refunds %s of %i after %s with “%s”', async (kind, given, taps, order, cash, card) => {
+  const sale = { ...SALE, payment: { ...SALE.payment, kind, given } };
+  await render(dialog({ sale, reason: '' }), { execute: makeRefund(cash, card) });
+  expect(isDisabled('Choose a reason')).toBe(true);
+  await tap(...taps);
+  expect(due()).toBe(
+    order.replace('Give back in cash', 'Refund amount (cash)').replace('Refund at the card terminal', 'Refund amount (card)'),
+  );
+  await tap(CONFIRM);
+  expect(kiosk.calls('execute')).toMatchObject([{ reason: taps[0], expects: { cash, card } }]);
+  expect(texts('.refund-toast', document.body)).toEqual([`Refund recorded. ${order}`]);
+});
+
+const scans = (secretIndex: number) => [{ sale: '4.1', event: 'match', number: 2, secretIndex }];
+const REPLACED = { ...SALE, replacements: [{ event: 'match', number: 2, copy: 1, kiosk: 1, clerk: 'ann', at: 0, slot: 5 }] };
+
+it.each([
+  ['an event', { event: 'cup' }, ['No. 1 · Senior'], /^$/],
+  ['a scan', { scans: scans(0) }, ['No. 2 · Child'], /^$/],
+  ['the scan of a replacement', { sale: REPLACED, scans: scans(1) }, ['No. 2 · Child'], /^$/],
+  ['the scan of a replaced code', { sale: REPLACED, scans: scans(0) }, [], /no longer valid/],
+  ['a sale with a replaced ticket', { sale: REPLACED }, ['All 3 tickets'], /^Ticket 2 was replaced/],
+])('begins with the tickets of %s', async (_name, props, expected, warning) => {
+  await render(dialog(props));
+  expect(ticked()).toEqual(expected);
+  expect(texts('.dialog-warning').join()).toMatch(warning);
+});
+
+it('leaves out a refunded ticket, and needs a manager for a used one', async () => {
+  const sale = makeSale({ items: [makeSaleItem({ tickets: [1, 2, 3], states: ['void', 'used', 'good'] })] });
+  await render(dialog({ sale }), { execute: makeRefund(2_400, 0) });
+  expect(texts('.row-amount')).toEqual(['$24.00', '$12.00 used', '$12.00']);
+  await tap(CONFIRM);
+  expect(kiosk.calls('execute')).toMatchObject([{ manager: true, tickets: [{ number: 2 }, { number: 3 }], expects: { cash: 2_400 } }]);
+});
+
+it('warns once if the amount has changed while it was open', async () => {
+  const { rerender } = await render(dialog(), { execute: makeRefund(1_400, 0) });
+  rerender(dialog({ sale: { ...SALE, items: ITEMS.with(0, { ...ITEMS[0]!, states: ['void'] }) } }));
+  await tap(CONFIRM);
+  expect(textOf()).toContain('refund_changed');
+  await tap(CONFIRM);
+  expect(kiosk.calls('execute')).toMatchObject([{ expects: { cash: 1_400 } }]);
+});
+
+it('does not tell the clerk to pay if the refund is refused', async () => {
+  const onClose = vi.fn();
+  await render(dialog({ onClose }), { execute: makeRefusal('void', 'already_void') });
+  await tap(CONFIRM);
+  expect(texts('[role=alert]')).toEqual(['Refused as already_void']);
+  expect(textOf(document.body)).not.toContain('Give back');
+  expect(onClose).not.toHaveBeenCalled();
+});

@@ -1,0 +1,243 @@
+import { act } from '@testing-library/react/pure';
+import { describe, expect, it, vi } from 'vitest';
+import type { Refusal, Response } from '../../shared/api/responses';
+import type { KioskView } from '../../shared/api/service';
+import { localized } from '../../shared/i18n/messages';
+import {
+  BEN,
+  control,
+  fill,
+  findAll,
+  isDisabled,
+  kiosk,
+  makeAdmission,
+  makeEvent,
+  makeRefusal,
+  makeSession,
+  makeView,
+  render,
+  takeSounds,
+  tap,
+  textOf,
+  texts,
+} from '../testing';
+import { GateScreen } from './GateScreen';
+import { KeptScansContext } from './useScanHistory';
+
+const [CODE, OTHER_CODE] = ['A'.repeat(40), 'B'.repeat(40)];
+const TICKET = { sale: '4.1', event: 'match', number: 7 };
+const LISTED = { sale: undefined, list: '0123456789abcdef', listName: 'Students', event: 'match', number: 791 };
+const STAMP = { kiosk: 2, clerk: 'ben', at: 0, slot: 5 };
+const VALID = { ok: true, op: 'verify', ...TICKET, check: null, checked: 'log' } as const;
+const EVENTS = [makeEvent({ reentry: true, sold: 40, inside: 12 }), makeEvent({ id: 'cup', name: 'Cup', starts: '2099-01-01T19:00:00Z' })];
+
+const refusal = (reason: Refusal['reason'], fields?: Partial<Refusal>) => makeRefusal('admit', reason, fields);
+const verdict = () => texts('.verdict')[0];
+const sent = () => kiosk.calls('execute').map((request) => ({ ...request, id: undefined }));
+
+function open(fields: Partial<KioskView> = {}) {
+  const view = makeView({ events: EVENTS, ...fields });
+  return render(
+    <KeptScansContext.Provider value={{ current: [] }}>
+      <GateScreen view={view} />
+    </KeptScansContext.Provider>,
+    { view, execute: makeAdmission() },
+  );
+}
+
+async function scan(response: Response | Promise<Response>, code = CODE): Promise<void> {
+  kiosk.answer({ execute: () => response });
+  await fill('Scan a ticket', code);
+  await tap('Submit');
+}
+
+describe('the verdict', () => {
+  const SIGNALS = {
+    admits: { colour: 'good', sounds: ['good'], row: undefined },
+    informs: { colour: 'info', sounds: ['good'], row: undefined },
+    asks: { colour: 'warn', sounds: ['good'], row: 'waits' },
+    warns: { colour: 'warn', sounds: ['refused'], row: 'waits' },
+    refuses: { colour: 'bad', sounds: ['wrongTicket'], row: 'bad' },
+    rests: { colour: 'wait', sounds: [], row: undefined },
+  };
+
+  it.each<[keyof typeof SIGNALS, RegExp, Response]>([
+    ['admits', /^Checked in No. 7 Match · Sale 4-1$/, makeAdmission()],
+    ['admits', /^Checked in \(manual\)/, makeAdmission({ manual: true })],
+    ['admits', /^Checked in (?!.*cut off).*its sale is not confirmed here yet/, makeAdmission({ unreported: true })],
+    ['asks', /^Student: check ID No. 7 · Checked in .* give the ticket back$/, makeAdmission({ check: 'Student' })],
+    ['asks', /^Student: check ID No. 7 · Valid ticket Match · Sale 4-1$/, { ...VALID, check: 'Student' }],
+    ['informs', /^Checked out No. 7 Match · Sale 4-1$/, makeAdmission({ action: 'out', check: 'Student' })],
+    ['informs', /^Valid ticket No. 7/, VALID],
+    ['rests', /^Undone No. 7 Match · Sale 4-1$/, makeAdmission({ action: 'undo', check: 'Student' })],
+    ['warns', /^Genuine ticket .* Only its signature/, { ...VALID, checked: 'signature' }],
+    ['warns', /^Checked out Students Match No entry is known/, makeAdmission({ ...LISTED, action: 'out', unmatched: true })],
+    ['warns', /^Not confirmed/, refusal('no_majority')],
+    ['warns', /^Not confirmed/, refusal('timeout')],
+    ['warns', /^Ticket not checked/, refusal('loading', { said: localized('gate_loading') })],
+    ['warns', /^Ticket not checked/, refusal('clock_jumped', { said: localized('gate_loading') })],
+    ['warns', /^Incomplete, scan again/, refusal('bad_code', { said: localized('code_incomplete') })],
+    ['warns', /^Can’t check here .*another gate/, refusal('cannot_check', { said: localized('list_not_here', 'Students') })],
+    ['refuses', /^Already used Do not admit No. 7 Checked in .* kiosk 2 by Ben/, refusal('already_used', { ticket: TICKET, first: STAMP })],
+    ['refuses', /^Refunded ticket Do not admit Refunded .* kiosk 2 by Ben/, refusal('already_void', { undone: STAMP })],
+    ['refuses', /^Replaced ticket Do not admit Replaced .* kiosk 2 by Ben/, refusal('replaced', { replaced: STAMP })],
+    ['refuses', /^Cancelled Do not admit No. 7/, refusal('cancelled', { ticket: TICKET, said: localized('ticket_undone', '4.1') })],
+    ['refuses', /^Wrong event Do not admit Cup .* did not use up/, refusal('wrong_event', { event: 'cup' })],
+    ['refuses', /^Postponed Do not admit/, refusal('postponed')],
+    ['refuses', /^No longer on the list Do not admit Students/, refusal('unlisted', { ticket: LISTED })],
+    ['refuses', /^Code not recognised Do not admit/, refusal('bad_code')],
+    ['refuses', /^Code not recognised Do not admit/, refusal('unknown_sale')],
+    ['refuses', /^Entry refused .*not_yet/, refusal('no_majority', { said: localized('not_yet') })],
+    ['refuses', /^Entry refused .*still_checking/, refusal('faulty', { said: localized('still_checking') })],
+  ])('%s with %s', async (signal, text, response) => {
+    await open();
+    await scan(response);
+    expect(verdict()).toMatch(text);
+    const colour = findAll('.verdict')[0]!.className.replace('verdict verdict-', '');
+    expect({ colour, sounds: takeSounds(), row: findAll('.gate-row')[0]!.dataset.tone }).toEqual(SIGNALS[signal]);
+    if (signal !== 'refuses') expect(verdict()).not.toContain('Do not admit');
+    // Only a technical error has a code, and the number of a list's code means nothing to people.
+    expect(findAll('.fault-code')).toHaveLength(text.source.includes('Entry refused') ? 1 : 0);
+    expect(textOf()).not.toContain('791');
+  });
+
+  it('tells the clerk to choose an event if the gate accepts none', async () => {
+    await open({ events: EVENTS.slice(1) });
+    await scan(refusal('wrong_event', { event: 'cup' }));
+    expect(verdict()).toContain('choose its event under “Entry for”');
+  });
+
+  it.each([
+    [5_000, makeAdmission()],
+    [10_000, makeAdmission({ check: 'Student' })],
+    [10_000, refusal('bad_code')],
+  ])('goes after %i ms', async (ms, response) => {
+    vi.useFakeTimers();
+    await open();
+    await scan(response);
+    await act(() => vi.advanceTimersByTimeAsync(ms - 1));
+    expect(verdict()).not.toMatch(/^Ready/);
+    await act(() => vi.advanceTimersByTimeAsync(1));
+    expect(verdict()).toMatch(/^Ready/);
+  });
+
+  it('is never that of an earlier guest', async () => {
+    await open();
+    await scan(makeAdmission());
+    let answer = (_response: Response) => {};
+    await scan(new Promise((resolve) => (answer = resolve)), OTHER_CODE);
+    expect(verdict()).toMatch(/^Checking/);
+    await scan(refusal('already_used'));
+    await act(async () => answer(makeAdmission()));
+    expect(verdict()).toMatch(/^Already used/);
+    expect(takeSounds()).toEqual(['good', 'wrongTicket']);
+  });
+
+  it.each([
+    ['3 s have passed', [2_999], 3_000],
+    ['it has been repeated three times', [0, 0, 0], 0],
+  ])('is repeated silently for the same code, until %s', async (_name, pauses, lastPause) => {
+    vi.useFakeTimers();
+    await open();
+    await scan(makeAdmission());
+    const scanAfter = async (ms: number) => {
+      await act(() => vi.advanceTimersByTimeAsync(ms));
+      await scan(refusal('already_used'));
+      return verdict();
+    };
+    for (const pause of pauses) expect(await scanAfter(pause)).toMatch(/^Just checked in here One guest only/);
+    expect(await scanAfter(lastPause)).toMatch(/^Already used/);
+    expect(takeSounds()).toEqual(['good', 'wrongTicket']);
+  });
+});
+
+describe('the settings', () => {
+  it.each([
+    ['Check in', { op: 'admit', action: 'in' }],
+    ['Check out', { op: 'admit', action: 'out' }],
+    ['Verify only', { op: 'verify' }],
+  ])('send a scan as “%s”, for the chosen event', async (mode, request) => {
+    await open();
+    await tap(mode);
+    await scan(VALID);
+    await fill('Entry for', 'match');
+    await scan(VALID, OTHER_CODE);
+    expect(sent()).toEqual([
+      { ...request, code: CODE },
+      { ...request, code: OTHER_CODE, gate: 'match' },
+    ]);
+  });
+
+  it('count the guests of the chosen event, and end checking out if it has no re-entry', async () => {
+    await open();
+    expect(texts('.gate-event')).toEqual(['Match 12 inside · 40 sold']);
+    await tap('Check out');
+    await fill('Entry for', 'cup');
+    expect(texts('.gate-event')).toEqual([expect.stringMatching(/^Cup .* 0 inside · 0 sold$/)]);
+    await scan(makeAdmission());
+    expect(sent()).toMatchObject([{ action: 'in', gate: 'cup' }]);
+  });
+
+  it('let the clerk admit a ticket for a later event of the day', async () => {
+    vi.setSystemTime('2030-05-01T10:00:00Z');
+    await open({ events: [makeEvent({ starts: '2030-05-01T10:00:00Z' }), makeEvent({ id: 'cup', starts: '2030-05-01T20:00:00Z' })] });
+    await scan(refusal('wrong_event', { event: 'cup', ticket: TICKET }));
+    await tap('Check in anyway');
+    expect(sent()[1]).toEqual({ op: 'admit', action: 'in', code: CODE, gate: 'cup' });
+  });
+});
+
+describe('undoing', () => {
+  it.each([
+    ['a check-in', makeAdmission(), ['Undo scan'], { action: 'undo' }],
+    ['a check-out', makeAdmission({ action: 'out' }), ['Undo scan'], { action: 'in' }],
+    ['an entry by a list', makeAdmission(LISTED), ['Undo scan'], { action: 'undo', gate: 'match' }],
+    ['an entry without ID', makeAdmission({ check: 'Student' }), [/^No ID/], { action: 'undo' }],
+    ['an earlier entry', refusal('already_used', { ticket: TICKET, first: STAMP }), [/^Undo .* No. 7/, 'Undo scan'], { action: 'undo' }],
+  ])('%s concerns the last ticket', async (_name, response, taps, request) => {
+    await open();
+    await scan(makeAdmission(), OTHER_CODE);
+    await scan(response);
+    await tap(...taps);
+    expect(sent().slice(2)).toEqual([{ op: 'admit', code: CODE, ...request }]);
+  });
+
+  it('is not offered where nobody has passed', async () => {
+    await open();
+    for (const response of [VALID, refusal('bad_code'), makeAdmission({ action: 'out', unmatched: true })]) {
+      await scan(response);
+      expect(isDisabled('Undo scan')).toBe(true);
+    }
+  });
+});
+
+describe('entry by number', () => {
+  const OTHER = { ...TICKET, sale: '5.1' };
+
+  it.each([
+    ['Check in', ['7'], { number: 7 }, 'Check in', { op: 'admit', action: 'in', ticket: OTHER }],
+    ['Check out', [...'5-12', 'Delete'], { sale: '5.1' }, 'Check out', { op: 'admit', action: 'out', ticket: OTHER }],
+    ['Check in', ['7'], { number: 7 }, 'Details', { op: 'verify', ticket: TICKET }],
+  ])('under “%s”, the keys %j look for %j, and “%s” sends its own row', async (mode, keys, ticket, button, request) => {
+    await open();
+    kiosk.answer({
+      gateTickets: [
+        { ...TICKET, category: 'Adult', refusal: 'already_void' },
+        { ...OTHER, category: 'Child', refusal: null },
+      ],
+    });
+    await tap(mode, 'By number', ...keys);
+    expect(kiosk.calls('gateTickets').at(-1)).toEqual({ ticket, action: mode === 'Check in' ? 'in' : 'out' });
+    expect(texts('.row-text')).toEqual(['No. 7 · Child Match · Sale 5-1 Valid ticket', 'No. 7 · Adult Match · Sale 4-1 Refunded ticket']);
+    await tap(button);
+    expect(sent()).toEqual([request]);
+  });
+
+  it('needs the permission', async () => {
+    await open({ session: makeSession({ clerk: BEN }) });
+    expect(() => control('By number')).toThrow();
+    await scan(makeAdmission(), '7');
+    expect(textOf()).toContain('You may only scan');
+    expect(sent()).toEqual([]);
+  });
+});

@@ -1,0 +1,169 @@
+import { act } from '@testing-library/react/pure';
+import { describe, expect, it } from 'vitest';
+import { type BlindShiftReport, type ShiftReport, toBlindReport } from '../../shared/domain/shifts';
+import { Toast } from '../features/feedback/Toast';
+import {
+  APPLIED,
+  findAll,
+  isDisabled,
+  kiosk,
+  makeRefusal,
+  makeSession,
+  makeShift,
+  makeView,
+  press,
+  render,
+  tap,
+  textOf,
+  texts,
+} from '../testing';
+import { ShiftScreen } from './ShiftScreen';
+
+const DONE = { ...APPLIED, op: 'shift', shift: 3, expected: 16_100 } as const;
+const sent = () => kiosk.calls('execute').map((request) => request.op === 'shift' && request.action);
+const toasts = () => texts('[data-testid=toast]', document.body).filter(Boolean);
+
+function open(shift: ShiftReport | BlindShiftReport | null = makeShift(), others: ShiftReport[] = []) {
+  const view = makeView({ session: makeSession({ shift }) });
+  const shiftReport = (number: number) => others.find((other) => other.shift === number) ?? shift;
+  return render(
+    <>
+      <ShiftScreen view={view} />
+      <Toast />
+    </>,
+    { view, shiftReport, shifts: others, lastCount: 9_000, execute: DONE },
+  );
+}
+
+describe('the drawer', () => {
+  it.each([
+    [['Pay in', 'From the safe'], 'Pay in $7.50', { kind: 'in', cents: 750, reason: 'From the safe' }, '$7.50 paid in.'],
+    [['Pay out', 'Supplies'], 'Pay out $7.50', { kind: 'out', cents: 750, reason: 'Supplies' }, '$7.50 paid out.'],
+    [['Correct the starting cash'], 'Change to $7.50', { kind: 'float', float: 750, shift: 3 }, 'The starting cash is now $7.50.'],
+  ])('records %j as it was entered', async (taps, confirm, action, toast) => {
+    await open();
+    await tap(...taps, ...'7.5', confirm);
+    expect(sent()).toEqual([action]);
+    expect(toasts()).toEqual([toast]);
+  });
+
+  it('pays out only an amount with a reason, and says if that is refused', async () => {
+    await open();
+    kiosk.answer({ execute: makeRefusal('shift', 'faulty') });
+    await tap('Pay out', '5');
+    expect(isDisabled('Pay out $5.00')).toBe(true);
+    await tap('Delete', 'Supplies');
+    expect(isDisabled('Pay out $0.00')).toBe(true);
+    await tap('5', 'Pay out $5.00');
+    expect(texts('[role=alert]')).toEqual(['Refused as faulty']);
+    expect(toasts()).toEqual([]);
+  });
+
+  it.each([
+    [80, 'The starting cash is $10.00 less than the last count, $90.00.'],
+    [90, 'The last count at this kiosk was $90.00.'],
+    [95, 'The starting cash is $5.00 more than the last count, $90.00.'],
+  ])('opens with %i dollars', async (dollars, note) => {
+    await open(null);
+    await tap('Open a shift', ...String(dollars));
+    expect(texts('[role=status]')).toEqual([note]);
+    await tap('Open');
+    expect(sent()).toEqual([{ kind: 'open', float: 100 * dollars }]);
+  });
+});
+
+describe('the count', () => {
+  async function count(entries: Record<string, string>): Promise<void> {
+    for (const [label, keys] of Object.entries(entries)) {
+      act(() => findAll(`[aria-label="${label}"]`)[0]!.focus());
+      await tap(...keys);
+    }
+  }
+
+  it('adds up bills, coins and the rest, and closes at once if that is what it expects', async () => {
+    await open();
+    await tap('Count and close');
+    expect(kiosk.calls('openDrawer')).toHaveLength(1);
+    expect(textOf(document.body)).not.toContain('$161');
+    expect(isDisabled('Close the shift')).toBe(true);
+    await count({ '$50.00': '3', 'Other amount': '8.5', '$0.25': '10' });
+    expect(textOf()).toMatch(/Bills \$150.00 .* Coins \$2.50 /);
+    expect(texts('.count-amount')).toEqual(['$150', '$2.50']);
+    expect(texts('.count-total')).toEqual(['Counted $161.00 10 × $0.25 = $2.50']);
+    await tap('Close the shift');
+    expect(sent()).toEqual([{ kind: 'close', counted: 16_100, shift: 3 }]);
+  });
+
+  it.each([
+    ['short', makeShift(), 160, /doesn’t match/],
+    ['over', makeShift(), 162, /doesn’t match/],
+    ['blind', toBlindReport(makeShift()), 161, /^Is this everything/],
+  ])('asks first if it is %s, and Enter does not answer', async (_name, shift, dollars, question) => {
+    await open(shift);
+    await tap('Count and close');
+    await count({ 'Other amount': String(dollars) });
+    await press('{Enter}{Enter}{Enter}');
+    expect(texts('.count-text')[0]).toMatch(question);
+    expect(sent()).toEqual([]);
+    await tap(`Close with $${dollars}.00`);
+    expect(sent()).toEqual([{ kind: 'close', counted: 100 * dollars, shift: 3 }]);
+  });
+
+  it('starts the next clerk’s shift with what was counted', async () => {
+    await open(makeShift({ clerk: 'ben' }));
+    kiosk.answer({ execute: { ...DONE, closed: { z: 1, expected: 16_100, counted: 10_000, difference: -6_100 } } });
+    await tap('Count and take over', '1', 'Take over', 'Close with $100.00');
+    expect(sent()).toEqual([
+      { kind: 'close', counted: 10_000, shift: 3 },
+      { kind: 'open', float: 10_000 },
+    ]);
+    expect(toasts()[0]).toContain('$61.00 short');
+  });
+
+  it('closes the selected shift of another kiosk, and leaves this drawer shut', async () => {
+    await open(makeShift(), [makeShift({ shift: 5, kiosk: 2, expected: 10_000 })]);
+    await tap(findAll('button.list-row-main')[0]!, 'Count and close shift 5', '1', 'Close the shift');
+    expect(sent()).toEqual([{ kind: 'close', counted: 10_000, shift: 5 }]);
+    expect(kiosk.calls('openDrawer')).toEqual([]);
+  });
+});
+
+describe('the report', () => {
+  it('has each amount in its place', async () => {
+    const stamp = { reason: 'Safe', at: 0, clerk: 'ann', approver: null };
+    await open(
+      makeShift({
+        movements: [
+          { ...stamp, kind: 'in', cents: 2_000 },
+          { ...stamp, kind: 'out', cents: 700 },
+        ],
+      }),
+    );
+    expect(texts('.tile')).toEqual(['Expected in the drawer $161.00']);
+    expect(texts('thead')[1]).toMatch(/Sold Refunded Net$/);
+    expect(texts('tbody tr')).toEqual([
+      'Starting cash $100.00',
+      'Cash sales $60.00',
+      'Cash refunds -$12.00',
+      'Paid in $20.00',
+      'Paid out -$7.00',
+      'Cash $60.00 $12.00 $48.00',
+      'Card $36.00 $5.00 $31.00',
+      'Total $96.00 $17.00 $79.00',
+      'Tickets 12 3 9',
+      'Of which free 4 1 3',
+    ]);
+    expect(texts('[data-testid=shift-report] .row-amount')).toEqual(['$20.00', '-$7.00']);
+  });
+
+  it.each([
+    [159, '$2.00 short', 'bad'],
+    [161, '$0.00', 'good'],
+    [164, '$3.00 over', 'bad'],
+  ])('calls a count of %i dollars %s', async (dollars, text, tone) => {
+    const counted = 100 * dollars;
+    await open(makeShift({ closed: { z: 1, at: 0, slot: 9, clerk: 'ann', counted, difference: counted - 16_100, cancelledSince: null } }));
+    expect(texts('.tile')).toEqual(['Expected in the drawer $161.00', `Counted $${dollars}.00`, `Difference ${text}`]);
+    expect(texts(`.tile .text-${tone}`)).toEqual([text]);
+  });
+});
