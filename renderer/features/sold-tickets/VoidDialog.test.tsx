@@ -1,6 +1,8 @@
 import fc from 'fast-check';
 import type { ComponentProps } from 'react';
 import { expect, it, vi } from 'vitest';
+import type { Amounts } from '../../../shared/api/actions';
+import type { SaleView } from '../../../shared/api/service';
 import {
   cleanUp,
   isDisabled,
@@ -104,13 +106,17 @@ it('leaves out a refunded ticket, and needs a manager for a used one', async () 
   expect(kiosk.calls('execute')).toMatchObject([{ manager: true, tickets: [{ number: 2 }, { number: 3 }], expects: { cash: 2_400 } }]);
 });
 
-it('warns once if the amount has changed while it was open', async () => {
-  const { rerender } = await render(dialog(), { execute: makeRefund(1_400, 0) });
-  rerender(dialog({ sale: { ...SALE, items: ITEMS.with(0, { ...ITEMS[0]!, states: ['void'] }) } }));
+it.each<[string, Partial<SaleView>, string, Amounts]>([
+  ['amount', { items: ITEMS.with(0, { ...ITEMS[0]!, states: ['void'] }) }, '(cash) $14.00', { cash: 1_400, card: 0 }],
+  ['payment', { payment: { ...SALE.payment, kind: 'card' } }, '(card) $26.00', { cash: 0, card: 2_600 }],
+])('warns once if the %s has changed while it was open', async (_name, change, shown, expects) => {
+  const { rerender } = await render(dialog(), { execute: makeRefund(expects.cash, expects.card) });
+  rerender(dialog({ sale: { ...SALE, ...change } }));
   await tap(CONFIRM);
   expect(textOf()).toContain('refund_changed');
+  expect(due()).toBe(`Refund amount ${shown}`);
   await tap(CONFIRM);
-  expect(kiosk.calls('execute')).toMatchObject([{ expects: { cash: 1_400 } }]);
+  expect(kiosk.calls('execute')).toMatchObject([{ expects }]);
 });
 
 it('does not tell the clerk to pay if the refund is refused', async () => {
