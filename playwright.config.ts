@@ -1,4 +1,5 @@
 import { defineConfig } from '@playwright/test';
+import { WAIT_TIMEOUT_MS } from './e2e/harness/timeout';
 import { findChromium } from './scripts/setup/libraries.mjs';
 import { isFallbackRuntime } from './scripts/setup/runtime.mjs';
 import './scripts/test/state.mjs';
@@ -29,7 +30,9 @@ export default defineConfig({
   retries: 0,
   // The timeouts are generous, because up to ten windows share two cores. Only a test that hangs should time out.
   timeout: 300_000,
-  expect: { timeout: 60_000 },
+  expect: { timeout: WAIT_TIMEOUT_MS },
+  // These apply to a Chromium that is launched or connected to, but not to Electron; see `launchApp`.
+  use: { actionTimeout: WAIT_TIMEOUT_MS, navigationTimeout: WAIT_TIMEOUT_MS },
   forbidOnly: Boolean(process.env.CI),
   outputDir: 'test-results/e2e',
   reporter: [[DEPTH === 'quick' ? 'dot' : 'list'], ['json', { outputFile: 'test-results/e2e.json' }]],

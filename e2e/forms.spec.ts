@@ -151,7 +151,6 @@ function failRoutes(app: ElectronApplication, routes: readonly string[]): Promis
 
 test('every form keeps its entries, for its own clerk only', async ({ cluster }) => {
   const { app, page } = await cluster.openSite(1);
-  page.setDefaultTimeout(30_000);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const clerks = [...FORMS.map((_, index) => `c${index}`), 'colleague'];
   for (const id of clerks)

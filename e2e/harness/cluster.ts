@@ -9,12 +9,13 @@ import { runInKioskThread } from './kioskThread';
 import { buildAppCommand, launchApp } from './launch';
 import { describeProcess, TestProcess } from './process';
 import { removeFolder, Site } from './site';
+import { WAIT_TIMEOUT_MS } from './timeout';
 
 /** The time limit for a window to start. It is long because three may start at once on a busy machine with a cold disk cache. */
 export const START_TIMEOUT_MS = 60_000;
 
 /** An `expect` with the same timeout as in playwright.config.ts. It is set here too, because the demo runs without that file. */
-export const expect = baseExpect.configure({ timeout: 60_000 });
+export const expect = baseExpect.configure({ timeout: WAIT_TIMEOUT_MS });
 
 export interface KioskWindow {
   readonly id: number;

@@ -3,6 +3,7 @@ import { _electron, type ElectronApplication } from '@playwright/test';
 import { hasSandbox, sandboxArguments } from '../../scripts/start/sandbox.mjs';
 import { listPageArguments } from './chromium';
 import { ROOT } from './process';
+import { WAIT_TIMEOUT_MS } from './timeout';
 
 interface LaunchOptions {
   /** Variables to add to the environment. */
@@ -38,11 +39,11 @@ export async function launchApp(
     // On Linux, Chromium takes its language from LANGUAGE, not from --lang.
     env: { CUPS_SERVER: '/nowhere', ...process.env, ELECTRON_RENDERER_URL: '', LANGUAGE: 'en', ...env },
   };
-  try {
-    return await _electron.launch(options);
-  } catch (error) {
-    if (!CRASH_PATTERN.test((error as Error).message)) throw error;
+  const app = await _electron.launch(options).catch((error: Error) => {
+    if (!CRASH_PATTERN.test(error.message)) throw error;
     process.stderr.write('The runtime crashed (SIGSEGV) on launch. Starting it again.\n');
     return _electron.launch(options);
-  }
+  });
+  app.context().setDefaultTimeout(WAIT_TIMEOUT_MS);
+  return app;
 }
