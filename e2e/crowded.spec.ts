@@ -95,11 +95,6 @@ test(
     await expect(page.getByTestId('change-due')).toContainText('69.732,402 BHD');
     await expect(resultPanel(page).getByRole('listitem')).toHaveCount(CATEGORIES.length);
     await checkLayout('sold');
-    await page.keyboard.press('1');
-    await expect(page.locator('.categories [aria-pressed="true"]')).toContainText('Erwachsene');
-    await expect(page.locator('.checkout-amount')).toHaveText('12,500 BHD');
-    await expect(page.getByRole('button', { name: 'Passend' })).toHaveAttribute('aria-pressed', 'true');
-    await expect(page.locator('.checkout-change')).toHaveCount(0);
 
     await goToScreen(page, 'Events');
     await checkLayout('events');

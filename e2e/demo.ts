@@ -2,7 +2,7 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { log } from '../scripts/setup/report.mjs';
 import { Cluster, expect, killApp, SEASON_ARGS } from './harness/cluster';
-import { goToScreen, press, print, printDialog } from './helpers/clerk';
+import { goToScreen, press, print, printDialog, putInCart } from './helpers/clerk';
 import { openMoreSettings } from './helpers/manage';
 
 const KIOSKS = [1, 2, 3];
@@ -113,7 +113,7 @@ export class Demo extends Cluster {
   /** Sells tickets of the selected event. Returns the ticket numbers on the screen. */
   private async sell(id: number, n: number): Promise<string | null> {
     const page = this.page(id);
-    await press(page, String(n));
+    await putInCart(page, n);
     await this.pause(CLICK_PAUSE_MS);
     await page.locator('.sell-button').click();
     await expect(printDialog(page)).toBeVisible();

@@ -1,8 +1,9 @@
 import { rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Locator, Page } from '@playwright/test';
+import { MINUTE_MS } from '../shared/constants';
 import { expect, SEASON_ARGS, test } from './harness/cluster';
-import { call } from './helpers/api';
+import { call, executeOk } from './helpers/api';
 import {
   addClerk,
   button,
@@ -14,6 +15,7 @@ import {
   openShift,
   openSoloKiosk,
   press,
+  putInCart,
   refund,
   resize,
   saveExportsHere,
@@ -84,7 +86,11 @@ test('every dialog, and the screens before sign-in, pass axe, with large enough 
 
   await goToScreen(page, 'Sell');
   await eventTile(page, 'UCLA').click();
-  await press(page, '2');
+  await putInCart(page, 2);
+  await press(page, 'More');
+  await expect(dialog).toHaveAccessibleName('Quantity: Adult');
+  await checkLayout('quantity');
+  await closeWith('Cancel');
   await press(page, 'Other amount');
   await checkLayout('cash-given');
   await typeAmount(page, 'Cash received', 20_000);
@@ -118,6 +124,16 @@ test('every dialog, and the screens before sign-in, pass axe, with large enough 
   await press(page, 'View');
   await checkLayout('open-sales');
   await closeWith('Close');
+
+  const until = new Date(Date.now() + 20 * MINUTE_MS).toISOString();
+  await executeOk(page, { op: 'hold', action: { kind: 'make', n: 4, for: 'Smith', until } });
+  await goToScreen(page, 'Holds');
+  await press(page, 'Sell to Smith', 'One more: Adult');
+  await page.locator('.sell-button').click();
+  await expect(dialog).toHaveAccessibleName('Sell more than is held?');
+  await checkLayout('more-than-held');
+  await closeWith('Cancel');
+  await press(page, 'Clear');
 
   await goToScreen(page, 'Sales');
   await saveExportsHere(page);

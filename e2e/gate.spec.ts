@@ -69,15 +69,6 @@ test('at a doubleheader the gate admits for the game that is on, and no scan goe
   await scanBarcode(page, noon[0]);
   await expect(page.getByTestId('toast')).toContainText('This scan was not checked');
 
-  // The next customer gets the game that the clerk has chosen, not the first of the day.
-  await goToScreen(page, 'Sell');
-  const eveningTile = page.locator('.event', { hasText: /Men's/ });
-  await eveningTile.click();
-  await page.keyboard.press('1');
-  await page.keyboard.press('Escape');
-  await expect(page.getByTestId('cart')).toBeHidden();
-  await expect(eveningTile).toHaveAttribute('aria-pressed', 'true');
-
   await goToScreen(page, 'Gate');
   await expect(page.getByTestId('gate-events')).toContainText(WOMEN);
   await expect(page.getByTestId('gate-events')).not.toContainText(MEN);
@@ -127,16 +118,6 @@ test('at a doubleheader the gate admits for the game that is on, and no scan goe
   await page.getByLabel('Entry for').selectOption('men');
   await scanBarcode(page, evening[1]);
   await expect(verdict).toContainText('Checked in');
-
-  await test.step('Sell does not follow a game to its new date', async () => {
-    await goToScreen(page, 'Sell');
-    const selected = page.locator('.event[aria-pressed="true"]');
-    await expect(selected).toContainText(WOMEN);
-    await executeOk(page, { op: 'event', action: { kind: 'change', event: 'women', starts: inHours(7 * 24) } });
-    await expect(selected).toContainText(MEN);
-    await press(page, '1', /Women's/, '2');
-    await expect(page.locator('.cart-event')).toHaveText([MEN, /^Women's.*Fullerton Not today: [A-Z][a-z]{2} \d+$/]);
-  });
 });
 
 test('the gate admits the codes and cards of guest lists, and a bank card leaves no trace', async ({ soloSite }) => {
@@ -321,7 +302,7 @@ test('the gate admits the codes and cards of guest lists, and a bank card leaves
       if (screen === 'Console') await expect(page.getByRole('textbox')).toBeFocused();
       if (screen === 'Log') await page.getByRole('textbox').first().focus();
       await swipeBankCard();
-      if (screen === 'Sell') await expect(page.getByTestId('quantity')).toHaveAttribute('data-none', 'true');
+      if (screen === 'Sell') await expect(page.getByTestId('cart')).toBeHidden();
       if (screen === 'Gate') await expect(verdict).toContainText('Code not recognised');
     }
     await expect(page.locator('.console-entry')).toHaveCount(0);

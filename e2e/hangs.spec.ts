@@ -4,7 +4,7 @@ import path from 'node:path';
 import { test as base, expect, type KioskWindow, onlyInElectron, runInPage, START_TIMEOUT_MS } from './harness/cluster';
 import { ELECTRON_PATH, launchApp } from './harness/launch';
 import { Namespace } from './harness/namespace';
-import { openSoloKiosk, sell } from './helpers/clerk';
+import { openSoloKiosk, putInCart, sell } from './helpers/clerk';
 import { listPdfs, readPrintedTickets } from './helpers/paper';
 
 /** Tests how the kiosk recovers when a page, a process or a disk hangs or fails. */
@@ -65,7 +65,7 @@ test('each ticket prints once although the print page is killed or hangs', ELECT
 
 test('a page that is stopped or loops is back within 10 s, with its cart', ELECTRON_ONLY, async ({ soloSite, pause }) => {
   const { app, page } = await openSoloKiosk(soloSite);
-  await page.getByRole('button', { name: '3', exact: true }).click();
+  await putInCart(page, 3);
   const readAmount = () => runInPage(app, "document.querySelector('.checkout-amount')?.textContent");
   await expect.poll(readAmount).toBe('$36.00');
   for (const hang of [pause, () => runInPage(app, 'for (;;);')]) {

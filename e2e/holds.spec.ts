@@ -9,24 +9,17 @@ import { createCampus } from './helpers/venues';
 
 test.use({ site: ['--event', 'match=5:1200'] });
 
-test('a hold is sold at any price, stays with the cart, and is found by name', async ({ soloSite }) => {
+test('a hold is sold at any price, with a further ticket, and is found by name', async ({ soloSite }) => {
   await soloSite.editSite((file) => ({ ...file, events: createCampus().events.slice(0, 2) }));
   const { page } = await openKioskWithShift(soloSite);
   const until = new Date(Date.now() + 20 * MINUTE_MS).toISOString();
   await executeOk(page, { op: 'hold', action: { kind: 'make', event: 'e0-1', n: 4, for: 'Zoë Müller', until } });
   await executeOk(page, { op: 'buy', items: [{ event: 'e0-1', n: 1 }] });
-  const [lines, sellButton] = [page.locator('.cart-what'), page.locator('.sell-button')];
   await goToScreen(page, 'Holds');
-  await press(page, 'Sell to Zoë Müller', /^Player guest/);
-  await expect(lines).toHaveText(['4 × Player guest']);
-  await press(page, /^Remove 4/);
-  await expect(page.getByTestId('cart')).toContainText('Held for Zoë Müller: 4');
-  await press(page, '2', /^Youth/, /^Adult/, '2');
-  await expect(lines).toHaveText(['2 × Youth (12 and under)', '2 × Adult']);
-  await eventTile(page, "Women's").click();
-  await expect(sellButton).toBeDisabled();
-  await lines.first().click();
-  await sellButton.click();
+  await press(page, 'Sell to Zoë Müller', '3', /^Youth/, '2');
+  await expect(page.locator('.cart-what')).toHaveText(['3 × Adult', '2 × Youth (12 and under)']);
+  await page.locator('.sell-button').click();
+  await press(page.getByRole('dialog', { name: 'Sell more than is held?' }), 'Sell 5 tickets');
   await press(page, 'Later');
 
   await goToScreen(page, 'Holds');
@@ -34,10 +27,10 @@ test('a hold is sold at any price, stays with the cart, and is found by name', a
   await goToScreen(page, 'Sales');
   await expect(page.locator('.sale-row')).toHaveCount(2);
   await page.getByRole('textbox', { name: 'Ticket or sale number' }).fill('mueller');
-  await expect(page.locator('.sale-row')).toHaveText([/Zoë Müller.*\$46\.00/]);
+  await expect(page.locator('.sale-row')).toHaveText([/Zoë Müller.*\$61\.00/]);
   await goToScreen(page, 'Log');
   await page.getByLabel('Sale, ticket or name').fill('mueller');
-  await expect(page.locator('.log-row')).toHaveText([/\$46\.00/, /Hold for Zoë Müller/]);
+  await expect(page.locator('.log-row')).toHaveText([/\$61\.00/, /Hold for Zoë Müller/]);
 });
 
 test('held tickets are sold to whoever they are held for', async ({ soloSite }) => {

@@ -68,6 +68,10 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await expect(page.getByText('Saved as')).toBeVisible();
 
   await keys.activate('Sell');
+  await keys.activate('More');
+  await keys.expectFocusTrap('Quantity: Adult');
+  await dismiss();
+  await keys.expectFocus('More');
   await keys.activate('Other amount');
   await keys.expectFocus('Cash received');
   await keys.expectFocusTrap('Cash received');

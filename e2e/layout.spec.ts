@@ -6,7 +6,7 @@ import { LANGUAGES } from '../shared/i18n/languages';
 import { sample } from '../shared/testing/depth';
 import { type Cluster, expect, NIGHTLY, test } from './harness/cluster';
 import { call, execute, executeOk, saveSettings } from './helpers/api';
-import { goToScreen, openSoloKiosk, resize, SCREEN_NAMES, setUpManager } from './helpers/clerk';
+import { goToScreen, openSoloKiosk, resize, SCREEN_NAMES, selectedPrice, setUpManager } from './helpers/clerk';
 import { expectCleanLayout, VIEWPORT_SIZES } from './helpers/looks';
 import { expectReadable, findReadingProblems } from './helpers/reading';
 import { createCampus, generateVenue, type Venue } from './helpers/venues';
@@ -47,6 +47,11 @@ async function openVenue(site: Cluster, { kiosk: name, events, clerks, customers
   return kiosk;
 }
 
+async function cancelDialog(page: Page): Promise<void> {
+  await page.keyboard.press('Escape');
+  await expect(page.locator('dialog')).toHaveCount(0);
+}
+
 async function* visitScreens(page: Page): AsyncGenerator<string> {
   for (const screen of SCREEN_NAMES) {
     await goToScreen(page, screen);
@@ -63,8 +68,9 @@ async function* visitScreens(page: Page): AsyncGenerator<string> {
         await page.locator('.key').nth(1).click();
       }
       await page.locator('.key-quiet').click();
-      yield 'keypad';
-      await page.locator('.key-quiet').first().click();
+      await page.getByRole('dialog').waitFor();
+      yield 'quantity dialog';
+      await cancelDialog(page);
       yield 'cart';
       await page.locator('.sell-button').click();
       await page.getByRole('dialog').getByRole('img').first().waitFor();
@@ -75,6 +81,15 @@ async function* visitScreens(page: Page): AsyncGenerator<string> {
     if (screen === 'Reports') await expect(page.getByTestId('report')).toBeVisible();
     if (screen === 'Protocol') await expect(page.getByTestId('protocol-sentence')).toBeVisible();
     yield screen.toLowerCase();
+    if (screen === 'Holds') {
+      await page.locator('.hold > .button').first().click();
+      await selectedPrice(page).click();
+      await page.locator('.sell-button').click();
+      await expect(page.getByRole('dialog').getByRole('button', { name: /13 tickets/i })).toBeVisible();
+      yield 'more than is held';
+      await cancelDialog(page);
+      await page.keyboard.press('Escape');
+    }
     if (screen === 'Log' || screen === 'Events') {
       await page.locator('.log-open, [data-phase] > .button').first().click();
       yield `${screen.toLowerCase()} dialog`;

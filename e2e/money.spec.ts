@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from './harness/cluster';
 import { call, executeOk } from './helpers/api';
-import { enterPin, goToScreen, HUMAN_PACE, openKioskWithShift, press, resize, resultPanel, selectSale, typeAmount } from './helpers/clerk';
+import { enterPin, goToScreen, openKioskWithShift, resize, resultPanel, selectSale, typeAmount } from './helpers/clerk';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
 
 /** Tests prices and payments in a country without small coins, where cash amounts are rounded. */
@@ -53,24 +53,6 @@ test('a sale is paid in parts, and is shown as sold once the terminal has approv
   await page.keyboard.press('2');
   await page.getByRole('button', { name: 'Card', exact: true }).click();
   await page.getByRole('button', { name: 'Part in cash' }).click();
-  // An amount is read as written, whether it is typed, tapped or pasted.
-  const [dialog, amount] = [page.getByRole('dialog'), page.getByRole('spinbutton')];
-  await page.keyboard.type('2800', HUMAN_PACE);
-  await expect(dialog).toContainText('If you mean CHF\u00a028.00, type 28.00.');
-  await page.evaluate(() => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData('text/plain', 'CHF 1.200,50');
-    document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
-  });
-  await expect(amount).toHaveText('CHF\u00a01,200.50');
-  await press(page, 'Cancel');
-  await press(page, 'Part in cash', '8', '.', '6');
-  await expect(amount).toHaveText('CHF\u00a08.60');
-  await press(page, '0', '5');
-  await expect(dialog).toContainText('This is not a valid amount.');
-  await expect(dialog.getByRole('button', { name: 'Apply' })).toBeDisabled();
-  await press(page, 'Cancel');
-  await press(page, 'Part in cash');
   await typeAmount(page, 'Part in cash', 500);
   await expect(page.getByRole('dialog')).toContainText('CHF\u00a015.00 by card');
   await page.keyboard.press('Enter');

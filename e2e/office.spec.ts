@@ -22,6 +22,7 @@ import {
   openSoloKiosk,
   press,
   printDialog,
+  putInCart,
   refund,
   resultPanel,
   type ScanEnding,
@@ -64,7 +65,7 @@ async function exportReport(page: Page, button: string, pattern: RegExp): Promis
 test('first start: a manager, a shift, cash with change, a lock that keeps the cart, and a correct Z report', async ({ soloSite }) => {
   const { page } = await openSoloKiosk(soloSite);
   await createManager(page, 'Maria', '4711');
-  await page.getByRole('button', { name: '2', exact: true }).click();
+  await putInCart(page, 2);
   await expect(page.getByText('Count the cash in the drawer first')).toBeVisible();
   await openShift(page, 10_000);
   await goToScreen(page, 'Sell');
@@ -104,7 +105,7 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await expect(resultPanel(page)).toContainText('Tickets 1-2');
   await expect(page.getByRole('dialog')).toBeHidden();
   // Paid by card, so the drawer does not change.
-  await page.getByRole('button', { name: '1', exact: true }).click();
+  await putInCart(page, 1);
   await page.getByRole('button', { name: 'Card', exact: true }).click();
   await page.locator('.sell-button').click();
   await page.getByRole('button', { name: 'Approved', exact: true }).click();
@@ -211,7 +212,7 @@ test('a Z report never changes; later cancellations are listed below it', async 
 test('the screen is locked after a long sleep, and the cart is kept', async ({ soloSite }) => {
   const { page } = await openKioskWithShift(soloSite);
   await goToScreen(page, 'Sell');
-  await page.getByRole('button', { name: '2', exact: true }).click();
+  await putInCart(page, 2);
   const wake = () => page.clock.runFor(1_000);
   const cart = page.getByTestId('cart');
   const unlock = async () => {
@@ -358,11 +359,11 @@ test('a barcode scanned into an amount, a text or a PIN types nothing, and its E
   await expect(page.getByRole('textbox')).toHaveValue('');
   await auditScreen(page, 'sales-foreign-scan');
   await goToScreen(page, 'Sell');
-  await page.getByRole('button', { name: '1', exact: true }).click();
+  await putInCart(page, 1);
   // This reader sends nothing after the number.
   await typeAsScanner(page, '7100003', {}, 50);
   await expect(page.getByTestId('toast')).toContainText('This scan was not checked');
-  await expect(page.getByTestId('quantity')).toHaveText('1');
+  await expect(page.locator('.cart-what')).toHaveText(['1 × Adult']);
   await page.getByRole('button', { name: 'Other amount' }).click();
   await expectScanIgnored(amount, '0');
   await page.keyboard.press('Escape');
@@ -384,7 +385,7 @@ test('the gate admits a ticket once, says when that was, and recognises invalid 
   // The Print button has the focus, but the scanner's Enter must not press it.
   await scanWithGermanLayout(page, code);
   await page.getByRole('button', { name: 'Later' }).click();
-  await page.getByRole('button', { name: '2', exact: true }).click();
+  await putInCart(page, 2);
   await page.locator('.sell-button').focus();
   await scanWithGermanLayout(page, code);
   await expect(page.locator('.checkout')).toContainText('2 tickets');
@@ -501,11 +502,11 @@ test('events are created, changed and closed, but never reduced below the sold t
   await goToScreen(page, 'Sell');
   await eventTile(page, 'Grand Gala').click();
   await expect(eventTile(page, 'match')).toHaveCount(0);
-  await page.getByRole('button', { name: '2', exact: true }).click();
+  await putInCart(page, 2);
   await expect(page.locator('.checkout-amount')).toHaveText('$40.00');
   await eventTile(page, 'final').click();
   await page.locator('.choice', { hasText: 'Child' }).click();
-  await sell(page, 1);
+  await page.locator('.sell-button').click();
   await expect(resultPanel(page)).toContainText('Everybody No. 1-2');
   await expect(resultPanel(page)).toContainText('Child No. 7');
   await press(page, 'Later');

@@ -15,6 +15,7 @@ import {
   goToScreen,
   openShift,
   openSoloKiosk,
+  putInCart,
   resultPanel,
   selectSale,
   sell,
@@ -167,7 +168,7 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   await tapDuringStall(cluster, button(page, 'Undo the release for Smith'), button(page, 'Sell to Smith'));
 
   await goToScreen(page, 'Sell');
-  await button(page, '2').click();
+  await putInCart(page, 2);
   await tapDuringStall(
     cluster,
     page.locator('.sell-button'),
@@ -341,7 +342,7 @@ test('an outcome finds its clerk after a closed dialog, a reload, a lock and a c
   await expect(dialog(page)).toBeHidden();
 
   await stallNextChange(cluster);
-  await button(page, '3').click();
+  await putInCart(page, 3);
   await page.locator('.sell-button').click();
   await expect(resultPanel(page)).toHaveAttribute('data-state', 'checking');
   await call(page, 'lock');

@@ -13,6 +13,7 @@ import {
   openSoloKiosk,
   press,
   printDialog,
+  putInCart,
   resultPanel,
   sell,
   setUpManager,
@@ -181,7 +182,7 @@ test('a double tap sells once, prints once, and makes one copy', async ({ soloSi
       for (const _ of [1, 2]) (element as HTMLButtonElement).click();
     });
   };
-  await page.getByRole('button', { name: '2', exact: true }).click();
+  await putInCart(page, 2);
   await doubleTap(page.locator('.sell-button'));
   const sale = await waitForSale(page);
   await expect(eventTile(page, 'match')).toContainText('98 of 100 left');

@@ -75,7 +75,6 @@ async function* visitScreens(page: Page): AsyncGenerator<string> {
     await goToScreen(page, screen);
     if (screen === 'Sell') {
       await page.locator('.choice').first().click();
-      await page.locator('.key').first().click();
       await page.locator('.choice').nth(1).click();
       await page.locator('.key').nth(1).click();
     }
@@ -93,7 +92,6 @@ async function* visitScreens(page: Page): AsyncGenerator<string> {
 /** Plays the other scenes that docs/clerks.md shows. They have their own tests, so only `npm run pictures` needs this. */
 async function* visitScenes(page: Page, { events }: Venue, codes: readonly string[]): AsyncGenerator<string> {
   await goToScreen(page, 'Sell');
-  await press(page, /^Adult/);
   await sell(page, 2);
   await expect(button(printDialog(page), 'Print')).toBeFocused();
   yield 'print';

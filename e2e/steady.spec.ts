@@ -3,18 +3,23 @@ import { expect, SEASON_ARGS, test } from './harness/cluster';
 import { call, execute, saveSettings } from './helpers/api';
 import {
   addClerk,
+  button,
   eventTile,
   goToScreen,
   openShift,
   openSoloKiosk,
+  press,
+  putInCart,
   resize,
   resultPanel,
+  selectedPrice,
   sellAndDismiss,
   setUpManager,
   signIn,
   signOut,
 } from './helpers/clerk';
 import { expectCleanLayout, VIEWPORT_SIZES } from './helpers/looks';
+import { tapQuickly } from './helpers/touch';
 
 /** Checks that the layout of the Sell screen never shifts, and that everything a sale needs is visible. */
 
@@ -94,16 +99,35 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
     const [event, category] = [Math.floor(line / 3), line % 3];
     await page.locator('.event').nth(event).click();
     await page.locator('.categories .choice').nth(category).click();
-    await page.getByRole('button', { name: '2', exact: true }).click();
+    await press(page, '2');
     await expect(page.locator('.cart-line')).toHaveCount(line + 1);
     if ([1, 4, 10].includes(line + 1)) await expectSteady(`${line + 1} lines`);
   }
   await expect(page.getByTestId('cart')).toContainText('10 lines: scroll to see all');
   // A double tap removes only one line, although the next line moves under the finger.
-  await page.locator('.cart-line .icon-button').first().dblclick();
+  await page
+    .getByRole('button', { name: /^Remove 2/ })
+    .first()
+    .dblclick();
   await expect(page.locator('.cart-line')).toHaveCount(9);
   await page.keyboard.press('Escape');
   await expect(page.locator('.event').first(), 'the next customer starts with tonight').toHaveAttribute('aria-pressed', 'true');
+  await test.step('quick touches all count, but not for a line that slides under the finger', async () => {
+    const [prices, lines] = [page.locator('.categories .choice'), page.locator('.cart-what')];
+    await tapQuickly(prices.nth(0), 2);
+    await tapQuickly(prices.nth(1), 4);
+    await expect(lines).toHaveText([/^2 ×/, /^4 ×/]);
+    await lines.first().click();
+    await tapQuickly(button(page, /^One fewer/), 5);
+    await expect(lines).toHaveText([/^4 ×/]);
+    await expect(prices.first()).toHaveAttribute('aria-pressed', 'true');
+    await tapQuickly(prices.nth(2), 3);
+    await tapQuickly(button(page, /^One more/), 4);
+    await expect(lines).toHaveText([/^4 ×/, /^7 ×/]);
+    await tapQuickly(button(page, /^Remove 4/), 4);
+    await expect(lines).toHaveText([/^7 ×/]);
+    await page.keyboard.press('Escape');
+  });
   for (const sales of ['1 sale is', '2 sales are']) {
     await sellAndDismiss(page, 1, 'UCLA');
     await expect(page.getByTestId('open-sales')).toContainText(`${sales} not printed`);
@@ -114,7 +138,7 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
   await expect(page.getByTestId('majority-bar')).toContainText('2 of 3 kiosks');
   await cluster.waitUntilSelling(1);
   await expectSteady('a kiosk has died');
-  await page.getByRole('button', { name: '4', exact: true }).click();
+  await putInCart(page, 4);
   await cluster.stallAtNextAction(1, [2]);
   await page.locator('.sell-button').click();
   await expect(resultPanel(page)).toHaveAttribute('data-state', 'checking');
@@ -165,10 +189,10 @@ test('three touches sell and print a ticket, the change is the largest on screen
   await page.getByRole('button', { name: 'Open', exact: true }).click();
   await expect(page.getByRole('dialog')).toBeHidden();
   // If the first tap of a double tap closes a dialog, the second must not press the button that was behind it.
-  await page.getByRole('button', { name: '8', exact: true }).dispatchEvent('click', { detail: 2 });
-  await expect(page.getByTestId('quantity')).toHaveText('0');
+  await selectedPrice(page).dispatchEvent('click', { detail: 2 });
+  await expect(page.getByTestId('cart')).toBeHidden();
   const sellOneTicket = async () => {
-    await page.getByRole('button', { name: '1', exact: true }).click();
+    await selectedPrice(page).click();
     await page.getByRole('button', { name: '$20.00 received' }).click();
     await page.locator('.sell-button').click();
   };
@@ -202,7 +226,7 @@ test('a touch on Sell during a change of leader waits, and sells once', async ({
   const { page } = await cluster.openSite(1);
   const leader = 2;
   await cluster.makeLeader(leader);
-  await page.getByRole('button', { name: '3', exact: true }).click();
+  await putInCart(page, 3);
   cluster.signal(leader, 'SIGSTOP');
   await page.locator('.sell-button').click();
   await expect(resultPanel(page)).toContainText('Tickets 1-3');

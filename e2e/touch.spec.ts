@@ -2,7 +2,18 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import { expect, test } from './harness/cluster';
 import { execute } from './helpers/api';
-import { button, goToScreen, HUMAN_PACE, openSoloKiosk, printDialog, resize, resultPanel, sell, sellAndDismiss } from './helpers/clerk';
+import {
+  button,
+  goToScreen,
+  HUMAN_PACE,
+  openSoloKiosk,
+  printDialog,
+  putInCart,
+  resize,
+  resultPanel,
+  sell,
+  sellAndDismiss,
+} from './helpers/clerk';
 import { checkThemes, VIEWPORT_SIZES } from './helpers/looks';
 import { openMoreSettings } from './helpers/manage';
 import { drag, keyboard, tap } from './helpers/touch';
@@ -77,9 +88,10 @@ test('a touch counts once if it ends inside its control, unless it scrolled', as
     });
   };
   const sellButton = page.locator('.sell-button');
+  await putInCart(page, 6);
   for (const [index, dx] of [0, 8, 14, 15, 16, 24].entries()) {
     expect(await listClicks(button(page, String(index + 1)), dx, 0), `${dx} px`).toHaveLength(1);
-    await expect(page.getByTestId('quantity')).toHaveText(String(index + 1));
+    await expect(page.locator('.cart-what')).toHaveText(`${index + 1} × Adult`);
   }
   expect(await listClicks(button(page, '2'), 0, 0, () => sleep(LONG_PRESS_MS)), 'a finger that rests').toHaveLength(1);
   expect(await listClicks(sellButton, 0, -80), 'a finger that leaves').toEqual([]);
@@ -90,7 +102,7 @@ test('a touch counts once if it ends inside its control, unless it scrolled', as
       [-60, -20],
     ] as const
   ).entries()) {
-    await tap(button(page, '2'));
+    await putInCart(page, 2, tap);
     await expect(sellButton).toBeEnabled();
     expect(await listClicks(sellButton, dx, dy)).toHaveLength(1);
     await expect(printDialog(page)).toBeVisible();
@@ -193,8 +205,8 @@ test('amounts are set in the bundled font, with digits of equal width', async ({
   expect(fontFamilies.join()).toContain('Inter Variable');
   const amount = page.locator('.checkout-amount');
   await expect(amount).toHaveCSS('font-family', /^"Inter Variable"/);
-  const widthOf = async (n: string, total: string) => {
-    await page.getByRole('button', { name: n, exact: true }).click();
+  const widthOf = async (n: number, total: string) => {
+    await putInCart(page, n);
     await expect(amount).toHaveText(total);
     return amount.evaluate((element) => {
       const range = document.createRange();
@@ -202,5 +214,5 @@ test('amounts are set in the bundled font, with digits of equal width', async ({
       return range.getBoundingClientRect().width;
     });
   };
-  expect(await widthOf('1', '$12.00')).toBe(await widthOf('4', '$48.00'));
+  expect(await widthOf(1, '$12.00')).toBe(await widthOf(4, '$48.00'));
 });

@@ -11,7 +11,7 @@ import { ROOT } from './harness/process';
 import { Site } from './harness/site';
 import { Animation } from './helpers/animation';
 import { call, execute } from './helpers/api';
-import { button, goToScreen, press, printDialog, resultPanel, sell } from './helpers/clerk';
+import { button, goToScreen, press, printDialog, resultPanel, selectedPrice, sell } from './helpers/clerk';
 import { expectSameMessages } from './helpers/diagram';
 import { checkThemes, expectCleanLayout } from './helpers/looks';
 
@@ -294,7 +294,7 @@ test(
     await expect(page.locator('.notices-count')).toHaveText('+1');
     await expect(page.locator('.notices li:not(.visually-hidden)')).toHaveText([/^Keep working/]);
     await demoButton(page, 'Buy').click();
-    await press(page, '1');
+    await selectedPrice(page).click();
     await expect(page.locator('#sell-why')).toContainText('No reserve here');
     await expect(page.getByTestId('cart')).toContainText('None left here for UCSB v UCLA');
     await expectCleanLayout(page, 'a refused sale');

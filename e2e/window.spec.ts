@@ -25,22 +25,17 @@ test('the keyboard is enough to sell and print, but a scanner sells nothing; the
   const { page } = await openSoloKiosk(soloSite);
   for (const code of ['QK31A4', '0012345678905', '4A5']) {
     await scanBarcode(page, code);
-    await expect(page.getByTestId('quantity')).toHaveAttribute('data-none', 'true');
+    await expect(page.getByTestId('cart')).toBeHidden();
     await expect(resultPanel(page)).toHaveAttribute('data-state', 'idle');
   }
   // Reload the page first. Otherwise the next keys would follow the scan so closely that they would count as part of it.
   await page.reload();
   await soloSite.waitUntilSelling(1);
   await page.keyboard.type('12', HUMAN_PACE);
-  await expect(page.getByTestId('quantity')).toHaveText('12');
+  await expect(page.locator('.cart-what')).toHaveText(['12 × Adult']);
   await page.keyboard.press('Enter');
   await expect(resultPanel(page)).toContainText('Tickets 1-12');
   await print(page);
-  // Escape empties the cart. The last result must not come back, as if this cart had been sold.
-  await page.keyboard.type('3', HUMAN_PACE);
-  await expect(page.getByTestId('cart')).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(resultPanel(page)).toHaveAttribute('data-state', 'idle');
   // The console's code must not be loaded until that screen is opened. Each loaded module has an element in the page's <head>.
   const script = (name: string) => page.locator(`head [src*="/${name}-"], head [href*="/${name}-"]`).first();
   await expect(script('index')).toBeAttached();

@@ -71,6 +71,8 @@ export const MAX_RESERVE_PER_EVENT = 500;
 export const MAX_RESERVE_TOTAL = 999;
 
 export const MAX_TICKETS_PER_BUY = 100;
+/** The largest quantity in a cart line. It is above the limit for one sale, so that the screen can show it and explain that limit. */
+export const MAX_LINE_QUANTITY = 999;
 /** The most lines in an order. A package is one line, however many events it has. */
 export const MAX_ITEMS_PER_BUY = 20;
 

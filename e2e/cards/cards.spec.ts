@@ -4,7 +4,7 @@ import { byDepth } from '../../shared/testing/depth';
 import { expect, test } from '../harness/cluster';
 import { call } from '../helpers/api';
 import { closeShift } from '../helpers/boxOffice';
-import { goToScreen, press, printDialog, resize, resultPanel, setUpManager, signIn } from '../helpers/clerk';
+import { goToScreen, press, printDialog, putInCart, resize, resultPanel, setUpManager, signIn } from '../helpers/clerk';
 import { auditScreen, expectCleanLayout } from '../helpers/looks';
 
 /** Tests what the page shows of a card sale. `cards.live.test.ts` takes the kiosk through far more faults. */
@@ -20,7 +20,7 @@ const SCREENS_BEHIND = byDepth<Parameters<typeof goToScreen>[1][]>({
 const findQuestion = (page: Page, amount: string) => page.getByRole('dialog', { name: `${amount} by card` });
 
 async function sellByCard(page: Page, n: number): Promise<void> {
-  await press(page.locator('.quantity'), String(n));
+  await putInCart(page, n);
   await press(page, 'Card');
   await page.locator('.sell-button').click();
 }
@@ -33,7 +33,7 @@ test('a card sale is made first, and its question stays until a clerk answers it
 
   await test.step('a rival has the last tickets: the cart says so, and the refusal comes before the card', async () => {
     const rival = await cluster.askUntilOk<BuyResponse>(2, { op: 'buy', items: [{ n: 99 }] });
-    await press(page.locator('.quantity'), '2');
+    await putInCart(page, 2);
     await expect(page.getByTestId('cart')).toContainText('Only 1 left for match, 2 in the cart');
     await auditScreen(page, 'short');
     await page.keyboard.press('Escape');

@@ -1,8 +1,7 @@
 import { expect, type Page } from '@playwright/test';
-import { QUICK_QUANTITIES } from '../../renderer/sell/quantity';
 import { suggestCashAmounts } from '../../renderer/sell/tender';
 import { parseId } from '../../shared/i18n/ticketText';
-import { countAndClose, goToScreen, openMessages, press, print, printDialog, runInConsole, typeAmount } from './clerk';
+import { countAndClose, goToScreen, openMessages, print, printDialog, putInCart, runInConsole, typeAmount } from './clerk';
 
 /** The number of suggested cash amounts on the Sell screen. */
 
@@ -106,11 +105,10 @@ export async function selectPrinter(page: Page, printer: string): Promise<void> 
 export async function fillCart(page: Page, order: Order): Promise<void> {
   for (const { event, category, n } of order.lines) {
     await page.locator('.event', { hasText: event.name }).click();
-    await page.locator('.categories .choice', { hasText: category }).click();
-    const hasKey = QUICK_QUANTITIES.some((quantity) => quantity === n);
-    if (hasKey) await press(page.locator('.quantity'), String(n));
-    else await page.keyboard.type(String(n));
-    await expect(page.getByTestId('quantity')).toHaveText(String(n));
+    const price = page.locator('.categories .choice', { hasText: category });
+    if ((await price.getAttribute('aria-pressed')) !== 'true') await price.click();
+    await putInCart(page, n);
+    await expect(page.locator('.cart-line[data-chosen="true"] .cart-what')).toHaveText(`${n} × ${category}`);
   }
   await expect(page.locator('.checkout-amount')).toHaveText(formatDollars(orderTotal(order)));
   if (order.pay === 'card') await page.locator('.payment-kinds').getByRole('button', { name: 'Card' }).click();

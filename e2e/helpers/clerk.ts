@@ -52,9 +52,26 @@ export function resultPanel(page: Page): Locator {
   return page.getByTestId('result');
 }
 
+export function selectedPrice(page: Page): Locator {
+  return page.locator('.categories .choice[aria-pressed="true"]');
+}
+
+/** The highest number in the Sell screen's row of quantities. */
+const LAST_QUANTITY_KEY = 6;
+
+/**
+ * Taps the selected price, and sets its line in the cart to `n` tickets, however many it had. A number that has no key is typed.
+ * @param activate how to press a button; by default, with the mouse
+ */
+export async function putInCart(page: Page, n: number, activate = (target: Locator) => target.click()): Promise<void> {
+  await activate(selectedPrice(page));
+  if (n <= LAST_QUANTITY_KEY) await activate(button(page.locator('.quantity'), String(n)));
+  else await page.keyboard.type(String(n), HUMAN_PACE);
+}
+
 export async function sell(page: Page, n: number, event?: string): Promise<void> {
   if (event !== undefined) await eventTile(page, event).click();
-  await press(page, String(n));
+  await putInCart(page, n);
   await page.locator('.sell-button').click();
 }
 

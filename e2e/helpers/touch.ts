@@ -64,6 +64,29 @@ async function touch(target: Locator): Promise<void> {
   lastTaps.set(page, { target: String(target), ...point, at: performance.now() });
 }
 
+/** How long a quick finger stays on the screen, and then off it. */
+const QUICK_TAP_MS = 60;
+
+/** Touches the place of an element `count` times in a row, whatever comes to lie there, and waits until the page has had the clicks. */
+export async function tapQuickly(target: Locator, count: number): Promise<void> {
+  await target.click({ trial: true });
+  const page = target.page();
+  const { x, y, width, height } = (await target.boundingBox())!;
+  const point = { x: x + width / 2, y: y + height / 2 };
+  const devtools = await getSession(page);
+  // The touches carry their own times, so that they are quick on a busy machine too.
+  let at = Date.now();
+  for (let index = 0; index < count; index += 1)
+    for (const type of ['touchStart', 'touchEnd'] as const) {
+      await sleep(Math.max(0, at - Date.now()));
+      await devtools.send('Input.dispatchTouchEvent', { type, touchPoints: type === 'touchStart' ? [point] : [], timestamp: at / 1_000 });
+      at += QUICK_TAP_MS;
+    }
+  await page.evaluate(async () => {
+    for (let frame = 0; frame < 5; frame += 1) await new Promise(requestAnimationFrame);
+  });
+}
+
 export async function tapButtons(within: Page | Locator, ...names: readonly (string | RegExp)[]): Promise<void> {
   for (const name of names) await tap(within.getByRole('button', { name, exact: true }).last());
 }

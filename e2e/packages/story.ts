@@ -8,7 +8,7 @@ import type { ClerkRequest } from '../../shared/commands/clerk';
 import { expect } from '../harness/cluster';
 import { call } from '../helpers/api';
 import { scan } from '../helpers/boxOffice';
-import { button, goToScreen, resultPanel } from '../helpers/clerk';
+import { button, goToScreen, putInCart, resultPanel } from '../helpers/clerk';
 import { createSite, type FlowOptions, joinSite, restoreSite } from '../helpers/firstScreen';
 import { addKiosk, confirmSheetKept, enterManagerPin, finishFlow, openFlow, tapInFlow } from '../helpers/flows';
 import { scanFirstCode } from '../helpers/paper';
@@ -63,7 +63,7 @@ export async function sellUnderWayland(venue: Venue): Promise<void> {
     await openCounter(page);
     await addReceiptPrinter(page, printer);
     await goToScreen(page, 'Sell', tap);
-    await tapButtons(page, '1');
+    await putInCart(page, 1, tap);
     await tap(page.locator('.sell-button'));
     await expect(resultPanel(page)).toContainText('Printed');
     await expectAdmitted(page, readCodes(printer.pieces[1]!)[0]!);
@@ -83,7 +83,7 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
     const page = await kiosk(id);
     const printedCount = (await printer.printedPages()).length;
     await goToScreen(page, 'Sell', tap);
-    await tapButtons(page, '1');
+    await putInCart(page, 1, tap);
     await tap(page.locator('.sell-button'));
     await expect(resultPanel(page).locator('.result-tickets')).toHaveText(`Ticket ${number}`);
     await expect.poll(() => printer.printedPages(), { intervals: [100] }).toHaveLength(printedCount + 1);
@@ -167,7 +167,7 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
     await finishFlow(office, 'Kiosk 4 (East) is locked out');
     const thief = await kiosk(4);
     await expect(thief.locator('body')).toContainText('was marked as stolen');
-    await tapButtons(thief, '1');
+    await putInCart(thief, 1, tap);
     await expect(thief.locator('.sell-button')).toBeDisabled();
     await expectAdmitted(await kiosk(3), ticket);
     await sellTicket(2, 6);

@@ -3,10 +3,10 @@ import type { TestCupsServer } from '../../main/printing/testing/cups';
 import { APP_VERSION } from '../../main/version';
 import { expect } from '../harness/cluster';
 import { call } from '../helpers/api';
-import { goToScreen, resultPanel } from '../helpers/clerk';
+import { goToScreen, putInCart, resultPanel } from '../helpers/clerk';
 import { createSite, joinSite } from '../helpers/firstScreen';
 import { addKiosk, finishFlow, flowDialog, openFlowFromNotice, tapInFlow } from '../helpers/flows';
-import { tap, tapButtons } from '../helpers/touch';
+import { tap } from '../helpers/touch';
 import { MANAGER, openCounter } from './story';
 import type { Venue } from './venue';
 
@@ -34,7 +34,7 @@ export async function playUpdate(venue: Venue, printer: TestCupsServer, current:
 
   async function fillCart(id: number): Promise<void> {
     await goToScreen(page(id), 'Sell', tap);
-    await tapButtons(page(id), '1');
+    await putInCart(page(id), 1, tap);
   }
   async function sellCart(id: number): Promise<void> {
     await tap(page(id).locator('.sell-button'));

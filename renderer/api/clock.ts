@@ -7,8 +7,8 @@ export function getSiteTime(): number {
   return Date.now() - (getCached('view')?.clockOffMs ?? 0);
 }
 
-/** How often `useNow` looks at the clock. */
-const CHECK_INTERVAL_MS = 1_000;
+/** How often the page looks at the clock. */
+export const CHECK_INTERVAL_MS = 1_000;
 
 /**
  * Returns `getSiteTime()`, and re-renders the component with a new value every `intervalMs` milliseconds, or within a second if a clock is

@@ -14,6 +14,7 @@ import {
 import { applyPatch, type Operation } from 'fast-json-patch';
 import { useRef } from 'react';
 import { createStore } from 'zustand/vanilla';
+import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import type { WindowMode } from '../../shared/api/ipc';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import { setRegion } from '../messages';
@@ -106,11 +107,28 @@ export function onResult<N extends RouteName>(route: N, listener: (result: Resul
 }
 
 const latestView = createStore<KioskView | null>(() => null);
-onResult('view', (view) => latestView.setState(view, true));
+// This is the first listener, so the others find the cache emptied of the last clerk's data.
+onResult('view', (view) => {
+  const previous = latestView.getState();
+  if (previous !== null && sessionKey(previous) !== sessionKey(view))
+    queryClient.removeQueries({ predicate: ({ queryKey }) => !['view', 'settings', 'windowMode'].includes(String(queryKey[0])) });
+  setRegion(view.site.region);
+  latestView.setState(view, true);
+});
 
 /** Returns the part of the kiosk's view that a component shows; see `useSelect`. The view must have been loaded. */
 export function useView<T>(select: (view: KioskView) => T): T {
   return useSelect(latestView, (view) => select(view!));
+}
+
+/** Returns the whole view, which changes with every sale. It is for quiet screens and dialogs. */
+export function useWholeView(): KioskView {
+  return useView((view) => view);
+}
+
+/** Returns the print queue, or null while it is loading or if this clerk may not print. */
+export function usePrintQueue() {
+  return useQuery({ ...routeQuery('printQueue'), enabled: useView(({ session }) => hasAccess(session, PRINT_ACCESS)) }).data ?? null;
 }
 
 export function windowMode(): WindowMode {
@@ -130,7 +148,6 @@ export function subscribeToKiosk(): void {
    * fetches also write to it.
    */
   const lastResults = new Map<string, object>();
-  onResult('view', ({ site }) => setRegion(site.region));
   window.kiosk.onUpdate((route, update) => {
     const base = lastResults.get(route);
     const result = 'result' in update ? update.result : base && applyPatch(base, update.patch as Operation[], false, false).newDocument;
@@ -139,11 +156,8 @@ export function subscribeToKiosk(): void {
     lastResults.set(route, result);
     const previousView = getCached('view');
     queryClient.setQueryData([route], result);
-    const nextView = getCached('view');
-    if (previousView && nextView && sessionKey(previousView) !== sessionKey(nextView))
-      queryClient.removeQueries({ predicate: ({ queryKey }) => !['view', 'settings', 'windowMode'].includes(String(queryKey[0])) });
     // Refetch when the log advances, and also when the ballot, the print queue or the open sales change, which needs no log entry.
-    if (route === 'printQueue' || route === 'openSales' || logPosition(previousView) !== logPosition(nextView))
+    if (route === 'printQueue' || route === 'openSales' || logPosition(previousView) !== logPosition(getCached('view')))
       for (const query of queryClient.getQueryCache().getAll()) void refetch(query);
   });
 }

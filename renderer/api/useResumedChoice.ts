@@ -1,6 +1,6 @@
-import type { KioskView } from '../../shared/api/service';
 import type { PageChoices } from '../../shared/domain/updates';
 import { useEffect } from '../ui/effects';
+import { useView } from './queries';
 
 type ChoiceName = keyof PageChoices;
 
@@ -13,7 +13,6 @@ const restoredNames = new Set<ChoiceName>();
  * the earlier value is no longer among `options`.
  */
 export function useResumedChoice<T extends string>(
-  { update }: KioskView,
   name: ChoiceName,
   { value, options, restore }: { value: string; options: readonly T[]; restore: (value: T) => void },
 ): void {
@@ -21,7 +20,7 @@ export function useResumedChoice<T extends string>(
     currentChoices.set(name, value);
     return () => void currentChoices.delete(name);
   }, [name, value]);
-  const resumed = options.find((option) => option === update.resumedChoices[name]);
+  const resumed = useView(({ update }) => options.find((option) => option === update.resumedChoices[name]));
   useEffect(() => {
     if (resumed === undefined || restoredNames.has(name)) return;
     restoredNames.add(name);

@@ -4,7 +4,7 @@ import type { KioskView } from '../../shared/api/service';
 import type { PackageSpec } from '../../shared/domain/packageSpec';
 import { useAction } from '../features/actions/useAction';
 import { toast } from '../features/feedback/Toast';
-import { describeContents, describeLateness, type EventWithOffers, withPackages } from '../features/stock/packages';
+import { describeContents, describeLateness, describeObstacle, type EventWithOffers, withPackages } from '../features/stock/packages';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
@@ -74,7 +74,7 @@ function PackageRow({ spec, events, currency, onEdit, onWithdraw }: PackageRowPr
   const findOffer = ({ categories }: EventWithOffers) => categories.find((offer) => offer.package?.spec.id === id)?.package;
   const eventsOnSale = events.filter((event) => event.open && findOffer(event) !== undefined);
   const offer = eventsOnSale.map(findOffer)[0];
-  const warning = offer === undefined ? texts.notOffered : spec.events && offer.obstacle;
+  const warning = offer === undefined ? texts.notOffered : spec.events && describeObstacle(offer);
   const lateness = offer && describeLateness(offer);
   return (
     <ListRow

@@ -5,19 +5,20 @@ import { notify } from '../api/call';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { List, ListRow } from '../ui/List';
-import { listAllowedScreens, type Page } from './screens';
+import { useNavigation } from './navigation';
+import { listAllowedScreens } from './screens';
 
 interface ClerkMenuProps {
   readonly name: string;
   readonly session: SessionView;
-  readonly onNavigate: (screen: Page) => void;
-  readonly onIncidents: () => void;
   readonly onSettings: () => void;
   readonly onClose: () => void;
 }
 
 /** The signed-in clerk's menu, with items for the shift, the managers' checks, the settings, locking the screen and signing out. */
-export function ClerkMenu({ name, session, onNavigate, onIncidents, onSettings, onClose }: ClerkMenuProps) {
+export function ClerkMenu({ name, session, onSettings, onClose }: ClerkMenuProps) {
+  const { onNavigate, show } = useNavigation();
+  const onIncidents = () => show({ showsIncidents: true });
   const renderItem = (Icon: LucideIcon, title: string, hint: string | null, onSelect: () => void) => (
     <ListRow
       lead={<Icon />}

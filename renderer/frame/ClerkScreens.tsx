@@ -1,8 +1,7 @@
-import { type ReactNode, useRef, useState } from 'react';
+import { type ReactNode, useRef } from 'react';
 import { activeClerk } from '../../shared/api/access';
 import type { SessionView } from '../../shared/api/session';
 import { Kept } from '../ui/Kept';
-import type { Page } from './screens';
 
 interface ClerkScreensProps {
   readonly session: SessionView;
@@ -25,16 +24,4 @@ function Copy({ children }: { readonly children: ReactNode }) {
   const last = useRef(children);
   last.current = children ?? last.current;
   return <Kept isShown={children !== null}>{last.current}</Kept>;
-}
-
-/**
- * Returns the screen of the clerk who is signed in, or was last, and a function that changes it. Clerks return to the screen that they
- * left. At their first sign-in they get their predecessor's, so that a kiosk at the gate stays there.
- */
-export function useOwnScreen(session: SessionView, first: Page): readonly [Page, (screen: Page) => void] {
-  const [{ clerk, screens }, setState] = useState({ clerk: '', screens: new Map([['', first]]) });
-  const screen = screens.get(clerk)!;
-  const current = activeClerk(session)?.id ?? clerk;
-  if (current !== clerk) setState({ clerk: current, screens: new Map([[current, screen], ...screens]) });
-  return [screen, (next) => setState((old) => ({ ...old, screens: new Map(old.screens).set(clerk, next) }))];
 }

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { KioskView } from '../../shared/api/service';
 import { notify } from '../api/call';
+import { useWholeView } from '../api/queries';
 import { messages } from '../messages';
 import { useTrace } from '../protocol/useTrace';
 import { Button } from '../ui/Button';
@@ -11,7 +11,8 @@ import { ErrorLine } from '../ui/errors';
 const crash = () => notify('execute', { op: 'exit' });
 
 /** Crashes this kiosk. In slow motion, the leader can wait with that until it has proposed a sale, which nobody could time by hand. */
-export function CrashDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
+export function CrashDialog({ onClose }: { onClose: () => void }) {
+  const view = useWholeView();
   const { demo } = messages;
   const [isWaiting, setWaiting] = useState(false);
   const canWait = view.isSlowMotion && view.role === 'leader';

@@ -1,8 +1,7 @@
 import { ArrowRightLeft, CirclePlus, type LucideIcon, Plug, RotateCw, ScrollText, Ticket, Unplug, Zap } from 'lucide-react';
 import { type MouseEventHandler, useState } from 'react';
-import type { KioskView } from '../../shared/api/service';
 import { notify } from '../api/call';
-import { windowMode } from '../api/queries';
+import { useView, windowMode } from '../api/queries';
 import { startKiosks } from '../features/cluster/startKiosks';
 import { useStoppedKiosks } from '../features/cluster/useStoppedKiosks';
 import { toast } from '../features/feedback/Toast';
@@ -20,10 +19,11 @@ const DEMO_STEPS = [
 ] as const;
 
 /** The demo's toolbar. Its buttons guide the user through buying tickets, viewing the log, and adding, unplugging or crashing a kiosk. */
-export function DemoBar({ view, screen, onNavigate }: { view: KioskView; screen: Screen; onNavigate: (screen: Screen) => void }) {
+export function DemoBar({ screen, onNavigate }: { screen: Screen; onNavigate: (screen: Screen) => void }) {
   const [confirmingCrash, setConfirmingCrash] = useState(false);
+  const isUnplugged = useView((view) => view.isUnplugged);
   const { demo } = messages;
-  const stoppedKiosks = useStoppedKiosks(view);
+  const stoppedKiosks = useStoppedKiosks();
   const restart = () => startKiosks(stoppedKiosks);
   return (
     <aside className="demo-bar strip not-printed" aria-label={demo.title} data-closes-dialogs>
@@ -39,14 +39,14 @@ export function DemoBar({ view, screen, onNavigate }: { view: KioskView; screen:
       ))}
       {windowMode() === 'demo' && (
         <Step
-          icon={view.isUnplugged ? Plug : Unplug}
-          {...(view.isUnplugged ? demo.plugIn : demo.unplug)}
-          onClick={ignoreDoubleTap(() => notify('setCable', view.isUnplugged ? 'in' : 'out'))}
+          icon={isUnplugged ? Plug : Unplug}
+          {...(isUnplugged ? demo.plugIn : demo.unplug)}
+          onClick={ignoreDoubleTap(() => notify('setCable', isUnplugged ? 'in' : 'out'))}
         />
       )}
       <Step icon={Zap} {...demo.crash} onClick={() => setConfirmingCrash(true)} />
       {windowMode() === 'demo' && <Step icon={RotateCw} {...demo.restart} onClick={stoppedKiosks.length > 0 ? restart : undefined} />}
-      {confirmingCrash && <CrashDialog view={view} onClose={() => setConfirmingCrash(false)} />}
+      {confirmingCrash && <CrashDialog onClose={() => setConfirmingCrash(false)} />}
     </aside>
   );
 }

@@ -1,15 +1,15 @@
 import { CircleCheck, CircleSlash, Hourglass, OctagonAlert, PlugZap, Settings2, Unplug, UserRoundPlus } from 'lucide-react';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
-import type { KioskView } from '../../shared/api/service';
 import type { SessionView } from '../../shared/api/session';
 import { CATALOGUES } from '../../shared/i18n';
 import { LANGUAGES } from '../../shared/i18n/languages';
 import { useNow } from '../api/clock';
-import { useRoute } from '../api/queries';
+import { useRoute, useView } from '../api/queries';
 import { useSettings } from '../api/useSettings';
-import { AgreementDots } from '../features/cluster/AgreementDots';
+import { AgreementDots, listDots } from '../features/cluster/AgreementDots';
 import { messages, useLanguage } from '../messages';
+import { useCheckout } from '../sell/checkout/store';
 import { sellingStatus } from '../sell/sellCheck';
 import { IconButton } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
@@ -18,25 +18,15 @@ import { formatTime } from '../ui/format';
 import { Initials } from '../ui/Initials';
 import { ClerkMenu, describeShift } from './ClerkMenu';
 import { describeConnection, findLeader, nameConnection } from './connectionText';
-import { HeaderNotices } from './NoticeRows';
-import { hasNoClerks, type Notice } from './notices';
-import type { Page } from './screens';
+import { usePage } from './navigation';
+import { describeOfflineState, hasNoClerks } from './notices';
 
 const CLOCK_INTERVAL_MS = 5_000;
 
-interface HeaderProps {
-  readonly view: KioskView;
-  /** The status text to show while the kiosk is offline. */
-  readonly offlineText: string;
-  readonly notices: readonly Notice[];
-  readonly onOpenMessages: () => void;
-  readonly onSetUp?: () => void;
-  readonly onIncidents?: () => void;
-  readonly onNavigate?: (screen: Page) => void;
-}
-
-/** The bar at the top of every screen. It shows the kiosk, its notices, the clerk, and whether the kiosk can sell. */
-export function Header({ view, offlineText, notices, onOpenMessages, onSetUp, onIncidents, onNavigate }: HeaderProps) {
+/** The bar at the top of every screen. It shows the kiosk, its notices (`children`), the clerk, and whether the kiosk can sell. */
+export function Header({ onSetUp, children }: { readonly onSetUp?: () => void; readonly children: ReactNode }) {
+  const view = useView(({ kiosk, site, session, connection }) => ({ kiosk, site, session, connection }));
+  const needsSetUp = useView(hasNoClerks);
   const [openDialog, setOpenDialog] = useState<'clerk' | 'settings' | null>(null);
   const { clerk, state, shift } = view.session;
   const close = () => setOpenDialog(null);
@@ -51,10 +41,10 @@ export function Header({ view, offlineText, notices, onOpenMessages, onSetUp, on
         </h1>
         <p className="identity-place note truncate">{view.site.place || view.site.id}</p>
       </div>
-      <HeaderNotices notices={notices} onOpenMessages={onOpenMessages} />
-      <ConnectionStatus view={view} offlineText={offlineText} />
+      {children}
+      <ConnectionStatus />
       <Clock timeZone={view.site.timeZone} />
-      {hasNoClerks(view) && (
+      {needsSetUp && (
         <button
           type="button"
           className="clerk-chip flex-row"
@@ -82,15 +72,8 @@ export function Header({ view, offlineText, notices, onOpenMessages, onSetUp, on
       ) : (
         <IconButton icon={Settings2} label={messages.settings.title} onClick={() => setOpenDialog('settings')} />
       )}
-      {openDialog === 'clerk' && isSignedIn && onNavigate && onIncidents && (
-        <ClerkMenu
-          name={clerk.name}
-          session={view.session}
-          onNavigate={onNavigate}
-          onIncidents={onIncidents}
-          onSettings={() => setOpenDialog('settings')}
-          onClose={close}
-        />
+      {openDialog === 'clerk' && isSignedIn && (
+        <ClerkMenu name={clerk.name} session={view.session} onSettings={() => setOpenDialog('settings')} onClose={close} />
       )}
       {openDialog === 'settings' && <SettingsDialog session={view.session} onClose={close} />}
     </header>
@@ -120,24 +103,30 @@ const ICONS = {
  * Shows whether this kiosk can sell, how many kiosks it can reach, and the leader. Each kiosk's dot lights up once that kiosk has the
  * latest log entry.
  */
-function ConnectionStatus({ view, offlineText }: Pick<HeaderProps, 'view' | 'offlineText'>) {
-  const status = sellingStatus(view);
+function ConnectionStatus() {
+  const page = usePage();
+  const { status, name, detail, dots, connection, leader } = useCheckout(({ view, calendar, selection }) => {
+    const [status, event] = [sellingStatus(view), calendar.find(({ id }) => id === selection?.event)];
+    const name = status === 'offline' ? describeOfflineState(view, page, event) : nameConnection(view);
+    const dots = (status === 'selling' || status === 'cut_off') && listDots(view.kiosks, view.applied);
+    return { status, name, dots, detail: describeConnection(view), connection: view.connection, leader: findLeader(view) };
+  });
   const Icon = ICONS[status];
   return (
     <div
       className={`majority flex-row majority-${status}`}
       role="status"
       data-testid="majority-bar"
-      data-connection={view.connection}
-      data-leader={findLeader(view)}
+      data-connection={connection}
+      data-leader={leader}
     >
       <Icon className="majority-icon" />
       <div>
         <strong className="flex-row strip">
-          {status === 'offline' ? offlineText : nameConnection(view)}
-          {(status === 'selling' || status === 'cut_off') && <AgreementDots kiosks={view.kiosks} slot={view.applied} />}
+          {name}
+          {dots && <AgreementDots dots={dots} />}
         </strong>
-        <span className="majority-detail numeric">{describeConnection(view)}</span>
+        <span className="majority-detail numeric">{detail}</span>
       </div>
     </div>
   );

@@ -16,7 +16,6 @@ import { ExcessWarning } from '../features/sold-tickets/TerminalWarning';
 import { isOffline } from '../features/stock/offline';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages, region } from '../messages';
-import type { UnfinishedItems } from '../open-sales/useUnfinishedItems';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine, ErrorText, refusalError } from '../ui/errors';
 import { formatMoney, formatTimestamp } from '../ui/format';
@@ -24,6 +23,7 @@ import { List, ListRow, type RowAction, RowButton } from '../ui/List';
 import { ScrollRegion, Section, StatusLine } from '../ui/layout';
 import { NoticeRows } from './NoticeRows';
 import type { Notice } from './notices';
+import type { UnfinishedItems } from './useUnfinishedItems';
 
 const NO_UNFINISHED_ITEMS: UnfinishedItems = { actions: [], unprinted: [], remoteSales: [] };
 

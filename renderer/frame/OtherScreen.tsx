@@ -1,54 +1,59 @@
 import { type ComponentProps, lazy } from 'react';
-import type { PrintQueueView } from '../../shared/api/printing';
-import type { KioskView } from '../../shared/api/service';
-import type { TraceTopic } from '../../shared/commands/trace';
+import { usePrintQueue, useWholeView } from '../api/queries';
 import { ClerksScreen } from '../clerks/ClerksScreen';
 import type { ConsoleState } from '../console/useConsole';
 import { EventsScreen } from '../events/EventsScreen';
 import { PackagesScreen } from '../events/PackagesScreen';
 import { GateScreen } from '../gate/GateScreen';
 import { HoldsScreen } from '../holds/HoldsScreen';
-import type { Flow } from '../kiosks/flows/flow';
 import { KiosksScreen } from '../kiosks/KiosksScreen';
-import type { KioskActivity } from '../kiosks/useKioskActivity';
 import type { ChangeController } from '../kiosks/useMembershipChange';
 import { ListsScreen } from '../lists/ListsScreen';
 import { LogScreen } from '../log/LogScreen';
-import type { Freshness } from '../log/useFreshness';
-import type { UnfinishedItems } from '../open-sales/useUnfinishedItems';
+import { useFreshness } from '../log/useFreshness';
 import { PrintingScreen } from '../printing/PrintingScreen';
 import { ProtocolScreen } from '../protocol/ProtocolScreen';
 import { ReadyScreen } from '../ready/ReadyScreen';
 import { ReportsScreen } from '../reports/ReportsScreen';
 import { SalesScreen } from '../sales/SalesScreen';
+import { dispatch } from '../sell/checkout/store';
 import { ShiftScreen } from '../shift/ShiftScreen';
+import { useNavigation, usePlace } from './navigation';
 import type { Page } from './screens';
+import { useUnfinishedItems } from './useUnfinishedItems';
 
 /** The console is loaded lazily, because it pulls in the schemas of all commands. */
 const ConsoleScreen = lazy(async () => ({ default: (await import('../console/ConsoleScreen')).ConsoleScreen }));
 
-interface OtherScreenProps {
-  readonly screen: Exclude<Page, 'sell'>;
-  readonly onNavigate: (screen: Page) => void;
-  readonly view: KioskView;
-  readonly freshness: Freshness | null;
-  readonly queue: PrintQueueView | null;
-  readonly unfinishedItems: UnfinishedItems;
+interface OtherScreenProps<Name = Exclude<Page, 'sell'>> {
+  readonly page: Name;
   readonly change: ChangeController;
-  readonly activity: readonly KioskActivity[];
   readonly consoleState: ConsoleState;
-  /** What the Protocol screen opens on, as `onTrace` has set it. */
-  readonly traceTopic: TraceTopic | null;
-  readonly onTrace: (topic: TraceTopic) => void;
-  readonly onFlowChange: (flow: Flow) => void;
-  readonly onPrint: (sale: string) => void;
-  readonly onSell: ComponentProps<typeof HoldsScreen>['onSell'];
 }
 
-export function OtherScreen(props: OtherScreenProps) {
-  const { screen, onNavigate, view, freshness, queue, unfinishedItems, change, activity, consoleState, onPrint, onSell, onFlowChange } =
-    props;
-  switch (screen) {
+export function OtherScreen({ page, ...props }: OtherScreenProps) {
+  const { onPrint, onTrace } = useNavigation();
+  return page === 'log' ? <TmpLog onPrint={onPrint} onTrace={onTrace} /> : <QuietScreen page={page} {...props} />;
+}
+
+function TmpLog(p: Pick<ComponentProps<typeof LogScreen>, 'onPrint' | 'onTrace'>) {
+  return <LogScreen {...p} view={useWholeView()} freshness={useFreshness(true)} />;
+}
+
+function Printing(props: Pick<ComponentProps<typeof PrintingScreen>, 'view' | 'onPrint'>) {
+  const [queue, { unprinted, remoteSales }] = [usePrintQueue(), useUnfinishedItems()];
+  return queue && <PrintingScreen {...props} queue={queue} unprinted={unprinted} remoteSales={remoteSales} />;
+}
+
+/** The screens that can afford to render again with each view. */
+function QuietScreen({ page, change, consoleState }: OtherScreenProps<Exclude<Page, 'sell' | 'log'>>) {
+  const [view, traceTopic] = [useWholeView(), usePlace((place) => place.traceTopic)];
+  const { onNavigate, onPrint, onFlowChange } = useNavigation();
+  const onSell: ComponentProps<typeof HoldsScreen>['onSell'] = (event, hold) => {
+    dispatch({ type: 'take_hold', event: event.id, hold: hold.id });
+    onNavigate('sell');
+  };
+  switch (page) {
     case 'ready':
       return <ReadyScreen view={view} onBack={() => onNavigate('kiosks')} onPrinters={() => onNavigate('printing')} />;
     case 'holds':
@@ -56,15 +61,7 @@ export function OtherScreen(props: OtherScreenProps) {
     case 'sales':
       return <SalesScreen view={view} onPrint={onPrint} onSell={() => onNavigate('sell')} />;
     case 'printing':
-      return queue === null ? null : (
-        <PrintingScreen
-          view={view}
-          queue={queue}
-          unprinted={unfinishedItems.unprinted}
-          remoteSales={unfinishedItems.remoteSales}
-          onPrint={onPrint}
-        />
-      );
+      return <Printing view={view} onPrint={onPrint} />;
     case 'gate':
       return <GateScreen view={view} />;
     case 'shift':
@@ -80,13 +77,9 @@ export function OtherScreen(props: OtherScreenProps) {
     case 'clerks':
       return <ClerksScreen view={view} />;
     case 'kiosks':
-      return (
-        <KiosksScreen view={view} change={change} activity={activity} onFlowChange={onFlowChange} onReady={() => onNavigate('ready')} />
-      );
-    case 'log':
-      return <LogScreen view={view} freshness={freshness} onPrint={onPrint} onTrace={props.onTrace} />;
+      return <KiosksScreen view={view} change={change} onFlowChange={onFlowChange} onReady={() => onNavigate('ready')} />;
     case 'protocol':
-      return <ProtocolScreen view={view} topic={props.traceTopic} />;
+      return <ProtocolScreen view={view} topic={traceTopic} />;
     case 'console':
       return <ConsoleScreen log={consoleState} view={view} />;
   }

@@ -8,7 +8,7 @@ import { recognizeTaps } from '../input/touch';
 import { interceptScans } from '../input/useScan';
 import { messages } from '../messages';
 import { KioskIdContext } from '../ui/errors';
-import { App } from './App';
+import { App, startStores } from './App';
 import { ErrorBoundary, FullPageNotice } from './FullPageNotice';
 import '@fontsource-variable/inter/index.css';
 import '../ui/tokens.css';
@@ -53,6 +53,7 @@ async function start(): Promise<void> {
   // Load the font before the first render, so that the layout does not shift.
   const fontLoaded = document.fonts.load('1em "Inter Variable"').catch(() => null);
   subscribeToKiosk();
+  startStores();
   await Promise.all([...PRELOADED_ROUTES.map((route) => queryClient.prefetchQuery(routeQuery(route))), fontLoaded]);
   applySettings();
   clearTimeout(loadingTimer);

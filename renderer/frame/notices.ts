@@ -22,11 +22,11 @@ import { countLocalStock, isGateConflict, isOffline, lacksReserve } from '../fea
 import { type Flow, findFlowForMessage, findRemedyFlow, getFlowButtonLabel } from '../kiosks/flows/flow';
 import type { Freshness } from '../log/useFreshness';
 import { messages } from '../messages';
-import type { UnfinishedItems } from '../open-sales/useUnfinishedItems';
 import { useEffect } from '../ui/effects';
 import { capitalize, formatDate } from '../ui/format';
 import { isJoining, nameConnection } from './connectionText';
 import { listAllowedScreens, type Page, type Screen } from './screens';
+import type { UnfinishedItems } from './useUnfinishedItems';
 
 /** The kinds of notices, the most urgent first. */
 const NOTICE_KINDS = ['problem', 'waiting', 'incident', 'note'] as const;
@@ -49,6 +49,10 @@ export interface Notice {
 
 function toFlowAction(flow: Flow, onFlowChange: (flow: Flow) => void): NonNullable<Notice['action']> {
   return { label: getFlowButtonLabel(flow), run: () => onFlowChange(flow), needsManager: true };
+}
+
+export function isDisconnected({ connection }: KioskView): boolean {
+  return connection !== 'selling' && connection !== 'starting';
 }
 
 /** Whether the site has no clerks yet. This is known only once the kiosk has applied the start of the log. */
@@ -226,7 +230,7 @@ export function listIncidentNotices({ incidents, session }: KioskView, show: () 
  * Returns a single notice for all tickets that an offline gate admitted in error. A clerk can dismiss the notice, but the Gate screen keeps
  * listing the tickets.
  */
-export function useGateConflictNotices({ warnings }: KioskView): readonly Notice[] {
+export function useGateConflictNotices(warnings: KioskView['warnings']): readonly Notice[] {
   const [dismissed, setDismissed] = useState<readonly string[]>([]);
   const conflicts = warnings.filter(isGateConflict).map((warning) => `${capitalize(messages.formatMessage(warning))}.`);
   const unseen = conflicts.filter((text) => !dismissed.includes(text));

@@ -35,6 +35,11 @@ export function listAllowedScreens(session: Pick<SessionView, 'state' | 'clerk'>
   return SCREENS.filter((screen) => hasAccess(session, ACCESS[screen]));
 }
 
+/** Returns `page` if the clerk may use it, and otherwise the first screen that they may use, if any. */
+export function findAllowedPage(session: Pick<SessionView, 'state' | 'clerk'>, page: Page): Page | undefined {
+  return hasAccess(session, ACCESS[getScreenOf(page)]) ? page : listAllowedScreens(session)[0];
+}
+
 /** The screens for managing the site, as opposed to serving customers. */
 const MANAGER_SCREENS = ['reports', 'events', 'clerks', 'kiosks', 'log', 'protocol', 'console'] as const satisfies readonly Screen[];
 export type ManagerScreen = (typeof MANAGER_SCREENS)[number];

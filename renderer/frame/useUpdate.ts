@@ -1,5 +1,5 @@
-import type { KioskView } from '../../shared/api/service';
 import { notify } from '../api/call';
+import { useView } from '../api/queries';
 import { currentChoices } from '../api/useResumedChoice';
 import { INPUT_EVENTS } from '../sign-in/useAutoLock';
 import { useEffect } from '../ui/effects';
@@ -10,9 +10,9 @@ const IDLE_MS = 30_000;
 const STEP_MS = 1_000;
 
 /** Tells the kiosk during an update whether the clerk is at work, and what they have selected. */
-export function useUpdate({ update, kiosk, session }: KioskView): void {
-  const isUpdating = update.installed !== null || update.turn?.kiosk === kiosk.id;
-  const isLocked = session.state === 'locked';
+export function useUpdate(): void {
+  const isUpdating = useView(({ update, kiosk }) => update.installed !== null || update.turn?.kiosk === kiosk.id);
+  const isLocked = useView(({ session }) => session.state === 'locked');
   useEffect(() => {
     if (!isUpdating) return undefined;
     let busyAt = performance.now();

@@ -30,7 +30,7 @@ function useGateSettings(view: KioskView) {
   const { events, waiting } = useGateEvents(view, chosenEvent);
   const modes: readonly GateMode[] = events.some(({ reentry }) => reentry) ? ['in', 'out', 'verify'] : ['in', 'verify'];
   if (!modes.includes(mode)) setMode('in');
-  useResumedChoice(view, 'gateMode', { value: mode, options: modes, restore: setMode });
+  useResumedChoice('gateMode', { value: mode, options: modes, restore: setMode });
   return { mode, modes, setMode, chosenEvent, chooseEvent, events, waiting };
 }
 

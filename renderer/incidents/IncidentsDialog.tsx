@@ -2,7 +2,7 @@ import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
 import type { IncidentView } from '../../shared/domain/incidents';
 import { describeIncident } from '../../shared/i18n/incidentText';
-import { useCall } from '../api/queries';
+import { useCall, useWholeView } from '../api/queries';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
@@ -11,7 +11,8 @@ import { List, ListRow } from '../ui/List';
 import { EmptyState, ScrollRegion } from '../ui/layout';
 
 /** Shows managers the wrong PINs, the lost data and the refused links of all kiosks. */
-export function IncidentsDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
+export function IncidentsDialog({ onClose }: { onClose: () => void }) {
+  const view = useWholeView();
   const { incidents } = view;
   const texts = messages.incidents;
   const { mutate, error, isPending } = useCall('markIncidentsSeen');

@@ -1,4 +1,4 @@
-import { Delete, type LucideIcon } from 'lucide-react';
+import { Delete } from 'lucide-react';
 import { messages } from '../messages';
 
 const DIGITS = [1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
@@ -9,8 +9,6 @@ interface KeypadProps {
   /** An optional extra key in the bottom left corner, next to 0. */
   readonly cornerKey?: {
     readonly label: string;
-    /** If set, the icon is shown instead of the label. */
-    readonly icon?: LucideIcon;
     /** True if the key types a character, such as a decimal point. The key is then styled like a digit. */
     readonly isCharacter?: boolean;
     readonly onPress: () => void;
@@ -29,13 +27,8 @@ export function Keypad({ onDigit, onErase, cornerKey }: KeypadProps) {
       {cornerKey === undefined ? (
         <span />
       ) : (
-        <button
-          type="button"
-          className={cornerKey.isCharacter ? 'key' : 'key key-quiet'}
-          aria-label={cornerKey.icon && cornerKey.label}
-          onClick={cornerKey.onPress}
-        >
-          {cornerKey.icon ? <cornerKey.icon /> : cornerKey.label}
+        <button type="button" className={cornerKey.isCharacter ? 'key' : 'key key-quiet'} onClick={cornerKey.onPress}>
+          {cornerKey.label}
         </button>
       )}
       <button type="button" className="key" onClick={() => onDigit(0)}>

@@ -104,6 +104,15 @@ export function ignoreDoubleTap(onTap: () => void): (click: { readonly detail: n
   };
 }
 
+let firstTapped: Element | null = null;
+
+/** Captures the clicks of a list whose rows move. Quick taps all count for the button that got the first, and never for another one. */
+export function ignoreSlidButtons(click: Pick<MouseEvent, 'detail' | 'target' | 'stopPropagation'>): void {
+  const button = (click.target as Element).closest('button');
+  if (!isRepeatedTap(click)) firstTapped = button;
+  else if (button !== firstTapped) click.stopPropagation();
+}
+
 /**
  * Installs four rules that make touch and keyboard input safe to mix in the whole page:
  * - A tapped button does not get the focus, so Enter still runs the screen's main action (Sell) instead of pressing that button again.

@@ -20,18 +20,17 @@ import { ChangeStatus, UntrackedChanges } from './ChangeStatus';
 import { canWriteOff, describeFailureRisk, type Flow, findRemedyFlow, getFlowButtonLabel } from './flows/flow';
 import { KioskRow } from './KioskRow';
 import { MeshDiagram } from './MeshDiagram';
-import type { KioskActivity } from './useKioskActivity';
+import { useKioskActivity } from './useKioskActivity';
 import { type ChangeController, findBlockedReason } from './useMembershipChange';
 
 interface KiosksScreenProps {
   readonly view: KioskView;
   readonly change: ChangeController;
-  readonly activity: readonly KioskActivity[];
   readonly onFlowChange: (flow: Flow) => void;
   readonly onReady: () => void;
 }
 
-export function KiosksScreen({ view, change, activity, onFlowChange: openFlow, onReady }: KiosksScreenProps) {
+export function KiosksScreen({ view, change, onFlowChange: openFlow, onReady }: KiosksScreenProps) {
   const onFlowChange = (flow: Flow) => {
     change.dismiss();
     openFlow(flow);
@@ -45,7 +44,7 @@ export function KiosksScreen({ view, change, activity, onFlowChange: openFlow, o
     : describeFailureRisk(view.memberCount);
   const canAdd = (remedy === null || view.connection === 'selling') && !isRemoved;
   const blockedReason = findBlockedReason(view, change);
-  const stoppedKiosks = useStoppedKiosks(view);
+  const stoppedKiosks = useStoppedKiosks();
   const { groups } = messages.kiosks;
   const voters = view.kiosks.filter(isMember);
   const nonVoters = view.kiosks.filter(isNonVoter);
@@ -97,7 +96,7 @@ export function KiosksScreen({ view, change, activity, onFlowChange: openFlow, o
         {voters.length + nonVoters.length > 1 && (
           <div className="card kiosks-live">
             {voters.length > 1 && <MeshDiagram kiosks={view.kiosks} />}
-            <ActivityList activity={activity} timeZone={view.site.timeZone} />
+            <ActivityList timeZone={view.site.timeZone} />
           </div>
         )}
         <div className="stack">
@@ -131,7 +130,8 @@ export function KiosksScreen({ view, change, activity, onFlowChange: openFlow, o
   );
 }
 
-function ActivityList({ activity, timeZone }: { activity: readonly KioskActivity[]; timeZone: string }) {
+function ActivityList({ timeZone }: { timeZone: string }) {
+  const activity = useKioskActivity();
   return (
     <section className="activity" aria-label={messages.kiosks.activityTitle} aria-live="polite">
       <h3 className="label">{messages.kiosks.activityTitle}</h3>

@@ -1,9 +1,9 @@
-import { useRef, useState } from 'react';
-import type { KioskSummary, KioskView } from '../../shared/api/service';
+import { createStore, useStore } from 'zustand';
+import type { KioskSummary } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import { isMember, isOnline } from '../../shared/readiness/members';
 import { getSiteTime } from '../api/clock';
-import { useEffect } from '../ui/effects';
+import { onResult } from '../api/queries';
 
 /** The number of changes to keep, which is as many as fit next to the connection diagram. */
 const ACTIVITY_ITEMS_MAX = 5;
@@ -36,14 +36,19 @@ export function diffKiosks(before: readonly KioskSummary[], after: readonly Kios
   ];
 }
 
-/** Returns the latest changes, newest first. On page load, the online kiosks and the leader are reported as changes. */
-export function useKioskActivity({ kiosks }: KioskView): readonly KioskActivity[] {
-  const [activity, setActivity] = useState<readonly KioskActivity[]>([]);
-  const previousKiosks = useRef<readonly KioskSummary[]>([]);
-  useEffect(() => {
-    const changes = diffKiosks(previousKiosks.current, kiosks, getSiteTime()).toReversed();
-    previousKiosks.current = kiosks;
-    if (changes.length > 0) setActivity((old) => [...changes, ...old].slice(0, ACTIVITY_ITEMS_MAX));
-  }, [kiosks]);
-  return activity;
+const activity = createStore<readonly KioskActivity[]>(() => []);
+
+/** Records the changes, whichever screen is shown. The kiosks that are online at first, and the leader, count as changes. */
+export function recordKioskActivity(): () => void {
+  let previous: readonly KioskSummary[] = [];
+  return onResult('view', ({ kiosks }) => {
+    const changes = diffKiosks(previous, kiosks, getSiteTime()).toReversed();
+    previous = kiosks;
+    if (changes.length > 0) activity.setState((old) => [...changes, ...old].slice(0, ACTIVITY_ITEMS_MAX), true);
+  });
+}
+
+/** Returns the latest changes, newest first. */
+export function useKioskActivity(): readonly KioskActivity[] {
+  return useStore(activity);
 }

@@ -10,7 +10,7 @@ import { describeStep } from './steps';
 /** The demo's guide: which steps of the story have happened, and how to make the next one happen. */
 export function Guide({ done, view }: { done: readonly GuideStep[]; view: KioskView }) {
   const { guide } = messages;
-  const stoppedKiosks = useStoppedKiosks(view);
+  const stoppedKiosks = useStoppedKiosks();
   const next = GUIDE_STEPS.find((step) => !done.includes(step));
   return (
     <section className="guide" aria-label={guide.title}>

@@ -1,131 +1,132 @@
-import { X } from 'lucide-react';
+import { Minus, Plus, X } from 'lucide-react';
 import { Fragment, useRef, useState } from 'react';
-import { findLineNames, findName, formatOrderLine, spansSeveralEvents } from '../../shared/api/orderText';
-import type { KioskView } from '../../shared/api/service';
-import { getDayRange } from '../../shared/domain/day';
+import type { CartLine } from '../../shared/api/checkout';
+import { findLineNames, formatOrderLine, spansSeveralEvents } from '../../shared/api/orderText';
 import { groupBy } from '../../shared/domain/groupBy';
-import { getSiteTime } from '../api/clock';
 import { isOffline } from '../features/stock/offline';
-import { describeContents, describeLateness, type EventWithOffers } from '../features/stock/packages';
+import { describeContents, describeLateness, describeObstacle } from '../features/stock/packages';
 import { canBeSold } from '../features/stock/stock';
-import { ignoreDoubleTap } from '../input/touch';
+import { ignoreSlidButtons } from '../input/touch';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
-import { useEffect, useLayoutEffect } from '../ui/effects';
+import { useEffect } from '../ui/effects';
 import { formatDayAndMonth, formatMoney } from '../ui/format';
-import { type Cart, countTicketsByEvent, findCategory, listShortages } from './cart';
+import { memo } from '../ui/select';
+import { findCategory, listShortages } from './cart';
+import type { Edit } from './checkout/events';
+import { type Checkout, findHold, findSelected } from './checkout/state';
+import { dispatch, useCheckout } from './checkout/store';
 import { EventName } from './EventName';
-import type { OrderEditor } from './useOrder';
+import { useSelectionInView } from './useSelectionInView';
 
 /** A cart that overflows by no more than its padding hides nothing. */
 const PADDING_PX = 8;
 /** A low window makes room for this many lines and their headings. */
 const LINES_IN_SIGHT = 4;
 
-const isForSeveralEvents = (line: Cart[number]) => (line.package?.events.length ?? 1) > 1;
-const findHeading = (line: Cart[number]) => (isForSeveralEvents(line) ? '' : line.event);
-
-interface CartListProps {
-  readonly order: OrderEditor;
-  readonly events: readonly EventWithOffers[];
-  readonly school: string;
-  readonly view: KioskView;
-  readonly onRemove: (line: Cart[number]) => void;
-  readonly onClear: () => void;
+/** Returns all that a line of the cart shows. */
+function describeLine(line: CartLine, state: Checkout) {
+  const { events, view, today, draft } = state;
+  const { currency, timeZone } = view.site;
+  const offline = isOffline(view);
+  const own = events.filter(({ id }) => id === line.event);
+  const { price = null, package: offer } = findCategory(line, own.filter(canBeSold)) ?? {};
+  const [shortage, ...moreShortages] = offline && offer ? [] : listShortages(line, draft.cart, events);
+  const shortageText = shortage && messages.cart.short(shortage, moreShortages.length, offline);
+  const isForSeveralEvents = (line.package?.events.length ?? 1) > 1;
+  const selected = findSelected(state);
+  const starts = own[0]?.starts;
+  return {
+    line,
+    ...findLineNames(line, events),
+    isForSeveralEvents,
+    namesEvent: spansSeveralEvents(draft.cart) && !isForSeveralEvents,
+    /** Null if the event is today. */
+    day: starts !== undefined && Date.parse(starts) >= today.to ? formatDayAndMonth(starts, timeZone) : null,
+    isSelected: selected.event?.id === line.event && selected.offer?.id === line.category,
+    amount: price === null ? messages.cart.gone : formatMoney(price * line.n, currency),
+    oldAmount: price !== null && price !== line.price && formatMoney(line.price * line.n, currency),
+    warning: shortageText ?? (offer && ((!offline && describeObstacle(offer)) || describeLateness(offer))),
+    contents:
+      offer && describeContents(offer.spec, own) + (isForSeveralEvents ? ` ${messages.packages.forEvents(offer.events.length)}` : ''),
+  };
 }
 
+type LineProps = ReturnType<typeof describeLine> & { readonly school: string };
+
 /** Lists the cart's lines under the names of their events. If a small window has several events, each line names its own instead. */
-export function CartList({ order, events, school, view, onRemove, onClear }: CartListProps) {
-  const { cart, hold } = order;
-  const { currency, timeZone } = view.site;
-  const heldEvent = events.find(({ holds }) => holds?.some(({ id }) => id === hold?.id));
-  const heldCount = countTicketsByEvent(cart).get(heldEvent?.id ?? '') ?? 0;
-  const panel = useRef<HTMLElement>(null);
-  const lines = useRef<HTMLDivElement>(null);
+export function CartList({ school }: { readonly school: string }) {
+  const lines = useCheckout((state) => state.draft.cart.map((line) => ({ ...describeLine(line, state), school })));
+  const hold = useCheckout((state) => findHold(state, state.draft.hold, state.draft.cart));
   const [isTooLong, setTooLong] = useState(false);
-  useLayoutEffect(() => {
-    const observer = new ResizeObserver(() => setTooLong(panel.current!.scrollHeight > panel.current!.clientHeight + PADDING_PX));
-    for (const element of [panel.current!, lines.current!]) observer.observe(element);
-    return () => observer.disconnect();
-  }, []);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll whenever the cart or the selected line changes
+  const panel = useSelectionInView(lines);
+  const list = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    panel.current?.querySelector('[data-chosen="true"]')?.scrollIntoView({ block: 'nearest' });
-  }, [cart, order.event?.id, order.category?.id, isTooLong]);
-  const today = getDayRange(getSiteTime(), timeZone, 0);
-  const renderEventName = (event: string, describeDay = messages.cart.notToday) => {
-    const starts = events.find(({ id }) => id === event)?.starts;
-    const day = starts !== undefined && Date.parse(starts) >= today.to ? formatDayAndMonth(starts, timeZone) : null;
-    return (
-      <>
-        <EventName name={findName(events, event)} school={school} />{' '}
-        {day !== null && <strong className="cart-day text-warn">{describeDay(day)}</strong>}
-      </>
-    );
-  };
-  const renderLine = (line: Cart[number]) => {
-    const { event, category, n, price: quotedPrice } = line;
-    const { eventName, categoryName } = findLineNames(line, events);
-    const { price = null, package: offer } = findCategory(line, events.filter(canBeSold)) ?? {};
-    const [shortage, ...moreShortages] = isOffline(view) && offer ? [] : listShortages(line, cart, events);
-    const shortageText = shortage && messages.cart.short(shortage, moreShortages.length, isOffline(view));
-    const warning = shortageText ?? (offer && ((!isOffline(view) && offer.obstacle) || describeLateness(offer)));
-    const isSelected = order.event?.id === event && order.category?.id === category;
-    return (
-      <li key={`${event}/${category}`} className="cart-line strip" data-chosen={isSelected}>
-        <button type="button" className="cart-text flex-row" aria-pressed={isSelected} onClick={() => order.selectLine(line)}>
-          <strong className="cart-what">{messages.sell.order(n, categoryName)}</strong>
-          {spansSeveralEvents(cart) && !isForSeveralEvents(line) && (
-            <span className="cart-line-event note">{renderEventName(event, String)}</span>
-          )}
-          <span className="cart-price bold numeric">
-            {price !== null && price !== quotedPrice && <del>{formatMoney(quotedPrice * n, currency)}</del>}{' '}
-            {price === null ? messages.cart.gone : formatMoney(price * n, currency)}
-          </span>
-          {warning && <span className="cart-note text-warn semibold">{warning}</span>}
-          {!warning && offer && (
-            <span className="cart-note note">
-              {describeContents(
-                offer.spec,
-                events.filter(({ id }) => id === event),
-              )}
-              {isForSeveralEvents(line) && ` ${messages.packages.forEvents(offer.events.length)}`}
-            </span>
-          )}
-        </button>
-        <IconButton
-          icon={X}
-          kind="quiet"
-          label={messages.cart.remove(formatOrderLine(n, eventName, categoryName, messages))}
-          onClick={ignoreDoubleTap(() => onRemove(line))}
-        />
-      </li>
-    );
-  };
+    const [outer, inner] = [panel.current!, list.current!];
+    const observer = new ResizeObserver(() => setTooLong(outer.scrollHeight > outer.clientHeight + PADDING_PX));
+    for (const element of [outer, inner]) observer.observe(element);
+    return () => observer.disconnect();
+  }, [panel]);
+  const findHeading = ({ line, isForSeveralEvents }: LineProps) => (isForSeveralEvents ? '' : line.event);
   return (
     <section
       className="cart stack scroll"
       aria-label={messages.cart.title}
       data-testid="cart"
-      data-short={cart.length <= LINES_IN_SIGHT}
+      data-short={lines.length <= LINES_IN_SIGHT}
       ref={panel}
+      onClickCapture={ignoreSlidButtons}
     >
       {hold !== null && <h2 className="cart-hold">{messages.holds.cart(hold.for, hold.n)}</h2>}
-      {hold !== null && heldCount !== hold.n && <p className="text-warn semibold">{messages.holds.inCart(heldCount)}</p>}
-      <div className="cart-lines stack" ref={lines}>
-        {groupBy(cart, findHeading).map((group) => (
+      {hold !== null && hold.inCart !== hold.n && <p className="text-warn semibold">{messages.holds.inCart(hold.inCart)}</p>}
+      <div className="cart-lines stack" ref={list}>
+        {groupBy(lines, findHeading).map((group) => (
           <Fragment key={findHeading(group[0]!)}>
             <p className="cart-event semibold">
-              {isForSeveralEvents(group[0]!) ? messages.packages.severalEvents : renderEventName(group[0]!.event)}
+              {group[0]!.isForSeveralEvents ? messages.packages.severalEvents : renderEventName(group[0]!, messages.cart.notToday)}
             </p>
-            <ul className="stack">{group.map(renderLine)}</ul>
+            <ul className="stack">
+              {group.map((props) => (
+                <Line key={`${props.line.event}/${props.line.category}`} {...props} />
+              ))}
+            </ul>
           </Fragment>
         ))}
       </div>
       <div className="cart-footer flex-row">
-        <p className="fill text-warn semibold">{isTooLong && messages.cart.more(cart.length)}</p>
-        <Button onClick={ignoreDoubleTap(onClear)}>{messages.cart.clear}</Button>
+        <p className="fill text-warn semibold">{isTooLong && messages.cart.more(lines.length)}</p>
+        <Button onClick={() => dispatch({ type: 'clear' })}>{messages.cart.clear}</Button>
       </div>
     </section>
   );
 }
+
+function renderEventName({ eventName, school, day }: LineProps, describeDay: (day: string) => string) {
+  return (
+    <>
+      <EventName name={eventName} school={school} /> {day !== null && <strong className="cart-day text-warn">{describeDay(day)}</strong>}
+    </>
+  );
+}
+
+const Line = memo((props: LineProps) => {
+  const { line, eventName, categoryName, namesEvent, isSelected, amount, oldAmount, warning, contents } = props;
+  const on = (type: Extract<Edit, { price: unknown }>['type']) => () => dispatch({ type, price: line });
+  const removeLabel = messages.cart.remove(formatOrderLine(line.n, eventName, categoryName, messages));
+  return (
+    <li className="cart-line strip" data-chosen={isSelected}>
+      <button type="button" className="cart-text flex-row" aria-pressed={isSelected} onClick={on('select_line')}>
+        <strong className="cart-what">{messages.sell.order(line.n, categoryName)}</strong>
+        {namesEvent && <span className="cart-line-event note">{renderEventName(props, String)}</span>}
+        <span className="cart-price bold numeric">
+          {oldAmount && <del>{oldAmount}</del>} {amount}
+        </span>
+        {warning && <span className="cart-note text-warn semibold">{warning}</span>}
+        {!warning && contents && <span className="cart-note note">{contents}</span>}
+      </button>
+      {isSelected && <IconButton icon={Minus} label={messages.cart.oneFewer(categoryName)} onClick={on('remove_one')} />}
+      {isSelected && <IconButton icon={Plus} label={messages.cart.oneMore(categoryName)} onClick={on('add_one')} />}
+      <IconButton icon={X} kind="quiet" label={removeLabel} onClick={on('remove_line')} />
+    </li>
+  );
+});

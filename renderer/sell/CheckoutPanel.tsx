@@ -1,39 +1,51 @@
 import { TriangleAlert } from 'lucide-react';
-import type { ReactNode } from 'react';
-import type { KioskView } from '../../shared/api/service';
-import type { EventState } from '../../shared/domain/events';
+import { useState } from 'react';
 import { roundToCoins } from '../../shared/domain/money';
+import { notify } from '../api/call';
+import { useWholeView, windowMode } from '../api/queries';
+import { newRequestId } from '../features/actions/useAction';
+import { DrawerDialog } from '../features/cash/DrawerDialog';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
+import { useEffect } from '../ui/effects';
 import { formatMoney } from '../ui/format';
 import { countTickets, listShortages, totalPrice, withCurrentPrices } from './cart';
+import { type Checkout, checkSale } from './checkout/state';
+import { dispatch, useCheckout } from './checkout/store';
 import { FittedText } from './FittedText';
 import { PaymentPanel } from './PaymentPanel';
-import { type DisabledReason, findCartWarning } from './sellCheck';
-import { changeDue } from './tender';
-import type { OrderEditor } from './useOrder';
+import { findCartWarning, needsOtherKiosks } from './sellCheck';
+import { changeDue, type Tender } from './tender';
 
-interface CheckoutPanelProps {
-  readonly view: KioskView;
-  readonly order: OrderEditor;
-  readonly events: readonly EventState[];
-  readonly disabledReason: DisabledReason | null;
-  /** The main button. Give it `aria-describedby="sell-why"` to link it to the hint that this component displays. */
-  readonly children: ReactNode;
+function findWarning({ view, events, draft: { cart } }: Checkout): string | null {
+  return (
+    findCartWarning(view, cart, events) ??
+    (cart.some((line) => listShortages(line, cart, events).length > 0) ? messages.sell.notEnough : null)
+  );
 }
 
+const setTender = (tender: Tender) => dispatch({ type: 'set_tender', tender });
+const sell = () => dispatch({ type: 'sell', id: newRequestId() });
+
 /** Shows the total and the payment options above the Sell button. Their position does not depend on the cart's contents. */
-export function CheckoutPanel({ view, order, events, disabledReason, children }: CheckoutPanelProps) {
-  const { cart, tender, setTender, setCart } = order;
-  const { currency } = view.site;
+export function CheckoutPanel() {
+  const { cart, tender, currency, disabledReason, warning, repricedCart } = useCheckout((state) => {
+    const { draft, view, events } = state;
+    const disabledReason = checkSale(state);
+    const warning = disabledReason === null ? findWarning(state) : null;
+    return { ...draft, currency: view.site.currency, disabledReason, warning, repricedCart: withCurrentPrices(draft.cart, events) };
+  });
+  const [isOpeningShift, setOpeningShift] = useState(false);
+  // The demo's guide waits for a refused sale. Sell can't be pressed then, so it counts that the visitor has chosen tickets.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a cart that was filled before the majority was lost is no attempt
+  useEffect(() => {
+    if (windowMode() === 'demo' && cart.length > 0 && needsOtherKiosks(disabledReason)) notify('noteRefusedSale');
+  }, [cart]);
   const total = totalPrice(cart);
   const cashDue = roundToCoins(total, currency);
   const change = changeDue(tender, cashDue);
   const isRounded = tender.kind === 'cash' && cashDue !== total;
-  const repricedCart = withCurrentPrices(cart, events);
   const newTotal = formatMoney(totalPrice(repricedCart), currency);
-  const shortageWarning = cart.some((line) => listShortages(line, cart, events).length > 0) ? messages.sell.notEnough : null;
-  const warning = disabledReason === null ? (findCartWarning(view, cart, events) ?? shortageWarning) : null;
   return (
     <section className="checkout stack" aria-label={messages.sell.title}>
       <p className="checkout-total flex-row">
@@ -46,7 +58,7 @@ export function CheckoutPanel({ view, order, events, disabledReason, children }:
         </output>
       </p>
       {disabledReason === 'new_price' || disabledReason === 'package_changed' ? (
-        <Button className="payment stack" onClick={() => setCart(repricedCart)}>
+        <Button className="payment stack" onClick={() => dispatch({ type: 'accept_prices' })}>
           {disabledReason === 'new_price'
             ? messages.cart.newPrice(newTotal)
             : messages.packages.acceptChange(countTickets(repricedCart), newTotal)}
@@ -55,7 +67,21 @@ export function CheckoutPanel({ view, order, events, disabledReason, children }:
         <PaymentPanel tender={tender} total={total} currency={currency} onTenderChange={setTender} />
       )}
       <div className="checkout-sell">
-        {children}
+        {disabledReason === 'no_shift' ? (
+          <button type="button" className="sell-button button-primary" onClick={() => setOpeningShift(true)}>
+            {messages.shift.open}
+          </button>
+        ) : (
+          <button
+            type="button"
+            className="sell-button button-primary"
+            disabled={disabledReason !== null}
+            aria-describedby="sell-why"
+            onClick={sell}
+          >
+            {messages.sell.sell}
+          </button>
+        )}
         <p className="why flex-row" id="sell-why">
           {warning !== null && <TriangleAlert className="icon-small" />}
           {disabledReason !== null && messages.sell.disabled[disabledReason]}
@@ -69,6 +95,11 @@ export function CheckoutPanel({ view, order, events, disabledReason, children }:
           )}
         </p>
       </div>
+      {isOpeningShift && <OpenShift onClose={() => setOpeningShift(false)} />}
     </section>
   );
+}
+
+function OpenShift({ onClose }: { readonly onClose: () => void }) {
+  return <DrawerDialog step="open" view={useWholeView()} onDone={onClose} onClose={onClose} />;
 }

@@ -8,6 +8,7 @@ import { messages } from '../messages';
 import { Button, ToggleButton } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { formatMoney } from '../ui/format';
+import { memo } from '../ui/select';
 import { FittedText } from './FittedText';
 import { cashPart, suggestCashAmounts, type Tender } from './tender';
 
@@ -27,7 +28,7 @@ interface PaymentPanelProps {
 /**
  * Lets the clerk choose the payment method and enter the cash received. Cards are charged on a separate terminal, and only recorded here.
  */
-export function PaymentPanel({ tender, total, currency, onTenderChange }: PaymentPanelProps) {
+export const PaymentPanel = memo(({ tender, total, currency, onTenderChange }: PaymentPanelProps) => {
   const [keypadOpen, setKeypadOpen] = useState(false);
   const cashCents = cashPart(tender, total);
   return (
@@ -62,20 +63,11 @@ export function PaymentPanel({ tender, total, currency, onTenderChange }: Paymen
         </fieldset>
       )}
       {keypadOpen && (
-        <CashDialog
-          kind="card"
-          total={total}
-          currency={currency}
-          onConfirm={(next) => {
-            onTenderChange(next);
-            setKeypadOpen(false);
-          }}
-          onClose={() => setKeypadOpen(false)}
-        />
+        <CashDialog kind="card" total={total} currency={currency} onConfirm={onTenderChange} onClose={() => setKeypadOpen(false)} />
       )}
     </div>
   );
-}
+});
 
 interface CashButtonsProps extends Omit<PaymentPanelProps, 'tender'> {
   /** The cash received in cents, null for the exact amount, or undefined if the clerk has yet to choose. */
@@ -139,10 +131,7 @@ export function CashButtons({ given: givenCents, total, currency, onTenderChange
           allowsSplit={allowsSplit}
           total={due}
           currency={currency}
-          onConfirm={(next) => {
-            onTenderChange(next);
-            setKeypadOpen(false);
-          }}
+          onConfirm={onTenderChange}
           onClose={() => setKeypadOpen(false)}
         />
       )}
@@ -170,18 +159,22 @@ function CashDialog({ kind, allowsSplit, total, currency, onConfirm, onClose }: 
   const split: Tender = { kind: 'card', cash: cents };
   const remainder = formatMoney(Math.max(0, total - cents), currency);
   const changeText = isValid ? change(formatMoney(cents - total, currency)) : missing(remainder);
+  const confirm = (tender: Tender) => {
+    onConfirm(tender);
+    onClose();
+  };
   return (
     <Dialog title={title} onClose={onClose}>
       <p className="given-total">
         {messages.common.total} <strong>{formatMoney(total, currency)}</strong>
       </p>
-      <DialogForm className="form-beside" onSubmit={() => isValid && onConfirm(kind === 'cash' ? { kind, given: cents } : split)}>
+      <DialogForm className="form-beside" onSubmit={() => isValid && confirm(kind === 'cash' ? { kind, given: cents } : split)}>
         <AmountPad label={title} currency={currency} maxPlausibleCents={total + findLargestBanknote(currency)} onAmountChange={setCents} />
         <p className="given-change bold">{kind === 'cash' ? changeText : charge(remainder)}</p>
       </DialogForm>
       <DialogActions confirm={messages.payment.apply} disabled={!isValid}>
         {allowsSplit && (
-          <Button disabled={!isPart} onClick={() => onConfirm(split)}>
+          <Button disabled={!isPart} onClick={() => confirm(split)}>
             {messages.payment.restByCard}
           </Button>
         )}

@@ -1,56 +1,51 @@
 import { CircleCheckBig, CircleX, CreditCard, Hourglass, Undo2 } from 'lucide-react';
-import type { ReactNode } from 'react';
+import type { ActionView } from '../../shared/api/actions';
 import type { PendingSale } from '../../shared/api/checkout';
 import { describeCommand } from '../../shared/api/commandText';
 import { findName, formatCount, formatOrder, groupByEvent, listPackageCounts } from '../../shared/api/orderText';
-import type { PrinterState } from '../../shared/api/printing';
-import type { KioskView } from '../../shared/api/service';
-import type { EventState } from '../../shared/domain/events';
+import { isInProgress, type PrintQueueView } from '../../shared/api/printing';
 import { groupBy } from '../../shared/domain/groupBy';
-import type { PaymentKind } from '../../shared/domain/money';
 import type { SoldItem } from '../../shared/domain/sales';
 import { computeRefund, computeTakings, usesCard } from '../../shared/domain/takings';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
+import { routeQuery, useQuery, useView } from '../api/queries';
+import { newRequestId, useUnwatchedActions } from '../features/actions/useAction';
 import { LargeAmount, RefundDue } from '../features/cash/LargeAmount';
-import { AgreementDots, showsProtocol } from '../features/cluster/AgreementDots';
+import { AgreementDots, listDots, showsProtocol } from '../features/cluster/AgreementDots';
 import { toast } from '../features/feedback/Toast';
-import type { PrintProgress } from '../features/print-jobs/printStage';
+import { countTickets as countJobTickets, findPrintProgress } from '../features/print-jobs/printStage';
 import { countLocalStock, isOffline } from '../features/stock/offline';
-import { withPackages } from '../features/stock/packages';
-import { addHoldToStock } from '../features/stock/stock';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorText, inputError, refusalError } from '../ui/errors';
 import { capitalize, formatMoney } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
-import { type Cart, countTickets } from './cart';
+import { memo } from '../ui/select';
+import { countTickets } from './cart';
+import { type Checkout, findAskedCard, findSelected } from './checkout/state';
+import { dispatch, useCheckout } from './checkout/store';
 import { EventName } from './EventName';
-import { type CompletedSale, reduceCartToAvailable, type SaleController } from './useSale';
+import { type CompletedSale, type Pending, reduceCartToAvailable, type SaleState, type Sold } from './saleState';
 
-export interface ResultPanelProps {
-  readonly sale: SaleController;
-  readonly view: KioskView;
-  /** The selected event, with the stock that this kiosk can sell. */
-  readonly event: EventState | null;
-  readonly printing: PrintProgress | PrinterState;
-  /** How many tickets of the sale are in the print queue. */
-  readonly queuedCount: number;
+interface ResultPanelProps {
   readonly school: string;
   readonly onPrint: (sale: string) => void;
   readonly onUndo: (sale: string) => void;
-  /** Retries a refused order with only the tickets that are still available. */
-  readonly onRetry: (cart: Cart) => void;
-  /** Puts a refused or cancelled order back into the cart. */
-  readonly onChange: (cart: Cart) => void;
-  /** The cart that was last cleared, and a function that brings it back; null once there has been another one. */
-  readonly cleared: { readonly cart: Cart; readonly restore: () => void } | null;
+  readonly onCancel: (requestId: string) => void;
 }
+
+const dismiss = () => dispatch({ type: 'dismiss' });
+const editOrder = () => dispatch({ type: 'edit_order' });
 
 /** Shows the progress or outcome of the latest sale, which stays visible until the next sale begins. */
 export function ResultPanel(props: ResultPanelProps) {
-  const { state, card, unwatchedSale } = props.sale;
-  const kind = card.sale !== null ? 'asking' : state.kind === 'idle' && unwatchedSale !== null ? 'checking' : state.kind;
+  const { sale, cleared, card } = useCheckout((state) => ({ sale: state.sale, cleared: state.cleared, card: findAskedCard(state)?.state }));
+  // This sale is a colleague's, or was made before a restart. It does not hold up the next one.
+  const unwatched = useUnwatchedActions().find(
+    ({ command, state }) => sale.kind === 'idle' && command.op === 'buy' && state === 'checking',
+  );
+  const kind = card ? 'asking' : unwatched ? 'checking' : sale.kind;
   return (
     <section
       className={`result stack result-${kind}`}
@@ -59,102 +54,50 @@ export function ResultPanel(props: ResultPanelProps) {
       data-testid="result"
       data-state={kind}
     >
-      <ResultContent {...props} />
-      {props.cleared !== null && (
-        <Button icon={Undo2} onClick={ignoreDoubleTap(props.cleared.restore)}>
-          {messages.cart.restore(countTickets(props.cleared.cart))}
+      {card ? (
+        <ResultHeading icon={CreditCard} title={messages.actions.states[card]} />
+      ) : unwatched ? (
+        <Waiting kind="checking" sale={unwatched} onCancel={props.onCancel} />
+      ) : (
+        <ResultContent state={sale} {...props} />
+      )}
+      {cleared !== null && (
+        <Button icon={Undo2} onClick={ignoreDoubleTap(() => dispatch({ type: 'bring_back' }))}>
+          {messages.cart.restore(countTickets(cleared.cart))}
         </Button>
       )}
     </section>
   );
 }
 
-function ResultContent(props: ResultPanelProps) {
-  const { sale, view } = props;
-  const { state } = sale;
-  const { currency } = view.site;
-  const offline = isOffline(view);
-  const renderQuote = (what: string, total: number | null, kind: PaymentKind) => (
-    <p className="semibold">
-      {[what, total !== null && formatMoney(total, currency), messages.payment.kinds[kind]].filter(Boolean).join(' · ')}
-    </p>
-  );
-  const renderOrder = ({ order }: PendingSale) =>
-    renderQuote(formatOrder(order.items, withPackages(view.events, view.packages), messages), order.expects, order.payment.kind);
-  const renderWait = (kind: 'selling' | 'checking' | 'cancelling', id: string, payment: PaymentKind, quote: ReactNode) => {
-    const hints = {
-      selling: offline ? messages.reserve.saving : messages.result.sellingHint,
-      checking: offline ? messages.reserve.checking : view.isSlowMotion ? messages.demo.slowMotion.waiting : messages.result.checkingText,
-      cancelling: messages.result.cancellingText,
-    };
-    return (
-      <>
-        <ResultHeading icon={Hourglass} title={messages.result[kind]} />
-        {quote}
-        <p>
-          {hints[kind]} {kind === 'checking' && usesCard({ kind: payment }) && messages.payment.notYet}
-        </p>
-        {kind === 'checking' && <Button onClick={() => sale.cancelSale(id)}>{messages.result.cancelSale}</Button>}
-      </>
-    );
-  };
-  if (sale.card.sale !== null) return <ResultHeading icon={CreditCard} title={messages.actions.states[sale.card.sale.state]} />;
+function ResultContent({ state, ...props }: ResultPanelProps & { readonly state: SaleState }) {
+  const [currency, isSelling] = useView(({ site, connection }) => [site.currency, connection === 'selling'] as const);
+  const offer = useView(({ events }) => reduceCartToAvailable(state, events));
   switch (state.kind) {
     case 'idle':
-      if (sale.unwatchedSale !== null) {
-        const { command, quote } = sale.unwatchedSale;
-        const site = { ...view.site, events: view.events, packages: view.packages, clerks: view.session.clerks, messages };
-        return renderWait(
-          'checking',
-          command.requestId,
-          quote!.kind,
-          renderQuote(describeCommand(command, site), quote!.total, quote!.kind),
-        );
-      }
-      if (offline ? countLocalStock(view) === 0 : view.notSellingCause !== null)
-        return (
-          <>
-            <h2>{messages.result.notNow}</h2>
-            <p>{describeRemedy(view)}</p>
-          </>
-        );
-      if (offline && props.event?.remaining === 0)
-        return (
-          <>
-            <h2>{messages.reserve.notThisEvent}</h2>
-            <p>{messages.reserve.notThisEventText}</p>
-          </>
-        );
-      return (
-        <>
-          {props.cleared === null && <PitchIllustration />}
-          <h2>{offline ? messages.reserve.keepSelling : messages.result.none}</h2>
-          <p>{offline ? messages.reserve.workingText : messages.result.noneHint}</p>
-        </>
-      );
+      return <Idle />;
     case 'selling':
     case 'checking':
     case 'cancelling':
-      return renderWait(state.kind, state.pending.id, state.pending.order.payment.kind, renderOrder(state.pending));
+      return <Waiting kind={state.kind} sale={state.pending} onCancel={props.onCancel} />;
     case 'cancelled':
       return (
         <>
           <ResultHeading icon={Undo2} title={messages.result.refused} />
           <p>{messages.result.cancelledText}</p>
-          {renderOrder(state.pending)}
+          <Quote sale={state.pending} />
           <div className="cluster">
-            <Button onClick={ignoreDoubleTap(sale.dismiss)}>{messages.common.ok}</Button>
-            <Button onClick={ignoreDoubleTap(() => props.onChange(state.pending.order.items))}>{messages.result.change}</Button>
+            <Button onClick={ignoreDoubleTap(dismiss)}>{messages.common.ok}</Button>
+            <Button onClick={ignoreDoubleTap(editOrder)}>{messages.result.change}</Button>
           </div>
         </>
       );
     case 'sold':
       return (
         <>
-          {(offline ? props.event?.remaining === 0 : view.connection === 'cut_off') && (
-            <p className="result-next dialog-warning semibold">{messages.result.nextElsewhere}</p>
-          )}
-          <SoldDetails sold={state.sold} {...props} />
+          <SoldDetails sold={state.sold} school={props.school} currency={currency} />
+          <Agreement {...state} />
+          <SoldActions {...state} {...props} />
         </>
       );
     case 'undone': {
@@ -162,56 +105,109 @@ function ResultContent(props: ResultPanelProps) {
       return (
         <>
           <ResultHeading icon={Undo2} title={messages.result.undone} />
-          {sale.wasUndoneHere && total > 0 && <RefundDue refund={computeRefund(payment, total, 0, currency)} currency={currency} />}
-          {sale.wasUndoneHere && usesCard(payment) && <p>{messages.payment.onlyIfCharged}</p>}
+          {state.isOwn && total > 0 && <RefundDue refund={computeRefund(payment, total, 0, currency)} currency={currency} />}
+          {state.isOwn && usesCard(payment) && <p>{messages.payment.onlyIfCharged}</p>}
           <p>{messages.result.undoneText}</p>
           <p className="result-id">{messages.result.sale(state.sold.sale)}</p>
         </>
       );
     }
-    case 'refused': {
-      const { items, hold } = state.pending.order;
-      const offer = reduceCartToAvailable(state, addHoldToStock(view.events, hold));
+    case 'refused':
       return (
         <>
           <ResultHeading icon={CircleX} title={messages.result.refused} />
           <p>
             <ErrorText error={refusalError(state.refusal)} />
           </p>
-          {sale.hasUnseenRefusal && (
-            <Button kind="primary" onClick={sale.dismiss}>
+          {state.isUnseen && (
+            <Button kind="primary" onClick={dismiss}>
               {messages.common.ok}
             </Button>
           )}
-          {!sale.hasUnseenRefusal && offer !== null && (
-            <Button kind="primary" disabled={view.connection !== 'selling'} onClick={() => props.onRetry(offer)}>
+          {!state.isUnseen && offer !== null && (
+            <Button kind="primary" disabled={!isSelling} onClick={() => dispatch({ type: 'sell_rest', id: newRequestId() })}>
               {offer.length === 1 ? messages.result.offer(countTickets(offer)) : messages.result.offerSeveral(countTickets(offer))}
             </Button>
           )}
-          {!sale.hasUnseenRefusal && <Button onClick={() => props.onChange(items)}>{messages.result.change}</Button>}
+          {!state.isUnseen && <Button onClick={editOrder}>{messages.result.change}</Button>}
         </>
       );
-    }
   }
 }
 
-/** Tells the clerk what to do while the kiosk can't sell. */
-function describeRemedy(view: KioskView): string {
-  if (isOffline(view)) return messages.reserve.usedUpText;
-  return view.notSellingCause === null ? messages.common.wait : `${capitalize(messages.notSelling(view.notSellingCause, view.kiosk.id))}.`;
+/** Returns what keeps the kiosk from selling, and what the clerk should do, or null if nothing does. */
+function describeOutage(state: Checkout): readonly [title: string, text: string] | null {
+  const { view } = state;
+  const { result, reserve, notSelling } = messages;
+  if (!isOffline(view)) return view.notSellingCause && [result.notNow, `${capitalize(notSelling(view.notSellingCause, view.kiosk.id))}.`];
+  if (countLocalStock(view) === 0) return [result.notNow, reserve.usedUpText];
+  return findSelected(state).event?.remaining === 0 ? [reserve.notThisEvent, reserve.notThisEventText] : null;
 }
 
-function SoldDetails({ sold, ...props }: ResultPanelProps & { sold: CompletedSale }) {
-  const { sale, view, school, printing: progress, queuedCount, onPrint, onUndo } = props;
-  const { currency } = view.site;
-  const { progressLabels, printerStates } = messages.print;
-  // If the printer has a fault, `progress` is a printer state. Hide the Print button in that case: the job resumes once the fault is fixed,
-  // so printing again would only produce duplicates.
-  const isStalled = progress in printerStates;
+function Idle() {
+  const [outage, offline, hasRoom] = useCheckout(
+    (state) => [describeOutage(state), isOffline(state.view), state.cleared === null] as const,
+  );
+  const { result, reserve } = messages;
+  const [title, text] = outage ?? (offline ? [reserve.keepSelling, reserve.workingText] : [result.none, result.noneHint]);
+  return (
+    <>
+      {outage === null && hasRoom && <PitchIllustration />}
+      <h2>{title}</h2>
+      <p>{text}</p>
+    </>
+  );
+}
+
+/** A sale without an outcome, as the checkout or the outbox has it. */
+type OpenSale = PendingSale | ActionView;
+
+function toQuote(sale: OpenSale) {
+  return 'order' in sale
+    ? { id: sale.id, total: sale.order.expects, kind: sale.order.payment.kind }
+    : { ...sale.quote!, id: sale.command.requestId };
+}
+
+function Quote({ sale }: { readonly sale: OpenSale }) {
+  const { total, kind } = toQuote(sale);
+  const parts = useCheckout(({ events, view: { site, packages, session } }) => [
+    'order' in sale
+      ? formatOrder(sale.order.items, events, messages)
+      : describeCommand(sale.command, { ...site, events, packages, clerks: session.clerks, messages }),
+    total !== null && formatMoney(total, site.currency),
+  ]);
+  return <p className="semibold">{[...parts, messages.payment.kinds[kind]].filter(Boolean).join(' · ')}</p>;
+}
+
+function Waiting({ kind, sale, onCancel }: Pick<Pending & ResultPanelProps, 'kind' | 'onCancel'> & { readonly sale: OpenSale }) {
+  const { result, reserve, demo } = messages;
+  const hints = useView((view) => ({
+    selling: isOffline(view) ? reserve.saving : result.sellingHint,
+    checking: isOffline(view) ? reserve.checking : view.isSlowMotion ? demo.slowMotion.waiting : result.checkingText,
+    cancelling: result.cancellingText,
+  }));
+  return (
+    <>
+      <ResultHeading icon={Hourglass} title={result[kind]} />
+      <Quote sale={sale} />
+      <p>
+        {hints[kind]} {kind === 'checking' && usesCard(toQuote(sale)) && messages.payment.notYet}
+      </p>
+      {kind === 'checking' && <Button onClick={() => onCancel(toQuote(sale).id)}>{result.cancelSale}</Button>}
+    </>
+  );
+}
+
+const SoldDetails = memo(({ sold, school, currency }: { sold: CompletedSale; school: string; currency: string }) => {
+  const events = useView((view) => sold.items.map(({ event: id }) => ({ id, name: findName(view.events, id) })));
+  const isLastHere = useCheckout((state) =>
+    isOffline(state.view) ? findSelected(state).event?.remaining === 0 : state.view.connection === 'cut_off',
+  );
   const { change, kind } = sold.payment;
   const { cash, card, rounding } = computeTakings(sold.payment, sold.total, currency);
   return (
     <>
+      {isLastHere && <p className="result-next dialog-warning semibold">{messages.result.nextElsewhere}</p>}
       <ResultHeading icon={CircleCheckBig} title={messages.result.sold} />
       {change > 0 && <LargeAmount testId="change-due" label={messages.result.changeDue} amount={formatMoney(change, currency)} />}
       <ScrollRegion className="result-details flex-column">
@@ -231,44 +227,66 @@ function SoldDetails({ sold, ...props }: ResultPanelProps & { sold: CompletedSal
             <p className="result-tickets numeric">{formatTickets(sold.tickets)}</p>
             <p>{formatCount(sold.items, sold.items[0]!.categoryName)}</p>
             <p className="note">
-              <EventName name={findName(view.events, sold.items[0]!.event)} school={school} />
+              <EventName name={events[0]!.name} school={school} />
             </p>
           </>
         ) : (
-          groupByEvent(sold.items).map((items) => <SoldItems key={items[0]!.event} items={items} events={view.events} school={school} />)
+          groupByEvent(sold.items).map((items) => (
+            <SoldItems key={items[0]!.event} items={items} name={findName(events, items[0]!.event)} school={school} />
+          ))
         )}
       </ScrollRegion>
-      <p className="result-agreed flex-row" data-unreported={sold.unreported}>
-        <span className="result-id">{messages.result.sale(sold.sale)}</span> ·{' '}
-        {sold.unreported ? messages.reserve.savedHere : messages.result.saved}
-        {!sold.unreported && showsProtocol(view) && (
-          <AgreementDots kiosks={view.kiosks} slot={sold.slot} kiosksWithSlot={sale.kiosksWithSlot} />
-        )}
-      </p>
-      <div className="result-actions">
-        <span className="result-printed" data-fault={progress === 'unknown' || isStalled}>
-          {isStalled && <strong className="result-waiting">{messages.print.waitingCount(queuedCount, sold.tickets.length)}</strong>}{' '}
-          {{ ...progressLabels, ...printerStates }[progress]}
-        </span>
-        {!isStalled && (
-          <Button onClick={ignoreDoubleTap(() => onPrint(sold.sale))}>
-            {progress === 'notPrinted' || progress === 'unknown' ? messages.common.print : messages.result.reprint}
-          </Button>
-        )}
-        <Button onClick={ignoreDoubleTap(() => (isOffline(view) ? toast(inputError(() => messages.reserve.notNow)) : onUndo(sold.sale)))}>
-          {messages.result.undo}
-        </Button>
-      </div>
     </>
+  );
+});
+
+function Agreement({ sold, kiosksWithSlot }: Sold) {
+  const dots = useView((view) => !sold.unreported && showsProtocol(view) && listDots(view.kiosks, sold.slot, kiosksWithSlot));
+  return (
+    <p className="result-agreed flex-row" data-unreported={sold.unreported}>
+      <span className="result-id">{messages.result.sale(sold.sale)}</span> ·{' '}
+      {sold.unreported ? messages.reserve.savedHere : messages.result.saved}
+      {dots && <AgreementDots dots={dots} />}
+    </p>
+  );
+}
+
+function SoldActions({ sold, printed, isPrintStarting, onPrint, onUndo }: Sold & ResultPanelProps) {
+  const offline = useView(isOffline);
+  const select = ({ jobs: allJobs, printers }: Pick<PrintQueueView, 'jobs' | 'printers'>) => {
+    const jobs = allJobs.filter((job) => job.sale === sold.sale && job.kind === 'tickets');
+    const state = { ticketCount: sold.tickets.length, isIssued: printed, isPrinting: isPrintStarting || jobs.some(isInProgress) };
+    return { progress: findPrintProgress(jobs, printers, state), queuedCount: countJobTickets(jobs.filter(isInProgress)) };
+  };
+  const { progress, queuedCount } = useQuery({ ...routeQuery('printQueue'), select }).data ?? select({ jobs: [], printers: [] });
+  const { progressLabels, printerStates } = messages.print;
+  // If the printer has a fault, `progress` is a printer state. Hide the Print button in that case: the job resumes once the fault is fixed,
+  // so printing again would only produce duplicates.
+  const isStalled = progress in printerStates;
+  return (
+    <div className="result-actions">
+      <span className="result-printed" data-fault={progress === 'unknown' || isStalled}>
+        {isStalled && <strong className="result-waiting">{messages.print.waitingCount(queuedCount, sold.tickets.length)}</strong>}{' '}
+        {{ ...progressLabels, ...printerStates }[progress]}
+      </span>
+      {!isStalled && (
+        <Button onClick={ignoreDoubleTap(() => onPrint(sold.sale))}>
+          {progress === 'notPrinted' || progress === 'unknown' ? messages.common.print : messages.result.reprint}
+        </Button>
+      )}
+      <Button onClick={ignoreDoubleTap(() => (offline ? toast(inputError(() => messages.reserve.notNow)) : onUndo(sold.sale)))}>
+        {messages.result.undo}
+      </Button>
+    </div>
   );
 }
 
 /** Shows an event's name, followed by the tickets that were sold for it. */
-function SoldItems({ items, events, school }: { items: readonly SoldItem[]; events: KioskView['events']; school: string }) {
+function SoldItems({ items, name, school }: { items: readonly SoldItem[]; name: string; school: string }) {
   return (
     <div className="result-items">
       <p className="semibold">
-        <EventName name={findName(events, items[0]!.event)} school={school} />
+        <EventName name={name} school={school} />
       </p>
       <ul>
         {groupBy(items, ({ category }) => category).map((group) => (

@@ -1,4 +1,4 @@
-import type { CartLine } from '../../shared/api/checkout';
+import type { CartLine, PendingSale } from '../../shared/api/checkout';
 import type { BuyRequest } from '../../shared/commands/buy';
 import type { EventState } from '../../shared/domain/events';
 import { countPerEvent, toPackageId } from '../../shared/domain/packages';
@@ -42,7 +42,7 @@ export function countTicketsByEvent(cart: Cart): ReadonlyMap<string, number> {
 }
 
 /** Looks up a cart line's category in `events`. Returns undefined if the event or the category is not there. */
-export function findCategory({ event, category }: CartLine, events: readonly EventWithOffers[]) {
+export function findCategory({ event, category }: Pick<CartLine, 'event' | 'category'>, events: readonly EventWithOffers[]) {
   return events.find(({ id }) => id === event)?.categories.find(({ id }) => id === category);
 }
 
@@ -64,6 +64,10 @@ export function toBuyFields(cart: Cart): Pick<BuyRequest, 'items' | 'packages' |
   const items = cart.filter((line) => !line.package).map(({ event, category, n }) => ({ event, category, n }));
   const packages = cart.filter((line) => line.package).map(({ event, category, n }) => ({ package: toPackageId(category)!, event, n }));
   return packages.length === 0 ? { items } : { items, packages, expectsTickets: countTickets(cart) };
+}
+
+export function toBuyRequest({ id, order }: PendingSale) {
+  return { op: 'buy', id, ...order, ...toBuyFields(order.items) } as const;
 }
 
 export function hasNewPrice(cart: Cart, events: readonly EventState[]): boolean {

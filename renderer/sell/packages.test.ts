@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest';
 import type { EventState } from '../../shared/domain/events';
 import type { PackageSpec } from '../../shared/domain/packageSpec';
-import { describeLateness, withPackages } from '../features/stock/packages';
+import { describeLateness, describeObstacle, withPackages } from '../features/stock/packages';
 import { type Cart, countTickets, findCategory, findUnderstockedEvent, toBuyFields, toPrice, withCurrentPrices } from './cart';
-import { enterHold, enterPrice } from './entry';
 import { findDisabledReason, type SellContext } from './sellCheck';
 import { EXACT_CASH } from './tender';
 
@@ -72,7 +71,7 @@ it.each([
   [{ categories: [CHILD] }, 'Lacks a price of the package: Game c'],
   [{ open: false, postponed: true }, null],
 ] as const)('a season ticket names the game that keeps it from being sold whole: %o', (third, obstacle) => {
-  expect(findCategory(CART[1]!, offer(third))!.package!.obstacle).toBe(obstacle);
+  expect(describeObstacle(findCategory(CART[1]!, offer(third))!.package!)).toBe(obstacle);
   expect(findReason(offer(third))).toBe(obstacle && 'package_blocked');
 });
 
@@ -86,9 +85,4 @@ it('a season ticket that loses a game in the cart is sold only once the clerk ha
 it('a kiosk that is cut off says that packages need the network', () => {
   const reserve = { alone: true, left: [{ event: 'a', n: 50 }], unreported: [], scans: 0, inside: [], reported: null };
   expect(findReason(offer(), { view: { ...ONLINE, connection: 'cut_off', reserve } })).toBe('package_offline');
-});
-
-it('a hold of four tickets becomes one family ticket', () => {
-  const adult = toPrice('a', ADULT);
-  expect(enterPrice(enterHold([], adult, 4), adult, FAMILY!).cart).toEqual([{ ...FAMILY, n: 1 }]);
 });

@@ -1,5 +1,5 @@
 // Which event is selected on the Sell screen. That follows from the calendar and the clerk's taps alone, so these functions see no stock:
-// if the selection left a game that is sold out, or has no reserve here, the next "1, Sell" would sell another one.
+// if the selection left a game that is sold out, or has no reserve here, the next "Adult, Sell" would sell another one.
 
 import { DAY_MS } from '../../shared/constants';
 import { type CalendarEvent, findDefaultEvent, isOnSale } from '../features/stock/stock';
@@ -7,13 +7,20 @@ import { type CalendarEvent, findDefaultEvent, isOnSale } from '../features/stoc
 /** After a sale, the selection returns to the default event if that event starts within this period. */
 const PRESELECT_WINDOW_MS = DAY_MS;
 /** The selection stays on an event that starts this soon after the default event, as at a doubleheader. */
-export const SAME_DAY_MS = DAY_MS / 2;
+const SAME_DAY_MS = DAY_MS / 2;
 
 export interface Selection {
   readonly event: string;
   readonly category?: string | undefined;
   /** True as long as the calendar has chosen the event, and not the clerk. */
   readonly isPreselected?: boolean;
+  /** Set once a line of the event has been removed. The clerk then knows that the cart may have nothing of it. */
+  readonly hadLine?: true;
+}
+
+/** Whether an event has got a date on another day. */
+export function isMoved(before: CalendarEvent | undefined, after: CalendarEvent | undefined): boolean {
+  return before?.starts !== after?.starts && !(Math.abs(Date.parse(before?.starts ?? '') - Date.parse(after?.starts ?? '')) < SAME_DAY_MS);
 }
 
 /**

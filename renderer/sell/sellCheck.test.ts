@@ -4,9 +4,9 @@ import type { ClerkView } from '../../shared/domain/clerks';
 import type { EventState } from '../../shared/domain/events';
 import type { ShiftView } from '../../shared/domain/shifts';
 import { getEventsWithLocalStock } from '../features/stock/offline';
+import type { SaleState } from './saleState';
 import { findDisabledReason, type SellContext } from './sellCheck';
 import { EXACT_CASH } from './tender';
-import type { SaleState } from './useSale';
 
 const event: EventState = { id: 'demo', name: 'Demo', capacity: 100, categories: [], sold: 0, remaining: 100, open: true };
 const SET_UP_SESSION: SellContext['session'] = { state: 'set_up', clerk: null, shift: null };

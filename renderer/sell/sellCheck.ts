@@ -8,8 +8,8 @@ import type { EventWithOffers } from '../features/stock/packages';
 import { canBeSold, getStockLevel } from '../features/stock/stock';
 import { messages } from '../messages';
 import { type Cart, countTickets, findCategory, findUnderstockedEvent, hasChangedPackage, hasNewPrice, totalPrice } from './cart';
+import type { SaleState } from './saleState';
 import { isUnderpaid, type Tender } from './tender';
-import type { SaleState } from './useSale';
 
 export type SellingStatus = ConnectionState | 'offline' | 'removed' | 'faulty';
 
@@ -67,7 +67,7 @@ export function needsOtherKiosks(reason: DisabledReason | null): boolean {
 export interface SellContext {
   readonly view: Pick<KioskView, 'role' | 'connection' | 'notSellingCause' | 'reserve'>;
   readonly events: readonly EventWithOffers[];
-  /** The selected event; null if there is nothing to sell. */
+  /** The selected event; null if there is nothing to sell, or if the cart need not have any of it. */
   readonly event: EventState | null;
   readonly cart: Cart;
   readonly hold: Hold | null;
@@ -85,6 +85,7 @@ export interface SellContext {
  */
 export function findDisabledReason(context: SellContext): DisabledReason | null {
   const { view, events, event, cart, hold, hasHoldEnded, sale, session, tender, currency } = context;
+  if (sale.kind === 'refused' && sale.isUnseen) return 'unseen';
   if (sale.kind === 'selling' || sale.kind === 'checking') return sale.kind;
   if (sale.kind === 'cancelling') return 'checking';
   const status = sellingStatus(view);

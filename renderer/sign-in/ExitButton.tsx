@@ -1,7 +1,7 @@
 import { Power } from 'lucide-react';
 import { useState } from 'react';
 import type { Response } from '../../shared/api/responses';
-import type { KioskView } from '../../shared/api/service';
+import type { SessionView } from '../../shared/api/session';
 import { send } from '../api/call';
 import { windowMode } from '../api/queries';
 import { ApprovalDialog } from '../features/actions/ApprovalDialog';
@@ -15,7 +15,7 @@ const STOP_REQUEST = { op: 'stop' } as const;
  * A button that quits the app, even from a locked screen. It asks for the PIN of a clerk with permission to manage kiosks. It is shown only
  * in `counter` mode.
  */
-export function ExitButton({ view: { session }, className }: { view: KioskView; className: string }) {
+export function ExitButton({ session, className }: { session: SessionView; className: string }) {
   const [step, setStep] = useState<'asking' | Response | null>(null);
   if (windowMode() !== 'counter') return null;
   const texts = messages.exit;

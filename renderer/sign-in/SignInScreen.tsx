@@ -82,7 +82,7 @@ export function SignInScreen({ view }: { view: KioskView }) {
           <Button icon={KeyRound} onClick={() => setResetting(true)}>
             {messages.pinReset.open}
           </Button>
-          <ExitButton view={view} className="button" />
+          <ExitButton session={view.session} className="button" />
         </div>
       </section>
       <form className="card sign-in-pin stack-wide scroll" onSubmit={submit}>

@@ -14,12 +14,13 @@ interface Store<State> {
  * their identity. While a clerk's screens are hidden the state is a colleague's, so they keep what they had.
  */
 export function useSelect<State, T>(store: Store<State>, select: (state: State) => T): T {
-  const last = useRef<{ readonly state: State; readonly select: unknown; readonly value: T }>(null);
+  const last = useRef<T>(undefined);
+  // Each render selects anew, because `select` may use props or texts.
+  let selectedFrom: State | undefined;
   const value = useSyncExternalStore(store.subscribe, () => {
-    const state = store.getState();
-    if (last.current === null || last.current.state !== state || last.current.select !== select)
-      last.current = { state, select, value: replaceEqualDeep(last.current?.value, select(state)) };
-    return last.current.value;
+    if (selectedFrom !== store.getState()) last.current = replaceEqualDeep(last.current, select(store.getState()));
+    selectedFrom = store.getState();
+    return last.current as T;
   });
   const shown = useRef(value);
   if (!useIsHidden()) shown.current = value;

@@ -1,16 +1,10 @@
 import { z } from 'zod';
-import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../constants';
+import { MAX_ITEMS_PER_BUY, MAX_LINE_QUANTITY, MAX_TICKETS_PER_BUY } from '../constants';
 import { customerNameSchema } from '../domain/events';
 import { requestIdSchema, saleIdSchema } from '../domain/ids';
 import { toPackageId } from '../domain/packages';
 import { centsSchema, paymentSchema } from '../domain/payment';
 import { nameIdSchema } from '../domain/site';
-
-/**
- * The largest quantity in a cart line. It is higher than the limit for one sale, so that the screen can show a quantity that is too large
- * and explain the limit.
- */
-const MAX_LINE_QUANTITY = 999;
 
 const cartLineSchema = z.strictObject({
   event: nameIdSchema,

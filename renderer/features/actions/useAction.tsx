@@ -4,7 +4,6 @@ import type { MutatingRequest, PageRequest } from '../../../shared/api/requests'
 import type { Response } from '../../../shared/api/responses';
 import type { Approval } from '../../../shared/api/session';
 import type { Permission } from '../../../shared/constants';
-import { usesCard } from '../../../shared/domain/takings';
 import { call, send } from '../../api/call';
 import { getCached, queryClient, useRoute } from '../../api/queries';
 import { messages } from '../../messages';
@@ -34,6 +33,11 @@ function updateWatches(shouldRemove: (watch: Watch) => boolean, ...newWatches: W
 function subscribe(listener: () => void): () => void {
   listeners.add(listener);
   return () => listeners.delete(listener);
+}
+
+/** Says which request `owner` will show the outcome of, if any. This is for an owner that is no component. */
+export function setWatch(owner: string, id: string | undefined): void {
+  updateWatches((watch) => watch.owner === owner, ...(id === undefined ? [] : [{ id, owner, fingerprint: '' }]));
 }
 
 function isDelayedAction(id: string): boolean {
@@ -85,7 +89,7 @@ export async function acknowledge(id: string, whenSeen?: Promise<unknown>): Prom
  * Resolves at the next tap or key press. The outcome of a delayed action counts as seen only after such input, because the clerk may have
  * walked away.
  */
-async function waitForInput(): Promise<void> {
+export async function waitForInput(): Promise<void> {
   const controller = new AbortController();
   await new Promise<void>((resolve) => {
     for (const type of ['pointerdown', 'keydown'])
@@ -103,9 +107,8 @@ export interface Action {
    * Sends a request, and prompts for a manager's PIN if one is required. Resolves with the final response, which the caller must show.
    * Resolves with null if there is nothing to show: the call was a double tap, nobody approved the request, or `detach` was called.
    * @param approval a PIN that a manager has already entered
-   * @param onUnapproved receives the refusal if nobody approved the request
    */
-  run(request: MutatingRequest, approval?: Approval, onUnapproved?: (refusal: Response) => void): Promise<Response | null>;
+  run(request: MutatingRequest, approval?: Approval): Promise<Response | null>;
   /** Stops waiting for delayed requests. They keep running, and their outcomes appear in the Messages dialog. Unmounting also detaches. */
   detach(): void;
   readonly busy: boolean;
@@ -157,7 +160,7 @@ export function useAction(onDetach?: () => void): Action {
     if (supersededId !== undefined) updateWatches(({ id }) => id === supersededId);
   }, [supersededId]);
 
-  const run = async (input: MutatingRequest, earlierApproval?: Approval, onUnapproved?: (refusal: Response) => void) => {
+  const run = async (input: MutatingRequest, earlierApproval?: Approval) => {
     const fingerprint = JSON.stringify(input);
     if (watches.some((other) => other.owner === owner && other.fingerprint === fingerprint)) return null;
     // If an identical request is still in flight (say, a ticket is scanned twice), reuse its id, so that both get the same outcome.
@@ -176,10 +179,7 @@ export function useAction(onDetach?: () => void): Action {
         ? firstResponse
         : await new Promise<Response | null>((onEnd) => setApprovalPrompt({ request, requiredPermission, onEnd }));
     setApprovalPrompt((old) => (old?.request === request ? null : old));
-    if (response === null) {
-      updateWatches((other) => other === watch);
-      onUnapproved?.(firstResponse);
-    }
+    if (response === null) updateWatches((other) => other === watch);
     if (paused.delete(watch) && response !== null) {
       if (response.ok) setUnseenSuccess(response);
       else setError(refusalError(response));
@@ -190,9 +190,7 @@ export function useAction(onDetach?: () => void): Action {
     // The Kiosks screen goes on showing a new member, so that outcome need not be kept for the next start.
     const mustBeSeen = wasDelayed && !(response.ok && 'members' in response);
     // Leave a delayed refund unacknowledged, so that it stays in the Messages dialog and a stray touch can't dismiss the amount owed.
-    // Only *Approved* acknowledges a card sale.
-    if (response.ok && (response.op === 'buy' ? usesCard(response.payment) : wasDelayed && response.op === 'void'))
-      updateWatches((other) => other === watch);
+    if (response.ok && wasDelayed && response.op === 'void') updateWatches((other) => other === watch);
     // Acknowledge in a microtask, so that React shows the end of the wait and the caller's result in a single render.
     else queueMicrotask(() => void acknowledge(watch.id, mustBeSeen ? waitForInput() : undefined));
     return response;

@@ -18,21 +18,17 @@ export function showsProtocol({ session }: KioskView): boolean {
   return hasAccess(session, ['kiosks']);
 }
 
-interface AgreementDotsProps {
-  readonly kiosks: readonly KioskSummary[];
-  readonly slot: Slot;
-  /** The kiosks that are already known to have the log entry. Their dots stay lit even if they go offline. */
-  readonly kiosksWithSlot?: readonly KioskId[];
-}
-
 /**
- * Shows a dot for each member. A dot lights up when its kiosk reports that it has the log entry at `slot`, and fades when the kiosk is
- * offline.
+ * Returns a dot for each member. It lights up when its kiosk reports that it has the log entry at `slot`, and fades when the kiosk is
+ * offline, unless that is among `kiosksWithSlot`.
  */
-export function AgreementDots({ kiosks, slot, kiosksWithSlot = [] }: AgreementDotsProps) {
-  const dots = kiosks
+export function listDots(kiosks: readonly KioskSummary[], slot: Slot, kiosksWithSlot: readonly KioskId[] = []) {
+  return kiosks
     .filter(isMember)
     .map((kiosk) => ({ id: kiosk.id, agreement: kiosksWithSlot.includes(kiosk.id) ? 'has' : getReplicationState(kiosk, slot) }));
+}
+
+export function AgreementDots({ dots }: { readonly dots: ReturnType<typeof listDots> }) {
   const text = messages.kiosks.agreed(dots.filter(({ agreement }) => agreement === 'has').length, dots.length);
   return (
     <span className="agreement" role="img" aria-live="off" aria-label={text} title={text}>

@@ -1,13 +1,12 @@
-import type { KioskView } from '../../../shared/api/service';
 import type { KioskId } from '../../../shared/ballot';
 import { isMember } from '../../../shared/readiness/members';
-import { routeQuery, useQuery, windowMode } from '../../api/queries';
+import { routeQuery, useQuery, useView, windowMode } from '../../api/queries';
 
 const POLL_MS = 500;
 
 /** Returns the members that a demo window can start, because they are not running. Outside the demo there are none. */
-export function useStoppedKiosks(view: KioskView): readonly KioskId[] {
-  const missing = view.kiosks.filter((kiosk) => isMember(kiosk) && !kiosk.isConnected).map(({ id }) => id);
+export function useStoppedKiosks(): readonly KioskId[] {
+  const missing = useView(({ kiosks }) => kiosks.filter((kiosk) => isMember(kiosk) && !kiosk.isConnected).map(({ id }) => id));
   const { data = [] } = useQuery({
     ...routeQuery('stoppedKiosks'),
     // With the kiosks in the key, the result of an earlier outage is not shown.

@@ -10,8 +10,8 @@ export interface PackageOffer {
   readonly spec: PackageSpec;
   /** The ids of the events that it has tickets for. */
   readonly events: readonly string[];
-  /** Why it can't be sold whole, or null if it can. */
-  readonly obstacle: string | null;
+  /** Why it can't be sold whole, with the event's name, or null if it can. */
+  readonly obstacle: { readonly kind: 'closed' | 'price' | 'sold_out'; readonly event: string } | null;
 }
 
 /** What a clerk can tap: a price of an event, or a package, whose id begins with `PACKAGE_PREFIX`. */
@@ -55,15 +55,18 @@ export function withPackages(
   });
 }
 
-function findObstacle(spec: PackageSpec, events: readonly EventState[]): string | null {
-  const texts = messages.packages.obstacles;
+function findObstacle(spec: PackageSpec, events: readonly EventState[]): PackageOffer['obstacle'] {
   for (const { name, open, postponed, categories, remaining } of events) {
-    if (!open && !postponed) return texts.closed(name);
-    if (findMissingCategory(spec, categories) !== undefined) return texts.price(name);
+    if (!open && !postponed) return { kind: 'closed', event: name };
+    if (findMissingCategory(spec, categories) !== undefined) return { kind: 'price', event: name };
     const exceedsQuota = spec.tickets.some(({ category, n }) => n > (categories.find(({ id }) => id === category)!.left ?? n));
-    if (exceedsQuota || countPerEvent(spec) > remaining) return texts.sold_out(name);
+    if (exceedsQuota || countPerEvent(spec) > remaining) return { kind: 'sold_out', event: name };
   }
   return null;
+}
+
+export function describeObstacle({ obstacle }: PackageOffer): string | null {
+  return obstacle && messages.packages.obstacles[obstacle.kind](obstacle.event);
 }
 
 /** Describes what a package has, for example "2 × Adult + 2 × Child". The prices have the names that they have in `events`. */

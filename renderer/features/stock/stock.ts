@@ -33,7 +33,7 @@ export function findDefaultEvent<E extends CalendarEvent>(events: readonly E[], 
 }
 
 /** Returns a copy of `events` in which the given hold's tickets count as remaining stock. */
-export function addHoldToStock(events: readonly EventState[], holdId: string | undefined): readonly EventState[] {
+export function addHoldToStock(events: readonly EventState[], holdId: string | null | undefined): readonly EventState[] {
   return events.map((event) => {
     const hold = event.holds?.find(({ id }) => id === holdId);
     return hold === undefined ? event : { ...event, remaining: event.remaining + hold.n };

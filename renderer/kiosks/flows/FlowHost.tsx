@@ -1,6 +1,6 @@
 import type { KioskSummary, KioskView } from '../../../shared/api/service';
 import { isKnown, isMember, isOnline } from '../../../shared/readiness/members';
-import { useRoute } from '../../api/queries';
+import { useRoute, useWholeView } from '../../api/queries';
 import { ManagerPinGuard } from '../../features/actions/ApprovalDialog';
 import { useAction } from '../../features/actions/useAction';
 import { messages } from '../../messages';
@@ -22,7 +22,6 @@ type PinProtectedFlow = Exclude<Flow, { kind: 'backups' }>;
 
 interface FlowHostProps {
   readonly flow: Flow;
-  readonly view: KioskView;
   /** Runs the changes that need no guidance. The Kiosks screen shows their progress. */
   readonly change: ChangeController;
   readonly onFlowChange: (flow: Flow | null) => void;
@@ -30,7 +29,8 @@ interface FlowHostProps {
 }
 
 /** Asks for a manager's PIN, and then shows a flow. */
-export function FlowHost({ flow, view, change, onFlowChange, onNavigate: showScreen }: FlowHostProps) {
+export function FlowHost({ flow, change, onFlowChange, onNavigate: showScreen }: FlowHostProps) {
+  const view = useWholeView();
   const action = useAction();
   // Don't ask for the PIN here. The Backups dialog prompts for it only in the steps that need it.
   if (flow.kind === 'backups') return <BackupsDialog view={view} onClose={() => onFlowChange(null)} />;

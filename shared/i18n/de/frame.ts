@@ -223,7 +223,7 @@ export const demo: Catalogue['demo'] = {
     waiting: 'In Zeitlupe brauchen die Kioske einige Sekunden, um sich zu einigen.',
   },
   how: {
-    sell: 'Oben die Anzahl wählen, dann auf „Verkaufen“ tippen.',
+    sell: 'Oben einen Preis antippen, dann „Verkaufen“.',
     protocol: 'Jeder Pfeil ist eine Nachricht, die dieser Kiosk gesendet oder empfangen hat.',
     log: 'Oben steht der aktuelle Stand, darunter das Protokoll.',
     kiosks: 'Oben einen Kiosk aufnehmen, der noch keine Stimme hat.',

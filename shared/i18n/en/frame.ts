@@ -210,7 +210,7 @@ export const demo = {
   plugIn: { name: 'Plug in', hint: 'the network' },
   slowMotion: { name: 'Slow motion', waiting: 'Slow motion is on, so the kiosks take a few seconds to agree.' },
   how: {
-    sell: 'Choose a quantity above, then press Sell.',
+    sell: 'Tap a price above, then press Sell.',
     protocol: 'Each arrow is a message that this kiosk has sent or received.',
     log: 'The state is at the top, the committed log below it.',
     kiosks: 'Press Add kiosk beside one that has no vote yet.',

@@ -1,9 +1,13 @@
 import { useRef, useState } from 'react';
 import type { ActionState } from '../../shared/api/actions';
 import { findName } from '../../shared/api/orderText';
-import type { KioskView } from '../../shared/api/service';
+import type { Response } from '../../shared/api/responses';
 import { roundToCoins } from '../../shared/domain/money';
-import { useSaleView } from '../api/queries';
+import type { Payment } from '../../shared/domain/payment';
+import { call, send } from '../api/call';
+import { queryClient, useSaleView, useWholeView } from '../api/queries';
+import { ApprovalDialog } from '../features/actions/ApprovalDialog';
+import { newRequestId } from '../features/actions/useAction';
 import { LargeAmount } from '../features/cash/LargeAmount';
 import { formatSaleTitle, listSaleContents } from '../features/sold-tickets/saleText';
 import { ExcessWarning } from '../features/sold-tickets/TerminalWarning';
@@ -12,21 +16,55 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog } from '../ui/Dialog';
 import { useLayoutEffect } from '../ui/effects';
-import { type DisplayError, ErrorLine, refusalError } from '../ui/errors';
+import { type DisplayError, ErrorLine, refusalError, toDisplayError } from '../ui/errors';
 import { formatMoney, formatTimestamp } from '../ui/format';
+import { toBuyRequest } from './cart';
+import { type CardSale, findAskedCard } from './checkout/state';
+import { dispatch, useCheckout } from './checkout/store';
 import { CashButtons } from './PaymentPanel';
+import { toCompletedSale } from './saleState';
 import { toPayment } from './tender';
-import type { CardAnswers, CardSale } from './useCardSale';
-import { toCompletedSale } from './useSale';
 
-interface ChargeDialogProps {
-  readonly sale: CardSale;
-  readonly answers: CardAnswers;
-  readonly view: KioskView;
+/** The dialogs of a sale that appear on any screen: a manager's approval of comps, and the question of a card sale. */
+export function SaleDialogs() {
+  const [clerk, card] = useCheckout((state) => [state.clerk!, findAskedCard(state)] as const);
+  const comps = useCheckout(({ sale }) => sale.kind === 'selling' && sale.unapproved && { ...sale.pending, refusal: sale.unapproved });
+  const onEnd = (response: Response | null) =>
+    comps && dispatch({ type: 'response', clerk, id: comps.id, response: response ?? comps.refusal });
+  return (
+    <>
+      {comps && <ApprovalDialog request={toBuyRequest(comps)} requiredPermission={comps.refusal.needs!} onEnd={onEnd} />}
+      {card && <ChargeDialog key={card.command.requestId} sale={card} clerk={clerk} />}
+    </>
+  );
+}
+
+/** Returns a clerk's answers to a card sale. Each resolves with an error if it was not taken, and the question then stays. */
+function createAnswers({ command: { requestId: id }, state, response: sold, card }: CardSale, clerk: string) {
+  return {
+    /** *Approved*, *Cash taken*, or *OK* after a refund. */
+    acknowledge: () =>
+      call('acknowledge', { id, taken: card.owed }).then((remaining) => {
+        queryClient.setQueryData(['actions'], remaining);
+        if (state !== 'refunded') dispatch({ type: 'card_paid', clerk, sold: { ...sold, payment: card.payment } });
+        return null;
+      }, toDisplayError),
+    async payCash(payment: Payment) {
+      const response = await send({ op: 'payment', sale: sold.sale, payment, id: newRequestId() });
+      return response.ok ? null : refusalError(response);
+    },
+    async cancel() {
+      dispatch({ type: 'cancel_card', id });
+      const response = await send({ op: 'cancel', target: id, id: newRequestId() });
+      if (response.ok) dispatch({ type: 'card_cancelled', clerk, id });
+      return response.ok ? null : refusalError(response);
+    },
+  };
 }
 
 /** Asks for the payment of a card sale, at the terminal, which is not connected to the kiosk, or in cash. Only an answer closes it. */
-export function ChargeDialog({ sale, answers, view }: ChargeDialogProps) {
+function ChargeDialog({ sale, clerk }: { readonly sale: CardSale; readonly clerk: string }) {
+  const [view, answers] = [useWholeView(), createAnswers(sale, clerk)];
   const { command, response, state, card, answerRefusal } = sale;
   const { currency, timeZone } = view.site;
   const { clerks } = view.session;
@@ -38,11 +76,11 @@ export function ChargeDialog({ sale, answers, view }: ChargeDialogProps) {
   const sendingIn = useRef<ActionState>(null);
   if (sendingIn.current !== state) sendingIn.current = null;
   /** Gives an answer, unless another one is being saved. A change to cash has no response until the network is back. */
-  const answer = async (send: () => Promise<DisplayError | null>) => {
+  const answer = async (give: () => Promise<DisplayError | null>) => {
     if (sendingIn.current === state) return;
     sendingIn.current = state;
     setError(null);
-    setError(await send());
+    setError(await give());
     if (sendingIn.current === state) sendingIn.current = null;
     setWantsCash(false);
   };
@@ -95,13 +133,13 @@ export function ChargeDialog({ sale, answers, view }: ChargeDialogProps) {
           given={undefined}
           total={response.total}
           currency={currency}
-          onTenderChange={(tender) => void answer(() => answers.payCash(sale, toPayment(tender, response.total)))}
+          onTenderChange={(tender) => void answer(() => answers.payCash(toPayment(tender, response.total)))}
         />
       )}
       <ErrorLine error={error ?? (step === 'card' && answerRefusal ? refusalError(answerRefusal) : null)} />
       <div className="dialog-actions" key={`${step} ${owed.cash} ${owed.card}`}>
         {isTaking && (
-          <Button className="charge-cancel" onClick={ignoreDoubleTap(() => void answer(() => answers.cancel(sale)))}>
+          <Button className="charge-cancel" onClick={ignoreDoubleTap(() => void answer(answers.cancel))}>
             {texts.cancel}
           </Button>
         )}
@@ -109,7 +147,7 @@ export function ChargeDialog({ sale, answers, view }: ChargeDialogProps) {
         {step === 'tender' ? (
           <Button onClick={ignoreDoubleTap(() => setWantsCash(false))}>{texts.backToCard}</Button>
         ) : (
-          <Button kind="primary" onClick={ignoreDoubleTap(() => void answer(() => answers.acknowledge(sale)))}>
+          <Button kind="primary" onClick={ignoreDoubleTap(() => void answer(answers.acknowledge))}>
             {{ card: texts.approved, cash: texts.cashTaken, refunded: messages.common.ok }[step]}
           </Button>
         )}

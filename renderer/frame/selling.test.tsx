@@ -1,0 +1,383 @@
+/** The whole page at a counter: what a clerk reads on it, and what it sends. The test plays the main process. */
+
+import { act, fireEvent } from '@testing-library/react/pure';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import type { ActionState } from '../../shared/api/actions';
+import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
+import type { Response } from '../../shared/api/responses';
+import type { KioskView } from '../../shared/api/service';
+import type { ClerkView } from '../../shared/domain/clerks';
+import { setLanguage } from '../messages';
+import { dispatch } from '../sell/checkout/store';
+import { CUP, HOLD, MATCH, makeAction, makeRefusal, makeSellingView, makeSold, OFFLINE } from '../sell/testing/fixtures';
+import {
+  ANN,
+  type Answers,
+  BEN,
+  control,
+  fill,
+  findAll,
+  isDisabled,
+  kiosk,
+  makePrintJob,
+  makePrintQueue,
+  makeSale,
+  makeSaleItem,
+  press,
+  render,
+  takeSounds,
+  tap,
+  textOf,
+  texts,
+} from '../testing';
+import { App, startStores } from './App';
+
+const [ADULT, CHILD] = [/^Adult/, /^Child/];
+let resolvers: ((response: Response) => void)[];
+
+async function open(fields: Partial<KioskView> = {}, answers: Answers = {}) {
+  onTestFinished(startStores());
+  resolvers = [];
+  document.body.innerHTML = '<div id="root"></div>';
+  const execute = () => new Promise<Response>((resolve) => resolvers.push(resolve));
+  await render(<App />, {
+    view: makeSellingView(fields),
+    settings: { ...DEFAULT_SETTINGS, printsAtOnce: true },
+    execute,
+    approve: execute,
+    print: ['job-1'],
+    ...answers,
+  });
+}
+
+const sellButton = () => findAll('.sell-button')[0]!;
+const read = (selector: string) => texts(selector).join(' | ');
+const signIn = (clerk: ClerkView | null) => kiosk.push('view', makeSellingView({}, clerk));
+const lastPending = () => kiosk.calls('saveCheckout').findLast(({ pending }) => pending)!.pending!;
+const respond = (response: Response = makeSold(lastPending().id, lastPending().order)) => act(async () => resolvers.pop()!(response));
+
+async function list(state: ActionState, order = lastPending().order) {
+  const { id } = lastPending();
+  kiosk.answer({ acknowledge: { version: 99, actions: [] } });
+  await kiosk.push('actions', { actions: [makeAction(id, order, state, state === 'checking' ? null : makeSold(id, lastPending().order))] });
+}
+
+describe('the cart', () => {
+  it('sells two adults and a child with four taps, once', async () => {
+    await open();
+    expect([read('.categories .choice'), read('.event-stock')]).toEqual([
+      'Adult $12.00 | Child $5.00 | Guest Comp',
+      '100 of 100 left | 100 of 100 left',
+    ]);
+    await tap(ADULT, ADULT, CHILD);
+    expect([read('.cart-text'), read('.checkout-total')]).toEqual(['2 × Adult $24.00 | 1 × Child $5.00', 'Total 3 tickets $29.00']);
+    await tap(sellButton(), sellButton());
+    const items = [
+      { event: 'match', category: 'adult', n: 2 },
+      { event: 'match', category: 'child', n: 1 },
+    ];
+    expect(kiosk.calls('execute')).toEqual([{ op: 'buy', id: lastPending().id, items, expects: 2_900, payment: { kind: 'cash' } }]);
+    expect(read('.result-selling')).toMatch(/2 × .*Adult.*1 × .*Child.* · \$29.00 · Cash/);
+    await respond();
+    expect(read('.result-sold')).toMatch(/^Sold Total \$29.00 · Cash Match 2 × Adult No. 1-2 1 × Child No. 3 Sale 4-1 · saved/);
+    expect([kiosk.calls('print'), takeSounds(), kiosk.calls('acknowledge')]).toEqual([
+      [{ sale: '4.1', printer: null, paper: 'roll80' }],
+      ['good'],
+      [lastPending().id],
+    ]);
+  });
+
+  it('has one row that names and sets the selected line, and needs a line', async () => {
+    await open();
+    await press('{ArrowRight}');
+    expect([read('.categories [aria-pressed=true]'), read('.quantity h2'), read('.quantity :disabled')]).toEqual([
+      'Child $5.00',
+      'Quantity: Child',
+      '1 | 2 | 3 | 4 | 5 | 6 | More',
+    ]);
+    await tap(CHILD, ADULT, '5', 'One fewer: Adult', /^1 × Child/, 'One more: Child');
+    expect([read('.cart-what'), read('[data-chosen=true] .cart-what'), read('.quantity [aria-pressed=true]')]).toEqual([
+      '2 × Child | 4 × Adult',
+      '2 × Child',
+      '2',
+    ]);
+    await tap('More', '1', '2', '3');
+    expect(isDisabled('Apply')).toBe(true);
+    await press('{Backspace}{Enter}');
+    await tap(/^Remove 4/);
+    expect([read('.cart-text'), kiosk.calls('execute')]).toEqual(['12 × Child $60.00', []]);
+    await tap('Clear', 'Bring the cart back: 12 tickets');
+    expect(read('.cart-what')).toBe('12 × Child');
+  });
+
+  it('counts quick taps, but not on a line that has slid under the finger', async () => {
+    await open();
+    const tapQuickly = (...names: (string | RegExp)[]) => names.map((name, index) => fireEvent.click(control(name), { detail: index + 1 }));
+    tapQuickly(CHILD, CHILD, CHILD);
+    tapQuickly(ADULT, ADULT);
+    tapQuickly('One fewer: Adult', 'One fewer: Adult', /^Remove 3/, /^3 × Child/, 'Clear');
+    expect([read('.cart-what'), read('.quantity h2')]).toEqual(['3 × Child', 'Quantity: Adult']);
+  });
+
+  it('names each line’s event, and warns of another day and of a shortage', async () => {
+    await open({
+      events: [
+        { ...MATCH, remaining: 2 },
+        { ...CUP, starts: '2099-01-09T19:00:00Z' },
+      ],
+    });
+    await tap(CHILD, /Match/, ADULT, '3');
+    expect(read('.event[aria-pressed=true] .event-body')).toBe('Match Only 2 left');
+    expect([read('.cart-event'), read('.cart-price')]).toEqual(['Cup Not today: Jan 9 | Match', '$7.00 | $36.00']);
+    expect([read('.cart-note'), read('.why')]).toEqual(['Only 2 left for Match, 3 in the cart', 'Not enough left: see the cart']);
+  });
+
+  it('keeps the quoted price until the clerk accepts the new one', async () => {
+    await open();
+    await tap(ADULT, ADULT);
+    await kiosk.push('view', makeSellingView({ events: [{ ...MATCH, categories: CUP.categories }] }));
+    await press('{Enter}');
+    expect([read('.cart-price'), read('.checkout-amount'), read('.sell-button:disabled')]).toEqual(['$24.00 $40.00', '$24.00', 'Sell']);
+    await tap('Use the new price: $40.00');
+    await press('{Enter}');
+    expect(kiosk.calls('execute')).toMatchObject([{ expects: 4_000 }]);
+  });
+
+  it('says how many are held, and asks before selling more', async () => {
+    await open();
+    act(() => dispatch({ type: 'take_hold', event: 'match', hold: HOLD.id }));
+    await tap(CHILD);
+    expect(read('.cart')).toMatch(/^Held for Smith: 4 In the cart: 5 Match 4 × Adult/);
+    await tap(sellButton());
+    expect(textOf()).toContain('The hold for Smith has 4 tickets, but the cart has 5');
+    await tap('Cancel');
+    expect(kiosk.calls('execute')).toEqual([]);
+    await tap(sellButton(), 'Sell 5 tickets');
+    expect(kiosk.calls('execute')).toMatchObject([{ hold: HOLD.id, expects: 5_300 }]);
+  });
+
+  it('sells a package as one line', async () => {
+    const tickets = [
+      { category: 'adult', n: 2 },
+      { category: 'child', n: 1 },
+    ];
+    await open({ packages: [{ id: 'family', name: 'Family', price: 2_500, tickets }] });
+    await tap('Family $25.00 3 tickets', '2');
+    expect([read('.cart-text'), read('.checkout-total')]).toEqual(['2 × Family $50.00 2 × Adult + 1 × Child', 'Total 6 tickets $50.00']);
+    await tap(sellButton());
+    expect(kiosk.calls('execute')).toMatchObject([
+      { items: [], packages: [{ package: 'family', event: 'match', n: 2 }], expectsTickets: 6 },
+    ]);
+  });
+
+  it('shows what each event has left, and whether the kiosk sells', async () => {
+    await open({
+      events: [
+        { ...MATCH, remaining: 60 },
+        { ...CUP, remaining: 0 },
+      ],
+    });
+    expect([read('.event-stock'), read('.majority-selling')]).toEqual([
+      '60 of 100 left | Sold out',
+      expect.stringMatching(/^Selling 3 of 3/),
+    ]);
+    await kiosk.push('view', makeSellingView(OFFLINE));
+    expect([read('.event-stock'), read('.majority-offline strong')]).toEqual([
+      '3 left here | Cut off, no reserve',
+      'Cut off: 3 tickets left here',
+    ]);
+    await kiosk.push('view', makeSellingView({ events: [{ ...MATCH, open: false, cancelled: true }] }));
+    expect([read('.event-stock'), isDisabled(ADULT)]).toEqual(['Cancelled', true]);
+  });
+
+  it('follows the language in every part', async () => {
+    await open();
+    await tap(ADULT);
+    act(() => setLanguage('de'));
+    expect(findAll('.frame')[0]!.innerHTML).not.toMatch(/ left|No date|Comp<|One more|Quantity|Exact|Selling|Total/);
+  });
+});
+
+describe('a payment of $24', () => {
+  it.each([
+    [['$30.00 received'], { kind: 'cash', given: 3_000 }, 'Change $6.00'],
+    [['$30.00 received', 'Exact'], { kind: 'cash' }, ''],
+    [['Card', 'Cash'], { kind: 'cash' }, ''],
+    [['Other amount', '2', '4', 'Apply'], { kind: 'cash', given: 2_400 }, ''],
+    [['Other amount', '2', '6', '.', '5', 'Apply'], { kind: 'cash', given: 2_650 }, 'Change $2.50'],
+    [['Card'], { kind: 'card' }, ''],
+    [['Other amount', '9', 'Rest by card'], { kind: 'split', cash: 900 }, ''],
+    [['Card', 'Part in cash', '9', 'Apply'], { kind: 'split', cash: 900 }, ''],
+    [['Card', 'Part in cash', '9', 'Apply', 'In cash $9.00', 'Cancel', 'Full amount'], { kind: 'card' }, ''],
+  ])('with %j is sent as %j, and the next customer pays exact cash', async (taps, payment, change) => {
+    await open();
+    await tap(ADULT, ADULT, ...taps);
+    expect([read('.why'), read('.payment-kinds [aria-pressed=true]')]).toEqual([change, payment.kind === 'cash' ? 'Cash' : 'Card']);
+    await tap(sellButton());
+    expect(kiosk.calls('execute')).toEqual([expect.objectContaining({ payment })]);
+    await respond();
+    expect(read('[data-testid=change-due]')).toBe(change);
+    await tap(CHILD);
+    expect([read('.payment [aria-pressed=true]'), read('.why')]).toEqual(['Cash | Exact', '']);
+  });
+
+  it('is checked on the keypad, and again if the cart grows', async () => {
+    await open();
+    const readPad = () => [read('.given-total'), read('.given-change'), read('.dialog-actions :disabled')];
+    await tap(ADULT, ADULT, 'Card', 'Part in cash', '2');
+    expect(readPad()).toEqual(['Total $24.00', '$22.00 by card', '']);
+    await tap('4');
+    expect(readPad()).toEqual(['Total $24.00', '$0.00 by card', 'Apply']);
+    await tap('Cancel', 'Cash', 'Other amount', '2');
+    expect(readPad()).toEqual(['Total $24.00', '$22.00 short', 'Apply']);
+    await tap('7');
+    expect(readPad()).toEqual(['Total $24.00', 'Change $3.00', 'Rest by card']);
+    await tap('Apply', CHILD);
+    expect([read('.why'), read('.sell-button:disabled')]).toEqual(['Not enough cash received', 'Sell']);
+  });
+
+  it('in cash is rounded to coins', async () => {
+    await open({
+      site: { ...makeSellingView().site, currency: 'CHF' },
+      events: [{ ...MATCH, categories: [{ id: 'adult', name: 'Adult', price: 2_398 }] }],
+    });
+    await tap(ADULT);
+    expect([read('.checkout-amount'), read('.why')]).toEqual(['CHF 23.98', 'In cash CHF 24.00']);
+    await tap(/30.00 received/);
+    expect(read('.why')).toBe('Change CHF 6.00');
+  });
+
+  async function sellByCard(...taps: string[]) {
+    await open();
+    await tap(ADULT, ADULT, 'Card', ...taps, sellButton());
+    await list('asking');
+    await respond();
+  }
+
+  it('that is split charges only the rest, and prints once it is approved', async () => {
+    await sellByCard('Part in cash', '9', 'Apply');
+    await press('{Enter}{Escape}');
+    expect(textOf()).toMatch(/^\$15.00 by card .* take \$9.00 in cash/);
+    expect([kiosk.calls('print'), takeSounds()]).toEqual([[], []]);
+    await tap('Approved');
+    expect(kiosk.calls('acknowledge')).toEqual([{ id: lastPending().id, taken: { cash: 900, card: 1_500 } }]);
+    expect(read('.result')).toContain('$9.00 in cash, $15.00 by card Tickets 1-2 2 × Adult Match');
+    expect(kiosk.calls('print')).toHaveLength(1);
+  });
+
+  it('by card can become cash, with its change', async () => {
+    await sellByCard();
+    await tap('Cash instead');
+    expect(read('h2')).toBe('$24.00 in cash');
+    await tap('$40.00 received');
+    const payment = { kind: 'cash', given: 4_000 } as const;
+    expect(kiosk.calls('execute')[1]).toMatchObject({ op: 'payment', sale: '4.1', payment });
+    await list('asking_cash', { ...lastPending().order, payment });
+    expect([read('h2'), read('[data-testid=cash-change]')]).toEqual(['$24.00 in cash', '$40.00 received · Change $16.00']);
+    await tap('Cash taken');
+    expect(read('.result')).toContain('Change $16.00 Total $24.00 · $40.00 received');
+  });
+
+  it('by card prints nothing if it is cancelled or refunded', async () => {
+    await sellByCard();
+    await tap('Cancel the sale');
+    expect(kiosk.calls('execute')[1]).toMatchObject({ op: 'cancel', target: lastPending().id });
+    await list('refunded');
+    expect(read('h2')).toBe('Don’t charge the card');
+    await tap('OK');
+    expect([kiosk.calls('print'), read('.result-sold')]).toEqual([[], '']);
+  });
+});
+
+describe('the result', () => {
+  it('of a refused sale offers the rest, or the order back, with its payment', async () => {
+    await open();
+    await tap(ADULT, '5', 'Card', sellButton());
+    await respond(makeRefusal('not_enough', { remaining: 2 }));
+    expect([read('.result-refused h2'), takeSounds(), kiosk.calls('print')]).toEqual(['Not sold', ['refused'], []]);
+    await tap('Only 2 left. Sell 2?');
+    expect(kiosk.calls('execute')[1]).toMatchObject({ items: [{ n: 2 }], expects: 2_400, payment: { kind: 'card' } });
+    await respond(makeRefusal('sold_out'));
+    await tap('Edit order');
+    expect([read('.cart-what'), read('.payment [aria-pressed=true]')]).toEqual(['2 × Adult', 'Card | Full amount']);
+  });
+
+  it('of a delayed sale says to wait, and can cancel it', async () => {
+    await open();
+    await tap(ADULT, sellButton());
+    await list('checking');
+    expect([read('.result-checking h2'), read('[data-testid=open-sales]')]).toEqual(['Checking', '']);
+    await tap('Cancel this sale');
+    expect(kiosk.calls('execute')[1]).toMatchObject({ op: 'cancel', target: lastPending().id });
+  });
+
+  it('of comps needs a guest and a manager', async () => {
+    await open();
+    await signIn(BEN);
+    await tap(/^Guest/, sellButton());
+    await fill('Name of the guest', 'Kim');
+    await tap('Continue');
+    await respond(makeRefusal('not_permitted', { needs: 'clerks' }));
+    expect(read('.approval-subject')).toBe('Comps for Kim 1 × Guest');
+    await tap('Cancel');
+    expect([read('.result h2'), kiosk.calls('print')]).toEqual(['Not sold', []]);
+  });
+
+  it('follows the printer, and after Undo names what to give back', async () => {
+    await open();
+    await tap(ADULT, '$20.00 received', sellButton());
+    await respond();
+    for (const [job, text] of [
+      [{ sale: '3.1', state: 'done' }, /^Not printed.* Print /],
+      [{}, /^Printing/],
+      [{ state: 'done' }, /PDF Reprint/],
+    ] as const) {
+      await kiosk.push('printQueue', makePrintQueue({ jobs: [makePrintJob(job)] }));
+      expect(read('.result-actions')).toMatch(text);
+    }
+    await tap('Undo');
+    expect(kiosk.calls('execute')[1]).toMatchObject({ op: 'void', sale: '4.1', undo: true });
+    await respond({
+      ok: true,
+      op: 'void',
+      requestId: 'undo',
+      sale: '4.1',
+      slot: 5,
+      items: [],
+      tickets: [1],
+      used: [],
+      total: 1_200,
+      refund: { cash: 1_200, card: 0, rounding: 0 },
+    });
+    expect(read('.result-undone [data-testid=refund-due]')).toMatch(/cash \$12.00$/);
+  });
+
+  it.each<[string, Answers]>([
+    ['printing at once is off', { settings: DEFAULT_SETTINGS }],
+    ['printing fails', { print: () => Promise.reject(new Error('no')) }],
+  ])('opens the print dialog if %s, for its own clerk only', async (_name, answers) => {
+    await open({}, answers);
+    await tap(ADULT, sellButton());
+    await respond();
+    await expect.poll(() => read('h2'), { interval: 5 }).toBe('Print tickets');
+    await signIn(BEN);
+    expect(read('.result h2')).toBe('Ready for the next sale');
+    await signIn(ANN);
+    expect(read('h2')).toBe('Print tickets');
+  });
+
+  it.each<[string, Answers, number]>([
+    ['nobody has printed it', {}, 1],
+    ['it is in the queue', { printQueue: makePrintQueue({ jobs: [makePrintJob()] }) }, 0],
+    ['it was printed elsewhere', { sale: makeSale({ items: [makeSaleItem({ printed: [1, 1] })] }) }, 0],
+    ['it was refunded', { sale: makeSale({ status: 'void' }) }, 0],
+  ])('waits behind a lock, after which %s', async (_name, answers, printCount) => {
+    await open({}, { sale: makeSale(), ...answers });
+    await tap(ADULT, sellButton());
+    await signIn(null);
+    await respond();
+    expect([kiosk.calls('print'), takeSounds(), read('.sell')]).toEqual([[], [], '']);
+    for (const clerk of [ANN, null, ANN]) await signIn(clerk);
+    expect([kiosk.calls('print').length, kiosk.calls('execute').length]).toEqual([printCount, 1]);
+  });
+});

@@ -1,0 +1,82 @@
+import { Layers } from 'lucide-react';
+import type { CSSProperties } from 'react';
+import { countPerEvent } from '../../shared/domain/packages';
+import { windowMode } from '../api/queries';
+import { isOffline } from '../features/stock/offline';
+import type { Offer } from '../features/stock/packages';
+import { canBeSold } from '../features/stock/stock';
+import { messages } from '../messages';
+import { ToggleButton } from '../ui/Button';
+import { formatMoney, formatNumber } from '../ui/format';
+import { memo } from '../ui/select';
+import { findSelected } from './checkout/state';
+import { dispatch, useCheckout } from './checkout/store';
+import { FittedText } from './FittedText';
+import { useSelectionInView } from './useSelectionInView';
+
+/** The most prices that the screen keeps room for. Further ones are reached by scrolling. */
+const PRICES_IN_SIGHT = 12;
+
+/** The prices of the selected event. All events get the same room for them, so that a price stays in its place. */
+export function PriceList() {
+  const { offers, selected, room, ...common } = useCheckout((state) => {
+    const { event, offer } = findSelected(state);
+    // The demo's guide asks for an attempt to sell without a majority.
+    const isOnSale = event !== undefined && (canBeSold(event) || (windowMode() === 'demo' && isOffline(state.view)));
+    const room = Math.min(
+      PRICES_IN_SIGHT,
+      Math.max(1, ...state.events.map((other) => (other.open || other === event ? other.categories.length : 0))),
+    );
+    return {
+      event: event?.id ?? '',
+      offers: event?.categories ?? [],
+      selected: offer?.id,
+      room,
+      isOnSale,
+      currency: state.view.site.currency,
+    };
+  });
+  const list = useSelectionInView<HTMLFieldSetElement>(`${common.event} ${selected}`);
+  return (
+    <div className="choose flex-column" data-many={room > 3} style={{ '--prices': room } as CSSProperties}>
+      <fieldset className="categories" ref={list}>
+        <legend className="label">{messages.sell.price}</legend>
+        {offers.map((offer) => (
+          <PriceButton key={offer.id} offer={offer} pressed={offer.id === selected} {...common} />
+        ))}
+      </fieldset>
+    </div>
+  );
+}
+
+interface PriceButtonProps {
+  readonly event: string;
+  readonly offer: Offer;
+  readonly currency: string;
+  readonly pressed: boolean;
+  readonly isOnSale: boolean;
+}
+
+/** The button of a price or a package. A package has a colour of its own, and says how many tickets it has. */
+const PriceButton = memo(({ event, offer, currency, pressed, isOnSale }: PriceButtonProps) => {
+  const { id: category, name, price, comp, left, package: bundle } = offer;
+  const add = () => dispatch({ type: 'add_one', price: { event, category } });
+  const longestWord = Math.max(...name.split(/[\s-]/).map((word) => word.length));
+  return (
+    <ToggleButton className={bundle ? 'choice-package' : ''} pressed={pressed} disabled={left === 0 || !isOnSale} onClick={add}>
+      <span className="choice-name" style={{ '--letters': longestWord } as CSSProperties}>
+        {name}
+      </span>
+      <span className="choice-price bold numeric">
+        <FittedText text={price > 0 ? formatMoney(price, currency) : comp ? messages.events.comp : messages.sell.free} />
+      </span>
+      {left !== undefined && <span className="choice-note">{messages.events.left(formatNumber(left))}</span>}
+      {bundle && (
+        <span className="choice-note flex-row">
+          <Layers />
+          {messages.common.tickets(countPerEvent(bundle.spec) * bundle.events.length)}
+        </span>
+      )}
+    </ToggleButton>
+  );
+});

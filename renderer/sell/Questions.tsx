@@ -1,0 +1,86 @@
+import { type KeyboardEvent, useState } from 'react';
+import { CUSTOMER_NAME_LENGTH_MAX, MAX_LINE_QUANTITY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
+import { NumberField } from '../input/AmountPad';
+import { Keypad } from '../input/Keypad';
+import { messages } from '../messages';
+import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
+import { TextField } from '../ui/fields';
+import { countTickets } from './cart';
+import { findHold, findSelected } from './checkout/state';
+import { dispatch, useCheckout } from './checkout/store';
+
+const onClose = () => dispatch({ type: 'close_question' });
+
+/** The dialog that asks about the cart, if there is one. */
+export function Questions() {
+  const question = useCheckout((state) => {
+    const asked = state.question;
+    if (asked === null) return null;
+    const hold = 'pending' in asked ? findHold(state, asked.pending.order.hold, asked.pending.order.items) : null;
+    return { kind: asked.kind, hold, price: findSelected(state).offer?.name ?? '', ticketCount: countTickets(state.draft.cart) };
+  });
+  if (question === null) return null;
+  const { kind, hold, price, ticketCount } = question;
+  if (kind === 'quantity') return <QuantityDialog price={price} />;
+  if (kind === 'guest') return <GuestDialog suggestion={hold?.for ?? ''} />;
+  return (
+    <Dialog title={messages.holds.overTitle} onClose={onClose}>
+      <p>{hold === null ? messages.sell.disabled.hold_ended : messages.holds.overText(hold.for, hold.n, hold.inCart)}</p>
+      <DialogActions
+        focusClose
+        confirm={messages.holds.sellOver(ticketCount)}
+        disabled={hold === null}
+        onConfirm={() => dispatch({ type: 'confirm_over_hold' })}
+      />
+    </Dialog>
+  );
+}
+
+function QuantityDialog({ price }: { readonly price: string }) {
+  const [typed, setTyped] = useState('');
+  const n = Number(typed);
+  const isValid = n >= 1 && n <= MAX_TICKETS_PER_BUY;
+  const type = (text: string) => /^\d*$/.test(text) && Number(text) <= MAX_LINE_QUANTITY && setTyped(text);
+  const apply = () => isValid && dispatch({ type: 'set_quantity', n });
+  const onKey = (event: KeyboardEvent) => {
+    if (event.key !== 'Enter') return;
+    // The same key must not go on to sell.
+    event.preventDefault();
+    apply();
+  };
+  const field = { label: messages.sell.quantity, typed, value: n, valueText: String(n), onTyped: type, onKey };
+  return (
+    <Dialog title={messages.sell.quantityOf(price)} onClose={onClose}>
+      <DialogForm className="form-beside" onSubmit={apply}>
+        <div className="amount flex-column">
+          <NumberField {...field} className="amount-value control flex-row numeric">
+            {n}
+          </NumberField>
+          <Keypad onDigit={(digit) => type(typed + digit)} onErase={() => type(typed.slice(0, -1))} />
+        </div>
+        <p className={isValid || typed === '' ? 'note' : 'text-bad'}>{messages.holds.quantityError}</p>
+      </DialogForm>
+      <DialogActions confirm={messages.payment.apply} disabled={!isValid} />
+    </Dialog>
+  );
+}
+
+/** Asks who gets the complimentary tickets of a sale. `suggestion` is the name on its hold. */
+function GuestDialog({ suggestion }: { readonly suggestion: string }) {
+  const [name, setName] = useState(suggestion);
+  const guest = name.trim();
+  return (
+    <Dialog title={messages.comps.title} onClose={onClose}>
+      <DialogForm onSubmit={() => guest !== '' && dispatch({ type: 'name_guest', guest })}>
+        <TextField
+          label={messages.comps.guest}
+          autoCapitalize="words"
+          maxLength={CUSTOMER_NAME_LENGTH_MAX}
+          value={name}
+          onValue={setName}
+        />
+      </DialogForm>
+      <DialogActions confirm={messages.common.continue} disabled={guest === ''} />
+    </Dialog>
+  );
+}

@@ -1,0 +1,151 @@
+import { activeClerk, hasAccess } from '../../../shared/api/access';
+import type { ActionView } from '../../../shared/api/actions';
+import type { CheckoutState } from '../../../shared/api/checkout';
+import type { KioskView } from '../../../shared/api/service';
+import { getDayRange } from '../../../shared/domain/day';
+import { getEventsWithLocalStock } from '../../features/stock/offline';
+import { withPackages } from '../../features/stock/packages';
+import { addHoldToStock, listEventsOnSale } from '../../features/stock/stock';
+import { findLastSaleId, IDLE, toPendingSale, withAgreement } from '../saleState';
+import { followCalendar, isMoved } from '../selection';
+import { edit, forNextCustomer, resumeDraft } from './edit';
+import type { CheckoutEvent } from './events';
+import { applyOutcome, followActions, followSale, sell, sellRest, submit } from './sale';
+import { type Checkout, type ClerkState, EMPTY_DRAFT, findSelected, isEmpty, listEvents, type Step } from './state';
+
+const NEW_CLERK: ClerkState = {
+  selection: null,
+  isTyping: false,
+  cleared: null,
+  beforeKeys: null,
+  question: null,
+  sale: IDLE,
+  askedCard: null,
+  cancelledCard: null,
+};
+
+/** Returns the state of a page that has just loaded. Its first event must be `view`. */
+export function createCheckout(view: KioskView): Checkout {
+  const inputs = { view, now: 0, today: { from: 0, to: 0 }, events: [], calendar: [], actions: [] };
+  return { ...NEW_CLERK, ...inputs, isRestored: false, draft: EMPTY_DRAFT, clerk: null, absent: [] };
+}
+
+/** Takes the checkout through one event. It does no I/O and reads no clock. All effects are those of the clerk who is then selling. */
+export function step(before: Checkout, event: CheckoutEvent): Step {
+  const [next, ...effects] = reduce(before, event);
+  if (next === before) return [next, ...effects];
+  const stocked = next.draft.hold === before.draft.hold ? next : withStock(next);
+  const state = { ...stocked, selection: settleSelection(stocked), sale: withAgreement(next.sale, next.view.kiosks) };
+  const [pending, lastSaleId] = [toPendingSale(state.sale), findLastSaleId(state.sale)];
+  const isSaved =
+    state.clerk === before.clerk &&
+    state.draft === before.draft &&
+    pending === toPendingSale(before.sale) &&
+    lastSaleId === findLastSaleId(before.sale);
+  if (isSaved || state.clerk === null || !state.isRestored) return [state, ...effects];
+  // Saving comes first. After a reload, a sale that was sent is then resumed with its id, and one that was printed is not.
+  return [state, { type: 'save', saved: { ...state.draft, cart: [...state.draft.cart], pending, lastSaleId } }, ...effects];
+}
+
+function reduce(state: Checkout, event: CheckoutEvent): Step {
+  if (event.type === 'view') return andThen(applyView(state, event.view, event.now), followActions);
+  if (event.type === 'actions') return followActions(applyActions(state, event.actions));
+  if ('clerk' in event) {
+    if (event.clerk === state.clerk) return applyOutcome(state, event, false);
+    const absent = state.absent.map((other) => (other.clerk === event.clerk ? { ...other, outcomes: [...other.outcomes, event] } : other));
+    return [{ ...state, absent }];
+  }
+  if (state.clerk === null) return [state];
+  const { question, sale } = state;
+  switch (event.type) {
+    case 'restore':
+      return state.isRestored ? [state] : andThen(restore(state, event.saved), followActions);
+    case 'sell':
+      return sell(state, event.id);
+    case 'sell_rest':
+      return sellRest(state, event.id);
+    case 'confirm_over_hold':
+      return question?.kind === 'over_hold' ? submit(state, question.pending) : [state];
+    case 'name_guest':
+      if (question?.kind !== 'guest') return [state];
+      return submit(state, { ...question.pending, order: { ...question.pending.order, guest: event.guest } });
+    case 'undone':
+      return [
+        'sold' in sale && sale.sold.sale === event.sale ? { ...state, sale: { kind: 'undone', sold: sale.sold, isOwn: true } } : state,
+      ];
+    case 'cancel_card':
+      return [{ ...state, cancelledCard: event.id }];
+    case 'sale_changed':
+      return [followSale(state, event.sale)];
+    default:
+      return [edit(state, event)];
+  }
+}
+
+function andThen([state, ...effects]: Step, next: (state: Checkout) => Step): Step {
+  const [nextState, ...nextEffects] = next(state);
+  return [nextState, ...effects, ...nextEffects];
+}
+
+function withStock(state: Checkout): Checkout {
+  const { view, now, draft } = state;
+  const local = getEventsWithLocalStock(view, now);
+  return { ...state, calendar: listEventsOnSale(local, now), events: withPackages(addHoldToStock(local, draft.hold), view.packages, now) };
+}
+
+/** The selection follows the calendar, but not in the middle of an order. */
+function settleSelection(state: Checkout): Checkout['selection'] {
+  const isFixed = state.draft.cart.length > 0 && findSelected(state).event !== undefined;
+  return isFixed ? state.selection : followCalendar(state.selection, listEvents(state), state.now);
+}
+
+function applyView(before: Checkout, view: KioskView, now: number): Step {
+  const isSameDay = now >= before.today.from && now < before.today.to && view.site.timeZone === before.view.site.timeZone;
+  let state = withStock({ ...before, view, now, today: isSameDay ? before.today : getDayRange(now, view.site.timeZone, 0) });
+  // Otherwise the next customer would get tickets for the new date.
+  if (state.draft.cart.length === 0 && isMoved(findSelected(before).event, findSelected(state).event))
+    state = { ...state, selection: null };
+  // The main process shows each clerk other actions.
+  if (activeClerk(view.session)?.id !== activeClerk(before.view.session)?.id) state = { ...state, actions: [] };
+  const clerk = hasAccess(view.session, ['sell']) ? view.session.clerk!.id : null;
+  if (clerk === state.clerk) return [state];
+  return clerk === null ? [leave(state)] : enter(leave(state), clerk);
+}
+
+function leave(state: Checkout): Checkout {
+  const { clerk, draft, selection, question, sale } = state;
+  const absent = clerk === null ? state.absent : [...state.absent, { clerk, draft, selection, question, sale, outcomes: [] }];
+  return { ...state, ...NEW_CLERK, clerk: null, absent };
+}
+
+/** Gives a clerk the customer's draft, which a colleague may have changed or sold, and whatever has waited for that clerk. */
+function enter(state: Checkout, clerk: string): Step {
+  const own = state.absent.find((other) => other.clerk === clerk);
+  const { selection, sale, question } = own ?? NEW_CLERK;
+  const back = { ...state, clerk, selection, sale, absent: state.absent.filter((other) => other !== own) };
+  if (!state.isRestored) return [back, { type: 'load' }];
+  const resumed = isEmpty(state.draft)
+    ? forNextCustomer(back)
+    : own?.draft === state.draft
+      ? { ...back, question }
+      : resumeDraft(back, state.draft);
+  return (own?.outcomes ?? []).reduce<Step>((last, outcome) => andThen(last, (next) => applyOutcome(next, outcome, true)), [resumed]);
+}
+
+/** If an absent clerk's pending sale leaves the outbox, a colleague has dealt with it, so it no longer waits. */
+function applyActions(state: Checkout, actions: readonly ActionView[]): Checkout {
+  const absent = state.absent.map((other) => {
+    const isOwn = ({ command }: ActionView) => command.requestId === toPendingSale(other.sale)?.id;
+    return state.actions.some(isOwn) && !actions.some(isOwn) ? { ...other, sale: IDLE } : other;
+  });
+  return { ...state, actions, absent };
+}
+
+function restore(state: Checkout, { pending, lastSaleId, ...draft }: CheckoutState): Step {
+  const restored = resumeDraft({ ...state, isRestored: true }, draft);
+  if (pending === null) return [{ ...restored, sale: { kind: 'idle', lastSaleId } }];
+  return [
+    { ...restored, sale: { kind: 'selling', pending, isResumed: true } },
+    { type: 'send', pending },
+  ];
+}

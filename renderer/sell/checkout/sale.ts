@@ -1,0 +1,130 @@
+// A sale, from the tap on Sell to its result.
+
+import { findCashTaken, isAsked } from '../../../shared/api/actions';
+import type { PendingSale } from '../../../shared/api/checkout';
+import type { Response } from '../../../shared/api/responses';
+import type { SaleView } from '../../../shared/api/service';
+import { usesCard } from '../../../shared/domain/takings';
+import { invariant } from '../../../shared/invariant';
+import { isOffline } from '../../features/stock/offline';
+import { findCategory, totalPrice } from '../cart';
+import { type CompletedSale, IDLE, isPending, reduceCartToAvailable, stateAfterSaleUpdate, toSold } from '../saleState';
+import { toPayment, toTender } from '../tender';
+import { forNextCustomer } from './edit';
+import type { Effect, Outcome } from './events';
+import { type Checkout, checkSale, type Draft, findHold, isEmpty, type Step } from './state';
+
+function toPending(id: string, { cart, hold, tender }: Draft, guest?: string): PendingSale {
+  const expects = totalPrice(cart);
+  return { id, order: { items: [...cart], payment: toPayment(tender, expects), expects, ...(hold && { hold }), ...(guest && { guest }) } };
+}
+
+export function sell(state: Checkout, id: string): Step {
+  if (state.question !== null || checkSale(state) !== null) return [state];
+  const pending = toPending(id, state.draft);
+  const hold = findHold(state, state.draft.hold, state.draft.cart);
+  return hold !== null && hold.inCart > hold.n ? [{ ...state, question: { kind: 'over_hold', pending } }] : submit(state, pending);
+}
+
+/** Sells what is left of a refused order, with its payment, hold and guest. */
+export function sellRest(state: Checkout, id: string): Step {
+  const cart = reduceCartToAvailable(state.sale, state.view.events);
+  if (cart === null || state.sale.kind !== 'refused' || !isEmpty(state.draft)) return [state];
+  const { hold = null, payment, guest } = state.sale.pending.order;
+  return submit(state, toPending(id, { cart, hold, tender: toTender(payment) }, guest));
+}
+
+/** Sends an order, unless its comps still lack their guest. The cart is emptied in the same step, so a second tap sells nothing. */
+export function submit(state: Checkout, pending: PendingSale): Step {
+  invariant(!isPending(state.sale), 'a clerk has one pending sale at most');
+  const { items, guest } = pending.order;
+  if (guest === undefined && items.some((line) => findCategory(line, state.events)?.comp))
+    return [{ ...state, question: { kind: 'guest', pending } }];
+  // A result that a colleague has seen is no longer the last sale.
+  const absent = state.absent.map((other) => ('sold' in other.sale ? { ...other, sale: IDLE } : other));
+  return [
+    { ...forNextCustomer(state), absent, beforeKeys: null, cleared: null, sale: { kind: 'selling', pending } },
+    { type: 'send', pending },
+  ];
+}
+
+/** Applies an outcome of the clerk who is selling. `isLate` means that it has waited for them. */
+export function applyOutcome(state: Checkout, outcome: Outcome, isLate: boolean): Step {
+  const { sale } = state;
+  switch (outcome.type) {
+    case 'response':
+      return applyResponse(state, outcome.id, outcome.response, isLate);
+    case 'card_paid': {
+      const { sold } = outcome;
+      const [next, ...effects] = complete(state, sold, isLate);
+      // A late card sale must not hide the next customer's sale.
+      return [isPending(sale) ? state : next, ...effects, ...(sold.payment.change > 0 ? [{ type: 'show_change', sold } as const] : [])];
+    }
+    case 'card_cancelled':
+      return [
+        sale.kind === 'idle' && sale.unpaid?.id === outcome.id ? { ...state, sale: { kind: 'cancelled', pending: sale.unpaid } } : state,
+      ];
+    case 'print_started':
+      return [sale.kind === 'sold' && sale.sold.sale === outcome.sale ? { ...state, sale: { ...sale, isPrintStarting: false } } : state];
+  }
+}
+
+function applyResponse(state: Checkout, id: string, response: Response, isLate: boolean): Step {
+  const { sale } = state;
+  if (!isPending(sale) || sale.pending.id !== id) return [state];
+  const { pending } = sale;
+  const acknowledge: Effect = { type: 'acknowledge', id, wasDelayed: sale.kind !== 'selling' && !isLate };
+  if (response.ok) {
+    invariant(response.op === 'buy', `the response to a buy is that of a ${response.op}`);
+    // The outbox keeps a card sale as its question, and the screen shows the sale once it is paid.
+    if (usesCard(response.payment)) return [{ ...state, sale: { kind: 'idle', unpaid: pending } }];
+    return [...complete(state, response, isLate || sale.isResumed === true), acknowledge];
+  }
+  if (response.needs !== undefined && sale.unapproved === undefined) return [{ ...state, sale: { ...sale, unapproved: response } }];
+  if (response.reason === 'cancelled') return [{ ...state, sale: { kind: 'cancelled', pending } }, acknowledge];
+  return [
+    { ...state, sale: { kind: 'refused', refusal: response, pending, isUnseen: !isEmpty(state.draft) } },
+    { type: 'sound', sound: 'refused' },
+    { type: 'show_refusal', refusal: response },
+    acknowledge,
+  ];
+}
+
+/** The only place that prints. */
+function complete(state: Checkout, sold: CompletedSale, isLate: boolean): Step {
+  return [
+    { ...state, sale: toSold(sold, true) },
+    { type: 'print', sale: sold.sale, isLate },
+    { type: 'sound', sound: 'good' },
+  ];
+}
+
+/** Follows the last sale in the log. Cash that was taken instead of a card counts before the log has it. */
+export function followSale(state: Checkout, logged: SaleView): Checkout {
+  const payment = findCashTaken(state.actions, logged.sale)?.card?.payment ?? logged.payment;
+  const sale = stateAfterSaleUpdate(state.sale, { ...logged, payment });
+  return sale === state.sale ? state : { ...state, sale };
+}
+
+/** Follows the outbox, which knows whether the pending sale is delayed, and which card sales are unpaid. */
+export function followActions(old: Checkout): Step {
+  const { sale, actions, view, cancelledCard } = old;
+  const find = (id: string | null) => actions.find(({ command }) => command.requestId === id);
+  const asked = actions.filter(isAsked).map(({ command }) => command.requestId);
+  // A sale that goes through late must not take the place of the one whose customer is at the terminal.
+  const state = { ...old, askedCard: asked.find((id) => id === old.askedCard) ?? asked.at(-1) ?? null };
+  // A cancellation can't be confirmed without the network. The clerk goes on, and Messages gets the outcome.
+  if (find(cancelledCard)?.state === 'cancelling' && view.connection !== 'selling')
+    return [
+      { ...state, cancelledCard: null, sale: sale.kind === 'idle' && sale.unpaid ? IDLE : sale },
+      { type: 'show_cancel_saved', isCard: true },
+    ];
+  if (!isPending(sale)) return [state];
+  const kind = find(sale.pending.id)?.state;
+  if (kind === 'cancelling' && isOffline(view))
+    return [
+      { ...state, sale: IDLE },
+      { type: 'show_cancel_saved', isCard: false },
+    ];
+  return [kind === 'checking' || kind === 'cancelling' ? { ...state, sale: { ...sale, kind } } : state];
+}

@@ -1,0 +1,126 @@
+import type { PendingSale } from '../../shared/api/checkout';
+import type { Refusal } from '../../shared/api/responses';
+import type { KioskSummary, SaleView } from '../../shared/api/service';
+import type { KioskId } from '../../shared/ballot';
+import type { BuyResponse } from '../../shared/commands/buy';
+import type { EventState } from '../../shared/domain/events';
+import { getReplicationState } from '../features/cluster/AgreementDots';
+import { listValidItems } from '../features/sold-tickets/TicketChoice';
+import { addHoldToStock } from '../features/stock/stock';
+import { type Cart, countTicketsByEvent, limitCart } from './cart';
+
+/** A completed sale as the screen shows it. It is recorded in the log or, if it was made offline, in the kiosk's own ledger. */
+export type CompletedSale = Pick<BuyResponse, 'sale' | 'slot' | 'tickets' | 'items' | 'packages' | 'total' | 'payment' | 'unreported'>;
+
+export interface Pending {
+  /** `checking`: the kiosk retries until the log responds. `cancelling`: the sale may go through until the cancellation is in the log. */
+  readonly kind: 'selling' | 'checking' | 'cancelling';
+  readonly pending: PendingSale;
+  /** Set if the sale was sent again after a reload. */
+  readonly isResumed?: true;
+  /** The refusal that stands unless a manager approves the sale. */
+  readonly unapproved?: Refusal;
+}
+
+export interface Sold {
+  readonly kind: 'sold';
+  readonly sold: CompletedSale;
+  /** True until the print queue or the print dialog has the sale. */
+  readonly isPrintStarting: boolean;
+  /** Whether the log says that all tickets have been issued. */
+  readonly printed: boolean;
+  /** The kiosks that are known to have the sale in their logs, including any that have since gone offline. */
+  readonly kiosksWithSlot: readonly KioskId[];
+}
+
+/** What the result panel shows. The states of the sale itself are `ACTION_STATES`. */
+export type SaleState =
+  /** `unpaid` is a card sale's order, which can return to the cart if it is cancelled. `lastSaleId` is being loaded after a reload. */
+  | { readonly kind: 'idle'; readonly unpaid?: PendingSale; readonly lastSaleId?: string | null }
+  | Pending
+  | Sold
+  /** The log confirms that the sale did not go through and never will. */
+  | { readonly kind: 'cancelled'; readonly pending: PendingSale }
+  /** The last sale has been refunded. With `isOwn`, this clerk has undone it, and must return the money. */
+  | { readonly kind: 'undone'; readonly sold: CompletedSale; readonly isOwn?: true }
+  /** `isUnseen`: the clerk was entering the next order, and has to dismiss the refusal before selling that. */
+  | { readonly kind: 'refused'; readonly refusal: Refusal; readonly pending: PendingSale; readonly isUnseen: boolean };
+
+export const IDLE: SaleState = { kind: 'idle' };
+
+/** Whether a sale is waiting for its response. No other can begin until then. */
+export function isPending(state: SaleState): state is Pending {
+  return state.kind === 'selling' || state.kind === 'checking' || state.kind === 'cancelling';
+}
+
+export function toPendingSale(state: SaleState): PendingSale | null {
+  return isPending(state) ? state.pending : null;
+}
+
+export function findLastSaleId(state: SaleState): string | null {
+  return state.kind === 'sold' ? state.sold.sale : state.kind === 'idle' ? (state.lastSaleId ?? null) : null;
+}
+
+export function toSold(sold: CompletedSale, isPrintStarting: boolean): Sold {
+  return { kind: 'sold', sold, isPrintStarting, printed: false, kiosksWithSlot: [] };
+}
+
+/**
+ * After a `not_enough` refusal, returns the cart reduced to the available tickets, or null if there is nothing to offer. A refusal reports
+ * the stock of only one event, so for a multi-event order the stock is read from `events`.
+ */
+export function reduceCartToAvailable(state: SaleState, events: readonly EventState[]): Cart | null {
+  if (state.kind !== 'refused' || state.refusal.reason !== 'not_enough') return null;
+  const { refusal, pending } = state;
+  if (pending.order.items.some((line) => line.package)) return null;
+  const counts = countTicketsByEvent(pending.order.items);
+  let cart: Cart = pending.order.items;
+  for (const [event, n] of counts) {
+    const remaining =
+      counts.size === 1 ? refusal.remaining : addHoldToStock(events, pending.order.hold).find(({ id }) => id === event)?.remaining;
+    if (remaining !== undefined && remaining < n) cart = limitCart(cart, event, remaining);
+  }
+  return cart.length === 0 || cart === pending.order.items ? null : cart;
+}
+
+/** Converts a `SaleView` to the form that the result panel shows. Refunded tickets are omitted. */
+export function toCompletedSale(view: SaleView): CompletedSale {
+  const { sale, slot, payment, unreported, packages } = view;
+  const items = listValidItems(view);
+  const hasRefunds = view.items.some(({ states }) => states.includes('void'));
+  return {
+    sale,
+    slot,
+    ...(unreported ? { unreported } : {}),
+    ...(packages && { packages }),
+    total: items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0),
+    // The change due was calculated for the whole sale, so hide it after a partial refund.
+    payment: hasRefunds ? { ...payment, change: 0 } : payment,
+    tickets: items.flatMap(({ tickets }) => tickets),
+    items: items.map(({ event, category, categoryName, tickets }) => ({ event, category, categoryName, n: tickets.length, tickets })),
+  };
+}
+
+/**
+ * Updates `state` from the latest version of the sale. The sale may have been printed or refunded (partly or fully) in the meantime, and an
+ * offline sale may have reached the log.
+ */
+export function stateAfterSaleUpdate(state: SaleState, sale: SaleView): SaleState {
+  if (findLastSaleId(state) !== sale.sale) return state;
+  if (state.kind !== 'sold') return sale.status === 'live' ? stateAfterSaleUpdate(toSold(toCompletedSale(sale), false), sale) : IDLE;
+  if (sale.status !== 'live') return { kind: 'undone', sold: state.sold };
+  const printed = sale.items.every(({ states, confirmed }) => states.every((ticket, index) => ticket === 'void' || confirmed[index]));
+  const sold = toCompletedSale(sale);
+  const isUnchanged =
+    sold.unreported === state.sold.unreported &&
+    sold.tickets.length === state.sold.tickets.length &&
+    sold.payment.kind === state.sold.payment.kind;
+  return printed === state.printed && isUnchanged ? state : { ...state, printed, sold: isUnchanged ? state.sold : sold };
+}
+
+/** Notes the kiosks that have got the last sale. */
+export function withAgreement(state: SaleState, kiosks: readonly KioskSummary[]): SaleState {
+  if (state.kind !== 'sold' || state.sold.unreported) return state;
+  const added = kiosks.filter((kiosk) => getReplicationState(kiosk, state.sold.slot) === 'has' && !state.kiosksWithSlot.includes(kiosk.id));
+  return added.length === 0 ? state : { ...state, kiosksWithSlot: [...state.kiosksWithSlot, ...added.map(({ id }) => id)] };
+}
