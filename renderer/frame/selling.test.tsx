@@ -302,6 +302,13 @@ describe('the result', () => {
     expect([read('.cart-what'), read('.payment [aria-pressed=true]')]).toEqual(['2 × Adult', 'Card | Full amount']);
   });
 
+  it('names the change even if the next cart hides it', async () => {
+    await open();
+    await tap(ADULT, '$20.00 received', sellButton(), CHILD);
+    await respond();
+    expect([read('.cart-what'), read('[data-testid=toast]')]).toEqual(['1 × Child', 'Change $8.00']);
+  });
+
   it('of a delayed sale says to wait, and can cancel it', async () => {
     await open();
     await tap(ADULT, sellButton());

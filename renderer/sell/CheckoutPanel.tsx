@@ -10,11 +10,11 @@ import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { formatMoney } from '../ui/format';
 import { countTickets, listShortages, totalPrice, withCurrentPrices } from './cart';
-import { type Checkout, checkSale } from './checkout/state';
+import type { Checkout } from './checkout/state';
 import { dispatch, useCheckout } from './checkout/store';
 import { FittedText } from './FittedText';
 import { PaymentPanel } from './PaymentPanel';
-import { findCartWarning, needsOtherKiosks } from './sellCheck';
+import { findCartWarning, findDisabledReason, needsOtherKiosks } from './sellCheck';
 import { changeDue, type Tender } from './tender';
 
 function findWarning({ view, events, draft: { cart } }: Checkout): string | null {
@@ -25,13 +25,14 @@ function findWarning({ view, events, draft: { cart } }: Checkout): string | null
 }
 
 const setTender = (tender: Tender) => dispatch({ type: 'set_tender', tender });
+const openKeypad = () => dispatch({ type: 'ask', kind: 'cash' });
 const sell = () => dispatch({ type: 'sell', id: newRequestId() });
 
 /** Shows the total and the payment options above the Sell button. Their position does not depend on the cart's contents. */
 export function CheckoutPanel() {
   const { cart, tender, currency, disabledReason, warning, repricedCart } = useCheckout((state) => {
     const { draft, view, events } = state;
-    const disabledReason = checkSale(state);
+    const disabledReason = findDisabledReason(state);
     const warning = disabledReason === null ? findWarning(state) : null;
     return { ...draft, currency: view.site.currency, disabledReason, warning, repricedCart: withCurrentPrices(draft.cart, events) };
   });
@@ -64,7 +65,7 @@ export function CheckoutPanel() {
             : messages.packages.acceptChange(countTickets(repricedCart), newTotal)}
         </Button>
       ) : (
-        <PaymentPanel tender={tender} total={total} currency={currency} onTenderChange={setTender} />
+        <PaymentPanel tender={tender} total={total} currency={currency} onTenderChange={setTender} onKeypad={openKeypad} />
       )}
       <div className="checkout-sell">
         {disabledReason === 'no_shift' ? (

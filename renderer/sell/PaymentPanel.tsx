@@ -23,13 +23,14 @@ interface PaymentPanelProps {
   readonly total: number;
   readonly currency: string;
   readonly onTenderChange: (tender: Tender) => void;
+  /** Opens the `CashDialog`. */
+  readonly onKeypad: () => void;
 }
 
 /**
  * Lets the clerk choose the payment method and enter the cash received. Cards are charged on a separate terminal, and only recorded here.
  */
-export const PaymentPanel = memo(({ tender, total, currency, onTenderChange }: PaymentPanelProps) => {
-  const [keypadOpen, setKeypadOpen] = useState(false);
+export const PaymentPanel = memo(({ tender, total, currency, onTenderChange, onKeypad }: PaymentPanelProps) => {
   const cashCents = cashPart(tender, total);
   return (
     <div className="payment stack">
@@ -49,7 +50,7 @@ export const PaymentPanel = memo(({ tender, total, currency, onTenderChange }: P
         </ToggleButton>
       </fieldset>
       {tender.kind === 'cash' && (
-        <CashButtons given={tender.given} total={total} currency={currency} onTenderChange={onTenderChange} allowsSplit />
+        <CashButtons given={tender.given} total={total} currency={currency} onTenderChange={onTenderChange} onKeypad={onKeypad} />
       )}
       {tender.kind === 'card' && (
         <fieldset className="payment-notes payment-parts" disabled={total === 0}>
@@ -57,13 +58,10 @@ export const PaymentPanel = memo(({ tender, total, currency, onTenderChange }: P
           <ToggleButton pressed={cashCents === 0} onClick={() => onTenderChange({ kind: 'card', cash: 0 })}>
             {messages.payment.allByCard}
           </ToggleButton>
-          <ToggleButton pressed={cashCents > 0} onClick={() => setKeypadOpen(true)}>
+          <ToggleButton pressed={cashCents > 0} onClick={onKeypad}>
             {cashCents > 0 ? messages.payment.inCash(formatMoney(cashCents, currency)) : messages.payment.partInCash}
           </ToggleButton>
         </fieldset>
-      )}
-      {keypadOpen && (
-        <CashDialog kind="card" total={total} currency={currency} onConfirm={onTenderChange} onClose={() => setKeypadOpen(false)} />
       )}
     </div>
   );
@@ -72,13 +70,10 @@ export const PaymentPanel = memo(({ tender, total, currency, onTenderChange }: P
 interface CashButtonsProps extends Omit<PaymentPanelProps, 'tender'> {
   /** The cash received in cents, null for the exact amount, or undefined if the clerk has yet to choose. */
   readonly given: number | null | undefined;
-  /** Whether the keypad offers to pay the rest by card. */
-  readonly allowsSplit?: boolean;
 }
 
 /** The buttons for the cash received: the exact amount, likely banknotes, and a keypad. */
-export function CashButtons({ given: givenCents, total, currency, onTenderChange, allowsSplit = false }: CashButtonsProps) {
-  const [keypadOpen, setKeypadOpen] = useState(false);
+export function CashButtons({ given: givenCents, total, currency, onTenderChange, onKeypad }: CashButtonsProps) {
   const due = roundToCoins(total, currency);
   // For an empty cart, suggest the smallest banknotes, so that the row of buttons has no gaps.
   const suggestions = suggestCashAmounts(Math.max(due, 1), currency, BANKNOTE_LAYOUTS[0].buttonCount);
@@ -92,55 +87,39 @@ export function CashButtons({ given: givenCents, total, currency, onTenderChange
     return givenCents === undefined ? ignoreDoubleTap(onTap) : onTap;
   };
   return (
-    <>
-      <fieldset className="payment-notes" data-room={buttonCount} disabled={total === 0}>
-        <legend className="visually-hidden">{messages.payment.given}</legend>
-        <ToggleButton pressed={givenCents === null} onClick={choose(null)}>
-          <FittedText text={messages.payment.exact} />
-        </ToggleButton>
-        {cashAmounts.map((note, index) => (
-          <ToggleButton
-            key={note}
-            className={`payment-note-${index + 1}`}
-            pressed={givenCents === note}
-            aria-label={messages.payment.givenAmount(formatMoney(note, currency))}
-            onClick={choose(note)}
-          >
-            <FittedText text={formatMoney(note, currency, true)} longest={formatMoney(cashAmounts.at(-1)!, currency, true)} />
-          </ToggleButton>
-        ))}
+    <fieldset className="payment-notes" data-room={buttonCount} disabled={total === 0}>
+      <legend className="visually-hidden">{messages.payment.given}</legend>
+      <ToggleButton pressed={givenCents === null} onClick={choose(null)}>
+        <FittedText text={messages.payment.exact} />
+      </ToggleButton>
+      {cashAmounts.map((note, index) => (
         <ToggleButton
-          className="payment-other"
-          pressed={isCustomAmount}
-          aria-label={messages.payment.other}
-          onClick={() => setKeypadOpen(true)}
+          key={note}
+          className={`payment-note-${index + 1}`}
+          pressed={givenCents === note}
+          aria-label={messages.payment.givenAmount(formatMoney(note, currency))}
+          onClick={choose(note)}
         >
-          {isCustomAmount ? (
-            <FittedText text={formatMoney(givenCents, currency, true)} />
-          ) : (
-            <>
-              <Keyboard />
-              {messages.payment.otherShort}
-            </>
-          )}
+          <FittedText text={formatMoney(note, currency, true)} longest={formatMoney(cashAmounts.at(-1)!, currency, true)} />
         </ToggleButton>
-      </fieldset>
-      {keypadOpen && (
-        <CashDialog
-          kind="cash"
-          allowsSplit={allowsSplit}
-          total={due}
-          currency={currency}
-          onConfirm={onTenderChange}
-          onClose={() => setKeypadOpen(false)}
-        />
-      )}
-    </>
+      ))}
+      <ToggleButton className="payment-other" pressed={isCustomAmount} aria-label={messages.payment.other} onClick={onKeypad}>
+        {isCustomAmount ? (
+          <FittedText text={formatMoney(givenCents, currency, true)} />
+        ) : (
+          <>
+            <Keyboard />
+            {messages.payment.otherShort}
+          </>
+        )}
+      </ToggleButton>
+    </fieldset>
   );
 }
 
 interface CashDialogProps {
   readonly kind: Tender['kind'];
+  /** Whether it offers to pay the rest by card. */
   readonly allowsSplit?: boolean;
   readonly total: number;
   readonly currency: string;
@@ -149,7 +128,8 @@ interface CashDialogProps {
 }
 
 /** Asks for a cash amount. For a cash payment, this is the amount received. For a card payment, it is the part paid in cash. */
-function CashDialog({ kind, allowsSplit, total, currency, onConfirm, onClose }: CashDialogProps) {
+export function CashDialog({ kind, allowsSplit, total: price, currency, onConfirm, onClose }: CashDialogProps) {
+  const total = kind === 'cash' ? roundToCoins(price, currency) : price;
   const [typedCents, setCents] = useState<number | null>(0);
   const cents = typedCents ?? 0;
   const { given, partInCash, missing, change, charge } = messages.payment;

@@ -26,7 +26,7 @@ export function QuantityRow() {
             {quantity}
           </button>
         ))}
-        <button type="button" className="key key-quiet" disabled={n === 0} onClick={() => dispatch({ type: 'ask_quantity' })}>
+        <button type="button" className="key key-quiet" disabled={n === 0} onClick={() => dispatch({ type: 'ask', kind: 'quantity' })}>
           {messages.sell.more}
         </button>
       </div>

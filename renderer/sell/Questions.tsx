@@ -5,9 +5,10 @@ import { Keypad } from '../input/Keypad';
 import { messages } from '../messages';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { TextField } from '../ui/fields';
-import { countTickets } from './cart';
+import { countTickets, totalPrice } from './cart';
 import { findHold, findSelected } from './checkout/state';
 import { dispatch, useCheckout } from './checkout/store';
+import { CashDialog } from './PaymentPanel';
 
 const onClose = () => dispatch({ type: 'close_question' });
 
@@ -17,10 +18,13 @@ export function Questions() {
     const asked = state.question;
     if (asked === null) return null;
     const hold = 'pending' in asked ? findHold(state, asked.pending.order.hold, asked.pending.order.items) : null;
-    return { kind: asked.kind, hold, price: findSelected(state).offer?.name ?? '', ticketCount: countTickets(state.draft.cart) };
+    return { kind: asked.kind, hold, price: findSelected(state).offer?.name ?? '', draft: state.draft, currency: state.view.site.currency };
   });
   if (question === null) return null;
-  const { kind, hold, price, ticketCount } = question;
+  const { kind, hold, price, draft, currency } = question;
+  const payment = { kind: draft.tender.kind, allowsSplit: draft.tender.kind === 'cash', total: totalPrice(draft.cart), currency };
+  if (kind === 'cash')
+    return <CashDialog {...payment} onConfirm={(tender) => dispatch({ type: 'set_tender', tender })} onClose={onClose} />;
   if (kind === 'quantity') return <QuantityDialog price={price} />;
   if (kind === 'guest') return <GuestDialog suggestion={hold?.for ?? ''} />;
   return (
@@ -28,7 +32,7 @@ export function Questions() {
       <p>{hold === null ? messages.sell.disabled.hold_ended : messages.holds.overText(hold.for, hold.n, hold.inCart)}</p>
       <DialogActions
         focusClose
-        confirm={messages.holds.sellOver(ticketCount)}
+        confirm={messages.holds.sellOver(countTickets(draft.cart))}
         disabled={hold === null}
         onConfirm={() => dispatch({ type: 'confirm_over_hold' })}
       />

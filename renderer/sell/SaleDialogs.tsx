@@ -21,9 +21,9 @@ import { formatMoney, formatTimestamp } from '../ui/format';
 import { toBuyRequest } from './cart';
 import { type CardSale, findAskedCard } from './checkout/state';
 import { dispatch, useCheckout } from './checkout/store';
-import { CashButtons } from './PaymentPanel';
+import { CashButtons, CashDialog } from './PaymentPanel';
 import { toCompletedSale } from './saleState';
-import { toPayment } from './tender';
+import { type Tender, toPayment } from './tender';
 
 /** The dialogs of a sale that appear on any screen: a manager's approval of comps, and the question of a card sale. */
 export function SaleDialogs() {
@@ -71,6 +71,7 @@ function ChargeDialog({ sale, clerk }: { readonly sale: CardSale; readonly clerk
   const texts = messages.payment;
   const money = (cents: number) => formatMoney(cents, currency);
   const [wantsCash, setWantsCash] = useState(false);
+  const [keypadOpen, setKeypadOpen] = useState(false);
   const [error, setError] = useState<DisplayError | null>(null);
   /** The state in which an answer was given that has no response yet. */
   const sendingIn = useRef<ActionState>(null);
@@ -84,6 +85,8 @@ function ChargeDialog({ sale, clerk }: { readonly sale: CardSale; readonly clerk
     if (sendingIn.current === state) sendingIn.current = null;
     setWantsCash(false);
   };
+  const due = { total: response.total, currency };
+  const payCash = (tender: Tender) => void answer(() => answers.payCash(toPayment(tender, response.total)));
   const logged = useSaleView(response.sale);
   const { owed, payment } = card;
   const mayPayCash = sale.answers.includes('payment');
@@ -128,14 +131,8 @@ function ChargeDialog({ sale, clerk }: { readonly sale: CardSale; readonly clerk
       {step === 'card' && card.isChanged && !mayPayCash && <p className="note">{texts.noCashNow}</p>}
       {isTaking && sale.quote.hasHold && <p className="note">{texts.holdNotRestored}</p>}
       {isTaking && logged?.unreported && <p className="note">{texts.notBackInReserve}</p>}
-      {step === 'tender' && (
-        <CashButtons
-          given={undefined}
-          total={response.total}
-          currency={currency}
-          onTenderChange={(tender) => void answer(() => answers.payCash(toPayment(tender, response.total)))}
-        />
-      )}
+      {step === 'tender' && <CashButtons given={undefined} {...due} onTenderChange={payCash} onKeypad={() => setKeypadOpen(true)} />}
+      {step === 'tender' && keypadOpen && <CashDialog kind="cash" {...due} onConfirm={payCash} onClose={() => setKeypadOpen(false)} />}
       <ErrorLine error={error ?? (step === 'card' && answerRefusal ? refusalError(answerRefusal) : null)} />
       <div className="dialog-actions" key={`${step} ${owed.cash} ${owed.card}`}>
         {isTaking && (

@@ -3,8 +3,10 @@ import type { EventState } from '../../shared/domain/events';
 import type { PackageSpec } from '../../shared/domain/packageSpec';
 import { describeLateness, describeObstacle, withPackages } from '../features/stock/packages';
 import { type Cart, countTickets, findCategory, findUnderstockedEvent, toBuyFields, toPrice, withCurrentPrices } from './cart';
-import { findDisabledReason, type SellContext } from './sellCheck';
-import { EXACT_CASH } from './tender';
+import { createCheckout } from './checkout/reducer';
+import { EMPTY_DRAFT } from './checkout/state';
+import { findDisabledReason } from './sellCheck';
+import { makeSellingView } from './testing/fixtures';
 
 const [ADULT, CHILD] = [
   { id: 'adult', name: 'Adult', price: 1_200 },
@@ -41,12 +43,8 @@ const CART: Cart = [
   { ...SEASON!, n: 1 },
   { ...toPrice('a', ADULT), n: 1 },
 ];
-const ONLINE = { role: 'leader', connection: 'selling', notSellingCause: null, reserve: null } as const;
-
-function findReason(events = offer(), fields: Partial<SellContext> = {}) {
-  const session = { state: 'set_up', clerk: null, shift: null } as const;
-  const rest = { hold: null, sale: { kind: 'idle' }, session, tender: EXACT_CASH, currency: 'USD' } as const;
-  return findDisabledReason({ view: ONLINE, events, event: events[0]!, cart: CART, ...rest, ...fields });
+function findReason(events = offer(), { cart = CART, view = makeSellingView() } = {}) {
+  return findDisabledReason({ ...createCheckout(view), events, draft: { ...EMPTY_DRAFT, cart } });
 }
 
 it('a cart counts the tickets of its packages, and orders what the customer was promised', () => {
@@ -84,5 +82,5 @@ it('a season ticket that loses a game in the cart is sold only once the clerk ha
 
 it('a kiosk that is cut off says that packages need the network', () => {
   const reserve = { alone: true, left: [{ event: 'a', n: 50 }], unreported: [], scans: 0, inside: [], reported: null };
-  expect(findReason(offer(), { view: { ...ONLINE, connection: 'cut_off', reserve } })).toBe('package_offline');
+  expect(findReason(offer(), { view: makeSellingView({ connection: 'cut_off', reserve }) })).toBe('package_offline');
 });

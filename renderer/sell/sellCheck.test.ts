@@ -1,12 +1,23 @@
 import { describe, expect, it } from 'vitest';
+import type { KioskView } from '../../shared/api/service';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import type { ClerkView } from '../../shared/domain/clerks';
 import type { EventState } from '../../shared/domain/events';
 import type { ShiftView } from '../../shared/domain/shifts';
 import { getEventsWithLocalStock } from '../features/stock/offline';
+import { makeSession, makeView } from '../testing/fixtures';
+import { createCheckout } from './checkout/reducer';
+import type { Checkout, Draft } from './checkout/state';
 import type { SaleState } from './saleState';
-import { findDisabledReason, type SellContext } from './sellCheck';
+import { findDisabledReason } from './sellCheck';
 import { EXACT_CASH } from './tender';
+import { HOLD } from './testing/fixtures';
+
+interface SellContext extends Draft, Pick<Checkout, 'events' | 'sale'> {
+  readonly view: Partial<KioskView>;
+  readonly session: Partial<KioskView['session']>;
+  readonly event: EventState | null;
+}
 
 const event: EventState = { id: 'demo', name: 'Demo', capacity: 100, categories: [], sold: 0, remaining: 100, open: true };
 const SET_UP_SESSION: SellContext['session'] = { state: 'set_up', clerk: null, shift: null };
@@ -22,19 +33,12 @@ describe('Sell', () => {
   const demo: EventState = { ...event, categories: [category, { ...category, id: 'child' }] };
   const cup: EventState = { ...demo, id: 'cup' };
   const line = (n: number, eventId = 'demo', category = 'adult') => ({ event: eventId, category, n, price: 100 });
-  const reasonFor = (overrides: Partial<SellContext>) =>
-    findDisabledReason({
-      view: SELLING_VIEW,
-      events: [demo, cup],
-      event: demo,
-      hold: null,
-      cart: [line(1)],
-      sale: idle,
-      session: SET_UP_SESSION,
-      tender: EXACT_CASH,
-      currency: 'USD',
-      ...overrides,
-    });
+  const reasonFor = (overrides: Partial<SellContext>) => {
+    const { events = [demo, cup], event: selected = demo, cart = [line(1)], hold = null, tender = EXACT_CASH, sale = idle } = overrides;
+    const view = makeView({ ...overrides.view, events, session: makeSession(overrides.session ?? SET_UP_SESSION) });
+    const selection = selected && { event: selected.id };
+    return findDisabledReason({ ...createCheckout(view), events, calendar: events, selection, draft: { cart, hold, tender }, sale });
+  };
 
   it('accepts from 1 ticket to the maximum, and explains other numbers', () => {
     expect(reasonFor({ cart: [] })).toBe('no_quantity');
@@ -71,7 +75,7 @@ describe('Sell', () => {
       reasonFor({ view: { ...SELLING_VIEW, connection: 'waiting', notSellingCause: { kind: 'electing', reached: 2, members: 3 } } }),
     ).toBeNull();
     const soldOutEvent = { ...cup, remaining: 0 };
-    expect(reasonFor({ event: soldOutEvent, cart: [] })).toBe('sold_out');
+    expect(reasonFor({ events: [demo, soldOutEvent], event: soldOutEvent, cart: [] })).toBe('sold_out');
     // The selected event is available, but the cart also contains an event that is sold out.
     expect(reasonFor({ events: [demo, soldOutEvent], cart: [line(1), line(1, 'cup')] })).toBe('sold_out');
     expect(reasonFor({ events: [{ ...demo, open: false }] })).toBe('closed');
@@ -110,7 +114,7 @@ describe('Sell', () => {
     expect(checkOffline({ cart: [line(1, 'cup')] })).toBe('no_reserve');
     expect(checkOffline({ events: [{ ...demo, remaining: 0 }] })).toBe('none_here');
     expect(checkOffline({ cart: [line(1, 'cup'), line(1)] })).toBe('line_not_here');
-    expect(checkOffline({ hold: { id: '4.1' } as SellContext['hold'] })).toBe('hold_offline');
+    expect(checkOffline({ hold: HOLD.id }, { holds: [HOLD] })).toBe('hold_offline');
     expect(checkOffline({}, { categories: [{ ...category, quota: 9, left: 9 }] })).toBe('quota_offline');
     expect(checkOffline({}, { ends: '2020-01-01T00:00:00Z' })).toBe('closed');
     expect(checkOffline({}, { ends: '2020-01-01T00:00:00Z', reopened: true })).toBeNull();

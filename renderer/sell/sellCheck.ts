@@ -1,15 +1,13 @@
 import type { ConnectionState, KioskView } from '../../shared/api/service';
-import type { SessionView } from '../../shared/api/session';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
-import type { EventState, Hold } from '../../shared/domain/events';
+import type { EventState } from '../../shared/domain/events';
 import { roundToCoins } from '../../shared/domain/money';
 import { countUnreachableTickets, isOffline, lacksReserve } from '../features/stock/offline';
-import type { EventWithOffers } from '../features/stock/packages';
 import { canBeSold, getStockLevel } from '../features/stock/stock';
 import { messages } from '../messages';
 import { type Cart, countTickets, findCategory, findUnderstockedEvent, hasChangedPackage, hasNewPrice, totalPrice } from './cart';
-import type { SaleState } from './saleState';
-import { isUnderpaid, type Tender } from './tender';
+import { type Checkout, findHold, findSelected } from './checkout/state';
+import { isUnderpaid } from './tender';
 
 export type SellingStatus = ConnectionState | 'offline' | 'removed' | 'faulty';
 
@@ -64,27 +62,16 @@ export function needsOtherKiosks(reason: DisabledReason | null): boolean {
   return reason !== null && ['waiting', 'cut_off', 'no_reserve', 'none_here', 'line_not_here', 'few_here'].includes(reason);
 }
 
-export interface SellContext {
-  readonly view: Pick<KioskView, 'role' | 'connection' | 'notSellingCause' | 'reserve'>;
-  readonly events: readonly EventWithOffers[];
-  /** The selected event; null if there is nothing to sell, or if the cart need not have any of it. */
-  readonly event: EventState | null;
-  readonly cart: Cart;
-  readonly hold: Hold | null;
-  /** True if the cart was filled from a hold that no longer exists. */
-  readonly hasHoldEnded?: boolean;
-  readonly sale: SaleState;
-  readonly session: Pick<SessionView, 'state' | 'clerk' | 'shift'>;
-  readonly tender: Tender;
-  readonly currency: string;
-}
-
 /**
  * Returns the reason why the cart can't be sold, or null if it can be. A cart that exceeds the remaining stock is blocked only while the
  * kiosk is offline. When it is online, its stock count may be stale, so the sale is submitted and is checked when the log applies it.
  */
-export function findDisabledReason(context: SellContext): DisabledReason | null {
-  const { view, events, event, cart, hold, hasHoldEnded, sale, session, tender, currency } = context;
+export function findDisabledReason(state: Checkout): DisabledReason | null {
+  const { view, events, sale, selection, draft } = state;
+  const { cart, tender } = draft;
+  const { session } = view;
+  const { event = null } = findSelected(state);
+  const hold = findHold(state, draft.hold, cart);
   if (sale.kind === 'refused' && sale.isUnseen) return 'unseen';
   if (sale.kind === 'selling' || sale.kind === 'checking') return sale.kind;
   if (sale.kind === 'cancelling') return 'checking';
@@ -98,7 +85,7 @@ export function findDisabledReason(context: SellContext): DisabledReason | null 
     if (session.shift === null) return 'no_shift';
   }
   if (event === null && cart.length === 0) return 'no_event';
-  if (hasHoldEnded) return 'hold_ended';
+  if (draft.hold !== null && hold === null) return 'hold_ended';
   const offline = status === 'offline';
   if (offline && hold !== null) return 'hold_offline';
   if (offline && cart.some((line) => line.package)) return 'package_offline';
@@ -120,8 +107,8 @@ export function findDisabledReason(context: SellContext): DisabledReason | null 
   if (countTickets(cart) > MAX_TICKETS_PER_BUY) return 'too_many';
   if (cart.length > MAX_ITEMS_PER_BUY) return 'too_many_lines';
   if (hold !== null && !cartEvents.some(({ holds }) => holds?.some(({ id }) => id === hold.id))) return 'hold_unused';
-  if (event !== null && !cart.some((line) => line.event === event.id)) return 'not_in_cart';
-  return isUnderpaid(tender, roundToCoins(totalPrice(cart), currency)) ? 'short_cash' : null;
+  if (event !== null && !selection?.hadLine && !cart.some((line) => line.event === event.id)) return 'not_in_cart';
+  return isUnderpaid(tender, roundToCoins(totalPrice(cart), view.site.currency)) ? 'short_cash' : null;
 }
 
 /** Returns a warning if the event's stock is low once the reserves of unreachable kiosks are excluded. Otherwise returns null. */

@@ -1,4 +1,5 @@
 import { type ReactNode, useId, useRef, useState, useSyncExternalStore } from 'react';
+import { createStore } from 'zustand';
 import { type ActionView, DELAY_THRESHOLD_MS } from '../../../shared/api/actions';
 import type { MutatingRequest, PageRequest } from '../../../shared/api/requests';
 import type { Response } from '../../../shared/api/responses';
@@ -22,17 +23,10 @@ interface Watch {
   readonly fingerprint: string;
 }
 
-let watches: readonly Watch[] = [];
-const listeners = new Set<() => void>();
+const { getState: getWatches, setState: setWatches, subscribe } = createStore<readonly Watch[]>(() => []);
 
 function updateWatches(shouldRemove: (watch: Watch) => boolean, ...newWatches: Watch[]): void {
-  watches = [...watches.filter((watch) => !shouldRemove(watch)), ...newWatches];
-  for (const listener of listeners) listener();
-}
-
-function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
+  setWatches((old) => [...old.filter((watch) => !shouldRemove(watch)), ...newWatches], true);
 }
 
 /** Says which request `owner` will show the outcome of, if any. This is for an owner that is no component. */
@@ -69,7 +63,7 @@ export function useDelayedActions(): readonly ActionView[] {
  */
 export function useUnwatchedActions(): readonly ActionView[] {
   const actions = useDelayedActions();
-  const currentWatches = useSyncExternalStore(subscribe, () => (actions.length > 0 ? watches : null));
+  const currentWatches = useSyncExternalStore(subscribe, () => (actions.length > 0 ? getWatches() : null));
   return actions.filter(({ command }) => !currentWatches?.some(({ id }) => id === command.requestId));
 }
 
@@ -138,7 +132,7 @@ export function useAction(onDetach?: () => void): Action {
     onEnd: (response: Response | null) => void;
   } | null>(null);
   const isOwn = (watch: Watch) => watch.owner === owner;
-  const ownWatches = useSyncExternalStore(subscribe, () => (watches.some(isOwn) ? watches : null))?.filter(isOwn) ?? [];
+  const ownWatches = useSyncExternalStore(subscribe, () => (getWatches().some(isOwn) ? getWatches() : null))?.filter(isOwn) ?? [];
   const delayedActions = useDelayedActions().filter(({ command }) => ownWatches.some(({ id }) => id === command.requestId));
   /** The requests that were running when the screen locked. Until their clerk is back, the Messages dialog has their outcomes. */
   const paused = useRef(new Set<Watch>()).current;
@@ -146,7 +140,7 @@ export function useAction(onDetach?: () => void): Action {
     if (paused.size > 0) updateWatches(() => false, ...paused);
     paused.clear();
     return () => {
-      for (const watch of watches) if (watch.owner === owner) paused.add(watch);
+      for (const watch of getWatches()) if (watch.owner === owner) paused.add(watch);
       updateWatches((watch) => watch.owner === owner);
     };
   }, [owner, paused]);
@@ -162,7 +156,7 @@ export function useAction(onDetach?: () => void): Action {
 
   const run = async (input: MutatingRequest, earlierApproval?: Approval) => {
     const fingerprint = JSON.stringify(input);
-    if (watches.some((other) => other.owner === owner && other.fingerprint === fingerprint)) return null;
+    if (getWatches().some((other) => other.owner === owner && other.fingerprint === fingerprint)) return null;
     // If an identical request is still in flight (say, a ticket is scanned twice), reuse its id, so that both get the same outcome.
     const request = { ...input, id: input.id ?? inFlightIds.get(fingerprint) ?? newRequestId() };
     const watch = { id: request.id, owner, fingerprint };
@@ -184,7 +178,7 @@ export function useAction(onDetach?: () => void): Action {
       if (response.ok) setUnseenSuccess(response);
       else setError(refusalError(response));
     }
-    if (response === null || !watches.includes(watch)) return null;
+    if (response === null || !getWatches().includes(watch)) return null;
     if (!response.ok) setError(refusalError(response));
     const wasDelayed = performance.now() - startedAt > DELAY_THRESHOLD_MS && isDelayedAction(watch.id);
     // The Kiosks screen goes on showing a new member, so that outcome need not be kept for the next start.

@@ -50,8 +50,8 @@ export function edit(state: Checkout, event: Edit): Checkout {
       return toPendingSale(sale) === null ? { ...state, sale: IDLE } : state;
     case 'open_screen':
       return findSelected(state).event?.open === false && draft.cart.length === 0 ? { ...state, selection: null } : state;
-    case 'ask_quantity':
-      return { ...state, question: { kind: 'quantity' } };
+    case 'ask':
+      return { ...state, question: { kind: event.kind } };
     case 'close_question':
       return { ...state, question: null };
   }

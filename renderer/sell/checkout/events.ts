@@ -19,7 +19,8 @@ export type Edit =
   | { readonly type: 'set_tender'; readonly tender: Tender }
   | { readonly type: 'take_hold'; readonly event: string; readonly hold: string }
   | { readonly type: 'clear' | 'bring_back' | 'accept_prices' | 'edit_order' | 'dismiss' }
-  | { readonly type: 'open_screen' | 'ask_quantity' | 'close_question' };
+  | { readonly type: 'ask'; readonly kind: 'quantity' | 'cash' }
+  | { readonly type: 'open_screen' | 'close_question' };
 
 /** The end of something that `clerk` has begun. If they have left meanwhile, it waits for them. Each `id` is a request id. */
 export type Outcome = { readonly clerk: string } & (
@@ -53,10 +54,10 @@ export type Effect =
   | { readonly type: 'send'; readonly pending: PendingSale }
   /** Lets the outbox forget a sale. If it was delayed, that waits for the next tap, because the clerk may have walked away. */
   | { readonly type: 'acknowledge'; readonly id: string; readonly wasDelayed: boolean }
-  /** `isLate` is set after a lock or a reload, when somebody else may have printed the sale. */
+  /** `isLate` is set after a delay, a lock or a reload, when somebody else may have printed the sale. */
   | { readonly type: 'print'; readonly sale: string; readonly isLate: boolean }
   | { readonly type: 'sound'; readonly sound: 'good' | 'refused' }
   | { readonly type: 'show_refusal'; readonly refusal: Refusal }
-  /** Names the change of a card sale that was paid in cash, unless its result is on screen. */
+  /** Names a sale's change, unless its result is on screen. */
   | { readonly type: 'show_change'; readonly sold: CompletedSale }
   | { readonly type: 'show_cancel_saved'; readonly isCard: boolean };

@@ -3,9 +3,10 @@
 import { describe, expect, it } from 'vitest';
 import { HOUR_MS } from '../../../shared/constants';
 import { ANN, BEN, makeSale, makeSaleItem } from '../../testing/fixtures';
+import { findDisabledReason } from '../sellCheck';
 import { Counter } from '../testing/counter';
 import { CUP, HOLD, MATCH, makeAction, makeRefusal, OFFLINE } from '../testing/fixtures';
-import { checkSale, findAskedCard, listEvents, showsCart } from './state';
+import { findAskedCard, listEvents, showsCart } from './state';
 
 const CARD = { type: 'set_tender', tender: { kind: 'card', cash: 0 } } as const;
 const TODAY = { ...MATCH, starts: '2030-05-01T14:00:00Z' };
@@ -57,13 +58,13 @@ describe('the selection', () => {
     counter.press('1', 'Escape');
     expect(counter.selected).toBe('match/adult');
     counter.reload();
-    expect([counter.selected, checkSale(counter.state)]).toEqual(['match/adult', 'sold_out']);
+    expect([counter.selected, findDisabledReason(counter.state)]).toEqual(['match/adult', 'sold_out']);
   });
 
   it.each([{ type: 'select_event', event: 'cup' }, { type: 'open_screen' }] as const)('stays on a cancelled game until $type', (event) => {
     const counter = new Counter({ events: [TODAY, NEXT_WEEK] });
     counter.show({ events: [{ ...TODAY, open: false, cancelled: true }, NEXT_WEEK] });
-    expect([counter.selected, checkSale(counter.state)]).toEqual(['match/adult', 'closed']);
+    expect([counter.selected, findDisabledReason(counter.state)]).toEqual(['match/adult', 'closed']);
     counter.dispatch(event);
     expect([counter.selected, listEvents(counter.state)]).toEqual(['cup/adult', [NEXT_WEEK]]);
   });
@@ -86,6 +87,16 @@ describe('the selection', () => {
     expect([counter.selected, counter.state.today.from]).toEqual(['cup/adult', Date.parse('2030-05-02')]);
   });
 
+  it('leaves a game that has moved during a lock', () => {
+    const counter = new Counter();
+    counter.show({ events: [{ ...MATCH, starts: '2030-05-05T19:00:00Z' }, NEXT_WEEK] });
+    counter.press('ArrowDown');
+    counter.signIn(null);
+    counter.show({ events: [counter.state.view.events[0]!, { ...CUP, starts: '2030-06-01T19:00:00Z' }] });
+    counter.signIn(ANN);
+    expect(counter.selected).toBe('match/adult');
+  });
+
   it('is each clerk’s own', () => {
     const counter = new Counter();
     counter.press('ArrowDown');
@@ -98,19 +109,31 @@ describe('the selection', () => {
   it('blocks Sell on an event that is not in the cart, unless the clerk has just removed it', () => {
     const counter = new Counter();
     counter.press('1', 'ArrowDown');
-    expect(checkSale(counter.state)).toBe('not_in_cart');
+    expect(findDisabledReason(counter.state)).toBe('not_in_cart');
     counter.press('1', 'Backspace');
-    expect(checkSale(counter.state)).toBeNull();
+    expect(findDisabledReason(counter.state)).toBeNull();
   });
+});
+
+it('a question outlasts a lock, but not a colleague’s change of the cart', () => {
+  const counter = new Counter();
+  counter.press('2');
+  counter.dispatch({ type: 'ask', kind: 'cash' });
+  for (const clerk of [BEN, ANN]) counter.signIn(clerk);
+  expect(counter.state.question).toEqual({ kind: 'cash' });
+  counter.signIn(BEN);
+  counter.press('3');
+  counter.signIn(ANN);
+  expect(counter.state.question).toBeNull();
 });
 
 describe('a hold', () => {
   it('is sold although its event is sold out, but not after it has ended', () => {
     const counter = new Counter({ events: [{ ...MATCH, remaining: 0 }] });
     counter.dispatch({ type: 'take_hold', event: 'match', hold: HOLD.id });
-    expect(checkSale(counter.state)).toBeNull();
+    expect(findDisabledReason(counter.state)).toBeNull();
     counter.show({ events: [{ ...MATCH, holds: [] }] });
-    expect(checkSale(counter.state)).toBe('hold_ended');
+    expect(findDisabledReason(counter.state)).toBe('hold_ended');
   });
 
   it('replaces the cart of another hold', () => {
@@ -169,9 +192,9 @@ describe('a sale', () => {
     const counter = beginSale();
     counter.press('3');
     counter.respond(makeRefusal('sold_out'));
-    expect([showsCart(counter.state), checkSale(counter.state)]).toEqual([false, 'unseen']);
+    expect([showsCart(counter.state), findDisabledReason(counter.state)]).toEqual([false, 'unseen']);
     counter.dispatch({ type: 'dismiss' });
-    expect([counter.lines, checkSale(counter.state)]).toEqual([['3 match/adult'], null]);
+    expect([counter.lines, findDisabledReason(counter.state)]).toEqual([['3 match/adult'], null]);
   });
 
   it.each([false, true])('that is cancelled offline frees the counter, by card: %s', (isCard) => {
@@ -192,13 +215,14 @@ describe('a sale', () => {
     expect(listEffects(counter)).toEqual(['print', 'sound']);
   });
 
-  it('by card keeps its question when another one goes through', () => {
+  it('by card keeps its question when another one goes through, also across a lock', () => {
     const counter = beginSale(true);
     counter.signIn(BEN);
     counter.press('1');
     counter.dispatch(CARD);
     counter.press('Enter');
     for (const _ of [1, 2]) counter.respond();
+    for (const clerk of [null, BEN]) counter.signIn(clerk);
     expect(findAskedCard(counter.state)?.command.requestId).toBe('1.1');
   });
 

@@ -1,4 +1,4 @@
-import { activeClerk, hasAccess } from '../../../shared/api/access';
+import { hasAccess } from '../../../shared/api/access';
 import type { ActionView } from '../../../shared/api/actions';
 import type { CheckoutState } from '../../../shared/api/checkout';
 import type { KioskView } from '../../../shared/api/service';
@@ -20,13 +20,14 @@ const NEW_CLERK: ClerkState = {
   beforeKeys: null,
   question: null,
   sale: IDLE,
+  actions: [],
   askedCard: null,
   cancelledCard: null,
 };
 
 /** Returns the state of a page that has just loaded. Its first event must be `view`. */
 export function createCheckout(view: KioskView): Checkout {
-  const inputs = { view, now: 0, today: { from: 0, to: 0 }, events: [], calendar: [], actions: [] };
+  const inputs = { view, now: 0, today: { from: 0, to: 0 }, events: [], calendar: [] };
   return { ...NEW_CLERK, ...inputs, isRestored: false, draft: EMPTY_DRAFT, clerk: null, absent: [] };
 }
 
@@ -50,6 +51,7 @@ export function step(before: Checkout, event: CheckoutEvent): Step {
 function reduce(state: Checkout, event: CheckoutEvent): Step {
   if (event.type === 'view') return andThen(applyView(state, event.view, event.now), followActions);
   if (event.type === 'actions') return followActions(applyActions(state, event.actions));
+  // Only an `Outcome` names a clerk.
   if ('clerk' in event) {
     if (event.clerk === state.clerk) return applyOutcome(state, event, false);
     const absent = state.absent.map((other) => (other.clerk === event.clerk ? { ...other, outcomes: [...other.outcomes, event] } : other));
@@ -101,35 +103,41 @@ function settleSelection(state: Checkout): Checkout['selection'] {
 
 function applyView(before: Checkout, view: KioskView, now: number): Step {
   const isSameDay = now >= before.today.from && now < before.today.to && view.site.timeZone === before.view.site.timeZone;
-  let state = withStock({ ...before, view, now, today: isSameDay ? before.today : getDayRange(now, view.site.timeZone, 0) });
-  // Otherwise the next customer would get tickets for the new date.
-  if (state.draft.cart.length === 0 && isMoved(findSelected(before).event, findSelected(state).event))
-    state = { ...state, selection: null };
-  // The main process shows each clerk other actions.
-  if (activeClerk(view.session)?.id !== activeClerk(before.view.session)?.id) state = { ...state, actions: [] };
+  const today = isSameDay ? before.today : getDayRange(now, view.site.timeZone, 0);
+  const state = leaveMovedEvent(before, withStock({ ...before, view, now, today }));
   const clerk = hasAccess(view.session, ['sell']) ? view.session.clerk!.id : null;
+  if (!state.isRestored) return clerk === null ? [{ ...state, clerk }] : [{ ...state, clerk }, { type: 'load' }];
   if (clerk === state.clerk) return [state];
-  return clerk === null ? [leave(state)] : enter(leave(state), clerk);
+  const absent = state.clerk === null ? state.absent : [...state.absent, { ...state, absent: [], outcomes: [] }];
+  const vacant = { ...state, ...NEW_CLERK, clerk: null, absent };
+  return clerk === null ? [vacant] : enter(vacant, clerk);
 }
 
-function leave(state: Checkout): Checkout {
-  const { clerk, draft, selection, question, sale } = state;
-  const absent = clerk === null ? state.absent : [...state.absent, { clerk, draft, selection, question, sale, outcomes: [] }];
-  return { ...state, ...NEW_CLERK, clerk: null, absent };
+/** Returns to the default event if the selected one has a new date, or the next customer would get tickets for that date. */
+function leaveMovedEvent(before: Checkout, state: Checkout): Checkout {
+  const mustLeave = state.draft.cart.length === 0 && isMoved(findSelected(before).event, findSelected(state).event);
+  return mustLeave ? { ...state, selection: null } : state;
 }
 
 /** Gives a clerk the customer's draft, which a colleague may have changed or sold, and whatever has waited for that clerk. */
 function enter(state: Checkout, clerk: string): Step {
-  const own = state.absent.find((other) => other.clerk === clerk);
-  const { selection, sale, question } = own ?? NEW_CLERK;
-  const back = { ...state, clerk, selection, sale, absent: state.absent.filter((other) => other !== own) };
-  if (!state.isRestored) return [back, { type: 'load' }];
-  const resumed = isEmpty(state.draft)
-    ? forNextCustomer(back)
-    : own?.draft === state.draft
-      ? { ...back, question }
-      : resumeDraft(back, state.draft);
-  return (own?.outcomes ?? []).reduce<Step>((last, outcome) => andThen(last, (next) => applyOutcome(next, outcome, true)), [resumed]);
+  const { draft, absent } = state;
+  const own = absent.find((other) => other.clerk === clerk);
+  if (own === undefined) return [resumeDraft({ ...state, clerk }, draft)];
+  const { selection, question, actions, askedCard } = own;
+  // A refund that is named again might be paid again.
+  const sale = own.sale.kind === 'undone' ? IDLE : own.sale;
+  const back = leaveMovedEvent(own, {
+    ...state,
+    clerk,
+    selection,
+    sale,
+    actions,
+    askedCard,
+    absent: absent.filter((other) => other !== own),
+  });
+  const resumed = isEmpty(draft) ? forNextCustomer(back) : own.draft === draft ? { ...back, question } : resumeDraft(back, draft);
+  return own.outcomes.reduce<Step>((last, outcome) => andThen(last, (next) => applyOutcome(next, outcome, true)), [resumed]);
 }
 
 /** If an absent clerk's pending sale leaves the outbox, a colleague has dealt with it, so it no longer waits. */

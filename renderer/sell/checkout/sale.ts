@@ -9,10 +9,11 @@ import { invariant } from '../../../shared/invariant';
 import { isOffline } from '../../features/stock/offline';
 import { findCategory, totalPrice } from '../cart';
 import { type CompletedSale, IDLE, isPending, reduceCartToAvailable, stateAfterSaleUpdate, toSold } from '../saleState';
+import { findDisabledReason } from '../sellCheck';
 import { toPayment, toTender } from '../tender';
 import { forNextCustomer } from './edit';
 import type { Effect, Outcome } from './events';
-import { type Checkout, checkSale, type Draft, findHold, isEmpty, type Step } from './state';
+import { type Checkout, type Draft, findHold, isEmpty, type Step } from './state';
 
 function toPending(id: string, { cart, hold, tender }: Draft, guest?: string): PendingSale {
   const expects = totalPrice(cart);
@@ -20,7 +21,7 @@ function toPending(id: string, { cart, hold, tender }: Draft, guest?: string): P
 }
 
 export function sell(state: Checkout, id: string): Step {
-  if (state.question !== null || checkSale(state) !== null) return [state];
+  if (state.question !== null || findDisabledReason(state) !== null) return [state];
   const pending = toPending(id, state.draft);
   const hold = findHold(state, state.draft.hold, state.draft.cart);
   return hold !== null && hold.inCart > hold.n ? [{ ...state, question: { kind: 'over_hold', pending } }] : submit(state, pending);
@@ -55,10 +56,9 @@ export function applyOutcome(state: Checkout, outcome: Outcome, isLate: boolean)
     case 'response':
       return applyResponse(state, outcome.id, outcome.response, isLate);
     case 'card_paid': {
-      const { sold } = outcome;
-      const [next, ...effects] = complete(state, sold, isLate);
+      const [next, ...effects] = complete(state, outcome.sold, isLate);
       // A late card sale must not hide the next customer's sale.
-      return [isPending(sale) ? state : next, ...effects, ...(sold.payment.change > 0 ? [{ type: 'show_change', sold } as const] : [])];
+      return [isPending(sale) ? state : next, ...effects];
     }
     case 'card_cancelled':
       return [
@@ -78,7 +78,7 @@ function applyResponse(state: Checkout, id: string, response: Response, isLate: 
     invariant(response.op === 'buy', `the response to a buy is that of a ${response.op}`);
     // The outbox keeps a card sale as its question, and the screen shows the sale once it is paid.
     if (usesCard(response.payment)) return [{ ...state, sale: { kind: 'idle', unpaid: pending } }];
-    return [...complete(state, response, isLate || sale.isResumed === true), acknowledge];
+    return [...complete(state, response, isLate || sale.isResumed || sale.kind !== 'selling'), acknowledge];
   }
   if (response.needs !== undefined && sale.unapproved === undefined) return [{ ...state, sale: { ...sale, unapproved: response } }];
   if (response.reason === 'cancelled') return [{ ...state, sale: { kind: 'cancelled', pending } }, acknowledge];
@@ -96,6 +96,7 @@ function complete(state: Checkout, sold: CompletedSale, isLate: boolean): Step {
     { ...state, sale: toSold(sold, true) },
     { type: 'print', sale: sold.sale, isLate },
     { type: 'sound', sound: 'good' },
+    ...(sold.payment.change > 0 ? [{ type: 'show_change', sold } as const] : []),
   ];
 }
 

@@ -9,7 +9,6 @@ import type { EventWithOffers } from '../../features/stock/packages';
 import { type Cart, countTicketsByEvent, getLineQuantity } from '../cart';
 import { type SaleState, toPendingSale } from '../saleState';
 import type { Selection } from '../selection';
-import { type DisabledReason, findDisabledReason } from '../sellCheck';
 import { EXACT_CASH, type Tender } from '../tender';
 import type { Effect, Outcome } from './events';
 
@@ -33,17 +32,21 @@ export interface ClerkState {
   /** What to return to if the latest keys turn out to be a scanner's. */
   readonly beforeKeys: Pick<Checkout, 'draft' | 'selection' | 'isTyping' | 'cleared' | 'question'> | null;
   /** The open dialog. It is about the draft, so any change of that closes it. */
-  readonly question: { readonly kind: 'quantity' } | { readonly kind: 'over_hold' | 'guest'; readonly pending: PendingSale } | null;
+  readonly question:
+    | { readonly kind: 'quantity' | 'cash' }
+    | { readonly kind: 'over_hold' | 'guest'; readonly pending: PendingSale }
+    | null;
   readonly sale: SaleState;
+  /** The delayed actions and unpaid card sales, which the main process owns. */
+  readonly actions: readonly ActionView[];
   /** The request id of the card sale that the screen asks about. */
   readonly askedCard: string | null;
   /** The request id of the card sale that this clerk has cancelled last. */
   readonly cancelledCard: string | null;
 }
 
-/** What waits for a clerk while the screen is locked, or a colleague works. `draft` is the one that they left. */
-export interface AbsentClerk extends Pick<Checkout, 'draft' | 'selection' | 'question' | 'sale'> {
-  readonly clerk: string;
+/** The checkout as a clerk has left it, and what has waited for them since. */
+export interface AbsentClerk extends Checkout {
   readonly outcomes: readonly Outcome[];
 }
 
@@ -56,8 +59,6 @@ export interface Checkout extends ClerkState {
   readonly events: readonly EventWithOffers[];
   /** The events that are not over, by date, with the stock that anybody may buy here. */
   readonly calendar: readonly EventState[];
-  /** The delayed actions and unpaid card sales, which the main process owns. */
-  readonly actions: readonly ActionView[];
   /** False until the main process has said what it has kept from before a reload. */
   readonly isRestored: boolean;
   readonly draft: Draft;
@@ -107,23 +108,4 @@ export function isEmpty({ cart, hold }: Draft): boolean {
 /** Whether the screen shows the cart. Otherwise it shows the last sale. */
 export function showsCart({ draft, sale }: Checkout): boolean {
   return !isEmpty(draft) && toPendingSale(sale) === null && !(sale.kind === 'refused' && sale.isUnseen);
-}
-
-/** Returns why *Sell* is disabled, or null if it is not. */
-export function checkSale(state: Checkout): DisabledReason | null {
-  const { view, events, draft, sale, selection } = state;
-  const hold = findHold(state, draft.hold, draft.cart);
-  const event = selection?.hadLine && draft.cart.length > 0 ? null : (findSelected(state).event ?? null);
-  const hasHoldEnded = draft.hold !== null && hold === null;
-  return findDisabledReason({
-    ...draft,
-    view,
-    events,
-    event,
-    hold,
-    hasHoldEnded,
-    sale,
-    session: view.session,
-    currency: view.site.currency,
-  });
 }

@@ -102,13 +102,13 @@ function execute(effect: Effect, clerk: string): unknown {
     case 'sound':
       return playSound(effect.sound);
     case 'show_refusal':
+      if (screens.showsSell(clerk)) return;
       // Going to Sell would lose an open dialog.
-      return afterRender(
-        () => screens.showsSell(clerk) || (isDialogOpen() ? toast(refusalError(effect.refusal)) : screens.show(clerk, { page: 'sell' })),
-      );
+      return afterRender(() => (isDialogOpen() ? toast(refusalError(effect.refusal)) : screens.show(clerk, { page: 'sell' })));
     case 'show_change': {
+      if (screens.showsSell(clerk) && showsResult(effect.sold.sale)) return;
       const text = messages.payment.change(formatMoney(effect.sold.payment.change, store.getState()!.view.site.currency));
-      return afterRender(() => (screens.showsSell(clerk) && showsResult(effect.sold.sale)) || toast(text, { stays: true }));
+      return afterRender(() => toast(text, { stays: true }));
     }
     case 'show_cancel_saved':
       return afterRender(() => toast(effect.isCard ? messages.payment.cancelSaved : messages.reserve.cancelled));
