@@ -69,13 +69,13 @@ export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log:
       ))}
     >
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by the keyboard */}
-      <div ref={output} className="console-output page-fill" role="log" aria-label={messages.nav.console} tabIndex={0}>
+      <div ref={output} className="console-output page-fill card" role="log" aria-label={messages.nav.console} tabIndex={0}>
         {entries.length === 0 && <p className="console-hint">{messages.commandConsole.hint}</p>}
         {entries.map((entry) => (
           <div key={entry.key} className="console-entry">
             <p className="console-line">&gt; {entry.line}</p>
             {entry.summary !== undefined && <p className="console-summary">{entry.summary}</p>}
-            <pre className={!entry.ok ? 'console-refused' : /^\s*(trace\s*$|show\b)/.test(entry.line) ? 'console-columns' : ''}>
+            <pre className={!entry.ok ? 'text-bad' : /^\s*(trace\s*$|show\b)/.test(entry.line) ? 'console-columns' : ''}>
               <Output text={entry.text ?? getWaitingText(entry.line, view)} timeZone={view.site.timeZone} />
             </pre>
           </div>

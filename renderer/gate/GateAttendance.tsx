@@ -37,7 +37,7 @@ export function GateAttendance({ view, event, inside, children }: GateAttendance
   const kinds = attendance?.kinds.filter(({ admitted }) => admitted > 0).sort((a, b) => b.admitted - a.admitted) ?? [];
   return (
     <li>
-      <div className="gate-event">
+      <div className="gate-event cluster flex-row">
         {children}
         <span className="numeric">
           <strong className="gate-inside">{messages.gate.inside(formatNumber(inside))}</strong>

@@ -55,7 +55,7 @@ function BackupStatusDialog({ view, onStep, onClose }: { view: KioskView; onStep
   const backUp = useCall('backUpNow');
   return (
     <Dialog title={texts.title} onClose={onClose}>
-      <p className="backups-target">{target === null ? texts.noTarget : texts.target(target)}</p>
+      <p className="path">{target === null ? texts.noTarget : texts.target(target)}</p>
       {isOnOwnDisk && <p className="dialog-warning">{texts.ownDisk}</p>}
       {lastGoodAt !== null && (
         <StatusLine tone={error === null ? 'good' : undefined} icon={Check}>

@@ -171,7 +171,7 @@ function Protocol({ view, topic: firstTopic, live }: ProtocolScreenProps & { liv
           <p key={sentence}>{sentence}</p>
         ))}
       </div>
-      <section className="protocol-slots" aria-label={texts.lastSlots} title={texts.votesHint}>
+      <section className="protocol-slots flex-column" aria-label={texts.lastSlots} title={texts.votesHint}>
         <h3 className="label">{texts.lastSlots}</h3>
         <ol>
           {slots.map((traced) => (
@@ -194,11 +194,11 @@ function scrollToMarkedRows(scroller: HTMLElement, seq: number): void {
 function SlotCard({ slot, text, isChosen, voters }: TracedSlot) {
   const texts = messages.protocol;
   return (
-    <li className="protocol-slot" data-chosen={isChosen}>
+    <li className="protocol-slot cluster" data-chosen={isChosen}>
       <span className="truncate" title={text}>
         <strong className="numeric">{slot}</strong> {text}
       </span>
-      <span className="protocol-slot-state flex-row">{isChosen ? texts.chosen : texts.accepted}</span>
+      <span className="protocol-slot-state flex-row text-warn semibold">{isChosen ? texts.chosen : texts.accepted}</span>
       {voters.length > 0 && (
         <span
           className="protocol-voters flex-row"

@@ -105,7 +105,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
               {texts.asOf(formatFullDate(new Date(now).toISOString(), timeZone))}
             </p>
           </header>
-          <div className="reports-tabs cluster">
+          <div className="reports-tabs cluster flex-row">
             {TABS.map((name) => (
               <Button key={name} className="not-printed" aria-pressed={name === tab} onClick={() => setTab(name)}>
                 {texts[name]}

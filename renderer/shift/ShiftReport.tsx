@@ -53,7 +53,7 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
     });
   return (
     <section className="stack-wide" aria-label={title} data-testid="shift-report">
-      <header className="shift-head cluster">
+      <header className="shift-head cluster flex-row">
         <div>
           <h3>{title}</h3>
           <p className="note">
