@@ -50,6 +50,7 @@ export function CreateSite({ template, onBack, onJoin, onDone }: FlowProps) {
   const templateEvents = template?.currency === currency ? template.events : [];
 
   const today = toDateInput(Date.now(), timeZone) + (event.starts.match(/T.*/)?.[0] ?? DEFAULT_TIME);
+  const updateVenue = (change: Partial<typeof venueSettings>) => setVenueSettings({ ...venueSettings, ...change });
   const updateEvent = (change: Partial<typeof event>) => {
     setEvent({ ...event, ...change });
     setEventError(null);
@@ -111,28 +112,16 @@ export function CreateSite({ template, onBack, onJoin, onDone }: FlowProps) {
     case 'site':
       return (
         <Step key="site" {...navigation} title={texts.siteTitle} canContinue={place.trim() !== ''} onNext={goToNext}>
-          <TextField
-            label={texts.siteName}
-            autoCapitalize="words"
-            maxLength={120}
-            value={place}
-            onValue={(value) => setVenueSettings({ ...venueSettings, place: value })}
-          />
+          <NameField label={texts.siteName} maxLength={120} value={place} onValue={(value) => updateVenue({ place: value })} />
           <SearchableSelect
             label={texts.currency}
             value={currency}
             options={listCurrencies(currency, messages.languageCode)}
-            onChange={(value) => setVenueSettings({ ...venueSettings, currency: value })}
+            onChange={(value) => updateVenue({ currency: value })}
           />
           <p className="hint">{texts.siteHint}</p>
-          <ZoneAndRegion site={venueSettings} onChange={(change) => setVenueSettings({ ...venueSettings, ...change })} />
-          <TextField
-            label={texts.kioskName}
-            autoCapitalize="words"
-            maxLength={KIOSK_NAME_LENGTH_MAX}
-            value={kioskName}
-            onValue={setKioskName}
-          />
+          <ZoneAndRegion site={venueSettings} onChange={updateVenue} />
+          <NameField label={texts.kioskName} maxLength={KIOSK_NAME_LENGTH_MAX} value={kioskName} onValue={setKioskName} />
         </Step>
       );
     case 'manager':

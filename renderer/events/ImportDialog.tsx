@@ -121,9 +121,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Ca
     return (
       <Dialog key="progress" title={texts.title} onClose={onClose}>
         {isDone ? (
-          <StatusLine tone="good" icon={CircleCheck}>
-            <span>{texts.done(summarize(imported), games.length - imported.length)}</span>
-          </StatusLine>
+          <StatusLine tone="good" icon={CircleCheck} text={texts.done(summarize(imported), games.length - imported.length)} />
         ) : (
           <StatusLine>{(error === null ? texts.progress : texts.stopped)(position, games.length)}</StatusLine>
         )}

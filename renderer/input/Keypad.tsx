@@ -17,13 +17,14 @@ interface KeypadProps {
 
 /** An on-screen numeric keypad. It does not handle a physical keyboard, whose input goes directly to the focused field. */
 export function Keypad({ onDigit, onErase, cornerKey }: KeypadProps) {
+  const renderDigit = (digit: number) => (
+    <button key={digit} type="button" className="key" onClick={() => onDigit(digit)}>
+      {digit}
+    </button>
+  );
   return (
     <div className="keys keys-pad">
-      {DIGITS.map((digit) => (
-        <button key={digit} type="button" className="key" onClick={() => onDigit(digit)}>
-          {digit}
-        </button>
-      ))}
+      {DIGITS.map(renderDigit)}
       {cornerKey === undefined ? (
         <span />
       ) : (
@@ -31,9 +32,7 @@ export function Keypad({ onDigit, onErase, cornerKey }: KeypadProps) {
           {cornerKey.label}
         </button>
       )}
-      <button type="button" className="key" onClick={() => onDigit(0)}>
-        0
-      </button>
+      {renderDigit(0)}
       <button type="button" className="key key-quiet" aria-label={messages.keypad.erase} onClick={onErase}>
         <Delete />
       </button>

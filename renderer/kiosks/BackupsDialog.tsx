@@ -62,11 +62,7 @@ function BackupStatusDialog({ view, onStep, onClose }: { view: KioskView; onStep
           <span>{texts.lastGood(formatFullDate(new Date(lastGoodAt).toISOString(), view.site.timeZone))}</span>
         </StatusLine>
       )}
-      {isRunning && (
-        <StatusLine tone="waits" icon={Hourglass}>
-          <span>{texts.running}</span>
-        </StatusLine>
-      )}
+      {isRunning && <StatusLine tone="waits" icon={Hourglass} text={texts.running} />}
       {!isRunning && error !== null && (
         <StatusLine tone="bad" icon={OctagonAlert}>
           <ErrorText error={messageError(error)} />

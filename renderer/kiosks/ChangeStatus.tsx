@@ -45,11 +45,7 @@ export function ChangeStatus({ change }: { change: ChangeController }) {
         </StatusLine>
       );
     case 'withdrawn':
-      return (
-        <StatusLine icon={Undo2} data-testid="change-result" data-state="withdrawn">
-          <span>{messages.kiosks.withdrawn(state.kiosk)}</span>
-        </StatusLine>
-      );
+      return <StatusLine icon={Undo2} data-testid="change-result" data-state="withdrawn" text={messages.kiosks.withdrawn(state.kiosk)} />;
     case 'refused':
       return (
         <StatusLine tone="bad" icon={CircleAlert} data-testid="change-result" data-state="refused">
@@ -68,8 +64,7 @@ export function UntrackedChanges({ pending, change }: { pending: readonly Pendin
   return pending
     .filter(({ op, requestId, at }) => op === 'change' && requestId !== ownRequestId && (now < at || now - at >= UNTRACKED_CHANGE_DELAY_MS))
     .map(({ requestId }) => (
-      <StatusLine key={requestId} icon={Hourglass} data-testid="other-change">
-        <span>{messages.kiosks.otherChangePending}</span>
+      <StatusLine key={requestId} icon={Hourglass} data-testid="other-change" text={messages.kiosks.otherChangePending}>
         {withdrawnIds.has(requestId) ? (
           messages.kiosks.withdrawing
         ) : (

@@ -1,4 +1,4 @@
-import { Crown, Hand, Hourglass, Link2, Link2Off, OctagonAlert, Plus, Printer, ScrollText, Snail } from 'lucide-react';
+import { Crown, Hand, Hourglass, Link2, Link2Off, type LucideIcon, OctagonAlert, Plus, Printer, ScrollText, Snail } from 'lucide-react';
 import { needsAttention, type PrinterSummary } from '../../shared/api/printing';
 import type { KioskSummary, KioskView } from '../../shared/api/service';
 import { MEMBERS_MAX, SECOND_MS } from '../../shared/constants';
@@ -101,52 +101,39 @@ function KioskDetails({ view, kiosk }: Pick<KioskRowProps, 'view' | 'kiosk'>) {
   const successor = isKnown(kiosk) ? findSuccessor(view, kiosk) : undefined;
   const voteWait = describeVoteWait(view, kiosk);
   const online = isOnline(kiosk);
-  const LinkIcon = online ? Link2 : Link2Off;
   const lastSeenText = kiosk.msSinceHeard === null ? '' : `, ${messages.kiosks.lastSeen(Math.round(kiosk.msSinceHeard / SECOND_MS))}`;
+  const linkText = online ? messages.kiosks.linked : `${messages.kiosks.notLinked}${lastSeenText}`;
   return (
     <span className="kiosk-facts cluster">
       {kiosk.isSelf ? (
         <span>{messages.kiosks.self}</span>
       ) : (
-        <span className={online || !isMember(kiosk) ? '' : 'text-warn'}>
-          <LinkIcon aria-hidden="true" />
-          {online ? messages.kiosks.linked : `${messages.kiosks.notLinked}${lastSeenText}`}
-        </span>
+        <Fact icon={online ? Link2 : Link2Off} text={linkText} isWarning={!online && isMember(kiosk)} />
       )}
       {online && kiosk.lag !== null && kiosk.membership !== 'removed' && (
-        <span className={kiosk.lag > 0 ? 'text-warn' : ''}>
-          <ScrollText aria-hidden="true" />
-          {messages.kiosks.lag(kiosk.lag)}
-        </span>
+        <Fact icon={ScrollText} text={messages.kiosks.lag(kiosk.lag)} isWarning={kiosk.lag > 0} />
       )}
       {(kiosk.fault === 'disk' || kiosk.fault === 'link' || kiosk.fault === 'processor') && (
-        <span className="text-warn">
-          <Snail aria-hidden="true" />
-          {messages.ready.slow[kiosk.fault].what}
-        </span>
+        <Fact icon={Snail} text={messages.ready.slow[kiosk.fault].what} isWarning />
       )}
-      {isFailure(kiosk.fault) && (
-        <span className="text-warn">
-          <OctagonAlert aria-hidden="true" />
-          {messages.ready.failed[kiosk.fault].what}
-        </span>
-      )}
+      {isFailure(kiosk.fault) && <Fact icon={OctagonAlert} text={messages.ready.failed[kiosk.fault].what} isWarning />}
       <PrinterStatus kiosk={kiosk} />
       <span className="kiosk-address">{kiosk.address}</span>
       {kiosk.loggedAddress !== null && <span className="kiosk-address">{messages.kiosks.loggedAddress(kiosk.loggedAddress)}</span>}
       {isNonVoter(kiosk) && assessSwitchOff(view, kiosk).kind === 'unreported' && (
-        <span className="text-warn">
-          <Hand aria-hidden="true" />
-          {messages.kiosks.unreported}
-        </span>
+        <Fact icon={Hand} text={messages.kiosks.unreported} isWarning />
       )}
-      {voteWait !== null && (
-        <span>
-          <Hourglass aria-hidden="true" />
-          {voteWait}
-        </span>
-      )}
+      {voteWait !== null && <Fact icon={Hourglass} text={voteWait} />}
       {successor !== undefined && <span className="text-warn">{messages.flows.replace.unfinished(successor.id)}</span>}
+    </span>
+  );
+}
+
+function Fact({ icon: Icon, text, isWarning }: { icon: LucideIcon; text: string; isWarning?: boolean }) {
+  return (
+    <span className={isWarning ? 'text-warn' : undefined}>
+      <Icon aria-hidden="true" />
+      {text}
     </span>
   );
 }

@@ -14,6 +14,7 @@ import {
 import type { Sheet } from '../../shared/guestFiles/tables';
 import { localized } from '../../shared/i18n/messages';
 import { messages } from '../messages';
+import { ToggleButton } from '../ui/Button';
 import { DialogActions, DialogForm } from '../ui/Dialog';
 import { useLayoutEffect } from '../ui/effects';
 import { ErrorLine, messageError, toDisplayError } from '../ui/errors';
@@ -165,6 +166,7 @@ function SheetTable({ table, isNamed, onChange }: { table: Table; isNamed: boole
     if (chosenHeader && region && chosenHeader.getBoundingClientRect().right > region.getBoundingClientRect().right)
       region.scrollLeft = chosenHeader.offsetLeft - region.clientWidth / 3;
   }, [chosenHeader]);
+  const choose = (position: number) => onChange({ ...table, column: position });
   const facts = [isNamed && sheet.name, shop !== null && texts.exportOf(shop), texts.rows(rows.length, formatNumber(rows.length))];
   return (
     <section className="list-sheet">
@@ -194,15 +196,10 @@ function SheetTable({ table, isNamed, onChange }: { table: Table; isNamed: boole
             <tr>
               {names.map((name, position) => (
                 <th key={name} ref={position === column ? setChosenHeader : undefined} scope="col">
-                  <button
-                    type="button"
-                    className="choice choice-row"
-                    aria-pressed={position === column}
-                    onClick={() => onChange({ ...table, column: position })}
-                  >
+                  <ToggleButton className="choice-row" pressed={position === column} onClick={() => choose(position)}>
                     {position === column && <Check aria-hidden="true" />}
                     {shorten(name)}
-                  </button>
+                  </ToggleButton>
                 </th>
               ))}
             </tr>
@@ -212,7 +209,7 @@ function SheetTable({ table, isNamed, onChange }: { table: Table; isNamed: boole
               <tr key={number}>
                 {names.map((name, position) => (
                   // biome-ignore lint/a11y/useKeyWithClickEvents: keyboard users press the button above the column
-                  <td key={name} data-chosen={position === column} onClick={() => onChange({ ...table, column: position })}>
+                  <td key={name} data-chosen={position === column} onClick={() => choose(position)}>
                     {shorten(cells[position] ?? '')}
                   </td>
                 ))}

@@ -85,9 +85,7 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
       {shift.totals === null ? (
         <>
           <Amounts lines={[{ label: messages.shift.float, cents: shift.float }]} currency={currency} />
-          <StatusLine icon={EyeOff}>
-            <span>{messages.shift.blindCountHint}</span>
-          </StatusLine>
+          <StatusLine icon={EyeOff} text={messages.shift.blindCountHint} />
         </>
       ) : (
         <ShiftFigures shift={shift} currency={currency} />

@@ -34,9 +34,7 @@ export function PinResetDialog({ session, selectedId, onClose }: PinResetDialogP
   if (scope !== undefined)
     return (
       <Dialog key="done" title={texts.open} onClose={onClose}>
-        <StatusLine tone="good" icon={CircleCheckBig}>
-          <span>{texts.done(findName(managers, clerk))}</span>
-        </StatusLine>
+        <StatusLine tone="good" icon={CircleCheckBig} text={texts.done(findName(managers, clerk))} />
         <p>{texts[scope]}</p>
         <DialogActions close={close} closeButtonKind="primary" />
       </Dialog>

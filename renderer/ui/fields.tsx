@@ -68,8 +68,8 @@ export function TextField({ label, error, className, onValue, ...props }: TextFi
   );
 }
 
-/** The field for the name of a person or an event. The on-screen keyboard capitalizes each word. */
-export function NameField(props: Omit<TextFieldProps, 'label'>) {
+/** The field for the name of a person, a place or an event. The on-screen keyboard capitalizes each word. */
+export function NameField(props: Omit<TextFieldProps, 'label'> & { label?: string }) {
   return <TextField label={messages.common.name} autoCapitalize="words" {...props} />;
 }
 

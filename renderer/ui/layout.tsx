@@ -82,13 +82,16 @@ export function ScrollRegion(props: ComponentProps<'section'>) {
 interface StatusLineProps extends ComponentProps<'div'> {
   readonly tone?: 'good' | 'bad' | 'waits' | undefined;
   readonly icon?: LucideIcon;
+  /** The message, which fills the line. Any children follow it. */
+  readonly text?: string;
 }
 
 /** Shows the progress or outcome of an action. Screen readers announce it, and do so immediately if the tone is `bad`. */
-export function StatusLine({ tone, icon: Icon, children, ...props }: StatusLineProps) {
+export function StatusLine({ tone, icon: Icon, text, children, ...props }: StatusLineProps) {
   return (
     <div className={tone ? `job job-${tone}` : 'job'} role={tone === 'bad' ? 'alert' : 'status'} {...props}>
       {Icon && <Icon />}
+      {text !== undefined && <span>{text}</span>}
       {children}
     </div>
   );

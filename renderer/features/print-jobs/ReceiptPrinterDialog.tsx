@@ -160,13 +160,7 @@ export function TestProgress({ test: { isPending, error } }: { test: Pick<Test, 
         <ErrorText error={toDisplayError(error)} />
       </StatusLine>
     );
-  return (
-    isPending && (
-      <StatusLine icon={Hourglass}>
-        <span>{messages.receiptPrinter.testing}</span>
-      </StatusLine>
-    )
-  );
+  return isPending && <StatusLine icon={Hourglass} text={messages.receiptPrinter.testing} />;
 }
 
 interface TestPageDialogProps {
@@ -192,9 +186,7 @@ export function TestPageDialog({ label, test, onWhole, onEdit, onClose }: TestPa
   if (judge.isSuccess && !judge.variables.isWhole)
     return (
       <Dialog key="rejected" title={label} onClose={onClose}>
-        <StatusLine tone="bad" icon={CircleAlert}>
-          <span>{texts.rejected}</span>
-        </StatusLine>
+        <StatusLine tone="bad" icon={CircleAlert} text={texts.rejected} />
         {texts.causes.map((cause) => (
           <p key={cause}>{cause}</p>
         ))}

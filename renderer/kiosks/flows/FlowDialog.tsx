@@ -82,11 +82,7 @@ export function Warning({ text }: { text: string | null }) {
 }
 
 export function Success({ text }: { text: string }) {
-  return (
-    <StatusLine tone="good" icon={CircleCheckBig} data-testid="flow-done">
-      <span>{text}</span>
-    </StatusLine>
-  );
+  return <StatusLine tone="good" icon={CircleCheckBig} data-testid="flow-done" text={text} />;
 }
 
 /** Shows a warning while this kiosk can't write to the log. If this kiosk could recover the site, a button opens the recovery flow. */
