@@ -56,11 +56,7 @@ export function ClerksScreen({ view }: { view: KioskView }) {
         ))}
       </List>
       {editedClerk !== null && (
-        <ClerkDialog
-          clerk={view.session.clerks.find(({ id }) => id === editedClerk.id) ?? null}
-          view={view}
-          onClose={() => setEditedClerk(null)}
-        />
+        <ClerkDialog clerk={clerks.find(({ id }) => id === editedClerk.id) ?? null} view={view} onClose={() => setEditedClerk(null)} />
       )}
     </Page>
   );

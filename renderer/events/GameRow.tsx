@@ -1,16 +1,17 @@
 import { canImport, type Game, isLaterHere, isListedElsewhere } from '../../shared/calendar/plan';
+import { useView } from '../api/queries';
 import { messages } from '../messages';
 import { formatEventStart } from '../ui/format';
 
 interface GameRowProps {
   readonly game: Game;
-  readonly timeZone: string;
   readonly checked: boolean;
   readonly onChecked: (checked: boolean) => void;
 }
 
 /** One row of the import checklist. It shows a calendar entry, and what importing it would do. */
-export function GameRow({ game, timeZone, checked, onChecked }: GameRowProps) {
+export function GameRow({ game, checked, onChecked }: GameRowProps) {
+  const timeZone = useView(({ site }) => site.timeZone);
   const { entry, status, venue } = game;
   const texts = messages.calendar;
   const isElsewhere = isListedElsewhere(game);

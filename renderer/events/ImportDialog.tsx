@@ -200,13 +200,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Ca
       <ScrollRegion className="scroll stack fill" aria-label={texts.games}>
         <List>
           {listed.map((game) => (
-            <GameRow
-              key={game.entry.uid}
-              game={game}
-              timeZone={site.timeZone}
-              checked={isChosen(game)}
-              onChecked={(checked) => select([game], checked)}
-            />
+            <GameRow key={game.entry.uid} game={game} checked={isChosen(game)} onChecked={(checked) => select([game], checked)} />
           ))}
         </List>
         {listed.length === 0 &&

@@ -2,6 +2,7 @@ import { ArrowLeft, PackagePlus, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { PackageSpec } from '../../shared/domain/packageSpec';
+import { useView } from '../api/queries';
 import { useAction } from '../features/actions/useAction';
 import { toast } from '../features/feedback/Toast';
 import { describeContents, describeLateness, describeObstacle, type EventWithOffers, withPackages } from '../features/stock/packages';
@@ -44,14 +45,7 @@ export function PackagesScreen({ view, onBack }: { view: KioskView; onBack: () =
       )}
       <List>
         {view.packages.map((spec) => (
-          <PackageRow
-            key={spec.id}
-            spec={spec}
-            events={events}
-            currency={view.site.currency}
-            onEdit={() => setEdited(spec)}
-            onWithdraw={() => setWithdrawn(spec)}
-          />
+          <PackageRow key={spec.id} spec={spec} events={events} onEdit={() => setEdited(spec)} onWithdraw={() => setWithdrawn(spec)} />
         ))}
       </List>
       {edited !== null && <PackageDialog saved={edited === 'new' ? null : edited} view={view} onClose={() => setEdited(null)} />}
@@ -63,12 +57,12 @@ export function PackagesScreen({ view, onBack }: { view: KioskView; onBack: () =
 interface PackageRowProps {
   readonly spec: PackageSpec;
   readonly events: readonly EventWithOffers[];
-  readonly currency: string;
   readonly onEdit: () => void;
   readonly onWithdraw: () => void;
 }
 
-function PackageRow({ spec, events, currency, onEdit, onWithdraw }: PackageRowProps) {
+function PackageRow({ spec, events, onEdit, onWithdraw }: PackageRowProps) {
+  const currency = useView(({ site }) => site.currency);
   const texts = messages.packages;
   const { id, name, price } = spec;
   const findOffer = ({ categories }: EventWithOffers) => categories.find((offer) => offer.package?.spec.id === id)?.package;

@@ -21,14 +21,14 @@ interface Status {
   readonly text: string;
 }
 
-interface CardDialogProps {
+export interface ListDialogProps {
   readonly list: ListView;
   readonly view: KioskView;
   readonly onClose: () => void;
 }
 
 /** Teaches a guest list where the number is on the campus's cards, and lets a manager try other cards. It never shows a swipe. */
-export function CardDialog({ list, view, onClose }: CardDialogProps) {
+export function CardDialog({ list, view, onClose }: ListDialogProps) {
   const { name, cards, hasKey } = view.lists.find(({ id }) => id === list.id) ?? list;
   const [mode, setMode] = useState<(typeof MODES)[number]>(cards.length === 0 ? 'teach' : 'try');
   const [swipe, setSwipe] = useState<ScannedCode | null>(null);

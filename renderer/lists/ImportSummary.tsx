@@ -27,16 +27,10 @@ interface DifferenceProps {
 /** Shows what an import would change, a few of its codes, and what is left out. */
 export function Difference({ preview, selection: { codes, leftOut, refused, disagreements }, sheetsLeftOut, view }: DifferenceProps) {
   const texts = messages.lists;
-  const { name, isNew, count, added, removed, removedUsed, takesPlaces, overlaps } = preview;
+  const { name, isNew, removed, removedUsed, takesPlaces, overlaps } = preview;
   const events = view.events.filter(({ id }) => preview.events.includes(id));
   const figures: (readonly [string, number])[] = [
-    [texts.figures.count, count],
-    ...(isNew
-      ? []
-      : ([
-          [texts.figures.added, added],
-          [texts.figures.removed, removed],
-        ] as const)),
+    ...(isNew ? (['count'] as const) : (['count', 'added', 'removed'] as const)).map((key) => [texts.figures[key], preview[key]] as const),
     ...refused.map(({ column, value, count }) => [texts.leftOutValue(shorten(column), formatValue(value)), count] as const),
     ...(['overruled', 'repeated', 'blank', 'odd', 'aboveHeader'] as const)
       .filter((why) => leftOut[why] > 0)

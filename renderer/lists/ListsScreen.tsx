@@ -13,7 +13,7 @@ import { ErrorLine } from '../ui/errors';
 import { formatNumber, formatTimestamp } from '../ui/format';
 import { List, ListRow } from '../ui/List';
 import { EmptyState, Page } from '../ui/layout';
-import { CardDialog } from './CardDialog';
+import { CardDialog, type ListDialogProps } from './CardDialog';
 import { getSettings, ListFields } from './ListFields';
 import { ListImportDialog } from './ListImportDialog';
 import { keepLastChoices } from './lastChoices';
@@ -115,12 +115,6 @@ function GuestListRow({ list, view, onOpen }: { list: ListView; view: KioskView;
       </div>
     </ListRow>
   );
-}
-
-interface ListDialogProps {
-  readonly list: ListView;
-  readonly view: KioskView;
-  readonly onClose: () => void;
 }
 
 function EditDialog({ list, view, onClose }: ListDialogProps) {

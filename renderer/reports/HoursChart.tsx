@@ -11,7 +11,7 @@ import { formatMoney, formatNumber } from '../ui/format';
 import { type Bars, formatTickLabels, toBars } from './bars';
 
 const HEIGHT_PX = 240;
-/** The width of the printed chart, which fits an A4 page. */
+/** The width of the printed chart, which fits an A4 page. It also applies while its tab is hidden, as it is still printed then. */
 const PRINT_WIDTH_PX = 640;
 const SECONDS_PER_HOUR = 3_600;
 const HOURS_PER_DAY = 24;
@@ -21,8 +21,6 @@ const TICK_STEPS_HOURS = { hour: [1, 2, 3, 6, 12, 24], day: [24, 48, 168, 336, 7
 const AXIS_HEIGHT_PX = 42;
 /** The margin at each end of the time axis, as a fraction of one bar's interval (an hour or a day). */
 const MARGIN_RATIO = 0.5;
-/** The chart's width while its tab is hidden. It is still printed then. */
-const PRINTED_WIDTH_PX = 640;
 /** The line height of the labels above a bar. */
 const LINE_HEIGHT_PX = 18;
 
@@ -42,14 +40,10 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
   useEffect(() => {
     const element = container.current;
     if (element === null) return undefined;
-    const style = getComputedStyle(document.documentElement);
-    const chart = new uPlot(
-      createChartOptions(bars.unit, element.clientWidth || PRINTED_WIDTH_PX, timeZone, currency, style),
-      [[], [], []],
-      element,
-    );
+    const getWidth = () => element.clientWidth || PRINT_WIDTH_PX;
+    const chart = new uPlot(createChartOptions(bars.unit, getWidth(), timeZone, currency), [[], [], []], element);
     plot.current = chart;
-    const observer = new ResizeObserver(() => chart.setSize({ width: element.clientWidth || PRINTED_WIDTH_PX, height: HEIGHT_PX }));
+    const observer = new ResizeObserver(() => chart.setSize({ width: getWidth(), height: HEIGHT_PX }));
     observer.observe(element);
     // A canvas does not follow CSS changes, so redraw the chart when the system's colour scheme or the app's theme changes.
     const darkScheme = matchMedia('(prefers-color-scheme: dark)');
@@ -67,7 +61,7 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
     };
     const afterPrint = () => {
       dataset.theme = currentSettings().theme;
-      chart.setSize({ width: element.clientWidth || PRINTED_WIDTH_PX, height: HEIGHT_PX });
+      chart.setSize({ width: getWidth(), height: HEIGHT_PX });
       redraw();
     };
     window.addEventListener('beforeprint', beforePrint);
@@ -95,13 +89,8 @@ export function HoursChart({ hours, timeZone, currency }: HoursChartProps) {
 }
 
 /** Returns the chart's options. The colours are read on each redraw, because the theme can change. */
-function createChartOptions(
-  unit: Bars['unit'],
-  width: number,
-  timeZone: string,
-  currency: string,
-  style: CSSStyleDeclaration,
-): uPlot.Options {
+function createChartOptions(unit: Bars['unit'], width: number, timeZone: string, currency: string): uPlot.Options {
+  const style = getComputedStyle(document.documentElement);
   const colorGetter = (name: string) => () => resolveColor(style.getPropertyValue(name));
   const font = `14px ${style.getPropertyValue('--font')}`;
   const axis = {
