@@ -97,7 +97,7 @@ async function serveQueue(page: Page, customerCount: number, firstArrivalMs: num
 
 /** Sells one ticket and prints it. Returns the time at which the window reported the ticket as printed. */
 async function serve(page: Page): Promise<number> {
-  await page.tap('.key', '1', POLL_MS);
+  await page.tapPrice(POLL_MS);
   await page.tap('.sell-button', '', POLL_MS);
   await page.waitFor('dialog[open]', POLL_MS);
   await sleep(PRINT_DELAY_MS);

@@ -3,6 +3,7 @@ import type { BuyResponse } from '../../shared/commands/buy';
 import type { Options } from './options';
 import { Page } from './page';
 import { measureInterleaved, type Row } from './report';
+import { Site } from './site';
 import { waitFor } from './system';
 import { prepareSite } from './window';
 
@@ -17,7 +18,7 @@ const BETWEEN_GUESTS_MS = 400;
  * reference is a ticket without a claim, for which the gate waits for the signature.
  */
 export async function measureGate(folder: string, { rounds }: Options): Promise<Row[]> {
-  const site = await prepareSite(folder);
+  const site = await prepareSite(await Site.create(folder, 3));
   const page = await Page.open(site, GATE);
   const sellTicket = async (isClaimed: boolean) => {
     const { sale, tickets } = (await site.files.ask(GATE, { op: 'buy', items: [{ n: 1, event: 'cup' }] })) as BuyResponse;

@@ -24,11 +24,11 @@ type Part = (folder: string, options: Options) => Promise<Row[]>;
 const BENCHES: Record<string, Record<string, Part>> = {
   compare: { latency: measureLatency, network: measureNetwork, outage: measureFailover, evening: measureEvening },
   window: {
-    start: withBaseline(measureStart),
+    start: measureStart,
     click: withBaseline(measureTaps),
     gate: measureGate,
     memory: measureMemory,
-    frames: measureFrames,
+    frames: withBaseline(measureFrames),
     protocol: measureWatching,
     scroll: measureScrolling,
     paper: measurePaper,

@@ -82,7 +82,7 @@ export function defineProgram(benches: readonly string[], run: (options: Options
     )
     .option(
       '--baseline <dir>',
-      "another built checkout to measure in compare, start, click, paper and gray; the evening's bound is a third of its time",
+      "another built checkout to measure in compare, start, click, memory, frames, paper and gray; the evening's bound is a third of its time",
       parsePath,
     )
     .option('--data <dir>', 'the folder for all data, on the disk to measure', parsePath, os.tmpdir())

@@ -84,7 +84,15 @@ export class Page {
     await this.tap(selector);
   }
 
+  /** Adds one ticket at the first price to the cart. */
+  async tapPrice(pollMs = POLL_MS): Promise<void> {
+    await this.tap('.categories .choice', '', pollMs);
+  }
+
+  /** Sells two tickets. */
   async sell(pauseMs: number): Promise<void> {
+    await this.tapPrice();
+    await sleep(pauseMs);
     await this.tap('.key', '2');
     await sleep(pauseMs);
     await this.tap('.sell-button');

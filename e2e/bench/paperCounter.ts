@@ -77,8 +77,6 @@ export class PaperCounter {
     await page.call('testReceiptPrinter', { name, language: 'en' });
     await page.call('printChoice', { printer: name, paper: form.paper });
     await page.evaluate(() => addEventListener('click', ({ timeStamp }) => performance.mark('tap', { startTime: timeStamp }), true));
-    // Open the keypad, because there is no key for 20.
-    await page.tap('.key-quiet');
     await waitFor('a reserve', async () => (await files.status(KIOSK)).reserve?.left.length);
     return counter;
   }
@@ -97,7 +95,7 @@ export class PaperCounter {
     const before = await site.files.status(KIOSK);
     const probe = await sell(site, KIOSK, 1, { sales: 1 });
     const printedBefore = printer.pieces.length;
-    for (const digit of `${tickets}`) await page.tap('.key', digit);
+    for (let ticket = 0; ticket < tickets; ticket += 1) await page.tapPrice();
     await sleep(BETWEEN_TAPS_MS);
     await page.tap('.sell-button');
     await waitFor(`${tickets} tickets`, () => printer.pieces.length >= printedBefore + tickets);

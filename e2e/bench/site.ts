@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
+import { DAY_MS, HOUR_MS } from '../../shared/constants';
 import { Site as SiteFiles } from '../harness/site';
 import { App, type LaunchOptions, ROOT } from './app';
 import type { Client, Cluster } from './load';
@@ -7,6 +8,13 @@ import { waitFor } from './system';
 
 /** An event has at most a million tickets, so the clients alternate between two events to avoid selling out. */
 const EVENTS = ['cup', 'league'];
+const GAME_COUNT = 30;
+const PRICES = [
+  { id: 'adult', name: 'Adult', price: 1_200 },
+  { id: 'student', name: 'Student', price: 800 },
+  { id: 'senior', name: 'Senior', price: 700 },
+  { id: 'child', name: 'Child', price: 500 },
+];
 
 /** The kiosks of one site on this machine. Each is the Electron app with its window open. */
 export class Site implements Cluster {
@@ -31,6 +39,20 @@ export class Site implements Cluster {
     // Let a baseline checkout create the site with its own program, because it may not understand the files that this version writes.
     const baselineCommand = checkout === ROOT ? undefined : [process.execPath, path.join(checkout, 'scripts/run.mjs'), 'site'];
     await site.files.createFiles({ name: 'bench', kiosks, members: kiosks, events }, baselineCommand);
+    return site;
+  }
+
+  /** Like `create`, with a season of weekly games at four prices. The first game starts in an hour. */
+  static async createWithGames(folder: string, kiosks: number, checkout: string): Promise<Site> {
+    const site = await Site.create(folder, kiosks, checkout);
+    const events = Array.from({ length: GAME_COUNT }, (_, index) => ({
+      id: EVENTS[index] ?? `game-${index + 1}`,
+      name: `Home game ${index + 1}`,
+      starts: new Date(Date.now() + HOUR_MS + 7 * index * DAY_MS).toISOString(),
+      capacity: index < EVENTS.length ? 1_000_000 : 5_000,
+      categories: PRICES,
+    }));
+    await site.files.editSite((file) => ({ ...file, events }));
     return site;
   }
 

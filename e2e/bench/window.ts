@@ -19,13 +19,14 @@ const WARM_UP_SALES = 10;
 const BETWEEN_TAPS_MS = 150;
 const SALES_PER_SECOND = 200;
 const FRAME_MS = 1_000 / 60;
+/** The ratio to the baseline up to which a figure counts as no worse. It leaves room for the noise between two runs of one build. */
+const NO_WORSE = 1.05;
 
 /**
  * Starts a site, but leaves the kiosk to be measured stopped. That kiosk is started and stopped twice beforehand, because Chromium needs
  * two starts to fill its caches.
  */
-export async function prepareSite(folder: string, kioskCount = 3, checkout = ROOT): Promise<Site> {
-  const site = await Site.create(folder, kioskCount, checkout);
+export async function prepareSite(site: Site): Promise<Site> {
   for (const kiosks of [site.nodes, [KIOSK]]) {
     await Promise.all(kiosks.map((kiosk) => site.start(kiosk)));
     await site.waitForLeader();
@@ -41,21 +42,30 @@ export async function prepareSite(folder: string, kioskCount = 3, checkout = ROO
  */
 export function withBaseline(part: (folder: string, options: Options, checkout: string) => Promise<Row[]>) {
   return async (folder: string, options: Options): Promise<Row[]> => {
-    const rows = await part(folder, options, ROOT);
-    const baselineRows = options.baseline === undefined ? [] : await part(path.join(folder, 'baseline'), options, options.baseline);
-    return [...rows, ...baselineRows.map(toBaselineRow)];
+    const [rows, baselineRows = []] = await mapCheckouts(folder, options, (place, checkout) => part(place, options, checkout));
+    return [...rows!, ...baselineRows.map(toBaselineRow)];
   };
 }
 
-/** Measures the time until a kiosk can sell, compared with the time until an empty Electron window is drawn. */
-export async function measureStart(folder: string, { rounds }: Options, checkout: string): Promise<Row[]> {
-  const site = await prepareSite(folder, 3, checkout);
+/** Runs `task` for this checkout, and then for the baseline if there is one. Each gets a folder of its own. */
+export async function mapCheckouts<T>(
+  folder: string,
+  { baseline }: Options,
+  task: (folder: string, checkout: string) => Promise<T>,
+): Promise<T[]> {
+  const ours = await task(folder, ROOT);
+  return baseline === undefined ? [ours] : [ours, await task(path.join(folder, 'baseline'), baseline)];
+}
+
+/** Measures the time until a kiosk can sell, compared with the time until an empty Electron window is drawn, and with the baseline. */
+export async function measureStart(folder: string, options: Options): Promise<Row[]> {
+  const sites = await mapCheckouts(folder, options, async (place, checkout) => prepareSite(await Site.createWithGames(place, 3, checkout)));
   const startFile = (name: string) => path.join(ROOT, 'e2e', 'bench', 'start', name);
   const probeOptions = (url: string, script: string) => ({
     switches: ['-r', startFile('probe.cjs')],
     env: { QK_BENCH_PAGE: url, QK_BENCH_SCRIPT: script },
   });
-  const launchKiosk = () => site.launch(KIOSK, probeOptions('app://kiosk/', 'sellable.js'));
+  const kioskLaunchers = sites.map((site) => () => site.launch(KIOSK, probeOptions('app://kiosk/', 'sellable.js')));
   const launchEmpty = () =>
     App.launch([startFile('empty.cjs'), `--user-data-dir=${path.join(folder, 'empty')}`], probeOptions('file://', 'drawn.js'));
   const measure = async (launch: () => Promise<App>) => {
@@ -65,14 +75,16 @@ export async function measureStart(folder: string, { rounds }: Options, checkout
     return Number(usableAt) - app.startedAt;
   };
   await measure(launchEmpty);
-  const pickSamples = compareSamples('empty window', await measureInterleaved([launchKiosk, launchEmpty], rounds, measure));
-  await site.kill();
-  return [{ what: 'start until it can sell', unit: 'ms', ...pickSamples((ms) => ms), atMost: 1.5 }];
+  const [empty, ours, theirs] = await measureInterleaved([launchEmpty, ...kioskLaunchers], options.rounds, measure);
+  for (const site of sites) await site.kill();
+  const row = { what: 'start until it can sell', unit: 'ms', samples: ours! };
+  const rows = [{ ...row, reference: { name: 'empty window', samples: empty! }, atMost: 1.5 }];
+  return theirs === undefined ? rows : [...rows, { ...row, reference: { name: 'baseline', samples: theirs }, atMost: NO_WORSE }];
 }
 
 /** Measures the time from a tap on Sell to the result on screen, and from a tap on Print to the PDF. */
 export async function measureTaps(folder: string, { rounds }: Options, checkout: string): Promise<Row[]> {
-  const site = await prepareSite(folder, 3, checkout);
+  const site = await prepareSite(await Site.createWithGames(folder, 3, checkout));
   const page = await Page.open(site, KIOSK);
   const taps = [
     { what: 'tap on Sell to the result', button: '.sell-button', text: '', result: SOLD_SELECTOR, atMost: 50 },
@@ -119,24 +131,34 @@ function recordTaps({ what, button, text, result }: Record<'what' | 'button' | '
 }
 
 /** Measures the memory of all processes of a kiosk that has made one sale, before and after clients make `count` sales. */
-export async function measureMemory(folder: string, { count }: Options): Promise<Row[]> {
-  // Run only one kiosk: others on this machine would share Electron's memory pages with it and lower the result.
-  const site = await prepareSite(folder, 1);
-  const page = await Page.open(site, KIOSK);
-  await page.tap('.key', '2');
-  await page.tap('.sell-button');
-  await sleep(GC_PAUSE_MS);
-  const reference = { name: 'before', samples: [page.app.readMemoryMb()] };
-  await sell(site, KIOSK, MANY_CLIENTS, { sales: count });
-  await sleep(GC_PAUSE_MS);
-  const samples = [page.app.readMemoryMb()];
-  await site.kill();
-  return [{ what: `memory after ${count} sales`, unit: 'MB', samples, reference, atMost: 1.3 }];
+export async function measureMemory(folder: string, options: Options): Promise<Row[]> {
+  const [ours, theirs] = await mapCheckouts(folder, options, async (place, checkout) => {
+    // Run only one kiosk: others on this machine would share Electron's memory pages with it and lower the result.
+    const site = await prepareSite(await Site.createWithGames(place, 1, checkout));
+    const page = await Page.open(site, KIOSK);
+    await page.sell(BETWEEN_TAPS_MS);
+    await sleep(GC_PAUSE_MS);
+    const before = [page.app.readMemoryMb()];
+    await sell(site, KIOSK, MANY_CLIENTS, { sales: options.count });
+    await sleep(GC_PAUSE_MS);
+    const after = [page.app.readMemoryMb()];
+    await site.kill();
+    return { before, after };
+  });
+  const first = { what: 'memory after one sale', unit: 'MB', samples: ours!.before };
+  const last = { what: `memory after ${options.count} sales`, unit: 'MB', samples: ours!.after };
+  const growth = { ...last, reference: { name: 'before', samples: first.samples }, atMost: 1.3 };
+  if (theirs === undefined) return [growth];
+  return [
+    growth,
+    { ...first, reference: { name: 'baseline', samples: theirs.before }, atMost: NO_WORSE },
+    { ...last, reference: { name: 'baseline', samples: theirs.after }, atMost: NO_WORSE },
+  ];
 }
 
 /** Counts the extra frames that each screen drops while another kiosk is selling, compared with an idle site. */
-export async function measureFrames(folder: string, { seconds }: Options): Promise<Row[]> {
-  const site = await prepareSite(folder);
+export async function measureFrames(folder: string, { seconds }: Options, checkout: string): Promise<Row[]> {
+  const site = await prepareSite(await Site.createWithGames(folder, 3, checkout));
   const page = await Page.open(site, KIOSK);
   const countDropped = async () => {
     await sleep(1_000);
@@ -157,7 +179,7 @@ export async function measureFrames(folder: string, { seconds }: Options): Promi
 
 /** Measures sales while the leader, which has the most messages to draw, shows the Protocol screen, and while it shows Sell. */
 export async function measureWatching(folder: string, { passes, seconds }: Options): Promise<Row[]> {
-  const site = await prepareSite(folder);
+  const site = await prepareSite(await Site.create(folder, 3));
   const page = await Page.open(site, KIOSK);
   const measure = async (screen: string) => {
     await waitFor(`kiosk ${KIOSK} to lead`, async () => {

@@ -1,5 +1,5 @@
 // Resolves with the time (ms since 1970) at which the kiosk's page showed that it was ready to sell. To confirm that, the script
-// immediately sells tickets, and only resolves if the sale succeeds.
+// immediately sells a ticket, and only resolves if the sale succeeds.
 new Promise((resolve, reject) => {
   const TIMEOUT_MS = 30_000;
   const find = (selector) => document.querySelector(selector);
@@ -7,15 +7,15 @@ new Promise((resolve, reject) => {
   let readyAt = 0;
   setTimeout(() => reject(new Error(`no sale at step "${step}". The page shows:\n${document.body.textContent}`)), TIMEOUT_MS);
   const advance = () => {
-    const keyTwo = [...document.querySelectorAll('.key')].find(({ textContent }) => textContent === '2');
-    if (step === 'wait' && keyTwo !== undefined && find('[data-testid="majority-bar"]')?.dataset.connection === 'selling') {
+    const price = find('.categories .choice:enabled');
+    if (step === 'wait' && price !== null && find('[data-testid="majority-bar"]')?.dataset.connection === 'selling') {
       step = 'draw';
       requestAnimationFrame(() => {
         const { port1, port2 } = new MessageChannel();
         port1.onmessage = () => {
           readyAt = performance.timeOrigin + performance.now();
           step = 'choose';
-          keyTwo.click();
+          price.click();
         };
         port2.postMessage(null);
       });
