@@ -13,6 +13,7 @@ import { GRAY_PARTS } from './gray';
 import { measureGrowth } from './growth';
 import { defineProgram, type Options } from './options';
 import { measurePaper } from './paper';
+import { measureRendering } from './render';
 import { checkBound, drawChart, formatGrid, formatTable, type Row } from './report';
 import { measureImport, measureSellOut } from './sellOut';
 import { ensureInstalled, logProgress } from './system';
@@ -26,6 +27,7 @@ const BENCHES: Record<string, Record<string, Part>> = {
   window: {
     start: measureStart,
     click: withBaseline(measureTaps),
+    render: measureRendering,
     gate: measureGate,
     memory: measureMemory,
     frames: withBaseline(measureFrames),

@@ -25,6 +25,7 @@ Benches and their parts:
               evening   the processor time of a kiosk while clerks sell and print one sale per second
   window      start     the start of a kiosk next to an empty window, --rounds times
               click     from a tap to the result and to the printed tickets, for ten sales per round
+              render    components rendered and the page's processor time for a tap, a sale and another counter's sale
               gate      from a scanner's first key to the verdict at 5, 10 and 20 ms a key, for --rounds tickets each
               memory    before and after --count sales
               frames    dropped frames on each screen while others sell
@@ -64,7 +65,7 @@ export function defineProgram(benches: readonly string[], run: (options: Options
     .option('--only <part>', 'run one part of compare, window, gate, gray or flood')
     .option(
       '--passes <n>',
-      'how often latency, network, evening, protocol, paper, growth and flood repeat a measurement',
+      'how often latency, network, evening, render, protocol, paper, growth and flood repeat a measurement',
       createIntegerParser('--passes', 1, 100),
       5,
     )
@@ -82,7 +83,7 @@ export function defineProgram(benches: readonly string[], run: (options: Options
     )
     .option(
       '--baseline <dir>',
-      "another built checkout to measure in compare, start, click, memory, frames, paper and gray; the evening's bound is a third of its time",
+      "another built checkout to measure in compare, start, click, render, memory, frames, paper and gray; the evening's bound is a third of its time",
       parsePath,
     )
     .option('--data <dir>', 'the folder for all data, on the disk to measure', parsePath, os.tmpdir())

@@ -7,10 +7,13 @@ import type { App, LaunchOptions } from './app';
 import type { Site } from './site';
 import { TIMEOUT_MS, waitFor } from './system';
 
+export const PRICE_SELECTOR = '.categories .choice';
 export const SOLD_SELECTOR = '[data-testid="result"][data-state="sold"]';
 /** An older checkout, measured as the baseline, calls this stage "printed". */
 export const PRINTED_SELECTOR = '[data-testid="print-job"]:is([data-stage="finished"], [data-stage="printed"])';
 const POLL_MS = 200;
+
+type Point = Readonly<Record<'x' | 'y', number>>;
 
 /**
  * Drives a kiosk's page via the DevTools protocol. Unlike Playwright, it subscribes to no events, leaves no script in the page and does
@@ -72,7 +75,14 @@ export class Page {
 
   /** Waits until a button whose text starts with `text` is enabled and not covered, then presses and releases the pointer on it. */
   async tap(selector: string, text = '', pollMs = POLL_MS): Promise<void> {
-    const point = await waitFor(`the button ${selector} ${text}`, () => this.evaluate(locateButton, selector, text), pollMs);
+    await this.tapAt(await this.locate(selector, text, pollMs));
+  }
+
+  locate(selector: string, text = '', pollMs = POLL_MS): Promise<Point> {
+    return waitFor(`the button ${selector} ${text}`, () => this.evaluate(locateButton, selector, text), pollMs);
+  }
+
+  async tapAt(point: Point): Promise<void> {
     for (const type of ['mousePressed', 'mouseReleased'])
       await this.send('Input.dispatchMouseEvent', { type, ...point, button: 'left', clickCount: 1 });
   }
@@ -86,7 +96,7 @@ export class Page {
 
   /** Adds one ticket at the first price to the cart. */
   async tapPrice(pollMs = POLL_MS): Promise<void> {
-    await this.tap('.categories .choice', '', pollMs);
+    await this.tap(PRICE_SELECTOR, '', pollMs);
   }
 
   /** Sells two tickets. */

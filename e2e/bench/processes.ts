@@ -57,6 +57,19 @@ export class Program {
     };
   }
 
+  /**
+   * Like `measureProcessorTime`, in ms, for all threads of the renderer that has worked most so far. It reads the scheduler's statistics,
+   * because a tap takes only a few ticks.
+   */
+  measurePageTime(): () => number {
+    const renderers = this.processes().filter(({ pid }) => this.findType(pid) === 'renderer');
+    const { pid } = renderers.sort((a, b) => b.ownMs - a.ownMs)[0]!;
+    const readMs = (thread: string) => Number(readProc(pid, `task/${thread}/schedstat`).split(' ')[0]) / 1e6;
+    const listThreads = () => readdirSync(`/proc/${pid}/task`);
+    const before = new Map(listThreads().map((thread) => [thread, readMs(thread)]));
+    return () => sum(listThreads().map((thread) => Math.max(0, readMs(thread) - (before.get(thread) ?? 0))));
+  }
+
   readMemoryMb(): number {
     return sum(this.processes().map(({ pid }) => readMemoryMb(pid)));
   }

@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { DAY_MS, HOUR_MS } from '../../shared/constants';
 import { Site as SiteFiles } from '../harness/site';
@@ -106,10 +106,16 @@ export class Site implements Cluster {
     return response.ok && response.op === 'show' ? response.state.events.reduce((total, { sold }) => total + sold, 0) : 0;
   }
 
+  /** Counts the PDF files that the kiosk has printed. */
+  countPrinted(kiosk: number): number {
+    const folder = path.join(this.files.dataFolder(kiosk), 'tickets');
+    return existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.pdf')).length : 0;
+  }
+
   /** @throws Error unless the kiosk has printed exactly this many PDF files */
   assertPrinted(kiosk: number, expectedCount: number): void {
-    const files = readdirSync(path.join(this.files.dataFolder(kiosk), 'tickets')).filter((name) => name.endsWith('.pdf'));
-    if (files.length !== expectedCount) throw new Error(`kiosk ${kiosk} made ${expectedCount} sales, but printed ${files.length} files`);
+    const count = this.countPrinted(kiosk);
+    if (count !== expectedCount) throw new Error(`kiosk ${kiosk} made ${expectedCount} sales, but printed ${count} files`);
   }
 
   async kill(): Promise<void> {
