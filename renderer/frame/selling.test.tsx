@@ -147,7 +147,7 @@ describe('the cart', () => {
     await open();
     act(() => dispatch({ type: 'take_hold', event: 'match', hold: HOLD.id }));
     await tap(CHILD);
-    expect(read('.cart')).toMatch(/^Held for Smith: 4 In the cart: 5 Match 4 × Adult/);
+    expect(read('.cart')).toMatch(/^Held for Smith: 4 Match 4 × Adult .* In the cart: 5/);
     await tap(sellButton());
     expect(textOf()).toContain('The hold for Smith has 4 tickets, but the cart has 5');
     await tap('Cancel');
@@ -163,7 +163,7 @@ describe('the cart', () => {
     ];
     await open({ packages: [{ id: 'family', name: 'Family', price: 2_500, tickets }] });
     await tap('Family $25.00 3 tickets', '2');
-    expect([read('.cart-text'), read('.checkout-total')]).toEqual(['2 × Family $50.00 2 × Adult + 1 × Child', 'Total 6 tickets $50.00']);
+    expect([read('.cart-line'), read('.checkout-total')]).toEqual(['2 × Family $50.00 2 × Adult + 1 × Child', 'Total 6 tickets $50.00']);
     await tap(sellButton());
     expect(kiosk.calls('execute')).toMatchObject([
       { items: [], packages: [{ package: 'family', event: 'match', n: 2 }], expectsTickets: 6 },

@@ -21,8 +21,6 @@ import { useSelectionInView } from './useSelectionInView';
 
 /** A cart that overflows by no more than its padding hides nothing. */
 const PADDING_PX = 8;
-/** A low window makes room for this many lines and their headings. */
-const LINES_IN_SIGHT = 4;
 
 /** Returns all that a line of the cart shows. */
 function describeLine(line: CartLine, state: Checkout) {
@@ -59,7 +57,8 @@ export function CartList({ school }: { readonly school: string }) {
   const lines = useCheckout((state) => state.draft.cart.map((line) => ({ ...describeLine(line, state), school })));
   const hold = useCheckout((state) => findHold(state, state.draft.hold, state.draft.cart));
   const [isTooLong, setTooLong] = useState(false);
-  const panel = useSelectionInView(lines);
+  // A new count or warning must not scroll minus and plus away from the finger.
+  const panel = useSelectionInView(`${lines.findIndex((line) => line.isSelected)} of ${lines.length}`);
   const list = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const [outer, inner] = [panel.current!, list.current!];
@@ -67,18 +66,19 @@ export function CartList({ school }: { readonly school: string }) {
     for (const element of [outer, inner]) observer.observe(element);
     return () => observer.disconnect();
   }, [panel]);
+  // Other lines don't repeat the selected line's warning. They would grow, and push minus and plus away.
+  const shownWarning = lines.find((line) => line.isSelected)?.warning;
+  const findWarning = ({ warning, isSelected }: LineProps) => (isSelected || warning !== shownWarning ? warning : undefined);
   const findHeading = ({ line, isForSeveralEvents }: LineProps) => (isForSeveralEvents ? '' : line.event);
   return (
     <section
       className="cart stack scroll"
       aria-label={messages.cart.title}
       data-testid="cart"
-      data-short={lines.length <= LINES_IN_SIGHT}
       ref={panel}
       onClickCapture={ignoreSlidButtons}
     >
       {hold !== null && <h2 className="cart-hold">{messages.holds.cart(hold.for, hold.n)}</h2>}
-      {hold !== null && hold.inCart !== hold.n && <p className="text-warn semibold">{messages.holds.inCart(hold.inCart)}</p>}
       <div className="cart-lines stack" ref={list}>
         {groupBy(lines, findHeading).map((group) => (
           <Fragment key={findHeading(group[0]!)}>
@@ -87,14 +87,17 @@ export function CartList({ school }: { readonly school: string }) {
             </p>
             <ul className="stack">
               {group.map((props) => (
-                <Line key={`${props.line.event}/${props.line.category}`} {...props} />
+                <Line key={`${props.line.event}/${props.line.category}`} {...props} warning={findWarning(props)} />
               ))}
             </ul>
           </Fragment>
         ))}
       </div>
       <div className="cart-footer flex-row">
-        <p className="fill text-warn semibold">{isTooLong && messages.cart.more(lines.length)}</p>
+        <div className="fill text-warn semibold">
+          {hold !== null && hold.inCart !== hold.n && <p>{messages.holds.inCart(hold.inCart)}</p>}
+          {isTooLong && <p>{messages.cart.more(lines.length)}</p>}
+        </div>
         <Button onClick={() => dispatch({ type: 'clear' })}>{messages.cart.clear}</Button>
       </div>
     </section>
@@ -113,20 +116,23 @@ const Line = memo((props: LineProps) => {
   const { line, eventName, categoryName, namesEvent, isSelected, amount, oldAmount, warning, contents } = props;
   const on = (type: Extract<Edit, { price: unknown }>['type']) => () => dispatch({ type, price: line });
   const removeLabel = messages.cart.remove(formatOrderLine(line.n, eventName, categoryName, messages));
+  const note = (warning || contents) && (
+    <span className={`cart-note ${warning ? 'text-warn semibold' : 'note'}`}>{warning || contents}</span>
+  );
   return (
-    <li className="cart-line strip" data-chosen={isSelected}>
+    <li className="cart-line" data-chosen={isSelected}>
       <button type="button" className="cart-text flex-row" aria-pressed={isSelected} onClick={on('select_line')}>
-        <strong className="cart-what">{messages.sell.order(line.n, categoryName)}</strong>
+        <strong className="cart-what numeric">{messages.sell.order(line.n, categoryName)}</strong>
         {namesEvent && <span className="cart-line-event note">{renderEventName(props, String)}</span>}
         <span className="cart-price bold numeric">
           {oldAmount && <del>{oldAmount}</del>} {amount}
         </span>
-        {warning && <span className="cart-note text-warn semibold">{warning}</span>}
-        {!warning && contents && <span className="cart-note note">{contents}</span>}
+        {!isSelected && note}
       </button>
       {isSelected && <IconButton icon={Minus} label={messages.cart.oneFewer(categoryName)} onClick={on('remove_one')} />}
       {isSelected && <IconButton icon={Plus} label={messages.cart.oneMore(categoryName)} onClick={on('add_one')} />}
       <IconButton icon={X} kind="quiet" label={removeLabel} onClick={on('remove_line')} />
+      {isSelected && note}
     </li>
   );
 });

@@ -19,8 +19,8 @@ const PRICES_IN_SIGHT = 12;
 
 /** The prices of the selected event. All events get the same room for them, so that a price stays in its place. */
 export function PriceList() {
-  const { offers, selected, room, ...common } = useCheckout((state) => {
-    const { event, offer } = findSelected(state);
+  const { offers, selected, empty, room, ...common } = useCheckout((state) => {
+    const { event, offer, n } = findSelected(state);
     // The demo's guide asks for an attempt to sell without a majority.
     const isOnSale = event !== undefined && (canBeSold(event) || (windowMode() === 'demo' && isOffline(state.view)));
     const room = Math.min(
@@ -31,6 +31,7 @@ export function PriceList() {
       event: event?.id ?? '',
       offers: event?.categories ?? [],
       selected: offer?.id,
+      empty: n === 0 ? offer?.id : undefined,
       room,
       isOnSale,
       currency: state.view.site.currency,
@@ -38,11 +39,11 @@ export function PriceList() {
   });
   const list = useSelectionInView<HTMLFieldSetElement>(`${common.event} ${selected}`);
   return (
-    <div className="choose flex-column" data-many={room > 3} style={{ '--prices': room } as CSSProperties}>
+    <div className="choose flex-column" style={{ '--prices': room } as CSSProperties}>
       <fieldset className="categories" ref={list}>
-        <legend className="label">{messages.sell.price}</legend>
+        <legend className="visually-hidden">{messages.sell.price}</legend>
         {offers.map((offer) => (
-          <PriceButton key={offer.id} offer={offer} pressed={offer.id === selected} {...common} />
+          <PriceButton key={offer.id} offer={offer} pressed={offer.id === selected} isEmpty={offer.id === empty} {...common} />
         ))}
       </fieldset>
     </div>
@@ -54,16 +55,24 @@ interface PriceButtonProps {
   readonly offer: Offer;
   readonly currency: string;
   readonly pressed: boolean;
+  /** Whether it is selected, but has no line in the cart. */
+  readonly isEmpty: boolean;
   readonly isOnSale: boolean;
 }
 
 /** The button of a price or a package. A package has a colour of its own, and says how many tickets it has. */
-const PriceButton = memo(({ event, offer, currency, pressed, isOnSale }: PriceButtonProps) => {
+const PriceButton = memo(({ event, offer, currency, pressed, isEmpty, isOnSale }: PriceButtonProps) => {
   const { id: category, name, price, comp, left, package: bundle } = offer;
   const add = () => dispatch({ type: 'add_one', price: { event, category } });
   const longestWord = Math.max(...name.split(/[\s-]/).map((word) => word.length));
   return (
-    <ToggleButton className={bundle ? 'choice-package' : ''} pressed={pressed} disabled={left === 0 || !isOnSale} onClick={add}>
+    <ToggleButton
+      className={bundle ? 'choice-package' : ''}
+      pressed={pressed}
+      data-empty={isEmpty}
+      disabled={left === 0 || !isOnSale}
+      onClick={add}
+    >
       <span className="choice-name" style={{ '--letters': longestWord } as CSSProperties}>
         {name}
       </span>

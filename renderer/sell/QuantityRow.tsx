@@ -11,7 +11,7 @@ export function QuantityRow() {
     return { name: offer?.name, n };
   });
   return (
-    <section className="quantity stack" aria-label={messages.sell.quantity}>
+    <section className="quantity flex-column" aria-label={messages.sell.quantity}>
       <h2 className="label truncate">{name === undefined ? messages.sell.quantity : messages.sell.quantityOf(name)}</h2>
       <div className="keys">
         {QUANTITIES.map((quantity) => (

@@ -54,7 +54,7 @@ function QuantityDialog({ price }: { readonly price: string }) {
   };
   const field = { label: messages.sell.quantity, typed, value: n, valueText: String(n), onTyped: type, onKey };
   return (
-    <Dialog title={messages.sell.quantityOf(price)} onClose={onClose}>
+    <Dialog title={messages.sell.quantityOf(price)} className="quantity-dialog" onClose={onClose}>
       <DialogForm className="form-beside" onSubmit={apply}>
         <div className="amount flex-column">
           <NumberField {...field} className="amount-value control flex-row numeric">
