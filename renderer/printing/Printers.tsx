@@ -13,7 +13,7 @@ import { messages, useLanguage } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine, toDisplayError } from '../ui/errors';
 import { SegmentedControl } from '../ui/fields';
-import { List, ListRow } from '../ui/List';
+import { List, ListRow, RowButton } from '../ui/List';
 import { Section } from '../ui/layout';
 
 /** The button that adds a receipt printer. Only managers have it. */
@@ -107,7 +107,7 @@ interface PrinterRowProps {
 }
 
 function PrinterRow({ printer, choice, onChoose, onEdit, mayOpenDrawer }: PrinterRowProps) {
-  const { name, state, detail, receipt, candidates } = printer;
+  const { name, label, state, detail, receipt, candidates } = printer;
   const [test, openDrawer] = [useCall('testReceiptPrinter'), useCall('openDrawer')];
   /** Whether the test that was last started is the one that this printer needs before it can be used. */
   const [isFirstTest, setFirstTest] = useState(false);
@@ -121,6 +121,10 @@ function PrinterRow({ printer, choice, onChoose, onEdit, mayOpenDrawer }: Printe
   const printTestPage = (settings: ReceiptPrinterSettings) => {
     setFirstTest(settings.proof === null);
     test.mutate({ name: settings.name, language });
+  };
+  const edit = () => {
+    test.reset();
+    onEdit?.();
   };
   const Icon = needsAttention(state) ? TriangleAlert : name === null ? FileText : Printer;
   const confirmationText = receipt?.proof === null ? '' : confirmsPages(printer) ? texts.confirms : texts.neverConfirms;
@@ -170,16 +174,10 @@ function PrinterRow({ printer, choice, onChoose, onEdit, mayOpenDrawer }: Printe
           {mayTest && <TestProgress test={test} />}
           {test.isSuccess && (
             <TestPageDialog
-              label={printer.label}
+              label={label}
               test={test}
               onWhole={() => isFirstTest && select()}
-              onEdit={
-                onEdit &&
-                (() => {
-                  test.reset();
-                  onEdit();
-                })
-              }
+              onEdit={onEdit && edit}
               onClose={test.reset}
             />
           )}
@@ -193,11 +191,7 @@ function PrinterRow({ printer, choice, onChoose, onEdit, mayOpenDrawer }: Printe
             {receipt.hasDrawer && ` · ${texts.drawer}`}
           </p>
           <div className="cluster">
-            {!needsTest && (
-              <Button disabled={testAction?.disabled} onClick={testAction?.onClick}>
-                {texts.test}
-              </Button>
-            )}
+            {!needsTest && testAction && <RowButton {...testAction} />}
             {isSelected && receipt.hasDrawer && mayOpenDrawer && <Button onClick={() => openDrawer.mutate()}>{texts.openDrawer}</Button>}
             {onEdit !== null && (
               <Button aria-label={messages.common.editLabel(receipt.label)} onClick={onEdit}>

@@ -117,6 +117,11 @@ export function formatTimeRange(from: number, to: number | null, timeZone: strin
   return to === null ? start : `${start} – ${formatShortDateTime(to, timeZone, from)}`;
 }
 
+/** Puts the facts that are given on one line, with a dot between them. */
+export function joinFacts(...facts: readonly (string | false | null | undefined)[]): string {
+  return facts.filter(Boolean).join(' · ');
+}
+
 export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }

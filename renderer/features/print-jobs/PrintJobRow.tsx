@@ -20,7 +20,7 @@ import { call } from '../../api/call';
 import { useSaleView } from '../../api/queries';
 import { messages } from '../../messages';
 import { type DisplayError, ErrorLine, ErrorText, toDisplayError } from '../../ui/errors';
-import { formatTime } from '../../ui/format';
+import { formatTime, joinFacts } from '../../ui/format';
 import { ListRow, type RowAction, RowButton } from '../../ui/List';
 import { offerToOpen } from '../feedback/Toast';
 import { VoidDialog } from '../sold-tickets/VoidDialog';
@@ -153,21 +153,17 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
       data-progress={progress}
       lead={<Icon />}
       tone={TONES[progress]}
-      title={[
+      title={joinFacts(
         describeJobs(jobs),
         copyNumber > 0 && (isReplacement ? messages.replacing.replacement : messages.print.copy(copyNumber)),
         messages.print.progressLabels[progress],
-      ]
-        .filter(Boolean)
-        .join(' · ')}
-      detail={[
+      )}
+      detail={joinFacts(
         event?.name,
         job.kind !== 'report' && messages.result.sale(job.sale),
         progress !== 'savedPdf' && findPrinterName(job.printer, printers),
         formatTime(job.at, view.site.timeZone),
-      ]
-        .filter(Boolean)
-        .join(' · ')}
+      )}
       value={isVoid ? <span className="chip chip-removed">{messages.sales.statuses[sale.status]}</span> : undefined}
       action={actions.length === 1 ? actions[0] : undefined}
       footer={

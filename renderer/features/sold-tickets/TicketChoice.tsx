@@ -49,6 +49,10 @@ export function listValidItems(sale: SaleView) {
     .filter(({ tickets }) => tickets.length > 0);
 }
 
+export function countRefundedTickets({ items }: SaleView): number {
+  return items.flatMap(({ states }) => states).filter((state) => state === 'void').length;
+}
+
 export function filterSelected(tickets: readonly ValidTicket[], selection: TicketSelection): readonly ValidTicket[] {
   return selection === 'all' ? tickets : tickets.filter((ticket) => selection.includes(ticketKey(ticket)));
 }

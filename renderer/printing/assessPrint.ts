@@ -1,0 +1,50 @@
+import type { TicketPreview } from '../../shared/api/ipc';
+import { isAwaitingDecision, isInProgress, type PrintJob, type PrintQueueView } from '../../shared/api/printing';
+import { countTickets, findBlockingPrinter, findPrintOutcome, findPrintStage, mayHavePrinted } from '../features/print-jobs/printStage';
+import { ticketKey } from '../features/sold-tickets/TicketChoice';
+
+export interface PrintFacts {
+  readonly sale: string;
+  readonly isRefunded: boolean;
+  readonly tickets: readonly TicketPreview[] | undefined;
+  readonly queue: Pick<PrintQueueView, 'jobs' | 'printers'>;
+  /** The jobs that the dialog has started. */
+  readonly jobIds: readonly string[];
+  readonly hasQueuedTickets: boolean;
+  /** The tickets that the clerk has ticked (true) or unticked (false), by their key. */
+  readonly ticks: Readonly<Record<string, boolean>>;
+}
+
+export type PrintAssessment = ReturnType<typeof assessPrint>;
+
+/** Says which tickets the print dialog selects, how it marks them, and what its main button does. */
+export function assessPrint({ sale, isRefunded, tickets, queue, jobIds, hasQueuedTickets, ticks }: PrintFacts) {
+  const jobs = queue.jobs.filter(({ id }) => jobIds.includes(id));
+  const stage = findPrintStage(jobs, jobIds.length);
+  const isStalled = stage === 'in_progress' && jobs.some((job) => findBlockingPrinter(job, queue.printers) !== undefined);
+  const lacksMajority = jobs.some(({ reason }) => reason === 'no_majority');
+
+  const saleJobs = queue.jobs.filter((job) => job.sale === sale);
+  // Ignore finished jobs that this dialog did not start, because their tickets may have been replaced since they were printed.
+  const recentJobs = saleJobs.filter((job) => isInProgress(job) || jobs.includes(job));
+  const findJobs = ({ event, number, isPrinted }: TicketPreview): readonly PrintJob[] =>
+    (isPrinted ? saleJobs : recentJobs).filter((job) => job.tickets.some((other) => other.number === number && other.event === event));
+  // The log records a printed ticket slightly later than the queue does.
+  const unprinted = tickets?.filter((ticket) => !ticket.isPrinted && findJobs(ticket).every(isAwaitingDecision)) ?? [];
+  const isTicked = (ticket: TicketPreview) => ticks[ticketKey(ticket)] ?? (unprinted.length === 0 || unprinted.includes(ticket));
+  const selection = isRefunded ? [] : (tickets?.filter(isTicked) ?? []);
+  const marks = (tickets ?? []).map((ticket) => {
+    if (isStalled && findJobs(ticket).some(isInProgress)) return 'waiting';
+    const outcome = findPrintOutcome(findJobs(ticket));
+    // Without a majority, the mark of an earlier print would suggest that this one is done.
+    return !lacksMajority && (ticket.isPrinted || outcome !== 'issued') ? outcome : null;
+  });
+
+  // A receipt does not finish a sale whose tickets are still to be printed.
+  const needsTickets = !hasQueuedTickets && !isRefunded && !lacksMajority && tickets?.some(({ isPrinted }) => !isPrinted);
+  const isDone = (stage === 'finished' || stage === 'in_progress') && !needsTickets;
+  const main = isStalled ? 'wait' : isDone ? 'done' : stage === 'unconfirmed' ? 'confirm' : 'print';
+  const mayBePrinted = stage === 'needs_clerk' && jobs.some(mayHavePrinted);
+  const isOnPaper = stage === 'finished' && jobs.every(({ printer }) => printer !== null) && countTickets(jobs) === tickets?.length;
+  return { tickets, isRefunded, jobs, stage, selection, marks, main, lacksMajority, mayBePrinted, isOnPaper } as const;
+}
