@@ -21,7 +21,7 @@ import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, toDisplayError } from '../ui/errors';
-import { describeEventDate, formatMoney, formatShortDateTime } from '../ui/format';
+import { describeEventDate, formatMoney, formatShortDateTime, joinFacts } from '../ui/format';
 import { List, ListRow } from '../ui/List';
 import { Section } from '../ui/layout';
 import { ReplaceDialog } from './ReplaceDialog';
@@ -38,37 +38,27 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
   const [dialog, setDialog] = useState<'refund' | 'replace' | 'correct' | null>(null);
   const dialogProps = { sale, view, onClose: () => setDialog(null) };
   const { currency, timeZone } = view.site;
-  const clerkName = (id: string) => findName(view.session.clerks, id);
-  const formatApprover = (id: string | null | undefined) => id && messages.shift.approvedBy(clerkName(id));
-  const { payment, reversals, replacements = [], corrections = [] } = sale;
+  const { payment, reversals } = sale;
+  const isLive = sale.status === 'live';
+  const hints = messages.sales.actionHints;
   const refunded = reversals.reduce((sum, { total }) => sum + total, 0);
   const money = (cents: number) => formatMoney(cents, currency);
-  const packages = groupByPackage(sale).packages.map(
-    ({ name, items }) => `${name} ${money(items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0))}`,
-  );
   const formatStart = (item: SaleView['items'][number]) => {
     const event = view.events.find(({ id }) => id === item.event);
     return event?.starts && describeEventDate(event, timeZone);
   };
-  /** Each event numbers its own tickets, so a refund for only some of the sale's events names them. */
-  const nameEvents = (items: readonly { readonly event: string }[]) => {
-    const names = groupByEvent(items).map(([item]) => findName(view.events, item!.event));
-    return names.length < groupByEvent(sale.items).length && names.join(', ');
-  };
-  const formatStamp = ({ at, clerk, kiosk }: AuditStamp) =>
-    [formatShortDateTime(at, timeZone, getSiteTime()), clerkName(clerk), messages.common.kiosk(kiosk)].join(' · ');
   return (
     <article className="details-card stack-wide" data-testid="sale-details" data-sale={sale.sale} data-status={sale.status}>
       <header className="flex-row">
         <div className="fill">
           <h3>{messages.result.sale(sale.sale)}</h3>
-          <p className="note">{formatStamp(sale)}</p>
+          <p className="note">{formatStamp(sale, view)}</p>
           {sale.heldFor && <p>{messages.holds.for(sale.heldFor)}</p>}
         </div>
-        {sale.status === 'live' && reversals.length > 0 ? (
+        {isLive && reversals.length > 0 ? (
           <span className="chip chip-low">{messages.sales.partlyRefunded}</span>
         ) : (
-          <span className={`chip ${sale.status === 'live' ? 'chip-member' : 'chip-removed'}`}>{messages.sales.statuses[sale.status]}</span>
+          <span className={`chip ${isLive ? 'chip-member' : 'chip-removed'}`}>{messages.sales.statuses[sale.status]}</span>
         )}
       </header>
       <ReplacedCodeWarning sale={sale} scans={scans} view={view} />
@@ -76,8 +66,8 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
       <List>
         <ListRow
           className="details-payment"
-          title={[sale.total > 0 && money(sale.total), messages.payment.kinds[payment.kind]].filter(Boolean).join(' · ')}
-          detail={join(
+          title={joinFacts(sale.total > 0 && money(sale.total), messages.payment.kinds[payment.kind])}
+          detail={joinFacts(
             payment.kind === 'split' && messages.payment.parts(money(payment.given), money(sale.total - payment.given)),
             ...(payment.kind === 'cash' && payment.change > 0
               ? [messages.payment.givenAmount(money(payment.given)), messages.sales.change(money(payment.change))]
@@ -85,11 +75,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
             payment.rounding !== 0 && `${messages.shift.rounding} ${money(payment.rounding)}`,
           )}
           footer={refunded > 0 && <p className="text-warn semibold">{`${messages.reports.refunded} ${money(refunded)}`}</p>}
-          action={
-            sale.status === 'live' && sale.total > 0
-              ? { label: messages.sales.editPayment, onClick: () => setDialog('correct') }
-              : undefined
-          }
+          action={isLive && sale.total > 0 ? { label: messages.sales.editPayment, onClick: () => setDialog('correct') } : undefined}
         />
       </List>
       {groupByEvent(sale.items).map((items) => (
@@ -101,52 +87,13 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
           </List>
         </Section>
       ))}
-      <List className="details-sums">
-        <ListRow
-          title={messages.common.total}
-          detail={packages.length > 0 && messages.sales.ofWhich(packages.join(', '))}
-          value={money(sale.total)}
-        />
-        {sale.comp && <ListRow title={messages.comps.for(sale.comp.guest)} detail={formatApprover(sale.comp.approver ?? sale.clerk)} />}
-        {reversals.map((reversal) => (
-          <ListRow
-            key={reversal.slot}
-            title={`${sale.status === 'cancelled' ? messages.sales.statuses.cancelled : messages.reports.refunded}: ${formatNumbers(reversal.items.flatMap(({ tickets }) => tickets))}`}
-            detail={join(nameEvents(reversal.items), reversal.reason, formatStamp(reversal), formatApprover(reversal.approver))}
-            value={money(0 - reversal.total)}
-          />
-        ))}
-        {reversals.length > 0 && <ListRow title={messages.sales.net} value={money(sale.total - refunded)} />}
-        {[...new Map(replacements.map((replacement) => [replacement.slot, replacement])).values()].map((replacement) => {
-          const numbers = replacements.filter(({ slot }) => slot === replacement.slot).map(({ number }) => number);
-          return (
-            <ListRow
-              key={replacement.slot}
-              title={`${messages.replacing.replaced}: ${formatNumbers(numbers)}`}
-              detail={formatStamp(replacement)}
-            />
-          );
-        })}
-        {corrections.map(({ from, to, at, clerk, approver }, index) => (
-          <ListRow
-            // biome-ignore lint/suspicious/noArrayIndexKey: the rows have no state, and two of them can be equal
-            key={index}
-            title={messages.shift.paymentCorrected(messages.payment.kinds[from], messages.payment.kinds[to])}
-            detail={join(formatShortDateTime(at, timeZone, getSiteTime()), clerkName(clerk), formatApprover(approver))}
-          />
-        ))}
-      </List>
-      {sale.status === 'live' && reversals.length > 0 && <p className="note">{messages.sales.numberReuseHint}</p>}
-      {sale.status === 'live' && (
+      <Sums sale={sale} view={view} refunded={refunded} />
+      {isLive && reversals.length > 0 && <p className="note">{messages.sales.numberReuseHint}</p>}
+      {isLive && (
         <section className="details-actions cluster">
-          <SaleAction
-            kind="primary"
-            label={messages.common.print}
-            hint={messages.sales.actionHints.print}
-            onClick={() => onPrint(sale.sale)}
-          />
-          <SaleAction label={messages.replacing.replace} hint={messages.sales.actionHints.replace} onClick={() => setDialog('replace')} />
-          <SaleAction label={messages.common.refund} hint={messages.sales.actionHints.refund} onClick={() => setDialog('refund')} />
+          <SaleAction kind="primary" label={messages.common.print} hint={hints.print} onClick={() => onPrint(sale.sale)} />
+          <SaleAction label={messages.replacing.replace} hint={hints.replace} onClick={() => setDialog('replace')} />
+          <SaleAction label={messages.common.refund} hint={hints.refund} onClick={() => setDialog('refund')} />
         </section>
       )}
       {sale.status === 'void' && hasAccess(view.session, PRINT_ACCESS) && <RefundReceipt sale={sale.sale} view={view} />}
@@ -157,8 +104,55 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
   );
 }
 
-function join(...parts: readonly (string | false | null | undefined)[]): string {
-  return parts.filter(Boolean).join(' · ');
+function formatStamp({ at, clerk, kiosk }: AuditStamp, { site, session }: KioskView): string {
+  return [formatShortDateTime(at, site.timeZone, getSiteTime()), findName(session.clerks, clerk), messages.common.kiosk(kiosk)].join(' · ');
+}
+
+/** A sale's total, and what has been refunded, replaced or corrected since. */
+function Sums({ sale, view, refunded }: { sale: SaleView; view: KioskView; refunded: number }) {
+  const { reversals, replacements = [], corrections = [] } = sale;
+  const money = (cents: number) => formatMoney(cents, view.site.currency);
+  const clerkName = (id: string) => findName(view.session.clerks, id);
+  const formatApprover = (id: string | null | undefined) => id && messages.shift.approvedBy(clerkName(id));
+  const packages = groupByPackage(sale).packages.map(
+    ({ name, items }) => `${name} ${money(items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0))}`,
+  );
+  /** Each event numbers its own tickets, so a refund for only some of the sale's events names them. */
+  const nameEvents = (items: readonly { readonly event: string }[]) => {
+    const names = groupByEvent(items).map(([item]) => findName(view.events, item!.event));
+    return names.length < groupByEvent(sale.items).length && names.join(', ');
+  };
+  return (
+    <List className="details-sums">
+      <ListRow
+        title={messages.common.total}
+        detail={packages.length > 0 && messages.sales.ofWhich(packages.join(', '))}
+        value={money(sale.total)}
+      />
+      {sale.comp && <ListRow title={messages.comps.for(sale.comp.guest)} detail={formatApprover(sale.comp.approver ?? sale.clerk)} />}
+      {reversals.map((reversal) => (
+        <ListRow
+          key={reversal.slot}
+          title={`${sale.status === 'cancelled' ? messages.sales.statuses.cancelled : messages.reports.refunded}: ${formatNumbers(reversal.items.flatMap(({ tickets }) => tickets))}`}
+          detail={joinFacts(nameEvents(reversal.items), reversal.reason, formatStamp(reversal, view), formatApprover(reversal.approver))}
+          value={money(0 - reversal.total)}
+        />
+      ))}
+      {reversals.length > 0 && <ListRow title={messages.sales.net} value={money(sale.total - refunded)} />}
+      {[...new Map(replacements.map((replacement) => [replacement.slot, replacement])).values()].map((stamp) => {
+        const numbers = formatNumbers(replacements.filter(({ slot }) => slot === stamp.slot).map(({ number }) => number));
+        return <ListRow key={stamp.slot} title={`${messages.replacing.replaced}: ${numbers}`} detail={formatStamp(stamp, view)} />;
+      })}
+      {corrections.map(({ from, to, at, clerk, approver }, index) => (
+        <ListRow
+          // biome-ignore lint/suspicious/noArrayIndexKey: the rows have no state, and two of them can be equal
+          key={index}
+          title={messages.shift.paymentCorrected(messages.payment.kinds[from], messages.payment.kinds[to])}
+          detail={joinFacts(formatShortDateTime(at, view.site.timeZone, getSiteTime()), clerkName(clerk), formatApprover(approver))}
+        />
+      ))}
+    </List>
+  );
 }
 
 function scrollIntoView(element: HTMLElement | null): void {
@@ -235,7 +229,7 @@ function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
       title={formatCount([item], item.categoryName)}
       detail={
         <span className="cluster">
-          {join(packageName, kept.length > 0 && formatNumbers(kept) + printText)}
+          {joinFacts(packageName, kept.length > 0 && formatNumbers(kept) + printText)}
           {labels.map(
             ([state, className, numbers]) =>
               numbers.length > 0 && (

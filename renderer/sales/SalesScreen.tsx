@@ -1,27 +1,17 @@
 import { hashKey } from '@tanstack/react-query';
 import { ArrowLeft, ScanLine, SlidersHorizontal, X } from 'lucide-react';
-import { useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleStatus, SaleView } from '../../shared/api/service';
-import { PAYMENT_KINDS, type PaymentKind } from '../../shared/domain/money';
+import { PAYMENT_KINDS } from '../../shared/domain/money';
 import { formatId } from '../../shared/i18n/ticketText';
 import { getSiteTime } from '../api/clock';
 import { useSaleView } from '../api/queries';
 import { CsvButton } from '../features/files/ExportButton';
 import { formatSaleTitle, listSaleContents } from '../features/sold-tickets/saleText';
-import { listValidItems } from '../features/sold-tickets/TicketChoice';
-import {
-  ALL,
-  createPeriod,
-  listEventOptions,
-  PERIOD_KINDS,
-  type Period,
-  PeriodFields,
-  type PeriodKind,
-  Picker,
-  resolvePeriod,
-} from '../input/filters';
+import { countRefundedTickets, listValidItems } from '../features/sold-tickets/TicketChoice';
+import { createPeriod, listEventOptions, PERIOD_KINDS, PeriodFields, type PeriodKind, Picker } from '../input/filters';
 import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
@@ -30,10 +20,11 @@ import { ErrorLine } from '../ui/errors';
 import { type Option, SearchBox, toOptions } from '../ui/fields';
 import { formatMoney, formatShortDateTime } from '../ui/format';
 import { List, ListRow } from '../ui/List';
-import { EmptyState, Page, ScrollRegion } from '../ui/layout';
+import { EmptyState, Page, ScrollRegion, useWindowSize } from '../ui/layout';
+import { type Filters, hasFoldedFilter, NO_FILTERS, toSearchFilter } from './filters';
 import { Refunds } from './Refunds';
 import { SaleDetails } from './SaleDetails';
-import { findSaleToShow, findSingleMatch, type SaleSelection, type SearchFilter, useSearch } from './useSearch';
+import { findSaleToShow, findSingleMatch, type SaleSelection, useSearch } from './useSearch';
 
 const STATUSES: readonly SaleStatus[] = ['live', 'void', 'cancelled'];
 /** The usual distance from one row of the list to the next. */
@@ -41,88 +32,24 @@ const ROW_PX = 70;
 /** A narrower window has room only for the search box beside the title. */
 const WIDE_PX = 1_151;
 
-function watchWindowSize(onChange: () => void): () => void {
-  addEventListener('resize', onChange);
-  return () => removeEventListener('resize', onChange);
-}
-
 interface SalesScreenProps {
   readonly view: KioskView;
   readonly onPrint: (sale: string) => void;
   readonly onSell: () => void;
 }
 
-interface Filters {
-  readonly text: string;
-  readonly time: Period;
-  readonly event: string;
-  readonly clerk: string;
-  readonly kiosk: string;
-  readonly payment: string;
-  readonly status: string;
-}
-
-const NO_FILTERS: Filters = {
-  text: '',
-  time: { kind: 'all', first: '', last: '' },
-  event: ALL,
-  clerk: ALL,
-  kiosk: ALL,
-  payment: ALL,
-  status: ALL,
-};
-
 /** Finds sales by number, name, event, time, clerk or a scanned ticket. */
 export function SalesScreen({ view, onPrint, onSell }: SalesScreenProps) {
-  const [filters, setFilters] = useState(NO_FILTERS);
+  const finder = useSaleFinder(view.site.timeZone);
+  const { filters, filter, search, selectedSale, scans, update, reset, showList } = finder;
   const [isExpanded, setExpanded] = useState(false);
-  const [selection, setSelection] = useState<SaleSelection | null>(null);
-  /** The tickets that the clerk has scanned one after another. They all belong to one sale. */
-  const [scans, setScans] = useState<readonly ScannedTicket[]>([]);
   const field = useRef<HTMLInputElement>(null);
   useScannerField(field);
-  const filter = useMemo(() => toSearchFilter(filters, view.site.timeZone), [filters, view.site.timeZone]);
-  const search = useSearch(filter);
-  // A busy site replaces every row on each update. Until the list is scrolled, empty space stands in for the rows below the window.
-  const [isScrolled, setScrolled] = useState(false);
-  const windowRows = useSyncExternalStore(watchWindowSize, () => Math.ceil(innerHeight / ROW_PX));
-  const isWide = useSyncExternalStore(watchWindowSize, () => innerWidth >= WIDE_PX);
-  const sales = search.sales ?? [];
-  const drawnSales = isScrolled ? sales : sales.slice(0, windowRows);
-  const results = search.isSettled ? search.sales : null;
-  const listedSale = findSaleToShow(selection, results, filters.text);
-  // Fetch the selected sale separately, so that it stays up to date even if it drops out of the search results.
-  const selectedSale = useSaleView(listedSale?.sale ?? null) ?? listedSale;
-  const update = (patch: Partial<Filters>) => setFilters((old) => ({ ...old, ...patch }));
-  const renderPicker = (name: Exclude<keyof Filters, 'text' | 'time'>, options: readonly Option[]) => (
-    <Picker
-      label={messages.sales[name]}
-      all={name === 'event' ? messages.log.allEvents : messages.sales.all}
-      options={options}
-      value={filters[name]}
-      onChange={(value) => update({ [name]: value })}
-    />
+  const isWide = useWindowSize(() => innerWidth >= WIDE_PX);
+  const showsAllFilters = isExpanded || hasFoldedFilter(filters, isWide);
+  const renderPicker = (name: Exclude<keyof Filters, 'text' | 'time'>, options: readonly Option[], all = messages.sales.all) => (
+    <Picker label={messages.sales[name]} all={all} options={options} value={filters[name]} onChange={(id) => update({ [name]: id })} />
   );
-  useScan((text) => update({ text }));
-  const { scanned } = search;
-  const onlyMatch = findSingleMatch(results, filters.text);
-  useEffect(() => {
-    if (onlyMatch === null) return;
-    // When a scanned ticket code matches a sale, replace the code in the search field with the sale's id.
-    setSelection({ sale: onlyMatch, text: scanned === null ? filters.text : formatId(scanned.sale) });
-    setScans((old) => [...old.filter(({ sale }) => sale === onlyMatch.sale), ...(scanned === null ? [] : [scanned])]);
-    if (scanned !== null) setFilters((old) => ({ ...old, text: formatId(scanned.sale) }));
-  }, [onlyMatch, scanned, filters.text]);
-  const reset = () => {
-    setFilters(NO_FILTERS);
-    setScans([]);
-  };
-  const showList = () => {
-    setSelection(null);
-    setScans([]);
-    // If the search has only one match, clear the search text. Otherwise that sale would immediately be selected again.
-    if (onlyMatch !== null) update({ text: '' });
-  };
   const clerkOptions = view.session.clerks.map(({ id, name }) => ({ value: id, label: name }));
   const kioskOptions = view.kiosks.map(({ id, name }) => ({ value: String(id), label: `${id} ${name}` }));
   const mainFilters = (
@@ -133,16 +60,9 @@ export function SalesScreen({ view, onPrint, onSell }: SalesScreenProps) {
         onChange={(kind) => update({ time: createPeriod(kind as PeriodKind, getSiteTime(), view.site.timeZone) })}
         options={toOptions(PERIOD_KINDS, { ...messages.sales.periods, all: messages.sales.allDates })}
       />
-      {renderPicker('event', listEventOptions(view.events, view.site.timeZone))}
+      {renderPicker('event', listEventOptions(view.events, view.site.timeZone), messages.log.allEvents)}
     </>
   );
-  // A filter that is set stays in sight.
-  const showsAllFilters =
-    isExpanded ||
-    filters.time.kind === 'dates' ||
-    [filters.clerk, filters.kiosk, filters.payment, filters.status].some((value) => value !== ALL) ||
-    (!isWide && (filters.time.kind !== 'all' || filters.event !== ALL));
-  const isFiltered = Object.keys(filter).length > 0;
 
   return (
     <Page
@@ -193,47 +113,8 @@ export function SalesScreen({ view, onPrint, onSell }: SalesScreenProps) {
       <Refunds view={view} />
       <ErrorLine error={search.error} />
       <div className="sales-columns page-fill">
-        <ScrollRegion
-          className="sales-list stack scroll"
-          aria-label={messages.nav.sales}
-          data-testid="sales"
-          onScroll={({ currentTarget }) => {
-            setScrolled(currentTarget.scrollTop > 0);
-            search.pinRows();
-          }}
-        >
-          {sales.length === 0 && results === null && search.error === null && <p className="empty">{messages.common.wait}</p>}
-          {results?.length === 0 &&
-            (isFiltered ? (
-              <EmptyState title={messages.sales.none} hint={messages.sales.noneHint}>
-                <Button onClick={reset}>{messages.sales.reset}</Button>
-              </EmptyState>
-            ) : (
-              <EmptyState title={messages.sales.noneYet} hint={messages.sales.noneYetHint}>
-                {hasAccess(view.session, ['sell']) && (
-                  <Button kind="primary" onClick={onSell}>
-                    {messages.sales.sell}
-                  </Button>
-                )}
-              </EmptyState>
-            ))}
-          <List style={{ paddingBottom: (sales.length - drawnSales.length) * ROW_PX }}>
-            {drawnSales.map((sale) => (
-              <SaleRow
-                key={sale.sale}
-                sale={sale}
-                view={view}
-                selected={sale.sale === selectedSale?.sale}
-                onChoose={() => {
-                  setSelection({ sale, text: filters.text });
-                  setScans((old) => old.filter((scan) => scan.sale === sale.sale));
-                }}
-              />
-            ))}
-          </List>
-          {search.hasMore && <Button onClick={search.loadMore}>{messages.sales.more}</Button>}
-        </ScrollRegion>
-        {(sales.length > 0 || selectedSale !== null) && (
+        <SaleList {...finder} view={view} onSell={onSell} />
+        {(search.sales.length > 0 || selectedSale !== null) && (
           <section className="card sales-details flex-column scroll" aria-label={messages.sales.details}>
             {selectedSale === null ? (
               <div className="empty">
@@ -241,13 +122,7 @@ export function SalesScreen({ view, onPrint, onSell }: SalesScreenProps) {
                 <p>{messages.sales.choose}</p>
               </div>
             ) : (
-              <SaleDetails
-                key={selectedSale.sale}
-                sale={selectedSale}
-                scans={scans.filter(({ sale }) => sale === selectedSale.sale)}
-                view={view}
-                onPrint={onPrint}
-              />
+              <SaleDetails key={selectedSale.sale} sale={selectedSale} scans={scans} view={view} onPrint={onPrint} />
             )}
           </section>
         )}
@@ -256,31 +131,94 @@ export function SalesScreen({ view, onPrint, onSell }: SalesScreenProps) {
   );
 }
 
-function toSearchFilter(filters: Filters, timeZone: string): SearchFilter {
-  const { text, time, event, clerk, kiosk, payment, status } = filters;
-  return {
-    ...resolvePeriod(time, getSiteTime(), timeZone),
-    ...(text.trim() === '' ? {} : { text: text.trim() }),
-    ...(event === ALL ? {} : { event }),
-    ...(clerk === ALL ? {} : { clerk }),
-    ...(kiosk === ALL ? {} : { kiosk: Number(kiosk) }),
-    ...(payment === ALL ? {} : { payment: payment as PaymentKind }),
-    ...(status === ALL ? {} : { status: status as SaleStatus }),
+/** Keeps the filters, their results and the selected sale. A scanned ticket selects its sale. */
+function useSaleFinder(timeZone: string) {
+  const [filters, setFilters] = useState(NO_FILTERS);
+  const [selection, setSelection] = useState<SaleSelection | null>(null);
+  /** The tickets that the clerk has scanned one after another. They all belong to one sale. */
+  const [scans, setScans] = useState<readonly ScannedTicket[]>([]);
+  const filter = useMemo(() => toSearchFilter(filters, getSiteTime(), timeZone), [filters, timeZone]);
+  const search = useSearch(filter);
+  const { results, scanned } = search;
+  const listedSale = findSaleToShow(selection, results, filters.text);
+  // Fetch the selected sale separately, so that it stays up to date even if it drops out of the search results.
+  const selectedSale = useSaleView(listedSale?.sale ?? null) ?? listedSale;
+  const update = (patch: Partial<Filters>) => setFilters((old) => ({ ...old, ...patch }));
+  useScan((text) => update({ text }));
+  const onlyMatch = findSingleMatch(results, filters.text);
+  useEffect(() => {
+    if (onlyMatch === null) return;
+    // When a scanned ticket code matches a sale, replace the code in the search field with the sale's id.
+    setSelection({ sale: onlyMatch, text: scanned === null ? filters.text : formatId(scanned.sale) });
+    setScans((old) => [...old.filter(({ sale }) => sale === onlyMatch.sale), ...(scanned === null ? [] : [scanned])]);
+    if (scanned !== null) setFilters((old) => ({ ...old, text: formatId(scanned.sale) }));
+  }, [onlyMatch, scanned, filters.text]);
+  const reset = () => {
+    setFilters(NO_FILTERS);
+    setScans([]);
   };
+  const showList = () => {
+    setSelection(null);
+    setScans([]);
+    // If the search has only one match, clear the search text. Otherwise that sale would immediately be selected again.
+    if (onlyMatch !== null) update({ text: '' });
+  };
+  const choose = (sale: SaleView) => {
+    setSelection({ sale, text: filters.text });
+    setScans((old) => old.filter((scan) => scan.sale === sale.sale));
+  };
+  const selectedScans = scans.filter(({ sale }) => sale === selectedSale?.sale);
+  return { filters, filter, search, selectedSale, scans: selectedScans, update, reset, showList, choose };
 }
 
-interface SaleRowProps {
-  readonly sale: SaleView;
-  readonly view: KioskView;
-  readonly selected: boolean;
-  readonly onChoose: () => void;
+type SaleListProps = ReturnType<typeof useSaleFinder> & Omit<SalesScreenProps, 'onPrint'>;
+
+function SaleList({ filter, search, selectedSale, reset, choose, view, onSell }: SaleListProps) {
+  // A busy site replaces every row on each update. Until the list is scrolled, empty space stands in for the rows below the window.
+  const [isScrolled, setScrolled] = useState(false);
+  const windowRows = useWindowSize(() => Math.ceil(innerHeight / ROW_PX));
+  const { sales, results } = search;
+  const drawnSales = isScrolled ? sales : sales.slice(0, windowRows);
+  return (
+    <ScrollRegion
+      className="sales-list stack scroll"
+      aria-label={messages.nav.sales}
+      data-testid="sales"
+      onScroll={({ currentTarget }) => {
+        setScrolled(currentTarget.scrollTop > 0);
+        search.pinRows();
+      }}
+    >
+      {sales.length === 0 && results === null && search.error === null && <p className="empty">{messages.common.wait}</p>}
+      {results?.length === 0 &&
+        (Object.keys(filter).length > 0 ? (
+          <EmptyState title={messages.sales.none} hint={messages.sales.noneHint}>
+            <Button onClick={reset}>{messages.sales.reset}</Button>
+          </EmptyState>
+        ) : (
+          <EmptyState title={messages.sales.noneYet} hint={messages.sales.noneYetHint}>
+            {hasAccess(view.session, ['sell']) && (
+              <Button kind="primary" onClick={onSell}>
+                {messages.sales.sell}
+              </Button>
+            )}
+          </EmptyState>
+        ))}
+      <List style={{ paddingBottom: (sales.length - drawnSales.length) * ROW_PX }}>
+        {drawnSales.map((sale) => (
+          <SaleRow key={sale.sale} sale={sale} view={view} selected={sale.sale === selectedSale?.sale} onChoose={() => choose(sale)} />
+        ))}
+      </List>
+      {search.hasMore && <Button onClick={search.loadMore}>{messages.sales.more}</Button>}
+    </ScrollRegion>
+  );
 }
 
-function SaleRow({ sale, view, selected, onChoose }: SaleRowProps) {
+function SaleRow({ sale, view, selected, onChoose }: { sale: SaleView; view: KioskView; selected: boolean; onChoose: () => void }) {
   const { items, status } = sale;
   // Omit the numbers of refunded tickets, because they may have been resold. A fully refunded sale shows all its numbers.
   const contents = listSaleContents(status === 'live' ? listValidItems(sale) : items);
-  const refundedCount = items.flatMap(({ states }) => states).filter((state) => state === 'void').length;
+  const refundedCount = countRefundedTickets(sale);
   const total = formatMoney(sale.total, view.site.currency);
   return (
     <ListRow

@@ -47,10 +47,10 @@ export function useSearch(filter: SearchFilter) {
   const pinEnd = (next: number | null) =>
     setSavedEnd({ queryKey: key, until: next ?? 0, rowCount: (currentResult?.sales.length ?? 0) + PAGE_SIZE });
   return {
-    /** The matching sales, or null before the first response. While a new search is loading, these are the previous results. */
-    sales: data?.sales ?? null,
-    /** True once `sales` holds the results for the current filter. */
-    isSettled: currentResult !== null,
+    /** The sales to list. While a new search is loading, these are the previous results. */
+    sales: data?.sales ?? [],
+    /** The sales that match the current filter, or null while they are loading. */
+    results: currentResult?.sales ?? null,
     /** If the search text is a ticket code, this is the matching ticket. Otherwise it is null. */
     scanned: currentResult?.scanned ?? null,
     hasMore: data?.next != null,

@@ -1,5 +1,5 @@
 import { ChevronDown, type LucideIcon } from 'lucide-react';
-import { type ComponentProps, type MouseEvent, type ReactNode, useId } from 'react';
+import { type ComponentProps, type MouseEvent, type ReactNode, useId, useSyncExternalStore } from 'react';
 import { HidesLabels } from './fields';
 
 interface PageProps extends Omit<ComponentProps<'div'>, 'title'> {
@@ -95,4 +95,14 @@ export function StatusLine({ tone, icon: Icon, text, children, ...props }: Statu
       {children}
     </div>
   );
+}
+
+function watchWindowSize(onChange: () => void): () => void {
+  addEventListener('resize', onChange);
+  return () => removeEventListener('resize', onChange);
+}
+
+/** Returns what `measure` says, and asks it again whenever the window is resized. */
+export function useWindowSize<T>(measure: () => T): T {
+  return useSyncExternalStore(watchWindowSize, measure);
 }
