@@ -10,7 +10,6 @@ import { KiosksScreen } from '../kiosks/KiosksScreen';
 import type { ChangeController } from '../kiosks/useMembershipChange';
 import { ListsScreen } from '../lists/ListsScreen';
 import { LogScreen } from '../log/LogScreen';
-import { useFreshness } from '../log/useFreshness';
 import { PrintingScreen } from '../printing/PrintingScreen';
 import { ProtocolScreen } from '../protocol/ProtocolScreen';
 import { ReadyScreen } from '../ready/ReadyScreen';
@@ -33,11 +32,7 @@ interface OtherScreenProps<Name = Exclude<Page, 'sell'>> {
 
 export function OtherScreen({ page, ...props }: OtherScreenProps) {
   const { onPrint, onTrace } = useNavigation();
-  return page === 'log' ? <TmpLog onPrint={onPrint} onTrace={onTrace} /> : <QuietScreen page={page} {...props} />;
-}
-
-function TmpLog(p: Pick<ComponentProps<typeof LogScreen>, 'onPrint' | 'onTrace'>) {
-  return <LogScreen {...p} view={useWholeView()} freshness={useFreshness(true)} />;
+  return page === 'log' ? <LogScreen onPrint={onPrint} onTrace={onTrace} /> : <QuietScreen page={page} {...props} />;
 }
 
 function Printing(props: Pick<ComponentProps<typeof PrintingScreen>, 'view' | 'onPrint'>) {

@@ -1,6 +1,6 @@
 import { type DayRange, getDayRange, parseDayRange, toDateInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
-import { sortByDate } from '../../shared/domain/eventTimes';
+import { type EventTimes, sortByDate } from '../../shared/domain/eventTimes';
 import { getSiteTime } from '../api/clock';
 import { messages } from '../messages';
 import { type ChoiceProps, type Option, SelectField } from '../ui/fields';
@@ -15,7 +15,7 @@ export function Picker({ all, options, ...props }: ChoiceProps<string> & { all?:
   return <SelectField options={all === undefined ? options : [{ value: ALL, label: all }, ...options]} {...props} />;
 }
 
-export function listEventOptions(events: readonly EventState[], timeZone: string): readonly Option[] {
+export function listEventOptions(events: readonly (EventTimes & Pick<EventState, 'id' | 'name'>)[], timeZone: string): readonly Option[] {
   return sortByDate(events, getSiteTime()).map(({ id, name, starts, postponed }) => ({
     value: id,
     // The date comes first, because a narrow field cuts off the end, where long names differ.

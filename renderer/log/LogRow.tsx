@@ -1,5 +1,5 @@
 import { ArrowRightLeft, Ban, Crown, List, Printer } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { useMemo } from 'react';
 import {
   describeLoggedCommand,
   describeOutcome,
@@ -12,14 +12,18 @@ import {
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import { findName, formatSoldItems } from '../../shared/api/orderText';
 import { findBallotLeader } from '../../shared/ballot';
+import type { TraceTopic } from '../../shared/commands/trace';
 import { SYSTEM_CLERK } from '../../shared/constants';
+import type { Result } from '../api/call';
 import { useSaleView } from '../api/queries';
 import { isConflictNote } from '../features/stock/notes';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { capitalize, formatTimestamp } from '../ui/format';
+import { capitalize, formatTimestamp, joinFacts } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
+import { memo } from '../ui/select';
+import { HOUSEKEEPING, NO_OPS, type RowSlots } from './rows';
 import { commandMatchesFilter, type LogFilter } from './useLogFilter';
 
 /**
@@ -28,69 +32,96 @@ import { commandMatchesFilter, type LogFilter } from './useLogFilter';
  */
 const GENERATED_ID = /^(w|k|qk-|auto:k)\d+-|^c-[\da-f]{12}:|^offline:\d+:|^[\da-f-]{36}$/;
 
-interface LogRowProps {
-  readonly slot: number;
-  readonly entry: LogEntryView | null;
+// React skips an element that it has seen before.
+const TRACE_ICON = <ArrowRightLeft className="log-trace-icon" />;
+const PRINT_ICON = <Printer />;
+
+interface LogRowProps extends RowSlots {
+  /** The entries in the row's slots that have been loaded, oldest first. */
+  readonly entries: readonly LogEntryView[];
+  /** The slots and ballots whose messages are still kept. */
+  readonly traced: Result<'traceTopics'> | null;
   readonly filter: LogFilter | null;
   readonly site: SiteContext;
   readonly onPrint: (sale: string) => void;
   readonly onDetails: (entries: readonly LogEntryView[]) => void;
-  /** Shows the messages of the row's slots, or of its election. It is null if they are no longer kept. */
-  readonly onTrace: (() => void) | null;
+  readonly onTrace: (topic: TraceTopic) => void;
 }
 
-/** The row for one log slot. For a batch, it shows the first command that matches the filter, and a button that lists all of them. */
-export function LogRow({ slot, entry, filter, site, onPrint, onDetails, onTrace }: LogRowProps) {
-  const commands = entry?.commands ?? [];
-  const first = commands.find((command) => filter !== null && commandMatchesFilter(command, filter, site)) ?? commands[0];
+/** A row of the log: a new leader, a run of no-ops, or slots. Their number leads to their messages while those are kept. */
+export function LogRow({ from, to, newBallot, entries: loaded, traced, onTrace, ...props }: LogRowProps) {
+  // The entries are consecutive, and never change.
+  const entries = useMemo(() => loaded, [loaded[0], loaded.length]);
+  const { group } = props;
+  const { showElection, showSlot } = messages.protocol;
+  if (newBallot !== undefined)
+    return (
+      <>
+        <Crown aria-hidden="true" />
+        {messages.log.newBallot(findBallotLeader(newBallot)!, newBallot)}
+        {traced?.ballots.includes(newBallot) && (
+          <IconButton kind="quiet" icon={ArrowRightLeft} label={showElection(newBallot)} onClick={() => onTrace(newBallot)} />
+        )}
+      </>
+    );
+  if (group === NO_OPS) return <span className="log-fold flex-row quiet">{messages.log.noOps(from, to)}</span>;
+  const slots = from === to ? String(to) : `${from}–${to}`;
+  const isLoaded = entries.length > to - from;
   return (
     <>
-      <span className="log-slot numeric" title={entry === null ? undefined : messages.log.ballot(entry.ballot)}>
-        <SlotLink slot={slot} onTrace={onTrace}>
-          {slot}
-        </SlotLink>
-      </span>
-      {entry === null ? <EntryLabel quiet>{messages.log.loading}</EntryLabel> : <EntryText entry={entry} command={first} site={site} />}
-      {first !== undefined && <CommandOrigin command={first} site={site} />}
-      {entry !== null && <OpenButton entries={[entry]} onDetails={onDetails} />}
-      <span className="log-actions flex-row">
-        {entry !== null && commands.length > 1 ? (
-          <Button
-            className="log-button"
-            icon={List}
-            aria-label={messages.log.details(slot, entry.commands.length)}
-            onClick={() => onDetails([entry])}
-          >
-            {messages.log.detailsShort(entry.commands.length)}
-          </Button>
+      <span className="log-slot numeric" title={group === undefined && isLoaded ? messages.log.ballot(entries[0]!.ballot) : undefined}>
+        {traced?.slots.some(([first, last]) => first <= to && from <= last) ? (
+          <button type="button" className="log-trace flex-column" aria-label={showSlot(to)} onClick={() => onTrace([from, to])}>
+            {slots}
+            {TRACE_ICON}
+          </button>
         ) : (
-          first?.op === 'buy' && first.result.ok && <SaleAction id={first.result.sale} onPrint={onPrint} />
+          slots
         )}
       </span>
+      {group === HOUSEKEEPING && <span className="log-routine quiet">{messages.log.housekeeping}</span>}
+      {isLoaded && <Entries {...props} entries={entries} slots={slots} />}
+      {!isLoaded && group !== HOUSEKEEPING && <EntryLabel quiet>{messages.log.loading}</EntryLabel>}
     </>
   );
 }
 
-/** Lies over a row's text, so that a tap on it opens the details. */
-function OpenButton({ entries, onDetails }: Pick<PrintRunRowProps, 'entries' | 'onDetails'>) {
-  const label = `${messages.log.open}: ${describeSlots(entries)}`;
-  return <button type="button" className="log-open" aria-label={label} aria-haspopup="dialog" onClick={() => onDetails(entries)} />;
-}
+type EntriesProps = Omit<LogRowProps, 'from' | 'to' | 'traced' | 'onTrace'> & { readonly slots: string };
+
+/** Sums up the prints of a sale, or shows the first command of a slot that matches the filter. If there are more, a button lists them. */
+const Entries = memo(({ slots, group, entries, filter, site, onPrint, onDetails }: EntriesProps) => {
+  const texts = messages.log;
+  const open = () => onDetails(entries);
+  const renderButton = (text: string, label = `${text}: ${slots}`) => (
+    <Button className="log-button" icon={List} aria-label={label} onClick={open}>
+      {text}
+    </Button>
+  );
+  if (group === HOUSEKEEPING) return <span className="log-actions flex-row">{renderButton(texts.open)}</span>;
+  const entry = entries[0]!;
+  const commands = entries.flatMap((other) => other.commands);
+  const shown = group ? commands.at(-1) : (commands.find((other) => filter && commandMatchesFilter(other, filter, site)) ?? commands[0]);
+  const openLabel = `${texts.open}: ${describeSlots(entries)}`;
+  return (
+    <>
+      {group ? <PrintRunText {...describePrintRun(commands, site)} /> : <EntryText entry={entry} command={shown} site={site} />}
+      {shown !== undefined && <CommandOrigin command={shown} site={site} />}
+      {/* It lies over the row's text. */}
+      <button type="button" className="log-open" aria-label={openLabel} aria-haspopup="dialog" onClick={open} />
+      <span className="log-actions flex-row">
+        {group
+          ? renderButton(texts.slotCount(entries.length))
+          : commands.length > 1
+            ? renderButton(texts.detailsShort(commands.length), texts.details(entry.slot, commands.length))
+            : shown?.op === 'buy' && shown.result.ok && <SaleAction id={shown.result.sale} onPrint={onPrint} />}
+      </span>
+    </>
+  );
+});
 
 function describeSlots(entries: readonly LogEntryView[]): string {
   const { slot } = entries[0]!;
   return entries.length > 1 ? messages.log.runTitle(slot, entries.at(-1)!.slot) : messages.log.detailsTitle(slot);
-}
-
-/** The number of a row's slot, which leads to the slot's messages while they are kept. */
-function SlotLink({ slot, onTrace, children }: Pick<LogRowProps, 'slot' | 'onTrace'> & { children: ReactNode }) {
-  if (onTrace === null) return children;
-  return (
-    <button type="button" className="log-trace flex-column" aria-label={messages.protocol.showSlot(slot)} onClick={onTrace}>
-      {children}
-      <ArrowRightLeft className="log-trace-icon" />
-    </button>
-  );
 }
 
 type Actors = Pick<LoggedCommand, 'kiosk' | 'clerk' | 'approver'> & { readonly sellers?: readonly string[] };
@@ -104,10 +135,6 @@ function describeActors({ kiosk, clerk, approver, sellers = [] }: Actors, { cler
   );
 }
 
-function joinFacts(...facts: readonly (string | false | undefined)[]): string {
-  return facts.filter(Boolean).join(' · ');
-}
-
 function CommandOrigin({ command, site }: { command: LoggedCommand; site: SiteContext }) {
   const { requestId, at } = command;
   return (
@@ -118,81 +145,15 @@ function CommandOrigin({ command, site }: { command: LoggedCommand; site: SiteCo
   );
 }
 
-interface PrintRunRowProps extends Pick<LogRowProps, 'site' | 'onDetails' | 'onTrace'> {
-  readonly from: number;
-  readonly to: number;
-  /** The entries in these slots that have been loaded, oldest first. */
-  readonly entries: readonly LogEntryView[];
-}
-
-/** A row that collapses the consecutive print entries for a sale's original tickets. Its button shows the individual slots. */
-export function PrintRunRow({ from, to, entries, site, onDetails, onTrace }: PrintRunRowProps) {
-  const slots = (
-    <span className="log-slot numeric">
-      <SlotLink slot={to} onTrace={onTrace}>{`${from}–${to}`}</SlotLink>
-    </span>
-  );
-  if (entries.length <= to - from)
-    return (
-      <>
-        {slots}
-        <EntryLabel quiet>{messages.log.loading}</EntryLabel>
-      </>
-    );
-  const commands = entries.flatMap((entry) => entry.commands);
-  const slotCount = messages.log.slotCount(entries.length);
-  const { text, outcome } = describePrintRun(commands, site);
+function PrintRunText({ text, outcome }: { text: string; outcome: string }) {
   return (
     <>
-      {slots}
       <span className="log-command" data-routine title={text}>
         {text}
       </span>
       <span className="log-result" title={outcome}>
         <span className="log-arrow"> → </span>
         {outcome}
-      </span>
-      <CommandOrigin command={commands.at(-1)!} site={site} />
-      <OpenButton entries={entries} onDetails={onDetails} />
-      <span className="log-actions flex-row">
-        <Button className="log-button" icon={List} aria-label={`${slotCount}: ${from}–${to}`} onClick={() => onDetails(entries)}>
-          {slotCount}
-        </Button>
-      </span>
-    </>
-  );
-}
-
-/** The row before the first entry of a ballot. */
-export function LeaderRow({ ballot, onTrace }: Pick<LogRowProps, 'onTrace'> & { ballot: string }) {
-  return (
-    <>
-      <Crown aria-hidden="true" />
-      {messages.log.newBallot(findBallotLeader(ballot)!, ballot)}
-      {onTrace !== null && (
-        <IconButton kind="quiet" icon={ArrowRightLeft} label={messages.protocol.showElection(ballot)} onClick={onTrace} />
-      )}
-    </>
-  );
-}
-
-/** A row that collapses the demo's housekeeping, so that sales and leaders stand out. Its button shows the individual commands. */
-export function HousekeepingRow({ from, to, entries, onDetails, onTrace }: Omit<PrintRunRowProps, 'site'>) {
-  const slots = from === to ? String(to) : `${from}–${to}`;
-  return (
-    <>
-      <span className="log-slot numeric">
-        <SlotLink slot={to} onTrace={onTrace}>
-          {slots}
-        </SlotLink>
-      </span>
-      <span className="log-routine quiet">{messages.log.housekeeping}</span>
-      <span className="log-actions flex-row">
-        {entries.length > to - from && (
-          <Button className="log-button" icon={List} aria-label={`${messages.log.open}: ${slots}`} onClick={() => onDetails(entries)}>
-            {messages.log.open}
-          </Button>
-        )}
       </span>
     </>
   );
@@ -209,21 +170,14 @@ function SaleAction({ id: sale, onPrint }: { id: string } & Pick<LogRowProps, 'o
       </span>
     );
   return (
-    <Button className="log-button" icon={Printer} aria-label={messages.openSales.printSale(sale)} onClick={() => onPrint(sale)}>
+    <Button className="log-button" aria-label={messages.openSales.printSale(sale)} onClick={() => onPrint(sale)}>
+      {PRINT_ICON}
       {messages.common.print}
     </Button>
   );
 }
 
-function EntryText({
-  entry,
-  command: first,
-  site,
-}: {
-  entry: LogEntryView;
-  command: LoggedCommand | undefined;
-  site: SiteContext;
-}): ReactNode {
+function EntryText({ entry, command: first, site }: { entry: LogEntryView; command: LoggedCommand | undefined; site: SiteContext }) {
   const texts = messages.log;
   const members = (entry.members ?? []).join(' ');
   switch (entry.kind) {

@@ -1,39 +1,30 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { ArrowDownToLine, ArrowUpToLine, ChevronRight, CircleAlert, CircleCheck } from 'lucide-react';
-import { type CSSProperties, type FormEvent, useRef, useState, useSyncExternalStore } from 'react';
+import { type CSSProperties, type FormEvent, useCallback, useDeferredValue, useMemo, useRef, useState } from 'react';
 import type { LogEntryView } from '../../shared/api/log';
-import type { KioskView } from '../../shared/api/service';
-import { findBallotLeader, type Slot } from '../../shared/ballot';
+import type { Slot } from '../../shared/ballot';
 import type { TraceTopic } from '../../shared/commands/trace';
 import type { EventState } from '../../shared/domain/events';
+import { CATALOGUES } from '../../shared/i18n';
 import { isMember } from '../../shared/readiness/members';
 import { getSiteTime } from '../api/clock';
-import { useRoute } from '../api/queries';
+import { useView } from '../api/queries';
 import { listEventsOnSale } from '../features/stock/stock';
 import { ALL, listEventOptions, Picker } from '../input/filters';
-import { messages } from '../messages';
+import { messages, useLanguage } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { useEffect, useLayoutEffect } from '../ui/effects';
 import { ErrorText, toDisplayError } from '../ui/errors';
 import { SearchBox, TextField } from '../ui/fields';
 import { formatNumber } from '../ui/format';
-import { Page, ScrollRegion, StatusLine } from '../ui/layout';
-import { HousekeepingRow, LeaderRow, LogDetails, LogRow, PrintRunRow } from './LogRow';
-import {
-  addLeaderRows,
-  createFilteredRows,
-  createFoldedRows,
-  findAnchor,
-  findLogSection,
-  HOUSEKEEPING,
-  listNeededSlots,
-  NO_OPS,
-  type RowSlots,
-} from './rows';
-import type { Freshness } from './useFreshness';
+import { Page, ScrollRegion, StatusLine, useWindowSize } from '../ui/layout';
+import { memo } from '../ui/select';
+import { LogDetails, LogRow } from './LogRow';
+import { AT_NEWEST, findLeadingBallot, findLogSection, type LogLayout, listNeededSlots, listRows, planJump, type Rows } from './rows';
+import { useFreshness } from './useFreshness';
 import { LOG_KINDS, type LogFilter, toKindFilter, useFilterOf, useLogFilter } from './useLogFilter';
-import { type LogLayout, useLogPages } from './useLogPages';
+import { useLogHead, useLogPages } from './useLogPages';
 
 const OVERSCAN_ROWS = 4;
 const PREFETCH_MATCH_COUNT = 100;
@@ -42,166 +33,75 @@ const COLUMNS = ['slot', 'time', 'what', 'result'] as const;
 /** Matches a half-height demo window, whose rows are shorter. See frame/compact.css. */
 const compactWindow = matchMedia('(max-width: 940px) and (max-height: 590px)');
 
-function watchCompactWindow(onChange: () => void): () => void {
-  compactWindow.addEventListener('change', onChange);
-  return () => compactWindow.removeEventListener('change', onChange);
-}
-
 type FilterChoice = Pick<LogFilter, 'scope' | 'search'>;
 
 interface LogScreenProps {
-  readonly view: KioskView;
-  readonly freshness: Freshness | null;
   readonly onPrint: (sale: string) => void;
   /** Opens the Protocol screen on the messages of a slot or an election. */
   readonly onTrace: (topic: TraceTopic) => void;
 }
 
 /** The Log screen: the state of the site, followed by the committed log, newest first. Only the visible rows are rendered. */
-export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps) {
-  const list = useRef<HTMLElement>(null);
+export function LogScreen(props: LogScreenProps) {
+  // A screenful of new rows takes longer than a frame, so React renders it in slices.
+  return <Log {...props} {...useDeferredValue(useLogHead())} />;
+}
+
+const Log = memo(({ applied, traced, onPrint, onTrace }: LogScreenProps & ReturnType<typeof useLogHead>) => {
   const [choice, setChoice] = useState<FilterChoice>({ scope: null, search: '' });
   const filter = useFilterOf(choice.scope, choice.search);
-  const [anchor, setAnchor] = useState<Slot | null>(null);
-  const [targetSlot, setTargetSlot] = useState<Slot | null>(null);
-  const [missingSlot, setMissingSlot] = useState<Slot | null>(null);
+  const [{ anchor, target, missing }, setPlace] = useState(AT_NEWEST);
   const [matchLimit, setMatchLimit] = useState(PREFETCH_MATCH_COUNT);
   const [details, setDetails] = useState<readonly LogEntryView[] | null>(null);
-  const [logLayout, setLogLayout] = useState<LogLayout>({ firstSlot: 1, folds: [], ballots: [] });
-  const section = findLogSection(logLayout.firstSlot, view.applied, anchor);
-  const site = { ...view.site, events: view.events, clerks: view.session.clerks, messages };
-  const search = useLogFilter(filter, site, view.applied, logLayout.firstSlot, matchLimit, targetSlot ?? view.applied);
+  const [layout, setLayout] = useState<LogLayout>({ firstSlot: 1, folds: [], ballots: [] });
+  const { firstSlot } = layout;
+  const site = useSite();
+  const search = useLogFilter(filter, site, applied, firstSlot, matchLimit, target ?? applied);
   const matches = filter === null ? null : (search.scan?.matches ?? []);
-  // A candidate has a ballot too, but the kiosk sells only once it has won.
-  const isLeaderShown = anchor === null && view.connection === 'selling' && findBallotLeader(view.ballot) === view.leader;
-  const rows =
-    matches === null
-      ? addLeaderRows(createFoldedRows(section, logLayout.folds), section, logLayout.ballots, isLeaderShown ? view.ballot : null)
-      : createFilteredRows(matches, logLayout.folds);
-  const { count } = rows;
+  const rows = listRows(layout, applied, anchor, matches, useView(findLeadingBallot));
+  const { list, virtualizer, visibleRows, isScrollingFast, isAtTop, isAtBottom } = useVisibleRows(rows, filter);
+  const pages = useLogPages(isScrollingFast ? [] : visibleRows.flatMap(({ slots }) => listNeededSlots(slots)), layout, setLayout);
 
-  const rowPx = useSyncExternalStore(watchCompactWindow, () => (compactWindow.matches ? 24 : 68));
-  const [lastScroll, setLastScroll] = useState({ to: 0, by: 0 });
-  const virtualizer = useVirtualizer({
-    count,
-    getScrollElement: () => list.current,
-    estimateSize: () => rowPx,
-    // At the top, a busy site replaces every row on each update.
-    overscan: lastScroll.to === 0 ? 1 : OVERSCAN_ROWS,
-    useFlushSync: false,
-  });
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the virtualizer caches the height of the rows
-  useLayoutEffect(() => {
-    virtualizer.measure();
-  }, [virtualizer, rowPx]);
-  const items = virtualizer.getVirtualItems();
-  // Skip loading while the list scrolls by more than a screenful per frame, because nobody can read those rows.
-  const scrollTop = virtualizer.scrollOffset ?? 0;
-  if (scrollTop !== lastScroll.to) setLastScroll({ to: scrollTop, by: Math.abs(scrollTop - lastScroll.to) });
-  const isScrollingFast = virtualizer.isScrolling && lastScroll.by > items.length * rowPx;
-  const neededSlots = isScrollingFast ? [] : items.flatMap(({ index }) => listNeededSlots(rows.getRowSlots(index)));
-  const pages = useLogPages(neededSlots, logLayout, setLogLayout);
-  const lastRow = items.at(-1)?.index ?? 0;
-  const isAtNewest = missingSlot === null && anchor === null && scrollTop === 0;
-  const isAtOldest =
-    missingSlot === null &&
-    section.oldest === logLayout.firstSlot &&
-    scrollTop + (virtualizer.scrollRect?.height ?? 0) >= virtualizer.getTotalSize();
-
+  // A row may stand for several matches.
+  const shownMatches = matches === null ? 0 : (visibleRows.at(-1)?.index ?? 0) + matches.length - rows.count;
+  if (shownMatches + PREFETCH_MATCH_COUNT > matchLimit) setMatchLimit(shownMatches + 2 * PREFETCH_MATCH_COUNT);
+  // The target's row may not exist until the list switches to another section of the log, or the filter loads more entries.
   useEffect(() => {
-    if (matches === null) return;
-    // A row may stand for several matches.
-    const shownCount = lastRow + matches.length - count;
-    if (shownCount + PREFETCH_MATCH_COUNT > matchLimit) setMatchLimit(shownCount + 2 * PREFETCH_MATCH_COUNT);
-  }, [matches, count, lastRow, matchLimit]);
-
-  // Keep the visible rows in place when entries are added or collapsed. Read the scroll offset during rendering, because the browser clamps
-  // it as soon as the list gets shorter. Reading forces a layout, so skip it at the top, where every update brings new rows.
-  const offset = scrollTop === 0 ? 0 : (list.current?.scrollTop ?? 0);
-  const lastRender = useRef({ filter, rows });
-  useLayoutEffect(() => {
-    const previous = lastRender.current;
-    lastRender.current = { filter, rows };
-    if (list.current === null || previous.filter !== filter || offset < rowPx / 2) return;
-    const { to } = previous.rows.getRowSlots(Math.floor(offset / rowPx));
-    const rowShift = rows.findRowOfSlot(to) - previous.rows.findRowOfSlot(to);
-    if (rowShift !== 0) list.current.scrollTop = offset + rowShift * rowPx;
+    if (target === null || search.searching) return;
+    virtualizer.scrollToIndex(rows.findRowOfSlot(target), { align: 'start' });
+    setPlace({ anchor, target: null, missing });
   });
 
-  // Scroll to the target slot once its row exists. The row may not exist until the list switches to another section of the log, or the
-  // filter loads more entries.
-  useEffect(() => {
-    if (targetSlot === null || search.searching) return;
-    virtualizer.scrollToIndex(rows.findRowOfSlot(targetSlot), { align: 'start' });
-    setTargetSlot(null);
-  }, [targetSlot, search.searching, rows, virtualizer]);
-
-  const jump = (slot: Slot) => {
-    const nearestSlot = Math.max(logLayout.firstSlot, Math.min(slot, view.applied));
-    setMissingSlot(nearestSlot === slot ? null : slot);
-    setAnchor(findAnchor(nearestSlot, logLayout.firstSlot, view.applied, anchor));
-    setTargetSlot(nearestSlot);
-  };
-  const jumpToNewest = () => {
-    setAnchor(null);
-    setMissingSlot(null);
+  const jump = (slot: Slot) => setPlace(planJump(slot, firstSlot, applied, anchor));
+  const jumpToNewest = useCallback(() => {
+    setPlace(AT_NEWEST);
     list.current?.scrollTo({ top: 0 });
-  };
-  const { slots: tracedSlots = [], ballots: tracedBallots = [] } = useRoute('traceTopics').data ?? {};
-  const renderRow = (slots: RowSlots) => {
-    const { from, to, group, newBallot } = slots;
-    if (newBallot !== undefined)
-      return <LeaderRow ballot={newBallot} onTrace={tracedBallots.includes(newBallot) ? () => onTrace(newBallot) : null} />;
-    const traceSlots = tracedSlots.some(([first, last]) => first <= to && from <= last) ? () => onTrace([from, to]) : null;
-    if (group === undefined)
-      return (
-        <LogRow
-          slot={to}
-          entry={pages.entryAt(to)}
-          filter={filter}
-          site={site}
-          onPrint={onPrint}
-          onDetails={setDetails}
-          onTrace={traceSlots}
-        />
-      );
-    if (group === NO_OPS) return <span className="log-fold flex-row quiet">{messages.log.noOps(from, to)}</span>;
-    const entries = listNeededSlots(slots).flatMap((slot) => pages.entryAt(slot) ?? []);
-    if (group === HOUSEKEEPING)
-      return <HousekeepingRow from={from} to={to} entries={entries} onDetails={setDetails} onTrace={traceSlots} />;
-    return <PrintRunRow from={from} to={to} entries={entries} site={site} onDetails={setDetails} onTrace={traceSlots} />;
-  };
+  }, [list]);
+  const choose = useCallback(
+    (next: FilterChoice) => {
+      setChoice(next);
+      setMatchLimit(PREFETCH_MATCH_COUNT);
+      jumpToNewest();
+    },
+    [jumpToNewest],
+  );
+  const isAtNewest = missing === null && isAtTop && anchor === null;
+  const isAtOldest = missing === null && isAtBottom && findLogSection(firstSlot, applied, anchor).oldest === firstSlot;
   const failure = pages.error ?? search.error;
   const error = failure && toDisplayError(failure);
+  const rowProps = { traced, filter, site, onPrint, onTrace, onDetails: setDetails };
 
   return (
     <Page
       title={messages.nav.log}
       className="log"
-      filters={
-        <LogFilters
-          events={view.events}
-          timeZone={view.site.timeZone}
-          filter={choice}
-          onFilter={(next) => {
-            setChoice(next);
-            setMatchLimit(PREFETCH_MATCH_COUNT);
-            jumpToNewest();
-          }}
-        />
-      }
-      actions={
-        <LogJumps
-          onNewest={isAtNewest ? null : jumpToNewest}
-          onOldest={isAtOldest ? null : () => jump(logLayout.firstSlot)}
-          onJump={jump}
-        />
-      }
+      filters={<LogFilters events={site.events} timeZone={site.timeZone} filter={choice} onFilter={choose} />}
+      actions={<LogJumps onNewest={isAtNewest ? null : jumpToNewest} onOldest={isAtOldest ? null : () => jump(firstSlot)} onJump={jump} />}
     >
-      <SiteStatus view={view} freshness={freshness} event={choice.scope} />
-      {missingSlot !== null && (
+      <SiteStatus event={choice.scope} />
+      {missing !== null && (
         <StatusLine data-testid="slot-missed">
-          <span>{messages.log.noSlot(missingSlot, logLayout.firstSlot, view.applied)}</span>
+          <span>{messages.log.noSlot(missing, firstSlot, applied)}</span>
         </StatusLine>
       )}
       {error !== null && (
@@ -210,7 +110,7 @@ export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps)
           <Button onClick={pages.error === null ? search.retry : pages.retry}>{messages.log.retry}</Button>
         </StatusLine>
       )}
-      <div className="log-table page-fill flex-column" style={{ '--digits': String(view.applied).length } as CSSProperties}>
+      <div className="log-table page-fill flex-column" style={{ '--digits': String(applied).length } as CSSProperties}>
         {/* Each row has a complete label, so the column heads are only visual. */}
         <div className="log-head note" aria-hidden="true">
           {COLUMNS.map((column) => (
@@ -221,40 +121,98 @@ export function LogScreen({ view, freshness, onPrint, onTrace }: LogScreenProps)
         </div>
         <ScrollRegion ref={list} className="log-list scroll" aria-label={messages.log.title}>
           <ol className="log-rows" style={{ height: virtualizer.getTotalSize() }}>
-            {items
-              .map(({ index, start }) => ({ index, start, slots: rows.getRowSlots(index) }))
-              .map(({ index, start, slots }) => (
-                <li
-                  key={`${slots.to} ${slots.newBallot}`}
-                  className={slots.newBallot === undefined ? 'log-row' : 'log-leader flex-row'}
-                  aria-posinset={index + 1}
-                  aria-setsize={count}
-                  style={{ height: rowPx, transform: `translateY(${start}px)` }}
-                >
-                  {renderRow(slots)}
-                </li>
-              ))}
+            {visibleRows.map(({ key, index, slots, className, style }) => (
+              <li key={key} className={className} aria-posinset={index + 1} aria-setsize={rows.count} style={style}>
+                <LogRow {...slots} {...rowProps} entries={listNeededSlots(slots).flatMap((slot) => pages.entryAt(slot) ?? [])} />
+              </li>
+            ))}
           </ol>
         </ScrollRegion>
         {filter !== null && search.searching && (
           <p className="log-foot" role="status">
-            {messages.log.searching(search.scan?.lowestSlot ?? view.applied)}
+            {messages.log.searching(search.scan?.lowestSlot ?? applied)}
           </p>
         )}
-        {count === 0 && !search.searching && <p className="log-foot">{filter === null ? messages.log.empty : messages.log.emptyFilter}</p>}
+        {rows.count === 0 && !search.searching && <p className="log-foot">{filter ? messages.log.emptyFilter : messages.log.empty}</p>}
       </div>
       {details !== null && <LogDetails entries={details} site={site} onPrint={onPrint} onClose={() => setDetails(null)} />}
     </Page>
   );
+});
+
+/** Returns what the texts need. It leaves out what sales and admissions change, so that they render no row or filter again. */
+function useSite() {
+  const names = useView(({ site, events, session }) => ({
+    ...site,
+    clerks: session.clerks,
+    events: events.map(({ sold, remaining, inside, lent, categories, ...event }) => ({
+      ...event,
+      categories: categories.map(({ id, name }) => ({ id, name })),
+    })),
+  }));
+  const language = useLanguage();
+  return useMemo(() => ({ ...names, messages: CATALOGUES[language] }), [names, language]);
+}
+
+/** Returns the rows that are in sight in `list`, each with its place. */
+function useVisibleRows(rows: Rows, filter: LogFilter | null) {
+  const list = useRef<HTMLElement>(null);
+  const rowPx = useWindowSize(() => (compactWindow.matches ? 24 : 68));
+  const [lastScroll, setLastScroll] = useState({ to: 0, by: 0 });
+  const virtualizer = useVirtualizer({
+    count: rows.count,
+    getScrollElement: () => list.current,
+    estimateSize: () => rowPx,
+    // At the top, a busy site replaces every row on each update.
+    overscan: lastScroll.to === 0 ? 1 : OVERSCAN_ROWS,
+    useFlushSync: false,
+  });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the virtualizer caches the height of the rows
+  useLayoutEffect(() => void virtualizer.measure(), [virtualizer, rowPx]);
+  const items = virtualizer.getVirtualItems();
+  // Skip loading while the list scrolls by more than a screenful per frame, because nobody can read those rows.
+  const scrollTop = virtualizer.scrollOffset ?? 0;
+  if (scrollTop !== lastScroll.to) setLastScroll({ to: scrollTop, by: Math.abs(scrollTop - lastScroll.to) });
+  const isScrollingFast = virtualizer.isScrolling && lastScroll.by > items.length * rowPx;
+  const isAtBottom = scrollTop + (virtualizer.scrollRect?.height ?? 0) >= virtualizer.getTotalSize();
+
+  // If all rows are new, they take over the old keys, because new elements cost a frame. But a focused button must never change its sale.
+  const lastRender = useRef({ filter, rows, keyShift: 0 });
+  const previousTop = lastRender.current.rows.getRowSlots(0).to;
+  const areAllNew = scrollTop === 0 && rows.getRowSlots(items.length - 1).from > previousTop;
+  const reusesRows = areAllNew && !document.activeElement?.closest('.log-rows');
+  const keyShift = lastRender.current.keyShift + (reusesRows ? rows.getRowSlots(0).to - previousTop : 0);
+
+  // Keep the visible rows in place when entries are added or collapsed. Read the scroll offset during rendering, because the browser clamps
+  // it as soon as the list gets shorter. Reading forces a layout, so skip it at the top, where every update brings new rows.
+  const offset = scrollTop === 0 ? 0 : (list.current?.scrollTop ?? 0);
+  useLayoutEffect(() => {
+    const previous = lastRender.current;
+    lastRender.current = { filter, rows, keyShift };
+    if (list.current === null || previous.filter !== filter || offset < rowPx / 2) return;
+    const { to } = previous.rows.getRowSlots(Math.floor(offset / rowPx));
+    const rowShift = rows.findRowOfSlot(to) - previous.rows.findRowOfSlot(to);
+    if (rowShift !== 0) list.current.scrollTop = (rows.count < previous.rows.count ? offset : list.current.scrollTop) + rowShift * rowPx;
+  });
+
+  const visibleRows = items.map(({ index, start }) => {
+    const slots = rows.getRowSlots(index);
+    const className = slots.newBallot === undefined ? 'log-row' : 'log-leader flex-row';
+    const style = { height: rowPx, transform: `translateY(${start}px)` };
+    return { key: `${slots.to - keyShift} ${slots.newBallot}`, index, slots, className, style };
+  });
+  return { list, virtualizer, visibleRows, isScrollingFast, isAtTop: scrollTop === 0, isAtBottom };
 }
 
 /**
  * Shows the last applied slot, the members, the leader, and the remaining tickets for `event`, which defaults to the next event on sale.
  * Tapping the ticket count opens a list of all events.
  */
-function SiteStatus({ view, freshness, event }: { view: KioskView; freshness: Freshness | null; event: string | null }) {
+const SiteStatus = memo(({ event }: { event: string | null }) => {
+  const view = useView(({ applied, leader, events }) => ({ applied, leader, events }));
+  const members = useView(({ kiosks }) => kiosks.filter(isMember).map(({ id }) => id));
+  const freshness = useFreshness(true);
   const [isStockOpen, setStockOpen] = useState(false);
-  const members = view.kiosks.filter(isMember).map(({ id }) => id);
   const onSaleEvents = listEventsOnSale(view.events, getSiteTime());
   const events = [...onSaleEvents, ...view.events.filter((other) => !onSaleEvents.includes(other))];
   const shown = events.find(({ id }) => id === event) ?? events[0];
@@ -301,38 +259,34 @@ function SiteStatus({ view, freshness, event }: { view: KioskView; freshness: Fr
       )}
     </section>
   );
-}
+});
 
-interface LogFiltersProps {
-  readonly events: readonly EventState[];
-  readonly timeZone: string;
+interface LogFiltersProps extends Pick<ReturnType<typeof useSite>, 'events' | 'timeZone'> {
   readonly filter: FilterChoice;
   readonly onFilter: (filter: FilterChoice) => void;
 }
 
-function LogFilters({ events, timeZone, filter, onFilter }: LogFiltersProps) {
-  return (
-    <>
-      <Picker
-        label={messages.log.filter}
-        value={filter.scope ?? ALL}
-        all={messages.log.allEntries}
-        onChange={(id) => onFilter({ ...filter, scope: id === ALL ? null : id })}
-        options={[
-          ...LOG_KINDS.map((kind) => ({ value: toKindFilter(kind), label: messages.log.kinds[kind] })),
-          ...listEventOptions(events, timeZone),
-        ]}
-      />
-      <SearchBox
-        label={messages.log.search}
-        placeholder={messages.log.search}
-        className="log-search"
-        value={filter.search}
-        onValue={(search) => onFilter({ ...filter, search })}
-      />
-    </>
-  );
-}
+const LogFilters = memo(({ events, timeZone, filter, onFilter }: LogFiltersProps) => (
+  <>
+    <Picker
+      label={messages.log.filter}
+      value={filter.scope ?? ALL}
+      all={messages.log.allEntries}
+      onChange={(id) => onFilter({ ...filter, scope: id === ALL ? null : id })}
+      options={[
+        ...LOG_KINDS.map((kind) => ({ value: toKindFilter(kind), label: messages.log.kinds[kind] })),
+        ...listEventOptions(events, timeZone),
+      ]}
+    />
+    <SearchBox
+      label={messages.log.search}
+      placeholder={messages.log.search}
+      className="log-search"
+      value={filter.search}
+      onValue={(search) => onFilter({ ...filter, search })}
+    />
+  </>
+));
 
 interface LogJumpsProps {
   /** A callback that scrolls to the newest entry, or null if that entry is already visible. */

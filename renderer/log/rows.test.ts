@@ -8,10 +8,13 @@ import {
   createFoldedRows,
   type Folds,
   findAnchor,
+  findLeadingBallot,
   findLogSection,
   HOUSEKEEPING,
   listNeededSlots,
+  listRows,
   NO_OPS,
+  planJump,
   SECTION_ROWS_MAX,
 } from './rows';
 
@@ -149,5 +152,35 @@ describe('the listed section of the log', () => {
     }
     const oldestAnchor = findAnchor(1, 1, 1_000_000, null);
     expect(findAnchor(1_000_000, 1, 1_000_000, oldestAnchor)).toBeNull();
+  });
+});
+
+describe('the Log screen', () => {
+  const layout = { firstSlot: 3, folds: [], ballots: [{ from: 3, to: 5, ballot }] };
+  it.each([
+    ['all slots that are kept', null, null, ballot, [5, 4, 3]],
+    ['a leader that has committed nothing yet', null, null, '1.1.2', ['1.1.2', 5, 4, 3]],
+    ['no such leader above an older section', 5, null, '1.1.2', [5, 4, 3]],
+    ['only the matches of a filter', null, [5, 3], '1.1.2', [5, 3]],
+  ])('lists %s', (_, anchor, matches, leading, expected) => {
+    const { count, getRowSlots } = listRows(layout, 5, anchor, matches, leading);
+    expect(Array.from({ length: count }, (_, row) => getRowSlots(row).newBallot ?? getRowSlots(row).to)).toEqual(expected);
+  });
+
+  it.each([
+    ['selling', 1, ballot],
+    ['selling', 2, null],
+    ['waiting', 1, null],
+  ] as const)("while %s under kiosk %i, takes %s for the leader's ballot", (connection, leader, expected) => {
+    expect(findLeadingBallot({ connection, leader, ballot })).toBe(expected);
+  });
+
+  it.each([
+    [7, 9, { anchor: null, target: 7, missing: null }],
+    [1, 9, { anchor: null, target: 3, missing: 1 }],
+    [12, 9, { anchor: null, target: 9, missing: 12 }],
+    [7, 1_000_000, { anchor: 7 + SECTION_ROWS_MAX / 2, target: 7, missing: null }],
+  ])('jumps to slot %i of 3 to %i', (slot, applied, expected) => {
+    expect(planJump(slot, 3, applied, null)).toEqual(expected);
   });
 });

@@ -2,6 +2,7 @@
 
 import { isHousekeeping } from '../../shared/api/housekeeping';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
+import type { KioskView } from '../../shared/api/service';
 import { findBallotLeader, type Slot } from '../../shared/ballot';
 import type { SlotRange } from './useLogFilter';
 
@@ -174,4 +175,35 @@ export function createFilteredRows(slots: readonly Slot[], folds: Folds): Rows {
     getRowSlots: (row) => rows[row] ?? { from: 0, to: 0 },
     findRowOfSlot: (slot) => rows.findLastIndex(({ from }) => from > slot) + 1,
   };
+}
+
+/** The layout of the list, as far as it is known from the pages loaded so far. */
+export interface LogLayout {
+  readonly firstSlot: Slot;
+  readonly folds: Folds;
+  readonly ballots: readonly BallotRun[];
+}
+
+/**
+ * Returns the rows of the list.
+ * @param matches the slots that the filter has found, or null without a filter
+ * @param ballot what `findLeadingBallot` says
+ */
+export function listRows(layout: LogLayout, applied: Slot, anchor: Slot | null, matches: readonly Slot[] | null, ballot: string | null) {
+  if (matches !== null) return createFilteredRows(matches, layout.folds);
+  const section = findLogSection(layout.firstSlot, applied, anchor);
+  return addLeaderRows(createFoldedRows(section, layout.folds), section, layout.ballots, anchor === null ? ballot : null);
+}
+
+/** Returns the leader's ballot, or null. A candidate has a ballot too, but the kiosk sells only once it has won. */
+export function findLeadingBallot({ connection, ballot, leader }: Pick<KioskView, 'connection' | 'ballot' | 'leader'>): string | null {
+  return connection === 'selling' && findBallotLeader(ballot) === leader ? ballot : null;
+}
+
+/** Where the list is: its section's anchor, the slot that it is still to scroll to, and the slot that was asked for but does not exist. */
+export const AT_NEWEST: Readonly<Record<'anchor' | 'target' | 'missing', Slot | null>> = { anchor: null, target: null, missing: null };
+
+export function planJump(slot: Slot, firstSlot: Slot, applied: Slot, anchor: Slot | null): typeof AT_NEWEST {
+  const target = Math.max(firstSlot, Math.min(slot, applied));
+  return { anchor: findAnchor(target, firstSlot, applied, anchor), target, missing: target === slot ? null : slot };
 }

@@ -4,7 +4,6 @@ import type { HoldAction } from '../commands/hold';
 import type { PackageAction } from '../commands/package';
 import type { OfflineSalesReport } from '../commands/settle';
 import type { ShiftAction } from '../commands/shift';
-import type { EventState } from '../domain/events';
 import { groupByPackage } from '../domain/packages';
 import type { TicketNumbers } from '../domain/reserves';
 import type { SoldItem } from '../domain/sales';
@@ -17,13 +16,21 @@ import { describeReconciliationNote } from '../i18n/reserveText';
 import { formatLineAmount } from '../i18n/shiftText';
 import { formatId, formatPrintKinds, formatTicketRanges, formatZNumber } from '../i18n/ticketText';
 import type { CommandView, LoggedCommand, ResultView } from './log';
-import { findLineNames, findName, formatSoldItems, groupByEvent, listPackageCounts, spansSeveralEvents } from './orderText';
+import {
+  type EventNames,
+  findLineNames,
+  findName,
+  formatSoldItems,
+  groupByEvent,
+  listPackageCounts,
+  spansSeveralEvents,
+} from './orderText';
 
 /** The site data and the texts that are needed to describe a command. */
 export interface SiteContext extends SiteFormat {
   readonly messages: Catalogue;
   readonly clerks: readonly { readonly id: string; readonly name: string }[];
-  readonly events: readonly EventState[];
+  readonly events: readonly EventNames[];
   /** A package that is not listed is called by its id. */
   readonly packages?: readonly { readonly id: string; readonly name: string }[];
 }

@@ -21,7 +21,7 @@ export function formatOrderLine(n: number, event: string, category: string, mess
 type OrderLine = Omit<CartLine, 'price'>;
 
 /** Returns the event name and category name of an order line. If a name is not found, the id is used instead. */
-export function findLineNames({ event, category }: Omit<OrderLine, 'n'>, events: readonly EventState[]) {
+export function findLineNames({ event, category }: Omit<OrderLine, 'n'>, events: readonly EventNames[]) {
   const categories = events.find(({ id }) => id === event)?.categories ?? [];
   return { eventName: findName(events, event), categoryName: findName(categories, category) };
 }
@@ -97,4 +97,9 @@ export function spansSeveralEvents(items: readonly { readonly event: string }[])
 /** Returns the name of the item with this id. Falls back to the id if the item is not in the list. */
 export function findName(list: readonly { readonly id: string; readonly name: string }[], id: string): string {
   return list.find((item) => item.id === id)?.name ?? id;
+}
+
+/** What a text needs to know of an event. Sales do not change it. */
+export interface EventNames extends Pick<EventState, 'id' | 'name' | 'lists'> {
+  readonly categories: readonly { readonly id: string; readonly name: string }[];
 }
