@@ -1,0 +1,98 @@
+import { expect, it, vi } from 'vitest';
+import type { PrinterState, PrintJob } from '../../shared/api/printing';
+import { messages } from '../messages';
+import { type Answers, control, fill, findAll, isDisabled, kiosk, makePrintQueue, makeSale, render, tap, texts } from '../testing';
+import { PrintDialog } from './PrintDialog';
+import { LASER, makeJob, makePreview } from './testing/fixtures';
+
+async function open(answers: Answers = {}, isBesideResult = false) {
+  const onClose = vi.fn();
+  const dialog = (jobs: PrintJob[], state: PrinterState = 'ready') => {
+    const queue = makePrintQueue({ jobs, printers: [...makePrintQueue().printers, { ...LASER, state }] });
+    return <PrintDialog sale="4.1" queue={queue} isBesideResult={isBesideResult} onClose={onClose} />;
+  };
+  const { rerender } = await render(dialog([]), {
+    sale: makeSale(),
+    tickets: [makePreview(1), makePreview(2)],
+    print: ['1', '2'],
+    ...answers,
+  });
+  return { onClose, showJobs: (jobs: PrintJob[], state?: PrinterState) => rerender(dialog(jobs, state)) };
+}
+
+it('prints the tickets that stay ticked, once for a double tap', async () => {
+  await open({ tickets: [makePreview(1), makePreview(2), makePreview(1, { event: 'cup' })], print: () => new Promise(() => {}) });
+  const previews = findAll('.preview');
+  await tap(...previews);
+  expect(isDisabled(messages.print.printNumber(0))).toBe(true);
+  await tap(...previews, previews[0]!);
+  expect(previews.map((preview) => preview.getAttribute('aria-pressed'))).toEqual(['false', 'true', 'true']);
+  expect(previews.map((preview) => findAll('.preview-tick', preview).length)).toEqual([0, 1, 1]);
+  expect(findAll('img').map((image) => image.getAttribute('src')?.at(-1))).toEqual(['1', '2', '1']);
+  expect(texts('.job-count')).toEqual([messages.print.selectedCount(2, 3)]);
+  await tap(messages.print.printNumber(2), messages.print.printNumber(2));
+  expect(kiosk.calls('print')).toEqual([
+    {
+      sale: '4.1',
+      printer: null,
+      paper: 'roll80',
+      tickets: [
+        { event: 'match', number: 2 },
+        { event: 'cup', number: 1 },
+      ],
+    },
+  ]);
+});
+
+it('prints a receipt on the chosen printer and paper, and still offers the tickets', async () => {
+  await open();
+  await tap(messages.print.change);
+  await fill(messages.print.printer, 'laser');
+  await fill(messages.print.paper, 'sheet');
+  await tap(messages.print.receiptOnly);
+  expect(kiosk.calls('print')).toEqual([{ sale: '4.1', printer: 'laser', paper: 'sheet', receipt: true }]);
+  expect(document.activeElement).toBe(control('Print'));
+});
+
+it('warns of a copy once a printed ticket is ticked', async () => {
+  await open({ tickets: [makePreview(1, { isPrinted: true, copy: 2 }), makePreview(2)] });
+  expect(texts('.dialog-warning')).toEqual([]);
+  await tap(messages.print.choose(1, false));
+  expect(texts('.dialog-warning')).toEqual([messages.print.someCopies]);
+  await tap(messages.print.choose(2, true));
+  expect(texts('.dialog-warning')).toEqual([messages.print.copies(2)]);
+});
+
+it('prints no ticket of a refunded sale', async () => {
+  await open({ sale: makeSale({ status: 'void' }) });
+  expect(findAll('.job-bad')).toHaveLength(1);
+  expect(isDisabled(messages.print.printNumber(0))).toBe(true);
+});
+
+it.each<[string, PrintJob, PrinterState, string, string]>([
+  ['is printing', makeJob(2, 'printing'), 'ready', 'job', messages.print.sentCount(1, 2, 'Laser')],
+  ['has no paper', makeJob(2, 'queued'), 'out_of_paper', 'job job-waits', messages.print.waitingCount(1, 2)],
+  ['has failed', makeJob(2, 'failed', { reason: 'not_taken' }), 'ready', 'job job-bad', messages.print.jobTickets('2', 1)],
+  ['must be checked', makeJob(2, 'unknown', { reason: 'not_told' }), 'ready', 'job job-waits', messages.print.checkTickets(1, 'Laser')],
+  ['is sent', makeJob(2, 'done'), 'ready', 'job job-good', messages.print.sent('2 tickets', 'Laser')],
+  ['is printed', makeJob(2, 'done', { isProven: true }), 'ready', 'job job-good', messages.print.printed('2 tickets', 'Laser')],
+])('says that the last ticket %s, and closes beside the result only when it is done', async (_, job, state, className, text) => {
+  const { showJobs, onClose } = await open({}, true);
+  await tap('Print');
+  showJobs([makeJob(1, 'done', { isProven: true }), job], state);
+  expect(findAll('.job')[0]!.className).toBe(className);
+  expect(texts('.job')[0]).toContain(text.replace(/\s/g, ' '));
+  expect(onClose.mock.calls.length > 0).toBe(job.state === 'done');
+});
+
+it.each([
+  [messages.print.allPrinted, makeJob(2, 'unknown', { reason: 'not_told' }), 'printed'],
+  [messages.print.alreadyPrinted, makeJob(2, 'unknown', { reason: 'vanished' }), 'printed'],
+  ['Cancel', makeJob(2, 'queued', { reason: 'no_majority' }), 'drop'],
+])('"%s" decides only the open job of this dialog', async (button, job, decision) => {
+  const { showJobs } = await open();
+  await tap('Print');
+  showJobs([makeJob(1, 'done'), job, { ...job, id: 'other' }]);
+  await tap(button);
+  expect(kiosk.calls('printDecision')).toEqual([{ id: '2', decision }]);
+});

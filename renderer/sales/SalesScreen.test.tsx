@@ -1,0 +1,123 @@
+import { waitFor } from '@testing-library/react/pure';
+import { expect, it, vi } from 'vitest';
+import { messages } from '../messages';
+import {
+  type Answers,
+  fill,
+  findAll,
+  isDisabled,
+  kiosk,
+  makeEvent,
+  makeSale,
+  makeSaleItem,
+  makeView,
+  press,
+  render,
+  tap,
+  textOf,
+  texts,
+} from '../testing';
+import { SalesScreen } from './SalesScreen';
+
+const refund = { slot: 9, kiosk: 1, clerk: 'ann', approver: null, at: 0, shift: null, reason: 'Ill', total: 1_200 };
+const SALES = [
+  makeSale({ sale: '7.1', status: 'void', items: [makeSaleItem({ tickets: [9], states: ['void'] })] }),
+  makeSale({
+    sale: '6.1',
+    items: [
+      makeSaleItem({ tickets: [5, 6, 7], states: ['used', 'good', 'void'] }),
+      makeSaleItem({ categoryName: 'Child', price: 500, tickets: [8] }),
+    ],
+    payment: { kind: 'split', given: 1_000, change: 0, rounding: 0 },
+    reversals: [{ ...refund, items: [{ ...makeSaleItem({ tickets: [7] }), n: 1 }] }],
+  }),
+  makeSale({ payment: { kind: 'cash', given: 5_000, change: 2_600, rounding: 0 } }),
+];
+
+async function open(answers: Answers = {}, view = makeView()) {
+  const onPrint = vi.fn();
+  await render(<SalesScreen view={view} onPrint={onPrint} onSell={() => {}} />, {
+    search: { sales: SALES, next: null },
+    sale: (id) => SALES.find(({ sale }) => sale === id)!,
+    ...answers,
+  });
+  return onPrint;
+}
+
+it('shows the amounts and the state of each sale, and prints the selected one', async () => {
+  const onPrint = await open();
+  expect(texts('.sale-row .row-amount')).toEqual(['$12.00 Refunded', '$41.00 Cash and card 1 refunded', '$24.00 Cash']);
+  await tap(/Sale.7-1/);
+  expect(texts('.details-card button')).toEqual([messages.paper.refundReceipt]);
+  await tap(messages.paper.refundReceipt);
+  expect(kiosk.calls('print')).toMatchObject([{ sale: '7.1', receipt: true }]);
+  await tap(/Sale.4-1/);
+  expect(texts('.details-payment .row-text')).toEqual(['$24.00 · Cash $50.00 received · $26.00 change']);
+  await tap(/Sale.6-1/, 'Print');
+  expect(texts('.sale-row [aria-pressed=true]')).toEqual([expect.stringContaining('6-1')]);
+  expect(texts('.details-card > header .chip, .details-card li')).toEqual([
+    'Partly refunded',
+    '$41.00 · Cash and card $10.00 in cash, $31.00 by card Edit payment Refunded $12.00',
+    '3 × Adult No. 5-6 · not printed No. 5 used No. 7 refunded $36.00',
+    '1 × Child No. 8 · not printed $5.00',
+    'Total $41.00',
+    'Refunded: No. 7 Ill · Jan 1, 12:00 AM · Ann · Kiosk 1 -$12.00',
+    'Net $29.00',
+  ]);
+  expect(onPrint.mock.calls).toEqual([['6.1']]);
+});
+
+const ticket = (number: number) => ({ event: 'match', number });
+const { voiding, replacing, sales, payment } = messages;
+
+it.each([
+  ['refunds', ['Refund', voiding.reasons.wrong, voiding.confirm], { op: 'void', tickets: [ticket(1), ticket(2)] }],
+  [
+    'replaces a ticket of',
+    [replacing.replace, /^No\. 1/, /^No\. 2/, /^No\. 1/, replacing.confirm(1)],
+    { op: 'replace', tickets: [ticket(2)] },
+  ],
+  ['corrects the payment of', [sales.editPayment, /card/i], { op: 'payment', payment: { kind: 'card' } }],
+])('%s the sale that was selected last', async (_, taps, request) => {
+  await open();
+  await tap(/Sale.6-1/, /Sale.4-1/, ...taps);
+  expect(kiosk.calls('execute')).toMatchObject([{ sale: '4.1', ...request }]);
+});
+
+it('corrects a payment to a part in cash, which is less than the total', async () => {
+  await open();
+  await tap(/Sale.4-1/, sales.editPayment, payment.partInCash, '2', '4');
+  expect(isDisabled('Save')).toBe(true);
+  await press('{Backspace}');
+  expect(textOf()).toContain(payment.parts('$2.00', '$22.00'));
+  await tap('Save');
+  expect(kiosk.calls('execute')).toMatchObject([{ op: 'payment', sale: '4.1', payment: { kind: 'split', cash: 200 } }]);
+});
+
+it('selects the sale of a scanned ticket, and refunds only that ticket', async () => {
+  await open();
+  await tap(/Sale.6-1/);
+  const scanned = { sale: '4.1', ...ticket(2), secretIndex: 0 };
+  kiosk.answer({ search: ({ text }) => ({ sales: [SALES[2]!], next: null, ...(text === 'code' && { scanned }) }) });
+  await fill(sales.searchLabel, 'code');
+  await waitFor(() => expect(findAll('[data-sale="4.1"]')).toHaveLength(1));
+  await tap('Refund', voiding.reasons.wrong, voiding.confirmPartial(1));
+  expect(kiosk.calls('execute')).toMatchObject([{ op: 'void', sale: '4.1', tickets: [ticket(2)] }]);
+});
+
+it('lists what is due for a cancelled event, and refunds the sale that is tapped', async () => {
+  const due = [
+    { sale: '6.1', event: 'match', tickets: [8], used: false, total: 500, payment: 'card' },
+    { sale: '4.1', event: 'match', tickets: [1, 2], used: false, total: 2_400, payment: 'cash' },
+  ] as const;
+  const view = makeView({ events: [makeEvent({ cancelled: true })] });
+  await open({ refunds: { ok: true, op: 'refunds', due, sales: 2, tickets: 3, total: 2_900, cash: 2_400 } }, view);
+  await tap('Refund');
+  expect(texts('p, .row-amount')).toEqual([
+    'Cancelled events: 2 sales with 3 tickets left to refund, $29.00. $24.00 of it in cash.',
+    '$5.00 Card',
+    '$24.00 Cash',
+  ]);
+  await tap(messages.commands.refund('4.1'), voiding.confirm);
+  expect(kiosk.calls('execute')).toMatchObject([{ op: 'void', sale: '4.1' }]);
+});
