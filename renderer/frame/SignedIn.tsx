@@ -1,4 +1,4 @@
-import { lazy, Suspense } from 'react';
+import { lazy, Suspense, useState } from 'react';
 import { usePrintQueue, useView } from '../api/queries';
 import { useResumedChoice } from '../api/useResumedChoice';
 import { useConsole } from '../console/useConsole';
@@ -77,10 +77,20 @@ export function SignedIn({ reports, onSetUp }: { readonly reports: readonly Noti
 }
 
 function Printing() {
-  const [{ show }, page, sale, queue] = [useNavigation(), usePage(), usePlace((place) => place.saleToPrint), usePrintQueue()];
-  const isBesideResult = useCheckout((state) => page === 'sell' && sale !== null && findLastSaleId(state.sale) === sale);
-  if (sale === null || queue === null) return null;
-  return <PrintDialog key={sale} sale={sale} queue={queue} isBesideResult={isBesideResult} onClose={() => show({ saleToPrint: null })} />;
+  const sale = usePlace((place) => place.saleToPrint);
+  return sale !== null && <OpenPrintDialog key={sale} sale={sale} />;
+}
+
+function OpenPrintDialog({ sale }: { readonly sale: string }) {
+  const [{ show }, page, queue] = [useNavigation(), usePage(), usePrintQueue()];
+  const isBesideResult = useCheckout((state) => page === 'sell' && findLastSaleId(state.sale) === sale);
+  // The dialog is slow to draw, so the sale's result gets a frame of its own first.
+  const [isWaiting, setWaiting] = useState(isBesideResult);
+  useEffect(() => {
+    requestAnimationFrame(() => setTimeout(setWaiting, 0, false));
+  }, []);
+  if (isWaiting || queue === null) return null;
+  return <PrintDialog sale={sale} queue={queue} isBesideResult={isBesideResult} onClose={() => show({ saleToPrint: null })} />;
 }
 
 /** Keeps the selected event across the restart after an update. */

@@ -1,5 +1,7 @@
 import { CalendarDays, CircleSlash, TriangleAlert } from 'lucide-react';
 import { hasAccess } from '../../shared/api/access';
+import type { KioskView } from '../../shared/api/service';
+import { MINUTE_MS } from '../../shared/constants';
 import type { EventState } from '../../shared/domain/events';
 import { getEventPhase, isOver } from '../../shared/domain/eventTimes';
 import { useView, windowMode } from '../api/queries';
@@ -11,7 +13,7 @@ import { Button } from '../ui/Button';
 import { formatEventDate, formatFullDate, formatNumber } from '../ui/format';
 import { EmptyState } from '../ui/layout';
 import { memo } from '../ui/select';
-import { type Checkout, listEvents } from './checkout/state';
+import { listEvents } from './checkout/state';
 import { dispatch, useCheckout } from './checkout/store';
 import { EventName, useSchool } from './EventName';
 import { findReserveWarning } from './sellCheck';
@@ -20,13 +22,19 @@ import { useSelectionInView } from './useSelectionInView';
 /** The events that are on sale. `onEvents` opens the Events screen. */
 export function EventList({ onEvents }: { readonly onEvents: () => void }) {
   const school = useSchool();
-  const tiles = useCheckout((state) => listEvents(state).map((event) => ({ ...describeTile(event, state), school })));
-  const list = useSelectionInView(tiles.find(({ selected }) => selected)?.event.id);
+  const { events, selected, today, now } = useCheckout((state) => ({
+    events: listEvents(state),
+    selected: state.selection?.event,
+    today: state.today.from,
+    now: state.now - (state.now % MINUTE_MS),
+  }));
+  const tiles = useView((view) => events.map((event) => describeTile(event, view, now)));
+  const list = useSelectionInView(selected);
   return (
     <section className="events" aria-label={messages.events.title} ref={list}>
       {tiles.length === 0 && <NothingToSell onEvents={onEvents} />}
       {tiles.map((tile) => (
-        <EventTile key={tile.event.id} {...tile} />
+        <EventTile key={tile.event.id} {...tile} selected={tile.event.id === selected} school={school} today={today} />
       ))}
     </section>
   );
@@ -44,13 +52,12 @@ function NothingToSell({ onEvents }: { readonly onEvents: () => void }) {
   );
 }
 
-function describeTile(event: EventState, { view, now, today, selection }: Checkout) {
+function describeTile(event: EventState, view: KioskView, now: number) {
   const reserve = { offline: isOffline(view), hasReserve: !lacksReserve(view, event.id), warning: findReserveWarning(view, event) };
-  const date = { phase: getEventPhase(event, now), timeZone: view.site.timeZone, today: today.from };
-  return { event, selected: event.id === selection?.event, ...reserve, ...date };
+  return { event, ...reserve, phase: getEventPhase(event, now), timeZone: view.site.timeZone };
 }
 
-type EventTileProps = ReturnType<typeof describeTile> & { readonly school: string };
+type EventTileProps = ReturnType<typeof describeTile> & { readonly selected: boolean; readonly school: string; readonly today: number };
 
 /** An event's button, styled as a ticket. The stub shows the date, and the body shows the name and the number of tickets left. */
 const EventTile = memo((props: EventTileProps) => {

@@ -18,6 +18,8 @@ const BANKNOTE_LAYOUTS = [
   { maxLabelLength: 8, buttonCount: 2 },
 ] as const;
 
+const ICONS = { cash: <Banknote />, card: <CreditCard />, keypad: <Keyboard /> };
+
 interface PaymentPanelProps {
   readonly tender: Tender;
   readonly total: number;
@@ -41,11 +43,11 @@ export const PaymentPanel = memo(({ tender, total, currency, onTenderChange, onK
           pressed={tender.kind === 'cash'}
           onClick={() => onTenderChange({ kind: 'cash', given: null })}
         >
-          <Banknote />
+          {ICONS.cash}
           {messages.payment.kinds.cash}
         </ToggleButton>
         <ToggleButton className="payment-kind" pressed={tender.kind === 'card'} onClick={() => onTenderChange({ kind: 'card', cash: 0 })}>
-          <CreditCard />
+          {ICONS.card}
           {messages.payment.kinds.card}
         </ToggleButton>
       </fieldset>
@@ -108,7 +110,7 @@ export function CashButtons({ given: givenCents, total, currency, onTenderChange
           <FittedText text={formatMoney(givenCents, currency, true)} />
         ) : (
           <>
-            <Keyboard />
+            {ICONS.keypad}
             {messages.payment.otherShort}
           </>
         )}

@@ -118,6 +118,7 @@ export function listShortages(line: CartLine, cart: Cart, events: readonly Event
   };
   const [own, all] = [listTickets(line), cart.flatMap(listTickets)];
   return events.flatMap(({ id, name, remaining, categories }) => {
+    if (!own.some(({ event }) => event === id)) return [];
     const count = (tickets: typeof all, category?: string) =>
       tickets.reduce((sum, ticket) => sum + (ticket.event === id && (category ?? ticket.category) === ticket.category ? ticket.n : 0), 0);
     const limits = [

@@ -5,7 +5,16 @@ import { roundToCoins } from '../../shared/domain/money';
 import { countUnreachableTickets, isOffline, lacksReserve } from '../features/stock/offline';
 import { canBeSold, getStockLevel } from '../features/stock/stock';
 import { messages } from '../messages';
-import { type Cart, countTickets, findCategory, findUnderstockedEvent, hasChangedPackage, hasNewPrice, totalPrice } from './cart';
+import {
+  type Cart,
+  countTickets,
+  countTicketsByEvent,
+  findCategory,
+  findUnderstockedEvent,
+  hasChangedPackage,
+  hasNewPrice,
+  totalPrice,
+} from './cart';
 import { type Checkout, findHold, findSelected } from './checkout/state';
 import { isUnderpaid } from './tender';
 
@@ -118,7 +127,8 @@ export function findReserveWarning(view: KioskView, event: EventState): string |
 
 /** Returns a warning if the cart needs tickets from the reserves of unreachable kiosks, and otherwise null. */
 export function findCartWarning(view: KioskView, cart: Cart, events: readonly EventState[]): string | null {
-  const reachableStock = events.map((event) => withoutUnreachableReserves(view, event));
+  const counts = countTicketsByEvent(cart);
+  const reachableStock = events.filter(({ id }) => counts.has(id)).map((event) => withoutUnreachableReserves(view, event));
   const understockedEvent = findUnderstockedEvent(cart, reachableStock);
   const warning = understockedEvent && describeUnreachable(view, understockedEvent);
   return understockedEvent && warning && `${messages.reserve.available(understockedEvent.remaining)}: ${warning}`;
