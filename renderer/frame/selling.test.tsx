@@ -1,7 +1,7 @@
 /** The whole page at a counter: what a clerk reads on it, and what it sends. The test plays the main process. */
 
 import { act, fireEvent } from '@testing-library/react/pure';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { ActionState } from '../../shared/api/actions';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import type { Response } from '../../shared/api/responses';
@@ -117,6 +117,21 @@ describe('the cart', () => {
     tapQuickly(ADULT, ADULT);
     tapQuickly('One fewer: Adult', 'One fewer: Adult', /^Remove 3/, /^3 × Child/, 'Clear');
     expect([read('.cart-what'), read('.quantity h2')]).toEqual(['3 × Child', 'Quantity: Adult']);
+  });
+
+  it('lets no further touch, tap or Enter through to what replaces a button', async () => {
+    vi.spyOn(performance, 'now').mockReturnValue(0);
+    await open();
+    await tap(ADULT, CHILD, /^Guest/);
+    for (const name of [/^Remove .*Guest/, /^Remove .*Child/])
+      fireEvent(control(name), new PointerEvent('click', { bubbles: true, detail: 1, pointerType: 'touch' }));
+    await tap('Other amount', 'Cancel');
+    for (const detail of [2, 3]) fireEvent.click(control(ADULT), { detail });
+    control(/^Remove .*Child/).focus();
+    await press('{Enter}{Enter}{Enter}');
+    expect([read('.cart-what'), kiosk.calls('execute')]).toEqual(['1 × Adult', []]);
+    await press('{ArrowLeft}{Enter}');
+    expect(kiosk.calls('execute')).toHaveLength(1);
   });
 
   it('names each line’s event, and warns of another day and of a shortage', async () => {

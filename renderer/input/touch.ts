@@ -1,3 +1,4 @@
+import type { SyntheticEvent } from 'react';
 import { useLayoutEffect } from '../ui/effects';
 
 /** Two taps form a double tap if they are this close to each other. These are Chromium's values. */
@@ -104,13 +105,19 @@ export function ignoreDoubleTap(onTap: () => void): (click: { readonly detail: n
   };
 }
 
-let firstTapped: Element | null = null;
+/** The button that has got the first of the latest quick taps, where it was then, and the time of the last of them. */
+let tapped: { readonly button: Element; readonly box: DOMRect; at: number } | undefined;
 
 /** Captures the clicks of a list whose rows move. Quick taps all count for the button that got the first, and never for another one. */
-export function ignoreSlidButtons(click: Pick<MouseEvent, 'detail' | 'target' | 'stopPropagation'>): void {
-  const button = (click.target as Element).closest('button');
-  if (!isRepeatedTap(click)) firstTapped = button;
-  else if (button !== firstTapped) click.stopPropagation();
+export function ignoreSlidButtons(click: SyntheticEvent<Element, MouseEvent>): void {
+  const { clientX: x, clientY: y, timeStamp: at, pointerType, target } = click.nativeEvent as PointerEvent;
+  const button = (target as Element).closest('button');
+  // A finger aims at the whole button, which is wider than a double tap.
+  const gone = pointerType === 'touch' && tapped?.button.isConnected === false && at - tapped.at <= DOUBLE_TAP.ms && tapped.box;
+  const isRepeated = isRepeatedTap(click.nativeEvent) || (gone && x >= gone.left && x <= gone.right && y >= gone.top && y <= gone.bottom);
+  if (!isRepeated && button !== null) tapped = { button, box: button.getBoundingClientRect(), at };
+  if (tapped !== undefined) tapped.at = at;
+  if (button !== tapped?.button) click.stopPropagation();
 }
 
 /**
@@ -118,7 +125,7 @@ export function ignoreSlidButtons(click: Pick<MouseEvent, 'detail' | 'target' | 
  * - A tapped button does not get the focus, so Enter still runs the screen's main action (Sell) instead of pressing that button again.
  * - After a tap, no button shows a focus ring until a key is pressed. The ring would look like a selection (see ui/base.css).
  * - Holding Enter down counts as one press, so that it does not sell and then print.
- * - If the first tap of a double tap opens or closes a dialog, the second is ignored: it would hit whatever has appeared under the finger.
+ * - If one of several quick taps opens or closes a dialog, the rest are ignored: they would hit whatever has appeared under the finger.
  */
 export function useTouchInput(): void {
   useLayoutEffect(() => {
@@ -136,11 +143,10 @@ export function useTouchInput(): void {
     let previousDialog: Element | undefined;
     const onClick = (event: MouseEvent) => {
       const dialog = [...document.querySelectorAll('dialog[open]')].at(-1);
-      if (event.detail === 2 && dialog !== previousDialog) {
+      if (isRepeatedTap(event) && dialog !== previousDialog) {
         event.preventDefault();
         event.stopPropagation();
-      }
-      previousDialog = dialog;
+      } else previousDialog = dialog;
     };
     const listeners = new AbortController();
     const options = { capture: true, signal: listeners.signal };

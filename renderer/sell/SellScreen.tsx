@@ -53,12 +53,18 @@ export const SellScreen = memo(({ onNavigate, onPrint }: SellScreenProps) => {
   );
 });
 
+/** A button that Enter has pressed may be gone, such as a line's minus. For this long, a further Enter is still meant for it. */
+const REPEATED_ENTER_MS = 1_000;
+let repeatsEnterUntil = 0;
+
 function onKey(event: KeyboardEvent): void {
   const { key, target } = event;
   const isOn = (selector: string) => target instanceof Element && target.matches(selector);
   if (isDialogOpen() || event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented || isOn('input, select, textarea')) return;
   if (key.startsWith('Arrow')) event.preventDefault();
-  if (key === 'Enter' && !isOn('button')) dispatch({ type: 'sell', id: newRequestId() });
+  const isForButton = key === 'Enter' && (isOn('button') || event.timeStamp < repeatsEnterUntil);
+  repeatsEnterUntil = isForButton ? event.timeStamp + REPEATED_ENTER_MS : 0;
+  if (key === 'Enter' && !isForButton) dispatch({ type: 'sell', id: newRequestId() });
   else if (key !== 'Escape' || !event.repeat) dispatch({ type: 'key', key });
 }
 

@@ -114,7 +114,12 @@ function pressKey(state: Checkout, key: string): Checkout {
   const { event, offer, n } = findSelected(state);
   const typed = state.isTyping ? n : 0;
   if (/^\d$/.test(key)) return { ...setSelectedLine(state, typed * 10 + Number(key)), isTyping: true };
-  if (key === 'Backspace') return { ...setSelectedLine(state, Math.floor(typed / 10)), isTyping: true };
+  if (key === 'Backspace') {
+    const next = setSelectedLine(state, Math.floor(typed / 10));
+    // Erasing the only line would reset the payment, and "Card, Backspace, 3" would sell for cash. The next digit replaces the count.
+    const losesTender = isEmpty(next.draft) && (state.draft.tender.kind === 'card' || state.draft.tender.given !== null);
+    return losesTender ? { ...state, isTyping: false } : { ...next, isTyping: true };
+  }
   if (key === 'Escape') return edit(state, { type: 'clear' });
   const nextEvent = findAdjacent(listEvents(state), event?.id, { ArrowUp: -1, ArrowDown: 1 }[key]);
   if (nextEvent !== undefined) return selectEvent(state, nextEvent);

@@ -41,6 +41,14 @@ it.each([
   expect(counter.lines).toEqual(lines);
 });
 
+it('correcting the only line with Backspace keeps its payment', () => {
+  const counter = new Counter();
+  counter.press('2');
+  counter.dispatch(CARD);
+  counter.press('Backspace', '3');
+  expect([counter.lines, counter.state.draft.tender]).toEqual([['3 match/adult'], CARD.tender]);
+});
+
 describe('the selection', () => {
   it.each([
     ['returns to today’s game after a sale', NEXT_WEEK, 'Enter', 'match/adult'],
