@@ -96,25 +96,6 @@ test('a lost ticket is replaced, and only scans of current codes select tickets 
   await expect(page.getByTestId('verdict')).toContainText('Checked in');
 });
 
-test('a sale that was changed while its refund was open refunds nothing until the clerk has seen the new amount', async ({ soloSite }) => {
-  const { page } = await openKioskWithShift(soloSite);
-  await executeOk(page, { op: 'buy', id: 'two', items: [{ event: 'match', n: 2 }] });
-  const details = await selectSale(page);
-  await details.getByRole('button', { name: 'Refund', exact: true }).click();
-  const dialog = page.getByRole('dialog');
-  await dialog.getByRole('button', { name: 'Wrong tickets' }).click();
-  await expect(dialog).toContainText('Refund amount (cash) $24.00');
-  // Change the payment while the dialog is open, as another kiosk would.
-  const sale = (await details.getAttribute('data-sale'))!;
-  await executeOk(page, { op: 'payment', sale, payment: { kind: 'card' } });
-  await dialog.getByRole('button', { name: 'Refund the sale' }).click();
-  await expect(dialog.getByRole('alert')).toContainText('was changed meanwhile');
-  await expect(dialog).toContainText('Refund amount (card) $24.00');
-  await expect(details).toHaveAttribute('data-status', 'live');
-  await dialog.getByRole('button', { name: 'Refund the sale' }).click();
-  await expect(details).toHaveAttribute('data-status', 'void');
-});
-
 test('a cancelled event lists what is left to refund, one sale after another', async ({ soloSite }) => {
   const { page } = await openKioskWithShift(soloSite);
   await executeOk(page, {

@@ -181,7 +181,7 @@ test.describe(() => {
     await expect(page.locator('.log-row', { hasText: `${ENTRY_COUNT - FRAME_COUNT * ROWS_PER_FRAME}-1` })).toBeVisible();
     const loadedCount = await loadCounter.evaluate((counter) => counter.entries);
     expect(loadedCount).toBeGreaterThan(0);
-    // The list loads its visible rows at the start and whenever scrolling pauses. Each load covers at most two pages of 25 entries.
+    // The list loads its visible rows at the start and whenever scrolling pauses. Each load covers at most 50 entries.
     expect(loadedCount).toBeLessThanOrEqual((1 + rests) * 50);
     await page.getByLabel('Go to slot').fill('2000');
     await page.getByRole('button', { name: 'Go', exact: true }).click();

@@ -92,7 +92,7 @@ describe('the cart', () => {
     await press('{ArrowRight}');
     expect([read('.categories [aria-pressed=true]'), read('.quantity h2'), read('.quantity :disabled')]).toEqual([
       'Child $5.00',
-      'Quantity: Child',
+      'Quantity: tap a price first',
       '1 | 2 | 3 | 4 | 5 | 6 | More',
     ]);
     await tap(CHILD, ADULT, '5', 'One fewer: Adult', /^1 × Child/, 'One more: Child');
@@ -101,13 +101,14 @@ describe('the cart', () => {
       '2 × Child',
       '2',
     ]);
+    expect(read('.quantity h2')).toBe('Quantity: Child');
     await tap('More', '1', '2', '3');
     expect(isDisabled('Apply')).toBe(true);
     await press('{Backspace}{Enter}');
     await tap(/^Remove 4/);
     expect([read('.cart-text'), kiosk.calls('execute')]).toEqual(['12 × Child $60.00', []]);
-    await tap('Clear', 'Bring the cart back: 12 tickets');
-    expect(read('.cart-what')).toBe('12 × Child');
+    await tap('Card', 'Clear', 'Bring the cart back: 12 tickets');
+    expect([read('.cart-what'), read('.payment-kinds [aria-pressed=true]')]).toEqual(['12 × Child', 'Card']);
   });
 
   it('counts quick taps, but not on a line that has slid under the finger', async () => {
@@ -116,11 +117,11 @@ describe('the cart', () => {
     tapQuickly(CHILD, CHILD, CHILD);
     tapQuickly(ADULT, ADULT);
     tapQuickly('One fewer: Adult', 'One fewer: Adult', /^Remove 3/, /^3 × Child/, 'Clear');
-    expect([read('.cart-what'), read('.quantity h2')]).toEqual(['3 × Child', 'Quantity: Adult']);
+    expect([read('.cart-what'), read('[data-chosen=true]')]).toEqual(['3 × Child', '']);
   });
 
   it('lets no further touch, tap or Enter through to what replaces a button', async () => {
-    vi.spyOn(performance, 'now').mockReturnValue(0);
+    vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 1_000);
     await open();
     await tap(ADULT, CHILD, /^Guest/);
     for (const name of [/^Remove .*Guest/, /^Remove .*Child/])
@@ -254,10 +255,12 @@ describe('a payment of $24', () => {
   it('in cash is rounded to coins', async () => {
     await open({
       site: { ...makeSellingView().site, currency: 'CHF' },
-      events: [{ ...MATCH, categories: [{ id: 'adult', name: 'Adult', price: 2_398 }] }],
+      events: [{ ...MATCH, categories: [{ id: 'adult', name: 'Adult', price: 2_402 }] }],
     });
     await tap(ADULT);
-    expect([read('.checkout-amount'), read('.why')]).toEqual(['CHF 23.98', 'In cash CHF 24.00']);
+    expect([read('.checkout-amount'), read('.why')]).toEqual(['CHF 24.02', 'In cash CHF 24.00']);
+    await tap('Other amount', '2', '4', 'Apply');
+    expect(read('.sell-button:enabled')).toBe('Sell');
     await tap(/30.00 received/);
     expect(read('.why')).toBe('Change CHF 6.00');
   });
@@ -372,6 +375,8 @@ describe('the result', () => {
       refund: { cash: 1_200, card: 0, rounding: 0 },
     });
     expect(read('.result-undone [data-testid=refund-due]')).toMatch(/cash \$12.00$/);
+    for (const clerk of [null, ANN]) await signIn(clerk);
+    expect(read('[data-testid=refund-due]')).toBe('');
   });
 
   it.each<[string, Answers]>([

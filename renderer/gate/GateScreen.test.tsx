@@ -121,6 +121,15 @@ describe('the verdict', () => {
     expect(verdict()).toMatch(/^Ready/);
   });
 
+  it('is no repeat if the same guest leaves at once', async () => {
+    vi.useFakeTimers();
+    await open();
+    await scan(makeAdmission());
+    await tap('Check out');
+    await scan(makeAdmission({ action: 'out' }));
+    expect(verdict()).toMatch(/^Checked out/);
+  });
+
   it('is never that of an earlier guest', async () => {
     await open();
     await scan(makeAdmission());

@@ -12,7 +12,7 @@ export function QuantityRow() {
   });
   return (
     <section className="quantity flex-column" aria-label={messages.sell.quantity}>
-      <h2 className="label truncate">{name === undefined ? messages.sell.quantity : messages.sell.quantityOf(name)}</h2>
+      <h2 className="label truncate">{n === 0 || name === undefined ? messages.sell.noLine : messages.sell.quantityOf(name)}</h2>
       <div className="keys">
         {QUANTITIES.map((quantity) => (
           <button

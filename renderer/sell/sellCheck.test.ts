@@ -61,7 +61,7 @@ describe('Sell', () => {
   });
 
   it('waits until the clerk has confirmed a new price', () => {
-    expect(reasonFor({ cart: [{ ...line(2), price: 90 }] })).toBe('new_price');
+    for (const price of [90, 110]) expect(reasonFor({ cart: [{ ...line(2), price }] })).toBe('new_price');
   });
 
   it('needs a majority, an open event, and an answer to the last sale', () => {

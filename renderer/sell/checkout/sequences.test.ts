@@ -6,6 +6,7 @@ import { expect, it } from 'vitest';
 import type { Order } from '../../../shared/api/checkout';
 import type { ClerkView } from '../../../shared/domain/clerks';
 import { byDepth } from '../../../shared/testing/depth';
+import { slowIt } from '../../../shared/testing/slow';
 import { ANN, BEN } from '../../testing/fixtures';
 import { EXACT_CASH, type Tender } from '../tender';
 import { Counter } from '../testing/counter';
@@ -233,10 +234,11 @@ const BROKEN: [name: string, error: string, reducer: typeof step][] = [
   ],
 ];
 
-it.each(BROKEN)('the rule is broken if %s', (_name, error, reducer) => {
-  const result = fc.check(
-    fc.property(evenings, (steps) => playEvening(steps, reducer)),
-    { seed: 1, numRuns: 1_000, endOnFailure: true },
-  );
-  expect(String(result.errorInstance)).toMatch(new RegExp(error));
-});
+for (const [name, error, reducer] of BROKEN)
+  slowIt(`the rule is broken if ${name}`, () => {
+    const result = fc.check(
+      fc.property(evenings, (steps) => playEvening(steps, reducer)),
+      { seed: 1, numRuns: 1_000, endOnFailure: true },
+    );
+    expect(String(result.errorInstance)).toMatch(new RegExp(error));
+  });
