@@ -173,5 +173,5 @@ async function refetch(query: Query): Promise<void> {
   queuedRefetches.add(query);
   await query.promise?.catch(() => undefined);
   queuedRefetches.delete(query);
-  await queryClient.invalidateQueries({ queryKey: query.queryKey, exact: true });
+  await queryClient.invalidateQueries({ predicate: (other) => other === query });
 }
