@@ -85,9 +85,7 @@ export function MessagesDialog({ notices, unfinishedItems, view, onPrint, onClos
         {renderSales(texts.othersTitle, listUnprinted(false))}
         {renderSales(texts.elsewhereTitle, unreachableSales)}
         {unfinishedItems !== null && !isOffline(view) && actions.length + unprinted.length + unreachableSales.length === 0 && (
-          <StatusLine icon={CircleCheck}>
-            <span>{texts.none}</span>
-          </StatusLine>
+          <StatusLine icon={CircleCheck} text={texts.none} />
         )}
       </ScrollRegion>
       <DialogActions close={messages.common.close} focusClose />

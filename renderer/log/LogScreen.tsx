@@ -99,11 +99,7 @@ const Log = memo(({ applied, traced, onPrint, onTrace }: LogScreenProps & Return
       actions={<LogJumps onNewest={isAtNewest ? null : jumpToNewest} onOldest={isAtOldest ? null : () => jump(firstSlot)} onJump={jump} />}
     >
       <SiteStatus event={choice.scope} />
-      {missing !== null && (
-        <StatusLine data-testid="slot-missed">
-          <span>{messages.log.noSlot(missing, firstSlot, applied)}</span>
-        </StatusLine>
-      )}
+      {missing !== null && <StatusLine data-testid="slot-missed" text={messages.log.noSlot(missing, firstSlot, applied)} />}
       {error !== null && (
         <StatusLine tone="bad" icon={CircleAlert}>
           <ErrorText error={{ ...error, format: () => `${messages.log.failed}: ${error.format()}` }} />

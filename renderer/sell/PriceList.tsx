@@ -19,23 +19,14 @@ const PRICES_IN_SIGHT = 12;
 
 /** The prices of the selected event. All events get the same room for them, so that a price stays in its place. */
 export function PriceList() {
-  const { offers, selected, empty, room, ...common } = useCheckout((state) => {
+  const { offers, selected, empty, room, common } = useCheckout((state) => {
     const { event, offer, n } = findSelected(state);
     // The demo's guide asks for an attempt to sell without a majority.
     const isOnSale = event !== undefined && (canBeSold(event) || (windowMode() === 'demo' && isOffline(state.view)));
-    const room = Math.min(
-      PRICES_IN_SIGHT,
-      Math.max(1, ...state.events.map((other) => (other.open || other === event ? other.categories.length : 0))),
-    );
-    return {
-      event: event?.id ?? '',
-      offers: event?.categories ?? [],
-      selected: offer?.id,
-      empty: n === 0 ? offer?.id : undefined,
-      room,
-      isOnSale,
-      currency: state.view.site.currency,
-    };
+    const counts = state.events.map((other) => (other.open || other === event ? other.categories.length : 0));
+    const room = Math.min(PRICES_IN_SIGHT, Math.max(1, ...counts));
+    const common = { event: event?.id ?? '', isOnSale, currency: state.view.site.currency };
+    return { offers: event?.categories ?? [], selected: offer?.id, empty: n === 0 ? offer?.id : undefined, room, common };
   });
   const list = useSelectionInView<HTMLFieldSetElement>(`${common.event} ${selected}`);
   return (
