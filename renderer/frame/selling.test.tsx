@@ -260,7 +260,7 @@ describe('a payment of $24', () => {
     await tap(ADULT);
     expect([read('.checkout-amount'), read('.why')]).toEqual(['CHF 24.02', 'In cash CHF 24.00']);
     await tap('Other amount', '2', '4', 'Apply');
-    expect(read('.sell-button:enabled')).toBe('Sell');
+    expect([read('.why'), read('.sell-button:disabled')]).toEqual(['In cash CHF 24.00', '']);
     await tap(/30.00 received/);
     expect(read('.why')).toBe('Change CHF 6.00');
   });
