@@ -2,7 +2,8 @@ export { listLedgers, peekAtLog, readHistory, readStoredLog, type StoredHistory 
 export { writeList } from './differences';
 export { enterHandIn, type HandInReport, hasDataOfSite, summarizeHandIn } from './enter';
 export { type HandIn, handInSchema } from './handIn';
-export { importRecords, isOfSite, readLedgerIfRegularFile } from './ledgers';
+export { isOfSite } from './ledgers';
+export { OldLedgers } from './oldLedgers';
 export type { Receiver } from './plan';
 export { NOTHING_UNLOGGED, readHandIn, readLedgerHandIn, toHandIn, type Unlogged } from './read';
 export { countNews, type HandInSummary } from './summary';

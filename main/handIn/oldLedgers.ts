@@ -1,14 +1,27 @@
+import type { Response } from '../../shared/api/responses';
+import type { ImportCommand } from '../../shared/commands/import';
 import { SYSTEM_CLERK } from '../../shared/constants';
 import type { LocalReserveView, ReserveSale } from '../../shared/domain/reserves';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import { AUTO_ID_PREFIX } from '../engine';
-import { importRecords, isOfSite, readLedgerIfRegularFile } from '../handIn';
+import type { OfflineCommand } from '../log/ledger';
 import { isNewerData } from '../storage/errors';
 import { listQuarantinedLedgers } from '../storage/ledgerFile';
 import { deriveReserveId, findSignerStanding, Ledger } from '../tickets';
-import type { HandlerDeps } from './handlers/handler';
-import type { Submitter } from './submitter';
+import { type BaseFields, importRecords, isOfSite, readLedgerIfRegularFile } from './ledgers';
+import type { Receiver } from './plan';
+
+interface Deps extends Receiver {
+  readonly engine: Receiver['engine'] & { readonly isOnline: boolean };
+  log(line: string): void;
+}
+
+interface Submitter {
+  newRequestId(): string;
+  buildBaseFields(request: { readonly id: string; readonly clerk: string }, approver: undefined): BaseFields;
+  submit(command: OfflineCommand | ImportCommand): Promise<Response>;
+}
 
 interface OldLedger {
   readonly file: string;
@@ -33,8 +46,8 @@ export class OldLedgers {
   private isReporting = false;
 
   constructor(
-    private readonly deps: Pick<HandlerDeps, 'self' | 'engine' | 'files' | 'log'>,
-    private readonly submitter: Pick<Submitter, 'submit' | 'newRequestId' | 'buildBaseFields'>,
+    private readonly deps: Deps,
+    private readonly submitter: Submitter,
   ) {}
 
   /** Reads the ledgers. It never rejects, but it hangs if the disk does, so the start must not wait for it. */
