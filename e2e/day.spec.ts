@@ -236,10 +236,8 @@ test(
       await press(printDialog(page(1)), 'Print');
       await expect(printDialog(page(1))).toBeHidden();
       await expect(page(1).getByTestId('result')).toContainText('Printed');
-      await press(page(1), 'Reprint');
-      await press(printDialog(page(1)), 'Receipt only');
-      await expect(printDialog(page(1))).toContainText('Receipt printed by Receipt printer');
-      await press(printDialog(page(1)), 'Done');
+      await press(page(1), 'Receipt');
+      await expect(page(1).getByTestId('toast')).toHaveText('Receipt · Printed');
       await goToScreen(page(1), 'Shift');
       await press(page(1), 'Pay out');
       await page(1).getByLabel('Reason').fill('To the safe');

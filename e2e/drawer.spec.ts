@@ -74,7 +74,7 @@ test('a break, a manager’s refund, corrections and a handover leave the count 
     const details = await selectSale(page, 1);
     await refund(page);
     await press(details, 'Refund receipt');
-    await expect(details.getByTestId('print-row')).toHaveAttribute('data-state', 'done');
+    await expect(page.getByTestId('toast')).toHaveText('Receipt · Saved as PDF');
     await auditScreen(page, 'drawer-refunded');
   });
 

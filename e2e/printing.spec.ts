@@ -15,6 +15,7 @@ import {
   printDialog,
   putInCart,
   resultPanel,
+  selectSale,
   sell,
   setUpManager,
 } from './helpers/clerk';
@@ -189,10 +190,11 @@ test('a double tap sells once, prints once, and makes one copy', async ({ soloSi
   await doubleTap(printButton(page));
   await expect(printDialog(page)).toBeHidden();
   expect(await readPrintState(page, sale)).toMatchObject([{ printed: [1, 1] }]);
-  await press(resultPanel(page), 'Reprint');
+  await press(await selectSale(page), 'Print');
   await doubleTap(printButton(page));
   await expect.poll(() => readPrinted(cups)).toEqual(['1', '1 COPY 1', '2', '2 COPY 1']);
-  await expect(printDialog(page)).toBeHidden();
+  await press(printDialog(page), 'Done');
+  await goToScreen(page, 'Sell');
   await cups.setMode('cancel');
   await sell(page, 1);
   await printButton(page).click();
@@ -216,7 +218,7 @@ test('a ticket that was refunded meanwhile is not printed, and the others are', 
   await printButton(page).click();
   await expect(printDialog(page)).toBeHidden();
   expect(await readPrinted(cups)).toEqual(['2', '3']);
-  await press(resultPanel(page), 'Reprint');
+  await press(await selectSale(page), 'Print');
   await expect(printDialog(page)).toContainText('2 tickets · 1 refunded');
   await execute(page, { op: 'void', sale });
   await expect(printDialog(page)).toContainText('no longer has tickets');
@@ -292,6 +294,7 @@ test('a receipt printer is added in the window, and its drawer opens once for ea
   await call(page, 'lock');
   expect(await countPulsesDuring(() => enterPin(page, 'Maria', '4711').then(waitForCount))).toBe(0);
   await press(page.getByRole('dialog'), 'Cancel');
+  expect(await countPulsesDuring(() => press(page, 'No sale'))).toBe(1);
   await goToScreen(page, 'Printing');
   await press(page, /^Receipt printer/, 'Edit Receipt printer', 'Remove', 'Remove');
   await expect(page.getByTestId('printer').filter({ hasText: 'Receipt printer' })).toBeHidden();

@@ -1,7 +1,8 @@
-import { Banknote, ClipboardCheck, Lock, LogOut, type LucideIcon, Settings2, ShieldAlert } from 'lucide-react';
+import { Banknote, ClipboardCheck, Coins, Lock, LogOut, type LucideIcon, Settings2, ShieldAlert } from 'lucide-react';
 import { hasAccess, MANAGER_PERMISSIONS } from '../../shared/api/access';
 import type { SessionView } from '../../shared/api/session';
 import { notify } from '../api/call';
+import { useNoSale } from '../features/cash/useNoSale';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { List, ListRow } from '../ui/List';
@@ -18,6 +19,7 @@ interface ClerkMenuProps {
 /** The signed-in clerk's menu, with items for the shift, the managers' checks, the settings, locking the screen and signing out. */
 export function ClerkMenu({ name, session, onSettings, onClose }: ClerkMenuProps) {
   const { onNavigate, show } = useNavigation();
+  const noSale = useNoSale();
   const onIncidents = () => show({ showsIncidents: true });
   const renderItem = (Icon: LucideIcon, title: string, hint: string | null, onSelect: () => void) => (
     <ListRow
@@ -36,6 +38,7 @@ export function ClerkMenu({ name, session, onSettings, onClose }: ClerkMenuProps
     <Dialog title={name} onClose={onClose}>
       <List className="scroll">
         {screens.includes('shift') && renderItem(Banknote, messages.shift.title, describeShift(session.shift), () => onNavigate('shift'))}
+        {noSale && renderItem(Coins, texts.noSale, texts.noSaleHint, noSale)}
         {screens.includes('kiosks') && renderItem(ClipboardCheck, messages.ready.title, messages.ready.hint, () => onNavigate('ready'))}
         {hasAccess(session, MANAGER_PERMISSIONS) && renderItem(ShieldAlert, messages.incidents.title, messages.incidents.hint, onIncidents)}
         {renderItem(Lock, texts.lock, texts.lockHint, () => notify('lock'))}

@@ -4,10 +4,13 @@ import { act, fireEvent } from '@testing-library/react/pure';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { ActionState } from '../../shared/api/actions';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
+import type { PrinterView, PrintJob } from '../../shared/api/printing';
 import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import type { ClerkView } from '../../shared/domain/clerks';
-import { setLanguage } from '../messages';
+import { appError } from '../../shared/i18n/messages';
+import { messages, setLanguage } from '../messages';
+import { LASER } from '../printing/testing/fixtures';
 import { dispatch } from '../sell/checkout/store';
 import { CUP, HOLD, MATCH, makeAction, makeRefusal, makeSellingView, makeSold, OFFLINE } from '../sell/testing/fixtures';
 import {
@@ -23,6 +26,7 @@ import {
   makePrintQueue,
   makeSale,
   makeSaleItem,
+  makeSession,
   press,
   render,
   takeSounds,
@@ -172,6 +176,22 @@ describe('the cart', () => {
     expect(kiosk.calls('execute')).toMatchObject([{ hold: HOLD.id, expects: 5_300 }]);
   });
 
+  it.each<[string, Partial<KioskView>]>([
+    ['has ended', { events: [{ ...MATCH, holds: [] }] }],
+    ['needs the network', OFFLINE],
+  ])('stays with its payment, after one tap, if its hold %s', async (_name, fields) => {
+    await open();
+    act(() => dispatch({ type: 'take_hold', event: 'match', hold: HOLD.id }));
+    await tap('2', CHILD, '$30.00 received');
+    await kiosk.push('view', makeSellingView(fields));
+    await tap(sellButton(), 'Keep the cart without the hold');
+    // A double tap would hit the payment, which has returned under the finger.
+    fireEvent.click(control('Card'), { detail: 2 });
+    await tap(sellButton());
+    expect(kiosk.calls('execute')).toMatchObject([{ items: [{ n: 2 }, { n: 1 }], payment: { kind: 'cash', given: 3_000 } }]);
+    expect(kiosk.calls('execute')[0]).not.toHaveProperty('hold');
+  });
+
   it('sells a package as one line', async () => {
     const tickets = [
       { category: 'adult', n: 2 },
@@ -283,6 +303,56 @@ describe('a payment of $24', () => {
     expect(kiosk.calls('print')).toHaveLength(1);
   });
 
+  it('that is split names its cash at every step of Cash instead', async () => {
+    await sellByCard('Part in cash', '9', 'Apply');
+    for (const button of ['Cash instead', 'Other amount']) {
+      await tap(button);
+      expect(textOf()).toContain('If you already have the $9.00 in cash, $15.00 is still due');
+    }
+    await tap('2', '9', 'Apply');
+    await list('asking_cash', { ...lastPending().order, payment: { kind: 'cash', given: 2_900 } });
+    expect(textOf()).toContain('Change $5.00 If you already have the $9.00, take only $20.00 more');
+  });
+
+  it.each([
+    ['by its clerk', ANN, {}, '.result'],
+    ['by a colleague', BEN, {}, '[data-testid=toast]'],
+    ['offline', ANN, OFFLINE, '[data-testid=toast]'],
+  ])('that is split names its cash if it is cancelled %s', async (_name, clerk, fields, selector) => {
+    await sellByCard('Part in cash', '9', 'Apply');
+    await kiosk.push('view', makeSellingView(fields, clerk));
+    await list('asking');
+    await tap('Cancel the sale');
+    await list('cancelling');
+    if (fields !== OFFLINE) {
+      await respond();
+      await kiosk.push('actions', { actions: [] });
+    }
+    expect(read(selector)).toContain('If you have taken the $9.00 in cash, give it back.');
+  });
+
+  it('that is split names its cash if it is refused', async () => {
+    await open();
+    await tap(ADULT, ADULT, 'Other amount', '9', 'Rest by card', sellButton());
+    await respond(makeRefusal('sold_out'));
+    expect(read('.result')).toContain('the $9.00 in cash, give it back');
+  });
+
+  it('by card warns of what happens to its own event, at every step', async () => {
+    await sellByCard();
+    for (const [change, warning, next] of [
+      [{ postponed: true }, /^Match is postponed/, 'Cash instead'],
+      [{ starts: '2099-01-09T19:00:00Z' }, /^Match has just been moved: .*Jan 9/, 'Back to the card'],
+      [{ postponed: true, cancelled: true }, /called off/, 'Approved'],
+    ] as const) {
+      await kiosk.push('view', makeSellingView({ events: [MATCH, { ...CUP, ...change }] }));
+      expect(read('.dialog-warning')).toBe('');
+      await kiosk.push('view', makeSellingView({ events: [{ ...MATCH, ...change }, CUP] }));
+      expect(read('.dialog-warning')).toMatch(warning);
+      await tap(next);
+    }
+  });
+
   it('by card can become cash, with its change', async () => {
     await sellByCard();
     await tap('Cash instead');
@@ -355,7 +425,7 @@ describe('the result', () => {
     for (const [job, text] of [
       [{ sale: '3.1', state: 'done' }, /^Not printed.* Print /],
       [{}, /^Printing/],
-      [{ state: 'done' }, /PDF Reprint/],
+      [{ state: 'done' }, /PDF Receipt/],
     ] as const) {
       await kiosk.push('printQueue', makePrintQueue({ jobs: [makePrintJob(job)] }));
       expect(read('.result-actions')).toMatch(text);
@@ -406,5 +476,86 @@ describe('the result', () => {
     expect([kiosk.calls('print'), takeSounds(), read('.sell')]).toEqual([[], [], '']);
     for (const clerk of [ANN, null, ANN]) await signIn(clerk);
     expect([kiosk.calls('print').length, kiosk.calls('execute').length]).toEqual([printCount, 1]);
+  });
+});
+
+describe('Receipt', () => {
+  const pushQueue = (...receipts: Partial<PrintJob>[]) => {
+    const jobs = receipts.map((fields, copy) => makePrintJob({ id: `${copy}`, kind: 'receipt', tickets: [], copy, ...fields }));
+    return kiosk.push('printQueue', makePrintQueue({ jobs: [makePrintJob({ state: 'done' }), ...jobs] }));
+  };
+  const listReceipts = () => kiosk.calls('print').filter(({ receipt }) => receipt);
+
+  async function sellAndPrint(...receipts: Partial<PrintJob>[]) {
+    await open();
+    await tap(ADULT, sellButton());
+    await respond();
+    await pushQueue(...receipts);
+  }
+
+  it('prints one with one tap, and says what became of it', async () => {
+    await sellAndPrint();
+    let queue = (_ids: string[]) => {};
+    kiosk.answer({ print: () => new Promise((resolve) => (queue = resolve)) });
+    await tap('Receipt', 'Receipt');
+    await pushQueue({});
+    await act(async () => queue(['0']));
+    expect([read('[data-testid=toast]'), isDisabled('Receipt')]).toEqual(['', true]);
+    await pushQueue({ state: 'done' });
+    expect([read('[data-testid=toast]'), isDisabled('Receipt')]).toEqual(['Receipt · Saved as PDF', false]);
+    expect(listReceipts()).toEqual([{ sale: '4.1', receipt: true, printer: null, paper: 'roll80' }]);
+  });
+
+  it.each([
+    [appError('change_waits', '4.1'), 'new payment'],
+    [appError('no_permission'), 'For a copy, ask a manager'],
+  ])('says why it is refused: %s', async (error, text) => {
+    await sellAndPrint();
+    kiosk.answer({ print: () => Promise.reject(error) });
+    await tap('Receipt');
+    expect([read('[data-testid=toast]'), isDisabled('Receipt')]).toEqual([expect.stringContaining(text), false]);
+  });
+
+  it('shows a copy that is stuck, and does not call it printed once it is cancelled', async () => {
+    await sellAndPrint({ state: 'done' }, { reason: 'no_majority' });
+    await tap('Receipt', messages.print.cancelJob);
+    expect([listReceipts(), kiosk.calls('printDecision')]).toEqual([[], [{ id: '1', decision: 'drop' }]]);
+    await pushQueue({ state: 'done' });
+    expect([read('[data-testid=toast]'), isDisabled('Receipt')]).toEqual(['', false]);
+  });
+});
+
+describe('No sale', () => {
+  const receipt = {
+    name: 'receipt:1',
+    label: 'Till',
+    address: '127.0.0.1',
+    paper: 'roll80',
+    hasDrawer: true,
+    proof: 'none',
+    reportsStatus: true,
+  } as const;
+
+  async function openMenu(printer: Partial<PrinterView>, fields: Partial<KioskView> = {}) {
+    const printQueue = makePrintQueue({ printers: [{ ...LASER, receipt, ...printer }] });
+    await open(makeSellingView(fields, BEN), { printQueue, openDrawer: undefined });
+    await tap(/^Ben.*sign out/);
+  }
+
+  it.each([
+    ['ready', /^The drawer opens/],
+    ['unreachable', /need the key/],
+  ] as const)('opens the drawer of a printer that is %s, also offline', async (state, text) => {
+    await openMenu({ state }, OFFLINE);
+    await tap(/^No sale/);
+    expect([kiosk.calls('openDrawer').length, read('[data-testid=toast]')]).toEqual([1, expect.stringMatching(text)]);
+  });
+
+  it.each([
+    ['a drawer', { receipt: { ...receipt, hasDrawer: false } }, {}],
+    ['a shift', {}, { session: makeSession({ clerk: BEN, shift: null }) }],
+  ])('is not offered without %s', async (_name, printer, fields) => {
+    await openMenu(printer, fields);
+    expect(textOf()).not.toContain('No sale');
   });
 });

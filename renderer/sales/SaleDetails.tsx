@@ -1,7 +1,6 @@
 import { type ComponentProps, useState } from 'react';
 import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import { findName, formatCount, groupByEvent } from '../../shared/api/orderText';
-import { isInProgress } from '../../shared/api/printing';
 import type { ScannedTicket } from '../../shared/api/reports';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import { findPackageName, groupByPackage } from '../../shared/domain/packages';
@@ -9,18 +8,16 @@ import type { Payment } from '../../shared/domain/payment';
 import { type AuditStamp, findReplacements } from '../../shared/domain/sales';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { getSiteTime } from '../api/clock';
-import { useCall, useRoute } from '../api/queries';
 import { OnlineDialog } from '../features/actions/OnlineDialog';
 import { useAction } from '../features/actions/useAction';
-import { toast } from '../features/feedback/Toast';
-import { PrintJobRow } from '../features/print-jobs/PrintJobRow';
+import { ReceiptButton } from '../features/print-jobs/ReceiptButton';
 import { findSupersedingReplacement } from '../features/sold-tickets/TicketChoice';
 import { ReplacedCodeWarning, VoidDialog } from '../features/sold-tickets/VoidDialog';
 import { AmountPad } from '../input/AmountPad';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { DialogActions, DialogForm } from '../ui/Dialog';
-import { ErrorLine, toDisplayError } from '../ui/errors';
+import { ErrorLine } from '../ui/errors';
 import { describeEventDate, formatMoney, formatShortDateTime, joinFacts } from '../ui/format';
 import { List, ListRow } from '../ui/List';
 import { Section } from '../ui/layout';
@@ -40,6 +37,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
   const { currency, timeZone } = view.site;
   const { payment, reversals } = sale;
   const isLive = sale.status === 'live';
+  const mayPrint = hasAccess(view.session, PRINT_ACCESS);
   const hints = messages.sales.actionHints;
   const refunded = reversals.reduce((sum, { total }) => sum + total, 0);
   const money = (cents: number) => formatMoney(cents, currency);
@@ -92,11 +90,22 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
       {isLive && (
         <section className="details-actions cluster">
           <SaleAction kind="primary" label={messages.common.print} hint={hints.print} onClick={() => onPrint(sale.sale)} />
+          {mayPrint && (
+            <ReceiptButton key={sale.sale} sale={sale.sale}>
+              {messages.print.receipt}
+            </ReceiptButton>
+          )}
           <SaleAction label={messages.replacing.replace} hint={hints.replace} onClick={() => setDialog('replace')} />
           <SaleAction label={messages.common.refund} hint={hints.refund} onClick={() => setDialog('refund')} />
         </section>
       )}
-      {sale.status === 'void' && hasAccess(view.session, PRINT_ACCESS) && <RefundReceipt sale={sale.sale} view={view} />}
+      {sale.status === 'void' && mayPrint && (
+        <section className="details-actions cluster">
+          <ReceiptButton key={sale.sale} sale={sale.sale} kind="primary">
+            {messages.paper.refundReceipt}
+          </ReceiptButton>
+        </section>
+      )}
       {dialog === 'correct' && <CorrectPaymentDialog {...dialogProps} />}
       {dialog === 'replace' && <ReplaceDialog {...dialogProps} />}
       {dialog === 'refund' && <VoidDialog {...dialogProps} scans={scans} />}
@@ -152,36 +161,6 @@ function Sums({ sale, view, refunded }: { sale: SaleView; view: KioskView; refun
         />
       ))}
     </List>
-  );
-}
-
-function scrollIntoView(element: HTMLElement | null): void {
-  element?.scrollIntoView({ block: 'center' });
-}
-
-/** Prints the receipt of a sale that has no valid tickets left. Any other receipt is printed from the print dialog. */
-function RefundReceipt({ sale, view }: { sale: string; view: KioskView }) {
-  const queue = useRoute('printQueue').data;
-  const print = useCall('print');
-  if (queue === undefined) return null;
-  const job = queue.jobs.findLast((other) => other.sale === sale && other.kind === 'receipt');
-  return (
-    <>
-      {job !== undefined && (
-        <List key={job.state} ref={scrollIntoView} aria-live="polite">
-          <PrintJobRow key={job.id} jobs={[job]} view={view} queue={queue} />
-        </List>
-      )}
-      <section className="details-actions cluster">
-        <Button
-          kind="primary"
-          disabled={print.isPending || (job !== undefined && isInProgress(job))}
-          onClick={() => print.mutate({ ...queue.choice, sale, receipt: true }, { onError: (error) => toast(toDisplayError(error)) })}
-        >
-          {messages.paper.refundReceipt}
-        </Button>
-      </section>
-    </>
   );
 }
 

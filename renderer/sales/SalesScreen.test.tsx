@@ -51,7 +51,8 @@ it('shows the amounts and the state of each sale, and prints the selected one', 
   expect(texts('.details-card button')).toEqual([messages.paper.refundReceipt]);
   await tap(messages.paper.refundReceipt);
   expect(kiosk.calls('print')).toMatchObject([{ sale: '7.1', receipt: true }]);
-  await tap(/Sale.4-1/);
+  await tap(/Sale.4-1/, 'Receipt');
+  expect(kiosk.calls('print')[1]).toMatchObject({ sale: '4.1', receipt: true });
   expect(texts('.details-payment .row-text')).toEqual(['$24.00 · Cash $50.00 received · $26.00 change']);
   await tap(/Sale.6-1/, 'Print');
   expect(texts('.sale-row [aria-pressed=true]')).toEqual([expect.stringContaining('6-1')]);

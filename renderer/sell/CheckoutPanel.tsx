@@ -5,16 +5,17 @@ import { notify } from '../api/call';
 import { useWholeView, windowMode } from '../api/queries';
 import { newRequestId } from '../features/actions/useAction';
 import { DrawerDialog } from '../features/cash/DrawerDialog';
+import { ignoreSlidButtons } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { formatMoney } from '../ui/format';
-import { countTickets, listShortages, totalPrice, withCurrentPrices } from './cart';
+import { type Cart, countTickets, listShortages, totalPrice, withCurrentPrices } from './cart';
 import type { Checkout } from './checkout/state';
 import { dispatch, useCheckout } from './checkout/store';
 import { FittedText } from './FittedText';
 import { PaymentPanel } from './PaymentPanel';
-import { findCartWarning, findDisabledReason, needsOtherKiosks } from './sellCheck';
+import { type DisabledReason, findCartWarning, findDisabledReason, needsOtherKiosks } from './sellCheck';
 import { changeDue, type Tender } from './tender';
 
 function findWarning({ view, events, draft: { cart } }: Checkout): string | null {
@@ -22,6 +23,23 @@ function findWarning({ view, events, draft: { cart } }: Checkout): string | null
     findCartWarning(view, cart, events) ??
     (cart.some((line) => listShortages(line, cart, events).length > 0) ? messages.sell.notEnough : null)
   );
+}
+
+/** Returns the tap that lets a blocked cart be sold. Its button takes the place of the payment. */
+function findRemedy(reason: DisabledReason | null, repricedCart: Cart, currency: string) {
+  const newTotal = () => formatMoney(totalPrice(repricedCart), currency);
+  switch (reason) {
+    case 'new_price':
+      return { type: 'accept_prices', label: messages.cart.newPrice(newTotal()) } as const;
+    case 'package_changed':
+      return { type: 'accept_prices', label: messages.packages.acceptChange(countTickets(repricedCart), newTotal()) } as const;
+    case 'hold_ended':
+    case 'hold_offline':
+    case 'hold_unused':
+      return { type: 'drop_hold', label: messages.holds.drop } as const;
+    default:
+      return null;
+  }
 }
 
 const setTender = (tender: Tender) => dispatch({ type: 'set_tender', tender });
@@ -46,7 +64,7 @@ export function CheckoutPanel() {
   const cashDue = roundToCoins(total, currency);
   const change = changeDue(tender, cashDue);
   const isRounded = tender.kind === 'cash' && cashDue !== total;
-  const newTotal = formatMoney(totalPrice(repricedCart), currency);
+  const remedy = cart.length > 0 && findRemedy(disabledReason, repricedCart, currency);
   return (
     <section className="checkout stack" aria-label={messages.sell.title}>
       <p className="checkout-total flex-row">
@@ -58,11 +76,14 @@ export function CheckoutPanel() {
           <FittedText text={formatMoney(total, currency)} />
         </output>
       </p>
-      {disabledReason === 'new_price' || disabledReason === 'package_changed' ? (
-        <Button className="payment stack" onClick={() => dispatch({ type: 'accept_prices' })}>
-          {disabledReason === 'new_price'
-            ? messages.cart.newPrice(newTotal)
-            : messages.packages.acceptChange(countTickets(repricedCart), newTotal)}
+      {remedy ? (
+        <Button
+          key={remedy.type}
+          className="payment stack"
+          onClickCapture={ignoreSlidButtons}
+          onClick={() => dispatch({ type: remedy.type })}
+        >
+          {remedy.label}
         </Button>
       ) : (
         <PaymentPanel tender={tender} total={total} currency={currency} onTenderChange={setTender} onKeypad={openKeypad} />

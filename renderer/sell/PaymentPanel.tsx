@@ -1,9 +1,9 @@
 import { Banknote, CreditCard, Keyboard } from 'lucide-react';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { roundToCoins } from '../../shared/domain/money';
 import { findLargestBanknote } from '../features/cash/denominations';
 import { AmountPad } from '../input/AmountPad';
-import { ignoreDoubleTap } from '../input/touch';
+import { ignoreDoubleTap, ignoreSlidButtons } from '../input/touch';
 import { messages } from '../messages';
 import { Button, ToggleButton } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
@@ -35,7 +35,7 @@ interface PaymentPanelProps {
 export const PaymentPanel = memo(({ tender, total, currency, onTenderChange, onKeypad }: PaymentPanelProps) => {
   const cashCents = cashPart(tender, total);
   return (
-    <div className="payment stack">
+    <div className="payment stack" onClickCapture={ignoreSlidButtons}>
       <fieldset className="payment-kinds strip" disabled={total === 0}>
         <legend className="visually-hidden">{messages.sales.payment}</legend>
         <ToggleButton
@@ -123,6 +123,7 @@ interface CashDialogProps {
   readonly kind: Tender['kind'];
   /** Whether it offers to pay the rest by card. */
   readonly allowsSplit?: boolean;
+  readonly hint?: ReactNode;
   readonly total: number;
   readonly currency: string;
   readonly onConfirm: (tender: Tender) => void;
@@ -130,7 +131,7 @@ interface CashDialogProps {
 }
 
 /** Asks for a cash amount. For a cash payment, this is the amount received. For a card payment, it is the part paid in cash. */
-export function CashDialog({ kind, allowsSplit, total: price, currency, onConfirm, onClose }: CashDialogProps) {
+export function CashDialog({ kind, allowsSplit, hint, total: price, currency, onConfirm, onClose }: CashDialogProps) {
   const total = kind === 'cash' ? roundToCoins(price, currency) : price;
   const [typedCents, setCents] = useState<number | null>(0);
   const cents = typedCents ?? 0;
@@ -153,6 +154,7 @@ export function CashDialog({ kind, allowsSplit, total: price, currency, onConfir
       <DialogForm className="form-beside" onSubmit={() => isValid && confirm(kind === 'cash' ? { kind, given: cents } : split)}>
         <AmountPad label={title} currency={currency} maxPlausibleCents={total + findLargestBanknote(currency)} onAmountChange={setCents} />
         <p className="given-change bold">{kind === 'cash' ? changeText : charge(remainder)}</p>
+        {hint}
       </DialogForm>
       <DialogActions confirm={messages.payment.apply} disabled={!isValid}>
         {allowsSplit && (

@@ -14,6 +14,7 @@ import { LargeAmount, RefundDue } from '../features/cash/LargeAmount';
 import { AgreementDots, listDots, showsProtocol } from '../features/cluster/AgreementDots';
 import { toast } from '../features/feedback/Toast';
 import { countTickets as countJobTickets, findPrintProgress } from '../features/print-jobs/printStage';
+import { ReceiptButton } from '../features/print-jobs/ReceiptButton';
 import { countLocalStock, isOffline } from '../features/stock/offline';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
@@ -27,6 +28,7 @@ import { type Checkout, findAskedCard, findSelected } from './checkout/state';
 import { dispatch, useCheckout } from './checkout/store';
 import { EventName } from './EventName';
 import { type CompletedSale, type Pending, reduceCartToAvailable, type SaleState, type Sold } from './saleState';
+import { findCashPart } from './tender';
 
 interface ResultPanelProps {
   readonly school: string;
@@ -73,6 +75,10 @@ export function ResultPanel(props: ResultPanelProps) {
 function ResultContent({ state, ...props }: ResultPanelProps & { readonly state: SaleState }) {
   const [currency, isSelling] = useView(({ site, connection }) => [site.currency, connection === 'selling'] as const);
   const offer = useView(({ events }) => reduceCartToAvailable(state, events));
+  const cash = 'pending' in state ? findCashPart(state.pending.order.payment) : 0;
+  const cashBack = cash > 0 && (
+    <p className="result-next dialog-warning semibold">{messages.payment.cashBack(formatMoney(cash, currency))}</p>
+  );
   switch (state.kind) {
     case 'idle':
       return <Idle />;
@@ -84,7 +90,7 @@ function ResultContent({ state, ...props }: ResultPanelProps & { readonly state:
       return (
         <>
           <ResultHeading icon={Undo2} title={messages.result.refused} />
-          <p>{messages.result.cancelledText}</p>
+          {cashBack || <p>{messages.result.cancelledText}</p>}
           <Quote sale={state.pending} />
           <div className="cluster">
             <Button onClick={ignoreDoubleTap(dismiss)}>{messages.common.ok}</Button>
@@ -119,6 +125,7 @@ function ResultContent({ state, ...props }: ResultPanelProps & { readonly state:
           <p>
             <ErrorText error={refusalError(state.refusal)} />
           </p>
+          {cashBack}
           {state.isUnseen && (
             <Button kind="primary" onClick={dismiss}>
               {messages.common.ok}
@@ -269,10 +276,14 @@ function SoldActions({ sold, printed, isPrintStarting, onPrint, onUndo }: Sold &
         {isStalled && <strong className="result-waiting">{messages.print.waitingCount(queuedCount, sold.tickets.length)}</strong>}{' '}
         {{ ...progressLabels, ...printerStates }[progress]}
       </span>
-      {!isStalled && (
-        <Button onClick={ignoreDoubleTap(() => onPrint(sold.sale))}>
-          {progress === 'notPrinted' || progress === 'unknown' ? messages.common.print : messages.result.reprint}
-        </Button>
+      {progress === 'notPrinted' || progress === 'unknown' ? (
+        <Button onClick={ignoreDoubleTap(() => onPrint(sold.sale))}>{messages.common.print}</Button>
+      ) : (
+        !isStalled && (
+          <ReceiptButton key={sold.sale} sale={sold.sale}>
+            {messages.print.receipt}
+          </ReceiptButton>
+        )
       )}
       <Button onClick={ignoreDoubleTap(() => (offline ? toast(inputError(() => messages.reserve.notNow)) : onUndo(sold.sale)))}>
         {messages.result.undo}

@@ -2,6 +2,7 @@ import { useRef, useState } from 'react';
 import type { ActionState } from '../../shared/api/actions';
 import { findName } from '../../shared/api/orderText';
 import type { Response } from '../../shared/api/responses';
+import type { EventState } from '../../shared/domain/events';
 import { roundToCoins } from '../../shared/domain/money';
 import type { Payment } from '../../shared/domain/payment';
 import { call, send } from '../api/call';
@@ -17,13 +18,13 @@ import { Button } from '../ui/Button';
 import { Dialog } from '../ui/Dialog';
 import { useLayoutEffect } from '../ui/effects';
 import { type DisplayError, ErrorLine, refusalError, toDisplayError } from '../ui/errors';
-import { formatMoney, formatTimestamp } from '../ui/format';
+import { describeEventDate, formatMoney, formatTimestamp } from '../ui/format';
 import { toBuyRequest } from './cart';
 import { type CardSale, findAskedCard } from './checkout/state';
 import { dispatch, useCheckout } from './checkout/store';
 import { CashButtons, CashDialog } from './PaymentPanel';
 import { toCompletedSale } from './saleState';
-import { type Tender, toPayment } from './tender';
+import { findCashPart, type Tender, toPayment } from './tender';
 
 /** The dialogs of a sale that appear on any screen: a manager's approval of comps, and the question of a card sale. */
 export function SaleDialogs() {
@@ -101,9 +102,13 @@ function ChargeDialog({ sale, clerk }: { readonly sale: CardSale; readonly clerk
 
   const sold = logged?.status === 'live' && logged.reversals.length > 0 ? toCompletedSale(logged) : response;
   const items = sold.items.map((item) => ({ ...item, eventName: findName(view.events, item.event) }));
+  const cashDue = roundToCoins(response.total, currency);
+  // If the sale has changed, the clerk gives everything back first.
+  const cashPart = card.isChanged ? 0 : findCashPart(response.payment);
+  const tenderHint = cashPart > 0 && <p className="bold">{texts.countCashPart(money(cashPart), money(cashDue - cashPart))}</p>;
   const titles = {
     card: texts.charge(money(owed.card)),
-    tender: texts.cashDue(money(roundToCoins(response.total, currency))),
+    tender: texts.cashDue(money(cashDue)),
     cash: texts.cashDue(money(owed.cash)),
     refunded: texts.changedTitle,
   };
@@ -120,7 +125,11 @@ function ChargeDialog({ sale, clerk }: { readonly sale: CardSale; readonly clerk
           amount={money(payment.change)}
         />
       )}
-      {isTaking && logged?.items.some(({ cancelled }) => cancelled) && <p className="dialog-warning">{texts.calledOff}</p>}
+      {step !== 'refunded' && (
+        <EventWarning events={view.events.filter(({ id }) => items.some(({ event }) => event === id))} timeZone={timeZone} />
+      )}
+      {step === 'tender' && tenderHint}
+      {step === 'cash' && cashPart > 0 && <p className="bold">{texts.withCashPart(money(cashPart), money(payment.given - cashPart))}</p>}
       {step === 'card' && owed.cash > 0 && <p className="bold">{texts.cashPart(money(owed.cash))}</p>}
       <ExcessWarning excess={card.excess} currency={currency} className="dialog-warning" />
       <p className="note">
@@ -132,7 +141,9 @@ function ChargeDialog({ sale, clerk }: { readonly sale: CardSale; readonly clerk
       {isTaking && sale.quote.hasHold && <p className="note">{texts.holdNotRestored}</p>}
       {isTaking && logged?.unreported && <p className="note">{texts.notBackInReserve}</p>}
       {step === 'tender' && <CashButtons given={undefined} {...due} onTenderChange={payCash} onKeypad={() => setKeypadOpen(true)} />}
-      {step === 'tender' && keypadOpen && <CashDialog kind="cash" {...due} onConfirm={payCash} onClose={() => setKeypadOpen(false)} />}
+      {step === 'tender' && keypadOpen && (
+        <CashDialog kind="cash" {...due} hint={tenderHint} onConfirm={payCash} onClose={() => setKeypadOpen(false)} />
+      )}
       <ErrorLine error={error ?? (step === 'card' && answerRefusal ? refusalError(answerRefusal) : null)} />
       <div className="dialog-actions" key={`${step} ${owed.cash} ${owed.card}`}>
         {isTaking && (
@@ -150,5 +161,25 @@ function ChargeDialog({ sale, clerk }: { readonly sale: CardSale; readonly clerk
         )}
       </div>
     </Dialog>
+  );
+}
+
+/** Warns if an event of the sale is called off or postponed, or gets another date while the question is open. */
+function EventWarning({ events, timeZone }: { readonly events: readonly EventState[]; readonly timeZone: string }) {
+  const [before] = useState(events);
+  const postponed = events.find((event) => event.postponed);
+  const moved = events.find(({ id, starts }) => before.some((old) => old.id === id && old.starts !== starts));
+  const texts = messages.payment;
+  const text = events.some(({ cancelled }) => cancelled)
+    ? texts.calledOff
+    : postponed
+      ? texts.postponed(postponed.name)
+      : moved && texts.moved(moved.name, describeEventDate(moved, timeZone));
+  return (
+    text && (
+      <p className="dialog-warning" aria-live="polite">
+        {text}
+      </p>
+    )
   );
 }

@@ -94,7 +94,7 @@ export function findDisabledReason(state: Checkout): DisabledReason | null {
     if (session.shift === null) return 'no_shift';
   }
   if (event === null && cart.length === 0) return 'no_event';
-  if (draft.hold !== null && hold === null) return 'hold_ended';
+  if (draft.hold !== null && hold === null && cart.length > 0) return 'hold_ended';
   const offline = status === 'offline';
   if (offline && hold !== null) return 'hold_offline';
   if (offline && cart.some((line) => line.package)) return 'package_offline';

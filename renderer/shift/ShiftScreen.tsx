@@ -1,10 +1,11 @@
-import { ArrowDownToLine, ArrowLeft, ArrowUpFromLine, LockKeyhole } from 'lucide-react';
+import { ArrowDownToLine, ArrowLeft, ArrowUpFromLine, Coins, LockKeyhole } from 'lucide-react';
 import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
 import { routeQuery, useQuery, useRoute } from '../api/queries';
 import { DrawerDialog, type DrawerOperation } from '../features/cash/DrawerDialog';
+import { useNoSale } from '../features/cash/useNoSale';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
@@ -18,6 +19,7 @@ const SHIFTS_MAX = 50;
 
 export function ShiftScreen({ view }: { view: KioskView }) {
   const { session } = view;
+  const noSale = useNoSale();
   const [drawerStep, setDrawerStep] = useState<DrawerOperation | null>(null);
   const [count, setCount] = useState<'close' | 'takeOver' | null>(null);
   const isCounting = count !== null;
@@ -72,6 +74,11 @@ export function ShiftScreen({ view }: { view: KioskView }) {
           {session.shift === null && shownNumber !== null && openButton}
           {isOwnShift && (
             <>
+              {noSale && (
+                <Button icon={Coins} onClick={noSale}>
+                  {messages.clerkMenu.noSale}
+                </Button>
+              )}
               <Button icon={ArrowDownToLine} onClick={() => setDrawerStep('in')}>
                 {messages.shift.in}
               </Button>

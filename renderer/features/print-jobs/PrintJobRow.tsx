@@ -138,7 +138,7 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
     ...(isAwaitingDecision(job)
       ? [
           offer('copy', isInDoubt ? messages.print.printCopy : messages.print.printAgain),
-          isInDoubt && offer('printed', messages.print.alreadyPrinted),
+          job.kind !== 'report' && mayHavePrinted(job) && offer('printed', messages.print.alreadyPrinted),
           job.kind === 'tickets'
             ? { label: messages.common.refund, onClick: () => setRefundOpen(true) }
             : offer('drop', messages.print.removeJob),

@@ -33,6 +33,8 @@ export function edit(state: Checkout, event: Edit): Checkout {
       return draft.cart.length === 0 ? state : withDraft(state, { ...draft, tender: event.tender });
     case 'take_hold':
       return takeHold(state, event.event, event.hold);
+    case 'drop_hold':
+      return draft.cart.length === 0 ? state : withDraft(state, { ...draft, hold: null });
     case 'clear':
       return forNextCustomer(discardDraft(state));
     case 'bring_back':

@@ -18,7 +18,7 @@ export type Edit =
   | { readonly type: 'burst' | 'scan' }
   | { readonly type: 'set_tender'; readonly tender: Tender }
   | { readonly type: 'take_hold'; readonly event: string; readonly hold: string }
-  | { readonly type: 'clear' | 'bring_back' | 'accept_prices' | 'edit_order' | 'dismiss' }
+  | { readonly type: 'clear' | 'bring_back' | 'accept_prices' | 'drop_hold' | 'edit_order' | 'dismiss' }
   | { readonly type: 'ask'; readonly kind: 'quantity' | 'cash' }
   | { readonly type: 'open_screen' | 'close_question' };
 
@@ -60,4 +60,5 @@ export type Effect =
   | { readonly type: 'show_refusal'; readonly refusal: Refusal }
   /** Names a sale's change, unless its result is on screen. */
   | { readonly type: 'show_change'; readonly sold: CompletedSale }
-  | { readonly type: 'show_cancel_saved'; readonly isCard: boolean };
+  /** Says what no result will: that the cancellation of a `waiting` sale needs the network, and the cents of its part in `cash`. */
+  | { readonly type: 'show_cancelled'; readonly waiting?: 'card' | 'pending'; readonly cash: number };

@@ -212,7 +212,7 @@ describe('a sale', () => {
     counter.show(OFFLINE);
     for (const _ of [1, 2]) counter.dispatch({ type: 'actions', actions: [makeAction('1.1', counter.requests[0]!.order, 'cancelling')] });
     counter.dispatch({ type: 'card_cancelled', clerk: ANN.id, id: '1.1' });
-    expect([counter.state.sale, listEffects(counter)]).toEqual([{ kind: 'idle' }, ['show_cancel_saved']]);
+    expect([counter.state.sale, listEffects(counter)]).toEqual([{ kind: 'idle' }, ['show_cancelled']]);
   });
 
   it('by card prints for the clerk who approved it just before a lock', () => {

@@ -10,7 +10,7 @@ import { findLastSaleId, IDLE, toPendingSale, withAgreement } from '../saleState
 import { followCalendar, isMoved } from '../selection';
 import { edit, forNextCustomer, resumeDraft } from './edit';
 import type { CheckoutEvent } from './events';
-import { applyOutcome, followActions, followSale, sell, sellRest, submit } from './sale';
+import { applyOutcome, cancelCard, followActions, followSale, sell, sellRest, submit } from './sale';
 import { type Checkout, type ClerkState, EMPTY_DRAFT, findSelected, isEmpty, listEvents, type Step } from './state';
 
 const NEW_CLERK: ClerkState = {
@@ -76,7 +76,7 @@ function reduce(state: Checkout, event: CheckoutEvent): Step {
         'sold' in sale && sale.sold.sale === event.sale ? { ...state, sale: { kind: 'undone', sold: sale.sold, isOwn: true } } : state,
       ];
     case 'cancel_card':
-      return [{ ...state, cancelledCard: event.id }];
+      return cancelCard(state, event.id);
     case 'sale_changed':
       return [followSale(state, event.sale)];
     default:

@@ -10,7 +10,7 @@ import { isOffline } from '../../features/stock/offline';
 import { findCategory, totalPrice } from '../cart';
 import { type CompletedSale, IDLE, isPending, reduceCartToAvailable, stateAfterSaleUpdate, toSold } from '../saleState';
 import { findDisabledReason } from '../sellCheck';
-import { toPayment, toTender } from '../tender';
+import { findCashPart, toPayment, toTender } from '../tender';
 import { forNextCustomer } from './edit';
 import type { Effect, Outcome } from './events';
 import { type Checkout, type Draft, findHold, isEmpty, type Step } from './state';
@@ -47,6 +47,18 @@ export function submit(state: Checkout, pending: PendingSale): Step {
     { ...forNextCustomer(state), absent, beforeKeys: null, cleared: null, sale: { kind: 'selling', pending } },
     { type: 'send', pending },
   ];
+}
+
+/** *Cancel the sale*. Its result names a part in cash, but a colleague's sale has no result, and a cart hides it. */
+export function cancelCard(old: Checkout, id: string): Step {
+  const [state, cash] = [{ ...old, cancelledCard: id }, findCashOfCard(old, id)];
+  const getsResult = old.sale.kind === 'idle' && old.sale.unpaid?.id === id && isEmpty(old.draft);
+  return cash === 0 || getsResult ? [state] : [state, { type: 'show_cancelled', cash }];
+}
+
+function findCashOfCard({ actions }: Checkout, id: string | null): number {
+  const response = actions.find(({ command }) => command.requestId === id)?.response;
+  return response?.ok && response.op === 'buy' ? findCashPart(response.payment) : 0;
 }
 
 /** Applies an outcome of the clerk who is selling. `isLate` means that it has waited for them. */
@@ -118,14 +130,14 @@ export function followActions(old: Checkout): Step {
   if (find(cancelledCard)?.state === 'cancelling' && view.connection !== 'selling')
     return [
       { ...state, cancelledCard: null, sale: sale.kind === 'idle' && sale.unpaid ? IDLE : sale },
-      { type: 'show_cancel_saved', isCard: true },
+      { type: 'show_cancelled', waiting: 'card', cash: findCashOfCard(state, cancelledCard) },
     ];
   if (!isPending(sale)) return [state];
   const kind = find(sale.pending.id)?.state;
   if (kind === 'cancelling' && isOffline(view))
     return [
       { ...state, sale: IDLE },
-      { type: 'show_cancel_saved', isCard: false },
+      { type: 'show_cancelled', waiting: 'pending', cash: findCashPart(sale.pending.order.payment) },
     ];
   return [kind === 'checking' || kind === 'cancelling' ? { ...state, sale: { ...sale, kind } } : state];
 }

@@ -15,7 +15,7 @@ import type { Effect, Outcome } from './events';
 /** What belongs to the customer at the counter. Nothing else passes from one clerk to the next. */
 export interface Draft {
   readonly cart: Cart;
-  /** The id of the hold that the customer collects. It stays until the cart is sold or cleared. */
+  /** The id of the hold that the customer collects. It stays until the cart is sold or cleared, or the clerk drops it. */
   readonly hold: string | null;
   readonly tender: Tender;
 }

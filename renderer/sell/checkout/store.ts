@@ -84,6 +84,7 @@ export function startCheckout(ownScreens: Screens): () => void {
 function execute(effect: Effect, clerk: string): unknown {
   // Whatever is shown waits for React's own microtask, because the clerk's screens may be just returning from a lock.
   const afterRender = queueMicrotask;
+  const money = (cents: number) => formatMoney(cents, store.getState()!.view.site.currency);
   switch (effect.type) {
     case 'load':
       // A change of session cancels the query, and the next seller loads again.
@@ -105,13 +106,18 @@ function execute(effect: Effect, clerk: string): unknown {
       if (screens.showsSell(clerk)) return;
       // Going to Sell would lose an open dialog.
       return afterRender(() => (isDialogOpen() ? toast(refusalError(effect.refusal)) : screens.show(clerk, { page: 'sell' })));
-    case 'show_change': {
+    case 'show_change':
       if (screens.showsSell(clerk) && showsResult(effect.sold.sale)) return;
-      const text = messages.payment.change(formatMoney(effect.sold.payment.change, store.getState()!.view.site.currency));
-      return afterRender(() => toast(text, { stays: true }));
+      return afterRender(() => toast(messages.payment.change(money(effect.sold.payment.change)), { stays: true }));
+    case 'show_cancelled': {
+      const { payment, reserve } = messages;
+      const { cash, waiting } = effect;
+      const texts = [
+        cash > 0 && payment.cashBack(money(cash)),
+        waiting && { card: payment.cancelSaved, pending: reserve.cancelled }[waiting],
+      ];
+      return afterRender(() => toast(texts.filter(Boolean).join(' '), { stays: cash > 0 }));
     }
-    case 'show_cancel_saved':
-      return afterRender(() => toast(effect.isCard ? messages.payment.cancelSaved : messages.reserve.cancelled));
   }
 }
 

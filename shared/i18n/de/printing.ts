@@ -19,6 +19,7 @@ export const print: Catalogue['print'] = {
   printNumber: (n) => `${n} drucken`,
   receipt: 'Beleg',
   receiptOnly: 'Nur Beleg',
+  noReceiptCopy: 'Dieser Beleg wurde schon gedruckt. Für eine Kopie die Leitung bitten, sich anzumelden.',
   receiptCopy: (n) => `Beleg, Kopie ${n}`,
   again: 'Kopien drucken',
   copies: (n) => `Diese Tickets wurden schon ausgestellt und werden mit KOPIE ${n} gekennzeichnet.`,

@@ -18,6 +18,7 @@ export const print = {
   printNumber: (n: number) => `Print ${n}`,
   receipt: 'Receipt',
   receiptOnly: 'Receipt only',
+  noReceiptCopy: 'This receipt has been printed already. For a copy, ask a manager to sign in.',
   receiptCopy: (n: number) => `Receipt, copy ${n}`,
   again: 'Print copies',
   copies: (n: number) => `These tickets were already issued. They will be marked COPY ${n}.`,
