@@ -24,7 +24,7 @@ const SLOW_FILES = [
   'main/mesh/{floods,servers,strangers,trust}.test.ts',
   'main/printing/{cups,queue,testing/*,escpos/{faults,link,profiles,spooler}}.test.ts',
   'main/reports/{attendanceTotals,evenings,reports}.test.ts',
-  'main/requests/{codes,pinGuard,pinReset}.test.ts',
+  'main/{requests/gate/codes,signIn/pinGuard,signIn/pinReset}.test.ts',
   'main/simulator/{gray.test.ts,scenarios/!(choosing|clients|membership|pending|splits|undo).test.ts}',
   'main/site/{installation,site}.test.ts',
   'main/storage/{anchor,collection,diskErrors,history,ledgerFile,owner,store}.test.ts',

@@ -39,8 +39,8 @@ it.for(SEEDS)(
 );
 
 const REQUESTS = 'main/requests/requests.ts';
-const OUTBOX = 'main/requests/outbox.ts';
-const CARD_SALE = 'main/requests/cardSale.ts';
+const OUTBOX = 'main/outbox/outbox.ts';
+const CARD_SALE = 'main/outbox/cardRules.ts';
 const RED_VARIANTS: readonly [string, SourcePatch, Pick<Customer, 'ending' | 'faults'> & Partial<Customer>, RegExp][] = [
   ['prints before the answer', [REQUESTS, 'this.actions.isUnpaid(sale)', 'false'], { ending: 'approved', faults: {} }, /can be printed/],
   [

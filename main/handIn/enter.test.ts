@@ -9,7 +9,7 @@ import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { HistoryVerifier } from '../operator/historyVerifier';
 import { member } from '../paxos/fixtures';
 import { SalesTotals } from '../reports/salesTotals';
-import { readCode } from '../requests/codes';
+import { readCode } from '../requests/gate/codes';
 import { Keyring } from '../site/keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from '../site/keys';
 import { signTicketCode } from '../site/ticketCode';

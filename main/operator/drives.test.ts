@@ -5,7 +5,7 @@ import { execOutput } from '../../e2e/harness/process';
 import { tempPath } from '../../shared/testing/folder';
 import { IS_WINDOWS } from '../../shared/testing/platform';
 import { skipBecause } from '../../shared/testing/skip';
-import { findImports } from '../requests/handlers/import';
+import { findImports } from '../requests/kiosks/import';
 import { MARKER_FILE, readOwner } from '../storage/format';
 import { LEDGER_FILE } from '../storage/ledgerFile';
 import { FOLDER_ENTRIES_MAX, listFolder, listMountPoints } from './drives';

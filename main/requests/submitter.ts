@@ -1,13 +1,13 @@
 import { randomBytes } from 'node:crypto';
-import type { Refusal, Response } from '../../shared/api/responses';
-import { type Command, findLoggedDefinition } from '../../shared/commands';
+import { type Refusal, type Response, refusalFactory } from '../../shared/api/responses';
+import { type Command, type CommandBase, findLoggedDefinition } from '../../shared/commands';
 import type { ChangeCommand } from '../../shared/commands/change';
 import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../shared/commands/fields';
 import type { CommandResult } from '../../shared/commands/results';
 import { OPERATOR, usesDrawer } from '../../shared/domain/clerks';
 import { messageFields, toMessageFields } from '../../shared/i18n/messages';
 import { checkAtDoor, NO_MAJORITY_MS, type Outcome } from '../engine';
-import { type CommandBase, explainNotSent, explainOutcome, type HandlerDeps, refusalFactory } from './handlers/handler';
+import { explainNotSent, explainOutcome, type HandlerDeps } from './handler';
 
 const ID_BYTES = 6;
 /** The polling interval for a request that arrives during startup and waits for the kiosk to read its log. */
@@ -26,10 +26,7 @@ export class Submitter {
   }
 
   /** Returns the fields common to all commands. `approver` is the manager who authorized the request, if any. */
-  buildBaseFields(
-    request: { readonly id?: string | undefined; readonly clerk?: string | undefined },
-    approver: string | undefined,
-  ): CommandBase {
+  buildBaseFields(request: { readonly id?: string | undefined; readonly clerk?: string | undefined }, approver?: string): CommandBase {
     const requestId = request.id ?? this.newRequestId();
     return {
       requestId,

@@ -16,7 +16,7 @@ import { BACKUP_JOBS } from '../operator/backupJobs';
 import { Reports, type ReportsDeps } from '../reports/reports';
 import { needsCashDrawer } from '../requests/cashDrawer';
 import { resultToResponse } from '../requests/submitter';
-import { createSession, hashTestPin } from '../requests/testing/session';
+import { createSession, hashTestPin } from '../signIn/testing/session';
 import { Tickets } from '../tickets';
 import { batch, bootstrapSite, event } from '../tickets/fixtures';
 import { createRunningRoutes, type RouteDeps } from './routes';

@@ -47,7 +47,7 @@ import { listUsbPrinters } from '../printing/escpos/usb';
 import { includesTicket, type TicketRef } from '../printing/jobs';
 import { receiptPrinterFormSchema, receiptPrinterNameSchema } from '../printing/store';
 import { writeToFolder } from '../reports/exportFiles';
-import { findImports } from '../requests/handlers/import';
+import { findImports } from '../requests/kiosks/import';
 import { generateResetCode } from '../site/backupCode';
 import { dataFolder } from '../site/folders';
 import { readImportFile } from '../storage/importFile';

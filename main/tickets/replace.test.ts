@@ -3,7 +3,7 @@ import { toLoggedCommand } from '../../shared/api/log';
 import type { AdmitCommand } from '../../shared/commands/admit';
 import { type PrintResult, print } from '../../shared/commands/print';
 import { formatPrintKinds } from '../../shared/i18n/ticketText';
-import { UnprintedSales } from '../requests/unprintedSales';
+import { UnprintedSales } from '../reports/unprintedSales';
 import { deriveSecret } from './commands/replace';
 import { buy } from './fixtures';
 import { Ledger } from './ledger';

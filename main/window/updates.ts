@@ -3,8 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import { pageChoicesSchema, TURN_MS } from '../../shared/domain/updates';
 import type { RunningKiosk } from '../kiosk';
+import type { UpdaterMachine } from '../kiosk/updater';
 import type { PrintQueue } from '../printing';
-import type { UpdaterMachine } from '../requests/updater';
 import { openStateFile } from '../storage/stateFile';
 import { findReplacement, isDebianPackage } from './debianPackage';
 

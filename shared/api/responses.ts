@@ -6,7 +6,7 @@ import type { ShowSummary } from '../commands/show';
 import type { Permission } from '../constants';
 import type { RequestId } from '../domain/ids';
 import type { AuditStamp } from '../domain/sales';
-import type { LocalizedMessage } from '../i18n/messages';
+import type { LocalizedMessage, MessageFields } from '../i18n/messages';
 import type { LogEntryView } from './log';
 
 /**
@@ -76,6 +76,12 @@ export interface Refusal extends RefusalDetails {
 }
 
 export type Response = Exclude<OkResponse, ShowSummary> | ShowResponse | Refusal;
+
+/** Returns a function that builds the refusals of one request. `requestId` is omitted for requests that have no id, such as reads. */
+export function refusalFactory(op: string, requestId?: string) {
+  const id = requestId === undefined ? {} : { requestId };
+  return (reason: Refusal['reason'], explanation: MessageFields): Refusal => ({ ok: false, op, ...id, reason, ...explanation });
+}
 
 /** Reports whether a retry would get the same response. It may not after these refusals, which come from the kiosk and not the log. */
 export function isFinal(response: Response): boolean {

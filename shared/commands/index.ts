@@ -89,6 +89,8 @@ const [firstSchema, ...otherSchemas] = LOGGED_COMMANDS.map((definition) => defin
 export const commandSchema = z.discriminatedUnion('op', [firstSchema!, ...otherSchemas]);
 /** A command: the form in which a request is stored in the log. */
 export type Command = z.infer<typeof commandSchema>;
+/** The fields that every command has. */
+export type CommandBase = Pick<Command, 'requestId' | 'kiosk' | 'clerk' | 'issued' | 'at' | 'approver'>;
 
 type KnownDefinition = (typeof COMMANDS)[number];
 export type AnyLoggedCommandDefinition = (typeof LOGGED_COMMANDS)[number];

@@ -2,7 +2,7 @@ import type { NewSite } from '../../../shared/api/assistant';
 import { type KioskSpec, siteSchema } from '../../../shared/domain/site';
 import { listLocalIpAddresses } from '../../mesh/addresses';
 import { findFreePorts } from '../../pairing/joiner';
-import { hashPin } from '../../requests/pins';
+import { hashPin } from '../../signIn/pins';
 import { generateBackupCode, hashResetCode } from '../../site/backupCode';
 import { generateUid, pinKeys } from '../../site/create';
 import type { KioskFiles } from '../../site/keyFiles';

@@ -1,0 +1,42 @@
+import type { AdmitCommand } from '../../../shared/commands/admit';
+import { gateAcceptsEvent, sortByDate } from '../../../shared/domain/eventTimes';
+import { listPossibleCodes } from '../../../shared/domain/listCodes';
+import type { GuestList } from '../../../shared/domain/lists';
+import { listEventIds } from '../../tickets';
+import type { HandlerDeps } from '../handler';
+
+/** A code of a guest list, at one of the list's events. */
+export type ListTicket = Required<Pick<AdmitCommand, 'list' | 'event' | 'number'>>;
+type Gate = Pick<AdmitCommand, 'gate' | 'at'>;
+
+/**
+ * Returns what a scan may stand for: a ticket for each list that has or had its code, and each of that list's events that the gate
+ * accepts, the earliest first. If the gate accepts none of them, it returns the nearest one, so that the refusal can name it, unless the code may be on a list that this kiosk can't check.
+ * @param readings the scan in each keyboard layout
+ */
+export function findListTickets(readings: readonly string[], gate: Gate, deps: HandlerDeps): ListTicket[] {
+  const { lists, inventory } = deps.engine.tickets;
+  const matches = lists.current.flatMap((list) => {
+    const digest = deps.links.listKeys.findDigester(list.id);
+    if (digest === null) return [];
+    const numbers = listPossibleCodes(readings, list.cards).flatMap((code) => lists.findNumber(list.id, digest(code)) ?? []);
+    const number = numbers.find((other) => lists.isListed(other)) ?? numbers[0];
+    return number === undefined ? [] : listEventIds(list).map((event) => ({ list: list.id, event, number }));
+  });
+  const dated = matches.map((ticket) => ({ ...inventory.get(ticket.event)!.spec, ticket }));
+  const tickets = sortByDate(dated, gate.at).map(({ ticket }) => ticket);
+  const accepted = tickets.filter(({ event }) => isAccepted(event, gate, deps));
+  return accepted.length > 0 || findUncheckableList(gate, deps) !== undefined ? accepted : tickets.slice(0, 1);
+}
+
+/** Returns a list for one of the gate's events whose key this kiosk lacks, if there is one. */
+export function findUncheckableList(gate: Gate, deps: HandlerDeps): GuestList | undefined {
+  const isUncheckable = (list: GuestList) =>
+    list.count > 0 && !deps.links.listKeys.ids.includes(list.id) && listEventIds(list).some((event) => isAccepted(event, gate, deps));
+  return deps.engine.tickets.lists.current.find(isUncheckable);
+}
+
+function isAccepted(event: string, { gate, at }: Gate, { engine }: HandlerDeps): boolean {
+  const { inventory } = engine.tickets;
+  return gateAcceptsEvent(gate, inventory.get(event)!.spec, inventory.schedule, at);
+}

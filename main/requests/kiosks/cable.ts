@@ -1,0 +1,19 @@
+import { type Response, refusalFactory } from '../../../shared/api/responses';
+import type { CableRequest } from '../../../shared/commands/cable';
+import { messageFields } from '../../../shared/i18n/messages';
+import { isInstalled } from '../../site/remedies';
+import type { HandlerDeps } from '../handler';
+
+/** Cuts or restores this kiosk's links. Only a kiosk of the demo does that. */
+export async function handleCable({ op, kiosks }: CableRequest, { self, files, links, feed }: HandlerDeps): Promise<Response> {
+  const refuse = refusalFactory(op);
+  if (!files.site.demo || isInstalled()) return refuse('not_allowed', messageFields('cable_only_in_demo'));
+  const others = links.addresses.all().flatMap(({ kiosk }) => (kiosk === self.id ? [] : kiosk));
+  const stranger = kiosks?.find((kiosk) => !others.includes(kiosk));
+  if (stranger !== undefined) return refuse('bad_request', messageFields('no_such_link', stranger));
+  if (kiosks === undefined) await links.setUnplugged(op === 'unplug' ? 'all' : []);
+  else if (op === 'plug' || links.unplugged !== 'all')
+    await links.setUnplugged(others.filter((kiosk) => (kiosks.includes(kiosk) ? op === 'unplug' : links.isUnpluggedFrom(kiosk))));
+  feed.scheduleUrgentUpdate();
+  return { ok: true, op, unplugged: links.unplugged };
+}
