@@ -38,14 +38,14 @@ it.for(SEEDS)(
   },
 );
 
-const REQUESTS = 'main/requests/requests.ts';
+const CARDS = 'main/outbox/cardSales.ts';
 const OUTBOX = 'main/outbox/outbox.ts';
 const CARD_SALE = 'main/outbox/cardRules.ts';
 const RED_VARIANTS: readonly [string, SourcePatch, Pick<Customer, 'ending' | 'faults'> & Partial<Customer>, RegExp][] = [
-  ['prints before the answer', [REQUESTS, 'this.actions.isUnpaid(sale)', 'false'], { ending: 'approved', faults: {} }, /can be printed/],
+  ['prints before the answer', [CARDS, 'this.isUnpaid(sale)', 'false'], { ending: 'approved', faults: {} }, /can be printed/],
   [
     'does not let a cancellation wait for the report',
-    [REQUESTS, 'return mustWait ?', 'return false ?'],
+    ['main/requests/sales/soldTickets.ts', 'return mustWait ?', 'return false ?'],
     { ending: 'cancel', faults: { 'during the sale': ['outage'] } },
     /cancellation was refused/,
   ],

@@ -13,17 +13,24 @@ import { Driver, type DriverListener, type KioskEffect } from '../driver/driver'
 import { Links } from '../driver/links';
 import { SlowMotion } from '../driver/slowMotion';
 import { Engine, type StopReason } from '../engine';
+import { OldLedgers } from '../handIn/oldLedgers';
 import { History } from '../history/history';
 import { AutomaticBackups, createJobRunner } from '../operator/automaticBackups';
-import type { Actions } from '../outbox/actions';
-import type { Outbox } from '../outbox/outbox';
+import { Actions } from '../outbox/actions';
+import { CardSales } from '../outbox/cardSales';
+import { Outbox } from '../outbox/outbox';
+import { Questions } from '../outbox/questions';
+import type { Inviter } from '../pairing/inviter';
 import { Reports } from '../reports/reports';
 import { UnprintedSales } from '../reports/unprintedSales';
 import { readCode, signCode } from '../requests/gate/codes';
-import { listAddresses } from '../requests/kiosks/invite';
+import { createInviter, listAddresses } from '../requests/kiosks/invite';
 import { Requests } from '../requests/requests';
+import { Reprinter } from '../requests/sales/reprint';
+import { Submitter } from '../requests/submitter';
 import { type BackOffFile, openBackOffFile, PinGuard } from '../signIn/pinGuard';
-import type { ClerkSession } from '../signIn/session';
+import { PinReset } from '../signIn/pinReset';
+import { ClerkSession } from '../signIn/session';
 import { hashResetCode } from '../site/backupCode';
 import { buildEmergencySheet } from '../site/emergencySheet';
 import { dataFolder, highWaterMarkFolder } from '../site/folders';
@@ -44,6 +51,7 @@ import { APP_VERSION } from '../version';
 import { createEngineConfig } from './engineConfig';
 import { type Ending, FATAL_STATUS, HEALING } from './failStop';
 import { openStore } from './openStore';
+import { createService } from './service';
 import {
   FINISH_BACKUP_TIMEOUT_MS,
   FINISH_WORK_TIMEOUT_MS,
@@ -55,6 +63,7 @@ import {
   STOP_POLL_MS,
   STOP_TIMEOUT_MS,
 } from './timing';
+import { Updater } from './updater';
 
 /** A process heals its kiosk at most this often, so that it does not go on for ever on a disk that damages everything. */
 const HEAL_COUNT_MAX = 3;
@@ -77,7 +86,7 @@ export interface KioskOptions extends KioskArguments {
   /** Called once the data folder is locked and it is safe to open files in it. If the callback returns a promise, startup waits for it. */
   readonly onFolderLocked: (folder: string) => unknown;
   /** Called as soon as the window can show the kiosk. At that point the kiosk has no links yet, and may still fail to start. */
-  readonly onCreated?: (kiosk: Pick<RunningKiosk, 'service' | 'session' | 'dataFolder'>) => void;
+  readonly onCreated?: (kiosk: Pick<RunningKiosk, 'service' | 'session' | 'updater' | 'dataFolder'>) => void;
   readonly onStopping?: () => void;
 }
 
@@ -119,7 +128,14 @@ export async function startKiosk(options: KioskOptions): Promise<{ readonly ok: 
 
 /** A running kiosk. It creates the components, passes the engine's effects to them, and starts and stops them in order. */
 class Kiosk implements DriverListener {
-  readonly service: Requests;
+  readonly service: ReturnType<typeof createService>;
+  readonly requests: Requests;
+  readonly cards: CardSales;
+  readonly pinReset: PinReset;
+  readonly inviter: Inviter;
+  readonly reprinter: Reprinter;
+  readonly updater: Updater;
+  readonly oldLedgers: OldLedgers;
   readonly outbox: Outbox;
   readonly actions: Actions;
   readonly session: ClerkSession;
@@ -228,11 +244,30 @@ class Kiosk implements DriverListener {
     this.reports = createReports(files, history, engine, this.links);
     const { links, backups, reports, pins } = this;
     const parts = { self, files, history, engine, driver, links, backups, feed, log };
-    this.service = new Requests({ ...parts, reports, pins, stop: () => void this.stop() });
-    this.outbox = this.service.outbox;
-    this.actions = this.service.actions;
-    this.session = this.service.session;
-    this.status = new Status({ ...parts, incidents }, this.service);
+
+    const submitter = new Submitter(parts);
+    const questions = new Questions(path.join(dataFolder, 'questions.json'));
+    const resume: Requests['resume'] = (...args) => this.requests.resume(...args);
+    this.outbox = new Outbox({ file: path.join(dataFolder, 'actions.json'), notes: questions, resume, log });
+    this.cards = new CardSales(this.outbox, questions, {
+      findSale: (id) => engine.findSale(id),
+      getFormat: () => this.service.format,
+      getSignIn: () => this.session.signInCount,
+    });
+    this.actions = new Actions(this.outbox, this.cards);
+    this.pinReset = new PinReset({ ...parts, submitter });
+    this.inviter = createInviter(parts);
+    this.reprinter = new Reprinter(parts);
+    const { outbox, cards, pinReset, inviter, reprinter } = this;
+    const isDemo = files.site.demo ?? false;
+    this.session = new ClerkSession({ ...parts, kiosk: self.id, isDemo, pins, pinReset, getRequests: () => this.requests });
+    const handlerDeps = { ...parts, reports, submitter, outbox, cards, inviter, reprinter, stop: () => void this.stop() };
+    this.requests = new Requests(handlerDeps, this.session);
+    this.service = createService(this.requests, this.actions, handlerDeps);
+
+    this.updater = new Updater({ self: self.id, engine, requests: this.service, onChange: () => feed.scheduleUrgentUpdate() });
+    this.oldLedgers = new OldLedgers(parts, submitter);
+    this.status = new Status({ ...parts, incidents }, this);
     this.unprintedSales = new UnprintedSales(engine);
   }
 
@@ -325,9 +360,9 @@ class Kiosk implements DriverListener {
       throw error;
     }
     const { metrics, log } = this.options;
-    const renderMetrics = () => this.service.metrics.render(this.feed.view, process.memoryUsage.rss());
+    const renderMetrics = () => this.requests.metrics.render(this.feed.view, process.memoryUsage.rss());
     if (metrics !== null) this.metrics = await startMetrics(metrics, renderMetrics, log);
-    void this.service.oldLedgers.load();
+    void this.oldLedgers.load();
     this.tick();
     this.housekeepingTimer = setInterval(() => this.tick(), HOUSEKEEPING_INTERVAL_MS);
     this.periodicTasksTimer = setInterval(() => void this.runPeriodicTasks(), PERIODIC_TASKS_INTERVAL_MS);
@@ -412,7 +447,7 @@ class Kiosk implements DriverListener {
     if (this.hasFailed) return;
     this.links.historyExchange.tick();
     this.links.listKeys.tick();
-    void this.service.oldLedgers.tick();
+    void this.oldLedgers.tick();
   }
 
   /**

@@ -159,7 +159,7 @@ it('a kiosk without a vote restarts without a turn, once a voter has come back w
   const { engine, link, send } = openSite();
   const report = { version: '1.9.0' };
   const view = () => ({ ...createSite([{ membership: 'learner' }, { report }, {}]), ...link, update: updater.view() });
-  const updater: Updater = new Updater({ self: 1, engine, requests: { handle: expect.unreachable, view } as never, onChange() {} });
+  const updater: Updater = new Updater({ self: 1, engine, requests: { handle: () => expect.unreachable(), view }, onChange() {} });
   updater.setInstalled('2.0.0-1', { isBusy: () => false, restart() {} });
   const restarts = () => updater.step({ isIdle: true, choices: {} }).then(() => updater.view().isRestarting);
   expect(await restarts()).toBe(false);

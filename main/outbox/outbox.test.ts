@@ -2,27 +2,36 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { DELAY_THRESHOLD_MS } from '../../shared/api/actions';
+import type { MutatingRequest } from '../../shared/api/requests';
 import type { RefusalReason, Response } from '../../shared/api/responses';
 import type { Command } from '../../shared/commands';
+import type { CancelCommand } from '../../shared/commands/cancel';
+import type { PaymentCommand } from '../../shared/commands/payment';
 import { tempPath } from '../../shared/testing/folder';
+import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { quarantine } from '../storage/quarantine';
-import { Actions, type ActionsDeps } from './actions';
-import { findTarget, Outbox, RETRY_MS, type Resubmit } from './outbox';
+import { Actions } from './actions';
+import { type Attempt, final, refusedHere } from './attempt';
+import { type CardRole, CardSales, type CardSalesDeps } from './cardSales';
+import { Outbox, type OutboxDeps, RETRY_MS, type Submission } from './outbox';
+import { Questions } from './questions';
 
 const BASE = { kiosk: 1, clerk: 'ann', issued: 7, at: 0 };
 const PAY_OUT: Command = { ...BASE, op: 'shift', requestId: 'a', action: { kind: 'out', cents: 5_000, reason: 'ice', shift: 1 } };
 const BUY: Command = { ...BASE, op: 'buy', requestId: 'b', items: [{ event: 'match', category: 'adult', n: 1 }], secret: 1 };
-const CANCEL: Command = { ...BASE, op: 'cancel', requestId: 'c', target: 'b' };
+const CANCEL: CancelCommand = { ...BASE, op: 'cancel', requestId: 'c', target: 'b' };
 const SUCCESS = { ok: true } as Response;
 const allVisible = () => true;
 const refusal = (reason: RefusalReason): Response => ({ ok: false, op: 'shift', reason, message: '' });
+const endWith = (response: Response): Attempt =>
+  response.ok ? final(response) : response.reason === 'timeout' ? { kind: 'try-again', response } : refusedHere(response);
 
 let file: string;
 /** Sale 8.1, as the log has it. */
-let sale: NonNullable<ReturnType<ActionsDeps['findSale']>>;
+let sale: NonNullable<ReturnType<CardSalesDeps['findSale']>>;
 beforeEach(() => {
   const payment = { kind: 'card', given: 900, change: 0, rounding: 0 } as const;
-  sale = { requestId: 'b', kiosk: 1, clerk: 'ann', status: 'live', total: 900, payment, reversals: [] };
+  sale = { sale: '8.1', requestId: 'b', kiosk: 1, clerk: 'ann', status: 'live', total: 900, payment, reversals: [] };
   file = tempPath('actions.json');
   vi.useFakeTimers({ toFake: ['setTimeout'] });
 });
@@ -31,17 +40,26 @@ const readSaved = (): unknown => JSON.parse(readFileSync(file, 'utf8'));
 
 /** Creates the outbox as a new process would. Its retries get the given responses in order. */
 function start(...retryResponses: Response[]) {
-  const resubmit = vi.fn<Resubmit>(async () => retryResponses.shift()!);
-  const outbox = new Outbox(file, resubmit, () => undefined);
-  const actions = new Actions(outbox, { findSale: (id) => (id === '8.1' ? sale : null), getCurrency: () => 'USD', getSignIn: () => 1 });
+  const resubmit = vi.fn<OutboxDeps['resume']>(async () => endWith(retryResponses.shift()!));
+  const questions = new Questions(tempPath('questions.json'));
+  const outbox = new Outbox({ file, notes: questions, resume: resubmit, log() {} });
+  const cards = new CardSales(outbox, questions, {
+    findSale: (id) => (id === '8.1' ? sale : null),
+    getFormat: () => VENUE_SETTINGS,
+    getSignIn: () => 1,
+  });
+  const actions = new Actions(outbox, cards);
   outbox.restore();
-  const run = (command: Command, send: () => Response | Promise<Response>) =>
-    outbox.run(command.requestId, { ...command, target: findTarget(command), signIn: 1 }, async () => ({
+  const run = (fields: Command, send: () => Response | Promise<Response>, role: CardRole = fields.op === 'buy' ? 'may-ask' : 'answer') => {
+    const command = { ...fields };
+    const submission: Submission = { command, send: async () => endWith(await send()), explain: (why) => why };
+    return outbox.run(
+      command.requestId,
       command,
-      isCardStep: 'payment' in command,
-      send: async () => send(),
-      explain: (refusal) => refusal,
-    }));
+      { clerk: command.clerk, signIn: 1 },
+      async () => cards.enter(command, role) ?? submission,
+    );
+  };
   /** Resolves once the command is sent, with a function that responds to it and returns the outcome. */
   const startInFlight = (command: Command) =>
     new Promise<(response: Response) => Promise<Response>>((onSent) => {
@@ -56,7 +74,7 @@ function start(...retryResponses: Response[]) {
           ),
       );
     });
-  return { outbox, actions, resubmit, run, startInFlight };
+  return { outbox, actions, cards, resubmit, run, startInFlight };
 }
 
 it('saves a command before it is sent, and keeps it until its own clerk has seen the outcome', async () => {
@@ -92,7 +110,7 @@ it('continues after a restart, even if the outcome was known but not seen', asyn
   await start().run(PAY_OUT, () => SUCCESS);
   const { actions, resubmit } = start(SUCCESS);
   await expect.poll(() => actions.view(allVisible).actions).toMatchObject([{ response: SUCCESS }]);
-  expect(resubmit).toHaveBeenCalledExactlyOnceWith(PAY_OUT, true, expect.anything());
+  expect(resubmit).toHaveBeenCalledExactlyOnceWith(PAY_OUT, { isRestored: true, onProgress: expect.anything() });
 });
 
 it('does not say that nothing was done if the log has forgotten an action from before the restart', async () => {
@@ -172,7 +190,7 @@ it('shows a cancellation only once it is on disk', async () => {
   vi.advanceTimersByTime(DELAY_THRESHOLD_MS);
   const pendingSend = startInFlight(CANCEL);
   // Only microtasks run here, so the write can't have finished.
-  while (outbox.findPendingCommand('c') !== CANCEL) await Promise.resolve();
+  while (outbox.findPendingCommand('c') === null) await Promise.resolve();
   expect(actions.view(allVisible).actions).toMatchObject([{ state: 'checking' }]);
   await pendingSend;
   expect(actions.view(allVisible).actions).toMatchObject([{ state: 'cancelling' }]);
@@ -180,7 +198,7 @@ it('shows a cancellation only once it is on disk', async () => {
 
 it('refuses a request that throws before it is saved, and frees its id', async () => {
   const { outbox, run } = start();
-  expect(await outbox.run('a', PAY_OUT, () => Promise.reject(new Error('bug')))).toMatchObject({ reason: 'faulty' });
+  expect(await outbox.run('a', PAY_OUT, { clerk: 'ann' }, () => Promise.reject(new Error('bug')))).toMatchObject({ reason: 'faulty' });
   expect(await run(PAY_OUT, () => SUCCESS)).toBe(SUCCESS);
 });
 
@@ -194,7 +212,8 @@ it('retries a saved command whose attempts throw, because it may have been sent'
 describe('a card sale', () => {
   const CARD_BUY: Command = { ...BUY, payment: { kind: 'card' } };
   const SOLD = { ok: true, op: 'buy', sale: '8.1', requestId: 'b', payment: { kind: 'card' } } as Response;
-  const TO_CASH: Command = { ...BASE, op: 'payment', requestId: 'p', sale: '8.1', payment: { kind: 'cash' } };
+  const TO_CASH: PaymentCommand = { ...BASE, op: 'payment', requestId: 'p', sale: '8.1', payment: { kind: 'cash' } };
+  const isAnswer = (cards: CardSales, request: MutatingRequest) => cards.findRole(request, 'none') === 'answer';
   const SALE = { sale: '8.1', requestId: 'b' };
   const findState = (actions: Actions) => actions.view(allVisible).actions.find(({ command }) => command.op === 'buy')?.state;
 
@@ -210,47 +229,39 @@ describe('a card sale', () => {
 
   it.each(Object.entries(STATES))('in the state %s takes only its answers', async (state, [reach, isUnpaid, isOpen, answers]) => {
     const kiosk = start();
-    const { actions } = kiosk;
+    const { cards, actions } = kiosk;
     await reach(kiosk);
     vi.advanceTimersByTime(DELAY_THRESHOLD_MS);
-    expect([findState(actions), actions.isUnpaid(SALE), actions.hasOpenCardSale, actions.hasOpenAction]).toEqual([
-      state,
-      isUnpaid,
-      isOpen,
-      isOpen,
-    ]);
-    const taken = [CANCEL, TO_CASH].filter((answer) => actions.isCardAnswer(answer as never)).map(({ op }): string => op);
+    expect([findState(actions), cards.isUnpaid(SALE), cards.hasOpenSale, actions.hasOpenAction]).toEqual([state, isUnpaid, isOpen, isOpen]);
+    const taken = [CANCEL, TO_CASH].filter((answer) => isAnswer(cards, answer)).map(({ op }): string => op);
     if ((await actions.acknowledge('b', allVisible).catch(() => null)) !== null) taken.push('approved');
     expect(taken.join(' ')).toBe(answers);
   });
 
   it('is approved only once that is on disk, and takes no other answer from the tap on', async () => {
-    const { actions, run } = start();
+    const { cards, actions, run } = start();
     await run(CARD_BUY, () => SOLD);
-    expect(actions.isCardAnswer({ ...TO_CASH, payment: { kind: 'split', cash: 1 } })).toBe(false);
+    expect(isAnswer(cards, { ...TO_CASH, payment: { kind: 'split', cash: 1 } })).toBe(false);
     rmSync(file);
     mkdirSync(file);
     await expect(actions.acknowledge('b', allVisible)).rejects.toThrow("can't write");
     expect(findState(actions)).toBe('asking');
     rmSync(file, { recursive: true });
     const approval = actions.acknowledge('b', allVisible);
-    expect([actions.isCardAnswer(CANCEL), actions.isUnpaid(SALE)]).toEqual([false, true]);
+    expect([isAnswer(cards, CANCEL), cards.isUnpaid(SALE)]).toEqual([false, true]);
     expect(await approval).toEqual({ cash: 0, card: 900 });
-    expect([readSaved(), actions.isUnpaid(SALE)]).toEqual([[], false]);
+    expect([readSaved(), cards.isUnpaid(SALE)]).toEqual([[], false]);
   });
-
-  const runPaid = (outbox: Outbox) =>
-    outbox.run('b', CARD_BUY, async () => ({ command: CARD_BUY, send: async () => SOLD, explain: (why) => why }));
 
   /** How a card sale gets into the outbox, and its state after a restart. */
   const ORIGINS: Record<string, [(outbox: ReturnType<typeof start>) => Promise<unknown>, string]> = {
     'the window': [({ run }) => run(CARD_BUY, () => SOLD), 'asking'],
-    'the console': [({ outbox }) => runPaid(outbox), 'done'],
+    'the console': [({ run }) => run(CARD_BUY, () => SOLD, 'none'), 'done'],
     'a repeat after its approval': [
-      async ({ outbox, actions, run }) => {
+      async ({ actions, run }) => {
         await run(CARD_BUY, () => SOLD);
         await actions.acknowledge('b', allVisible);
-        await runPaid(outbox);
+        await run(CARD_BUY, () => SOLD, 'none');
       },
       'done',
     ],
@@ -259,9 +270,9 @@ describe('a card sale', () => {
 
   it.each(Object.entries(ORIGINS))('from %s is asked about after a restart only if it is unpaid', async (_, [save, state]) => {
     await save(start());
-    const { actions } = start(SOLD);
+    const { cards, actions } = start(SOLD);
     await expect.poll(() => findState(actions)).toBe(state);
-    expect(actions.isUnpaid(SALE)).toBe(state === 'asking');
+    expect(cards.isUnpaid(SALE)).toBe(state === 'asking');
   });
 
   it('keeps its question while 0.4.0 runs, whose own card sales get none', async () => {
@@ -290,7 +301,7 @@ describe('a card sale', () => {
   it('is not approved while a cancellation is still being checked at this kiosk', async () => {
     const { outbox, actions, run } = start();
     await run(CARD_BUY, () => SOLD);
-    void outbox.run('c', CANCEL, () => new Promise(() => {}));
+    void outbox.run('c', CANCEL, { clerk: 'ann' }, () => new Promise(() => {}));
     await expect(actions.acknowledge('b', allVisible)).rejects.toThrow('has just changed');
   });
 
@@ -327,24 +338,24 @@ describe('a card sale', () => {
     [SUCCESS, []],
     [refusal('no_shift'), ['payment not_changed']],
   ])('takes cash without a network, and never asks again: the log responds %j', async (response, states) => {
-    const { actions, run, resubmit } = start();
+    const { cards, actions, run, resubmit } = start();
     resubmit.mockReturnValue(new Promise(() => {}));
     await run(CARD_BUY, () => SOLD);
     void run(TO_CASH, () => refusal('no_majority'));
     await expect.poll(() => resubmit.mock.calls).toHaveLength(1);
     await actions.acknowledge('b', allVisible, IN_CASH);
     expect([readSaved(), listStates(actions)]).toEqual([[TO_CASH], ['payment changing']]);
-    expect([actions.isUnpaid(SALE), actions.isChanging('8.1'), actions.hasOpenCardSale]).toEqual([false, true, true]);
+    expect([cards.isUnpaid(SALE), cards.findObstacle('8.1', 'money') !== null, cards.hasOpenSale]).toEqual([false, true, true]);
     const restarted = start(response).actions;
     await expect.poll(() => listStates(restarted)).toEqual(states);
     await expect.poll(readSaved).toEqual(response.ok ? [] : [TO_CASH]);
   });
 
   it('is asked about again if the change is refused before the cash is taken', async () => {
-    const { actions, run } = start();
+    const { cards, actions, run } = start();
     await run(CARD_BUY, () => SOLD);
     await run(TO_CASH, () => refusal('no_shift'));
-    expect([listStates(actions), actions.isCardAnswer(TO_CASH)]).toEqual([['buy asking'], true]);
+    expect([listStates(actions), isAnswer(cards, TO_CASH)]).toEqual([['buy asking'], true]);
     await expect(actions.acknowledge('b', allVisible, IN_CASH)).rejects.toThrow('has just changed');
   });
 

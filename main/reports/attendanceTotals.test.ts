@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { attendance } from '../../shared/commands/attendance';
 import { DAY_MS, HOUR_MS } from '../../shared/constants';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
-import { handleAttendance } from '../requests/reads/attendance';
+import { handleAttendance } from '../requests/reads/reports';
 import type { Tickets } from '../tickets';
 import { applyOne, batch, bootstrapSite, buy, event, type PartialCommand } from '../tickets/fixtures';
 import { Rows } from '../tickets/rows';

@@ -4,7 +4,7 @@ import type { SaleView } from '../../shared/api/service';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import { localized } from '../../shared/i18n/messages';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
-import { handleRefunds } from '../requests/reads/refunds';
+import { handleRefunds } from '../requests/reads/reports';
 import { Tickets } from '../tickets';
 import { applyOne, batch, bootstrapSite, buy, event, PIN } from '../tickets/fixtures';
 import { Rows } from '../tickets/rows';

@@ -1,11 +1,12 @@
 import { expect, it } from 'vitest';
-import type { KioskView, NotSelling } from '../../shared/api/service';
+import type { NotSelling } from '../../shared/api/service';
 import { NO_SITE } from '../../shared/i18n/formatters';
 import { formatNotSelling, localized, messageFields } from '../../shared/i18n/messages';
+import { AWAY, createSite } from '../../shared/readiness/fixtures';
 import { formatResponse } from '../client/format';
 import { addCause } from './noMajority';
 
-const KIOSKS = [1, 2, 3].map((id) => ({ id, membership: 'member', commitIndex: id === 3 ? 9 : null })) as unknown as KioskView['kiosks'];
+const KIOSKS = createSite([AWAY, AWAY, {}]).kiosks;
 
 function refuse(notSellingCause: NotSelling, fields = messageFields('unable', 'sold', notSellingCause, 3), unplugged = [1, 2]) {
   const view = { kiosks: KIOSKS, notSellingCause, reason: formatNotSelling(notSellingCause, 3) };

@@ -1,23 +1,27 @@
 import { randomBytes } from 'node:crypto';
+import type { MutatingRequest } from '../../shared/api/requests';
 import { type Refusal, type Response, refusalFactory } from '../../shared/api/responses';
 import { type Command, type CommandBase, findLoggedDefinition } from '../../shared/commands';
-import type { ChangeCommand } from '../../shared/commands/change';
 import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../shared/commands/fields';
 import type { CommandResult } from '../../shared/commands/results';
 import { OPERATOR, usesDrawer } from '../../shared/domain/clerks';
-import { messageFields, toMessageFields } from '../../shared/i18n/messages';
+import { localized, type MessageFields, messageFields, type RefusalPhrase, toMessageFields } from '../../shared/i18n/messages';
 import { checkAtDoor, NO_MAJORITY_MS, type Outcome } from '../engine';
-import { explainNotSent, explainOutcome, type HandlerDeps } from './handler';
+import { type Attempt, final, refusedHere, tryAgain } from '../outbox/attempt';
+import type { StatusDeps } from '../status/status';
 
 const ID_BYTES = 6;
 /** The polling interval for a request that arrives during startup and waits for the kiosk to read its log. */
 const STARTUP_POLL_MS = 100;
 
+type SubmitterDeps = Pick<StatusDeps, 'self' | 'engine' | 'driver' | 'feed'>;
+type Applied = Extract<Outcome, { kind: 'applied' }>;
+
 /** Submits the commands of this kiosk's clients to the engine, one attempt at a time, and turns their outcomes into responses. */
 export class Submitter {
   private requestCount = 0;
 
-  constructor(private readonly deps: HandlerDeps) {}
+  constructor(private readonly deps: SubmitterDeps) {}
 
   /** Returns an id that can't be guessed from earlier ones. */
   newRequestId(): string {
@@ -26,7 +30,7 @@ export class Submitter {
   }
 
   /** Returns the fields common to all commands. `approver` is the manager who authorized the request, if any. */
-  buildBaseFields(request: { readonly id?: string | undefined; readonly clerk?: string | undefined }, approver?: string): CommandBase {
+  buildBaseFields(request: Pick<MutatingRequest, 'id' | 'clerk'>, approver?: string): CommandBase {
     const requestId = request.id ?? this.newRequestId();
     return {
       requestId,
@@ -67,28 +71,47 @@ export class Submitter {
   }
 
   /** Checks and sends a command that is one of several steps of a request. */
-  async submit(command: Exclude<Command, ChangeCommand>, timeoutMs?: number): Promise<Response> {
-    return (await this.check(command)) ?? this.send(command, timeoutMs);
+  async submit(command: Command, timeoutMs?: number): Promise<Response> {
+    return (await this.check(command)) ?? toAttempt(command, await this.send(command, timeoutMs)).response;
   }
 
-  async send(command: Exclude<Command, ChangeCommand>, timeoutMs?: number): Promise<Response> {
-    const outcome = await this.sendForOutcome(command, timeoutMs);
-    return 'ok' in outcome ? outcome : resultToResponse(command.op, command.requestId, outcome.result);
-  }
-
-  /** Resolves with a command's result, or with a refusal that says why there is none. */
-  async sendForOutcome(command: Command, timeoutMs = DEFAULT_REQUEST_TIMEOUT_MS): Promise<Extract<Outcome, { kind: 'applied' }> | Refusal> {
-    const { op, requestId } = command;
+  /** Hands a command to the engine. Resolves with its result, or with an attempt that says why there is none. */
+  async send(command: Command, timeoutMs = DEFAULT_REQUEST_TIMEOUT_MS): Promise<Applied | Attempt<Refusal>> {
     const outcome = await this.deps.driver.request(command, timeoutMs);
-    if (outcome.kind === 'applied') return outcome;
-    return refusalFactory(op, requestId)(...explainOutcome(outcome, requestId, findLoggedDefinition(op).refusalPhrase, this.deps));
+    return outcome.kind === 'applied' ? outcome : this.explain(outcome, command, findLoggedDefinition(command.op).refusalPhrase);
+  }
+
+  /** Says why a request has ended without a result. `phrase` selects the verb in the message, as in "nothing was sold". */
+  explain(outcome: Exclude<Outcome, Applied>, request: { op: string; requestId: string }, phrase: RefusalPhrase): Attempt<Refusal> {
+    const { problem, otherLog } = this.deps.engine;
+    const refuse = refusalFactory(request.op, request.requestId);
+    switch (outcome.kind) {
+      case 'timeout':
+        return tryAgain(request);
+      case 'no_majority':
+        return refusedHere(refuse('no_majority', explainNotSent(phrase, this.deps)));
+      case 'refused':
+        return refusedHere(refuse(outcome.reason, toMessageFields(outcome.why)));
+      case 'faulty':
+        return refusedHere(refuse('faulty', toMessageFields(problem ?? otherLog ?? localized('stopped'))));
+    }
   }
 }
 
-/**
- * Turns the log's result into a response. It does not handle membership changes or theft reports, whose handlers build their own responses.
- */
-export function resultToResponse(op: Exclude<Command['op'], 'change'>, requestId: string, result: CommandResult): Response {
+/** Returns the message for a request that was never sent, with the same reason that the kiosk's screen shows. */
+export function explainNotSent(refusalPhrase: RefusalPhrase, { self, feed }: SubmitterDeps): MessageFields {
+  const { reserve, notSellingCause } = feed.sharedView;
+  if (reserve?.alone && notSellingCause?.kind !== 'stalled') return messageFields('only_selling', refusalPhrase);
+  return messageFields('unable', refusalPhrase, notSellingCause, self.id);
+}
+
+/** Takes the log's result, if there is one, as the final response. */
+export function toAttempt({ op, requestId }: Command, outcome: Applied | Attempt): Attempt {
+  return outcome.kind === 'applied' ? final(resultToResponse(op, requestId, outcome.result)) : outcome;
+}
+
+/** Turns the log's result into a response. The handlers of membership changes and theft reports build their own. */
+export function resultToResponse(op: Command['op'], requestId: string, result: CommandResult): Response {
   if (
     result.ok &&
     (result.op === 'change' || result.op === 'stolen' || result.op === 'enrol' || result.op === 'lend' || result.op === 'settle')

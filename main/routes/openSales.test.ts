@@ -18,10 +18,10 @@ function openKiosk() {
   const sale = (id: string) => ({ sale: id, requestId: id, kiosk: id === 'other' ? 2 : 1, status: 'live', items: ITEMS });
   const subscribe = vi.fn();
   const unpaid = new Set<string>();
-  const actions = { isUnpaid: (ref: { sale: string }) => unpaid.has(ref.sale) };
+  const cards = { isUnpaid: (ref: { sale: string }) => unpaid.has(ref.sale) };
   const kiosk = {
     outbox: { on() {} },
-    actions,
+    cards,
     service: { view: () => view, sale, subscribe },
     unprintedSales: { list: () => ['own', 'other'].map(sale) },
   };

@@ -20,7 +20,7 @@ export class OpenSales {
   private offerTimes = new Map<string, number>();
 
   constructor(
-    private readonly kiosk: Pick<RunningKiosk, 'service' | 'outbox' | 'actions' | 'unprintedSales'>,
+    private readonly kiosk: Pick<RunningKiosk, 'service' | 'outbox' | 'cards' | 'unprintedSales'>,
     private readonly queue: Pick<PrintQueue, 'view' | 'forSale' | 'subscribe'>,
     private readonly onChange: () => void,
   ) {
@@ -55,7 +55,7 @@ export class OpenSales {
     );
     const nextView = {
       version: this.currentView.version,
-      unprinted: [...localSales.values()].filter((ref) => !isBeingCancelled(view, ref.requestId) && !this.kiosk.actions.isUnpaid(ref)),
+      unprinted: [...localSales.values()].filter((ref) => !isBeingCancelled(view, ref.requestId) && !this.kiosk.cards.isUnpaid(ref)),
       remoteSales: this.findRemoteSales(indexedSales, view),
     };
     if (isDeepStrictEqual(nextView, this.currentView)) return;

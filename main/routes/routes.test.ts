@@ -41,7 +41,7 @@ const ROLES: Readonly<Record<string, Session>> = {
   signed_out: { state: 'signed_out', clerk: null },
 };
 
-function routesFor(session: Session, mode: WindowMode = 'plain', service: object = {}): RouteTable {
+function routesFor(session: Session, mode: WindowMode = 'plain', parts: object = {}): RouteTable {
   const view = () => ({
     session: { ...session, shift: { shift: 4_242 } },
     kiosk: { id: 1 },
@@ -58,7 +58,8 @@ function routesFor(session: Session, mode: WindowMode = 'plain', service: object
   });
   const deps = {
     kiosk: {
-      service: { view, sale: (id: string) => ({ items: ITEMS, receipts: id === '2.1' ? 0 : 1 }), ...service },
+      service: { view, sale: (id: string) => ({ items: ITEMS, receipts: id === '2.1' ? 0 : 1 }) },
+      ...parts,
       session: {
         view: () => session,
         hasLog: session.hasLog ?? true,
@@ -271,7 +272,7 @@ it.each<[string, Session, string]>([
       await router('cancelInvitation', undefined);
       return { ok: true, op: 'invite', ...inviter.open([], vi.fn()) };
     };
-    const router = routerFor(session, routesFor(session, 'plain', { inviter, handle }));
+    const router = routerFor(session, routesFor(session, 'plain', { inviter, service: { handle } }));
     expect(await router(name, argument), name).toMatchObject({ ok: true });
     expect(inviter.view().state, name).toBe(state);
   }

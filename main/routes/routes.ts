@@ -78,7 +78,6 @@ export interface KioskLifecycle {
 }
 
 export interface RouteDeps {
-  /** The running kiosk. Its `service` is the `Requests` object of `requests.ts`. */
   readonly kiosk: RunningKiosk;
   readonly exportFolder: string;
   readonly queue: PrintQueue;
@@ -148,7 +147,7 @@ function requireLog(session: RunningKiosk['session'], access: Access): Access {
 
 /** The routes that the page needs for its first render. They are served while the kiosk is still starting. */
 export function createStartupRoutes(
-  { service, session }: Pick<RunningKiosk, 'service' | 'session'>,
+  { service, session, updater }: Pick<RunningKiosk, 'service' | 'session' | 'updater'>,
   settings: SettingsFile,
   mode: WindowMode,
 ) {
@@ -177,7 +176,7 @@ export function createStartupRoutes(
     ),
     saveCheckout: route(['sell'], checkoutStateSchema, (checkout) => {
       savedCheckout = { checkout, clerk: session.clerk!.id };
-      service.updater.hasCart = checkout.cart.length > 0 || checkout.pending !== null;
+      updater.hasCart = checkout.cart.length > 0 || checkout.pending !== null;
     }),
   } satisfies RouteTable;
 }
@@ -214,7 +213,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     if (response.ok && response.op === 'invite' && 'code' in response) {
       pairingCode = response.code;
       // The session has ended meanwhile, so the page's cancellation has come too early.
-      if (session.clerk?.id !== clerk) service.inviter.cancel(pairingCode);
+      if (session.clerk?.id !== clerk) kiosk.inviter.cancel(pairingCode);
     }
     return hideExpectedCash(response);
   };
@@ -261,7 +260,7 @@ export function createRunningRoutes(deps: RouteDeps) {
   const findPrintableSale = (id: string, isReceipt = false) => {
     const sale = service.sale(id);
     if (sale === null) throw appError('not_committed', id);
-    const obstacle = service.findObstacle(id, isReceipt ? 'receipt' : 'tickets');
+    const obstacle = kiosk.cards.findObstacle(id, isReceipt ? 'receipt' : 'tickets');
     if (obstacle !== null) throw new AppError(obstacle);
     return sale;
   };
@@ -297,9 +296,9 @@ export function createRunningRoutes(deps: RouteDeps) {
   return {
     /** Signing in also unlocks a locked screen. */
     signIn: route('anyone', signInSchema, (credentials) => session.signIn(credentials.clerk, credentials.pin)),
-    checkResetCode: route('anyone', pinResetSchema.omit({ pin: true }), (request) => service.pinReset.check(request)),
+    checkResetCode: route('anyone', pinResetSchema.omit({ pin: true }), (request) => kiosk.pinReset.check(request)),
     /** Sets a manager's PIN with the emergency sheet's reset code. */
-    resetPin: route('anyone', pinResetSchema, (request) => service.pinReset.run(request)),
+    resetPin: route('anyone', pinResetSchema, (request) => kiosk.pinReset.run(request)),
     signOut: route('clerk', noArgument, () => session.signOut()),
     lock: route('anyone', noArgument, () => session.lock()),
 
@@ -351,9 +350,9 @@ export function createRunningRoutes(deps: RouteDeps) {
     ),
     membershipChanges: route(['kiosks'], noArgument, () => reports.membershipChanges()),
     /** Returns the state of the invitation that the page has opened. The page is not notified when it expires, and must poll. */
-    invitation: route(['kiosks'], noArgument, () => service.inviter.view(pairingCode)),
+    invitation: route(['kiosks'], noArgument, () => kiosk.inviter.view(pairingCode)),
     /** Cancels the invitation if the page has opened it. Anyone may call this, because the code must also end when the screen locks. */
-    cancelInvitation: route('anyone', noArgument, () => service.inviter.cancel(pairingCode)),
+    cancelInvitation: route('anyone', noArgument, () => kiosk.inviter.cancel(pairingCode)),
     /** Checks a manager's PIN at the start of a guided flow. It grants nothing: each step of the flow sends the PIN again. */
     checkManager: route('clerk', signInSchema, (approval) => session.requireManager(approval)),
     machine: route('clerk', noArgument, () => ({ isInstalled: lifecycle.isInstalled, addresses: kiosk.addresses })),
@@ -370,9 +369,9 @@ export function createRunningRoutes(deps: RouteDeps) {
     }),
     /** The page calls this every second during an update. */
     stepUpdate: route('anyone', z.strictObject({ isIdle: z.boolean(), choices: pageChoicesSchema.strict() }), (page) =>
-      service.updater.step(page),
+      kiosk.updater.step(page),
     ),
-    restartForUpdate: managerRoute('clerk', approvalArgumentSchema, () => service.updater.restart(), { isRepair: () => true }),
+    restartForUpdate: managerRoute('clerk', approvalArgumentSchema, () => kiosk.updater.restart(), { isRepair: () => true }),
     startOver: managerRoute(
       'clerk',
       approvalArgumentSchema.extend({ language: z.enum(LANGUAGES) }),

@@ -49,7 +49,10 @@ function createKiosk({ demo = false, hasLog = true } = {}) {
   };
   const session = createSession(tickets, {
     isDemo: demo,
-    requests: { handle: (request) => execute({ request }), findPendingCommand: (id) => (OPEN_COMMANDS[id] as Command | undefined) ?? null },
+    getRequests: () => ({
+      handle: (request) => execute({ request }),
+      findPendingCommand: (id) => (OPEN_COMMANDS[id] as Command | undefined) ?? null,
+    }),
     driver: {
       confirm: async () => {
         fake.catchUp?.();
@@ -493,7 +496,12 @@ describe('a demo', () => {
       return refusalFactory(request.op, 'id')(reason, messageFields('stopped'));
     };
     const driver = { confirm: async () => true };
-    const other = createSession(tickets, { kiosk: 2, isDemo: true, driver, requests: { handle, findPendingCommand: () => null } });
+    const other = createSession(tickets, {
+      kiosk: 2,
+      isDemo: true,
+      driver,
+      getRequests: () => ({ handle, findPendingCommand: () => null }),
+    });
     vi.spyOn(other, 'findShift').mockReturnValue(null);
     expect(await other.trySignInDemoClerk()).toBe(false);
     reason = 'not_allowed';

@@ -29,7 +29,7 @@ export interface ClerkSessionDeps {
   readonly pins: Pick<PinGuard, 'check'>;
   readonly pinReset: Pick<PinReset, 'findPendingPin'>;
   readonly feed: Pick<ViewFeed, 'scheduleUrgentUpdate'>;
-  readonly requests: Pick<KioskService, 'handle'> & {
+  readonly getRequests: () => Pick<KioskService, 'handle'> & {
     /** Returns this kiosk's pending command with the given request id, or null if there is none. */
     findPendingCommand(id: string): Command | null;
   };
@@ -176,7 +176,7 @@ export class ClerkSession {
    * clerks, because this kiosk's log may be behind.
    */
   private async isAllowedWithoutClerks(request: Request): Promise<boolean> {
-    const cancelsPending = request.op === 'cancel' && this.deps.requests.findPendingCommand(request.target) !== null;
+    const cancelsPending = request.op === 'cancel' && this.deps.getRequests().findPendingCommand(request.target) !== null;
     if (OPS_ALLOWED_IF_CLERKS_UNKNOWN.has(request.op) || cancelsPending || (await this.confirmNoClerks())) return true;
     // This can't bypass the PIN of a manager created in the setup assistant, because that manager is in slot 1.
     return this.hasLog && this.clerks.length === 0 && (SELLING_OPS.has(request.op) || restoresMajority(request));
@@ -208,7 +208,7 @@ export class ClerkSession {
     return permission(request as never, {
       id,
       shift: this.findShift(),
-      findPendingCommand: (target) => this.deps.requests.findPendingCommand(target),
+      findPendingCommand: (target) => this.deps.getRequests().findPendingCommand(target),
     });
   }
 
@@ -242,8 +242,8 @@ export class ClerkSession {
    */
   async trySignInDemoClerk(): Promise<boolean> {
     const { id, name, pin, float } = DEMO_CLERK;
-    const { engine, driver, requests, kiosk } = this.deps;
-    const runAsOperator = (request: Request) => requests.handle(request, { kind: 'operator' });
+    const { engine, driver, getRequests, kiosk } = this.deps;
+    const runAsOperator = (request: Request) => getRequests().handle(request, { kind: 'operator' });
     // What is missing here may be in the part of the log that this kiosk has not applied yet.
     if (this.findShift() === null && !(await driver.confirm())) return false;
     if (engine.tickets.clerks.get(id) === undefined) {

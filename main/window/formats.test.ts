@@ -4,7 +4,7 @@ import { settingsSchema } from '../../shared/api/settings';
 import { commandSchema, LOGGED_COMMANDS } from '../../shared/commands';
 import { valueSchema } from '../log/values';
 import { recordSchema } from '../operator/backupRecord';
-import { questionsSchema } from '../outbox/outbox';
+import { questionsSchema } from '../outbox/questions';
 import { unattendedSchema } from '../pairing/unattended';
 import { choiceSchema, jobSchema, receiptPrintersSchema } from '../printing/store';
 import { backOffSchema } from '../signIn/pinGuard';

@@ -27,7 +27,7 @@ export async function watchPackage(
   log: (line: string) => void,
 ): Promise<void> {
   if (!isDebianPackage()) return;
-  const { service, session, actions, backups } = kiosk;
+  const { service, session, actions, backups, updater } = kiosk;
   const file = await openStateFile(path.join(kiosk.dataFolder, 'restart.json'), handOverSchema, log);
   const { at, choices = {}, signIn = null } = file.saved ?? {};
   if (at !== undefined) {
@@ -38,7 +38,7 @@ export async function watchPackage(
       unsubscribe();
       if (Math.abs(Date.now() - at) > TURN_MS) return;
       session.resume(signIn);
-      service.updater.resumedChoices = choices;
+      updater.resumedChoices = choices;
     };
     const unsubscribe = service.subscribe(resume);
     resume();
@@ -51,8 +51,8 @@ export async function watchPackage(
     },
   };
   for (;;) {
-    service.updater.setInstalled(await findReplacement(), machine);
-    service.updater.tick().catch((error: Error) => log(`could not ask for the turn to restart: ${error.message}`));
+    updater.setInstalled(await findReplacement(), machine);
+    updater.tick().catch((error: Error) => log(`could not ask for the turn to restart: ${error.message}`));
     await sleep(POLL_MS, undefined, { ref: false });
   }
 }

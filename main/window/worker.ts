@@ -193,8 +193,8 @@ function setupServices(
   const queue = setupPrinting(printingDeps);
   kiosk.beforeStop((limitMs) => queue.drainAndStop(limitMs).finally(() => receiptSpooler.stop()));
   const openDrawer = () => receiptSpooler.openDrawer(queue.choice.printer);
-  kiosk.service.openDrawer = openDrawer;
-  kiosk.service.reprinter.enqueue = (order) => {
+  kiosk.requests.openDrawer = openDrawer;
+  kiosk.reprinter.enqueue = (order) => {
     const clerk = kiosk.service.view().session.clerk?.id ?? OPERATOR;
     return queue.add({ ...order, clerk, ...queue.choice });
   };
@@ -227,16 +227,16 @@ function setupServices(
   });
   router = createRouter({ ...routes, ...otherRoutes }, () => kiosk.session.view(), log);
   kiosk.outbox.on('change', () => void publisher.publish('actions')).restore();
-  kiosk.service.subscribe(() => kiosk.actions.onLogChange());
+  kiosk.service.subscribe(() => kiosk.cards.onLogChange());
   kiosk.session.open();
   void watchPackage(kiosk, queue, () => main.restart(), log);
 }
 
-function startGuide({ service, links }: RunningKiosk, folder: string): Guide {
+function startGuide({ service, requests, links }: RunningKiosk, folder: string): Guide {
   const onChange = () => void publisher.publish('guide');
   const guide = new Guide({ folder, listEvents: (after) => links.trace.listEvents(after), onChange, log });
   service.subscribe((view) => void guide.onView(view));
-  service.onNoMajority = () => void guide.onRefusedSale(service.view());
+  requests.onNoMajority = () => void guide.onRefusedSale(service.view());
   return guide;
 }
 

@@ -263,7 +263,7 @@ export type Actor =
   /** `isConsole` is set for a typed command. Like the client, the console has no card terminal. */
   | { readonly kind: 'clerk'; readonly approval: Approval | null; readonly isConsole?: boolean };
 
-/** The interface through which the command-line client's requests reach a running kiosk. `Requests` implements it. */
+/** The interface through which the command-line client's requests reach a running kiosk. */
 export interface KioskService {
   /** How the site writes amounts and times. */
   readonly format: SiteFormat;
@@ -274,7 +274,7 @@ export interface KioskService {
   /**
    * Executes a request if the actor is allowed to make it. It never throws: refusals are returned as responses. For `exit` and `stop`, the
    * response is returned before the request takes effect. A clerk's state-changing request never times out, and resolves only when its
-   * outcome is final.
+   * outcome is final. Its progress shows in the outbox.
    */
   handle(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response>;
 }

@@ -10,12 +10,35 @@ import type { GateScope } from '../../../shared/domain/eventTimes';
 import { joinId, splitId } from '../../../shared/domain/ids';
 import { formatClockTime, formatNumericDate } from '../../../shared/i18n/formatters';
 import { type LocalizedMessage, type MessageFields, messageFields, toMessageFields } from '../../../shared/i18n/messages';
+import { refusedHere } from '../../outbox/attempt';
 import { getVenueSettings } from '../../status/status';
 import { commandFingerprint, deriveReserveId, findHeldBackReserve, hasUnknownSecret, parseSaleSlot, type Scan } from '../../tickets';
-import type { HandlerDeps } from '../handler';
+import type { Handler, HandlerDeps } from '../handler';
+import { toAttempt } from '../submitter';
 import { readCode } from './codes';
+import { checkGateReady, excuseWhileLoading } from './doubts';
 import { findListTickets, findUncheckableList } from './listScans';
 import { findByNumber, resolveTicketNumber, type TicketLookupDeps } from './ticketNumbers';
+
+export const admit: Handler<'admit'> = {
+  async build(request, { requestId, approver }, deps) {
+    const wait = await checkGateReady(request, deps);
+    if (wait !== null) return wait;
+    // The site's time and the log may have moved on while the gate was waiting.
+    const built = await buildAdmit(request, deps.submitter.buildBaseFields({ ...request, id: requestId }, approver), deps);
+    return 'ok' in built ? (excuseWhileLoading(built, deps) ?? built) : built;
+  },
+  async send(command, deps, { timeoutMs }) {
+    const attempt = toAttempt(command, await deps.submitter.send(command, timeoutMs));
+    const wait = attempt.response.ok ? null : excuseWhileLoading(attempt.response, deps);
+    return wait === null ? attempt : refusedHere(wait);
+  },
+  explain: (refusal, command, deps) => addRefusalDetails(excuseWhileLoading(refusal, deps) ?? refusal, command, deps),
+};
+
+export const verify: Handler<'verify'> = {
+  answer: async (request, deps) => (await checkGateReady(request, deps)) ?? handleVerify(request, deps),
+};
 
 /** Reads the ticket of a guest. The log then decides whether it was already used. An offline kiosk checks its own ledger instead. */
 export async function buildAdmit(request: AdmitRequest, base: CommandBase, deps: HandlerDeps): Promise<AdmitCommand | Refusal> {

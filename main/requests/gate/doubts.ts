@@ -37,10 +37,10 @@ export async function checkGateReady(request: AdmitRequest | VerifyRequest, deps
   return refuse('clock_jumped', { ...fields, message: `${fields.message}, with: clock machine, or clock site` });
 }
 
-/** While the log is out of date, replaces a refusal of a scan that the missing part might change by the request to wait. */
-export function excuseWhileLoading(refusal: Refusal, { engine }: HandlerDeps): Refusal {
+/** Returns the request to wait if the log is out of date, and the missing part might change this refusal of a scan. */
+export function excuseWhileLoading(refusal: Refusal, { engine }: HandlerDeps): Refusal | null {
   const mustWait = engine.isLogOutdated && STALE_REASONS.includes(refusal.reason);
-  return mustWait ? refusalFactory(refusal.op, refusal.requestId)('loading', messageFields('gate_loading')) : refusal;
+  return mustWait ? refusalFactory(refusal.op, refusal.requestId)('loading', messageFields('gate_loading')) : null;
 }
 
 /** At a gate that is cut off, adds to a refusal that a later change of a guest list might overturn how old its lists are. */

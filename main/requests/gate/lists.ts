@@ -13,9 +13,10 @@ import { DEMO_REQUEST_PREFIX, LIST_CARD_RULES_MAX } from '../../../shared/consta
 import { foldCode, learnCardRules, listCases, normalizeCode, readsBankCards } from '../../../shared/domain/listCodes';
 import type { GuestList } from '../../../shared/domain/lists';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
+import { type Attempt, tryAgain } from '../../outbox/attempt';
 import { checkListPlan, listEventIds, listUsedNumbers } from '../../tickets';
-import type { HandlerDeps } from '../handler';
-import type { Submitter } from '../submitter';
+import type { HandlerDeps, SendOptions } from '../handler';
+import { toAttempt } from '../submitter';
 
 /** How many codes are hashed before the kiosk attends to other work. That takes a few milliseconds. */
 const CODES_PER_YIELD = 1_000;
@@ -26,22 +27,11 @@ const SHORT_LIST_COUNT = 4;
 /** So many codes are enough to tell whether a file is that of another list. */
 const SAMPLE_COUNT = 200;
 
-type Import = Omit<ListPreviewRequest, 'op'>;
-type Refuse = ReturnType<typeof refusalFactory>;
-
-/** Returns what an import would change, or why it is refused. */
-export function previewImport(request: ListPreviewRequest, deps: HandlerDeps): Promise<ListPreview | Refusal> {
-  return checkImport(request, refusalFactory(request.op), deps);
-}
+type Import = Omit<ListPreviewRequest, 'op'> & { readonly confirmed?: boolean | undefined };
 
 /** Turns a request into the command that changes a list. For an import, it first sends the commands that come before that one. */
-export async function buildListCommand(
-  { action, timeoutMs }: ListRequest,
-  base: CommandBase,
-  submitter: Submitter,
-  deps: HandlerDeps,
-): Promise<ListCommand | Refusal> {
-  const { engine } = deps;
+export async function buildList({ action, timeoutMs }: ListRequest, base: CommandBase, deps: HandlerDeps): Promise<ListCommand | Refusal> {
+  const { engine, submitter } = deps;
   const { requestId } = base;
   const refuse = refusalFactory('list', requestId);
   const notReady = await submitter.checkReady('list', requestId);
@@ -50,8 +40,7 @@ export async function buildListCommand(
   // A repeated request must get its result again, even if the list was erased by it.
   const earlier = engine.tickets.findStoredResult(requestId)?.result;
   const current = earlier?.ok && earlier.op === 'list' ? lists.get(earlier.list) : lists.findByName(action.name);
-  if (action.kind === 'import' && (earlier === undefined || current === undefined))
-    return stageImport(action, base, (command) => submitter.submit(command, timeoutMs), submitter, deps);
+  if (action.kind === 'import' && (earlier === undefined || current === undefined)) return stageImport(action, base, deps, timeoutMs);
   if (current === undefined) return refuse('unknown_list', messageFields('unknown_list', action.name));
   const isOtherFile = async (codes: readonly string[]) =>
     codes.length !== current.count || (await findListed(current, codes, deps))?.size !== codes.length;
@@ -83,6 +72,14 @@ export async function buildListCommand(
   }
 }
 
+/** Confirms an erasure only once the list's key is deleted. Otherwise its codes would admit again after a power cut, while offline. */
+export async function sendList(command: ListCommand, { submitter, links }: HandlerDeps, { timeoutMs }: SendOptions): Promise<Attempt> {
+  const attempt = toAttempt(command, await submitter.send(command, timeoutMs));
+  if (!attempt.response.ok || command.action.kind !== 'erase') return attempt;
+  const error = await links.listKeys.deleteErased().catch((cause: NodeJS.ErrnoException) => cause.code ?? cause.message);
+  return error === undefined ? attempt : tryAgain(command, messageFields('list_key_not_deleted', error));
+}
+
 function resolveSettings({ events, takesPlaces }: Pick<Import, 'events' | 'takesPlaces'>, current: GuestList | undefined) {
   return {
     events: events ?? (current === undefined ? [] : listEventIds(current)),
@@ -91,19 +88,13 @@ function resolveSettings({ events, takesPlaces }: Pick<Import, 'events' | 'takes
 }
 
 /** Makes the list if it is new, and sends the digests as a draft. Returns the command that puts the draft into effect. */
-async function stageImport(
-  request: Import & { readonly confirmed?: boolean | undefined },
-  base: CommandBase,
-  submit: (command: ListCommand) => ReturnType<Submitter['submit']>,
-  submitter: Submitter,
-  deps: HandlerDeps,
-): Promise<ListCommand | Refusal> {
-  const { engine, links, driver } = deps;
+async function stageImport(request: Import, base: CommandBase, deps: HandlerDeps, timeoutMs?: number): Promise<ListCommand | Refusal> {
+  const { engine, links, driver, submitter } = deps;
   const refuse = refusalFactory('list', base.requestId);
   // A kiosk that is behind would show a wrong difference, or make a list that exists.
   if (!(await driver.confirm())) return refuse('no_majority', messageFields('list_needs_majority'));
-  const preview = await checkImport(request, refuse, deps);
-  if (!preview.ok) return preview;
+  const preview = await previewImport(request, deps);
+  if (!preview.ok) return refuse(preview.reason, toMessageFields(preview.said!));
   const { name, count, removed, takesPlaces } = preview;
   if (preview.isLargeRemoval && request.confirmed !== true)
     return refuse('not_allowed', messageFields('list_large_removal', name, removed));
@@ -124,13 +115,8 @@ async function stageImport(
   const idPrefix = base.requestId.startsWith(DEMO_REQUEST_PREFIX) ? DEMO_REQUEST_PREFIX : '';
   for (const action of steps) {
     const id = `${idPrefix}${submitter.newRequestId()}`;
-    const response = await submit({
-      op: 'list',
-      ...submitter.buildBaseFields({ id, clerk: base.clerk }, base.approver),
-      list,
-      name,
-      action,
-    });
+    const fields = submitter.buildBaseFields({ id, clerk: base.clerk }, base.approver);
+    const response = await submitter.submit({ op: 'list', ...fields, list, name, action }, timeoutMs);
     if (response.ok) continue;
     // Whatever becomes of this step, the import can't take effect without its last command.
     const isLost = response.reason === 'timeout' || response.reason === 'no_majority';
@@ -139,7 +125,9 @@ async function stageImport(
   return { op: 'list', ...base, list, name, action: { kind: 'change', events, takesPlaces, draft: { id: draft, count } } };
 }
 
-async function checkImport(request: Import, refuse: Refuse, deps: HandlerDeps): Promise<ListPreview | Refusal> {
+/** Returns what an import would change, or why it is refused. */
+export async function previewImport(request: Import, deps: HandlerDeps): Promise<ListPreview | Refusal> {
+  const refuse = refusalFactory('list-preview');
   const { codes } = request;
   const { tickets } = deps.engine;
   const { lists } = tickets;

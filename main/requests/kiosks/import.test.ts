@@ -12,16 +12,15 @@ import { LEDGER_FILE, readLedger } from '../../storage/ledgerFile';
 import { encodeLines } from '../../storage/line';
 import type { PartialCommand } from '../../tickets/fixtures';
 import type { HandlerDeps } from '../handler';
-import type { Submitter } from '../submitter';
 import { findImports, handleImport } from './import';
 
 const SITE_CODE = 'THE-CODE-OF-THE-SITE';
 
 function runImport(site: TestLog, request: Omit<ImportRequest, 'op'>) {
-  const deps = { ...site, files: { ...site.files, keys: { backupCode: SITE_CODE } } } as unknown as HandlerDeps;
   const submitter = { buildBaseFields: () => ({}), submit: async (command: PartialCommand) => site.execute(command) };
+  const deps = { ...site, submitter, files: { ...site.files, keys: { backupCode: SITE_CODE } } } as unknown as HandlerDeps;
   const base = { requestId: 'import', kiosk: 2, clerk: 'ann', issued: 0, at: 0 };
-  return handleImport({ op: 'import', ...request }, base, submitter as unknown as Submitter, deps);
+  return handleImport({ op: 'import', ...request }, base, deps);
 }
 
 it("finds a drive's ledger, its data folders, and its backups with and without a date", async () => {

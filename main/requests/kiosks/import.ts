@@ -12,8 +12,7 @@ import { readCodeFile } from '../../operator/encryptedFile';
 import { findBackupsIn } from '../../operator/findBackups';
 import { openHandIn } from '../../operator/openHandIn';
 import { LEDGER_FILE } from '../../storage/ledgerFile';
-import type { HandlerDeps } from '../handler';
-import type { Submitter } from '../submitter';
+import type { Author, HandlerDeps } from '../handler';
 import { sendStolen } from './roster';
 
 const BACKUPS_PER_KIND = 5;
@@ -22,21 +21,15 @@ const BACKUPS_PER_KIND = 5;
  * Enters a hand-in in the name of the manager who has accepted it; see `enterHandIn`.
  * @param timeoutMs the time limit of each command
  */
-export function acceptHandIn(
-  handIn: HandIn,
-  { clerk, approver }: Pick<CommandBase, 'clerk' | 'approver'>,
-  submitter: Submitter,
-  deps: HandlerDeps,
-  timeoutMs?: number,
-): Promise<HandInReport | Refusal> {
-  const buildBaseFields = () => submitter.buildBaseFields({ clerk }, approver);
-  return enterHandIn(handIn, deps, buildBaseFields, (command) =>
-    command.op === 'stolen' ? sendStolen(command, submitter, deps, timeoutMs) : submitter.submit(command, timeoutMs),
+export function acceptHandIn(handIn: HandIn, author: Author, deps: HandlerDeps, timeoutMs?: number): Promise<HandInReport | Refusal> {
+  const buildBaseFields = () => deps.submitter.buildBaseFields(author, author.approver);
+  return enterHandIn(handIn, deps, buildBaseFields, async (command) =>
+    command.op === 'stolen' ? (await sendStolen(command, deps, { timeoutMs })).response : deps.submitter.submit(command, timeoutMs),
   );
 }
 
 /** Enters the hand-in that a data folder, a backup or a ledger holds. After a failure, repeating the request enters the rest. */
-export async function handleImport(request: ImportRequest, base: CommandBase, submitter: Submitter, deps: HandlerDeps): Promise<Response> {
+export async function handleImport(request: ImportRequest, base: CommandBase, deps: HandlerDeps): Promise<Response> {
   const { op, file, codeFile, timeoutMs } = request;
   const { requestId } = base;
   const refuse = refusalFactory(op, requestId);
@@ -45,7 +38,7 @@ export async function handleImport(request: ImportRequest, base: CommandBase, su
   const handIn = await openHandIn(file, code.value, deps.files.keys.backupCode);
   if ('code' in handIn) return refuse('bad_request', toMessageFields(handIn));
   if (!hasDataOfSite(handIn, deps)) return refuse('bad_request', messageFields('nothing_to_import', file));
-  const report = await acceptHandIn(handIn, base, submitter, deps, timeoutMs);
+  const report = await acceptHandIn(handIn, base, deps, timeoutMs);
   if (!report.ok) return { ...report, op, requestId };
   const { warnings, lost: _, ...outcome } = report;
   if (warnings[0] === undefined) return { ...outcome, op, requestId, slot: deps.engine.tickets.applied };

@@ -1,20 +1,20 @@
-import type { Refusal, Response } from '../../../shared/api/responses';
+import { type Response, refusalFactory } from '../../../shared/api/responses';
 import type { InviteRequest } from '../../../shared/commands/invite';
 import { KIOSK_NAME_LENGTH_MAX } from '../../../shared/constants';
 import { OPERATOR } from '../../../shared/domain/clerks';
 import type { KioskSpec } from '../../../shared/domain/site';
-import { type MessageFields, messageFields, toEnglish } from '../../../shared/i18n/messages';
+import { messageFields, toEnglish } from '../../../shared/i18n/messages';
 import { chooseListenHost, formatAddress, isLoopback, listLocalIpAddresses } from '../../mesh/addresses';
 import type { PeerAddress } from '../../mesh/options';
 import { type EnrolHandler, Inviter, type Joiner } from '../../pairing/inviter';
 import type { Welcome } from '../../pairing/protocol';
-import { explainNotSent, type HandlerDeps } from '../handler';
-import type { Submitter } from '../submitter';
-import { enrolKiosk, type JoiningKiosk } from './roster';
+import type { Author, HandlerDeps } from '../handler';
+import { explainNotSent } from '../submitter';
+import { enrolKiosk } from './roster';
 import { closeFormerKiosk } from './startOver';
 
 /** Creates the inviter of a running kiosk, and hands it the pairing connections that arrive at the kiosk's port. */
-export function createInviter({ files, engine, links, log }: HandlerDeps): Inviter {
+export function createInviter({ files, engine, links, log }: Pick<HandlerDeps, 'files' | 'engine' | 'links' | 'log'>): Inviter {
   const inviter = new Inviter({
     site: files.site.site,
     commandsVersion: () => engine.tickets.commandsVersion,
@@ -31,14 +31,9 @@ export function createInviter({ files, engine, links, log }: HandlerDeps): Invit
 }
 
 /** Opens, shows or cancels an invitation, or answers its question. Opening is refused if this kiosk has no majority. */
-export async function handleInvite(
-  request: InviteRequest,
-  approver: string | undefined,
-  inviter: Inviter,
-  submitter: Submitter,
-  deps: HandlerDeps,
-): Promise<Response> {
-  const refuse = (reason: Refusal['reason'], explanation: MessageFields): Refusal => ({ ok: false, op: 'invite', reason, ...explanation });
+export async function handleInvite(request: InviteRequest, deps: HandlerDeps, approver?: string): Promise<Response> {
+  const { inviter } = deps;
+  const refuse = refusalFactory('invite');
   if (request.cancel) {
     inviter.cancel();
     return { ok: true, op: 'invite', cancelled: true };
@@ -49,8 +44,8 @@ export async function handleInvite(
     return { ok: true, op: 'invite', invitation: inviter.view() };
   }
   if (!(await deps.driver.confirm())) return refuse('no_majority', explainNotSent('changed', deps));
-  const authorization = { clerk: request.clerk ?? OPERATOR, ...(approver === undefined ? {} : { approver }) };
-  const enrol: EnrolHandler = (joiner) => enrolJoiner(joiner, request, authorization, submitter, deps);
+  const author = { clerk: request.clerk ?? OPERATOR, ...(approver === undefined ? {} : { approver }) };
+  const enrol: EnrolHandler = (joiner) => enrolJoiner(joiner, request, author, deps);
   return { ok: true, op: 'invite', ...inviter.open(listAddresses(deps), enrol) };
 }
 
@@ -78,30 +73,24 @@ function chooseName(wanted: string | null, { links, files }: HandlerDeps): strin
   return name;
 }
 
-async function enrolJoiner(
-  joiner: Joiner,
-  { name: givenName, noVote }: InviteRequest,
-  authorization: Pick<JoiningKiosk, 'clerk' | 'approver'>,
-  submitter: Submitter,
-  deps: HandlerDeps,
-): ReturnType<EnrolHandler> {
+async function enrolJoiner(joiner: Joiner, request: InviteRequest, author: Author, deps: HandlerDeps): ReturnType<EnrolHandler> {
   const { link, signing, address, ports, old } = joiner;
   const { self, engine, driver, links } = deps;
   // A code becomes invalid when the kiosk that issued it is retired.
   if (deps.feed.view.role === 'removed') return 'used';
   // Check for a majority first, because a failed enrolment invalidates the code.
   if (!(await driver.confirm())) return 'no_majority';
-  const startedOver = old === undefined ? null : await closeFormerKiosk(old, authorization, submitter, deps);
+  const startedOver = old === undefined ? null : await closeFormerKiosk(old, author, deps);
   if (typeof startedOver === 'string') return startedOver;
   // The name of a kiosk that starts over is free only now.
-  const name = givenName ?? chooseName(joiner.name, deps);
+  const name = request.name ?? chooseName(joiner.name, deps);
   // A joiner on this machine gets the same host as this kiosk, and a port that is not assigned to another local kiosk. The joiner can't
   // pick the port itself, because the port of a stopped kiosk looks free.
   const host = isLoopback(address) ? self.host : address;
   const neighbours = host === self.host ? links.addresses.all().filter((other) => other.host === host) : [];
   const port = ports.find((candidate) => !neighbours.some((other) => other.port === candidate)) ?? ports[0]!;
   const handedIn = startedOver?.lastSold !== undefined && startedOver.lost === undefined ? startedOver.kiosk : undefined;
-  const result = await enrolKiosk({ link, signing, name, host, port, votes: !noVote, handedIn, ...authorization }, deps);
+  const result = await enrolKiosk({ link, signing, name, host, port, votes: !request.noVote, handedIn, ...author }, deps);
   if (!result.ok) {
     deps.log(`the machine at ${address} was not enrolled: ${toEnglish(result.why)}`);
     return result.why.code === 'site_full' ? 'full' : 'unconfirmed';

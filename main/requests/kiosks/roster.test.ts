@@ -4,15 +4,14 @@ import type { Command } from '../../../shared/commands';
 import { KNOWN_KEYS_MAX, listKiosksIn } from '../../../shared/domain/keys';
 import type { Outcome } from '../../engine';
 import { AddressBook } from '../../mesh/addresses';
-import type { EnrolHandler, Inviter } from '../../pairing/inviter';
 import { Keyring } from '../../site/keyring';
 import { derivePublicKeys, enrolRoot, generateKeys, signEnrolment } from '../../site/keys';
 import { batch, fakeEnrolment, fakeKey } from '../../tickets/fixtures';
 import { TestBoxOffice } from '../../tickets/testing/office';
 import type { HandlerDeps } from '../handler';
 import { Submitter } from '../submitter';
-import { handleInvite } from './invite';
-import { MembershipHandler } from './membership';
+import { createInviter, handleInvite } from './invite';
+import { changeMembers } from './membership';
 import { enrolKiosk, lockOutStolen, sendStolen } from './roster';
 
 const UID = 'uid00000';
@@ -31,7 +30,8 @@ function openKiosk() {
   const site = { uid: UID, members: [1, 2, 3], kiosks: pins.map(({ kiosk }) => ({ id: kiosk, name: '', host: '127.0.0.1', port: kiosk })) };
   const apply = (command: Command): Outcome => ({ kind: 'applied', result: office.apply(batch(command))!, slot: null, own: true });
   const network = { respond: apply };
-  const deps = {
+  const parts = {
+    log() {},
     self: site.kiosks[0],
     files: {
       site,
@@ -51,17 +51,18 @@ function openKiosk() {
     links: { addresses: new AddressBook(site as never, 1) },
     feed: { view: { role: 'leader' }, sharedView: { reserve: null, notSellingCause: null } },
   } as unknown as HandlerDeps;
-  const submitter = new Submitter(deps);
+  const deps = { ...parts, submitter: new Submitter(parts), inviter: createInviter(parts) };
   const steal = async (...kiosks: number[]) => {
     const command = await lockOutStolen(
-      { op: 'stolen', requestId: kiosks.join('-'), kiosk: 1, clerk: 'ann', issued: 0, at: 0, kiosks },
+      { op: 'stolen', kiosks },
+      { requestId: kiosks.join('-'), kiosk: 1, clerk: 'ann', issued: 0, at: 0 },
       deps,
     );
-    return 'ok' in command ? command : sendStolen(command, submitter, deps);
+    return 'ok' in command ? command : (await sendStolen(command, deps, {})).response;
   };
   const enrol = (keys = generateKeys()) =>
     enrolKiosk({ ...derivePublicKeys(keys), name: 'Gate', host: 'gate', port: 1, votes: true, clerk: 'ann' }, deps);
-  return { office, keyring, network, apply, enrol, steal, deps, submitter };
+  return { office, keyring, network, apply, enrol, steal, deps };
 }
 
 const number = (kiosk: number) => ({ ok: true, enrolment: { kiosk } });
@@ -82,10 +83,11 @@ describe('enrolling a machine', () => {
   it.each([{}, { noVote: true } as const])(
     'welcomes it with all keys, and lets it wait for a vote only if it was invited to: %j',
     async (fields) => {
-      const { office, keyring, deps, submitter } = openKiosk();
+      const { office, keyring, deps } = openKiosk();
       keyring.markStolen([3]);
-      const open = vi.fn((_addresses: unknown, _enrol: EnrolHandler) => ({}));
-      await handleInvite({ op: 'invite', ...fields }, undefined, { open } as unknown as Inviter, submitter, deps);
+      const open = vi.spyOn(deps.inviter, 'open');
+      await handleInvite({ op: 'invite', ...fields }, deps);
+      deps.inviter.cancel();
       const welcome = await open.mock.calls[0]![1]({ ...derivePublicKeys(generateKeys()), name: null, address: '10.0.0.5', ports: [7401] });
       const keys = ['known', 'known', 'stolen', 'known', 'known'].map((state) => ({ state }));
       expect(welcome).toMatchObject({ kiosk: 5, keyring: { keys }, site: { kiosks: [1, 2, 4, 5].map((id) => ({ id })) } });
@@ -164,7 +166,7 @@ it.each(['left_behind', 'retired', 'stolen'] as const)('a key that is %s can be 
   const { keyring, deps } = openKiosk();
   keyring.add([{ enrolment: keyring.get(4)!, state }]);
   const base = { requestId: 'a', kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
-  const build = (op: 'retire' | 'add_kiosk') => new MembershipHandler(deps).buildCommand({ op, kiosk: 4 }, base);
+  const build = (op: 'retire' | 'add_kiosk') => changeMembers(op).build({ op, kiosk: 4 }, base, deps);
   expect(build('retire')).toEqual({ op: 'change', ...base, change: { kind: 'retire', kiosk: 4 } });
   expect(build('add_kiosk')).toMatchObject({ ok: false, op: 'add_kiosk', said: { code: `kiosk_${state}` } });
 });

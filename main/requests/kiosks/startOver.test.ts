@@ -7,7 +7,7 @@ import { member } from '../../paxos/fixtures';
 import { Keyring } from '../../site/keyring';
 import { bootstrap, change, event, fakeKey, type PartialCommand, recovery } from '../../tickets/fixtures';
 import type { HandlerDeps } from '../handler';
-import { resultToResponse, type Submitter } from '../submitter';
+import { resultToResponse } from '../submitter';
 import { closeFormerKiosk } from './startOver';
 
 /** Returns a site of the kiosks 1 to 4 with the sale 2.1, and a copy of its log. Kiosk 3 starts over with that copy. */
@@ -20,22 +20,23 @@ function fork() {
   /** Returns the outcome, and what the manager was asked. */
   const startOver = async (isAccepted = true, fields: Partial<FormerKiosk> = {}) => {
     const keyring = new Keyring(UID, [], { keys: site.tickets.roster.keys, log: markLog(site.tickets) });
+    const submitter = {
+      buildBaseFields: () => ({}),
+      submit: async (command: PartialCommand) => resultToResponse('import', '', site.execute(command)),
+      send: async (command: PartialCommand) => ({ kind: 'applied', result: site.execute(command) }),
+    };
     const deps = {
+      submitter,
       ...site,
       feed: { view: { kiosks: [] } },
       files: { ...site.files, keyring },
       log: () => undefined,
     } as unknown as HandlerDeps;
-    const submitter = {
-      buildBaseFields: () => ({}),
-      submit: async (command: PartialCommand) => resultToResponse('import', '', site.execute(command)),
-      sendForOutcome: async (command: PartialCommand) => ({ kind: 'applied', result: site.execute(command) }),
-    };
     const mark = markLog(other.tickets);
     const ask = vi.fn<FormerKiosk['ask']>(async () => isAccepted);
     const log = mark && { id: mark.id, epoch: mark.epochs.at(-1)! };
     const old: FormerKiosk = { uid: UID, kiosk: 3, key: null, log, fetchHandIn: () => other.handIn(), ask, ...fields };
-    const outcome = await closeFormerKiosk(old, { clerk: 'mia' }, submitter as unknown as Submitter, deps);
+    const outcome = await closeFormerKiosk(old, { clerk: 'mia' }, deps);
     return { outcome, asked: ask.mock.calls[0]?.[0] };
   };
   return { site, other, startOver };

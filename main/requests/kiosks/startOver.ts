@@ -1,6 +1,4 @@
 import type { KioskId } from '../../../shared/ballot';
-import type { CommandBase } from '../../../shared/commands';
-import type { ChangeCommand } from '../../../shared/commands/change';
 import { CHANGE_TIMEOUT_MS } from '../../../shared/commands/fields';
 import { handInSummarySchema, type StartedOver } from '../../../shared/commands/invite';
 import { toKnownKey } from '../../../shared/domain/keys';
@@ -8,11 +6,9 @@ import { isMember, isOnline } from '../../../shared/readiness/members';
 import { countNews, type HandIn, type HandInSummary, summarizeHandIn } from '../../handIn';
 import type { FormerKiosk, RefusalReason } from '../../pairing/inviter';
 import { deriveReserveId, type Tickets } from '../../tickets';
-import type { HandlerDeps } from '../handler';
-import type { Submitter } from '../submitter';
+import type { Author, HandlerDeps } from '../handler';
 import { acceptHandIn } from './import';
 
-type Authorization = Pick<CommandBase, 'clerk' | 'approver'>;
 type Fetched = { readonly handIn: HandIn; readonly summary: HandInSummary } & Pick<StartedOver, 'distrusted'>;
 
 /**
@@ -20,23 +16,18 @@ type Fetched = { readonly handIn: HandIn; readonly summary: HandInSummary } & Pi
  * come again after any failure. Call it only after a majority has confirmed this kiosk's log.
  * @returns null if the machine comes from another site, which is none of this site's business
  */
-export async function closeFormerKiosk(
-  old: FormerKiosk,
-  authorization: Authorization,
-  submitter: Submitter,
-  deps: HandlerDeps,
-): Promise<StartedOver | RefusalReason | null> {
+export async function closeFormerKiosk(old: FormerKiosk, author: Author, deps: HandlerDeps): Promise<StartedOver | RefusalReason | null> {
   if (old.uid !== deps.files.site.uid) return null;
   const kiosk = findOwnKiosk(old, deps);
   if (kiosk !== undefined && isNeeded(kiosk, deps)) return 'needed';
-  const outcome = isStolen(old, deps) ? ({ handIn: 'stolen' } as const) : await takeHandIn(old, kiosk, authorization, submitter, deps);
+  const outcome = isStolen(old, deps) ? ({ handIn: 'stolen' } as const) : await takeHandIn(old, kiosk, author, deps);
   if (outcome === null) return 'not_handed_in';
   // The hand-in may have brought the key.
   const retiring = findOwnKiosk(old, deps);
   if (retiring !== undefined) {
     // A manager may have taken minutes to answer.
     if (isNeeded(retiring, deps)) return 'needed';
-    if (!(await retire(retiring, authorization, submitter, deps))) return 'not_retired';
+    if (!(await retire(retiring, author, deps))) return 'not_retired';
   }
   return { kiosk: old.kiosk, ...outcome };
 }
@@ -106,8 +97,7 @@ async function fetchHandIn(old: FormerKiosk, deps: HandlerDeps): Promise<Fetched
 async function takeHandIn(
   old: FormerKiosk,
   kiosk: KioskId | undefined,
-  authorization: Authorization,
-  submitter: Submitter,
+  author: Author,
   deps: HandlerDeps,
 ): Promise<Omit<StartedOver, 'kiosk'> | null> {
   const fetched = await fetchHandIn(old, deps);
@@ -123,7 +113,7 @@ async function takeHandIn(
     deps.log(`a manager has declined the data of kiosk ${old.kiosk}; sales in them that the log lacks: ${summary.sales}`);
     return { handIn: 'declined', ...leftOut };
   }
-  const report = await acceptHandIn(handIn, authorization, submitter, deps);
+  const report = await acceptHandIn(handIn, author, deps);
   deps.log(`the data of kiosk ${old.kiosk}: ${report.ok ? `new sales: ${report.sales.length}` : report.message}`);
   if (!report.ok) return null;
   // What could not be read, or may have happened, may hold later sales.
@@ -162,10 +152,10 @@ function listLastSold({ log, ledgers }: HandIn, kiosk: KioskId, { reserves }: Ti
 }
 
 /** Returns false if the kiosk's key may still be in use. */
-async function retire(kiosk: KioskId, { clerk, approver }: Authorization, submitter: Submitter, deps: HandlerDeps): Promise<boolean> {
+async function retire(kiosk: KioskId, { clerk, approver }: Author, deps: HandlerDeps): Promise<boolean> {
   if (['retired', 'stolen'].includes(deps.engine.tickets.roster.stateOf(kiosk))) return true;
-  const command: ChangeCommand = { op: 'change', ...submitter.buildBaseFields({ clerk }, approver), change: { kind: 'retire', kiosk } };
-  const outcome = await deps.driver.request(command, CHANGE_TIMEOUT_MS);
+  const base = deps.submitter.buildBaseFields({ clerk }, approver);
+  const outcome = await deps.driver.request({ op: 'change', ...base, change: { kind: 'retire', kiosk } }, CHANGE_TIMEOUT_MS);
   await deps.files.saveKeyring();
   return outcome.kind === 'applied' && outcome.result.ok;
 }

@@ -4,13 +4,10 @@ import type { UpdateCommand, UpdateRequest } from '../../../shared/commands/upda
 import { COMMANDS_VERSION } from '../../../shared/constants';
 import { type LocalizedMessage, localized, toMessageFields } from '../../../shared/i18n/messages';
 import { listKiosksNotUpdated } from '../../../shared/readiness/updates';
-import type { AutomaticBackups } from '../../operator/automaticBackups';
 import type { HandlerDeps } from '../handler';
 
-type UpdateDeps = Pick<HandlerDeps, 'engine' | 'feed'> & { readonly backups: Pick<AutomaticBackups, 'state' | 'backUp'> };
-
 /** Builds an `update` command. One that closes the way back needs this version at every member, and a new backup. */
-export async function buildUpdate({ action }: UpdateRequest, base: CommandBase, deps: UpdateDeps): Promise<UpdateCommand | Refusal> {
+export async function buildUpdate({ action }: UpdateRequest, base: CommandBase, deps: HandlerDeps): Promise<UpdateCommand | Refusal> {
   if (action.kind !== 'finish') return { op: 'update', ...base, action };
   const finish = (version: number): UpdateCommand => ({ op: 'update', ...base, action: { kind: 'finish', version } });
   // A repeated request must get its result again, even if it has finished an earlier update.
@@ -23,12 +20,12 @@ export async function buildUpdate({ action }: UpdateRequest, base: CommandBase, 
   return problem === null ? finish(COMMANDS_VERSION) : refusalFactory('update', base.requestId)('not_allowed', toMessageFields(problem));
 }
 
-function checkMembers({ feed }: UpdateDeps): LocalizedMessage | null {
+function checkMembers({ feed }: HandlerDeps): LocalizedMessage | null {
   const [kiosk] = listKiosksNotUpdated(feed.view);
   return kiosk === undefined ? null : localized('not_updated', kiosk);
 }
 
-async function backUp({ backups }: UpdateDeps): Promise<LocalizedMessage | null> {
+async function backUp({ backups }: HandlerDeps): Promise<LocalizedMessage | null> {
   // A backup that is already running lacks the newest sales.
   if (backups.state.isRunning) await backups.backUp();
   const { lastGoodAt } = backups.state;

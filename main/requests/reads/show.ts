@@ -13,6 +13,8 @@ const SLOTS_PER_READ = 64;
 /** Returns the state and one page of the log. */
 export async function handleShow(request: ShowRequest, deps: HandlerDeps): Promise<ShowResponse> {
   const { history, engine, driver } = deps;
+  // An up-to-date log shows what has become of any lost actions. Without `from`, a program only asks for the state.
+  if (request.from !== undefined && engine.isOnline) void deps.outbox.endLostWarning();
   const shouldConfirm = request.confirm !== false && deps.engine.problem === null;
   const confirmed = shouldConfirm && (await driver.confirm());
   const replica = deps.driver.view();

@@ -1,10 +1,12 @@
+import { formatBallot } from '../../../shared/ballot';
 import type { StatusRequest, StatusResponse } from '../../../shared/commands/status';
+import type { TraceResponse } from '../../../shared/commands/trace';
 import { pickVenueSettings } from '../../../shared/domain/site';
 import * as texts from '../../../shared/i18n/en';
 import { describeIncident } from '../../../shared/i18n/incidentText';
 import { toEnglish } from '../../../shared/i18n/messages';
 import { listLocalChecks } from '../../../shared/readiness/readiness';
-import { describeFault } from '../../status/status';
+import { describeFault, getVenueSettings } from '../../status/status';
 import type { HandlerDeps } from '../handler';
 
 /** Returns this kiosk's local view of its status. It contacts no other kiosk, so it also works without a majority. */
@@ -54,5 +56,26 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
     ...(heldBack.length === 0 ? {} : { heldBack }),
     ...(reserve === null ? {} : { reserve }),
     ...(request.checks ? { checks: listLocalChecks(view, Date.now() - view.clockOffMs, texts) } : {}),
+  };
+}
+
+/**
+ * Returns this kiosk's recent protocol events. It contacts no other kiosk, so it also works without a majority.
+ * @param limit the most events to return, not counting those of elections; the default is all that are kept
+ */
+export function handleTrace({ self, files, engine, driver, links }: HandlerDeps, after = 0, limit?: number): TraceResponse {
+  const { trace } = links;
+  const { role, ballot } = driver.view();
+  return {
+    ok: true,
+    op: 'trace',
+    kiosk: self.id,
+    startedAt: trace.startedAt,
+    timeZone: getVenueSettings({ engine, files }).timeZone,
+    // The view calls every member without a leader a candidate, whether or not it campaigns.
+    role: engine.problem !== null ? 'faulty' : role === 'candidate' ? engine.paxos.roleKind : role,
+    ballot: formatBallot(ballot),
+    slots: trace.listLastSlots(),
+    events: trace.listEvents(after, limit),
   };
 }

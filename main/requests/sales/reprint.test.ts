@@ -5,7 +5,6 @@ import type { QueueDeps } from '../../printing/deps';
 import { PrintQueue } from '../../printing/queue';
 import { buy } from '../../tickets/fixtures';
 import { TestBoxOffice } from '../../tickets/testing/office';
-import type { HandlerDeps } from '../handler';
 import { Reprinter } from './reprint';
 
 const SALE = '4.1';
@@ -24,7 +23,7 @@ async function replaceBoth() {
   const savedQueue = { store: { add }, jobs: [], choice: null };
   const queue = new PrintQueue({ savedQueue, spooler, receiptSpooler: spooler, findSale: sale } as unknown as QueueDeps);
   await queue.stop();
-  const reprinter = new Reprinter({ engine: { findSale: sale, problem: null }, log: vi.fn() } as unknown as HandlerDeps);
+  const reprinter = new Reprinter({ engine: { findSale: sale, problem: null }, log: vi.fn() });
   reprinter.enqueue = (order) => queue.add({ ...order, clerk: 'ann', printer: null, paper: 'sheet' });
   const reprintFirst = () => reprinter.reprint({ op: 'reprint', sale: SALE, tickets: [{ event: 'match', number: 11 }] }, 'again');
   return { reprinter, response, queuedNumbers, reprintFirst };

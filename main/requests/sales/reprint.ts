@@ -3,9 +3,9 @@ import type { ReplaceResponse } from '../../../shared/commands/replace';
 import type { ReprintRequest, ReprintResponse } from '../../../shared/commands/reprint';
 import { isReplacementPrint } from '../../../shared/domain/sales';
 import { describeError, messageFields, toMessageFields } from '../../../shared/i18n/messages';
+import type { Engine } from '../../engine';
 import type { PrintOrder } from '../../printing/deps';
 import { findTicketStatus, isSameTicket } from '../../printing/jobs';
-import type { HandlerDeps } from '../handler';
 
 const CACHED_RESPONSES_MAX = 1_000;
 
@@ -19,7 +19,7 @@ export class Reprinter {
   /** The recent responses by request id, so that a repeated request does not print again. */
   private readonly responses = new Map<string, ReprintResponse>();
 
-  constructor(private readonly deps: HandlerDeps) {}
+  constructor(private readonly deps: { readonly engine: Pick<Engine, 'findSale' | 'problem'>; readonly log: (line: string) => void }) {}
 
   /**
    * Queues the replacement tickets from a `replace` command. A repeated request must not print them twice, so tickets are skipped if they

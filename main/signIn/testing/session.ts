@@ -27,7 +27,7 @@ export function createSession(tickets: Tickets, overrides: Partial<ClerkSessionD
     kiosk: 1,
     isDemo: false,
     engine: { tickets, findOpenShift: () => tickets.shifts.findOpen(1) },
-    requests: { handle: () => Promise.reject(new Error('unexpected request')), findPendingCommand: () => null },
+    getRequests: () => ({ handle: () => Promise.reject(new Error('unexpected request')), findPendingCommand: () => null }),
     driver: { confirm: async () => true },
     pins: createPinGuard(() => 0),
     pinReset: { findPendingPin: () => undefined },

@@ -1,8 +1,34 @@
 import { type Response, refusalFactory } from '../../../shared/api/responses';
 import type { CableRequest } from '../../../shared/commands/cable';
-import { messageFields } from '../../../shared/i18n/messages';
+import { describeError, messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { isInstalled } from '../../site/remedies';
-import type { HandlerDeps } from '../handler';
+import { restoreTerminal } from '../../terminal';
+import type { HandlerDeps, RequestOf } from '../handler';
+
+/** How long `exit` waits before it kills the process, so that its response can reach the client. */
+const EXIT_DELAY_MS = 20;
+
+export function handleStop(_: unknown, deps: HandlerDeps): Response {
+  deps.stop();
+  return { ok: true, op: 'stop' };
+}
+
+export function handleExit(): Response {
+  setTimeout(() => {
+    restoreTerminal();
+    process.kill(process.pid, 'SIGKILL');
+  }, EXIT_DELAY_MS);
+  return { ok: true, op: 'exit' };
+}
+
+export async function handleBackups(request: RequestOf['backups'], deps: HandlerDeps): Promise<Response> {
+  try {
+    if (request.target !== undefined) await deps.backups.chooseTarget(request.target);
+    return { ok: true, op: 'backups', ...deps.backups.state };
+  } catch (error) {
+    return { ok: false, op: 'backups', reason: 'bad_request', ...toMessageFields(describeError(error)) };
+  }
+}
 
 /** Cuts or restores this kiosk's links. Only a kiosk of the demo does that. */
 export async function handleCable({ op, kiosks }: CableRequest, { self, files, links, feed }: HandlerDeps): Promise<Response> {

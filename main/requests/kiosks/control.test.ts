@@ -4,7 +4,7 @@ import type { CableRequest, Unplugged } from '../../../shared/commands/cable';
 import { NO_SITE } from '../../../shared/i18n/formatters';
 import { formatResponse } from '../../client/format';
 import type { HandlerDeps } from '../handler';
-import { handleCable } from './cable';
+import { handleCable } from './control';
 
 /** Returns kiosk 1 of five. */
 function createKiosk(site: { readonly demo?: true }) {

@@ -1,8 +1,10 @@
 import { setImmediate } from 'node:timers/promises';
 import type { Response } from '../../../shared/api/responses';
+import type { AttendanceRequest } from '../../../shared/commands/attendance';
 import type { DueRefund, RefundsRequest } from '../../../shared/commands/refunds';
 import type { PaymentDetails } from '../../../shared/domain/payment';
 import { computeRefund } from '../../../shared/domain/takings';
+import type { AttendanceTotals } from '../../reports/attendanceTotals';
 import { LastResultCache } from '../../reports/lastResult';
 import { SaleMatcher, type Tickets, unknownEventMessage } from '../../tickets';
 
@@ -61,4 +63,17 @@ async function findDueRefunds(cancelledEvents: readonly { readonly id: string }[
     total: sum(due),
     cash: [...balances.values()].reduce((cents, balance) => cents + cashDue(balance), 0),
   };
+}
+
+/** Says who came, according to this kiosk's log. */
+export async function handleAttendance(
+  { op, event }: AttendanceRequest,
+  { inventory }: Tickets,
+  totals: AttendanceTotals,
+  timeZone: string,
+): Promise<Response> {
+  if (event === undefined)
+    return { ok: true, op, attendance: (await totals.ofPeriod({})).filter(({ admitted }) => admitted > 0), timeZone };
+  if (inventory.get(event) === undefined) return { ok: false, op, reason: 'unknown_event', ...unknownEventMessage(event, inventory.ids) };
+  return { ok: true, op, attendance: await totals.ofEvent(event), timeZone };
 }

@@ -4,7 +4,7 @@ import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 import { formatResponse } from '../../client/format';
 import { Reports, type ReportsDeps } from '../../reports/reports';
 import { batch, bootstrapSite, buy, event } from '../../tickets/fixtures';
-import { handleRefunds } from './refunds';
+import { handleRefunds } from './reports';
 
 const base = (requestId: string) => ({ requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0 });
 
