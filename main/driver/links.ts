@@ -148,7 +148,11 @@ export class Links {
       onMessage: (from, message) => slowMotion.receive(from.kiosk, () => this.onMessage(toIdentity(from), message)),
       // The message might say that this kiosk has stopped selling, so log it only after that state is saved in the fence file.
       onRefused: (message) => void driver.flushFences().then(() => log(message)),
-      onIncident: this.deps.onIncident,
+      // A kiosk that was left behind is expected, unless its log is still selling.
+      onIncident: (incident) =>
+        this.deps.onIncident(
+          incident.reason === 'left_behind' && engine.otherLog !== null ? { ...incident, reason: 'other-log' } : incident,
+        ),
     });
     // If `close` was called while the mesh was starting, for example because the kiosk failed, close the new mesh too.
     if (this.closePromise !== null) await this.mesh.close();

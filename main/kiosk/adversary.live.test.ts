@@ -108,7 +108,8 @@ it('an unknown or revoked key gets a greeting and nothing else, and stops no sal
   await site.waitForConvergence([1, 2]);
   for (const victim of [1, 2]) await attack(victim, true);
   const reasons = (await site.status(1)).incidents!.map((incident) => incident.kind === 'refused-link' && incident.reason);
-  expect(reasons).toEqual(expect.arrayContaining(['unknown-key', 'retired', 'stolen']));
+  expect(reasons).toEqual(expect.arrayContaining(['unknown-key', 'stolen']));
+  expect(reasons).not.toContain('retired');
 
   const known = await readDisk(site, KNOWN);
   expect(await knock(site, 1, known, `${'-'.repeat(LOG_ID_LENGTH)} 0 known`)).toContain('HTTP/1.1');

@@ -56,6 +56,7 @@ it('a vote can be taken and given again, which is no incident; a key is revoked 
     });
   };
   await expectAfterWipe(/was retired/);
+  for (const kiosk of [1, 2]) expect((await site.status(kiosk)).incidents).toBeUndefined();
   await site.askUntilOk(1, { op: 'stolen', kiosks: [3], id: 'stolen' });
   await site.waitForConvergence([1, 2]);
   await expectAfterWipe(/as stolen/);

@@ -4,6 +4,7 @@ import { tempPath } from '../../shared/testing/folder';
 import { type IncidentFile, Incidents, openIncidentFile } from './incidents';
 
 const HOUR_MS = 3_600_000;
+const EXPECTED = ['retired', 'left_behind'] as const;
 const scan = (address: string) => ({ kind: 'refused-link', reason: 'no-key', address }) as const;
 
 function createKiosk(self: number, file?: IncidentFile) {
@@ -57,7 +58,7 @@ it('stays small and rarely writes under a flood of everything, loses no count, a
   }
   expect(kiosk.writes).toBeLessThanOrEqual(6);
   for (let index = 0; index < 1_000; index += 1) await incidents.onWrongPin(`clerk${index}`);
-  expect(kiosk.countNew()).toBe(1 + 1_000 * (LINK_REASONS.length + MESSAGE_REASONS.length + 1));
+  expect(kiosk.countNew()).toBe(1 + 1_000 * (LINK_REASONS.length - EXPECTED.length + MESSAGE_REASONS.length + 1));
   expect(incidents.view()).toContainEqual(first);
   expect(JSON.stringify(incidentReportSchema.parse(incidents.report())).length).toBeLessThan(40_000);
 });
@@ -92,12 +93,12 @@ it('a machine that keeps trying is news again only after a pause, but each wrong
 
 it('shows a kiosk in one row, at whichever kiosks and from whichever addresses it is refused', async () => {
   const [one, two] = [createKiosk(1), createKiosk(2)];
-  const retired = { kind: 'refused-link', reason: 'retired', kiosk: 3 } as const;
-  for (const { incidents } of [one, two]) for (const address of ['10.0.0.3', 'fe80::3']) incidents.onMeshIncident({ ...retired, address });
+  const stolen = { kind: 'refused-link', reason: 'stolen', kiosk: 3 } as const;
+  for (const { incidents } of [one, two]) for (const address of ['10.0.0.3', 'fe80::3']) incidents.onMeshIncident({ ...stolen, address });
   two.now = 5_000;
-  two.incidents.onMeshIncident({ ...retired, address: '10.0.0.33' });
+  two.incidents.onMeshIncident({ ...stolen, address: '10.0.0.33' });
   one.hear(two);
-  expect(one.incidents.view()).toMatchObject([{ ...retired, address: '10.0.0.33', at: [1, 2], count: 5, firstAt: 0, lastAt: 5_000 }]);
+  expect(one.incidents.view()).toMatchObject([{ ...stolen, address: '10.0.0.33', at: [1, 2], count: 5, firstAt: 0, lastAt: 5_000 }]);
   await one.markAllSeen();
   two.hear(one);
   expect([one.countNew(), two.countNew()]).toEqual([0, 0]);
@@ -135,4 +136,13 @@ it('keeps the unseen incidents of a kiosk that is no longer a member, also over 
   two.hear(restarted);
   two.reports.clear();
   expect([restarted.countNew(), two.countNew(), (await open()).countNew()]).toEqual([0, 0, 0]);
+});
+
+it.each(EXPECTED)('does not count a kiosk that is %s, and gives no notice if version 0.6.0 reports it', (reason) => {
+  const { incidents, reports } = createKiosk(1);
+  const call = { kind: 'refused-link', reason, kiosk: 3, address: '10.0.0.3' } as const;
+  incidents.onMeshIncident(call);
+  expect(incidents.report().rows).toEqual([]);
+  reports.set(2, { rows: [{ ...call, count: 128, unseen: 128, firstAt: 0, lastAt: 0, serial: 1 }], marks: [] });
+  expect(incidents.view()).toMatchObject([{ needsAttention: false }]);
 });

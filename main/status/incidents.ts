@@ -21,6 +21,11 @@ const PAUSE_MS = 60 * 60_000;
 /** Fewer new wrong PINs for one clerk are listed, but are taken for typos, and raise no notice. */
 const SUSPICIOUS_PINS_MIN = 3;
 const ADDRESS_CHARS_MAX = 64;
+/**
+ * A manager is told to switch on, or leave on, a kiosk that is retired or was left behind, so its calls are only logged. Version 0.6.0 has
+ * saved and still reports such rows, which raise no notice.
+ */
+const EXPECTED_REASONS: readonly Incident['reason'][] = ['retired', 'left_behind'];
 
 type KioskRow = IncidentRow & { readonly at: KioskId };
 
@@ -67,6 +72,7 @@ export class Incidents {
 
   /** Counts an incident. This only changes memory, and takes constant time. */
   onMeshIncident(incident: MeshIncident): void {
+    if (EXPECTED_REASONS.includes(incident.reason)) return;
     this.add('address' in incident ? { ...incident, address: incident.address.slice(0, ADDRESS_CHARS_MAX) } : incident);
   }
 
@@ -204,7 +210,7 @@ function fold(rows: readonly KioskRow[]): IncidentView {
     count: rows.reduce((sum, { count }) => sum + count, 0),
     unseen,
     firstAt: Math.min(...rows.map(({ firstAt }) => firstAt)),
-    needsAttention: unseen >= (newest.kind === 'wrong-pin' ? SUSPICIOUS_PINS_MIN : 1),
+    needsAttention: !EXPECTED_REASONS.includes(newest.reason) && unseen >= (newest.kind === 'wrong-pin' ? SUSPICIOUS_PINS_MIN : 1),
   };
 }
 

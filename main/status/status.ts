@@ -224,12 +224,7 @@ export class Status {
       // The log of a kiosk that was removed stands still.
       leftovers:
         cluster.role === 'removed' ? [] : listLeftovers(engine.tickets, engine.siteTime, (id) => files.keyring.stateOf(id) === 'known'),
-      // Which side has to start over is for the message about the other log to say.
-      incidents: this.deps.incidents
-        .view()
-        .map((incident) =>
-          engine.otherLog !== null && incident.reason === 'left_behind' ? { ...incident, reason: 'other-log' } : incident,
-        ),
+      incidents: this.deps.incidents.view(),
       reserves: listReserves(driver),
       heldBack: listHeldBack(engine.tickets),
       reserve: this.requests.oldLedgers.addToView(engine.escrow.view()),
