@@ -59,8 +59,9 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   await changeEvent({ categories });
   await expect(page.getByTestId('event-match')).toContainText('Child');
   await page.getByRole('button', { name: 'Save' }).click();
-  await expect(page.getByRole('dialog')).toContainText('Somebody else has changed the prices');
-  await expect(page.getByLabel('Name of price 2')).toHaveValue('Child');
+  await expect(page.getByRole('dialog', { name: 'Somebody else has changed this' })).toContainText('Child · 5.00');
+  await page.getByRole('button', { name: 'Back', exact: true }).click();
+  await expect(page.getByLabel('Amount of price 1')).toHaveValue('15');
   await page.getByRole('button', { name: 'Cancel', exact: true }).click();
   await page.getByRole('button', { name: 'Call off this event' }).click();
   await buy(2);

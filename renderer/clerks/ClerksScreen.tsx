@@ -7,6 +7,7 @@ import { DEFAULT_PERMISSIONS, PERMISSIONS, type Permission } from '../../shared/
 import type { ClerkView } from '../../shared/domain/clerks';
 import { makeSlug } from '../../shared/domain/slug';
 import { isTrivialPin } from '../../shared/domain/trivialPin';
+import { useEdits, useOverwriteCheck } from '../features/actions/edits';
 import { useAction } from '../features/actions/useAction';
 import { toast } from '../features/feedback/Toast';
 import { PIN_DIGITS_MIN, PinField } from '../input/PinField';
@@ -76,23 +77,24 @@ interface ClerkDialogProps {
   readonly onClose: () => void;
 }
 
+type ClerkForm = Pick<ClerkView, 'name' | 'active'> & Partial<Record<Permission, boolean>>;
+
 function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
-  // The state holds only the edited fields, so that the others keep showing the latest values from the log.
-  const [name = clerk?.name ?? '', setName] = useState<string>();
-  const [permissionEdits, setPermissionEdits] = useState<Partial<Record<Permission, boolean>>>({});
-  const savedPermissions = clerk?.permissions ?? DEFAULT_PERMISSIONS;
-  const permissions = PERMISSIONS.filter((permission) => permissionEdits[permission] ?? savedPermissions.includes(permission));
+  const savedPermissions: readonly Permission[] = clerk?.permissions ?? DEFAULT_PERMISSIONS;
+  const ticks = Object.fromEntries(PERMISSIONS.map((permission) => [permission, savedPermissions.includes(permission)]));
+  const saved: ClerkForm = { ...ticks, name: clerk?.name ?? '', active: clerk?.active ?? true };
+  const { form, edits, edit } = useEdits(saved);
+  const { name, active } = form;
+  const permissions = PERMISSIONS.filter((permission) => form[permission]);
   const [pins, setPins] = useState({ pin: '', confirmation: '' });
   const { pin } = pins;
-  const [active = clerk?.active ?? true, setActive] = useState<boolean>();
   const { run, busy, error, dialog } = useAction(onClose);
   const isPinValid = clerk === null ? pin.length >= PIN_DIGITS_MIN : pin === '' || isPinConfirmed(pins);
   const isPinTooEasy = hasManagerPermission({ permissions }) && isTrivialPin(pin);
   const pinError = isPinTooEasy ? messages.setUp.trivialPin : null;
   const canSubmit = name.trim() !== '' && isPinValid && !isPinTooEasy && !busy;
 
-  const submit = async () => {
-    if (!canSubmit) return;
+  const save = async () => {
     const trimmedName = name.trim();
     const takenIds = [...view.session.clerks.map(({ id }) => id), 'operator'];
     const action: ClerkRequest['action'] =
@@ -103,7 +105,7 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
             target: clerk.id,
             // Send only the edited fields, because another manager may have changed the others meanwhile.
             ...(trimmedName === clerk.name ? {} : { name: trimmedName }),
-            ...(Object.keys(permissionEdits).length === 0 ? {} : { permissions }),
+            ...(PERMISSIONS.some((permission) => permission in edits) ? { permissions } : {}),
             ...(active === clerk.active ? {} : { active }),
             ...(pin === '' ? {} : { pin }),
           };
@@ -111,18 +113,20 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
     onClose();
     toast(messages.common.saved(trimmedName));
   };
+  const labels = { ...messages.clerks.permissions, name: messages.common.name, active: messages.clerks.active };
+  const overwrite = useOverwriteCheck(saved, labels, save);
 
   return (
     <Dialog title={clerk === null ? messages.clerks.add : messages.common.editLabel(clerk.name)} onClose={onClose}>
-      <DialogForm className="form-beside" onSubmit={submit}>
-        <NameField maxLength={60} value={name} onValue={setName} />
+      <DialogForm className="form-beside" onSubmit={() => canSubmit && overwrite.submit(edits)}>
+        <NameField maxLength={60} value={name} onValue={(name) => edit({ name })} />
         <FieldGroup className="options" label={messages.clerks.permissionsLabel}>
           {PERMISSIONS.map((permission) => (
             <Checkbox
               key={permission}
               label={messages.clerks.permissions[permission]}
               checked={permissions.includes(permission)}
-              onChecked={(checked) => setPermissionEdits({ ...permissionEdits, [permission]: checked })}
+              onChecked={(checked) => edit({ [permission]: checked })}
             />
           ))}
         </FieldGroup>
@@ -140,10 +144,11 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
             {isPinConfirmed(pins) && !isPinTooEasy && <p className="dialog-warning">{messages.clerks.signsOut(clerk.name)}</p>}
           </div>
         )}
-        {clerk !== null && <Checkbox label={messages.clerks.active} checked={active} onChecked={setActive} />}
+        {clerk !== null && <Checkbox label={messages.clerks.active} checked={active} onChecked={(active) => edit({ active })} />}
       </DialogForm>
       <ErrorLine error={error} />
       <DialogActions confirm={messages.common.save} disabled={!canSubmit} />
+      {overwrite.dialog}
       {dialog}
     </Dialog>
   );

@@ -1,12 +1,9 @@
 import { expect, it } from 'vitest';
-import { messages } from '../messages';
-import { APPLIED, fill, findAll, kiosk, makeEvent, makeView, render, tap, texts } from '../testing';
+import { APPLIED, fill, findAll, kiosk, makeEvent, makeView, render, tap } from '../testing';
 import { EventDialog } from './EventDialog';
 
 const [ADULT, CHILD] = makeEvent().categories;
-const dialog = (event = makeEvent()) => (
-  <EventDialog event={event} view={makeView()} isNewDate={false} onAsk={() => {}} onClose={() => {}} />
-);
+const dialog = () => <EventDialog event={makeEvent()} view={makeView()} isNewDate={false} onAsk={() => {}} onClose={() => {}} />;
 const open = () => render(dialog(), { execute: { ...APPLIED, op: 'event', event: 'match' } });
 const sent = () => kiosk.calls('execute').map((request) => request.op === 'event' && request.action);
 const tick = (label: string) => tap(findAll(`input[aria-label^="${label}"]`)[0]!);
@@ -36,14 +33,5 @@ it('marks an amount that it can’t read', async () => {
   await fill('Amount of price 2', '5.5.5');
   await tap('Save');
   expect(findAll('[aria-invalid=true]').map((field) => field.getAttribute('aria-label'))).toEqual(['Amount of price 2']);
-  expect(sent()).toEqual([]);
-});
-
-it('does not overwrite prices that another manager has changed meanwhile', async () => {
-  const { rerender } = await open();
-  await fill('Amount of price 2', '6');
-  rerender(dialog(makeEvent({ categories: [{ ...ADULT!, price: 1_500 }, CHILD!] })));
-  await tap('Save');
-  expect(texts('[role=alert]')).toEqual([messages.events.pricesChanged]);
   expect(sent()).toEqual([]);
 });

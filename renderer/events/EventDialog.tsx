@@ -6,9 +6,11 @@ import { fromDateTimeInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { formatTypedDate } from '../../shared/i18n/formatters';
 import { getSiteTime } from '../api/clock';
+import { useOverwriteCheck } from '../features/actions/edits';
 import { useAction } from '../features/actions/useAction';
 import {
   createFormLike,
+  describeEventFields,
   describeFormError,
   type EventForm,
   endsSales,
@@ -60,15 +62,11 @@ export function EventDialog({ event, model, isNewDate, view, onAsk, onClose }: E
   const savedForm = toEventForm(event, view.site);
   const baseForm = event === null ? newForm : savedForm;
   const form = { ...baseForm, ...moveFormTimes(baseForm, { ...baseForm, ...edits }), ...edits };
-  const savedPrices = JSON.stringify(savedForm.categories);
-  /** The saved prices at the moment the manager began editing them. They are used to detect a concurrent change by another manager. */
-  const [basePrices, setBasePrices] = useState(savedPrices);
   const [mistake, setMistake] = useState<FormMistake | null>(null);
   /** What is wrong with one of the times. If it is only a warning, saving again keeps the time. */
   const [timeError, setTimeError] = useState<{ field: TimeField; text: string; isWarning?: true } | null>(null);
   const { run, busy, error, setError, dialog } = useAction(onClose);
   const update = (patch: Partial<EventForm>) => {
-    if (edits.categories === undefined) setBasePrices(savedPrices);
     setEdits((old) => ({ ...old, ...patch }));
     setError(null);
     setMistake(null);
@@ -94,7 +92,7 @@ export function EventDialog({ event, model, isNewDate, view, onAsk, onClose }: E
     />
   );
 
-  const submit = async () => {
+  const save = async () => {
     const result = toEventAction(form, event, view.events, view.site);
     if (!result.ok && (result.error === 'time' || result.error === 'order'))
       return setTimeError({ field: result.error === 'time' ? 'starts' : 'ends', text: describeFormError(result.error, currency) });
@@ -110,11 +108,6 @@ export function EventDialog({ event, model, isNewDate, view, onAsk, onClose }: E
       const warning = isFarAway ? texts.farAway(formatStart(newStart)) : texts.timePassed;
       return setTimeError({ field, text: `${warning} ${texts.saveAgain}`, isWarning: true });
     }
-    // If another manager has changed the prices meanwhile, discard our price edits: saving the whole list would overwrite that change.
-    if ('categories' in result.action && savedPrices !== basePrices) {
-      setEdits(({ categories: _, ...others }) => others);
-      return setError(inputError(() => messages.events.pricesChanged));
-    }
     if (!(await run({ op: 'event', action: result.action }))?.ok) return;
     const isMoved = form.starts !== savedForm.starts && (event?.postponed || day !== savedForm.starts.slice(0, 10));
     if (isMoved && event?.inside !== undefined && !event.cancelled) onAsk('revalidate', event);
@@ -122,6 +115,14 @@ export function EventDialog({ event, model, isNewDate, view, onAsk, onClose }: E
     const saved = messages.common.saved(form.name.trim());
     toast(newStart === null ? saved : `${saved} ${texts.startsAt(formatStart(newStart))}`);
   };
+
+  const overwrite = useOverwriteCheck(
+    event && { ...savedForm, postponed: event.postponed === true },
+    { ...describeEventFields(currency), postponed: texts.phases.postponed },
+    save,
+  );
+  // A new start ends a postponement.
+  const submit = () => overwrite.submit({ ...edits, ...(form.starts !== savedForm.starts && { postponed: false }) });
 
   const startField = form.allDay ? (
     <DateField
@@ -194,6 +195,7 @@ export function EventDialog({ event, model, isNewDate, view, onAsk, onClose }: E
           </Button>
         )}
       </DialogActions>
+      {overwrite.dialog}
       {dialog}
     </Dialog>
   );

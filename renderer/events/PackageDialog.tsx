@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
 import { MAX_ITEMS_PER_BUY, MAX_PRICE_CENTS, MAX_TICKETS_PER_BUY, PACKAGE_NAME_LENGTH_MAX } from '../../shared/constants';
 import { sortByDate } from '../../shared/domain/eventTimes';
@@ -8,8 +9,9 @@ import { countPackageTickets, findMissingCategory, isStillToCome } from '../../s
 import { makeSlug } from '../../shared/domain/slug';
 import { parseCount } from '../../shared/i18n/formatters';
 import { getSiteTime } from '../api/clock';
+import { useEdits, useOverwriteCheck } from '../features/actions/edits';
 import { useAction } from '../features/actions/useAction';
-import { EventChecklist } from '../features/event-forms/EventChecklist';
+import { EventChecklist, labelEvents } from '../features/event-forms/EventChecklist';
 import { describeFormError } from '../features/event-forms/eventForm';
 import { toast } from '../features/feedback/Toast';
 import { messages } from '../messages';
@@ -30,7 +32,7 @@ interface PackageForm {
 }
 
 interface PackageDialogProps {
-  /** The package as it was when the dialog opened, or null for a new one. */
+  /** The latest state of the package, or null for a new one. */
   readonly saved: PackageSpec | null;
   readonly view: KioskView;
   readonly onClose: () => void;
@@ -40,19 +42,18 @@ interface PackageDialogProps {
 export function PackageDialog({ saved, view, onClose }: PackageDialogProps) {
   const texts = messages.packages;
   const { currency } = view.site;
-  const [edits, setEdits] = useState<Partial<PackageForm>>({});
-  const form: PackageForm = {
+  const savedForm: PackageForm = {
     name: saved?.name ?? '',
     price: saved === null ? '' : formatTypedAmount(saved.price, currency),
     scope: saved?.events === undefined ? 'any' : 'chosen',
     counts: new Map(saved?.tickets.map(({ category, n }) => [category, String(n)])),
     events: saved?.events ?? [],
-    ...edits,
   };
+  const { form, edits, edit } = useEdits(savedForm);
   const { run, busy, error, setError, dialog } = useAction(onClose);
   const [mistakes, setMistakes] = useState<Partial<Record<keyof PackageForm, string>>>({});
   const update = (patch: Partial<PackageForm>) => {
-    setEdits((old) => ({ ...old, ...patch }));
+    edit(patch);
     setError(null);
     setMistakes({});
   };
@@ -99,10 +100,22 @@ export function PackageDialog({ saved, view, onClose }: PackageDialogProps) {
     onClose();
     toast(messages.common.saved(name));
   };
+  const showCounts = (counts: PackageForm['counts']) => [...counts].map(([id, n]) => `${n || 0} × ${findName(prices, id)}`);
+  const overwrite = useOverwriteCheck(
+    savedForm,
+    {
+      name: messages.common.name,
+      price: texts.price(currency),
+      scope: [texts.scope, (scope) => texts.scopes[scope]],
+      counts: [texts.tickets[form.scope], showCounts],
+      events: [messages.events.label, (ids) => labelEvents(ids, view)],
+    },
+    save,
+  );
 
   return (
     <Dialog className="event-dialog" title={saved === null ? texts.create : messages.common.editLabel(saved.name)} onClose={onClose}>
-      <DialogForm onSubmit={save}>
+      <DialogForm onSubmit={() => overwrite.submit({ ...edits, ...(edits.scope === 'any' && { events: [] }) })}>
         <div className="field-row">
           <NameField
             placeholder={texts.nameHint}
@@ -157,6 +170,7 @@ export function PackageDialog({ saved, view, onClose }: PackageDialogProps) {
       <DialogActions confirm={messages.common.save} disabled={busy}>
         <p className="hint dialog-summary">{size > 0 && texts.summary(size, formatMoney(singly, currency))}</p>
       </DialogActions>
+      {overwrite.dialog}
       {dialog}
     </Dialog>
   );

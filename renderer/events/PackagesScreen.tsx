@@ -48,7 +48,13 @@ export function PackagesScreen({ view, onBack }: { view: KioskView; onBack: () =
           <PackageRow key={spec.id} spec={spec} events={events} onEdit={() => setEdited(spec)} onWithdraw={() => setWithdrawn(spec)} />
         ))}
       </List>
-      {edited !== null && <PackageDialog saved={edited === 'new' ? null : edited} view={view} onClose={() => setEdited(null)} />}
+      {edited !== null && (
+        <PackageDialog
+          saved={edited === 'new' ? null : (view.packages.find(({ id }) => id === edited.id) ?? edited)}
+          view={view}
+          onClose={() => setEdited(null)}
+        />
+      )}
       {withdrawn !== null && <WithdrawDialog spec={withdrawn} onClose={() => setWithdrawn(null)} />}
     </Page>
   );

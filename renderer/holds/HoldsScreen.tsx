@@ -7,13 +7,15 @@ import type { EventState, Hold } from '../../shared/domain/events';
 import { type EventTimes, getSalesEndTime, parseTime, sortByDate } from '../../shared/domain/eventTimes';
 import { countHeld } from '../../shared/domain/holds';
 import { matchesSearch } from '../../shared/domain/search';
+import { formatTypedDate } from '../../shared/i18n/formatters';
 import { getSiteTime, useNow } from '../api/clock';
+import { useEdits, useOverwriteCheck } from '../features/actions/edits';
 import { useAction } from '../features/actions/useAction';
 import { canBeSold, findDefaultEvent } from '../features/stock/stock';
 import { DateField } from '../input/DateField';
 import { listEventOptions } from '../input/filters';
 import { ignoreDoubleTap } from '../input/touch';
-import { messages } from '../messages';
+import { messages, region } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { type DisplayError, ErrorLine, inputError } from '../ui/errors';
@@ -144,7 +146,13 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
         })}
       </div>
       {dialog}
-      {edited !== undefined && <HoldDialog view={view} edited={edited} onClose={() => setEdited(undefined)} />}
+      {edited !== undefined && (
+        <HoldDialog
+          view={view}
+          edited={allRows.find(({ hold }) => hold.id === edited?.hold.id) ?? edited}
+          onClose={() => setEdited(undefined)}
+        />
+      )}
     </Page>
   );
 }
@@ -206,8 +214,9 @@ function HoldRow({ hold, isReleased, isLost, timeZone, now, isPostponed, error, 
 /** Makes a new hold, or changes the one that is `edited`. */
 function HoldDialog({ view, edited, onClose }: { view: KioskView; edited: HoldListItem | null; onClose: () => void }) {
   const { timeZone } = view.site;
-  const [name, setName] = useState(edited?.hold.for ?? '');
-  const [quantity, setQuantity] = useState(String(edited?.hold.n ?? 2));
+  const saved = { name: edited?.hold.for ?? '', quantity: String(edited?.hold.n ?? 2) };
+  const { form, edits, edit } = useEdits(saved);
+  const { name, quantity } = form;
   const [eventId, setEventId] = useState(edited?.event ?? '');
   // The selected event stays in the list even if it sells out, so that the selection never changes unnoticed.
   const events = sortByDate(view.events, getSiteTime()).filter((other) => (edited === null && canBeSold(other)) || other.id === eventId);
@@ -216,12 +225,11 @@ function HoldDialog({ view, edited, onClose }: { view: KioskView; edited: HoldLi
   // The hold's expiry is derived from the selected event until the clerk edits it.
   const defaultExpiry = edited?.hold.until ?? getDefaultHoldExpiry(events.find(({ id }) => id === eventId) ?? {}, getSiteTime());
   const [until = toDateTimeInput(defaultExpiry, timeZone), setUntil] = useState<string>();
-  const { run, busy, error, dialog } = useAction(onClose);
+  const { run, busy, error, setError, dialog } = useAction(onClose);
   const count = /^\d+$/.test(quantity) ? Number(quantity) : 0;
   const isCountValid = count >= 1 && count <= MAX_TICKETS_PER_BUY;
   const canSubmit = !busy && eventId !== '' && name.trim() !== '' && until !== '' && isCountValid;
-  const submit = async () => {
-    if (!canSubmit) return;
+  const save = async () => {
     const expiry = fromDateTimeInput(until, timeZone, defaultExpiry);
     const action = {
       kind: 'make',
@@ -231,13 +239,24 @@ function HoldDialog({ view, edited, onClose }: { view: KioskView; edited: HoldLi
       until: expiry,
       ...(edited && { replaces: edited.hold.id }),
     } as const;
-    if ((await run({ op: 'hold', action }))?.ok) onClose();
+    const response = await run({ op: 'hold', action });
+    if (response?.ok) onClose();
+    else if (response?.reason === 'unknown_hold') setError(inputError(() => messages.holds.endedMeanwhile));
   };
+  const overwrite = useOverwriteCheck(
+    edited && { ...saved, until: toDateTimeInput(edited.hold.until, timeZone) },
+    {
+      name: messages.common.name,
+      quantity: messages.sell.quantity,
+      until: [messages.holds.untilLabel, (time) => formatTypedDate(time, region)],
+    },
+    save,
+  );
   return (
     <Dialog title={edited === null ? messages.holds.create : messages.holds.edit(edited.hold.for)} onClose={onClose}>
       <p>{messages.holds.text}</p>
-      <DialogForm onSubmit={submit}>
-        <NameField maxLength={CUSTOMER_NAME_LENGTH_MAX} value={name} onValue={setName} />
+      <DialogForm onSubmit={() => canSubmit && overwrite.submit({ ...edits, until })}>
+        <NameField maxLength={CUSTOMER_NAME_LENGTH_MAX} value={name} onValue={(name) => edit({ name })} />
         <SelectField
           label={messages.sales.event}
           value={eventId}
@@ -253,13 +272,14 @@ function HoldDialog({ view, edited, onClose }: { view: KioskView; edited: HoldLi
             inputMode="numeric"
             error={quantity === '' || isCountValid ? null : messages.holds.quantityError}
             value={quantity}
-            onValue={setQuantity}
+            onValue={(quantity) => edit({ quantity })}
           />
           <DateField label={messages.holds.untilLabel} timeZone={timeZone} value={until} onValue={setUntil} />
         </div>
         <ErrorLine error={error} />
       </DialogForm>
       <DialogActions confirm={edited === null ? messages.holds.confirm : messages.common.save} disabled={!canSubmit} />
+      {overwrite.dialog}
       {dialog}
     </Dialog>
   );

@@ -1,7 +1,8 @@
 import type { KioskView } from '../../shared/api/service';
 import { listEventIds } from '../../shared/domain/listEvents';
 import type { ListView } from '../../shared/domain/lists';
-import { EventChecklist } from '../features/event-forms/EventChecklist';
+import type { FieldTexts } from '../features/actions/edits';
+import { EventChecklist, labelEvents } from '../features/event-forms/EventChecklist';
 import { messages } from '../messages';
 import { SegmentedControl, toOptions } from '../ui/fields';
 
@@ -15,12 +16,20 @@ export function getSettings(list: ListView | null): ListSettings {
   return { events: list === null ? [] : listEventIds(list), takesPlaces: list?.takesPlaces ?? false };
 }
 
+export function describeListFields(view: KioskView): FieldTexts<ListSettings> {
+  const texts = messages.lists;
+  return {
+    events: [texts.admitsTo, (ids) => labelEvents(ids, view)],
+    takesPlaces: [texts.capacity, (takesPlaces) => texts.kinds[takesPlaces ? 'places' : 'counted']],
+  };
+}
+
 interface ListFieldsProps {
   readonly list: ListView | null;
   readonly view: KioskView;
   readonly settings: ListSettings;
   readonly showsMistakes: boolean;
-  readonly onChange: (settings: ListSettings) => void;
+  readonly onChange: (patch: Partial<ListSettings>) => void;
 }
 
 /** The fields for whether a list takes places, and for its events. */
@@ -33,7 +42,7 @@ export function ListFields({ list, view, settings, showsMistakes, onChange }: Li
         label={texts.capacity}
         value={kind}
         options={toOptions(['counted', 'places'], texts.kinds)}
-        onChange={(next) => onChange({ ...settings, takesPlaces: next === 'places' })}
+        onChange={(next) => onChange({ takesPlaces: next === 'places' })}
       />
       <p className="hint">{texts.kindHints[kind]}</p>
       <EventChecklist
@@ -42,7 +51,7 @@ export function ListFields({ list, view, settings, showsMistakes, onChange }: Li
         saved={getSettings(list).events}
         error={showsMistakes && settings.events.length === 0 ? texts.needsEvents : null}
         chosen={settings.events}
-        onChange={(events) => onChange({ ...settings, events })}
+        onChange={(events) => onChange({ events })}
       />
     </>
   );

@@ -9,6 +9,7 @@ import { type Guests, proposeSheet, type Table } from '../../shared/guestFiles/l
 import type { readSheets, Sheet } from '../../shared/guestFiles/tables';
 import { localized } from '../../shared/i18n/messages';
 import { send } from '../api/call';
+import { useEdits, useOverwriteCheck } from '../features/actions/edits';
 import { useAction } from '../features/actions/useAction';
 import { toast } from '../features/feedback/Toast';
 import { FileChooser } from '../features/files/FileChooser';
@@ -18,11 +19,11 @@ import { Button } from '../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine, inputError, refusalError, toDisplayError } from '../ui/errors';
 import { NameField } from '../ui/fields';
-import { formatNumber } from '../ui/format';
+import { formatNumber, formatTimestamp, joinFacts } from '../ui/format';
 import { StatusLine } from '../ui/layout';
 import { AdmittingCount, FilterFields } from './FilterFields';
 import { Difference, TrialScan } from './ImportSummary';
-import { getSettings, ListFields } from './ListFields';
+import { describeListFields, getSettings, ListFields } from './ListFields';
 import { loadLastChoices, recallAnswers, recallTables, saveLastChoices, toLastChoices } from './lastChoices';
 import { proposeTable, TableStep } from './TableStep';
 
@@ -88,10 +89,8 @@ function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: Impo
     return recalled.length > 0 || sheet === null ? recalled : [proposeTable(sheet)];
   });
   const [name, setName] = useState(list?.name ?? fileName.replace(/\.\w+$/, '').slice(0, LIST_NAME_LENGTH_MAX));
-  const [settings, setSettings] = useState({
-    ...getSettings(list),
-    takesPlaces: list?.takesPlaces ?? tables.some(({ shop }) => shop !== null),
-  });
+  const [isFromShop] = useState(tables.some(({ shop }) => shop !== null));
+  const { form: settings, edits, edit } = useEdits({ ...getSettings(list), takesPlaces: list?.takesPlaces ?? isFromShop });
   const [codeWords, setCodeWords] = useState<ReadonlySet<string>>(new Set());
   const [answers, setAnswers] = useState<Answers>(new Map());
   const [step, setStep] = useState<Step>({ kind: 'table' });
@@ -139,6 +138,30 @@ function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: Impo
     setSubmitted(true);
     if (isComplete) advance.mutate();
   };
+  const startImport = async () => {
+    if (step.kind !== 'confirm') return;
+    const { guests, filters, selection, preview } = step;
+    const mistake = checkName();
+    if (mistake !== null) return setError(inputError(() => mistake));
+    const response = await run({
+      op: 'list',
+      action: { kind: 'import', ...toFields(guests, selection), confirmed: preview.isLargeRemoval },
+    });
+    if (!response?.ok || response.op !== 'list') return;
+    saveLastChoices(response.list, toLastChoices(tables, filters, answers));
+    onClose();
+    toast(texts.imported(response.name, texts.codes(response.count, formatNumber(response.count))));
+  };
+  const showCodes = ({ count, importedAt }: Pick<ListView, 'count' | 'importedAt'>) =>
+    joinFacts(
+      texts.codes(count, formatNumber(count)),
+      importedAt !== undefined && texts.importedAt(formatTimestamp(importedAt, view.site.timeZone)),
+    );
+  const overwrite = useOverwriteCheck(
+    list && { ...getSettings(list), codes: { count: list.count, importedAt: list.importedAt } },
+    { ...describeListFields(view), codes: [name, showCodes] },
+    startImport,
+  );
   const isWaiting = busy || advance.isPending;
   const renderBack = (previous: Step) => (
     <Button disabled={isWaiting} onClick={() => goTo(previous)}>
@@ -179,7 +202,7 @@ function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: Impo
           {list === null && (
             <NameField maxLength={LIST_NAME_LENGTH_MAX} value={name} error={isSubmitted ? checkName() : null} onValue={setName} />
           )}
-          <ListFields list={list} view={view} settings={settings} showsMistakes={isSubmitted} onChange={setSettings} />
+          <ListFields list={list} view={view} settings={settings} showsMistakes={isSubmitted} onChange={edit} />
         </DialogForm>
         <ErrorLine error={error} />
         <DialogActions confirm={messages.common.continue} disabled={isWaiting}>
@@ -215,18 +238,6 @@ function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: Impo
   }
 
   const { selection, preview } = step;
-  const startImport = async () => {
-    const mistake = checkName();
-    if (mistake !== null) return setError(inputError(() => mistake));
-    const response = await run({
-      op: 'list',
-      action: { kind: 'import', ...toFields(guests, selection), confirmed: preview.isLargeRemoval },
-    });
-    if (!response?.ok || response.op !== 'list') return;
-    saveLastChoices(response.list, toLastChoices(tables, filters, answers));
-    onClose();
-    toast(texts.imported(response.name, texts.codes(response.count, formatNumber(response.count))));
-  };
   const sheetsLeftOut = sheets.filter((sheet) => tables.every((table) => table.sheet !== sheet));
   return renderStep(
     texts.confirmTitle(preview.name),
@@ -240,10 +251,11 @@ function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: Impo
         danger={preview.isLargeRemoval}
         confirm={preview.isLargeRemoval ? texts.confirmRemoval(formatNumber(preview.removed)) : texts.confirm}
         disabled={busy}
-        onConfirm={() => void startImport()}
+        onConfirm={() => overwrite.submit({ ...edits, codes: { count: selection.codes.length, importedAt: undefined } })}
       >
         {renderBack(filters.length === 0 ? { kind: 'settings', guests } : { kind: 'filters', guests, filters })}
       </DialogActions>
+      {overwrite.dialog}
       {dialog}
     </>,
   );

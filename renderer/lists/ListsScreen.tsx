@@ -2,6 +2,7 @@ import { ArrowLeft, CreditCard, FileUp, ListPlus, Pencil, Trash2 } from 'lucide-
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { ListView } from '../../shared/domain/lists';
+import { useEdits, useOverwriteCheck } from '../features/actions/edits';
 import { useAction } from '../features/actions/useAction';
 import { toast } from '../features/feedback/Toast';
 import { listEventOptions } from '../input/filters';
@@ -14,7 +15,7 @@ import { formatNumber, formatTimestamp } from '../ui/format';
 import { List, ListRow } from '../ui/List';
 import { EmptyState, Page } from '../ui/layout';
 import { CardDialog, type ListDialogProps } from './CardDialog';
-import { getSettings, ListFields } from './ListFields';
+import { describeListFields, getSettings, ListFields } from './ListFields';
 import { ListImportDialog } from './ListImportDialog';
 import { keepLastChoices } from './lastChoices';
 
@@ -119,7 +120,7 @@ function GuestListRow({ list, view, onOpen }: { list: ListView; view: KioskView;
 
 function EditDialog({ list, view, onClose }: ListDialogProps) {
   const { name } = list;
-  const [settings, setSettings] = useState(() => getSettings(list));
+  const { form: settings, edits, edit } = useEdits(getSettings(list));
   const { run, busy, error, dialog } = useAction(onClose);
   const [isSubmitted, setSubmitted] = useState(false);
   const save = async () => {
@@ -129,13 +130,15 @@ function EditDialog({ list, view, onClose }: ListDialogProps) {
     onClose();
     toast(messages.common.saved(name));
   };
+  const overwrite = useOverwriteCheck(getSettings(list), describeListFields(view), save);
   return (
     <Dialog className="list-dialog" title={messages.common.editLabel(name)} onClose={onClose}>
-      <DialogForm onSubmit={save}>
-        <ListFields list={list} view={view} settings={settings} showsMistakes={isSubmitted} onChange={setSettings} />
+      <DialogForm onSubmit={() => overwrite.submit(edits)}>
+        <ListFields list={list} view={view} settings={settings} showsMistakes={isSubmitted} onChange={edit} />
       </DialogForm>
       <ErrorLine error={error} />
       <DialogActions confirm={messages.common.save} disabled={busy} />
+      {overwrite.dialog}
       {dialog}
     </Dialog>
   );

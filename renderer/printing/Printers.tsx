@@ -57,7 +57,7 @@ export function Printers({ queue: { printers, choice }, session }: { queue: Prin
       </Section>
       {edited !== undefined && (
         <ReceiptPrinterDialog
-          printer={edited}
+          printer={printers.find(({ name }) => name === edited?.name)?.receipt ?? edited}
           onTested={(printer) => choose.mutate({ ...choice, printer })}
           onClose={() => setEdited(undefined)}
         />

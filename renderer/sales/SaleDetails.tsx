@@ -8,6 +8,7 @@ import type { Payment } from '../../shared/domain/payment';
 import { type AuditStamp, findReplacements } from '../../shared/domain/sales';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { getSiteTime } from '../api/clock';
+import { useOverwriteCheck } from '../features/actions/edits';
 import { OnlineDialog } from '../features/actions/OnlineDialog';
 import { useAction } from '../features/actions/useAction';
 import { ReceiptButton } from '../features/print-jobs/ReceiptButton';
@@ -229,23 +230,33 @@ function CorrectPaymentDialog({ sale, view, onClose }: { sale: SaleView; view: K
   /** The part in cash of a split payment. It is undefined until the clerk chooses a split, and null while the amount is invalid. */
   const [cash, setCash] = useState<number | null>();
   const { currency } = view.site;
-  const correctPayment = async (payment: Payment) => {
+  const save = async ({ payment }: { payment: Payment }) => {
     if ((await run({ op: 'payment', sale: sale.sale, payment }))?.ok) onClose();
   };
+  const showPayment = (payment: Payment) =>
+    payment.kind === 'split'
+      ? messages.payment.parts(formatMoney(payment.cash, currency), formatMoney(sale.total - payment.cash, currency))
+      : messages.payment.kinds[payment.kind];
+  const { kind, given } = sale.payment;
+  const overwrite = useOverwriteCheck<{ payment: Payment }, { payment: Payment }>(
+    { payment: kind === 'split' ? { kind, cash: given } : { kind } },
+    { payment: [messages.result.sale(sale.sale), showPayment] },
+    save,
+  );
+  const correctPayment = (payment: Payment) => overwrite.submit({ payment });
   if (cash !== undefined) {
     const isPart = cash !== null && cash > 0 && cash < sale.total;
     return (
       <OnlineDialog key="split" title={messages.sales.editPayment} onClose={onClose}>
         <p className="semibold">
-          {isPart
-            ? messages.payment.parts(formatMoney(cash, currency), formatMoney(sale.total - cash, currency))
-            : `${messages.common.total} ${formatMoney(sale.total, currency)}`}
+          {isPart ? showPayment({ kind: 'split', cash }) : `${messages.common.total} ${formatMoney(sale.total, currency)}`}
         </p>
         <DialogForm className="form-beside" onSubmit={() => isPart && correctPayment({ kind: 'split', cash })}>
           <AmountPad label={messages.payment.partInCash} currency={currency} maxPlausibleCents={sale.total} onAmountChange={setCash} />
           <ErrorLine error={error} />
         </DialogForm>
         <DialogActions confirm={messages.common.save} disabled={busy || !isPart} />
+        {overwrite.dialog}
         {dialog}
       </OnlineDialog>
     );
@@ -264,16 +275,12 @@ function CorrectPaymentDialog({ sale, view, onClose }: { sale: SaleView; view: K
         {(['cash', 'card'] as const)
           .filter((kind) => kind !== sale.payment.kind)
           .map((kind, _, kinds) => (
-            <Button
-              kind={kinds.length === 1 ? 'primary' : undefined}
-              key={kind}
-              disabled={busy}
-              onClick={() => void correctPayment({ kind })}
-            >
+            <Button kind={kinds.length === 1 ? 'primary' : undefined} key={kind} disabled={busy} onClick={() => correctPayment({ kind })}>
               {messages.payment.kinds[kind]}
             </Button>
           ))}
       </DialogActions>
+      {overwrite.dialog}
       {dialog}
     </OnlineDialog>
   );

@@ -122,3 +122,15 @@ it('lists what is due for a cancelled event, and refunds the sale that is tapped
   await tap(messages.commands.refund('4.1'), voiding.confirm);
   expect(kiosk.calls('execute')).toMatchObject([{ op: 'void', sale: '4.1' }]);
 });
+
+it('asks before it overwrites a payment that a colleague has corrected meanwhile', async () => {
+  await open();
+  await tap(/Sale.4-1/, 'Edit payment');
+  const sale = makeSale({ payment: SALES[1]!.payment });
+  kiosk.answer({ sale, search: { sales: [sale], next: null } });
+  await kiosk.push('view', makeView({ applied: 1_001 }));
+  await tap('Card');
+  expect(texts('.conflict')).toEqual([expect.stringMatching(/Before Cash Now \$10.00.*Yours Card/)]);
+  await tap('Overwrite');
+  expect(kiosk.calls('execute')).toMatchObject([{ op: 'payment', payment: { kind: 'card' } }]);
+});

@@ -9,6 +9,7 @@ import { Dialog, DialogActions, DialogForm } from '../../ui/Dialog';
 import { ErrorLine } from '../../ui/errors';
 import { TextField } from '../../ui/fields';
 import { formatMoney } from '../../ui/format';
+import { useOverwriteCheck } from '../actions/edits';
 import { OnlineDialog } from '../actions/OnlineDialog';
 import { useAction } from '../actions/useAction';
 import { toast } from '../feedback/Toast';
@@ -47,7 +48,7 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
     PLAUSIBLE_BANKNOTES_MAX * findLargestBanknote(view.site.currency),
     isCashMovement ? 0 : 50 * (lastCount ?? 0),
   );
-  const submit = async () => {
+  const save = async () => {
     if (!canSubmit) return;
     const action = isCashMovement
       ? { kind: step, cents, reason: reason.trim() }
@@ -56,6 +57,7 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
     onDone();
     if (step !== 'open') toast(messages.shift.moved[step](money(cents)));
   };
+  const overwrite = useOverwriteCheck(report ? { float: report.float } : null, { float: [texts.amount, money] }, save);
   // A shift can be opened offline.
   const Frame = step === 'open' ? Dialog : OnlineDialog;
   return (
@@ -71,7 +73,7 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
           {floatWarning ?? messages.shift.lastCount(money(lastCount))}
         </p>
       )}
-      <DialogForm className="form-beside form-drawer" onSubmit={submit}>
+      <DialogForm className="form-beside form-drawer" onSubmit={() => canSubmit && overwrite.submit({ float: cents })}>
         {isCashMovement && <TextField label={messages.common.reason} maxLength={200} value={reason} onValue={setReason} />}
         {isCashMovement && (
           <div className="options">
@@ -89,6 +91,7 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
         confirm={cents === null && step === 'float' ? messages.common.save : texts.done(money(cents ?? 0))}
         disabled={!canSubmit}
       />
+      {overwrite.dialog}
       {dialog}
     </Frame>
   );

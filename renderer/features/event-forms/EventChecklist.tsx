@@ -43,3 +43,9 @@ export function EventChecklist({ view, saved, chosen, onChange, ...field }: Even
     </FieldGroup>
   );
 }
+
+/** Returns the labels that the checklist has for these events. */
+export function labelEvents(ids: readonly string[], { events, site }: KioskView): string[] {
+  const chosen = events.filter(({ id }) => ids.includes(id));
+  return listEventOptions(chosen, site.timeZone).map(({ label }) => label);
+}

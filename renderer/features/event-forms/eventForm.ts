@@ -5,9 +5,10 @@ import type { EventState } from '../../../shared/domain/events';
 import { type EventTimes, getSalesEndTime, moveTimes } from '../../../shared/domain/eventTimes';
 import type { CategorySpec, SiteFile } from '../../../shared/domain/site';
 import { makeSlug } from '../../../shared/domain/slug';
-import { parseCount } from '../../../shared/i18n/formatters';
-import { messages } from '../../messages';
-import { formatExampleAmount, formatMoney, formatTypedAmount, parseMoney } from '../../ui/format';
+import { formatTypedDate, parseCount } from '../../../shared/i18n/formatters';
+import { messages, region } from '../../messages';
+import { formatExampleAmount, formatMoney, formatTypedAmount, joinFacts, parseMoney } from '../../ui/format';
+import type { FieldTexts } from '../actions/edits';
 
 export interface EventForm {
   readonly name: string;
@@ -54,6 +55,24 @@ export function describeFormError(error: FormError, currency: string): string {
   return error === 'price'
     ? texts.priceError(formatExampleAmount(currency), formatMoney(MAX_PRICE_CENTS, currency, true))
     : texts.inputErrors[error];
+}
+
+export function describeEventFields(currency: string): FieldTexts<EventForm> {
+  const texts = messages.events;
+  const showTime = (time: string) => formatTypedDate(time, region);
+  const showCategory = ({ name, price, quota, checkId, comp }: CategoryForm) =>
+    joinFacts(name, price, quota && `${texts.quota} ${quota}`, checkId && texts.checkId, comp && texts.comp);
+  return {
+    name: messages.common.name,
+    starts: [texts.times.starts, showTime],
+    ends: [texts.times.ends, showTime],
+    salesEnd: [texts.times.salesEnd, showTime],
+    allDay: texts.allDay,
+    capacity: texts.capacity,
+    reentry: texts.reentry,
+    keep: texts.reserve,
+    categories: [texts.categories(currency), (categories) => categories.map(showCategory)],
+  };
 }
 
 type SiteFormats = Pick<SiteFile, 'timeZone' | 'currency'>;

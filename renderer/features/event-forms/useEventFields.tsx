@@ -26,6 +26,7 @@ export function useEventFields(events: readonly EventField[]) {
       label={field.label}
       inputMode="numeric"
       value={getText(field)}
+      error={Number(getText(field)) > MAX_CAPACITY ? messages.events.numberError(formatNumber(MAX_CAPACITY)) : null}
       onValue={(text) => setTexts(new Map(texts).set(field.event, text.replace(/\D/g, '')))}
     />
   ));

@@ -16,11 +16,12 @@ import { ErrorLine, ErrorText, toDisplayError } from '../../ui/errors';
 import { Checkbox, FieldGroup, SegmentedControl, TextField, toOptions } from '../../ui/fields';
 import { List, ListRow } from '../../ui/List';
 import { StatusLine } from '../../ui/layout';
+import { useOverwriteCheck } from '../actions/edits';
 
 const USB_POLL_MS = 1_000;
 
 interface ReceiptPrinterDialogProps {
-  /** The printer to edit, or null to add one. */
+  /** The latest state of the printer to edit, or null to add one. */
   readonly printer: ReceiptPrinterSettings | null;
   /** Called once the printer's test page is confirmed, so that the caller can select the printer. */
   readonly onTested: (name: string) => void;
@@ -41,7 +42,7 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
   const form: ReceiptPrinterForm = { ...(printer ?? defaults), ...changes };
   const { label, address, identity, paper, hasDrawer } = form;
   const isUsb = isUsbAddress(address);
-  // `printer` is not updated while the dialog is open. It stays open after saving only if the test has failed.
+  // The dialog stays open after saving only if the test has failed.
   const needsTest =
     printer === null ||
     printer.proof === null ||
@@ -54,8 +55,7 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
     setChanges({ ...changes, ...change });
     setBadAddress(false);
   };
-  const submit = () => {
-    if (isBusy) return;
+  const saveAndTest = () => {
     if (parsePrinterAddress(address.trim()) === null) return setBadAddress(true);
     test.reset();
     const onSuccess = (savedName: string) => {
@@ -65,6 +65,17 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
     };
     save.mutate({ name, label: label.trim() || texts.defaultLabel, address: address.trim(), identity, paper, hasDrawer }, { onSuccess });
   };
+  const overwrite = useOverwriteCheck<Pick<ReceiptPrinterForm, 'label' | 'address' | 'paper' | 'hasDrawer'>>(
+    printer,
+    {
+      label: messages.common.name,
+      address: texts.address,
+      paper: [messages.print.paper, (size) => messages.print.papers[size]],
+      hasDrawer: texts.hasDrawer,
+    },
+    saveAndTest,
+  );
+  const submit = () => !isBusy && overwrite.submit({ ...form, label: label.trim() || texts.defaultLabel, address: address.trim() });
 
   if (isRemoving && name !== null)
     return (
@@ -136,6 +147,7 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
           </Button>
         )}
       </DialogActions>
+      {overwrite.dialog}
     </Dialog>
   );
 }

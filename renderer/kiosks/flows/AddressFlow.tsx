@@ -2,6 +2,7 @@ import { useState } from 'react';
 import type { KioskSummary } from '../../../shared/api/service';
 import { parseKioskAndAddress } from '../../../shared/commands/parsing';
 import { isOnline } from '../../../shared/readiness/members';
+import { useOverwriteCheck } from '../../features/actions/edits';
 import { messages } from '../../messages';
 import { TextField } from '../../ui/fields';
 import { FlowDialog, Success, useFlow } from './FlowDialog';
@@ -13,12 +14,15 @@ export function AddressFlow({ kiosk }: { kiosk: KioskSummary }) {
   const [address, setAddress] = useState('');
   const [isSent, setIsSent] = useState(false);
   const [isInvalid, setIsInvalid] = useState(false);
-  const run = async () => {
+  const save = async () => {
     const fields = parseAddress(kiosk.id, address.trim());
     if (fields === null) return setIsInvalid(true);
     const response = await action.run({ op: 'change', change: 'address', ...fields }, approval);
     if (response !== null && (response.ok || response.reason === 'no_majority')) setIsSent(true);
   };
+  const saved = kiosk.loggedAddress ?? kiosk.address;
+  const overwrite = useOverwriteCheck({ address: saved }, { address: texts.field }, save);
+  const run = () => overwrite.submit({ address: address.trim() });
   if (isSent || action.delayed !== null)
     return (
       <FlowDialog isDone>
@@ -26,21 +30,24 @@ export function AddressFlow({ kiosk }: { kiosk: KioskSummary }) {
       </FlowDialog>
     );
   return (
-    <FlowDialog action={{ label: messages.common.save, run, disabled: action.busy }} error={action.error}>
-      <p>{texts.text(kiosk.id)}</p>
-      <TextField
-        label={texts.field}
-        spellCheck={false}
-        inputMode="decimal"
-        placeholder={kiosk.loggedAddress ?? kiosk.address}
-        value={address}
-        error={isInvalid ? texts.invalid : null}
-        onValue={(value) => {
-          setAddress(value);
-          setIsInvalid(false);
-        }}
-      />
-    </FlowDialog>
+    <>
+      <FlowDialog action={{ label: messages.common.save, run, disabled: action.busy }} error={action.error}>
+        <p>{texts.text(kiosk.id)}</p>
+        <TextField
+          label={texts.field}
+          spellCheck={false}
+          inputMode="decimal"
+          placeholder={saved}
+          value={address}
+          error={isInvalid ? texts.invalid : null}
+          onValue={(value) => {
+            setAddress(value);
+            setIsInvalid(false);
+          }}
+        />
+      </FlowDialog>
+      {overwrite.dialog}
+    </>
   );
 }
 

@@ -1,6 +1,7 @@
 import { useState } from 'react';
-import type { MutatingRequest } from '../../../shared/api/requests';
-import type { TimeFormat } from '../../../shared/i18n/formatters';
+import type { KioskView } from '../../../shared/api/service';
+import { nameCode } from '../../../shared/i18n/formatters';
+import { useEdits, useOverwriteCheck } from '../../features/actions/edits';
 import { keepLocalTimes } from '../../features/site-setup/timeZones';
 import { ZoneAndRegion } from '../../features/site-setup/ZoneAndRegion';
 import { messages } from '../../messages';
@@ -11,21 +12,30 @@ import { FlowDialog, MajorityWarning, Success, useFlow } from './FlowDialog';
 export function VenueFlow() {
   const { view, approval, action } = useFlow();
   const texts = messages.flows.venue;
-  // The events are moved from their times when the dialog opened, so that saving again after a failure moves none of them twice.
-  const [{ site, events, clockOffMs }] = useState(view);
-  const [place, setPlace] = useState(site.place || site.id);
-  const [{ timeZone, region }, setZoneAndRegion] = useState<TimeFormat>(site);
+  const saved = { place: view.site.place || view.site.id, timeZone: view.site.timeZone, region: view.site.region };
+  const { form, edits, edit } = useEdits(saved);
+  const { place, timeZone, region } = form;
+  // Once the zone may have changed, the events are moved from their times before that, so that saving again moves none of them twice.
+  const [viewBefore, setViewBefore] = useState<KioskView>();
+  const { site, events, clockOffMs } = viewBefore ?? view;
   const [keepsTimes, setKeepsTimes] = useState(true);
   const [isDone, setIsDone] = useState(false);
   const moves = keepLocalTimes(events, site.timeZone, timeZone, Date.now() - clockOffMs);
-  const run = async () => {
-    const requests: MutatingRequest[] = [
-      { op: 'site', place: place.trim(), timeZone, region },
-      ...(keepsTimes ? moves : []).map((move) => ({ op: 'event', action: move }) as const),
-    ];
-    for (const request of requests) if (!(await action.run(request, approval))?.ok) return;
+  const save = async () => {
+    setViewBefore(viewBefore ?? view);
+    const response = await action.run({ op: 'site', place: place.trim(), timeZone, region }, approval);
+    if (response === null) return;
+    if (!response.ok) return setViewBefore(viewBefore);
+    for (const move of keepsTimes ? moves : []) if (!(await action.run({ op: 'event', action: move }, approval))?.ok) return;
     setIsDone(true);
   };
+  const { assistant: labels, languageCode } = messages;
+  const overwrite = useOverwriteCheck(
+    saved,
+    { place: labels.siteName, timeZone: labels.timeZone, region: [labels.region, (code) => nameCode('region', code, languageCode)] },
+    save,
+  );
+  const run = () => overwrite.submit(edits);
   if (isDone)
     return (
       <FlowDialog isDone>
@@ -35,11 +45,18 @@ export function VenueFlow() {
   return (
     <>
       <FlowDialog action={{ label: messages.common.save, run, disabled: action.busy || place.trim() === '' }} error={action.error}>
-        <TextField label={messages.assistant.siteName} autoCapitalize="words" maxLength={120} value={place} onValue={setPlace} />
-        <ZoneAndRegion site={{ ...site, timeZone, region }} onChange={setZoneAndRegion} />
+        <TextField
+          label={messages.assistant.siteName}
+          autoCapitalize="words"
+          maxLength={120}
+          value={place}
+          onValue={(place) => edit({ place })}
+        />
+        <ZoneAndRegion site={{ ...site, timeZone, region }} onChange={edit} />
         {moves.length > 0 && <Checkbox label={texts.keepTimes(moves.length)} checked={keepsTimes} onChecked={setKeepsTimes} />}
         <MajorityWarning />
       </FlowDialog>
+      {overwrite.dialog}
       {action.dialog}
     </>
   );

@@ -55,6 +55,7 @@ export const flows: Catalogue['flows'] = {
     title: 'Einen Kiosk aufnehmen',
     enter: 'Am neuen Rechner „Standort beitreten“ oder „Neu anfangen“ wählen und diesen Code eingeben.',
     address: 'Er muss in diesem Netz sein. Falls er nach einer Adresse fragt:',
+    endsWithLock: 'Für mehr Zeit den Bildschirm antippen.',
     timeLeft: (time) => `Gilt einmal, noch ${time} Min. Lassen Sie diesen Dialog offen.`,
     question: 'Ist der neue Rechner immer eingeschaltet?',
     alwaysOn: { title: 'Immer eingeschaltet', hint: 'Er erhält eine Stimme und hilft dem Standort so, einen Ausfall zu überstehen.' },

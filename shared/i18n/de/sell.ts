@@ -191,6 +191,7 @@ export const holds: Catalogue['holds'] = {
   title: nav.holds,
   create: 'Neue Reservierung',
   text: 'Bis dahin kann sie niemand sonst kaufen. Übrige Tickets gehen danach zurück in den Verkauf.',
+  endedMeanwhile: 'Diese Reservierung wurde inzwischen verkauft, freigegeben oder ist abgelaufen. Bei Bedarf eine neue anlegen.',
   quantityError: `Geben Sie eine Zahl von 1 bis ${MAX_TICKETS_PER_BUY} ein.`,
   untilLabel: 'Bis',
   confirm: 'Reservieren',

@@ -54,6 +54,7 @@ export const flows = {
     title: 'Add a kiosk',
     enter: 'On the new machine, choose “Join a site” or “Start over”, and enter this code.',
     address: 'It must be on this network. If it asks for an address:',
+    endsWithLock: 'Tap the screen for more time.',
     timeLeft: (time: string) => `Works once, for ${time} min. Keep this dialog open.`,
     question: 'Is the new machine always on?',
     alwaysOn: { title: 'Always on', hint: 'It gets a vote, and so helps the site to survive a failure.' },

@@ -195,6 +195,7 @@ export const holds = {
   title: nav.holds,
   create: 'New hold',
   text: 'Unclaimed tickets go back on sale when the hold expires.',
+  endedMeanwhile: 'This hold was sold, released or has expired meanwhile. If it is still needed, make a new one.',
   quantityError: `Enter a number from 1 to ${MAX_TICKETS_PER_BUY}.`,
   untilLabel: 'Until',
   confirm: 'Hold',
