@@ -151,6 +151,18 @@ describe('a second import', () => {
     expect(lines.map((line) => line.includes('check its place'))).toEqual([true, false, false]);
   });
 
+  it.each([
+    ['has left the file', 'Us vs Riverton', []],
+    ['was renamed here', 'Derby', []],
+    ['is cancelled in the file', 'Us vs Riverton', [buildGame('0308-R', 'Us vs Riverton', ':20270308T190000', HOME, 'STATUS:CANCELLED')]],
+  ])('never creates a game that may be an event which %s', async (_how, name, others) => {
+    await importGames('', buildGame('0308-R', 'Us vs Riverton', ':20270308T190000', HOME));
+    apply({ kind: 'change', event: 'riverton-03-08', name });
+    const response = await importGames('--all --moves', buildGame('0311-R', 'Us vs Riverton', ':20270311T190000', HOME), ...others);
+    expect(formatImport(response)).toContain('may be riverton-03-08');
+    expect(listIds()).toEqual(['riverton-03-08']);
+  });
+
   it('cancels nothing, and recognises a game whose uid has changed', async () => {
     const game = (uid: string, day: number, line = '') => buildGame(uid, `Us vs ${day}`, `:202701${day}T190000`, HOME, line);
     await importGames('', game('a', 11), game('b', 12), game('c', 13));

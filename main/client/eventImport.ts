@@ -39,7 +39,7 @@ interface GameReport extends CalendarEntry {
   readonly from?: Pick<EventState, 'starts' | 'allDay'>;
   /** The number of tickets sold so far, if the event already exists. */
   readonly sold?: number;
-  /** The id of a manually entered event that might be the same game. It is set only if `status` is `new`. */
+  /** The id of an event that might be the same game. It is set only if `status` is `new`. */
   readonly similar?: string;
   /** Set if the site has an event for this game, but the calendar lists it as an away game or at another venue. */
   readonly notHere?: true;
@@ -81,7 +81,8 @@ async function runImport({ file, options }: ImportArguments, execute: Execute): 
   const plan = planImport(entries, events, site, Date.now());
   const filter = { text: options.get('match') ?? '', place: options.get('place') ?? '' };
   const games = plan.games.filter((game) => matchesFilter(game, filter));
-  const isAskedFor = ({ status }: Game) => (status === 'new' && options.has('all')) || (status === 'moved' && options.has('moves'));
+  const isAskedFor = ({ status, similar }: Game) =>
+    (status === 'new' && similar.length === 0 && options.has('all')) || (status === 'moved' && options.has('moves'));
   const chosen = games.filter((game) => isSelectedByDefault(game, filter) || isAskedFor(game));
   const reports = new Map(games.map((game) => [game, toGameReport(game, chosen.includes(game))]));
   const dryRun = options.has('dry-run');
@@ -119,7 +120,7 @@ export function readCalendarWithTimeout(bytes: Uint8Array, timeZone: string, tim
 
 function toGameReport(game: Game, isChosen: boolean): GameReport {
   const report = { ...game.entry, status: game.status, venue: game.venue, outcome: isChosen ? 'chosen' : 'skipped' } as const;
-  if (game.status === 'new') return { ...report, event: game.id, ...(game.similar ? { similar: game.similar.id } : {}) };
+  if (game.status === 'new') return { ...report, event: game.id, ...(game.similar[0] ? { similar: game.similar[0].id } : {}) };
   if (game.event === undefined) return report;
   const { id, sold, starts, allDay } = game.event;
   return {
@@ -171,6 +172,7 @@ function describeGameStatus({ status, venue, place, event, from, sold, similar, 
   if (status === 'postponed_here') return `${event} is postponed, but the calendar has no new date; see event open`;
   if (status === 'postponed' && event !== undefined) return `${event}${outcome === 'skipped' ? ' was left as it is' : ''}${soldText}`;
   if (status !== 'new' || outcome !== 'skipped') return event ?? '';
+  if (similar !== undefined) return `may be ${similar}; choose Moved or New in the window, or use event change or event create`;
   const where = venue === 'away' ? 'away' : place === '' ? 'may be home or away' : 'not at the usual place';
-  return `${similar === undefined ? where : `may be ${similar}`}; --all takes it`;
+  return `${where}; --all takes it`;
 }

@@ -1,13 +1,21 @@
 import { canImport, type Game, isLaterHere, isListedElsewhere } from '../../shared/calendar/plan';
+import type { EventState } from '../../shared/domain/events';
 import { useView } from '../api/queries';
 import { messages } from '../messages';
-import { formatEventStart } from '../ui/format';
+import { SegmentedControl } from '../ui/fields';
+import { formatEventStart, joinFacts } from '../ui/format';
 
 interface GameRowProps {
   readonly game: Game;
   readonly checked: boolean;
-  readonly onChecked: (checked: boolean) => void;
+  /** `movedId` is the id of the similar event that this game is said to be. */
+  readonly onChecked: (checked: boolean, movedId?: string) => void;
 }
+
+/** How many similar events a row offers. */
+const SIMILAR_MAX = 4;
+/** The answer "New", which is no event's id. */
+const NEW = '+';
 
 /** One row of the import checklist. It shows a calendar entry, and what importing it would do. */
 export function GameRow({ game, checked, onChecked }: GameRowProps) {
@@ -20,10 +28,21 @@ export function GameRow({ game, checked, onChecked }: GameRowProps) {
   const venueText = venue === 'away' ? texts.venues.away : entry.place === '' ? texts.venues.unknown : texts.venues.elsewhere;
   const warning = describeWarning(game, timeZone);
   const existingName = status === 'new' ? undefined : game.event?.name;
+  const similar = game.similar.slice(0, SIMILAR_MAX);
+  const isUnanswered = similar.length > 0 && !checked;
+  const labelMove = (event: EventState) =>
+    similar.length === 1
+      ? texts.statuses.moved
+      : joinFacts(texts.movedOption(formatEventStart(event, timeZone)), event.name !== entry.name && event.name);
   return (
     <li className="list-row">
       <label className="check list-row-main game">
-        <input type="checkbox" checked={checked} disabled={!canImport(game)} onChange={({ target }) => onChecked(target.checked)} />
+        <input
+          type="checkbox"
+          checked={checked}
+          disabled={!canImport(game) || isUnanswered}
+          onChange={({ target }) => onChecked(target.checked)}
+        />
         <span className="row-text">
           <strong>{entry.name}</strong>
           <span>{[formatEventStart(entry, timeZone), entry.place].filter(Boolean).join(' · ')}</span>
@@ -32,8 +51,18 @@ export function GameRow({ game, checked, onChecked }: GameRowProps) {
           {status === 'moved' && game.event.inside !== undefined && <em className="game-warning">{texts.usedTickets}</em>}
           {isElsewhere && <em className="game-warning">{texts.notHomeGame}</em>}
         </span>
-        <span className={`chip chip-${tone}`}>{isNotHome ? venueText : texts.statuses[status]}</span>
+        {(isNotHome || !isUnanswered) && <span className={`chip chip-${tone}`}>{isNotHome ? venueText : texts.statuses[status]}</span>}
       </label>
+      {similar.length > 0 && (
+        <div className="list-row-more">
+          <SegmentedControl
+            label={texts.movedOrNew}
+            value={isUnanswered ? '' : status === 'new' ? NEW : (game.event?.id ?? '')}
+            options={[...similar.map((event) => ({ value: event.id, label: labelMove(event) })), { value: NEW, label: texts.statuses.new }]}
+            onChange={(answer) => onChecked(true, answer === NEW ? undefined : answer)}
+          />
+        </div>
+      )}
     </li>
   );
 }
@@ -52,7 +81,8 @@ const CHIP_TONES = {
 
 function describeWarning(game: Game, timeZone: string): string | null {
   const texts = messages.calendar;
-  if (game.status === 'new') return game.similar ? texts.similar(game.similar.name, formatEventStart(game.similar, timeZone)) : null;
+  const [similar] = game.similar;
+  if (game.status === 'new') return similar ? texts.similar(similar.name, formatEventStart(similar, timeZone)) : null;
   if (game.status === 'moved') return texts.movedFrom(formatEventStart(game.event, timeZone), game.event.sold);
   if (game.status === 'postponed_here') return texts.postponedHere;
   if (game.status === 'cancelled_here') return texts.cancelledHere;

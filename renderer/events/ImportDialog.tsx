@@ -15,8 +15,10 @@ import {
   toImportAction,
 } from '../../shared/calendar/plan';
 import type { readCalendar } from '../../shared/calendar/read';
+import type { EventTimes } from '../../shared/domain/eventTimes';
 import { localized } from '../../shared/i18n/messages';
 import { getSiteTime } from '../api/clock';
+import { useOverwriteCheck } from '../features/actions/edits';
 import { useAction } from '../features/actions/useAction';
 import { type FormMistake, toEventAction } from '../features/event-forms/eventForm';
 import { FileChooser } from '../features/files/FileChooser';
@@ -73,9 +75,15 @@ interface ImportProgress {
  * The steps of an import: select, confirm, and show the progress. Each step is a separate dialog, so that a double tap can't press the next
  * step's button (see input/touch.ts).
  */
-function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: CalendarSource & { view: KioskView; onClose: () => void }) {
+export function ImportSteps({
+  calendar,
+  fileName,
+  view: { events, site },
+  onClose,
+}: CalendarSource & { view: KioskView; onClose: () => void }) {
   const texts = messages.calendar;
-  const plan = useMemo(() => planImport(calendar.entries, events, site, getSiteTime()), [calendar, events, site]);
+  const [moves, setMoves] = useState<ReadonlyMap<string, string>>(new Map());
+  const plan = useMemo(() => planImport(calendar.entries, events, site, getSiteTime(), moves), [calendar, events, site, moves]);
   const [filter, setFilter] = useState({ text: '', place: ALL });
   /** Maps a game's UID to whether it is selected. Only games that the manager has checked or unchecked by hand have an entry. */
   const [selections, setSelections] = useState<ReadonlyMap<string, boolean>>(new Map());
@@ -97,6 +105,11 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Ca
   const hasNew = chosen.some(({ status }) => status === 'new');
   const select = (games: readonly Game[], checked: boolean) =>
     setSelections(new Map([...selections, ...games.map(({ entry }) => [entry.uid, checked] as const)]));
+  const answer = (game: Game, checked: boolean, movedId?: string) => {
+    select([game], checked);
+    const others = [...moves].filter(([uid]) => uid !== game.entry.uid);
+    if (game.similar.length > 0) setMoves(new Map(movedId === undefined ? others : [...others, [game.entry.uid, movedId]]));
+  };
 
   const startImport = async () => {
     const result = toEventAction({ ...form, name: texts.title }, null, events, site);
@@ -114,6 +127,15 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Ca
     }
     setProgress({ games: chosen, position: chosen.length, imported });
   };
+  const rescheduled = chosen.flatMap((game) =>
+    (game.status === 'moved' || game.status === 'postponed') && game.event ? { ...game.event, entry: game.entry } : [],
+  );
+  const showStart = (times?: EventTimes) => times && (times.postponed ? texts.statuses.postponed : formatEventStart(times, site.timeZone));
+  const overwrite = useOverwriteCheck<Record<string, EventTimes>>(
+    Object.fromEntries(events.map((event) => [event.id, event])),
+    Object.fromEntries(rescheduled.map(({ id, name }) => [id, [name, showStart]])),
+    startImport,
+  );
 
   if (progress !== null) {
     const { games, position, imported } = progress;
@@ -142,7 +164,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Ca
     const soldCount = chosen.reduce((sum, game) => sum + (game.status === 'moved' ? game.event.sold : 0), 0);
     return (
       <Dialog key="confirm" hasEntries title={texts.title} onClose={onClose}>
-        <DialogForm onSubmit={startImport}>
+        <DialogForm onSubmit={() => overwrite.submit(Object.fromEntries(rescheduled.map(({ id, entry }) => [id, entry])))}>
           <p className="semibold">{capitalize(summarize(chosen))}</p>
           {soldCount > 0 && <p className="dialog-warning">{texts.soldWarning(soldCount)}</p>}
           {hasNew && <p className="hint">{texts.templateHint}</p>}
@@ -163,12 +185,13 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Ca
         <DialogActions focusClose confirm={texts.confirm} disabled={chosen.length === 0}>
           <Button onClick={() => setIsConfirming(false)}>{messages.common.back}</Button>
         </DialogActions>
+        {overwrite.dialog}
       </Dialog>
     );
   }
 
   const placeCounts = countOccurrences(upcoming.map(({ entry }) => entry.place).filter(Boolean));
-  const newGames = listed.filter(({ status }) => status === 'new');
+  const newGames = listed.filter(({ status, similar }) => status === 'new' && similar.length === 0);
   const areAllSelected = newGames.every(isChosen);
   const notes = [
     plan.games.length > upcoming.length && texts.pastOmitted(plan.games.length - upcoming.length),
@@ -200,7 +223,12 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Ca
       <ScrollRegion className="scroll stack fill" aria-label={texts.games}>
         <List>
           {listed.map((game) => (
-            <GameRow key={game.entry.uid} game={game} checked={isChosen(game)} onChecked={(checked) => select([game], checked)} />
+            <GameRow
+              key={game.entry.uid}
+              game={game}
+              checked={isChosen(game)}
+              onChecked={(checked, movedId) => answer(game, checked, movedId)}
+            />
           ))}
         </List>
         {listed.length === 0 &&
@@ -222,6 +250,7 @@ function ImportSteps({ calendar, fileName, view: { events, site }, onClose }: Ca
 
 /** Returns a game's sort key in the checklist: changes to existing events first, then new games, then entries that need no action. */
 function getSortRank(game: Game): number {
+  if (game.similar.length > 0) return 0;
   if (game.status === 'postponed' ? canImport(game) : game.status === 'postponed_here' || game.status === 'cancelled_here') return 0;
   if (game.status === 'moved' || (game.status === 'cancelled' && game.event !== undefined && !game.event.cancelled)) return 0;
   if (isListedElsewhere(game)) return game.venue === 'away' ? 0 : 1;

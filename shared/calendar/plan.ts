@@ -13,13 +13,15 @@ import { guessMatchups, type Matchup, matchesWords, toWords } from './games';
 const ID_NAME_LENGTH_MAX = 12;
 
 /** An entry of a calendar, with a status that says what importing it would do. */
-export type Game = Matchup & { readonly entry: CalendarEntry } & (
+export type Game = Matchup & {
+  readonly entry: CalendarEntry;
+  /** The events that this game may be, although its UID, name or day differs, the likeliest first. Only a manager can tell. */
+  readonly similar: readonly EventState[];
+} & (
     | {
         readonly status: 'new';
         /** The id that the event will get. */
         readonly id: string;
-        /** A manually entered or postponed event that might be this game, although its name or its day differs. */
-        readonly similar?: EventState;
       }
     /**
      * The site already has an event for this entry:
@@ -53,21 +55,36 @@ export interface GameFilter {
   readonly place: string;
 }
 
-/** Compares a calendar with the site's events, and works out what importing each entry would do. `now` is in ms since 1970. */
-export function planImport(entries: readonly CalendarEntry[], events: readonly EventState[], site: VenueSettings, now: number): ImportPlan {
+/**
+ * Compares a calendar with the site's events, and works out what importing each entry would do.
+ * @param now in ms since 1970
+ * @param moves by an entry's UID, the id of the `similar` event that a manager has recognised in it
+ */
+export function planImport(
+  entries: readonly CalendarEntry[],
+  events: readonly EventState[],
+  site: VenueSettings,
+  now: number,
+  moves: ReadonlyMap<string, string> = new Map(),
+): ImportPlan {
   const matchups = guessMatchups(entries, site.place);
   const matches = matchEvents(entries, matchups, events, site.timeZone, now);
-  const matched = new Set(matches.values());
-  const unmatched = events.filter((event) => !matched.has(event) && !event.cancelled && !isOver(event, now));
-  // Some feeds keep the entry of a postponed game, and add another for its new date.
-  const postponedEvents = [...matches].flatMap(([entry, event]) =>
-    entry.postponed && !event.cancelled && !isOver(event, now) ? event : [],
-  );
-  const lookalikes = [...unmatched.filter(({ uid, postponed }) => uid === undefined || postponed), ...postponedEvents];
+  const isKnownCalendar = [...matches].some(([entry, event]) => entry.uid === event.uid);
+  const entriesByEvent = new Map([...matches].map(([entry, event]) => [event, entry]));
+  // Some feeds keep the old entry of a game as postponed or cancelled, and add another for its new date.
+  const unlisted = events.filter((event) => {
+    const entry = entriesByEvent.get(event);
+    return !event.cancelled && !isOver(event, now) && (entry === undefined || entry.postponed || entry.cancelled);
+  });
+  const movedIds = new Set(moves.values());
   const ids = events.map(({ id }) => id);
   const games = entries.map((entry, index): Game => {
-    const event = matches.get(entry);
-    const game = { entry, ...matchups[index]! };
+    const [match, matchup, movedId] = [matches.get(entry), matchups[index]!, moves.get(entry.uid)];
+    const isNew = match === undefined && !entry.cancelled && !entry.postponed && !isPast(entry, now);
+    const candidates = isNew ? unlisted.filter(({ id }) => id === movedId || !movedIds.has(id)) : [];
+    const game = { entry, ...matchup, similar: listSimilar(entry, matchup, candidates) };
+    const event =
+      match !== undefined && (match.id === movedId || !movedIds.has(match.id)) ? match : game.similar.find(({ id }) => id === movedId);
     // A postponed entry matters even after its old date, unless the site has no such game or has moved on from that date.
     const awaitsDate = entry.postponed && event !== undefined && !event.cancelled && isSameDay(entry, event, site.timeZone);
     if (isPast(entry, now) && !awaitsDate && (event === undefined || isOver(event, now))) return { ...game, status: 'past', event };
@@ -77,19 +94,33 @@ export function planImport(entries: readonly CalendarEntry[], events: readonly E
     if (entry.postponed) return { ...game, status: 'postponed', event };
     if (event === undefined) {
       // Assign ids in calendar order, regardless of the selection, so that two kiosks give the same id to the same game.
-      const name = makeSlug(game.opponent, [], 'event').slice(0, ID_NAME_LENGTH_MAX);
-      const id = makeSlug(`${name} ${entry.starts.slice(5, 10)}`, ids, 'event');
+      const id = makeSlug(`${toIdName(game)} ${entry.starts.slice(5, 10)}`, ids, 'event');
       ids.push(id);
-      const similar = lookalikes.find((other) => getStartDifferenceMs(entry, other) === 0 || mentionsOpponent(other, game));
-      return { ...game, status: 'new', id, ...(similar === undefined ? {} : { similar }) };
+      return { ...game, status: 'new', id };
     }
     // If the entry has only a date, compare only the day, so that a start time entered by a manager is not overwritten.
     const isSameTime = entry.allDay ? isSameDay(entry, event, site.timeZone) : !event.allDay && getStartDifferenceMs(entry, event) === 0;
     if (!isSameTime) return { ...game, status: 'moved', event };
     return { ...game, status: event.uid !== entry.uid ? 'typed' : event.postponed ? 'postponed_here' : 'unchanged', event };
   });
-  const isKnownCalendar = [...matches].some(([entry, event]) => entry.uid === event.uid);
-  return { games, missing: isKnownCalendar ? unmatched.filter(({ uid }) => uid !== undefined) : [] };
+  const missing = unlisted.filter((event) => event.uid !== undefined && !entriesByEvent.has(event) && !movedIds.has(event.id));
+  return { games, missing: isKnownCalendar ? missing : [] };
+}
+
+function toIdName({ opponent }: Matchup): string {
+  return makeSlug(opponent, [], 'event').slice(0, ID_NAME_LENGTH_MAX).replace(/-$/, '');
+}
+
+/** Returns the events that have an entry's name, start or opponent: first those with its name, and then the closest in time. */
+function listSimilar(entry: CalendarEntry, matchup: Matchup, events: readonly EventState[]): EventState[] {
+  const hasName = ({ name }: EventState) => name === entry.name;
+  const getGap = (event: EventState) => getStartDifferenceMs(entry, event);
+  // An event that was renamed still has the opponent in its id.
+  const idName = matchup.venue === 'away' ? null : toIdName(matchup);
+  const hadOpponent = ({ id }: EventState) => id.replace(/-\d\d-\d\d(-\d+)?$/, '') === idName;
+  return events
+    .filter((event) => hasName(event) || getGap(event) === 0 || hadOpponent(event) || mentionsOpponent(event, matchup))
+    .sort((a, b) => Number(hasName(b)) - Number(hasName(a)) || getGap(a) - getGap(b));
 }
 
 /** Reports whether the times of an entry have passed, even if it is postponed. */
@@ -177,7 +208,7 @@ export function isSelectedByDefault(game: Game, { place }: GameFilter): boolean 
   if (game.status === 'typed') return true;
   if (game.status === 'postponed') return canImport(game) && !isLaterHere(game.entry, game.event!);
   if (game.status === 'moved') return game.event.postponed === true && !isLaterHere(game.entry, game.event) && !isListedElsewhere(game);
-  return game.status === 'new' && game.similar === undefined && (game.venue === 'home' || (game.venue === 'elsewhere' && place !== ''));
+  return game.status === 'new' && game.similar.length === 0 && (game.venue === 'home' || (game.venue === 'elsewhere' && place !== ''));
 }
 
 /** Returns an error message if adding the new games would exceed the maximum number of events, and null otherwise. */

@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest';
+import { APPLIED, findAll, isDisabled, kiosk, makeEvent, makeView, render, tap, texts } from '../testing';
+import { ImportSteps } from './ImportDialog';
+
+const game = (day: number) => ({ uid: `209803${day}-Riverton`, name: 'Us vs Riverton', starts: `2098-03-${day}T19:00:00Z` });
+const toEvent = (day: number) => makeEvent({ id: `e${day}`, ...game(day) });
+const move = (from: number, to: number) => ({ kind: 'change', event: `e${from}`, uid: game(to).uid, starts: game(to).starts });
+const create = (day: number) => ({ kind: 'create', event: game(day) });
+const sent = () => kiosk.calls('execute').map((request) => request.op === 'event' && request.action);
+const ANSWERS = { execute: { ...APPLIED, op: 'event', event: 'e' } } as const;
+
+function dialog(days: number[], events = [toEvent(10)]) {
+  const entries = days.map((day) => ({ ...game(day), place: 'Harder Stadium' }));
+  return <ImportSteps calendar={{ entries, unreadable: [] }} fileName="a.ics" view={makeView({ events })} onClose={() => {}} />;
+}
+
+it('selects no game that resembles an event which has left the file', async () => {
+  await render(dialog([13]));
+  expect([isDisabled('Continue'), isDisabled('Select all')]).toEqual([true, true]);
+  expect(texts('.segment')).toEqual(['Moved', 'New']);
+});
+
+// An answer is the position of its button among all on the screen.
+it.each([
+  ['a moved game', [10], [13], [0], [move(10, 13)]],
+  ['a new game, on second thoughts', [10], [13], [0, 1], [create(13)]],
+  ['a second game against the same team', [10], [10, 20], [], [create(20)]],
+  ['a moved game and a second one', [10], [13, 20], [2], [move(10, 20), create(13)]],
+  ['two moved games', [10, 11], [17, 18], [1, 3], [move(10, 17), move(11, 18)]],
+])('imports %s', async (_name, before, days, answers, actions) => {
+  await render(dialog(days, before.map(toEvent)), ANSWERS);
+  for (const answer of answers) await tap(findAll('.segment input')[answer]!);
+  await tap('Continue', 'Import');
+  expect(sent()).toMatchObject(actions);
+});
+
+it('asks before it overwrites a date that a colleague has entered meanwhile', async () => {
+  const { rerender } = await render(dialog([13]), ANSWERS);
+  await tap('Moved', 'Continue');
+  rerender(dialog([13], [{ ...toEvent(10), starts: game(15).starts }]));
+  await tap('Import');
+  expect(sent()).toEqual([]);
+  await tap('Overwrite');
+  expect(sent()).toEqual([move(10, 13)]);
+});
