@@ -1,5 +1,5 @@
 import { ArrowRightLeft, Ban, Crown, List, Printer } from 'lucide-react';
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
 import {
   describeLoggedCommand,
   describeOutcome,
@@ -22,6 +22,7 @@ import { Button, IconButton } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { capitalize, formatTimestamp, joinFacts } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
+import { Pager, splitText } from '../ui/Pager';
 import { memo } from '../ui/select';
 import { HOUSEKEEPING, NO_OPS, type RowSlots } from './rows';
 import { commandMatchesFilter, type LogFilter } from './useLogFilter';
@@ -31,6 +32,11 @@ import { commandMatchesFilter, type LogFilter } from './useLogFilter';
  * only in the details.
  */
 const GENERATED_ID = /^(w|k|qk-|auto:k)\d+-|^c-[\da-f]{12}:|^offline:\d+:|^[\da-f-]{36}$/;
+
+/** A report of offline sales can be megabytes long. Of a longer text than this, only the start is shown; the details have it in parts. */
+const TEXT_LENGTH_MAX = 3_000;
+const TEXT_START_LENGTH = 200;
+const DETAILS_PER_PAGE = 25;
 
 // React skips an element that it has seen before.
 const TRACE_ICON = <ArrowRightLeft className="log-trace-icon" />;
@@ -209,14 +215,14 @@ function EntryLabel({ quiet = false, bad = false, children }: { quiet?: boolean;
 }
 
 /** Displays a logged command and its result, as the console's `show` command does. */
-function CommandText({ command, site }: { command: LoggedCommand; site: SiteContext }) {
+const CommandText = memo(({ command, site }: { command: LoggedCommand; site: SiteContext }) => {
   const { op, result } = command;
   const isWaiting = !result.ok && result.reason === 'lent';
   const isMiscounted = op === 'shift' && result.ok && (result.closed?.difference ?? 0) !== 0;
   const isGood = result.ok && !isMiscounted && !('notes' in result && result.notes.some(isConflictNote));
   const isRoutine = ['print', 'confirm', 'lend', 'settle'].includes(op) && listNewSales(command).length === 0;
-  const text = describeLoggedCommand(command, site);
-  const outcome = describeOutcome(command, site);
+  const text = shorten(describeLoggedCommand(command, site));
+  const outcome = shorten(describeOutcome(command, site));
   return (
     <>
       <span className="log-command semibold" data-routine={isRoutine} title={text}>
@@ -229,6 +235,24 @@ function CommandText({ command, site }: { command: LoggedCommand; site: SiteCont
       </span>
     </>
   );
+});
+
+function shorten(text: string): string {
+  return text.length <= TEXT_LENGTH_MAX ? text : `${text.slice(0, TEXT_START_LENGTH)}…`;
+}
+
+type Detail = { readonly entry: LogEntryView; readonly command?: LoggedCommand } | { readonly sale: string } | { readonly text: string };
+
+/** Lists each command, followed by its sales, and by the whole of any text that `shorten` has cut. */
+function listDetails(entry: LogEntryView, site: SiteContext): Detail[] {
+  if (entry.commands.length === 0) return [{ entry }];
+  return entry.commands.flatMap((command) => [
+    { entry, command },
+    ...listSales(command).map((sale) => ({ sale })),
+    ...[describeLoggedCommand(command, site), describeOutcome(command, site)]
+      .flatMap((text) => (text.length > TEXT_LENGTH_MAX ? splitText(text, TEXT_LENGTH_MAX) : []))
+      .map((text) => ({ text })),
+  ]);
 }
 
 interface LogDetailsProps extends Pick<LogRowProps, 'site' | 'onPrint'> {
@@ -237,36 +261,42 @@ interface LogDetailsProps extends Pick<LogRowProps, 'site' | 'onPrint'> {
   readonly onClose: () => void;
 }
 
-/** Shows entries in full. */
+/** Shows entries in full, page by page. */
 export function LogDetails({ entries, site, onPrint, onClose }: LogDetailsProps) {
-  const rows = entries.flatMap((entry) =>
-    (entry.commands.length > 0 ? entry.commands : [undefined]).map((command) => ({ entry, command })),
-  );
+  const [details] = useState(() => entries.flatMap((entry) => listDetails(entry, site)));
+  const [page, setPage] = useState(0);
+  const renderDetail = (detail: Detail) => {
+    if ('sale' in detail) return <SaleRow id={detail.sale} site={site} onPrint={onPrint} />;
+    if ('text' in detail) return <p className="details-row log-text">{detail.text}</p>;
+    const { entry, command } = detail;
+    return (
+      <div className="details-row flex-row">
+        {entries.length > 1 && <span className="quiet numeric">{entry.slot}</span>}
+        <span className="log-text flex-column fill">
+          <EntryText entry={entry} command={command} site={site} />
+          {command !== undefined && (
+            <span className="quiet">
+              {joinFacts(formatTimestamp(command.at, site.timeZone), describeActors(command, site), command.requestId)}
+            </span>
+          )}
+        </span>
+      </div>
+    );
+  };
   return (
-    <Dialog title={describeSlots(entries)} onClose={onClose}>
+    <Dialog className={details.length > DETAILS_PER_PAGE ? 'details-paged' : ''} title={describeSlots(entries)} onClose={onClose}>
       <p className="hint">{messages.log.ballot([...new Set(entries.map(({ ballot }) => ballot))].join(', '))}</p>
-      <ScrollRegion className="scroll" aria-label={messages.log.columns.what}>
+      <ScrollRegion key={page} className="scroll" aria-label={messages.log.columns.what}>
         <ol className="details">
-          {rows.map(({ entry, command }, index) => (
+          {details.slice(page * DETAILS_PER_PAGE, (page + 1) * DETAILS_PER_PAGE).map((detail, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: an entry never changes, and can contain the same request twice
-            <li key={index}>
-              <div className="details-row flex-row">
-                {entries.length > 1 && <span className="quiet numeric">{entry.slot}</span>}
-                <span className="log-text flex-column fill">
-                  <EntryText entry={entry} command={command} site={site} />
-                  {command !== undefined && (
-                    <span className="quiet">
-                      {joinFacts(formatTimestamp(command.at, site.timeZone), describeActors(command, site), command.requestId)}
-                    </span>
-                  )}
-                </span>
-              </div>
-              {command !== undefined && listSales(command).map((id) => <SaleRow key={id} id={id} site={site} onPrint={onPrint} />)}
-            </li>
+            <li key={index}>{renderDetail(detail)}</li>
           ))}
         </ol>
       </ScrollRegion>
-      <DialogActions close={messages.common.close} />
+      <DialogActions close={messages.common.close}>
+        <Pager page={page} count={Math.ceil(details.length / DETAILS_PER_PAGE)} onPage={setPage} />
+      </DialogActions>
     </Dialog>
   );
 }

@@ -71,3 +71,28 @@ it('puts new sales into the elements of the old rows, but never into a focused o
   expect(texts('.log-slot')).toEqual(['80', '79', '78', '77']);
   expect(findAll('button')).not.toContain(button);
 });
+
+it('shows a huge entry in pages, and leaves nothing out', async () => {
+  const { items, total } = makeSale();
+  const sales = Array.from({ length: 5_000 }, (_, index) => ({
+    sale: `${index + 1}.1`,
+    requestId: `r${index}`,
+    items: [{ ...items[0]!, n: 2 }],
+    total,
+  }));
+  const result = { ok: true as const, sales, notes: [], freed: [] };
+  const report: LoggedCommand = { op: 'settle', requestId: 'r', kiosk: 1, clerk: 'ann', at: 0, reserve: '1.1', sellers: [], result };
+  vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(200);
+  await render(<LogScreen onPrint={() => {}} onTrace={() => {}} />, {
+    view: makeView({ applied: 1 }),
+    log: { entries: [{ ...makeEntry(1), commands: [report] }], firstSlot: 1, applied: 1 },
+    traceTopics: { slots: [], ballots: [] },
+    sale: (sale) => makeSale({ sale }),
+  });
+  expect(document.body.innerHTML.length).toBeLessThan(20_000);
+  await tap(findAll('.log-open')[0]!, 'Next page');
+  expect(kiosk.calls('sale')).toEqual(sales.slice(0, 49).map(({ sale }) => sale));
+  await fill('Page', '200');
+  expect(texts('.details-sale')).toEqual([expect.stringContaining('5000-1')]);
+  expect(texts('p.log-text')[0]).toContain('1-1, 2-1');
+});

@@ -300,7 +300,7 @@ function describeOfflineSalesReport(
   const numbers = sold.length === 1 ? formatItemNumbers(sold, texts) : formatReserve(sold, site);
   return joinParts(
     sales.length === 0 ? reported : `${reported}, ${numbers}, ${formatMoney(total, site)}`,
-    ...notes.map((note) => site.messages.formatMessage(describeReconciliationNote(note, site))),
+    notes.map((note) => site.messages.formatMessage(describeReconciliationNote(note, site))).join('; '),
     describeUnsoldNumbers(freed, [], texts, site),
   );
 }
