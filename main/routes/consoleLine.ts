@@ -36,8 +36,9 @@ export async function runConsoleLine(
   for (const next of parsed.further ?? []) if (responses.at(-1)!.ok) responses.push(await execute(next));
   const toText = (each: Response) =>
     request.op === 'trace' && request.json ? JSON.stringify(each) : formatResponse(each, format, (id) => site.nameEvent(id));
+  const isCode = response.ok && response.op === 'invite' && 'code' in response;
   return {
-    text: responses.map(toText).join('\n'),
+    text: [...responses.map(toText), ...(isCode ? ['(the code ends sooner if this screen locks)'] : [])].join('\n'),
     ok: responses.every(({ ok }) => ok),
     requestIds: responses.flatMap((each) => ('requestId' in each ? (each.requestId ?? []) : [])),
     needsPin: !response.ok && response.said?.code === 'needs_pin',

@@ -1,7 +1,7 @@
 import { notify } from '../api/call';
 import { useView } from '../api/queries';
 import { currentChoices } from '../api/useResumedChoice';
-import { INPUT_EVENTS } from '../sign-in/useAutoLock';
+import { INPUT_EVENTS } from '../input/useAutoLock';
 import { useEffect } from '../ui/effects';
 import { wasFormHidden } from '../ui/Kept';
 

@@ -1,9 +1,9 @@
 import { fireEvent, renderHook } from '@testing-library/react/pure';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { localized } from '../../shared/i18n/messages';
+import { useAutoLock } from '../input/useAutoLock';
 import { ANN, BEN, isDisabled, kiosk, makeSession, makeView, render, tap, textOf, texts } from '../testing';
 import { SignInScreen } from './SignInScreen';
-import { useAutoLock } from './useAutoLock';
 
 describe('the automatic lock', () => {
   beforeEach(() => void vi.useFakeTimers());

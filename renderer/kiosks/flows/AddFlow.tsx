@@ -7,6 +7,7 @@ import { isKnown, isMember, isOnline } from '../../../shared/readiness/members';
 import { call, send } from '../../api/call';
 import { useNow } from '../../api/clock';
 import { routeQuery, useQuery } from '../../api/queries';
+import { getMsUntilLock } from '../../input/useAutoLock';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { useEffect } from '../../ui/effects';
@@ -136,7 +137,8 @@ function InvitationCode({ invitation: { code, addresses, expiresAt }, name }: { 
   const { view } = useFlow();
   // `expiresAt` is based on this machine's clock, so convert the site's time to that clock.
   const now = useNow(SECOND_MS) + view.clockOffMs;
-  const seconds = Math.max(0, Math.floor((expiresAt - now) / SECOND_MS));
+  const msUntilLock = getMsUntilLock();
+  const seconds = Math.max(0, Math.floor(Math.min(expiresAt - now, msUntilLock) / SECOND_MS));
   return (
     <>
       <p>{add.enter}</p>
@@ -153,7 +155,10 @@ function InvitationCode({ invitation: { code, addresses, expiresAt }, name }: { 
         </p>
       ))}
       {name !== undefined && <p>{messages.flows.replace.takesName(name)}</p>}
-      <p className="quiet">{add.timeLeft(`${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`)}</p>
+      <p className="quiet">
+        {add.timeLeft(`${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`)}{' '}
+        {msUntilLock < expiresAt - now && add.endsWithLock}
+      </p>
     </>
   );
 }

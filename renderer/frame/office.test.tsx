@@ -1,0 +1,148 @@
+import { act } from '@testing-library/react/pure';
+import type { ReactNode } from 'react';
+import { describe, expect, it, vi } from 'vitest';
+import type { KioskView } from '../../shared/api/service';
+import { useWholeView } from '../api/queries';
+import { ClerksScreen } from '../clerks/ClerksScreen';
+import { EventsScreen } from '../events/EventsScreen';
+import { PackagesScreen } from '../events/PackagesScreen';
+import { useAction } from '../features/actions/useAction';
+import { DrawerDialog } from '../features/cash/DrawerDialog';
+import { HoldsScreen } from '../holds/HoldsScreen';
+import { useAutoLock } from '../input/useAutoLock';
+import { AddFlow } from '../kiosks/flows/AddFlow';
+import { AddressFlow } from '../kiosks/flows/AddressFlow';
+import { FlowContext } from '../kiosks/flows/FlowDialog';
+import { VenueFlow } from '../kiosks/flows/VenueFlow';
+import { ListsScreen } from '../lists/ListsScreen';
+import { messages } from '../messages';
+import {
+  ANN,
+  BEN,
+  fill,
+  findAll,
+  front,
+  kiosk,
+  makeEvent,
+  makeRefusal,
+  makeSession,
+  makeShift,
+  makeView,
+  render,
+  tap,
+  textOf,
+  texts,
+} from '../testing';
+
+const ignore = () => {};
+
+/** Gives a screen or a flow the latest view. */
+function Host({ show, lockMinutes = 0 }: { show: (view: KioskView) => ReactNode; lockMinutes?: number }) {
+  const flow = { view: useWholeView(), title: '', approval: undefined, action: useAction(), onFlowChange: ignore, onNavigate: ignore };
+  useAutoLock(lockMinutes, true);
+  return <FlowContext.Provider value={flow}>{show(flow.view)}</FlowContext.Provider>;
+}
+
+/** A site at which a field of every form has the value `n`. */
+function makeSite(n: number): KioskView {
+  const { site, kiosks } = makeView();
+  const holds = [{ id: '2.1', n, for: 'Smith', until: '2098-01-01T10:00:00Z' }];
+  const match = makeEvent({ capacity: n, holds, categories: [{ id: 'adult', name: 'Adult', price: 100 * n }] });
+  const list = { id: 'a', name: 'Staff', takesPlaces: false, count: 1, cards: [], hasKey: true, isExpired: false };
+  return makeView({
+    applied: n,
+    site: { ...site, place: `Hall ${n}` },
+    events: [match, ...[41, 62, 83].map((id) => makeEvent({ id: `e${id}`, name: `Game ${id}` }))],
+    packages: [{ id: 'family', name: 'Family', price: 100 * n, tickets: [{ category: 'adult', n: 2 }] }],
+    lists: [{ ...list, events: [{ event: `e${n}`, count: 1, places: 0 }] }],
+    kiosks: kiosks.map((other) => ({ ...other, loggedAddress: `10.0.0.${n}:7000` })),
+    session: makeSession({ clerks: [ANN, { ...BEN, name: `Ben ${n}` }] }),
+  });
+}
+
+const showEvents = (view: KioskView) => <EventsScreen view={view} onNavigate={ignore} />;
+
+/** Each form's screen, the taps that open it, and how 83 is entered. */
+const FORMS: [string, (view: KioskView) => ReactNode, (string | RegExp)[], () => Promise<void>][] = [
+  ['a capacity', showEvents, ['Edit Match'], () => fill('Total tickets', '83')],
+  ['a price', showEvents, ['Edit Match'], () => fill('Amount of price 1', '83')],
+  ['a package', (view) => <PackagesScreen view={view} onBack={ignore} />, ['Edit Family'], () => fill(/USD/, '83')],
+  ['a guest list', (view) => <ListsScreen view={view} onBack={ignore} />, ['Edit Staff'], () => tap('Game 83')],
+  ['a clerk', (view) => <ClerksScreen view={view} />, ['Edit Ben 41'], () => fill('Name', 'Ben 83')],
+  [
+    'a hold',
+    (view) => <HoldsScreen view={view} onSell={ignore} />,
+    [/^Smith/, messages.holds.edit('Smith')],
+    () => fill(messages.sell.quantity, '83'),
+  ],
+  ['the venue', () => <VenueFlow />, [], () => fill(messages.assistant.siteName, 'Hall 83')],
+  ['an address', (view) => <AddressFlow kiosk={view.kiosks[1]!} />, [], () => fill(messages.flows.address.field, '10.0.0.83:7000')],
+  ['the starting cash', (view) => <DrawerDialog step="float" view={view} onDone={ignore} onClose={ignore} />, [], () => tap('8', '3')],
+];
+
+const save = () => tap(findAll('[type=submit]')[0]!);
+const sent = () => kiosk.calls('execute').map(({ id: _, ...request }: { op: string; id?: unknown }) => JSON.stringify(request));
+
+describe.each(FORMS)('the form for %s', (_name, show, taps, enter) => {
+  const set = (n: number) => {
+    kiosk.answer({ shiftReport: makeShift({ float: 100 * n }) });
+    return kiosk.push('view', makeSite(n));
+  };
+  const open = async () => {
+    await set(41);
+    await render(<Host show={show} />, { execute: ({ op }) => makeRefusal(op, 'not_allowed') });
+    await tap(...taps);
+    await enter();
+  };
+
+  it('shows a colleague’s change before it overwrites that, and nothing else', async () => {
+    await open();
+    await set(62);
+    await save();
+    expect(texts('.conflict')).toEqual([expect.stringMatching(/Before.*41.*Now.*62.*Yours.*83/)]);
+    await tap('Back');
+    await save();
+    expect(sent()).toEqual([]);
+    await tap('Overwrite');
+    expect(sent()).toEqual([expect.stringContaining('83')]);
+  });
+
+  it('keeps what was typed after a refusal', async () => {
+    await open();
+    await save();
+    expect(texts('[role=alert]')).toEqual(['Refused as not_allowed']);
+    await save();
+    expect(sent()).toEqual([expect.stringContaining('83'), sent()[0]]);
+  });
+});
+
+it('asks before a new start ends a colleague’s postponement', async () => {
+  await render(<Host show={showEvents} />);
+  await tap('Edit Match');
+  await fill('Starts', '03/08/2098 7:00 PM');
+  await kiosk.push('view', makeView({ events: [makeEvent({ postponed: true })] }));
+  await save();
+  expect(texts('.conflict')).toEqual(['Postponed Before No Now Yes Yours No']);
+});
+
+it.each([
+  [0, '8:00', '7:59'],
+  [15, '8:00', '7:59'],
+  [5, '3:00', '4:59'],
+])('with a lock of %i minutes, a code has %s left after two minutes, and %s after a tap', async (lockMinutes, left, afterTap) => {
+  vi.useFakeTimers();
+  const invitation = { code: 'AAAA-BBBB', addresses: [], expiresAt: Date.now() + 600_000 };
+  const { unmount } = await render(<Host show={() => <AddFlow />} lockMinutes={lockMinutes} />, {
+    execute: { ok: true, op: 'invite', ...invitation },
+    invitation: { state: 'open', ...invitation },
+    cancelInvitation: () => {},
+  });
+  await tap(new RegExp(messages.flows.add.alwaysOn.title));
+  await act(() => vi.advanceTimersByTimeAsync(120_000));
+  expect(textOf()).toContain(`for ${left} min`);
+  await tap(front());
+  await act(() => vi.advanceTimersByTimeAsync(1_000));
+  expect(textOf()).toContain(`for ${afterTap} min`);
+  await act(async () => unmount());
+  expect(kiosk.calls('cancelInvitation')).toHaveLength(1);
+});
