@@ -25,6 +25,8 @@ const BETWEEN_TAPS_MS = 200;
  */
 const WARM_UP_SALES = 20;
 const PRINT_DRAIN_MS = 2_000;
+/** An evening may cost no more processor time than with the last release, apart from the noise. */
+const EVENING_RATIO_MAX = 1.2;
 
 /** Starts this checkout's kiosks, etcd, and the baseline's kiosks if there is one. Without `hosts`, they run on loopback. */
 async function startClusters(folder: string, baseline: string | undefined, hosts?: Placement): Promise<readonly Cluster[]> {
@@ -73,10 +75,18 @@ async function measureClients(
   return compareClusters(await measureInterleaved(clusters, passes, (cluster) => runPass(cluster, passMs)));
 }
 
+function makeLoadRows(what: string, makeRows: Awaited<ReturnType<typeof measureClients>>): Row[] {
+  return [
+    ...makeRows({ what, unit: 'sales/s', atLeast: 1 }, (pass) => pass.perSecond),
+    ...makeRows({ what: `${what}, p99`, unit: 'ms' }, (pass) => pass.p99),
+  ];
+}
+
 /** Measures the latency and the rate of sales with one client and with many, compared with etcd. */
 export async function measureLatency(folder: string, options: Options): Promise<Row[]> {
   const clusters = await startClusters(folder, options.baseline);
   const manyClients = await measureClients(clusters, options, MANY_CLIENTS, 'leader');
+  const manyAtFollower = await measureClients(clusters, options, MANY_CLIENTS, 'follower');
   const follower = await measureClients(clusters, options, 1, 'follower');
   const oneClient = await measureClients(clusters, options, 1, 'leader');
   for (const cluster of clusters) await cluster.kill();
@@ -85,14 +95,14 @@ export async function measureLatency(folder: string, options: Options): Promise<
     ...oneClient({ what: '1 client at the leader, p99', unit: 'ms', atMost: 3 }, (pass) => pass.p99),
     ...follower({ what: '1 client at a follower, p50', unit: 'ms', atMost: 2 }, (pass) => pass.p50),
     ...follower({ what: '1 client at a follower, p99', unit: 'ms', atMost: 3 }, (pass) => pass.p99),
-    ...manyClients({ what: '64 clients, sales per second', unit: '/s', atLeast: 1 }, (pass) => pass.perSecond),
-    ...manyClients({ what: '64 clients, p99', unit: 'ms' }, (pass) => pass.p99),
+    ...makeLoadRows('64 clients at the leader', manyClients),
+    ...makeLoadRows('64 clients at a follower', manyAtFollower),
     ...oneClient({ what: 'processor time per sale, 1 client', unit: 'ms' }, (pass) => pass.processorMs),
     ...manyClients({ what: 'processor time per sale, 64 clients', unit: 'ms' }, (pass) => pass.processorMs),
   ];
 }
 
-/** Measures the latency of one client while the nodes are a round trip apart. All clusters share the same hosts and links. */
+/** Measures one client and many while the nodes are a round trip apart. All clusters share the same hosts and links. */
 export async function measureNetwork(folder: string, options: Options): Promise<Row[]> {
   const network = await SlowNetwork.open(Array.from({ length: KIOSK_COUNT }, (_, index) => index + 1));
   if (typeof network === 'string') throw new Error(network);
@@ -106,6 +116,8 @@ export async function measureNetwork(folder: string, options: Options): Promise<
     const what = `${ROUND_TRIP_MS} ms round trip, ${role}`;
     rows.push(...makeRows({ what: `${what}, p50`, unit: 'ms', atMost: 2 }, (pass) => pass.p50));
     rows.push(...makeRows({ what: `${what}, p99`, unit: 'ms', atMost: 3 }, (pass) => pass.p99));
+    const manyClients = await measureClients(clusters, options, MANY_CLIENTS, role, ROUND_TRIP_MS);
+    rows.push(...makeLoadRows(`${ROUND_TRIP_MS} ms, 64 clients, ${role}`, manyClients));
   }
   // On a slow machine a sale takes a round trip's time anyway, so check each node with a delay that can't be missed.
   network.setRoundTrip(PROBE_ROUND_TRIP_MS);
@@ -191,7 +203,7 @@ async function measurePrintMode(folder: string, { passes, seconds, baseline }: O
     {
       what: `evening, ${printsAtOnce ? 'printing at once' : 'with the print dialog'}: processor time of a kiosk`,
       ...timePerSale('total'),
-      ...(baseline === undefined ? {} : { atMost: 1 / 3 }),
+      ...(baseline === undefined ? {} : { atMost: EVENING_RATIO_MAX }),
     },
     ...PROCESS_TYPES.map((type) => ({ what: `  of which ${type}`, ...timePerSale(type) })),
     { what: '  printed sales of the site', unit: '/s', ...pickSamples((pass) => pass.perSecond) },

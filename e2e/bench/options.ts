@@ -19,8 +19,8 @@ export interface Options {
 
 const BENCHES_HELP = `
 Benches and their parts:
-  compare     latency   three kiosks next to three nodes of etcd: one client, and 64 clients
-              network   one client, with a round trip of 10 ms between the nodes of both; needs root
+  compare     latency   three kiosks next to three nodes of etcd: one client and 64, at the leader and at a follower
+              network   the same, with a round trip of 10 ms between the nodes of both; needs root
               outage    both on loopback, after the leader is killed (--rounds times) or paused (half as often)
               evening   the processor time of a kiosk while clerks sell and print one sale per second
   window      start     the start of a kiosk next to an empty window, --rounds times
@@ -83,7 +83,7 @@ export function defineProgram(benches: readonly string[], run: (options: Options
     )
     .option(
       '--baseline <dir>',
-      "another built checkout to measure in compare, start, click, render, memory, frames, paper and gray; the evening's bound is a third of its time",
+      "another built checkout to measure in compare, start, click, render, memory, frames, paper and gray; the evening's bound is 1.2 times its time",
       parsePath,
     )
     .option('--data <dir>', 'the folder for all data, on the disk to measure', parsePath, os.tmpdir())
