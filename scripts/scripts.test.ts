@@ -203,6 +203,20 @@ describe('npm start', () => {
   });
 });
 
+it.each([
+  [0, ''],
+  [3, 'the story\nits end\n'],
+])('npm test shows what a tool has printed only if it fails: status %i', (status, stdout) => {
+  const args = ['-e', `console.log('the story'); console.error('its end'); process.exit(${status})`];
+  const call = `runNodeQuietly(${JSON.stringify(args)}, process.env, ${JSON.stringify(tempPath('log'))})`;
+  const script = `import('./setup/processes.mjs').then(({ runNodeQuietly }) => ${call}).then(process.exit)`;
+  expect(spawnSync(process.execPath, ['-e', script], { cwd: scriptsFolder, encoding: 'utf8' })).toMatchObject({
+    status,
+    stdout,
+    stderr: '',
+  });
+});
+
 describe('the count of tests', () => {
   it('adds passed, failed and skipped, with the reasons', () => {
     const unit = countVitest({

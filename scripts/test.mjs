@@ -3,7 +3,7 @@ import path from 'node:path';
 import { findChromium, findProgram, isDebianRoot } from './setup/libraries.mjs';
 import { exitWithUsage, parseOptions } from './setup/options.mjs';
 import { builtProgramPath, PLAYWRIGHT, ROOT, readJson } from './setup/paths.mjs';
-import { runNode } from './setup/processes.mjs';
+import { runNode, runNodeQuietly } from './setup/processes.mjs';
 import { errorMessage, exitWithError, log } from './setup/report.mjs';
 import { isFallbackRuntime } from './setup/runtime.mjs';
 import { setup, whyNoWindow } from './setup.mjs';
@@ -43,7 +43,7 @@ function modulePath(...parts) {
  * @param {string[]} args
  */
 async function runCheck(name, args) {
-  const status = await runNode(args);
+  const status = await runTool(args);
   return status === 0
     ? { passed: 1, failed: [], skipped: [] }
     : { passed: 0, failed: [{ name, reason: `exit status ${status}` }], skipped: [] };
@@ -59,7 +59,7 @@ async function runCheck(name, args) {
  */
 async function runWithReport(args, file, countResults, env) {
   rmSync(file, { force: true });
-  const status = await runNode(args, env);
+  const status = await runTool(args, env);
   let counts;
   try {
     counts = countResults(readJson(file));
@@ -109,6 +109,7 @@ const ALL_RUNNERS = ['lint', 'types', 'unit', 'live', 'platforms', 'e2e', 'nemes
 /** Without arguments, `npm test` runs few seeds and a sample of each matrix, and prints little. See shared/testing/depth.ts. */
 const isQuick = process.argv.length === 2;
 if (isQuick) process.env.QK_DEPTH = 'quick';
+const runTool = isQuick ? runNodeQuietly : runNode;
 
 /** Runs the projects of vitest.config.ts whose names begin with `project`. @param {string} project */
 async function runVitest(project) {
@@ -201,7 +202,7 @@ async function main() {
   mkdirSync(RESULTS_FOLDER, { recursive: true });
   const results = [];
   for (const name of names) {
-    log(`\n== ${name}`);
+    log(isQuick ? `== ${name} ...` : `\n== ${name}`);
     const startedAt = performance.now();
     const counts = await RUNNERS[/** @type {keyof typeof RUNNERS} */ (name)]();
     log(

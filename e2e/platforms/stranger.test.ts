@@ -36,9 +36,9 @@ it("the README's two commands work from an archive, for a new user without a dis
   };
 
   expect(await npm('start')).toMatch(/because there is no display\n.*sold tickets 1-3.*All five kiosks have the same log/s);
-  expect(await npm('test')).toMatch(
-    /== story: 1 passed.*left out, because there is no display\n.*\n\d{4} passed, 0 failed(?!, \d+ flaky)/s,
-  );
+  const report = await npm('test');
+  expect(report.trim().split('\n').length, report).toBeLessThanOrEqual(24);
+  expect(report).toMatch(/== story: 1 passed.*left out, because there is no display\n.*\n\d{4} passed, 0 failed(?!, \d+ flaky)/s);
   // Neither has fetched Electron or touched the demo site.
   expect(['.cache/quorum-kiosk', '.cache/electron', '.local'].filter((name) => existsSync(path.join(user.home, name)))).toEqual([]);
 });

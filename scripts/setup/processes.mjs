@@ -1,5 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readFileSync } from 'node:fs';
+import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { builtProgramPath, PLAYWRIGHT, ROOT } from './paths.mjs';
 
@@ -41,17 +42,30 @@ export function isRunning(child) {
 /**
  * Runs a script with this Node in the checkout's root, and passes its output on.
  * @param {readonly string[]} args
+ * @param {'inherit' | number} output an open file that gets the output instead
  * @returns {Promise<number>} its exit status
  */
-export function runNode(args, env = process.env) {
+export function runNode(args, env = process.env, output = 'inherit') {
   // As root, Chromium would raise its threads' priority above that of the kiosks that it waits for.
   const wrapper =
     args[0] === PLAYWRIGHT && process.getuid?.() === 0 && existsSync(SETPRIV)
       ? [SETPRIV, '--bounding-set=-sys_nice', '--inh-caps=-sys_nice']
       : [];
   const [command = '', ...rest] = [...wrapper, process.execPath, ...args];
-  const child = spawn(command, rest, { cwd: ROOT, stdio: ['ignore', 'inherit', 'inherit'], env });
+  const child = spawn(command, rest, { cwd: ROOT, stdio: ['ignore', output, output], env });
   return new Promise((resolve) => child.on('close', (code) => resolve(code ?? 1)));
+}
+
+/**
+ * Like `runNode`, but shows the output only if the script fails. It waits in a file, because a stray process could keep a pipe open.
+ * @param {readonly string[]} args
+ */
+export async function runNodeQuietly(args, env = process.env, file = path.join(ROOT, 'node_modules', '.test.log')) {
+  const output = openSync(file, 'w');
+  const status = await runNode(args, env, output);
+  closeSync(output);
+  if (status !== 0) await new Promise((resolve) => process.stdout.write(readFileSync(file, 'utf8'), resolve));
+  return status;
 }
 
 /**
