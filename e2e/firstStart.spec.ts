@@ -238,7 +238,7 @@ test('a site is created by touch and sells, and its backup is restored by touch 
     runProgram('backup', '1', path.join(stick, name + BACKUP_EXTENSION), '--code-file', path.join(machine.home, 'code'), ...paths);
   await backUp('hall');
   await sellAsManager(kioskPage, 2);
-  expect(await readFile(path.join(machine.home, 'config/autostart/quorum-kiosk.desktop'), 'utf8')).toContain('Exec="');
+  expect(await readFile(path.join(machine.home, 'config/autostart/quorum-kiosk.desktop'), 'utf8')).toMatch(/^Exec="(.+)"\nTryExec=\1$/m);
   const installation = { site: 'hall', kiosk: 1, kioskMode: false, startAtLogin: true, language: 'en', printsAtOnce: true };
   expect(await readInstallation(machine.quorumHome)).toMatchObject({ value: installation });
 

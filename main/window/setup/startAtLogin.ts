@@ -21,11 +21,14 @@ export async function setStartAtLogin(enabled: boolean): Promise<void> {
   }
   const file = autostartFile();
   if (!enabled) return rm(file, { force: true });
+  const program = process.env.APPIMAGE ?? process.execPath;
   const entry = [
     '[Desktop Entry]',
     'Type=Application',
     'Name=Quorum Kiosk',
-    `Exec=${quoteExecArgument(process.env.APPIMAGE ?? process.execPath)}`,
+    `Exec=${quoteExecArgument(program)}`,
+    // Removing the package leaves this file. With this key, which takes no quotes, the desktop then ignores it.
+    `TryExec=${program.replaceAll('\\', '\\\\')}`,
     'Icon=quorum-kiosk',
   ];
   await makeFolder(path.dirname(file));
