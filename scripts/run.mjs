@@ -57,9 +57,9 @@ function findKiosk() {
     const [id] = values['start-over'] ? [] : positionals;
     const joinedFile = path.join(appHomeFolder(), 'joined.json');
     const joinedId = existsSync(joinedFile) ? String(readJson(joinedFile).kiosk) : null;
-    // A kiosk that joins a site has no id and no site file yet.
+    // A kiosk that joins a site has no id and no site file yet, and a site's only kiosk needs no id.
     if (id === undefined)
-      return join === undefined && joinedId === null ? null : { id: 'joined', siteFile: joinedFile, paths, headless, isDemo: false };
+      return (join ?? site ?? joinedId) === null ? null : { id: 'joined', siteFile: joinedFile, paths, headless, isDemo: false };
     const isDemo = site === undefined && id !== joinedId && /^\d+$/.test(id);
     return { id, siteFile: paths.site ?? path.join(demoFolder(), 'site.json'), paths, headless, isDemo };
   } catch {

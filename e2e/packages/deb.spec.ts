@@ -179,7 +179,7 @@ test('the package installs; a normal user starts a kiosk, joins another with --j
   expect(await site.tool(1, 'client', '1', 'status')).toContain('kiosk 1 is ');
   expect(await site.tool(1, 'doctor', '1')).toMatch(/\[ ok \] kiosk: it runs/);
   const backup = path.join(site.home(1), 'season.backup');
-  expect(await site.tool(1, 'backup', '1', backup)).toContain(`wrote ${backup}: slots 1 to`);
+  expect(await site.tool(1, 'backup', backup)).toContain(`wrote ${backup}: slots 1 to`);
   expect(await site.tool(1, 'audit', backup)).toMatch(/signed by the site.*THE HISTORY IS VERIFIED/s);
 
   // Another site's package differs only in its revision and its template. To save a build, install this one over itself while kiosk 1 is

@@ -9,7 +9,7 @@ import { readCodeFile, writeCodeFile } from '../operator/encryptedFile';
 import { locateKiosk } from '../site/load';
 import { toolCommand } from '../site/remedies';
 import { CommandError, print, printError, UsageError, unwrap } from './command';
-import { createDataOption, createSiteOption, type PathOptions, parseKioskId, parsePath } from './options';
+import { createDataOption, createSiteOption, KIOSK_ID_HELP, type PathOptions, parseKioskId, parsePath, requireOnlyKiosk } from './options';
 
 interface Options extends PathOptions {
   readonly codeFile?: string;
@@ -27,7 +27,7 @@ export function defineSubcommand(command: Command, installedSite?: string): void
         "A backup has no secret keys, but it has all sales, and clerks' PINs as hashes, which can be guessed. So encrypt every " +
         'backup that leaves this machine. Nobody can open it without the code, so keep a copy of the code, but not with the backups.',
     )
-    .argument('[kiosk_id]', "the kiosk's number", parseKioskId)
+    .argument('[kiosk_id]', KIOSK_ID_HELP)
     .argument('[file]', 'the backup to write', parsePath)
     .addOption(createSiteOption(installedSite))
     .addOption(createDataOption())
@@ -35,14 +35,15 @@ export function defineSubcommand(command: Command, installedSite?: string): void
     .option('--new-code <file>', 'make such a file with a new code, instead of a backup', parsePath)
     .addOption(new Option('--job <json>').hideHelp())
     .addHelpText('after', '\nExit status: 0 written, 1 not written, 2 wrong arguments.')
-    .action((kiosk: KioskId | undefined, file: string | undefined, options: Options) => {
+    .action((first: string | undefined, file: string | undefined, options: Options) => {
       if (options.job !== undefined) return runJob(options.job);
       if (options.newCode !== undefined) {
-        if (kiosk !== undefined) throw new UsageError("--new-code can't be combined with anything else");
+        if (first !== undefined) throw new UsageError("--new-code can't be combined with anything else");
         return createCode(options.newCode);
       }
-      if (kiosk === undefined || file === undefined) throw new UsageError('give the number of a kiosk and a file');
-      return backUp(kiosk, file, options);
+      if (first !== undefined && file !== undefined) return backUp(parseKioskId(first), file, options);
+      if (first === undefined || /^\d+$/.test(first)) throw new UsageError('give the file to write');
+      return backUp(requireOnlyKiosk(options.site), parsePath(first), options);
     });
 }
 

@@ -4,7 +4,7 @@ import type { KioskId } from '../../shared/ballot';
 import { type Line, splitWords } from '../../shared/commands/words';
 import type { Client } from '../client/client';
 import { CommandError, printError, UsageError } from './command';
-import { createDataOption, createSiteOption, parseKioskId } from './options';
+import { createDataOption, createSiteOption, KIOSK_ID_HELP, parseKioskId, requireOnlyKiosk } from './options';
 import { type ClientFlags, createClient, runClientPrompt } from './prompt';
 
 /** The exit status after an internal error. It must differ from 1, which says that a request was refused and had no effect. */
@@ -18,7 +18,7 @@ export function defineSubcommand(command: Command, installedSite?: string): void
       'Sends a command to a running kiosk. Without a command it reads commands, one per line, and runs them in order; ' +
         'at a terminal, exit and cancel act at once. With --json it does not wait for a response before it sends the next. Ctrl-D ends only the client.',
     )
-    .argument('<kiosk_id>', "the kiosk's number")
+    .argument('[kiosk_id]', KIOSK_ID_HELP)
     .argument('[command...]', 'one of the commands below')
     .addOption(createSiteOption(installedSite))
     .addOption(createDataOption())
@@ -28,13 +28,16 @@ export function defineSubcommand(command: Command, installedSite?: string): void
     // Print the help to standard error, because standard output is reserved for responses.
     .configureOutput({ writeOut: (text) => printError(text.trimEnd()) })
     .addHelpText('after', `\nExit status: 0 ok, 1 refused, 2 wrong arguments, 3 kiosk not running, 4 outcome unknown.\n\n${HELP_TEXT}`)
-    .action(async (id: string, words: readonly string[], options: ClientFlags) => {
-      const unknownOption = [id, words[0]].find((word) => word?.startsWith('--'));
-      if (unknownOption !== undefined) throw new UsageError(`unknown option '${unknownOption}'`);
+    .action(async (_id, _words, options: ClientFlags) => {
+      const words = [...command.args];
+      // No command begins with a digit.
+      const id = /^-?\d/.test(words[0] ?? '') ? words.shift() : undefined;
+      if (words[0]?.startsWith('--')) throw new UsageError(`unknown option '${words[0]}'`);
+      const kiosk = id === undefined ? requireOnlyKiosk(options.site) : parseKioskId(id);
       // The shell has split the words, but the first may be a whole command, as in `client 1 "buy 2"`.
       const line = words.length === 0 ? null : [...splitWords(words[0]!), ...words.slice(1)];
       if (line?.length === 0) throw new UsageError('the command is empty; leave it out for a prompt, or try help');
-      process.exitCode = await runClient(parseKioskId(id), line, options).catch((error: Error) => {
+      process.exitCode = await runClient(kiosk, line, options).catch((error: Error) => {
         throw new CommandError(error.stack ?? error.message, FATAL_STATUS);
       });
     });

@@ -4,7 +4,7 @@ import type { Check } from '../../shared/domain/findings';
 import { runChecks } from '../operator/doctor/doctor';
 import { defaultSiteFile } from '../site/folders';
 import { FAILURE_STATUS, print } from './command';
-import { createDataOption, createSiteOption, type PathOptions, parseKioskId } from './options';
+import { createDataOption, createSiteOption, KIOSK_ID_HELP, type PathOptions, parseKioskId, requireOnlyKiosk } from './options';
 
 const LABELS = { good: ' ok ', warning: 'WARN', bad: 'BAD ' } as const;
 
@@ -14,12 +14,13 @@ export function defineSubcommand(command: Command, installedSite?: string): void
       "Finds out why a kiosk can't start or be reached, and says how to fix it. It checks the site file, keys, data folder, port, address " +
         'and every other kiosk. If the kiosk runs, it adds the checks of "Ready for tonight?". It changes nothing.',
     )
-    .argument('<kiosk_id>', "the kiosk's number", parseKioskId)
+    .argument('[kiosk_id]', KIOSK_ID_HELP, parseKioskId)
     .addOption(createSiteOption(installedSite))
     .addOption(createDataOption())
     .option('--json', 'print the results as JSON')
     .addHelpText('after', '\nExit status: 0 good or only warnings, 1 something is bad, 2 wrong arguments.')
-    .action(async (kiosk: KioskId, { site, data, json }: PathOptions & { readonly json?: true }) => {
+    .action(async (id: KioskId | undefined, { site, data, json }: PathOptions & { readonly json?: true }) => {
+      const kiosk = id ?? requireOnlyKiosk(site);
       const checks = await runChecks(kiosk, site ?? defaultSiteFile(kiosk), data ?? null);
       print(json ? JSON.stringify(checks) : checks.map(formatCheck).join('\n'));
       if (checks.some(({ state }) => state === 'bad')) process.exitCode = FAILURE_STATUS;

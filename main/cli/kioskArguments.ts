@@ -7,7 +7,7 @@ import type { Result } from '../site/load';
 import { quotePath, toolCommand } from '../site/remedies';
 import { type MetricsAddress, parseMetricsAddress } from '../status/metricsAddress';
 import { createProgram, describeUsageError, printError, UsageError } from './command';
-import { createDataOption, createSiteOption, type PathOptions, parseKioskId, parsePath } from './options';
+import { createDataOption, createSiteOption, type PathOptions, parseKioskId, parsePath, requireOnlyKiosk } from './options';
 
 /** The arguments of a command line without a kiosk id. Such a command runs this machine's own kiosk, or joins a site as a new kiosk. */
 export interface ArgumentsWithoutId {
@@ -24,12 +24,12 @@ export interface KioskOptions extends PathOptions {
 }
 
 const USAGE =
-  '[<kiosk_id> [--site FILE]] [--join ADDRESS --code-file FILE [--name NAME] [--start-over]] [--data DIR] [--headless] [--metrics [HOST:]PORT]';
+  '[<kiosk_id>] [--site FILE] [--join ADDRESS --code-file FILE [--name NAME] [--start-over]] [--data DIR] [--headless] [--metrics [HOST:]PORT]';
 
 /** Adds the kiosk id argument and the options for running a kiosk. Pass the parsed values to `resolveKioskOptions` to validate them. */
 export function addKioskOptions(command: Command): Command {
   return command
-    .argument('[kiosk_id]', "the kiosk's number (default: the kiosk that has joined with --join)", parseKioskId)
+    .argument('[kiosk_id]', "the kiosk's number (default: the only one of --site, or the one that has joined with --join)", parseKioskId)
     .addOption(createSiteOption())
     .addOption(createDataOption())
     .option('--join <address>', 'join the site of the kiosk at HOST[:PORT], and run as a new kiosk. Give it at the first start only')
@@ -59,7 +59,7 @@ export function resolveKioskOptions(kiosk: KioskId | undefined, options: KioskOp
     return { base, join: { address: join, codeFile, name } };
   }
   if (kiosk !== undefined) return { kiosk, sitePath: site ?? defaultSiteFile(kiosk), ...base };
-  if (site !== undefined) throw new UsageError("give the kiosk's number");
+  if (site !== undefined) return { kiosk: requireOnlyKiosk(site), sitePath: site, ...base };
   return { base, join: null };
 }
 

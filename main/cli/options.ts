@@ -2,6 +2,7 @@ import { Option } from 'commander';
 import type { KioskId } from '../../shared/ballot';
 import { KIOSK_ID_MAX } from '../../shared/constants';
 import { resolveUserPath } from '../site/folders';
+import { findOnlyKiosk } from '../site/localKiosks';
 import { UsageError } from './command';
 
 /** The options and value parsers that several commands share. Every parser throws a `UsageError` if its text is invalid. */
@@ -16,6 +17,15 @@ export function createIntegerParser(name: string, min: number, max = Number.MAX_
 }
 
 export const parseKioskId: (text: string) => KioskId = createIntegerParser('a kiosk id', 1, KIOSK_ID_MAX);
+
+export const KIOSK_ID_HELP = "the kiosk's number (default: the only kiosk on this machine)";
+
+/** Returns the kiosk that a command without a number is for. `site` is the value of `--site`. @throws UsageError if that is not clear */
+export function requireOnlyKiosk(site: string | undefined): KioskId {
+  const kiosk = findOnlyKiosk(site);
+  if (kiosk === null) throw new UsageError("give the kiosk's number");
+  return kiosk;
+}
 
 /** Resolves a path relative to the folder in which the user typed the command. @throws UsageError if it is empty or is an option */
 export function parsePath(text: string): string {

@@ -1,10 +1,11 @@
-import { writeFile } from 'node:fs/promises';
-import { beforeEach, describe, expect, it } from 'vitest';
+import { rm, writeFile } from 'node:fs/promises';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { DATA_FORMAT } from '../../shared/constants';
 import { tempPath } from '../../shared/testing/folder';
-import { installationFile } from '../site/folders';
+import { installationFile, joinedKioskFile } from '../site/folders';
 import { writeInstallation } from '../site/installation';
 import { findToolArguments } from '../window/commandLine';
+import { parseKioskArguments } from './kioskArguments';
 import { capture, cli } from './testing/run';
 import { runTool } from './tool';
 
@@ -57,4 +58,39 @@ describe("the operator's programs of an installed kiosk", () => {
     expect(await run('client', '1', 'status')).toMatchObject({ status: 3 });
     expect(await run('site', 'check', tempPath('arena'))).toMatchObject({ status: 0 });
   });
+});
+
+describe.each([['doctor'], ['client', 'status'], ['client', '--json', 'buy', '2', '--id', 'a1'], ['backup', '2027.qkb']])(
+  '%s without a number',
+  (tool, ...args) => {
+    const asked = { status: 2, stderr: expect.stringContaining("give the kiosk's number") };
+    beforeEach(() => void vi.stubEnv('QUORUM_HOME', tempPath()).stubEnv('INIT_CWD', tempPath()));
+
+    it('takes the installed kiosk, even if its files are lost', async () => {
+      await rm(tempPath('arena'), { recursive: true });
+      expect(await run(tool, ...args)).toEqual(await run(tool, '1', ...args));
+    });
+
+    it('takes the only kiosk whose keys are beside --site, and asks if there are several', async () => {
+      await cli('site', 'create', tempPath('pair'), '--site', 'pair', '--kiosks', '2');
+      const site = ['--site', tempPath('pair/site.json')];
+      expect(await capture(() => runTool([tool, ...site, ...args]))).toMatchObject(asked);
+      await rm(tempPath('pair/keys/kiosk-1'), { recursive: true });
+      // Without the site file, `doctor` does not try the network.
+      if (tool === 'doctor') await rm(tempPath('pair/site.json'));
+      expect(await run(tool, ...site, ...args)).toEqual(await run(tool, '2', ...site, ...args));
+    });
+
+    it('takes the kiosk that a checkout has joined as, unless the demo may be meant', async () => {
+      expect(await cli(tool, ...args)).toMatchObject(asked);
+      await writeFile(joinedKioskFile(), JSON.stringify({ site: 'hall', kiosk: 4 }));
+      expect(await cli(tool, ...args)).toEqual(await cli(tool, '4', ...args));
+      await cli('site', 'create', tempPath('demo'), '--site', 'demo', '--kiosks', '2');
+      expect(await cli(tool, ...args)).toMatchObject(asked);
+    });
+  },
+);
+
+it('the only kiosk of --site starts without its number', () => {
+  expect(parseKioskArguments(['--site', tempPath('arena/site.json')])).toMatchObject({ ok: true, value: { kiosk: 1 } });
 });

@@ -203,10 +203,10 @@ describe('a single command', () => {
 
 describe('wrong arguments', () => {
   it.each([
-    [[], /^missing required argument 'kiosk_id'; see npm run client -- --help\n$/],
+    [[], /^give the kiosk's number; see npm run client -- --help\n$/],
     [['0'], /a kiosk id is a whole number from 1 to 255, not "0"/],
-    [['one', 'status'], /a kiosk id is a whole number from 1 to 255, not "one"/],
-    [['--json'], /missing required argument 'kiosk_id'/],
+    [['one', 'status'], /give the kiosk's number/],
+    [['--json'], /give the kiosk's number/],
     [['--site'], /option '--site <file>' argument missing/],
     [['--data=', '1'], /the name of a file or folder is empty/],
     [['1', '--data', '--json'], /the name of a file or folder is missing before --json/],
@@ -214,6 +214,7 @@ describe('wrong arguments', () => {
     [['1', '--slow', 'status'], /unknown option '--slow'/],
     [['1', ' '], /the command is empty/],
   ])('%j: status 2, and nothing on standard output', async (args, pattern) => {
+    vi.stubEnv('QUORUM_HOME', tempPath());
     const { status, stdout, stderr } = await cli('client', ...args);
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
     expect(stderr).toMatch(pattern);

@@ -72,8 +72,13 @@ export function joinedKioskFile(home: string = appHomeFolder()): string {
 
 /** Returns the kiosk that has joined a site with `npm run kiosk -- --join`, or null if none has. */
 export function readJoinedKiosk(home: string = appHomeFolder()): { readonly site: string; readonly kiosk: KioskId } | null {
+  return readNamedKiosk(joinedKioskFile(home));
+}
+
+/** Returns the kiosk that installed.json or joined.json names, or null if the file is missing or damaged. */
+export function readNamedKiosk(file: string): { readonly site: string; readonly kiosk: KioskId } | null {
   try {
-    const { site, kiosk } = JSON.parse(readFileSync(joinedKioskFile(home), 'utf8'));
+    const { site, kiosk } = JSON.parse(readFileSync(file, 'utf8'));
     return typeof site === 'string' && NAME_ID_PATTERN.test(site) && isKioskId(kiosk) ? { site, kiosk } : null;
   } catch {
     return null;

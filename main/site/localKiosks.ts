@@ -1,8 +1,9 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { KioskId } from '../../shared/ballot';
 import { type KeyRecord, mergeKeys } from '../../shared/domain/keys';
 import { writeDurably } from '../storage/files';
+import { demoSiteFile, installationFile, installedSiteFile, readJoinedKiosk, readNamedKiosk } from './folders';
 import { keysFolder, readKeyring } from './keyFiles';
 import type { SavedKeyring } from './keyring';
 import type { Failure } from './load';
@@ -26,6 +27,20 @@ export function readLocalKiosks(siteFolder: string): LocalKiosks {
   const results = kiosks.map(({ kiosk }) => readKeyring(siteFolder, kiosk));
   const keys: readonly KeyRecord[] = results.flatMap((saved) => (saved.ok ? saved.value.keys : []));
   return { keyring: { keys: mergeKeys([], keys), log: null }, kiosks, failure: results.find((saved) => !saved.ok) ?? null };
+}
+
+/**
+ * Returns this machine's only kiosk of a site, or null if it has none or several.
+ * @param siteFile an absolute path. Without it, the demo's kiosks and the one that has joined with `--join` count.
+ */
+export function findOnlyKiosk(siteFile?: string): KioskId | null {
+  if (siteFile === undefined) return existsSync(demoSiteFile()) ? null : (readJoinedKiosk()?.kiosk ?? null);
+  // The installed kiosk counts even if its keys are lost, which `doctor` has to find out.
+  const home = path.resolve(siteFile, '../..');
+  const installed = readNamedKiosk(installationFile(home));
+  if (installed !== null && installedSiteFile(installed.site, home) === siteFile) return installed.kiosk;
+  const [kiosk = null, ...others] = listKeyFolders(path.dirname(siteFile));
+  return others.length === 0 ? kiosk : null;
 }
 
 function listKeyFolders(siteFolder: string): readonly KioskId[] {

@@ -51,6 +51,7 @@ describe('the kiosk to open a window for', () => {
     await writeJson(tempPath('installed.json'), { version: DATA_FORMAT, site: 'match', kiosk: 1, kioskMode: true });
     expect(peekWindowSpec([], true)).toMatchObject({ folder: tempPath('match', 'kiosk-1'), kioskMode: true });
     expect(peekWindowSpec([], false)).toBeNull();
+    expect(peekWindowSpec(['--site', tempPath('other', 'site.json')], true)).toBeNull();
     // This option changes the installation, so `peekWindowSpec` gives up and leaves it to the full startup code.
     expect(peekWindowSpec(['--metrics', '9100'], true)).toBeNull();
     // A kiosk that is to start over must show the setup assistant, and another version's kiosk an error.

@@ -31,7 +31,7 @@ export function peekWindowSpec(argv: readonly string[], mayBeInstalled: boolean)
   const id = args.get('id');
   if (id !== undefined) return readWindowSpec(Number(id), args.get('--site') ?? defaultSiteFile(Number(id)), dataPath, false);
   // Give up if `--metrics` is given, because that option changes the saved installation, which only the full startup code can do.
-  if (!mayBeInstalled || args.has('--metrics')) return null;
+  if (!mayBeInstalled || args.has('--site') || args.has('--metrics')) return null;
   const installation = readJson(installationFile());
   const { version, site, kiosk, kioskMode } = installation ?? {};
   if (version !== DATA_FORMAT || existsSync(startOverFile())) return null;
