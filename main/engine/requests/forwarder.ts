@@ -224,7 +224,15 @@ export class Forwarder {
 
 /**
  * Returns the accepted commands that this kiosk had introduced but not committed when it stepped down, unless it has taken part in Paxos
- * since. Only those have two `pending` records in a row. A single one may date from before the command was committed.
+ * since. They have two `pending` records in a row, because one would not tell these cases apart after a restart:
+ *
+ * 1. A leader is cut off, accepts a buy of ticket 7, steps down and journals the buy. The others sell ticket 7 to somebody else. A recovery
+ *    here must drop the buy, or the ticket is sold twice.
+ * 2. A kiosk forwards a buy and journals it. It becomes the leader, commits the buy, takes the money, and loses power before it saves its
+ *    commit index. A recovery must keep the buy, although a deferred write or a checkpoint may have put its record after the `accept`.
+ *
+ * So only `onLeadershipLost` may write a pair. `PendingRequests.journal` writes once until the command is committed, and a checkpoint
+ * repeats the record behind the votes that this kiosk has observed.
  */
 function listAbandoned(journal: readonly JournalRecord[], self: Identity): readonly Command[] {
   const tail = journal.slice(journal.findLastIndex(({ t }) => t === 'promise' || t === 'accept' || t === 'learn') + 1);
