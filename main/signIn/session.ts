@@ -327,7 +327,8 @@ export class ClerkSession {
     const { isRight, waitMs } = await this.deps.pins.check(clerk, pin);
     // The PIN may have been changed during the check.
     if (isRight && this.getPinHash(id) === clerk.pin.key) return { ok: true };
-    return waitMs > 0 ? toBackoffResult(waitMs) : { ok: false, reason: 'wrong_pin', ...messageFields('wrong_pin') };
+    if (waitMs > 0) return { ok: false, reason: 'wait', ...messageFields('pin_wait', Math.ceil(waitMs / 1_000)), waitMs };
+    return { ok: false, reason: 'wrong_pin', ...messageFields('wrong_pin') };
   }
 
   private async checkApproval(request: Request, permission: Permission, approval: Approval | null): Promise<AuthorizedRequest | Refusal> {
@@ -369,13 +370,6 @@ function needsFreshPin(request: Request, permission: RequiredPermission, clerks:
         hasManagerPermission(action) || (grantsAccess && clerks.some((clerk) => clerk.id === action.target && hasManagerPermission(clerk)))
       );
     }
-    case 'show':
-    case 'status':
-    case 'trace':
-    case 'cancel':
-    case 'stop':
-    case 'exit':
-      return false;
     case 'reset-code':
       return true;
     case 'backups':
@@ -385,7 +379,7 @@ function needsFreshPin(request: Request, permission: RequiredPermission, clerks:
     case 'change':
       return request.change !== 'leader';
     default:
-      return permission === 'kiosks';
+      return permission === 'kiosks' && !['show', 'status', 'trace', 'cancel', 'stop', 'exit'].includes(request.op);
   }
 }
 
@@ -396,11 +390,6 @@ function withClerk(request: Request, clerk: string): Request {
 
 function toClerkView({ id, name, permissions, active }: Clerk): ClerkView {
   return { id, name, permissions, active };
-}
-
-function toBackoffResult(waitMs: number): SignInResult {
-  const seconds = Math.ceil(waitMs / 1_000);
-  return { ok: false, reason: 'wait', ...messageFields('pin_wait', seconds), waitMs };
 }
 
 function refusal(request: Request, reason: Refusal['reason'], { message, said }: MessageFields): Refusal {

@@ -1,4 +1,4 @@
-import { type Refusal, refusalFactory } from '../../../shared/api/responses';
+import { type Refusal, type RefusalReason, refusalFactory } from '../../../shared/api/responses';
 import type { GateTicket } from '../../../shared/api/service';
 import type { CommandBase } from '../../../shared/commands';
 import type { AdmitCommand, AdmitRequest, GateQuery, ScannedTicketRef } from '../../../shared/commands/admit';
@@ -18,7 +18,9 @@ import { toAttempt } from '../submitter';
 import { readCode } from './codes';
 import { checkGateReady, excuseWhileLoading } from './doubts';
 import { findListTickets, findUncheckableList } from './listScans';
-import { findByNumber, resolveTicketNumber, type TicketLookupDeps } from './ticketNumbers';
+import { findByNumber, resolveTicketNumber } from './ticketNumbers';
+
+type ScanRequest = AdmitRequest | VerifyRequest;
 
 export const admit: Handler<'admit'> = {
   async build(request, { requestId, approver }, deps) {
@@ -107,15 +109,15 @@ export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): P
 
 /** Lists the tickets that match typed numbers. The gate's keypad has no letters, so a sale id may lack the tag of its log. */
 export async function listGateTickets(query: GateQuery, deps: HandlerDeps): Promise<GateTicket[]> {
-  const state = readTicketLookupDeps(query, deps);
-  const { ledger, gate, at } = state;
-  const tickets = await findByNumber(query.ticket, state);
+  const { engine } = deps;
+  const [gate, at] = [resolveGate(query, deps), engine.siteTime];
+  const tickets = await findByNumber(query.ticket, gate, engine);
   const id = query.ticket.sale === undefined ? undefined : splitId(query.ticket.sale);
-  const tag = id !== undefined && id.tag === undefined ? state.tickets.logTags.find(id.slot) : undefined;
+  const tag = id !== undefined && id.tag === undefined ? engine.tickets.logTags.find(id.slot) : undefined;
   if (id !== undefined && tag !== undefined)
-    tickets.unshift(...(await findByNumber({ ...query.ticket, sale: joinId({ ...id, tag }) }, state)));
+    tickets.unshift(...(await findByNumber({ ...query.ticket, sale: joinId({ ...id, tag }) }, gate, engine)));
   return tickets.map((ticket) => {
-    const verdict = ledger.checkScan({ ...ticket, action: query.action, clerk: OPERATOR, at, gate });
+    const verdict = engine.escrow.ledger.checkScan({ ...ticket, action: query.action, clerk: OPERATOR, at, gate });
     const { secret: _, ...printed } = ticket;
     return {
       ...printed,
@@ -126,8 +128,8 @@ export async function listGateTickets(query: GateQuery, deps: HandlerDeps): Prom
 }
 
 /** Identifies the request's ticket, either by decoding its code or by looking up its printed number. */
-async function readTicket(request: AdmitRequest | VerifyRequest, deps: HandlerDeps): Promise<CodeCheckResult> {
-  if (request.ticket !== undefined) return resolveTicketNumber(request.ticket, readTicketLookupDeps(request, deps));
+async function readTicket(request: ScanRequest, deps: HandlerDeps): Promise<CodeCheckResult> {
+  if (request.ticket !== undefined) return resolveTicketNumber(request.ticket, resolveGate(request, deps), deps.engine);
   const { files, engine } = deps;
   const results = listReadings(request).map((reading) => readCode(reading, files.keyring, engine.tickets, engine.escrow.ledger));
   // The wrong layout swaps letters, and so breaks the signature.
@@ -135,26 +137,17 @@ async function readTicket(request: AdmitRequest | VerifyRequest, deps: HandlerDe
   return results.find(({ ok }) => ok) ?? results.find((result) => !isGarbled(result)) ?? results[0]!;
 }
 
-function listReadings({ code, otherLayout }: AdmitRequest | VerifyRequest): string[] {
+function listReadings({ code, otherLayout }: ScanRequest): string[] {
   return code === undefined ? [] : [...new Set([code, otherLayout ?? code])];
 }
 
 /** Explains why neither a ticket nor a code of a list was found. It never repeats what was scanned, which may be a bank card. */
-function explainNotFound(
-  request: AdmitRequest | VerifyRequest,
-  why: LocalizedMessage,
-  deps: HandlerDeps,
-): [Refusal['reason'], MessageFields] {
+function explainNotFound(request: ScanRequest, why: LocalizedMessage, deps: HandlerDeps): [RefusalReason, MessageFields] {
   if (request.ticket !== undefined) return ['unknown_sale', toMessageFields(why)];
   const { tickets, siteTime } = deps.engine;
   if (why.code !== 'code_unreadable' || tickets.lists.current.length === 0) return ['bad_code', toMessageFields(why)];
   const list = findUncheckableList({ gate: resolveGate(request, deps), at: siteTime }, deps);
   return list === undefined ? ['bad_code', messageFields('code_not_listed')] : ['cannot_check', messageFields('list_not_here', list.name)];
-}
-
-function readTicketLookupDeps(request: Pick<GateQuery, 'gate'>, deps: HandlerDeps): TicketLookupDeps {
-  const { tickets, escrow, siteTime } = deps.engine;
-  return { tickets, ledger: escrow.ledger, gate: resolveGate(request, deps), at: siteTime };
 }
 
 function resolveGate({ gate }: { readonly gate?: string | undefined }, deps: HandlerDeps): GateScope {

@@ -31,9 +31,10 @@ export async function checkGateReady(request: AdmitRequest | VerifyRequest, deps
   if (id !== undefined && (engine.requests.get(id) || engine.wasServedOffline(id) || engine.tickets.findStoredResult(id))) return null;
   const refuse = refusalFactory(request.op, id);
   if (engine.isLogOutdated) return refuse('loading', messageFields('gate_loading'));
-  const times = formatClockJump(deps);
-  if (times === null) return null;
-  const fields = messageFields('clock_jumped', ...times);
+  const { clockJumpMs, siteTime } = engine;
+  if (clockJumpMs === null) return null;
+  const site = getVenueSettings(deps);
+  const fields = messageFields('clock_jumped', formatClockTime(siteTime + clockJumpMs, site), formatClockTime(siteTime, site));
   return refuse('clock_jumped', { ...fields, message: `${fields.message}, with: clock machine, or clock site` });
 }
 
@@ -80,12 +81,4 @@ export function handleClock({ right }: ClockRequest, deps: HandlerDeps): ClockRe
   log(`the clock has jumped, and a clerk says that it is ${time}`);
   feed.scheduleUrgentUpdate();
   return { ok: true, op: 'clock', time };
-}
-
-/** Returns what the machine's clock shows and the site's time, or null if the kiosk need not ask which is right. */
-function formatClockJump(deps: HandlerDeps): [string, string] | null {
-  const { clockJumpMs, siteTime } = deps.engine;
-  if (clockJumpMs === null) return null;
-  const site = getVenueSettings(deps);
-  return [formatClockTime(siteTime + clockJumpMs, site), formatClockTime(siteTime, site)];
 }

@@ -4,19 +4,8 @@ import type { CodeCheckResult, TicketCode } from '../../../shared/domain/codes';
 import { type GateScope, gateAcceptsEvent } from '../../../shared/domain/eventTimes';
 import { localized } from '../../../shared/i18n/messages';
 import { formatId } from '../../../shared/i18n/ticketText';
+import type { Engine } from '../../engine';
 import { searchSales } from '../../reports/search';
-import type { Ledger, Tickets } from '../../tickets';
-
-/** The state that a gate uses to look up a ticket. */
-export interface TicketLookupDeps {
-  /** This kiosk's copy of the replicated state. */
-  readonly tickets: Tickets;
-  /** This kiosk's offline sales. */
-  readonly ledger: Ledger;
-  readonly gate: GateScope;
-  /** The time of the lookup, in ms since 1970. */
-  readonly at: number;
-}
 
 /** A ticket together with all the fields of its QR code. These include the secret, which must never be sent to a page or a client. */
 type FoundTicket = Omit<GateTicket, 'refusal'> & TicketCode;
@@ -29,10 +18,9 @@ const LISTED_TICKETS_MAX = 10;
  * an event is given, only the events that this gate admits are searched. Several tickets may still match, because a refunded number is sold
  * again.
  */
-export async function findByNumber(
-  { sale, event, number }: ManualTicketRef,
-  { tickets, ledger, gate, at }: TicketLookupDeps,
-): Promise<FoundTicket[]> {
+export async function findByNumber({ sale, event, number }: ManualTicketRef, gate: GateScope, engine: Engine): Promise<FoundTicket[]> {
+  const { tickets, siteTime: at } = engine;
+  const { ledger } = engine.escrow;
   const { sales } = await searchSales(
     { text: sale ?? String(number), limit: Number.POSITIVE_INFINITY },
     {
@@ -61,8 +49,8 @@ export async function findByNumber(
  * Looks up a ticket by its printed numbers, and returns the fields of its QR code, so that the gate can treat a typed number like a scan.
  * It returns a refusal unless exactly one ticket matches.
  */
-export async function resolveTicketNumber(numbers: ManualTicketRef, state: TicketLookupDeps): Promise<CodeCheckResult> {
-  const found = (await findByNumber(numbers, state)).filter(({ replacement = 0 }) => replacement === (numbers.replacement ?? 0));
+export async function resolveTicketNumber(numbers: ManualTicketRef, gate: GateScope, engine: Engine): Promise<CodeCheckResult> {
+  const found = (await findByNumber(numbers, gate, engine)).filter(({ replacement = 0 }) => replacement === (numbers.replacement ?? 0));
   const [ticket] = found;
   if (ticket === undefined) return { ok: false, why: localized('number_unknown') };
   if (found.length === 1) return { ok: true, sale: ticket.sale, event: ticket.event, number: ticket.number, secret: ticket.secret };

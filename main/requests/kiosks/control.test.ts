@@ -3,7 +3,6 @@ import { parseLine } from '../../../shared/api/commandLine';
 import type { CableRequest, Unplugged } from '../../../shared/commands/cable';
 import { NO_SITE } from '../../../shared/i18n/formatters';
 import { formatResponse } from '../../client/format';
-import type { HandlerDeps } from '../handler';
 import { handleCable } from './control';
 
 /** Returns kiosk 1 of five. */
@@ -12,9 +11,9 @@ function createKiosk(site: { readonly demo?: true }) {
     unplugged: [] as Unplugged,
     addresses: { all: () => [1, 2, 3, 4, 5].map((kiosk) => ({ kiosk })) },
     isUnpluggedFrom: (kiosk: number): boolean => links.unplugged === 'all' || links.unplugged.includes(kiosk),
-    setUnplugged: (unplugged: Unplugged): void => void Object.assign(links, { unplugged }),
+    setUnplugged: async (unplugged: Unplugged): Promise<void> => void Object.assign(links, { unplugged }),
   };
-  const deps = { self: { id: 1 }, files: { site }, links, feed: { scheduleUrgentUpdate() {} } } as unknown as HandlerDeps;
+  const deps = { self: { id: 1 }, files: { site }, links, feed: { scheduleUrgentUpdate() {} } };
   const type = async (line: string) =>
     formatResponse(await handleCable((parseLine(line, null) as { request: CableRequest }).request, deps), NO_SITE);
   return { links, type };

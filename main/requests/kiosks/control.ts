@@ -1,6 +1,7 @@
 import { type Response, refusalFactory } from '../../../shared/api/responses';
 import type { CableRequest } from '../../../shared/commands/cable';
 import { describeError, messageFields, toMessageFields } from '../../../shared/i18n/messages';
+import type { Links } from '../../driver/links';
 import { isInstalled } from '../../site/remedies';
 import { restoreTerminal } from '../../terminal';
 import type { HandlerDeps, RequestOf } from '../handler';
@@ -30,8 +31,15 @@ export async function handleBackups(request: RequestOf['backups'], deps: Handler
   }
 }
 
+interface CableDeps {
+  readonly self: { readonly id: number };
+  readonly files: { readonly site: { readonly demo?: boolean | undefined } };
+  readonly links: Pick<Links, 'unplugged' | 'setUnplugged' | 'isUnpluggedFrom'> & { addresses: { all(): readonly { kiosk: number }[] } };
+  readonly feed: { scheduleUrgentUpdate(): void };
+}
+
 /** Cuts or restores this kiosk's links. Only a kiosk of the demo does that. */
-export async function handleCable({ op, kiosks }: CableRequest, { self, files, links, feed }: HandlerDeps): Promise<Response> {
+export async function handleCable({ op, kiosks }: CableRequest, { self, files, links, feed }: CableDeps): Promise<Response> {
   const refuse = refusalFactory(op);
   if (!files.site.demo || isInstalled()) return refuse('not_allowed', messageFields('cable_only_in_demo'));
   const others = links.addresses.all().flatMap(({ kiosk }) => (kiosk === self.id ? [] : kiosk));

@@ -44,8 +44,7 @@ export async function handleInvite(request: InviteRequest, deps: HandlerDeps, ap
     return { ok: true, op: 'invite', invitation: inviter.view() };
   }
   if (!(await deps.driver.confirm())) return refuse('no_majority', explainNotSent('changed', deps));
-  const author = { clerk: request.clerk ?? OPERATOR, ...(approver === undefined ? {} : { approver }) };
-  const enrol: EnrolHandler = (joiner) => enrolJoiner(joiner, request, author, deps);
+  const enrol: EnrolHandler = (joiner) => enrolJoiner(joiner, request, { clerk: request.clerk ?? OPERATOR, approver }, deps);
   return { ok: true, op: 'invite', ...inviter.open(listAddresses(deps), enrol) };
 }
 

@@ -5,7 +5,7 @@ import { type ChangeCommand, type ChangeResponse, type MembershipChangeSpec, tak
 import { CHANGE_TIMEOUT_MS } from '../../../shared/commands/fields';
 import { type MessageFields, messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { type Attempt, final, refusedHere, tryAgain } from '../../outbox/attempt';
-import { ALPHA } from '../../paxos';
+import { ALPHA, type Identity, isSameIdentity } from '../../paxos';
 import { REVOCATION_MESSAGES } from '../../tickets';
 import type { CommandHandler, HandlerDeps, RequestOf, SendOptions } from '../handler';
 import { explainNotSent } from '../submitter';
@@ -88,15 +88,8 @@ async function confirm(op: Op, { requestId, change }: ChangeCommand, slot: Slot 
     return refusalFactory(op, requestId)('id_reused', messageFields('id_reused', requestId));
   // An audit, a restore and a new incarnation go by the keyring, so it must have the retirement too.
   if (change.kind === 'retire') await deps.files.saveKeyring();
-  return {
-    ok: true,
-    op,
-    requestId,
-    change: change.kind,
-    kiosk,
-    members: members.map((member) => member.node),
-    ...(slot !== null && slot + ALPHA === membersEffectiveFrom ? { inForce: membersEffectiveFrom } : {}),
-  };
+  const inForce = slot !== null && slot + ALPHA === membersEffectiveFrom ? { inForce: membersEffectiveFrom } : {};
+  return { ok: true, op, requestId, change: change.kind, kiosk, members: members.map(({ node }) => node), ...inForce };
 }
 
 function measureProgress(op: Op, command: ChangeCommand, { driver, engine, history, self }: HandlerDeps): ProgressResponse {
@@ -113,13 +106,8 @@ function measureProgress(op: Op, command: ChangeCommand, { driver, engine, histo
 /** Explains why there is no majority for a change, if possible by naming the members that are missing. */
 function explainNoMajority(deps: HandlerDeps): MessageFields {
   const { members, peers, reachesMajority } = deps.driver.view();
-  const unreachableMembers = members.filter(
-    (member) => member.node !== deps.self.id && !peers.some((peer) => peer.node === member.node && peer.incarnation === member.incarnation),
-  );
-  if (unreachableMembers.length === 0 || reachesMajority || deps.feed.view.role === 'removed') return explainNotSent('changed', deps);
-  return messageFields(
-    'majority_away',
-    unreachableMembers.map(({ node }) => node),
-    deps.files.site.site,
-  );
+  const isLinked = (member: Identity) => member.node === deps.self.id || peers.some((peer) => isSameIdentity(peer, member));
+  const away = members.filter((member) => !isLinked(member)).map(({ node }) => node);
+  if (away.length === 0 || reachesMajority || deps.feed.view.role === 'removed') return explainNotSent('changed', deps);
+  return messageFields('majority_away', away, deps.files.site.site);
 }

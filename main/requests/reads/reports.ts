@@ -51,7 +51,6 @@ async function findDueRefunds(cancelledEvents: readonly { readonly id: string }[
       next = page.next;
     }
   }
-  const sum = (dueRefunds: readonly DueRefund[]) => dueRefunds.reduce((cents, { total }) => cents + total, 0);
   const cashDue = ({ payment, saleValue, due: dueCents }: NonNullable<ReturnType<typeof balances.get>>) =>
     computeRefund(payment, saleValue, saleValue - dueCents, tickets.venueSettings!.currency).cash;
   return {
@@ -60,7 +59,7 @@ async function findDueRefunds(cancelledEvents: readonly { readonly id: string }[
     due: due.reverse().slice(0, LISTED_SALES_MAX),
     sales: due.length,
     tickets: due.reduce((count, refund) => count + refund.tickets.length, 0),
-    total: sum(due),
+    total: due.reduce((cents, { total }) => cents + total, 0),
     cash: [...balances.values()].reduce((cents, balance) => cents + cashDue(balance), 0),
   };
 }

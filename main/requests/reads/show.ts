@@ -15,18 +15,14 @@ export async function handleShow(request: ShowRequest, deps: HandlerDeps): Promi
   const { history, engine, driver } = deps;
   // An up-to-date log shows what has become of any lost actions. Without `from`, a program only asks for the state.
   if (request.from !== undefined && engine.isOnline) void deps.outbox.endLostWarning();
-  const shouldConfirm = request.confirm !== false && deps.engine.problem === null;
-  const confirmed = shouldConfirm && (await driver.confirm());
-  const replica = deps.driver.view();
-  const tickets = deps.engine.tickets;
+  const confirmed = request.confirm !== false && engine.problem === null && (await driver.confirm());
+  const replica = driver.view();
+  const tickets = engine.tickets;
   const limit = Math.min(request.last ?? SHOW_ENTRIES_MAX, SHOW_ENTRIES_MAX);
   const { lastSlot } = history;
   const from = Math.max(1, history.firstSlot, request.from ?? lastSlot - limit + 1);
-  const events = sortByDate(tickets.events(), deps.engine.siteTime).filter(
-    (event) => request.event === undefined || event.id === request.event,
-  );
-  const to = from + limit - 1;
-  const reserves = listReserves(deps.driver);
+  const events = sortByDate(tickets.events(), engine.siteTime).filter((event) => request.event === undefined || event.id === request.event);
+  const reserves = listReserves(driver);
   const heldBack = listHeldBack(tickets);
   const alarms = listReserveAlarms(tickets, reserves).map(toEnglish);
   const state = {
@@ -42,7 +38,7 @@ export async function handleShow(request: ShowRequest, deps: HandlerDeps): Promi
     ...(alarms.length === 0 ? {} : { alarms }),
   };
   // Stop at `lastSlot`, so that the page matches `state` even if more entries are applied while it is being read.
-  const end = Math.min(to, lastSlot);
+  const end = Math.min(from + limit - 1, lastSlot);
   const log: LogEntryView[] = [];
   let chunkStart = from;
   for (let commandCount = 0; chunkStart <= end && commandCount < SHOW_COMMANDS_MAX; chunkStart += SLOTS_PER_READ) {

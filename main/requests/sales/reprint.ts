@@ -9,13 +9,10 @@ import { findTicketStatus, isSameTicket } from '../../printing/jobs';
 
 const CACHED_RESPONSES_MAX = 1_000;
 
-/** Adds tickets to the window's print queue. Rejects with an AppError if the queue refuses them. */
-export type EnqueueReprint = (order: Pick<PrintOrder, 'sale' | 'tickets' | 'skipQueued'>) => Promise<unknown>;
-
 /** Adds reprints and replacement tickets to the window's print queue. The queue claims each one in the log, so that copies are counted. */
 export class Reprinter {
-  /** Adds tickets to the print queue. It is null if the kiosk runs without a window. */
-  enqueue: EnqueueReprint | null = null;
+  /** Adds tickets to the print queue, or rejects with an AppError. It is null if the kiosk runs without a window. */
+  enqueue: ((order: Pick<PrintOrder, 'sale' | 'tickets' | 'skipQueued'>) => Promise<unknown>) | null = null;
   /** The recent responses by request id, so that a repeated request does not print again. */
   private readonly responses = new Map<string, ReprintResponse>();
 
