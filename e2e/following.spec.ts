@@ -34,6 +34,7 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
 
   await rows.nth(1).click();
   await page.getByRole('button', { name: 'Refund', exact: true }).click();
+  await page.getByRole('button', { name: 'All 60 tickets' }).click();
   await expect(page.getByRole('dialog')).toContainText('$720.00');
   await soloSite.ask(1, { op: 'void', sale, tickets: [{ number: tickets[0]! }] });
   await expect(page.getByRole('dialog')).toContainText('$708.00');

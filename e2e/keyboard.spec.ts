@@ -102,6 +102,7 @@ test('everything works by keyboard: the focus is visible, stays in dialogs, and 
   await keys.expectFocus('Print');
   await keys.activate('Refund');
   await keys.expectFocusTrap(/^Refund sale/);
+  await keys.activate(/^All \d+ tickets/);
   await keys.activate('Wrong tickets');
   await keys.activate('Refund the sale');
   await expectClosed();

@@ -290,6 +290,7 @@ test('a clerk voids with a manager’s PIN; the list shows the reason and both n
   const failedJob = page.getByTestId('print-row');
   await failedJob.getByRole('button', { name: 'Refund', exact: true }).click();
   await expect(page.getByRole('textbox', { name: 'Other reason' })).toHaveValue('not printed');
+  await press(page, /^All 2 tickets/);
   await page.getByRole('button', { name: 'Refund the sale' }).click();
   await approvalDialog.getByRole('button', { name: 'Cancel' }).click();
   await expect(failedJob).toHaveAttribute('data-state', 'failed');

@@ -11,6 +11,7 @@ import { runInKioskThread } from './harness/kioskThread';
 import { call, execute } from './helpers/api';
 import {
   button,
+  chooseWholeRefund,
   clerkChip,
   goToScreen,
   openShift,
@@ -130,7 +131,7 @@ async function fillDrawerDialog(page: Page, step: 'Pay in' | 'Pay out', cents: n
 async function fillRefundDialog(page: Page): Promise<Locator> {
   await selectSale(page);
   await button(page, 'Refund').click();
-  await button(page, 'Customer changed their mind').click();
+  await chooseWholeRefund(page, 'Customer changed their mind');
   return button(page, 'Refund the sale');
 }
 

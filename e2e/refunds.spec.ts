@@ -29,13 +29,13 @@ test('single tickets are refunded, and a used one only by a manager', async ({ s
 
   await details.getByRole('button', { name: 'Refund', exact: true }).click();
   const dialog = page.getByRole('dialog');
+  await press(dialog, /^All 3 tickets/);
   await expect(dialog).toContainText('Refund amount (cash) $36.00');
   await expect(dialog).toContainText('One of these tickets was used.');
   await dialog.getByRole('button', { name: 'Wrong tickets' }).click();
   await auditScreen(page, 'void');
   await dialog.getByRole('button', { name: 'All 3 tickets' }).click();
   await expect(dialog.getByRole('button', { name: 'Choose tickets' })).toBeDisabled();
-  await dialog.getByRole('button', { name: 'All 3 tickets' }).click();
   await dialog.getByRole('button', { name: /^No\. 2 · / }).click();
   await expect(dialog).toContainText('Refund amount (cash) $12.00');
   await dialog.getByRole('button', { name: 'Refund 1 ticket' }).click();

@@ -143,7 +143,15 @@ export async function selectSale(page: Page, index = 0): Promise<Locator> {
 
 export async function refund(page: Page, reason = 'Wrong tickets'): Promise<void> {
   await press(page.getByTestId('sale-details'), 'Refund');
-  await press(page, reason, 'Refund the sale');
+  await chooseWholeRefund(page, reason);
+  await press(page, 'Refund the sale');
+}
+
+/** Ticks all tickets in the open refund dialog, and chooses a reason. */
+export async function chooseWholeRefund(page: Page, reason: string): Promise<void> {
+  const all = page.locator('.ticket-choices').getByRole('button').first();
+  if ((await all.getAttribute('aria-pressed')) === 'false') await all.click();
+  await press(page, reason);
 }
 
 /** Creates the first manager of a site, who is then signed in. */

@@ -3,13 +3,13 @@ import { flushSync } from 'react-dom';
 import { type Answers, createRowCheck, type Filter, getAdmitting, getAllValues } from '../../shared/guestFiles/filters';
 import type { Guests } from '../../shared/guestFiles/layout';
 import { messages } from '../messages';
-import { Button } from '../ui/Button';
 import { DialogForm } from '../ui/Dialog';
 import { ErrorText, messageError } from '../ui/errors';
 import { Checkbox, FieldGroup } from '../ui/fields';
 import { formatNumber } from '../ui/format';
 import { List, ListRow } from '../ui/List';
 import { Fold } from '../ui/layout';
+import { AllButton, bindTickedRows } from '../ui/ticks';
 import { formatValue, shorten } from './cells';
 
 /** A column with more values gets a line of its own. */
@@ -64,6 +64,7 @@ export function FilterFields({ filters, answers, unanswered, onChange, onSubmit 
         {opened.map((filter) => {
           const { name, kind, values, problem } = filter;
           const admitting = getAdmitting(filter, answers);
+          const ticks = bindTickedRows(admitting, (ticked) => answer([filter], () => ticked));
           const unknown = values.filter(({ value, meaning }) => meaning === undefined && !admitting.has(value));
           return (
             <FieldGroup
@@ -74,20 +75,9 @@ export function FilterFields({ filters, answers, unanswered, onChange, onSubmit 
               error={filter === unanswered ? texts.needsValue(name) : null}
             >
               {values.map((entry) => (
-                <Checkbox
-                  key={entry.value}
-                  label={formatCounted(entry)}
-                  checked={admitting.has(entry.value)}
-                  onChecked={(checked) =>
-                    answer([filter], () =>
-                      checked ? [...admitting, entry.value] : [...admitting].filter((other) => other !== entry.value),
-                    )
-                  }
-                />
+                <Checkbox key={entry.value} label={formatCounted(entry)} {...ticks([entry.value])} />
               ))}
-              {kind !== 'date' && values.length > 2 && values.every(({ meaning }) => meaning === undefined) && (
-                <Button onClick={() => answer([filter], getAllValues)}>{texts.tickAll}</Button>
-              )}
+              {values.length > 2 && <AllButton ticks={ticks} rows={getAllValues(filter)} />}
               {problem !== undefined && (
                 <p className="dialog-warning">
                   <ErrorText error={messageError(problem)} />

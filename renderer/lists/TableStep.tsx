@@ -21,6 +21,7 @@ import { ErrorLine, messageError, toDisplayError } from '../ui/errors';
 import { Checkbox, FieldGroup, SelectField } from '../ui/fields';
 import { formatNumber } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
+import { AllButton, bindTickedRows, bindTicks } from '../ui/ticks';
 import { shorten } from './cells';
 
 const SHOWN_ROWS = 5;
@@ -67,31 +68,31 @@ export function TableStep({ sheets, tables, onChange, codeWords, onCodeWords, on
   const { odd = [], words = [], repeated = [] } = guests ?? {};
   const isReady = guests !== null && (odd.length === 0 || skippedIn === tables) && (repeated.length === 0 || onceIn === tables);
   const unanswered = tables.find(({ column }) => column === null);
-  const findTable = (sheet: Sheet) => tables.find((table) => table.sheet === sheet);
-  const replace = (sheet: Sheet, next: Table | null) =>
-    onChange(
-      sheets.flatMap((other) => {
-        const table = other === sheet ? next : findTable(other);
-        return (table?.column === null && other !== sheet && next !== null ? proposeTable(other, [next], table.header) : table) ?? [];
-      }),
-    );
+  const findTable = (sheet: Sheet, among = tables) => among.find((table) => table.sheet === sheet);
+  const put = (old: readonly Table[], next: Table) =>
+    sheets.flatMap((sheet) => {
+      if (sheet === next.sheet) return next;
+      const table = findTable(sheet, old);
+      return (table?.column === null ? proposeTable(sheet, [next], table.header) : table) ?? [];
+    });
+  const add = (old: readonly Table[], sheet: Sheet) => (findTable(sheet, old) ? old : put(old, proposeTable(sheet, old)));
+  const ticks = bindTicks<Sheet>(
+    (sheet) => findTable(sheet) !== undefined,
+    (some, checked) => onChange(checked ? some.reduce(add, tables) : tables.filter(({ sheet }) => !some.includes(sheet))),
+  );
   return (
     <>
       <DialogForm onSubmit={() => isReady && onContinue(guests)}>
         {sheets.length > 1 && (
           <FieldGroup className="list-values" label={texts.sheets}>
             {sheets.map((sheet) => (
-              <Checkbox
-                key={sheet.name}
-                label={sheet.name}
-                checked={findTable(sheet) !== undefined}
-                onChecked={(checked) => replace(sheet, checked ? proposeTable(sheet, tables) : null)}
-              />
+              <Checkbox key={sheet.name} label={sheet.name} {...ticks([sheet])} />
             ))}
+            {sheets.length > 2 && <AllButton ticks={ticks} rows={sheets} />}
           </FieldGroup>
         )}
         {tables.map((table) => (
-          <SheetTable key={table.sheet.name} table={table} isNamed={sheets.length > 1} onChange={(next) => replace(table.sheet, next)} />
+          <SheetTable key={table.sheet.name} table={table} isNamed={sheets.length > 1} onChange={(next) => onChange(put(tables, next))} />
         ))}
       </DialogForm>
       {odd.length + words.length + repeated.length > 0 && (
@@ -135,19 +136,12 @@ export function TableStep({ sheets, tables, onChange, codeWords, onCodeWords, on
 function WordFields({ words, codeWords, onCodeWords }: Pick<Guests, 'words'> & Pick<TableStepProps, 'codeWords' | 'onCodeWords'>) {
   const texts = messages.lists;
   const all = new Set(words.map(({ code }) => code));
-  const tick = (word: string, checked: boolean) =>
-    onCodeWords(new Set(checked ? [...codeWords, word] : [...codeWords].filter((other) => other !== word)));
+  const ticks = bindTickedRows(codeWords, (ticked) => onCodeWords(new Set(ticked)));
   return (
     <FieldGroup className="list-words cluster" label={texts.words}>
-      {all.size > 2 && (
-        <Checkbox
-          label={texts.allWords(formatNumber(all.size))}
-          checked={codeWords.size === all.size}
-          onChecked={(checked) => onCodeWords(checked ? all : new Set())}
-        />
-      )}
+      {all.size > 2 && <Checkbox label={texts.allWords(formatNumber(all.size))} {...ticks([...all])} />}
       {[...new Set(listEnds(words, SHOWN_WORDS).map(({ code }) => code))].map((word) => (
-        <Checkbox key={word} label={shorten(word)} checked={codeWords.has(word)} onChecked={(checked) => tick(word, checked)} />
+        <Checkbox key={word} label={shorten(word)} {...ticks([word])} />
       ))}
     </FieldGroup>
   );

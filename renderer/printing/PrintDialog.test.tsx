@@ -23,9 +23,9 @@ async function open(answers: Answers = {}, isBesideResult = false) {
 it('prints the tickets that stay ticked, once for a double tap', async () => {
   await open({ tickets: [makePreview(1), makePreview(2), makePreview(1, { event: 'cup' })], print: () => new Promise(() => {}) });
   const previews = findAll('.preview');
-  await tap(...previews);
+  await tap('Select none');
   expect(isDisabled(messages.print.printNumber(0))).toBe(true);
-  await tap(...previews, previews[0]!);
+  await tap(previews[1]!, 'Select all 3', previews[0]!);
   expect(previews.map((preview) => preview.getAttribute('aria-pressed'))).toEqual(['false', 'true', 'true']);
   expect(previews.map((preview) => findAll('.preview-tick', preview).length)).toEqual([0, 1, 1]);
   expect(findAll('img').map((image) => image.getAttribute('src')?.at(-1))).toEqual(['1', '2', '1']);

@@ -38,6 +38,7 @@ import { type DisplayError, ErrorText, KioskIdContext, messageError, toDisplayEr
 import { SelectField } from '../ui/fields';
 import { joinFacts } from '../ui/format';
 import { ScrollRegion, StatusLine } from '../ui/layout';
+import { AllButton, bindTicks, type Ticks } from '../ui/ticks';
 import { assessPrint, type PrintAssessment, type PrintFacts } from './assessPrint';
 
 /** The value of the "PDF to a folder" option in the printer list. Printer names are never empty, so it can't clash with one. */
@@ -101,6 +102,10 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
   };
   const texts = messages.print;
   const hasEntries = Object.keys(ticks).length > 0;
+  const ticketTicks = bindTicks<TicketPreview>(
+    (ticket) => print.selection.includes(ticket),
+    (some, checked) => setTicks({ ...ticks, ...Object.fromEntries(some.map((ticket) => [ticketKey(ticket), checked])) }),
+  );
   const paperOptions = listPaperOptions();
 
   return (
@@ -108,9 +113,10 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
       <p className="dialog-sub numeric">
         {tickets ? texts.sale(sale, tickets.length, saleView ? countRefundedTickets(saleView) : 0) : messages.result.sale(sale)}
       </p>
+      {tickets && tickets.length > 1 && !isRefunded && <AllButton ticks={ticketTicks} rows={tickets} />}
       {saleView && <TerminalWarning sale={saleView} className="dialog-warning" />}
       {print.main === 'print' && !print.mayBePrinted && <CopyWarning tickets={print.selection} sale={saleView ?? null} />}
-      <Previews {...print} frozen={frozen} hasFailed={error !== null} onTick={(key, isTicked) => setTicks({ ...ticks, [key]: isTicked })} />
+      <Previews {...print} frozen={frozen} hasFailed={error !== null} ticks={ticketTicks} />
       <Status {...print} printers={queue.printers} chosen={printerView} error={error} onError={setPrintError} />
       <div className="print-actions">
         {printerView !== undefined && isPrinterUsable(printerView.state) && !isChoosing && choice === null ? (
@@ -217,14 +223,14 @@ function CopyWarning({ tickets, sale }: { tickets: readonly TicketPreview[]; sal
 interface PreviewsProps extends PrintAssessment {
   readonly frozen: readonly TicketPreview[];
   readonly hasFailed: boolean;
-  readonly onTick: (key: string, isTicked: boolean) => void;
+  readonly ticks: Ticks<TicketPreview>;
 }
 
 function scrollIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: 'nearest' });
 }
 
-function Previews({ tickets, selection, marks, main, isRefunded, frozen, hasFailed, onTick }: PreviewsProps) {
+function Previews({ tickets, marks, main, isRefunded, frozen, hasFailed, ticks }: PreviewsProps) {
   // Memoize the image URLs, because a sale can have a hundred previews.
   const images = useMemo(() => {
     const svgs = new Map(frozen.map((ticket) => [ticketKey(ticket), ticket.svg]));
@@ -234,7 +240,7 @@ function Previews({ tickets, selection, marks, main, isRefunded, frozen, hasFail
     <ScrollRegion className="previews" style={{ '--count': tickets?.length } as CSSProperties} aria-label={messages.print.previews}>
       {!tickets && <p className="previews-empty">{hasFailed ? messages.print.noTickets : messages.print.loading}</p>}
       {tickets?.map((ticket, index) => {
-        const isTicked = selection.includes(ticket);
+        const { checked: isTicked, onChecked } = ticks([ticket]);
         const mark = marks[index];
         return (
           <button
@@ -245,7 +251,7 @@ function Previews({ tickets, selection, marks, main, isRefunded, frozen, hasFail
             disabled={isRefunded}
             aria-pressed={isTicked}
             aria-label={messages.print.choose(ticket.number, isTicked)}
-            onClick={() => onTick(ticketKey(ticket), !isTicked)}
+            onClick={() => onChecked(!isTicked)}
           >
             <img alt={messages.print.preview(ticket.number)} src={images?.[index]} />
             {isTicked && main !== 'wait' && <Check className="preview-tick" aria-hidden="true" />}

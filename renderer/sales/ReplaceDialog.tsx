@@ -4,7 +4,7 @@ import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { OnlineDialog } from '../features/actions/OnlineDialog';
 import { useAction } from '../features/actions/useAction';
 import { toast } from '../features/feedback/Toast';
-import { filterSelected, listValidTickets, TicketChoice, type TicketSelection } from '../features/sold-tickets/TicketChoice';
+import { filterSelected, listValidTickets, TicketChoice, type TicketSelection, ticketKey } from '../features/sold-tickets/TicketChoice';
 import { messages } from '../messages';
 import { DialogActions, DialogForm } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
@@ -12,7 +12,7 @@ import { ErrorLine } from '../ui/errors';
 /** Lets the clerk issue replacements, with new codes, for lost tickets. Scans are ignored, because a lost ticket can't be scanned. */
 export function ReplaceDialog({ sale, view, onClose }: { sale: SaleView; view: KioskView; onClose: () => void }) {
   const tickets = listValidTickets(sale);
-  const [selection, setSelection] = useState<TicketSelection>(tickets.length === 1 ? 'all' : []);
+  const [selection, setSelection] = useState<TicketSelection>(tickets.length === 1 ? tickets.map(ticketKey) : []);
   const { run, busy, error, dialog } = useAction(onClose);
   const lostTickets = filterSelected(tickets, selection).map(({ event, number }) => ({ event, number }));
   const submit = async () => {

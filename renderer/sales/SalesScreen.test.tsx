@@ -72,7 +72,7 @@ const ticket = (number: number) => ({ event: 'match', number });
 const { voiding, replacing, sales, payment } = messages;
 
 it.each([
-  ['refunds', ['Refund', voiding.reasons.wrong, voiding.confirm], { op: 'void', tickets: [ticket(1), ticket(2)] }],
+  ['refunds', ['Refund', /^All 2/, voiding.reasons.wrong, voiding.confirm], { op: 'void', tickets: [ticket(1), ticket(2)] }],
   [
     'replaces a ticket of',
     [replacing.replace, /^No\. 1/, /^No\. 2/, /^No\. 1/, replacing.confirm(1)],

@@ -97,5 +97,5 @@ function CartOrResult({ onPrint }: Pick<SellScreenProps, 'onPrint'>) {
 
 function Refund({ id, onClose }: { readonly id: string; readonly onClose: () => void }) {
   const [sale, view] = [useSaleView(id), useWholeView()];
-  return sale && <VoidDialog sale={sale} view={view} onClose={onClose} />;
+  return sale && <VoidDialog sale={sale} view={view} isUndo onClose={onClose} />;
 }

@@ -1,4 +1,4 @@
-import { Check, ChevronDown, ChevronRight, Square, SquareCheck } from 'lucide-react';
+import { ChevronDown, ChevronRight, Square, SquareCheck } from 'lucide-react';
 import { type ComponentProps, type ReactNode, useId, useState } from 'react';
 import { Button } from './Button';
 
@@ -29,8 +29,8 @@ interface ListRowProps extends Omit<ComponentProps<'li'>, 'title' | 'value'> {
   readonly disabled?: boolean;
   /** Set this in a list that shows one of its rows beside itself. */
   readonly selected?: boolean | undefined;
-  /** Set this in a list whose rows are ticked. `onOpen` then ticks or unticks the row. A row is `included` while "All" is ticked. */
-  readonly checked?: boolean | 'included';
+  /** Set this in a list whose rows are ticked. `onOpen` then ticks or unticks the row. */
+  readonly checked?: boolean;
   /** Always shown below the row, such as its error. */
   readonly footer?: ReactNode;
   /** What opens below the row when it is touched, unless it has `onOpen`. */
@@ -59,7 +59,7 @@ export function ListRow({
   const id = useId();
   const unfolds = onOpen === undefined && Boolean(children);
   const Chevron = unfolds ? ChevronDown : ChevronRight;
-  const Tick = checked === 'included' ? Check : checked ? SquareCheck : Square;
+  const Tick = checked ? SquareCheck : Square;
   const content = (
     <>
       {checked !== undefined && <Tick />}
@@ -82,7 +82,7 @@ export function ListRow({
           disabled={disabled}
           aria-label={openLabel}
           aria-describedby={openLabel && id}
-          aria-pressed={selected ?? (checked && checked !== 'included')}
+          aria-pressed={selected ?? checked}
           aria-expanded={unfolds ? isOpen : undefined}
           onClick={onOpen ?? (() => setIsOpen(!isOpen))}
         >

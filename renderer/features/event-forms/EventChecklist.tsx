@@ -3,9 +3,9 @@ import { isOver } from '../../../shared/domain/eventTimes';
 import { getSiteTime } from '../../api/clock';
 import { listEventOptions } from '../../input/filters';
 import { messages } from '../../messages';
-import { Button } from '../../ui/Button';
 import { FieldGroup, type FieldProps } from '../../ui/fields';
 import { List } from '../../ui/List';
+import { AllButton, bindTickedRows } from '../../ui/ticks';
 
 interface EventChecklistProps extends FieldProps {
   readonly view: KioskView;
@@ -19,21 +19,19 @@ interface EventChecklistProps extends FieldProps {
 export function EventChecklist({ view, saved, chosen, onChange, ...field }: EventChecklistProps) {
   const upcoming = view.events.filter((event) => !event.cancelled && !isOver(event, getSiteTime())).map(({ id }) => id);
   const offered = view.events.filter(({ id }) => [upcoming, saved, chosen].some((ids) => ids.includes(id)));
-  const select = (ids: readonly string[], isChecked: boolean) =>
-    onChange([...chosen.filter((id) => !ids.includes(id)), ...(isChecked ? ids : [])]);
-  const areAllSelected = upcoming.every((id) => chosen.includes(id));
+  const ticks = bindTickedRows(chosen, onChange);
   return (
     <FieldGroup className="stack list-events" {...field}>
       {upcoming.length > 1 && (
-        <Button className="self-start" onClick={() => select(upcoming, !areAllSelected)}>
-          {areAllSelected ? messages.calendar.selectNone : messages.calendar.selectAll(upcoming.length)}
-        </Button>
+        <div>
+          <AllButton ticks={ticks} rows={upcoming} />
+        </div>
       )}
       <List>
         {listEventOptions(offered, view.site.timeZone).map(({ value, label }) => (
           <li key={value} className="list-row">
             <label className="check list-row-main">
-              <input type="checkbox" checked={chosen.includes(value)} onChange={({ target }) => select([value], target.checked)} />
+              <input type="checkbox" checked={chosen.includes(value)} onChange={({ target }) => ticks([value]).onChecked(target.checked)} />
               <span>{label}</span>
             </label>
           </li>

@@ -8,6 +8,7 @@ import { messages } from '../../messages';
 import { FieldGroup } from '../../ui/fields';
 import { formatDayAndMonth, formatMoney } from '../../ui/format';
 import { List, ListRow } from '../../ui/List';
+import { bindTickedRows } from '../../ui/ticks';
 
 /** A ticket that has not been refunded. */
 export interface ValidTicket {
@@ -23,8 +24,8 @@ export interface ValidTicket {
   readonly replacement: ReplacementView | undefined;
 }
 
-/** The `ticketKey` of each selected ticket, or `all` if the whole sale is selected. */
-export type TicketSelection = readonly string[] | 'all';
+/** The `ticketKey` of each selected ticket. */
+export type TicketSelection = readonly string[];
 
 export function ticketKey({ event, number }: { readonly event: string; readonly number: number }): string {
   return `${event}/${number}`;
@@ -54,7 +55,7 @@ export function countRefundedTickets({ items }: SaleView): number {
 }
 
 export function filterSelected(tickets: readonly ValidTicket[], selection: TicketSelection): readonly ValidTicket[] {
-  return selection === 'all' ? tickets : tickets.filter((ticket) => selection.includes(ticketKey(ticket)));
+  return tickets.filter((ticket) => selection.includes(ticketKey(ticket)));
 }
 
 /** Returns the ticket replacement that superseded a scanned code, or undefined if the code is still current. */
@@ -70,10 +71,13 @@ interface TicketChoiceProps {
   readonly onChange: (selection: TicketSelection) => void;
 }
 
-/** Lets a clerk select some or all tickets of a sale. Tapping a ticket while "All" is selected narrows the selection to that ticket. */
+/** Lets a clerk select some or all tickets of a sale. */
 export function TicketChoice({ label, view, tickets, selection, onChange }: TicketChoiceProps) {
-  const keys = selection !== 'all' ? selection : tickets.length === 1 ? tickets.map(ticketKey) : [];
-  const toggle = (key: string) => onChange(keys.includes(key) ? keys.filter((other) => other !== key) : [...keys, key]);
+  const ticks = bindTickedRows(selection, onChange);
+  const toggle = (some: readonly ValidTicket[]) => {
+    const { checked, onChecked } = ticks(some.map(ticketKey));
+    return { checked, onOpen: () => onChecked(!checked) };
+  };
   const money = (cents: number) => formatMoney(cents, view.site.currency);
   const describeEvent = ({ event: id, eventName }: ValidTicket) => {
     const event = view.events.find((other) => other.id === id);
@@ -104,8 +108,7 @@ export function TicketChoice({ label, view, tickets, selection, onChange }: Tick
           )}
         </>
       }
-      checked={keys.includes(ticketKey(ticket)) || (selection === 'all' && 'included')}
-      onOpen={() => toggle(ticketKey(ticket))}
+      {...toggle([ticket])}
     />
   );
   return (
@@ -117,8 +120,7 @@ export function TicketChoice({ label, view, tickets, selection, onChange }: Tick
             <ListRow
               title={messages.voiding.all(tickets.length, tickets.filter(({ isUsed }) => isUsed).length)}
               value={money(tickets.reduce((sum, { price }) => sum + price, 0))}
-              checked={selection === 'all'}
-              onOpen={() => onChange(selection === 'all' ? [] : 'all')}
+              {...toggle(tickets)}
             />
           )}
           {groupByEvent(tickets).map((group) => (

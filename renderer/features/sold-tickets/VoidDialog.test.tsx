@@ -1,3 +1,4 @@
+import { act, waitFor } from '@testing-library/react/pure';
 import fc from 'fast-check';
 import type { ComponentProps } from 'react';
 import { expect, it, vi } from 'vitest';
@@ -7,6 +8,7 @@ import {
   cleanUp,
   isDisabled,
   kiosk,
+  makeEvent,
   makeRefund,
   makeRefusal,
   makeSale,
@@ -17,6 +19,7 @@ import {
   textOf,
   texts,
 } from '../../testing';
+import { typeAsScanner } from '../../testing/scanner';
 import { Toast } from '../feedback/Toast';
 import { VoidDialog } from './VoidDialog';
 
@@ -28,11 +31,13 @@ const TICKETS = [
 ];
 const ITEMS = TICKETS.map(({ number, ...fields }) => makeSaleItem({ ...fields, tickets: [number] }));
 const SALE = makeSale({ items: ITEMS });
+const ROWS = TICKETS.map(({ number, categoryName }) => `No. ${number} · ${categoryName}`);
+const ALL = ['All 3 tickets', ...ROWS];
 const CONFIRM = /^Refund (the sale|\d tickets?)$/;
 
 const dialog = (props: Partial<ComponentProps<typeof VoidDialog>> = {}) => (
   <>
-    <VoidDialog sale={SALE} view={makeView()} reason="Rain" onClose={() => {}} {...props} />
+    <VoidDialog sale={SALE} view={makeView()} reason="Rain" isUndo onClose={() => {}} {...props} />
     <Toast />
   </>
 );
@@ -42,16 +47,15 @@ const ticked = () => texts('.ticket-choices [aria-pressed=true] strong');
 it('shows and refunds exactly the ticked tickets, after any taps', async () => {
   const property = fc.asyncProperty(fc.array(fc.constantFrom<'all' | number>('all', 0, 1, 2), { maxLength: 8 }), async (taps) => {
     await render(dialog(), { execute: makeRefund(0, 0) });
-    let isAll = true;
-    const ticks = new Set<number>();
+    const ticks = new Set([0, 1, 2]);
     for (const target of taps) {
       await tap(target === 'all' ? 'All 3 tickets $26.00' : new RegExp(TICKETS[target]!.categoryName));
-      isAll = target === 'all' && !isAll;
-      if (target === 'all') ticks.clear();
+      if (target === 'all' && ticks.size === 3) ticks.clear();
+      else if (target === 'all') ticks.add(0).add(1).add(2);
       else if (!ticks.delete(target)) ticks.add(target);
     }
-    const chosen = TICKETS.filter((_, index) => isAll || ticks.has(index));
-    expect(ticked()).toEqual(isAll ? ['All 3 tickets'] : chosen.map(({ number, categoryName }) => `No. ${number} · ${categoryName}`));
+    const chosen = TICKETS.filter((_, index) => ticks.has(index));
+    expect(ticked()).toEqual(ticks.size === 3 ? ALL : ROWS.filter((_, index) => ticks.has(index)));
     if (chosen.length === 0) return void expect(isDisabled('Choose tickets')).toBe(true);
     const cash = chosen.reduce((sum, { price }) => sum + price, 0);
     expect(due()).toBe(`Refund amount (cash) $${cash / 100}.00`);
@@ -68,7 +72,7 @@ it.each([
   ['cash', 5_000, ['Wrong tickets'], 'Give back in cash $26.00', 2_600, 0],
   ['card', 2_600, ['Wrong tickets'], 'Refund at the card terminal $26.00', 0, 2_600],
   ['split', 1_000, ['Wrong tickets'], 'Give back in cash $10.00 and $16.00 at the card terminal', 1_000, 1_600],
-  ['split', 1_000, ['Wrong tickets', /Child/], 'Refund at the card terminal $5.00', 0, 500],
+  ['split', 1_000, ['Wrong tickets', /Adult/, /Senior/], 'Refund at the card terminal $5.00', 0, 500],
   ['card', 2_600, ['Payment failed'], 'Nothing to give back $0.00', 0, 2_600],
 ] as const)('refunds %s of %i after %s with “%s”', async (kind, given, taps, order, cash, card) => {
   const sale = { ...SALE, payment: { ...SALE.payment, kind, given } };
@@ -87,15 +91,31 @@ const scans = (secretIndex: number) => [{ sale: '4.1', event: 'match', number: 2
 const REPLACED = { ...SALE, replacements: [{ event: 'match', number: 2, copy: 1, kiosk: 1, clerk: 'ann', at: 0, slot: 5 }] };
 
 it.each([
+  ['a sale of several', {}, [], /^$/],
+  ['a sale of one', { sale: makeSale({ items: [ITEMS[1]!] }) }, ['No. 2 · Child'], /^$/],
+  ['a cancelled event', { view: makeView({ events: [makeEvent({ id: 'cup', cancelled: true })] }) }, ['No. 1 · Senior'], /^$/],
   ['an event', { event: 'cup' }, ['No. 1 · Senior'], /^$/],
   ['a scan', { scans: scans(0) }, ['No. 2 · Child'], /^$/],
   ['the scan of a replacement', { sale: REPLACED, scans: scans(1) }, ['No. 2 · Child'], /^$/],
   ['the scan of a replaced code', { sale: REPLACED, scans: scans(0) }, [], /no longer valid/],
-  ['a sale with a replaced ticket', { sale: REPLACED }, ['All 3 tickets'], /^Ticket 2 was replaced/],
+  ['a sale with a replaced ticket', { sale: REPLACED, isUndo: true }, ALL, /^Ticket 2 was replaced/],
 ])('begins with the tickets of %s', async (_name, props, expected, warning) => {
-  await render(dialog(props));
+  await render(dialog({ isUndo: false, ...props }));
   expect(ticked()).toEqual(expected);
   expect(texts('.dialog-warning').join()).toMatch(warning);
+});
+
+it.each([
+  ['nothing', { isUndo: false }, ['No. 2 · Child']],
+  ['an event', { isUndo: false, event: 'cup' }, ROWS.slice(1)],
+  ['all', {}, ALL],
+])('adds a scanned ticket to %s, and no scan unticks', async (_name, props, expected) => {
+  await render(dialog(props), { search: { sales: [SALE], next: null, scanned: scans(0)[0]! } });
+  for (const count of [1, 2]) {
+    await act(async () => typeAsScanner(`QK3${'A'.repeat(140)}`));
+    await waitFor(() => expect(kiosk.calls('search')).toHaveLength(count));
+    expect(ticked()).toEqual(expected);
+  }
 });
 
 it('leaves out a refunded ticket, and needs a manager for a used one', async () => {

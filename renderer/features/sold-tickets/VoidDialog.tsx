@@ -1,4 +1,4 @@
-import { useRef, useState } from 'react';
+import { useState } from 'react';
 import { findCashTaken } from '../../../shared/api/actions';
 import type { ScannedTicket } from '../../../shared/api/reports';
 import type { KioskView, SaleView } from '../../../shared/api/service';
@@ -36,7 +36,9 @@ interface VoidDialogProps {
   readonly view: KioskView;
   /** The initial value of the reason field. */
   readonly reason?: string;
-  /** If set, only this event's tickets are selected initially. */
+  /** Set after *Undo*, which means the whole sale. */
+  readonly isUndo?: boolean;
+  /** The cancelled event whose tickets are selected initially. By default, those of all cancelled events are. */
   readonly event?: string;
   /** Tickets that the clerk has already scanned. If there are any, only those whose code is still current are selected initially. */
   readonly scans?: readonly ScannedTicket[];
@@ -44,26 +46,24 @@ interface VoidDialogProps {
 }
 
 /** Refunds a sale or some of its tickets. Asks for a reason, and for a manager's PIN if the clerk lacks the permission. */
-export function VoidDialog({ sale, view, reason: initialReason = '', event, scans: initialScans = [], onClose }: VoidDialogProps) {
+export function VoidDialog({ sale, view, reason: initialReason = '', isUndo, event, scans: initialScans = [], onClose }: VoidDialogProps) {
   const [reason, setReason] = useState(initialReason);
   const tickets = listValidTickets(sale);
   const [scans, setScans] = useState(initialScans);
   const listCurrentKeys = (list: readonly ScannedTicket[]) => list.filter((scan) => !findSupersedingReplacement(sale, scan)).map(ticketKey);
   const [choice, setChoice] = useState<TicketSelection>(() => {
     if (scans.length > 0) return listCurrentKeys(scans);
-    const eventTickets = tickets.filter((ticket) => ticket.event === (event ?? ticket.event));
-    return eventTickets.length === tickets.length ? 'all' : eventTickets.map(ticketKey);
+    const dueEvents = event === undefined ? view.events.filter(({ cancelled }) => cancelled).map(({ id }) => id) : [event];
+    return tickets.filter((ticket) => isUndo || tickets.length === 1 || dueEvents.includes(ticket.event)).map(ticketKey);
   });
   const { run, busy, error, setError, dialog } = useAction(onClose);
-  /** The default selection, which the first scan replaces rather than extends. Null if the dialog was opened with scanned tickets. */
-  const defaultChoice = useRef(scans.length === 0 ? choice : null).current;
   const addScan = async (text: string) => {
     const { scanned } = await call('search', { text, limit: 1 });
     if (scanned?.sale !== sale.sale) return setError(inputError(() => messages.voiding.otherSale(sale.sale)));
     const isValid = tickets.some((ticket) => ticketKey(ticket) === ticketKey(scanned));
     setError(isValid ? null : messageError(localized('ticket_refunded', sale.sale)));
     setScans((old) => [...old, scanned]);
-    setChoice((old) => [...(old === 'all' || old === defaultChoice ? [] : old), ...listCurrentKeys([scanned])]);
+    setChoice((old) => [...old, ...listCurrentKeys([scanned])]);
   };
   useDialogScan((text) => busy || void addScan(text).catch((cause) => setError(toDisplayError(cause))));
   const selection = filterSelected(tickets, choice);

@@ -10,6 +10,7 @@ import { Button } from '../../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../../ui/Dialog';
 import { type DisplayError, ErrorLine } from '../../ui/errors';
 import { StatusLine } from '../../ui/layout';
+import { bindTickedRows } from '../../ui/ticks';
 import type { Flow } from './flow';
 
 /** The screens that a guided flow can open. */
@@ -100,9 +101,6 @@ export function MajorityWarning({ text = messages.flows.needsMajority }: { text?
 /** Returns the ids of the checked kiosks, and a function that returns the props for a kiosk's checkbox. */
 export function useCheckedKiosks() {
   const [checkedIds, setCheckedIds] = useState<readonly number[]>([]);
-  const checkbox = (id: number) => ({
-    checked: checkedIds.includes(id),
-    onChecked: (checked: boolean) => setCheckedIds(checked ? [...checkedIds, id] : checkedIds.filter((other) => other !== id)),
-  });
+  const checkbox = (id: number) => bindTickedRows(checkedIds, setCheckedIds)([id]);
   return [checkedIds, checkbox] as const;
 }

@@ -32,7 +32,6 @@ export const lists: Catalogue['lists'] = {
   unknownValues: (values) => `Gewähren diese Einlass? Nur wenn Sie sie anhaken: ${values}`,
   emptyValue: '(leer)',
   anyText: '(jeder andere Text)',
-  tickAll: 'Alle anhaken',
   otherColumns: 'Andere Spalten',
   foldedColumns: 'Namen und Werte, die alle gleich oder alle verschieden sind',
   othersQuestion: 'Sagt eine andere Spalte, wer hineindarf, etwa ein Status? Dann tippen Sie darauf.',

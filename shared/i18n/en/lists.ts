@@ -32,7 +32,6 @@ export const lists = {
   unknownValues: (values: string) => `Do these admit? They won’t unless you tick them: ${values}`,
   emptyValue: '(empty)',
   anyText: '(any other text)',
-  tickAll: 'Tick all',
   otherColumns: 'Other columns',
   foldedColumns: 'Names, and values that are all alike or all different',
   othersQuestion: 'Does another column say who may come in, like a status? Then tap it.',
