@@ -1,4 +1,4 @@
-import { Hash, ScanLine, X } from 'lucide-react';
+import { Hash, Keyboard, ScanLine, X } from 'lucide-react';
 import type { SyntheticEvent } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { CODE_LENGTH_MAX } from '../../shared/constants';
@@ -56,6 +56,7 @@ interface PartProps {
 /** The field for a code or a number, and the gate's settings. */
 function GateForm({ view, gate }: PartProps) {
   const { field, text, editText, isManual, resetInput, enterTyped, mayType, mode, modes, setMode, chosenEvent, chooseEvent } = gate;
+  const takesLetters = isManual && mayType && view.lists.length > 0;
   const submit = (event: SyntheticEvent) => {
     event.preventDefault();
     void enterTyped({ code: text });
@@ -64,10 +65,10 @@ function GateForm({ view, gate }: PartProps) {
     <form className="gate-form cluster" onSubmit={submit}>
       <SearchBox
         className="gate-code"
-        label={isManual ? messages.gate.manual.label : messages.gate.code}
+        label={isManual ? messages.gate[takesLetters ? 'lists' : 'manual'].label : messages.gate.code}
         ref={field}
         icon={isManual ? Hash : ScanLine}
-        inputMode="decimal"
+        inputMode={takesLetters ? 'text' : 'decimal'}
         maxLength={CODE_LENGTH_MAX}
         value={text}
         onValue={editText}
@@ -77,7 +78,13 @@ function GateForm({ view, gate }: PartProps) {
           if (keyEvent.key === 'Tab' && text.trim() !== '' && parseTicketNumber(text) === null) submit(keyEvent);
         }}
       />
-
+      {/* The on-screen keyboard's Enter presses this. */}
+      <button type="submit" hidden />
+      {takesLetters && (
+        <Button icon={Keyboard} data-opens-keyboard onClick={() => field.current?.focus()}>
+          {messages.gate.lists.letters}
+        </Button>
+      )}
       {isManual ? (
         <Button icon={X} onClick={ignoreDoubleTap(() => resetInput(null))}>
           {messages.common.cancel}

@@ -76,11 +76,8 @@ export function useGate(view: KioskView) {
       return outcomes.showRepeat();
     }
     if (scanMode === 'verify') action.detach();
-    const { manual, ...fields } = { ...ticket, ...scope };
-    const outcome =
-      scanMode === 'verify'
-        ? send({ op: scanMode, ...fields })
-        : action.run({ op: 'admit', action: scanMode, ...fields, ...(manual && { manual }) });
+    const fields = { ...ticket, ...scope };
+    const outcome = scanMode === 'verify' ? send({ op: scanMode, ...fields }) : action.run({ op: 'admit', action: scanMode, ...fields });
     void showOutcome(ticket, scanMode !== 'out', outcome);
   };
   /** Whether a number that is as long as a code is meant for *By number*: it has tickets, and is a sale's or was typed there. */

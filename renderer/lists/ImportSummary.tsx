@@ -2,7 +2,7 @@ import { ScanLine } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { ListPreview } from '../../shared/commands/list';
-import { listPossibleCodes, normalizeCode } from '../../shared/domain/listCodes';
+import { listSpellings, normalizeCode } from '../../shared/domain/listCodes';
 import type { CardRule } from '../../shared/domain/lists';
 import { type Answers, createRowCheck, DISAGREEMENTS_SHOWN, type Filter, type Selection } from '../../shared/guestFiles/filters';
 import type { Guests } from '../../shared/guestFiles/layout';
@@ -97,7 +97,7 @@ export function TrialScan({ guests, filters, answers, cards }: TrialScanProps) {
   const texts = messages.lists.trial;
   const [outcome, setOutcome] = useState<string | null>(null);
   const judge = ({ code, otherLayout }: ScannedCode) => {
-    const codes = listPossibleCodes([code, otherLayout ?? code], cards);
+    const codes = listSpellings([code, otherLayout ?? code], cards, false).flat();
     const isScanned = (cell: string) => codes.includes(normalizeCode(cell));
     const rows = guests.withCode.filter((guest) => isScanned(guest.code));
     const objections = rows.map(createRowCheck(guests, filters, answers));

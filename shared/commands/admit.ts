@@ -48,6 +48,8 @@ export const ticketFields = {
   code: codeSchema.optional(),
   /** What the keys of `code` mean in the other keyboard layout, if that differs. */
   otherLayout: codeSchema.optional(),
+  /** Set if a person has typed `code`, for example a student's number. */
+  manual: z.literal(true).optional(),
   ticket: manualTicketRefSchema.optional(),
 };
 const requestSchema = z
@@ -57,8 +59,6 @@ const requestSchema = z
     /** The default is `in`. */
     action: actionSchema.optional(),
     manager: managerFlagSchema,
-    /** Set if a person has typed `code`, for example a student's number. */
-    manual: z.literal(true).optional(),
     /** The id of the only event whose tickets this gate accepts. By default, the gate accepts tickets for the events that are on. */
     gate: nameIdSchema.optional(),
     ...requestFields,

@@ -67,6 +67,18 @@ export function listPossibleCodes(readings: readonly string[], rules: readonly C
 }
 
 /**
+ * Returns all that a gate tries for a scan, in groups, the closest first: the `listPossibleCodes`, and then those with a `#` added or
+ * removed. If a person has typed the code, both follow in capitals and in small letters.
+ */
+export function listSpellings(readings: readonly string[], rules: readonly CardRule[], isTyped: boolean): string[][] {
+  const cases = isTyped ? [readings, readings.map((text) => text.toUpperCase()), readings.map((text) => text.toLowerCase())] : [readings];
+  return cases.flatMap((texts) => {
+    const codes = listPossibleCodes(texts, rules);
+    return [codes, codes.flatMap((code) => (code.startsWith('#') ? listPossibleCodes([code.slice(1)], rules) : `#${code}`))];
+  });
+}
+
+/**
  * Derives the rules for a campus's cards from one card and its number. There is one for each track that has the number, and none if the
  * reader types only the number. Returns null if no track has it.
  */

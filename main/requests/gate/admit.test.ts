@@ -1,21 +1,32 @@
+import { hash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { requestSchema } from '../../../shared/api/requests';
 import type { Response } from '../../../shared/api/responses';
 import type { CommandBase } from '../../../shared/commands';
 import type { AdmitCommand, AdmitRequest } from '../../../shared/commands/admit';
+import { LIST_DIGEST_LENGTH } from '../../../shared/domain/lists';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 import { formatResponse } from '../../client/format';
+import { EMPTY_KEYRING } from '../../site/keyring';
 import { buy, event } from '../../tickets/fixtures';
+import { fakeList } from '../../tickets/testing/lists';
 import { TestBoxOffice } from '../../tickets/testing/office';
 import type { HandlerDeps } from '../handler';
-import { addRefusalDetails, buildAdmit, listGateTickets } from './admit';
+import { addRefusalDetails, buildAdmit, handleVerify, listGateTickets } from './admit';
+
+const digest = (code: string) => hash('sha256', code).slice(0, LIST_DIGEST_LENGTH);
 
 /** Opens a gate for `match`. Sale 4.1 has the adult's ticket 11 and the child's ticket 12, and children must show an ID. */
 function openGate(mode: 'online' | 'offline') {
   const office = new TestBoxOffice();
   office.execute({ ...buy('sale', '1 match + 1 match/child'), secret: 7 });
   office.changeEvent({ idChecks: ['child'], reentry: true });
-  const deps = () => ({ engine: { tickets: office.tickets, escrow: office, siteTime: 0 } }) as unknown as HandlerDeps;
+  const deps = () =>
+    ({
+      engine: { tickets: office.tickets, escrow: office, siteTime: 0, requests: { findJournaled: () => null } },
+      links: { listKeys: { findDigester: () => digest, ids: office.tickets.lists.current.map(({ id }) => id) } },
+      files: { keyring: EMPTY_KEYRING },
+    }) as unknown as HandlerDeps;
   let count = 0;
   const base = () => ({ requestId: `scan${count++}`, kiosk: 1, clerk: 'ann', issued: office.tickets.applied, at: 0 });
   const submit = (command: AdmitCommand) => {
@@ -34,8 +45,52 @@ function openGate(mode: 'online' | 'offline') {
   const enter = (ticket: AdmitRequest['ticket'], fields: Partial<AdmitRequest> = {}) =>
     admit({ op: 'admit', ticket, gate: 'match', ...fields }, base(), deps());
   const list = (ticket: NonNullable<AdmitRequest['ticket']>) => listGateTickets({ ticket, action: 'in', gate: 'match' }, deps());
-  return { office, enter, list };
+  const addList = (key: string, codes: readonly string[]) => {
+    const settings = { events: ['match'], takesPlaces: false };
+    office.execute({ ...fakeList(key), action: { kind: 'create', ...settings } });
+    office.execute({ ...fakeList(key), action: { kind: 'stage', draft: 'one', isFirst: true, digests: codes.map(digest).join('') } });
+    office.execute({ ...fakeList(key), action: { kind: 'change', ...settings, draft: { id: 'one', count: codes.length } } });
+  };
+  return { office, enter, list, addList, base, deps, submit };
 }
+
+describe.each(['online', 'offline'] as const)('an %s gate, given the code of a list', (mode) => {
+  it.each([
+    ['KA50001', '#KA50001', undefined],
+    ['#KA50001', 'KA50001', undefined],
+    ['KA50001', ']C0#KA50001', undefined],
+    ['04A2B3C4', '#04a2b3c4', undefined],
+    ['KA50001', 'ka50001', true],
+    ['ka50001', '#Ka50001', true],
+    ['#KA50001', 'ka50001', true],
+    ['Ka50001', 'Ka50001', true],
+  ] as const)('takes %s and %s (typed: %s) for one guest', async (listed, code, manual) => {
+    const { enter, addList, deps } = openGate(mode);
+    addList('a', [listed]);
+    expect(await handleVerify({ op: 'verify', code, manual, gate: 'match' }, deps())).toMatchObject({ ok: true });
+    for (const action of ['in', 'undo', 'in', 'out', 'in'] as const)
+      expect(await enter(undefined, { code, manual, action })).toMatchObject({ ok: true, action, number: 1 });
+    expect(await enter(undefined, { code: listed })).toMatchObject({ reason: 'already_used' });
+  });
+
+  it('keeps the case of a scan', async () => {
+    const { enter, addList } = openGate(mode);
+    addList('a', ['KA50001']);
+    expect(await enter(undefined, { code: 'ka50001' })).toMatchObject({ said: { code: 'code_not_listed' } });
+  });
+
+  it('never uses up the code of another guest, also when a request is repeated', async () => {
+    const { enter, addList, base, deps, submit } = openGate(mode);
+    addList('a', ['#KA50001']);
+    addList('b', ['ka50001', 'KA50001']);
+    const [request, first] = [{ op: 'admit', code: 'Ka50001', manual: true, gate: 'match' } as const, base()];
+    const command = await buildAdmit(request, first, deps());
+    expect('ok' in command || submit(command)).toMatchObject({ ok: true, number: 3 });
+    expect(await buildAdmit(request, first, deps())).toEqual(command);
+    expect(await enter(undefined, request)).toMatchObject({ reason: 'already_used' });
+    for (const code of ['ka50001', '#KA50001']) expect(await enter(undefined, { code, manual: true })).toMatchObject({ ok: true });
+  });
+});
 
 describe.each(['online', 'offline'] as const)('an %s gate, given the numbers of a ticket', (mode) => {
   it('admits once, asks for the ID, and records that it was manual', async () => {

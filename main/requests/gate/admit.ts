@@ -47,7 +47,9 @@ export async function buildAdmit(request: AdmitRequest, base: CommandBase, deps:
   const { action = 'in', manager } = request;
   const flags = { ...(manager && { manager }), ...((request.ticket ?? request.manual) && { manual: true as const }) };
   const scan = { op: 'admit', ...base, gate: resolveGate(request, deps), action, ...flags } as const;
-  const commands = findListTickets(listReadings(request), scan, deps).map((ticket): AdmitCommand => ({ ...scan, ...ticket }));
+  const commands = findListTickets(listReadings(request), request.manual === true, scan, deps).map(
+    (ticket): AdmitCommand => ({ ...scan, ...ticket }),
+  );
   if (commands.length > 0) return commands.find((command) => isRetry(command, deps)) ?? chooseListScan(commands, deps);
   const code = await readTicket(request, deps);
   if (!code.ok) return refusalFactory('admit', base.requestId)(...explainNotFound(request, code.why, deps));
@@ -78,7 +80,7 @@ function chooseListScan<S extends Scan>(scans: readonly S[], { engine }: Handler
 export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): Promise<VerifyResponse | Refusal> {
   const refuse = refusalFactory('verify');
   const scan = { action: 'in', clerk: OPERATOR, at: deps.engine.siteTime, gate: resolveGate(request, deps) } as const;
-  const listScans = findListTickets(listReadings(request), scan, deps).map((ticket) => ({ ...scan, ...ticket }));
+  const listScans = findListTickets(listReadings(request), request.manual === true, scan, deps).map((ticket) => ({ ...scan, ...ticket }));
   if (listScans.length > 0) {
     const chosen = chooseListScan(listScans, deps);
     const verdict = deps.engine.escrow.ledger.checkScan(chosen);

@@ -1,6 +1,6 @@
 import type { AdmitCommand } from '../../../shared/commands/admit';
 import { gateAcceptsEvent, sortByDate } from '../../../shared/domain/eventTimes';
-import { listPossibleCodes } from '../../../shared/domain/listCodes';
+import { listSpellings } from '../../../shared/domain/listCodes';
 import type { GuestList } from '../../../shared/domain/lists';
 import { listEventIds } from '../../tickets';
 import type { HandlerDeps } from '../handler';
@@ -14,15 +14,22 @@ type Gate = Pick<AdmitCommand, 'gate' | 'at'>;
  * accepts, the earliest first. If the gate accepts none of them, it returns the nearest one, so that the refusal can name it, unless the code may be on a list that this kiosk can't check.
  * @param readings the scan in each keyboard layout
  */
-export function findListTickets(readings: readonly string[], gate: Gate, deps: HandlerDeps): ListTicket[] {
+export function findListTickets(readings: readonly string[], isTyped: boolean, gate: Gate, deps: HandlerDeps): ListTicket[] {
   const { lists, inventory } = deps.engine.tickets;
-  const matches = lists.current.flatMap((list) => {
+  const bySpelling: ListTicket[][] = [];
+  for (const list of lists.current) {
     const digest = deps.links.listKeys.findDigester(list.id);
-    if (digest === null) return [];
-    const numbers = listPossibleCodes(readings, list.cards).flatMap((code) => lists.findNumber(list.id, digest(code)) ?? []);
-    const number = numbers.find((other) => lists.isListed(other)) ?? numbers[0];
-    return number === undefined ? [] : listEventIds(list).map((event) => ({ list: list.id, event, number }));
-  });
+    if (digest === null) continue;
+    for (const [index, codes] of listSpellings(readings, list.cards, isTyped).entries()) {
+      const numbers = codes.flatMap((code) => lists.findNumber(list.id, digest(code)) ?? []);
+      const number = numbers.find((other) => lists.isListed(other)) ?? numbers[0];
+      bySpelling[index] ??= [];
+      if (number !== undefined) bySpelling[index].push(...listEventIds(list).map((event) => ({ list: list.id, event, number })));
+    }
+  }
+  // Only the closest valid spelling counts, even if it is used up: another one may be another guest's.
+  const isValid = ({ event, number }: ListTicket) => lists.isListed(number) && isAccepted(event, gate, deps);
+  const matches = bySpelling.find((found) => found.some(isValid)) ?? bySpelling.flat();
   const dated = matches.map((ticket) => ({ ...inventory.get(ticket.event)!.spec, ticket }));
   const tickets = sortByDate(dated, gate.at).map(({ ticket }) => ticket);
   const accepted = tickets.filter(({ event }) => isAccepted(event, gate, deps));

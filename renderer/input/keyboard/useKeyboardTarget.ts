@@ -18,7 +18,8 @@ function getFocusedField(): HTMLInputElement | null {
  * function hides the keyboard.
  *
  * Touching a field always opens the keyboard. A mouse click opens it too, because some touchscreens report themselves as a mouse. Once a
- * physical keyboard has been detected, mouse clicks no longer open it, except in a date field, whose picker it is.
+ * physical keyboard has been detected, mouse clicks no longer open it, except in a date field, whose picker it is. A button with
+ * `data-opens-keyboard` opens it for the field that it focuses.
  */
 export function useKeyboardTarget(): readonly [HTMLInputElement | null, (next: HTMLElement | null) => void] {
   const [field, setField] = useState<HTMLInputElement | null>(null);
@@ -36,7 +37,7 @@ export function useKeyboardTarget(): readonly [HTMLInputElement | null, (next: H
       const didOpenDialog = activeField?.closest('dialog')?.contains(target) === false && target.isConnected;
       const needsKeyboard =
         target === activeField ? isTouch || !hasPhysicalKeyboard || 'date' in activeField.dataset : isTouch && didOpenDialog;
-      setField(needsKeyboard ? activeField : null);
+      setField(needsKeyboard || target.closest('[data-opens-keyboard]') ? activeField : null);
     };
     const onKey = ({ key, timeStamp }: KeyboardEvent) => {
       const pauseMs = timeStamp - lastKeyAt;

@@ -151,6 +151,8 @@ export const gate: Catalogue['gate'] = {
     cannotCheck: 'Hier nicht prüfbar',
     unmatched: 'Es ist kein Einlass bekannt. Der Auslass ist trotzdem erfasst.',
     undoEarlier: 'Früheren Einlass zurücknehmen',
+    label: 'Ticket-, Verkaufs- oder Gastnummer',
+    letters: 'Buchstaben',
     typed: 'Diese Nummer auf den Gästelisten suchen',
     asOf: (time) => `Keine Verbindung. Stand der Gästelisten: ${time}. An einem anderen Eingang versuchen.`,
     typedHint: 'Sie ist noch nicht geprüft. Zuerst mit dem Ausweis des Gastes vergleichen. Der Einlass wird als manuell protokolliert.',

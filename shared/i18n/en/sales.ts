@@ -151,6 +151,8 @@ export const gate = {
     unmatched: 'No entry is known. The exit is recorded all the same.',
     asOf: (time: string) => `This gate is cut off: its guest lists are as of ${time}. Try another gate.`,
     undoEarlier: 'Undo earlier check-in',
+    label: 'Ticket, sale or guest’s number',
+    letters: 'Letters',
     typed: 'Look for this number on the guest lists',
     typedHint: 'It is not checked yet. Compare it with the guest’s ID first. The admission is logged as manual.',
   },
