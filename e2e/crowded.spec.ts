@@ -60,7 +60,7 @@ test(
     }));
     await soloSite.editSite((site) => ({ ...site, currency: 'BHD', region: 'DE', events }));
     const { app, page } = await openSoloKiosk(soloSite);
-    await saveSettings(page, { language: 'de', theme: 'light', lockMinutes: 0, printsAtOnce: false });
+    await saveSettings(page, { language: 'de', theme: 'light', lockMinutes: 0 });
     await page.reload();
     await resize(app, page, 1024, 600);
     const checkLayout = async (name: string) => {

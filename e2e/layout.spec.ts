@@ -126,7 +126,7 @@ for (const [venueName, createVenue] of Object.entries(VENUES))
       async ({ soloSite }, info) => {
         const { app, page } = await openVenue(soloSite, createVenue(), createVenue === createCampus && language === 'de' ? SWISS : {});
         await page.emulateMedia({ reducedMotion: 'reduce' });
-        await saveSettings(page, { language, printsAtOnce: false });
+        await saveSettings(page, { language });
         await page.reload();
         await expect(page.locator('html')).toHaveAttribute('lang', language);
         // `.ci/run` shares the sizes between the two venues.

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, SEASON_ARGS, test } from './harness/cluster';
-import { call, execute, saveSettings } from './helpers/api';
+import { call, execute } from './helpers/api';
 import {
   addClerk,
   button,
@@ -206,8 +206,9 @@ test('three touches sell and print a ticket, the change is the largest on screen
   await page.getByRole('button', { name: 'Later' }).click();
   await expect(resultPanel(page)).toContainText('Not printed');
 
-  await saveSettings(page, { printsAtOnce: true });
-  await page.reload();
+  await goToScreen(page, 'Printing');
+  await page.getByLabel('Print after each sale').check();
+  await goToScreen(page, 'Sell');
   for (const ticket of ['Ticket 2', 'Ticket 3']) {
     await sellOneTicket();
     await expect(resultPanel(page)).toContainText(ticket);

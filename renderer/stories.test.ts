@@ -59,8 +59,8 @@ beforeAll(async () => {
   for (const { id, name, permissions } of [ANN, BEN])
     await execute({ op: 'clerk', action: { kind: 'add', target: id, name, pin: PIN, permissions: [...permissions] } });
   await execute({ op: 'shift', action: { kind: 'open', float: 0 } });
-  await call('setSetting', { printsAtOnce: true });
   await loadPage();
+  await tap('.tab[data-screen=printing]', 'Print after each sale');
 });
 
 beforeEach(() => tap('.tab[data-screen=sell]'));

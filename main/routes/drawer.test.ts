@@ -100,6 +100,12 @@ describe('the cash drawer', () => {
   });
 });
 
+it('full screen is not turned off without a manager’s PIN', async () => {
+  const { routes } = await createKiosk();
+  const change = routes.setStartup.handle({ approval: null, kioskMode: false, startAtLogin: true });
+  await expect(change).rejects.toMatchObject({ said: { code: 'needs_pin' } });
+});
+
 it('a locked kiosk exports only to a stick that is plugged in', async () => {
   const { routes } = await createKiosk([{ path: tempPath('stick'), name: 'OFFICE' }]);
   const save = (drive: string | null) => routes.exportCsv.handle({ query: { what: 'shifts' }, drive });

@@ -181,7 +181,8 @@ it('a kiosk without a log, at which everybody has all permissions, serves only t
   // A new route must call `requireLog`, unless its handler asks the session, or it neither changes the machine nor reveals a secret.
   const harmless = `view windowMode settings textSizes checkout saveCheckout signIn checkResetCode resetPin signOut lock execute
     approve console actions acknowledge freshness log trace traceVersion traceTopics membershipChanges invitation cancelInvitation
-    checkManager machine imports importFiles importFile stepUpdate restartForUpdate startOver sale search codeLength ticketCategory
+    checkManager machine startup setStartup
+    imports importFiles importFile stepUpdate restartForUpdate startOver sale search codeLength ticketCategory
     gateTickets refunds report attendance lastCount shifts printShiftReport shiftReport exportCsv exportPdf openFile tickets print
     printDecision printQueue openSales openSaleDetails drives chooseBackupTarget emergencySheet drawResetCode
     printEmergencySheet backUpNow setCable setSlowMotion stoppedKiosks guide setGuide noteRefusedSale startKiosk`;

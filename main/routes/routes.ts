@@ -1,6 +1,7 @@
 import { rm } from 'node:fs/promises';
 import { z } from 'zod';
 import { type Access, hasAccess, MANAGER_PERMISSIONS, PRINT_ACCESS, SALES_ACCESS } from '../../shared/api/access';
+import { type Startup, startupSchema } from '../../shared/api/assistant';
 import { type CheckoutState, checkoutStateSchema } from '../../shared/api/checkout';
 import { EMPTY_CHECKOUT } from '../../shared/api/defaults';
 import type { IpcReply, Route, RouteTable, WindowMode } from '../../shared/api/ipc';
@@ -69,10 +70,14 @@ export interface Desktop {
   openPath(file: string): Promise<string>;
 }
 
-/** What the routes need in order to let this kiosk start over. */
+/** What the routes need in order to change how this kiosk starts, or to let it start over. */
 export interface KioskLifecycle {
   /** False if the kiosk was chosen on the command line. Such a kiosk has no setup assistant, and starts over from there too. */
   readonly isInstalled: boolean;
+  /** Resolves with what is saved for the next start, or with null if the kiosk is not installed. */
+  getStartup(): Promise<Startup | null>;
+  /** Saves how an installed kiosk starts from now on. Rejects with the system's error. */
+  setStartup(startup: Startup): Promise<void>;
   /** Stops an installed kiosk and restarts the program, which then shows the *Start over* screen in this language. */
   startOver(language: Language): Promise<void>;
 }
@@ -356,6 +361,11 @@ export function createRunningRoutes(deps: RouteDeps) {
     /** Checks a manager's PIN at the start of a guided flow. It grants nothing: each step of the flow sends the PIN again. */
     checkManager: route('clerk', signInSchema, (approval) => session.requireManager(approval)),
     machine: route('clerk', noArgument, () => ({ isInstalled: lifecycle.isInstalled, addresses: kiosk.addresses })),
+    startup: route(['kiosks'], noArgument, () => lifecycle.getStartup()),
+    /** Full screen guards the exit, so this needs the same PIN. */
+    setStartup: managerRoute(['kiosks'], approvalArgumentSchema.extend(startupSchema.shape), ({ approval: _, ...startup }) =>
+      lifecycle.setStartup(startup),
+    ),
     /** Lists what the `import` command can take from the drives that are plugged in. */
     imports: route(['kiosks'], noArgument, () => findImports()),
     importFiles: route(['events'], importKindSchema, (kind) => findImportFiles(kind)),

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { SHARE_ENV, Worker } from 'node:worker_threads';
-import { armShutdownWatchdog, installFailStop } from '../kiosk/failStop';
+import { armShutdownWatchdog, installFailStop, log } from '../kiosk/failStop';
 import { appHomeFolder } from '../site/folders';
 import { isInstalled } from '../site/remedies';
 import { findToolArguments } from './commandLine';
@@ -8,6 +8,7 @@ import { app } from './electron';
 import { exitApp, exitWithError, registerKioskThread } from './exit';
 import { registerScheme, resolveBuildPath } from './protocol';
 import { disableChromiumNetwork } from './security';
+import { describeIgnoredFlags } from './setup/supervisor';
 import { openWindow } from './window';
 import { peekWindowSpec } from './windowSpec';
 
@@ -40,6 +41,7 @@ async function runKiosk(argv: readonly string[]): Promise<void> {
       `an installed kiosk does not run without Chromium's sandbox: start it as a normal user, without --${unsafeSwitch}`,
     );
 
+  for (const line of describeIgnoredFlags(argv)) log(line);
   const worker = startWorker();
 
   // Usually the window can open now, before any more code is loaded.

@@ -90,6 +90,7 @@ export async function startKioskInWorker(
   let onMessage: (message: unknown) => void;
   let unwatch = () => {};
   let healCount = 0;
+  let startup = installation && { kioskMode: installation.kioskMode, startAtLogin: installation.startAtLogin };
   let isStopping = false;
   let restartsAfterStop = false;
   // After a failed start, the page keeps showing the error until a later start has succeeded.
@@ -103,6 +104,13 @@ export async function startKioskInWorker(
   const functions: MainThread = {
     ...createDesktopFunctions(kioskWindow),
     log,
+    getStartup: async () => startup,
+    async setStartup(next) {
+      if (installation === null) throw appError('not_installed');
+      const { saveStartup } = await import('./setup/machineSetup');
+      await saveStartup({ ...installation, ...next });
+      startup = next;
+    },
     async startOver(language) {
       if (installation === null) throw appError('not_installed');
       const { requestStartOver } = await import('../site/installation');

@@ -218,7 +218,7 @@ function setupServices(
       preloadPrintPage: main.preloadPrintPage,
       printWindowToPdf: (sheet) => main.printWindowToPdf(sheet).catch(throwPdfFailed),
     },
-    lifecycle: { isInstalled: installation !== null, startOver: main.startOver },
+    lifecycle: { isInstalled: installation !== null, getStartup: main.getStartup, setStartup: main.setStartup, startOver: main.startOver },
     getPrintDeps: () => createPageDeps(printingDeps),
     drivers,
     openDrawer,

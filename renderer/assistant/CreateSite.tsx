@@ -122,6 +122,7 @@ export function CreateSite({ template, onBack, onJoin, onDone }: FlowProps) {
           <p className="hint">{texts.siteHint}</p>
           <ZoneAndRegion site={venueSettings} onChange={updateVenue} />
           <NameField label={texts.kioskName} maxLength={KIOSK_NAME_LENGTH_MAX} value={kioskName} onValue={setKioskName} />
+          <p className="hint">{texts.kioskNameHint}</p>
         </Step>
       );
     case 'manager':

@@ -60,6 +60,7 @@ export function JoinSite({ template, onBack }: FlowProps) {
         {form.codeField}
         <TextField label={texts.kioskName} autoCapitalize="words" maxLength={KIOSK_NAME_LENGTH_MAX} value={name} onValue={setName} />
       </div>
+      <p className="hint">{texts.kioskNameHint}</p>
       {form.addressField}
     </Step>
   );

@@ -19,6 +19,7 @@ import { Fold, Page, Section } from '../ui/layout';
 import { ChangeStatus, UntrackedChanges } from './ChangeStatus';
 import { canWriteOff, describeFailureRisk, type Flow, findRemedyFlow, getFlowButtonLabel } from './flows/flow';
 import { KioskRow } from './KioskRow';
+import { MachineSettings } from './MachineSettings';
 import { MeshDiagram } from './MeshDiagram';
 import { useKioskActivity } from './useKioskActivity';
 import { type ChangeController, findBlockedReason } from './useMembershipChange';
@@ -115,6 +116,7 @@ export function KiosksScreen({ view, change, onFlowChange: openFlow, onReady }: 
       {/* The demo's windows are small, and the kiosks matter most there. */}
       {view.session.demo && <section className="page-actions cluster">{actions}</section>}
       <SiteSettings view={view} onFlowChange={onFlowChange} />
+      <MachineSettings />
       <ReserveList view={view} onFlowChange={onFlowChange} />
       <MembershipHistory view={view} />
       <section className="kiosks-changes">

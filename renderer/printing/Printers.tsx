@@ -5,6 +5,7 @@ import { isPrinterUsable, needsAttention, type PrintChoice, type PrinterView, ty
 import { isUsbAddress, type ReceiptPrinterSettings, type UsbPrinter } from '../../shared/api/receiptPrinter';
 import type { SessionView } from '../../shared/api/session';
 import { useCall } from '../api/queries';
+import { useSettings } from '../api/useSettings';
 import { toast } from '../features/feedback/Toast';
 import { listPaperOptions } from '../features/print-jobs/paperOptions';
 import { confirmsPages, describeRemedy, formatPrinterName } from '../features/print-jobs/printStage';
@@ -12,7 +13,7 @@ import { formatUsbPrinter, ReceiptPrinterDialog, TestPageDialog, TestProgress } 
 import { messages, useLanguage } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine, toDisplayError } from '../ui/errors';
-import { SegmentedControl } from '../ui/fields';
+import { Checkbox, SegmentedControl } from '../ui/fields';
 import { List, ListRow, RowButton } from '../ui/List';
 import { Section } from '../ui/layout';
 
@@ -36,6 +37,7 @@ export function AddPrinter({ choice, session }: { choice: PrintChoice; session: 
 export function Printers({ queue: { printers, choice }, session }: { queue: PrintQueueView; session: SessionView }) {
   const choose = useCall('printChoice');
   const [edited, setEdited] = useState<ReceiptPrinterSettings>();
+  const [{ printsAtOnce }, updateSettings] = useSettings();
   const mayEdit = hasAccess(session, ['kiosks']);
   return (
     <div className="printers">
@@ -53,6 +55,11 @@ export function Printers({ queue: { printers, choice }, session }: { queue: Prin
           ))}
         </List>
         <ErrorLine error={choose.error} />
+        <Checkbox
+          label={messages.assistant.printsAtOnce}
+          checked={printsAtOnce}
+          onChecked={(checked) => updateSettings({ printsAtOnce: checked })}
+        />
         {!mayEdit && <p className="hint">{messages.receiptPrinter.managerAdds}</p>}
       </Section>
       {edited !== undefined && (

@@ -28,6 +28,7 @@ export async function startRealKiosk(): Promise<() => Promise<void>> {
   const mainThread: Partial<MainThread> = {
     onUpdate: (route, update) => listener?.(route, update),
     listTextSizes: async () => [100],
+    getStartup: async () => null,
     printers: async () => [],
     renderPdf: async () => new Uint8Array(1),
   };

@@ -16,6 +16,10 @@ const counterSettingsSchema = z.strictObject({
   startAtLogin: z.boolean(),
 });
 
+/** How an installed kiosk starts. */
+export const startupSchema = counterSettingsSchema.omit({ printsAtOnce: true });
+export type Startup = z.infer<typeof startupSchema>;
+
 /** The per-machine settings that the user chooses in the setup assistant. */
 export const machineChoicesSchema = counterSettingsSchema.extend({
   language: settingsSchema.shape.language.unwrap(),

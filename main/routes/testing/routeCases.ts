@@ -56,6 +56,8 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   cancelInvitation: { roles: 'anyone', validArgument: undefined },
   checkManager: { roles: 'clerk', validArgument: approval },
   machine: { roles: 'clerk', validArgument: undefined },
+  startup: { roles: 'kiosks', validArgument: undefined },
+  setStartup: { roles: 'kiosks', validArgument: { approval, kioskMode: false, startAtLogin: true } },
   imports: { roles: 'kiosks', validArgument: undefined },
   importFiles: { roles: 'events', validArgument: 'guests' },
   importFile: { roles: 'events', validArgument: { kind: 'calendar', file: '/media/stick/season.ics' } },

@@ -39,6 +39,13 @@ export async function resolveInstalledKiosk(
   return { args: { ...baseArguments, ...locateInstalledKiosk(installation), metrics: installation.metrics }, installation };
 }
 
+/** Saves an installation whose full screen or start at login a manager has changed. @throws the system's error */
+export async function saveStartup(installation: Installation): Promise<void> {
+  await setStartAtLogin(installation.startAtLogin);
+  await writeInstallation(installation);
+  log(`a manager has changed the start: full screen ${installation.kioskMode}, at login ${installation.startAtLogin}`);
+}
+
 /**
  * Returns this machine's installation. If there is none, creates one from unattended.json or, failing that, runs the setup assistant. So
  * does a request to start over. On failure, ends the process and returns null.

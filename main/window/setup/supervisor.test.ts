@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { isInstalled } from '../../site/remedies';
-import { listRestartArguments } from './supervisor';
+import { describeIgnoredFlags, listRestartArguments } from './supervisor';
 
 vi.mock('../../site/remedies');
 
@@ -14,4 +14,13 @@ it.each([
   const args = listRestartArguments();
   spy.mockRestore();
   expect(args).toEqual(expected);
+});
+
+it.each(['--kiosk-mode', '--start-at-login', '--print-at-once'])('%s is never ignored without a word', (flag) => {
+  const ignored = [expect.stringContaining(`${flag} is ignored`)];
+  vi.mocked(isInstalled).mockReturnValue(true);
+  expect(describeIgnoredFlags(['--join=a', flag])).toEqual([]);
+  for (const others of [[], ['3'], ['--join', 'a', '--start-over']]) expect(describeIgnoredFlags([...others, flag])).toEqual(ignored);
+  vi.mocked(isInstalled).mockReturnValue(false);
+  expect(describeIgnoredFlags(['--join=a', flag])).toEqual(ignored);
 });

@@ -19,7 +19,17 @@ const SYSTEMCTL_TIMEOUT_MS = 10_000;
 
 /** The options that set up the machine. Their effect is saved, so they are omitted when the program restarts. */
 const SETUP_OPTIONS = ['--join', '--code-file', '--name'];
-const SETUP_FLAGS = ['--kiosk-mode', '--start-at-login', '--print-at-once', '--start-over'];
+/** The flags that answer a question of the set-up, each with the place where that answer is changed later. */
+const CHOICE_FLAGS = { '--kiosk-mode': 'Kiosks, This machine', '--start-at-login': 'Kiosks, This machine', '--print-at-once': 'Printing' };
+const SETUP_FLAGS = [...Object.keys(CHOICE_FLAGS), '--start-over'];
+
+/** Returns a line for each flag of the set-up that has no effect at this start. */
+export function describeIgnoredFlags(argv: readonly string[]): string[] {
+  if (isInstalled() && argv.some((argument) => /^--join\b/.test(argument)) && !argv.includes('--start-over')) return [];
+  return Object.entries(CHOICE_FLAGS)
+    .filter(([flag]) => argv.includes(flag))
+    .map(([flag, place]) => `${flag} is ignored: it only counts with an installed kiosk's first --join. Change this under ${place}`);
+}
 
 /** Reports whether this process is run by systemd, which restarts it after a crash. */
 export function isSupervised(): boolean {

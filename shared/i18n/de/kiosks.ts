@@ -54,6 +54,7 @@ export const assistant: Catalogue['assistant'] = {
   joinTitle: 'Der Code Ihres Standorts',
   joinHint: 'Den Code zeigt ein laufender Kiosk: „Verwalten“, „Kioske“, dann „Kiosk aufnehmen“.',
   code: 'Code für den Beitritt',
+  kioskNameHint: 'Der Name des Kiosks lässt sich später nicht ändern.',
   kioskName: 'Ein Name für diesen Kiosk, etwa Nordtor',
   address: 'Adresse, wie beim Code angezeigt',
   join: 'Beitreten',
@@ -214,6 +215,14 @@ export const kiosks: Catalogue['kiosks'] = {
   start: 'Starten',
   startLabel: (id) => `Kiosk ${id} starten`,
   agreed: (n, total) => `Bestätigungen: ${n} von ${total}`,
+  machine: {
+    title: 'Dieses Gerät',
+    fullScreen: 'Vollbild',
+    window: 'Im Fenster',
+    atLogin: 'Startet bei der Anmeldung am Gerät',
+    byHand: 'Startet nicht bei der Anmeldung am Gerät',
+    saved: 'Gespeichert. Das gilt ab dem nächsten Start dieses Kiosks.',
+  },
   activityTitle: 'Letzte Ereignisse',
   activity: {
     online: (id) => `Kiosk ${id} ist online`,

@@ -45,6 +45,7 @@ export const assistant = {
   joinTitle: 'The code of your site',
   joinHint: 'Get the code at a running kiosk: Manage, Kiosks, then “Add kiosk”.',
   code: 'Code for joining',
+  kioskNameHint: 'The kiosk’s name can’t be changed later.',
   kioskName: 'A name for this kiosk, such as North gate',
   address: 'Address, as shown with the code',
   join: 'Join',
@@ -190,6 +191,14 @@ export const kiosks = {
   start: 'Start',
   startLabel: (id: number) => `Start kiosk ${id}`,
   agreed: (n: number, total: number) => `Kiosks that agree: ${n} of ${total}`,
+  machine: {
+    title: 'This machine',
+    fullScreen: 'Full screen',
+    window: 'In a window',
+    atLogin: 'Starts at login',
+    byHand: 'Does not start at login',
+    saved: 'Saved. It applies when this kiosk next starts.',
+  },
   activityTitle: 'Latest activity',
   activity: {
     online: (id: number) => `Kiosk ${id} is online`,

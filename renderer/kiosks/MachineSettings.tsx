@@ -1,0 +1,68 @@
+import { useState } from 'react';
+import type { Startup } from '../../shared/api/assistant';
+import type { Approval } from '../../shared/api/session';
+import { useCall, useRoute } from '../api/queries';
+import { ManagerPinGuard } from '../features/actions/ApprovalDialog';
+import { toast } from '../features/feedback/Toast';
+import { messages } from '../messages';
+import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
+import { ErrorLine } from '../ui/errors';
+import { Checkbox } from '../ui/fields';
+import { List, ListRow } from '../ui/List';
+import { Section } from '../ui/layout';
+
+/** Shows how an installed kiosk starts, and lets a manager change that. */
+export function MachineSettings() {
+  const { data: saved, refetch } = useRoute('startup');
+  const [isEditing, setEditing] = useState(false);
+  if (!saved) return null;
+  const texts = messages.kiosks.machine;
+  const { edit } = messages.common;
+  const close = () => {
+    setEditing(false);
+    void refetch();
+  };
+  return (
+    <Section title={texts.title}>
+      <List>
+        <ListRow
+          title={saved.kioskMode ? texts.fullScreen : texts.window}
+          detail={saved.startAtLogin ? texts.atLogin : texts.byHand}
+          action={{ label: edit, 'aria-label': `${edit}: ${texts.title}`, onClick: () => setEditing(true) }}
+        />
+      </List>
+      {isEditing && (
+        <ManagerPinGuard title={texts.title} onClose={close}>
+          {(approval) => <StartupDialog saved={saved} approval={approval ?? null} onClose={close} />}
+        </ManagerPinGuard>
+      )}
+    </Section>
+  );
+}
+
+function StartupDialog({ saved, approval, onClose }: { saved: Startup; approval: Approval | null; onClose: () => void }) {
+  const texts = messages.kiosks.machine;
+  const [edits, setEdits] = useState<Partial<Startup>>({});
+  const startup = { ...saved, ...edits };
+  const save = useCall('setStartup');
+  const onSuccess = () => {
+    onClose();
+    toast(texts.saved);
+  };
+  return (
+    <Dialog title={texts.title} onClose={onClose}>
+      <DialogForm onSubmit={() => save.isPending || save.mutate({ ...startup, approval }, { onSuccess })}>
+        {(['kioskMode', 'startAtLogin'] as const).map((name) => (
+          <Checkbox
+            key={name}
+            label={messages.assistant[name]}
+            checked={startup[name]}
+            onChecked={(checked) => setEdits({ ...edits, [name]: checked })}
+          />
+        ))}
+      </DialogForm>
+      <ErrorLine error={save.error} />
+      <DialogActions confirm={messages.common.save} disabled={save.isPending} />
+    </Dialog>
+  );
+}
