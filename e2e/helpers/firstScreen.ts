@@ -42,7 +42,7 @@ export async function createSite(page: Page, { name, manager, event, ...options 
   if (event !== undefined) {
     await typeByTouch(page.getByLabel('Name'), event.name);
     await typeByTouch(page.getByLabel('Total tickets'), String(event.capacity));
-    await typeByTouch(page.getByLabel(/^Amount in/), event.price);
+    await typeByTouch(page.getByLabel(/^Price in/), event.price);
   }
   await confirmStep(page, options);
   await confirmCounter(page, options);

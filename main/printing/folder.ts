@@ -1,13 +1,14 @@
 import { access } from 'node:fs/promises';
 import path from 'node:path';
 import type { PrintJob } from '../../shared/api/printing';
+import { nameShiftReport } from '../../shared/i18n/ticketText';
 import { FOLDER_MODE, makeFolder, writeDurably } from '../storage/files';
 
 export type WriteResult = { readonly ok: true; readonly file: string } | { readonly ok: false; readonly detail: string };
 
 /** Returns the path of a job's PDF. The event and the sale make the name readable, and the job id makes it unique. */
 function getPdfPath(folder: string, job: PrintJob): string {
-  if (job.report !== undefined) return path.join(folder, `report-shift-${job.report.shift}-${job.id}.pdf`);
+  if (job.report !== undefined) return path.join(folder, `${nameShiftReport(job.report)}-${job.id}.pdf`);
   const prefix = job.kind === 'receipt' ? 'receipt' : (job.tickets[0]?.event ?? 'tickets');
   return path.join(folder, `${prefix}-sale-${job.sale}-${job.id}.pdf`);
 }

@@ -1,5 +1,14 @@
 import type { LoggedCommand } from '../../shared/api/log';
-import type { CsvFile, ExportQuery, MembershipChange, ReportQuery, SalesReport, SearchPage, SearchQuery } from '../../shared/api/reports';
+import type {
+  CsvFile,
+  ExportQuery,
+  MembershipChange,
+  PdfSubject,
+  ReportQuery,
+  SalesReport,
+  SearchPage,
+  SearchQuery,
+} from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import type { KioskId, Slot } from '../../shared/ballot';
 import { SYSTEM_CLERK } from '../../shared/constants';
@@ -9,6 +18,7 @@ import type { ShiftReport, ShiftView } from '../../shared/domain/shifts';
 import { usesCard } from '../../shared/domain/takings';
 import { CATALOGUES } from '../../shared/i18n';
 import type { Language } from '../../shared/i18n/languages';
+import { nameShiftReport } from '../../shared/i18n/ticketText';
 import { listMissingGates } from '../../shared/readiness/missingGates';
 import type { History } from '../history/history';
 import { toClientKind } from '../history/logEntryView';
@@ -60,11 +70,17 @@ export class Reports {
     const venueSettings = this.deps.venueSettings();
     const lacksGate = (day: Attendance) => view !== undefined && listMissingGates(view, [day], this.deps.now()).length > 0;
     const table = await buildExport(query, CATALOGUES[language].csv, venueSettings, this, lacksGate);
-    const filter: ReportQuery = 'query' in query ? query.query : {};
-    const [from, to] = listPeriodDates(filter, venueSettings.timeZone);
-    const scope = [filter.event, from, to || `until-${toDateInput(this.deps.now(), venueSettings.timeZone)}`];
-    const name = [this.deps.site, query.what, ...new Set(scope.filter(Boolean))].join('-');
-    return { name: `${name}.csv`, text: table.toText(), rows: table.rowCount };
+    return { name: `${this.nameExport(query)}.csv`, text: table.toText(), rows: table.rowCount };
+  }
+
+  /** Returns the name of an exported file, without its extension: the site, what is in it, and its event and period. */
+  nameExport(subject: ExportQuery | PdfSubject): string {
+    if (subject.what === 'shift') return `${this.deps.site}-${nameShiftReport(subject)}`;
+    const { timeZone } = this.deps.venueSettings();
+    const filter: ReportQuery = 'query' in subject ? subject.query : {};
+    const [from, to] = listPeriodDates(filter, timeZone);
+    const scope = [filter.event, from, to || `until-${toDateInput(this.deps.now(), timeZone)}`];
+    return [this.deps.site, subject.what, ...new Set(scope.filter(Boolean))].join('-');
   }
 
   kioskName(kiosk: KioskId): string {

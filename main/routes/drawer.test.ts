@@ -53,6 +53,7 @@ async function createKiosk(drives: readonly Drive[] = []) {
     site: 'ucsb',
     venueSettings,
     now: () => 0,
+    kioskName: String,
   } as unknown as ReportsDeps);
   const handle = async (request: Request, { approval }: { approval: Approval | null }) => {
     const permit = await session.authorize(request, approval);
@@ -75,7 +76,8 @@ async function createKiosk(drives: readonly Drive[] = []) {
     openDrawer: () => {},
     mode: 'counter',
     exportFolder: tempPath('exports'),
-    getPrintDeps: () => ({ language: 'en' }),
+    getPrintDeps: () => ({ language: 'en', site: VENUE_SETTINGS }),
+    desktop: { printWindowToPdf: async () => new Uint8Array(1) },
     kiosk: { service: { handle, acknowledge() {}, format: VENUE_SETTINGS, view: () => ({}) }, session, reports, actions, backups },
   } as unknown as RouteDeps);
   await session.signIn('ann', MIA.pin);
@@ -114,6 +116,25 @@ it('a locked kiosk exports only to a stick that is plugged in', async () => {
   await mkdir(tempPath('stick'));
   await save(tempPath('stick'));
   expect([await readdir(tempPath('stick')), await readdir(tempPath('exports'))]).toEqual([['ucsb-shifts-until-1970-01-01.csv'], []]);
+});
+
+it('names all files of reports alike', async () => {
+  const drive = tempPath('stick');
+  await mkdir(drive);
+  const { routes } = await createKiosk([{ path: drive, name: 'OFFICE' }]);
+  for (const query of [{}, { event: 'match', from: 0, to: 1e8 }]) {
+    const subject = { what: 'report', query } as const;
+    const { file } = await routes.exportCsv.handle({ query: subject, drive });
+    expect(await routes.exportPdf.handle({ subject, drive })).toBe(file.replace(/csv$/, 'pdf'));
+  }
+  expect(await routes.exportPdf.handle({ subject: { what: 'shift', shift: 2, z: '1' }, drive })).toMatch(/ucsb-z-report-1\.pdf$/);
+});
+
+it('tells a seller whether a shift is closed', async () => {
+  const { routes, apply } = await createKiosk();
+  expect(routes.isShiftClosed.handle(1)).toBe(false);
+  apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 0 } });
+  expect([0, 1, 2].map(routes.isShiftClosed.handle)).toEqual([false, true, false]);
 });
 
 describe('a shift’s report', () => {

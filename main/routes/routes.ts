@@ -6,7 +6,7 @@ import { type CheckoutState, checkoutStateSchema } from '../../shared/api/checko
 import { EMPTY_CHECKOUT } from '../../shared/api/defaults';
 import type { IpcReply, Route, RouteTable, WindowMode } from '../../shared/api/ipc';
 import { PRINT_DECISIONS } from '../../shared/api/printing';
-import { exportSchema, reportQuerySchema, searchQuerySchema } from '../../shared/api/reports';
+import { exportSchema, pdfSubjectSchema, reportQuerySchema, searchQuerySchema } from '../../shared/api/reports';
 import { isMutating, type PageRequest, type Request, requestSchema } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
@@ -411,6 +411,9 @@ export function createRunningRoutes(deps: RouteDeps) {
       z.strictObject({ before: z.int().min(1).nullable(), limit: z.int().min(1).max(200) }),
       ({ before, limit }) => reports.shifts(before, limit).filter((shift) => !isBlind() || hasCounted(shift)),
     ),
+    isShiftClosed: route(SALES_ACCESS, shiftNumberSchema, (number) =>
+      reports.shifts(number + 1, 1).some(({ shift, closed }) => shift === number && closed !== null),
+    ),
     lastCount: route(['sell'], noArgument, () => reports.lastCount(service.view().kiosk.id)),
     shiftReport: route(['sell', 'reports'], shiftNumberSchema, findShiftReport),
     /** Queues an X or Z report for the selected printer, and returns the id of the print job. */
@@ -420,9 +423,12 @@ export function createRunningRoutes(deps: RouteDeps) {
       const { name, text, rows } = await reports.exportCsv(query, getPrintDeps().language, service.view());
       return { file: await saveExport(drive, name, text), rows };
     }),
-    /** Saves the report that is on screen as a PDF with the given name, and returns the file's path. */
-    exportPdf: route(['sell', 'reports'], z.strictObject({ name: nameIdSchema, drive: exportDriveSchema }), async ({ name, drive }) =>
-      saveExport(drive, `${name}.pdf`, await desktop.printWindowToPdf(chooseSheetSize(getPrintDeps().site))),
+    /** Saves the report that is on screen as a PDF, and returns the file's path. */
+    exportPdf: route(
+      ['sell', 'reports'],
+      z.strictObject({ subject: pdfSubjectSchema, drive: exportDriveSchema }),
+      async ({ subject, drive }) =>
+        saveExport(drive, `${reports.nameExport(subject)}.pdf`, await desktop.printWindowToPdf(chooseSheetSize(getPrintDeps().site))),
     ),
     openFile: route(
       (file) => {

@@ -3,7 +3,6 @@ import { type ReactNode, useState } from 'react';
 import { findName } from '../../shared/api/orderText';
 import type { ReportQuery, SalesFigures, SalesReport } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
-import { toDateInput } from '../../shared/domain/day';
 import { sortByDate } from '../../shared/domain/eventTimes';
 import { listMissingGates } from '../../shared/readiness/missingGates';
 import { getSiteTime, useNow } from '../api/clock';
@@ -47,7 +46,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
   const now = useNow(CLOCK_INTERVAL_MS);
   const unreportedCount = view.reserve?.unreported.length ?? 0;
   const days = query.from === undefined || !query.to ? [] : [query.from, query.to - 1];
-  const formatDays = (format: typeof toDateInput) => [...new Set(days.map((at) => format(at, timeZone)))];
+  const dates = [...new Set(days.map((at) => formatDate(at, timeZone)))];
   const isFiltered = period.kind !== 'all' || event !== ALL;
   const showAll = () => {
     setPeriod({ ...period, kind: 'all' });
@@ -88,7 +87,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
       actions={
         <>
           <CsvButton query={{ what: 'report', query }} />
-          <PdfButton name={['report', ...formatDays(toDateInput), ...(event === ALL ? [] : [event])].join('-').slice(0, 64)} />
+          <PdfButton subject={{ what: 'report', query }} />
         </>
       }
     >
@@ -98,7 +97,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
         <ScrollRegion className="reports-body stack-wide printable" aria-label={messages.nav.reports} data-testid="report">
           <header className="report-title only-printed">
             <h2>
-              {view.site.place || view.site.id} · {texts.heading}: {formatDays(formatDate).join(' – ') || texts.allTime}
+              {view.site.place || view.site.id} · {texts.heading}: {dates.join(' – ') || texts.allTime}
             </h2>
             <p>
               {view.events.find(({ id }) => id === event)?.name ?? messages.log.allEvents} ·{' '}

@@ -8,6 +8,7 @@ import type { Payment } from '../../shared/domain/payment';
 import { type AuditStamp, findReplacements } from '../../shared/domain/sales';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { getSiteTime } from '../api/clock';
+import { routeQuery, useQuery } from '../api/queries';
 import { useOverwriteCheck } from '../features/actions/edits';
 import { OnlineDialog } from '../features/actions/OnlineDialog';
 import { useAction } from '../features/actions/useAction';
@@ -39,6 +40,9 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
   const { payment, reversals } = sale;
   const isLive = sale.status === 'live';
   const mayPrint = hasAccess(view.session, PRINT_ACCESS);
+  const mayBeClosed = sale.shift !== null && sale.shift !== view.session.shift?.shift;
+  const { data: isClosed = mayBeClosed } = useQuery({ ...routeQuery('isShiftClosed', sale.shift ?? 0), enabled: mayBeClosed });
+  const isPaymentEditable = isLive && sale.total > 0 && reversals.length === 0 && !isClosed;
   const hints = messages.sales.actionHints;
   const refunded = reversals.reduce((sum, { total }) => sum + total, 0);
   const money = (cents: number) => formatMoney(cents, currency);
@@ -74,7 +78,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
             payment.rounding !== 0 && `${messages.shift.rounding} ${money(payment.rounding)}`,
           )}
           footer={refunded > 0 && <p className="text-warn semibold">{`${messages.reports.refunded} ${money(refunded)}`}</p>}
-          action={isLive && sale.total > 0 ? { label: messages.sales.editPayment, onClick: () => setDialog('correct') } : undefined}
+          action={isPaymentEditable ? { label: messages.sales.editPayment, onClick: () => setDialog('correct') } : undefined}
         />
       </List>
       {groupByEvent(sale.items).map((items) => (

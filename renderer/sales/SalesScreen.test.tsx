@@ -58,7 +58,7 @@ it('shows the amounts and the state of each sale, and prints the selected one', 
   expect(texts('.sale-row [aria-pressed=true]')).toEqual([expect.stringContaining('6-1')]);
   expect(texts('.details-card > header .chip, .details-card li')).toEqual([
     'Partly refunded',
-    '$41.00 · Cash and card $10.00 in cash, $31.00 by card Edit payment Refunded $12.00',
+    '$41.00 · Cash and card $10.00 in cash, $31.00 by card Refunded $12.00',
     '3 × Adult No. 5-6 · not printed No. 5 used No. 7 refunded $36.00',
     '1 × Child No. 8 · not printed $5.00',
     'Total $41.00',
@@ -83,6 +83,13 @@ it.each([
   await open();
   await tap(/Sale.6-1/, /Sale.4-1/, ...taps);
   expect(kiosk.calls('execute')).toMatchObject([{ sale: '4.1', ...request }]);
+});
+
+it.each([true, false])('offers to edit a payment unless its shift is closed: %s', async (isShiftClosed) => {
+  const sale = makeSale({ shift: 77 });
+  await open({ search: { sales: [sale], next: null }, sale, isShiftClosed });
+  await tap(/Sale.4-1/);
+  expect(texts('.details-payment button')).toEqual(isShiftClosed ? [] : [sales.editPayment]);
 });
 
 it('corrects a payment to a part in cash, which is less than the total', async () => {

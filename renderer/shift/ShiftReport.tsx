@@ -72,7 +72,7 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
           <Button icon={Printer} disabled={print.isPending || (latestJob !== undefined && isInProgress(latestJob))} onClick={printReport}>
             {messages.common.print}
           </Button>
-          <PdfButton name={z === null ? `x-report-shift-${shift.shift}` : `z-report-${z}`} />
+          <PdfButton subject={{ what: 'shift', shift: shift.shift, z }} />
         </div>
       </header>
       {queue !== undefined && latestJob !== undefined && (

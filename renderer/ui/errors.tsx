@@ -16,6 +16,8 @@ export interface DisplayError {
 const TYPO_ERROR_CODES: readonly string[] = ['join_code_wrong', 'join_code_malformed', 'backup_code_wrong'];
 
 export function messageError(message: LocalizedMessage): DisplayError {
+  // Its detail names the fields of a request, which mean nothing to a clerk.
+  if (message.code === 'misunderstood') return { code: message.code, format: () => messages.common.invalidEntry };
   return { code: TYPO_ERROR_CODES.includes(message.code) ? null : message.code, format: () => messages.formatMessage(message) };
 }
 

@@ -144,6 +144,13 @@ export const exportSchema = z.discriminatedUnion('what', [
 ]);
 export type ExportQuery = z.infer<typeof exportSchema>;
 
+/** A report that can be saved as a PDF. `z` is a shift's formatted Z number, or null while it is open. */
+export const pdfSubjectSchema = z.discriminatedUnion('what', [
+  z.strictObject({ what: z.literal('report'), query: reportQuerySchema }),
+  z.strictObject({ what: z.literal('shift'), shift: z.int().min(0), z: nameIdSchema.nullable() }),
+]);
+export type PdfSubject = z.infer<typeof pdfSubjectSchema>;
+
 /** Comma-separated values (RFC 4180), with a byte order mark for spreadsheets. */
 export interface CsvFile {
   readonly name: string;

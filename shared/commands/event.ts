@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { MAX_CAPACITY, MAX_RESERVE_PER_EVENT } from '../constants';
+import { MAX_CAPACITY, MAX_PRICE_CENTS, MAX_RESERVE_PER_EVENT } from '../constants';
 import { categorySchema, eventSchema, nameIdSchema, newEventSchema, newIsoTimeSchema } from '../domain/site';
 import type { MoneyFormat } from '../i18n/formatters';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
@@ -188,7 +188,7 @@ function parsePrices(text: string, site: MoneyFormat | null): { category: string
     const [category = '', price, ...extra] = pair.split('=');
     if (price === undefined || extra.length > 0)
       throw new ParseError(`--price is CATEGORY=MONEY, for example adult=12,child=5, not ${quote(pair)}`);
-    return { category: parseCategoryId(category), price: parseAmount(price, `the price of ${category}`, site) };
+    return { category: parseCategoryId(category), price: parseAmount(price, `the price of ${category}`, site, MAX_PRICE_CENTS) };
   });
 }
 

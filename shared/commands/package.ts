@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { MAX_TICKETS_PER_BUY, PACKAGE_NAME_LENGTH_MAX } from '../constants';
+import { MAX_PRICE_CENTS, MAX_TICKETS_PER_BUY, PACKAGE_NAME_LENGTH_MAX } from '../constants';
 import { packageSchema } from '../domain/packageSpec';
 import { describeIssue } from '../domain/site';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
@@ -80,7 +80,7 @@ export const ticketPackage = {
     const packageId = parseNameId(requireOneArgument(positional, `say which package: package ${kind} <id>`), 'package');
     const terms = {
       name: options.get('name'),
-      price: parseOptional(options.get('price'), (amount) => parseAmount(amount, '--price', site)),
+      price: parseOptional(options.get('price'), (amount) => parseAmount(amount, '--price', site, MAX_PRICE_CENTS)),
       tickets: options.get('tickets')?.split(',').map(parseTickets),
       events: parseOptional(options.get('events'), (ids) => (ids === 'any' ? null : ids.split(',').map(parseEventId))),
     };

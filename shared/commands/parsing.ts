@@ -165,11 +165,11 @@ export class CurrencyRequiredError extends Error {}
  * @throws ParseError if the amount is invalid
  * @throws CurrencyRequiredError if `site` is null
  */
-export function parseAmount(text: string, label: string, site: MoneyFormat | null): number {
+export function parseAmount(text: string, label: string, site: MoneyFormat | null, maxCents = MAX_AMOUNT_CENTS): number {
   if (site === null) throw new CurrencyRequiredError();
   const amount = centsSchema.safeParse(parseMoney(text, site));
-  if (amount.success) return amount.data;
-  const [max, example] = [MAX_AMOUNT_CENTS, 1_250].map((cents) => formatPlainAmount(cents, site.currency));
+  if (amount.success && amount.data <= maxCents) return amount.data;
+  const [max, example] = [maxCents, 1_250].map((cents) => formatPlainAmount(cents, site.currency));
   throw new ParseError(`${label} is an amount up to ${max}, for example ${example}, not ${quote(text)}`);
 }
 

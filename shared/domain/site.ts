@@ -192,5 +192,25 @@ export function describeIssue(issue: z.core.$ZodIssue): string {
     (text, step) => (typeof step === 'number' ? `${text}[${step}]` : text ? `${text}.${String(step)}` : String(step)),
     '',
   );
-  return location ? `${location}: ${issue.message}` : issue.message;
+  return location ? `${location}: ${wordIssue(issue)}` : wordIssue(issue);
+}
+
+/** Replaces zod's own messages, which are for programmers. Unlike ours, they begin with a capital. */
+function wordIssue(issue: z.core.$ZodIssue): string {
+  if (!/^[A-Z]/.test(issue.message)) return issue.message;
+  const subject = 'origin' in issue && (issue.origin === 'string' || issue.origin === 'array') ? 'its length ' : '';
+  switch (issue.code) {
+    case 'too_big':
+      return `${subject}must be ${issue.inclusive ? 'at most' : 'less than'} ${issue.maximum}`;
+    case 'too_small':
+      return `${subject}must be ${issue.inclusive ? 'at least' : 'more than'} ${issue.minimum}`;
+    case 'invalid_type':
+      return `is missing, or is no ${issue.expected === 'int' ? 'whole number' : issue.expected}`;
+    case 'invalid_value':
+      return `must be ${issue.values.join(' or ')}`;
+    case 'unrecognized_keys':
+      return `unknown field ${issue.keys.map((key) => JSON.stringify(key)).join(', ')}`;
+    default:
+      return 'is not valid';
+  }
 }

@@ -55,5 +55,6 @@ export function appError<C extends MessageCode>(code: C, ...values: MessageValue
  */
 export function describeError(error: unknown): LocalizedMessage {
   if (error instanceof AppError) return error.said;
+  if (error instanceof Error && error.name === 'ZodError') return localized('misunderstood', error.message);
   return localized('unexpected', error instanceof Error ? error.message : String(error));
 }

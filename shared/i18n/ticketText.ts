@@ -65,3 +65,8 @@ export function parseId(text: string): string {
 export function formatZNumber({ z, tag }: { readonly z: number; readonly tag?: string }): string {
   return tag === undefined ? String(z) : `${z}-${tag}`;
 }
+
+/** Names an X or Z report in the name of a file. `z` is from `formatZNumber`, or null while the shift is open. */
+export function nameShiftReport({ shift, z }: { readonly shift: number; readonly z: string | null }): string {
+  return z === null ? `x-report-shift-${shift}` : `z-report-${z}`;
+}

@@ -2,7 +2,7 @@ import { FileDown, FileSpreadsheet, Hourglass, type LucideIcon, Monitor, Usb } f
 import { useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { Drive } from '../../../shared/api/backups';
-import type { ExportQuery } from '../../../shared/api/reports';
+import type { ExportQuery, PdfSubject } from '../../../shared/api/reports';
 import { call } from '../../api/call';
 import { windowMode } from '../../api/queries';
 import { messages } from '../../messages';
@@ -20,9 +20,9 @@ export function CsvButton({ query, label = messages.exports.csv }: { query: Expo
   return <ExportButton icon={FileSpreadsheet} label={label} save={save} />;
 }
 
-export function PdfButton({ name }: { name: string }) {
+export function PdfButton({ subject }: { subject: PdfSubject }) {
   const save = async (drive: string | null) => {
-    const file = await call('exportPdf', { name, drive });
+    const file = await call('exportPdf', { subject, drive });
     toast(messages.exports.saved(file), { file });
   };
   return <ExportButton icon={FileDown} label={messages.exports.pdf} save={save} />;

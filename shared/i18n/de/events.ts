@@ -80,7 +80,7 @@ export const events: Catalogue['events'] = {
   more: 'Weitere Einstellungen',
   noReentry: 'Kein Wiedereinlass',
   noReserve: 'Kein Verkauf ohne Netz',
-  priceIn: (currency) => `Betrag in ${currency}`,
+  priceIn: (currency) => `Preis in ${currency}`,
   quota: 'Kontingent',
   categoryName: (n) => `Name von Preis ${n}`,
   categoryPrice: (n) => `Betrag von Preis ${n}`,

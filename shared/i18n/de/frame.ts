@@ -33,6 +33,7 @@ export const common: Catalogue['common'] = {
   },
   pages: { label: 'Seite', previous: 'Vorige Seite', next: 'Nächste Seite', position: (page, last) => `${page} von ${last}` },
   print: 'Drucken',
+  invalidEntry: 'Eine Eingabe ist zu lang, zu groß oder hier nicht erlaubt. Bitte korrigieren und erneut versuchen.',
   refund: 'Erstatten',
   name: 'Name',
   chooseFile: 'Datei wählen',

@@ -79,7 +79,7 @@ export const events = {
   more: 'More settings',
   noReentry: 'No re-entry',
   noReserve: 'No offline reserve',
-  priceIn: (currency: string) => `Amount in ${currency}`,
+  priceIn: (currency: string) => `Price in ${currency}`,
   quota: 'Quota',
   categoryName: (n: number) => `Name of price ${n}`,
   categoryPrice: (n: number) => `Amount of price ${n}`,

@@ -32,6 +32,7 @@ export const common = {
   },
   pages: { label: 'Page', previous: 'Previous page', next: 'Next page', position: (page: number, last: number) => `${page} of ${last}` },
   print: 'Print',
+  invalidEntry: 'Something that you entered is too long, too large or not allowed here. Correct it, and try again.',
   refund: 'Refund',
   name: 'Name',
   chooseFile: 'Choose a file',
