@@ -241,6 +241,16 @@ test('a site is created by touch and sells, and its backup is restored by touch 
   expect(await readFile(path.join(machine.home, 'config/autostart/quorum-kiosk.desktop'), 'utf8')).toMatch(/^Exec="(.+)"\nTryExec=\1$/m);
   const installation = { site: 'hall', kiosk: 1, kioskMode: false, startAtLogin: true, language: 'en', printsAtOnce: true };
   expect(await readInstallation(machine.quorumHome)).toMatchObject({ value: installation });
+  await test.step('a manager changes how the machine starts', async () => {
+    await goToScreen(kioskPage, 'Kiosks');
+    await tapButtons(kioskPage, 'Edit: This machine', ...MANAGER.pin, /^(Approve|Continue)$/);
+    for (const name of [/^Full screen/, 'Start at login']) await tap(kioskPage.getByRole('checkbox', { name }));
+    await auditScreen(kioskPage, 'this machine');
+    await tapButtons(kioskPage, 'Save');
+    await expect(kioskPage.getByText('Does not start at login')).toBeVisible();
+    expect(await readInstallation(machine.quorumHome)).toMatchObject({ value: { ...installation, kioskMode: true, startAtLogin: false } });
+    await expect(readFile(path.join(machine.home, 'config/autostart/quorum-kiosk.desktop'))).rejects.toThrow('ENOENT');
+  });
 
   await backUp('evening');
   await machine.kill();

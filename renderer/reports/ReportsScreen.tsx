@@ -243,8 +243,8 @@ function Breakdowns({ report, site: { currency, timeZone } }: { report: SalesRep
     toTable(texts.perKiosk, report.kiosks, ({ kiosk, name }) => messages.flows.kioskName(kiosk, name)),
     toTable(timeTitle, times, ({ from }) => formatTime(from, timeZone)),
   ];
-  // A single row would only repeat the totals, so the screen shows just its name.
-  const singles = tables.filter(({ rows }) => rows.length === 1);
+  // A single row would only repeat the totals, so the screen shows just its name. An hour says nothing without its figures.
+  const singles = tables.filter(({ title, rows }) => rows.length === 1 && title !== timeTitle);
   return (
     <>
       {singles.length > 0 && (

@@ -328,6 +328,8 @@ describe('a wrong line is refused, and the message says what would be right', ()
     ['recover', 'say which site, to show that it is meant: recover <site>'],
     ['buy 1 --pay cheque', 'a payment is cash, card, free or cash=MONEY,card, not "cheque"'],
     ['buy 1 --pay card --given 5', '--given is for cash; leave it out, or --pay card'],
+    ['event change match --price adult=200000', 'the price of adult is an amount up to 100000.00, for example 12.50, not "200000"'],
+    ['package change family --price 200000', '--price is an amount up to 100000.00, for example 12.50, not "200000"'],
     ['buy 1 --given 5.555', '--given is an amount up to 20000000.00, for example 12.50, not "5.555"'],
     ['reprint', 'say which sale: reprint <sale>, for example reprint 12-1'],
     ['reprint 12', '"12" is not a valid sale: it has a slot and a number, for example 12-1'],
