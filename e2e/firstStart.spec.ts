@@ -243,7 +243,7 @@ test('a site is created by touch and sells, and its backup is restored by touch 
   expect(await readInstallation(machine.quorumHome)).toMatchObject({ value: installation });
   await test.step('a manager changes how the machine starts', async () => {
     await goToScreen(kioskPage, 'Kiosks');
-    await tapButtons(kioskPage, 'Edit: This machine', ...MANAGER.pin, /^(Approve|Continue)$/);
+    await tapButtons(kioskPage, 'Edit: This machine', ...MANAGER.pin, 'Continue');
     for (const name of [/^Full screen/, 'Start at login']) await tap(kioskPage.getByRole('checkbox', { name }));
     await auditScreen(kioskPage, 'this machine');
     await tapButtons(kioskPage, 'Save');

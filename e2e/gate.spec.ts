@@ -27,7 +27,7 @@ import {
 import { auditScreen, expectCleanLayout } from './helpers/looks';
 import { pressInRow } from './helpers/manage';
 import { middayArgs } from './helpers/timeZone';
-import { typeByTouch } from './helpers/touch';
+import { keyboard, tapButtons, typeByTouch } from './helpers/touch';
 
 test.use({ site: ['--event', 'match=5:1200', ...middayArgs()] });
 
@@ -132,7 +132,7 @@ test('the gate admits the codes and cards of guest lists, and a bank card leaves
   await importList('Presale', [...presale, 'A-REFUND1']);
   await importList('Presale', presale);
   const STUDENTS = 'Students of the University, fall quarter';
-  await importList(STUDENTS, ['912345678', '900000001', '900000002', '900000003', '91234', '91235']);
+  await importList(STUDENTS, ['912345678', '900000001', '900000002', '900000003', '91234', '91235', 'KA501']);
   // A reader's pause between keys in ms, and a code for it. A long one must be fast, because no key can claim to be older than the page.
   const READERS = [5, 34, 50, 80, 125, 135, 200, 300].flatMap((pauseMs, index) =>
     [`7${index}001`, `710${index}001`, index % 2 === 0 ? `${index}-1001` : `${index}yZ-`.repeat(pauseMs < 50 ? 64 : 4)].map((code) => ({
@@ -264,6 +264,9 @@ test('the gate admits the codes and cards of guest lists, and a bank card leaves
     await press(page, 'By number', ...'91235');
     await expectCleanLayout(page, 'student-by-number');
     await press(page, 'Check in');
+    await expectEntry('Checked in (manual)');
+    await tapButtons(page, 'By number', 'Letters');
+    await tapButtons(keyboard(page), ...'ka', '123', ...'501', /^Enter/);
     await expectEntry('Checked in (manual)');
     await page.getByText('Check out', { exact: true }).click();
     await typeAsScanner(page, swipe('900000003'));

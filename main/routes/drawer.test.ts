@@ -78,7 +78,13 @@ async function createKiosk(drives: readonly Drive[] = []) {
     exportFolder: tempPath('exports'),
     getPrintDeps: () => ({ language: 'en', site: VENUE_SETTINGS }),
     desktop: { printWindowToPdf: async () => new Uint8Array(1) },
-    kiosk: { service: { handle, acknowledge() {}, format: VENUE_SETTINGS, view: () => ({}) }, session, reports, actions, backups },
+    kiosk: {
+      service: { handle, acknowledge() {}, format: VENUE_SETTINGS, view: () => ({ site: VENUE_SETTINGS, events: [], kiosks: [] }) },
+      session,
+      reports,
+      actions,
+      backups,
+    },
   } as unknown as RouteDeps);
   await session.signIn('ann', MIA.pin);
   const execute = (request: object) => routes.execute.handle(request as never);

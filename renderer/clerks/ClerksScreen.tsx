@@ -20,6 +20,7 @@ import { Checkbox, FieldGroup, NameField } from '../ui/fields';
 import { Initials } from '../ui/Initials';
 import { List, ListRow } from '../ui/List';
 import { EmptyState, Page } from '../ui/layout';
+import { AllButton, bindTicks } from '../ui/ticks';
 
 export function ClerksScreen({ view }: { view: KioskView }) {
   /** The clerk whose dialog is open, or null. A new clerk has no id. */
@@ -90,6 +91,10 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
   const { pin } = pins;
   const { run, busy, error, dialog } = useAction(onClose);
   const isPinValid = clerk === null ? pin.length >= PIN_DIGITS_MIN : pin === '' || isPinConfirmed(pins);
+  const permissionTicks = bindTicks<Permission>(
+    (permission) => permissions.includes(permission),
+    (some, checked) => edit(Object.fromEntries(some.map((permission) => [permission, checked]))),
+  );
   const isPinTooEasy = hasManagerPermission({ permissions }) && isTrivialPin(pin);
   const pinError = isPinTooEasy ? messages.setUp.trivialPin : null;
   const canSubmit = name.trim() !== '' && isPinValid && !isPinTooEasy && !busy;
@@ -122,13 +127,9 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
         <NameField maxLength={60} value={name} onValue={(name) => edit({ name })} />
         <FieldGroup className="options" label={messages.clerks.permissionsLabel}>
           {PERMISSIONS.map((permission) => (
-            <Checkbox
-              key={permission}
-              label={messages.clerks.permissions[permission]}
-              checked={permissions.includes(permission)}
-              onChecked={(checked) => edit({ [permission]: checked })}
-            />
+            <Checkbox key={permission} label={messages.clerks.permissions[permission]} {...permissionTicks([permission])} />
           ))}
+          <AllButton ticks={permissionTicks} rows={PERMISSIONS} />
         </FieldGroup>
         {clerk === null ? (
           <PinField

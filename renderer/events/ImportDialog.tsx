@@ -32,6 +32,7 @@ import { SelectField, TextField } from '../ui/fields';
 import { capitalize, formatEventStart } from '../ui/format';
 import { List, ListRow } from '../ui/List';
 import { EmptyState, ScrollRegion, StatusLine } from '../ui/layout';
+import { AllButton, bindTicks } from '../ui/ticks';
 import { GameRow } from './GameRow';
 import { createNewEventForm, TicketFields } from './TicketFields';
 
@@ -192,7 +193,6 @@ export function ImportSteps({
 
   const placeCounts = countOccurrences(upcoming.map(({ entry }) => entry.place).filter(Boolean));
   const newGames = listed.filter(({ status, similar }) => status === 'new' && similar.length === 0);
-  const areAllSelected = newGames.every(isChosen);
   const notes = [
     plan.games.length > upcoming.length && texts.pastOmitted(plan.games.length - upcoming.length),
     calendar.unreadable.length > 0 && texts.unreadable(calendar.unreadable.join(', ')),
@@ -216,9 +216,7 @@ export function ImportSteps({
           ]}
           onChange={(place) => setFilter({ ...filter, place })}
         />
-        <Button disabled={newGames.length === 0} onClick={() => select(newGames, !areAllSelected)}>
-          {areAllSelected && newGames.length > 0 ? texts.selectNone : texts.selectAll(newGames.length)}
-        </Button>
+        <AllButton ticks={bindTicks(isChosen, select)} rows={newGames} />
       </div>
       <ScrollRegion className="scroll stack fill" aria-label={texts.games}>
         <List>

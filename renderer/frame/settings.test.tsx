@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import type { Startup } from '../../shared/api/assistant';
 import type { Settings } from '../../shared/api/settings';
 import { GateScreen } from '../gate/GateScreen';
@@ -7,10 +7,15 @@ import { MachineSettings } from '../kiosks/MachineSettings';
 import { messages } from '../messages';
 import { Printers } from '../printing/Printers';
 import { ANN, fill, kiosk, makePrintQueue, makeSession, makeView, render, tap } from '../testing';
-import { Header } from './Header';
+import { App, startStores } from './App';
+
+beforeEach(() => {
+  document.body.innerHTML = '<div id="root"></div>';
+  return startStores();
+});
 
 const inMenu = (choice: string) => async () => {
-  await render(<Header>{null}</Header>, { textSizes: [100, 125] });
+  await render(<App />, { textSizes: [100, 125] });
   await tap(/: shift, lock and sign out$/, /^Language and appearance/, choice);
 };
 
@@ -45,6 +50,6 @@ const STARTUP_LABELS: Record<keyof Startup, RegExp> = { kioskMode: /^Full screen
 it.each(Object.entries(STARTUP_LABELS))('a manager changes %s, with the PIN', async (name, label) => {
   const startup = { kioskMode: true, startAtLogin: true };
   await render(<MachineSettings />, { startup, checkManager: undefined });
-  await tap('Edit: This machine', ...'4711', /^(Approve|Continue)$/, label, 'Save');
+  await tap('Edit: This machine', ...'4711', 'Continue', label, 'Save');
   expect(kiosk.calls('setStartup')).toEqual([{ ...startup, [name]: false, approval: { clerk: ANN.id, pin: '4711' } }]);
 });

@@ -77,7 +77,7 @@ export function FilterFields({ filters, answers, unanswered, onChange, onSubmit 
               {values.map((entry) => (
                 <Checkbox key={entry.value} label={formatCounted(entry)} {...ticks([entry.value])} />
               ))}
-              {values.length > 2 && <AllButton ticks={ticks} rows={getAllValues(filter)} />}
+              {values.length > 2 && <AllButton ticks={ticks} rows={[...getAllValues(filter)]} />}
               {problem !== undefined && (
                 <p className="dialog-warning">
                   <ErrorText error={messageError(problem)} />

@@ -1,9 +1,10 @@
 import { act, waitFor } from '@testing-library/react/pure';
 import fc from 'fast-check';
 import type { ComponentProps } from 'react';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Amounts } from '../../../shared/api/actions';
 import type { SaleView } from '../../../shared/api/service';
+import { interceptScans } from '../../input/useScan';
 import {
   cleanUp,
   isDisabled,
@@ -111,6 +112,9 @@ it.each([
   ['all', {}, ALL],
 ])('adds a scanned ticket to %s, and no scan unticks', async (_name, props, expected) => {
   await render(dialog(props), { search: { sales: [SALE], next: null, scanned: scans(0)[0]! } });
+  const listen = vi.spyOn(document, 'addEventListener');
+  interceptScans();
+  for (const listener of listen.mock.calls) onTestFinished(() => document.removeEventListener(...listener));
   for (const count of [1, 2]) {
     await act(async () => typeAsScanner(`QK3${'A'.repeat(140)}`));
     await waitFor(() => expect(kiosk.calls('search')).toHaveLength(count));
