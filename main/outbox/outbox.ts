@@ -229,12 +229,11 @@ export class Outbox extends EventEmitter<{ change: []; finish: [Action] }> {
    * because identical sales are common.
    */
   private duplicatesPendingAction(command: Command): boolean {
+    if (command.op === 'buy') return false;
     // Treat all shift commands as identical, because a clerk who repeats a cash pay-out may type a different reason.
     const fingerprint = (candidate: Command) => (candidate.op === 'shift' ? candidate.op : commandFingerprint(candidate).toLowerCase());
     const openCommands = [...this.byId.keys()].flatMap((id) => this.findPendingCommand(id) ?? []);
-    return (
-      command.op !== 'buy' && openCommands.some((other) => other.clerk === command.clerk && fingerprint(other) === fingerprint(command))
-    );
+    return openCommands.some((other) => other.clerk === command.clerk && fingerprint(other) === fingerprint(command));
   }
 
   private notify(): void {

@@ -349,6 +349,7 @@ export class ClerkSession {
 const OPS_ALLOWED_IF_CLERKS_UNKNOWN: ReadonlySet<Operation> = new Set(['show', 'status', 'trace', 'help', 'verify', 'stop', 'exit']);
 /** A kiosk whose log has no clerks keeps selling while it is offline, although the site may have got some meanwhile. */
 const SELLING_OPS: ReadonlySet<Operation> = new Set(['buy', 'print', 'confirm']);
+const OPS_WITHOUT_FRESH_PIN: ReadonlySet<Operation> = new Set(['show', 'status', 'trace', 'cancel', 'stop', 'exit']);
 
 /** Reports whether a request is meant to restore a majority. Such a request can't wait for a majority to confirm that there are no clerks. */
 function restoresMajority(request: Request): boolean {
@@ -379,7 +380,7 @@ function needsFreshPin(request: Request, permission: RequiredPermission, clerks:
     case 'change':
       return request.change !== 'leader';
     default:
-      return permission === 'kiosks' && !['show', 'status', 'trace', 'cancel', 'stop', 'exit'].includes(request.op);
+      return permission === 'kiosks' && !OPS_WITHOUT_FRESH_PIN.has(request.op);
   }
 }
 

@@ -66,10 +66,8 @@ export function addMissingGates(response: Extract<Response, { ok: true }>, { fee
     return add(response, response.attendance.length > 0 ? response.attendance : engine.tickets.inventory.ids.map((event) => ({ event })));
   if (response.op === 'admit') return add(response, response.offline ? [] : [response]);
   if (response.op !== 'show') return response;
-  return add(
-    response,
-    response.state.events.flatMap(({ id, inside }) => (inside === undefined ? [] : { event: id })),
-  );
+  const gated = response.state.events.flatMap(({ id, inside }) => (inside === undefined ? [] : { event: id }));
+  return add(response, gated);
 }
 
 /** Takes the clerk's word for the time, after the clock of a cut-off kiosk has jumped. */

@@ -20,7 +20,7 @@ function describeWait(change: string, { peers, members = [1, 2, 3], awaitedVoter
     ...log,
     members: members.map((node) => ({ node })),
     peers: Object.entries(peers).map(([node, peer]) => ({ node: Number(node), isReachable: true, ...log, ...peer })),
-  } as unknown as ChangeFacts['replica'];
+  };
   const spec = { kind, kiosk: Number(kiosk) } as MembershipChangeSpec;
   const step = findStep(spec, { replica, self: 1, firstSlot: 1, awaitedVoters, chosenSlot: chosenSlot ?? null });
   return formatProgress({ ok: true, op: 'change', requestId: 'a', kiosk: spec.kiosk, ...step }, (id) => `start ${id}`);

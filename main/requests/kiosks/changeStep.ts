@@ -7,7 +7,10 @@ import { ALPHA } from '../../paxos';
 export type ChangeStep = Pick<ProgressResponse, 'progress' | 'percent' | 'awaited' | 'silent'>;
 
 export interface ChangeFacts {
-  readonly replica: Pick<EngineView, 'members' | 'peers' | 'applied' | 'commitIndex'>;
+  readonly replica: Pick<EngineView, 'applied' | 'commitIndex'> & {
+    readonly members: readonly { readonly node: KioskId }[];
+    readonly peers: readonly Pick<EngineView['peers'][number], 'node' | 'isReachable' | 'applied' | 'commitIndex' | 'firstSlot'>[];
+  };
   readonly self: KioskId;
   /** The first slot of this kiosk's history. */
   readonly firstSlot: Slot;

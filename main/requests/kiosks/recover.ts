@@ -13,11 +13,12 @@ import type { HandlerDeps } from '../handler';
  * reach a majority, was retired or stolen, or would commit an entry that it can't apply.
  */
 export async function handleRecover({ site, unseen = [], nothingSince }: RecoverRequest, deps: HandlerDeps): Promise<Response> {
+  const { self, files, engine, driver } = deps;
   const refuse = refusalFactory('recover');
-  const problem = deps.engine.problem ?? deps.engine.otherLog;
+  const problem = engine.problem ?? engine.otherLog;
   if (problem !== null) return refuse('faulty', toMessageFields(problem));
-  const replica = deps.driver.view();
-  if (site !== deps.files.site.site) return refuse('bad_request', messageFields('other_site', deps.files.site.site, site));
+  const replica = driver.view();
+  if (site !== files.site.site) return refuse('bad_request', messageFields('other_site', files.site.site, site));
   if (replica.members.length === 0) return refuse('not_allowed', messageFields('no_log'));
   // A removed kiosk never reaches a majority, even if the site is healthy, so it can't tell whether a recovery is needed.
   if (deps.feed.view.role === 'removed') return refuse('not_allowed', messageFields('recover_removed'));
@@ -25,30 +26,25 @@ export async function handleRecover({ site, unseen = [], nothingSince }: Recover
   // Recovery is not possible while this kiosk is catching up, because a snapshot may be about to replace its log.
   if (replica.catchUpProgress !== null) return refuse('not_allowed', messageFields('recover_while_fetching'));
   try {
-    deps.engine.rehearseRecovery();
+    engine.rehearseRecovery();
   } catch (error) {
     return refuse('not_allowed', toMessageFields(describeError(error)));
   }
-  const events = deps.engine.tickets.events();
+  const events = engine.tickets.events();
   const eventIds = events.map(({ id }) => id);
   const unknownEntry = unseen.find(({ event }) => !eventIds.includes(event));
   if (unknownEntry !== undefined) return refuse('unknown_event', unknownEventMessage(unknownEntry.event, eventIds));
-  const unreachableKiosks = replica.members.map(({ node }) => node).filter((kiosk) => kiosk !== deps.self.id);
+  const unreachableKiosks = replica.members.map(({ node }) => node).filter((kiosk) => kiosk !== self.id);
   const missingEvents = events.filter((event) => countUnsold(event) > 0 && !unseen.some((entry) => entry.event === event.id));
   if (nothingSince !== true && missingEvents.length > 0) {
     const eventsToAsk = missingEvents.map((event) => ({ id: event.id, n: suggestUnseenCount(countUnsold(event)) }));
     return refuse('bad_request', messageFields('recover_asks', site, eventsToAsk, unreachableKiosks));
   }
-  deps.driver.dispatch({
-    type: 'recover',
-    at: deps.engine.siteTime,
-    tag: generateLogTag(),
-    ...(unseen.length === 0 ? {} : { unseen }),
-  });
-  const { generation } = deps.driver.view();
-  deps.log(`RECOVERY: generation ${generation} of the site begins at kiosk ${deps.self.id}`);
+  driver.dispatch({ type: 'recover', at: engine.siteTime, tag: generateLogTag(), ...(unseen.length === 0 ? {} : { unseen }) });
+  const { generation } = driver.view();
+  deps.log(`RECOVERY: generation ${generation} of the site begins at kiosk ${self.id}`);
   // Reconnect to all peers, because the log's id is part of the handshake.
   deps.links.relink();
-  if (!(await deps.driver.saveCommitIndex(DEFAULT_REQUEST_TIMEOUT_MS))) return refuse('timeout', messageFields('recovery_not_saved'));
+  if (!(await driver.saveCommitIndex(DEFAULT_REQUEST_TIMEOUT_MS))) return refuse('timeout', messageFields('recovery_not_saved'));
   return { ok: true, op: 'recover', generation, away: unreachableKiosks };
 }

@@ -64,14 +64,8 @@ export class Reprinter {
       return refuse('not_allowed', toMessageFields(describeError(error)));
     }
     const replacements = matches.filter((ticket) => isReplacementPrint(sale, ticket)).length;
-    const response: ReprintResponse = {
-      ok: true,
-      op: 'reprint',
-      requestId,
-      sale: sale.sale,
-      copies: matches.map(({ copy }) => copy),
-      ...(replacements > 0 && { replacements }),
-    };
+    const counts = { copies: matches.map(({ copy }) => copy), ...(replacements > 0 && { replacements }) };
+    const response: ReprintResponse = { ok: true, op: 'reprint', requestId, sale: sale.sale, ...counts };
     this.responses.set(requestId, response);
     if (this.responses.size > CACHED_RESPONSES_MAX) this.responses.delete(this.responses.keys().next().value!);
     return response;
