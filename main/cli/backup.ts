@@ -22,8 +22,8 @@ export function defineSubcommand(command: Command, installedSite?: string): void
     .description(
       'Writes everything that was sold into one file, which can be checked (audit) and restored (restore). The kiosk can sell ' +
         "meanwhile; later sales are in the next backup. The history is checked first, and the file is signed with the kiosk's key. " +
-        "An old backup of that name is replaced once the new one is complete. It includes this kiosk's offline sales and scans. Those of " +
-        'another kiosk are included once that one has reported them.\n\n' +
+        "An old backup of that name is replaced once the new one is complete. It includes this kiosk's offline work. That of " +
+        'another kiosk is included once that one has reported it.\n\n' +
         "A backup has no secret keys, but it has all sales, and clerks' PINs as hashes, which can be guessed. So encrypt every " +
         'backup that leaves this machine. Nobody can open it without the code, so keep a copy of the code, but not with the backups.',
     )

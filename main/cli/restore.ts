@@ -20,6 +20,7 @@ import { loadSite, siteFilePath } from '../site/load';
 import { noteDataFolder } from '../site/localKiosks';
 import { quotePath } from '../site/remedies';
 import { exists } from '../storage/files';
+import { escapeControls } from '../terminal';
 import { CommandError, print, printError, UsageError, unwrap } from './command';
 import { createDataOption, createFingerprintOption, createSiteOption, type PathOptions, parseKioskId, parsePath } from './options';
 
@@ -77,7 +78,7 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options, in
   const { later, uncompared } = await compareWithOtherBackups(inspected, await findBackups());
   if (later !== null)
     printError(
-      `warning: this backup has ${pluralize(summary.sales, 'sale')}, and ends before ${later.path}, which has ${later.sales}: restore that one, unless you distrust it${audit.offline + audit.offlineScans > 0 ? ', and then import this one for its offline sales' : ''}`,
+      `warning: this backup has ${pluralize(summary.sales, 'sale')}, and ends before ${later.path}, which has ${later.sales}: restore that one, unless you distrust it${inspected.offlineWork.stages.flat().length > 0 ? ', and then import this one for its offline work' : ''}`,
     );
   if (uncompared > 0)
     printError(`note: ${uncompared} of the other backups need another code, are damaged or took too long, and may be newer`);
@@ -105,6 +106,6 @@ function printRestoreResult(data: string, { slot, generation, offline, offlineSc
   if (signer !== null) print(formatSigner(signer));
   if (offline > 0) print(`${offline} offline sales were entered into the log`);
   if (offlineScans > 0) print(`${pluralize(offlineScans, 'offline scan')} entered into the log`);
-  for (const note of notes) print(`note: ${note}`);
+  for (const note of notes) print(`note: ${escapeControls(note)}`);
   for (const { event, n } of heldBack) print(`${n} of ${event} are held back from sale`);
 }

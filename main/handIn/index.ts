@@ -1,10 +1,11 @@
 export { listLedgers, peekAtLog, readHistory, readStoredLog, type StoredHistory } from './dataFolder';
 export { writeList } from './differences';
 export { enterHandIn, type HandInReport, hasDataOfSite, summarizeHandIn } from './enter';
-export { type HandIn, handInSchema } from './handIn';
-export { isOfSite } from './ledgers';
+export { type HandedInLedger, type HandIn, handedInLedgerSchema, handInSchema } from './handIn';
+export { isOfSite, type LedgerPlan, listImportedSales, planLedgers } from './ledgers';
 export { OldLedgers } from './oldLedgers';
 export type { Receiver } from './plan';
-export { NOTHING_UNLOGGED, readHandIn, readLedgerHandIn, toHandIn, type Unlogged } from './read';
+export { NOTHING_UNLOGGED, readHandIn, readLedgerHandIn, toHandedInLedger, toHandIn, toLedgers, type Unlogged } from './read';
+export { buildEntries } from './stages';
 export { countNews, type HandInSummary } from './summary';
 export { findUncertain } from './uncertain';

@@ -1,78 +1,147 @@
-import { stat } from 'node:fs/promises';
-import path from 'node:path';
-import type { Refusal, Response } from '../../shared/api/responses';
-import type { ImportCommand } from '../../shared/commands/import';
-import type { OfflineSalesReport } from '../../shared/commands/settle';
+/** What a ledger brings back into a log. A hand-in, a backup, a restore and a kiosk that has set its data aside all ask `planLedgers`. */
+import { z } from 'zod';
+import type { KioskId } from '../../shared/ballot';
+import type { SaleHistory } from '../../shared/domain/handIn';
+import type { RequestId } from '../../shared/domain/ids';
 import type { ReserveSale } from '../../shared/domain/reserves';
-import type { LedgerRecord, OfflineCommand } from '../log/ledger';
-import { readLedger } from '../storage';
-import { deriveReserveId, type Ledger, type Tickets } from '../tickets';
+import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
+import type { CommandRecord, LedgerRecord, OfflineCommand } from '../log/ledger';
+import { deriveReserveId, findTicketIndex, Ledger, listFollowUps, splitPage, type Tickets } from '../tickets';
+import type { HandedInLedger, HandIn } from './handIn';
 
-/** The fields that every command has. */
-export type BaseFields = Pick<ImportCommand, 'requestId' | 'kiosk' | 'clerk' | 'issued' | 'at' | 'approver'>;
-
-/** The log's reports on the sales that were submitted, and the refusal that stopped the rest, if any. */
-interface ImportOutcome {
-  readonly reports: readonly OfflineSalesReport[];
-  readonly refusal: Refusal | null;
+export interface PlannedImport {
+  readonly op: 'import';
+  readonly sale: ReserveSale;
+  readonly history?: SaleHistory;
+  /** How many tickets of a known sale were printed there. The command makes their codes valid. */
+  readonly printed?: number;
+  /** The command that opened the sale's shift offline. The shift has no number until the log has that. */
+  readonly opening?: RequestId | undefined;
 }
 
-/** How many sales are in flight at once. They share a few entries, and a clerk's sale never waits for more of them. */
-const SALES_IN_FLIGHT_MAX = 100;
+/** A command without the fields that it gets when it is sent. */
+export type PlannedCommand = PlannedImport | OfflineCommand | { readonly op: 'stolen'; readonly kiosk: KioskId };
 
-/** Submits a command for each item, many at a time. They may be applied in any order. */
-export async function submitAll<T>(items: readonly T[], submit: (item: T) => Promise<Response>): Promise<ImportOutcome> {
-  const reports: OfflineSalesReport[] = [];
-  for (let start = 0; start < items.length; start += SALES_IN_FLIGHT_MAX) {
-    const responses = await Promise.all(items.slice(start, start + SALES_IN_FLIGHT_MAX).map(submit));
-    for (const response of responses) if (response.ok && response.op === 'import') reports.push(response);
-    const refusal = responses.find((response) => !response.ok);
-    if (refusal !== undefined) return { reports, refusal };
+export interface LedgerPlan {
+  /** The commands of a stage may be applied in any order, but only after those of the stages before it. */
+  readonly stages: (readonly PlannedCommand[])[];
+  /** The sales whose events the log lacks. Each has a command that raises its alarm, unless it has that alarm already. */
+  readonly lost: PlannedImport[];
+  /** English lines about what the commands leave out. */
+  readonly notEntered: string[];
+  /** What is damaged, forged or of another site, and so can't be entered. */
+  readonly warnings: LocalizedMessage[];
+}
+
+interface Origin extends Pick<HandIn, 'kiosk'> {
+  /** Oldest first. */
+  readonly ledgers: readonly HandedInLedger[];
+  /** The uid of the site that takes the ledgers. */
+  readonly uid: string;
+  /** Whether they were written beside this very log. Another log may have given a guest's number to another code. */
+  readonly isOwnLog: boolean;
+}
+
+/** Plans what a state lacks of each ledger: its shifts, then its sales, and then its prints and scans. It changes nothing. */
+export function planLedgers(tickets: Tickets, { ledgers, kiosk, uid, isOwnLog }: Origin): LedgerPlan {
+  const plan: LedgerPlan = { stages: [], lost: [], notEntered: [], warnings: [] };
+  // Two ledgers may be copies of each other. And two sales may have one id, if a disk was restored from a copy.
+  const seen = new Set<string>();
+  const isFirstSight = (key: string) => seen.size < seen.add(key).size;
+  for (const { file, records, missingRecords, missingSales } of ledgers) {
+    const note = ({ length }: readonly unknown[], what: string) => length > 0 && plan.notEntered.push(`${file}: ${what}: ${length}`);
+    const owner = isOfSite(records, tickets, uid) ? (kiosk ?? records.map(findKiosk).find(Boolean)) : null;
+    const unreported = records.filter((record) => isUnreported(tickets, record));
+    const forged = unreported.filter((record) => !mayBeOf(owner, record));
+    if (missingRecords.length > 0)
+      plan.warnings.push(localized('ledger_in_part', file, missingRecords.join(', '), missingSales.join(', ')));
+    if (forged.length > 0) plan.warnings.push(localized('hand_in_unread', file));
+    note(forged, 'records that are left out, because they are not the offline work of its own kiosk');
+
+    const allowed = unreported.filter((record) => mayBeOf(owner, record));
+    const ledger = new Ledger(() => tickets, allowed);
+    const openings = new Map(records.flatMap((record) => (record.t === 'sale' ? [[record.sale.sale, record.opening]] : [])));
+    const sales = ledger
+      .unreportedSales()
+      .filter(({ sale, secret }) => isFirstSight(`${sale} ${secret}`))
+      .map((sale): PlannedImport => ({ op: 'import', sale: ledger.toImportedSale(sale), opening: openings.get(sale.sale) }));
+    const isLost = (sale: ReserveSale | null) => sale !== null && listLostEvents(tickets, sale).length > 0;
+    const commands = allowed
+      .flatMap((record) => (record.t === 'command' ? withoutFirstPrints(tickets, ledger, record) : []))
+      .flatMap((command) => listUnreported(tickets, command))
+      // The prints and scans of a lost sale wait for it.
+      .filter((command) => command.op === 'shift' || !isLost(ledger.findUnreportedSale(command.sale ?? '')))
+      .filter(({ requestId }) => isFirstSight(requestId));
+    const isOfOtherLog = (command: OfflineCommand) => 'list' in command && !isOwnLog;
+    for (const command of commands) if (command.op === 'shift') plan.stages.push([command]);
+    plan.stages.push(sales.filter(({ sale }) => !awaitsEvent(tickets, sale)));
+    for (const command of commands) if (command.op !== 'shift' && !isOfOtherLog(command)) plan.stages.push([command]);
+    for (const command of sales) if (isLost(command.sale)) plan.lost.push(command);
+
+    const unprinted = sales.filter(({ sale }) => sale.confirmed?.includes(false));
+    const withoutShift = [...openings].filter(([sale, opening]) => opening !== undefined && tickets.sales.find(sale)?.shift === null);
+    note(commands.filter(isOfOtherLog), 'scans of guest lists that are left out, so these guests are not counted and can enter again');
+    note(unprinted, 'sales with unprinted tickets, which now print as marked copies, because these data may be older than their print');
+    note(withoutShift, 'sales that were entered earlier without their shift, so its Z report will be over by their cash');
   }
-  return { reports, refusal: null };
+  return plan;
 }
 
-/** Submits a ledger's unreported shifts, then the sales that `listSales` returns, then the prints and scans of sales that the log has. */
-export async function importRecords(
-  ledger: Ledger,
-  listSales: () => readonly ReserveSale[],
-  buildBaseFields: () => BaseFields,
-  submit: (command: OfflineCommand | ImportCommand) => Promise<Response>,
-  engine: { readonly tickets: Tickets },
-): Promise<ImportOutcome> {
-  const submitCommands = async (isDue: (command: OfflineCommand) => boolean) => {
-    for (const command of ledger.unreportedCommands().filter(isDue)) {
-      const response = await submit(command);
-      // A command, such as a scan, counts as imported even if it is refused, provided that the log has recorded the refusal.
-      if (!response.ok && engine.tickets.findKnownResult(command) === null) return response;
-    }
-    return null;
-  };
-  const shiftRefusal = await submitCommands(({ op }) => op === 'shift');
-  if (shiftRefusal !== null) return { reports: [], refusal: shiftRefusal };
-  const { reports, refusal } = await submitAll(listSales(), (sale) =>
-    submit({ op: 'import', ...buildBaseFields(), sale: ledger.toImportedSale(sale) }),
-  );
-  const isOfLoggedSale = (command: OfflineCommand) => command.op !== 'shift' && ledger.findUnreportedSale(command.sale ?? '') === null;
-  return { reports, refusal: refusal ?? (await submitCommands(isOfLoggedSale)) };
+/** Returns the sales that a plan's commands import. */
+export function listImportedSales(stages: LedgerPlan['stages']): ReserveSale[] {
+  return stages.flat().flatMap((command) => (command.op === 'import' ? command.sale : []));
+}
+
+/** Returns the ids of a sale's events that the log lacks. */
+export function listLostEvents({ inventory }: Tickets, { items }: ReserveSale): string[] {
+  return items.map(({ event }) => event).filter((event) => inventory.get(event) === undefined);
+}
+
+/** A sale for an unknown event is sent once, which raises an alarm, and then waits for its event. */
+export function awaitsEvent(tickets: Tickets, sale: ReserveSale): boolean {
+  return listLostEvents(tickets, sale).length > 0 && tickets.reserves.alarms.some(({ note }) => note.sale === sale.sale);
 }
 
 /** Reports whether a ledger's header names this site. If the header is damaged, it must have a sale from one of this site's reserves. */
-export function isOfSite(
-  records: readonly LedgerRecord[],
-  ledger: Ledger,
-  { engine, files }: { readonly engine: { readonly tickets: Tickets }; readonly files: { readonly site: { readonly uid: string } } },
-): boolean {
+export function isOfSite(records: readonly LedgerRecord[], { reserves }: Tickets, uid: string): boolean {
   const header = records.find((record) => record.t === 'begun');
-  const isFromKnownReserve = ({ sale, kiosk }: ReserveSale) => engine.tickets.reserves.get(deriveReserveId(sale))?.kiosk === kiosk;
-  return header === undefined ? ledger.unreportedSales().some(isFromKnownReserve) : header.uid === files.site.uid;
+  const isFromKnownReserve = ({ sale, kiosk }: ReserveSale) => reserves.get(deriveReserveId(sale))?.kiosk === kiosk;
+  return header === undefined ? records.some((record) => record.t === 'sale' && isFromKnownReserve(record.sale)) : header.uid === uid;
 }
 
-/** A larger file is not imported. This is enough for tens of thousands of offline sales. */
-const LEDGER_BYTES_MAX = 32_000_000;
+/** Reports whether a record is a sale or a command that the log lacks. */
+export function isUnreported(tickets: Tickets, record: LedgerRecord): boolean {
+  if (record.t === 'sale') return tickets.sales.findReported(record.sale) === null;
+  return record.t === 'command' && listUnreported(tickets, record.command).length > 0;
+}
 
-/** Reads a ledger only from a regular file of limited size, because reading a pipe or a device might never end. */
-export async function readLedgerIfRegularFile(file: string) {
-  const stats = path.isAbsolute(file) ? await stat(file) : null;
-  return stats?.isFile() && stats.size <= LEDGER_BYTES_MAX ? readLedger(file) : null;
+/** Returns a command if the log lacks it, and otherwise those of its follow-ups that the log lacks. */
+export function listUnreported(tickets: Tickets, command: OfflineCommand): OfflineCommand[] {
+  if (tickets.findKnownResult(command) === null) return [command];
+  return listFollowUps(tickets, command).filter((followUp) => tickets.findKnownResult(followUp) === null);
+}
+
+function findKiosk(record: LedgerRecord): KioskId | undefined {
+  return (record.t === 'sale' ? record.sale : record.t === 'command' ? record.command : null)?.kiosk;
+}
+
+/** A ledger speaks only for its own kiosk, and only of offline work. No kiosk changes a drawer offline. */
+function mayBeOf(owner: KioskId | null | undefined, record: LedgerRecord): boolean {
+  if (record.t !== 'command') return findKiosk(record) === owner;
+  const { command } = record;
+  return command.kiosk === owner && command.offline !== undefined && (command.op !== 'shift' || command.action.kind === 'open');
+}
+
+/** No schema has checked the result in a record. */
+const claimSchema = z.object({ copies: z.array(z.int()) }).catch({ copies: [] });
+
+/** An imported sale comes with the first claim of each ticket, and with its confirmations. Returns what a record adds to those. */
+function withoutFirstPrints({ sales }: Tickets, ledger: Ledger, { command, result }: CommandRecord): OfflineCommand[] {
+  if ((command.op !== 'print' && command.op !== 'confirm') || command.receipt) return [command];
+  const isNew = ledger.findUnreportedSale(command.sale) !== null;
+  const sale = isNew ? null : sales.find(command.sale);
+  if (sale !== null && (sale.own || sale.offlineId === undefined)) return [command];
+  const copies = command.op === 'print' ? claimSchema.parse(result).copies : command.missing;
+  const isConfirmed = command.tickets.map(({ event, number }) => isNew || sale?.confirmed[findTicketIndex(sale, event, number)]);
+  return splitPage(command).filter((_, index) => (copies === undefined ? !isConfirmed[index] : (copies[index] ?? 0) > 0));
 }

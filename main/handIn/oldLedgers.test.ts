@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { beforeEach, expect, it } from 'vitest';
 import type { Command } from '../../shared/commands';
@@ -39,18 +40,20 @@ async function start(ticks = 3): Promise<OldLedgers> {
       return office.tickets;
     },
   };
-  const submitter = {
-    newRequestId: () => '',
-    buildBaseFields: () => ({}),
-    async submit(command: Command) {
-      submitted.push(command);
-      const failure = failures.shift();
-      const result = failure === 'dropped' ? null : office.execute(command);
-      return failure ? { ok: false, reason: 'timeout' } : result;
+  const ledgers = new OldLedgers(
+    { self: { id: 1 }, engine, files: { site: { uid: 'site' } }, log: () => {} },
+    {
+      newRequestId: () => randomUUID(),
+      buildBaseFields: ({ id, clerk }) => ({ requestId: id, clerk, kiosk: 1, issued: 0, at: 0 }),
+      async submit(command) {
+        submitted.push(command);
+        const failure = failures.shift();
+        const result = failure === 'dropped' ? null : office.execute(command);
+        if (failure || !result?.ok || result.op !== 'import') return { ok: false, op: command.op, reason: 'timeout', message: '' };
+        return { ...result, requestId: command.requestId };
+      },
     },
-  };
-  const deps = { self: { id: 1 }, engine, files: { site: { uid: 'site' } }, log: () => {} };
-  const ledgers = new OldLedgers(deps as never, submitter as never);
+  );
   await ledgers.load();
   for (let tick = 0; tick < ticks; tick += 1) await Promise.all([ledgers.tick(), ledgers.tick()]);
   return ledgers;
@@ -114,8 +117,8 @@ it('reports the intact sales of a damaged ledger, and names the ledgers that it 
   await writeFile(damaged, (await readFile(damaged, 'utf8')).replace('begun', 'xxxxx').replace('"b"', '"x"'));
   expect((await start()).warnings).toEqual([
     { code: 'data_newer', values: [otherFormat] },
-    { code: 'old_ledger_unread', values: [otherSite] },
-    { code: 'old_ledger_in_part', values: [damaged, sales[1]!.sale] },
+    { code: 'hand_in_unread', values: [otherSite] },
+    { code: 'ledger_in_part', values: [damaged, '1, 3', sales[1]!.sale] },
   ]);
   expect(submitted).toMatchObject([{ sale: sales[0] }, { sale: sales[2] }]);
 });

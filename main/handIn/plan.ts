@@ -2,10 +2,8 @@
 import type { KioskId } from '../../shared/ballot';
 import type { SaleHistory } from '../../shared/domain/handIn';
 import { findKey, type KeyRecord } from '../../shared/domain/keys';
-import type { ReserveSale } from '../../shared/domain/reserves';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
-import type { LedgerRecord, OfflineCommand } from '../log/ledger';
-import { findNewHistory, findTicketIndex, formatSaleId, Ledger, type Sale, SaleMatcher, type Tickets } from '../tickets';
+import { findNewHistory, findTicketIndex, formatSaleId, type Sale, SaleMatcher, type Tickets } from '../tickets';
 import {
   describeConflicts,
   describeLostSale,
@@ -16,7 +14,7 @@ import {
   UNCERTAIN_PREFIX,
 } from './differences';
 import { type HandedInLedger, type HandedInLog, type HandedInSale, type HandIn, visitAll } from './handIn';
-import { isOfSite } from './ledgers';
+import { awaitsEvent, type LedgerPlan, listLostEvents, type PlannedCommand, type PlannedImport, planLedgers } from './ledgers';
 import { toHandedInSale } from './read';
 
 /** The site that a hand-in is compared with. */
@@ -31,34 +29,13 @@ export interface Receiver extends Site {
   readonly engine: Site['engine'] & { readonly config: { readonly dataFolder: string } };
 }
 
-export interface PlannedImport {
-  readonly op: 'import';
-  readonly sale: ReserveSale;
-  readonly history?: SaleHistory;
-  /** How many tickets of a known sale were printed there. The command makes their codes valid. */
-  readonly printed?: number;
-  /** The ledger that the sale comes from. It knows the sale's shift once the log has numbered that. */
-  readonly ledger?: Ledger;
-}
-
-/** A command without the fields that it gets when it is sent. */
-export type PlannedCommand = PlannedImport | OfflineCommand | { readonly op: 'stolen'; readonly kiosk: KioskId };
-
-export interface Plan {
-  /** The commands of a stage may be applied in any order, but only after those of the stages before it. */
-  readonly stages: readonly (readonly PlannedCommand[])[];
+export interface Plan extends LedgerPlan {
   /** The keys that are unknown here, which the `import` commands carry. */
   readonly keys: readonly KeyRecord[];
-  /** The sales whose events the log lacks. Each has a command that raises its alarm, unless it has that alarm already. */
-  readonly lost: readonly PlannedImport[];
   /** What may never have been chosen, and is neither in the log nor among the commands. It is never entered. */
   readonly uncertain: readonly UncertainSale[];
   /** The price of each ticket that both logs have refunded, in cents. The books can take only one of the two refunds. */
   readonly refundedTwice: readonly number[];
-  /** Lines for the file of differences. */
-  readonly notEntered: readonly string[];
-  /** What is damaged or belongs to another site, and so can't be entered. */
-  readonly warnings: readonly LocalizedMessage[];
 }
 
 /** A sale with the refunds and admissions that may have happened. If `isNew` is set, the sale itself is uncertain too. */
@@ -75,14 +52,6 @@ export function findOwnLog({ log }: HandIn, { files }: Site): HandIn['log'] {
   return log?.uid === files.site.uid ? log : null;
 }
 
-/** Returns the ids of a sale's events that the log lacks. */
-export function listLostEvents({ inventory }: Tickets, { items }: ReserveSale): string[] {
-  return items.map(({ event }) => event).filter((event) => inventory.get(event) === undefined);
-}
-
-/** Two sales may have one id, if a disk was restored from a copy. */
-const identifySale = ({ sale, secret }: ReserveSale) => `${sale} ${secret}`;
-
 class Planner {
   private readonly log: HandedInLog | null;
   /** The numbers that stand for the same shift in both logs. */
@@ -91,9 +60,6 @@ class Planner {
   private readonly knownSales: PlannedImport[] = [];
   private readonly newSales: PlannedImport[] = [];
   private readonly lost: PlannedImport[] = [];
-  private readonly ledgerStages: (readonly PlannedCommand[])[] = [];
-  /** The new sales and the offline commands so far. Two ledgers may be copies of each other. */
-  private readonly seen = new Set<string>();
   private readonly refundedTwice: number[] = [];
   private readonly notEntered: string[] = [];
   private readonly warnings: LocalizedMessage[];
@@ -123,16 +89,21 @@ class Planner {
       if (found === null) notEntered.push(describeUnknownAdmission(admission));
       else if (found.history.admissions.length > 0) knownSales.push({ op: 'import', ...found });
     });
-    for (const ledger of handIn.ledgers) this.addLedger(ledger);
-    const { reserves, roster } = this.tickets;
-    const alarms = lost.flatMap(({ sale }) =>
-      reserves.alarms.some(({ note }) => note.sale === sale.sale) ? [] : { op: 'import' as const, sale },
-    );
+    const { tickets } = this;
+    const alarms = lost.flatMap(({ sale }) => (awaitsEvent(tickets, sale) ? [] : { op: 'import' as const, sale }));
+    const withOwnShift = (record: HandedInLedger['records'][number]) =>
+      record.t === 'sale' ? { ...record, sale: this.withOwnShift(record.sale) } : record;
+    const ledgers = handIn.ledgers.map((ledger) => ({ ...ledger, records: ledger.records.map(withOwnShift) }));
+    const offline = planLedgers(tickets, { ledgers, kiosk: handIn.kiosk, uid: this.receiver.files.site.uid, isOwnLog: false });
+    for (const command of offline.lost) lost.push(command);
+    for (const command of lost) notEntered.push(describeLostSale(tickets, command));
+    notEntered.push(...offline.notEntered);
+    warnings.push(...offline.warnings);
     // The refunds of known sales go first, because the other log may have sold their numbers again. Thefts go last, because the log takes
     // no scans from a stolen kiosk.
-    const stages = [knownSales, newSales, alarms, ...this.ledgerStages, thefts];
+    const stages = [knownSales, newSales, alarms, ...offline.stages, thefts];
     const hasImports = stages.some((stage) => stage.some(({ op }) => op === 'import'));
-    const keys = hasImports ? handIn.keys.filter(({ enrolment }) => roster.findByKey(enrolment) === undefined) : [];
+    const keys = hasImports ? handIn.keys.filter(({ enrolment }) => tickets.roster.findByKey(enrolment) === undefined) : [];
     return { stages, keys, lost, uncertain: this.listUncertain(stages.flat()), refundedTwice, notEntered, warnings };
   }
 
@@ -162,7 +133,8 @@ class Planner {
       history: { ...news, reversals: news.reversals.map((reversal) => this.withOwnShift(reversal)) },
     };
     if (own === null) {
-      if (!history.reversals.some(({ status }) => status === 'cancelled')) this.addNewSale(command, this.newSales);
+      const list = listLostEvents(tickets, sale).length > 0 ? this.lost : this.newSales;
+      if (!history.reversals.some(({ status }) => status === 'cancelled')) list.push(command);
       return;
     }
     this.notEntered.push(...describeConflicts(tickets, own, sale, history, news));
@@ -170,14 +142,6 @@ class Planner {
       this.refundedTwice.push(listValidPrices({ sale })[ticketIndex] ?? 0);
     const printed = own.isHandedIn ? 0 : claims.filter((count, ticketIndex) => count > own.claims[ticketIndex]!).length;
     if (!isEmpty(news) || printed > 0) this.knownSales.push({ ...command, printed });
-  }
-
-  /** Adds a sale to `stage`, unless it is planned already or can't be entered. */
-  private addNewSale(command: PlannedImport, stage: PlannedImport[]): void {
-    if (!this.isFirstSight(identifySale(command.sale))) return;
-    const isLost = listLostEvents(this.tickets, command.sale).length > 0;
-    if (isLost) this.notEntered.push(describeLostSale(this.tickets, command));
-    (isLost ? this.lost : stage).push(command);
   }
 
   /** The other log has admitted a ticket by its number. Returns its sale, which only this log has, with what is new of that admission. */
@@ -190,55 +154,6 @@ class Planner {
     if (own === undefined) return null;
     const admissions = [{ ...admission, ticketIndex: findTicketIndex(own, event, number) }];
     return { sale: toHandedInSale(tickets, own, [], false).sale, history: findNewHistory(tickets, own, { reversals: [], admissions }) };
-  }
-
-  /** Plans a ledger's shifts, then its sales, and then its prints and scans. */
-  private addLedger(handedIn: HandedInLedger): void {
-    const { file, records, missingRecords, missingSales } = handedIn;
-    const ledger = new Ledger(() => this.tickets, this.selectRecords(handedIn));
-    if (missingRecords.length > 0)
-      this.warnings.push(localized('ledger_in_part', file, missingRecords.join(', '), missingSales.join(', ')));
-    if (!isOfSite(records, ledger, this.receiver)) {
-      if (ledger.unreportedSales().length > 0) this.warnings.push(localized('hand_in_unread', file));
-      return;
-    }
-    const sales: PlannedImport[] = [];
-    for (const sale of ledger.unreportedSales()) this.addNewSale({ op: 'import', sale: ledger.toImportedSale(sale), ledger }, sales);
-    const commands = ledger.unreportedCommands().filter((command) => {
-      const sale = command.op === 'shift' ? null : ledger.findUnreportedSale(command.sale ?? '');
-      // An imported sale brings its prints along, and the scans of a lost one wait for it.
-      const isDue = sale === null || (command.op === 'admit' && listLostEvents(this.tickets, sale).length === 0);
-      return isDue && this.isFirstSight(command.requestId);
-    });
-    for (const command of commands) if (command.op === 'shift') this.ledgerStages.push([command]);
-    this.ledgerStages.push(sales);
-    for (const command of commands) if (command.op !== 'shift') this.ledgerStages.push([command]);
-  }
-
-  /** Returns the records that may be entered, and notes the others. A ledger speaks only for its own kiosk, and only of offline work. */
-  private selectRecords({ file, records }: HandedInLedger): LedgerRecord[] {
-    const findKiosk = (record: LedgerRecord) => (record.t === 'sale' ? record.sale : record.t === 'command' ? record.command : null)?.kiosk;
-    const owner = this.handIn.kiosk ?? records.map(findKiosk).find((kiosk) => kiosk !== undefined);
-    const findObjection = (record: LedgerRecord) => {
-      if ((findKiosk(record) ?? owner) !== owner) return `records that are not of its own kiosk ${owner}`;
-      if (record.t !== 'command') return null;
-      if (record.command.op === 'shift' && record.command.action.kind !== 'open')
-        return 'changes to a drawer, which no kiosk makes offline';
-      // Another log may have given a code's number to another code.
-      return 'list' in record.command ? 'scans of codes on guest lists' : null;
-    };
-    for (const objection of new Set(records.map(findObjection))) {
-      if (objection === null) continue;
-      const rejected = new Ledger(
-        () => this.tickets,
-        records.filter((record) => findObjection(record) === objection),
-      );
-      const count = rejected.unreportedSales().length + rejected.unreportedCommands().length;
-      if (count > 0) this.notEntered.push(`${file}: ${count} ${objection}`);
-    }
-    return records
-      .filter((record) => findObjection(record) === null)
-      .map((record) => (record.t === 'sale' ? { ...record, sale: this.withOwnShift(record.sale) } : record));
   }
 
   /** Leaves out what the log or the commands have for certain. */
@@ -268,10 +183,6 @@ class Planner {
       const rest = { ...history, admissions: history.admissions.filter(({ ticketIndex }) => !scans.has(names[ticketIndex]!)) };
       return isNew || !isEmpty(rest) ? { sale, history: rest, isNew } : [];
     });
-  }
-
-  private isFirstSight(key: string): boolean {
-    return this.seen.size < this.seen.add(key).size;
   }
 
   private withOwnShift<T extends { shift: number | null }>(item: T): T {

@@ -1,4 +1,4 @@
-import path from 'node:path';
+import { stat } from 'node:fs/promises';
 import type { Slot } from '../../shared/ballot';
 import { usesDrawer } from '../../shared/domain/clerks';
 import { HANDED_IN_KEYS_MAX } from '../../shared/domain/handIn';
@@ -7,9 +7,9 @@ import type { ReserveSale } from '../../shared/domain/reserves';
 import { pickExtras } from '../../shared/domain/saleExtras';
 import type { ShiftView } from '../../shared/domain/shifts';
 import { formatId } from '../../shared/i18n/ticketText';
-import type { LedgerRecord, ScanRecord } from '../log/ledger';
+import type { ScanRecord } from '../log/ledger';
 import type { UndecidedEntry } from '../log/values';
-import { StorageError } from '../storage';
+import { readLedger, StorageError } from '../storage';
 import { impossibleDataError, isNewerData } from '../storage/errors';
 import { findVisit, formatSaleId, Ledger, listUnreportedAdmissions, type Sale, Tickets, toReserveItem, toTicketSaleId } from '../tickets';
 import { listLedgers, readStoredLog, requireReadableFormat, UNDECIDED_SLOTS_MAX } from './dataFolder';
@@ -23,18 +23,26 @@ import {
   handedInLogSchema,
   visitAll,
 } from './handIn';
-import { readLedgerIfRegularFile } from './ledgers';
+import { isUnreported } from './ledgers';
 
 /** What a data folder or a backup has beside its chosen entries. */
 export interface Unlogged {
-  /** Its kiosk's offline sales and scans that are not in those entries. They have happened. */
+  /** Its kiosk's offline work that is not in those entries. It has happened. */
+  readonly ledgers: readonly HandedInLedger[];
+  /** The sales and scans among that. Releases up to 0.6.0 write and read only these. */
   readonly sales: readonly ReserveSale[];
   readonly scans: readonly ScanRecord[];
   /** These only may have happened. */
   readonly undecided: readonly UndecidedEntry[];
 }
 
-export const NOTHING_UNLOGGED: Unlogged = { sales: [], scans: [], undecided: [] };
+export const NOTHING_UNLOGGED: Unlogged = { ledgers: [], sales: [], scans: [], undecided: [] };
+
+/** Returns all offline work of a source as ledgers. The last one repeats a part of the others, unless the source is an old backup. */
+export function toLedgers(file: string, uid: string, { ledgers, sales, scans }: Omit<Unlogged, 'undecided'>): HandedInLedger[] {
+  const records = [{ t: 'begun' as const, uid }, ...sales.map((sale) => ({ t: 'sale' as const, sale })), ...scans];
+  return [...ledgers, ...(records.length > 1 ? [{ file, records, missingRecords: [], missingSales: [] }] : [])];
+}
 
 export interface ReadOptions {
   /** Leaves the log out, because it may be false. */
@@ -54,7 +62,7 @@ export async function readHandIn(dataFolder: string, { ledgersOnly = false, keys
   const handIn = await toHandIn(uid, tickets, keys, { ...NOTHING_UNLOGGED, undecided }, dataFolder);
   handIn.unread = [...new Set([...unread.map(({ folder }) => folder), ...handIn.unread])];
   for (const file of await listLedgers(dataFolder)) {
-    const ledger = await readLedger(file, tickets).catch((error: unknown) => (isNewerData(error) ? Promise.reject(error) : null));
+    const ledger = await readHandedInLedger(file, tickets).catch((error: unknown) => (isNewerData(error) ? Promise.reject(error) : null));
     if (ledger === null) handIn.unread.push(file);
     else handIn.ledgers.push(ledger);
   }
@@ -65,12 +73,10 @@ export async function readHandIn(dataFolder: string, { ledgersOnly = false, keys
  * Adds to a hand-in what its source has beside the entries that led to `tickets`.
  * @param name the source's path. It counts as unread if an undecided entry can't be applied
  */
-export async function addUnlogged(handIn: HandIn, name: string, tickets: Tickets, { sales, scans, undecided }: Unlogged): Promise<void> {
+export async function addUnlogged(handIn: HandIn, name: string, tickets: Tickets, { undecided, ...work }: Unlogged): Promise<void> {
   const { log } = handIn;
   if (log === null) return;
-  for (const sale of sales) log.sales.push({ sale, history: { reversals: [], admissions: [] }, claims: [] });
-  if (scans.length > 0)
-    handIn.ledgers.push({ file: name, records: [{ t: 'begun', uid: log.uid }, ...scans], missingRecords: [], missingSales: [] });
+  handIn.ledgers.push(...toLedgers(name, log.uid, work));
   if (undecided.length > 0 && !(await addUncertain(log, tickets, undecided))) handIn.unread.push(name);
 }
 
@@ -109,7 +115,7 @@ async function addUncertain(log: HandedInLog, state: Tickets, undecided: Unlogge
 
 /** Reads a single ledger file as a hand-in. Returns null if it is none. @throws StorageError if it has another version's format, or is beyond the bounds */
 export async function readLedgerHandIn(file: string): Promise<HandIn | null> {
-  const ledger = await readLedger(file, new Tickets()).catch((error: unknown) =>
+  const ledger = await readHandedInLedger(file, new Tickets()).catch((error: unknown) =>
     error instanceof StorageError ? Promise.reject(error) : null,
   );
   return ledger && { log: null, ledgers: [ledger], keys: [], unread: [] };
@@ -143,16 +149,21 @@ export async function toHandIn(
   return handIn;
 }
 
-async function readLedger(file: string, tickets: Tickets): Promise<HandedInLedger | null> {
-  const contents = await readLedgerIfRegularFile(path.resolve(file));
-  if (contents === null) return null;
-  // The log knows better what has become of these, and a scan must not be handed in by both.
-  const isLogged = (record: LedgerRecord) =>
-    (record.t === 'sale' && tickets.sales.findReported(record.sale) !== null) ||
-    (record.t === 'command' && tickets.findKnownResult(record.command) !== null);
+/** A larger file is not imported. This is enough for tens of thousands of offline sales. */
+const LEDGER_BYTES_MAX = 32_000_000;
+
+/** Returns null unless the file is regular and of limited size, because reading a pipe or a device might never end. Throws as `readLedger` and `toHandedInLedger` do. */
+export async function readHandedInLedger(file: string, tickets: Tickets): Promise<HandedInLedger | null> {
+  const stats = await stat(file);
+  return stats.isFile() && stats.size <= LEDGER_BYTES_MAX ? toHandedInLedger(file, await readLedger(file), tickets) : null;
+}
+
+/** Returns what a log lacks of a ledger. @throws StorageError if that is beyond the bounds */
+export function toHandedInLedger(file: string, contents: Awaited<ReturnType<typeof readLedger>>, tickets: Tickets): HandedInLedger {
   const { data, error } = handedInLedgerSchema.safeParse({
     file,
-    records: contents.records.filter((record) => !isLogged(record)),
+    // The log knows better what has become of the others, and a scan must not be handed in by both.
+    records: contents.records.filter((record) => record.t === 'begun' || isUnreported(tickets, record)),
     missingRecords: contents.missing,
     missingSales: [...new Ledger(() => tickets, contents.records).missingSales()],
   });

@@ -4,7 +4,8 @@ import type { SaleHistory } from '../../shared/domain/handIn';
 import { advanceKey, listKiosksIn, mergeKeys } from '../../shared/domain/keys';
 import type { Tickets } from '../tickets';
 import { listValidPrices, sum } from './differences';
-import { listLostEvents, type Plan, type PlannedCommand, type PlannedImport } from './plan';
+import { listLostEvents, type PlannedCommand, type PlannedImport } from './ledgers';
+import type { Plan } from './plan';
 
 /** What a hand-in has that the site's log lacks. */
 export interface HandInSummary extends Readonly<Counts>, Pick<Plan, 'warnings'> {

@@ -17,6 +17,7 @@ const offlineCommandSchema = z.discriminatedUnion('op', [
 export type OfflineCommand = z.infer<typeof offlineCommandSchema>;
 
 const commandRecordSchema = z.strictObject({ t: z.literal('command'), command: offlineCommandSchema, result: z.custom<CommandResult>() });
+export type CommandRecord = z.infer<typeof commandRecordSchema>;
 export const scanRecordSchema = commandRecordSchema.extend({ command: admit.commandSchema });
 export type ScanRecord = z.infer<typeof scanRecordSchema>;
 

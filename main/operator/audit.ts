@@ -3,11 +3,10 @@ import { formatMoney, type MoneyFormat } from '../../shared/i18n/formatters';
 import { localized, toEnglish } from '../../shared/i18n/messages';
 import { pluralize } from '../../shared/i18n/pluralize';
 import { describeReconciliationNote } from '../../shared/i18n/reserveText';
-import { findUncertain, NOTHING_UNLOGGED } from '../handIn';
+import { findUncertain, type LedgerPlan, NOTHING_UNLOGGED, planLedgers, toLedgers } from '../handIn';
 import { escapeControls } from '../terminal';
 import type { HistoryEnd } from './backupFile';
 import { formatEntry, HistoryVerifier, type InvalidEntry, type SiteMetadata, type Totals } from './historyVerifier';
-import type { OfflineWork } from './offlineSales';
 import { checkRetiredBackup } from './retiredBackup';
 import type { HistorySource } from './source';
 import { listNotes } from './source';
@@ -52,7 +51,7 @@ export function audit(sources: readonly HistorySource[], anchor: TrustAnchor): P
 export async function auditOne(
   source: HistorySource,
   anchor: TrustAnchor,
-): Promise<{ result: AuditResult; offlineWork: OfflineWork; metadata: SiteMetadata | null; isNewer: boolean }> {
+): Promise<{ result: AuditResult; offlineWork: LedgerPlan; metadata: SiteMetadata | null; isNewer: boolean }> {
   const reader = new HistoryReader(source, anchor);
   const [result] = await compare([reader]);
   return { result: result!, offlineWork: reader.offlineWork, metadata: reader.verifier.metadata, isNewer: reader.isNewer };
@@ -77,7 +76,7 @@ class HistoryReader {
   isReading = true;
   /** Whether the reading has ended at an entry that needs a newer program. */
   isNewer = false;
-  offlineWork: OfflineWork = NOTHING_UNLOGGED;
+  offlineWork: LedgerPlan = { stages: [], lost: [], notEntered: [], warnings: [] };
   readonly verifier = new HistoryVerifier();
   private finding: InvalidEntry | null = null;
   private signature: AuditResult['signature'];
@@ -102,7 +101,7 @@ class HistoryReader {
     const slots = longest.verifier.slots - verifier.slots;
     const behind = finding !== null || this.isNewer || slots === 0 ? null : { source: longest.source.name, slots };
     const totals = await verifier.computeTotals();
-    const offlineScans = this.offlineWork.scans.length;
+    const offlineScans = this.offlineWork.stages.flat().filter(({ op }) => op === 'admit').length;
     return { source: this.source.name, totals, offline, offlineScans, uncertain, notes, finding, problems, behind, signature, signer };
   }
 
@@ -146,18 +145,22 @@ class HistoryReader {
       this.problems.push(end.what);
       return;
     }
-    const { header } = this.source;
+    const { header, name, uid, kiosk } = this.source;
     const isDoubted = header !== null && this.anchor.believed?.includes(header.kiosk) === false;
     // A doubted signer may add sales from its reserve, but `gaveUp` would also cancel a sale of the log, and a scan would use it up.
-    const { sales, scans } = end.unlogged;
-    this.offlineWork = isDoubted ? { sales: sales.map(({ gaveUp: _, ...sale }) => sale), scans: [] } : { sales, scans };
-    if (isDoubted && scans.length > 0) this.notes.push(`${pluralize(scans.length, 'offline scan')} left out; import it if you trust it`);
-    if (this.verifier.slots > 0) this.uncertain = await findUncertain(this.source.uid, this.verifier.tickets, end.unlogged);
-    const { added, notes } = this.verifier.addOfflineSales(this.offlineWork.sales);
+    const { sales, scans, ledgers } = end.unlogged;
+    const work = isDoubted ? { ...NOTHING_UNLOGGED, sales: sales.map(({ gaveUp: _, ...sale }) => sale) } : end.unlogged;
+    if (isDoubted && [...scans, ...ledgers.flatMap(({ records }) => records)].some(({ t }) => t === 'command'))
+      this.notes.push('its offline shifts, prints and scans are left out; import it if you trust it');
+    if (this.verifier.slots > 0) this.uncertain = await findUncertain(uid, this.verifier.tickets, end.unlogged);
+    this.offlineWork = planLedgers(this.verifier.tickets, { ledgers: toLedgers(name, uid, work), kiosk, uid, isOwnLog: true });
+    const { stages, warnings, notEntered } = this.offlineWork;
+    this.notes.push(...warnings.map((warning) => toEnglish(warning)), ...notEntered);
+    const { added, notes } = this.verifier.addOfflineWork(stages, kiosk);
     this.offline = added;
     this.notes.push(...notes.map((note) => toEnglish(describeReconciliationNote(note))), ...this.verifier.overbooking.map(toEnglish));
-    for (const kiosk of this.verifier.reserveHolders)
-      if (kiosk !== this.source.kiosk) this.notes.push(`kiosk ${kiosk} holds a reserve, and may have offline sales that are not included`);
+    for (const holder of this.verifier.reserveHolders)
+      if (holder !== kiosk) this.notes.push(`kiosk ${holder} holds a reserve, and may have offline sales that are not included`);
     const { events, slots, hash } = this.verifier;
     for (const { id, capacity, sold, remaining } of events)
       if (sold + remaining > capacity) this.problems.push(`${id}: ${sold} sold and ${remaining} left are more than ${capacity}`);

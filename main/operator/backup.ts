@@ -1,8 +1,8 @@
 import path from 'node:path';
 import type { Uncertain } from '../../shared/api/backups';
 import type { MoneyFormat } from '../../shared/i18n/formatters';
-import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
-import { findUncertain, NOTHING_UNLOGGED } from '../handIn';
+import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
+import { findUncertain, NOTHING_UNLOGGED, planLedgers } from '../handIn';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { readKeyring, readKeys } from '../site/keyFiles';
 import { buildKeyring, EMPTY_KEYRING } from '../site/keyring';
@@ -46,15 +46,26 @@ export async function writeBackup(
     );
   const source = await openSource(data, null, true);
   if (!source.ok) return source;
-  const { unlogged: { sales, scans, undecided } = NOTHING_UNLOGGED, gaps } = source.value;
-  const notes = listNotes(source.value);
+  const { unlogged = NOTHING_UNLOGGED, gaps } = source.value;
+  const { ledgers, sales, scans, undecided } = unlogged;
   const keys = readKeys(path.dirname(siteFile), kiosk);
   const saved = readKeyring(path.dirname(siteFile), kiosk);
   // A damaged keyring must not prevent a backup. The log entries in the backup contain the same keys.
   const keyring = buildKeyring(site, saved.ok ? saved.value : EMPTY_KEYRING);
   try {
     if (!(await mayOverwriteWithBackup(file))) return toFailure(`${file} exists and is not a backup: choose another name`);
-    const header = { site: site.site, uid, kiosk, version: APP_VERSION, at: Date.now(), keys: keyring.keys, scans, undecided, gaps };
+    const header = {
+      site: site.site,
+      uid,
+      kiosk,
+      version: APP_VERSION,
+      at: Date.now(),
+      keys: keyring.keys,
+      ledgers,
+      scans,
+      undecided,
+      gaps,
+    };
     const { tickets, ...result } = await writeBackupFile(
       file,
       header,
@@ -63,7 +74,9 @@ export async function writeBackup(
       code,
       sales,
     );
-    const uncertain = await findUncertain(uid, tickets, { sales, scans, undecided });
+    const uncertain = await findUncertain(uid, tickets, unlogged);
+    const { warnings } = planLedgers(tickets, { ledgers, kiosk, uid, isOwnLog: true });
+    const notes = [...listNotes(source.value), ...warnings.map((warning) => toEnglish(warning))];
     const unsignedReason = keys.ok ? null : keys.message;
     return { ok: true, value: { ...result, scans: scans.length, uncertain, site: tickets.venueSettings!, notes, unsignedReason } };
   } catch (error) {

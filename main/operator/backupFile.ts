@@ -10,7 +10,7 @@ import { keyListSchema } from '../../shared/domain/keys';
 import { possibleSaleSchema, type ReserveSale } from '../../shared/domain/reserves';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { LineReader } from '../client/protocol';
-import type { Unlogged } from '../handIn';
+import { handedInLedgerSchema, type Unlogged } from '../handIn';
 import { tryParseJson } from '../json';
 import { APPLIED_ENTRY_BYTES_MAX, type AppliedEntry } from '../log/appliedEntry';
 import { scanRecordSchema } from '../log/ledger';
@@ -26,7 +26,7 @@ import { HistoryVerifier } from './historyVerifier';
 
 /**
  * A backup is a gzipped file of JSON lines, optionally encrypted. It contains, in this order:
- * - a header, which names the site and lists its public keys, the offline scans and the undecided entries;
+ * - a header, which names the site and lists its public keys, the offline work and the undecided entries;
  * - one line per log entry, as in the archive;
  * - one line per offline sale that is not in those entries;
  * - a trailer with the last slot, the hashes and the kiosk's signature.
@@ -56,7 +56,8 @@ const headerSchema = labelSchema.extend({
   at: z.int(),
   /** That kiosk's keyring. */
   keys: keyListSchema,
-  /** See `Unlogged` and `HistorySource`. These three are in the header because releases before 0.6.0 ignore new fields only there. */
+  /** See `Unlogged` and `HistorySource`. These four are here because older releases ignore new fields only at the top of the header. */
+  ledgers: z.array(handedInLedgerSchema).readonly().optional(),
   scans: z.array(scanRecordSchema).readonly().optional(),
   undecided: z.array(undecidedEntrySchema).readonly().optional(),
   gaps: z.array(z.string()).readonly().optional(),
@@ -188,7 +189,7 @@ export async function openBackupFile(file: string, code: string | null): Promise
   if (!header.success)
     return label.success && hasUnknownParts(header.error) ? toFailure(localized('data_newer', file)) : createOpenFailure(notABackup);
   digest.update(`${firstLine.value}\n`);
-  const { scans = [], undecided = [] } = header.data;
+  const { ledgers = [], scans = [], undecided = [] } = header.data;
   async function* readEntries(): AsyncGenerator<unknown, HistoryEnd> {
     const offline: ReserveSale[] = [];
     // The last line is the trailer, so a line is yielded only after the next one has been read.
@@ -212,7 +213,7 @@ export async function openBackupFile(file: string, code: string | null): Promise
     const trailer = trailerSchema.safeParse(tryParseJson(previousLine ?? ''));
     if (!trailer.success) return { kind: 'broken', what: 'the file has no valid end: it is cut short, or was changed' };
     if (trailer.data.digest !== digest.digest('hex')) return { kind: 'broken', what: 'the file was changed after it was written' };
-    return { kind: 'whole', trailer: trailer.data, unlogged: { sales: offline, scans, undecided } };
+    return { kind: 'whole', trailer: trailer.data, unlogged: { ledgers, sales: offline, scans, undecided } };
   }
   return { ok: true, value: { header: header.data, entries: readEntries() } };
 }

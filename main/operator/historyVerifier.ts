@@ -1,5 +1,5 @@
 import type { EventTotals } from '../../shared/api/backups';
-import type { Slot } from '../../shared/ballot';
+import type { KioskId, Slot } from '../../shared/ballot';
 import type { CommandResult } from '../../shared/commands/results';
 import { countHeld } from '../../shared/domain/holds';
 import type { KeyRecord } from '../../shared/domain/keys';
@@ -8,6 +8,7 @@ import type { VenueSettings } from '../../shared/domain/site';
 import { NO_SITE, type SiteFormat } from '../../shared/i18n/formatters';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
 import { formatLogEntry } from '../client/showText';
+import { buildEntries, type LedgerPlan } from '../handIn';
 import { canonicalJson } from '../hash';
 import { toLogEntryView } from '../history/logEntryView';
 import type { AppliedEntry } from '../log/appliedEntry';
@@ -16,7 +17,6 @@ import { type Bootstrap, type Member, needsNewerProgram } from '../log/values';
 import { type RowCounts, SalesTotals } from '../reports/salesTotals';
 import { chainHash, INITIAL_HASH, Tickets } from '../tickets';
 import { withoutMessage } from '../tickets/hashChain';
-import { filterUnreported, planImports } from './offlineSales';
 
 /** The first invalid entry of a history. */
 export interface InvalidEntry {
@@ -112,17 +112,17 @@ export class HistoryVerifier {
 
   /** Returns the offline sales that are missing from the entries verified so far. */
   filterUnreported(sales: readonly ReserveSale[]): readonly ReserveSale[] {
-    return filterUnreported(this.tickets, sales);
+    return sales.filter((sale) => this.tickets.sales.findReported(sale) === null);
   }
 
   /**
-   * Adds offline sales to the totals by importing them in the same way as `restore`. Call it after the last entry.
+   * Adds a kiosk's offline work to the totals, in the same way as `restore`. Call it after the last entry.
    * @returns how many sales were added, and notes on conflicts with the log, such as a ticket number that was sold twice
    */
-  addOfflineSales(sales: readonly ReserveSale[]): { readonly added: number; readonly notes: readonly ReconciliationNote[] } {
+  addOfflineWork(stages: LedgerPlan['stages'], kiosk: KioskId): { readonly added: number; readonly notes: readonly ReconciliationNote[] } {
     const { tickets } = this;
     const results =
-      this.slots === 0 ? [] : planImports(tickets, { sales, scans: [] }).flatMap((value) => tickets.apply(tickets.applied + 1, value));
+      this.slots === 0 ? [] : Array.from(buildEntries(stages, tickets, kiosk), (value) => tickets.apply(tickets.applied + 1, value)).flat();
     this.countRows();
     const reports = results.flatMap((result) => (result.ok && result.op === 'import' ? result : []));
     return { added: reports.flatMap(({ sales }) => sales).length, notes: reports.flatMap(({ notes }) => notes) };

@@ -15,7 +15,7 @@ import { writeBackupFile } from './backupFile';
 import { findBackupsIn } from './findBackups';
 import { compareWithOtherBackups } from './laterBackup';
 import { inspectBackup, restoreAsNewSite } from './newSite';
-import { readOfflineWork } from './offlineSales';
+import { readOfflineWork } from './offlineWork';
 import { applyCommands, makeHistory, UID, useCheapKeyDerivation, writeDataFolder, writeOfflineFolder } from './testing/sold';
 
 const CODE = 'ABCDE-ABCDE-ABCDE-ABCDE';

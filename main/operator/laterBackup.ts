@@ -2,6 +2,7 @@ import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { BackupComparison, FoundBackup } from '../../shared/api/backups';
 import type { ReserveSale } from '../../shared/domain/reserves';
+import { listImportedSales } from '../handIn';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { withTimeout } from '../timeout';
 import { withDriveTimeout } from './drives';
@@ -33,7 +34,7 @@ export async function compareWithOtherBackups(
 ): Promise<BackupComparison> {
   const all = new Map([...(await findBackupsIn(path.dirname(chosen.path))), ...found].map((other) => [path.resolve(other.path), other]));
   all.delete(path.resolve(chosen.path));
-  const own: End = { ...chosen.audit.totals, offline: chosen.offlineWork.sales };
+  const own: End = { ...chosen.audit.totals, offline: listImportedSales(chosen.offlineWork.stages) };
   const ownSales = new Set(own.offline.map(({ sale }) => sale));
   const deadline = performance.now() + timeoutMs;
   const candidates: { backup: FoundBackup; end: End }[] = [];

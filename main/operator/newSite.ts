@@ -7,6 +7,7 @@ import { findKey, type KeyRecord, mergeKeys, toKnownKey } from '../../shared/dom
 import { toKnownTimeZone } from '../../shared/domain/region';
 import { type KioskSpec, type SiteFile, siteIdSchema } from '../../shared/domain/site';
 import { localized } from '../../shared/i18n/messages';
+import type { LedgerPlan } from '../handIn';
 import { generateBackupCode } from '../site/backupCode';
 import { dataFolder } from '../site/folders';
 import type { KioskFiles } from '../site/keyFiles';
@@ -17,7 +18,6 @@ import { FOLDER_MODE, makeFolder, syncFolder, writeDurably } from '../storage/fi
 import { escapeControls } from '../terminal';
 import { type AuditResult, auditOne } from './audit';
 import type { SiteMetadata } from './historyVerifier';
-import type { OfflineWork } from './offlineSales';
 import { type RestoreResult, writeDataFolder } from './restore';
 import { findSiteFolder, isUnfinished, openSource, RESTORE_MARKER_FILE } from './source';
 import { loadTrustAnchor, NO_TRUST_ANCHOR, NO_TRUST_ANCHOR_MESSAGE, type TrustAnchor } from './trustAnchor';
@@ -36,7 +36,7 @@ export interface InspectedBackup {
   readonly path: string;
   readonly code: string | null;
   readonly audit: AuditResult;
-  readonly offlineWork: OfflineWork;
+  readonly offlineWork: LedgerPlan;
   readonly metadata: SiteMetadata;
   /** The keys of the log and of the backup, and those that this machine knows. A backup from before a theft must not undo that theft. */
   readonly keys: readonly KeyRecord[];
@@ -86,7 +86,8 @@ export async function inspectBackup(
     sales: result.totals.sales,
     currency: result.totals.currency,
     uncertain: result.uncertain,
-    isDamaged: source.value.gaps.length > 0,
+    // A ledger that was damaged long ago stays in the folder. It is among the gaps for as long as that matters.
+    isDamaged: source.value.gaps.length > 0 || offlineWork.warnings.some(({ code }) => code !== 'ledger_in_part'),
     events: result.totals.events.filter(({ remaining }) => remaining > 0),
   };
   return { ok: true, value: { summary, path: backup, code, audit: result, offlineWork, metadata, keys } };

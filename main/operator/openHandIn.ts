@@ -21,8 +21,9 @@ export async function openHandIn(file: string, code: string | null, siteCode: st
     if (!stats?.isDirectory() && !stats?.isFile()) return unreadable;
     const handIn = stats.isDirectory() ? await readHandIn(file) : await readFileHandIn(file, code, siteCode);
     if (handIn !== null && 'code' in handIn) return handIn;
-    const { data } = handInSchema.safeParse(handIn);
-    return data === undefined ? unreadable : { ...data, kiosk: stats.isDirectory() ? (await readOwner(file))?.kiosk : undefined };
+    const { kiosk, ...contents } = { ...handIn };
+    const { data } = handInSchema.safeParse(contents);
+    return data === undefined ? unreadable : { ...data, kiosk: stats.isDirectory() ? (await readOwner(file))?.kiosk : kiosk };
   } catch (error) {
     return (error instanceof StorageError ? error.said : undefined) ?? unreadable;
   }
@@ -35,7 +36,7 @@ async function readFileHandIn(file: string, code: string | null, siteCode: strin
   return backup.said === undefined || backup.said.code === 'backup_unreadable' ? readLedgerHandIn(file) : backup.said;
 }
 
-async function readBackup({ name, uid, header, entries, gaps }: HistorySource): Promise<HandIn | LocalizedMessage | null> {
+async function readBackup({ name, uid, kiosk, header, entries, gaps }: HistorySource): Promise<HandIn | LocalizedMessage | null> {
   const verifier = new HistoryVerifier();
   let next = await entries.next();
   let finding: InvalidEntry | null = null;
@@ -46,7 +47,7 @@ async function readBackup({ name, uid, header, entries, gaps }: HistorySource): 
   if (next.done) {
     const handIn = next.value.kind === 'whole' ? await toHandIn(uid, verifier.tickets, header!.keys, next.value.unlogged, name) : null;
     if (gaps.length > 0) handIn?.unread.push(name);
-    return handIn;
+    return handIn && { ...handIn, kiosk };
   }
   await entries.return({ kind: 'broken', what: '' });
   return finding?.isNewer ? localized('data_newer', name) : null;

@@ -3,7 +3,7 @@ import type { Ballot } from '../../shared/ballot';
 import { MAX_CAPACITY } from '../../shared/constants';
 import type { KeyRecord } from '../../shared/domain/keys';
 import { suggestUnseenCount } from '../../shared/domain/unseen';
-import { writeList } from '../handIn';
+import { buildEntries, type LedgerPlan, writeList } from '../handIn';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { markLog } from '../log/epochs';
 import { type Member, type Recovery, type Value, valueSchema } from '../log/values';
@@ -15,7 +15,6 @@ import { StorageError, Store } from '../storage';
 import { Tickets } from '../tickets';
 import { type AuditResult, formatUncertainLines } from './audit';
 import type { HistoryEnd } from './backupFile';
-import { type OfflineWork, planImports } from './offlineSales';
 import type { HistorySource } from './source';
 
 /** A folder counts as empty if it contains only these files and folders. A new disk or a failed start can leave them behind. */
@@ -60,8 +59,8 @@ interface WriteDataFolderOptions {
   /** The history to restore, which must not have been read yet. `audit` is the result of verifying it in an earlier pass. */
   readonly source: HistorySource;
   readonly audit: AuditResult;
-  /** The offline sales and scans as the audit has counted them. */
-  readonly offlineWork: OfflineWork;
+  /** The offline work as the audit has counted it. */
+  readonly offlineWork: LedgerPlan;
   readonly self: Omit<Member, 'incarnation'>;
   readonly unseen: ReadonlyMap<string, number>;
   /** The keys for the recovery entry, including the new kiosk's. */
@@ -133,7 +132,7 @@ export async function writeDataFolder({
       .filter(({ n }) => n > 0);
     // Import the offline work after the recovery entry. If they came before it, they could conflict with entries that the old generation
     // committed after the backup was made.
-    for (const imports of planImports(tickets, offlineWork, self.node)) apply(imports);
+    for (const entry of buildEntries(offlineWork.stages, tickets, source.kiosk, self.node)) apply(entry);
     await store.archive.append(batch);
     await store.saveSnapshot(tickets.snapshot());
     // Begin the new journal with a promise, so that this kiosk's next ballot is higher than all honest ones in the restored history.

@@ -7,7 +7,7 @@ import { exists } from '../storage/files';
 import { readOwner } from '../storage/format';
 import { isSetAside, QUARANTINE_FOLDER } from '../storage/quarantine';
 import { type BackupHeader, createOpenFailure, type HistoryEnd, openBackupFile } from './backupFile';
-import { readOfflineWork } from './offlineSales';
+import { readOfflineWork } from './offlineWork';
 
 /** A marker file that exists in a data folder while a restore is writing it. The history in such a folder may be incomplete. */
 export const RESTORE_MARKER_FILE = 'journal.restoring';
@@ -68,14 +68,14 @@ async function openFolder(name: string, isForBackup: boolean): Promise<Result<Hi
       `${name} is not a kiosk's data folder: look for the site's name in the user's data folder, or where --data pointed`,
     );
   if (await isUnfinished(name)) return createOpenFailure(`${name} is left from a restore that was interrupted: use the backup instead`);
-  const offline = await readOfflineWork(name, uid, tickets);
+  const offline = await readOfflineWork(name, uid, tickets, owner.kiosk);
   // Damage is the very reason why data are set aside, and they may be the only copy.
   const problem = damage === null || isSetAside(history.folder) || (isForBackup && isWhole) ? null : `${damage}. ${DAMAGE_REMEDY}`;
   const end: HistoryEnd = !offline.ok
     ? { kind: 'broken', what: offline.message }
     : problem !== null
       ? { kind: 'broken', what: problem }
-      : { kind: 'whole', trailer: null, unlogged: { sales: offline.value.sales, scans: offline.value.scans, undecided } };
+      : { kind: 'whole', trailer: null, unlogged: { ...offline.value, undecided } };
   const gaps = problem === null ? unread.map((other) => other.damage) : [];
   for (const { id, kiosk, incarnation } of tickets.reserves.open) {
     if (!offline.ok || kiosk !== owner.kiosk) continue;

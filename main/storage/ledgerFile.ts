@@ -35,8 +35,9 @@ export async function readLedger(file: string) {
     return text.endsWith(intactPayloads.at(-1) ?? '\n');
   };
   if (tail === 'damaged' && !endsIntact()) missingIds.push(lastId + 1);
-  const isInOrder = documents.every(({ _id }, index) => _id === index + 1);
-  return { records: parseRecords(file, documents), tail: isInOrder ? tail : 'damaged', missing: missingIds, intactBytes, bytes };
+  const misplaced = documents.findIndex(({ _id }, index) => _id !== index + 1);
+  if (misplaced !== -1 && missingIds.length === 0) missingIds.push(misplaced + 1);
+  return { records: parseRecords(file, documents), tail: misplaced === -1 ? tail : 'damaged', missing: missingIds, intactBytes, bytes };
 }
 
 /** Returns the paths of the ledgers that were quarantined in a data folder, oldest first. @throws the system's error */

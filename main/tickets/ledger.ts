@@ -13,7 +13,7 @@ import type { Reserve, ReserveSale, SalePrintState } from '../../shared/domain/r
 import { pickExtras } from '../../shared/domain/saleExtras';
 import { invariant } from '../../shared/invariant';
 import { sha256 } from '../hash';
-import type { LedgerRecord, OfflineCommand } from '../log/ledger';
+import type { CommandRecord, LedgerRecord, OfflineCommand } from '../log/ledger';
 import { deriveDigestKey, digestCode, toDigestKey } from './codeDigests';
 import { checkOfflineScan, findIdCheckCategory, type Scan } from './commands/admit';
 import { resolveBuyPayment, resolveOrder } from './commands/buy';
@@ -35,7 +35,6 @@ import { commandFingerprint, type Tickets } from './tickets';
 
 type SaleRecord = Extract<LedgerRecord, { t: 'sale' }>;
 type PaperCommand = Extract<OfflineCommand, { op: 'print' | 'confirm' }>;
-type CommandRecord = Extract<LedgerRecord, { t: 'command' }>;
 
 /**
  * One kiosk's record of what it has done offline: sales, print claims, scans and opened shifts. It is not part of the replicated state.
@@ -116,7 +115,7 @@ export class Ledger {
     if (!this.salesToReport.has(id)) return null;
     const { sale, opening } = this.sales.get(id)!;
     if (this.state().sales.findReported(sale) === null)
-      return opening === undefined ? sale : { ...sale, shift: this.findShift(opening, sale) };
+      return opening === undefined ? sale : { ...sale, shift: findOpenedShift(this.state(), opening, sale) };
     this.salesToReport.delete(id);
     return null;
   }
@@ -132,7 +131,7 @@ export class Ledger {
       command.op === 'confirm' && command.missing === undefined ? command.tickets : [],
     );
     const isPrinted = (ticket: string) => printedTickets.some(({ event, number }) => `${event} ${number}` === ticket);
-    return { ...sale, confirmed: tickets.map(isPrinted) };
+    return { ...sale, confirmed: tickets.map((ticket, index) => sale.confirmed?.[index] || isPrinted(ticket)) };
   }
 
   /** Stops trying to report a sale that the log can't record, along with its print commands. They are tried again after a restart. */
@@ -182,7 +181,7 @@ export class Ledger {
   /** Returns the number of the shift that was opened offline, if it is in the log and still open, and this clerk uses its drawer. */
   findOpenShiftNumber(clerk: string): number | null {
     const opening = this.lastOpening;
-    const shift = opening !== null && usesDrawer(clerk, opening) ? this.findShift(opening.requestId, opening) : null;
+    const shift = opening !== null && usesDrawer(clerk, opening) ? findOpenedShift(this.state(), opening.requestId, opening) : null;
     return shift !== null && this.state().shifts.isOpen(shift) ? shift : null;
   }
 
@@ -392,16 +391,9 @@ export class Ledger {
 
   private listUnreported(subject: string): readonly OfflineCommand[] {
     const commands = this.commandsToReport.get(subject) ?? [];
-    while (commands.length > 0 && this.isReported(commands[0]!)) commands.splice(0, 1, ...this.listFollowUps(commands[0]!));
+    while (commands.length > 0 && this.isReported(commands[0]!)) commands.splice(0, 1, ...listFollowUps(this.state(), commands[0]!));
     if (commands.length === 0) this.commandsToReport.delete(subject);
     return commands;
-  }
-
-  /** Returns what has to be reported in place of a command that the log has refused. */
-  private listFollowUps(command: OfflineCommand): OfflineCommand[] {
-    if (command.op !== 'print' && command.op !== 'confirm') return [];
-    const sale = this.state().findStoredResult(command.requestId)?.result.ok === false ? this.state().sales.find(command.sale) : null;
-    return (sale?.status === 'live' && splitAfterRefund(command, sale)) || [];
   }
 
   /**
@@ -412,15 +404,6 @@ export class Ledger {
     const state = this.state();
     const isOwnPrint = (command.op === 'print' || command.op === 'confirm') && this.sales.has(command.sale);
     return (isOwnPrint && state.sales.find(command.sale)?.own === false) || state.findKnownResult(command) !== null;
-  }
-
-  /** Returns the number that the log has given to a shift that was opened offline, or null if the shift has no number yet. */
-  private findShift(opening: RequestId, { kiosk }: Pick<Command, 'kiosk'>): number | null {
-    const { shifts } = this.state();
-    const result = this.state().findStoredResult(opening)?.result;
-    if (result === undefined) return null;
-    // The log refuses to open a shift only if the kiosk already has one open. In that case, use the existing shift.
-    return result.ok && result.op === 'shift' ? result.shift : (shifts.findOpen(kiosk)?.shift ?? null);
   }
 
   private findSale(id: string): Sale | null {
@@ -468,6 +451,21 @@ export function deriveSubject(
   return command.op === 'admit' ? `${command.list ?? 'ticket'} ${command.event} ${command.number}` : `paper ${command.sale}`;
 }
 
+/** Returns what has to be reported in place of a command that the log has refused. */
+export function listFollowUps(state: Tickets, command: OfflineCommand): OfflineCommand[] {
+  if (command.op !== 'print' && command.op !== 'confirm') return [];
+  const sale = state.findStoredResult(command.requestId)?.result.ok === false ? state.sales.find(command.sale) : null;
+  return (sale?.status === 'live' && splitAfterRefund(command, sale)) || [];
+}
+
+/** Returns the number that the log has given to a shift that was opened offline, or null if the shift has no number yet. */
+export function findOpenedShift(state: Tickets, opening: RequestId, { kiosk }: Pick<Command, 'kiosk'>): number | null {
+  const result = state.findStoredResult(opening)?.result;
+  if (result === undefined) return null;
+  // The log refuses to open a shift only if the kiosk already has one open. In that case, use the existing shift.
+  return result.ok && result.op === 'shift' ? result.shift : (state.shifts.findOpen(kiosk)?.shift ?? null);
+}
+
 function formatItems({ items }: BuyCommand | BuyResult): string {
   return items.map(({ n, event, category }) => `${n} ${event}/${category}`).join();
 }
@@ -486,13 +484,16 @@ function toUnreportedResult({ sale, items, payment, shift, remaining }: ReserveS
 
 /**
  * The log refuses a whole page if one of its tickets was refunded meanwhile, but the others are on paper all the same. Returns a command for
- * each of those, or null if none is refunded. The ids are derived from the page's, so that nothing is reported again after a restart.
+ * each of those, or null if none is refunded.
  */
 function splitAfterRefund(command: PaperCommand, sale: Sale): PaperCommand[] | null {
   const isRefunded = command.tickets.map(({ event, number }) => sale.returned[findTicketIndex(sale, event, number)]);
-  if (!isRefunded.includes(true)) return null;
-  return command.tickets.flatMap((ticket, index) => {
-    if (isRefunded[index]) return [];
+  return isRefunded.includes(true) ? splitPage(command).filter((_, index) => !isRefunded[index]) : null;
+}
+
+/** Returns a command for each ticket of a page. The ids are derived from the page's, so that nothing is reported again after a restart. */
+export function splitPage(command: PaperCommand): PaperCommand[] {
+  return command.tickets.map((ticket, index) => {
     const single = { tickets: [ticket], requestId: `offline:${sha256(command.requestId, 'base64url')}:${index}` };
     return command.op === 'print'
       ? { ...command, ...single, ...(command.digests && { digests: command.digests.slice(index, index + 1) }) }

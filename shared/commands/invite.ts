@@ -84,6 +84,8 @@ export interface StartedOver {
   readonly refundedTwice?: HandInSummary['refundedTwice'];
   /** Set if the site has taken only its ledgers, although its log has more. It counts the sales among that, and their sum in cents. */
   readonly distrusted?: { readonly sales: number; readonly cents: number };
+  /** Set if a part of its data is damaged, forged or of another site. `differences` names it. */
+  readonly isDamaged?: true;
   /** The file at the inviting kiosk that lists what else differed, and was not entered. */
   readonly differences?: string;
   /** The last numbers that it has handed in from its reserves, for a write-off. It is absent if its data may be incomplete. */
@@ -201,6 +203,7 @@ function formatInvitation(view: InvitationView, site: MoneyFormat): string {
             ]),
         ...(uncertain === undefined ? [] : [formatUncertain(uncertain, site)]),
         ...(refundedTwice === undefined ? [] : [formatRefundedTwice(refundedTwice, site)]),
+        ...(startedOver.isDamaged ? ['its data are damaged or were changed, so sales may be missing'] : []),
         ...(differences === undefined ? [] : [`what was not entered is listed in ${differences}`]),
         ...lastSold.map(
           ({ reserve, event, upTo }) =>

@@ -71,19 +71,22 @@ export class TestLog implements Receiver {
    * @param commandsMax the number of commands after which the log stops answering
    */
   enter(handIn: HandIn, commandsMax = Number.POSITIVE_INFINITY) {
+    return enterHandIn(handIn, this, () => this.buildBaseFields(), this.createSubmit(commandsMax));
+  }
+
+  createSubmit(commandsMax = Number.POSITIVE_INFINITY) {
     const inFlight: Command[] = [];
     let left = commandsMax;
-    const submit = async (command: Command): Promise<Response> => {
+    return async (command: Command): Promise<Response> => {
       if (left-- <= 0) return { ok: false, op: command.op, reason: 'timeout', message: '' };
       inFlight.unshift(commandSchema.parse(command));
       await Promise.resolve();
       if (inFlight.length > 0) this.apply(batch(...inFlight.splice(0)));
       return this.tickets.findKnownResult(command) as Response;
     };
-    return enterHandIn(handIn, this, () => this.buildBaseFields(), submit);
   }
 
-  private buildBaseFields() {
+  buildBaseFields() {
     commandCount += 1;
     return { requestId: `r${commandCount}`, kiosk: 1, clerk: 'ann', issued: this.tickets.applied, at: commandCount };
   }

@@ -12,7 +12,7 @@ import { isNewerData, StorageError } from '../../storage/errors';
 import { isAccessibleToOthers, writeDurably } from '../../storage/files';
 import { readOwner } from '../../storage/format';
 import { APP_VERSION } from '../../version';
-import { readOfflineWork } from '../offlineSales';
+import { readOfflineWork } from '../offlineWork';
 
 export function goodCheck(name: string, what: string): Check {
   return { name, state: 'good', what, remedy: null };

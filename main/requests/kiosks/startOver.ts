@@ -128,6 +128,7 @@ async function takeHandIn(
   return {
     handIn: isNew ? 'accepted' : 'none',
     ...leftOut,
+    ...(report.warnings.length > 0 && { isDamaged: true }),
     ...(report.lost.sales > 0 && { lost: report.lost }),
     ...(report.uncertain && { uncertain: report.uncertain }),
     ...(report.refundedTwice && { refundedTwice: report.refundedTwice }),

@@ -407,7 +407,7 @@ const OFFLINE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'forgets a page that it has printed offline if one of its tickets is refunded',
-    patches: [patch('main/tickets/ledger.ts', ', ...this.listFollowUps(commands[0]!)', '')],
+    patches: [patch('main/tickets/ledger.ts', ', ...listFollowUps(this.state(), commands[0]!)', '')],
     scenario: (scenarios) => scenarios.printAroundRefund(),
     caughtBy: /two originals/,
   },

@@ -185,15 +185,13 @@ export const errors: Catalogue['errors'] = {
     `${file} ist kein lesbarer Datenordner, keine Sicherung und kein Vorratsbuch dieses Standorts; geben Sie den vollen Pfad auf dem Rechner dieses Kiosks an`,
   import_needs_code: (file) => `${file} ist verschlüsselt; geben Sie den Code an, mit dem die Sicherung erstellt wurde`,
   hand_in_unread: (file) =>
-    `${file} ist beschädigt oder gehört zu einem anderen Standort, daher fehlen vielleicht Verkäufe; prüfen Sie die Tickets, bevor Sie abschreiben`,
+    `${file} ist beschädigt, wurde verändert oder gehört zu einem anderen Standort, daher fehlen vielleicht Verkäufe; prüfen Sie die Tickets, bevor Sie abschreiben`,
   hand_in_of_other_site: () =>
     'diese Daten gehören zu einem anderen Standort, daher werden ihre Verkäufe nicht übernommen; importieren Sie sie dort',
   ledger_in_part: (file, records, lost) =>
     `${file} ist beschädigt, daher werden nur die intakten Verkäufe übernommen: Eintrag ${records} ist nicht lesbar${lost && `, und Verkauf ${lost} fehlt`}; prüfen Sie die Tickets, bevor Sie abschreiben`,
   old_ledger_unread: (file) =>
     `${file} ist kein lesbares Vorratsbuch dieses Standorts, daher werden seine Verkäufe nicht gemeldet; prüfen Sie die Tickets, bevor Sie abschreiben`,
-  old_ledger_in_part: (file, lost) =>
-    `${file} ist beschädigt, daher werden nur die intakten Verkäufe gemeldet${lost && `, und Verkauf ${lost} fehlt`}; prüfen Sie die Tickets, bevor Sie abschreiben`,
   note_sold_twice: (number, event, sale, other) =>
     `Ticket ${number} für ${event} wurde zweimal verkauft, in den Verkäufen ${other} und ${sale}; erstatten Sie einen davon`,
   note_repeated: (sale, other) =>

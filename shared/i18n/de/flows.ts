@@ -250,6 +250,8 @@ export const flows: Catalogue['flows'] = {
     exits: (n) => (n === 1 ? '1 Auslass' : `${n} Auslässe`),
     undone: (n) => (n === 1 ? '1 zurückgenommener Scan' : `${n} zurückgenommene Scans`),
     shifts: (n, total) => `${n === 1 ? '1 Schicht' : `${n} Schichten`} mit ${total} Anfangsbestand`,
+    damaged:
+      'Seine Daten sind beschädigt oder wurden verändert, daher fehlen vielleicht Verkäufe. Prüfen Sie die Tickets, bevor Sie abschreiben.',
     uncertain: (what) =>
       `Vielleicht geschehen, kurz bevor jener Kiosk ausfiel: ${what}. Seine Daten sagen es nicht sicher, darum steht das nur in einer Datei und wird nicht eingetragen. Vergleichen Sie die Liste mit der Kasse und dem Kartenterminal.`,
     refundedTwice: (n, total) =>

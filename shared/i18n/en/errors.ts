@@ -208,14 +208,12 @@ export const errors = {
     `${file} is not a readable data folder, backup or ledger of this site; give its full path on the machine of this kiosk`,
   import_needs_code: (file: string) => `${file} is encrypted; give the code that it was made with`,
   hand_in_unread: (file: string) =>
-    `${file} is damaged or belongs to another site, so some sales may be missing; check the tickets before you write off`,
+    `${file} is damaged, was changed or belongs to another site, so some sales may be missing; check the tickets before you write off`,
   hand_in_of_other_site: () => 'these data belong to another site, so their sales are not entered; import them at that site',
   ledger_in_part: (file: string, records: string, lost: string) =>
     `${file} is damaged, so only its intact sales are entered: record ${records} can't be read${lost && `, and sale ${formatId(lost)} is missing`}; check the tickets before you write off`,
   old_ledger_unread: (file: string) =>
     `${file} is not a readable ledger of this site, so its offline sales are not reported; check the tickets before you write off`,
-  old_ledger_in_part: (file: string, lost: string) =>
-    `${file} is damaged, so only its intact sales are reported${lost && `, and sale ${formatId(lost)} is missing`}; check the tickets before you write off`,
   note_sold_twice: (number: number, event: string, sale: string, other: string) =>
     `ticket ${number} of ${event} was sold twice, in sales ${formatId(other)} and ${formatId(sale)}; refund one of them`,
   note_repeated: (sale: string, other: string) =>
