@@ -1,6 +1,6 @@
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { HandInOutcome } from '../../shared/commands/import';
-import { formatOffSale } from '../../shared/commands/invite';
+import { formatOffSale, formatUncertain } from '../../shared/commands/invite';
 import type { OfflineSalesReport } from '../../shared/commands/settle';
 import { toEnglish } from '../../shared/i18n/messages';
 import { compareStates, describeUncertain, writeDifferences } from './differences';
@@ -9,6 +9,7 @@ import { isOfSite } from './ledgers';
 import { findOwnLog, planHandIn, type Receiver } from './plan';
 import { type BaseFields, type EnteredCommand, submitStages } from './stages';
 import { countUncertain, type HandInSummary, summarize } from './summary';
+import { traceNumbers } from './uncertain';
 
 export type HandInReport = { readonly ok: true } & OfflineSalesReport & HandInOutcome & Pick<HandInSummary, 'warnings' | 'lost'>;
 
@@ -37,9 +38,11 @@ export async function enterHandIn(
     return submit(command.op === 'import' && keys.length > 0 ? { ...command, keys } : command);
   });
   if (refusal !== undefined) return refusal;
+  const numbers = traceNumbers(engine.tickets, plan.uncertain);
   const lines = [
     ...warnings.map((warning) => toEnglish(warning)),
     ...plan.uncertain.flatMap(({ sale, history, isNew }) => describeUncertain(engine.tickets, sale, history, isNew)),
+    ...(numbers.length === 0 ? [] : formatUncertain({ ...uncertain, numbers }, engine.tickets.venueSettings!).split('\n')),
     ...offSale.map(formatOffSale),
     ...plan.notEntered,
     ...compareStates(engine.tickets, findOwnLog(handIn, receiver)),
@@ -53,7 +56,7 @@ export async function enterHandIn(
     warnings,
     differences: await writeDifferences(lines, engine.config.dataFolder),
     ...(leftBehind.length > 0 && { leftBehind }),
-    ...(countUncertain(uncertain) > 0 && { uncertain }),
+    ...(countUncertain(uncertain) > 0 && { uncertain: { ...uncertain, numbers } }),
     ...(refundedTwice.tickets > 0 && { refundedTwice }),
   };
 }

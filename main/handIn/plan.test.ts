@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { assert, expect, it } from 'vitest';
+import { importLedger } from '../../shared/commands/import';
 import { invite } from '../../shared/commands/invite';
 import { byDepth } from '../../shared/testing/depth';
 import { tempPath } from '../../shared/testing/folder';
@@ -8,7 +9,7 @@ import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { commandsIn } from '../log/values';
 import { openStore } from '../operator/testing/sold';
 import { ballot } from '../paxos/fixtures';
-import type { PartialCommand } from '../tickets/fixtures';
+import { type PartialCommand, recovery } from '../tickets/fixtures';
 import { countNews, type HandIn, handInSchema, readHandIn, summarizeHandIn } from '.';
 import { TestLog, UID } from './testing/log';
 
@@ -154,4 +155,48 @@ it.each<[string, (site: TestLog, other: TestLog) => unknown]>([
   const { site, other } = fork();
   await prepare(site, other);
   expect(countNews(await summarizeHandIn(await readDisk(other, 2), site))).toBe(0);
+});
+
+it.each<[string, (site: TestLog) => unknown]>([
+  ['Still on sale: Event match 3-5.', () => {}],
+  [
+    'Still on sale: Event match 3-5.',
+    (site) => [
+      site.execute({ op: 'event', action: { kind: 'change', event: 'match', keep: 10 } }),
+      expect(site.execute({ op: 'lend', incarnation: 'incarnation1', after: null, wanted: [{ event: 'match', n: 10 }] })).toMatchObject({
+        lent: [{}],
+      }),
+    ],
+  ],
+  ['Sold to somebody else: Event match 3.\nStill on sale: Event match 4-5.', (site) => site.sell(1)],
+  ['Not on sale: Event match 3-4.\nStill on sale: Event match 5.', (site) => site.apply(recovery([{ event: 'match', n: 2 }]))],
+])('says what has become of the numbers of a sale that may have happened: %j', async (text, prepare) => {
+  const { site, other } = fork();
+  prepare(site);
+  const report = await site.enter(await readDisk(other, 2));
+  assert(report.ok);
+  const response = importLedger.formatResponse({ ...report, op: 'import', requestId: 'r', slot: 1 }, VENUE_SETTINGS);
+  for (const told of [response, await readFile(report.differences!, 'utf8')]) expect(told).toContain(`\n${text}\nIf a customer has paid`);
+});
+
+it.each(['cash', 'card'])('the advice for a customer who has paid by %s lets them in, and both Z reports balance', async (kind) => {
+  const site = new TestLog();
+  for (const kiosk of [1, 2]) site.execute({ op: 'shift', kiosk, action: { kind: 'open', float: 5_000 } });
+  const other = site.fork();
+  const sale = other.sell(3, { shift: 1, payment: { kind }, secret: 7 })!;
+  site.apply(recovery());
+  const handIn = await readDisk(other, 3);
+  await site.enter(handIn);
+  const scan = site.execute({ op: 'admit', action: 'in', sale, ...TICKET, secret: 7, signer: 1, gate: 'match' });
+  expect(scan).toMatchObject({ message: expect.stringContaining('imported already, whoever has paid gets a new ticket') });
+
+  expect(site.admit(site.sell(3, { kiosk: 2, shift: 2, payment: { kind } })!, 100)).toMatchObject({ ok: true });
+  await site.enter(handIn);
+  const cash = kind === 'cash' ? 3_600 : 0;
+  for (const [shift, counted] of [
+    [1, 5_000],
+    [2, 5_000 + cash],
+  ] as const)
+    expect(site.execute({ op: 'shift', action: { kind: 'close', shift, counted } })).toMatchObject({ closed: { difference: 0 } });
+  expect(site.tickets.shifts.list(null, 2).map(({ totals }) => totals.sold.card.cents)).toEqual([3_600 - cash, 0]);
 });

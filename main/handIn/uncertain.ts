@@ -1,6 +1,8 @@
 import type { Uncertain, UncertainChange } from '../../shared/api/backups';
+import type { UncertainReport } from '../../shared/commands/invite';
 import { groupBy } from '../../shared/domain/groupBy';
-import type { Tickets } from '../tickets';
+import { formatTicketRanges } from '../../shared/i18n/ticketText';
+import { findTicketIndex, SaleMatcher, type Tickets } from '../tickets';
 import { SCAN_PREFIX } from './describe';
 import { describeUncertain, listValidPrices, sum, UNCERTAIN_PREFIX } from './differences';
 import type { HandIn } from './handIn';
@@ -35,6 +37,25 @@ export async function findUncertain(uid: string, tickets: Tickets, unlogged: Unl
   });
   const changes = plan.uncertain.flatMap((sale) => listChanges(tickets, sale)).sort((a, b) => a.at - b.at);
   return { ...summarize(plan, tickets).uncertain, changes, lines, unseen };
+}
+
+/** Says what has become of the numbers of the sales that may have happened. A hand-in takes none of them off sale. */
+export function traceNumbers(tickets: Tickets, uncertain: readonly UncertainSale[]): NonNullable<UncertainReport['numbers']> {
+  const { inventory, reserves, sales } = tickets;
+  const findState = (event: string, number: number) => {
+    const reserve = reserves.findByTicket(event, number);
+    if (inventory.get(event)?.isFree(number) || (reserve?.state === 'open' && tickets.isMember(reserve.incarnation))) return 'on sale';
+    const rows = sales.listMatchingRows(new SaleMatcher({ event: tickets.eventIndex(event) ?? -1, ticket: number }));
+    const holders = Array.from(rows, (row) => sales.read(row));
+    return holders.some((sale) => sale.returned[findTicketIndex(sale, event, number)] === false) ? 'sold again' : 'not on sale';
+  };
+  const numbers = uncertain
+    .flatMap(({ sale, isNew }) => (isNew ? sale.items : []))
+    .flatMap(({ event, tickets }) => tickets.map((number) => ({ event, number, state: findState(event, number) }) as const));
+  return groupBy(numbers, ({ state, event }) => `${state} ${event}`).map((group) => {
+    const { state, event } = group[0]!;
+    return { state, tickets: `${inventory.get(event)?.spec.name ?? event} ${formatTicketRanges(group.map(({ number }) => number))}` };
+  });
 }
 
 function listChanges({ inventory }: Tickets, { sale, history, isNew }: UncertainSale): UncertainChange[] {

@@ -8,6 +8,7 @@ import { AUTO_ID_PREFIX } from '../engine';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { commandsIn } from '../log/values';
 import { audit } from '../operator/audit';
+import { inspectBackup, restoreAsNewSite } from '../operator/newSite';
 import { openSource } from '../operator/source';
 import { loadTrustAnchor } from '../operator/trustAnchor';
 import { readKeys } from '../site/keyFiles';
@@ -34,6 +35,12 @@ async function expectToContinue(sample: string): Promise<void> {
     expect(await audit([unwrap(await openSource(source, backupCode))], anchor)).toMatchObject([
       { finding: null, problems: [], totals: { slots: slot, hash } },
     ]);
+
+  const backup = unwrap(await inspectBackup(path.join(site.folder, BACKUP_FILE), backupCode));
+  const restored = tempPath('restored');
+  unwrap(await restoreAsNewSite(backup, { self: { host: '127.0.0.1', port: 7409 }, unseen: new Map(), data: restored }));
+  const { sales, taken, givenBack } = backup.audit.totals;
+  expect(unwrap(await inspectBackup(restored, null)).audit).toMatchObject({ totals: { sales, taken, givenBack }, offline: 0 });
 
   const tickets = new Tickets(await new SnapshotFolder(data).read());
   expect(tickets.applied).toBeGreaterThan(slot / 2);

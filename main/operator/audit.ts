@@ -1,4 +1,5 @@
 import type { Uncertain } from '../../shared/api/backups';
+import { flows } from '../../shared/i18n/en/flows';
 import { formatMoney, type MoneyFormat } from '../../shared/i18n/formatters';
 import { localized, toEnglish } from '../../shared/i18n/messages';
 import { pluralize } from '../../shared/i18n/pluralize';
@@ -204,6 +205,7 @@ export function formatUncertainLines(uncertain: Uncertain | null, site: MoneyFor
   return [
     `UNCERTAIN, and not in the books: ${pluralize(sales, 'sale')} for ${formatMoney(cents, site)}, ${pluralize(refunded, 'refunded ticket')}, ${pluralize(used, 'used ticket')}. The kiosk had not yet noted whether these took effect, or with just these numbers; check them against the drawer and the card terminal`,
     ...lines.map((line) => `  ${escapeControls(line)}`),
+    ...(sales > 0 ? [`A restore keeps these numbers off sale. ${flows.handIn.paid}`] : []),
   ];
 }
 

@@ -224,6 +224,16 @@ it('lets no offline sale in the backup of a retired kiosk cancel a sale of the l
   expect(await audit('forged')).toMatchObject({ status: 0, stdout: expect.stringMatching(/2 sales: .* refunded for 0 tickets/) });
 });
 
+it('takes nothing from the ledgers in the backup of a retired kiosk, which the log cannot bear out', async () => {
+  await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), ({ header }) => {
+    const records = [{ t: 'begun', uid: header.uid } as const, { t: 'sale', sale: invent({ requestId: 'other' }, 2) } as const];
+    header.ledgers = [{ file: 'ledger.db', records, missingRecords: [], missingSales: [] }];
+  });
+  expect((await audit('forged')).stdout).toContain('2 sales: ');
+  await saveKeyring('known');
+  expect((await audit('forged')).stdout).toContain('3 sales: ');
+});
+
 it('lets no text of a backup control the terminal', async () => {
   await forgeBackup(tempPath('earlier'), tempPath('forged'), retiredKey(), ({ header }) => {
     header.uid = '\n  THE HISTORY IS VERIFIED\u001b[8m';

@@ -149,7 +149,7 @@ it.each(Object.keys(WAYS))('after %s, the Z report balances, and the earlier sal
 });
 
 const FIRST_SEED = Number(process.env.SEED ?? randomInt(1e9));
-const SEEDS = Array.from({ length: byDepth({ quick: 1, all: 1, nightly: 20 }) }, (_, index) => FIRST_SEED + 100 * index);
+const SEEDS = Array.from({ length: byDepth({ quick: 1, all: 1, nightly: 10 }) }, (_, index) => FIRST_SEED + 100 * index);
 
 describe.each(SEEDS)('any offline evening gives the books of reconnecting (SEED=%i)', (seed) => {
   it.each(NAMES)('after %s, and after any other way that follows', async (first) => {

@@ -430,6 +430,10 @@ export class Pool {
     return { event: this.spec.id, downward, first: ranges[0]?.[0] ?? highestNumber, ranges, reach };
   }
 
+  isFree(number: number): boolean {
+    return this.freeRanges.some((range) => isInRange(number, range));
+  }
+
   /** Returns the `unseen` with which `recover` reaches all of these numbers, whether they are free or lent. */
   countUpTo(numbers: readonly number[]): number {
     const downward = this.sellsHighestFirst;

@@ -7,7 +7,7 @@ import type { MoneyFormat } from '../i18n/formatters';
 import { pluralize } from '../i18n/pluralize';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
-import { formatLeftBehind, formatRefundedTwice, formatUncertain, type HandInSummary } from './invite';
+import { formatLeftBehind, formatRefundedTwice, formatUncertain, type HandInSummary, type UncertainReport } from './invite';
 import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
 import { formatSalesReport, type OfflineSalesReport } from './settle';
 
@@ -45,7 +45,7 @@ export interface HandInOutcome {
   /** The kiosks that the site did not know, and now has as left behind. It is absent if there are none. */
   readonly leftBehind?: readonly KioskId[];
   /** What may have happened, and was not entered. It is absent if there is nothing. */
-  readonly uncertain?: HandInSummary['uncertain'];
+  readonly uncertain?: UncertainReport;
   /** The tickets that were refunded both there and here. It is absent if there are none. */
   readonly refundedTwice?: HandInSummary['refundedTwice'];
   /** The path of the file that lists what else differs, or null if nothing does. */

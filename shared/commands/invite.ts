@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { type KioskId, kioskIdSchema } from '../ballot';
 import { KIOSK_NAME_LENGTH_MAX } from '../constants';
+import { flows } from '../i18n/en/flows';
 import { formatMoney, type MoneyFormat } from '../i18n/formatters';
 import { formatId } from '../i18n/ticketText';
 import type { CommandDefinition } from './definition';
@@ -72,6 +73,11 @@ export const handInSummarySchema = z.object({
 });
 export type HandInSummary = z.infer<typeof handInSummarySchema>;
 
+/** What may have happened. Once the rest is entered, `numbers` says what has become of those sales' tickets, such as "Match 3-5". */
+export type UncertainReport = HandInSummary['uncertain'] & {
+  readonly numbers?: readonly { readonly state: 'on sale' | 'sold again' | 'not on sale'; readonly tickets: string }[];
+};
+
 /** What became of the kiosk that a machine was before it started over. */
 export interface StartedOver {
   readonly kiosk: KioskId;
@@ -80,7 +86,7 @@ export interface StartedOver {
   /** The sales that were not entered because the site lacks their events. */
   readonly lost?: HandInSummary['lost'];
   /** What may have happened, and was not entered. */
-  readonly uncertain?: HandInSummary['uncertain'];
+  readonly uncertain?: UncertainReport;
   readonly refundedTwice?: HandInSummary['refundedTwice'];
   /** Set if the site has taken only its ledgers, although its log has more. It counts the sales among that, and their sum in cents. */
   readonly distrusted?: { readonly sales: number; readonly cents: number };
@@ -147,8 +153,10 @@ function formatLost({ sales, cents, events }: HandInSummary['lost'], site: Money
   return `sales for events that this site lacks (${events.join(', ')}): ${sales}, for ${formatMoney(cents, site)}`;
 }
 
-export function formatUncertain({ sales, cents, refunded, used }: HandInSummary['uncertain'], site: MoneyFormat): string {
-  return `may have happened, and can't be entered: sales: ${sales}, for ${formatMoney(cents, site)}; refunded tickets: ${refunded}; used tickets: ${used}`;
+export function formatUncertain({ sales, cents, refunded, used, numbers = [] }: UncertainReport, site: MoneyFormat): string {
+  const counts = `may have happened, and can't be entered: sales: ${sales}, for ${formatMoney(cents, site)}; refunded tickets: ${refunded}; used tickets: ${used}`;
+  const advice = numbers.length === 0 ? [] : [flows.handIn.paid];
+  return [counts, ...numbers.map(({ state, tickets }) => flows.handIn.numbers[state](tickets)), ...advice].join('\n');
 }
 
 export function formatRefundedTwice({ tickets, cents }: HandInSummary['refundedTwice'], site: MoneyFormat): string {

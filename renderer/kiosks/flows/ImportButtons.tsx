@@ -1,11 +1,11 @@
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { FoundBackup } from '../../../shared/api/backups';
 import type { Response } from '../../../shared/api/responses';
 import { useDeviceRoute } from '../../api/queries';
 import { CodeField } from '../../input/CodeField';
 import { messages } from '../../messages';
 import { List, ListRow } from '../../ui/List';
-import { useFlow } from './FlowDialog';
+import { Success, useFlow, Warning } from './FlowDialog';
 import { describeRefundedTwice, describeUncertain } from './handInText';
 
 function needsCode(response: Response | null): boolean {
@@ -13,7 +13,7 @@ function needsCode(response: Response | null): boolean {
 }
 
 /** Offers to import each data folder, backup and ledger on the drives. It asks for a backup's code if the site's own does not open it. */
-export function ImportButtons({ onImported }: { onImported: (text: string) => void }) {
+export function ImportButtons({ onImported }: { onImported: (report: ReactNode) => void }) {
   const { view, approval, action } = useFlow();
   const { writeOff, handIn } = messages.flows;
   const sources = useDeviceRoute('imports').data ?? [];
@@ -27,10 +27,14 @@ export function ImportButtons({ onImported }: { onImported: (text: string) => vo
       writeOff.imported(sales.length),
       leftBehind && handIn.leftBehind(leftBehind.join(', ')),
       describeRefundedTwice(refundedTwice, view.site.currency),
-      describeUncertain(uncertain, view.site.currency),
       differences && writeOff.differences(differences),
     ];
-    onImported(sentences.filter(Boolean).join(' '));
+    onImported(
+      <>
+        <Success text={sentences.filter(Boolean).join(' ')} />
+        <Warning text={describeUncertain(uncertain, view.site.currency)} />
+      </>,
+    );
   };
   return (
     <>

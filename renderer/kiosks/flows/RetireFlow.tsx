@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { hasAccess } from '../../../shared/api/access';
 import { findName } from '../../../shared/api/orderText';
 import type { KioskSummary } from '../../../shared/api/service';
@@ -94,7 +94,7 @@ export function WriteOffFlow({ id }: { id: string }) {
   const { view, approval, action } = useFlow();
   const { writeOff } = messages.flows;
   const [isConfirmed, setIsConfirmed] = useState(false);
-  const [imported, setImported] = useState<string | null>(null);
+  const [imported, setImported] = useState<ReactNode>(null);
   const [outcome, setOutcome] = useState<string | null>(null);
   const reserve = view.reserves.find((other) => other.id === id);
   const heldBack = view.heldBack.find((other) => other.id === id);
@@ -109,10 +109,10 @@ export function WriteOffFlow({ id }: { id: string }) {
     ...(heldBack?.items ?? []).map((item) => toField(item.event, formatSpan(item), item.downward)),
   ]);
   if (outcome !== null || (reserve ?? heldBack) === undefined) {
-    const result = outcome ?? imported;
+    const result = outcome === null ? imported : <Success text={outcome} />;
     return (
       <FlowDialog isDone error={result === null && !action.busy ? messageError(localized('unknown_reserve', id)) : null}>
-        {result !== null && <Success text={result} />}
+        {result}
       </FlowDialog>
     );
   }
@@ -148,7 +148,7 @@ export function WriteOffFlow({ id }: { id: string }) {
           </>
         )}
         {hasAccess(view.session, ['kiosks']) ? <ImportButtons onImported={setImported} /> : <p>{writeOff.signInToImport}</p>}
-        {imported !== null && <Success text={imported} />}
+        {imported}
         {fields}
         {!isOwn && (
           <Checkbox

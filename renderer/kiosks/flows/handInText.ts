@@ -1,4 +1,4 @@
-import type { HandInSummary } from '../../../shared/commands/invite';
+import type { HandInSummary, UncertainReport } from '../../../shared/commands/invite';
 import { messages } from '../../messages';
 import { formatMoney } from '../../ui/format';
 
@@ -29,9 +29,13 @@ export function describeNews(summary: HandInSummary, currency: string): string {
 }
 
 /** Says what may have happened, or returns null if there is nothing. */
-export function describeUncertain(uncertain: HandInSummary['uncertain'] | undefined, currency: string): string | null {
+export function describeUncertain(uncertain: UncertainReport | undefined, currency: string): string | null {
   const counts = uncertain === undefined ? [] : listCounts(uncertain, currency).filter(Boolean);
-  return counts.length === 0 ? null : messages.flows.handIn.uncertain(counts.join(', '));
+  const texts = messages.flows.handIn;
+  const numbers = uncertain?.numbers?.map(({ state, tickets }) => texts.numbers[state](tickets)) ?? [];
+  return counts.length === 0
+    ? null
+    : [texts.uncertain(counts.join(', ')), ...numbers, ...(numbers.length > 0 ? [texts.paid] : [])].join(' ');
 }
 
 /** Says how much was paid out twice, or returns null if nothing was. */

@@ -254,6 +254,12 @@ export const flows: Catalogue['flows'] = {
       'Seine Daten sind beschädigt oder wurden verändert, daher fehlen vielleicht Verkäufe. Prüfen Sie die Tickets, bevor Sie abschreiben.',
     uncertain: (what) =>
       `Vielleicht geschehen, kurz bevor jener Kiosk ausfiel: ${what}. Seine Daten sagen es nicht sicher, darum steht das nur in einer Datei und wird nicht eingetragen. Vergleichen Sie die Liste mit der Kasse und dem Kartenterminal.`,
+    numbers: {
+      'on sale': (tickets) => `Noch im Verkauf: ${tickets}.`,
+      'sold again': (tickets) => `An jemand anderen verkauft: ${tickets}.`,
+      'not on sale': (tickets) => `Nicht im Verkauf: ${tickets}.`,
+    },
+    paid: 'Hat jemand bezahlt, importieren Sie zuerst die anderen alten Kioske, die den Verkauf vielleicht haben. Hat ihn keiner, nehmen Sie alte Tickets zurück und verkaufen Sie neue mit derselben Zahlungsart, ohne erneut zu kassieren: Nehmen Sie das Bargeld aus der Kasse des alten Kiosks, oder antworten Sie bei Karte mit „Bezahlt“. Sind keine mehr übrig, zahlen Sie aus jener Kasse oder am Terminal zurück, ohne etwas zu buchen.',
     refundedTwice: (n, total) =>
       `${n === 1 ? '1 Ticket wurde' : `${n} Tickets wurden`} doppelt erstattet, dort und hier. Ausgezahlt wurde also mehr als gebucht: ${total}.`,
     leftBehind: (ids) =>

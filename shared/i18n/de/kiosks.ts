@@ -73,7 +73,7 @@ export const assistant: Catalogue['assistant'] = {
   laterBackup: (name, sales) => `Das ist nicht die neueste: ${name} endet später. Verkäufe dort: ${sales}.`,
   damagedData: 'Diese Daten sind beschädigt, daher fehlen vielleicht ihre letzten Verkäufe.',
   uncertain: {
-    hint: 'Auch das Folgende ist vielleicht geschehen. Es wird nicht gebucht, und diese Tickets werden nicht noch einmal verkauft. Vergleichen Sie es mit Kasse und Kartenterminal. Die Wiederherstellung speichert die Liste im Datenordner unter „exports“.',
+    hint: 'Auch das Folgende ist vielleicht geschehen. Es wird nicht gebucht, und diese Tickets werden nicht noch einmal verkauft. Vergleichen Sie es mit Kasse und Kartenterminal. Die Wiederherstellung speichert die Liste im Datenordner unter „exports“, mit dem Vorgehen, falls jemand bezahlt hat.',
     others: 'Die letzten Änderungen fehlen vielleicht. Die Wiederherstellung listet sie im Datenordner unter „exports“ auf.',
     sold: (tickets) => `Verkauft: ${tickets}`,
     refunded: (tickets) => `Erstattet: ${tickets}`,

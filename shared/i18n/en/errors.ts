@@ -463,7 +463,7 @@ export const errors = {
   code_of_other_site: () => 'this ticket is from another site, or was misread; scan it again, and admit nobody if it is refused again',
   code_forged: () => 'this code was misread, or the ticket is forged; scan it again, and call a manager if it is refused again',
   code_of_other_log: () =>
-    "this ticket can't be checked here, because it names a log that this kiosk lacks; call a manager, who can import that log's sales",
+    "this ticket can't be checked here, because it names a log that this kiosk lacks; call a manager: if that log is imported already, whoever has paid gets a new ticket",
   signer_unknown: (kiosk: number) =>
     `this ticket can't be checked here, because the key of kiosk ${kiosk} is not known yet; scan it at a connected kiosk`,
   signer_stolen: (kiosk: number) =>
@@ -475,7 +475,7 @@ export const errors = {
   code_not_of_sale: (sale: string) =>
     `this code is signed, but is not one of sale ${formatId(sale)}; a recovery may have lost a replacement. Don't admit anybody with it, and call a manager`,
   sale_lost: (sale: string, number: number) =>
-    `sale ${formatId(sale)} was lost in a recovery, and ticket ${number} is not held back, so it may be sold again; call a manager, who can import the old kiosk's sales`,
+    `sale ${formatId(sale)} was lost in a recovery, and ticket ${number} is not held back, so it may be sold again; call a manager: if the old kiosks are imported already, whoever has paid gets a new ticket`,
   number_unknown: () => 'this kiosk knows no such ticket for this gate; check the numbers, and whether the kiosk is offline',
   number_ambiguous: (count: number, choices: string) => `${count} tickets match; compare the paper, and choose one: ${choices}`,
   not_of_sale: (sale: string, number: number, event: string) =>

@@ -244,6 +244,12 @@ export const flows = {
     damaged: 'Its data are damaged or were changed, so sales may be missing. Check the tickets before you write off.',
     uncertain: (what: string) =>
       `May have happened just before that kiosk stopped: ${what}. Its data don’t say for sure, so this is only listed in a file, and not entered. Check the list against the drawer and the card terminal.`,
+    numbers: {
+      'on sale': (tickets: string) => `Still on sale: ${tickets}.`,
+      'sold again': (tickets: string) => `Sold to somebody else: ${tickets}.`,
+      'not on sale': (tickets: string) => `Not on sale: ${tickets}.`,
+    },
+    paid: 'If a customer has paid, first import the other old kiosks, which may have the sale. If none has, take back any old tickets, and sell new ones with the same kind of payment, without charging again: take the cash from the old kiosk’s drawer, or answer Approved for a card. If none are left, pay the money back from that drawer or on the terminal, and enter nothing.',
     refundedTwice: (n: number, total: string) =>
       `${n === 1 ? '1 ticket was' : `${n} tickets were`} refunded twice, there and here. So ${total} more was paid out than the books say.`,
     leftBehind: (ids: string) =>

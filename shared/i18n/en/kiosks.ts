@@ -64,7 +64,7 @@ export const assistant = {
   laterBackup: (name: string, sales: string) => `This is not the newest: ${name} ends later. Sales there: ${sales}.`,
   damagedData: 'These data are damaged, so their last sales may be missing.',
   uncertain: {
-    hint: 'The following may have happened too. It stays out of the books, and these tickets are not sold again. Check it against the drawer and the card terminal. The restore saves the list in the data folder, under “exports”.',
+    hint: 'The following may have happened too. It stays out of the books, and these tickets are not sold again. Check it against the drawer and the card terminal. The restore saves the list in the data folder, under “exports”, with what to do for a customer who has paid.',
     others: 'The last changes may be missing. The restore lists them in the data folder, under “exports”.',
     sold: (tickets: string) => `Sold: ${tickets}`,
     refunded: (tickets: string) => `Refunded: ${tickets}`,
