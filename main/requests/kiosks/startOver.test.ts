@@ -115,3 +115,9 @@ it('a hand-in marks a revoked key as stolen, and never a known one', async () =>
   expect(await startOver()).toMatchObject({ outcome: { handIn: 'none' } });
   expect(site.tickets.roster.keys.map(({ state }) => state)).toEqual(['known', 'left_behind', 'left_behind', 'stolen']);
 });
+
+it('the manager is told of damaged data, even if there is nothing to ask', async () => {
+  const { other, startOver } = fork();
+  const fetchHandIn = async () => ({ ...(await other.handIn()), unread: ['ledger.db'] });
+  expect((await startOver(true, { fetchHandIn })).outcome).toMatchObject({ handIn: 'none', isDamaged: true });
+});
