@@ -36,7 +36,8 @@ const GENERATED_ID = /^(w|k|qk-|auto:k)\d+-|^c-[\da-f]{12}:|^offline:\d+:|^[\da-
 /** A report of offline sales can be megabytes long. Of a longer text than this, only the start is shown; the details have it in parts. */
 const TEXT_LENGTH_MAX = 3_000;
 const TEXT_START_LENGTH = 200;
-const DETAILS_PER_PAGE = 25;
+/** It is even, so that in a batch of sales each stays with its command. */
+const DETAILS_PER_PAGE = 20;
 
 // React skips an element that it has seen before.
 const TRACE_ICON = <ArrowRightLeft className="log-trace-icon" />;

@@ -91,8 +91,8 @@ it('shows a huge entry in pages, and leaves nothing out', async () => {
   });
   expect(document.body.innerHTML.length).toBeLessThan(20_000);
   await tap(findAll('.log-open')[0]!, 'Next page');
-  expect(kiosk.calls('sale')).toEqual(sales.slice(0, 49).map(({ sale }) => sale));
-  await fill('Page', '200');
+  expect(kiosk.calls('sale')).toEqual(sales.slice(0, 39).map(({ sale }) => sale));
+  await fill('Page', '250');
   expect(texts('.details-sale')).toEqual([expect.stringContaining('5000-1')]);
   expect(texts('p.log-text')[0]).toContain('1-1, 2-1');
 });
