@@ -62,7 +62,7 @@ export function ManualEntry({ text, onTextChange, mode, gateEventId, view, onCho
       <Keypad
         onDigit={(digit) => onTextChange(text + digit)}
         onErase={() => onTextChange(text.slice(0, -1))}
-        cornerKey={{ label: '-', isCharacter: true, onPress: () => onTextChange(/^\d+$/.test(text) ? `${text}-` : text) }}
+        cornerKey={{ label: '-', isCharacter: true, onPress: () => onTextChange(/[^-]$/.test(text) ? `${text}-` : text) }}
       />
       <ScrollRegion className="gate-tickets stack scroll" aria-label={texts.title} data-testid="gate-tickets">
         {mayBeListed && (

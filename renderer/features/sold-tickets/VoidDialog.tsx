@@ -13,10 +13,10 @@ import { ToggleButton } from '../../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../../ui/Dialog';
 import { ErrorLine, inputError, messageError, toDisplayError } from '../../ui/errors';
 import { FieldGroup, TextField } from '../../ui/fields';
-import { formatTimestamp } from '../../ui/format';
+import { formatMoney, formatTimestamp } from '../../ui/format';
 import { OnlineDialog } from '../actions/OnlineDialog';
 import { useAction, useDelayedActions } from '../actions/useAction';
-import { RefundDue, showRefundToast } from '../cash/LargeAmount';
+import { LargeAmount, RefundDue, showRefundToast } from '../cash/LargeAmount';
 import { findRefundDue, isPaymentFailed } from './refundDue';
 import { TerminalWarning } from './TerminalWarning';
 import {
@@ -115,7 +115,13 @@ export function VoidDialog({ sale, view, reason: initialReason = '', isUndo, eve
   return (
     <OnlineDialog className="refund-dialog" title={messages.voiding.title(sale.sale)} onClose={onClose}>
       <div className="refund-summary stack" data-ready={isValid}>
-        <RefundDue refund={owed} currency={view.site.currency} isPlanned />
+        {selection.length > 0 ? (
+          <RefundDue refund={owed} currency={view.site.currency} isPlanned />
+        ) : (
+          <span className="refund-due flex-column">
+            <LargeAmount label={messages.voiding.chooseTickets} amount={formatMoney(0, view.site.currency)} testId="refund-due" />
+          </span>
+        )}
         {owed.cash > 0 && isPaymentFailed(reason) && <p className="dialog-warning">{messages.payment.onlyIfTaken}</p>}
         <TerminalWarning sale={sale} className="dialog-warning" />
         <ReplacedCodeWarning sale={sale} scans={scans} view={view} />
