@@ -38,7 +38,7 @@ test('lists, dialogs and reports follow what others do', async ({ soloSite }) =>
   await expect(page.getByRole('dialog')).toContainText('$720.00');
   await soloSite.ask(1, { op: 'void', sale, tickets: [{ number: tickets[0]! }] });
   await expect(page.getByRole('dialog')).toContainText('$708.00');
-  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Keep the sale' }).click();
 
   await goToScreen(page, 'Reports');
   const tiles = page.locator('.tiles');
