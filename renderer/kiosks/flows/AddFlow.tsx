@@ -261,6 +261,7 @@ function JoiningKiosk({ id, name, old, startedOver, onNewCode }: JoiningKioskPro
       {distrusted && <Warning text={handIn.distrusted(distrusted.sales === 0 ? null : describeSales(distrusted, view.site.currency))} />}
       <Warning text={describeRefundedTwice(startedOver?.refundedTwice, view.site.currency)} />
       <Warning text={describeUncertain(startedOver?.uncertain, view.site.currency)} />
+      {Boolean(startedOver?.uncertain?.sales) && <p>{handIn.paid}</p>}
       {startedOver?.isDamaged && <Warning text={handIn.damaged} />}
       {startedOver?.differences && <p className="quiet">{handIn.differences(startedOver.differences)}</p>}
       {reserve && <Warning text={handIn.reserveLeft} />}

@@ -31,8 +31,9 @@ export function ImportButtons({ onImported }: { onImported: (report: ReactNode) 
     ];
     onImported(
       <>
-        <Success text={sentences.filter(Boolean).join(' ')} />
         <Warning text={describeUncertain(uncertain, view.site.currency)} />
+        {Boolean(uncertain?.sales) && <p>{handIn.paid}</p>}
+        <Success text={sentences.filter(Boolean).join(' ')} />
       </>,
     );
   };

@@ -33,9 +33,7 @@ export function describeUncertain(uncertain: UncertainReport | undefined, curren
   const counts = uncertain === undefined ? [] : listCounts(uncertain, currency).filter(Boolean);
   const texts = messages.flows.handIn;
   const numbers = uncertain?.numbers?.map(({ state, tickets }) => texts.numbers[state](tickets)) ?? [];
-  return counts.length === 0
-    ? null
-    : [texts.uncertain(counts.join(', ')), ...numbers, ...(numbers.length > 0 ? [texts.paid] : [])].join(' ');
+  return counts.length === 0 ? null : [texts.uncertain(counts.join(', ')), ...numbers].join(' ');
 }
 
 /** Says how much was paid out twice, or returns null if nothing was. */
