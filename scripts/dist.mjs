@@ -4,6 +4,7 @@ import path from 'node:path';
 import { makePackageFiles } from './dist/packageFiles.mjs';
 import { formatRevision, prepareSite } from './dist/site.mjs';
 import { chooseTargets, whyUnbuildable } from './dist/targets.mjs';
+import { routeBuilderDownloads } from './setup/network.mjs';
 import { parseOptions } from './setup/options.mjs';
 import { ROOT, resolveFromInitCwd } from './setup/paths.mjs';
 import { exitWithError, log, SetupError, step } from './setup/report.mjs';
@@ -47,8 +48,10 @@ async function main() {
     allowPositionals: true,
   });
   const siteSource = values.site === undefined ? null : resolveFromInitCwd(values.site);
-  const targets = await filterTargets(chooseTargets(requestedNames, process.platform), requestedNames.length > 0);
+  const chosenTargets = chooseTargets(requestedNames, process.platform);
   await setup(['windows']);
+  const targets = await filterTargets(chosenTargets, requestedNames.length > 0);
+  routeBuilderDownloads();
   process.chdir(ROOT);
   const require = createRequire(import.meta.url);
   const { build, Platform } = require('electron-builder');

@@ -6,7 +6,7 @@ import { areDependenciesFresh, installDependencies } from './setup/dependencies.
 import { adviseInstall, findChromium, findMissingPackages, installSystemPackages } from './setup/libraries.mjs';
 import { withLock } from './setup/lock.mjs';
 import { ROOT } from './setup/paths.mjs';
-import { confirm, log, SetupError } from './setup/report.mjs';
+import { confirm, DENIED_CODES, log, SetupError } from './setup/report.mjs';
 import { FALLBACK_OFFER, installRuntime, isFallbackRuntime, isRuntimeFresh } from './setup/runtime.mjs';
 import { ACTIONLINT, installTool, WINDOWS_NODE } from './setup/tools.mjs';
 import { whyNoDisplay, windowEnvironment } from './start/display.mjs';
@@ -44,8 +44,8 @@ export async function whyNoWindow({ display = null, mayAsk = false }) {
   if (displayProblem !== null) return displayProblem;
   const missing = findMissingPackages('windows');
   if (missing.length > 0) return `system libraries are missing. ${adviseInstall(missing)}`;
-  /** @param {string} problem */
-  const ask = (problem) => mayAsk && confirm(`${problem}.\nFetch and run ${FALLBACK_OFFER}?`);
+  /** @type {Parameters<typeof installRuntime>[0]} */
+  const ask = (problem, isAdvised) => mayAsk && isAdvised && confirm(`${problem}.\nFetch and run ${FALLBACK_OFFER}?`);
   try {
     if (!isRuntimeFresh()) await withCheckoutLock(() => installRuntime(ask));
   } catch (error) {
@@ -67,7 +67,7 @@ async function withCheckoutLock(work) {
     await withLock(path.join(ROOT, 'out'), work, () => log('Another program is installing the dependencies; waiting ...'));
   } catch (error) {
     const { code = '', path: file = ROOT } = /** @type {NodeJS.ErrnoException} */ (error);
-    if (!['EACCES', 'EPERM', 'EROFS'].includes(code)) throw error;
+    if (!DENIED_CODES.includes(code)) throw error;
     throw new SetupError(
       `The set-up is not complete, and can't write to ${file} (${code}): run it as the owner of ${ROOT}, or use a clone of your own.`,
     );

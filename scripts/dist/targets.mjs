@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
-import { SetupError } from '../setup/report.mjs';
+import { request } from '../setup/network.mjs';
+import { errorMessage, SetupError } from '../setup/report.mjs';
 
 const PROBE_TIMEOUT_MS = 8_000;
 const BUILDER_TOOLS_URL = 'https://github.com/electron-userland/electron-builder-binaries/releases/';
@@ -48,19 +49,8 @@ export function chooseTargets(requestedNames, platform) {
 
 /** Returns why a package can't be built now and what to do about it, or null if it can be built. @param {Target} target */
 export async function whyUnbuildable(target) {
-  if (target.name === 'deb' && !existsSync('/usr/bin/dpkg-deb') && !(await canReachTools()))
-    return 'deb needs dpkg-deb, which is not here: make it on Debian or Ubuntu';
-  if (target.needsDownload && !(await canReachTools()))
-    return `${target.name} needs a tool of electron-builder's that is downloaded at its first use, and its host can't be reached from here: make it on a machine with a wider network`;
-  return null;
-}
-
-/** @type {Promise<boolean> | undefined} */
-let reachability;
-function canReachTools() {
-  reachability ??= fetch(BUILDER_TOOLS_URL, { method: 'HEAD', redirect: 'manual', signal: AbortSignal.timeout(PROBE_TIMEOUT_MS) }).then(
-    () => true,
-    () => false,
-  );
-  return reachability;
+  const lacksDpkg = target.name === 'deb' && !existsSync('/usr/bin/dpkg-deb');
+  if (!lacksDpkg && !target.needsDownload) return null;
+  const failure = await request(new URL(BUILDER_TOOLS_URL), AbortSignal.timeout(PROBE_TIMEOUT_MS), () => null).catch(errorMessage);
+  return failure && `${target.name} needs ${lacksDpkg ? 'dpkg-deb or ' : ''}a tool of electron-builder's, and ${failure}`;
 }

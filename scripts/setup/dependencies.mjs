@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { run } from './command.mjs';
+import { makeUserFolder } from './folders.mjs';
 import { ROOT, readJson } from './paths.mjs';
 import { SetupError, step } from './report.mjs';
 
@@ -31,6 +32,10 @@ export async function installDependencies() {
   await step('dependencies (npm ci; half a minute or more)', async () => {
     await run('npm', ['ci', '--include=dev', '--include=optional', '--loglevel=error', '--no-audit', '--no-fund', '--no-update-notifier'], {
       cwd: ROOT,
+    }).catch((error) => {
+      // If its cache is the cause, npm advises sudo.
+      if (process.env.npm_config_cache) makeUserFolder(process.env.npm_config_cache, 'npm_config_cache');
+      throw error;
     });
     if (!areDependenciesFresh())
       throw new SetupError('npm ci ended, but packages are missing. Another npm may have removed them: try again.');

@@ -8,6 +8,9 @@ import { createInterface } from 'node:readline';
 /** An error of the set-up that is shown without a stack trace. */
 export class SetupError extends Error {}
 
+/** The system's codes for a file that this user may not write. */
+export const DENIED_CODES = ['EACCES', 'EPERM', 'EROFS'];
+
 /** Writes a line to standard error. @param {string} line */
 export function log(line) {
   process.stderr.write(`${line}\n`);
@@ -64,6 +67,9 @@ export function errorCode(error) {
  * @returns {never}
  */
 export function exitWithError(error) {
-  log(error instanceof Error && !(error instanceof SetupError) ? (error.stack ?? error.message) : errorMessage(error));
+  const { code = '', path: file } = /** @type {NodeJS.ErrnoException} */ (error ?? {});
+  if (file !== undefined && DENIED_CODES.includes(code))
+    log(`Access to ${file} is denied (${code}): make it and its folder writable for this user.`);
+  else log(error instanceof Error && !(error instanceof SetupError) ? (error.stack ?? error.message) : errorMessage(error));
   process.exit(1);
 }

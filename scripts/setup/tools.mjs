@@ -1,11 +1,13 @@
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { run } from './command.mjs';
+import { makeUserFolder, move, removeFolder } from './folders.mjs';
 import { findProgram } from './libraries.mjs';
 import { withLock } from './lock.mjs';
+import { fetchFile } from './network.mjs';
 import { cacheFolder } from './paths.mjs';
-import { log, SetupError, step } from './report.mjs';
+import { errorMessage, log, SetupError, step } from './report.mjs';
 
 /**
  * A program that the tests need on Linux x64, but that is available neither from Debian nor as an official npm package. It is kept in the
@@ -59,13 +61,17 @@ export async function installTool(tool) {
   const folder = toolFolder(tool);
   const stagingFolder = `${folder}.new`;
   const name = `${tool.conda} for ${tool.platform}`;
-  await withLock(cacheFolder(), async () => {
-    if (findTool(tool) !== null) return;
-    for (const leftover of [folder, stagingFolder]) rmSync(leftover, { recursive: true, force: true });
-    const install = findProgram('micromamba') === null ? downloadArchive : installCondaPackage;
-    await step(name, () => install(tool, stagingFolder));
-    renameSync(stagingFolder, folder);
-  }).catch((error) => log(`${name} can't be installed: ${error.message}`));
+  try {
+    await withLock(makeUserFolder(cacheFolder(), 'XDG_CACHE_HOME'), async () => {
+      if (findTool(tool) !== null) return;
+      for (const leftover of [folder, stagingFolder]) removeFolder(leftover);
+      const install = findProgram('micromamba') === null ? downloadArchive : installCondaPackage;
+      await step(name, () => install(tool, stagingFolder));
+      move(stagingFolder, folder);
+    });
+  } catch (error) {
+    log(`${name} can't be installed: ${errorMessage(error)}`);
+  }
 }
 
 /**
@@ -83,20 +89,12 @@ async function installCondaPackage({ conda, platform }, folder) {
  */
 async function downloadArchive({ archive, checksums }, folder) {
   const name = path.basename(archive);
-  const sums = String(await download(new URL(checksums, archive)));
-  const bytes = await download(archive);
-  if (!sums.includes(`${createHash('sha256').update(bytes).digest('hex')}  ${name}`))
-    throw new SetupError(`${name} has the wrong checksum`);
-  const file = path.join(folder, name);
+  const [file, sumsFile] = [path.join(folder, name), path.join(folder, checksums)];
   mkdirSync(folder);
-  writeFileSync(file, bytes);
+  await fetchFile(new URL(checksums, archive), sumsFile);
+  await fetchFile(archive, file);
+  if (!readFileSync(sumsFile, 'utf8').includes(`${createHash('sha256').update(readFileSync(file)).digest('hex')}  ${name}`))
+    throw new SetupError(`${name} has the wrong checksum`);
   await (name.endsWith('.zip') ? run('unzip', ['-q', name], { cwd: folder }) : run('tar', ['-xzf', name], { cwd: folder }));
   rmSync(file);
-}
-
-/** @param {string | URL} url */
-async function download(url) {
-  const response = await fetch(url, { signal: AbortSignal.timeout(DOWNLOAD_TIMEOUT_MS) }).catch(() => null);
-  if (!response?.ok) throw new SetupError(`${url} can't be downloaded. If micromamba is on PATH, the set-up uses conda-forge instead.`);
-  return Buffer.from(await response.arrayBuffer());
 }

@@ -1,9 +1,10 @@
 import { execFile, spawnSync } from 'node:child_process';
-import { existsSync, linkSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, linkSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { makeUserFolder, move } from '../setup/folders.mjs';
 import { isAlive, withLock } from '../setup/lock.mjs';
 import { builtProgramPath, ROOT, readJson, resolveFromInitCwd } from '../setup/paths.mjs';
 import { errorCode, log, SetupError } from '../setup/report.mjs';
@@ -45,7 +46,7 @@ export function demoFolder() {
  */
 export function makeDemoSite() {
   // Several kiosks may be started at once, each in its own terminal.
-  return withLock(appHomeFolder(), async () => makeDemoSiteIn(demoFolder()));
+  return withLock(makeUserFolder(appHomeFolder(), 'QUORUM_HOME'), async () => makeDemoSiteIn(demoFolder()));
 }
 
 /** @param {string} folder */
@@ -117,7 +118,7 @@ export function setDemoAside() {
   let number = 1;
   while (existsSync(path.join(formerSites, `demo-${number}`))) number += 1;
   const target = path.join(formerSites, `demo-${number}`);
-  renameSync(demoFolder(), target);
+  move(demoFolder(), target);
   rmSync(path.join(target, LOCK_FILE), { force: true });
   return target;
 }
@@ -217,8 +218,7 @@ function haveSalesEnded({ ended, reopened, starts, ends, salesEnd }) {
  * taken over.
  */
 export function lockDemo() {
-  const folder = demoFolder();
-  mkdirSync(folder, { recursive: true });
+  const folder = makeUserFolder(demoFolder(), 'QUORUM_HOME');
   const file = path.join(folder, LOCK_FILE);
   // Write a temporary file and hard-link it into place, so that the lock file is never seen empty.
   const tempFile = `${file}.${process.pid}`;

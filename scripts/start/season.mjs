@@ -1,5 +1,6 @@
-import { renameSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { move } from '../setup/folders.mjs';
 import { ROOT, readJson } from '../setup/paths.mjs';
 
 /** @typedef {import('../../shared/domain/site').EventSpec & { starts: string }} DatedEvent */
@@ -32,7 +33,7 @@ export function writeSeasonFile() {
   // The demo opens on the first event, which uses plain Multi-Paxos. The second event gets reserves, so that it can be sold offline.
   const events = createSeason(Date.now()).map((event, index) => (index === 1 ? { ...event, keep: DEMO_RESERVE_SIZE } : event));
   writeFileSync(tempFile, JSON.stringify({ ...readJson(EXAMPLE_FILE), events }, null, 2));
-  renameSync(tempFile, file);
+  move(tempFile, file);
   return file;
 }
 
