@@ -1,4 +1,4 @@
-import { mkdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { findChromium, findProgram, isDebianRoot } from './setup/libraries.mjs';
 import { exitWithUsage, parseOptions } from './setup/options.mjs';
@@ -161,8 +161,14 @@ function runNemesis(args) {
   return runWithReport([builtProgramPath('nemesis'), ...args, '--report', file], file, countNemesis);
 }
 
+async function runLint() {
+  if (process.platform === 'win32' && !existsSync(path.join(process.env.SystemRoot ?? '', 'System32', 'vcruntime140.dll')))
+    return { passed: 0, failed: [], skipped: [{ name: 'lint', reason: "Biome needs Microsoft's Visual C++ Redistributable" }] };
+  return runCheck('lint', [modulePath('@biomejs', 'biome', 'bin', 'biome'), 'check', '--error-on-warnings', '.']);
+}
+
 const RUNNERS = {
-  lint: () => runCheck('lint', [modulePath('@biomejs', 'biome', 'bin', 'biome'), 'check', '--error-on-warnings', '.']),
+  lint: runLint,
   types: () => runCheck('types', [modulePath('typescript', 'bin', 'tsc'), '-p', '.']),
   unit: () => runVitest('unit'),
   live: () => runVitest('live'),
