@@ -2,8 +2,9 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { run } from './command.mjs';
 import { makeUserFolder } from './folders.mjs';
+import { findProxyHost, PROXY_SETTINGS, STALL_TIMEOUT_MS } from './network.mjs';
 import { ROOT, readJson } from './paths.mjs';
-import { SetupError, step } from './report.mjs';
+import { errorMessage, SetupError, step } from './report.mjs';
 
 /** @typedef {Record<string, { version: string, optional?: boolean }>} Packages by their folders */
 
@@ -29,15 +30,23 @@ export function areDependenciesFresh() {
 
 export async function installDependencies() {
   if (areDependenciesFresh()) return;
-  await step('dependencies (npm ci; half a minute or more)', async () => {
+  // npm would advise sudo.
+  if (process.env.npm_config_cache) makeUserFolder(process.env.npm_config_cache, 'npm_config_cache');
+  const proxy = findProxyHost();
+  await step(`dependencies (npm ci${proxy === null ? '' : `, with the proxy ${proxy}`}; half a minute or more)`, async () => {
+    if (proxy !== null) await checkPassword(proxy);
     await run('npm', ['ci', '--include=dev', '--include=optional', '--loglevel=error', '--no-audit', '--no-fund', '--no-update-notifier'], {
       cwd: ROOT,
-    }).catch((error) => {
-      // If its cache is the cause, npm advises sudo.
-      if (process.env.npm_config_cache) makeUserFolder(process.env.npm_config_cache, 'npm_config_cache');
-      throw error;
     });
+    // npm 10.8 may report success after its connections have failed.
     if (!areDependenciesFresh())
-      throw new SetupError('npm ci ended, but packages are missing. Another npm may have removed them: try again.');
+      throw new SetupError('npm ci ended, but packages are missing. Check the network with npm ping, and try again.');
   });
+}
+
+/** `npm ci` 10.8 hangs if the proxy refuses the password. Other failures don't count: a registry may lack `ping`. @param {string} proxy */
+async function checkPassword(proxy) {
+  const args = ['ping', '--loglevel=error', '--fetch-retries=0', '--no-update-notifier'];
+  const output = await run('npm', args, { cwd: ROOT, timeoutMs: STALL_TIMEOUT_MS }).catch(errorMessage);
+  if (output.includes('E407')) throw new SetupError(`The proxy ${proxy} refuses npm. Check the user and password in ${PROXY_SETTINGS}.`);
 }

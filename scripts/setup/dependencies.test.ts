@@ -1,6 +1,7 @@
 import { cp, mkdir, writeFile } from 'node:fs/promises';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { tempPath } from '../../shared/testing/folder';
+import { clearNetworkSettings, startCampus } from './testing/campus';
 
 const WANTED = {
   react: { version: '1' },
@@ -29,4 +30,15 @@ it.each<[string, object | null, readonly string[], boolean]>([
   if (listed !== null) await writeFile(tempPath('node_modules/.package-lock.json'), format(listed));
   const { areDependenciesFresh } = await import(tempPath('scripts/setup/dependencies.mjs'));
   expect(areDependenciesFresh()).toBe(isFresh);
+});
+
+it("names the remedy if npm can't write its cache, or if the proxy refuses the password", async () => {
+  await cp(import.meta.dirname, tempPath('scripts/setup'), { recursive: true });
+  const { installDependencies } = await import(tempPath('scripts/setup/dependencies.mjs'));
+  const { proxyHost, mirror, caFile } = await startCampus((_, response) => response.end());
+  clearNetworkSettings();
+  vi.stubEnv('npm_config_cache', `${caFile}/cache`).stubEnv('npm_config_registry', mirror);
+  await expect(installDependencies()).rejects.toThrow('set npm_config_cache');
+  vi.stubEnv('npm_config_cache', tempPath('cache')).stubEnv('npm_config_https_proxy', `http://mia:hunter2@${proxyHost}`);
+  await expect(installDependencies()).rejects.toThrow(`The proxy ${proxyHost} refuses npm.`);
 });

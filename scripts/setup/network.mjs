@@ -18,7 +18,7 @@ export const STALL_TIMEOUT_MS = 30_000;
 /** It is also aborted if it is not complete after this time. */
 const DOWNLOAD_TIMEOUT_MS = 60 * 60 * 1000;
 const REDIRECTS_MAX = 20;
-const PROXY_SETTINGS = "npm's https-proxy, or HTTPS_PROXY";
+export const PROXY_SETTINGS = "npm's https-proxy, or HTTPS_PROXY";
 /** The variables that decide where a download comes from, and how. */
 const NETWORK_VARIABLES = /proxy$|electron_(mirror|custom)|^NODE_(EXTRA_CA_CERTS|USE_SYSTEM_CA)$/i;
 
@@ -51,6 +51,12 @@ function readAgentOptions() {
     rejectUnauthorized: readSetting('strict_ssl') !== '',
     localAddress: readSetting('local_address') || undefined,
   };
+}
+
+/** Returns the host and port of npm's proxy for HTTPS, or null if it has none. This works before node_modules exists. */
+export function findProxyHost() {
+  const proxy = readAgentOptions().proxy || process.env.https_proxy || process.env.HTTPS_PROXY || '';
+  return (URL.canParse(proxy) && new URL(proxy).host) || null;
 }
 
 /** Returns a text that changes with the mirror, the proxy and the trusted certificates. */
