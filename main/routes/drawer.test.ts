@@ -140,7 +140,7 @@ it('tells a seller whether a shift is closed', async () => {
   const { routes, apply } = await createKiosk();
   expect(routes.isShiftClosed.handle(1)).toBe(false);
   apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 0 } });
-  expect([0, 1, 2].map(routes.isShiftClosed.handle)).toEqual([false, true, false]);
+  expect([1, 2].map(routes.isShiftClosed.handle)).toEqual([true, false]);
 });
 
 describe('a shift’s report', () => {

@@ -411,7 +411,7 @@ export function createRunningRoutes(deps: RouteDeps) {
       z.strictObject({ before: z.int().min(1).nullable(), limit: z.int().min(1).max(200) }),
       ({ before, limit }) => reports.shifts(before, limit).filter((shift) => !isBlind() || hasCounted(shift)),
     ),
-    isShiftClosed: route(SALES_ACCESS, shiftNumberSchema, (number) =>
+    isShiftClosed: route(SALES_ACCESS, shiftNumberSchema.min(1), (number) =>
       reports.shifts(number + 1, 1).some(({ shift, closed }) => shift === number && closed !== null),
     ),
     lastCount: route(['sell'], noArgument, () => reports.lastCount(service.view().kiosk.id)),
