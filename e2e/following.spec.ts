@@ -123,6 +123,7 @@ test('screens and routes follow the permissions of whoever is signed in', async 
   await expect(page.getByRole('group').getByRole('checkbox', { checked: true })).toHaveCount(1);
   await page.getByRole('checkbox', { name: 'Check in' }).check();
   await page.getByRole('button', { name: 'Save' }).click();
+  await page.getByRole('button', { name: 'Overwrite' }).click();
   await expect(page.getByRole('dialog')).toBeHidden();
   expect((await call(page, 'view')).session.clerks.find(({ id }) => id === 'ann')?.permissions).toEqual(['sell', 'admit']);
   await signOut(page, 'Maria');

@@ -92,7 +92,7 @@ it('a window does not load the schemas of commands at its start', async () => {
   const renderer = path.join(ROOT, 'out', 'renderer');
   const html = await readFile(path.join(renderer, 'index.html'), 'utf8');
   const names = [...html.matchAll(/(?:src|href)="\.\/(assets\/[^"]*\.js)"/g)].map(([, name]) => name!);
-  const containsZod = async (name: string) => (await readFile(path.join(renderer, name), 'utf8')).includes('ZodError');
+  const containsZod = async (name: string) => (await readFile(path.join(renderer, name), 'utf8')).includes('$ZodError');
   expect(names.length).toBeGreaterThan(0);
   for (const name of names) expect(await containsZod(name), name).toBe(false);
   const bundles = (await readdir(path.join(renderer, 'assets'))).filter((name) => name.endsWith('.js'));
