@@ -9,8 +9,8 @@ const create = (day: number) => ({ kind: 'create', event: game(day) });
 const sent = () => kiosk.calls('execute').map((request) => request.op === 'event' && request.action);
 const ANSWERS = { execute: { ...APPLIED, op: 'event', event: 'e' } } as const;
 
-function dialog(days: number[], events = [toEvent(10)]) {
-  const entries = days.map((day) => ({ ...game(day), place: 'Harder Stadium' }));
+function dialog(days: number[], events = [toEvent(10)], name = game(10).name) {
+  const entries = days.map((day) => ({ ...game(day), name, place: 'Harder Stadium' }));
   return <ImportSteps calendar={{ entries, unreadable: [] }} fileName="a.ics" view={makeView({ events })} onClose={() => {}} />;
 }
 
@@ -18,6 +18,19 @@ it('selects no game that resembles an event which has left the file', async () =
   await render(dialog([13]));
   expect([isDisabled('Continue'), isDisabled('Select all')]).toEqual([true, true]);
   expect(texts('.segment')).toEqual(['Moved', 'New']);
+});
+
+it.each([
+  ['Us vs Riverton', 'Us vs Riverton Hawks', true],
+  ['Us vs Riverton', 'Us vs Riverton RESCHEDULED', true],
+  ['Us vs University of Riverton', 'Us vs #5 Riverton Hawks', true],
+  ['Us vs Riverton State', 'Us vs Lakeside State', false],
+  ['Men’s Soccer vs Riverton', 'Women’s Soccer vs Riverton', false],
+])('asks whether %s is %s, and the reverse: %s', async (a, b, isAsked) => {
+  const { rerender } = await render(dialog([13], [{ ...toEvent(10), name: a }], b));
+  expect(texts('.segment').includes('Moved')).toBe(isAsked);
+  rerender(dialog([13], [{ ...toEvent(10), name: b }], a));
+  expect(texts('.segment').includes('Moved')).toBe(isAsked);
 });
 
 // An answer is the position of its button among all on the screen.

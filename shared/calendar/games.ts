@@ -12,6 +12,7 @@ export interface Matchup {
 
 /** Event names up to this length always fit on the smallest tile of the Sell screen. */
 const SHORT_NAME_LENGTH_MAX = 32;
+const SCHOOL_WORDS = ['university', 'univ', 'college', 'of', 'the'];
 
 /** Splits a text into lower-case words, and removes accents and apostrophes. */
 export function toWords(text: string): string[] {
@@ -23,6 +24,15 @@ export function toWords(text: string): string[] {
 export function matchesWords(text: string, query: string): boolean {
   const words = toWords(text);
   return toWords(query).every((wanted) => words.some((word) => word.startsWith(wanted)));
+}
+
+/** Reports whether two names may mean one team, because one is a short form of the other: "Riverton College" and "Riverton Hawks". */
+export function mayBeSameTeam(a: string, b: string): boolean {
+  const isShortFor = (short: string, long: string) => {
+    const words = toWords(short).filter((word) => !SCHOOL_WORDS.includes(word));
+    return words.length > 0 && matchesWords(long, words.join(' '));
+  };
+  return isShortFor(a, b) || isShortFor(b, a);
 }
 
 /**
@@ -59,7 +69,7 @@ function rewriteDashes(names: readonly string[]): readonly string[] {
  *
  * The site's own team may be named first or second, because some feeds, such as PrestoSports, list the visitor first even in "A vs B".
  */
-export function guessMatchups(entries: readonly CalendarEntry[], sitePlace: string): Matchup[] {
+export function guessMatchups(entries: readonly Pick<CalendarEntry, 'name' | 'place'>[], sitePlace: string): Matchup[] {
   const teams = rewriteDashes(entries.map(({ name }) => name)).map(splitTeams);
   const ownTeam = findMostFrequent(teams.flatMap((pair) => (pair === null ? [] : [pair.first, pair.second])));
   const ownGames = teams.filter((pair) => pair?.first === ownTeam || pair?.second === ownTeam);

@@ -7,7 +7,7 @@ import type { EventSpec, VenueSettings } from '../domain/site';
 import { makeSlug } from '../domain/slug';
 import { type LocalizedMessage, localized } from '../i18n/messages';
 import { type CalendarEntry, formatGeneratedUidPrefix } from './entry';
-import { guessMatchups, type Matchup, matchesWords, toWords } from './games';
+import { guessMatchups, type Matchup, matchesWords, mayBeSameTeam, toWords } from './games';
 
 /** The id of an imported event is the opponent's name, cut to this length, followed by the date. Short ids keep the QR code small. */
 const ID_NAME_LENGTH_MAX = 12;
@@ -76,13 +76,16 @@ export function planImport(
     const entry = entriesByEvent.get(event);
     return !event.cancelled && !isOver(event, now) && (entry === undefined || entry.postponed || entry.cancelled);
   });
+  // The file helps to tell which side of an event's name is the site's own team.
+  const guessed = guessMatchups([...unlisted.map(({ name }) => ({ name, place: '' })), ...entries], site.place);
+  const opponents = new Map(unlisted.map((event, index) => [event, guessed[index]!.opponent]));
   const movedIds = new Set(moves.values());
   const ids = events.map(({ id }) => id);
   const games = entries.map((entry, index): Game => {
     const [match, matchup, movedId] = [matches.get(entry), matchups[index]!, moves.get(entry.uid)];
     const isNew = match === undefined && !entry.cancelled && !entry.postponed && !isPast(entry, now);
     const candidates = isNew ? unlisted.filter(({ id }) => id === movedId || !movedIds.has(id)) : [];
-    const game = { entry, ...matchup, similar: listSimilar(entry, matchup, candidates) };
+    const game = { entry, ...matchup, similar: listSimilar(entry, matchup, candidates, opponents) };
     const event =
       match !== undefined && (match.id === movedId || !movedIds.has(match.id)) ? match : game.similar.find(({ id }) => id === movedId);
     // A postponed entry matters even after its old date, unless the site has no such game or has moved on from that date.
@@ -112,14 +115,22 @@ function toIdName({ opponent }: Matchup): string {
 }
 
 /** Returns the events that have an entry's name, start or opponent: first those with its name, and then the closest in time. */
-function listSimilar(entry: CalendarEntry, matchup: Matchup, events: readonly EventState[]): EventState[] {
+function listSimilar(
+  entry: CalendarEntry,
+  matchup: Matchup,
+  events: readonly EventState[],
+  opponents: ReadonlyMap<EventState, string>,
+): EventState[] {
   const hasName = ({ name }: EventState) => name === entry.name;
   const getGap = (event: EventState) => getStartDifferenceMs(entry, event);
   // An event that was renamed still has the opponent in its id.
-  const idName = matchup.venue === 'away' ? null : toIdName(matchup);
-  const hadOpponent = ({ id }: EventState) => id.replace(/-\d\d-\d\d(-\d+)?$/, '') === idName;
+  const hasOpponent = (event: EventState) =>
+    matchup.venue !== 'away' &&
+    [opponents.get(event)!, event.id.replace(/-\d\d-\d\d(-\d+)?$/, '')].some((opponent) => mayBeSameTeam(opponent, matchup.opponent));
+  const findTeam = ({ name }: { name: string }) => toWords(name).find((word) => word === 'mens' || word === 'womens') ?? [];
   return events
-    .filter((event) => hasName(event) || getGap(event) === 0 || hadOpponent(event) || mentionsOpponent(event, matchup))
+    .filter((event) => hasName(event) || getGap(event) === 0 || hasOpponent(event) || mentionsOpponent(event, matchup))
+    .filter((event) => new Set([entry, event].flatMap(findTeam)).size < 2)
     .sort((a, b) => Number(hasName(b)) - Number(hasName(a)) || getGap(a) - getGap(b));
 }
 
