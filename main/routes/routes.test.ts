@@ -58,7 +58,10 @@ function routesFor(session: Session, mode: WindowMode = 'plain', parts: object =
   });
   const deps = {
     kiosk: {
-      service: { view, sale: (id: string) => ({ items: ITEMS, receipts: id === '2.1' ? 0 : 1 }) },
+      service: {
+        view,
+        sale: (id: string) => ({ items: ITEMS, receipts: { '2.1': 0, '5.1': 2 }[id] ?? 1, reversals: id >= '4.1' ? [{}] : [] }),
+      },
       ...parts,
       session: {
         view: () => session,
@@ -158,6 +161,8 @@ const order = (overrides: object) => ({ sale: '2.1', printer: null, paper: 'roll
 it.each([
   ['print', order({ receipt: true }), 'sell reprint'],
   ['print', order({ receipt: true, sale: '3.1' }), 'reprint'],
+  ['print', order({ receipt: true, sale: '4.1' }), 'sell reprint'],
+  ['print', order({ receipt: true, sale: '5.1' }), 'reprint'],
   ['print', order({ tickets: CLAIMED_TICKETS }), 'reprint'],
   ['print', order({}), 'reprint'],
   ['printDecision', { id: 'other', decision: 'copy' }, 'reprint'],

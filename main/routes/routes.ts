@@ -269,14 +269,14 @@ export function createRunningRoutes(deps: RouteDeps) {
     if (obstacle !== null) throw new AppError(obstacle);
     return sale;
   };
-  /** Returns the access rule for a print request. Sellers may print originals and refund receipts. A copy needs the `reprint` permission. */
+  /** Sellers may print originals, and one more receipt for each refund. A copy needs the `reprint` permission. */
   const getPrintAccess = (id: string, tickets: readonly TicketRef[] | undefined, receipt = false): Access => {
     const { items = [], receipts = 0, reversals = [] } = service.sale(id) ?? {};
     const claimedTickets = items.flatMap(({ event, tickets: numbers, printed }) =>
       numbers.filter((_, index) => printed[index]).map((number) => ({ event, number })),
     );
     const isCopy = receipt
-      ? receipts > 0 && reversals.length === 0
+      ? receipts > reversals.length
       : claimedTickets.some((ticket) => tickets === undefined || includesTicket(tickets, ticket));
     return isCopy ? ['reprint'] : PRINT_ACCESS;
   };
