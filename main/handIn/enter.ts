@@ -1,4 +1,5 @@
 import type { Refusal, Response } from '../../shared/api/responses';
+import type { CommandBase } from '../../shared/commands';
 import type { HandInOutcome } from '../../shared/commands/import';
 import { formatOffSale, formatUncertain } from '../../shared/commands/invite';
 import type { OfflineSalesReport } from '../../shared/commands/settle';
@@ -7,7 +8,7 @@ import { compareStates, describeUncertain, writeDifferences } from './difference
 import type { HandIn } from './handIn';
 import { isOfSite } from './ledgers';
 import { findOwnLog, planHandIn, type Receiver } from './plan';
-import { type BaseFields, type EnteredCommand, submitStages } from './stages';
+import { type EnteredCommand, submitStages } from './stages';
 import { countUncertain, type HandInSummary, summarize } from './summary';
 import { traceNumbers } from './uncertain';
 
@@ -27,7 +28,7 @@ export async function summarizeHandIn(handIn: HandIn, receiver: Receiver): Promi
 export async function enterHandIn(
   handIn: HandIn,
   receiver: Receiver,
-  buildBaseFields: () => BaseFields,
+  buildBaseFields: () => CommandBase,
   submit: (command: EnteredCommand) => Promise<Response>,
 ): Promise<HandInReport | Refusal> {
   const { engine, self } = receiver;

@@ -50,13 +50,15 @@ export function planLedgers(tickets: Tickets, { ledgers, kiosk, uid, isOwnLog }:
   const isFirstSight = (key: string) => seen.size < seen.add(key).size;
   for (const { file, records, missingRecords, missingSales } of ledgers) {
     const note = ({ length }: readonly unknown[], what: string) => length > 0 && plan.notEntered.push(`${file}: ${what}: ${length}`);
-    const owner = isOfSite(records, tickets, uid) ? (kiosk ?? records.map(findKiosk).find(Boolean)) : null;
+    // A ledger without its folder does not say whose it is, so its records must agree.
+    const [named, other] = new Set(kiosk === undefined ? records.flatMap((record) => findKiosk(record) ?? []) : [kiosk]);
+    const owner = other === undefined && isOfSite(records, tickets, uid) ? named : null;
     const unreported = records.filter((record) => isUnreported(tickets, record));
     const forged = unreported.filter((record) => !mayBeOf(owner, record));
     if (missingRecords.length > 0)
       plan.warnings.push(localized('ledger_in_part', file, missingRecords.join(', '), missingSales.join(', ')));
     if (forged.length > 0) plan.warnings.push(localized('hand_in_unread', file));
-    note(forged, 'records that are left out, because they are not the offline work of its own kiosk');
+    note(forged, 'records that are left out, because they are not the offline work of its kiosk at this site');
 
     const allowed = unreported.filter((record) => mayBeOf(owner, record));
     const ledger = new Ledger(() => tickets, allowed);

@@ -1,4 +1,5 @@
 import type { Response } from '../../shared/api/responses';
+import type { CommandBase } from '../../shared/commands';
 import { SYSTEM_CLERK } from '../../shared/constants';
 import type { LocalReserveView, ReserveSale } from '../../shared/domain/reserves';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
@@ -11,7 +12,7 @@ import type { HandedInLedger } from './handIn';
 import { awaitsEvent, type LedgerPlan, listImportedSales, listLostEvents, planLedgers } from './ledgers';
 import type { Receiver } from './plan';
 import { readHandedInLedger } from './read';
-import { type BaseFields, type EnteredCommand, submitStages } from './stages';
+import { type EnteredCommand, submitStages } from './stages';
 
 interface Deps extends Receiver {
   readonly engine: Receiver['engine'] & { readonly isOnline: boolean };
@@ -20,7 +21,7 @@ interface Deps extends Receiver {
 
 interface Submitter {
   newRequestId(): string;
-  buildBaseFields(request: { readonly id: string; readonly clerk: string }, approver: undefined): BaseFields;
+  buildBaseFields(request: { readonly id: string; readonly clerk: string }, approver: undefined): CommandBase;
   submit(command: EnteredCommand): Promise<Response>;
 }
 

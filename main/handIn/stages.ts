@@ -1,6 +1,7 @@
 /** Carries out a plan: through a running kiosk, or directly on a state. */
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskId } from '../../shared/ballot';
+import type { CommandBase } from '../../shared/commands';
 import type { ImportCommand } from '../../shared/commands/import';
 import type { OfflineSalesReport } from '../../shared/commands/settle';
 import type { StolenCommand } from '../../shared/commands/stolen';
@@ -10,14 +11,12 @@ import type { Value } from '../log/values';
 import { findOpenedShift, type Tickets } from '../tickets';
 import { type LedgerPlan, listUnreported, type PlannedCommand } from './ledgers';
 
-/** The fields that every command has. */
-export type BaseFields = Pick<ImportCommand, 'requestId' | 'kiosk' | 'clerk' | 'issued' | 'at' | 'approver'>;
 export type EnteredCommand = OfflineCommand | ImportCommand | StolenCommand;
 
 interface Sender {
   readonly engine: { readonly tickets: Tickets };
   /** Returns a new request id each time. */
-  buildBaseFields(): BaseFields;
+  buildBaseFields(): CommandBase;
   /** The kiosk that enters the commands. It is absent if they have never left that kiosk's own disk. */
   readonly importedBy?: KioskId;
 }

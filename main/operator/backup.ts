@@ -2,7 +2,7 @@ import path from 'node:path';
 import type { Uncertain } from '../../shared/api/backups';
 import type { MoneyFormat } from '../../shared/i18n/formatters';
 import { type LocalizedMessage, localized, toEnglish } from '../../shared/i18n/messages';
-import { findUncertain, NOTHING_UNLOGGED, planLedgers } from '../handIn';
+import { findUncertain, type HandedInLedger, NOTHING_UNLOGGED, planLedgers } from '../handIn';
 import type { AppliedEntry } from '../log/appliedEntry';
 import { readKeyring, readKeys } from '../site/keyFiles';
 import { buildKeyring, EMPTY_KEYRING } from '../site/keyring';
@@ -48,6 +48,9 @@ export async function writeBackup(
   if (!source.ok) return source;
   const { unlogged = NOTHING_UNLOGGED, gaps } = source.value;
   const { ledgers, sales, scans, undecided } = unlogged;
+  // Another site's secrets stay out of a backup, and so does old damage. If that still matters, it is among the gaps.
+  const hasOwnWork = ({ records }: HandedInLedger) =>
+    records.some(({ t }) => t !== 'begun') && records.every((record) => record.t !== 'begun' || record.uid === uid);
   const keys = readKeys(path.dirname(siteFile), kiosk);
   const saved = readKeyring(path.dirname(siteFile), kiosk);
   // A damaged keyring must not prevent a backup. The log entries in the backup contain the same keys.
@@ -61,7 +64,7 @@ export async function writeBackup(
       version: APP_VERSION,
       at: Date.now(),
       keys: keyring.keys,
-      ledgers,
+      ledgers: ledgers.filter(hasOwnWork),
       scans,
       undecided,
       gaps,

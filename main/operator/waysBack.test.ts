@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { cp, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { toEnglish } from '../../shared/i18n/messages';
 import { byDepth } from '../../shared/testing/depth';
@@ -40,9 +41,9 @@ async function writeFolder({ entries }: TestLog, records: readonly LedgerRecord[
   return folder;
 }
 
-async function backUp(data: string): Promise<string> {
+async function backUp(data: string, notes: string[] = []): Promise<string> {
   const file = newPath();
-  unwrap(await writeBackup(unwrap(await locateKiosk(1, { site: siteFile, data })), file, null));
+  notes.push(...unwrap(await writeBackup(unwrap(await locateKiosk(1, { site: siteFile, data })), file, null)).notes);
   return file;
 }
 
@@ -66,12 +67,22 @@ const restore: Way = async (site, source) => {
   return notes.join('\n');
 };
 
+const throughBackup =
+  (way: Way): Way =>
+  async (site, folder) => {
+    const notes: string[] = [];
+    const told = await way(site, await backUp(folder, notes));
+    // Whoever uses a backup may not have seen it being made.
+    if (notes.length > 0) expect(told).toMatch(/may be missing/);
+    return [...notes, told].join('\n');
+  };
+
 const WAYS: Record<string, Way> = {
   'import of the folder': runImport,
   'import of the ledger': (site, folder) => runImport(site, path.join(folder, LEDGER_FILE)),
-  'import of the backup': async (site, folder) => runImport(site, await backUp(folder)),
+  'import of the backup': throughBackup(runImport),
   'restore of the folder': restore,
-  'restore of the backup': async (site, folder) => restore(site, await backUp(folder)),
+  'restore of the backup': throughBackup(restore),
   async 'setting the data aside'(site, folder) {
     const [dataFolder, lines] = [newPath(), ['']];
     const [from, to] = [path.join(folder, LEDGER_FILE), path.join(dataFolder, 'aside', '1', LEDGER_FILE)];
@@ -220,6 +231,7 @@ const FORGED_SALE = { ...offlineSale('2.1002', [4]), clerk: 'eve' };
 it.each<[string, { forge?: (records: LedgerRecord[]) => LedgerRecord[]; damage?: (text: string) => string }]>([
   ['a pay-out', { forge: (records) => [...records, PAY_OUT] }],
   ["another kiosk's sale", { forge: (records) => [...records, { t: 'sale', sale: { ...FORGED_SALE, kiosk: 2 } }] }],
+  ["another kiosk's sale first", { forge: (records) => records.toSpliced(1, 0, { t: 'sale', sale: { ...FORGED_SALE, kiosk: 2 } }) }],
   ['a sale beyond the bounds', { forge: (records) => [...records, { t: 'sale', sale: { ...FORGED_SALE, sale: '2.99999999' } }] }],
   [
     "another site's header",
@@ -244,4 +256,21 @@ it.each<[string, { forge?: (records: LedgerRecord[]) => LedgerRecord[]; damage?:
     expect(JSON.stringify(site.entries), name).not.toContain('"eve"');
     expect(await readFile(file, 'utf8'), name).toBe(text);
   }
+});
+
+it('a backup carries neither another site’s ledger nor one that was reported and then damaged', async () => {
+  const [evening] = playExample();
+  const { log, records } = evening;
+  evening.reconnect(log);
+  const folder = await writeFolder(log, records);
+  const foreign = await writeFolder(log, [
+    { t: 'begun', uid: 'other' },
+    { t: 'sale', sale: FORGED_SALE },
+  ]);
+  const setAside = (index: number) => path.join(folder, 'aside', String(index + 1), LEDGER_FILE);
+  for (const [index, source] of [folder, foreign].entries()) await cp(path.join(source, LEDGER_FILE), setAside(index));
+  await writeFile(setAside(0), (await readFile(setAside(0), 'utf8')).replace('float', 'flxat'));
+  const backup = await backUp(folder);
+  expect(gunzipSync(await readFile(backup)).toString()).not.toContain('"eve"');
+  expect(await runImport(log, backup)).toBe('');
 });
