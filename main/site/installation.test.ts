@@ -7,6 +7,7 @@ import { expectMode } from '../../shared/testing/platform';
 import { pinKeys, writeKioskFiles } from './create';
 import { formerSitesFolder, installationFile, restoredDataFolder } from './folders';
 import {
+  changeInstallation,
   findLastInstallation,
   install,
   readInstallation,
@@ -115,6 +116,12 @@ describe('a machine that is to start over', () => {
     await install(makeFiles(2), CHOICES, { home });
     expect(await readStartOverRequest(home)).toBeNull();
     expect(await readFormerSales()).toBe('sales');
+  });
+
+  it('keeps a changed choice if installed.json is damaged', async () => {
+    await changeInstallation({ ...(await installWithSales()), kioskMode: false }, home);
+    await writeFile(installationFile(home), '{');
+    expect(await findLastInstallation(home)).toMatchObject({ value: { kioskMode: false } });
   });
 
   it('is found by its keys if installed.json is outdated or damaged', async () => {

@@ -99,6 +99,12 @@ export async function writeInstallation(installation: Installation, home: string
   await writeDurably(installationFile(home), `${JSON.stringify(installation, null, 2)}\n`);
 }
 
+/** Like `writeInstallation`, for a kiosk that is running. Its copy follows, so that a repair does not undo the change. */
+export async function changeInstallation(installation: Installation, home: string = appHomeFolder()): Promise<void> {
+  await writeDurably(path.join(home, installation.site, INSTALLATION_COPY_FILE), JSON.stringify(installation));
+  await writeInstallation(installation, home);
+}
+
 /** Makes the program start with the *Start over* screen, in this language. The kiosk's files stay as they are. @throws the system's error */
 export function requestStartOver(language: Installation['language'], home: string = appHomeFolder()): Promise<void> {
   return writeDurably(startOverFile(home), language ?? '');

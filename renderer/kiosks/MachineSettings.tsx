@@ -3,6 +3,7 @@ import type { Startup } from '../../shared/api/assistant';
 import type { Approval } from '../../shared/api/session';
 import { useCall, useRoute } from '../api/queries';
 import { ManagerPinGuard } from '../features/actions/ApprovalDialog';
+import { useEdits } from '../features/actions/edits';
 import { toast } from '../features/feedback/Toast';
 import { messages } from '../messages';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
@@ -42,8 +43,7 @@ export function MachineSettings() {
 
 function StartupDialog({ saved, approval, onClose }: { saved: Startup; approval: Approval | null; onClose: () => void }) {
   const texts = messages.kiosks.machine;
-  const [edits, setEdits] = useState<Partial<Startup>>({});
-  const startup = { ...saved, ...edits };
+  const { form: startup, edit } = useEdits(saved);
   const save = useCall('setStartup');
   const onSuccess = () => {
     onClose();
@@ -57,7 +57,7 @@ function StartupDialog({ saved, approval, onClose }: { saved: Startup; approval:
             key={name}
             label={messages.assistant[name]}
             checked={startup[name]}
-            onChecked={(checked) => setEdits({ ...edits, [name]: checked })}
+            onChecked={(checked) => edit({ [name]: checked })}
           />
         ))}
       </DialogForm>

@@ -5,6 +5,7 @@ import { log } from '../../kiosk/failStop';
 import type { JoinArguments } from '../../pairing/unattended';
 import { assistantFolder, dataFolder } from '../../site/folders';
 import {
+  changeInstallation,
   type Installation,
   locateInstalledKiosk,
   readInstallation,
@@ -42,7 +43,7 @@ export async function resolveInstalledKiosk(
 /** Saves an installation whose full screen or start at login a manager has changed. @throws the system's error */
 export async function saveStartup(installation: Installation): Promise<void> {
   await setStartAtLogin(installation.startAtLogin);
-  await writeInstallation(installation);
+  await changeInstallation(installation);
   log(`a manager has changed the start: full screen ${installation.kioskMode}, at login ${installation.startAtLogin}`);
 }
 
