@@ -65,6 +65,8 @@ export function FilterFields({ filters, answers, unanswered, onChange, onSubmit 
           const { name, kind, values, problem } = filter;
           const admitting = getAdmitting(filter, answers);
           const ticks = bindTickedRows(admitting, (ticked) => answer([filter], () => ticked));
+          // One tap must not admit the refunded, or the guests of another day.
+          const harmless = values.flatMap(({ value, meaning = 'admits' }) => (meaning === 'admits' ? value : []));
           const unknown = values.filter(({ value, meaning }) => meaning === undefined && !admitting.has(value));
           return (
             <FieldGroup
@@ -77,7 +79,7 @@ export function FilterFields({ filters, answers, unanswered, onChange, onSubmit 
               {values.map((entry) => (
                 <Checkbox key={entry.value} label={formatCounted(entry)} {...ticks([entry.value])} />
               ))}
-              {values.length > 2 && <AllButton ticks={ticks} rows={[...getAllValues(filter)]} />}
+              {kind !== 'date' && harmless.length > 2 && <AllButton ticks={ticks} rows={harmless} />}
               {problem !== undefined && (
                 <p className="dialog-warning">
                   <ErrorText error={messageError(problem)} />
