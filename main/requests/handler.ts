@@ -42,7 +42,7 @@ export interface CommandHandler<R = MutatingRequest, C = Command> {
   send?(command: C, deps: HandlerDeps, options: SendOptions): Promise<Attempt>;
   /** Makes another attempt for the outbox. By default, that is `Submitter.check` and `send`. */
   resume?(command: C, deps: HandlerDeps, options: SendOptions): Promise<Attempt>;
-  /** Adds to any refusal of the command what this kiosk knows about it. */
+  /** Adds to a refusal of the built command what this kiosk knows about it. */
   explain?(refusal: Refusal, command: C, deps: HandlerDeps): Refusal;
 }
 

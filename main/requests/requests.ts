@@ -22,7 +22,7 @@ const DEFAULTS: Required<Pick<CommandHandler, 'send' | 'explain'>> = {
   explain: (refusal) => refusal,
 };
 
-/** Takes every request through the same steps: authorize, build, save, send, explain. `HANDLERS` has what differs between them. */
+/** Takes every request through the same steps: authorize, build, save, send, explain. `HANDLERS` has each one's own part. */
 export class Requests {
   readonly metrics = new MetricsCollector(Date.now());
   /** Opens the cash drawer, whenever the clerk takes in or pays out cash. It does nothing if the kiosk runs without a window. */
