@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { run } from './command.mjs';
 import { makeUserFolder } from './folders.mjs';
-import { findProxyHost, PROXY_SETTINGS, STALL_TIMEOUT_MS } from './network.mjs';
+import { findProxyHost, STALL_TIMEOUT_MS, toDownloadError, UNKNOWN_CERTIFICATE } from './network.mjs';
 import { ROOT, readJson } from './paths.mjs';
 import { errorMessage, SetupError, step } from './report.mjs';
 
@@ -34,7 +34,7 @@ export async function installDependencies() {
   if (process.env.npm_config_cache) makeUserFolder(process.env.npm_config_cache, 'npm_config_cache');
   const proxy = findProxyHost();
   await step(`dependencies (npm ci${proxy === null ? '' : `, with the proxy ${proxy}`}; half a minute or more)`, async () => {
-    if (proxy !== null) await checkPassword(proxy);
+    if (proxy !== null) await checkProxy(proxy);
     await run('npm', ['ci', '--include=dev', '--include=optional', '--loglevel=error', '--no-audit', '--no-fund', '--no-update-notifier'], {
       cwd: ROOT,
     });
@@ -44,9 +44,12 @@ export async function installDependencies() {
   });
 }
 
-/** `npm ci` 10.8 hangs if the proxy refuses the password. Other failures don't count: a registry may lack `ping`. @param {string} proxy */
-async function checkPassword(proxy) {
-  const args = ['ping', '--loglevel=error', '--fetch-retries=0', '--no-update-notifier'];
+/** `npm ci` hangs, or retries for minutes, if it can't pass the proxy. Other failures may be passing. @param {string} proxy */
+async function checkProxy(proxy) {
+  // A registry may lack `ping`.
+  const args = ['view', 'yauzl', 'version', '--loglevel=error', '--fetch-retries=0', '--no-update-notifier'];
   const output = await run('npm', args, { cwd: ROOT, timeoutMs: STALL_TIMEOUT_MS }).catch(errorMessage);
-  if (output.includes('E407')) throw new SetupError(`The proxy ${proxy} refuses npm. Check the user and password in ${PROXY_SETTINGS}.`);
+  const code = /\bcode:? '?([A-Z]\w+)/.exec(output)?.[1] ?? '';
+  if (/^E(40[137]|CONNREFUSED|NOTFOUND|AI_AGAIN)$/.test(code) || UNKNOWN_CERTIFICATE.test(code))
+    throw toDownloadError({ host: "npm's registry", proxy }, code);
 }

@@ -1,7 +1,8 @@
 import { cp, mkdir, writeFile } from 'node:fs/promises';
+import http from 'node:http';
 import { expect, it, vi } from 'vitest';
 import { tempPath } from '../../shared/testing/folder';
-import { clearNetworkSettings, startCampus } from './testing/campus';
+import { clearNetworkSettings, listen, startCampus } from './testing/campus';
 
 const WANTED = {
   react: { version: '1' },
@@ -32,13 +33,29 @@ it.each<[string, object | null, readonly string[], boolean]>([
   expect(areDependenciesFresh()).toBe(isFresh);
 });
 
-it("names the remedy if npm can't write its cache, or if the proxy refuses the password", async () => {
+async function install(): Promise<void> {
   await cp(import.meta.dirname, tempPath('scripts/setup'), { recursive: true });
-  const { installDependencies } = await import(tempPath('scripts/setup/dependencies.mjs'));
-  const { proxyHost, mirror, caFile } = await startCampus((_, response) => response.end());
+  await (await import(tempPath('scripts/setup/dependencies.mjs'))).installDependencies();
+}
+
+it("names the remedy if npm can't write its cache", async () => {
+  vi.stubEnv('npm_config_cache', `${import.meta.filename}/cache`);
+  await expect(install()).rejects.toThrow('set npm_config_cache');
+});
+
+it.each([
+  ['http://mia:hunter2@<host>', '(E407). Check the user and password'],
+  ['http://mia:s%40cret@<host>', "name it in npm's cafile"],
+  ['http://127.0.0.1:1', 'through the proxy 127.0.0.1:1 failed (ECONNREFUSED)'],
+  ['http://<blocking>', "administrator to allow npm's registry"],
+  ['http://mia:p@hunter2#1@<host>', 'signs encoded'],
+])('stops before npm ci hangs at the proxy %s', async (proxy, remedy) => {
+  const { proxyHost, mirror } = await startCampus((_, response) => response.end());
+  const blocking = await listen(
+    http.createServer().on('connect', (_, socket) => socket.end('HTTP/1.1 403 Forbidden\r\ncontent-length: 0\r\n\r\n')),
+  );
   clearNetworkSettings();
-  vi.stubEnv('npm_config_cache', `${caFile}/cache`).stubEnv('npm_config_registry', mirror);
-  await expect(installDependencies()).rejects.toThrow('set npm_config_cache');
-  vi.stubEnv('npm_config_cache', tempPath('cache')).stubEnv('npm_config_https_proxy', `http://mia:hunter2@${proxyHost}`);
-  await expect(installDependencies()).rejects.toThrow(`The proxy ${proxyHost} refuses npm.`);
+  vi.stubEnv('npm_config_cache', tempPath('cache')).stubEnv('npm_config_registry', mirror);
+  vi.stubEnv('npm_config_https_proxy', proxy.replace('<host>', proxyHost).replace('<blocking>', `127.0.0.1:${blocking}`));
+  await expect(install()).rejects.toThrow(remedy);
 });

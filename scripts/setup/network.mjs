@@ -18,7 +18,9 @@ export const STALL_TIMEOUT_MS = 30_000;
 /** It is also aborted if it is not complete after this time. */
 const DOWNLOAD_TIMEOUT_MS = 60 * 60 * 1000;
 const REDIRECTS_MAX = 20;
-export const PROXY_SETTINGS = "npm's https-proxy, or HTTPS_PROXY";
+const PROXY_SETTINGS = "npm's https-proxy, or HTTPS_PROXY";
+const BAD_PROXY = `the proxy's address does not have the form http://[USER:PASSWORD@]HOST:PORT, with signs encoded (%23 for #). Check ${PROXY_SETTINGS}`;
+export const UNKNOWN_CERTIFICATE = /SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)/;
 /** The variables that decide where a download comes from, and how. */
 const NETWORK_VARIABLES = /proxy$|electron_(mirror|custom)|^NODE_(EXTRA_CA_CERTS|USE_SYSTEM_CA)$/i;
 
@@ -53,10 +55,17 @@ function readAgentOptions() {
   };
 }
 
-/** Returns the host and port of npm's proxy for HTTPS, or null if it has none. This works before node_modules exists. */
+/** Returns the host and port of npm's proxy for HTTPS, or null if it has none. This works before node_modules exists. @throws SetupError */
 export function findProxyHost() {
-  const proxy = readAgentOptions().proxy || process.env.https_proxy || process.env.HTTPS_PROXY || '';
-  return (URL.canParse(proxy) && new URL(proxy).host) || null;
+  const proxy = readAgentOptions().proxy || process.env.https_proxy || process.env.HTTPS_PROXY;
+  return proxy ? parseProxyHost(proxy) : null;
+}
+
+/** @param {string} proxy @throws SetupError also for a sign in the password that would make a part of it the host */
+function parseProxyHost(proxy) {
+  if (!URL.canParse(proxy) || new URL(proxy).host === '' || /:\/\/.*[/\\?#].*@|%(?![\da-f]{2})/i.test(proxy))
+    throw new SetupError(BAD_PROXY);
+  return new URL(proxy).host;
 }
 
 /** Returns a text that changes with the mirror, the proxy and the trusted certificates. */
@@ -79,7 +88,7 @@ function createAgent(url, signal) {
   try {
     return getAgent(url, { ...readAgentOptions(), keepAlive: false, signal });
   } catch {
-    throw new SetupError(`the proxy's address does not have the form http://HOST:PORT. Check ${PROXY_SETTINGS}`);
+    throw new SetupError(BAD_PROXY);
   }
 }
 
@@ -90,10 +99,11 @@ function createAgent(url, signal) {
  */
 export function toDownloadError({ host, proxy }, cause) {
   const problem = `the download from ${host}${proxy === undefined ? '' : ` through the proxy ${proxy}`} failed (${cause})`;
-  if (/SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)/.test(cause))
+  if (UNKNOWN_CERTIFICATE.test(cause))
     return new SetupError(`${problem}. If your network has its own certificate, name it in npm's cafile`);
   if (proxy === undefined) return new DirectDownloadError(`${problem}. Check the network, or set HTTPS_PROXY`);
-  return new SetupError(`${problem}. Check ${cause.endsWith(' 407') ? 'the user and password in ' : ''}${PROXY_SETTINGS}`);
+  if (/[ E]403$/.test(cause)) return new SetupError(`${problem}. Ask the network's administrator to allow ${host}`);
+  return new SetupError(`${problem}. Check ${/[ E]40[17]$/.test(cause) ? 'the user and password in ' : ''}${PROXY_SETTINGS}`);
 }
 
 /**
@@ -106,7 +116,7 @@ export function toDownloadError({ host, proxy }, cause) {
  */
 export async function request(url, signal, read) {
   const agent = createAgent(url, signal);
-  const route = { host: url.host, proxy: agent.proxy.url?.host };
+  const route = { host: url.host, proxy: agent.proxy.url && parseProxyHost(agent.proxy.url.href) };
   const outgoing = (url.protocol === 'https:' ? https : http).get(url, { agent, signal, headers: { 'user-agent': 'node' } });
   // After the response has begun, it reports the errors.
   outgoing.on('error', () => undefined);
@@ -116,7 +126,7 @@ export async function request(url, signal, read) {
     if (url.protocol === 'https:' && !response.socket.encrypted) throw new Error(`the proxy refuses with status ${response.statusCode}`);
     return await read(response, route);
   } catch (error) {
-    if (errorCode(error) === 'ENOSPC') throw error;
+    if (errorCode(error) === 'ENOSPC' || 'path' in Object(error)) throw error;
     throw toDownloadError(route, signal.aborted ? errorMessage(signal.reason) : (errorCode(error) ?? errorMessage(error)));
   } finally {
     outgoing.destroy();

@@ -73,10 +73,12 @@ it.each([
   ['http://mia:hunter2@127.0.0.1:1', 'through the proxy 127.0.0.1:1 failed (ECONNREFUSED)'],
   ['socks5h://mia:hunter2@127.0.0.1:1', 'through the proxy 127.0.0.1:1 failed'],
   ['http://mia:hunter2@<host>', 'Check the user and password'],
-  ['http://mia:hunter2%@<host>', 'through the proxy'],
   ['http://mia:s%40cret@<host>', "name it in npm's cafile"],
-  ['mia:hunter2@<host>', 'the form http://HOST:PORT'],
-  ['http://mia:hunter2#@<host>', 'the form http://HOST:PORT'],
+  ['mia:hunter2@<host>', 'does not have the form'],
+  ...['hunter2%', 'hunter2#', 'p@hunter2#1', '1234#x', '12/x', 'p@hunter2?'].map((password) => [
+    `http://mia:${password}@<host>`,
+    'signs encoded',
+  ]),
 ])('explains a failure with the proxy %s, without any user or password', async (proxy, reason) => {
   vi.stubEnv('npm_config_https_proxy', proxy.replace('<host>', campus.proxyHost));
   const message = await fetchFile('https://mia:hunter2@mirror.invalid/', tempPath('file')).catch(String);

@@ -126,7 +126,7 @@ describe('the official runtime', () => {
     expect(requestedUrls).toEqual(Array(2).fill(`/v2.0.0/${RELEASE_ZIP}`));
   });
 
-  it.each<[string, RequestListener, string, number?]>([
+  it.each<[string, RequestListener, string | RegExp, number?]>([
     [
       'a file with the wrong checksum, such as the page of a captive portal',
       (_, response) => response.end('<html>'),
@@ -136,7 +136,7 @@ describe('the official runtime', () => {
     [
       'a redirect to a host that is blocked',
       ({ socket }, response) => response.writeHead(302, { location: `http://127.0.0.2:${socket.localPort}/` }).end(),
-      'the download from 127.0.0.2:',
+      /from 127.0.0.2:\d+ failed \(ECONNREFUSED/,
     ],
     ['a broken connection', (_, response) => response.destroy(), 'failed (ECONNRESET)'],
     ['endless redirects', (_, response) => response.writeHead(302, { location: '/' }).end(), 'HTTP status 302'],
@@ -144,9 +144,9 @@ describe('the official runtime', () => {
     ['half a file', (_, response) => response.writeHead(200).write('half'), 'nothing arrived for 0.3 s', 300],
   ])('is aborted after %s, and the old runtime stays', async (_, listener, reason, stallMs) => {
     handler = listener;
-    expect(await setUp(stallMs)).toContain(reason);
+    expect(await setUp(stallMs)).toMatch(reason);
     expect(await readVersion()).toBe('1.0.0');
-    expect(await readFile(cachePath(FAILURE_FILE), 'utf8')).toContain(reason);
+    expect(await readFile(cachePath(FAILURE_FILE), 'utf8')).toMatch(reason);
   });
 });
 
