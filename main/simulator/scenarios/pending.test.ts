@@ -150,7 +150,7 @@ describe.each(SEEDS)('two `pending` records of a command in a row, seed %i', (se
     return doubled;
   }
 
-  it('come from a leader that steps down, and from no other writer', () => {
+  it('come from a leader that steps down, and from no other writer at a voter', () => {
     expect(findDoubled().size).toBeGreaterThan(0);
     // This takes away only the second write of `onLeadershipLost`.
     vi.spyOn(Object(Forwarder.prototype), 'mayDrop').mockReturnValue(false);
