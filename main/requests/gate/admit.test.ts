@@ -174,3 +174,12 @@ it('wants either a code or the numbers, and does not let the flag replace the se
   const command = { op: 'admit', action: 'in', sale: '4.1', event: 'match', number: 11, gate: 'match', manual: true };
   expect(openGate('online').office.execute(command)).toMatchObject({ reason: 'bad_code' });
 });
+
+it('does not admit a guest again after the list has changed its spelling', async () => {
+  const { enter, addList } = openGate('online');
+  addList('a', ['KA50001', 'KA50002']);
+  expect(await enter(undefined, { code: 'KA50001' })).toMatchObject({ ok: true });
+  addList('a', ['#KA50001', '#KA50002']);
+  expect(await enter(undefined, { code: 'KA50001' })).toMatchObject({ ok: false });
+  expect(await enter(undefined, { code: 'KA50002' })).toMatchObject({ ok: true, number: 4 });
+});

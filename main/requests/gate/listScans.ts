@@ -2,11 +2,11 @@ import type { AdmitCommand } from '../../../shared/commands/admit';
 import { gateAcceptsEvent, sortByDate } from '../../../shared/domain/eventTimes';
 import { listSpellings } from '../../../shared/domain/listCodes';
 import type { GuestList } from '../../../shared/domain/lists';
-import { listEventIds } from '../../tickets';
+import { listEventIds, listUsedNumbers } from '../../tickets';
 import type { HandlerDeps } from '../handler';
 
 /** A code of a guest list, at one of the list's events. */
-export type ListTicket = Required<Pick<AdmitCommand, 'list' | 'event' | 'number'>>;
+export type ListTicket = Pick<AdmitCommand, 'event' | 'number'> & { readonly list: string };
 type Gate = Pick<AdmitCommand, 'gate' | 'at'>;
 
 /**
@@ -27,8 +27,9 @@ export function findListTickets(readings: readonly string[], isTyped: boolean, g
       if (number !== undefined) bySpelling[index].push(...listEventIds(list).map((event) => ({ list: list.id, event, number })));
     }
   }
-  // Only the closest valid spelling counts, even if it is used up: another one may be another guest's.
-  const isValid = ({ event, number }: ListTicket) => lists.isListed(number) && isAccepted(event, gate, deps);
+  // Only the closest valid spelling counts, even if it is used up: another one may be another guest's, or the same guest's again.
+  const isValid = ({ list, event, number }: ListTicket) =>
+    (lists.isListed(number) || listUsedNumbers(deps.engine.tickets, list, event, [number]).length > 0) && isAccepted(event, gate, deps);
   const matches = bySpelling.find((found) => found.some(isValid)) ?? bySpelling.flat();
   const dated = matches.map((ticket) => ({ ...inventory.get(ticket.event)!.spec, ticket }));
   const tickets = sortByDate(dated, gate.at).map(({ ticket }) => ticket);
