@@ -507,7 +507,7 @@ test('a game is postponed by hand or by its feed, and its tickets follow it', as
   };
   await chooseCalendar(`POSTPONED: ${MEN}`, '09');
   await expect(dialog.getByRole('checkbox', { name: /pauses sales/ })).toBeChecked();
-  await expect(dialog.getByLabel(/May be the same.*Home or away/)).not.toBeChecked();
+  await expect(dialog.getByLabel(/Home or away/)).not.toBeChecked();
   await auditSizes(app, page, 'postponed-in-the-feed');
   await press(page, 'Continue', 'Import', 'Done');
   await expect(card).toHaveAttribute('data-phase', 'postponed');

@@ -535,6 +535,11 @@ test('events are created, changed and closed, but never reduced below the sold t
   await dialog.getByRole('checkbox', { name: /Moved from Mon, Jan 9/ }).check();
   await press(page, 'Continue', 'Import', 'Done');
   await expect(page.getByTestId('event-davis-01-09')).toContainText(/Jan 8, 2090, 7:00\sPM/);
+  // An answer far down scrolls only the list.
+  await chooseCalendar(...Array.from({ length: 9 }, (_, day) => buildGame(`new${day}`, 'Soccer vs Davis', `:2090021${day}T190000`)));
+  await dialog.locator('.segment').last().click();
+  await expect(dialog.getByRole('heading')).toBeInViewport();
+  await press(page, 'Cancel');
 
   await pressInRow(page, 'final', 'New event like this one: final');
   await dialog.getByLabel('Name', { exact: true }).fill('Replay');

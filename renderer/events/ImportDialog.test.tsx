@@ -24,6 +24,7 @@ it.each([
   ['Us vs Riverton', 'Us vs Riverton Hawks', true],
   ['Us vs Riverton', 'Us vs Riverton RESCHEDULED', true],
   ['Us vs University of Riverton', 'Us vs #5 Riverton Hawks', true],
+  ['Us vs St. Marys', 'Us vs Saint Mary’s *NEW DATE*', true],
   ['Us vs Riverton State', 'Us vs Lakeside State', false],
   ['Men’s Soccer vs Riverton', 'Women’s Soccer vs Riverton', false],
 ])('asks whether %s is %s, and the reverse: %s', async (a, b, isAsked) => {
@@ -55,4 +56,11 @@ it('asks before it overwrites a date that a colleague has entered meanwhile', as
   expect(sent()).toEqual([]);
   await tap('Overwrite');
   expect(sent()).toEqual([move(10, 13)]);
+});
+
+it('does not create a moved game whose event a colleague has called off meanwhile', async () => {
+  const { rerender } = await render(dialog([13]), ANSWERS);
+  await tap('Moved', 'Continue');
+  rerender(dialog([13], [{ ...toEvent(10), cancelled: true }]));
+  expect(isDisabled('Import')).toBe(true);
 });

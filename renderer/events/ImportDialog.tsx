@@ -101,7 +101,10 @@ export function ImportSteps({
   const listed = upcoming
     .filter((game) => selections.get(game.entry.uid) || passesFilter(game))
     .sort((a, b) => getSortRank(a) - getSortRank(b));
-  const isChosen = (game: Game) => canImport(game) && (selections.get(game.entry.uid) ?? isSelectedByDefault(game, filter));
+  // A colleague may call an event off after it was chosen as moved. That must not create it anew.
+  const isStale = ({ status, entry }: Game) => status === 'new' && moves.has(entry.uid);
+  const isChosen = (game: Game) =>
+    canImport(game) && !isStale(game) && (selections.get(game.entry.uid) ?? isSelectedByDefault(game, filter));
   const chosen = listed.filter(isChosen);
   const hasNew = chosen.some(({ status }) => status === 'new');
   const select = (games: readonly Game[], checked: boolean) =>
@@ -109,7 +112,8 @@ export function ImportSteps({
   const answer = (game: Game, checked: boolean, movedId?: string) => {
     select([game], checked);
     const others = [...moves].filter(([uid]) => uid !== game.entry.uid);
-    if (game.similar.length > 0) setMoves(new Map(movedId === undefined ? others : [...others, [game.entry.uid, movedId]]));
+    if (game.similar.length > 0 || isStale(game))
+      setMoves(new Map(movedId === undefined ? others : [...others, [game.entry.uid, movedId]]));
   };
 
   const startImport = async () => {
@@ -192,7 +196,7 @@ export function ImportSteps({
   }
 
   const placeCounts = countOccurrences(upcoming.map(({ entry }) => entry.place).filter(Boolean));
-  const newGames = listed.filter(({ status, similar }) => status === 'new' && similar.length === 0);
+  const newGames = listed.filter((game) => game.status === 'new' && game.similar.length === 0 && !isStale(game));
   const notes = [
     plan.games.length > upcoming.length && texts.pastOmitted(plan.games.length - upcoming.length),
     calendar.unreadable.length > 0 && texts.unreadable(calendar.unreadable.join(', ')),

@@ -12,7 +12,7 @@ export interface Matchup {
 
 /** Event names up to this length always fit on the smallest tile of the Sell screen. */
 const SHORT_NAME_LENGTH_MAX = 32;
-const SCHOOL_WORDS = ['university', 'univ', 'college', 'of', 'the'];
+const SCHOOL_WORDS = ['university', 'univ', 'college', 'of', 'the', 'st', 'saint'];
 
 /** Splits a text into lower-case words, and removes accents and apostrophes. */
 export function toWords(text: string): string[] {
