@@ -3,6 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import { localized } from '../../shared/i18n/messages';
+import { messages } from '../messages';
 import {
   BEN,
   control,
@@ -249,4 +250,18 @@ describe('entry by number', () => {
     expect(textOf()).toContain('You may only scan');
     expect(sent()).toEqual([]);
   });
+});
+
+it('offers to correct a typed code that is on no list, but never a scanned one', async () => {
+  await open({
+    lists: [{ id: LISTED.list, name: 'Students', takesPlaces: false, count: 1, cards: [], hasKey: true, isExpired: false, events: [] }],
+  });
+  kiosk.answer({ execute: refusal('bad_code'), gateTickets: [] });
+  await tap('By number');
+  await fill(messages.gate.lists.label, 'kb59993');
+  await tap('Check in', 'Correct it');
+  expect(findAll('.gate-code input')[0]).toHaveProperty('value', 'kb59993');
+  await tap('Cancel');
+  await scan(refusal('bad_code'));
+  expect(textOf()).not.toContain('Correct it');
 });

@@ -91,8 +91,8 @@ function GateForm({ view, gate }: PartProps) {
         </Button>
       ) : text.trim() === '' ? (
         mayType && (
-          <Button icon={Hash} onClick={ignoreDoubleTap(() => resetInput(''))}>
-            {messages.gate.byNumber}
+          <Button icon={Hash} onClick={ignoreDoubleTap(() => resetInput(gate.mistyped))}>
+            {gate.mistyped ? messages.gate.correct : messages.gate.byNumber}
           </Button>
         )
       ) : (

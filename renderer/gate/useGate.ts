@@ -63,6 +63,7 @@ export function useGate(view: KioskView) {
   const input = useGateInput(outcomes.clearResult);
   const { mode, chosenEvent } = settings;
   const { field, isManual, resetInput } = input;
+  const [lastTyped, setLastTyped] = useState<{ response: Response | null; code: string }>();
   const mayType = hasAccess(view.session, ['manual']);
   const gateField = chosenEvent === null ? {} : { gate: chosenEvent };
 
@@ -79,6 +80,8 @@ export function useGate(view: KioskView) {
     const fields = { ...ticket, ...scope };
     const outcome = scanMode === 'verify' ? send({ op: scanMode, ...fields }) : action.run({ op: 'admit', action: scanMode, ...fields });
     void showOutcome(ticket, scanMode !== 'out', outcome);
+    // What was typed at *By number* and not found can be corrected there.
+    if (isManual && ticket.manual && ticket.code) void outcome.then((response) => setLastTyped({ response, code: ticket.code! }));
   };
   /** Whether a number that is as long as a code is meant for *By number*: it has tickets, and is a sale's or was typed there. */
   const isForKeypad = async (ticket: ManualTicketRef) => {
@@ -121,5 +124,7 @@ export function useGate(view: KioskView) {
     (typed) => void enterTyped(typed),
   );
   const { result, lastScan, recentScans, isReading } = outcomes;
-  return { ...settings, ...input, result, lastScan, recentScans, isReading, action, mayType, scan, enterTyped, undo };
+  const isMistyped = result?.response.ok === false && result.response.reason === 'bad_code' && result.response === lastTyped?.response;
+  const mistyped = isMistyped ? lastTyped.code : '';
+  return { ...settings, ...input, mistyped, result, lastScan, recentScans, isReading, action, mayType, scan, enterTyped, undo };
 }

@@ -130,6 +130,7 @@ export const gate: Catalogue['gate'] = {
   notChecked: 'Ticket nicht geprüft',
   signedOut: 'Die PIN eingeben und das Ticket erneut scannen.',
   byNumber: 'Per Nummer',
+  correct: 'Korrigieren',
   restOfSale: (sale) => `Rest von Verkauf ${formatId(sale)}`,
   manual: {
     label: 'Ticket- oder Verkaufsnummer',

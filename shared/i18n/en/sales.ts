@@ -130,6 +130,7 @@ export const gate = {
   notChecked: 'Ticket not checked',
   signedOut: 'Enter your PIN, and scan the ticket again.',
   byNumber: 'By number',
+  correct: 'Correct it',
   restOfSale: (sale: string) => `Rest of sale ${formatId(sale)}`,
   manual: {
     label: 'Ticket or sale number',
