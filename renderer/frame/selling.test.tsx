@@ -328,14 +328,14 @@ describe('a payment of $24', () => {
       await respond();
       await kiosk.push('actions', { actions: [] });
     }
-    expect(read(selector)).toContain('If you have taken the $9.00 in cash, give it back.');
+    expect(read(selector)).toContain('If you have taken the $9.00 in cash, or more, give it back.');
   });
 
   it('that is split names its cash if it is refused', async () => {
     await open();
     await tap(ADULT, ADULT, 'Other amount', '9', 'Rest by card', sellButton());
     await respond(makeRefusal('sold_out'));
-    expect(read('.result')).toContain('the $9.00 in cash, give it back');
+    expect(read('.result')).toContain('the $9.00 in cash, or more, give it back');
   });
 
   it('by card warns of what happens to its own event, at every step', async () => {

@@ -226,7 +226,9 @@ const SoldDetails = memo(({ sold, school, currency }: { sold: CompletedSale; sch
               : messages.payment.kinds[kind]}
           </span>
         </p>
-        {kind === 'split' && card > 0 && <p>{messages.payment.parts(formatMoney(cash, currency), formatMoney(card, currency))}</p>}
+        {kind === 'split' && card > 0 && (
+          <p className="bold">{messages.payment.parts(formatMoney(cash, currency), formatMoney(card, currency))}</p>
+        )}
         {change === 0 && rounding !== 0 && <p>{messages.payment.inCash(formatMoney(cash, currency))}</p>}
         {sold.packages && <p className="bold">{messages.openSales.what(listPackageCounts(sold))}</p>}
         {sold.items.length === 1 ? (
@@ -276,14 +278,13 @@ function SoldActions({ sold, printed, isPrintStarting, onPrint, onUndo }: Sold &
         {isStalled && <strong className="result-waiting">{messages.print.waitingCount(queuedCount, sold.tickets.length)}</strong>}{' '}
         {{ ...progressLabels, ...printerStates }[progress]}
       </span>
-      {progress === 'notPrinted' || progress === 'unknown' ? (
+      {(progress === 'notPrinted' || progress === 'unknown') && (
         <Button onClick={ignoreDoubleTap(() => onPrint(sold.sale))}>{messages.common.print}</Button>
-      ) : (
-        !isStalled && (
-          <ReceiptButton key={sold.sale} sale={sold.sale}>
-            {messages.print.receipt}
-          </ReceiptButton>
-        )
+      )}
+      {!isStalled && (
+        <ReceiptButton key={sold.sale} sale={sold.sale}>
+          {messages.print.receipt}
+        </ReceiptButton>
       )}
       <Button onClick={ignoreDoubleTap(() => (offline ? toast(inputError(() => messages.reserve.notNow)) : onUndo(sold.sale)))}>
         {messages.result.undo}

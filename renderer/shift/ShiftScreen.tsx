@@ -6,6 +6,7 @@ import type { KioskView } from '../../shared/api/service';
 import { routeQuery, useQuery, useRoute } from '../api/queries';
 import { DrawerDialog, type DrawerOperation } from '../features/cash/DrawerDialog';
 import { useNoSale } from '../features/cash/useNoSale';
+import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorLine } from '../ui/errors';
@@ -75,7 +76,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
           {isOwnShift && (
             <>
               {noSale && (
-                <Button icon={Coins} onClick={noSale}>
+                <Button icon={Coins} onClick={ignoreDoubleTap(noSale)}>
                   {messages.clerkMenu.noSale}
                 </Button>
               )}

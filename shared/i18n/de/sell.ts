@@ -129,9 +129,9 @@ export const payment: Catalogue['payment'] = {
   changedTitle: 'Karte nicht belasten',
   cashPart: (amount) => `Nach der Kartenzahlung ${amount} bar kassieren.`,
   countCashPart: (part, rest) =>
-    `Wenn Sie die ${part} in bar schon haben, fehlen noch ${rest}. Den Betrag einschließlich der ${part} antippen.`,
+    `Wenn Sie die ${part} in bar schon haben, fehlen noch ${rest}. Dann die Summe aus den ${part} und dem neuen Betrag antippen.`,
   withCashPart: (part, rest) => `Wenn Sie die ${part} schon haben, nur noch ${rest} kassieren.`,
-  cashBack: (part) => `Wenn Sie die ${part} in bar schon haben, bitte zurückgeben.`,
+  cashBack: (part) => `Wenn Sie die ${part} oder mehr in bar schon haben, bitte zurückgeben.`,
   approved: 'Bezahlt',
   cashTaken: 'Bar erhalten',
   cashInstead: 'Doch bar',

@@ -133,9 +133,9 @@ export const payment = {
   changedTitle: 'Don’t charge the card',
   cashPart: (amount: string) => `Once the card is approved, take ${amount} in cash.`,
   countCashPart: (part: string, rest: string) =>
-    `If you already have the ${part} in cash, ${rest} is still due. Include the ${part} in the amount that you tap.`,
+    `If you already have the ${part} in cash, ${rest} is still due. Then tap the sum of the ${part} and what you get now.`,
   withCashPart: (part: string, rest: string) => `If you already have the ${part}, take only ${rest} more.`,
-  cashBack: (part: string) => `If you have taken the ${part} in cash, give it back.`,
+  cashBack: (part: string) => `If you have taken the ${part} in cash, or more, give it back.`,
   approved: 'Approved',
   cashTaken: 'Cash taken',
   cashInstead: 'Cash instead',
