@@ -95,7 +95,9 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options, in
   for (const line of formatUncertainLines(audit.uncertain, audit.totals)) print(line);
   if (restored.uncertainFile !== null) print(`this list is also in ${restored.uncertainFile}`);
   if (audit.uncertain?.unseen.length)
-    print('the numbers of these sales are held back, and the free ones before them. When you write those off, count these sales as sold');
+    print(
+      'the numbers of these sales are held back, and the free ones before them. When you write those off, count these sales as sold, unless you have replaced them or paid them back',
+    );
   const newFingerprint = formatFingerprint(summary.uid, listPinnedEnrolments(restored.site)[0]!);
   print(`write these down, for the backups from now on: fingerprint ${newFingerprint}, backup code ${restored.keys.backupCode}`);
   print(`next: start kiosk ${kiosk} with --site ${quotePath(siteFile)}; then let the other machines start over, or join it`);

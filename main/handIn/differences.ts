@@ -108,7 +108,7 @@ export function compareStates(tickets: Tickets, log: HandedInLog | null): string
 /** Returns the file's path, or null if there are no lines. It is named after its contents, so that a repeated hand-in makes no second one. */
 export async function writeDifferences(lines: readonly string[], dataFolder: string): Promise<string | null> {
   if (lines.length === 0) return null;
-  const title = 'The handed-in data ("there") differ from the log of this site ("here"). None of this was entered.';
+  const title = 'The handed-in data ("there") differ from the log of this site ("here"). These differences remain.';
   return writeList('hand-in', [title, '', ...lines], dataFolder);
 }
 

@@ -171,7 +171,7 @@ describe('a hand-in', () => {
     const report = await site.enter(await other.handIn());
     expect(report).toMatchObject({ sales: { length: 2 }, notes: [], refunded: 3 });
     expect(await readFile(report.ok ? report.differences! : '', 'utf8')).toMatch(
-      /entered.\n\nrefunded seats of match that stay off sale.*: 1;.*\n$/,
+      /remain.\n\nrefunded seats of match that stay off sale.*: 1;.*\n$/,
     );
     expect(site.tickets.events()[0]).toMatchObject({ sold: 1, heldBack: 1, remaining: 98 });
   });

@@ -1,12 +1,11 @@
 /** What a ledger brings back into a log. A hand-in, a backup, a restore and a kiosk that has set its data aside all ask `planLedgers`. */
-import { z } from 'zod';
 import type { KioskId } from '../../shared/ballot';
 import type { SaleHistory } from '../../shared/domain/handIn';
 import type { RequestId } from '../../shared/domain/ids';
 import type { ReserveSale } from '../../shared/domain/reserves';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
-import type { CommandRecord, LedgerRecord, OfflineCommand } from '../log/ledger';
-import { deriveReserveId, findTicketIndex, Ledger, listFollowUps, splitPage, type Tickets } from '../tickets';
+import { type CommandRecord, findKiosk, type LedgerRecord, mayBeOf, type OfflineCommand } from '../log/ledger';
+import { deriveReserveId, Ledger, listFollowUps, type Tickets, withoutFirstPrints } from '../tickets';
 import type { HandedInLedger, HandIn } from './handIn';
 
 export interface PlannedImport {
@@ -69,7 +68,7 @@ export function planLedgers(tickets: Tickets, { ledgers, kiosk, uid, isOwnLog }:
       .map((sale): PlannedImport => ({ op: 'import', sale: ledger.toImportedSale(sale), opening: openings.get(sale.sale) }));
     const isLost = (sale: ReserveSale | null) => sale !== null && listLostEvents(tickets, sale).length > 0;
     const commands = allowed
-      .flatMap((record) => (record.t === 'command' ? withoutFirstPrints(tickets, ledger, record) : []))
+      .flatMap((record) => (record.t === 'command' ? toCommands(tickets, ledger, record) : []))
       .flatMap((command) => listUnreported(tickets, command))
       // The prints and scans of a lost sale wait for it.
       .filter((command) => command.op === 'shift' || !isLost(ledger.findUnreportedSale(command.sale ?? '')))
@@ -123,27 +122,10 @@ export function listUnreported(tickets: Tickets, command: OfflineCommand): Offli
   return listFollowUps(tickets, command).filter((followUp) => tickets.findKnownResult(followUp) === null);
 }
 
-function findKiosk(record: LedgerRecord): KioskId | undefined {
-  return (record.t === 'sale' ? record.sale : record.t === 'command' ? record.command : null)?.kiosk;
-}
-
-/** A ledger speaks only for its own kiosk, and only of offline work. No kiosk changes a drawer offline. */
-function mayBeOf(owner: KioskId | null | undefined, record: LedgerRecord): boolean {
-  if (record.t !== 'command') return findKiosk(record) === owner;
+/** Returns the commands that bring a record back. They depend on whether its sale is imported. */
+function toCommands({ sales }: Tickets, ledger: Ledger, record: CommandRecord): OfflineCommand[] {
   const { command } = record;
-  return command.kiosk === owner && command.offline !== undefined && (command.op !== 'shift' || command.action.kind === 'open');
-}
-
-/** No schema has checked the result in a record. */
-const claimSchema = z.object({ copies: z.array(z.int()) }).catch({ copies: [] });
-
-/** An imported sale comes with the first claim of each ticket, and with its confirmations. Returns what a record adds to those. */
-function withoutFirstPrints({ sales }: Tickets, ledger: Ledger, { command, result }: CommandRecord): OfflineCommand[] {
-  if ((command.op !== 'print' && command.op !== 'confirm') || command.receipt) return [command];
-  const isNew = ledger.findUnreportedSale(command.sale) !== null;
-  const sale = isNew ? null : sales.find(command.sale);
-  if (sale !== null && (sale.own || sale.offlineId === undefined)) return [command];
-  const copies = command.op === 'print' ? claimSchema.parse(result).copies : command.missing;
-  const isConfirmed = command.tickets.map(({ event, number }) => isNew || sale?.confirmed[findTicketIndex(sale, event, number)]);
-  return splitPage(command).filter((_, index) => (copies === undefined ? !isConfirmed[index] : (copies[index] ?? 0) > 0));
+  if (command.op !== 'print' && command.op !== 'confirm') return [command];
+  const sale = ledger.findUnreportedSale(command.sale) === null ? sales.find(command.sale) : null;
+  return sale !== null && (sale.own || sale.offlineId === undefined) ? [command] : withoutFirstPrints(record, sale);
 }

@@ -188,7 +188,7 @@ it.each(['cash', 'card'])('the advice for a customer who has paid by %s lets the
   const handIn = await readDisk(other, 3);
   await site.enter(handIn);
   const scan = site.execute({ op: 'admit', action: 'in', sale, ...TICKET, secret: 7, signer: 1, gate: 'match' });
-  expect(scan).toMatchObject({ message: expect.stringContaining('imported already, whoever has paid gets a new ticket') });
+  expect(scan).toMatchObject({ message: expect.stringContaining('if that is done, to sell a new ticket for the old payment') });
 
   expect(site.admit(site.sell(3, { kiosk: 2, shift: 2, payment: { kind } })!, 100)).toMatchObject({ ok: true });
   await site.enter(handIn);

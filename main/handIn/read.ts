@@ -1,4 +1,5 @@
 import { stat } from 'node:fs/promises';
+import path from 'node:path';
 import type { Slot } from '../../shared/ballot';
 import { usesDrawer } from '../../shared/domain/clerks';
 import { HANDED_IN_KEYS_MAX } from '../../shared/domain/handIn';
@@ -11,6 +12,8 @@ import type { ScanRecord } from '../log/ledger';
 import type { UndecidedEntry } from '../log/values';
 import { readLedger, StorageError } from '../storage';
 import { impossibleDataError, isNewerData } from '../storage/errors';
+import { readOwner } from '../storage/format';
+import { LEDGER_FILE } from '../storage/ledgerFile';
 import { findVisit, formatSaleId, Ledger, listUnreportedAdmissions, type Sale, Tickets, toReserveItem, toTicketSaleId } from '../tickets';
 import { listLedgers, readStoredLog, requireReadableFormat, UNDECIDED_SLOTS_MAX } from './dataFolder';
 import { describeOtherScan, describeState } from './describe';
@@ -66,6 +69,10 @@ export async function readHandIn(dataFolder: string, { ledgersOnly = false, keys
     if (ledger === null) handIn.unread.push(file);
     else handIn.ledgers.push(ledger);
   }
+  // A kiosk begins its ledger before it borrows a reserve.
+  const [owner, current] = [await readOwner(dataFolder), path.join(dataFolder, LEDGER_FILE)];
+  const isGone = handIn.ledgers.every(({ records }) => records.length === 0) && !handIn.unread.includes(current);
+  if (isGone && tickets.reserves.open.some(({ kiosk }) => kiosk === owner?.kiosk)) handIn.unread.push(current);
   return handIn;
 }
 
@@ -164,7 +171,8 @@ export function toHandedInLedger(file: string, contents: Awaited<ReturnType<type
     file,
     // The log knows better what has become of the others, and a scan must not be handed in by both.
     records: contents.records.filter((record) => record.t === 'begun' || isUnreported(tickets, record)),
-    missingRecords: contents.missing,
+    // A power cut tears only a record that nobody has relied on. But an interrupted copy looks the same.
+    missingRecords: contents.tail === 'torn' ? [contents.records.length + 1] : contents.missing,
     missingSales: [...new Ledger(() => tickets, contents.records).missingSales()],
   });
   if (error !== undefined) throw impossibleDataError(file, error);

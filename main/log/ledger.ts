@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { KioskId } from '../../shared/ballot';
 import { admit } from '../../shared/commands/admit';
 import { confirm } from '../../shared/commands/confirm';
 import { print } from '../../shared/commands/print';
@@ -48,6 +49,25 @@ export const ledgerRecordSchema = z.discriminatedUnion('t', [
   z.strictObject({ t: z.literal('resumed'), reserve: reserveIdSchema }),
 ]);
 export type LedgerRecord = z.infer<typeof ledgerRecordSchema>;
+
+const claimSchema = z.object({ copies: z.array(z.int()) }).catch({ copies: [] });
+
+/** Returns the copy numbers in the result of a record's `print`, which the record's schema has not checked. 0 is an original. */
+export function readCopies(result: unknown): number[] {
+  return claimSchema.parse(result).copies;
+}
+
+/** Returns the kiosk that a sale or a command names. */
+export function findKiosk(record: LedgerRecord): KioskId | undefined {
+  return (record.t === 'sale' ? record.sale : record.t === 'command' ? record.command : null)?.kiosk;
+}
+
+/** A ledger speaks only for its own kiosk, and only of offline work. No kiosk changes a drawer offline. */
+export function mayBeOf(owner: KioskId | null | undefined, record: LedgerRecord): boolean {
+  if (record.t !== 'command') return record.t !== 'sale' || record.sale.kiosk === owner;
+  const { command } = record;
+  return command.kiosk === owner && command.offline !== undefined && (command.op !== 'shift' || command.action.kind === 'open');
+}
 
 /** The ledger as read from disk at startup, with the information needed to check that it is complete. */
 export interface LedgerOnDisk {

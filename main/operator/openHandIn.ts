@@ -1,15 +1,17 @@
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
+import { findKey } from '../../shared/domain/keys';
 import { type LocalizedMessage, localized } from '../../shared/i18n/messages';
 import { type HandIn, handInSchema, readHandIn, readLedgerHandIn, toHandIn } from '../handIn';
 import { StorageError } from '../storage';
 import { readOwner } from '../storage/format';
+import { isBackupSignedBy } from './backupFile';
 import { HistoryVerifier, type InvalidEntry } from './historyVerifier';
 import { type HistorySource, openSourceWithSiteCode } from './source';
 
 /**
- * Reads the hand-in of a data folder, a backup or a ledger, and changes nothing. A backup must be whole. Its signature is not checked,
- * because the other two have none: whoever imports data trusts them.
+ * Reads the hand-in of a data folder, a backup or a ledger, and changes nothing. A backup must be whole, and a signature must fit.
+ * But it needs none, because the other two have none: whoever imports data trusts them.
  * @param code the code of an encrypted backup. If it is null, `siteCode` is tried
  * @returns the hand-in, or why there is none
  */
@@ -45,9 +47,14 @@ async function readBackup({ name, uid, kiosk, header, entries, gaps }: HistorySo
     if (finding !== null) break;
   }
   if (next.done) {
-    const handIn = next.value.kind === 'whole' ? await toHandIn(uid, verifier.tickets, header!.keys, next.value.unlogged, name) : null;
-    if (gaps.length > 0) handIn?.unread.push(name);
-    return handIn && { ...handIn, kiosk };
+    if (next.value.kind !== 'whole') return localized('backup_not_verified', next.value.what);
+    const { trailer, unlogged } = next.value;
+    const key = findKey(header!.keys, kiosk)?.enrolment.signing;
+    if (key !== undefined && trailer?.signature && !isBackupSignedBy(uid, trailer, key))
+      return localized('backup_not_verified', 'its signature does not fit');
+    const handIn = await toHandIn(uid, verifier.tickets, header!.keys, unlogged, name);
+    if (gaps.length > 0) handIn.unread.push(name);
+    return { ...handIn, kiosk };
   }
   await entries.return({ kind: 'broken', what: '' });
   return finding?.isNewer ? localized('data_newer', name) : null;

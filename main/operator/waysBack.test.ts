@@ -13,6 +13,7 @@ import type { TestLog } from '../handIn/testing/log';
 import type { LedgerRecord } from '../log/ledger';
 import { Random } from '../simulator/random';
 import { readKeys } from '../site/keyFiles';
+import { generateKeys } from '../site/keys';
 import { locateKiosk } from '../site/load';
 import { LEDGER_FILE } from '../storage/ledgerFile';
 import { listUsedNumbers } from '../tickets';
@@ -73,7 +74,7 @@ const throughBackup =
     const notes: string[] = [];
     const told = await way(site, await backUp(folder, notes));
     // Whoever uses a backup may not have seen it being made.
-    if (notes.length > 0) expect(told).toMatch(/may be missing/);
+    if (notes.length > 0) expect(told).toMatch(/may be missing|is damaged/);
     return [...notes, told].join('\n');
   };
 
@@ -168,7 +169,7 @@ describe.each(SEEDS)('any offline evening gives the books of reconnecting (SEED=
       await expectSameBooks(...generate(seed + 10 * NAMES.indexOf(first) + index), [first, second]);
   });
 
-  it.each(Object.keys(WAYS))('after a backup of half the evening is imported, and then %s', async (name) => {
+  it.each(NAMES)('after a backup of half the evening is imported, and then %s', async (name) => {
     const [evening, before] = generate(seed + 90 + NAMES.indexOf(name));
     const site = before.fork();
     await runImport(site, await backUp(await writeFolder(evening.log, evening.records.slice(0, Math.ceil(evening.records.length / 2)))));
@@ -212,6 +213,21 @@ it('a backup without ledgers, as 0.6.0 writes and reads it, has the sales and sc
   expect(closeShift(site)).toMatchObject({ closed: { difference: 3_600 } });
 });
 
+it('a kiosk that reconnects reports the prints of a sale that was imported before it was printed', async () => {
+  const [evening, site] = playExample();
+  await runImport(site, await backUp(await writeFolder(evening.log, evening.records)));
+  evening.print('2.1001', [1, 2, 3], 'printed');
+  evening.print('2.1001', [2], 'printed');
+  evening.reconnect(site);
+  expect(site.tickets.sales.find('2.1001')).toMatchObject({ claims: [1, 2, 1], confirmed: [true, true, true] });
+});
+
+it('refuses to import a backup whose signature does not fit', async () => {
+  const [[{ log, records }], forged] = [playExample(), newPath()];
+  await forgeBackup(await backUp(await writeFolder(log, records)), forged, generateKeys().signing, ({ header }) => delete header.ledgers);
+  await expect(runImport(log, forged)).rejects.toThrow('damaged or was changed');
+});
+
 const PAY_OUT: LedgerRecord = {
   t: 'command',
   command: {
@@ -243,8 +259,9 @@ it.each<[string, { forge?: (records: LedgerRecord[]) => LedgerRecord[]; damage?:
     },
   ],
   ['a changed record', { damage: (text) => text.replace('ann', 'eve') }],
+  ['half a record at its end', { damage: (text) => text.slice(0, -40) }],
   ['a repeated record', { damage: (text) => `${text}${text.split('\n').find((line) => line.includes('float'))}\n` }],
-])('a ledger with %s gets a refusal or a warning on every way back, and is left unchanged', async (_, { forge, damage = String }) => {
+])('a ledger with %s gets a refusal or a warning on every way back, and is left unchanged', async (what, { forge, damage = String }) => {
   const [{ log, records }] = playExample();
   const folder = await writeFolder(log, forge?.(records) ?? records);
   const file = path.join(folder, LEDGER_FILE);
@@ -256,6 +273,17 @@ it.each<[string, { forge?: (records: LedgerRecord[]) => LedgerRecord[]; damage?:
     expect(JSON.stringify(site.entries), name).not.toContain('"eve"');
     expect(await readFile(file, 'utf8'), name).toBe(text);
   }
+  // The kiosk itself does not reconnect with it, but sets it aside. The bounds are only for data that come from elsewhere.
+  if (what.includes('bounds')) return;
+  await (await openStore(folder)).close();
+  expect(await readFile(path.join(folder, 'aside', '1', LEDGER_FILE), 'utf8')).toBe(text);
+});
+
+it.each(NAMES.filter((name) => /folder|backup/.test(name)))('%s warns of a ledger that was emptied', async (name) => {
+  const [{ log, records }] = playExample();
+  const folder = await writeFolder(log, records);
+  await writeFile(path.join(folder, LEDGER_FILE), '');
+  expect(await WAYS[name]!(log, folder)).toContain('sales may be missing');
 });
 
 it('a backup carries neither another site’s ledger nor one that was reported and then damaged', async () => {

@@ -4,7 +4,7 @@ import { tempPath } from '../../shared/testing/folder';
 import { LedgerFile } from './ledgerFile';
 
 it.each([[[3]], [[1, 2]], [[2, 1]]])('notices that the last record is lost, after batches of %j records', async (sizes) => {
-  const options = { folder: tempPath('data'), marksFolder: tempPath('state') };
+  const options = { folder: tempPath('data'), marksFolder: tempPath('state'), kiosk: 1, uid: 'uid00000' };
   await mkdir(options.folder);
   const load = () => {
     const reader = new LedgerFile(options, 'first');

@@ -1,11 +1,12 @@
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { DATA_FORMAT } from '../../shared/constants';
-import { findLedgerFault, type LedgerOnDisk, type LedgerRecord, ledgerRecordSchema } from '../log/ledger';
+import { findLedgerFault, type LedgerOnDisk, type LedgerRecord, ledgerRecordSchema, mayBeOf } from '../log/ledger';
 import { appendDocuments, type DataFile, type Document, openAppendOnlyFile } from './dataFile';
 import { ioError, requireFormat, StorageError, schemaError } from './errors';
 import { backUpAndTruncate, exists, nullIfNoSuchPath, syncFolder, writeDurably } from './files';
 import { createMark, type MarkOptions, markPaths, readMark } from './highWaterMark';
+import type { JournalOwner } from './journal';
 import { decodeLine, encodeLines, salvage, scan } from './line';
 import { listQuarantinedFolders } from './quarantine';
 
@@ -74,7 +75,7 @@ export class LedgerFile {
   private data: DataFile | null = null;
 
   constructor(
-    private readonly options: MarkOptions,
+    private readonly options: MarkOptions & JournalOwner,
     incarnation: string,
   ) {
     this.file = path.join(options.folder, LEDGER_FILE);
@@ -91,8 +92,12 @@ export class LedgerFile {
     const contents = (await exists(file)) ? await readLedger(file) : null;
     const scannedRecords = contents?.records ?? [];
     const counterValue = await this.readCounter();
+    const { kiosk, uid } = this.options;
+    const isForged = scannedRecords.some((record) => !mayBeOf(kiosk, record) || (record.t === 'begun' && record.uid !== uid));
     const fault =
-      contents?.tail === 'damaged' ? DAMAGED_FAULT : findLedgerFault({ records: scannedRecords, expectedCount: counterValue, ...folder });
+      contents?.tail === 'damaged' || isForged
+        ? DAMAGED_FAULT
+        : findLedgerFault({ records: scannedRecords, expectedCount: counterValue, ...folder });
     if (fault?.discards === 'folder')
       throw new StorageError('damaged', `the ledger ${file} ${fault.reason}, so this kiosk can't know what it has sold`);
     if (contents?.tail === 'torn') {

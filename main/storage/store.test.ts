@@ -291,7 +291,7 @@ describe('a damaged journal', () => {
 
   it.each([
     ['journal', (store: Store, n: number) => store.append(Array.from({ length: n }, () => accept(n)))],
-    ['ledger', (store: Store, n: number) => store.appendToLedger(Array.from({ length: n }, () => ({ t: 'begun', uid: 'u'.repeat(300) })))],
+    ['ledger', (store: Store, n: number) => store.appendToLedger(Array.from({ length: 5 * n }, () => ({ t: 'begun', uid: options.uid })))],
   ])('(%s) drops a last group whose first sector is zeros, unless that group was acknowledged', async (name, append) => {
     for (const isAcknowledged of [false, true]) {
       options = { ...options, folder: tempPath(`kiosk-${isAcknowledged}`) };

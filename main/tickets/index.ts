@@ -11,7 +11,7 @@ export { checkTheftReport, REVOCATION_MESSAGES } from './commands/roster';
 export { readUpdates } from './commands/update';
 export { isListExpired, listEventIds } from './guestLists';
 export { chainHash, INITIAL_HASH } from './hashChain';
-export { deriveSubject, findOpenedShift, Ledger, listFollowUps, splitPage } from './ledger';
+export { deriveSubject, findOpenedShift, Ledger, listFollowUps, withoutFirstPrints } from './ledger';
 export type { Pool } from './pool';
 export { type Refused, refuse, unknownEventMessage } from './refusals';
 export { deriveReserveId, listEventNumbers, listReserveNumbers, parseSaleSlot } from './reserves';

@@ -13,7 +13,7 @@ import type { Reserve, ReserveSale, SalePrintState } from '../../shared/domain/r
 import { pickExtras } from '../../shared/domain/saleExtras';
 import { invariant } from '../../shared/invariant';
 import { sha256 } from '../hash';
-import type { CommandRecord, LedgerRecord, OfflineCommand } from '../log/ledger';
+import { type CommandRecord, type LedgerRecord, type OfflineCommand, readCopies } from '../log/ledger';
 import { deriveDigestKey, digestCode, toDigestKey } from './codeDigests';
 import { checkOfflineScan, findIdCheckCategory, type Scan } from './commands/admit';
 import { resolveBuyPayment, resolveOrder } from './commands/buy';
@@ -391,19 +391,22 @@ export class Ledger {
 
   private listUnreported(subject: string): readonly OfflineCommand[] {
     const commands = this.commandsToReport.get(subject) ?? [];
+    const [first] = commands;
+    // A manager may have imported one of this ledger's sales from a backup.
+    const sale =
+      (first?.op === 'print' || first?.op === 'confirm') && this.sales.has(first.sale) ? this.state().sales.find(first.sale) : null;
+    if (sale?.own === false)
+      for (const command of commands.splice(0)) {
+        const record = this.commands.get(command.offline!);
+        commands.push(...(record?.command === command && !this.isReported(command) ? withoutFirstPrints(record, sale) : [command]));
+      }
     while (commands.length > 0 && this.isReported(commands[0]!)) commands.splice(0, 1, ...listFollowUps(this.state(), commands[0]!));
     if (commands.length === 0) this.commandsToReport.delete(subject);
     return commands;
   }
 
-  /**
-   * Reports whether an offline command has reached the log. A sale that was logged without an owner already includes the effects of its
-   * print commands (see `toImportedSale`), so those commands count as reported too.
-   */
   private isReported(command: OfflineCommand): boolean {
-    const state = this.state();
-    const isOwnPrint = (command.op === 'print' || command.op === 'confirm') && this.sales.has(command.sale);
-    return (isOwnPrint && state.sales.find(command.sale)?.own === false) || state.findKnownResult(command) !== null;
+    return this.state().findKnownResult(command) !== null;
   }
 
   private findSale(id: string): Sale | null {
@@ -491,8 +494,19 @@ function splitAfterRefund(command: PaperCommand, sale: Sale): PaperCommand[] | n
   return isRefunded.includes(true) ? splitPage(command).filter((_, index) => !isRefunded[index]) : null;
 }
 
+/**
+ * An imported sale comes with the first claim of each ticket, and with its confirmations. Returns what a record adds to those.
+ * @param sale as the log has it, or null if it is about to be imported from the same ledger
+ */
+export function withoutFirstPrints({ command, result }: CommandRecord, sale: Sale | null): OfflineCommand[] {
+  if ((command.op !== 'print' && command.op !== 'confirm') || command.receipt) return [command];
+  const copies = command.op === 'print' ? readCopies(result) : command.missing;
+  const isConfirmed = command.tickets.map(({ event, number }) => sale === null || sale.confirmed[findTicketIndex(sale, event, number)]);
+  return splitPage(command).filter((_, index) => (copies === undefined ? !isConfirmed[index] : (copies[index] ?? 0) > 0));
+}
+
 /** Returns a command for each ticket of a page. The ids are derived from the page's, so that nothing is reported again after a restart. */
-export function splitPage(command: PaperCommand): PaperCommand[] {
+function splitPage(command: PaperCommand): PaperCommand[] {
   return command.tickets.map((ticket, index) => {
     const single = { tickets: [ticket], requestId: `offline:${sha256(command.requestId, 'base64url')}:${index}` };
     return command.op === 'print'

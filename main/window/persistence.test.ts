@@ -8,7 +8,7 @@ import { makeJob } from '../printing/testing/job';
 import { SettingsFile } from '../routes/settings';
 import { readLedger, Store } from '../storage';
 import { spyOnSync } from '../storage/testing/sync';
-import { buy } from '../tickets/fixtures';
+import { buy, offlineSale } from '../tickets/fixtures';
 
 async function withStore<T>(use: (store: Store) => Promise<T>): Promise<T> {
   const store = await Store.open({ folder: tempPath('data'), marksFolder: tempPath('state'), kiosk: 1, uid: 'uid00000' });
@@ -33,7 +33,7 @@ const DATA_KINDS: Record<string, { write(): Promise<void>; read(): Promise<unkno
     read: () => withStore(async (store) => store.takeState().records),
   },
   ledger: {
-    write: () => withStore((store) => store.appendToLedger([{ t: 'begun', uid: 'written' }])),
+    write: () => withStore((store) => store.appendToLedger([{ t: 'sale', sale: { ...offlineSale('2.1001', [1]), clerk: 'written' } }])),
     read: () => withStore(async (store) => store.takeState().ledger),
   },
   'print jobs': {

@@ -1,6 +1,7 @@
 import type { KioskId } from '../ballot';
 import type { OkResponse } from '../commands';
 import type { ScannedTicketRef } from '../commands/admit';
+import type { UncertainReport } from '../commands/invite';
 import type { AppliedRefusalReason, RefusalDetails } from '../commands/results';
 import type { ShowSummary } from '../commands/show';
 import type { Permission } from '../constants';
@@ -71,6 +72,8 @@ export interface Refusal extends RefusalDetails {
   readonly silentKiosks?: readonly KioskId[];
   /** For `no_majority`: what is wrong with this kiosk itself. It may be unplugged or retired, for example. */
   readonly cause?: string;
+  /** For an `import` of damaged data, whose intact part is entered: what may have happened. */
+  readonly uncertain?: UncertainReport;
   /** For a buy whose event is sold out: the soonest event that has enough tickets, and the line that buys them. */
   readonly next?: { readonly name: string; readonly command: string };
 }

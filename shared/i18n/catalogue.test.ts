@@ -358,6 +358,8 @@ describe('main', () => {
       'operator/newSite.ts: backup_not_verified',
       'operator/newSite.ts: restore_failed',
       'operator/newSite.ts: restore_failed',
+      'operator/openHandIn.ts: backup_not_verified',
+      'operator/openHandIn.ts: backup_not_verified',
       'printing/cups.ts: spooler_silent',
       'printing/drivers.ts: page_not_taken',
       'routes/routes.ts: misunderstood',

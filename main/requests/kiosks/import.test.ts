@@ -71,5 +71,5 @@ it("imports a whole backup of this site, with the site's code or its own", async
   for (const code of [{ code: 'OTHER' }, { codeFile }]) expect(await runImport(new TestLog(), { file, ...code })).toMatchObject(imported);
   expect(await runImport(new TestLog(), { file: await write(null, 'elsewhere') })).toMatchObject({ said: { code: 'nothing_to_import' } });
   await truncate(await write(null), 600);
-  expect(await runImport(new TestLog(), { file })).toMatchObject({ said: { code: 'nothing_to_import' } });
+  expect(await runImport(new TestLog(), { file })).toMatchObject({ said: { code: 'backup_not_verified' } });
 });

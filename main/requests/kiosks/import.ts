@@ -4,6 +4,7 @@ import type { FoundBackup } from '../../../shared/api/backups';
 import { type Refusal, type Response, refusalFactory } from '../../../shared/api/responses';
 import type { CommandBase } from '../../../shared/commands';
 import type { ImportRequest } from '../../../shared/commands/import';
+import { formatUncertain } from '../../../shared/commands/invite';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { enterHandIn, type HandIn, type HandInReport, hasDataOfSite } from '../../handIn';
 import { BACKUP_EXTENSION } from '../../operator/backupFile';
@@ -43,7 +44,10 @@ export async function handleImport(request: ImportRequest, base: CommandBase, de
   const { warnings, lost: _, ...outcome } = report;
   if (warnings[0] === undefined) return { ...outcome, op, requestId, slot: deps.engine.tickets.applied };
   const refusal = refuse('not_allowed', toMessageFields(warnings[0]));
-  return { ...refusal, message: `${refusal.message}. New sales: ${outcome.sales.length}; see ${outcome.differences}` };
+  const { sales, differences, uncertain } = outcome;
+  const message = `${refusal.message}. New sales: ${sales.length}; see ${differences}`;
+  if (uncertain === undefined) return { ...refusal, message };
+  return { ...refusal, message: `${message}\n${formatUncertain(uncertain, deps.engine.tickets.venueSettings!)}`, uncertain };
 }
 
 /**

@@ -18,6 +18,7 @@ import { JoinSteps } from '../ChangeStatus';
 import { FlowDialog, MajorityWarning, Success, useFlow, Warning } from './FlowDialog';
 import { describeKiosk, describeVoteWait, findInheritedName, findInvitedKiosk, findJoinProgress, findSuccessor } from './flow';
 import { describeNews, describeRefundedTwice, describeSales, describeUncertain } from './handInText';
+import { UncertainAdvice } from './ImportButtons';
 import { RetireFlow } from './RetireFlow';
 
 const POLL_MS = 500;
@@ -260,8 +261,7 @@ function JoiningKiosk({ id, name, old, startedOver, onNewCode }: JoiningKioskPro
       {lost && <Warning text={handIn.lost(describeSales(lost, view.site.currency), lost.events.join(', '))} />}
       {distrusted && <Warning text={handIn.distrusted(distrusted.sales === 0 ? null : describeSales(distrusted, view.site.currency))} />}
       <Warning text={describeRefundedTwice(startedOver?.refundedTwice, view.site.currency)} />
-      <Warning text={describeUncertain(startedOver?.uncertain, view.site.currency)} />
-      {Boolean(startedOver?.uncertain?.sales) && <p>{handIn.paid}</p>}
+      <UncertainAdvice uncertain={startedOver?.uncertain} />
       {startedOver?.isDamaged && <Warning text={handIn.damaged} />}
       {startedOver?.differences && <p className="quiet">{handIn.differences(startedOver.differences)}</p>}
       {reserve && <Warning text={handIn.reserveLeft} />}

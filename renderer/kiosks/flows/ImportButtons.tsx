@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import type { FoundBackup } from '../../../shared/api/backups';
 import type { Response } from '../../../shared/api/responses';
+import type { UncertainReport } from '../../../shared/commands/invite';
 import { useDeviceRoute } from '../../api/queries';
 import { CodeField } from '../../input/CodeField';
 import { messages } from '../../messages';
@@ -12,6 +13,16 @@ function needsCode(response: Response | null): boolean {
   return response?.ok === false && response.said?.code === 'import_needs_code';
 }
 
+/** Says what may have happened at another kiosk, and what to do for a customer who has paid. */
+export function UncertainAdvice({ uncertain }: { uncertain: UncertainReport | undefined }) {
+  return (
+    <>
+      <Warning text={describeUncertain(uncertain, useFlow().view.site.currency)} />
+      {Boolean(uncertain?.sales) && <p>{messages.flows.handIn.paid}</p>}
+    </>
+  );
+}
+
 /** Offers to import each data folder, backup and ledger on the drives. It asks for a backup's code if the site's own does not open it. */
 export function ImportButtons({ onImported }: { onImported: (report: ReactNode) => void }) {
   const { view, approval, action } = useFlow();
@@ -21,6 +32,7 @@ export function ImportButtons({ onImported }: { onImported: (report: ReactNode) 
   const run = async ({ path, isEncrypted }: FoundBackup) => {
     const response = await action.run({ op: 'import', file: path, ...(isEncrypted && code ? { code } : {}) }, approval);
     if (needsCode(response)) setCode(code ?? '');
+    if (response?.ok === false && response.uncertain) onImported(<UncertainAdvice uncertain={response.uncertain} />);
     if (!response?.ok || response.op !== 'import') return;
     const { sales, uncertain, refundedTwice, leftBehind, differences } = response;
     const sentences = [
@@ -31,8 +43,7 @@ export function ImportButtons({ onImported }: { onImported: (report: ReactNode) 
     ];
     onImported(
       <>
-        <Warning text={describeUncertain(uncertain, view.site.currency)} />
-        {Boolean(uncertain?.sales) && <p>{handIn.paid}</p>}
+        <UncertainAdvice uncertain={uncertain} />
         <Success text={sentences.filter(Boolean).join(' ')} />
       </>,
     );

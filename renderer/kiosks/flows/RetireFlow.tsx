@@ -111,8 +111,9 @@ export function WriteOffFlow({ id }: { id: string }) {
   if (outcome !== null || (reserve ?? heldBack) === undefined) {
     const result = outcome === null ? imported : <Success text={outcome} />;
     return (
-      <FlowDialog isDone error={result === null && !action.busy ? messageError(localized('unknown_reserve', id)) : null}>
+      <FlowDialog isDone error={result === null && !action.busy ? messageError(localized('unknown_reserve', id)) : action.error}>
         {result}
+        {outcome === null && imported !== null && <ImportButtons onImported={setImported} />}
       </FlowDialog>
     );
   }

@@ -423,7 +423,8 @@ export const errors: Catalogue['errors'] = {
   no_open_shift: () => 'an diesem Kiosk ist keine Schicht offen; bitte eine öffnen',
   drawer_closed: () => 'an diesem Kiosk ist keine Schicht offen; die Kasse zählen und eine öffnen',
   cash_back_drawer: () => 'eine Barerstattung braucht eine offene Schicht an diesem Kiosk; die Kasse zählen und eine öffnen',
-  code_not_listed: () => 'das ist weder ein Ticket dieses Standorts noch steht es auf einer Gästeliste; im Zweifel erneut scannen',
+  code_not_listed: () =>
+    'das ist weder ein Ticket dieses Standorts noch steht es auf einer Gästeliste; im Zweifel erneut scannen oder eintippen',
   code_removed: (list) => `dieser Code steht nicht mehr auf der Liste ${list}; vielleicht wurde er storniert oder erstattet`,
   list_not_here: (list) =>
     `diesem Kiosk fehlt der Schlüssel der Liste ${list}; den Gast zu einem anderen Eingang schicken und die Leitung verständigen`,
@@ -465,7 +466,7 @@ export const errors: Catalogue['errors'] = {
   code_of_other_site: () => 'dieses Ticket ist von einem anderen Standort oder wurde falsch gelesen; erneut scannen, sonst kein Einlass',
   code_forged: () => 'der Code wurde falsch gelesen, oder das Ticket ist gefälscht; erneut scannen, sonst die Leitung rufen',
   code_of_other_log: () =>
-    'dieses Ticket lässt sich hier nicht prüfen, weil es ein Protokoll nennt, das diesem Kiosk fehlt; bitte die Leitung rufen: Ist es schon importiert, bekommt ein neues Ticket, wer bezahlt hat',
+    'dieses Ticket lässt sich hier nicht prüfen, weil es ein Protokoll nennt, das diesem Kiosk fehlt; bitte die Leitung rufen: Sie importiert es; hilft das nicht, verkauft sie neu, ohne zu kassieren',
   signer_unknown: (kiosk) =>
     `dieses Ticket lässt sich hier nicht prüfen, weil der Schlüssel von Kiosk ${kiosk} noch nicht bekannt ist; scannen Sie es an einem verbundenen Kiosk`,
   signer_stolen: (kiosk) =>
@@ -476,7 +477,7 @@ export const errors: Catalogue['errors'] = {
   code_not_of_sale: (sale) =>
     `dieser Code ist signiert, gehört aber nicht zu Verkauf ${sale}; vielleicht ging ein Ersatz bei einer Wiederherstellung verloren. Kein Einlass damit, bitte die Leitung rufen`,
   sale_lost: (sale, number) =>
-    `der Verkauf ${sale} ging bei einer Wiederherstellung verloren, und Ticket ${number} ist nicht gesperrt, wird also vielleicht erneut verkauft; bitte die Leitung rufen: Sind die alten Kioske schon importiert, bekommt ein neues Ticket, wer bezahlt hat`,
+    `der Verkauf ${sale} ging bei einer Wiederherstellung verloren, und Ticket ${number} ist nicht gesperrt, wird also vielleicht erneut verkauft; bitte die Leitung rufen: Sie importiert die alten Kioske; hilft das nicht, verkauft sie neu, ohne zu kassieren`,
   number_unknown: () => 'dieser Kiosk kennt kein solches Ticket für diesen Eingang; die Nummern prüfen, und ob der Kiosk getrennt ist',
   number_ambiguous: (count, choices) => `${count} Tickets passen; mit dem Papier vergleichen und eines wählen: ${choices}`,
   not_of_sale: (sale, number, event) => `der Verkauf ${sale} hat kein Ticket ${number} für ${event}; kein Einlass`,

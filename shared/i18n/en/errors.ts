@@ -426,7 +426,7 @@ export const errors = {
   no_open_shift: () => 'no shift is open at this kiosk; open one with: shift open <money>',
   drawer_closed: () => 'no shift is open at this kiosk; count the drawer and open one',
   cash_back_drawer: () => 'a cash refund needs an open shift, and this kiosk has none; count the drawer and open one',
-  code_not_listed: () => 'this is neither a ticket of this site nor on a guest list; if it should be, scan it again',
+  code_not_listed: () => 'this is neither a ticket of this site nor on a guest list; if it should be, scan or type it again',
   code_removed: (list: string) => `this code is no longer on the list ${list}; it may have been cancelled or refunded`,
   list_not_here: (list: string) => `this kiosk lacks the key of the list ${list}; send the guest to another gate, and tell a manager`,
   list_key_missing: (list: string) =>
@@ -463,7 +463,7 @@ export const errors = {
   code_of_other_site: () => 'this ticket is from another site, or was misread; scan it again, and admit nobody if it is refused again',
   code_forged: () => 'this code was misread, or the ticket is forged; scan it again, and call a manager if it is refused again',
   code_of_other_log: () =>
-    "this ticket can't be checked here, because it names a log that this kiosk lacks; call a manager: if that log is imported already, whoever has paid gets a new ticket",
+    "this ticket can't be checked here, because it names a log that this kiosk lacks; call a manager to import that log or, if that is done, to sell a new ticket for the old payment",
   signer_unknown: (kiosk: number) =>
     `this ticket can't be checked here, because the key of kiosk ${kiosk} is not known yet; scan it at a connected kiosk`,
   signer_stolen: (kiosk: number) =>
@@ -475,7 +475,7 @@ export const errors = {
   code_not_of_sale: (sale: string) =>
     `this code is signed, but is not one of sale ${formatId(sale)}; a recovery may have lost a replacement. Don't admit anybody with it, and call a manager`,
   sale_lost: (sale: string, number: number) =>
-    `sale ${formatId(sale)} was lost in a recovery, and ticket ${number} is not held back, so it may be sold again; call a manager: if the old kiosks are imported already, whoever has paid gets a new ticket`,
+    `sale ${formatId(sale)} was lost in a recovery, and ticket ${number} is not held back, so it may be sold again; call a manager to import the old kiosks or, if that is done, to sell a new ticket for the old payment`,
   number_unknown: () => 'this kiosk knows no such ticket for this gate; check the numbers, and whether the kiosk is offline',
   number_ambiguous: (count: number, choices: string) => `${count} tickets match; compare the paper, and choose one: ${choices}`,
   not_of_sale: (sale: string, number: number, event: string) =>
