@@ -63,9 +63,14 @@ export function findProxyHost() {
 
 /** @param {string} proxy @throws SetupError also for a sign in the password that would make a part of it the host */
 function parseProxyHost(proxy) {
-  if (!URL.canParse(proxy) || new URL(proxy).host === '' || /:\/\/.*[/\\?#].*@|%(?![\da-f]{2})/i.test(proxy))
-    throw new SetupError(BAD_PROXY);
-  return new URL(proxy).host;
+  try {
+    const { host, username, password } = new URL(proxy);
+    decodeURIComponent(`${username}:${password}`);
+    if (host !== '' && !/:\/\/.*[/\\?#].*@/.test(proxy)) return host;
+  } catch {
+    // The error would quote the password.
+  }
+  throw new SetupError(BAD_PROXY);
 }
 
 /** Returns a text that changes with the mirror, the proxy and the trusted certificates. */

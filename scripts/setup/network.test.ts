@@ -75,7 +75,7 @@ it.each([
   ['http://mia:hunter2@<host>', 'Check the user and password'],
   ['http://mia:s%40cret@<host>', "name it in npm's cafile"],
   ['mia:hunter2@<host>', 'does not have the form'],
-  ...['hunter2%', 'hunter2#', 'p@hunter2#1', '1234#x', '12/x', 'p@hunter2?'].map((password) => [
+  ...['hunter2%', 'hunter2%ab', 'hunter2#', 'p@hunter2#1', '1234#x', '12/x', 'p@hunter2?'].map((password) => [
     `http://mia:${password}@<host>`,
     'signs encoded',
   ]),
