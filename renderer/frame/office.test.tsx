@@ -13,6 +13,7 @@ import { useAutoLock } from '../input/useAutoLock';
 import { AddFlow } from '../kiosks/flows/AddFlow';
 import { AddressFlow } from '../kiosks/flows/AddressFlow';
 import { FlowContext } from '../kiosks/flows/FlowDialog';
+import { WriteOffFlow } from '../kiosks/flows/RetireFlow';
 import { VenueFlow } from '../kiosks/flows/VenueFlow';
 import { ListsScreen } from '../lists/ListsScreen';
 import { messages } from '../messages';
@@ -145,4 +146,16 @@ it.each([
   expect(textOf()).toContain(`for ${afterTap} min`);
   await act(async () => unmount());
   expect(kiosk.calls('cancelInvitation')).toHaveLength(1);
+});
+
+it('an import of damaged data names what may have happened, and stays on offer when nothing is held back any more', async () => {
+  const uncertain = { sales: 1, cents: 3_600, refunded: 0, used: 0, numbers: [{ state: 'on sale', tickets: 'Match 3-5' }] } as const;
+  await render(<Host show={() => <WriteOffFlow id="5.1" />} />, {
+    view: makeView({ heldBack: [{ id: '5.1', since: 0, state: 'open', items: [] }] }),
+    imports: [{ path: '/stick/kiosk-3', name: 'kiosk-3', drive: 'stick', at: null, isEncrypted: false }],
+    execute: makeRefusal('import', 'not_allowed', { uncertain }),
+  });
+  await tap(/kiosk-3/);
+  await kiosk.push('view', makeView());
+  expect(textOf()).toMatch(/Refused as not_allowed.*\$36\.00.*Still on sale: Match 3-5.*If a customer has paid.*kiosk-3/);
 });

@@ -5,6 +5,7 @@ import type { UncertainReport } from '../../../shared/commands/invite';
 import { useDeviceRoute } from '../../api/queries';
 import { CodeField } from '../../input/CodeField';
 import { messages } from '../../messages';
+import { ErrorText, refusalError } from '../../ui/errors';
 import { List, ListRow } from '../../ui/List';
 import { Success, useFlow, Warning } from './FlowDialog';
 import { describeRefundedTwice, describeUncertain } from './handInText';
@@ -32,7 +33,18 @@ export function ImportButtons({ onImported }: { onImported: (report: ReactNode) 
   const run = async ({ path, isEncrypted }: FoundBackup) => {
     const response = await action.run({ op: 'import', file: path, ...(isEncrypted && code ? { code } : {}) }, approval);
     if (needsCode(response)) setCode(code ?? '');
-    if (response?.ok === false && response.uncertain) onImported(<UncertainAdvice uncertain={response.uncertain} />);
+    // Of damaged data, the intact part is entered.
+    if (response?.ok === false && response.reason === 'not_allowed') {
+      action.setError(null);
+      onImported(
+        <>
+          <p className="dialog-warning" role="alert">
+            <ErrorText error={refusalError(response)} />
+          </p>
+          <UncertainAdvice uncertain={response.uncertain} />
+        </>,
+      );
+    }
     if (!response?.ok || response.op !== 'import') return;
     const { sales, uncertain, refundedTwice, leftBehind, differences } = response;
     const sentences = [

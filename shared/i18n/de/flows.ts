@@ -259,7 +259,7 @@ export const flows: Catalogue['flows'] = {
       'sold again': (tickets) => `An jemand anderen verkauft: ${tickets}.`,
       'not on sale': (tickets) => `Nicht im Verkauf: ${tickets}.`,
     },
-    paid: 'Hat jemand bezahlt, importieren Sie zuerst die anderen alten Kioske, die den Verkauf vielleicht haben. Sonst nehmen Sie alte Tickets zurück und verkaufen neue mit derselben Zahlungsart, ohne erneut zu kassieren. Bei Karte antworten Sie mit „Bezahlt“. Legen Sie Bargeld aus der alten Kasse in Ihre, bevor die alte Schicht geschlossen wird, sonst hat diese einen Überschuss. Sind die alten Nummern gesperrt, schreiben Sie sie dann als unverkauft ab. Ist auch so kein Platz mehr frei, zahlen Sie das Geld zurück, ohne etwas zu buchen.',
+    paid: 'Hat jemand bezahlt, importieren Sie zuerst die anderen alten Kioske, die den Verkauf vielleicht haben, und dann diesen erneut. Wird der Verkauf weiter genannt, nehmen Sie alte Tickets zurück und verkaufen neue mit derselben Zahlungsart, ohne erneut zu kassieren. Bei Karte antworten Sie mit „Bezahlt“. Legen Sie Bargeld aus der alten Kasse in Ihre, bevor die alte Schicht geschlossen wird, sonst hat diese einen Überschuss. Sind die alten Nummern gesperrt, schreiben Sie sie dann als unverkauft ab. Ist auch so kein Platz mehr frei, zahlen Sie das Geld zurück, ohne etwas zu buchen.',
     refundedTwice: (n, total) =>
       `${n === 1 ? '1 Ticket wurde' : `${n} Tickets wurden`} doppelt erstattet, dort und hier. Ausgezahlt wurde also mehr als gebucht: ${total}.`,
     leftBehind: (ids) =>

@@ -249,7 +249,7 @@ export const flows = {
       'sold again': (tickets: string) => `Sold to somebody else: ${tickets}.`,
       'not on sale': (tickets: string) => `Not on sale: ${tickets}.`,
     },
-    paid: 'If a customer has paid, first import the other old kiosks, which may have the sale. Otherwise take back any old tickets, and sell new ones with the same kind of payment, without charging again. For a card, answer Approved. Move cash from the old drawer into yours before the old shift is closed, or its Z report will be over. Then write the old numbers off as unsold, if they are held back. If no seat is left even so, pay the money back, and enter nothing.',
+    paid: 'If a customer has paid, first import the other old kiosks, which may have the sale, and then this one again. If the sale is still named, take back any old tickets, and sell new ones with the same kind of payment, without charging again. For a card, answer Approved. Move cash from the old drawer into yours before the old shift is closed, or its Z report will be over. Then write the old numbers off as unsold, if they are held back. If no seat is left even so, pay the money back, and enter nothing.',
     refundedTwice: (n: number, total: string) =>
       `${n === 1 ? '1 ticket was' : `${n} tickets were`} refunded twice, there and here. So ${total} more was paid out than the books say.`,
     leftBehind: (ids: string) =>
