@@ -50,13 +50,13 @@ const ALL_FORMS: readonly Form[] = [
   { name: 'pay in', screen: 'Shift', open: ['Pay in'], enter: amount('Amount', 1_250) },
   { name: 'pay out', screen: 'Shift', open: ['Pay out'] },
   { name: 'starting cash', screen: 'Shift', open: ['Correct the starting cash'], enter: (page) => press(page, '7') },
-  { name: 'cash received', screen: 'Sell', open: [/^Adult/, 'Other amount'], enter: amount('Cash received', 300) },
   {
     name: 'guest of a comp',
     screen: 'Sell',
-    open: (page) => press(page, /^Guest/).then(() => page.locator('.sell-button').click()),
+    open: (page) => press(page, /^Adult/, /^Guest/).then(() => page.locator('.sell-button').click()),
   },
-  // This is for the line of the form above, which would close if its cart changed.
+  // These two use the cart of the form above, because a form closes if a colleague changes its cart.
+  { name: 'cash received', screen: 'Sell', open: ['Other amount'], enter: amount('Cash received', 300) },
   { name: 'quantity', screen: 'Sell', open: ['More'], enter: (page) => press(page, '7') },
   { name: 'new hold', screen: 'Holds', open: ['New hold'] },
   { name: 'search of holds', screen: 'Holds' },
