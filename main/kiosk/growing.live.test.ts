@@ -3,6 +3,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { LiveSite } from '../../e2e/harness/liveSite';
 import { findFreePorts } from '../../scripts/ports.mjs';
+import { groupBy } from '../../shared/domain/groupBy';
 import { nightlyIt } from '../../shared/testing/slow';
 import { MESSAGE_BYTES_MAX } from '../mesh/settings';
 import { readArchive } from '../storage/archive';
@@ -95,11 +96,16 @@ nightlyIt('a kiosk that has moved is found again, also after restarts that only 
 
 nightlyIt('a new kiosk gets the whole history, and can be backed up, although one entry is larger than a message', async () => {
   const games = Array.from({ length: 50 }, (_, index) => `game-${index}-${'x'.repeat(50)}`);
-  const site = await LiveSite.open({ members: 1, events: ['match=20000:1200', ...games.map((game) => `${game}=1000:1200`)] });
+  const site = await LiveSite.open({ members: 1, events: ['match=20000:1200', ...games.map((game) => `${game}=20000:1200`)] });
   const create = `package create season --price 100 --tickets adult=1 --events ${games.join()}`;
   expect(await site.runJsonCommand(1, create)).toMatchObject({ ok: true });
-  const buy = (id: string) => site.askUntilOk(1, { op: 'buy', items: [], packages: [{ package: 'season', n: 2 }], id });
-  await Promise.all(Array.from({ length: 400 }, (_, index) => buy(`season-${index}`)));
+  const buy = () => site.askUntilOk(1, { op: 'buy', items: [], packages: [{ package: 'season', n: 2 }], id: site.newId() });
+  // How many of these share an entry depends on the timing.
+  const sellBurst = async () => {
+    const sales = (await Promise.all(Array.from({ length: 400 }, buy))).flatMap((sale) => (sale.ok && sale.op === 'buy' ? sale : []));
+    return Math.max(...groupBy(sales, ({ slot }) => String(slot)).map((batch) => JSON.stringify(batch.map(({ items }) => items)).length));
+  };
+  await expect.poll(sellBurst).toBeGreaterThan(MESSAGE_BYTES_MAX);
   await site.sellUpTo(1, KEPT_SLOTS, 1);
   await site.sellUpTo(1, SNAPSHOT_INTERVAL_COMMANDS + KEPT_SLOTS);
   let largest = 0;
