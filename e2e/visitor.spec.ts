@@ -241,7 +241,12 @@ test(
     await expectTiled(pages, 1366, 768, 0.81);
     // Kiosk 3 leads first. If it was slow to start, it may be kiosk 2, which shows the protocol too.
     await expect(page.getByTestId('majority-bar')).toContainText(/[23] leads/);
-    if ((await call(page, 'view')).leader !== 3) await execute(page, { op: 'change', change: 'leader', kiosk: 3 });
+    const letThreeLead = () =>
+      expect(async () => {
+        if ((await call(page, 'view')).leader !== 3) await execute(page, { op: 'change', change: 'leader', kiosk: 3 });
+        expect((await call(leaderPage, 'view')).leader).toBe(3);
+      }).toPass({ timeout: START_TIMEOUT_MS });
+    await letThreeLead();
     await expect(guide).toContainText('At kiosk 1, press Buy and sell a ticket');
     await expectTicks(0);
     for (const watcher of [page, leaderPage]) {
@@ -254,6 +259,8 @@ test(
     await checkThemes(page, 'the guide');
     await animation.addFrame('Three kiosks sell from one pool of tickets, without a server.', 2.5, pages);
 
+    // On a busy machine, the checks above may have caused an election.
+    await letThreeLead();
     await sell(buyPage, 2);
     await press(buyPage, 'Later');
     await expectTicks(1);
