@@ -4,8 +4,9 @@ import { audit, formatReport, isVerified } from '../operator/audit';
 import { readCodeFile } from '../operator/encryptedFile';
 import { type HistorySource, openSourceWithSiteCode } from '../operator/source';
 import { loadTrustAnchor, NO_TRUST_ANCHOR } from '../operator/trustAnchor';
-import { loadSite } from '../site/load';
-import { FAILURE_STATUS, print, USAGE_STATUS, unwrap } from './command';
+import { loadSite, locateKiosk } from '../site/load';
+import { findOnlyKiosk } from '../site/localKiosks';
+import { FAILURE_STATUS, print, USAGE_STATUS, UsageError, unwrap } from './command';
 import { createFingerprintOption, createSiteOption, parsePath } from './options';
 
 interface Options {
@@ -24,13 +25,24 @@ export function defineSubcommand(command: Command, installedSite?: string): void
         "Give several histories to compare them. If somebody rewrote one kiosk's history with new hashes, another kiosk's folder or an " +
         'earlier signed backup shows it.',
     )
-    .argument('<history...>', "a kiosk's data folder or a backup")
+    .argument('[history...]', "a kiosk's data folder or a backup (default: the data folder of the only kiosk on this machine)")
     .addOption(createSiteOption(installedSite, "the site's site.json, against which a history's site and a backup's signer are checked"))
     .addOption(createFingerprintOption())
     .option('--code-file <file>', 'the code that a backup was encrypted with', parsePath)
     .option('--json', 'print one line of JSON for each history')
     .addHelpText('after', '\nExit status: 0 verified, 1 not verified, 2 wrong arguments.')
-    .action(auditHistories);
+    .action((histories: string[], options: Options) =>
+      histories.length > 0 ? auditHistories(histories, options) : auditOnlyKiosk(options),
+    );
+}
+
+async function auditOnlyKiosk(options: Options): Promise<void> {
+  // Whoever gives these has a backup in mind, and must not be told that something else is verified.
+  if (options.codeFile !== undefined || options.fingerprint !== undefined) throw new UsageError('give the backup to check');
+  const kiosk = findOnlyKiosk(options.site);
+  if (kiosk === null) throw new UsageError("give a kiosk's data folder or a backup");
+  const { data, siteFile } = unwrap(await locateKiosk(kiosk, options), USAGE_STATUS);
+  await auditHistories([data], { ...options, site: siteFile });
 }
 
 async function auditHistories(histories: readonly string[], { site: siteFile, fingerprint, codeFile, json }: Options): Promise<void> {

@@ -2,7 +2,8 @@ import { rm, writeFile } from 'node:fs/promises';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { DATA_FORMAT } from '../../shared/constants';
 import { tempPath } from '../../shared/testing/folder';
-import { installationFile, joinedKioskFile } from '../site/folders';
+import { createTestSite, makeHistory, writeDataFolder } from '../operator/testing/sold';
+import { dataFolder, installationFile, joinedKioskFile } from '../site/folders';
 import { writeInstallation } from '../site/installation';
 import { findToolArguments } from '../window/commandLine';
 import { parseKioskArguments } from './kioskArguments';
@@ -11,9 +12,13 @@ import { runTool } from './tool';
 
 beforeEach(async () => {
   expect(await cli('site', 'create', tempPath('arena'), '--site', 'arena', '--kiosks', '1')).toMatchObject({ status: 0 });
-  const choices = { kioskMode: true, startAtLogin: false, language: null, printsAtOnce: false };
-  await writeInstallation({ version: DATA_FORMAT, site: 'arena', kiosk: 1, ...choices, metrics: null }, tempPath());
+  await install('arena');
 });
+
+function install(site: string) {
+  const choices = { kioskMode: true, startAtLogin: false, language: null, printsAtOnce: false };
+  return writeInstallation({ version: DATA_FORMAT, site, kiosk: 1, ...choices, metrics: null }, tempPath());
+}
 
 async function run(...args: string[]): Promise<{ status: number; text: string }> {
   const { status, stdout, stderr } = await capture(() => runTool(args, tempPath()));
@@ -90,6 +95,18 @@ describe.each([['doctor'], ['client', 'status'], ['client', '--json', 'buy', '2'
     });
   },
 );
+
+it("audit without a path checks the only kiosk's data folder, unless a backup is meant", async () => {
+  vi.stubEnv('QUORUM_HOME', tempPath());
+  await createTestSite(tempPath('one'));
+  await install('one');
+  const folder = dataFolder('one', 1);
+  await writeDataFolder(folder, makeHistory(3).entries);
+  expect(await run('audit')).toMatchObject({ status: 0, text: expect.stringContaining(`${folder}\n  verified: slots 1 to 3`) });
+  for (const option of ['--code-file', '--fingerprint'])
+    expect(await run('audit', option, 'A')).toMatchObject({ status: 2, text: expect.stringContaining('give the backup') });
+  expect(await cli('audit')).toMatchObject({ status: 2, stderr: expect.stringContaining("give a kiosk's data folder") });
+});
 
 it('the only kiosk of --site starts without its number', () => {
   expect(parseKioskArguments(['--site', tempPath('arena/site.json')])).toMatchObject({ ok: true, value: { kiosk: 1 } });
