@@ -19,7 +19,7 @@ import { BACKUP_FILE, copyFiles, RESPONSES_FILE, type Responses, readResponses, 
 const event = 'match';
 const SNAPSHOT_INTERVAL_SLOTS = 4;
 /** The files of a data folder that belong to one machine or one run. */
-const LOCAL_FILES = /\.anchor$|\.gitignore$|\.log$|client\.address$|lock/;
+const LOCAL_FILES = /\.anchor$|\.gitignore$|\.log$|client\.address$|lock|exports/;
 
 /**
  * Runs a short life of a site on the current sources, and saves what its last kiosk has in the folder `sample`. Call it in a test.
