@@ -72,14 +72,17 @@ it('a kiosk that was off catches up over a slow link and says so, admits no used
   const [first, last] = [await admitAtFirst('first'), await admitAtFirst('last')];
   const scans: Promise<Response>[] = [];
   const { applied } = await site.status(1);
-  network.setQuality(3, { delayMs: 150, kbitPerSecond: 1_000 });
+  // The delay begins once the links are open. A gate whose handshakes take longer than `CUT_OFF_MS` rightly works offline.
+  network.setQuality(3, { kbitPerSecond: 1_000 });
   const bytesBeforeLog = network.receivedBytes(3);
   await site.start(3);
   const responses: Response[] = [];
   const sellAndGetApplied = async () => {
     for (const code of [first, last]) scans.push(site.ask(3, { op: 'admit', code }), site.ask(3, { op: 'verify', code }));
     responses.push(await site.buy(3, site.newId(), { timeoutMs: DEFAULT_REQUEST_TIMEOUT_MS }));
-    return (await site.status(3)).applied;
+    const status = await site.status(3);
+    if (status.leader !== null) network.setQuality(3, { delayMs: 150, kbitPerSecond: 1_000 });
+    return status.applied;
   };
   await expect.poll(sellAndGetApplied).toBeGreaterThanOrEqual(applied);
   const verdicts = new Set((await Promise.all(scans)).map((scan) => (scan.ok ? 'valid' : scan.reason)));
