@@ -18,9 +18,10 @@ it('twelve kiosks without a vote sell and admit at games, and the box office nee
   const sellTicket = async (kiosk: number) => {
     const id = site.newId();
     const ticket = { event: 'match', number: (await site.sellWithRetry(kiosk, id))[0]! };
-    const { sale, slot } = await site.askUntilOk<BuyResponse>(kiosk, { op: 'buy', items: [{ n: 1 }], id });
+    const { sale, slot, unreported } = await site.askUntilOk<BuyResponse>(kiosk, { op: 'buy', items: [{ n: 1 }], id });
     expect(await site.askUntilOk(kiosk, { op: 'print', sale, tickets: [ticket], id: `print-${id}` })).toMatchObject({ copies: [0] });
-    return encodeTicket(site, { ...ticket, sale, secret: await readSaleSecret(site, kiosk, id, slot) }, kiosk);
+    // While the log is stalled, a voter sells from its reserve. That sale has no slot yet.
+    return encodeTicket(site, { ...ticket, sale, secret: await readSaleSecret(site, kiosk, id, unreported ? undefined : slot) }, kiosk);
   };
   const admit = (kiosk: number, code: string) => site.ask(kiosk, { op: 'admit', code, gate: 'match' });
   const listBorrowers = async (kiosk: number) => new Set((await site.status(kiosk)).reserves?.map((reserve) => reserve.kiosk));
