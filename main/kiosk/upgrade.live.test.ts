@@ -43,6 +43,8 @@ const LAST_RELEASE = RELEASES.findLast((version) => version !== APP_VERSION)!;
 const NEXT_VERSIONS = { app: '99.0.0', commands: COMMANDS_VERSION + 1 };
 /** The pause between sales, which keeps them from starving the rest of the test. */
 const PAUSE_MS = 20;
+/** A backup has a low priority, so on a busy machine it can outlast the usual timeouts. */
+const BACKUP_TIMEOUT_MS = 300_000;
 const UPDATE_MESSAGE = /update this kiosk/;
 
 let site: Site;
@@ -150,10 +152,11 @@ describe('the last release', () => {
     const soldBefore = soldCount(await site.waitForConvergence(KIOSKS));
     const paymentWithNote = { op: 'payment', sale: '1.1', payment: { kind: 'card' }, note: 'by phone' } as Request;
     const clerk = new Clerk(KIOSKS);
+    // After a failure, the clerk would sell at the sites of the next tests.
+    context.onTestFinished(() => clerk.stop());
     await expect.poll(() => clerk.sold).toBeGreaterThan(0);
 
-    // It waits for a backup, which on a busy machine can outlast the client's usual timeout.
-    const finish = () => site.ask(1, { op: 'update', action: { kind: 'finish' }, timeoutMs: 300_000 });
+    const finish = () => site.ask(1, { op: 'update', action: { kind: 'finish' }, timeoutMs: BACKUP_TIMEOUT_MS });
     const makeLeader = async (kiosk: number) => {
       await site.askUntilOk(kiosk, { op: 'change', change: 'leader', kiosk, id: `lead-${kiosk}` });
       return expect.poll(async () => (await site.status(1)).leader).toBe(kiosk);
@@ -190,7 +193,9 @@ describe('the last release', () => {
     const target = path.join(site.folder, 'stick');
     await mkdir(target);
     await site.askUntilOk(1, { op: 'backups', target });
-    await expect.poll(() => site.ask(1, { op: 'backups' })).toMatchObject({ isRunning: false, error: null });
+    await expect
+      .poll(() => site.ask(1, { op: 'backups' }), { timeout: BACKUP_TIMEOUT_MS })
+      .toMatchObject({ isRunning: false, error: null });
     await rename(target, `${target}-pulled`);
     expect(await finish()).toMatchObject({ ok: false, said: { code: 'backup_target_missing' } });
     expect(await enabledVersions(1)).not.toContain(NEXT_VERSIONS.commands);
@@ -316,7 +321,7 @@ describe('release 0.4.0', () => {
     await mkdir(path.join(site.folder, 'stick'));
     await site.askUntilOk(1, { op: 'backups', target: path.join(site.folder, 'stick') });
     await expect
-      .poll(() => site.ask(1, { op: 'update', action: { kind: 'finish' }, id: 'finish', timeoutMs: 300_000 }))
+      .poll(() => site.ask(1, { op: 'update', action: { kind: 'finish' }, id: 'finish', timeoutMs: BACKUP_TIMEOUT_MS }))
       .toMatchObject({ ok: true });
     await expect.poll(() => site.ask(1, writeOff).then((response) => response.ok || response.message)).toBe(true);
     await site.waitForConvergence([1, 2]);
