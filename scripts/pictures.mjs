@@ -47,7 +47,8 @@ async function main() {
     execFileSync(process.execPath, [PLAYWRIGHT, 'test', '-g', [...new Set(pictures.map(({ testTitle }) => testTitle))].join('|')], {
       cwd: ROOT,
       stdio: 'inherit',
-      env: { ...windowEnvironment(display), QK_PICTURES: '1' },
+      // Only at this depth is the package built that the first start needs.
+      env: { ...windowEnvironment(display), QK_PICTURES: '1', QK_DEPTH: 'nightly' },
     });
   } finally {
     await display.stop();
