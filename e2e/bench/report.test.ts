@@ -25,9 +25,9 @@ test('contenders go first in turns, and keep their own results', async () => {
   expect(compareSamples('etcd', results)(Number)).toEqual({ samples: [10, 13], reference: { name: 'etcd', samples: [21, 22] } });
 });
 
-test('the chart shows the rows with a bound relative to etcd', () => {
-  const svg = drawChart([{ ...ROW, atMost: 1 }, COMPARED_ROW, { ...COMPARED_ROW, atMost: 2 }], '');
-  expect(svg.match(/\S{3} of etcd/g)).toEqual(['1.5 of etcd']);
+test('the chart shows the rows next to etcd that have a bound, and a rate even without one', () => {
+  const svg = drawChart([{ ...ROW, atMost: 1 }, COMPARED_ROW, { ...COMPARED_ROW, atMost: 2 }, { ...COMPARED_ROW, unit: 'sales/s' }], '');
+  expect(svg.match(/\S{3} of etcd, \w+/g)).toEqual(['1.5 of etcd, less', '1.5 of etcd, more']);
   expect(svg).not.toContain('NaN');
 });
 

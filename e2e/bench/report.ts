@@ -127,9 +127,10 @@ const BAR_WIDTH = 400;
 const ROW_HEIGHT = 46;
 const TOP_MARGIN = 58;
 
-/** Draws the rows that have a bound relative to etcd as an SVG chart, for light and dark pages. */
+/** Draws the rows next to etcd that are a rate or have a bound as an SVG chart, for light and dark pages. */
 export function drawChart(rows: readonly Row[], caption: string): string {
-  const chartRows = rows.filter((row) => row.reference?.name === 'etcd' && (row.atMost ?? row.atLeast) !== undefined);
+  const isRate = (row: Row) => row.unit.endsWith('/s');
+  const chartRows = rows.filter((row) => row.reference?.name === 'etcd' && (isRate(row) || row.atMost !== undefined));
   const height = TOP_MARGIN + chartRows.length * ROW_HEIGHT + 18;
   const parts = chartRows.map((row, index) => {
     const y = TOP_MARGIN + index * ROW_HEIGHT;
@@ -141,7 +142,7 @@ export function drawChart(rows: readonly Row[], caption: string): string {
     };
     return [
       `<text class="label" x="${LABEL_WIDTH - 12}" y="${y + 15}">${escapeXml(row.what)}</text>`,
-      `<text class="ratio" x="${LABEL_WIDTH - 12}" y="${y + 31}">${escapeXml(`${formatNumber(median(computeRatios(row)!))} of etcd, ${row.atLeast === undefined ? 'less' : 'more'} is better`)}</text>`,
+      `<text class="ratio" x="${LABEL_WIDTH - 12}" y="${y + 31}">${escapeXml(`${formatNumber(median(computeRatios(row)!))} of etcd, ${isRate(row) ? 'more' : 'less'} is better`)}</text>`,
       drawBar(ours, y + 3, 'ours'),
       drawBar(theirs, y + 20, 'theirs'),
     ].join('\n');
