@@ -77,7 +77,7 @@ test('every dialog, and the screens before sign-in, pass axe, with large enough 
   await dialog.getByRole('button', { name: 'Pay out $900.00' }).click();
   await expect(dialog.getByRole('alert')).toBeVisible();
   await expect(dialog.getByRole('alert'), 'an error does not flash if the user prefers reduced motion').toHaveCSS('animation-name', 'none');
-  await expectCode(dialog, 'drawer_short');
+  await expect(dialog.getByTestId('fault-code'), 'an everyday refusal has no code').toHaveCount(0);
   await checkLayout('cash-out-refused');
   await closeWith('Cancel');
   await press(page, 'Count and close');
@@ -211,7 +211,7 @@ test('every dialog, and the screens before sign-in, pass axe, with large enough 
   await checkLayout('sign-in');
   await signIn(page, 'Tom Fischer', '9999');
   await expect(page.getByTestId('sign-in-failure')).toBeVisible();
-  await expectCode(page.getByTestId('sign-in-failure'), 'wrong_pin');
+  await expect(page.getByTestId('sign-in-failure')).toHaveText(/^Wrong PIN.*a new one$/);
   await checkLayout('sign-in-failed');
   await signIn(page, 'Tom Fischer', '2222');
   await expect(clerkChip(page, 'Tom Fischer')).toBeVisible();

@@ -271,7 +271,7 @@ test('a clerk voids with a manager’s PIN; the list shows the reason and both n
   await expect(approvalDialog.getByTestId('approval-subject')).toHaveText(/^Refund of sale [\d-]+\$36.00 in cash$/);
   await approvalDialog.getByLabel('PIN').fill('0000');
   await approvalDialog.getByRole('button', { name: 'Approve' }).click();
-  await expect(approvalDialog.getByRole('alert')).toContainText('Kiosk 1 · code wrong_pin');
+  await expect(approvalDialog.getByRole('alert')).toHaveText(/^Wrong PIN.*a new one$/);
   await approvalDialog.getByLabel('PIN').fill('4711');
   await approvalDialog.getByRole('button', { name: 'Approve' }).click();
   await expect(details).toHaveAttribute('data-status', 'void');
@@ -470,7 +470,7 @@ test('events are created, changed and closed, but never reduced below the sold t
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Total tickets').fill('5');
   await dialog.getByRole('button', { name: 'Save' }).click();
-  await expect(dialog.getByRole('alert')).toContainText('Kiosk 1 · code below_sold');
+  await expect(dialog.getByRole('alert')).toContainText('at least');
   await dialog.getByLabel('Total tickets').fill('8');
   await dialog.getByLabel('Amount of price 1').fill('7,50');
   await dialog.getByRole('button', { name: 'Add a price' }).click();

@@ -1,5 +1,5 @@
 import { createContext, useContext, useState } from 'react';
-import type { Refusal } from '../../shared/api/responses';
+import type { Refusal, RefusalReason } from '../../shared/api/responses';
 import { describeError, type LocalizedMessage } from '../../shared/i18n/messages';
 import { messages } from '../messages';
 import { capitalize } from './format';
@@ -8,6 +8,8 @@ import { capitalize } from './format';
 export interface DisplayError {
   /** A language-independent code that the clerk can quote to support. Null for input errors, which the clerk can fix without help. */
   readonly code: string | null;
+  /** Set for a refusal that is part of the day's work. Nobody calls support about it, so its code is not shown. */
+  readonly isEveryday?: boolean;
   /** Returns the error message, including how to fix the problem, in the current language. */
   readonly format: () => string;
 }
@@ -15,10 +17,16 @@ export interface DisplayError {
 /** The codes of errors that are caused by a typo. These codes are not displayed, because the user has no need to contact support. */
 const TYPO_ERROR_CODES: readonly string[] = ['join_code_wrong', 'join_code_malformed', 'backup_code_wrong'];
 
+/** The refusals that point to a fault. All others are everyday ones. */
+const FAULT_REASONS: readonly RefusalReason[] = ['bad_request', 'faulty', 'unreachable', 'no_majority', 'timeout', 'id_reused', 'expired'];
+/** The everyday refusals that the page or a route makes, and which therefore have no reason. */
+const EVERYDAY_CODE = /^(wrong_pin|pin_wait|no_permission|already_void|ticket_refunded|refund_changed|change_waits|card_.*|.*_under_way)$/;
+
 export function messageError(message: LocalizedMessage): DisplayError {
   // Its detail names the fields of a request, which mean nothing to a clerk.
   if (message.code === 'misunderstood') return { code: message.code, format: () => messages.common.invalidEntry };
-  return { code: TYPO_ERROR_CODES.includes(message.code) ? null : message.code, format: () => messages.formatMessage(message) };
+  const code = TYPO_ERROR_CODES.includes(message.code) ? null : message.code;
+  return { code, isEveryday: EVERYDAY_CODE.test(message.code), format: () => messages.formatMessage(message) };
 }
 
 export function toDisplayError(error: unknown): DisplayError {
@@ -32,8 +40,10 @@ export function describeTypo(error: Error | null): string | null {
 }
 
 /** Converts a refusal to a `DisplayError`. A refusal without a message code can't be translated, so it is shown in English. */
-export function refusalError({ said, message }: Pick<Refusal, 'message' | 'said'>): DisplayError {
-  return said === undefined ? { code: null, format: () => message } : messageError(said);
+export function refusalError({ said, message, reason = 'faulty' }: Pick<Refusal, 'message'> & Partial<Refusal>): DisplayError {
+  return said === undefined
+    ? { code: null, format: () => message }
+    : { ...messageError(said), isEveryday: !FAULT_REASONS.includes(reason) };
 }
 
 export function inputError(format: () => string): DisplayError {
@@ -43,11 +53,11 @@ export function inputError(format: () => string): DisplayError {
 /** This kiosk's number; null before the machine is set up. */
 export const KioskIdContext = createContext<number | null>(null);
 
-export function ErrorText({ error: { code, format } }: { error: DisplayError }) {
+export function ErrorText({ error: { code, isEveryday, format } }: { error: DisplayError }) {
   return (
     <span className="fault">
       {capitalize(format())}
-      {code !== null && <ErrorCode code={code} />}
+      {code !== null && !isEveryday && <ErrorCode code={code} />}
     </span>
   );
 }
