@@ -91,7 +91,8 @@ function scanPage({ timeoutMs, deleteKeys }: { timeoutMs: number; deleteKeys: re
   });
   Object.assign(window, { answered });
   // Unlike other buttons that are pressed, the selected price reacts: it adds a ticket.
-  const inertSelector = ':disabled, :focus:not(button), :checked, [aria-pressed="true"]:not(.categories *), [aria-current]';
+  const inertSelector =
+    ':disabled, [aria-disabled], :focus:not(button), :checked, [aria-pressed="true"]:not(.categories *), [aria-current]';
   const targets = [...document.querySelectorAll<HTMLElement>('button, input')].flatMap((element) => {
     const box = element.getBoundingClientRect();
     const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];

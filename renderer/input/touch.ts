@@ -120,12 +120,33 @@ export function ignoreSlidButtons(click: SyntheticEvent<Element, MouseEvent>): v
   if (button !== tapped?.button) click.stopPropagation();
 }
 
+/** A tap that comes this soon after a button has appeared was aimed at what was there before. */
+const REACTION_MS = 500;
+/** The buttons that destroy something, and those in a place whose buttons come and go. One that changes its meaning needs a new `key`. */
+const GUARDED_BUTTONS = '.button-danger, .guards-taps :is(.button, .choice)';
+
+/** Marks each guarded button as `aria-disabled` while it is new. Its look does not change. */
+function guardNewButtons(): MutationObserver {
+  let known = new Set<Element>();
+  const observer = new MutationObserver(() => {
+    const buttons = [...document.querySelectorAll(GUARDED_BUTTONS)];
+    for (const button of buttons.filter((other) => !known.has(other))) {
+      button.setAttribute('aria-disabled', 'true');
+      setTimeout(() => button.removeAttribute('aria-disabled'), REACTION_MS);
+    }
+    known = new Set(buttons);
+  });
+  observer.observe(document.body, { childList: true, subtree: true });
+  return observer;
+}
+
 /**
- * Installs four rules that make touch and keyboard input safe to mix in the whole page:
+ * Installs five rules that make touch and keyboard input safe to mix in the whole page:
  * - A tapped button does not get the focus, so Enter still runs the screen's main action (Sell) instead of pressing that button again.
  * - After a tap, no button shows a focus ring until a key is pressed. The ring would look like a selection (see ui/base.css).
  * - Holding Enter down counts as one press, so that it does not sell and then print.
  * - If one of several quick taps opens or closes a dialog, the rest are ignored: they would hit whatever has appeared under the finger.
+ * - `GUARDED_BUTTONS` ignore taps just after they have appeared.
  */
 export function useTouchInput(): void {
   useLayoutEffect(() => {
@@ -143,7 +164,8 @@ export function useTouchInput(): void {
     let previousDialog: Element | undefined;
     const onClick = (event: MouseEvent) => {
       const dialog = [...document.querySelectorAll('dialog[open]')].at(-1);
-      if (isRepeatedTap(event) && dialog !== previousDialog) {
+      const isEarly = event.detail > 0 && (event.target as Element).closest('button[aria-disabled="true"]') !== null;
+      if (isEarly || (isRepeatedTap(event) && dialog !== previousDialog)) {
         event.preventDefault();
         event.stopPropagation();
       } else previousDialog = dialog;
@@ -154,6 +176,10 @@ export function useTouchInput(): void {
     document.addEventListener('pointerdown', () => setPointing(true), options);
     document.addEventListener('mousedown', onMouseDown, options);
     document.addEventListener('keydown', onKeyDown, options);
-    return () => listeners.abort();
+    const guard = guardNewButtons();
+    return () => {
+      listeners.abort();
+      guard.disconnect();
+    };
   }, []);
 }
