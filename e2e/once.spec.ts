@@ -177,7 +177,8 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
     resultPanel(page).getByText('Checking', { exact: true }),
   );
   await button(page, 'Later').click();
-  await tapDuringStall(cluster, button(page, 'Undo'), refundNotice('$24.00'));
+  await button(page, 'Undo sale …').click();
+  await tapDuringStall(cluster, button(page, 'Undo the sale'), refundNotice('$24.00'));
 
   const { sale } = (await execute(page, { op: 'buy', items: [{ n: 3 }], payment: { kind: 'card' } })) as BuyResponse;
   await execute(page, { op: 'event', action: { kind: 'change', event: 'match', reentry: true } });

@@ -159,10 +159,10 @@ test('a category with a quota sells no more than that', async ({ soloSite }) => 
   await expect(childButton).toContainText('2 left');
   await childButton.click();
   await sell(page, 3);
-  await expect(page.getByText('Only 2 Child tickets left for match')).toBeVisible();
+  await expect(page.getByTestId('cart')).toContainText(/Child.*Only 2 left.*Not sold/);
   await executeOk(page, { op: 'buy', items: [{ event: 'match', category: 'child', n: 2 }] });
   await expect(childButton).toBeDisabled();
-  await expect(childButton).toContainText('0 left');
+  await expect(childButton).toContainText('Sold out');
 });
 
 test('a drawer is counted before it is closed, and a difference asks once more', async ({ soloSite }) => {

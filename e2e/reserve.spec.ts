@@ -93,8 +93,9 @@ test('a kiosk that is cut off in a rush sells and prints on, also after a power 
     await expect(bar()).toContainText('Cut off: 10 tickets left here');
     await serveEverywhere(sellAndPrint(page, cashOrder(4)));
     await expect(resultPanel(page)).toContainText(/saved here, not yet reported.*Saved as PDF/);
-    await press(resultPanel(page), 'Undo');
-    await expect(page.getByTestId('toast')).toContainText('not possible now: this kiosk is cut off');
+    await press(resultPanel(page), 'Undo sale …');
+    await expect(page.getByRole('dialog')).toContainText('not possible now: this kiosk is cut off');
+    await press(page, 'Close');
     await expect(page.locator('.event')).toContainText('6 left here');
     await goToScreen(page, 'Shift');
     await expect(page.getByTestId('shift-report')).toContainText(`${formatDollars(6 * MATCH.prices.Adult)} more in cash`);

@@ -169,12 +169,12 @@ test('two kiosks ask for the last ticket: one sells it, and the other says sold 
   const gates = await Promise.all([1, 2].map((id) => holdRequests(cluster.kiosk(id).app)));
   for (const page of pages) await page.locator('.sell-button').click();
   await Promise.all(gates.map((gate) => gate.evaluate(({ release }) => release())));
-  await expect(async () => {
-    const states = await Promise.all(pages.map((page) => resultPanel(page).getAttribute('data-state')));
-    expect(states.sort()).toEqual(['refused', 'sold']);
-  }).toPass();
-  const loser = (await resultPanel(firstPage).getAttribute('data-state')) === 'refused' ? firstPage : secondPage;
-  await expect(resultPanel(loser)).toContainText('sold out');
+  const readCounters = () => Promise.all(pages.map((page) => page.locator('.counter').innerText()));
+  await expect
+    .poll(async () => (await readCounters()).map((text) => /^Sold|Not sold/.exec(text)?.[0]).sort())
+    .toEqual(['Not sold', 'Sold']);
+  const loser = (await readCounters())[0]!.includes('Not sold') ? firstPage : secondPage;
+  await expect(loser.locator('.counter')).toContainText('sold out');
   await expect(eventTile(loser, 'final')).toContainText('Sold out');
   await expect(eventTile(loser, 'final')).toBeDisabled();
 });

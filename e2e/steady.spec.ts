@@ -18,7 +18,7 @@ import {
   signIn,
   signOut,
 } from './helpers/clerk';
-import { expectCleanLayout, VIEWPORT_SIZES } from './helpers/looks';
+import { auditScreen, expectCleanLayout, VIEWPORT_SIZES } from './helpers/looks';
 import { tapQuickly } from './helpers/touch';
 
 /** Checks that the layout of the Sell screen never shifts, and that everything a sale needs is visible. */
@@ -28,11 +28,12 @@ test.use({ site: SEASON_ARGS });
 /** Returns the bounding boxes of the keys, the Sell button and the panels around them. */
 function readLayout(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
-    const selectors = '.events, .categories, .key, .cart, .result, .payment, .payment-kind, .checkout-amount, .sell-button';
-    return [...document.querySelectorAll(selectors)].map((part) => {
+    const selectors = '.events, .categories, .key, .counter, .payment, .payment-kind, .checkout-amount, .sell-button';
+    const parts = [...document.querySelectorAll(selectors)].filter((part) => part.checkVisibility());
+    return parts.map((part) => {
       // The amount's width depends on its digits, so its right edge is recorded instead of its left edge and width.
       const { x, y, right, width, height } = part.getBoundingClientRect();
-      const name = part.matches('.cart, .result') ? 'panel' : part.matches('.key') ? `key ${part.textContent}` : part.classList[0];
+      const name = part.matches('.key') ? `key ${part.textContent}` : part.classList[0];
       return `${name}: ${Math.round(part.matches('.checkout-amount') ? right : x)} ${Math.round(y)} ${part.matches('.checkout-amount') ? '' : Math.round(width)} ${Math.round(height)}`;
     });
   });
@@ -57,11 +58,10 @@ function findHidden(page: Page): Promise<readonly string[]> {
       '.event[aria-pressed="true"]',
       '.categories .choice',
       '.key',
-      '.payment-kind',
       '.tab',
-      '.checkout-amount',
-      '.sell-button',
-      '.result .button',
+      ...(document.querySelector('.result:not(.result-idle)')
+        ? ['.result .button']
+        : ['.payment-kind', '.checkout-amount', '.sell-button']),
     ];
     const lines = [...document.querySelectorAll('.cart-text')];
     const hiddenLines = lines.filter(isVisible).length < Math.min(4, lines.length) ? ['cart lines'] : [];
@@ -78,12 +78,19 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
       // Reset the scroll positions, as if the window had opened at this size.
       await page.evaluate(() => {
         document.querySelector('.event[aria-pressed="true"]')?.scrollIntoView({ block: 'nearest' });
-        document.querySelector('.cart')?.scrollTo(0, 0);
+        document.querySelector('.cart-lines')?.scrollTo(0, 0);
       });
       const size = `${width}x${height}`;
       const layout = await readLayout(page);
       if (!initialLayouts.has(size)) initialLayouts.set(size, layout);
-      expect.soft(layout, `${when}, ${size}`).toEqual(initialLayouts.get(size));
+      const initial = initialLayouts.get(size)!;
+      const hasResult = await page.locator('.result:not(.result-idle)').isVisible();
+      expect
+        .soft(layout, `${when}, ${size}`)
+        .toEqual(initial.filter((part) => !hasResult || !/^(payment|choice|checkout|sell)/.test(part)));
+      const sellTop = Number(initial.at(-1)!.split(' ')[2]);
+      const result = hasResult ? await resultPanel(page).boundingBox() : null;
+      if (result) expect.soft(Math.round(result.y + result.height), 'nothing acts where Sell was').toBeLessThanOrEqual(sellTop);
       expect.soft(when === 'all events are over' ? [] : await findHidden(page), `hidden: ${when}, ${size}`).toEqual([]);
     }
     await resize(app, page, 1366, 768);
@@ -216,7 +223,10 @@ test('three touches sell and print a ticket, the change is the largest on screen
     await expect(page.getByRole('dialog')).toHaveCount(0);
     await expect(page.getByTestId('change-due')).toContainText('$5.00');
   }
-  await resultPanel(page).getByRole('button', { name: 'Undo' }).click();
+  await press(page, 'Undo sale …');
+  await expect(page.getByRole('dialog')).toContainText('$15.00');
+  await auditScreen(page, 'undo');
+  await press(page, 'Undo the sale');
   await expect(resultPanel(page)).toHaveAttribute('data-state', 'undone');
   await expect(page.getByTestId('refund-due')).toContainText('$15.00');
   await expect(page.getByRole('dialog')).toHaveCount(0);

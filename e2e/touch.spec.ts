@@ -88,10 +88,10 @@ test('a touch counts once if it ends inside its control, unless it scrolled', as
     });
   };
   const sellButton = page.locator('.sell-button');
-  await putInCart(page, 6);
+  await putInCart(page, 5);
   for (const [index, dx] of [0, 8, 14, 15, 16, 24].entries()) {
-    expect(await listClicks(button(page, String(index + 1)), dx, 0), `${dx} px`).toHaveLength(1);
-    await expect(page.locator('.cart-what')).toHaveText(`${index + 1} × Adult`);
+    expect(await listClicks(button(page, String((index % 5) + 1)), dx, 0), `${dx} px`).toHaveLength(1);
+    await expect(page.locator('.cart-what')).toHaveText(`${(index % 5) + 1} × Adult`);
   }
   expect(await listClicks(button(page, '2'), 0, 0, () => sleep(LONG_PRESS_MS)), 'a finger that rests').toHaveLength(1);
   expect(await listClicks(sellButton, 0, -80), 'a finger that leaves').toEqual([]);

@@ -121,7 +121,7 @@ for (const role of ['follower', 'leader'] as const) {
 
 test('a sale cancelled without a majority stays cancelled, is not printed, and its tickets are sold elsewhere', async ({ cluster }) => {
   const page = await sellDuringStall(cluster, 'follower');
-  await resultPanel(page).getByRole('button', { name: 'Cancel this sale' }).click();
+  await press(resultPanel(page), 'Cancel this sale', 'Cancel the sale');
   await expect(resultPanel(page)).toHaveAttribute('data-state', 'cancelling');
   await expect(resultPanel(page)).toContainText('may still count');
   await page.reload();
@@ -142,7 +142,7 @@ test('a sale cancelled without a majority stays cancelled, is not printed, and i
 
 test('the leader cancels its own sale while it is cut off', async ({ cluster }) => {
   const page = await sellDuringStall(cluster, 'leader');
-  await resultPanel(page).getByRole('button', { name: 'Cancel this sale' }).click();
+  await press(resultPanel(page), 'Cancel this sale', 'Cancel the sale');
   await expect(resultPanel(page)).toHaveAttribute('data-state', 'cancelling');
   resume(cluster);
   await expect(resultPanel(page)).toHaveAttribute('data-state', 'cancelled');

@@ -34,21 +34,22 @@ test('a card sale is made first, and its question stays until a clerk answers it
   await test.step('a rival has the last tickets: the cart says so, and the refusal comes before the card', async () => {
     const rival = await cluster.askUntilOk<BuyResponse>(2, { op: 'buy', items: [{ n: 99 }] });
     await putInCart(page, 2);
-    await expect(page.getByTestId('cart')).toContainText('Only 1 left for match, 2 in the cart');
+    await expect(page.getByTestId('cart')).toContainText('Only 1 left');
     await auditScreen(page, 'short');
     await page.keyboard.press('Escape');
     await page.keyboard.press('Escape');
     await auditScreen(page, 'cleared');
     await press(page, 'Bring the cart back: 2 tickets', 'Card');
     await page.locator('.sell-button').click();
-    await expect(resultPanel(page)).toHaveAttribute('data-state', 'refused');
+    await expect(page.getByTestId('cart')).toContainText(/2 × Adult.*Only 1 left.*Not sold/);
+    await auditScreen(page, 'refused');
     await expect(page.getByRole('dialog')).toBeHidden();
     await cluster.askUntilOk(2, { op: 'void', sale: rival.sale });
   });
 
   await test.step('cancelled, and then paid in cash instead', async () => {
     await sellByCard(page, 2);
-    await press(findQuestion(page, '$24.00'), 'Cancel the sale');
+    await press(findQuestion(page, '$24.00'), 'Cancel the sale', 'Cancel the sale');
     await expect(resultPanel(page)).toHaveAttribute('data-state', 'cancelled');
     await auditScreen(page, 'cancelled');
     await press(page, 'Edit order');
@@ -106,7 +107,7 @@ test('a card sale is made first, and its question stays until a clerk answers it
     for (const op of ['reprint', 'replace'] as const)
       expect(await cluster.ask(1, { op, sale })).toMatchObject({ said: { code: 'card_unpaid' } });
     await cluster.askUntilOk(2, { op: 'print', sale, tickets: [{ event: 'match', number: tickets[0]! }] });
-    await press(page, 'Cancel the sale');
+    await press(page, 'Cancel the sale', 'Cancel the sale');
     const row = page.getByTestId('delayed-action');
     await expect(row).toContainText('Refund it under Sales, but pay nothing back');
     await expect(row.getByRole('button')).toBeHidden();

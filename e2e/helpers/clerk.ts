@@ -57,16 +57,18 @@ export function selectedPrice(page: Page): Locator {
 }
 
 /** The highest number in the Sell screen's row of quantities. */
-const LAST_QUANTITY_KEY = 6;
+const LAST_QUANTITY_KEY = 5;
 
 /**
- * Taps the selected price, and sets its line in the cart to `n` tickets, however many it had. A number that has no key is typed.
+ * Taps the selected price, and sets its line in the cart to `n` tickets, however many it had. A number that has no key goes through More.
  * @param activate how to press a button; by default, with the mouse
  */
 export async function putInCart(page: Page, n: number, activate = (target: Locator) => target.click()): Promise<void> {
   await activate(selectedPrice(page));
-  if (n <= LAST_QUANTITY_KEY) await activate(button(page.locator('.quantity'), String(n)));
-  else await page.keyboard.type(String(n), HUMAN_PACE);
+  if (n <= LAST_QUANTITY_KEY) return activate(button(page.locator('.quantity'), String(n)));
+  await activate(page.locator('.quantity .key-quiet'));
+  for (const digit of String(n)) await activate(button(page.locator('.quantity-dialog'), digit));
+  await activate(page.locator('.quantity-dialog .button-primary'));
 }
 
 export async function sell(page: Page, n: number, event?: string): Promise<void> {

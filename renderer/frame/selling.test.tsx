@@ -75,6 +75,7 @@ describe('the cart', () => {
     ]);
     await tap(ADULT, ADULT, CHILD);
     expect([read('.cart-text'), read('.checkout-total')]).toEqual(['2 × Adult $24.00 | 1 × Child $5.00', 'Total 3 tickets $29.00']);
+    expect(read('.choice-count')).toBe('2 | 1');
     await tap(sellButton(), sellButton());
     const items = [
       { event: 'match', category: 'adult', n: 2 },
@@ -97,7 +98,7 @@ describe('the cart', () => {
     expect([read('.categories [aria-pressed=true]'), read('.quantity h2'), read('.quantity :disabled')]).toEqual([
       'Child $5.00',
       'Quantity: tap a price first',
-      '1 | 2 | 3 | 4 | 5 | 6 | More',
+      '1 | 2 | 3 | 4 | 5 | More | − | +',
     ]);
     await tap(CHILD, ADULT, '5', 'One fewer: Adult', /^1 × Child/, 'One more: Child');
     expect([read('.cart-what'), read('[data-chosen=true] .cart-what'), read('.quantity [aria-pressed=true]')]).toEqual([
@@ -113,6 +114,16 @@ describe('the cart', () => {
     expect([read('.cart-text'), kiosk.calls('execute')]).toEqual(['12 × Child $60.00', []]);
     await tap('Card', 'Clear', 'Bring the cart back: 12 tickets');
     expect([read('.cart-what'), read('.payment-kinds [aria-pressed=true]')]).toEqual(['12 × Child', 'Card']);
+  });
+
+  it('asks about a large typed quantity, and no Enter answers', async () => {
+    await open();
+    await press('20{Enter}');
+    expect(textOf()).toContain('Sell 20 tickets for $240.00? You have typed 20 × Adult.');
+    await press('{Enter}{Enter}{Enter}');
+    expect(kiosk.calls('execute')).toEqual([]);
+    await tap(sellButton(), 'Sell 20 tickets');
+    expect(kiosk.calls('execute')).toMatchObject([{ items: [{ n: 20 }] }]);
   });
 
   it('counts quick taps, but not on a line that has slid under the finger', async () => {
@@ -148,8 +159,8 @@ describe('the cart', () => {
     });
     await tap(CHILD, /Match/, ADULT, '3');
     expect(read('.event[aria-pressed=true] .event-body')).toBe('Match Only 2 left');
-    expect([read('.cart-event'), read('.cart-price')]).toEqual(['Cup Not today: Jan 9 | Match', '$7.00 | $36.00']);
-    expect([read('.cart-note'), read('.why')]).toEqual(['Only 2 left for Match, 3 in the cart', 'Not enough left: see the cart']);
+    expect([read('.cart-line-event'), read('.cart-price')]).toEqual(['Cup Not today: Jan 9 | Match', '$7.00 | $36.00']);
+    expect([read('.cart-note'), read('.why')]).toEqual(['Only 2 left', 'Not enough left: see the cart']);
   });
 
   it('keeps the quoted price until the clerk accepts the new one', async () => {
@@ -167,7 +178,7 @@ describe('the cart', () => {
     await open();
     act(() => dispatch({ type: 'take_hold', event: 'match', hold: HOLD.id }));
     await tap(CHILD);
-    expect(read('.cart')).toMatch(/^Held for Smith: 4 Match 4 × Adult .* In the cart: 5/);
+    expect(read('.cart')).toMatch(/^Held for Smith: 4 Match Clear 4 × Adult .* In the cart: 5/);
     await tap(sellButton());
     expect(textOf()).toContain('The hold for Smith has 4 tickets, but the cart has 5');
     await tap('Cancel');
@@ -299,7 +310,7 @@ describe('a payment of $24', () => {
     expect([kiosk.calls('print'), takeSounds()]).toEqual([[], []]);
     await tap('Approved');
     expect(kiosk.calls('acknowledge')).toEqual([{ id: lastPending().id, taken: { cash: 900, card: 1_500 } }]);
-    expect(read('.result')).toContain('$9.00 in cash, $15.00 by card Tickets 1-2 2 × Adult Match');
+    expect(read('.result')).toContain('$9.00 in cash, $15.00 by card Match 2 × Adult Tickets 1-2');
     expect(kiosk.calls('print')).toHaveLength(1);
   });
 
@@ -322,7 +333,7 @@ describe('a payment of $24', () => {
     await sellByCard('Part in cash', '9', 'Apply');
     await kiosk.push('view', makeSellingView(fields, clerk));
     await list('asking');
-    await tap('Cancel the sale');
+    await tap('Cancel the sale', 'Cancel the sale');
     await list('cancelling');
     if (fields !== OFFLINE) {
       await respond();
@@ -335,7 +346,7 @@ describe('a payment of $24', () => {
     await open();
     await tap(ADULT, ADULT, 'Other amount', '9', 'Rest by card', sellButton());
     await respond(makeRefusal('sold_out'));
-    expect(read('.result')).toContain('the $9.00 in cash, or more, give it back');
+    expect(read('.cart')).toContain('the $9.00 in cash, or more, give it back');
   });
 
   it('by card warns of what happens to its own event, at every step', async () => {
@@ -368,7 +379,7 @@ describe('a payment of $24', () => {
 
   it('by card prints nothing if it is cancelled or refunded', async () => {
     await sellByCard();
-    await tap('Cancel the sale');
+    await tap('Cancel the sale', 'Cancel the sale');
     expect(kiosk.calls('execute')[1]).toMatchObject({ op: 'cancel', target: lastPending().id });
     await list('refunded');
     expect(read('h2')).toBe('Don’t charge the card');
@@ -378,16 +389,22 @@ describe('a payment of $24', () => {
 });
 
 describe('the result', () => {
-  it('of a refused sale offers the rest, or the order back, with its payment', async () => {
-    await open();
+  it('of a refused sale is its cart, with the payment and the reason', async () => {
+    await open({ events: [{ ...MATCH, remaining: 2 }] });
     await tap(ADULT, '5', 'Card', sellButton());
-    await respond(makeRefusal('not_enough', { remaining: 2 }));
-    expect([read('.result-refused h2'), takeSounds(), kiosk.calls('print')]).toEqual(['Not sold', ['refused'], []]);
-    await tap('Only 2 left. Sell 2?');
+    await respond(makeRefusal('not_enough'));
+    fireEvent.click(sellButton(), { detail: 2 });
+    expect([read('[data-refused=true] .cart-line'), takeSounds(), kiosk.calls('print')]).toEqual([
+      '5 × Adult $60.00 Only 2 left',
+      ['refused'],
+      [],
+    ]);
+    await tap('2', sellButton());
     expect(kiosk.calls('execute')[1]).toMatchObject({ items: [{ n: 2 }], expects: 2_400, payment: { kind: 'card' } });
-    await respond(makeRefusal('sold_out'));
-    await tap('Edit order');
-    expect([read('.cart-what'), read('.payment [aria-pressed=true]')]).toEqual(['2 × Adult', 'Card | Full amount']);
+    await list('checking');
+    await respond(makeRefusal('closed', { said: { code: 'closed', values: ['Match'] } }));
+    await tap(CHILD, 'Edit order');
+    expect(read('.cart')).toMatch(/2 × Adult \$24.00 Not sold. Match is closed.* open it$/);
   });
 
   it('names the change even if the next cart hides it', async () => {
@@ -403,6 +420,8 @@ describe('the result', () => {
     await list('checking');
     expect([read('.result-checking h2'), read('[data-testid=open-sales]')]).toEqual(['Checking', '']);
     await tap('Cancel this sale');
+    expect([read('h2'), kiosk.calls('execute').length]).toEqual(['Cancel this sale of $12.00?', 1]);
+    await tap('Cancel the sale');
     expect(kiosk.calls('execute')[1]).toMatchObject({ op: 'cancel', target: lastPending().id });
   });
 
@@ -415,7 +434,7 @@ describe('the result', () => {
     await respond(makeRefusal('not_permitted', { needs: 'clerks' }));
     expect(read('.approval-subject')).toBe('Comps for Kim 1 × Guest');
     await tap('Cancel');
-    expect([read('.result h2'), kiosk.calls('print')]).toEqual(['Not sold', []]);
+    expect([read('.cart-footer strong'), kiosk.calls('print')]).toEqual(['Not sold.', []]);
   });
 
   it('follows the printer, and after Undo names what to give back', async () => {
@@ -430,8 +449,16 @@ describe('the result', () => {
       await kiosk.push('printQueue', makePrintQueue({ jobs: [makePrintJob(job)] }));
       expect(read('.result-actions')).toMatch(text);
     }
-    await tap('Undo');
-    expect(kiosk.calls('execute')[1]).toMatchObject({ op: 'void', sale: '4.1', undo: true });
+    vi.useFakeTimers({ toFake: ['setTimeout'] });
+    await tap('Undo sale …');
+    vi.useRealTimers();
+    // This tap comes too soon after its button, and Enter keeps the sale.
+    fireEvent.click(control('Undo the sale'), { detail: 1 });
+    expect(textOf()).toContain('Undo sale 4-1? Refund amount (cash) $12.00');
+    await press('{Enter}');
+    expect(kiosk.calls('execute')).toHaveLength(1);
+    await tap('Undo sale …', 'Undo the sale');
+    expect(kiosk.calls('execute')[1]).toMatchObject({ op: 'void', sale: '4.1', undo: true, expects: { cash: 1_200, card: 0 } });
     await respond({
       ok: true,
       op: 'void',

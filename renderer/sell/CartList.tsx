@@ -1,8 +1,7 @@
-import { Minus, Plus, X } from 'lucide-react';
-import { Fragment, useRef, useState } from 'react';
+import { X } from 'lucide-react';
+import { useRef, useState } from 'react';
 import type { CartLine } from '../../shared/api/checkout';
 import { findLineNames, formatOrderLine, spansSeveralEvents } from '../../shared/api/orderText';
-import { groupBy } from '../../shared/domain/groupBy';
 import { isOffline } from '../features/stock/offline';
 import { describeContents, describeLateness, describeObstacle } from '../features/stock/packages';
 import { canBeSold } from '../features/stock/stock';
@@ -10,6 +9,7 @@ import { ignoreSlidButtons } from '../input/touch';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { useEffect } from '../ui/effects';
+import { ErrorText, refusalError } from '../ui/errors';
 import { formatDayAndMonth, formatMoney } from '../ui/format';
 import { memo } from '../ui/select';
 import { findCategory, listShortages } from './cart';
@@ -17,6 +17,7 @@ import type { Edit } from './checkout/events';
 import { type Checkout, findHold, findSelected } from './checkout/state';
 import { dispatch, useCheckout } from './checkout/store';
 import { EventName } from './EventName';
+import { findCashPart } from './tender';
 import { useSelectionInView } from './useSelectionInView';
 
 /** A cart that overflows by no more than its padding hides nothing. */
@@ -30,7 +31,9 @@ function describeLine(line: CartLine, state: Checkout) {
   const own = events.filter(({ id }) => id === line.event);
   const { price = null, package: offer } = findCategory(line, own.filter(canBeSold)) ?? {};
   const [shortage, ...moreShortages] = offline && offer ? [] : listShortages(line, draft.cart, events);
-  const shortageText = shortage && messages.cart.short(shortage, moreShortages.length, offline);
+  const isOwnShortage = !offer && shortage?.needed === line.n && moreShortages.length === 0;
+  const shortageText =
+    shortage && (isOwnShortage ? messages.cart.left(shortage.left, offline) : messages.cart.short(shortage, moreShortages.length, offline));
   const isForSeveralEvents = (line.package?.events.length ?? 1) > 1;
   const selected = findSelected(state);
   const starts = own[0]?.starts;
@@ -52,62 +55,74 @@ function describeLine(line: CartLine, state: Checkout) {
 
 type LineProps = ReturnType<typeof describeLine> & { readonly school: string };
 
-/** Lists the cart's lines under the names of their events. If a small window has several events, each line names its own instead. */
+/** Returns why the order in the cart was refused, until it is edited, and what to do about a part in cash. */
+function describeRefusal({ sale, draft, view }: Checkout) {
+  if (sale.kind !== 'returned' || draft.cart !== sale.pending.order.items) return null;
+  const cash = findCashPart(sale.pending.order.payment);
+  return { refusal: sale.refusal, cashBack: cash > 0 && messages.payment.cashBack(formatMoney(cash, view.site.currency)) };
+}
+
+/** Lists the cart's lines like a receipt, under the name of their event. If there are several events, each line names its own. */
 export function CartList({ school }: { readonly school: string }) {
   const lines = useCheckout((state) => state.draft.cart.map((line) => ({ ...describeLine(line, state), school })));
+  const refused = useCheckout(describeRefusal);
   const hold = useCheckout((state) => findHold(state, state.draft.hold, state.draft.cart));
   const [isTooLong, setTooLong] = useState(false);
-  // A new count or warning must not scroll minus and plus away from the finger.
-  const panel = useSelectionInView(`${lines.findIndex((line) => line.isSelected)} of ${lines.length}`);
-  const list = useRef<HTMLDivElement>(null);
+  const panel = useSelectionInView<HTMLDivElement>(`${lines.findIndex((line) => line.isSelected)} of ${lines.length}`);
+  const list = useRef<HTMLUListElement>(null);
   useEffect(() => {
     const [outer, inner] = [panel.current!, list.current!];
     const observer = new ResizeObserver(() => setTooLong(outer.scrollHeight > outer.clientHeight + PADDING_PX));
     for (const element of [outer, inner]) observer.observe(element);
     return () => observer.disconnect();
   }, [panel]);
-  // Other lines don't repeat the selected line's warning. They would grow, and push minus and plus away.
-  const shownWarning = lines.find((line) => line.isSelected)?.warning;
-  const findWarning = ({ warning, isSelected }: LineProps) => (isSelected || warning !== shownWarning ? warning : undefined);
-  const findHeading = ({ line, isForSeveralEvents }: LineProps) => (isForSeveralEvents ? '' : line.event);
+  const hasSeveralEvents = lines.some((line) => line.namesEvent || line.isForSeveralEvents);
   return (
     <section
-      className="cart stack scroll"
+      className="cart flex-column"
       aria-label={messages.cart.title}
       data-testid="cart"
-      ref={panel}
+      data-refused={refused !== null}
       onClickCapture={ignoreSlidButtons}
     >
-      {hold !== null && <h2 className="cart-hold">{messages.holds.cart(hold.for, hold.n)}</h2>}
-      <div className="cart-lines stack" ref={list}>
-        {groupBy(lines, findHeading).map((group) => (
-          <Fragment key={findHeading(group[0]!)}>
-            <p className="cart-event semibold">
-              {group[0]!.isForSeveralEvents ? messages.packages.severalEvents : renderEventName(group[0]!, messages.cart.notToday)}
-            </p>
-            <ul className="stack">
-              {group.map((props) => (
-                <Line key={`${props.line.event}/${props.line.category}`} {...props} warning={findWarning(props)} />
-              ))}
-            </ul>
-          </Fragment>
-        ))}
-      </div>
-      <div className="cart-footer flex-row">
-        <div className="fill text-warn semibold">
-          {hold !== null && hold.inCart !== hold.n && <p>{messages.holds.inCart(hold.inCart)}</p>}
-          {isTooLong && <p>{messages.cart.more(lines.length)}</p>}
+      <header className="cart-head flex-row">
+        <div className="fill semibold">
+          {hold !== null && <h2 className="cart-hold">{messages.holds.cart(hold.for, hold.n)}</h2>}
+          <p className="cart-event">{hasSeveralEvents ? messages.packages.severalEvents : lines[0] && renderEventName(lines[0])}</p>
+          {isTooLong && <p className="text-warn">{messages.cart.more(lines.length)}</p>}
         </div>
-        <Button onClick={() => dispatch({ type: 'clear' })}>{messages.cart.clear}</Button>
+        <Button kind="quiet" onClick={() => dispatch({ type: 'clear' })}>
+          {messages.cart.clear}
+        </Button>
+      </header>
+      <div className="cart-lines fill scroll" ref={panel}>
+        <ul ref={list}>
+          {lines.map((props) => (
+            <Line key={`${props.line.event}/${props.line.category}`} {...props} />
+          ))}
+        </ul>
       </div>
+      {hold !== null && hold.inCart !== hold.n && <p className="cart-footer text-warn semibold">{messages.holds.inCart(hold.inCart)}</p>}
+      {refused && (
+        <p className="cart-footer job-bad" role="alert">
+          <strong>{messages.result.refused}.</strong>{' '}
+          {['sold_out', 'not_enough'].includes(refused.refusal.reason) && lines.some((line) => line.warning) ? (
+            messages.cart.tryAgain
+          ) : (
+            <ErrorText error={refusalError(refused.refusal)} />
+          )}{' '}
+          {refused.cashBack}
+        </p>
+      )}
     </section>
   );
 }
 
-function renderEventName({ eventName, school, day }: LineProps, describeDay: (day: string) => string) {
+function renderEventName({ eventName, school, day }: LineProps) {
   return (
     <>
-      <EventName name={eventName} school={school} /> {day !== null && <strong className="cart-day text-warn">{describeDay(day)}</strong>}
+      <EventName name={eventName} school={school} />{' '}
+      {day !== null && <strong className="cart-day text-warn">{messages.cart.notToday(day)}</strong>}
     </>
   );
 }
@@ -116,23 +131,17 @@ const Line = memo((props: LineProps) => {
   const { line, eventName, categoryName, namesEvent, isSelected, amount, oldAmount, warning, contents } = props;
   const on = (type: Extract<Edit, { price: unknown }>['type']) => () => dispatch({ type, price: line });
   const removeLabel = messages.cart.remove(formatOrderLine(line.n, eventName, categoryName, messages));
-  const note = (warning || contents) && (
-    <span className={`cart-note ${warning ? 'text-warn semibold' : 'note'}`}>{warning || contents}</span>
-  );
   return (
     <li className="cart-line" data-chosen={isSelected}>
-      <button type="button" className="cart-text flex-row" aria-pressed={isSelected} onClick={on('select_line')}>
-        <strong className="cart-what numeric">{messages.sell.order(line.n, categoryName)}</strong>
-        {namesEvent && <span className="cart-line-event note">{renderEventName(props, String)}</span>}
+      <button type="button" className="cart-text" aria-pressed={isSelected} onClick={on('select_line')}>
+        <span className="cart-what semibold">{messages.sell.order(line.n, categoryName)}</span>
         <span className="cart-price bold numeric">
           {oldAmount && <del>{oldAmount}</del>} {amount}
         </span>
-        {!isSelected && note}
+        {namesEvent && <span className="cart-line-event note">{renderEventName(props)}</span>}
+        {(warning || contents) && <span className={`cart-note ${warning ? 'text-warn semibold' : 'note'}`}>{warning || contents}</span>}
       </button>
-      {isSelected && <IconButton icon={Minus} label={messages.cart.oneFewer(categoryName)} onClick={on('remove_one')} />}
-      {isSelected && <IconButton icon={Plus} label={messages.cart.oneMore(categoryName)} onClick={on('add_one')} />}
       <IconButton icon={X} kind="quiet" label={removeLabel} onClick={on('remove_line')} />
-      {isSelected && note}
     </li>
   );
 });

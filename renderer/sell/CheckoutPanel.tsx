@@ -5,7 +5,7 @@ import { notify } from '../api/call';
 import { useWholeView, windowMode } from '../api/queries';
 import { newRequestId } from '../features/actions/useAction';
 import { DrawerDialog } from '../features/cash/DrawerDialog';
-import { ignoreSlidButtons } from '../input/touch';
+import { ignoreDoubleTap, ignoreSlidButtons } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
@@ -44,7 +44,8 @@ function findRemedy(reason: DisabledReason | null, repricedCart: Cart, currency:
 
 const setTender = (tender: Tender) => dispatch({ type: 'set_tender', tender });
 const openKeypad = () => dispatch({ type: 'ask', kind: 'cash' });
-const sell = () => dispatch({ type: 'sell', id: newRequestId() });
+/** A refused order may be back in the cart before the second tap of a double tap. */
+const sell = ignoreDoubleTap(() => dispatch({ type: 'sell', id: newRequestId() }));
 
 /** Shows the total and the payment options above the Sell button. Their position does not depend on the cart's contents. */
 export function CheckoutPanel() {
@@ -66,7 +67,7 @@ export function CheckoutPanel() {
   const isRounded = tender.kind === 'cash' && cashDue !== total;
   const remedy = cart.length > 0 && findRemedy(disabledReason, repricedCart, currency);
   return (
-    <section className="checkout stack" aria-label={messages.sell.title}>
+    <section className="checkout stack" aria-label={messages.sell.title} data-empty={cart.length === 0}>
       <p className="checkout-total flex-row">
         <span className="checkout-order flex-column">
           <span className="label">{messages.common.total}</span>

@@ -2,17 +2,21 @@ import { messages } from '../messages';
 import { findSelected } from './checkout/state';
 import { dispatch, useCheckout } from './checkout/store';
 
-const QUANTITIES = [1, 2, 3, 4, 5, 6];
+const QUANTITIES = [1, 2, 3, 4, 5];
+const STEPS = [
+  { type: 'remove_one', sign: '−', label: 'oneFewer' },
+  { type: 'add_one', sign: '+', label: 'oneMore' },
+] as const;
 
 /** Sets the quantity of the selected line, and names that line. */
 export function QuantityRow() {
-  const { name, n } = useCheckout((state) => {
-    const { offer, n } = findSelected(state);
-    return { name: offer?.name, n };
+  const { name, n, price } = useCheckout((state) => {
+    const { event, offer, n } = findSelected(state);
+    return { name: offer?.name ?? '', n, price: { event: event?.id ?? '', category: offer?.id ?? '' } };
   });
   return (
     <section className="quantity flex-column" aria-label={messages.sell.quantity}>
-      <h2 className="label truncate">{n === 0 || name === undefined ? messages.sell.noLine : messages.sell.quantityOf(name)}</h2>
+      <h2 className="label truncate">{n === 0 ? messages.sell.noLine : messages.sell.quantityOf(name)}</h2>
       <div className="keys">
         {QUANTITIES.map((quantity) => (
           <button
@@ -29,6 +33,18 @@ export function QuantityRow() {
         <button type="button" className="key key-quiet" disabled={n === 0} onClick={() => dispatch({ type: 'ask', kind: 'quantity' })}>
           {messages.sell.more}
         </button>
+        {STEPS.map(({ type, sign, label }) => (
+          <button
+            key={type}
+            type="button"
+            className="key"
+            disabled={n === 0}
+            aria-label={messages.cart[label](name)}
+            onClick={() => dispatch({ type, price })}
+          >
+            {sign}
+          </button>
+        ))}
       </div>
     </section>
   );

@@ -1,10 +1,12 @@
 import { type KeyboardEvent, useState } from 'react';
+import { findLineNames } from '../../shared/api/orderText';
 import { CUSTOMER_NAME_LENGTH_MAX, MAX_LINE_QUANTITY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { NumberField } from '../input/AmountPad';
 import { Keypad } from '../input/Keypad';
 import { messages } from '../messages';
 import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { TextField } from '../ui/fields';
+import { formatMoney } from '../ui/format';
 import { countTickets, totalPrice } from './cart';
 import { findHold, findSelected } from './checkout/state';
 import { dispatch, useCheckout } from './checkout/store';
@@ -16,25 +18,35 @@ const onClose = () => dispatch({ type: 'close_question' });
 export function Questions() {
   const question = useCheckout((state) => {
     const asked = state.question;
-    if (asked === null) return null;
+    if (asked === null || asked.kind === 'undo') return null;
     const hold = 'pending' in asked ? findHold(state, asked.pending.order.hold, asked.pending.order.items) : null;
-    return { kind: asked.kind, hold, price: findSelected(state).offer?.name ?? '', draft: state.draft, currency: state.view.site.currency };
+    const { draft, sale, events, view } = state;
+    const guest = (sale.kind === 'returned' && sale.pending.order.guest) || hold?.for;
+    const typed = draft.cart
+      .filter((line) => line.isTyped)
+      .map((line) => messages.sell.order(line.n, findLineNames(line, events).categoryName));
+    return { kind: asked.kind, hold, guest, typed, price: findSelected(state).offer?.name ?? '', draft, currency: view.site.currency };
   });
   if (question === null) return null;
-  const { kind, hold, price, draft, currency } = question;
+  const { kind, hold, guest = '', typed, price, draft, currency } = question;
   const payment = { kind: draft.tender.kind, allowsSplit: draft.tender.kind === 'cash', total: totalPrice(draft.cart), currency };
   if (kind === 'cash')
     return <CashDialog {...payment} onConfirm={(tender) => dispatch({ type: 'set_tender', tender })} onClose={onClose} />;
   if (kind === 'quantity') return <QuantityDialog price={price} />;
-  if (kind === 'guest') return <GuestDialog suggestion={hold?.for ?? ''} />;
+  if (kind === 'guest') return <GuestDialog suggestion={guest} />;
+  const count = countTickets(draft.cart);
+  const [title, text] =
+    kind === 'typed'
+      ? [messages.sell.typedTitle(count, formatMoney(payment.total, currency)), messages.sell.typedText(typed.join(', '))]
+      : [messages.holds.overTitle, hold ? messages.holds.overText(hold.for, hold.n, hold.inCart) : messages.sell.disabled.hold_ended];
   return (
-    <Dialog title={messages.holds.overTitle} onClose={onClose}>
-      <p>{hold === null ? messages.sell.disabled.hold_ended : messages.holds.overText(hold.for, hold.n, hold.inCart)}</p>
+    <Dialog key={kind} title={title} className="question guards-taps" onClose={onClose}>
+      <p>{text}</p>
       <DialogActions
         focusClose
-        confirm={messages.holds.sellOver(countTickets(draft.cart))}
-        disabled={hold === null}
-        onConfirm={() => dispatch({ type: 'confirm_over_hold' })}
+        confirm={messages.holds.sellOver(count)}
+        disabled={kind === 'over_hold' && hold === null}
+        onConfirm={() => dispatch({ type: 'confirm', kind })}
       />
     </Dialog>
   );
@@ -45,12 +57,12 @@ function QuantityDialog({ price }: { readonly price: string }) {
   const n = Number(typed);
   const isValid = n >= 1 && n <= MAX_TICKETS_PER_BUY;
   const type = (text: string) => /^\d*$/.test(text) && Number(text) <= MAX_LINE_QUANTITY && setTyped(text);
-  const apply = () => isValid && dispatch({ type: 'set_quantity', n });
+  const apply = (isTyped = false) => isValid && dispatch({ type: 'set_quantity', n, isTyped });
   const onKey = (event: KeyboardEvent) => {
     if (event.key !== 'Enter') return;
     // The same key must not go on to sell.
     event.preventDefault();
-    apply();
+    apply(true);
   };
   const field = { label: messages.sell.quantity, typed, value: n, valueText: String(n), onTyped: type, onKey };
   return (
@@ -69,7 +81,7 @@ function QuantityDialog({ price }: { readonly price: string }) {
   );
 }
 
-/** Asks who gets the complimentary tickets of a sale. `suggestion` is the name on its hold. */
+/** Asks who gets the complimentary tickets of a sale. `suggestion` is the name on its hold, or from before its refusal. */
 function GuestDialog({ suggestion }: { readonly suggestion: string }) {
   const [name, setName] = useState(suggestion);
   const guest = name.trim();

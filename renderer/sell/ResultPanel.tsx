@@ -1,4 +1,5 @@
 import { CircleCheckBig, CircleX, CreditCard, Hourglass, Undo2 } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
 import type { ActionView } from '../../shared/api/actions';
 import type { PendingSale } from '../../shared/api/checkout';
 import { describeCommand } from '../../shared/api/commandText';
@@ -9,31 +10,30 @@ import type { SoldItem } from '../../shared/domain/sales';
 import { computeRefund, computeTakings, usesCard } from '../../shared/domain/takings';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { routeQuery, useQuery, useView } from '../api/queries';
-import { newRequestId, useUnwatchedActions } from '../features/actions/useAction';
+import { useUnwatchedActions } from '../features/actions/useAction';
 import { LargeAmount, RefundDue } from '../features/cash/LargeAmount';
 import { AgreementDots, listDots, showsProtocol } from '../features/cluster/AgreementDots';
-import { toast } from '../features/feedback/Toast';
 import { countTickets as countJobTickets, findPrintProgress } from '../features/print-jobs/printStage';
 import { ReceiptButton } from '../features/print-jobs/ReceiptButton';
+import { CancelDialog } from '../features/sold-tickets/CancelDialog';
 import { countLocalStock, isOffline } from '../features/stock/offline';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { ErrorText, inputError, refusalError } from '../ui/errors';
+import { ErrorText, refusalError } from '../ui/errors';
 import { capitalize, formatMoney } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { memo } from '../ui/select';
 import { countTickets } from './cart';
-import { type Checkout, findAskedCard, findSelected } from './checkout/state';
+import { type Checkout, findAskedCard, findSelected, isEmpty } from './checkout/state';
 import { dispatch, useCheckout } from './checkout/store';
 import { EventName } from './EventName';
-import { type CompletedSale, type Pending, reduceCartToAvailable, type SaleState, type Sold } from './saleState';
+import type { CompletedSale, Pending, SaleState, Sold } from './saleState';
 import { findCashPart } from './tender';
 
 interface ResultPanelProps {
   readonly school: string;
   readonly onPrint: (sale: string) => void;
-  readonly onUndo: (sale: string) => void;
   readonly onCancel: (requestId: string) => void;
 }
 
@@ -42,7 +42,11 @@ const editOrder = () => dispatch({ type: 'edit_order' });
 
 /** Shows the progress or outcome of the latest sale, which stays visible until the next sale begins. */
 export function ResultPanel(props: ResultPanelProps) {
-  const { sale, cleared, card } = useCheckout((state) => ({ sale: state.sale, cleared: state.cleared, card: findAskedCard(state)?.state }));
+  const { sale, cleared, card } = useCheckout((state) => ({
+    sale: state.sale,
+    cleared: isEmpty(state.draft) ? state.cleared : null,
+    card: findAskedCard(state)?.state,
+  }));
   // This sale is a colleague's, or was made before a restart. It does not hold up the next one.
   const unwatched = useUnwatchedActions().find(
     ({ command, state }) => sale.kind === 'idle' && command.op === 'buy' && state === 'checking',
@@ -50,7 +54,7 @@ export function ResultPanel(props: ResultPanelProps) {
   const kind = card ? 'asking' : unwatched ? 'checking' : sale.kind;
   return (
     <section
-      className={`result stack result-${kind}`}
+      className={`result stack guards-taps result-${kind}`}
       aria-live="polite"
       aria-label={messages.result.title}
       data-testid="result"
@@ -73,28 +77,30 @@ export function ResultPanel(props: ResultPanelProps) {
 }
 
 function ResultContent({ state, ...props }: ResultPanelProps & { readonly state: SaleState }) {
-  const [currency, isSelling] = useView(({ site, connection }) => [site.currency, connection === 'selling'] as const);
-  const offer = useView(({ events }) => reduceCartToAvailable(state, events));
+  const currency = useView(({ site }) => site.currency);
   const cash = 'pending' in state ? findCashPart(state.pending.order.payment) : 0;
   const cashBack = cash > 0 && (
     <p className="result-next dialog-warning semibold">{messages.payment.cashBack(formatMoney(cash, currency))}</p>
   );
   switch (state.kind) {
     case 'idle':
+    case 'returned':
       return <Idle />;
     case 'selling':
     case 'checking':
     case 'cancelling':
       return <Waiting kind={state.kind} sale={state.pending} onCancel={props.onCancel} />;
     case 'cancelled':
+    case 'refused':
       return (
         <>
-          <ResultHeading icon={Undo2} title={messages.result.refused} />
-          {cashBack || <p>{messages.result.cancelledText}</p>}
+          <ResultHeading icon={'refusal' in state ? CircleX : Undo2} title={messages.result.refused} />
           <Quote sale={state.pending} />
-          <div className="cluster">
-            <Button onClick={ignoreDoubleTap(dismiss)}>{messages.common.ok}</Button>
-            <Button onClick={ignoreDoubleTap(editOrder)}>{messages.result.change}</Button>
+          <p>{'refusal' in state ? <ErrorText error={refusalError(state.refusal)} /> : messages.result.cancelledText}</p>
+          {cashBack}
+          <div className="result-actions">
+            <Button onClick={dismiss}>{messages.common.ok}</Button>
+            <Button onClick={editOrder}>{messages.result.change}</Button>
           </div>
         </>
       );
@@ -110,35 +116,15 @@ function ResultContent({ state, ...props }: ResultPanelProps & { readonly state:
       const { payment, total } = state.sold;
       return (
         <>
-          <ResultHeading icon={Undo2} title={messages.result.undone} />
-          {state.isOwn && total > 0 && <RefundDue refund={computeRefund(payment, total, 0, currency)} currency={currency} />}
+          <ResultHeading icon={Undo2} title={messages.result.undone}>
+            {state.isOwn && total > 0 && <RefundDue refund={computeRefund(payment, total, 0, currency)} currency={currency} />}
+          </ResultHeading>
           {state.isOwn && usesCard(payment) && <p>{messages.payment.onlyIfCharged}</p>}
           <p>{messages.result.undoneText}</p>
           <p className="result-id">{messages.result.sale(state.sold.sale)}</p>
         </>
       );
     }
-    case 'refused':
-      return (
-        <>
-          <ResultHeading icon={CircleX} title={messages.result.refused} />
-          <p>
-            <ErrorText error={refusalError(state.refusal)} />
-          </p>
-          {cashBack}
-          {state.isUnseen && (
-            <Button kind="primary" onClick={dismiss}>
-              {messages.common.ok}
-            </Button>
-          )}
-          {!state.isUnseen && offer !== null && (
-            <Button kind="primary" disabled={!isSelling} onClick={() => dispatch({ type: 'sell_rest', id: newRequestId() })}>
-              {offer.length === 1 ? messages.result.offer(countTickets(offer)) : messages.result.offerSeveral(countTickets(offer))}
-            </Button>
-          )}
-          {!state.isUnseen && <Button onClick={editOrder}>{messages.result.change}</Button>}
-        </>
-      );
   }
 }
 
@@ -188,6 +174,8 @@ function Quote({ sale }: { readonly sale: OpenSale }) {
 
 function Waiting({ kind, sale, onCancel }: Pick<Pending & ResultPanelProps, 'kind' | 'onCancel'> & { readonly sale: OpenSale }) {
   const { result, reserve, demo } = messages;
+  const { id, total } = toQuote(sale);
+  const [askedId, ask] = useState<string | null>(null);
   const hints = useView((view) => ({
     selling: isOffline(view) ? reserve.saving : result.sellingHint,
     checking: isOffline(view) ? reserve.checking : view.isSlowMotion ? demo.slowMotion.waiting : result.checkingText,
@@ -200,7 +188,8 @@ function Waiting({ kind, sale, onCancel }: Pick<Pending & ResultPanelProps, 'kin
       <p>
         {hints[kind]} {kind === 'checking' && usesCard(toQuote(sale)) && messages.payment.notYet}
       </p>
-      {kind === 'checking' && <Button onClick={() => onCancel(toQuote(sale).id)}>{result.cancelSale}</Button>}
+      {kind === 'checking' && <Button onClick={() => ask(id)}>{result.cancelSale}</Button>}
+      {kind === 'checking' && askedId === id && <CancelDialog total={total} onCancel={() => onCancel(id)} onClose={() => ask(null)} />}
     </>
   );
 }
@@ -214,10 +203,8 @@ const SoldDetails = memo(({ sold, school, currency }: { sold: CompletedSale; sch
   const { cash, card, rounding } = computeTakings(sold.payment, sold.total, currency);
   return (
     <>
-      {isLastHere && <p className="result-next dialog-warning semibold">{messages.result.nextElsewhere}</p>}
-      <ResultHeading icon={CircleCheckBig} title={messages.result.sold} />
-      {change > 0 && <LargeAmount testId="change-due" label={messages.result.changeDue} amount={formatMoney(change, currency)} />}
-      <ScrollRegion className="result-details flex-column">
+      <ResultHeading icon={CircleCheckBig} title={messages.result.sold}>
+        {change > 0 && <LargeAmount testId="change-due" label={messages.result.changeDue} amount={formatMoney(change, currency)} />}
         <p className="result-paid numeric">
           {messages.common.total} <strong className="result-total">{formatMoney(sold.total, currency)}</strong> ·{' '}
           <span>
@@ -230,13 +217,18 @@ const SoldDetails = memo(({ sold, school, currency }: { sold: CompletedSale; sch
           <p className="bold">{messages.payment.parts(formatMoney(cash, currency), formatMoney(card, currency))}</p>
         )}
         {change === 0 && rounding !== 0 && <p>{messages.payment.inCash(formatMoney(cash, currency))}</p>}
+      </ResultHeading>
+      {isLastHere && <p className="result-next dialog-warning semibold">{messages.result.nextElsewhere}</p>}
+      <ScrollRegion className="result-details flex-column">
         {sold.packages && <p className="bold">{messages.openSales.what(listPackageCounts(sold))}</p>}
         {sold.items.length === 1 ? (
           <>
-            <p className="result-tickets numeric">{formatTickets(sold.tickets)}</p>
-            <p>{formatCount(sold.items, sold.items[0]!.categoryName)}</p>
-            <p className="note">
+            <p className="semibold">
               <EventName name={events[0]!.name} school={school} />
+            </p>
+            <p className="result-row">
+              <span>{formatCount(sold.items, sold.items[0]!.categoryName)}</span>{' '}
+              <strong className="result-tickets">{formatTickets(sold.tickets)}</strong>
             </p>
           </>
         ) : (
@@ -260,8 +252,7 @@ function Agreement({ sold, kiosksWithSlot }: Sold) {
   );
 }
 
-function SoldActions({ sold, printed, isPrintStarting, onPrint, onUndo }: Sold & ResultPanelProps) {
-  const offline = useView(isOffline);
+function SoldActions({ sold, printed, isPrintStarting, onPrint }: Sold & ResultPanelProps) {
   const select = ({ jobs: allJobs, printers }: Pick<PrintQueueView, 'jobs' | 'printers'>) => {
     const jobs = allJobs.filter((job) => job.sale === sold.sale && job.kind === 'tickets');
     const state = { ticketCount: sold.tickets.length, isIssued: printed, isPrinting: isPrintStarting || jobs.some(isInProgress) };
@@ -286,7 +277,7 @@ function SoldActions({ sold, printed, isPrintStarting, onPrint, onUndo }: Sold &
           {messages.print.receipt}
         </ReceiptButton>
       )}
-      <Button onClick={ignoreDoubleTap(() => (offline ? toast(inputError(() => messages.reserve.notNow)) : onUndo(sold.sale)))}>
+      <Button kind="quiet" className="result-undo" onClick={() => dispatch({ type: 'ask_undo' })}>
         {messages.result.undo}
       </Button>
     </div>
@@ -302,8 +293,8 @@ function SoldItems({ items, name, school }: { items: readonly SoldItem[]; name: 
       </p>
       <ul>
         {groupBy(items, ({ category }) => category).map((group) => (
-          <li key={group[0]!.category} className="strip">
-            <span className="fill">{formatCount(group, group[0]!.categoryName)}</span>{' '}
+          <li key={group[0]!.category} className="result-row">
+            <span>{formatCount(group, group[0]!.categoryName)}</span>{' '}
             <strong>{messages.result.numbers(formatTicketRanges(group.flatMap(({ tickets }) => tickets).sort((a, b) => a - b)))}</strong>
           </li>
         ))}
@@ -317,12 +308,16 @@ function formatTickets(tickets: readonly number[]): string {
   return tickets.length === 1 ? messages.result.ticket(numbers) : messages.result.tickets(numbers);
 }
 
-function ResultHeading({ icon: Icon, title }: { icon: typeof Hourglass; title: string }) {
+/** The tinted top of a result, with the amounts that the clerk acts on. */
+function ResultHeading({ icon: Icon, title, children }: { icon: typeof Hourglass; title: string; children?: ReactNode }) {
   return (
-    <h2 className="result-head flex-row">
-      <Icon className="result-icon" />
-      {title}
-    </h2>
+    <div className="result-top">
+      <h2 className="result-head flex-row">
+        <Icon />
+        {title}
+      </h2>
+      {children}
+    </div>
   );
 }
 

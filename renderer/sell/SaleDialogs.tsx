@@ -10,6 +10,7 @@ import { queryClient, useSaleView, useWholeView } from '../api/queries';
 import { ApprovalDialog } from '../features/actions/ApprovalDialog';
 import { newRequestId } from '../features/actions/useAction';
 import { LargeAmount } from '../features/cash/LargeAmount';
+import { CancelDialog } from '../features/sold-tickets/CancelDialog';
 import { formatSaleTitle, listSaleContents } from '../features/sold-tickets/saleText';
 import { ExcessWarning } from '../features/sold-tickets/TerminalWarning';
 import { ignoreDoubleTap } from '../input/touch';
@@ -72,6 +73,7 @@ function ChargeDialog({ sale, clerk }: { readonly sale: CardSale; readonly clerk
   const texts = messages.payment;
   const money = (cents: number) => formatMoney(cents, currency);
   const [wantsCash, setWantsCash] = useState(false);
+  const [wantsCancel, setWantsCancel] = useState(false);
   const [keypadOpen, setKeypadOpen] = useState(false);
   const [error, setError] = useState<DisplayError | null>(null);
   /** The state in which an answer was given that has no response yet. */
@@ -113,7 +115,7 @@ function ChargeDialog({ sale, clerk }: { readonly sale: CardSale; readonly clerk
     refunded: texts.changedTitle,
   };
   return (
-    <Dialog className="charge-dialog" title={titles[step]} onClose={null}>
+    <Dialog className="charge-dialog guards-taps" title={titles[step]} onClose={null}>
       <p className="charge" ref={text} tabIndex={-1} role="status">
         {card.mayBePaid && (step === 'refunded' || (isTaking && card.isChanged)) && `${texts.checkFirst} `}
         {isTaking && card.isChanged ? texts.changed : isTaking && card.mayBePaid ? texts.mayBePaid[step] : texts.steps[step]}
@@ -144,10 +146,13 @@ function ChargeDialog({ sale, clerk }: { readonly sale: CardSale; readonly clerk
       {step === 'tender' && keypadOpen && (
         <CashDialog kind="cash" {...due} hint={tenderHint} onConfirm={payCash} onClose={() => setKeypadOpen(false)} />
       )}
+      {isTaking && wantsCancel && (
+        <CancelDialog total={owed.cash + owed.card} onCancel={() => void answer(answers.cancel)} onClose={() => setWantsCancel(false)} />
+      )}
       <ErrorLine error={error ?? (step === 'card' && answerRefusal ? refusalError(answerRefusal) : null)} />
       <div className="dialog-actions" key={`${step} ${owed.cash} ${owed.card}`}>
         {isTaking && (
-          <Button className="charge-cancel" onClick={ignoreDoubleTap(() => void answer(answers.cancel))}>
+          <Button className="charge-cancel" onClick={ignoreDoubleTap(() => setWantsCancel(true))}>
             {texts.cancel}
           </Button>
         )}

@@ -1,12 +1,15 @@
 import { useState } from 'react';
+import type { Amounts } from '../../shared/api/actions';
+import { computeRefund } from '../../shared/domain/takings';
 import { useSaleView, useWholeView } from '../api/queries';
+import { OnlineDialog } from '../features/actions/OnlineDialog';
 import { newRequestId, useAction } from '../features/actions/useAction';
-import { showRefundToast } from '../features/cash/LargeAmount';
+import { RefundDue, showRefundToast } from '../features/cash/LargeAmount';
 import { toast } from '../features/feedback/Toast';
 import { VoidDialog } from '../features/sold-tickets/VoidDialog';
 import { useScanUndo } from '../input/useScan';
 import { messages } from '../messages';
-import { isDialogOpen } from '../ui/Dialog';
+import { DialogActions, isDialogOpen } from '../ui/Dialog';
 import { useLayoutEffect } from '../ui/effects';
 import { refusalError } from '../ui/errors';
 import { memo } from '../ui/select';
@@ -20,6 +23,7 @@ import { PriceList } from './PriceList';
 import { QuantityRow } from './QuantityRow';
 import { Questions } from './Questions';
 import { ResultPanel } from './ResultPanel';
+import type { CompletedSale } from './saleState';
 
 interface SellScreenProps {
   readonly onNavigate: (screen: 'events') => void;
@@ -53,7 +57,7 @@ export const SellScreen = memo(({ onNavigate, onPrint }: SellScreenProps) => {
   );
 });
 
-/** A button that Enter has pressed may be gone, such as a line's minus. For this long, a further Enter is still meant for it. */
+/** A button that Enter has pressed may be gone, such as a line's Remove. For this long, a further Enter is still meant for it. */
 const REPEATED_ENTER_MS = 1_000;
 let repeatsEnterUntil = 0;
 
@@ -64,13 +68,17 @@ function onKey(event: KeyboardEvent): void {
   if (key.startsWith('Arrow')) event.preventDefault();
   const isForButton = key === 'Enter' && (isOn('button') || event.timeStamp < repeatsEnterUntil);
   repeatsEnterUntil = isForButton ? event.timeStamp + REPEATED_ENTER_MS : 0;
-  if (key === 'Enter' && !isForButton) dispatch({ type: 'sell', id: newRequestId() });
-  else if (key !== 'Escape' || !event.repeat) dispatch({ type: 'key', key });
+  if (key === 'Enter' && !isForButton) {
+    // The same key must not go on to answer a question about the sale.
+    event.preventDefault();
+    dispatch({ type: 'sell', id: newRequestId() });
+  } else if (key !== 'Escape' || !event.repeat) dispatch({ type: 'key', key });
 }
 
 /** Shows the cart or the last sale. Cancelling and undoing that sale are ordinary actions, which go on while the next cart is filled. */
 function CartOrResult({ onPrint }: Pick<SellScreenProps, 'onPrint'>) {
   const [isCart, currency] = useCheckout((state) => [showsCart(state), state.view.site.currency] as const);
+  const undo = useCheckout(({ question, sale }) => question?.kind === 'undo' && sale.kind === 'sold' && sale.sold);
   const school = useSchool();
   const [cancel, refund] = [useAction(), useAction()];
   /** The sale whose undo needs a reason or a manager. */
@@ -79,8 +87,9 @@ function CartOrResult({ onPrint }: Pick<SellScreenProps, 'onPrint'>) {
     const response = await cancel.run({ op: 'cancel', target });
     if (response?.ok === false) toast(refusalError(response));
   };
-  const onUndo = async (sale: string) => {
-    const response = await refund.run({ op: 'void', sale, undo: true });
+  const onUndo = async (sale: string, expects: Amounts) => {
+    closeQuestion();
+    const response = await refund.run({ op: 'void', sale, undo: true, expects });
     if (response?.ok === false && response.reason !== 'already_void') setSaleToRefund(sale);
     if (!response?.ok || response.op !== 'void') return;
     dispatch({ type: 'undone', sale });
@@ -88,10 +97,38 @@ function CartOrResult({ onPrint }: Pick<SellScreenProps, 'onPrint'>) {
   };
   return (
     <>
-      {isCart ? <CartList school={school} /> : <ResultPanel school={school} onPrint={onPrint} onCancel={onCancel} onUndo={onUndo} />}
+      {isCart ? <CartList school={school} /> : <ResultPanel school={school} onPrint={onPrint} onCancel={onCancel} />}
+      {undo && <UndoDialog sold={undo} currency={currency} onUndo={onUndo} />}
       {cancel.approval || refund.dialog}
       {saleToRefund !== null && <Refund id={saleToRefund} onClose={() => setSaleToRefund(null)} />}
     </>
+  );
+}
+
+const closeQuestion = () => dispatch({ type: 'close_question' });
+
+function UndoDialog({
+  sold,
+  currency,
+  onUndo,
+}: {
+  sold: CompletedSale;
+  currency: string;
+  onUndo: (sale: string, refund: Amounts) => void;
+}) {
+  const { cash, card } = computeRefund(sold.payment, sold.total, 0, currency);
+  return (
+    <OnlineDialog title={messages.result.undoTitle(sold.sale)} className="question" onClose={closeQuestion}>
+      <RefundDue refund={{ cash, card }} currency={currency} isPlanned />
+      <p>{messages.voiding.text}</p>
+      <DialogActions
+        focusClose
+        close={messages.voiding.keep}
+        confirm={messages.result.confirmUndo}
+        danger
+        onConfirm={() => onUndo(sold.sale, { cash, card })}
+      />
+    </OnlineDialog>
   );
 }
 

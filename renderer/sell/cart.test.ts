@@ -7,7 +7,6 @@ import {
   countTicketsByEvent,
   getLineQuantity,
   hasNewPrice,
-  limitCart,
   listShortages,
   toPrice,
   totalPrice,
@@ -70,12 +69,6 @@ describe('a cart', () => {
     expect([totalPrice(repricedCart), hasNewPrice(repricedCart, events)]).toEqual([2400, false]);
     // A line that is no longer on sale does not count as a price change. Selling it is refused anyway.
     expect(hasNewPrice([cart[1]!], events)).toBe(false);
-  });
-
-  it('is reduced to what is left of an event, starting with its last line', () => {
-    expect(limitCart(cart, 'match', 3)).toEqual([cart[0], cart[1], { ...cart[2], n: 1 }]);
-    expect(limitCart(cart, 'match', 1)).toEqual([{ ...cart[0], n: 1 }, cart[1]]);
-    expect(limitCart(cart, 'match', 0)).toEqual([cart[1]]);
   });
 });
 

@@ -21,10 +21,19 @@ export function getLineQuantity(cart: Cart, event: string, category: string): nu
 /**
  * Returns a copy of the cart with a line's quantity set to `n`. If `n` is 0, the line is removed. An existing line keeps its quoted price.
  */
-export function withLine(cart: Cart, price: Omit<CartLine, 'n'>, n: number): Cart {
+export function withLine(cart: Cart, price: Omit<CartLine, 'n'>, n: number, isTyped = price.isTyped ?? false): Cart {
+  const update = (line: typeof price) => markTyped({ ...line, n }, isTyped);
   const isTarget = matchesLine(price.event, price.category);
   if (n === 0) return cart.filter((line) => !isTarget(line));
-  return cart.some(isTarget) ? cart.map((line) => (isTarget(line) ? { ...line, n } : line)) : [...cart, { ...price, n }];
+  return cart.some(isTarget) ? cart.map((line) => (isTarget(line) ? update(line) : line)) : [...cart, update(price)];
+}
+
+/** A typed quantity is confirmed from this number up. */
+const LARGE_QUANTITY = 10;
+
+/** Marks a line whose quantity is large and typed, and takes the mark off any other. */
+export function markTyped({ isTyped: _, ...line }: CartLine, isTyped: boolean): CartLine {
+  return isTyped && line.n >= LARGE_QUANTITY ? { ...line, isTyped } : line;
 }
 
 export function countTickets(cart: Cart): number {
@@ -50,7 +59,7 @@ export function findCategory({ event, category }: Pick<CartLine, 'event' | 'cate
 export function withCurrentPrices(cart: Cart, events: readonly EventWithOffers[]): Cart {
   return cart.map((line) => {
     const offer = findCategory(line, events);
-    return offer === undefined ? line : { ...toPrice(line.event, offer), n: line.n };
+    return offer === undefined ? line : { ...line, ...toPrice(line.event, offer) };
   });
 }
 
@@ -77,17 +86,6 @@ export function hasNewPrice(cart: Cart, events: readonly EventState[]): boolean 
 /** Returns the total in cents, at the prices that the customer was quoted. */
 export function totalPrice(cart: Cart): number {
   return cart.reduce((sum, { n, price }) => sum + n * price, 0);
-}
-
-/** Reduces a cart without packages to at most `limit` tickets of an event. The lines added last are reduced first. */
-export function limitCart(cart: Cart, event: string, limit: number): Cart {
-  let remaining = limit;
-  return cart.flatMap((line) => {
-    if (line.event !== event) return [line];
-    const n = Math.min(line.n, remaining);
-    remaining -= n;
-    return n === 0 ? [] : [{ ...line, n }];
-  });
 }
 
 /** Returns the first event in `events` that has fewer tickets left than the cart needs, or null if there is no shortage. */

@@ -3,11 +3,8 @@ import type { Refusal } from '../../shared/api/responses';
 import type { KioskSummary, SaleView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import type { BuyResponse } from '../../shared/commands/buy';
-import type { EventState } from '../../shared/domain/events';
 import { getReplicationState } from '../features/cluster/AgreementDots';
 import { listValidItems } from '../features/sold-tickets/TicketChoice';
-import { addHoldToStock } from '../features/stock/stock';
-import { type Cart, countTicketsByEvent, limitCart } from './cart';
 
 /** A completed sale as the screen shows it. It is recorded in the log or, if it was made offline, in the kiosk's own ledger. */
 export type CompletedSale = Pick<BuyResponse, 'sale' | 'slot' | 'tickets' | 'items' | 'packages' | 'total' | 'payment' | 'unreported'>;
@@ -16,7 +13,7 @@ export interface Pending {
   /** `checking`: the kiosk retries until the log responds. `cancelling`: the sale may go through until the cancellation is in the log. */
   readonly kind: 'selling' | 'checking' | 'cancelling';
   readonly pending: PendingSale;
-  /** Set if the sale was sent again after a reload. */
+  /** Set if the sale has outlasted a reload or a lock. */
   readonly isResumed?: true;
   /** The refusal that stands unless a manager approves the sale. */
   readonly unapproved?: Refusal;
@@ -43,8 +40,8 @@ export type SaleState =
   | { readonly kind: 'cancelled'; readonly pending: PendingSale }
   /** The last sale has been refunded. With `isOwn`, this clerk has undone it, and must return the money. */
   | { readonly kind: 'undone'; readonly sold: CompletedSale; readonly isOwn?: true }
-  /** `isUnseen`: the clerk was entering the next order, and has to dismiss the refusal before selling that. */
-  | { readonly kind: 'refused'; readonly refusal: Refusal; readonly pending: PendingSale; readonly isUnseen: boolean };
+  /** The order of a `returned` sale is back in the cart. That of a `refused` one is offered, and nothing is sold until the clerk answers. */
+  | { readonly kind: 'refused' | 'returned'; readonly refusal: Refusal; readonly pending: PendingSale };
 
 export const IDLE: SaleState = { kind: 'idle' };
 
@@ -63,24 +60,6 @@ export function findLastSaleId(state: SaleState): string | null {
 
 export function toSold(sold: CompletedSale, isPrintStarting: boolean): Sold {
   return { kind: 'sold', sold, isPrintStarting, printed: false, kiosksWithSlot: [] };
-}
-
-/**
- * After a `not_enough` refusal, returns the cart reduced to the available tickets, or null if there is nothing to offer. A refusal reports
- * the stock of only one event, so for a multi-event order the stock is read from `events`.
- */
-export function reduceCartToAvailable(state: SaleState, events: readonly EventState[]): Cart | null {
-  if (state.kind !== 'refused' || state.refusal.reason !== 'not_enough') return null;
-  const { refusal, pending } = state;
-  if (pending.order.items.some((line) => line.package)) return null;
-  const counts = countTicketsByEvent(pending.order.items);
-  let cart: Cart = pending.order.items;
-  for (const [event, n] of counts) {
-    const remaining =
-      counts.size === 1 ? refusal.remaining : addHoldToStock(events, pending.order.hold).find(({ id }) => id === event)?.remaining;
-    if (remaining !== undefined && remaining < n) cart = limitCart(cart, event, remaining);
-  }
-  return cart.length === 0 || cart === pending.order.items ? null : cart;
 }
 
 /** Converts a `SaleView` to the form that the result panel shows. Refunded tickets are omitted. */

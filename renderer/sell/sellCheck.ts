@@ -81,7 +81,7 @@ export function findDisabledReason(state: Checkout): DisabledReason | null {
   const { session } = view;
   const { event = null } = findSelected(state);
   const hold = findHold(state, draft.hold, cart);
-  if (sale.kind === 'refused' && sale.isUnseen) return 'unseen';
+  if (sale.kind === 'refused') return 'unseen';
   if (sale.kind === 'selling' || sale.kind === 'checking') return sale.kind;
   if (sale.kind === 'cancelling') return 'checking';
   const status = sellingStatus(view);

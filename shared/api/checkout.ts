@@ -11,6 +11,8 @@ const cartLineSchema = z.strictObject({
   /** The id of a category, or that of a package after `PACKAGE_PREFIX`. */
   category: z.string().refine((id) => nameIdSchema.safeParse(toPackageId(id) ?? id).success),
   n: z.int().min(1).max(MAX_LINE_QUANTITY),
+  /** Set for a large quantity from the keyboard. It may have been meant as a banknote, so it is confirmed before it is sold. */
+  isTyped: z.literal(true).optional(),
   /** The unit price quoted to the customer, in cents. */
   price: centsSchema,
   /** For a package: the events that the customer was promised, and how many tickets one package has for each. */

@@ -1,5 +1,5 @@
 import { MAX_LINE_QUANTITY } from '../../../shared/constants';
-import { type Cart, findCategory, getLineQuantity, toPrice, withCurrentPrices, withLine } from '../cart';
+import { type Cart, findCategory, getLineQuantity, listShortages, toPrice, withCurrentPrices, withLine } from '../cart';
 import { IDLE, toPendingSale } from '../saleState';
 import { selectForNextCustomer } from '../selection';
 import { EXACT_CASH, toTender } from '../tender';
@@ -8,7 +8,7 @@ import { type Checkout, type Draft, EMPTY_DRAFT, findHold, findSelected, isEmpty
 
 /** Applies a tap or a key to the draft and the selection. */
 export function edit(state: Checkout, event: Edit): Checkout {
-  const { draft, selection, isTyping, cleared, question, sale } = state;
+  const { draft, selection, cleared, question, sale } = state;
   const count = (price: PriceRef) => getLineQuantity(draft.cart, price.event, price.category);
   switch (event.type) {
     case 'select_event':
@@ -22,13 +22,13 @@ export function edit(state: Checkout, event: Edit): Checkout {
     case 'remove_line':
       return setLine(state, event.price, 0);
     case 'set_quantity':
-      return findSelected(state).n === 0 ? state : setSelectedLine({ ...state, question: null }, event.n);
+      return findSelected(state).n === 0 ? state : setSelectedLine({ ...state, question: null }, event.n, event.isTyped ?? false);
     case 'key':
       return pressKey(state, event.key);
     case 'burst':
-      return { ...state, beforeKeys: { draft, selection, isTyping, cleared, question } };
+      return { ...state, beforeKeys: { draft, selection, cleared, question } };
     case 'scan':
-      return { ...state, ...state.beforeKeys, beforeKeys: null };
+      return { ...state, ...state.beforeKeys, beforeKeys: null, isTyping: false };
     case 'set_tender':
       return draft.cart.length === 0 ? state : withDraft(state, { ...draft, tender: event.tender });
     case 'take_hold':
@@ -38,22 +38,19 @@ export function edit(state: Checkout, event: Edit): Checkout {
     case 'clear':
       return forNextCustomer(discardDraft(state));
     case 'bring_back':
-      return cleared === null ? state : resumeDraft(state, cleared);
+      return cleared === null || !isEmpty(draft) ? state : resumeDraft(state, cleared);
     case 'accept_prices':
       return withDraft(state, { ...draft, cart: withCurrentPrices(draft.cart, state.events) });
-    case 'edit_order': {
-      if (!isEmpty(draft) || (sale.kind !== 'refused' && sale.kind !== 'cancelled')) return state;
-      const { items, hold = null, payment } = sale.pending.order;
-      // A sale that was made and cancelled has used up its hold.
-      const isHeld = sale.kind === 'refused' || findHold(state, hold, items) !== null;
-      return resumeDraft({ ...state, sale: IDLE }, { cart: items, hold: isHeld ? hold : null, tender: toTender(payment) });
-    }
+    case 'edit_order':
+      return returnOrder(state);
     case 'dismiss':
       return toPendingSale(sale) === null ? { ...state, sale: IDLE } : state;
     case 'open_screen':
       return findSelected(state).event?.open === false && draft.cart.length === 0 ? { ...state, selection: null } : state;
     case 'ask':
       return { ...state, question: { kind: event.kind } };
+    case 'ask_undo':
+      return sale.kind === 'sold' && isEmpty(draft) ? { ...state, question: { kind: 'undo', sale: sale.sold.sale } } : state;
     case 'close_question':
       return { ...state, question: null };
   }
@@ -65,6 +62,23 @@ export function forNextCustomer(state: Checkout): Checkout {
   return { ...withDraft(state, EMPTY_DRAFT), selection };
 }
 
+/** Puts a refused or cancelled order back into the cart, and selects the line that is short. A cart that has begun is set aside. */
+export function returnOrder(state: Checkout): Checkout {
+  const { sale, draft } = state;
+  if (sale.kind !== 'refused' && sale.kind !== 'cancelled') return state;
+  const { items: cart, hold = null, payment } = sale.pending.order;
+  // A sale that was made and cancelled has used up its hold.
+  const isHeld = sale.kind === 'refused' || findHold(state, hold, cart) !== null;
+  const next = resumeDraft(state, { cart, hold: isHeld ? hold : null, tender: toTender(payment) });
+  const short = cart.findLast((line) => listShortages(line, cart, state.events).length > 0);
+  return {
+    ...(short ? select(next, short) : next),
+    sale: sale.kind === 'refused' ? { ...sale, kind: 'returned' } : IDLE,
+    cleared: isEmpty(draft) ? state.cleared : draft,
+    beforeKeys: null,
+  };
+}
+
 /** Goes on with an earlier draft, and selects its last line. */
 export function resumeDraft(state: Checkout, draft: Draft): Checkout {
   const line = draft.cart.at(-1);
@@ -72,12 +86,12 @@ export function resumeDraft(state: Checkout, draft: Draft): Checkout {
 }
 
 function withDraft(state: Checkout, draft: Draft): Checkout {
-  return { ...state, draft, isTyping: false, question: null, cleared: isEmpty(draft) ? state.cleared : null };
+  return { ...state, draft, isTyping: false, question: null, cleared: isEmpty(state.draft) && !isEmpty(draft) ? null : state.cleared };
 }
 
 /** Empties the cart without a sale. The last sale's result goes too, or it would reappear as if this cart had been sold. */
 function discardDraft(state: Checkout): Checkout {
-  const cleared = state.draft.cart.length > 0 ? state.draft : state.cleared;
+  const cleared = state.cleared ?? (state.draft.cart.length > 0 ? state.draft : null);
   return withDraft({ ...state, cleared, sale: showsCart(state) ? IDLE : state.sale }, EMPTY_DRAFT);
 }
 
@@ -95,29 +109,29 @@ function selectEvent(state: Checkout, event: string): Checkout {
  * Sets the quantity of one line, and changes no other. When a line goes, the selection and the hold stay, because the clerk may be about to
  * tap another price of the same event.
  */
-function setLine(state: Checkout, price: PriceRef, n: number): Checkout {
+function setLine(state: Checkout, price: PriceRef, n: number, isTyped?: boolean): Checkout {
   const { draft, selection } = state;
   const offer = findCategory(price, state.events);
   const old = draft.cart.find(({ event, category }) => event === price.event && category === price.category);
   const line = old ?? (n > 0 && offer && toPrice(price.event, offer));
   if (!line || n > MAX_LINE_QUANTITY) return state;
-  const next = { ...draft, cart: withLine(draft.cart, line, n) };
+  const next = { ...draft, cart: withLine(draft.cart, line, n, isTyped) };
   if (isEmpty(next)) return discardDraft(state);
   return withDraft(n === 0 && price.event === selection?.event ? { ...state, selection: { ...selection, hadLine: true } } : state, next);
 }
 
-function setSelectedLine(state: Checkout, n: number): Checkout {
+function setSelectedLine(state: Checkout, n: number, isTyped: boolean): Checkout {
   const { event, offer } = findSelected(state);
-  return event && offer ? setLine(state, { event: event.id, category: offer.id }, n) : state;
+  return event && offer ? setLine(state, { event: event.id, category: offer.id }, n, isTyped) : state;
 }
 
 /** Digits and Backspace set the selected line, the arrow keys only select, and Escape empties the cart. */
 function pressKey(state: Checkout, key: string): Checkout {
   const { event, offer, n } = findSelected(state);
   const typed = state.isTyping ? n : 0;
-  if (/^\d$/.test(key)) return { ...setSelectedLine(state, typed * 10 + Number(key)), isTyping: true };
+  if (/^\d$/.test(key)) return { ...setSelectedLine(state, typed * 10 + Number(key), true), isTyping: true };
   if (key === 'Backspace') {
-    const next = setSelectedLine(state, Math.floor(typed / 10));
+    const next = setSelectedLine(state, Math.floor(typed / 10), true);
     // Erasing the only line would reset the payment, and "Card, Backspace, 3" would sell for cash. The next digit replaces the count.
     const losesTender = isEmpty(next.draft) && (state.draft.tender.kind === 'card' || state.draft.tender.given !== null);
     return losesTender ? { ...state, isTyping: false } : { ...next, isTyping: true };

@@ -12,7 +12,7 @@ export type PriceRef = Pick<CartLine, 'event' | 'category'>;
 export type Edit =
   | { readonly type: 'select_event'; readonly event: string }
   | { readonly type: 'select_line' | 'add_one' | 'remove_one' | 'remove_line'; readonly price: PriceRef }
-  | { readonly type: 'set_quantity'; readonly n: number }
+  | { readonly type: 'set_quantity'; readonly n: number; readonly isTyped?: boolean }
   | { readonly type: 'key'; readonly key: string }
   /** A burst of keys begins. With `scan`, it has turned out to be a scanner's. */
   | { readonly type: 'burst' | 'scan' }
@@ -20,7 +20,7 @@ export type Edit =
   | { readonly type: 'take_hold'; readonly event: string; readonly hold: string }
   | { readonly type: 'clear' | 'bring_back' | 'accept_prices' | 'drop_hold' | 'edit_order' | 'dismiss' }
   | { readonly type: 'ask'; readonly kind: 'quantity' | 'cash' }
-  | { readonly type: 'open_screen' | 'close_question' };
+  | { readonly type: 'ask_undo' | 'open_screen' | 'close_question' };
 
 /** The end of something that `clerk` has begun. If they have left meanwhile, it waits for them. Each `id` is a request id. */
 export type Outcome = { readonly clerk: string } & (
@@ -34,9 +34,10 @@ export type Outcome = { readonly clerk: string } & (
 export type CheckoutEvent =
   | Edit
   | Outcome
-  /** *Sell*, or the offer to sell what is left of a refused order. `id` is a new request id. */
-  | { readonly type: 'sell' | 'sell_rest'; readonly id: string }
-  | { readonly type: 'confirm_over_hold' }
+  /** *Sell*. `id` is a new request id. */
+  | { readonly type: 'sell'; readonly id: string }
+  /** Yes to the open question, if it is of this kind. */
+  | { readonly type: 'confirm'; readonly kind: 'typed' | 'over_hold' }
   | { readonly type: 'name_guest'; readonly guest: string }
   /** This clerk's *Undo* has succeeded. */
   | { readonly type: 'undone'; readonly sale: string }

@@ -256,18 +256,11 @@ describe('a sale', () => {
     expect(listEffects(counter).filter((type) => type === 'print')).toHaveLength(1);
   });
 
-  it.each([
-    ['5', makeRefusal('not_enough', { remaining: 3 }), 100, [3]],
-    ['5', makeRefusal('not_enough', { remaining: 0 }), 100, undefined],
-    ['5', makeRefusal('no_majority', { remaining: 3 }), 100, undefined],
-    ['5 ArrowRight 2 ArrowDown 1', makeRefusal('not_enough', { remaining: 6 }), 6, [5, 1, 1]],
-    // Another kiosk has refunded a ticket meanwhile, so there is no smaller order to offer.
-    ['5 ArrowRight 2 ArrowDown 1', makeRefusal('not_enough', { remaining: 6 }), 7, undefined],
-  ])('of %s that is refused is offered with what is left (%#)', (keys, refusal, remaining, counts) => {
-    const counter = new Counter({ events: [{ ...MATCH, remaining }, CUP] });
-    counter.press(...keys.split(' '), 'Enter');
-    counter.respond(refusal);
-    counter.dispatch({ type: 'sell_rest', id: counter.newId() });
-    expect(counter.requests[1]?.order.items.map(({ n }) => n)).toEqual(counts);
+  it('that is refused is back in the cart, with the short line selected', () => {
+    const counter = new Counter({ events: [{ ...MATCH, remaining: 3 }, CUP] });
+    counter.press('5', 'ArrowDown', '1', 'Enter');
+    counter.respond(makeRefusal('not_enough'));
+    counter.press('3', 'Enter');
+    expect(counter.requests[1]?.order.items.map(({ n }) => n)).toEqual([3, 1]);
   });
 });

@@ -6,11 +6,11 @@ import { getDayRange } from '../../../shared/domain/day';
 import { getEventsWithLocalStock } from '../../features/stock/offline';
 import { withPackages } from '../../features/stock/packages';
 import { addHoldToStock, listEventsOnSale } from '../../features/stock/stock';
-import { findLastSaleId, IDLE, toPendingSale, withAgreement } from '../saleState';
+import { findLastSaleId, IDLE, isPending, toPendingSale, withAgreement } from '../saleState';
 import { followCalendar, isMoved } from '../selection';
 import { edit, forNextCustomer, resumeDraft } from './edit';
 import type { CheckoutEvent } from './events';
-import { applyOutcome, cancelCard, followActions, followSale, sell, sellRest, submit } from './sale';
+import { applyOutcome, cancelCard, checkHold, followActions, followSale, sell, submit } from './sale';
 import { type Checkout, type ClerkState, EMPTY_DRAFT, findSelected, isEmpty, listEvents, type Step } from './state';
 
 const NEW_CLERK: ClerkState = {
@@ -36,7 +36,8 @@ export function step(before: Checkout, event: CheckoutEvent): Step {
   const [next, ...effects] = reduce(before, event);
   if (next === before) return [next, ...effects];
   const stocked = next.draft.hold === before.draft.hold ? next : withStock(next);
-  const state = { ...stocked, selection: settleSelection(stocked), sale: withAgreement(next.sale, next.view.kiosks) };
+  const question = next.question?.kind === 'undo' && next.question.sale !== findLastSaleId(next.sale) ? null : next.question;
+  const state = { ...stocked, question, selection: settleSelection(stocked), sale: withAgreement(next.sale, next.view.kiosks) };
   const [pending, lastSaleId] = [toPendingSale(state.sale), findLastSaleId(state.sale)];
   const isSaved =
     state.clerk === before.clerk &&
@@ -64,10 +65,8 @@ function reduce(state: Checkout, event: CheckoutEvent): Step {
       return state.isRestored ? [state] : andThen(restore(state, event.saved), followActions);
     case 'sell':
       return sell(state, event.id);
-    case 'sell_rest':
-      return sellRest(state, event.id);
-    case 'confirm_over_hold':
-      return question?.kind === 'over_hold' ? submit(state, question.pending) : [state];
+    case 'confirm':
+      return question?.kind === event.kind ? (event.kind === 'typed' ? checkHold : submit)(state, question.pending) : [state];
     case 'name_guest':
       if (question?.kind !== 'guest') return [state];
       return submit(state, { ...question.pending, order: { ...question.pending.order, guest: event.guest } });
@@ -125,8 +124,9 @@ function enter(state: Checkout, clerk: string): Step {
   const own = absent.find((other) => other.clerk === clerk);
   if (own === undefined) return [resumeDraft({ ...state, clerk }, draft)];
   const { selection, question, actions, askedCard } = own;
-  // A refund that is named again might be paid again.
-  const sale = own.sale.kind === 'undone' ? IDLE : own.sale;
+  // A refund that is named again might be paid again. A refusal says nothing of a cart that a colleague has changed.
+  const isOutdated = own.sale.kind === 'undone' || (own.sale.kind === 'returned' && own.draft !== draft);
+  const sale = isOutdated ? IDLE : isPending(own.sale) ? { ...own.sale, isResumed: true as const } : own.sale;
   const back = leaveMovedEvent(own, {
     ...state,
     clerk,

@@ -7,32 +7,27 @@ import type { SaleView } from '../../../shared/api/service';
 import { usesCard } from '../../../shared/domain/takings';
 import { invariant } from '../../../shared/invariant';
 import { isOffline } from '../../features/stock/offline';
-import { findCategory, totalPrice } from '../cart';
-import { type CompletedSale, IDLE, isPending, reduceCartToAvailable, stateAfterSaleUpdate, toSold } from '../saleState';
+import { findCategory, markTyped, totalPrice } from '../cart';
+import { type CompletedSale, IDLE, isPending, stateAfterSaleUpdate, toSold } from '../saleState';
 import { findDisabledReason } from '../sellCheck';
-import { findCashPart, toPayment, toTender } from '../tender';
-import { forNextCustomer } from './edit';
+import { findCashPart, toPayment } from '../tender';
+import { forNextCustomer, returnOrder } from './edit';
 import type { Effect, Outcome } from './events';
-import { type Checkout, type Draft, findHold, isEmpty, type Step } from './state';
+import { type Checkout, findHold, isEmpty, type Step } from './state';
 
-function toPending(id: string, { cart, hold, tender }: Draft, guest?: string): PendingSale {
-  const expects = totalPrice(cart);
-  return { id, order: { items: [...cart], payment: toPayment(tender, expects), expects, ...(hold && { hold }), ...(guest && { guest }) } };
-}
-
+/** *Sell*. It may ask three things first, in this order: a typed quantity, more than is held, and the guest of comps. */
 export function sell(state: Checkout, id: string): Step {
   if (state.question !== null || findDisabledReason(state) !== null) return [state];
-  const pending = toPending(id, state.draft);
-  const hold = findHold(state, state.draft.hold, state.draft.cart);
-  return hold !== null && hold.inCart > hold.n ? [{ ...state, question: { kind: 'over_hold', pending } }] : submit(state, pending);
+  const { cart, hold, tender } = state.draft;
+  const [items, expects] = [cart.map((line) => markTyped(line, false)), totalPrice(cart)];
+  const pending = { id, order: { items, payment: toPayment(tender, expects), expects, ...(hold && { hold }) } };
+  return cart.some((line) => line.isTyped) ? [{ ...state, question: { kind: 'typed', pending } }] : checkHold(state, pending);
 }
 
-/** Sells what is left of a refused order, with its payment, hold and guest. */
-export function sellRest(state: Checkout, id: string): Step {
-  const cart = reduceCartToAvailable(state.sale, state.view.events);
-  if (cart === null || state.sale.kind !== 'refused' || !isEmpty(state.draft)) return [state];
-  const { hold = null, payment, guest } = state.sale.pending.order;
-  return submit(state, toPending(id, { cart, hold, tender: toTender(payment) }, guest));
+/** Submits an order, unless it has more than its hold. */
+export function checkHold(state: Checkout, pending: PendingSale): Step {
+  const hold = findHold(state, state.draft.hold, state.draft.cart);
+  return hold !== null && hold.inCart > hold.n ? [{ ...state, question: { kind: 'over_hold', pending } }] : submit(state, pending);
 }
 
 /** Sends an order, unless its comps still lack their guest. The cart is emptied in the same step, so a second tap sells nothing. */
@@ -44,7 +39,7 @@ export function submit(state: Checkout, pending: PendingSale): Step {
   // A result that a colleague has seen is no longer the last sale.
   const absent = state.absent.map((other) => ('sold' in other.sale ? { ...other, sale: IDLE } : other));
   return [
-    { ...forNextCustomer(state), absent, beforeKeys: null, cleared: null, sale: { kind: 'selling', pending } },
+    { ...forNextCustomer(state), absent, beforeKeys: null, sale: { kind: 'selling', pending } },
     { type: 'send', pending },
   ];
 }
@@ -69,8 +64,8 @@ export function applyOutcome(state: Checkout, outcome: Outcome, isLate: boolean)
       return applyResponse(state, outcome.id, outcome.response, isLate);
     case 'card_paid': {
       const [next, ...effects] = complete(state, outcome.sold, isLate);
-      // A late card sale must not hide the next customer's sale.
-      return [isPending(sale) ? state : next, ...effects];
+      // A late card sale must not hide the next customer's sale, or its refusal.
+      return [isPending(sale) || sale.kind === 'refused' ? state : next, ...effects];
     }
     case 'card_cancelled':
       return [
@@ -86,16 +81,19 @@ function applyResponse(state: Checkout, id: string, response: Response, isLate: 
   if (!isPending(sale) || sale.pending.id !== id) return [state];
   const { pending } = sale;
   const acknowledge: Effect = { type: 'acknowledge', id, wasDelayed: sale.kind !== 'selling' && !isLate };
+  const hasWaited = isLate || sale.isResumed || sale.kind !== 'selling';
   if (response.ok) {
     invariant(response.op === 'buy', `the response to a buy is that of a ${response.op}`);
     // The outbox keeps a card sale as its question, and the screen shows the sale once it is paid.
     if (usesCard(response.payment)) return [{ ...state, sale: { kind: 'idle', unpaid: pending } }];
-    return [...complete(state, response, isLate || sale.isResumed || sale.kind !== 'selling'), acknowledge];
+    return [...complete(state, response, hasWaited), acknowledge];
   }
   if (response.needs !== undefined && sale.unapproved === undefined) return [{ ...state, sale: { ...sale, unapproved: response } }];
   if (response.reason === 'cancelled') return [{ ...state, sale: { kind: 'cancelled', pending } }, acknowledge];
+  const refused: Checkout = { ...state, sale: { kind: 'refused', refusal: response, pending } };
   return [
-    { ...state, sale: { kind: 'refused', refusal: response, pending, isUnseen: !isEmpty(state.draft) } },
+    // After a wait the customer may have left, and the next one must not get their order.
+    hasWaited || !isEmpty(state.draft) ? refused : returnOrder(refused),
     { type: 'sound', sound: 'refused' },
     { type: 'show_refusal', refusal: response },
     acknowledge,

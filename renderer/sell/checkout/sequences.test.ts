@@ -8,6 +8,7 @@ import type { ClerkView } from '../../../shared/domain/clerks';
 import { byDepth } from '../../../shared/testing/depth';
 import { slowIt } from '../../../shared/testing/slow';
 import { ANN, BEN } from '../../testing/fixtures';
+import { findLastSaleId, toPendingSale } from '../saleState';
 import { EXACT_CASH, type Tender } from '../tender';
 import { Counter } from '../testing/counter';
 import { CUP, HOLD, MATCH, makeRefusal } from '../testing/fixtures';
@@ -22,18 +23,36 @@ const TENDERS: readonly Tender[] = [{ kind: 'card', cash: 0 }, { kind: 'card', c
 const PRICES = new Map([MATCH, CUP].flatMap(({ id, categories }) => categories.map((price) => [`${id}/${price.id}`, price.price])));
 
 const pick = <T>(list: readonly T[], n: number) => list[n % list.length]!;
-const newCustomer = () => ({ counts: new Map<string, number>(), tender: EXACT_CASH, hold: null as string | null });
+const newCustomer = () => ({
+  counts: new Map<string, number>(),
+  typedPrices: new Set<string>(),
+  tender: EXACT_CASH,
+  hold: null as string | null,
+});
+type Customer = ReturnType<typeof newCustomer>;
 
 /** What a clerk expects of the cart, written without the reducer's help. Each step takes a number, which picks one of its variants. */
 function playEvening(steps: readonly (readonly [string, number])[], reducer: typeof step): void {
   const counter = new Counter({}, reducer);
   let [customer, typed] = [newCustomer(), ''];
+  /** The customer of each request. */
+  const orders = new Map<string, Customer>();
+  /** The request that has just been sent, until it has to wait. */
+  let promptId: string | null = null;
+  /** The customer whom *Bring the cart back* offers. */
+  let waiting: Customer | null = null;
+  const confirmedIds = new Set<string>();
+  const hasBegun = () => customer.counts.size > 0 || customer.hold !== null;
   const listLines = () => [...customer.counts].map(([price, n]) => `${n} ${price}`);
   const setCount = (price: string, n: number) => {
     if (n > 999) return;
+    const before = { ...structuredClone(customer), tender: customer.tender };
+    if (n > 0 && !hasBegun()) waiting = null;
+    if (n < 10) customer.typedPrices.delete(price);
     if (n > 0) customer.counts.set(price, n);
     else customer.counts.delete(price);
-    if (customer.counts.size === 0 && customer.hold === null) customer = newCustomer();
+    if (!hasBegun() && before.counts.size > 0) waiting ??= before;
+    if (!hasBegun()) customer = newCustomer();
     typed = '';
   };
   const tapLine = (type: 'add_one' | 'remove_one' | 'remove_line', price: string | undefined, change: (n: number) => number) => {
@@ -68,6 +87,7 @@ function playEvening(steps: readonly (readonly [string, number])[], reducer: typ
     },
     digit(n) {
       const next = typed + (n % 3);
+      if (Number(next) >= 10) customer.typedPrices.add(counter.selected);
       setCount(counter.selected, Number(next));
       if (Number(next) <= 999) typed = next;
       counter.press(String(n % 3));
@@ -93,6 +113,7 @@ function playEvening(steps: readonly (readonly [string, number])[], reducer: typ
       );
       counter.dispatch({ type: 'scan' });
       assert.equal(counter.selected, before, 'a scan has changed the selection');
+      typed = '';
     },
     tender(n) {
       counter.dispatch({ type: 'set_tender', tender: pick(TENDERS, n) });
@@ -101,56 +122,89 @@ function playEvening(steps: readonly (readonly [string, number])[], reducer: typ
     hold() {
       counter.dispatch({ type: 'take_hold', event: MATCH.id, hold: HOLD.id });
       if (customer.hold !== null && customer.counts.size > 0) return;
+      if (!hasBegun()) waiting = null;
       [customer.hold, customer.tender, typed] = [HOLD.id, EXACT_CASH, ''];
       setCount('match/adult', (customer.counts.get('match/adult') ?? 0) + HOLD.n);
     },
     clear(n) {
       counter.press('Escape');
-      typed = '';
-      if (n % 2 === 0 && customer.counts.size > 0) counter.dispatch({ type: 'bring_back' });
-      else customer = newCustomer();
+      if (customer.counts.size > 0) waiting ??= customer;
+      [customer, typed] = [newCustomer(), ''];
+      if (n % 2 === 0) inputs.bringBack!(n);
+    },
+    bringBack() {
+      counter.dispatch({ type: 'bring_back' });
+      if (waiting !== null && !hasBegun()) [customer, waiting, typed] = [waiting, null, ''];
+    },
+    editOrder() {
+      const { sale } = counter.state;
+      if (sale.kind !== 'refused') return;
+      counter.dispatch({ type: 'edit_order' });
+      [customer, waiting, typed] = [orders.get(sale.pending.id)!, hasBegun() ? customer : waiting, ''];
+    },
+    undo() {
+      const [{ sale }, effectCount] = [counter.state, counter.effects.length];
+      if (sale.kind !== 'sold' || hasBegun()) return;
+      counter.dispatch({ type: 'ask_undo' });
+      counter.press('Enter');
+      assert.deepEqual([counter.state.question?.kind, counter.effects.length], ['undo', effectCount], 'Undo does not ask');
     },
     sell(n) {
       const [count, wasShown, question] = [counter.requests.length, showsCart(counter.state), counter.state.question?.kind];
+      const asked = counter.state.question;
+      const isEnter = n % 5 === 0 || !(question === 'guest' || question === 'typed' || question === 'over_hold');
       // Every tap may be a double tap.
       for (let tap = 0; tap <= n % 2; tap += 1)
-        if (question === undefined) counter.press('Enter');
-        else counter.dispatch(question === 'guest' ? { type: 'name_guest', guest: 'Kim' } : { type: 'confirm_over_hold' });
+        if (isEnter) counter.press('Enter');
+        else counter.dispatch(question === 'guest' ? { type: 'name_guest', guest: 'Kim' } : { type: 'confirm', kind: question as 'typed' });
+      if (!isEnter && asked?.kind === 'typed') confirmedIds.add(asked.pending.id);
       if (counter.requests.length === count) return;
-      const { order } = counter.requests[count]!;
+      const { id, order } = counter.requests[count]!;
+      assert.equal(confirmedIds.has(id), customer.typedPrices.size > 0, 'a typed quantity is not confirmed');
+      orders.set(id, { ...customer, typedPrices: new Set(), ...(order.expects === 0 && { tender: EXACT_CASH }) });
       expectOrder(order);
       const matchCount = order.items.reduce((sum, line) => sum + (line.event === MATCH.id ? line.n : 0), 0);
       assert(wasShown && (question || !order.hold || matchCount <= HOLD.n), 'a sale was not shown, or not confirmed');
       assert.equal(order.guest, customer.counts.has('match/guest') ? 'Kim' : undefined);
       assert.match(counter.selected, /adult$/, 'the price passes to the next customer');
-      [customer, typed, saleCount] = [newCustomer(), '', saleCount + 1];
+      [customer, typed, saleCount, promptId] = [newCustomer(), '', saleCount + 1, id];
     },
     dismiss: () => counter.dispatch({ type: 'dismiss' }),
     approve: () => counter.approveCard(),
     messages: (n) => counter.readMessages(n % 2 === 0),
   };
   const events: Record<string, (n: number) => void> = {
-    respond: (n) =>
-      counter.respond(pick([undefined, undefined, undefined, makeRefusal('sold_out'), makeRefusal('cancelled')], n), -(n % 2)),
+    respond(n) {
+      const request = counter.requests.filter(({ response }) => response === null).at(-(n % 2));
+      const reason = pick([undefined, undefined, 'sold_out', 'price_changed', 'cancelled'] as const, n);
+      const { sale } = counter.state;
+      counter.respond(reason && makeRefusal(reason), -(n % 2));
+      if (!reason || reason === 'cancelled' || !request || toPendingSale(sale)?.id !== request.id) return;
+      if (request.id === promptId && sale.kind === 'selling' && !hasBegun()) [customer, typed] = [orders.get(request.id)!, ''];
+      else assert.equal(counter.state.sale.kind, 'refused', 'an order that has waited is not offered');
+    },
     view: (n) => counter.show({ applied: n }),
     clerk(n) {
       const clerk = pick([ANN, BEN, ...Object.values(CLERKS)], n);
-      if (clerk !== counter.clerk) typed = '';
+      if (clerk !== counter.clerk) [typed, promptId, waiting] = ['', null, null];
       counter.signIn(clerk);
     },
     reload() {
       counter.reload();
-      typed = '';
+      [typed, promptId, waiting] = ['', null, null];
     },
   };
 
   let saleCount = 0;
   for (const [name, n] of steps) {
+    const wasOffered = counter.state.sale.kind === 'refused' && !['dismiss', 'editOrder', 'clerk', 'reload'].includes(name);
     if (name in events) events[name]!(n);
     else if (counter.state.clerk !== null) inputs[name]!(n);
     assert.equal(counter.requests.length, saleCount, 'something is sold without a tap on Sell');
     if (counter.state.clerk === null) continue;
-    const { draft, sale } = counter.state;
+    const { draft, sale, question } = counter.state;
+    assert(!wasOffered || (sale.kind === 'refused' && !showsCart(counter.state)), 'an offered order is lost');
+    assert(question?.kind !== 'undo' || question.sale === findLastSaleId(sale), 'Undo asks about another sale');
     assert.deepEqual([counter.lines, draft.tender, draft.hold], [listLines(), customer.tender, customer.hold], 'the cart is wrong');
     const request = counter.requests.find(({ id }) => 'pending' in sale && id === sale.pending.id);
     assert(request === undefined || request.clerk === counter.state.clerk, 'a colleague’s sale is shown');
@@ -163,8 +217,22 @@ function playEvening(steps: readonly (readonly [string, number])[], reducer: typ
   for (const { response, printCount } of counter.requests) assert.equal(printCount, Number(response!.ok), 'a sale does not print once');
 }
 
-const WEIGHTS = { price: 6, sell: 6, clerk: 5, respond: 4, tender: 2, digit: 2, arrow: 2, messages: 2 };
-const RARE = ['minus', 'remove', 'quantity', 'scan', 'hold', 'clear', 'dismiss', 'approve', 'view', 'reload'];
+const WEIGHTS = { price: 6, sell: 8, clerk: 5, respond: 5, tender: 2, digit: 4, arrow: 2, messages: 2 };
+const RARE = [
+  'minus',
+  'remove',
+  'quantity',
+  'scan',
+  'hold',
+  'clear',
+  'bringBack',
+  'editOrder',
+  'undo',
+  'dismiss',
+  'approve',
+  'view',
+  'reload',
+];
 const names = [...Object.entries(WEIGHTS).flatMap(([name, weight]) => Array<string>(weight).fill(name)), ...RARE];
 const evenings = fc.array(fc.noBias(fc.tuple(fc.constantFrom(...names), fc.nat(59))), { maxLength: 120, size: 'max' });
 
@@ -176,6 +244,21 @@ it('what is shown is sold once and prints once, and nothing passes to the next c
 });
 
 const BROKEN: [name: string, error: string, reducer: typeof step][] = [
+  [
+    'Enter confirms',
+    'is not confirmed',
+    (state, event) => step(state, event.type === 'sell' && state.question ? { type: 'confirm', kind: 'typed' } : event),
+  ],
+  [
+    'a number goes on after a scan',
+    'the cart is wrong',
+    (state, event) => (event.type === 'scan' ? [{ ...step(state, event)[0], isTyping: true }] : step(state, event)),
+  ],
+  [
+    'a price hides a refusal',
+    'an offered order is lost',
+    (state, event) => step(event.type === 'add_one' ? step(state, { type: 'dismiss' })[0] : state, event),
+  ],
   [
     'the next customer inherits the tender',
     'the cart is wrong',

@@ -27,14 +27,15 @@ export interface ClerkState {
   readonly selection: Selection | null;
   /** Whether the next digit is appended. Tapping 4 and then typing 2 gives 2, not 42. */
   readonly isTyping: boolean;
-  /** The draft that was cleared, until there is another one. */
+  /** The draft that was cleared, or that has made way for a refused order. It is kept until a new one begins. */
   readonly cleared: Draft | null;
   /** What to return to if the latest keys turn out to be a scanner's. */
-  readonly beforeKeys: Pick<Checkout, 'draft' | 'selection' | 'isTyping' | 'cleared' | 'question'> | null;
-  /** The open dialog. It is about the draft, so any change of that closes it. */
+  readonly beforeKeys: Pick<Checkout, 'draft' | 'selection' | 'cleared' | 'question'> | null;
+  /** The open dialog. Any change of the draft closes it. */
   readonly question:
     | { readonly kind: 'quantity' | 'cash' }
-    | { readonly kind: 'over_hold' | 'guest'; readonly pending: PendingSale }
+    | { readonly kind: 'undo'; readonly sale: string }
+    | { readonly kind: 'typed' | 'over_hold' | 'guest'; readonly pending: PendingSale }
     | null;
   readonly sale: SaleState;
   /** The delayed actions and unpaid card sales, which the main process owns. */
@@ -107,5 +108,5 @@ export function isEmpty({ cart, hold }: Draft): boolean {
 
 /** Whether the screen shows the cart. Otherwise it shows the last sale. */
 export function showsCart({ draft, sale }: Checkout): boolean {
-  return !isEmpty(draft) && toPendingSale(sale) === null && !(sale.kind === 'refused' && sale.isUnseen);
+  return !isEmpty(draft) && toPendingSale(sale) === null && sale.kind !== 'refused';
 }
