@@ -28,7 +28,7 @@ test.use({ site: SEASON_ARGS });
 /** Returns the bounding boxes of the keys, the Sell button and the panels around them. */
 function readLayout(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
-    const selectors = '.events, .categories, .key, .counter, .payment, .payment-kind, .checkout-amount, .sell-button';
+    const selectors = '.events, .choose, .key, .counter, .payment, .payment-kind, .checkout-amount, .sell-button';
     const parts = [...document.querySelectorAll(selectors)].filter((part) => part.checkVisibility());
     return parts.map((part) => {
       // The amount's width depends on its digits, so its right edge is recorded instead of its left edge and width.

@@ -227,7 +227,7 @@ const SoldDetails = memo(({ sold, school, currency }: { sold: CompletedSale; sch
               <EventName name={events[0]!.name} school={school} />
             </p>
             <p className="result-row">
-              <span>{formatCount(sold.items, sold.items[0]!.categoryName)}</span>{' '}
+              <span className="fill">{formatCount(sold.items, sold.items[0]!.categoryName)}</span>{' '}
               <strong className="result-tickets">{formatTickets(sold.tickets)}</strong>
             </p>
           </>
@@ -294,7 +294,7 @@ function SoldItems({ items, name, school }: { items: readonly SoldItem[]; name: 
       <ul>
         {groupBy(items, ({ category }) => category).map((group) => (
           <li key={group[0]!.category} className="result-row">
-            <span>{formatCount(group, group[0]!.categoryName)}</span>{' '}
+            <span className="fill">{formatCount(group, group[0]!.categoryName)}</span>{' '}
             <strong>{messages.result.numbers(formatTicketRanges(group.flatMap(({ tickets }) => tickets).sort((a, b) => a - b)))}</strong>
           </li>
         ))}
