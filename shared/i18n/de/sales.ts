@@ -81,7 +81,7 @@ export const voiding: Catalogue['voiding'] = {
       : `${n} dieser Tickets sind entwertet. Die Leitung muss die Erstattung genehmigen, und ihre Plätze bleiben belegt.`,
   chooseTickets: 'Tickets wählen',
   chooseReason: 'Grund wählen',
-  keep: 'Nicht erstatten',
+  keep: 'Verkauf behalten',
   confirm: 'Verkauf erstatten',
   confirmPartial: (n) => `${formatTicketCount(n)} erstatten`,
 };
