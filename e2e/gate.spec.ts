@@ -9,16 +9,20 @@ import { buildCalendar, buildGame } from '../shared/testing/calendar';
 import { expect, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
 import { call, execute, executeOk } from './helpers/api';
+import { runClientCommand } from './helpers/books';
 import {
+  button,
   enterPin,
   goToScreen,
   lockScreen,
   openKioskWithShift,
   press,
   resize,
+  resultPanel,
   SCREEN_NAMES,
   scanBarcode,
   scanWithGermanLayout,
+  sellAndDismiss,
   setUpManager,
   signIn,
   signOut,
@@ -118,6 +122,58 @@ test('at a doubleheader the gate admits for the game that is on, and no scan goe
   await page.getByLabel('Entry for').selectOption('men');
   await scanBarcode(page, evening[1]);
   await expect(verdict).toContainText('Checked in');
+});
+
+test('Check in on a sale’s result gives the same books as scanning, also when cut off', async ({ cluster }) => {
+  const { app, page } = await cluster.openSite(1);
+  await setUpManager(page, 'Maria', '4711');
+  const result = resultPanel(page);
+  const countUnprinted = async () => (await call(page, 'openSales')).unprinted.length;
+  const categories = [{ id: 'student', name: 'Student', price: 500, checkId: true }];
+  const admitters = {
+    async scanned(sale: string) {
+      for (const { code } of await call(page, 'tickets', sale)) await executeOk(page, { op: 'admit', code });
+    },
+    async tapped() {
+      await expect(result).toContainText('Student: check ID');
+      await button(result, 'Check in').dblclick();
+      await expect(result).toContainText('No need to print');
+      await expect.poll(countUnprinted).toBe(0);
+      await auditSizes(app, page, 'checked-in');
+      await press(result, 'Undo check-in');
+      await expect.poll(countUnprinted).toBe(1);
+      await press(result, 'Check in');
+    },
+  };
+  const books: string[] = [];
+  for (const [id, admit] of Object.entries(admitters)) {
+    await executeOk(page, {
+      op: 'event',
+      action: { kind: 'create', event: { id, name: id, capacity: 99, categories, starts: inHours(0) } },
+    });
+    await runClientCommand(cluster, 1, `event change ${id} --keep 5`);
+    await executeOk(page, { op: 'shift', action: { kind: 'open', float: 0 } });
+    await expect.poll(async () => (await call(page, 'view')).reserve?.left).toContainEqual({ event: id, n: 5 });
+    for (const isCutOff of [false, true]) {
+      if (isCutOff) for (const kiosk of [2, 3]) cluster.signal(kiosk, 'SIGSTOP');
+      await expect.poll(async () => (await call(page, 'view')).reserve?.alone).toBe(isCutOff);
+      await sellAndDismiss(page, 3, id);
+      await admit((await call(page, 'checkout')).lastSaleId!);
+      await expect(result).toContainText('Checked in');
+      await expect.poll(countUnprinted).toBe(0);
+    }
+    for (const kiosk of [2, 3]) cluster.signal(kiosk, 'SIGCONT');
+    await expect.poll(async () => (await call(page, 'view')).reserve).toMatchObject({ alone: false, unreported: [], scans: 0 });
+    await executeOk(page, { op: 'shift', action: { kind: 'close', counted: 3_000 } });
+    const report = await call(page, 'shiftReport', books.length + 1);
+    const attendance = await call(page, 'attendance', id);
+    expect([report, attendance]).toMatchObject([{ expected: 3_000 }, { sold: 6, admitted: 6, inside: 6 }]);
+    const withoutWhen = (key: string, value: unknown) =>
+      /^(shift|z|slot|at|openedAt|openedSlot|lastCount|starts|quarters)$/.test(key) ? undefined : value;
+    books.push(JSON.stringify([report, attendance], withoutWhen, 1).replaceAll(id, 'game'));
+  }
+  expect(books[1]).toBe(books[0]);
+  expect([(await call(page, 'actions')).actions, await countUnprinted()]).toEqual([[], 0]);
 });
 
 test('the gate admits the codes and cards of guest lists, and a bank card leaves no trace', async ({ soloSite }) => {

@@ -225,9 +225,15 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   await tapDuringStall(cluster, button(page, 'Replace and print 1 ticket'), text('Ticket 1 has a new code.'));
   await tapDuringStall(cluster, await fillRefundDialog(page), refundNotice('$36.00'));
 
+  await execute(page, { op: 'event', action: { kind: 'change', event: 'match', starts: new Date().toISOString() } });
+  await goToScreen(page, 'Sell');
+  await sell(page, 1);
+  await button(page, 'Later').click();
+  await tapDuringStall(cluster, button(page, 'Check in'), button(page, 'Undo check-in'), resultPanel(page).getByText('Checking'));
+
   await goToScreen(page, 'Shift');
   await button(page, 'Count and close').click();
-  await typeAmount(page, 'Other amount', 15_000);
+  await typeAmount(page, 'Other amount', 16_200);
   await tapDuringStall(cluster, button(page, 'Close the shift'), report('Difference$0.00'));
 });
 

@@ -165,7 +165,7 @@ export class Engine {
 
   /** Returns a sale from this kiosk's ledger or from the log, or null if neither has it. */
   findSale(id: string): SaleView | null {
-    return this.escrow.ledger.view(id) ?? this.application.sale(id);
+    return this.escrow.ledger.view(id);
   }
 
   /** Returns this kiosk's open shift, or null. A shift that was opened offline has the number 0 until it is reported. */

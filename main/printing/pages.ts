@@ -1,6 +1,7 @@
 import type { TicketPreview } from '../../shared/api/ipc';
 import type { PrintJob } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
+import { isUsedUp } from '../../shared/api/unprinted';
 import {
   chooseSheetSize,
   DOTS_PER_MM,
@@ -63,6 +64,7 @@ export function renderTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwn
         copy,
         isOriginalAtOtherKiosk,
         isPrinted: item.confirmed[ticketIndex] ?? false,
+        ...(isUsedUp(item, ticketIndex) && { isUsedUp: true as const }),
         svg: drawSlip(layOutTicket({ sale, item, number, code, copyNumber: copy }, deps)),
       };
     }),

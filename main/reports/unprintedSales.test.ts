@@ -1,6 +1,8 @@
 import { describe, expect, it, vi } from 'vitest';
+import { listUnprintedTickets } from '../../shared/api/unprinted';
 import type { Command } from '../../shared/commands';
 import { MAX_LISTED_UNPRINTED_SALES } from '../../shared/constants';
+import type { CommandRecord } from '../log/ledger';
 import { Ledger, Tickets } from '../tickets';
 import { applyOne, bootstrapSite, buy, event } from '../tickets/fixtures';
 import { UnprintedSales } from './unprintedSales';
@@ -42,6 +44,25 @@ describe('unprinted sales', () => {
     apply({ op: 'void', sale: voidedSale });
     apply({ op: 'event', action: { kind: 'cancel', event: 'gala' } });
     expect(listSales()).toEqual([mixedSale, halfPrintedSale]);
+  });
+
+  it.each(['in the log', 'offline'])('leave out tickets that are checked in %s, until that is undone or they admit again', (where) => {
+    const { engine, apply, sell, listSales } = openSite();
+    const [sale, { ledger }] = [sell(1), engine.escrow];
+    const isListed = () => {
+      expect(listUnprintedTickets(ledger.view(sale)!).length > 0).toBe(listSales().includes(sale));
+      return listSales().includes(sale);
+    };
+    const scan = (action: 'in' | 'undo', number: number) => {
+      const fields = { op: 'admit', action, sale, event: 'match', number, gate: 'match', kiosk: 1, clerk: 'operator', at: 0 } as const;
+      if (where === 'in the log') apply(fields);
+      else ledger.add(ledger.planCommand({ ...fields, requestId: `s${ledger.length}`, issued: 2 }, 0, []) as CommandRecord);
+      return isListed();
+    };
+    const change = (action: object) => apply({ op: 'event', action: { event: 'match', ...action } }) && isListed();
+    expect([scan('in', 1), scan('in', 2), scan('undo', 1), scan('in', 1)]).toEqual([true, false, true, false]);
+    expect([true, false].map((reentry) => change({ kind: 'change', reentry }))).toEqual([true, false]);
+    if (where === 'in the log') expect(change({ kind: 'revalidate' })).toBe(true);
   });
 
   it('are found in a snapshot', () => {

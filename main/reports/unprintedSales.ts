@@ -14,6 +14,12 @@ const INITIAL_SCAN_SALES_MAX = 20_000;
 export class UnprintedSales {
   /** Maps each kiosk to the row numbers of its sales that were unprinted when last checked, oldest first. */
   private readonly rows = new Map<KioskId, number[]>();
+  /** The sales that are left out only because their guests are checked in, by id. They are checked again when that may have changed. */
+  private readonly checkedIn = new Map<string, { readonly kiosk: KioskId; readonly row: number }>();
+  /** Names the events whose used tickets admit again, or have been made valid again. */
+  private entryRules = '';
+  private nextScan = 0;
+  private ledgerLength = 0;
   private indexedState: Tickets | null = null;
   private nextRow = 0;
   private nextReplacement = 0;
@@ -23,7 +29,8 @@ export class UnprintedSales {
   /** Returns the newest unprinted sales of each kiosk, newest first. The call is cheap, because it reads only indexed and new sales. */
   list(): readonly SaleRef[] {
     this.catchUp();
-    const sales = new Map([...this.rows.values()].flatMap((rows) => this.findNewest(rows)).map((sale) => [sale.row, sale]));
+    this.followGates();
+    const sales = new Map([...this.rows].flatMap(([kiosk, rows]) => this.findNewest(kiosk, rows)).map((sale) => [sale.row, sale]));
     // If a ticket was replaced, assign the sale to the kiosk that made the replacement, because that kiosk should print it.
     return [...sales.values()]
       .sort((a, b) => b.row - a.row)
@@ -34,11 +41,14 @@ export class UnprintedSales {
    * Returns the newest unprinted sales in `rows`, and removes any sales it finds there that no longer need printing. `catchUp` adds a sale
    * back if one of its tickets is replaced later.
    */
-  private findNewest(rows: number[]) {
+  private findNewest(kiosk: KioskId, rows: number[]) {
+    const { ledger } = this.engine.escrow;
     const sales = [];
     while (rows.length > 0 && sales.length < MAX_LISTED_UNPRINTED_SALES) {
       const sale = this.engine.tickets.sales.read(rows.pop()!);
-      if (needsPrinting({ ...sale, ...this.engine.escrow.ledger.findPrintState(formatSaleId(sale)) })) sales.push(sale);
+      const marked = { ...sale, ...ledger.findPrintState(formatSaleId(sale)) };
+      if (needsPrinting(marked, (ticketIndex) => ledger.findEntry(sale, ticketIndex) !== null)) sales.push(sale);
+      else if (needsPrinting(marked, () => false)) this.checkedIn.set(formatSaleId(sale), { kiosk, row: sale.row });
     }
     rows.push(...sales.map(({ row }) => row).reverse());
     return sales;
@@ -51,6 +61,8 @@ export class UnprintedSales {
     if (tickets !== this.indexedState) {
       this.indexedState = tickets;
       this.rows.clear();
+      this.checkedIn.clear();
+      this.nextScan = tickets.scans.count;
       this.nextReplacement = 0;
       this.nextRow = Math.max(sales.first, sales.count - INITIAL_SCAN_SALES_MAX);
     }
@@ -60,6 +72,28 @@ export class UnprintedSales {
     }
     for (const { kiosk, row } of sales.replacements.slice(this.nextReplacement)) this.add(kiosk, row);
     this.nextReplacement = sales.replacements.length;
+  }
+
+  /** Puts back the checked-in sales whose tickets may admit again. */
+  private followGates(): void {
+    const [{ scans, inventory }, { ledger }] = [this.engine.tickets, this.engine.escrow];
+    const entryRules = inventory.pools
+      .flatMap(({ spec, revalidation }) => (spec.reentry || revalidation ? [spec.id, spec.reentry, revalidation?.round] : []))
+      .join();
+    if (this.checkedIn.size > 0) {
+      if (entryRules !== this.entryRules) for (const [id] of [...this.checkedIn].sort(([, a], [, b]) => a.row - b.row)) this.putBack(id);
+      for (let row = this.nextScan; row < scans.count; row += 1) this.putBack(scans.read(row).ticket.sale);
+      if (ledger.length !== this.ledgerLength)
+        for (const command of ledger.unreportedCommands())
+          if (command.op === 'admit' && command.action === 'undo') this.putBack(command.sale);
+    }
+    [this.entryRules, this.nextScan, this.ledgerLength] = [entryRules, scans.count, ledger.length];
+  }
+
+  private putBack(id = ''): void {
+    const sale = this.checkedIn.get(id);
+    this.checkedIn.delete(id);
+    if (sale !== undefined) this.add(sale.kiosk, sale.row);
   }
 
   private add(kiosk: KioskId, row: number): void {

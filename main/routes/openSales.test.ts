@@ -7,7 +7,7 @@ const TICKET = { event: 'match', number: 1 };
 const ITEMS = [{ event: 'match', tickets: [1], confirmed: [false], states: ['good'] }];
 
 /** Returns kiosk 1 with a log of two unprinted sales: 'own', which it made, and 'other', which kiosk 2 made. */
-function openKiosk() {
+function openKiosk(items: object[] = ITEMS) {
   const view = {
     kiosk: { id: 1 },
     kiosks: [{ id: 2, isConnected: true }],
@@ -15,7 +15,7 @@ function openKiosk() {
     reserve: { unreported: [] as string[] },
   };
   const jobs: object[] = [];
-  const sale = (id: string) => ({ sale: id, requestId: id, kiosk: id === 'other' ? 2 : 1, status: 'live', items: ITEMS });
+  const sale = (id: string) => ({ sale: id, requestId: id, kiosk: id === 'other' ? 2 : 1, status: 'live', items });
   const subscribe = vi.fn();
   const unpaid = new Set<string>();
   const cards = { isUnpaid: (ref: { sale: string }) => unpaid.has(ref.sale) };
@@ -42,6 +42,13 @@ it('lists sales that only the ledger has before those of the log', () => {
   const { view, listedAfter } = openKiosk();
   view.reserve.unreported.push('first', 'second');
   expect(listedAfter()).toEqual(['second', 'first', 'own']);
+});
+
+it.each([false, true])('lists a checked-in sale, offline or with a failed print, only with re-entry (%s)', (reentry) => {
+  const { view, jobs, listedAfter } = openKiosk([{ ...ITEMS[0], states: ['used'], reentry }]);
+  view.reserve.unreported.push('first');
+  jobs[0] = { kind: 'tickets', sale: 'own', state: 'failed', tickets: [TICKET] };
+  expect(listedAfter()).toEqual(reentry ? ['own', 'first'] : []);
 });
 
 it('leaves out a card sale until it is paid', () => {

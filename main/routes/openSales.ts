@@ -2,10 +2,11 @@ import { isDeepStrictEqual } from 'node:util';
 import type { OpenSalesView, RemoteSale } from '../../shared/api/ipc';
 import { isAwaitingDecision, isInProgress } from '../../shared/api/printing';
 import type { KioskView, SaleRef } from '../../shared/api/service';
+import { isUsedUp, listUnprintedTickets } from '../../shared/api/unprinted';
 import { MAX_LISTED_UNPRINTED_SALES } from '../../shared/constants';
 import type { RunningKiosk } from '../kiosk';
 import type { PrintQueue } from '../printing';
-import { hasOldCode, includesTicket } from '../printing/jobs';
+import { hasOldCode, includesTicket, type TicketRef } from '../printing/jobs';
 
 const REFRESH_MS = 100;
 /** A running kiosk prints its own sales, so other kiosks offer to print them only after this delay. */
@@ -63,20 +64,18 @@ export class OpenSales {
     this.onChange();
   }
 
-  /** Reports whether a sale has a job that awaits a clerk's decision, or a valid ticket that is neither printed nor queued. */
+  /** Reports whether a sale has a ticket that needs paper, and either awaits a clerk's decision or is neither printed nor queued. */
   private isOpen(id: string): boolean {
     const sale = this.kiosk.service.sale(id);
     if (sale?.status !== 'live') return false;
     const jobs = this.queue.forSale(id).filter(({ kind }) => kind === 'tickets');
-    if (jobs.some(isAwaitingDecision)) return true;
+    const needsPaper = ({ event, number }: TicketRef) =>
+      !sale.items.some((item) => item.event === event && isUsedUp(item, item.tickets.indexOf(number)));
+    if (jobs.some((job) => isAwaitingDecision(job) && job.tickets.some(needsPaper))) return true;
     const queuedTickets = jobs
       .filter((job) => isInProgress(job) || job.state === 'done')
       .flatMap(({ tickets }) => tickets.filter((ticket) => !hasOldCode(sale, ticket)));
-    return sale.items.some(
-      ({ event, cancelled, tickets, confirmed, states }) =>
-        !cancelled &&
-        tickets.some((number, index) => !confirmed[index] && states[index] !== 'void' && !includesTicket(queuedTickets, { event, number })),
-    );
+    return listUnprintedTickets(sale).some((ticket) => !includesTicket(queuedTickets, ticket));
   }
 
   /**

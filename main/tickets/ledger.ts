@@ -11,11 +11,12 @@ import type { SignedTicket } from '../../shared/domain/codes';
 import type { RequestId } from '../../shared/domain/ids';
 import type { Reserve, ReserveSale, SalePrintState } from '../../shared/domain/reserves';
 import { pickExtras } from '../../shared/domain/saleExtras';
+import type { Admission } from '../../shared/domain/sales';
 import { invariant } from '../../shared/invariant';
 import { sha256 } from '../hash';
 import { type CommandRecord, type LedgerRecord, type OfflineCommand, readCopies } from '../log/ledger';
 import { deriveDigestKey, digestCode, toDigestKey } from './codeDigests';
-import { checkOfflineScan, findIdCheckCategory, type Scan } from './commands/admit';
+import { checkOfflineScan, findIdCheckCategory, identifySoldTicket, type Scan, withOwnScans } from './commands/admit';
 import { resolveBuyPayment, resolveOrder } from './commands/buy';
 import { confirm, type PrintState, print } from './commands/print';
 import { type Refused, refuse, refuseCancelled, refuseReusedId, refuseUnknownSale } from './refusals';
@@ -31,6 +32,7 @@ import {
   toSaleView,
   toSoldItems,
 } from './sales';
+import { findLastEntry } from './scans';
 import { commandFingerprint, type Tickets } from './tickets';
 
 type SaleRecord = Extract<LedgerRecord, { t: 'sale' }>;
@@ -328,15 +330,24 @@ export class Ledger {
     return sale.status === 'cancelled' ? refuseCancelled(command) : toBuyResult(sale);
   }
 
-  /**
-   * Returns the view of a sale that is unreported or has unreported print commands. For any other sale it returns null, and the caller
-   * should use the replicated state.
-   */
+  /** Returns the view of a sale, with all that this kiosk has not reported yet: the sale itself, its prints and its scans. */
   view(id: string): SaleView | null {
-    const marks = this.findPrintState(id);
-    if (marks === null) return null;
-    const sale = { ...this.findSale(id)!, ...marks };
-    return sale.row === UNSTORED_SALE_FIELDS.row ? { ...toSaleView(sale, [], () => undefined), unreported: true } : this.state().view(sale);
+    const found = this.findSale(id);
+    if (found === null) return null;
+    const sale = { ...found, ...this.findPrintState(id) };
+    const findEntry = (ticketIndex: number) => this.findEntry(sale, ticketIndex);
+    if (sale.row !== UNSTORED_SALE_FIELDS.row) return this.state().view(sale, findEntry);
+    return { ...toSaleView(sale, [], (ticketIndex) => findEntry(ticketIndex) ?? undefined), unreported: true };
+  }
+
+  /** Returns the last entry of a sold ticket, by the log and the unreported scans, or null if it is unused. */
+  findEntry(sale: Sale, ticketIndex: number): Admission | null {
+    const { admissions, scans } = this.state();
+    const logged = sale.row === UNSTORED_SALE_FIELDS.row ? null : admissions.find({ sale: sale.row, ticketIndex });
+    if (this.commandsToReport.size === 0) return logged;
+    const { id } = identifySoldTicket(sale, ticketIndex);
+    const own = (this.listUnreported(deriveSubject({ op: 'admit', ...id })) as AdmitCommand[]).filter((scan) => scan.sale === id.sale);
+    return own.length === 0 ? logged : findLastEntry(withOwnScans(scans.list(id), own));
   }
 
   /** Returns the print state of a sale that is unreported or has unreported print commands. For any other sale it returns null. */

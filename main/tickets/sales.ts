@@ -499,10 +499,12 @@ export function listValidIndexes({ returned }: Sale): number[] {
   return returned.flatMap((isReturned, ticketIndex) => (isReturned ? [] : [ticketIndex]));
 }
 
-/** Reports whether the sale has a valid ticket that is not confirmed as printed. Tickets for a cancelled event don't count. */
-export function needsPrinting({ items, confirmed, returned }: Sale): boolean {
-  const cancelled = items.flatMap(({ pool, tickets }) => tickets.map(() => pool.isCancelled));
-  return cancelled.some((isCancelled, index) => !isCancelled && !confirmed[index] && !returned[index]);
+/** Like `listUnprintedTickets`, but says only whether there are any, and saves building the sale's view. */
+export function needsPrinting({ items, confirmed, returned }: Sale, isUsed: (ticketIndex: number) => boolean): boolean {
+  const pools = items.flatMap(({ pool, tickets }) => tickets.map(() => pool));
+  return pools.some(
+    ({ isCancelled, spec }, index) => !isCancelled && !confirmed[index] && !returned[index] && (spec.reentry || !isUsed(index)),
+  );
 }
 
 /** Returns the items of a sale, keeping only the tickets at the given indexes. */
@@ -609,6 +611,7 @@ export function toSaleView(
       eventName: pool.spec.name,
       ...(pool.isCancelled ? { cancelled: true as const } : {}),
       ...(pool.isPostponed ? { postponed: true as const } : {}),
+      ...(pool.spec.reentry ? { reentry: true as const } : {}),
       starts: pool.spec.starts ?? null,
       ...(pool.spec.allDay ? { allDay: true as const } : {}),
       category: category.id,

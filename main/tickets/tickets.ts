@@ -399,13 +399,9 @@ export class Tickets implements State {
   }
 
   /** Returns a sale as screens and printers see it, with its refunds and admissions. */
-  view(sale: Sale): SaleView {
+  view(sale: Sale, findEntry = (ticketIndex: number) => this.admissions.find({ sale: sale.row, ticketIndex })): SaleView {
     const corrections = this.shifts.findCorrections(formatSaleId(sale));
-    const view = toSaleView(
-      sale,
-      this.reversals.findBySale(sale.row),
-      (ticketIndex) => this.admissions.find({ sale: sale.row, ticketIndex }) ?? undefined,
-    );
+    const view = toSaleView(sale, this.reversals.findBySale(sale.row), (ticketIndex) => findEntry(ticketIndex) ?? undefined);
     return corrections.length === 0 ? view : { ...view, corrections };
   }
 

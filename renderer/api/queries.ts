@@ -142,7 +142,7 @@ export function sessionKey({ session: { state, clerk } }: KioskView): string {
 
 /** Subscribes the cache to updates from the main process. Call it once, before the first query. */
 export function subscribeToKiosk(): void {
-  const logPosition = (view?: KioskView) => `${view?.applied} ${view?.ballot} ${view?.reserve?.unreported.length}`;
+  const logPosition = (view?: KioskView) => `${view?.applied} ${view?.ballot} ${view?.reserve?.unreported.length} ${view?.reserve?.scans}`;
   /**
    * The last pushed result of each route, which is the base for the next patch. The query cache can't be used for this, because ordinary
    * fetches also write to it.

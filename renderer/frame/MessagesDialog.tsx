@@ -5,6 +5,7 @@ import { ACTION_STATES, type ActionView } from '../../shared/api/actions';
 import { describeCommand, describeCount, describeSale } from '../../shared/api/commandText';
 import { findName, formatSale } from '../../shared/api/orderText';
 import type { KioskView, SaleView } from '../../shared/api/service';
+import { listUnprintedTickets } from '../../shared/api/unprinted';
 import type { VoidResponse } from '../../shared/commands/void';
 import { usesCard } from '../../shared/domain/takings';
 import { routeQuery, useQuery, useSaleView } from '../api/queries';
@@ -121,7 +122,7 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
     };
   const dismiss = mayDismiss && { label: messages.common.ok, onClick: ignoreDoubleTap(() => void acknowledge(command.requestId)) };
   // Printing is the next step until every ticket has come out. The other button opens with the row.
-  const needsPrint = sale?.items.some(({ confirmed, states }) => states.some((ticket, index) => ticket !== 'void' && !confirmed[index]));
+  const needsPrint = sale !== null && listUnprintedTickets(sale).length > 0;
   const [next, other]: RowAction[] = (needsPrint ? [cancel, print, dismiss] : [cancel, dismiss, print]).flatMap((offer) => offer || []);
   const subject =
     command.op === 'buy' && response?.ok && response.op === 'buy'

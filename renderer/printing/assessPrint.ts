@@ -29,8 +29,9 @@ export function assessPrint({ sale, isRefunded, tickets, queue, jobIds, hasQueue
   const recentJobs = saleJobs.filter((job) => isInProgress(job) || jobs.includes(job));
   const findJobs = ({ event, number, isPrinted }: TicketPreview): readonly PrintJob[] =>
     (isPrinted ? saleJobs : recentJobs).filter((job) => job.tickets.some((other) => other.number === number && other.event === event));
+  const needsPaper = ({ isPrinted, isUsedUp }: TicketPreview) => !isPrinted && !isUsedUp;
   // The log records a printed ticket slightly later than the queue does.
-  const unprinted = tickets?.filter((ticket) => !ticket.isPrinted && findJobs(ticket).every(isAwaitingDecision)) ?? [];
+  const unprinted = tickets?.filter((ticket) => needsPaper(ticket) && findJobs(ticket).every(isAwaitingDecision)) ?? [];
   const isTicked = (ticket: TicketPreview) => ticks[ticketKey(ticket)] ?? (unprinted.length === 0 || unprinted.includes(ticket));
   const selection = isRefunded ? [] : (tickets?.filter(isTicked) ?? []);
   const marks = (tickets ?? []).map((ticket) => {
@@ -41,7 +42,7 @@ export function assessPrint({ sale, isRefunded, tickets, queue, jobIds, hasQueue
   });
 
   // A receipt does not finish a sale whose tickets are still to be printed.
-  const needsTickets = !hasQueuedTickets && !isRefunded && !lacksMajority && tickets?.some(({ isPrinted }) => !isPrinted);
+  const needsTickets = !hasQueuedTickets && !isRefunded && !lacksMajority && tickets?.some(needsPaper);
   const isDone = (stage === 'finished' || stage === 'in_progress') && !needsTickets;
   const main = isStalled ? 'wait' : isDone ? 'done' : stage === 'unconfirmed' ? 'confirm' : 'print';
   const mayBePrinted = stage === 'needs_clerk' && jobs.some(mayHavePrinted);

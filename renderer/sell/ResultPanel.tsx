@@ -24,6 +24,7 @@ import { ErrorText, refusalError } from '../ui/errors';
 import { capitalize, formatMoney } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { memo } from '../ui/select';
+import { CheckIn } from './CheckIn';
 import { countTickets } from './cart';
 import { type Checkout, findAskedCard, findSelected, isEmpty } from './checkout/state';
 import { dispatch, useCheckout } from './checkout/store';
@@ -252,7 +253,7 @@ function Agreement({ sold, kiosksWithSlot }: Sold) {
   );
 }
 
-function SoldActions({ sold, printed, isPrintStarting, onPrint }: Sold & ResultPanelProps) {
+function SoldActions({ sold, printed, needsPaper, isPrintStarting, onPrint }: Sold & ResultPanelProps) {
   const select = ({ jobs: allJobs, printers }: Pick<PrintQueueView, 'jobs' | 'printers'>) => {
     const jobs = allJobs.filter((job) => job.sale === sold.sale && job.kind === 'tickets');
     const state = { ticketCount: sold.tickets.length, isIssued: printed, isPrinting: isPrintStarting || jobs.some(isInProgress) };
@@ -267,7 +268,7 @@ function SoldActions({ sold, printed, isPrintStarting, onPrint }: Sold & ResultP
     <div className="result-actions">
       <span className="result-printed" data-fault={progress === 'unknown' || isStalled}>
         {isStalled && <strong className="result-waiting">{messages.print.waitingCount(queuedCount, sold.tickets.length)}</strong>}{' '}
-        {{ ...progressLabels, ...printerStates }[progress]}
+        {progress === 'notPrinted' && !needsPaper ? messages.print.notNeeded : { ...progressLabels, ...printerStates }[progress]}
       </span>
       {(progress === 'notPrinted' || progress === 'unknown') && (
         <Button onClick={ignoreDoubleTap(() => onPrint(sold.sale))}>{messages.common.print}</Button>
@@ -277,6 +278,7 @@ function SoldActions({ sold, printed, isPrintStarting, onPrint }: Sold & ResultP
           {messages.print.receipt}
         </ReceiptButton>
       )}
+      <CheckIn sold={sold} />
       <Button kind="quiet" className="result-undo" onClick={() => dispatch({ type: 'ask_undo' })}>
         {messages.result.undo}
       </Button>

@@ -1,6 +1,7 @@
 import type { PendingSale } from '../../shared/api/checkout';
 import type { Refusal } from '../../shared/api/responses';
 import type { KioskSummary, SaleView } from '../../shared/api/service';
+import { listUnprintedTickets } from '../../shared/api/unprinted';
 import type { KioskId } from '../../shared/ballot';
 import type { BuyResponse } from '../../shared/commands/buy';
 import { getReplicationState } from '../features/cluster/AgreementDots';
@@ -26,6 +27,8 @@ export interface Sold {
   readonly isPrintStarting: boolean;
   /** Whether the log says that all tickets have been issued. */
   readonly printed: boolean;
+  /** False if no ticket counts as unprinted, for example because the guests are checked in. */
+  readonly needsPaper: boolean;
   /** The kiosks that are known to have the sale in their logs, including any that have since gone offline. */
   readonly kiosksWithSlot: readonly KioskId[];
 }
@@ -59,7 +62,7 @@ export function findLastSaleId(state: SaleState): string | null {
 }
 
 export function toSold(sold: CompletedSale, isPrintStarting: boolean): Sold {
-  return { kind: 'sold', sold, isPrintStarting, printed: false, kiosksWithSlot: [] };
+  return { kind: 'sold', sold, isPrintStarting, printed: false, needsPaper: true, kiosksWithSlot: [] };
 }
 
 /** Converts a `SaleView` to the form that the result panel shows. Refunded tickets are omitted. */
@@ -89,12 +92,13 @@ export function stateAfterSaleUpdate(state: SaleState, sale: SaleView): SaleStat
   if (state.kind !== 'sold') return sale.status === 'live' ? stateAfterSaleUpdate(toSold(toCompletedSale(sale), false), sale) : IDLE;
   if (sale.status !== 'live') return { kind: 'undone', sold: state.sold };
   const printed = sale.items.every(({ states, confirmed }) => states.every((ticket, index) => ticket === 'void' || confirmed[index]));
-  const sold = toCompletedSale(sale);
+  const [sold, needsPaper] = [toCompletedSale(sale), listUnprintedTickets(sale).length > 0];
   const isUnchanged =
     sold.unreported === state.sold.unreported &&
     sold.tickets.length === state.sold.tickets.length &&
     sold.payment.kind === state.sold.payment.kind;
-  return printed === state.printed && isUnchanged ? state : { ...state, printed, sold: isUnchanged ? state.sold : sold };
+  if (printed === state.printed && needsPaper === state.needsPaper && isUnchanged) return state;
+  return { ...state, printed, needsPaper, sold: isUnchanged ? state.sold : sold };
 }
 
 /** Notes the kiosks that have got the last sale. */

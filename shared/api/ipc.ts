@@ -54,6 +54,8 @@ export interface TicketPreview {
   readonly isOriginalAtOtherKiosk: boolean;
   /** True if the ticket is known to have been printed. */
   readonly isPrinted: boolean;
+  /** Set if the ticket needs no paper, because its guest is checked in. */
+  readonly isUsedUp?: true;
 }
 
 /** The sales that still have tickets to be printed. The version increases with each change. */

@@ -209,6 +209,8 @@ export interface SaleView extends SaleExtras {
     readonly cancelled?: true;
     /** Set while the event waits for a new date. `starts` is then the old one. */
     readonly postponed?: true;
+    /** Set if the event's guests may leave and come back. */
+    readonly reentry?: true;
     readonly starts: string | null;
     /** Set if the start time has not been announced yet. In that case, show only the date part of `starts`. */
     readonly allDay?: true;

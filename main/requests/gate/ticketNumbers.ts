@@ -25,7 +25,11 @@ export async function findByNumber({ sale, event, number }: ManualTicketRef, gat
     { text: sale ?? String(number), limit: Number.POSITIVE_INFINITY },
     {
       tickets: () => tickets,
-      listUnreportedSales: () => ledger.unreportedSales().flatMap((offlineSale) => ledger.view(offlineSale.sale) ?? []),
+      listUnreportedSales: () =>
+        ledger
+          .unreportedSales()
+          .filter((other) => sale === undefined || other.sale === sale)
+          .flatMap((other) => ledger.view(other.sale) ?? []),
       readCode: () => ({ ok: false, why: localized('code_unreadable') }),
     },
   );

@@ -194,8 +194,13 @@ function precedesRevalidation({ revalidation }: Pool, { issued, at }: AdmitComma
 export function checkOfflineScan(state: State, scan: Scan, earlierScans: readonly AdmitCommand[]): AdmitResult | Refused {
   const [found, ownScans] = isOfSale(scan) ? findTicketOffline(state, scan, earlierScans) : [findListCode(state, scan), earlierScans];
   if (!found.ok) return found;
-  const ticket = { ...found, scans: [...found.scans, ...ownScans.map((own) => toRecordedScan(own, own.issued, own.issued))] };
+  const ticket = { ...found, scans: withOwnScans(found.scans, ownScans) };
   return checkScan(state, ticket, scan) ?? toAdmitResult(ticket, scan, state.applied);
+}
+
+/** Appends a gate's unreported scans of a ticket to those that the log has. */
+export function withOwnScans(logged: readonly RecordedScan[], ownScans: readonly AdmitCommand[]): RecordedScan[] {
+  return [...logged, ...ownScans.map((own) => toRecordedScan(own, own.issued, own.issued))];
 }
 
 /**

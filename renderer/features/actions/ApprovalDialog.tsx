@@ -171,7 +171,7 @@ export function ManagerPinDialog({ title, onEnd, ...props }: ManagerPinDialogPro
 }
 
 /** Asks for the name and the PIN of a clerk who has the permission `requiredPermission`. */
-function PinDialog({ requiredPermission, texts: customTexts, subject, hasEntries = false, onSubmit, onClose }: PinDialogProps) {
+export function PinDialog({ requiredPermission, texts: customTexts, subject, hasEntries = false, onSubmit, onClose }: PinDialogProps) {
   const { session } = useRoute('view').data!;
   const texts = customTexts ?? (hasAccess(session, [requiredPermission]) ? messages.approval.own : messages.approval);
   const approvers = session.clerks.filter(({ active, permissions }) => active && permissions.includes(requiredPermission));

@@ -9,7 +9,8 @@ import { wasCardSale } from './refundDue';
 /** Warns of another kiosk's card sale of which nothing is printed. Only that kiosk knows whether the card was approved. */
 export function TerminalWarning({ sale, className }: { readonly sale: SaleView; readonly className: string }) {
   const isOwn = sale.kiosk === useContext(KioskIdContext);
-  const isUnprinted = sale.status === 'live' && sale.items.every(({ printed }) => printed.every((claims) => claims === 0));
+  const isUnprinted =
+    sale.status === 'live' && sale.items.every(({ printed, states }) => !printed.some(Boolean) && !states.includes('used'));
   return !isOwn && isUnprinted && wasCardSale(sale) && <p className={className}>{messages.payment.checkTerminal(sale.kiosk)}</p>;
 }
 

@@ -41,6 +41,7 @@ export const print: Catalogue['print'] = {
   jobTickets: (numbers, n) => `${n === 1 ? 'Ticket' : 'Tickets'} ${numbers}`,
   copy: (n) => `KOPIE ${n}`,
   kioskUnreachable: 'Kiosk nicht erreichbar',
+  notNeeded: 'Kein Druck nötig',
   progressLabels: {
     printed: 'Gedruckt',
     sent: 'An Drucker gesendet',

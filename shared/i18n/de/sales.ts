@@ -165,6 +165,8 @@ export const gate: Catalogue['gate'] = {
   oneGuest: 'Nur ein Gast',
   admitAnyway: 'Trotzdem einlassen',
   undo: 'Scan zurücknehmen',
+  wholeSale: { in: 'Einlassen', undo: 'Einlass zurücknehmen' },
+  notDone: { in: 'nicht eingelassen', undo: 'nicht zurückgenommen' },
   undoEarlier: (number) => `Einlass von Nr.\u00a0${number} zurücknehmen`,
   undoEarlierText: (at, kiosk, clerk) =>
     `Dieses Ticket wurde am ${at} an Kiosk ${kiosk} von ${clerk} entwertet. Nehmen Sie das nur zurück, wenn niemand eingelassen wurde, denn das Ticket wird wieder gültig.`,

@@ -41,6 +41,7 @@ export const print = {
   copy: (n: number) => `COPY ${n}`,
   kioskUnreachable: 'Its kiosk can’t be reached',
   /** "Printed" is used only after a printer or a clerk has confirmed the page. */
+  notNeeded: 'No need to print',
   progressLabels: {
     printed: 'Printed',
     sent: 'Sent to the printer',

@@ -164,6 +164,8 @@ export const gate = {
   oneGuest: 'One guest only',
   admitAnyway: 'Check in anyway',
   undo: 'Undo scan',
+  wholeSale: { in: 'Check in', undo: 'Undo check-in' },
+  notDone: { in: 'not checked in', undo: 'not undone' },
   undoEarlier: (number: number) => `Undo check-in of No.\u00a0${number}`,
   undoEarlierText: (at: string, kiosk: number, clerk: string) =>
     `This ticket was checked in ${at} at kiosk ${kiosk} by ${clerk}. Undo that only if nobody went in, because the ticket becomes valid again.`,
