@@ -1,9 +1,10 @@
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import type { TestCupsServer } from '../main/printing/testing/cups';
 import { PROFILES, ReceiptPrinter } from '../main/printing/testing/receiptPrinter';
 import type { PageRequest } from '../shared/api/requests';
 import { formatId } from '../shared/i18n/ticketText';
 import { type Cluster, expect, test } from './harness/cluster';
+import { runInKioskThread } from './harness/kioskThread';
 import { call, execute } from './helpers/api';
 import {
   button,
@@ -18,6 +19,7 @@ import {
   selectSale,
   sell,
   setUpManager,
+  signIn,
 } from './helpers/clerk';
 import { auditScreen } from './helpers/looks';
 import { readPrintedTickets } from './helpers/paper';
@@ -227,7 +229,7 @@ test('a ticket that was refunded meanwhile is not printed, and the others are', 
 
 test('a receipt printer is added in the window, and its drawer opens once for each movement of cash', async ({ soloSite }) => {
   const [star, printer] = [await ReceiptPrinter.start(PROFILES['Star TSP143']), await ReceiptPrinter.start(PROFILES['Epson TM-T88V'])];
-  const { page } = await openSoloKiosk(soloSite);
+  let { page } = await openSoloKiosk(soloSite);
   await goToScreen(page, 'Printing');
   await press(page, 'Add a receipt printer');
   // The first try is a printer that ignores ESC/POS.
@@ -295,6 +297,39 @@ test('a receipt printer is added in the window, and its drawer opens once for ea
   expect(await countPulsesDuring(() => enterPin(page, 'Maria', '4711').then(waitForCount))).toBe(0);
   await press(page.getByRole('dialog'), 'Cancel');
   expect(await countPulsesDuring(() => press(page, 'No sale'))).toBe(1);
+  // For a sale behind a lock or across a restart, it opens at a tap, and only once.
+  const expectOffer = async (within: Locator) => {
+    const offer = button(within, 'Open drawer');
+    await expect(offer).toBeVisible();
+    const { sales } = await call(page, 'search', { limit: 9 });
+    expect(await countPulsesDuring(() => offer.click().then(() => expect(offer).toBeHidden()))).toBe(1);
+    expect(await countPulsesDuring(() => Promise.all(sales.map(({ sale }) => call(page, 'openDrawerForSale', sale))))).toBe(0);
+  };
+  const sellBehindLock = async () => {
+    const { app } = soloSite.kiosk(1);
+    // The disk holds the sale up until the screen is locked.
+    await runInKioskThread(app, () => {
+      const fs = process.getBuiltinModule('node:fs/promises');
+      const [{ open }, locked] = [fs, new Promise((resolve) => (process as NodeJS.EventEmitter).once('locked', resolve))];
+      fs.open = (...args) => locked.then(() => open(...args));
+    });
+    await page.locator('.sell-button').click();
+    await call(page, 'lock');
+    await runInKioskThread(app, () => (process as NodeJS.EventEmitter).emit('locked'));
+    await expect.poll(async () => (await call(page, 'view')).events[0]!.sold).toBe(2);
+    await enterPin(page, 'Maria', '4711');
+    await press(page, 'Later');
+  };
+  await goToScreen(page, 'Sell');
+  await putInCart(page, 1);
+  expect(await countPulsesDuring(sellBehindLock)).toBe(0);
+  await expectOffer(resultPanel(page));
+  await call(page, 'execute', { ...cashSale, id: 'unseen' });
+  await soloSite.close(1);
+  ({ page } = await soloSite.open(1));
+  await signIn(page, 'Maria', '4711');
+  await expectOffer(page.getByTestId('delayed-action'));
+  await press(page.getByRole('dialog'), 'Close');
   await goToScreen(page, 'Printing');
   await press(page, /^Receipt printer/, 'Edit Receipt printer', 'Remove', 'Remove');
   await expect(page.getByTestId('printer').filter({ hasText: 'Receipt printer' })).toBeHidden();

@@ -1,4 +1,4 @@
-import type { GateTicket, LogPageView } from '../../shared/api/service';
+import type { GateTicket, LogPageView, SaleView } from '../../shared/api/service';
 import type { GateQuery } from '../../shared/commands/admit';
 import type { Actions } from '../outbox/actions';
 import { listGateTickets } from '../requests/gate/admit';
@@ -23,7 +23,10 @@ export function createService(requests: Requests, actions: Actions, deps: Handle
     nameEvent: (id: string) => engine.tickets.inventory.get(id)?.spec.name ?? id,
     view: () => feed.view,
     subscribe: feed.subscribe.bind(feed),
-    sale: (id: string) => engine.findSale(id),
+    sale(id: string): SaleView | null {
+      const sale = engine.findSale(id);
+      return sale?.status === 'live' && requests.shutDrawerSales.has(id) ? { ...sale, isDrawerDue: true } : sale;
+    },
     trace: (after?: number, limit?: number) => handleTrace(deps, after, limit),
     gateTickets: (query: GateQuery): Promise<readonly GateTicket[]> => listGateTickets(query, deps),
 

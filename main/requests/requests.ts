@@ -27,13 +27,20 @@ export class Requests {
   readonly metrics = new MetricsCollector(Date.now());
   /** Opens the cash drawer, whenever the clerk takes in or pays out cash. It does nothing if the kiosk runs without a window. */
   openDrawer = () => {};
+  /** The ids of the cash sales whose drawer has stayed shut. A seller can open it once for each. */
+  readonly shutDrawerSales = new Set<string>();
   /** Tells the demo's guide that a sale was refused for lack of a majority. */
   onNoMajority = () => {};
 
   constructor(
     private readonly deps: HandlerDeps,
     private readonly session: ClerkSession,
-  ) {}
+  ) {
+    // Nobody knows whether the drawer has opened for an action from before the restart.
+    deps.outbox.on('finish', (action) => {
+      if (action.signIn === undefined && !deps.cards.hasQuestion(action)) this.openOrOfferDrawer(action.command!, action.response!, false);
+    });
+  }
 
   /** See `KioskService.handle`. */
   async handle(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response> {
@@ -85,7 +92,7 @@ export class Requests {
 
   /** Lets the outbox save a clerk's command and send it until the response is final. Then opens the drawer, if cash changes hands. */
   private async runInOutbox(request: MutatingRequest, actor: Actor, clerk: string): Promise<Response> {
-    const { self, engine, submitter, outbox, cards, feed } = this.deps;
+    const { engine, submitter, outbox, cards, feed } = this.deps;
     const { op, id = submitter.newRequestId() } = request;
     const isRepeat = engine.wasServedOffline(id) || (engine.tickets.findSaleByRequest(id) ?? engine.tickets.findStoredResult(id)) !== null;
     // The console has no terminal, and a repeated request has had its question.
@@ -97,14 +104,19 @@ export class Requests {
       return this.prepare({ ...request, id }, actor, role);
     });
     // The drawer of a card sale opens when its question ends.
-    if (role !== 'answer' && cards.find(id) === undefined && performance.now() < drawerDeadline && this.session.clerk?.id === clerk) {
-      const isOwnSale = (sale: string) => engine.findSale(sale)?.kiosk === self.id;
-      if (needsCashDrawer(request, response, getVenueSettings(this.deps).currency, isOwnSale)) this.openDrawer();
-    }
+    if (role !== 'answer' && cards.find(id) === undefined && drawerDeadline > 0)
+      this.openOrOfferDrawer(request, response, performance.now() < drawerDeadline && this.session.clerk?.id === clerk);
     if (clerk === OPERATOR) this.session.onResponse(response);
     // Delay the view update after a sale. The page renders the sale from the response, and building a new view now would slow that down.
     feed.scheduleUrgentUpdate(response.ok && op === 'buy' ? FOLLOW_UP_VIEW_MS : 0);
     return response;
+  }
+
+  private openOrOfferDrawer(request: Request | Command, response: Response, isClerkThere: boolean): void {
+    const isOwnSale = (sale: string) => this.deps.engine.findSale(sale)?.kiosk === this.deps.self.id;
+    if (!needsCashDrawer(request, response, getVenueSettings(this.deps).currency, isOwnSale)) return;
+    if (isClerkThere) this.openDrawer();
+    else if (response.ok && response.op === 'buy') this.shutDrawerSales.add(response.sale);
   }
 
   /** Makes another attempt with a command that the outbox has saved. */

@@ -280,6 +280,7 @@ export function createRunningRoutes(deps: RouteDeps) {
       : claimedTickets.some((ticket) => tickets === undefined || includesTicket(tickets, ticket));
     return isCopy ? ['reprint'] : PRINT_ACCESS;
   };
+  const getDrawerAccess = () => requireLog(session, session.view().shift ? ['sell', 'clerks'] : ['clerks']);
   const findJobByFile = (file: string) => queue.view().jobs.find((job) => job.file === file);
   /**
    * Defines a route that needs a manager's PIN in addition to `access`, regardless of who is signed in.
@@ -492,14 +493,17 @@ export function createRunningRoutes(deps: RouteDeps) {
       () => requireLog(session, ['sell', 'reprint', 'kiosks']),
     ),
     /** Opens the cash drawer without a sale, for example to count the cash. The clerk needs an open shift or the `clerks` permission. */
-    openDrawer: route(
-      () => requireLog(session, session.view().shift ? ['sell', 'clerks'] : ['clerks']),
-      noArgument,
-      () => {
-        deps.log(`clerk ${session.clerk?.id} opened the cash drawer without a sale`);
-        deps.openDrawer();
-      },
-    ),
+    openDrawer: route(getDrawerAccess, noArgument, () => {
+      deps.log(`clerk ${session.clerk?.id} opened the cash drawer without a sale`);
+      deps.openDrawer();
+    }),
+    /** Opens the cash drawer, once, for a sale for which it has stayed shut. */
+    openDrawerForSale: route(getDrawerAccess, saleIdSchema, (id) => {
+      if (!service.sale(id)?.isDrawerDue) return;
+      kiosk.requests.shutDrawerSales.delete(id);
+      deps.log(`clerk ${session.clerk?.id} opened the cash drawer for sale ${id}`);
+      deps.openDrawer();
+    }),
     openSales: route(PRINT_ACCESS, noArgument, () => openSales.view()),
     /** Returns the details of the sales that still have to be printed. The page requests them only while the list is visible. */
     openSaleDetails: route(PRINT_ACCESS, noArgument, () => {

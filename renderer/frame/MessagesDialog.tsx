@@ -11,6 +11,7 @@ import { usesCard } from '../../shared/domain/takings';
 import { routeQuery, useQuery, useSaleView } from '../api/queries';
 import { acknowledge, getCheckingText, isUnableToSubmit, useAction, useDelayedActions } from '../features/actions/useAction';
 import { RefundDue } from '../features/cash/LargeAmount';
+import { OpenDrawer } from '../features/cash/OpenDrawer';
 import { UnprintedRow } from '../features/print-jobs/UnprintedRow';
 import { findRefundDue } from '../features/sold-tickets/refundDue';
 import { ExcessWarning } from '../features/sold-tickets/TerminalWarning';
@@ -145,6 +146,7 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
           </span>
           {action.card && isUnpaid && <ExcessWarning excess={action.card.excess} currency={currency} />}
           {action.answerRefusal && (sale?.status ?? 'live') === 'live' && <ErrorText error={refusalError(action.answerRefusal)} />}
+          {sale && <OpenDrawer sale={sale.sale} />}
           <ErrorLine error={cancelAction.error} />
           {cancelAction.approval}
         </>

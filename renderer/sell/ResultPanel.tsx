@@ -12,6 +12,7 @@ import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { routeQuery, useQuery, useView } from '../api/queries';
 import { useUnwatchedActions } from '../features/actions/useAction';
 import { LargeAmount, RefundDue } from '../features/cash/LargeAmount';
+import { OpenDrawer } from '../features/cash/OpenDrawer';
 import { AgreementDots, listDots, showsProtocol } from '../features/cluster/AgreementDots';
 import { countTickets as countJobTickets, findPrintProgress } from '../features/print-jobs/printStage';
 import { ReceiptButton } from '../features/print-jobs/ReceiptButton';
@@ -278,6 +279,7 @@ function SoldActions({ sold, printed, needsPaper, isPrintStarting, onPrint }: So
           {messages.print.receipt}
         </ReceiptButton>
       )}
+      <OpenDrawer sale={sold.sale} />
       <CheckIn sold={sold} />
       <Button kind="quiet" className="result-undo" onClick={() => dispatch({ type: 'ask_undo' })}>
         {messages.result.undo}

@@ -185,6 +185,8 @@ export interface SaleView extends SaleExtras {
   readonly payment: PaymentDetails;
   /** The shift in which the sale was made, or null if there was none. */
   readonly shift: number | null;
+  /** Set if this kiosk's drawer has stayed shut for the sale's cash, because the clerk may have been away. */
+  readonly isDrawerDue?: true;
   /** How many times the receipt has been claimed for printing. */
   readonly receipts: number;
   /** The refunds and cancellations of the sale's tickets, oldest first. */

@@ -90,6 +90,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   printChoice: { roles: PRINT_ROLES, validArgument: { printer: 'front', paper: 'sheet' } },
   printQueue: { roles: PRINT_ROLES, validArgument: undefined },
   ...RECEIPT_PRINTER_CASES,
+  openDrawerForSale: { roles: 'clerks', validArgument: '2.1' },
   openDrawer: { roles: 'clerks', validArgument: undefined },
   openSales: { roles: PRINT_ROLES, validArgument: undefined },
   openSaleDetails: { roles: PRINT_ROLES, validArgument: undefined },

@@ -7,14 +7,14 @@ import { inputError, toDisplayError } from '../../ui/errors';
 import { toast } from '../feedback/Toast';
 
 /** Returns *No sale*, which opens the cash drawer. It is null unless a seller has an open shift and a drawer. */
-export function useNoSale(): (() => void) | null {
+export function useNoSale(open = () => call('openDrawer')): (() => void) | null {
   const [queue, hasShift] = [usePrintQueue(), useView(({ session }) => session.shift !== null && hasAccess(session, ['sell']))];
   const printers = queue?.printers.filter(({ receipt }) => receipt?.hasDrawer && receipt.proof !== null) ?? [];
   const printer = printers.find(({ name }) => name === queue?.choice.printer) ?? printers[0];
   if (!hasShift || printer === undefined) return null;
   const outcome = isPrinterUsable(printer.state) ? messages.clerkMenu.drawerOpens : inputError(() => messages.receiptPrinter.useKey);
   return () =>
-    void call('openDrawer')
+    void open()
       .then(() => outcome, toDisplayError)
       .then(toast);
 }
