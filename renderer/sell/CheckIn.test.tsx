@@ -34,8 +34,8 @@ async function open(match: object, cup: object, clerk = ANN, states: TicketState
 }
 
 it.each([
-  [startingIn(59), startingIn(61), ANN, ['Student: check ID · TIME', 'Check in · TIME']],
-  [startingIn(-90), startingIn(-90), ANN, ['Student: check ID · Match', 'Check in · Match', 'Check in · Cup']],
+  [startingIn(59), startingIn(61), ANN, ['Student: check ID · for TIME', 'Check in · for TIME']],
+  [startingIn(-90), startingIn(-90), ANN, ['Student: check ID · for Match', 'Check in · for Match', 'Check in · for Cup']],
   [startingIn(-181), { ...startingIn(0), postponed: true }, ANN, []],
   [{}, { ...startingIn(0), allDay: true }, ANN, []],
   [startingIn(0), startingIn(0), BEN, []],
@@ -49,7 +49,11 @@ it('leaves out a refunded ticket, names a refused one, and undoes only its own e
   await open(startingIn(0), {}, ANN, states);
   await tap(/^Check in/);
   await act(async () => fireEvent.click(control(/^Undo/), { detail: 2 }));
-  expect([states.join(), ...read()]).toEqual(['used,used,used,void', 'No. 2 not checked in: Already used · TIME', 'Undo check-in · TIME']);
+  expect([states.join(), ...read()]).toEqual([
+    'used,used,used,void',
+    'No. 2 not checked in: Already used · for TIME',
+    'Undo check-in · for TIME',
+  ]);
   await tap(/^Undo/);
   expect(states.join()).toBe('good,used,good,void');
 });
@@ -73,5 +77,5 @@ it('asks for one PIN to undo after a minute, and tries a wrong one once', async 
   });
   await tap(/^Undo/);
   for (const pin of ['9999', '4711']) await fill('PIN', pin).then(() => tap('Approve'));
-  expect([kiosk.calls('approve').length, ...read()]).toEqual([4, 'Student: check ID · TIME', 'Check in · TIME']);
+  expect([kiosk.calls('approve').length, ...read()]).toEqual([4, 'Student: check ID · for TIME', 'Check in · for TIME']);
 });

@@ -54,7 +54,7 @@ function EventCheckIn({ sale, event, tag }: { readonly sale: SaleView; readonly 
   // An entry that another gate has made is never undone from here.
   const own = admitted.filter((number) => isBusy || used.includes(number));
   const action: Action = own.length > 0 ? 'undo' : 'in';
-  const label = (text: string) => joinFacts(text, sale.items.some((item) => item.event !== event) && tag);
+  const label = (text: string) => joinFacts(text, sale.items.some((item) => item.event !== event) && gate.forEvent(tag));
   const idPrices = new Set(listValidItems(sale).flatMap((item) => (item.event === event && item.checkId ? item.categoryName : [])));
 
   const admit = async (number: number, approval?: Approval, manager = approval && (true as const)): Promise<Response> => {
@@ -94,7 +94,7 @@ function EventCheckIn({ sale, event, tag }: { readonly sale: SaleView; readonly 
         disabled={isBusy || (action === 'in' && used.length === tickets.length)}
         onClick={ignoreDoubleTap(run)}
       >
-        <span className="truncate">{label(gate.wholeSale[action])}</span>
+        {label(gate.wholeSale[action])}
       </Button>
       {needsPin && (
         <PinDialog

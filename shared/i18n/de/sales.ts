@@ -166,6 +166,7 @@ export const gate: Catalogue['gate'] = {
   admitAnyway: 'Trotzdem einlassen',
   undo: 'Scan zurücknehmen',
   wholeSale: { in: 'Einlassen', undo: 'Einlass zurücknehmen' },
+  forEvent: (timeOrName) => `für ${timeOrName}`,
   notDone: { in: 'nicht eingelassen', undo: 'nicht zurückgenommen' },
   undoEarlier: (number) => `Einlass von Nr.\u00a0${number} zurücknehmen`,
   undoEarlierText: (at, kiosk, clerk) =>

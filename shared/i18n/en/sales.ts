@@ -165,6 +165,7 @@ export const gate = {
   admitAnyway: 'Check in anyway',
   undo: 'Undo scan',
   wholeSale: { in: 'Check in', undo: 'Undo check-in' },
+  forEvent: (timeOrName: string) => `for ${timeOrName}`,
   notDone: { in: 'not checked in', undo: 'not undone' },
   undoEarlier: (number: number) => `Undo check-in of No.\u00a0${number}`,
   undoEarlierText: (at: string, kiosk: number, clerk: string) =>
