@@ -4,10 +4,9 @@ import { hasAccess } from '../../shared/api/access';
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
 import type { Approval } from '../../shared/api/session';
-import { getEventPhase } from '../../shared/domain/eventTimes';
-import { groupBy } from '../../shared/domain/groupBy';
+import { hasOpenDoors } from '../../shared/domain/eventTimes';
 import { findReplacements } from '../../shared/domain/sales';
-import { formatTicketRanges } from '../../shared/i18n/ticketText';
+import { describeRefused, formatNumbers, type RefusedTicket } from '../../shared/i18n/checkInText';
 import { send } from '../api/call';
 import { queryClient, useSaleView } from '../api/queries';
 import { PinDialog } from '../features/actions/ApprovalDialog';
@@ -24,19 +23,15 @@ import { memo } from '../ui/select';
 import { useCheckout } from './checkout/store';
 import type { CompletedSale } from './saleState';
 
-type Action = 'in' | 'undo';
-type Refused = Refusal & { readonly action: Action; readonly number: number };
 /** The check-ins made here, by sale and event. They outlast the result, which the next cart hides. */
-const useCheckIns = create<Record<string, { admitted?: number[]; refused?: Refused[]; isBusy?: true }>>(() => ({}));
+const useCheckIns = create<Record<string, { admitted?: number[]; refused?: RefusedTicket[]; isBusy?: true }>>(() => ({}));
 
 /** Offers *Check in* for each of a sale's events whose doors are open. */
 export const CheckIn = memo(({ sold }: { readonly sold: CompletedSale }) => {
   const events = useCheckout(({ view, now }) =>
     (hasAccess(view.session, ['manual']) ? view.events : [])
-      .filter(
-        (event) => sold.items.some((item) => item.event === event.id) && ['doors_open', 'started'].includes(getEventPhase(event, now)),
-      )
-      .map(({ id, name, starts }) => ({ id, name, time: formatTime(starts!, view.site.timeZone) })),
+      .filter((event) => sold.items.some((item) => item.event === event.id) && hasOpenDoors(event, now))
+      .map(({ id, name, starts }) => ({ id, name, time: formatTime(starts!, view.site.timeZone).replace(' ', '\u00a0') })),
   );
   const sale = useSaleView(events.length > 0 ? sold.sale : null);
   // A name is long, so the time tells the events apart where it can.
@@ -53,7 +48,7 @@ function EventCheckIn({ sale, event, tag }: { readonly sale: SaleView; readonly 
   const used = tickets.flatMap(({ isUsed, number }) => (isUsed ? number : []));
   // An entry that another gate has made is never undone from here.
   const own = admitted.filter((number) => isBusy || used.includes(number));
-  const action: Action = own.length > 0 ? 'undo' : 'in';
+  const action: RefusedTicket['action'] = own.length > 0 ? 'undo' : 'in';
   const label = (text: string) => joinFacts(text, sale.items.some((item) => item.event !== event) && gate.forEvent(tag));
   const idPrices = new Set(listValidItems(sale).flatMap((item) => (item.event === event && item.checkId ? item.categoryName : [])));
 
@@ -78,41 +73,22 @@ function EventCheckIn({ sale, event, tag }: { readonly sale: SaleView; readonly 
     useCheckIns.setState({ [key]: { admitted: inside, refused: unapproved ? [] : failed } });
     setNeedsPin(Boolean(unapproved));
     if (action === 'in') playSound(failed.length > 0 ? 'wrongTicket' : 'good');
-    if (failed.length > 0 && button.current === null) toast(inputError(() => joinFacts(messages.result.sale(sale.sale), describe(failed))));
+    if (failed.length > 0 && button.current === null)
+      toast(inputError(() => joinFacts(messages.result.sale(sale.sale), describeRefused(failed, messages))));
     return unapproved ? refusalError(unapproved) : null;
   };
-  const outcome = isBusy
-    ? messages.actions.checking
-    : describe(refused) || (used.length > 0 && joinFacts(gate.done.in, formatNumbers(used)));
+  const entries = used.length > 0 && joinFacts(gate.done.in, formatNumbers(used, messages));
+  const outcome = isBusy ? messages.actions.checking : describeRefused(refused, messages) || entries;
+  const isDone = action === 'in' && used.length === tickets.length;
+  const subject = <p className="approval-subject">{joinFacts(gate.wholeSale.undo, formatNumbers(own, messages))}</p>;
   return (
     <>
       {idPrices.size > 0 && action === 'in' && <p className="result-note text-warn">{label(gate.checkId([...idPrices].join(', ')))}</p>}
       {outcome && <p className={refused.length > 0 ? 'result-note text-bad' : 'result-note'}>{label(outcome)}</p>}
-      <Button
-        key={action}
-        ref={button}
-        disabled={isBusy || (action === 'in' && used.length === tickets.length)}
-        onClick={ignoreDoubleTap(run)}
-      >
+      <Button key={action} ref={button} disabled={isBusy || isDone} onClick={ignoreDoubleTap(run)}>
         {label(gate.wholeSale[action])}
       </Button>
-      {needsPin && (
-        <PinDialog
-          requiredPermission="clerks"
-          subject={<p className="approval-subject">{joinFacts(gate.wholeSale.undo, formatNumbers(own))}</p>}
-          onSubmit={run}
-          onClose={() => setNeedsPin(false)}
-        />
-      )}
+      {needsPin && <PinDialog requiredPermission="clerks" subject={subject} onSubmit={run} onClose={() => setNeedsPin(false)} />}
     </>
   );
-}
-
-const formatNumbers = (numbers: readonly number[]) => messages.result.numbers(formatTicketRanges(numbers.toSorted((a, b) => a - b)));
-
-/** Names the refused tickets, grouped by the reason. */
-function describe(refused: readonly Refused[]): string {
-  const titles: Partial<Record<Refusal['reason'], string>> = messages.gate.refusals;
-  const why = (one: Refused) => `${messages.gate.notDone[one.action]}: ${titles[one.reason] ?? refusalError(one).format()}`;
-  return joinFacts(...groupBy(refused, why).map((group) => `${formatNumbers(group.map(({ number }) => number))} ${why(group[0]!)}`));
 }

@@ -12,11 +12,10 @@ export const OpenDrawer = memo(({ sale }: { readonly sale: string }) => {
 
 function DrawerButton({ sale }: { readonly sale: string }) {
   const open = useNoSale(() => call('openDrawerForSale', sale).then(() => queryClient.invalidateQueries({ queryKey: ['sale', sale] })));
+  if (open === null) return null;
   return (
-    open && (
-      <Button className="self-start" onClick={open}>
-        {messages.receiptPrinter.openDrawer}
-      </Button>
-    )
+    <Button className="self-start" onClick={open}>
+      {messages.receiptPrinter.openDrawer}
+    </Button>
   );
 }
