@@ -69,14 +69,15 @@ async function send(command: BuyCommand, deps: HandlerDeps, { timeoutMs = DEFAUL
 }
 
 async function resume(command: BuyCommand, deps: HandlerDeps, { isRestored }: SendOptions): Promise<Attempt> {
-  const { submitter, engine, driver } = deps;
-  // The card may have been charged before the restart, so the question must return without a network.
-  const result = isRestored && usesCard(command.payment) ? findKnownResult(command, deps) : null;
-  if (result?.ok) return driver.saveCommitIndex(DELAY_THRESHOLD_MS).then(() => final(resultToResponse('buy', command.requestId, result)));
+  const { submitter, driver } = deps;
   const refusal = await submitter.check(command);
-  if (refusal !== null) return refusedHere(refusal);
+  // The customer may have paid before the restart, so what this kiosk's disk knows must return without a network.
+  const result = isRestored ? findKnownResult(command, deps) : null;
+  if (refusal !== null && !result?.ok) return refusedHere(refusal);
+  if (result?.ok && usesCard(command.payment)) await driver.saveCommitIndex(DELAY_THRESHOLD_MS);
+  if (result !== null) return final(resultToResponse('buy', command.requestId, result));
   // A sale may have been committed before the restart. Catch up first, or it could be made a second time from the offline reserve.
-  if (isRestored && !engine.wasServedOffline(command.requestId) && !(await driver.confirm())) return tryAgain(command);
+  if (isRestored && !(await driver.confirm())) return tryAgain(command);
   return send(command, deps, {});
 }
 
