@@ -155,8 +155,9 @@ test('a card sale is made first, and its question stays until a clerk answers it
 
   await test.step('the Z report lists the cancelled sale, and can no longer be corrected', async () => {
     const cents = 2_400 + 1_200 * SCREENS_BEHIND.length;
-    const { sums, kinds } = await closeShift(page, cents);
-    expect([sums['1 cancelled card sale'], kinds.Cash![0], kinds.Card![0]]).toEqual(['$24.00', `$${cents / 100}.00`, '$96.00']);
+    const { kinds } = await closeShift(page, cents);
+    await expect(page.locator('.list-row', { hasText: '1 cancelled card sale' })).toContainText('$24.00');
+    expect([kinds.Cash![0], kinds.Card![0]]).toEqual([`$${cents / 100}.00`, '$96.00']);
     await auditScreen(page, 'z report');
     const correction = await cluster.ask(1, { op: 'shift', action: { kind: 'float', float: 1, shift: 1 } });
     expect(correction).toMatchObject({ message: expect.stringContaining('shift 1 is closed') });

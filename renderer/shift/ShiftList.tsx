@@ -7,7 +7,7 @@ import { formatZNumber } from '../../shared/i18n/ticketText';
 import { CsvButton } from '../features/files/ExportButton';
 import { Picker } from '../input/filters';
 import { messages } from '../messages';
-import { formatMoney, formatTimeRange } from '../ui/format';
+import { formatMoney, formatTimeRange, joinFacts } from '../ui/format';
 import { List, ListRow } from '../ui/List';
 import { Section } from '../ui/layout';
 
@@ -16,23 +16,22 @@ interface ShiftProps {
   readonly view: KioskView;
 }
 
-function formatOpener({ shift, view }: ShiftProps): string {
-  return messages.shift.openedBy(findName(view.session.clerks, shift.clerk));
+function OpenerAndHours({ shift, view }: ShiftProps) {
+  const hours = formatTimeRange(shift.openedAt, shift.closed?.at ?? null, view.site.timeZone);
+  return (
+    <span className="flex-column">
+      {messages.shift.openedBy(findName(view.session.clerks, shift.clerk))}{' '}
+      <span>{shift.closed ? hours : messages.shift.since(hours)}</span>
+    </span>
+  );
 }
 
 export function formatKiosk({ shift, view }: ShiftProps): string {
   return view.kiosks.find(({ id }) => id === shift.kiosk)?.name ?? messages.common.kiosk(shift.kiosk);
 }
 
-function formatShiftHours({ shift: { openedAt, closed }, view }: ShiftProps): string {
-  const span = formatTimeRange(openedAt, closed?.at ?? null, view.site.timeZone);
-  return closed ? span : messages.shift.since(span);
-}
-
 function formatShiftNumber({ shift, closed }: ShiftView): string {
-  return closed === null
-    ? messages.shift.numbered(shift)
-    : `${messages.shift.numbered(shift)} · ${messages.shift.z(formatZNumber(closed))}`;
+  return joinFacts(messages.shift.numbered(shift), closed && messages.shift.z(formatZNumber(closed)));
 }
 
 function StateChip({ shift: { closed } }: Pick<ShiftProps, 'shift'>) {
@@ -43,10 +42,8 @@ function StateChip({ shift: { closed } }: Pick<ShiftProps, 'shift'>) {
 export function ShiftSummary(props: ShiftProps) {
   return (
     <ListRow
-      title={formatKiosk(props)}
-      detail={[props.shift.closed && messages.shift.numbered(props.shift.shift), formatOpener(props), formatShiftHours(props)]
-        .filter(Boolean)
-        .join(' · ')}
+      title={joinFacts(formatKiosk(props), props.shift.closed && messages.shift.numbered(props.shift.shift))}
+      detail={<OpenerAndHours {...props} />}
       value={<StateChip shift={props.shift} />}
     />
   );
@@ -65,7 +62,7 @@ export function ShiftPicker({ shifts, selectedShiftNumber, view, onSelect }: Shi
   if (!shifts?.length) return null;
   const options = shifts.map((shift) => ({
     value: String(shift.shift),
-    label: `${formatKiosk({ shift, view })} · ${formatShiftNumber(shift)} · ${formatShiftHours({ shift, view })}`,
+    label: `${formatKiosk({ shift, view })} · ${formatShiftNumber(shift)} · ${formatTimeRange(shift.openedAt, null, view.site.timeZone)}`,
   }));
   const isListed = shifts.some(({ shift }) => shift === selectedShiftNumber);
   return (
@@ -90,7 +87,7 @@ export function ShiftList({ shifts, selectedShiftNumber, view, onSelect }: Shift
             <ListRow
               key={shift.shift}
               title={`${messages.shift.numbered(shift.shift)} · ${formatKiosk({ shift, view })}`}
-              detail={`${formatOpener({ shift, view })} · ${formatShiftHours({ shift, view })}`}
+              detail={<OpenerAndHours shift={shift} view={view} />}
               value={
                 shift.closed === null ? (
                   <StateChip shift={shift} />

@@ -119,10 +119,13 @@ function ShiftFigures({ shift, currency }: { shift: Report; currency: string }) 
     { label: texts.counted, cents: shift.closed.counted },
     { label: texts.difference, cents: shift.closed.difference, isDifference: true },
   ];
+  const changes = listChangesSinceClosing(shift, messages);
+  const toRow = ({ label, cents }: ReportLine) => <ListRow key={label} tone="quiet" title={label} value={formatCash(cents)} />;
   return (
     <>
       <Amounts lines={[{ label: texts.expected, cents: shift.expected }, ...(count ?? [])]} currency={currency} />
-      <Amounts lines={listChangesSinceClosing(shift, messages)} currency={currency} />
+      <List>{changes.filter(({ isTotal }) => !isTotal).map(toRow)}</List>
+      <Amounts lines={changes.filter(({ isTotal }) => isTotal)} currency={currency} />
       <div className="tables">
         <Table
           title={texts.drawer}
@@ -137,7 +140,7 @@ function ShiftFigures({ shift, currency }: { shift: Report; currency: string }) 
           )}
         />
       </div>
-      <Amounts lines={listCancelledCardSales(shift, messages)} currency={currency} />
+      <List>{listCancelledCardSales(shift, messages).map(toRow)}</List>
     </>
   );
 }

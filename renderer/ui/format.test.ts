@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatEventDate, formatHour, formatMoney, formatTime } from './format';
+import { formatEventDate, formatHour, formatMoney, formatTime, formatTimeRange } from './format';
 
 const ZONE = 'America/Los_Angeles';
 
@@ -33,6 +33,11 @@ describe('format', () => {
     });
     // New Year's Eve at the stadium is already next year in London.
     expect(formatEventDate('2027-01-01T03:00:00Z', ZONE, now).month).toBe('Dec');
+  });
+
+  it('lets no line break inside a day or a time', () => {
+    const from = Date.parse('2026-11-24T12:05:00Z');
+    expect(formatTimeRange(from, from + 60_000, ZONE).replaceAll('\u00a0', '_')).toBe('Nov_24, 4:05_AM – 4:06_AM');
   });
 
   it("shows the site's clock", () => {

@@ -38,9 +38,12 @@ export function formatNumber(value: number): string {
   return formatters.formatNumber(value, region);
 }
 
+/** Keeps a line from breaking inside "7:00 PM", "Jan 3" or "3. Jan.". */
+const keepWhole = (text: string) => text.replace(/(?<=\b\d\d?\.?) (?=\p{L})|(?<=\p{L}\.?) (?=\d\d?(,|$))|(?<=\b[ap]\.) /gu, '\u00a0');
+
 /** Formats a moment in one of `DATE_STYLES`. */
 export function formatDateTime(at: formatters.Moment, style: formatters.DateStyle, timeZone: string): string {
-  return formatters.formatDateTime(at, style, { timeZone, region }, messages.languageCode);
+  return keepWhole(formatters.formatDateTime(at, style, { timeZone, region }, messages.languageCode));
 }
 
 /** Formats the date and hour of `from`. Adds the time zone if that hour occurs twice because daylight saving time ends. */
@@ -71,14 +74,13 @@ export function formatEventDate(starts: string, timeZone: string, now: Date, all
   return {
     month: isToday ? messages.sales.periods.today : format(isSame('year') ? 'month' : 'shortMonthAndYear'),
     day: format('day'),
-    // The line may break after the weekday, but not before "PM".
-    weekdayAndTime: weekdayAndTime.replace(/(?<=\d) /, '\u00a0'),
+    weekdayAndTime,
   };
 }
 
 /** `formatLongDate` in the current language. */
 export function formatFullDate(isoTime: string, timeZone: string, allDay?: true): string {
-  return formatters.formatLongDate(isoTime, { timeZone, region }, messages, allDay);
+  return keepWhole(formatters.formatLongDate(isoTime, { timeZone, region }, messages, allDay));
 }
 
 /** Formats an event's start date and time in the short form used in lists. */

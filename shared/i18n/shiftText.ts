@@ -18,6 +18,8 @@ export interface ReportLine {
   readonly cents: number;
   /** Set for the difference between the counted and the expected cash. */
   readonly isDifference?: true;
+  /** Set for a change since closing that is about the whole drawer. */
+  readonly isTotal?: true;
 }
 
 type FormatCash = (cents: number) => string;
@@ -114,8 +116,13 @@ export function listChangesSinceClosing({ expected, closed }: ShiftView, { shift
   if (adjustment === 0) return changes;
   return [
     ...changes,
-    { label: reported ? reserve.expectedWith : shift.expectedWithout, cents: expected + adjustment },
-    { label: reported ? reserve.differenceWith : shift.differenceWithout, cents: closed.difference - adjustment, isDifference: true },
+    { label: reported ? reserve.expectedWith : shift.expectedWithout, cents: expected + adjustment, isTotal: true },
+    {
+      label: reported ? reserve.differenceWith : shift.differenceWithout,
+      cents: closed.difference - adjustment,
+      isDifference: true,
+      isTotal: true,
+    },
   ];
 }
 
