@@ -53,7 +53,7 @@ test('guessing at one kiosk is slowed down over a power cut, and a manager at an
     await press(page, 'Show');
     await expect(page.getByTestId('incident')).toHaveText([
       /Wrong PIN for Mia.*Kiosk 2 · [45] times/,
-      /Link refused: 127\..*not a kiosk.*Kiosk 3 · once/,
+      /Connection refused: 127\..*not a kiosk.*Kiosk 3 · once/,
     ]);
     await auditScreen(page, 'incidents');
     await press(page, 'Mark as seen', 'Close');

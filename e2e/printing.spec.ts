@@ -11,6 +11,7 @@ import {
   enterPin,
   eventTile,
   goToScreen,
+  openMessages,
   openSoloKiosk,
   press,
   printDialog,
@@ -75,7 +76,7 @@ test('a page that was printed although the printer reported an error: "Already p
     await sell(page, n);
     const sale = await waitForSale(page);
     await printButton(page).click();
-    await expect(printDialog(page).getByRole('alert')).toContainText('Check whether the page came out');
+    await expect(printDialog(page).getByTestId('print-job')).toContainText('Check whether the page came out');
     await waitForFailedJobs(page, n);
     return sale;
   };
@@ -85,12 +86,26 @@ test('a page that was printed although the printer reported an error: "Already p
   await expect(printDialog(page)).toBeHidden();
   await expect.poll(() => readPrintState(page, firstSale)).toEqual([{ printed: [1, 1], confirmed: [true, true] }]);
 
-  // The clerk can also decide about a failed page later, on the Printing screen.
+  // The clerk can also decide about a failed page later. Every place asks the same, and has no other way to print it.
   const secondSale = await sellAndJam(1);
+  const expectQuestion = async (place: Locator) => {
+    await expect(place).toContainText('Ticket 3 · Printed or not?');
+    await expect(button(place, /^(Print|Already|Refund)/)).toHaveText(['Refund', 'Print a copy', 'Already printed']);
+  };
+  await expectQuestion(printDialog(page));
+  await press(printDialog(page), 'Later');
+  await expect(page.getByTestId('open-sales')).toContainText('Printed or not?');
+  await expectQuestion(await openMessages(page));
+  await press(page, 'Close');
+  const details = await selectSale(page);
+  await expectQuestion(details.getByTestId('print-row'));
+  await press(details, 'Print');
+  await expectQuestion(printDialog(page));
   await printDialog(page).getByRole('button', { name: 'Later' }).click();
   await goToScreen(page, 'Printing');
   const row = page.getByTestId('print-row').filter({ hasText: `Sale ${formatId(secondSale)}` });
   await expect(row).toHaveAttribute('data-state', 'failed');
+  await expectQuestion(row);
   await row.getByRole('button', { name: 'Already printed' }).click();
   await expect(page.getByText('Needs attention')).toBeHidden();
   await expect.poll(() => readPrintState(page, secondSale)).toEqual([{ printed: [1], confirmed: [true] }]);
@@ -200,7 +215,7 @@ test('a double tap sells once, prints once, and makes one copy', async ({ soloSi
   await cups.setMode('cancel');
   await sell(page, 1);
   await printButton(page).click();
-  await expect(printDialog(page).getByRole('alert')).toContainText('Check whether the page came out');
+  await expect(printDialog(page).getByTestId('print-job')).toContainText('Check whether the page came out');
   await printDialog(page).getByRole('button', { name: 'Later' }).click();
   await goToScreen(page, 'Printing');
   await cups.setMode('ok');

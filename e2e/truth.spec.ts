@@ -167,7 +167,7 @@ test('unprinted tickets are offered again after a power cut, and the log of anot
   await expect(rows.first()).toContainText('Buy 1 × match, Adult → sale');
   await expect(rows.last()).toContainText('Site opened by kiosks 1 2 3');
   await printOriginals(page);
-  await expect(rows.first()).toContainText('issued');
+  await expect(rows.first()).toContainText('sent to print');
   await press(rows.filter({ hasText: 'Buy 2 × match, Adult' }), /Print sale/);
   await expect(printDialog(otherPage).getByRole('img')).toHaveCount(2);
   await expect(printDialog(otherPage)).toContainText('They will be marked COPY 1');
@@ -175,7 +175,7 @@ test('unprinted tickets are offered again after a power cut, and the log of anot
   for (const copies of ['originals', 'copies'])
     await expect(rows.filter({ hasText: new RegExp(`Print 2 tickets of sale \\d+-1 → ${copies}`) })).toHaveCount(1);
   // The log confirms the print only once: printing copies adds no second confirmation.
-  await expect(rows.filter({ hasText: /2 tickets of sale \d+-1 issued|originals issued/ })).toHaveCount(1);
+  await expect(rows.filter({ hasText: /2 tickets of sale \d+-1 sent to print|originals sent to print/ })).toHaveCount(1);
 });
 
 test('a failed print is offered again, also after a power cut, and is no copy if no paper came out', async ({ cluster }) => {
@@ -351,7 +351,7 @@ test('a sale from before a crash is not made again from the reserve, even if the
   const offline = await cluster.askUntilOk<BuyResponse>(1, { op: 'buy', items: [{ n: 1 }], id: 'second' });
   expect(offline).toMatchObject({ unreported: true, remaining: 4 });
   cluster.launchHeadless(...OTHER_KIOSKS);
-  await expect(statusStrip(page)).toContainText('1 late result');
+  await expect(statusStrip(page)).toContainText('See the answer');
   await expect.poll(async () => (await cluster.status(1)).reserve?.unreported).toEqual([]);
   expect((await cluster.status(1)).warnings).toEqual([]);
   expect(await cluster.ask(1, { op: 'show' })).toMatchObject({ state: { events: [{ sold: 2 }] } });
@@ -386,14 +386,14 @@ test('a sale is cancelled in the list after a restart; at each step nothing is h
   await checkLayout('cut-off');
   const dialog = await openMessages(page);
   await checkLayout('checking');
-  await dialog.getByRole('button', { name: 'Cancel sale' }).click();
+  await press(dialog, 'Cancel this sale', 'Cancel the sale');
   await expect(dialog.getByTestId('delayed-action')).toHaveAttribute('data-state', 'cancelling');
-  await expect(button(dialog, 'Cancel sale')).toBeHidden();
+  await expect(button(dialog, 'Cancel this sale')).toBeHidden();
   await checkLayout('cancelling');
   resume(cluster);
   await expect(dialog.getByTestId('delayed-action')).toHaveAttribute('data-state', 'refused');
   await page.keyboard.press('Escape');
-  await expect(statusStrip(page)).toContainText('1 late result');
+  await expect(statusStrip(page)).toContainText('See the answer');
   await expect(eventTile(page, 'match')).toContainText('100 of 100 left');
   await cluster.waitUntilSelling(1);
   await sellAndDismiss(page, 2);

@@ -345,7 +345,7 @@ describe('the print queue on a system that reports nothing about its jobs', () =
 
   it('a job removed while it is being claimed stays removed, also after a restart', async () => {
     let droppedId = '';
-    const dropDecision = new Promise<void>((resolve, reject) => {
+    const dropDecision = new Promise((resolve, reject) => {
       queue.subscribe(({ jobs: [first, second] }) => {
         if (droppedId !== '' || first?.state !== 'rendering' || second?.state !== 'queued') return;
         droppedId = second.id;

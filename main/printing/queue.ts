@@ -68,7 +68,7 @@ export class PrintQueue {
   private version = 0;
   private publishedView: Omit<PrintQueueView, 'version'> | null = null;
   private recentSales: readonly string[] = [];
-  private readonly pendingDecisions = new Map<string, Promise<void>>();
+  private readonly pendingDecisions = new Map<string, Promise<readonly string[]>>();
   private readonly listeners = new Set<(view: PrintQueueView) => void>();
 
   constructor(private readonly deps: QueueDeps) {
@@ -190,11 +190,14 @@ export class PrintQueue {
     return job.id;
   }
 
-  /** Executes a clerk's decision about a job. Concurrent calls for one job share a result. Rejects with an AppError for the clerk. */
-  executeDecision(id: string, decision: PrintDecision): Promise<void> {
+  /**
+   * Executes a clerk's decision about a job, and resolves with the ids of the jobs that print it again, on `choice`. Concurrent calls for
+   * one job share a result. Rejects with an AppError for the clerk.
+   */
+  executeDecision(id: string, decision: PrintDecision, choice = this.choice): Promise<readonly string[]> {
     const pendingDecision = this.pendingDecisions.get(id);
     if (pendingDecision !== undefined) return pendingDecision;
-    const result = this.applyDecision(id, decision).finally(() => this.pendingDecisions.delete(id));
+    const result = this.applyDecision(id, decision, choice).finally(() => this.pendingDecisions.delete(id));
     this.pendingDecisions.set(id, result);
     return result;
   }
@@ -236,18 +239,20 @@ export class PrintQueue {
     return this.lanes.find((lane) => lane.handlesPrinter(printer))!.loop;
   }
 
-  private async applyDecision(id: string, decision: PrintDecision): Promise<void> {
+  private async applyDecision(id: string, decision: PrintDecision, choice: PrintChoice): Promise<readonly string[]> {
     const job = this.find(id);
     if (job === undefined) throw appError('print_gone');
     switch (decision) {
       case 'copy':
-        return this.printAgain(job);
+        return this.printAgain(job, choice);
       case 'printed':
         if (!isAwaitingDecision(job) || job.tickets.some(({ copy }) => copy === null)) throw appError('print_never_given');
         await this.confirmations.finish(job, { isProven: true });
-        return this.wake();
+        this.wake();
+        return [];
       case 'drop':
-        return this.drop(job);
+        await this.drop(job);
+        return [];
     }
   }
 
@@ -351,11 +356,12 @@ export class PrintQueue {
     for (const printer of [...this.jobs.printers].filter(lane.handlesPrinter)) if (await this.sender.advance(printer)) lane.loop.wake();
   }
 
-  private async printAgain(job: PrintJob): Promise<void> {
+  private async printAgain(job: PrintJob, choice: PrintChoice): Promise<readonly string[]> {
     const sale = this.deps.findSale(job.sale);
     if (!isAwaitingDecision(job) || sale === null) throw appError('print_not_failed');
-    await this.add({ sale, clerk: job.clerk, tickets: job.tickets, receipt: job.kind === 'receipt', ...this.choice });
+    const ids = await this.add({ sale, clerk: job.clerk, tickets: job.tickets, receipt: job.kind === 'receipt', ...choice });
     if (job.kind === 'receipt') await this.remove(job);
+    return ids;
   }
 
   private async drop(job: PrintJob): Promise<void> {

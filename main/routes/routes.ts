@@ -404,6 +404,11 @@ export function createRunningRoutes(deps: RouteDeps) {
     codeLength: route(['admit'], z.string().length(CODE_HEAD_LENGTH), (head) => service.codeLength(head)),
     refunds: route(SALES_ACCESS, noArgument, () => service.handle({ op: 'refunds' }, { kind: 'operator' })),
     report: route(['reports'], reportQuerySchema, (query) => reports.report(query)),
+    /** What would have to be refunded if an event were called off now, in cents. */
+    refundable: route(['events'], nameIdSchema, async (event) => {
+      const { totals } = await reports.report({ event });
+      return totals.cents - totals.refundedCents;
+    }),
     /** Who has come to an event since its tickets were last made valid again. It has no money in it, so a steward may see it. */
     attendance: route(['admit'], nameIdSchema, async (event) => (await reports.attendance.ofEvent(event)).at(-1) ?? null),
     /** Of the `limit` shifts numbered below `before`, returns those that the clerk may see, newest first. */
@@ -474,11 +479,11 @@ export function createRunningRoutes(deps: RouteDeps) {
           ? getPrintAccess(job.sale, job.tickets, job.kind === 'receipt')
           : PRINT_ACCESS;
       },
-      z.strictObject({ id: z.string().max(60), decision: z.enum(PRINT_DECISIONS) }),
-      async ({ id, decision }) => {
+      z.strictObject({ id: z.string().max(60), decision: z.enum(PRINT_DECISIONS), choice: printChoiceSchema.optional() }),
+      async ({ id, decision, choice }) => {
         // Regenerate a report instead of copying it, because the original may contain figures that this clerk is not allowed to see.
         const report = decision === 'copy' ? queue.find(id)?.report : undefined;
-        await (report === undefined ? queue.executeDecision(id, decision) : printShiftReport(report.shift));
+        return report === undefined ? queue.executeDecision(id, decision, choice) : [await printShiftReport(report.shift)];
       },
     ),
     printChoice: route(

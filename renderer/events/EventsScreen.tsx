@@ -7,6 +7,7 @@ import { MINUTE_MS } from '../../shared/constants';
 import type { EventState } from '../../shared/domain/events';
 import { isOver, sortByDate } from '../../shared/domain/eventTimes';
 import { useNow } from '../api/clock';
+import { routeQuery, useQuery, useView } from '../api/queries';
 import { useAction } from '../features/actions/useAction';
 import { toast } from '../features/feedback/Toast';
 import { messages } from '../messages';
@@ -14,6 +15,7 @@ import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { refusalError } from '../ui/errors';
 import { SearchBox } from '../ui/fields';
+import { formatMoney } from '../ui/format';
 import { List } from '../ui/List';
 import { EmptyState, Fold, Page } from '../ui/layout';
 import { type ConfirmedAction, EventDialog } from './EventDialog';
@@ -137,17 +139,11 @@ interface ConfirmPrompt {
   readonly event: EventState;
 }
 
-function ConfirmDialog({
-  prompt: { kind, event },
-  onConfirm,
-  onPostpone,
-  onClose,
-}: {
-  prompt: ConfirmPrompt;
-  onConfirm: () => void;
-  onPostpone: () => void;
-  onClose: () => void;
-}) {
+type ConfirmDialogProps = { prompt: ConfirmPrompt } & Record<'onConfirm' | 'onPostpone' | 'onClose', () => void>;
+
+function ConfirmDialog({ prompt: { kind, event }, onConfirm, onPostpone, onClose }: ConfirmDialogProps) {
+  const currency = useView(({ site }) => site.currency);
+  const { data: cents } = useQuery({ ...routeQuery('refundable', event.id), enabled: kind === 'cancel' });
   const texts = messages.events;
   const { name, sold, inside = 0 } = event;
   const { cancel } = messages.common;
@@ -162,6 +158,7 @@ function ConfirmDialog({
   return (
     <Dialog title={title} onClose={onClose}>
       <p>{text}</p>
+      {kind === 'cancel' && <p className="semibold">{texts.toRefund(cents === undefined ? '…' : formatMoney(cents, currency))}</p>}
       {kind === 'postpone' && event.holds && <p>{texts.holdsFollow}</p>}
       <DialogActions close={close} confirm={confirm} danger={isStop} onConfirm={onConfirm}>
         {isStop && !event.postponed && <Button onClick={onPostpone}>{texts.postponeInstead}</Button>}

@@ -75,12 +75,6 @@ export function Messages(props: Props) {
 
 function OpenMessages({ onClose, ...props }: Props & { readonly onClose: () => void }) {
   const { notices, ...rest } = useNotices(props);
-  return (
-    <MessagesDialog
-      {...rest}
-      notices={notices.filter(({ id }) => id !== 'open-sales')}
-      onPrint={useNavigation().onPrint}
-      onClose={onClose}
-    />
-  );
+  const listed = notices.filter(({ id }) => id !== 'open-sales');
+  return <MessagesDialog {...rest} notices={listed} onPrint={useNavigation().onPrint} onClose={onClose} />;
 }

@@ -41,7 +41,7 @@ it.each([
   ],
 ] as const)('lists first what Ann can act on if she has the permissions %j', async (permissions, order) => {
   const view = makeView({ session: makeSession({ clerk: { ...ANN, permissions: [...permissions] } }) });
-  const items = { actions: [], unprinted: SALES, remoteSales: [] };
+  const items = { actions: [], jobs: [], unprinted: SALES, remoteSales: [] };
   kiosk.answer({ view, openSaleDetails: SALES });
   await render(<MessagesDialog notices={NOTICES} unfinishedItems={items} view={view} onPrint={run} onClose={run} />);
   expect(textOf().match(/\[[a-z ]+\]/g)).toEqual(order);
@@ -56,20 +56,21 @@ const payment = { kind: 'cash', given: 5_000, change: 2_600, rounding: 0 } as co
 const SOLD: Response = { ...APPLIED, ...ITEM, op: 'buy', sale: '4.1', items: [ITEM], total: 2_400, payment, shift: 1, remaining: 9 };
 
 async function open(state: ActionState, command: CommandView, response: Response | null, sale = makeSale()) {
-  const actions: ActionView[] = [{ state, command, response, progress: null }];
-  const [items, onPrint] = [{ actions, unprinted: [], remoteSales: [] }, vi.fn()];
-  kiosk.answer({ sale, execute: makeRefusal('cancel', 'faulty') });
+  const actions: ActionView[] = [{ state, command, response, progress: null, quote: { kind: 'cash', total: 2_400, hasHold: false } }];
+  const [items, onPrint] = [{ actions, jobs: [], unprinted: [], remoteSales: [] }, vi.fn()];
+  const openSales = { version: 1, unprinted: sale.status === 'live' ? [sale] : [], remoteSales: [] };
+  kiosk.answer({ sale, openSales, execute: makeRefusal('cancel', 'faulty') });
   await render(<MessagesDialog notices={[]} unfinishedItems={items} view={makeView()} onPrint={onPrint} onClose={run} />);
   return onPrint;
 }
-const offers = () => texts('.list-row > .button');
+const offers = () => texts('.list-row .button');
 
 it.each<[ActionState, RegExp, CommandView, Response | null, string | undefined, string[]]>([
-  ['checking', /^Checking .* hand nothing over yet/, BUY, null, 'waits', ['Cancel sale']],
+  ['checking', /^Checking .* hand nothing over yet/, BUY, null, 'waits', ['Cancel this sale']],
   ['checking', /^Checking .* hand nothing over yet/, VOID, null, 'waits', []],
   ['cancelling', /^Cancelling/, BUY, SOLD, 'waits', []],
   ['not_cancelled', /^Not cancelled .* pay nothing back/, BUY, SOLD, 'bad', []],
-  ['done', /^Done .* \$24.00 Cash · Change.* \$26.00$/, BUY, SOLD, undefined, ['Print']],
+  ['done', /^Sold · 2 × .* \$24.00 Cash · Change.* \$26.00$/, BUY, SOLD, undefined, ['Print', 'OK']],
   ['done', /^Done .* Give back in cash \$5.00 and \$7.00 at the card terminal$/, VOID, makeRefund(500, 700), undefined, ['OK']],
   ['done', /^Done .* Nothing to give back/, { ...VOID, reason: 'Payment failed' }, makeRefund(0, 700), undefined, ['OK']],
   ['done', /^Done .* Checked in · Student: check ID$/, ADMIT, makeAdmission({ check: 'Student' }), undefined, ['OK']],
@@ -83,14 +84,18 @@ it.each<[ActionState, RegExp, CommandView, Response | null, string | undefined, 
 
 it('prints and dismisses the sale of its row', async () => {
   const onPrint = await open('done', BUY, SOLD);
-  await tap('Print', /^Done/, 'OK');
+  await tap('Print', 'OK');
   expect(onPrint.mock.calls).toEqual([['4.1']]);
   expect(kiosk.calls('acknowledge')).toEqual([STAMP.requestId]);
 });
 
-it('cancels the sale of its row', async () => {
+it('cancels the sale of its row, after a question that names the amount', async () => {
   await open('checking', BUY, null);
-  await tap('Cancel sale');
+  await tap('Cancel this sale');
+  expect(textOf()).toContain('$24.00');
+  await tap('Keep the sale');
+  expect(kiosk.calls('execute')).toEqual([]);
+  await tap('Cancel this sale', 'Cancel the sale');
   expect(kiosk.calls('execute')).toMatchObject([{ op: 'cancel', target: STAMP.requestId }]);
 });
 

@@ -1,17 +1,19 @@
-import { CircleCheck, Printer } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { CircleCheck, CircleX, Hourglass } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import { ACTION_STATES, type ActionView } from '../../shared/api/actions';
-import { describeCommand, describeCount, describeSale } from '../../shared/api/commandText';
+import { describeCommand, describeCount, describeOrder, describeSale } from '../../shared/api/commandText';
 import { findName, formatSale } from '../../shared/api/orderText';
 import type { KioskView, SaleView } from '../../shared/api/service';
-import { listUnprintedTickets } from '../../shared/api/unprinted';
 import type { VoidResponse } from '../../shared/commands/void';
 import { usesCard } from '../../shared/domain/takings';
-import { routeQuery, useQuery, useSaleView } from '../api/queries';
+import { getSiteTime } from '../api/clock';
+import { routeQuery, usePrintQueue, useQuery, useSaleView } from '../api/queries';
 import { acknowledge, getCheckingText, isUnableToSubmit, useAction, useDelayedActions } from '../features/actions/useAction';
-import { RefundDue } from '../features/cash/LargeAmount';
+import { describeRefund } from '../features/cash/LargeAmount';
 import { OpenDrawer } from '../features/cash/OpenDrawer';
+import { PrintJobRows } from '../features/print-jobs/PrintJobRow';
+import { listAskedJobs } from '../features/print-jobs/printStage';
 import { UnprintedRow } from '../features/print-jobs/UnprintedRow';
 import { findRefundDue } from '../features/sold-tickets/refundDue';
 import { ExcessWarning } from '../features/sold-tickets/TerminalWarning';
@@ -20,14 +22,14 @@ import { ignoreDoubleTap } from '../input/touch';
 import { messages, region } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine, ErrorText, refusalError } from '../ui/errors';
-import { formatMoney, formatTimestamp } from '../ui/format';
-import { List, ListRow, type RowAction, RowButton } from '../ui/List';
+import { formatMoney, formatShortDateTime } from '../ui/format';
+import { List, ListRow, RowButton } from '../ui/List';
 import { ScrollRegion, Section, StatusLine } from '../ui/layout';
 import { NoticeRows } from './NoticeRows';
 import type { Notice } from './notices';
 import type { UnfinishedItems } from './useUnfinishedItems';
 
-const NO_UNFINISHED_ITEMS: UnfinishedItems = { actions: [], unprinted: [], remoteSales: [] };
+const NO_UNFINISHED_ITEMS: UnfinishedItems = { actions: [], jobs: [], unprinted: [], remoteSales: [] };
 
 interface MessagesDialogProps {
   readonly notices: readonly Notice[];
@@ -41,7 +43,8 @@ interface MessagesDialogProps {
 /** Lists all notices, delayed actions and unprinted sales. What the person who is signed in can act on comes first. */
 export function MessagesDialog({ notices, unfinishedItems, view, onPrint, onClose }: MessagesDialogProps) {
   const texts = messages.openSales;
-  const { actions, unprinted, remoteSales } = unfinishedItems ?? NO_UNFINISHED_ITEMS;
+  const queue = usePrintQueue();
+  const { actions, jobs, unprinted, remoteSales } = unfinishedItems ?? NO_UNFINISHED_ITEMS;
   const unreachableSales = remoteSales.filter((other) => other.isKioskUnreachable);
   const sales = useQuery({ ...routeQuery('openSaleDetails'), enabled: unprinted.length > 0 }).data ?? [];
   const listUnprinted = (isOwn: boolean) =>
@@ -49,46 +52,34 @@ export function MessagesDialog({ notices, unfinishedItems, view, onPrint, onClos
   // A problem without a button has its remedy in its text.
   const mayAct = ({ kind, action }: Notice) =>
     action === undefined ? kind === 'problem' : !action.needsManager || hasAccess(view.session, ['kiosks']);
-  const renderNotices = (title: string, list: readonly Notice[]) =>
-    list.length > 0 && (
+  const renderRows = (title: string, count: number, rows: ReactNode) =>
+    count > 0 && (
       <Section title={title}>
-        <NoticeRows notices={list} onDone={onClose} />
+        <List>{rows}</List>
       </Section>
     );
-  const renderSales = (title: string, list: readonly { readonly sale: string }[]) =>
-    list.length > 0 && (
-      <Section title={title}>
-        <List>
-          {list.map(({ sale }) => (
-            <UnprintedRow key={sale} id={sale} view={view} onPrint={onPrint} />
-          ))}
-        </List>
-      </Section>
-    );
+  const toSaleRow = ({ sale }: { readonly sale: string }) => <UnprintedRow key={sale} id={sale} view={view} onPrint={onPrint} />;
+  const toActionRow = (action: ActionView) => <ActionRow key={action.command.requestId} action={action} view={view} onPrint={onPrint} />;
+  const renderSales = (title: string, list: readonly { readonly sale: string }[]) => renderRows(title, list.length, list.map(toSaleRow));
+  const renderNotices = (title: string, isToDo: boolean) => {
+    const list = notices.filter((notice) => mayAct(notice) === isToDo);
+    return renderRows(title, list.length, <NoticeRows notices={list} onDone={onClose} />);
+  };
   return (
-    <Dialog title={texts.title} onClose={onClose}>
+    <Dialog className="messages" title={texts.title} onClose={onClose}>
       <ScrollRegion className="stack-wide scroll" aria-label={texts.title}>
-        {actions.length > 0 && (
-          <Section title={messages.actions.title}>
-            {actions.some(({ state }) => state === 'done' || state === 'refused') && <p className="hint">{messages.actions.hint}</p>}
-            <List>
-              {actions.map((action) => (
-                <ActionRow key={action.command.requestId} action={action} view={view} onPrint={onPrint} />
-              ))}
-            </List>
-          </Section>
-        )}
-        {renderNotices(texts.toDo, notices.filter(mayAct))}
+        {queue && renderRows(messages.nav.printing, jobs.length, <PrintJobRows jobs={jobs} view={view} queue={queue} />)}
+        {renderRows(messages.actions.title, actions.length, actions.map(toActionRow))}
+        {renderNotices(texts.toDo, true)}
         {renderSales(texts.unprintedTitle, listUnprinted(true))}
-        {renderNotices(
-          texts.toKnow,
-          notices.filter((notice) => !mayAct(notice)),
-        )}
+        {renderNotices(texts.toKnow, false)}
         {renderSales(texts.othersTitle, listUnprinted(false))}
         {renderSales(texts.elsewhereTitle, unreachableSales)}
-        {unfinishedItems !== null && !isOffline(view) && actions.length + unprinted.length + unreachableSales.length === 0 && (
-          <StatusLine icon={CircleCheck} text={texts.none} />
-        )}
+        {unfinishedItems !== null &&
+          !isOffline(view) &&
+          actions.length + jobs.length + unprinted.length + unreachableSales.length === 0 && (
+            <StatusLine icon={CircleCheck} text={texts.none} />
+          )}
       </ScrollRegion>
       <DialogActions close={messages.common.close} focusClose />
     </Dialog>
@@ -97,7 +88,8 @@ export function MessagesDialog({ notices, unfinishedItems, view, onPrint, onClos
 
 function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskView; onPrint: (sale: string) => void }) {
   const { command, response } = action;
-  const cancelAction = useAction();
+  const [cancelAction, queue] = [useAction(), usePrintQueue()];
+  const [isAsking, setAsking] = useState(false);
   const sale = useSaleView(response?.ok && (response.op === 'buy' || response.op === 'payment') ? response.sale : null);
   const { currency } = view.site;
   const state =
@@ -109,34 +101,27 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
   const mayDismiss = !isOpen && !(isUnpaid && isUnprinted);
   const { clerks } = view.session;
   const site = { ...view.site, events: view.events, packages: view.packages, clerks, messages };
-  const cancel = state === 'checking' &&
-    command.op === 'buy' && {
-      label: messages.openSales.cancelSale,
-      onClick: () => void cancelAction.run({ op: 'cancel', target: command.requestId }),
-    };
-  const print = sale?.status === 'live' &&
-    !isUnpaid &&
-    (command.op === 'buy' || isUnprinted) && {
-      label: messages.common.print,
-      icon: Printer,
-      onClick: () => onPrint(sale.sale),
-    };
+  const cancel = state === 'checking' && command.op === 'buy' && { label: messages.result.cancelSale, onClick: () => setAsking(true) };
+  const cancelSale = () => void cancelAction.run({ op: 'cancel', target: command.requestId }).then(() => setAsking(false));
+  const amount = action.quote?.total ? formatMoney(action.quote.total, currency) : null;
+  const openSales = useQuery({ ...routeQuery('openSales'), enabled: queue !== null }).data?.unprinted;
+  const toPrint = openSales?.find(({ sale: id }) => id === sale?.sale && !isUnpaid && listAskedJobs(queue, id).length === 0);
   const dismiss = mayDismiss && { label: messages.common.ok, onClick: ignoreDoubleTap(() => void acknowledge(command.requestId)) };
-  // Printing is the next step until every ticket has come out. The other button opens with the row.
-  const needsPrint = sale !== null && listUnprintedTickets(sale).length > 0;
-  const [next, other]: RowAction[] = (needsPrint ? [cancel, print, dismiss] : [cancel, dismiss, print]).flatMap((offer) => offer || []);
-  const subject =
-    command.op === 'buy' && response?.ok && response.op === 'buy'
-      ? describeSale(response, command.guest, site)
-      : describeCommand(command, site);
+  const sold = response?.ok && response.op === 'buy' && response;
+  const order = command.op === 'buy' && (sold ? describeSale(sold, command.guest, site) : describeOrder(command, site));
+  const saleLabels = order && { done: messages.sales.statuses[sale?.status ?? 'live'], refused: messages.result.refused };
+  const labels = { ...messages.actions.states, ...saleLabels };
+  const tone = state === 'done' ? undefined : ['refused', 'not_cancelled', 'not_changed'].includes(state) ? 'bad' : 'waits';
   return (
     <ListRow
       data-testid="delayed-action"
       data-state={state}
-      tone={state === 'done' ? undefined : ['refused', 'not_cancelled', 'not_changed'].includes(state) ? 'bad' : 'waits'}
-      title={`${messages.actions.states[state]} · ${subject}`}
-      detail={`${formatTimestamp(command.at, view.site.timeZone)} · ${findName(clerks, command.clerk)}`}
-      action={next}
+      lead={tone === 'bad' ? <CircleX /> : tone === 'waits' ? <Hourglass /> : <CircleCheck />}
+      tone={tone}
+      title={`${labels[state]} · ${order || describeCommand(command, site)}`}
+      detail={`${formatShortDateTime(command.at, view.site.timeZone, getSiteTime())} · ${findName(clerks, command.clerk)}`}
+      value={toPrint && <RowButton label={messages.common.print} onClick={() => onPrint(toPrint.sale)} />}
+      action={cancel || dismiss || undefined}
       footer={
         <>
           <span>
@@ -148,22 +133,22 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
           {action.answerRefusal && (sale?.status ?? 'live') === 'live' && <ErrorText error={refusalError(action.answerRefusal)} />}
           {sale && <OpenDrawer sale={sale.sale} />}
           <ErrorLine error={cancelAction.error} />
+          {cancel && isAsking && (
+            <Dialog title={messages.openSales.cancelTitle(amount)} className="question" onClose={() => setAsking(false)}>
+              <p>{order}</p>
+              <DialogActions close={messages.voiding.keep} confirm={messages.payment.cancel} danger focusClose onConfirm={cancelSale} />
+            </Dialog>
+          )}
           {cancelAction.approval}
         </>
       }
-    >
-      {other && <RowButton className="self-start" {...other} />}
-    </ListRow>
+    />
   );
 }
 
 function LateRefund({ response, reason, currency }: { response: VoidResponse; reason: string | undefined; currency: string }) {
   const [sale, actions] = [useSaleView(response.sale), useDelayedActions()];
-  return (
-    <span className="refund-row flex-column">
-      {sale && <RefundDue refund={findRefundDue(sale, response.refund, reason, actions)} currency={currency} />}
-    </span>
-  );
+  return sale && <strong>{describeRefund(findRefundDue(sale, response.refund, reason, actions), currency).join(' ')}</strong>;
 }
 
 function describePaid({ total, payment }: Pick<SaleView, 'total' | 'payment'>, currency: string): string {

@@ -4,7 +4,7 @@ import { messages } from '../messages';
 import { useLayoutEffect } from '../ui/effects';
 import { ErrorCode } from '../ui/errors';
 import { capitalize } from '../ui/format';
-import { List, ListRow } from '../ui/List';
+import { ListRow } from '../ui/List';
 import { formatNotice, type Notice, sortByUrgency } from './notices';
 
 const ICONS = { problem: OctagonAlert, waiting: Hourglass, incident: ShieldAlert, note: Bell } as const;
@@ -71,30 +71,26 @@ function fitFirstNotice(list: HTMLElement): void {
 }
 
 export function NoticeRows({ notices, onDone }: { notices: readonly Notice[]; onDone: () => void }) {
-  return (
-    <List>
-      {sortByUrgency(notices).map(({ id, key = id, kind, title, text, code, action }) => {
-        const Icon = ICONS[kind];
-        const run = () => {
-          onDone();
-          action?.run();
-        };
-        return (
-          <ListRow
-            key={key}
-            lead={<Icon />}
-            tone={TONES[kind]}
-            title={title}
-            detail={
-              <>
-                {text?.startsWith(',') ? `…${text.slice(1)}` : capitalize(text?.replace(/^[.;:]\s*/, '') ?? '')}{' '}
-                {code !== undefined && <ErrorCode code={code} />}
-              </>
-            }
-            action={action && { label: action.label, onClick: run }}
-          />
-        );
-      })}
-    </List>
-  );
+  return sortByUrgency(notices).map(({ id, key = id, kind, title, text, code, action }) => {
+    const Icon = ICONS[kind];
+    const run = () => {
+      onDone();
+      action?.run();
+    };
+    return (
+      <ListRow
+        key={key}
+        lead={<Icon />}
+        tone={TONES[kind]}
+        title={title}
+        detail={
+          <>
+            {text?.startsWith(',') ? `…${text.slice(1)}` : capitalize(text?.replace(/^[.;:]\s*/, '') ?? '')}{' '}
+            {code !== undefined && <ErrorCode code={code} />}
+          </>
+        }
+        action={action && { label: action.label, onClick: run }}
+      />
+    );
+  });
 }

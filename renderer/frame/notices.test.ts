@@ -49,7 +49,8 @@ it('counts the sales whose printing needs the network, but only while the kiosk 
 });
 
 it('does not take the length of a full list for the number of unprinted sales', () => {
-  const titleFor = (length: number) => listUnfinishedItemNotices({ actions: [], unprinted: new Array(length), remoteSales: [] })[0]!.title;
+  const titleFor = (length: number) =>
+    listUnfinishedItemNotices({ actions: [], jobs: [], unprinted: new Array(length), remoteSales: [] })[0]!.title;
   expect([titleFor(99), titleFor(100)]).toEqual(['99 sales are not printed', 'At least 100 sales are not printed']);
 });
 
@@ -70,11 +71,17 @@ it('puts the most urgent notice first, and lets working offline hide no other wa
 });
 
 it('counts each sort of unfinished item as a message of its own', () => {
-  const items = { actions: [{ state: 'checking' }, { state: 'done' }, { state: 'not_cancelled' }], unprinted: [{}], remoteSales: [] };
+  const items = {
+    actions: [{ state: 'checking' }, { state: 'done' }, { state: 'not_cancelled' }],
+    jobs: [{ state: 'unknown', reason: 'no_proof' }],
+    unprinted: [{}],
+    remoteSales: [],
+  };
   expect(listUnfinishedItemNotices(items as never)).toMatchObject([
     { kind: 'waiting', title: '1 action is being checked' },
     { kind: 'waiting', title: '1 card sale could not be cancelled' },
-    { kind: 'note', title: '1 late result: tap to see it' },
+    { kind: 'waiting', title: 'Printed or not? Check 1 page' },
+    { kind: 'note', title: 'Did it go through? See the answer' },
     { kind: 'note', title: '1 sale is not printed' },
   ]);
 });

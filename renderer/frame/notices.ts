@@ -16,7 +16,7 @@ import { findNewestBackup } from '../../shared/readiness/checks';
 import { describeLeftover, isOwnShift } from '../../shared/readiness/leftovers';
 import { isKnown, isMember, isOnline } from '../../shared/readiness/members';
 import { assessRestart, listKiosksNotUpdated } from '../../shared/readiness/updates';
-import { describeRemedy } from '../features/print-jobs/printStage';
+import { describeRemedy, mayHavePrinted } from '../features/print-jobs/printStage';
 import { selectNotesToShow } from '../features/stock/notes';
 import { countLocalStock, isGateConflict, isOffline, lacksReserve } from '../features/stock/offline';
 import { type Flow, findFlowForMessage, findRemedyFlow, getFlowButtonLabel } from '../kiosks/flows/flow';
@@ -308,16 +308,17 @@ export function formatNotes(notes: readonly ReconciliationNote[]): string {
 }
 
 /** Returns the notices that count the delayed actions and the unprinted sales. */
-export function listUnfinishedItemNotices({ actions, unprinted, remoteSales }: UnfinishedItems): readonly Notice[] {
+export function listUnfinishedItemNotices({ actions, jobs, unprinted, remoteSales }: UnfinishedItems): readonly Notice[] {
   const count = (...states: readonly ActionState[]) => actions.filter(({ state }) => states.includes(state)).length;
   const counts = [
     ['checking', 'waiting', count('checking', 'asking', 'asking_cash', 'refunded')],
     ['notCancelled', 'waiting', count('not_cancelled')],
     ['notChanged', 'waiting', count('not_changed')],
+    ['inDoubt', 'waiting', jobs.filter(mayHavePrinted).length],
     ['changing', 'note', count('changing')],
     ['cancelling', 'note', count('cancelling')],
     ['finished', 'note', count('done', 'refused')],
-    ['unprinted', 'note', unprinted.length],
+    ['unprinted', 'note', unprinted.length + new Set(jobs.flatMap((job) => (mayHavePrinted(job) ? [] : job.sale))).size],
     ['elsewhere', 'note', remoteSales.filter((sale) => sale.isKioskUnreachable).length],
   ] as const;
   return counts.flatMap(([key, kind, n]) => (n === 0 ? [] : [{ id: 'open-sales', key, kind, title: messages.openSales[key](n) }]));

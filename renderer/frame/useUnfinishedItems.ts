@@ -1,15 +1,18 @@
 import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import { type ActionView, isAsked } from '../../shared/api/actions';
 import type { RemoteSale } from '../../shared/api/ipc';
-import { isInProgress } from '../../shared/api/printing';
+import { isInProgress, type PrintJob } from '../../shared/api/printing';
 import type { SaleRef } from '../../shared/api/service';
 import { routeQuery, usePrintQueue, useQuery, useView } from '../api/queries';
 import { useUnwatchedActions } from '../features/actions/useAction';
+import { listAskedJobs } from '../features/print-jobs/printStage';
 import { useCheckout } from '../sell/checkout/store';
 import { usePlace } from './navigation';
 
 export interface UnfinishedItems {
   readonly actions: readonly ActionView[];
+  /** The jobs that wait for an answer. Their sales are left out of the lists below. */
+  readonly jobs: readonly PrintJob[];
   readonly unprinted: readonly SaleRef[];
   /** Unprinted sales that other kiosks made. */
   readonly remoteSales: readonly RemoteSale[];
@@ -30,11 +33,12 @@ export function useUnfinishedItems(): UnfinishedItems {
   const printingSale = useCheckout(
     ({ sale }) => saleToPrint ?? (sale.kind === 'sold' && (sale.isPrintStarting || isQueued(sale.sold.sale)) && sale.sold.sale),
   );
+  const jobs = listAskedJobs(queue, ...unprinted.map(({ sale }) => sale));
+  const isListed = (sale: string) => sale !== printingSale && !jobs.some((job) => job.sale === sale);
   return {
     actions,
-    unprinted: unprinted.filter(
-      ({ sale, requestId }) => sale !== printingSale && !actions.some(({ command }) => command.requestId === requestId),
-    ),
-    remoteSales: remoteSales.filter(({ sale }) => sale !== printingSale),
+    jobs,
+    unprinted: unprinted.filter(({ sale, requestId }) => isListed(sale) && !actions.some(({ command }) => command.requestId === requestId)),
+    remoteSales: remoteSales.filter(({ sale }) => isListed(sale)),
   };
 }

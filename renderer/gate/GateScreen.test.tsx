@@ -71,7 +71,7 @@ describe('the verdict', () => {
     ['informs', /^Checked out No. 7 Match · Sale 4-1$/, makeAdmission({ action: 'out', check: 'Student' })],
     ['informs', /^Valid ticket No. 7/, VALID],
     ['rests', /^Undone No. 7 Match · Sale 4-1$/, makeAdmission({ action: 'undo', check: 'Student' })],
-    ['warns', /^Genuine ticket .* Only its signature/, { ...VALID, checked: 'signature' }],
+    ['warns', /^Genuine ticket .* can’t tell yet/, { ...VALID, checked: 'signature' }],
     ['warns', /^Checked out Students Match No entry is known/, makeAdmission({ ...LISTED, action: 'out', unmatched: true })],
     ['warns', /^Not confirmed/, refusal('no_majority')],
     ['warns', /^Not confirmed/, refusal('timeout')],

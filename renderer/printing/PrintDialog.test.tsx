@@ -15,6 +15,7 @@ async function open(answers: Answers = {}, isBesideResult = false) {
     sale: makeSale(),
     tickets: [makePreview(1), makePreview(2)],
     print: ['1', '2'],
+    printDecision: [],
     ...answers,
   });
   return { onClose, showJobs: (jobs: PrintJob[], state?: PrinterState) => rerender(dialog(jobs, state)) };
@@ -73,7 +74,7 @@ it.each<[string, PrintJob, PrinterState, string, string]>([
   ['is printing', makeJob(2, 'printing'), 'ready', 'job', messages.print.sentCount(1, 2, 'Laser')],
   ['has no paper', makeJob(2, 'queued'), 'out_of_paper', 'job job-waits', messages.print.waitingCount(1, 2)],
   ['has failed', makeJob(2, 'failed', { reason: 'not_taken' }), 'ready', 'job job-bad', messages.print.jobTickets('2', 1)],
-  ['must be checked', makeJob(2, 'unknown', { reason: 'not_told' }), 'ready', 'job job-waits', messages.print.checkTickets(1, 'Laser')],
+  ['must be checked', makeJob(2, 'unknown', { reason: 'not_told' }), 'ready', 'job job-waits', 'Ticket 2 · Printed or not?'],
   ['is sent', makeJob(2, 'done'), 'ready', 'job job-good', messages.print.sent('2 tickets', 'Laser')],
   ['is printed', makeJob(2, 'done', { isProven: true }), 'ready', 'job job-good', messages.print.printed('2 tickets', 'Laser')],
 ])('says that the last ticket %s, and closes beside the result only when it is done', async (_, job, state, className, text) => {
@@ -86,13 +87,28 @@ it.each<[string, PrintJob, PrinterState, string, string]>([
 });
 
 it.each([
-  [messages.print.allPrinted, makeJob(2, 'unknown', { reason: 'not_told' }), 'printed'],
+  [messages.print.alreadyPrinted, makeJob(2, 'unknown', { reason: 'not_told' }), 'printed'],
   [messages.print.alreadyPrinted, makeJob(2, 'unknown', { reason: 'vanished' }), 'printed'],
   ['Cancel', makeJob(2, 'queued', { reason: 'no_majority' }), 'drop'],
 ])('"%s" decides only the open job of this dialog', async (button, job, decision) => {
   const { showJobs } = await open();
   await tap('Print');
-  showJobs([makeJob(1, 'done'), job, { ...job, id: 'other' }]);
+  showJobs([makeJob(1, 'done'), job, { ...job, id: 'other', sale: '5.1' }]);
   await tap(button);
-  expect(kiosk.calls('printDecision')).toEqual([{ id: '2', decision }]);
+  expect(kiosk.calls('printDecision')).toMatchObject([{ id: '2', decision }]);
+});
+
+it('asks about the pages of an earlier print, first those in doubt, and answers for the ticked ones on the chosen printer', async () => {
+  const { showJobs } = await open({ tickets: [1, 2, 3].map((number) => makePreview(number)) });
+  const unsent = makeJob(3, 'failed', { reason: 'restarted' });
+  showJobs([unsent, ...[1, 2].map((number) => makeJob(number, 'unknown', { reason: 'no_proof' }))]);
+  await tap(messages.print.change);
+  expect(texts('.job-count')).toEqual(['Tickets 1-2 · Printed or not?']);
+  expect(document.activeElement).toBe(control('Later'));
+  await fill(messages.print.printer, 'laser');
+  await tap(messages.print.choose(1, true), 'Print a copy');
+  expect(kiosk.calls('printDecision')).toEqual([{ id: '2', decision: 'copy', choice: { printer: 'laser', paper: 'roll80' } }]);
+  showJobs([unsent]);
+  expect(texts('.job-count')).toEqual(['Ticket 3 · Not printed']);
+  expect(kiosk.calls('print')).toEqual([]);
 });

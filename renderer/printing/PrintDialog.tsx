@@ -1,12 +1,12 @@
 import { keepPreviousData } from '@tanstack/react-query';
-import { Check, CircleAlert, CircleCheckBig, Eye, Hourglass, type LucideIcon, Pointer, Printer, Receipt, Send } from 'lucide-react';
+import { Check, CircleAlert, CircleCheckBig, CircleHelp, Hourglass, type LucideIcon, Pointer, Printer, Receipt, Send } from 'lucide-react';
 import { type ComponentProps, type CSSProperties, type ReactNode, useContext, useMemo, useRef, useState } from 'react';
 import type { TicketPreview } from '../../shared/api/ipc';
 import {
-  isAwaitingDecision,
   isInProgress,
   isPrinterUsable,
   type PrintChoice,
+  type PrintDecision,
   type PrinterView,
   type PrintJob,
   type PrintQueueView,
@@ -18,7 +18,8 @@ import { call } from '../api/call';
 import { useQuery, useRoute } from '../api/queries';
 import { currentSettings } from '../api/useSettings';
 import { OpenButton } from '../features/feedback/Toast';
-import { describeJobs, findJobError, findPrinterName, toPrinterError } from '../features/print-jobs/PrintJobRow';
+import { JobAnswers } from '../features/print-jobs/JobAnswers';
+import { describeJobs, findJobError, findPrinterName, findRowProgress, toPrinterError } from '../features/print-jobs/PrintJobRow';
 import { listPaperOptions } from '../features/print-jobs/paperOptions';
 import {
   confirmsPages,
@@ -26,6 +27,7 @@ import {
   findPrintOutcome,
   findPrintStage,
   formatPrinterName,
+  listAskedJobs,
   mayHavePrinted,
 } from '../features/print-jobs/printStage';
 import { TerminalWarning } from '../features/sold-tickets/TerminalWarning';
@@ -69,6 +71,9 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
   /** Shows that request. A PDF can be finished before its job is seen, and then nothing else would change on screen. */
   const [isBusy, setBusy] = useState(false);
 
+  // A question that is left from an earlier print, such as one before a crash, becomes this dialog's own.
+  const earlierIds = listAskedJobs(queue, sale).flatMap(({ id }) => (jobIds.includes(id) ? [] : id));
+  if (earlierIds.length > 0) setStarted({ jobIds: [...jobIds, ...earlierIds], hasQueuedTickets: true });
   const jobs = queue.jobs.filter(({ id }) => jobIds.includes(id));
   const { saleView, tickets, isRefunded, loadError } = useTickets(sale, findPrintStage(jobs, jobIds.length) === 'in_progress');
   const print = assessPrint({ sale, isRefunded, tickets, queue, jobIds, hasQueuedTickets, ticks });
@@ -80,7 +85,7 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
     if (print.isOnPaper && isBesideResult) onClose();
   });
 
-  const submit = async (kind: 'tickets' | 'receipt') => {
+  const submit = async (kind: PrintJob['kind'], decision?: PrintDecision) => {
     if (isSubmitting.current) return;
     isSubmitting.current = true;
     setBusy(true);
@@ -88,9 +93,11 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
     if (kind === 'tickets') setFrozen([...frozen, ...print.selection]);
     const content = kind === 'tickets' ? { tickets: print.selection.map(({ event, number }) => ({ event, number })) } : { receipt: true };
     try {
-      const newIds = await call('print', { sale, printer, paper, ...content });
-      const unfinishedIds = jobs.filter(({ state }) => state !== 'done').map(({ id }) => id);
-      setStarted({ jobIds: [...unfinishedIds, ...newIds], hasQueuedTickets: hasQueuedTickets || kind === 'tickets' });
+      const newIds = decision ? [] : [...(await call('print', { sale, printer, paper, ...content }))];
+      if (decision)
+        for (const { id } of print.answered) newIds.push(...(await call('printDecision', { id, decision, choice: { printer, paper } })));
+      const keptIds = jobs.filter(({ state }) => decision || state !== 'done').map(({ id }) => id);
+      setStarted({ jobIds: [...keptIds, ...newIds], hasQueuedTickets: hasQueuedTickets || kind === 'tickets' });
       if (kind === 'tickets') setTicks({});
       // A kiosk that prints at once keeps its printer. Otherwise one copy as a PDF would divert all later sales, and nobody would see it.
       if (choice !== null && !currentSettings().printsAtOnce) await call('printChoice', { printer, paper });
@@ -113,9 +120,9 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
       <p className="dialog-sub numeric">
         {tickets ? texts.sale(sale, tickets.length, saleView ? countRefundedTickets(saleView) : 0) : messages.result.sale(sale)}
       </p>
-      {tickets && tickets.length > 1 && !isRefunded && <AllButton ticks={ticketTicks} rows={tickets} />}
+      {tickets && tickets.length > 1 && !isRefunded && print.main !== 'ask' && <AllButton ticks={ticketTicks} rows={tickets} />}
       {saleView && <TerminalWarning sale={saleView} className="dialog-warning" />}
-      {print.main === 'print' && !print.mayBePrinted && <CopyWarning tickets={print.selection} sale={saleView ?? null} />}
+      {print.main === 'print' && <CopyWarning tickets={print.selection} sale={saleView ?? null} />}
       <Previews {...print} frozen={frozen} hasFailed={error !== null} ticks={ticketTicks} />
       <Status {...print} printers={queue.printers} chosen={printerView} error={error} onError={setPrintError} />
       <div className="print-actions">
@@ -137,12 +144,12 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
             )}
           </>
         )}
-        {!print.mayBePrinted && (
+        {print.main !== 'ask' && (
           <Button icon={Receipt} disabled={!tickets || jobs.some(isPrintingReceipt)} onClick={() => void submit('receipt')}>
             {saleView?.receipts ? texts.receiptCopy(saleView.receipts) : texts.receiptOnly}
           </Button>
         )}
-        <Answers {...print} ref={mainButton} isBusy={isBusy} onPrint={() => submit('tickets')} onError={setPrintError} onClose={onClose} />
+        <Answers {...print} ref={mainButton} isBusy={isBusy} onSubmit={submit} onError={setPrintError} onClose={onClose} />
       </div>
     </Dialog>
   );
@@ -167,36 +174,44 @@ function useTickets(sale: string, isPrinting: boolean) {
 
 interface AnswersProps extends PrintAssessment, Pick<ComponentProps<'button'>, 'ref'> {
   readonly isBusy: boolean;
-  readonly onPrint: () => void;
+  readonly onSubmit: (kind: PrintJob['kind'], decision?: PrintDecision) => void;
   readonly onError: (error: unknown) => void;
   readonly onClose: () => void;
 }
 
-function Answers({ main, jobs, tickets, selection, ref, isBusy, onPrint, onError, onClose, ...print }: AnswersProps) {
-  const decide = (isMeant: (job: PrintJob) => boolean, decision: 'printed' | 'drop') =>
-    Promise.all(jobs.filter(isMeant).map(({ id }) => call('printDecision', { id, decision })));
-  const confirm = () => {
-    onError(null);
-    decide(mayHavePrinted, 'printed').catch(onError);
-  };
+function Answers({ main, jobs, tickets, selection, ref, isBusy, onSubmit, onError, onClose, ...print }: AnswersProps) {
+  const [job] = print.asked;
+  const onPrint = () => onSubmit('tickets');
+  const drop = () => Promise.all(jobs.filter(isInProgress).map(({ id }) => call('printDecision', { id, decision: 'drop' })));
+  if (job !== undefined) {
+    // After a fault only the clerk knows what came out, so Enter answers nothing.
+    const usual = print.stage === 'unconfirmed' ? 'printed' : mayHavePrinted(job) ? undefined : 'copy';
+    return (
+      <>
+        <Button ref={usual ? undefined : ref} onClick={onClose}>
+          {messages.common.later}
+        </Button>
+        <JobAnswers job={job} main={usual} ref={ref} disabled={print.answered.length === 0} onDecide={(how) => onSubmit(job.kind, how)} />
+      </>
+    );
+  }
   return main === 'print' ? (
     <>
       <Button onClick={onClose}>{messages.common.later}</Button>
-      {print.mayBePrinted && <Button onClick={confirm}>{messages.print.alreadyPrinted}</Button>}
       <Button kind="primary" icon={Printer} ref={ref} disabled={selection.length === 0} onClick={onPrint}>
         {!tickets || selection.length === tickets.length ? messages.common.print : messages.print.printNumber(selection.length)}
       </Button>
     </>
   ) : (
     <>
-      {print.lacksMajority && <Button onClick={() => decide(isInProgress, 'drop').then(onClose, onError)}>{messages.common.cancel}</Button>}
+      {print.lacksMajority && <Button onClick={() => drop().then(onClose, onError)}>{messages.common.cancel}</Button>}
       {print.stage !== 'in_progress' && (
         <Button disabled={selection.length === 0 || isBusy} onClick={onPrint}>
           {messages.print.again}
         </Button>
       )}
-      <Button kind={main === 'wait' ? undefined : 'primary'} ref={ref} onClick={main === 'confirm' ? confirm : onClose}>
-        {{ wait: messages.print.keepWaiting, done: messages.common.done, confirm: messages.print.allPrinted }[main]}
+      <Button kind={main === 'wait' ? undefined : 'primary'} ref={ref} onClick={onClose}>
+        {main === 'wait' ? messages.print.keepWaiting : messages.common.done}
       </Button>
     </>
   );
@@ -271,10 +286,10 @@ interface StatusProps extends PrintAssessment, Pick<AnswersProps, 'onError'> {
 }
 
 /** Shows the most important of: an error, the progress of the jobs, a fault of the chosen printer, and how many tickets are selected. */
-function Status({ jobs, stage, tickets, selection, printers, chosen, error, onError }: StatusProps) {
+function Status({ jobs, asked, answered, stage, tickets, selection, printers, chosen, error, onError }: StatusProps) {
   const texts = messages.print;
   const [first] = jobs;
-  const renderLine = (tone: 'good' | 'bad' | 'waits' | undefined, icon: LucideIcon, text: ReactNode, cause?: DisplayError) => (
+  const renderLine = (tone: 'good' | 'bad' | 'waits' | undefined, icon: LucideIcon, text: ReactNode, cause?: DisplayError | null) => (
     <StatusLine tone={tone} icon={icon} data-testid="print-job" data-stage={stage}>
       <span>
         {text}
@@ -300,14 +315,15 @@ function Status({ jobs, stage, tickets, selection, printers, chosen, error, onEr
         )}
       </p>
     );
-  const blockedJobs = jobs.filter(isAwaitingDecision);
-  const problem = stage === 'needs_clerk' && findJobError(blockedJobs[0]!, printers);
-  if (problem) return renderLine('bad', CircleAlert, jobs.length > 1 && <strong>{describeJobs(blockedJobs)}: </strong>, problem);
+  const [job] = asked;
+  if (job !== undefined) {
+    const question = joinFacts(describeJobs(answered.length > 0 ? answered : asked), texts.progressLabels[findRowProgress(job, true)]);
+    const [tone, icon] = mayHavePrinted(job) ? (['waits', CircleHelp] as const) : (['bad', CircleAlert] as const);
+    return renderLine(tone, icon, <strong className="job-count">{question}</strong>, findJobError(job, printers));
+  }
   const printer = findPrinterName(first.printer, printers);
   const isReceipt = first.kind === 'receipt';
   const total = countTickets(jobs);
-  if (stage === 'unconfirmed')
-    return renderLine('waits', Eye, isReceipt ? texts.checkReceipt(printer) : texts.checkTickets(countTickets(blockedJobs), printer));
   if (stage === 'finished') {
     const outcome = findPrintOutcome(jobs);
     const what = isReceipt ? texts.receipt : messages.common.tickets(total);

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { RemoteSale } from '../../shared/api/ipc';
 import { isAwaitingDecision, isInProgress, MAX_LISTED_JOBS, type PrintQueueView } from '../../shared/api/printing';
 import type { KioskView, SaleRef } from '../../shared/api/service';
-import { groupJobs, PrintJobRow } from '../features/print-jobs/PrintJobRow';
+import { PrintJobRows } from '../features/print-jobs/PrintJobRow';
 import { UnprintedRow } from '../features/print-jobs/UnprintedRow';
 import { messages } from '../messages';
 import { List, ListRow } from '../ui/List';
@@ -27,9 +27,7 @@ export function PrintingScreen({ view, queue, unprinted, remoteSales, onPrint }:
   const finishedJobs = queue.jobs.filter(({ state }) => state === 'done').reverse();
   const renderRows = (jobs: typeof queue.jobs, total: number) => (
     <>
-      {groupJobs(jobs).map((group) => (
-        <PrintJobRow key={group.at(-1)!.id} jobs={group} view={view} queue={queue} onReprint={onPrint} />
-      ))}
+      <PrintJobRows jobs={jobs} view={view} queue={queue} onReprint={onPrint} />
       {total > jobs.length && <ListRow tone="quiet" title={messages.log.more(total - jobs.length)} />}
     </>
   );

@@ -45,9 +45,9 @@ it.each<[string, Partial<PrintFacts>, Partial<PrintAssessment>]>([
   ['a part is on paper', started([done]), { main: 'done' }],
   ['a part is a PDF', started([done, makeJob(2, 'done', { printer: null })]), { main: 'done', marks: ['printed', 'savedPdf'] }],
   ['the paper is out', started([done, makeJob(2, 'queued')], 'out_of_paper'), { main: 'wait', marks: ['printed', 'waiting'] }],
-  ['the printer does not report', started([makeJob(1, 'unknown', { reason: 'not_told' })]), { main: 'confirm' }],
-  ['a job has vanished', started([makeJob(1, 'unknown', { reason: 'vanished' })]), { main: 'print', mayBePrinted: true }],
-  ['a job was rejected', started([makeJob(1, 'failed', { reason: 'not_taken' })]), { main: 'print' }],
+  ['the printer does not report', started([makeJob(1, 'unknown', { reason: 'not_told' })]), { main: 'ask' }],
+  ['a job has vanished', started([makeJob(1, 'unknown', { reason: 'vanished' })]), { main: 'ask' }],
+  ['a job was rejected', started([makeJob(1, 'failed', { reason: 'not_taken' })]), { main: 'ask' }],
   ['only the receipt is printed', receipt, { main: 'print' }],
   ['the receipt follows the tickets', { ...receipt, ...printed(1, 2) }, { main: 'done' }],
   [
@@ -56,5 +56,5 @@ it.each<[string, Partial<PrintFacts>, Partial<PrintAssessment>]>([
     { main: 'done', marks: [null, null], lacksMajority: true },
   ],
 ])('says what to do when %s', (_, facts, expected) => {
-  expect(assess(facts)).toMatchObject({ isOnPaper: false, mayBePrinted: false, lacksMajority: false, ...expected });
+  expect(assess(facts)).toMatchObject({ isOnPaper: false, lacksMajority: false, ...expected });
 });

@@ -32,7 +32,16 @@ export function assessPrint({ sale, isRefunded, tickets, queue, jobIds, hasQueue
   const needsPaper = ({ isPrinted, isUsedUp }: TicketPreview) => !isPrinted && !isUsedUp;
   // The log records a printed ticket slightly later than the queue does.
   const unprinted = tickets?.filter((ticket) => needsPaper(ticket) && findJobs(ticket).every(isAwaitingDecision)) ?? [];
-  const isTicked = (ticket: TicketPreview) => ticks[ticketKey(ticket)] ?? (unprinted.length === 0 || unprinted.includes(ticket));
+  // Pages that may have come out are asked about first, and then those that have not.
+  const blocked = stage === 'in_progress' ? [] : jobs.filter(isAwaitingDecision);
+  const first = blocked.find(mayHavePrinted) ?? blocked[0];
+  const asked = blocked.filter((job) => job.kind === first?.kind && mayHavePrinted(job) === mayHavePrinted(first));
+  // An answer is about whole pages: those that still have a ticked ticket.
+  const answered = asked.filter((job) => job.kind === 'receipt' || job.tickets.some((ticket) => ticks[ticketKey(ticket)] !== false));
+  const isTicked = (ticket: TicketPreview) =>
+    first
+      ? findJobs(ticket).some((job) => answered.includes(job))
+      : (ticks[ticketKey(ticket)] ?? (unprinted.length === 0 || unprinted.includes(ticket)));
   const selection = isRefunded ? [] : (tickets?.filter(isTicked) ?? []);
   const marks = (tickets ?? []).map((ticket) => {
     if (isStalled && findJobs(ticket).some(isInProgress)) return 'waiting';
@@ -44,8 +53,7 @@ export function assessPrint({ sale, isRefunded, tickets, queue, jobIds, hasQueue
   // A receipt does not finish a sale whose tickets are still to be printed.
   const needsTickets = !hasQueuedTickets && !isRefunded && !lacksMajority && tickets?.some(needsPaper);
   const isDone = (stage === 'finished' || stage === 'in_progress') && !needsTickets;
-  const main = isStalled ? 'wait' : isDone ? 'done' : stage === 'unconfirmed' ? 'confirm' : 'print';
-  const mayBePrinted = stage === 'needs_clerk' && jobs.some(mayHavePrinted);
+  const main = first ? 'ask' : isStalled ? 'wait' : isDone ? 'done' : 'print';
   const isOnPaper = stage === 'finished' && jobs.every(({ printer }) => printer !== null) && countTickets(jobs) === tickets?.length;
-  return { tickets, isRefunded, jobs, stage, selection, marks, main, lacksMajority, mayBePrinted, isOnPaper } as const;
+  return { tickets, isRefunded, jobs, stage, selection, marks, main, lacksMajority, asked, answered, isOnPaper } as const;
 }

@@ -9,7 +9,7 @@ async function open(jobs: PrintJob[]) {
   const onPrint = vi.fn();
   const sales = [makeSale({ sale: '8.1' }), makeSale({ sale: '9.1', total: 700 })];
   const queue = makePrintQueue({ jobs, printers: [...makePrintQueue().printers, LASER] });
-  const answers = { openSaleDetails: sales, printDecision: () => undefined };
+  const answers = { openSaleDetails: sales, printDecision: [] };
   await render(<PrintingScreen view={makeView()} queue={queue} unprinted={sales} remoteSales={[]} onPrint={onPrint} />, answers);
   return onPrint;
 }

@@ -8,10 +8,12 @@ import type { Payment } from '../../shared/domain/payment';
 import { type AuditStamp, findReplacements } from '../../shared/domain/sales';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { getSiteTime } from '../api/clock';
-import { routeQuery, useQuery } from '../api/queries';
+import { routeQuery, usePrintQueue, useQuery } from '../api/queries';
 import { useOverwriteCheck } from '../features/actions/edits';
 import { OnlineDialog } from '../features/actions/OnlineDialog';
 import { useAction } from '../features/actions/useAction';
+import { PrintJobRows } from '../features/print-jobs/PrintJobRow';
+import { listAskedJobs } from '../features/print-jobs/printStage';
 import { ReceiptButton } from '../features/print-jobs/ReceiptButton';
 import { findSupersedingReplacement } from '../features/sold-tickets/TicketChoice';
 import { ReplacedCodeWarning, VoidDialog } from '../features/sold-tickets/VoidDialog';
@@ -43,6 +45,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
   const mayBeClosed = sale.shift !== null && sale.shift !== view.session.shift?.shift;
   const { data: isClosed = mayBeClosed } = useQuery({ ...routeQuery('isShiftClosed', sale.shift ?? 0), enabled: mayBeClosed });
   const isPaymentEditable = isLive && sale.total > 0 && reversals.length === 0 && !isClosed;
+  const queue = usePrintQueue();
   const hints = messages.sales.actionHints;
   const refunded = reversals.reduce((sum, { total }) => sum + total, 0);
   const money = (cents: number) => formatMoney(cents, currency);
@@ -67,6 +70,7 @@ export function SaleDetails({ sale, scans, view, onPrint }: SaleDetailsProps) {
       <ReplacedCodeWarning sale={sale} scans={scans} view={view} />
       {sale.unreported && <p className="dialog-warning">{messages.reserve.unreported}</p>}
       <List>
+        {queue && <PrintJobRows jobs={listAskedJobs(queue, sale.sale)} view={view} queue={queue} />}
         <ListRow
           className="details-payment"
           title={joinFacts(sale.total > 0 && money(sale.total), messages.payment.kinds[payment.kind])}

@@ -158,7 +158,7 @@ describe('the words for a command in the log', () => {
   it('call a run of prints issued only when all of it is confirmed', () => {
     const claims = [1, 1].map((n) => ({ op: 'print', sale: '7.1', n }));
     const sumUp = (n: number) => describePrintRun([...claims, { op: 'confirm', sale: '7.1', n }] as LoggedCommand[], SITE);
-    expect(sumUp(2)).toEqual({ text: 'Print 2 tickets of sale 7-1', outcome: 'originals issued' });
+    expect(sumUp(2)).toEqual({ text: 'Print 2 tickets of sale 7-1', outcome: 'originals sent to print' });
     expect(sumUp(1).outcome).toBe('originals cleared for printing');
   });
 

@@ -47,14 +47,7 @@ interface CommandText<O extends Op> {
 /** The formatters for all commands. To add a command, add an entry here and add its texts to each language's `log.ts` in shared/i18n. */
 export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   buy: {
-    // An order that was not sold has only ids, so it gets today's names.
-    formatCommand: ({ items, packages = [], guest }, _texts, site) =>
-      describeBuy(
-        packages.map((order) => site.messages.sell.order(order.n, findName(site.packages ?? [], order.package))),
-        items.map((item) => ({ ...item, ...findLineNames(item, site.events) })),
-        guest,
-        site,
-      ),
+    formatCommand: (command, texts, site) => texts.buy(describeOrder(command, site)),
     formatResult: (result, texts, site) =>
       `${texts.sale(result.sale)}, ${describePayment(result, site)}, ${formatItemNumbers(result.items, texts)}`,
   },
@@ -177,7 +170,7 @@ export function listSupersededSales({ result }: LoggedCommand): readonly string[
 
 /** Like `describeCommand`, but describes the sales that were made, also those in a report of offline sales. */
 export function describeLoggedCommand(command: LoggedCommand, site: SiteContext): string {
-  if (command.op === 'buy' && command.result.ok) return describeSale(command.result, command.guest, site);
+  if (command.op === 'buy' && command.result.ok) return site.messages.commands.buy(describeSale(command.result, command.guest, site));
   const sales = listNewSales(command);
   if (sales.length === 0) return describeCommand(command, site);
   return joinParts(
@@ -246,12 +239,19 @@ export function describeSale(sale: Pick<ResultView<'buy'>, 'items' | 'packages'>
   return describeBuy(listPackageCounts(sale), groupByPackage(sale).singles, guest, site);
 }
 
+/** Describes an order that is not sold. It has only ids, so it gets today's names. */
+export function describeOrder({ items, packages = [], guest }: CommandView<'buy'>, site: SiteContext): string {
+  const packageLines = packages.map((order) => site.messages.sell.order(order.n, findName(site.packages ?? [], order.package)));
+  const lines = items.map((item) => ({ ...item, ...findLineNames(item, site.events) }));
+  return describeBuy(packageLines, lines, guest, site);
+}
+
 type NamedLine = Pick<SoldItem, 'event' | 'categoryName' | 'n'>;
 
 function describeBuy(packages: readonly string[], items: readonly NamedLine[], guest: string | undefined, site: SiteContext): string {
-  const { comps, commands, openSales } = site.messages;
+  const { comps, openSales } = site.messages;
   const lines = items.length === 0 ? packages : [...packages, describeItems(items, site)];
-  return joinParts(guest !== undefined && comps.for(guest), commands.buy(openSales.what(lines)));
+  return joinParts(openSales.what(lines), guest !== undefined && comps.including(guest));
 }
 
 /** Describes the items of an order or a sale, in the same format that the Sales screen uses for a sale. */

@@ -71,6 +71,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   gateTickets: { roles: 'manual', validArgument: { ticket: { number: 1 }, action: 'in', gate: 'match' }, optional: ['gate'] },
   refunds: { roles: SALES_ROLES, validArgument: undefined },
   report: { roles: 'reports', validArgument: { event: 'match', from: 0, to: 1 }, optional: ['event', 'from', 'to'] },
+  refundable: { roles: 'events', validArgument: 'match' },
   attendance: { roles: 'admit', validArgument: 'match' },
   isShiftClosed: { roles: SALES_ROLES, validArgument: 3 },
   lastCount: { roles: 'sell', validArgument: undefined },

@@ -5,6 +5,7 @@ import {
   BEN,
   fill,
   kiosk,
+  makeEvent,
   makeRefund,
   makeRefusal,
   makeSale,
@@ -22,7 +23,8 @@ const REFUND = { op: 'void', id: 'w1-1', sale: '4.1' } as const;
 
 async function open(request: MutatingRequest) {
   const onEnd = vi.fn();
-  const view = makeView({ session: makeSession({ clerk: BEN, clerks: CLERKS, shift: makeShift() }) });
+  const events = [makeEvent({ categories: [...makeEvent().categories, { id: 'guest', name: 'Guest', price: 0, comp: true }] })];
+  const view = makeView({ events, session: makeSession({ clerk: BEN, clerks: CLERKS, shift: makeShift() }) });
   await render(<ApprovalDialog request={{ ...request, id: REFUND.id }} requiredPermission="void" onEnd={onEnd} />, {
     view,
     sale: makeSale(),
@@ -41,7 +43,10 @@ it.each<[string, MutatingRequest]>([
   ['Pay in: Bank $3.50', { op: 'shift', action: { kind: 'in', cents: 350, reason: 'Bank' } }],
   ['Pay out: Safe $3.50', { op: 'shift', action: { kind: 'out', cents: 350, reason: 'Safe' } }],
   ['Count and close $99.00', { op: 'shift', action: { kind: 'close', counted: 9_900 } }],
-  ['Comps for Kim 3 × Child', { op: 'buy', guest: 'Kim', items: [{ event: 'match', category: 'child', n: 3 }] }],
+  [
+    'Comps for Kim 3 × Guest',
+    { op: 'buy', guest: 'Kim', items: ['child', 'guest'].map((category) => ({ event: 'match', category, n: 3 })) },
+  ],
   ['Undo a check-in', { op: 'admit', action: 'undo', code: 'A' }],
 ])('tells the manager: %s', async (subject, request) => {
   await open(request);

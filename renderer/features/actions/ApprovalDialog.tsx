@@ -1,6 +1,6 @@
 import { type ReactNode, useRef, useState } from 'react';
 import { hasAccess } from '../../../shared/api/access';
-import { findLineNames, findName } from '../../../shared/api/orderText';
+import { findName } from '../../../shared/api/orderText';
 import type { PageRequest } from '../../../shared/api/requests';
 import type { Response } from '../../../shared/api/responses';
 import type { KioskView } from '../../../shared/api/service';
@@ -103,9 +103,10 @@ function describeRequest(
     }
     case 'buy': {
       if (request.guest === undefined) return [];
-      const lines = request.items.map(
-        ({ n, event = '', category = '' }) => `${n} × ${findLineNames({ event, category }, events).categoryName}`,
-      );
+      const lines = request.items.flatMap(({ n, event, category }) => {
+        const price = events.find(({ id }) => id === event)?.categories.find(({ id }) => id === category);
+        return price?.comp ? messages.sell.order(n, price.name) : [];
+      });
       return [messages.comps.for(request.guest), lines.join(', ')];
     }
     case 'replace':

@@ -18,17 +18,20 @@ export function LargeAmount({ label, amount, testId }: { label: string; amount: 
 
 type Refund = Pick<Takings, 'cash' | 'card'>;
 
-/**
- * Shows the amount to refund and the payment method. If the refund is split between cash and card, the cash amount is shown in large type.
- * Set `isPlanned` for a refund that is not confirmed yet, so that the label does not tell the clerk to pay.
- */
-export function RefundDue({ refund: { cash, card }, currency, isPlanned }: { refund: Refund; currency: string; isPlanned?: boolean }) {
+/** Set `isPlanned` for a refund that is not confirmed yet, so that the label does not tell the clerk to pay. */
+export function describeRefund({ cash, card }: Refund, currency: string, isPlanned?: boolean) {
   const { inCash, byCard } = isPlanned ? messages.voiding.planned : messages.voiding;
-  const label = cash > 0 ? inCash : card > 0 ? byCard : messages.voiding.nothing;
+  const rest = cash > 0 && card > 0 ? messages.voiding.alsoByCard(formatMoney(card, currency)) : '';
+  return [cash > 0 ? inCash : card > 0 ? byCard : messages.voiding.nothing, formatMoney(cash || card, currency), rest] as const;
+}
+
+/** Shows the amount to refund and the payment method. If the refund is split, the cash amount is the one in large type. */
+export function RefundDue({ refund, currency, isPlanned }: { refund: Refund; currency: string; isPlanned?: boolean }) {
+  const [label, amount, rest] = describeRefund(refund, currency, isPlanned);
   return (
     <span className="refund-due flex-column">
-      <LargeAmount label={label} amount={formatMoney(cash || card, currency)} testId="refund-due" />
-      {cash > 0 && card > 0 && <strong>{messages.voiding.alsoByCard(formatMoney(card, currency))}</strong>}
+      <LargeAmount label={label} amount={amount} testId="refund-due" />
+      {rest && <strong>{rest}</strong>}
     </span>
   );
 }

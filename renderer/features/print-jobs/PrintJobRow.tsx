@@ -23,7 +23,7 @@ import { type DisplayError, ErrorLine, ErrorText, toDisplayError } from '../../u
 import { formatTime, joinFacts } from '../../ui/format';
 import { ListRow, type RowAction, RowButton } from '../../ui/List';
 import { offerToOpen } from '../feedback/Toast';
-import { VoidDialog } from '../sold-tickets/VoidDialog';
+import { JobAnswers } from './JobAnswers';
 import { describeRemedy, findBlockingPrinter, findPrintOutcome, formatPrinterName, mayHavePrinted, type PrintProgress } from './printStage';
 
 const ICONS = {
@@ -54,9 +54,9 @@ function formatJobDetail({ reason, detail }: PrintJob): string {
 /** Returns an error that explains why a job is stuck or has failed, and how to fix it. Returns null if nothing is wrong. */
 export function findJobError(job: PrintJob, printers: readonly PrinterView[]): DisplayError | null {
   const { reason } = job;
-  // Waiting for a majority is not a failure, so it is shown without an error code.
-  if (reason !== null)
-    return { code: reason === 'no_majority' ? null : reason, format: () => messages.print.reasons[reason](formatJobDetail(job)) };
+  // Only a fault that the system has reported needs a code. The clerk settles the others alone.
+  const code = job.detail === null || reason === 'no_majority' ? null : reason;
+  if (reason !== null) return { code, format: () => messages.print.reasons[reason](formatJobDetail(job)) };
   const printer = findBlockingPrinter(job, printers);
   return printer === undefined ? null : toPrinterError(printer);
 }
@@ -84,7 +84,7 @@ const findCopyNumber = (job: PrintJob) => Math.max(job.copy ?? 0, ...job.tickets
  * Groups print jobs into rows. Jobs share a row if they have the same sale, kind, printer and outcome. A shift report gets its own row, and
  * so does a job that may or may not have been printed.
  */
-export function groupJobs(jobs: readonly PrintJob[]): readonly (readonly PrintJob[])[] {
+function groupJobs(jobs: readonly PrintJob[]): readonly (readonly PrintJob[])[] {
   return groupBy(jobs, (job) => {
     if (mayHavePrinted(job) || job.kind === 'report') return job.id;
     const outcome = isInProgress(job) ? [] : [job.reason, job.isProven, job.file, findCopyNumber(job)];
@@ -93,7 +93,6 @@ export function groupJobs(jobs: readonly PrintJob[]): readonly (readonly PrintJo
 }
 
 interface PrintJobRowProps {
-  /** One of the groups that `groupJobs` returns. */
   readonly jobs: readonly PrintJob[];
   readonly view: KioskView;
   readonly queue: PrintQueueView;
@@ -101,20 +100,25 @@ interface PrintJobRowProps {
   readonly onReprint?: (sale: string) => void;
 }
 
+/** Shows any jobs, with a row for each group. */
+export function PrintJobRows({ jobs, ...props }: PrintJobRowProps) {
+  return groupJobs(jobs).map((group) => <PrintJobRow key={group.at(-1)!.id} jobs={group} {...props} />);
+}
+
+/** Shows one of the groups that `groupJobs` returns. */
 export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint }: PrintJobRowProps) {
   const job = jobs[0]!;
   const [error, setError] = useState<DisplayError | null>(null);
-  const [refundOpen, setRefundOpen] = useState(false);
   const copyNumber = findCopyNumber(job);
   const offersReprint = onReprint !== undefined && job.state === 'done' && job.kind === 'tickets' && job.file === null;
-  const sale = useSaleView(refundOpen || offersReprint || copyNumber > 0 ? job.sale : null);
+  const sale = useSaleView(offersReprint || copyNumber > 0 ? job.sale : null);
   const isReplacement = job.tickets.some((ticket) => isReplacementPrint(sale ?? {}, ticket));
   const showError = (error: unknown) => setError(toDisplayError(error));
   const decideJobs = (list: readonly PrintJob[], decision: PrintDecision) => {
     setError(null);
     return Promise.all(list.map(({ id }) => call('printDecision', { id, decision })));
   };
-  const offer = (decision: PrintDecision, label: string) => ({ label, onClick: () => void decideJobs(jobs, decision).catch(showError) });
+  const decide = (decision: PrintDecision) => void decideJobs(jobs, decision).catch(showError);
   const unsentJobs = jobs.filter(isUnsent);
   const moveToSelectedPrinter = async () => {
     await decideJobs(unsentJobs, 'drop');
@@ -124,7 +128,6 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
   const problem = findJobError(job, printers);
   const progress = findRowProgress(job, problem !== null);
   const Icon = ICONS[progress];
-  const isInDoubt = job.kind === 'tickets' && mayHavePrinted(job);
   const tickets = jobs.flatMap((each) => each.tickets);
   const event = spansSeveralEvents(tickets) ? undefined : view.events.find(({ id }) => id === tickets[0]?.event);
   const isVoid = offersReprint && sale !== null && sale.status !== 'live';
@@ -134,16 +137,8 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
     unsentJobs.length > 0 &&
       job.kind !== 'report' &&
       job.printer !== choice.printer && { label: messages.print.move, onClick: () => void moveToSelectedPrinter().catch(showError) },
-    isInProgress(job) && (job.printer !== null || job.state === 'queued') && offer('drop', messages.print.cancelJob),
-    ...(isAwaitingDecision(job)
-      ? [
-          offer('copy', isInDoubt ? messages.print.printCopy : messages.print.printAgain),
-          job.kind !== 'report' && mayHavePrinted(job) && offer('printed', messages.print.alreadyPrinted),
-          job.kind === 'tickets'
-            ? { label: messages.common.refund, onClick: () => setRefundOpen(true) }
-            : offer('drop', messages.print.removeJob),
-        ]
-      : []),
+    isInProgress(job) &&
+      (job.printer !== null || job.state === 'queued') && { label: messages.print.cancelJob, onClick: () => decide('drop') },
   ];
   const actions = offers.flatMap((action) => action || []);
   return (
@@ -165,21 +160,19 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
         formatTime(job.at, view.site.timeZone),
       )}
       value={isVoid ? <span className="chip chip-removed">{messages.sales.statuses[sale.status]}</span> : undefined}
-      action={actions.length === 1 ? actions[0] : undefined}
+      action={actions.length === 1 && !isAwaitingDecision(job) ? actions[0] : undefined}
       footer={
         <>
           {problem !== null && <ErrorText error={problem} />}
           <ErrorLine error={error} />
           {/* A job that is stuck asks a question while the customer waits, so all its answers are in sight. */}
-          {actions.length > 1 && (
+          {(actions.length > 1 || isAwaitingDecision(job)) && (
             <div className="cluster">
+              {isAwaitingDecision(job) && <JobAnswers job={job} onDecide={decide} />}
               {actions.map((action) => (
                 <RowButton key={action.label} {...action} />
               ))}
             </div>
-          )}
-          {refundOpen && sale !== null && (
-            <VoidDialog sale={sale} view={view} reason={messages.print.voidReason} onClose={() => setRefundOpen(false)} />
           )}
         </>
       }
@@ -187,7 +180,7 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
   );
 }
 
-function findRowProgress(job: PrintJob, hasProblem: boolean): PrintProgress {
+export function findRowProgress(job: PrintJob, hasProblem: boolean): PrintProgress {
   if (isInProgress(job)) return hasProblem || job.state === 'queued' ? 'waiting' : 'printing';
   if (isAwaitingDecision(job)) return mayHavePrinted(job) ? 'unknown' : 'notPrinted';
   return findPrintOutcome([job]);

@@ -1,4 +1,4 @@
-import { Printer } from 'lucide-react';
+import { Ticket } from 'lucide-react';
 import { findName } from '../../../shared/api/orderText';
 import type { KioskView } from '../../../shared/api/service';
 import { getSiteTime } from '../../api/clock';
@@ -29,6 +29,7 @@ export function UnprintedRow({ id, view, isKioskUnreachable = false, onPrint }: 
   return (
     <ListRow
       data-testid="unprinted-sale"
+      lead={<Ticket />}
       title={formatSaleTitle(sale.reversals.length === 0 ? sale : { items }, sale.heldFor ?? sale.comp?.guest)}
       detail={[
         formatShortDateTime(sale.at, view.site.timeZone, getSiteTime()),
@@ -40,7 +41,6 @@ export function UnprintedRow({ id, view, isKioskUnreachable = false, onPrint }: 
       value={formatMoney(total, view.site.currency)}
       action={{
         label: messages.common.print,
-        icon: Printer,
         'aria-label': messages.openSales.printSale(sale.sale),
         onClick: () => onPrint(sale.sale),
       }}

@@ -39,6 +39,11 @@ export function mayHavePrinted(job: PrintJob): boolean {
   return isAwaitingDecision(job) && UNCERTAIN_REASONS.includes(job.reason);
 }
 
+/** Returns the jobs with tickets of these sales that wait for a clerk's answer. */
+export function listAskedJobs(queue: { readonly jobs: readonly PrintJob[] } | null, ...sales: readonly string[]): readonly PrintJob[] {
+  return queue?.jobs.filter((job) => job.kind === 'tickets' && isAwaitingDecision(job) && sales.includes(job.sale)) ?? [];
+}
+
 /**
  * How the tickets of finished jobs were delivered:
  * - `printed`: on paper, as confirmed by the printer or a clerk.
@@ -84,7 +89,7 @@ export function findPrintProgress(
   if (isIssued || countTickets(jobs.filter(({ state }) => state === 'done')) >= ticketCount) return findPrintOutcome(jobs);
   const [blockingPrinter] = jobs.flatMap((job) => findBlockingPrinter(job, printers) ?? []);
   if (blockingPrinter !== undefined) return blockingPrinter.state;
-  if (jobs.some(isAwaitingDecision)) return jobs.filter(isAwaitingDecision).every(mayHavePrinted) ? 'unknown' : 'notPrinted';
+  if (jobs.some(isAwaitingDecision)) return jobs.some(mayHavePrinted) ? 'unknown' : 'notPrinted';
   return isPrinting ? 'printing' : 'notPrinted';
 }
 

@@ -268,7 +268,7 @@ export const errors: Catalogue['errors'] = {
   refunded_in_part: (sale) => `Tickets von Verkauf ${sale} sind schon erstattet; den Rest unter „Verkäufe“ erstatten`,
   sale_cancelled: (sale) => `der Verkauf ${sale} wurde abgebrochen; er hat keine Tickets`,
   not_claimed: (sale) => `einige dieser Tickets von Verkauf ${sale} wurden nie gedruckt; bitte drucken`,
-  printed: (sale) => `Tickets oder der Beleg des Verkaufs ${sale} sind ausgestellt; er lässt sich nur noch erstatten`,
+  printed: (sale) => `Tickets oder der Beleg des Verkaufs ${sale} wurden zum Druck gesendet; er lässt sich nur noch erstatten`,
   may_be_printed: (sale, kiosk) =>
     `Kiosk ${kiosk} hat Verkauf ${sale} vielleicht ohne Netz gedruckt; brechen Sie ihn an jenem Kiosk ab, oder erstatten Sie ihn`,
   used_before: (event, kiosk) => `dieses Ticket für ${event} wurde schon an Kiosk ${kiosk} entwertet; kein weiterer Einlass`,

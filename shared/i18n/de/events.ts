@@ -44,6 +44,7 @@ export const events: Catalogue['events'] = {
   cancelTitle: (name) => `${name} absagen?`,
   cancelText: (n) =>
     `Der Verkauf endet, und verkaufte Tickets berechtigen nicht mehr zum Einlass. Bisher ${formatTicketCount(n)} verkauft. Das lässt sich nicht rückgängig machen.`,
+  toRefund: (amount) => `Zu erstatten: ${amount}`,
   keep: 'Nicht absagen',
   close: 'Verkauf stoppen',
   open: 'Öffnen',
@@ -130,7 +131,7 @@ export const calendar: Catalogue['calendar'] = {
   games: 'Termine im Kalender',
   statuses: {
     new: 'Neu',
-    typed: 'Verknüpfen',
+    typed: 'Schon angelegt',
     moved: 'Verlegt',
     unchanged: 'Importiert',
     postponed: 'Verschoben',

@@ -110,11 +110,10 @@ export const state: Catalogue['state'] = {
 };
 
 export const actions: Catalogue['actions'] = {
-  title: 'Späte Ergebnisse',
+  title: 'Ist es gebucht?',
   checking: 'Wird geprüft …',
   checkingText: 'Noch ist unklar, ob das gebucht ist. Nicht wiederholen und noch nichts herausgeben. Das Ergebnis erscheint von selbst.',
   askElsewhere: 'Dieser Kiosk kann gerade nicht klären, ob das gebucht ist. Vor dem Wiederholen an einem anderen Kiosk nachsehen.',
-  hint: 'Was schon erledigt ist, nur mit OK bestätigen.',
   detach: 'Weiterarbeiten',
   doneText: 'Das ist gebucht. Nicht wiederholen.',
   states: {
@@ -139,7 +138,8 @@ export const openSales: Catalogue['openSales'] = {
   notChanged: (n) => (n === 1 ? '1 Barverkauf ist als Kartenverkauf gebucht' : `${n} Barverkäufe sind als Kartenverkäufe gebucht`),
   changing: (n) => (n === 1 ? '1 Änderung auf bar wartet auf die anderen Kioske' : `${n} Änderungen auf bar warten auf die anderen Kioske`),
   cancelling: (n) => (n === 1 ? '1 Abbruch wartet auf die anderen Kioske' : `${n} Abbrüche warten auf die anderen Kioske`),
-  finished: (n) => (n === 1 ? '1 Ergebnis ist da: bitte ansehen' : `${n} Ergebnisse sind da: bitte ansehen`),
+  finished: (n) => (n === 1 ? 'Ist es gebucht? Antwort ansehen' : `Ist es gebucht? ${n} Antworten ansehen`),
+  inDoubt: (n) => `Gedruckt oder nicht? ${n === 1 ? '1 Seite' : `${n} Seiten`} prüfen`,
   unprinted: (n) => (n === 1 ? '1 Verkauf ist nicht gedruckt' : `${formatUnprintedCount(n)} Verkäufe sind nicht gedruckt`),
   elsewhere: (n) =>
     n === 1
@@ -156,7 +156,7 @@ export const openSales: Catalogue['openSales'] = {
   cancellingText: 'Der Abbruch läuft automatisch weiter. Bis die anderen Kioske antworten, kann der Verkauf noch zählen.',
   voidedText: (id) => `Als Verkauf ${formatId(id)} gebucht und später erstattet. Die Tickets sind wieder im Verkauf.`,
   unfinished: 'Der Druck wurde nicht abgeschlossen. Beim Nachdruck werden diese Tickets als Kopien gekennzeichnet.',
-  cancelSale: 'Verkauf abbrechen',
+  cancelTitle: (amount) => (amount === null ? 'Diesen Verkauf abbrechen?' : `Diesen Verkauf über ${amount} abbrechen?`),
   sale: (id, numbers, n) => `Verkauf ${formatId(id)} · ${n === 1 ? 'Ticket' : 'Tickets'} ${numbers}`,
   printSale: (id) => `Verkauf ${formatId(id)} drucken`,
   what: (lines) => lines.join(' + '),

@@ -37,7 +37,7 @@ export const sales: Catalogue['sales'] = {
   more: 'Mehr anzeigen',
   details: 'Gewählter Verkauf',
   choose: 'Einen Verkauf wählen oder ein Ticket scannen.',
-  printed: (times) => (times === 0 ? 'nicht gedruckt' : times === 1 ? 'ausgestellt' : `${times}-mal ausgestellt`),
+  printed: (times) => (times === 0 ? 'nicht gedruckt' : times === 1 ? 'zum Druck gesendet' : `${times}-mal zum Druck gesendet`),
   unfinished: 'Druck nicht abgeschlossen',
   states: { manual: 'manuell eingelassen', scanned: 'vorgelegt', used: 'entwertet', replaced: 'ersetzt', void: 'erstattet' },
   oldCode: (number, at) => `Der gescannte Code gilt nicht mehr: Ticket ${number} wurde am ${at} ersetzt. Nur das neue Ticket zählt.`,
@@ -174,7 +174,7 @@ export const gate: Catalogue['gate'] = {
   markManual: (text, isManual = false) => (isManual ? `${text} (manuell)` : text),
   valid: 'Ticket gültig',
   signatureOnly: 'Ticket echt',
-  signatureText: 'Nur die Signatur wurde geprüft. Dieser Code ist hier noch nicht bekannt.',
+  signatureText: 'Das Ticket ist echt. Ob es benutzt oder erstattet wurde, ist hier noch nicht bekannt.',
   refusals: {
     already_used: 'Bereits entwertet',
     not_inside: 'Nicht eingelassen',

@@ -88,6 +88,7 @@ export const comps: Catalogue['comps'] = {
   title: 'Wer bekommt die Ehrenkarten?',
   guest: 'Name des Gastes',
   for: (guest) => `Ehrenkarten für ${guest}`,
+  including: (guest) => `mit Ehrenkarten für ${guest}`,
 };
 
 export const payment: Catalogue['payment'] = {

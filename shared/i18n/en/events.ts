@@ -43,6 +43,7 @@ export const events = {
   cancelTitle: (name: string) => `Call off ${name}?`,
   cancelText: (n: number) =>
     `Sales stop, and sold tickets are no longer valid for entry. ${formatTicketCount(n)} sold so far. This can’t be undone.`,
+  toRefund: (amount: string) => `To be refunded: ${amount}`,
   keep: 'Keep event',
   close: 'Stop sales',
   open: 'Open',
@@ -129,7 +130,7 @@ export const calendar = {
   games: 'Events in the calendar',
   statuses: {
     new: 'New',
-    typed: 'Link',
+    typed: 'Already here',
     moved: 'Moved',
     unchanged: 'Imported',
     postponed: 'Postponed',

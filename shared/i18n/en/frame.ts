@@ -109,11 +109,10 @@ export const state = {
 };
 
 export const actions = {
-  title: 'Late results',
+  title: 'Did it go through?',
   checking: 'Checking …',
   checkingText: 'It is not known yet whether this went through. Don’t repeat it, and hand nothing over yet. The outcome appears by itself.',
   askElsewhere: 'This kiosk can’t find out now whether this went through. Check at another kiosk before you repeat it.',
-  hint: 'If you have already dealt with one of these, just tap OK.',
   detach: 'Continue working',
   doneText: 'This went through. Don’t repeat it.',
   states: {
@@ -138,7 +137,8 @@ export const openSales = {
   notChanged: (n: number) => (n === 1 ? '1 cash sale is recorded as a card sale' : `${n} cash sales are recorded as card sales`),
   changing: (n: number) => (n === 1 ? '1 change to cash waits for the other kiosks' : `${n} changes to cash wait for the other kiosks`),
   cancelling: (n: number) => (n === 1 ? '1 cancellation waits for the other kiosks' : `${n} cancellations wait for the other kiosks`),
-  finished: (n: number) => (n === 1 ? '1 late result: tap to see it' : `${n} late results: tap to see them`),
+  finished: (n: number) => (n === 1 ? 'Did it go through? See the answer' : `Did they go through? See ${n} answers`),
+  inDoubt: (n: number) => `Printed or not? Check ${n === 1 ? '1 page' : `${n} pages`}`,
   unprinted: (n: number) => (n === 1 ? '1 sale is not printed' : `${formatUnprintedCount(n)} sales are not printed`),
   elsewhere: (n: number) =>
     n === 1
@@ -155,7 +155,7 @@ export const openSales = {
   cancellingText: 'This continues automatically. Until the other kiosks have answered, the sale may still count.',
   voidedText: (id: string) => `It was sold as sale ${formatId(id)} and refunded later. Its tickets are on sale again.`,
   unfinished: 'Printing did not finish. If you print these tickets again, they are marked as copies.',
-  cancelSale: 'Cancel sale',
+  cancelTitle: (amount: string | null) => (amount === null ? 'Cancel this sale?' : `Cancel this sale of ${amount}?`),
   sale: (id: string, numbers: string, n: number) => `Sale ${formatId(id)} · ${n === 1 ? 'ticket' : 'tickets'} ${numbers}`,
   printSale: (id: string) => `Print sale ${formatId(id)}`,
   what: (lines: readonly string[]) => lines.join(' + '),

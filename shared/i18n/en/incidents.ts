@@ -19,7 +19,7 @@ export const incidents = {
   kinds: {
     'lost-data': (source: string) => `Data lost: ${source}`,
     'wrong-pin': (clerk: string) => `Wrong PIN for ${clerk}`,
-    'refused-link': (source: string) => `Link refused: ${source}`,
+    'refused-link': (source: string) => `Connection refused: ${source}`,
     'refused-message': (source: string) => `Message ignored: ${source}`,
   },
   healed: 'It has loaded the sales from the others by itself. If this happens again, replace it.',

@@ -92,6 +92,7 @@ export const comps = {
   title: 'Who gets the comps?',
   guest: 'Name of the guest',
   for: (guest: string) => `Comps for ${guest}`,
+  including: (guest: string) => `with comps for ${guest}`,
 };
 
 export const payment = {

@@ -32,7 +32,7 @@ export const errors: MessageFormatters = {
   unplugged: () => 'this kiosk is unplugged; plug it in again',
   unplugged_from: (kiosks) => `this kiosk is unplugged from kiosk ${kiosks}; plug it in again`,
   refunded_in_part: (sale) => `some tickets of sale ${sale} were refunded already; refund the rest under Sales`,
-  printed: (sale) => `tickets or a receipt of sale ${sale} were issued, so it can only be refunded; do that under Sales`,
+  printed: (sale) => `tickets or a receipt of sale ${sale} were sent to print, so it can only be refunded; do that under Sales`,
   may_be_printed: (sale, kiosk) =>
     `kiosk ${kiosk} may have printed sale ${sale} offline; cancel it at that kiosk, or refund it under Sales`,
   no_member: (kiosk) => `kiosk ${kiosk} has no vote; the voters are listed under Kiosks`,
