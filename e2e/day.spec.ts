@@ -254,7 +254,7 @@ test(
       await fillCart(page(3), order);
       const shownSale = day.recordSale(3, order, await sellCart(page(3)));
       await day.crash(3);
-      await expect(page(3).getByTestId('open-sales').first()).toContainText(/sales? (is|are) not printed|sales? (was|were) answered/);
+      await expect(page(3).getByTestId('open-sales').first()).toContainText(/sales? (is|are) not printed|go through\?/);
       const messages = await openMessages(page(3));
       await printUnfinished(page(3), messages, shownSale.sale);
       await messages.getByRole('button', { name: 'Close' }).click();

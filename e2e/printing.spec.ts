@@ -90,7 +90,7 @@ test('a page that was printed although the printer reported an error: "Already p
   const secondSale = await sellAndJam(1);
   const expectQuestion = async (place: Locator) => {
     await expect(place).toContainText('Ticket 3 · Printed or not?');
-    await expect(button(place, /^(Print|Already|Refund)/)).toHaveText(['Refund', 'Print a copy', 'Already printed']);
+    await expect(place.getByRole('button', { name: /^(Print|Already|Refund)/ })).toHaveText(['Refund', 'Print a copy', 'Already printed']);
   };
   await expectQuestion(printDialog(page));
   await press(printDialog(page), 'Later');

@@ -6,7 +6,7 @@ import type { ShowResponse } from '../shared/api/responses';
 import type { BuyResponse } from '../shared/commands/buy';
 import type { ChangeResponse } from '../shared/commands/change';
 import { type Cluster, expect, onlyInElectron, test } from './harness/cluster';
-import { execute } from './helpers/api';
+import { call, execute } from './helpers/api';
 import {
   button,
   closeMessagesWhenDone,
@@ -187,7 +187,14 @@ test('a failed print is offered again, also after a power cut, and is no copy if
   await rm(path.join(cluster.dataFolder(1), 'tickets'));
   const { page } = await cluster.open(1);
   await cluster.waitUntilSelling(1);
-  await printOriginals(page);
+  const messages = await openMessages(page);
+  await expect(messages).toContainText('Tickets 1-2 · Not printed');
+  await press(messages, 'Print again');
+  await closeMessagesWhenDone(messages);
+  await expect
+    .poll(async () => (await call(page, 'printQueue')).jobs)
+    .toMatchObject([{ state: 'done', tickets: [{ copy: 0 }, { copy: 0 }] }]);
+  await expect(statusStrip(page)).toBeHidden();
   expect(await printedFiles(cluster)).toHaveLength(1);
 });
 

@@ -67,7 +67,7 @@ export function MessagesDialog({ notices, unfinishedItems, view, onPrint, onClos
   };
   return (
     <Dialog className="messages" title={texts.title} onClose={onClose}>
-      <ScrollRegion className="stack-wide scroll" aria-label={texts.title}>
+      <ScrollRegion className="stack-wide scroll guards-taps" aria-label={texts.title}>
         {queue && renderRows(messages.nav.printing, jobs.length, <PrintJobRows jobs={jobs} view={view} queue={queue} />)}
         {renderRows(messages.actions.title, actions.length, actions.map(toActionRow))}
         {renderNotices(texts.toDo, true)}

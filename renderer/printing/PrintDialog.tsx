@@ -125,7 +125,7 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
       {print.main === 'print' && <CopyWarning tickets={print.selection} sale={saleView ?? null} />}
       <Previews {...print} frozen={frozen} hasFailed={error !== null} ticks={ticketTicks} />
       <Status {...print} printers={queue.printers} chosen={printerView} error={error} onError={setPrintError} />
-      <div className="print-actions">
+      <div className={print.main === 'ask' ? 'print-actions guards-taps' : 'print-actions'}>
         {printerView !== undefined && isPrinterUsable(printerView.state) && !isChoosing && choice === null ? (
           <div className="field print-target">
             <span>{`${formatPrinterName(printerView)} · ${paperOptions.find(({ value }) => value === paper)?.label ?? ''}`}</span>
