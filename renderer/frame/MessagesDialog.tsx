@@ -15,6 +15,7 @@ import { OpenDrawer } from '../features/cash/OpenDrawer';
 import { PrintJobRows } from '../features/print-jobs/PrintJobRow';
 import { listAskedJobs } from '../features/print-jobs/printStage';
 import { UnprintedRow } from '../features/print-jobs/UnprintedRow';
+import { CancelDialog } from '../features/sold-tickets/CancelDialog';
 import { findRefundDue } from '../features/sold-tickets/refundDue';
 import { ExcessWarning } from '../features/sold-tickets/TerminalWarning';
 import { isOffline } from '../features/stock/offline';
@@ -87,7 +88,7 @@ export function MessagesDialog({ notices, unfinishedItems, view, onPrint, onClos
 }
 
 function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskView; onPrint: (sale: string) => void }) {
-  const { command, response } = action;
+  const { command, response, quote } = action;
   const [cancelAction, queue] = [useAction(), usePrintQueue()];
   const [isAsking, setAsking] = useState(false);
   const sale = useSaleView(response?.ok && (response.op === 'buy' || response.op === 'payment') ? response.sale : null);
@@ -102,8 +103,7 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
   const { clerks } = view.session;
   const site = { ...view.site, events: view.events, packages: view.packages, clerks, messages };
   const cancel = state === 'checking' && command.op === 'buy' && { label: messages.result.cancelSale, onClick: () => setAsking(true) };
-  const cancelSale = () => void cancelAction.run({ op: 'cancel', target: command.requestId }).then(() => setAsking(false));
-  const amount = action.quote?.total ? formatMoney(action.quote.total, currency) : null;
+  const cancelSale = () => void cancelAction.run({ op: 'cancel', target: command.requestId });
   const openSales = useQuery({ ...routeQuery('openSales'), enabled: queue !== null }).data?.unprinted;
   const toPrint = openSales?.find(({ sale: id }) => id === sale?.sale && !isUnpaid && listAskedJobs(queue, id).length === 0);
   const dismiss = mayDismiss && { label: messages.common.ok, onClick: ignoreDoubleTap(() => void acknowledge(command.requestId)) };
@@ -114,6 +114,7 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
   const tone = state === 'done' ? undefined : ['refused', 'not_cancelled', 'not_changed'].includes(state) ? 'bad' : 'waits';
   return (
     <ListRow
+      key={state}
       data-testid="delayed-action"
       data-state={state}
       lead={tone === 'bad' ? <CircleX /> : tone === 'waits' ? <Hourglass /> : <CircleCheck />}
@@ -133,12 +134,7 @@ function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskV
           {action.answerRefusal && (sale?.status ?? 'live') === 'live' && <ErrorText error={refusalError(action.answerRefusal)} />}
           {sale && <OpenDrawer sale={sale.sale} />}
           <ErrorLine error={cancelAction.error} />
-          {cancel && isAsking && (
-            <Dialog title={messages.openSales.cancelTitle(amount)} className="question" onClose={() => setAsking(false)}>
-              <p>{order}</p>
-              <DialogActions close={messages.voiding.keep} confirm={messages.payment.cancel} danger focusClose onConfirm={cancelSale} />
-            </Dialog>
-          )}
+          {cancel && isAsking && <CancelDialog total={quote?.total ?? null} onCancel={cancelSale} onClose={() => setAsking(false)} />}
           {cancelAction.approval}
         </>
       }

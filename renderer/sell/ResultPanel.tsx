@@ -2,7 +2,7 @@ import { CircleCheckBig, CircleX, CreditCard, Hourglass, Undo2 } from 'lucide-re
 import { type ReactNode, useState } from 'react';
 import type { ActionView } from '../../shared/api/actions';
 import type { PendingSale } from '../../shared/api/checkout';
-import { describeCommand } from '../../shared/api/commandText';
+import { describeOrder } from '../../shared/api/commandText';
 import { findName, formatCount, formatOrder, groupByEvent, listPackageCounts } from '../../shared/api/orderText';
 import { isInProgress, type PrintQueueView } from '../../shared/api/printing';
 import { groupBy } from '../../shared/domain/groupBy';
@@ -168,7 +168,7 @@ function Quote({ sale }: { readonly sale: OpenSale }) {
   const parts = useCheckout(({ events, view: { site, packages, session } }) => [
     'order' in sale
       ? formatOrder(sale.order.items, events, messages)
-      : describeCommand(sale.command, { ...site, events, packages, clerks: session.clerks, messages }),
+      : sale.command.op === 'buy' && describeOrder(sale.command, { ...site, events, packages, clerks: session.clerks, messages }),
     total !== null && formatMoney(total, site.currency),
   ]);
   return <p className="semibold">{[...parts, messages.payment.kinds[kind]].filter(Boolean).join(' · ')}</p>;

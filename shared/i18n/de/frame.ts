@@ -156,7 +156,6 @@ export const openSales: Catalogue['openSales'] = {
   cancellingText: 'Der Abbruch läuft automatisch weiter. Bis die anderen Kioske antworten, kann der Verkauf noch zählen.',
   voidedText: (id) => `Als Verkauf ${formatId(id)} gebucht und später erstattet. Die Tickets sind wieder im Verkauf.`,
   unfinished: 'Der Druck wurde nicht abgeschlossen. Beim Nachdruck werden diese Tickets als Kopien gekennzeichnet.',
-  cancelTitle: (amount) => (amount === null ? 'Diesen Verkauf abbrechen?' : `Diesen Verkauf über ${amount} abbrechen?`),
   sale: (id, numbers, n) => `Verkauf ${formatId(id)} · ${n === 1 ? 'Ticket' : 'Tickets'} ${numbers}`,
   printSale: (id) => `Verkauf ${formatId(id)} drucken`,
   what: (lines) => lines.join(' + '),

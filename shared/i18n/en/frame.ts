@@ -155,7 +155,6 @@ export const openSales = {
   cancellingText: 'This continues automatically. Until the other kiosks have answered, the sale may still count.',
   voidedText: (id: string) => `It was sold as sale ${formatId(id)} and refunded later. Its tickets are on sale again.`,
   unfinished: 'Printing did not finish. If you print these tickets again, they are marked as copies.',
-  cancelTitle: (amount: string | null) => (amount === null ? 'Cancel this sale?' : `Cancel this sale of ${amount}?`),
   sale: (id: string, numbers: string, n: number) => `Sale ${formatId(id)} · ${n === 1 ? 'ticket' : 'tickets'} ${numbers}`,
   printSale: (id: string) => `Print sale ${formatId(id)}`,
   what: (lines: readonly string[]) => lines.join(' + '),
