@@ -211,7 +211,7 @@ test('every dialog, and the screens before sign-in, pass axe, with large enough 
   await checkLayout('sign-in');
   await signIn(page, 'Tom Fischer', '9999');
   await expect(page.getByTestId('sign-in-failure')).toBeVisible();
-  await expect(page.getByTestId('sign-in-failure')).toHaveText(/^Wrong PIN.*a new one$/);
+  await expect(page.getByTestId('sign-in-failure')).toHaveText(/^Wrong PIN[^·]*$/);
   await checkLayout('sign-in-failed');
   await signIn(page, 'Tom Fischer', '2222');
   await expect(clerkChip(page, 'Tom Fischer')).toBeVisible();

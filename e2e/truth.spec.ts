@@ -408,7 +408,7 @@ test('a sale is cancelled in the list after a restart; at each step nothing is h
   await checkLayout('not-sold');
   await page.keyboard.press('Escape');
   await checkLayout('sell', async (height) => {
-    const box = (await page.locator('.sell-button').boundingBox())!;
+    const box = (await page.locator('.counter').boundingBox())!;
     expect(box.y + box.height).toBeLessThanOrEqual(height);
   });
   await cluster.kill(2);

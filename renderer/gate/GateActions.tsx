@@ -20,7 +20,7 @@ export function GateActions({ view, gate }: { view: KioskView; gate: Gate }) {
   const waitingEvent = mode === 'in' ? waiting.find(({ id }) => id === refusedEvent) : undefined;
   const lastManualSale = lastScan?.ticket.ticket?.sale;
   return (
-    <div className="gate-actions">
+    <div className="gate-actions guards-taps">
       {lastScan !== undefined && waitingEvent !== undefined ? (
         <Button
           icon={DoorOpen}

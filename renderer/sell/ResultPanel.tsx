@@ -18,7 +18,6 @@ import { countTickets as countJobTickets, findPrintProgress } from '../features/
 import { ReceiptButton } from '../features/print-jobs/ReceiptButton';
 import { CancelDialog } from '../features/sold-tickets/CancelDialog';
 import { countLocalStock, isOffline } from '../features/stock/offline';
-import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ErrorText, refusalError } from '../ui/errors';
@@ -70,7 +69,7 @@ export function ResultPanel(props: ResultPanelProps) {
         <ResultContent state={sale} {...props} />
       )}
       {cleared !== null && (
-        <Button icon={Undo2} onClick={ignoreDoubleTap(() => dispatch({ type: 'bring_back' }))}>
+        <Button icon={Undo2} onClick={() => dispatch({ type: 'bring_back' })}>
           {messages.cart.restore(countTickets(cleared.cart))}
         </Button>
       )}
@@ -267,23 +266,27 @@ function SoldActions({ sold, printed, needsPaper, isPrintStarting, onPrint }: So
   const isStalled = progress in printerStates;
   return (
     <div className="result-actions">
-      <span className="result-printed" data-fault={progress === 'unknown' || isStalled}>
-        {isStalled && <strong className="result-waiting">{messages.print.waitingCount(queuedCount, sold.tickets.length)}</strong>}{' '}
-        {progress === 'notPrinted' && !needsPaper ? messages.print.notNeeded : { ...progressLabels, ...printerStates }[progress]}
-      </span>
-      {(progress === 'notPrinted' || progress === 'unknown') && (
-        <Button onClick={ignoreDoubleTap(() => onPrint(sold.sale))}>{messages.common.print}</Button>
-      )}
-      {!isStalled && (
-        <ReceiptButton key={sold.sale} sale={sold.sale}>
-          {messages.print.receipt}
-        </ReceiptButton>
-      )}
-      <OpenDrawer sale={sold.sale} />
+      <div className="result-first-row cluster">
+        <span className="result-printed" data-fault={progress === 'unknown' || isStalled}>
+          {isStalled && <strong className="result-waiting">{messages.print.waitingCount(queuedCount, sold.tickets.length)}</strong>}{' '}
+          {progress === 'notPrinted' && !needsPaper ? messages.print.notNeeded : { ...progressLabels, ...printerStates }[progress]}
+        </span>
+        {(progress === 'notPrinted' || progress === 'unknown') && (
+          <Button onClick={() => onPrint(sold.sale)}>{progress === 'unknown' ? messages.result.answer : messages.common.print}</Button>
+        )}
+        <OpenDrawer sale={sold.sale} />
+      </div>
       <CheckIn sold={sold} />
-      <Button kind="quiet" className="result-undo" onClick={() => dispatch({ type: 'ask_undo' })}>
-        {messages.result.undo}
-      </Button>
+      <div className="result-last-row strip">
+        {!isStalled && (
+          <ReceiptButton key={sold.sale} sale={sold.sale}>
+            {messages.print.receipt}
+          </ReceiptButton>
+        )}
+        <Button kind="quiet" className="result-undo" onClick={() => dispatch({ type: 'ask_undo' })}>
+          {messages.result.undo}
+        </Button>
+      </div>
     </div>
   );
 }

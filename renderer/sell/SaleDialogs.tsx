@@ -146,9 +146,6 @@ function ChargeDialog({ sale, clerk }: { readonly sale: CardSale; readonly clerk
       {step === 'tender' && keypadOpen && (
         <CashDialog kind="cash" {...due} hint={tenderHint} onConfirm={payCash} onClose={() => setKeypadOpen(false)} />
       )}
-      {isTaking && wantsCancel && (
-        <CancelDialog total={owed.cash + owed.card} onCancel={() => void answer(answers.cancel)} onClose={() => setWantsCancel(false)} />
-      )}
       <ErrorLine error={error ?? (step === 'card' && answerRefusal ? refusalError(answerRefusal) : null)} />
       <div className="dialog-actions" key={`${step} ${owed.cash} ${owed.card}`}>
         {isTaking && (
@@ -165,6 +162,9 @@ function ChargeDialog({ sale, clerk }: { readonly sale: CardSale; readonly clerk
           </Button>
         )}
       </div>
+      {isTaking && wantsCancel && (
+        <CancelDialog total={owed.cash + owed.card} onCancel={() => void answer(answers.cancel)} onClose={() => setWantsCancel(false)} />
+      )}
     </Dialog>
   );
 }

@@ -10,7 +10,7 @@ import { useIgnoredScan } from '../input/useScan';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
-import { ErrorLine, ErrorText } from '../ui/errors';
+import { ErrorLine, ErrorText, messageError } from '../ui/errors';
 import { Initials } from '../ui/Initials';
 import { List, ListRow } from '../ui/List';
 import { StatusLine } from '../ui/layout';
@@ -127,7 +127,7 @@ function FailureLine({ failure }: { failure: Failure | null }) {
   const text = failure.waitMs === undefined ? messages.signIn.failures[failure.reason] : messages.signIn.wait(secondsLeft);
   return (
     <StatusLine tone="bad" icon={CircleAlert} data-testid="sign-in-failure">
-      <ErrorText error={{ code: failure.said.code, format: () => text }} />
+      <ErrorText error={{ ...messageError(failure.said), format: () => text }} />
     </StatusLine>
   );
 }

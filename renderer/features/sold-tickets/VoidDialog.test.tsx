@@ -137,7 +137,7 @@ it.each<[string, Partial<SaleView>, string, Amounts]>([
   const { rerender } = await render(dialog(), { execute: makeRefund(expects.cash, expects.card) });
   rerender(dialog({ sale: { ...SALE, ...change } }));
   await tap(CONFIRM);
-  expect(textOf()).toContain('refund_changed');
+  expect(textOf()).toMatch(/sale 4-1 .*changed/i);
   expect(due()).toBe(`Refund amount ${shown}`);
   await tap(CONFIRM);
   expect(kiosk.calls('execute')).toMatchObject([{ expects }]);

@@ -186,6 +186,7 @@ export const result: Catalogue['result'] = {
   numbers: (numbers) => `Nr. ${numbers}`,
   saved: 'gesichert',
   changeDue: 'Rückgeld',
+  answer: 'Antworten',
   reprint: 'Nachdruck',
   undo: 'Stornieren …',
   undoTitle: (id) => `Verkauf ${formatId(id)} stornieren?`,

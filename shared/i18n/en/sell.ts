@@ -190,6 +190,7 @@ export const result = {
   numbers: (numbers: string) => `No. ${numbers}`,
   saved: 'saved',
   changeDue: 'Change',
+  answer: 'Answer',
   reprint: 'Reprint',
   undo: 'Undo sale …',
   undoTitle: (id: string) => `Undo sale ${formatId(id)}?`,
