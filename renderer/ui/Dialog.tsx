@@ -90,7 +90,7 @@ export function Dialog({ title, className = '', isDismissible = false, hasEntrie
     if (onClose === null || target !== currentTarget || isHit(currentTarget) || mustStay(currentTarget)) return;
     if (!isDismissible && ![...document.querySelectorAll('[data-closes-dialogs] button:enabled')].some(isHit)) return;
     flushSync(onClose);
-    document.elementFromPoint(x, y)?.closest('button')?.click();
+    document.elementFromPoint(x, y)?.closest<HTMLElement>('button:not([aria-disabled])')?.click();
   };
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: keyboard users close the dialog with Escape
