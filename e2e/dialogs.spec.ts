@@ -26,7 +26,7 @@ import {
   typeAmount,
 } from './helpers/clerk';
 import { enterManagerPin } from './helpers/flows';
-import { auditScreen, expectCleanLayout } from './helpers/looks';
+import { auditScreen, expectCleanLayout, expectUncoveredInDemo } from './helpers/looks';
 import { pressInRow } from './helpers/manage';
 
 /** Checks every dialog, and the screens before sign-in, with axe, and the size of their touch targets. */
@@ -41,6 +41,7 @@ test('every dialog, and the screens before sign-in, pass axe, with large enough 
     await auditScreen(page, name);
     await resize(app, page, 533, 853);
     await expectCleanLayout(page, `${name}, upright`);
+    await expectUncoveredInDemo(page, name);
     await resize(app, page, 960, 540);
   };
   const dialog = page.getByRole('dialog').last();

@@ -7,7 +7,8 @@ import { sample } from '../shared/testing/depth';
 import { type Cluster, expect, NIGHTLY, test } from './harness/cluster';
 import { call, execute, executeOk, saveSettings } from './helpers/api';
 import { goToScreen, openSoloKiosk, resize, SCREEN_NAMES, selectedPrice, setUpManager } from './helpers/clerk';
-import { expectCleanLayout, VIEWPORT_SIZES } from './helpers/looks';
+import { findCoveredTexts } from './helpers/covered';
+import { expectCleanLayout, expectUncoveredInDemo, VIEWPORT_SIZES } from './helpers/looks';
 import { expectReadable, findReadingProblems } from './helpers/reading';
 import { createCampus, generateVenue, type Venue } from './helpers/venues';
 
@@ -129,8 +130,9 @@ for (const [venueName, createVenue] of Object.entries(VENUES))
         await saveSettings(page, { language });
         await page.reload();
         await expect(page.locator('html')).toHaveAttribute('lang', language);
-        // `.ci/run` shares the sizes between the two venues.
-        for await (const screen of visitScreens(page))
+        for await (const screen of visitScreens(page)) {
+          await expectUncoveredInDemo(page, screen);
+          // `.ci/run` shares the sizes between the two venues.
           for (const [width, height] of sample(createVenue === createCampus ? VIEWPORT_SIZES.toReversed() : VIEWPORT_SIZES, { all: 2 })) {
             const name = `${screen}, ${width}x${height}`;
             const errorCount = info.errors.length;
@@ -152,10 +154,11 @@ for (const [venueName, createVenue] of Object.entries(VENUES))
             }
             if (info.errors.length > errorCount) await page.screenshot({ path: info.outputPath(`${name}.png`) });
           }
+        }
       },
     );
 
-test('the check finds sliced text, broken words, cut figures, a control out of reach, and choices that read the same', async ({
+test('the check finds covered and sliced text, broken words, cut figures, a control out of reach, and choices that read the same', async ({
   soloSite,
 }) => {
   const { page } = await openSoloKiosk(soloSite);
@@ -179,9 +182,19 @@ test('the check finds sliced text, broken words, cut figures, a control out of r
     // These are as they should be: a hyphen, an ellipsis after a word that no box has room for, and a path.
     for (const text of ['Saison\u00adkarte', 'Ticket-Paket', 'Schwerbehindertenausweisinhaberinnen']) add(dialog, 'p', text, NARROW);
     add(dialog, 'p', '/media/backups', { ...NARROW, overflowWrap: 'anywhere' });
+    const OVER = { position: 'absolute', inset: '0 auto auto 0', height: '20px' };
+    for (const [text, cover, style] of [
+      ['Subtitle', 'Badge', { background: 'red', pointerEvents: 'none' }],
+      ['Title', 'Bare words', {}],
+      ['On a stripe', '', { background: 'red', width: '50px', zIndex: '-1' }],
+    ] as const)
+      add(add(dialog, 'p', '', { position: 'relative', flex: 'none' }), 'span', text, {}).after(
+        add(dialog, 'span', cover, { ...OVER, ...style }),
+      );
     dialog.showModal();
     dialog.querySelector('div')!.scrollTop = 0;
   });
+  expect(await page.evaluate(findCoveredTexts)).toEqual(['"Badge" covers "Subtitle"', '"Bare words" covers "Title"']);
   expect(await page.evaluate(findReadingProblems, ['Youth (12 and under)'])).toEqual([
     '"Senior / Military" is sliced by .p',
     '"Familienkarte" breaks without a hyphen in .p',

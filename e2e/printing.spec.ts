@@ -167,7 +167,7 @@ test('the print dialog asks for nothing, and remembers another printer and paper
     await press(page, 'Done');
   };
   await sell(page, 1);
-  await expect(dialog).toContainText('The front printer · 80 mm roll');
+  await expect(dialog).toContainText('The front printer 80 mm roll');
   await expect(dialog.getByRole('combobox')).toHaveCount(0);
   await press(page, 'Choose another');
   await dialog.getByLabel('Printer').selectOption('PDF to a folder');
@@ -175,7 +175,7 @@ test('the print dialog asks for nothing, and remembers another printer and paper
   await auditScreen(page, 'choosing');
   await printAndClose();
   await sell(page, 2);
-  await expect(dialog).toContainText('PDF to a folder · 58 mm roll');
+  await expect(dialog).toContainText('PDF to a folder 58 mm roll');
   await expect(printButton(page)).toBeFocused();
   await auditScreen(page, 'remembered');
   await printButton(page).click();

@@ -1,6 +1,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
 import { DEPTH, moreAtNight } from '../../shared/testing/depth';
+import { expectUncovered } from './covered';
 
 /** Checks that apply to every screen and dialog: axe's accessibility rules, contrast in each theme, and the size and spacing of buttons. */
 
@@ -21,6 +22,18 @@ export const VIEWPORT_SIZES = [
   [1366, 768],
   ...moreAtNight([], [[1440, 810]]),
 ] as const;
+/** The viewports of the demo's whole and half windows, on screens of 1366 x 768 and 1920 x 1080. */
+const DEMO_SIZES = [
+  { width: 560, height: 428 },
+  { width: 560, height: 902 },
+  ...moreAtNight(
+    [],
+    [
+      { width: 638, height: 502 },
+      { width: 638, height: 1042 },
+    ],
+  ),
+];
 /** The minimum size of a touch target, and the minimum gap between two, in pixels. */
 export const TARGET_SIZE_PX = 56;
 export const TARGET_GAP_PX = 8;
@@ -75,11 +88,22 @@ async function applyTheme(page: Page, theme: string): Promise<void> {
   }, theme);
 }
 
-/** Checks that nothing is cut off, that no texts touch, and that touch targets are large enough and far enough apart. */
+/** Checks that nothing is cut off or covered, that no texts touch, and that touch targets are large enough and far enough apart. */
 export async function expectCleanLayout(page: Page, name: string): Promise<void> {
   expect.soft(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth), name).toBe(true);
   expect.soft(await page.evaluate(findCrowding, { target: TARGET_SIZE_PX, minGap: TARGET_GAP_PX }), name).toEqual([]);
   expect.soft(await page.evaluate(findTouchingTexts), name).toEqual([]);
+  await expectUncovered(page, name);
+}
+
+/** Checks that no text is covered in the demo's windows. They are meant for a mouse. The page is left at another size. */
+export async function expectUncoveredInDemo(page: Page, name: string): Promise<void> {
+  for (const size of DEMO_SIZES) {
+    // An ordinary window of this size would be zoomed, so only its viewport is set.
+    await page.setViewportSize(size);
+    await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+    await expectUncovered(page, `${name}, ${size.width}x${size.height}`);
+  }
 }
 
 /**

@@ -117,10 +117,12 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
 
   return (
     <Dialog className="print-dialog" title={texts.title} isDismissible={print.main === 'done'} hasEntries={hasEntries} onClose={onClose}>
-      <p className="dialog-sub numeric">
-        {tickets ? texts.sale(sale, tickets.length, saleView ? countRefundedTickets(saleView) : 0) : messages.result.sale(sale)}
-      </p>
-      {tickets && tickets.length > 1 && !isRefunded && print.main !== 'ask' && <AllButton ticks={ticketTicks} rows={tickets} />}
+      <div className="print-sale flex-row">
+        <p className="fill quiet numeric">
+          {tickets ? texts.sale(sale, tickets.length, saleView ? countRefundedTickets(saleView) : 0) : messages.result.sale(sale)}
+        </p>
+        {tickets && tickets.length > 1 && !isRefunded && print.main !== 'ask' && <AllButton ticks={ticketTicks} rows={tickets} />}
+      </div>
       {saleView && <TerminalWarning sale={saleView} className="dialog-warning" />}
       {print.main === 'print' && <CopyWarning tickets={print.selection} sale={saleView ?? null} />}
       <Previews {...print} frozen={frozen} hasFailed={error !== null} ticks={ticketTicks} />
@@ -128,7 +130,7 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
       <div className={print.main === 'ask' ? 'print-actions guards-taps' : 'print-actions'}>
         {printerView !== undefined && isPrinterUsable(printerView.state) && !isChoosing && choice === null ? (
           <div className="field print-target">
-            <span>{`${formatPrinterName(printerView)} · ${paperOptions.find(({ value }) => value === paper)?.label ?? ''}`}</span>
+            <span>{`${formatPrinterName(printerView)}\n${paperOptions.find(({ value }) => value === paper)?.label ?? ''}`}</span>
             <Button onClick={() => setChoosing(true)}>{texts.change}</Button>
           </div>
         ) : (
