@@ -11,7 +11,8 @@ import { ROOT } from './harness/process';
 import { Site } from './harness/site';
 import { Animation } from './helpers/animation';
 import { call, execute } from './helpers/api';
-import { button, goToScreen, press, printDialog, resultPanel, selectedPrice, sell } from './helpers/clerk';
+import { button, goToScreen, press, printDialog, putInCart, resultPanel, sell } from './helpers/clerk';
+import { expectUncovered } from './helpers/covered';
 import { expectSameMessages } from './helpers/diagram';
 import { checkThemes, expectCleanLayout } from './helpers/looks';
 
@@ -26,10 +27,12 @@ processes.spawn = (command, args, options) =>
   spawn(command, args.includes('--demo') ? ['--remote-debugging-port=0', ...args] : args, options);
 require('node:module').syncBuiltinESMExports();`;
 
-const test = base.extend<{ desktop: string; startArgs: string[]; windowOf: (kiosk: number) => Promise<Page> }>({
+const test = base.extend<{ desktop: string; startArgs: string[]; terminal: { text: string }; windowOf: (kiosk: number) => Promise<Page> }>({
   desktop: ['1366x768', { option: true }],
   startArgs: [[], { option: true }],
-  windowOf: async ({ desktop, startArgs }, use) => {
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's needs from this pattern
+  terminal: ({}, use) => use({ text: '' }),
+  windowOf: async ({ desktop, startArgs, terminal }, use) => {
     const files = await Site.create({ name: 'demo', args: SEASON_ARGS });
     const home = files.folder;
     const site = path.join(home, 'demo');
@@ -40,7 +43,10 @@ const test = base.extend<{ desktop: string; startArgs: string[]; windowOf: (kios
     const env = { ...windowEnvironment(display), QUORUM_HOME: home, TMPDIR: home, LANGUAGE: 'en' };
     const startProcess = spawn(process.execPath, ['--require', hook, path.join(ROOT, 'scripts/main.mjs'), 'start', ...startArgs], {
       env,
-      stdio: 'ignore',
+      stdio: ['ignore', 'ignore', 'pipe'],
+    });
+    startProcess.stderr.on('data', (chunk) => {
+      terminal.text += chunk;
     });
     const ended = once(startProcess, 'exit');
     await use(async (kiosk) => {
@@ -75,6 +81,42 @@ async function clickBesidePrintDialog(page: Page, name: string): Promise<void> {
 }
 
 /**
+ * Does what a text says: each "press Name", in the window that the last "at kiosk N" or "in the print dialog" has named, or else `here`.
+ * @param windows by kiosk, from 1
+ * @param onPressed is called after each button
+ */
+async function follow(text: string, here: Page, windows: readonly Page[], onPressed?: (name: string) => Promise<void>): Promise<void> {
+  expect(text).toMatch(/press /i);
+  let page = here;
+  for (const [, kiosk, name] of text.matchAll(/at kiosk (\d)|in the print dialog|press (.+?)(?=[.,]|$| (?:and|to|again) )/gi)) {
+    if (name === undefined) {
+      page = kiosk
+        ? windows[Number(kiosk) - 1]!
+        : await Promise.any(
+            windows.map((other) =>
+              printDialog(other)
+                .waitFor()
+                .then(() => other),
+            ),
+          );
+      continue;
+    }
+    const [own, inBar] = [button(page, name), demoButton(page, name)];
+    await expect(own.or(inBar).last(), `"${text}" names a button`).toBeEnabled();
+    await expectUncovered(page, `before ${name}`);
+    if (await own.isVisible()) await (name === 'Crash' ? confirmCrash(page) : own.click());
+    else await inBar.click({ force: await printDialog(page).isVisible() });
+    await onPressed?.(name);
+  }
+}
+
+/** Waits until the guide in `page` speaks of `topic`, and does what it says. */
+async function followGuide(topic: string, ...[page, ...rest]: [Page, readonly Page[], Parameters<typeof follow>[3]?]): Promise<void> {
+  const guide = page.getByRole('region', { name: 'Guide' }).filter({ hasText: topic });
+  await follow(await guide.locator('p').innerText(), page, ...rest);
+}
+
+/**
  * Checks that each window has its tile of the desktop, and shows all its tabs, demo buttons and keys at the given zoom factor.
  * @param pages the windows of kiosks 1 to 3, or 1 to 5
  */
@@ -85,21 +127,33 @@ async function expectTiled(pages: readonly Page[], width: number, height: number
     await expect
       .poll(() => page.evaluate(() => ({ x: screenX, y: screenY, width: outerWidth, height: outerHeight, zoom: devicePixelRatio })))
       .toEqual({ ...bounds, zoom: expect.closeTo(zoom, 1) });
-    for (const control of await page.locator('.tab, .demo-bar button, .key, .categories button, .sell-button').all())
+    for (const control of await page
+      .locator('.tab, .demo-bar button, .key, .categories button, .sell-button:visible, .result button')
+      .all())
       await expect(control).toBeInViewport({ ratio: 0.99 });
     // A half window is meant for a mouse, so the rules for touch targets don't apply to it.
-    if (!isHalf) await expectCleanLayout(page, `window ${index + 1}`);
+    await (isHalf ? expectUncovered : expectCleanLayout)(page, `window ${index + 1}`);
   }
 }
 
 test(
-  'a visitor buys, prints, shows, crashes and unplugs the leader, and grows to five, without a terminal',
+  'a visitor buys, prints, shows, crashes and unplugs the leader, and grows to five, as the terminal says',
   ELECTRON_ONLY,
-  async ({ windowOf }) => {
+  async ({ windowOf, terminal }) => {
     const pages = await Promise.all([windowOf(1), windowOf(2), windowOf(3)]);
     const [buyPage, logPage, kiosksPage] = pages;
-    await demoButton(logPage, 'Show').click();
-    await demoButton(kiosksPage, 'Add kiosk').click();
+    await expect.poll(() => terminal.text).toContain('Ctrl-C');
+    const rows = [...terminal.text.matchAll(/^ {2}(\w+(?: \w+)?) {2,}(?!npm| )(.*)$/gm)].map(([, name, text]) => ({
+      name: name!,
+      text: text!,
+    }));
+    await expect(buyPage.locator('.demo-bar strong')).toHaveText(rows.map(({ name }) => name));
+    await expect(pages[Number(/guide in the window of kiosk (\d)/.exec(terminal.text)![1]) - 1]!.locator('.guide')).toBeVisible();
+    const findRow = (promise: string) => rows.find(({ text }) => text.includes(promise))!;
+    /** Returns the button of which the terminal promises this. */
+    const buttonThat = (promise: string, page: Page) => demoButton(page, findRow(promise).name);
+    await buttonThat('shows the state and the committed log', logPage).click();
+    await goToScreen(kiosksPage, 'Kiosks');
     await expectTiled(pages, 1366, 768, 0.81);
     const activity = kiosksPage.getByRole('region', { name: 'Latest activity' });
     // If kiosk 1 wins the first election, the start script hands the lead to kiosk 3. That must not come after this hand-over.
@@ -111,47 +165,47 @@ test(
     await expect(logPage.locator('.log-rows')).toContainText('housekeeping');
     await expect(logPage.locator('.log-rows')).not.toContainText(/Take a reserve|Shift opened|Clerk demo|Guest list/);
 
-    await sell(buyPage, 2);
+    await putInCart(buyPage, 2);
+    await buttonThat('sells the cart', buyPage).click();
     await expect(logPage.locator('.log-row', { hasNotText: 'housekeeping' }).first()).toContainText('Buy 2 × UCSB v UCLA, Adult');
     await expect(logPage.locator('.log-state')).toContainText('98 of 100 left');
     const dialog = buyPage.getByRole('dialog');
     const printButton = dialog.getByRole('button', { name: 'Print', exact: true });
     const printBox = await printButton.boundingBox();
-    await printButton.click();
+    await follow(findRow('sells the cart').text, buyPage, pages);
     await expect(dialog.getByRole('button', { name: 'Open' })).toBeVisible();
     expect(await dialog.getByRole('button', { name: 'Done' }).boundingBox()).toEqual(printBox);
     // Once printing has finished, a tap outside the dialog both closes it and presses the button that was tapped.
+    await buyPage.locator('.tab', { hasText: 'Sales' }).click({ force: true });
+    await expect(dialog).toBeHidden();
+    await expect(buyPage.getByTestId('sales')).toBeVisible();
+    await goToScreen(buyPage, 'Sell');
     const nextEvent = buyPage.locator('.event').nth(1);
     await expect(nextEvent.getByText('Has an offline reserve')).toBeInViewport({ ratio: 0.99 });
-    await nextEvent.click({ force: true });
-    await expect(dialog).toBeHidden();
-    await expect(nextEvent).toHaveAttribute('aria-pressed', 'true');
-    await buyPage.locator('.event').first().click();
     await expect(resultPanel(buyPage).getByRole('img')).toHaveAccessibleName('Kiosks that agree: 3 of 3');
     await checkThemes(kiosksPage, 'the demo');
 
-    await demoButton(logPage, 'Watch').click();
+    await buttonThat('shows the messages', logPage).click();
     await expect(logPage.getByRole('region', { name: 'Guide' }).locator('[data-done=true]')).toHaveCount(1);
-    await demoButton(logPage, 'Crash').click();
+    await buttonThat('kills the kiosk', logPage).click();
     await checkThemes(logPage, 'crash');
     // A stall may have changed the leader since the hand-over. Crashing a follower would not cause an election.
     if ((await call(logPage, 'view')).leader !== 2) await execute(logPage, { op: 'change', change: 'leader', kiosk: 2 });
     await expect(kiosksPage.getByTestId('majority-bar')).toContainText('2 leads');
     await confirmCrash(logPage);
     await expect(activity).toContainText(/Kiosk [13] leads.*Lost contact with kiosk 2/);
-    await sell(buyPage, 1);
+    await buttonThat('or else one ticket', buyPage).dblclick();
     await expect(resultPanel(buyPage)).toContainText('Ticket 3');
-    await clickBesidePrintDialog(buyPage, 'Buy');
-    await demoButton(kiosksPage, 'Restart').click();
+    await clickBesidePrintDialog(buyPage, 'Watch');
+    await goToScreen(buyPage, 'Sell');
+    await buttonThat('brings the crashed kiosks back', kiosksPage).click();
     const restartedPage = await windowOf(2);
     await demoButton(restartedPage, 'Show').click();
     await expect(restartedPage.locator('.log-state')).toContainText('97 of 100 left');
     const windows = [buyPage, restartedPage, kiosksPage];
 
     for (const kiosk of [4, 5]) {
-      const addButton = kiosksPage.getByRole('button', { name: `Add kiosk ${kiosk}` });
-      await expect(addButton).toBeInViewport({ ratio: 0.99 });
-      await addButton.click();
+      await buttonThat('starts the next kiosk', kiosksPage).dblclick();
       await expect(kiosksPage.getByTestId('change-result')).toContainText(`Kiosk ${kiosk} has a vote`, { timeout: START_TIMEOUT_MS });
       windows.push(await windowOf(kiosk));
     }
@@ -161,6 +215,7 @@ test(
     await expect(kiosksPage.locator('.log-rows > li').nth(9)).toBeInViewport({ ratio: 0.99 });
     await checkThemes(kiosksPage, 'the log in a half window');
     await demoButton(kiosksPage, 'Add kiosk').click();
+    await expect(kiosksPage.getByTestId('toast')).toContainText('All kiosks');
     const fifthPage = windows[4]!;
     await sell(fifthPage, 1);
     await expect(resultPanel(fifthPage)).toContainText('Ticket 4');
@@ -170,11 +225,15 @@ test(
     await fifthPage.getByRole('button', { name: 'Later' }).click();
 
     await execute(restartedPage, { op: 'change', change: 'leader', kiosk: 1 });
-    await demoButton(buyPage, 'Unplug').click();
+    await buttonThat('makes a partition', buyPage).click();
     await expect(restartedPage.getByTestId('majority-bar')).toContainText(/4 of 5.*[2-5] leads/);
     await expect(buyPage.locator('.event').first()).toContainText('Cut off, no reserve');
+    await demoButton(buyPage, 'Buy').click();
+    await expect(buyPage.getByTestId('toast')).toHaveText(/^No majority/);
+    await expect(resultPanel(buyPage)).not.toContainText('Sold');
+    await expectUncovered(buyPage, 'a refusal in a half window');
     await nextEvent.click();
-    await sell(buyPage, 1);
+    await demoButton(buyPage, 'Buy').click();
     await expect(resultPanel(buyPage)).toContainText('not yet reported');
     await clickBesidePrintDialog(buyPage, 'Crash');
     await expect(dialog).toContainText('it will be plugged in again');
@@ -192,7 +251,7 @@ test(
     const toastBox = (await buyPage.getByTestId('toast').boundingBox())!;
     expect(toastBox.y + toastBox.height).toBeLessThan((await demoButton(buyPage, 'Restart').boundingBox())!.y);
     await expect(demoButton(buyPage, 'Restart')).toBeDisabled();
-    await demoButton(buyPage, 'Plug in').click();
+    await follow(findRow('makes a partition').text, buyPage, windows);
     await expect(restartedPage.locator('.log-row').filter({ hasText: /sale [\d-]+ reported/ })).toBeVisible();
     await goToScreen(restartedPage, 'Gate');
     await expect(restartedPage.getByTestId('verdict')).toContainText(`type ${DEMO_LIST.code} and press Enter`);
@@ -247,7 +306,6 @@ test(
         expect((await call(leaderPage, 'view')).leader).toBe(3);
       }).toPass({ timeout: START_TIMEOUT_MS });
     await letThreeLead();
-    await expect(guide).toContainText('At kiosk 1, press Buy and sell a ticket');
     await expectTicks(0);
     for (const watcher of [page, leaderPage]) {
       await expectLargeDiagram(watcher);
@@ -261,85 +319,73 @@ test(
 
     // On a busy machine, the checks above may have caused an election.
     await letThreeLead();
-    await sell(buyPage, 2);
-    await press(buyPage, 'Later');
+    await followGuide('It sells a ticket', page, pages);
     await expectTicks(1);
     await expect(sentence).toContainText(/is chosen.*one round of Accept is enough/);
     await expect(leaderPage.getByTestId('protocol-sentence')).toContainText(/[23] of 3 accepted it/);
     await expect(leaderPage.locator('.diagram-row[data-type=accept]').last().locator('[data-to]')).toHaveCount(2);
-    await compareWith([leaderPage], ': buy 2');
-    await animation.addFrame('Kiosk 1 sells two tickets. A stable leader needs one Accept.', 3.5, [leaderPage, buyPage, page]);
+    await compareWith([leaderPage], ': buy 1');
+    await animation.addFrame('Kiosk 1 sells a ticket. A stable leader needs one Accept.', 3.5, [leaderPage, buyPage, page]);
 
-    await press(page, 'Slow motion');
-    await expect(guide).toContainText('At kiosk 3, the leader, press Crash and then Mid-sale. At kiosk 1, press Buy');
+    await followGuide('the same sale', page, pages);
+    await expect(printDialog(buyPage)).toBeHidden();
+    await expect(leaderPage.locator('.log-rows')).toContainText('Buy 1 × UCSB v UCLA');
+    await animation.addFrame('Every kiosk has the sale in its log.', 2.5, [leaderPage, buyPage, page]);
+
+    await followGuide('follow each message', page, pages);
     await checkThemes(page, 'slow motion');
-    await demoButton(leaderPage, 'Crash').click();
-    await press(leaderPage, 'Mid-sale');
-    await expect(leaderPage.getByRole('dialog')).toContainText('Now sell a ticket at another kiosk');
-    await sell(buyPage, 3);
+    await followGuide('At kiosk 3, the leader', page, pages);
     await expect(page.locator('[data-type=disconnected]').last()).toContainText('kiosk 3');
     await expect(guide).toContainText('Watch the election');
     await animation.addCloseUp('In slow motion: the leader proposes a sale, and crashes.', 5, page, buyPage);
     await expect(resultPanel(buyPage)).toContainText('Slow motion is on');
-    await expect(page.locator('[data-type=promise]').last()).toContainText(/slot \d+: buy 3, accepted in \d+\.2\.3/);
+    await expect(page.locator('[data-type=promise]').last()).toContainText(/slot \d+: buy 1, accepted in \d+\.2\.3/);
     await animation.addCloseUp('The others hold an election. A promise reports the open sale …', 5, page, buyPage);
-    await expectTicks(2);
+    await expectTicks(3);
     await expect(sentence).toContainText(/The sale in slot \d+ is saved/);
     await expectLargeDiagram(page);
-    await expect(resultPanel(buyPage)).toContainText('Tickets 3');
-    await press(buyPage, 'Later');
+    await expect(resultPanel(buyPage)).toContainText('Ticket 2');
     await animation.addCloseUp('… and the new leader finishes it. No sale is lost.', 5, page, buyPage);
     await compareWith([buyPage], `prepare ballot ${(await call(page, 'view')).ballot}`);
 
-    await expectTicks(2);
-    await expect(guide).toContainText('Crash kiosk 1 too');
-    await demoButton(buyPage, 'Crash').click();
-    await confirmCrash(buyPage);
-    await expect(guide).toContainText('Press Buy below, and try to sell');
-    await expectTicks(2);
+    await expectTicks(3);
+    await followGuide('nothing can be chosen', page, pages);
+    await expect(guide).toContainText(/Cal Poly.* still sells, because/);
+    await expectTicks(3);
     // The header has room for one message, and counts the unprinted sales of kiosk 1.
     await expect(page.locator('.notices-count')).toHaveText('+1');
-    await expect(page.locator('.notices li:not(.visually-hidden)')).toHaveText([/^Keep working/]);
-    await demoButton(page, 'Buy').click();
-    await selectedPrice(page).click();
-    await expect(page.locator('#sell-why')).toContainText('No reserve here');
-    await expect(page.getByTestId('cart')).toContainText('None left here for UCSB v UCLA');
-    await expectCleanLayout(page, 'a refused sale');
-    await press(page, 'Clear');
-    await demoButton(page, 'Watch').click();
-    await expectTicks(3);
+    await expect(page.locator('.notices li:not(.visually-hidden)')).toHaveText([/^No majority/]);
+    await followGuide('a sale refused', page, pages, async (name) => {
+      if (name !== 'Buy') return;
+      await expect(page.getByTestId('toast')).toHaveText(/^No majority/);
+      await expectCleanLayout(page, 'a refused sale');
+    });
+    await expectTicks(4);
     await expect(page.locator('.diagram-lane[data-unlinked=true]')).toHaveText(['Kiosk 1', 'Kiosk 3']);
     await expect(sentence).toHaveText(
       /^This kiosk reaches 1 of 3 kiosks\. Without a majority, nothing can be chosen\.It sells only its reserve/,
     );
     await animation.addFrame('One kiosk of three is no majority, and chooses nothing.', 3, [page]);
 
-    await demoButton(page, 'Restart').click();
+    await followGuide('The kiosks come back', page, pages);
     const [firstPage, thirdPage] = await Promise.all([windowOf(1), windowOf(3)]);
-    await expectTicks(4);
+    await expectTicks(5);
     await expect(guide).toContainText(/All have caught up, to slot \d+/);
     await demoButton(thirdPage, 'Show').click();
-    await expect(thirdPage.locator('.log-state')).toContainText('95 of 100 left');
+    await expect(thirdPage.locator('.log-state')).toContainText('98 of 100 left');
     // A window that has restarted finds the ticks and the switch as they are.
     await demoButton(firstPage, 'Watch').click();
-    await expect(firstPage.locator('.guide [data-done=true]')).toHaveCount(4);
+    await expect(firstPage.locator('.guide [data-done=true]')).toHaveCount(5);
     await expect(button(firstPage, 'Slow motion')).toHaveAttribute('aria-pressed', 'true');
-    await press(firstPage, 'Slow motion');
-    await expect(button(page, 'Slow motion')).toHaveAttribute('aria-pressed', 'false');
-    await demoButton(firstPage, 'Buy').click();
+    await goToScreen(firstPage, 'Sell');
     await expect(page.getByTestId('toast')).toBeHidden();
     const windows = [page, firstPage, thirdPage];
     await animation.addFrame('The others restart, and catch up.', 2.5, windows);
 
-    await demoButton(thirdPage, 'Add kiosk').click();
     for (const kiosk of [4, 5]) {
-      await expectTicks(4);
-      await expect(guide).toContainText(`At kiosk 3, press Add kiosk at the bottom, and then Add kiosk ${kiosk}.`);
-      // The button is in sight in the first window too, which has half its height once kiosk 4 runs.
-      await demoButton(firstPage, 'Add kiosk').click();
-      for (const other of [firstPage, thirdPage]) await expect(button(other, `Add kiosk ${kiosk}`)).toBeInViewport({ ratio: 0.99 });
-      await demoButton(firstPage, 'Buy').click();
-      await press(thirdPage, `Add kiosk ${kiosk}`);
+      await expectTicks(5);
+      await followGuide(`Kiosk ${kiosk} starts`, page, [firstPage, page, thirdPage]);
+      await expect(button(page, 'Slow motion')).toHaveAttribute('aria-pressed', 'false');
       // The good news is a line on the Kiosks screen and a toast on the others. Both go away without a tap.
       if (kiosk === 5) await demoButton(thirdPage, 'Watch').click();
       const news = thirdPage.getByTestId(kiosk === 5 ? 'toast' : 'change-result');
@@ -347,7 +393,7 @@ test(
       windows.push(await windowOf(kiosk));
       await expect(news).toBeHidden();
     }
-    await expectTicks(5);
+    await expectTicks(6);
     // Nothing is left over for a dialog at the next start.
     await expect.poll(async () => (await call(thirdPage, 'actions')).actions).toEqual([]);
     await expect(guide).toContainText('That was Multi-Paxos');
@@ -372,7 +418,9 @@ test(
     await animation.addFrame('Kiosk 5 sells. A majority is now three of five.', 4, windows);
     await animation.save(info.outputPath('demo.gif'), page);
     await press(page, 'Guide');
-    await expectTicks(5);
+    await expectTicks(6);
+    await followGuide('a partition', page, []);
+    await expect(page.getByTestId('offline')).toHaveText(/^No majority/);
   },
 );
 

@@ -178,15 +178,15 @@ function printWelcome(readyMessages, members) {
 Three kiosks of one site are open (${pids}).
 ${describeQuorum(members)}
 
-The buttons at the bottom of each window lead the way:
+Follow the guide in the window of kiosk 2, or try the buttons at the bottom of each window:
 
-  Buy            choose a number, then Sell; the tickets are printed to a PDF
-  Watch          the messages of Paxos, live or in slow motion, with a guide through the story
-  Show           the state and the committed log: every sale appears in every window
-  Add kiosk      starts another kiosk and makes it a member
-  Unplug         makes a partition: the kiosk is cut off, and sells only from its reserve until you plug it in
-  Crash          or close the window: that kills its process like a power cut; ${afterCrash}
-  Restart        brings the kiosk back, and so does npm run kiosk -- 2
+  Buy            sells the cart, or else one ticket; then press Print to get a PDF
+  Watch          shows the messages of Paxos, live or in slow motion, and the guide
+  Show           shows the state and the committed log, which has the sales of all kiosks
+  Add kiosk      starts the next kiosk and makes it a member
+  Unplug         makes a partition: the kiosk is cut off, and sells only from its reserve until you press Plug in
+  Crash          kills the kiosk like a power cut, as closing its window does; ${afterCrash}
+  Restart        brings the crashed kiosks back, from any window that is left
   Command line   npm run -s client -- 1 buy 2    or show, status, help
 
 Data: ${demoFolder()}

@@ -28,7 +28,7 @@ function startGuide() {
     events.push(...newEvents);
     return guide.onView(toView(state));
   };
-  const refuse = (state: Parameters<typeof toView>[0]) => guide.onRefusedSale(toView(state));
+  const refuse = (state: Parameters<typeof toView>[0]) => guide.onSaleAttempt(toView(state));
   return { guide, see, refuse, onChange };
 }
 
@@ -37,25 +37,27 @@ it('ticks off each step when it happens, for all windows', async () => {
   await first.see({}, SALE);
   await second.see({}, SALE);
   expect(second.guide.view().done).toEqual(['buy']);
+  await second.guide.onShownLog();
   await first.see({ linked: 2 }, { ...SALE, finished: { isSale: true } });
   await first.refuse({ linked: 1 });
   // A majority is not enough: all kiosks must be back, and have caught up.
   await first.see({ linked: 2 });
   await first.see({ behind: 1 });
   await first.see({ role: 'leader' });
-  expect(second.guide.view().done).toEqual(['buy', 'rescue', 'majority']);
+  expect(second.guide.view().done).toEqual(['buy', 'show', 'rescue', 'majority']);
   await startGuide().see({});
   await first.see({ linked: 4, members: 4 });
-  expect(second.guide.view().done).toEqual(['buy', 'rescue', 'majority', 'restart']);
+  expect(second.guide.view().done).toEqual(['buy', 'show', 'rescue', 'majority', 'restart']);
   await first.see({ linked: 5, members: 5 });
   await first.guide.setHidden(true);
-  expect(second.guide.view()).toMatchObject({ isHidden: true, done: ['buy', 'rescue', 'majority', 'restart', 'grow'] });
+  expect(second.guide.view()).toMatchObject({ isHidden: true, done: ['buy', 'show', 'rescue', 'majority', 'restart', 'grow'] });
   await expect.poll(() => second.onChange).toHaveBeenCalled();
 });
 
 it('ticks off nothing for a fetched sale or another command, and no step before its turn', async () => {
   const { guide, see, refuse } = startGuide();
   await see({}, { ...SALE, voters: [] }, { ...SALE, hasSale: false, finished: { isSale: false } });
+  await guide.onShownLog();
   expect(guide.view().done).toEqual([]);
   await see({}, SALE);
   await refuse({ linked: 1 });
@@ -63,13 +65,15 @@ it('ticks off nothing for a fetched sale or another command, and no step before 
   expect(guide.view().done).toEqual(['buy']);
 });
 
-it('ticks off the loss of the majority only for a sale that is refused for that reason', async () => {
+it('ticks off the loss of the majority only for a sale that is tried without one', async () => {
   const { guide, see, refuse } = startGuide();
-  await see({}, SALE, { ...SALE, finished: { isSale: true } });
+  await see({}, SALE);
+  await guide.onShownLog();
+  await see({}, { ...SALE, finished: { isSale: true } });
   await see({ linked: 1 });
   await refuse({ linked: 2 });
   await refuse({ linked: 1, isUnplugged: true });
-  expect(guide.view().done).toEqual(['buy', 'rescue']);
+  expect(guide.view().done).toEqual(['buy', 'show', 'rescue']);
   await refuse({ linked: 2, members: 4 });
-  expect(guide.view().done).toEqual(['buy', 'rescue', 'majority']);
+  expect(guide.view().done).toEqual(['buy', 'show', 'rescue', 'majority']);
 });

@@ -63,12 +63,17 @@ export class Guide {
     await this.tickOff(steps);
   }
 
-  /** Call this when this kiosk has refused a sale. */
-  async onRefusedSale(view: KioskView): Promise<void> {
+  /** Call this when the visitor has tried to sell here. A sale from the reserve counts too. */
+  async onSaleAttempt(view: KioskView): Promise<void> {
     const members = listVoters(view);
     const linkedCount = members.filter(({ isConnected }) => isConnected).length;
     // An unplugged kiosk knows nothing about the others, which may well have a majority.
     if (!view.isUnplugged && 2 * linkedCount <= members.length) await this.tickOff(new Set(['majority']));
+  }
+
+  /** Call this when the visitor has pressed *Show*. */
+  onShownLog(): Promise<void> {
+    return this.tickOff(new Set(['show']));
   }
 
   close(): void {

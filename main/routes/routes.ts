@@ -88,7 +88,7 @@ export interface RouteDeps {
   readonly queue: PrintQueue;
   readonly openSales: Pick<OpenSales, 'view'>;
   /** The demo's guide, or null outside the demo. */
-  readonly guide: Pick<Guide, 'view' | 'setHidden' | 'onRefusedSale'> | null;
+  readonly guide: Pick<Guide, 'view' | 'setHidden' | 'onSaleAttempt' | 'onShownLog'> | null;
   readonly desktop: Desktop;
   readonly lifecycle: KioskLifecycle;
   readonly getPrintDeps: () => PageDeps;
@@ -557,8 +557,9 @@ export function createRunningRoutes(deps: RouteDeps) {
     /** Returns the state of the demo's guide, or null outside the demo. */
     guide: route(['kiosks'], noArgument, () => deps.guide?.view() ?? null),
     setGuide: route(['kiosks'], z.enum(['shown', 'hidden']), (state) => deps.guide?.setHidden(state === 'hidden')),
-    /** Tells the guide that the Sell screen has refused a sale. Such a sale never reaches the kiosk. */
-    noteRefusedSale: route(['sell'], noArgument, () => deps.guide?.onRefusedSale(service.view())),
+    /** Tells the guide that *Buy* was pressed without a majority. A sale that the page refuses never reaches the kiosk. */
+    noteSaleAttempt: route(['sell'], noArgument, () => deps.guide?.onSaleAttempt(service.view())),
+    noteShownLog: route(['kiosks'], noArgument, () => deps.guide?.onShownLog()),
     /** In the demo, starts another kiosk by writing a line to stdout, which scripts/start.mjs reads and acts on. */
     startKiosk: route(['kiosks'], kioskIdSchema, (id) => {
       if (mode === 'demo') writeLines(process.stdout, `start ${id}`);

@@ -236,7 +236,7 @@ function startGuide({ service, requests, links }: RunningKiosk, folder: string):
   const onChange = () => void publisher.publish('guide');
   const guide = new Guide({ folder, listEvents: (after) => links.trace.listEvents(after), onChange, log });
   service.subscribe((view) => void guide.onView(view));
-  requests.onNoMajority = () => void guide.onRefusedSale(service.view());
+  requests.onNoMajority = () => void guide.onSaleAttempt(service.view());
   return guide;
 }
 

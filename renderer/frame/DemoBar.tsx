@@ -1,47 +1,69 @@
 import { ArrowRightLeft, CirclePlus, type LucideIcon, Plug, RotateCw, ScrollText, Ticket, Unplug, Zap } from 'lucide-react';
-import { type MouseEventHandler, useState } from 'react';
+import { useState } from 'react';
+import { flushSync } from 'react-dom';
+import { isNonVoter } from '../../shared/readiness/members';
 import { notify } from '../api/call';
-import { useView, windowMode } from '../api/queries';
+import { getCached, useView, windowMode } from '../api/queries';
 import { startKiosks } from '../features/cluster/startKiosks';
 import { useStoppedKiosks } from '../features/cluster/useStoppedKiosks';
 import { toast } from '../features/feedback/Toast';
 import { ignoreDoubleTap } from '../input/touch';
+import { type ChangeController, findBlockedReason } from '../kiosks/useMembershipChange';
 import { messages } from '../messages';
+import { sellNow } from '../sell/checkout/store';
+import { needsOtherKiosks } from '../sell/sellCheck';
+import { inputError } from '../ui/errors';
 import { CrashDialog } from './CrashDialog';
+import { reachesMajority } from './connectionText';
+import { useNavigation } from './navigation';
 import type { Screen } from './screens';
 
-/** The screens that demonstrate the basic commands buy, show and add_kiosk, and the protocol behind them. */
-const DEMO_STEPS = [
-  { screen: 'sell', icon: Ticket },
-  { screen: 'protocol', icon: ArrowRightLeft },
-  { screen: 'log', icon: ScrollText },
-  { screen: 'kiosks', icon: CirclePlus },
-] as const;
+function buy(): void {
+  const reason = sellNow();
+  const lacksMajority = !reachesMajority(getCached('view')!);
+  if (lacksMajority) notify('noteSaleAttempt');
+  if (reason !== null)
+    toast(inputError(() => (lacksMajority && needsOtherKiosks(reason) ? messages.demo.noMajority : messages.sell.disabled[reason])));
+}
 
-/** The demo's toolbar. Its buttons guide the user through buying tickets, viewing the log, and adding, unplugging or crashing a kiosk. */
-export function DemoBar({ screen, onNavigate }: { screen: Screen; onNavigate: (screen: Screen) => void }) {
+/** Starts the first kiosk that has no vote, and gives it one. The Kiosks screen shows the progress, or what blocks it. */
+function addKiosk(change: ChangeController): void {
+  const view = getCached('view')!;
+  const next = view.kiosks.find(isNonVoter);
+  if (findBlockedReason(view, change) !== null) return;
+  change.dismiss();
+  if (next === undefined) toast(messages.demo.allAdded);
+  else {
+    if (!next.isConnected) notify('startKiosk', next.id);
+    void change.run({ op: 'add_kiosk', kiosk: next.id });
+  }
+}
+
+/** The demo's toolbar, with the basic commands buy, show and add_kiosk, the protocol behind them, and the faults that it survives. */
+export function DemoBar({ screen, change }: { screen: Screen; change: ChangeController }) {
   const [confirmingCrash, setConfirmingCrash] = useState(false);
   const isUnplugged = useView((view) => view.isUnplugged);
   const { demo } = messages;
   const stoppedKiosks = useStoppedKiosks();
   const restart = () => startKiosks(stoppedKiosks);
+  const { onNavigate } = useNavigation();
+  const runOn = (target: Screen, run: () => void) => () => {
+    // A later change of screen would take the toast with it.
+    flushSync(() => onNavigate(target));
+    run();
+  };
   return (
     <aside className="demo-bar strip not-printed" aria-label={demo.title} data-closes-dialogs>
       <p className="demo-label bold">{demo.label}</p>
-      {DEMO_STEPS.map((step) => (
-        <Step
-          key={step.screen}
-          icon={step.icon}
-          {...demo[step.screen]}
-          current={step.screen === screen}
-          onClick={() => (step.screen === screen ? toast(demo.how[step.screen]) : onNavigate(step.screen))}
-        />
-      ))}
+      <Step icon={Ticket} {...demo.sell} onClick={runOn('sell', buy)} />
+      <Step icon={ArrowRightLeft} {...demo.protocol} current={screen === 'protocol'} onClick={() => onNavigate('protocol')} />
+      <Step icon={ScrollText} {...demo.log} current={screen === 'log'} onClick={runOn('log', () => notify('noteShownLog'))} />
+      <Step icon={CirclePlus} {...demo.kiosks} onClick={runOn('kiosks', () => addKiosk(change))} />
       {windowMode() === 'demo' && (
         <Step
           icon={isUnplugged ? Plug : Unplug}
           {...(isUnplugged ? demo.plugIn : demo.unplug)}
-          onClick={ignoreDoubleTap(() => notify('setCable', isUnplugged ? 'in' : 'out'))}
+          onClick={() => notify('setCable', isUnplugged ? 'in' : 'out')}
         />
       )}
       <Step icon={Zap} {...demo.crash} onClick={() => setConfirmingCrash(true)} />
@@ -57,7 +79,7 @@ interface StepProps {
   readonly hint: string;
   readonly current?: boolean;
   /** If undefined, the step's button is disabled. */
-  readonly onClick: MouseEventHandler | undefined;
+  readonly onClick: (() => void) | undefined;
 }
 
 function Step({ icon: Icon, name, hint, current = false, onClick }: StepProps) {
@@ -68,7 +90,7 @@ function Step({ icon: Icon, name, hint, current = false, onClick }: StepProps) {
       aria-label={`${name} ${hint}`}
       aria-current={current && 'step'}
       disabled={onClick === undefined}
-      onClick={onClick}
+      onClick={onClick && ignoreDoubleTap(onClick)}
     >
       <strong>
         <Icon />

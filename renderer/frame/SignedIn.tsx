@@ -63,7 +63,7 @@ export function SignedIn({ reports, onSetUp }: { readonly reports: readonly Noti
           <Suspense>{page && page !== 'sell' && <OtherScreen page={page} change={change} consoleState={consoleState} />}</Suspense>
           <Toast key={screen} />
         </main>
-        {session.demo && screen !== undefined && screens.includes('kiosks') && <DemoBar screen={screen} onNavigate={onNavigate} />}
+        {session.demo && screen !== undefined && screens.includes('kiosks') && <DemoBar screen={screen} change={change} />}
       </div>
       {change.pinDialog}
       <Suspense>{flow !== null && <FlowHost flow={flow} change={change} onFlowChange={onFlowChange} onNavigate={onNavigate} />}</Suspense>

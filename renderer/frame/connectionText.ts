@@ -5,7 +5,7 @@ import { isOffline } from '../features/stock/offline';
 import { messages } from '../messages';
 import { sellingStatus } from '../sell/sellCheck';
 
-function reachesMajority({ reachableMemberCount, memberCount }: KioskView): boolean {
+export function reachesMajority({ reachableMemberCount, memberCount }: KioskView): boolean {
   return 2 * reachableMemberCount > memberCount;
 }
 

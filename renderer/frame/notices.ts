@@ -16,6 +16,7 @@ import { findNewestBackup } from '../../shared/readiness/checks';
 import { describeLeftover, isOwnShift } from '../../shared/readiness/leftovers';
 import { isKnown, isMember, isOnline } from '../../shared/readiness/members';
 import { assessRestart, listKiosksNotUpdated } from '../../shared/readiness/updates';
+import { showsProtocol } from '../features/cluster/AgreementDots';
 import { describeRemedy, mayHavePrinted } from '../features/print-jobs/printStage';
 import { selectNotesToShow } from '../features/stock/notes';
 import { countLocalStock, isGateConflict, isOffline, lacksReserve } from '../features/stock/offline';
@@ -24,7 +25,7 @@ import type { Freshness } from '../log/useFreshness';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { capitalize, formatDate } from '../ui/format';
-import { isJoining, nameConnection } from './connectionText';
+import { isJoining, nameConnection, reachesMajority } from './connectionText';
 import { listAllowedScreens, type Page, type Screen } from './screens';
 import type { UnfinishedItems } from './useUnfinishedItems';
 
@@ -107,7 +108,7 @@ export function listStateNotices(
     notices.push({
       id: 'why',
       kind: 'waiting',
-      title: nameConnection(view),
+      title: saysNoMajority(view) ? messages.majority.none : nameConnection(view),
       text: freshness?.confirmed === false ? `${reason}. ${messages.state.lastKnown(freshness.ageSeconds)}` : reason,
       ...remedy,
     });
@@ -262,9 +263,13 @@ export function sortByUrgency(notices: readonly Notice[]): readonly Notice[] {
   return notices.toSorted((a, b) => rank(a) - rank(b) || Number(isLast(a)) - Number(isLast(b)));
 }
 
+/** Clerks who don't look after the kiosks read what to do instead. */
+const saysNoMajority = (view: KioskView) => showsProtocol(view) && !reachesMajority(view);
+
 function createOfflineNotice(view: KioskView): Notice {
   const { working, workingText, usedUp, usedUpText } = messages.reserve;
-  const [title, text] = countLocalStock(view) > 0 ? [working, workingText] : [usedUp, usedUpText];
+  const [advice, text] = countLocalStock(view) > 0 ? [working, workingText] : [usedUp, usedUpText];
+  const title = saysNoMajority(view) ? `${messages.majority.none}. ${advice === usedUp ? usedUp : messages.reserve.onlyReserve}` : advice;
   // Prefer a specific message about why the kiosk is offline, because the operator may be able to fix the cause.
   const cause = view.notSellingCause;
   const isSpecific = cause !== null && ('said' in cause || cause.kind === 'stalled');

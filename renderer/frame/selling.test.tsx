@@ -586,3 +586,30 @@ describe('No sale', () => {
     expect(textOf()).not.toContain('No sale');
   });
 });
+
+describe('the demo’s Buy', () => {
+  const session = { ...makeSellingView().session, demo: true };
+  const BUY = /^Buy/;
+
+  it('sells one ticket from any screen, once for a double click, and else the cart', async () => {
+    await open({ session });
+    await tap(/^Watch/, BUY);
+    await respond();
+    await act(async () => fireEvent.click(control(BUY), { detail: 2 }));
+    await tap(CHILD, CHILD, BUY);
+    expect(kiosk.calls('execute')).toMatchObject([{ items: [{ category: 'adult', n: 1 }] }, { items: [{ category: 'child', n: 2 }] }]);
+    await tap(BUY);
+    expect(read('[data-testid=toast]')).toContain(messages.sell.disabled.selling);
+    expect(kiosk.calls('saveCheckout').at(-1)!.cart).toEqual([]);
+  });
+
+  it('says that there is no majority, and leaves the cart empty for a game with a reserve', async () => {
+    const reserve = { ...OFFLINE.reserve, left: [{ event: CUP.id, n: 3 }] };
+    await open({ session, ...OFFLINE, reserve, memberCount: 3, reachableMemberCount: 1 });
+    await tap(/^Watch/, BUY);
+    for (const id of ['toast', 'offline']) expect(read(`[data-testid=${id}]`)).toMatch(/^No majority/);
+    expect(kiosk.calls('noteSaleAttempt')).toHaveLength(1);
+    await tap(findAll('.event')[1]!, BUY);
+    expect(kiosk.calls('execute')).toMatchObject([{ items: [{ event: CUP.id, n: 1 }] }]);
+  });
+});

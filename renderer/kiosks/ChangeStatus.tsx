@@ -3,6 +3,7 @@ import type { ProgressResponse } from '../../shared/api/responses';
 import type { PendingRequestView } from '../../shared/api/service';
 import { takesVote } from '../../shared/commands/change';
 import { useNow } from '../api/clock';
+import { windowMode } from '../api/queries';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -89,7 +90,7 @@ function ChangeProgress({ request, progress }: { request: ChangeRequest; progres
     <>
       {title}
       <JoinSteps progress={progress} goal="member" />
-      {progress?.progress === 'contacting' && <span>{messages.kiosks.startFirst(request.kiosk)}</span>}
+      {progress?.progress === 'contacting' && windowMode() !== 'demo' && <span>{messages.kiosks.startFirst(request.kiosk)}</span>}
       {progress?.progress === 'introducing' && <span>{messages.kiosks.awaitsVoters(progress.awaited.join(', '))}</span>}
     </>
   );

@@ -85,7 +85,7 @@ export function KiosksScreen({ view, change, onFlowChange: openFlow, onReady }: 
       )}
       {canAdd && (
         <Button kind={view.session.demo ? undefined : 'primary'} icon={Plus} onClick={() => onFlowChange({ kind: 'add' })}>
-          {messages.kiosks.add}
+          {view.session.demo ? messages.demo.pair : messages.kiosks.add}
         </Button>
       )}
     </>

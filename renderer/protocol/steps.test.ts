@@ -3,6 +3,7 @@ import { GUIDE_STEPS } from '../../shared/api/guide';
 import type { KioskView } from '../../shared/api/service';
 import { LANGUAGES } from '../../shared/i18n/languages';
 import { messages, setLanguage } from '../messages';
+import { MATCH, OFFLINE } from '../sell/testing/fixtures';
 import { describeStep } from './steps';
 
 /** Returns a kiosk's view in slow motion. By default it is kiosk 2, in a site of three that kiosk 3 leads. */
@@ -17,8 +18,8 @@ function viewWithout(missing: readonly number[], isUnplugged = false, { self = 2
 it.each(LANGUAGES)('sends the visitor only to a running kiosk, and names the button to press there (%s)', (language) => {
   setLanguage(language);
   onTestFinished(() => setLanguage('en'));
-  const { sell, protocol, kiosks, crash } = messages.demo;
-  const button = new RegExp([sell, protocol, kiosks, crash].map(({ name }) => name).join('|'));
+  const { sell, protocol, log, kiosks, crash } = messages.demo;
+  const button = new RegExp([sell, protocol, log, kiosks, crash].map(({ name }) => name).join('|'));
   const sites = [3, 4, 5].flatMap((count) => {
     const ids = [1, 2, 3, 4, 5].slice(0, count);
     return ids.flatMap((self) => ids.map((leader) => ({ self, leader, ids })));
@@ -34,6 +35,21 @@ it.each(LANGUAGES)('sends the visitor only to a running kiosk, and names the but
     }
 });
 
+it.each(LANGUAGES)('names only buttons that exist (%s)', (language) => {
+  setLanguage(language);
+  onTestFinished(() => setLanguage('en'));
+  const { demo, common, guide } = messages;
+  const names = Object.values(demo).flatMap((text) => (typeof text === 'object' ? text.name : []));
+  const sentences = Object.values(guide.how).map((text) => (typeof text === 'string' ? text : text(1 as never, 2)));
+  const mentions = sentences
+    .join(' ')
+    .split(/press |„/i)
+    .slice(1);
+  expect(mentions).not.toEqual([]);
+  for (const mention of mentions)
+    expect(mention).toMatch(new RegExp(`^(${[...names, demo.crashLater, common.print, common.done].join('|')})\\b`));
+});
+
 it('has a window that opens on Sell sell, unless it is the one to crash', () => {
   expect(describeStep('buy', viewWithout([], false, { leader: 1 }), false)).toMatch(/^At kiosk 1, press Buy/);
   expect(describeStep('rescue', viewWithout([], false, { leader: 1 }), false)).toMatch(/^At kiosk 1, the leader.*At kiosk 3, press Buy/);
@@ -43,18 +59,20 @@ it('has a window that opens on Sell sell, unless it is the one to crash', () => 
 });
 
 it('asks for a sale once the majority is lost', () => {
-  expect(describeStep('majority', viewWithout([1, 3]), true)).toMatch(/^Press Buy below.*Then press Watch\.$/);
-  expect(describeStep('majority', viewWithout([3, 4, 5], false, { ids: [1, 2, 3, 4, 5] }), true)).toMatch(/^At kiosk 1, press Buy and try/);
+  expect(describeStep('majority', viewWithout([1, 3]), true)).toMatch(/^Press Buy.*then press Watch\.$/);
+  expect(describeStep('majority', viewWithout([3, 4, 5], false, { ids: [1, 2, 3, 4, 5] }), true)).toMatch(/^At kiosk 1, press Buy/);
+  const withReserve = { ...viewWithout([1, 3]), ...OFFLINE, events: [MATCH] };
+  expect(describeStep('majority', withReserve, true)).toContain(`“${MATCH.name}” still sells, because`);
 });
 
-it.each(['buy', 'rescue', 'restart', 'grow'] as const)('names a button that helps when %s lacks a majority', (step) => {
+it.each(['buy', 'show', 'rescue', 'restart', 'grow'] as const)('names a button that helps when %s lacks a majority', (step) => {
   expect(describeStep(step, viewWithout([1, 3]), true)).toMatch(/press Restart/i);
   expect(describeStep(step, viewWithout([1, 3]), false)).toBe('Kiosk 1 is not connected. If it is unplugged, press Plug in there.');
   expect(describeStep(step, viewWithout([1, 3], true), false)).toMatch(/^This kiosk is unplugged/);
   expect(describeStep(step, viewWithout([]), false)).not.toMatch(/Restart|Plug in/);
 });
 
-it('says "too" only if a kiosk is gone already', () => {
-  expect(describeStep('majority', viewWithout([]), false)).toMatch(/^Crash kiosks 1, 3\. /);
-  expect(describeStep('majority', viewWithout([3]), true)).toMatch(/^Crash kiosk 1 too\. /);
+it('has one kiosk after the other crashed', () => {
+  expect(describeStep('majority', viewWithout([]), false)).toMatch(/^At kiosk 3, press Crash/);
+  expect(describeStep('majority', viewWithout([3]), true)).toMatch(/^At kiosk 1, press Crash/);
 });

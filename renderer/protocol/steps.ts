@@ -1,4 +1,5 @@
 import type { GuideStep } from '../../shared/api/guide';
+import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
 import type { KioskId } from '../../shared/ballot';
 import { isMember, isNonVoter } from '../../shared/readiness/members';
@@ -7,7 +8,7 @@ import { messages } from '../messages';
 
 /**
  * Says what to do for a step of the guide. A visitor may have changed the screen of any window, so each instruction names both a running
- * kiosk and the button that leads to the right screen there.
+ * kiosk and the button to press there.
  * @param canRestart whether the Restart button is enabled, because a member is not running
  */
 export function describeStep(step: GuideStep | undefined, view: KioskView, canRestart: boolean): string {
@@ -28,25 +29,27 @@ export function describeStep(step: GuideStep | undefined, view: KioskView, canRe
   if (step !== 'rescue' && missing !== undefined && 2 * (others.length + 1) <= members.length) {
     if (step !== 'majority') return bringBack;
     const seller = findWindow('sell');
-    return seller === self ? how.refuseHere : how.refuse(seller);
+    const reserve = view.reserve?.left.find(({ n }) => n > 0);
+    const refuse = seller === self ? how.refuseHere : how.refuse(seller);
+    return reserve ? `${refuse} ${how.reserve(findName(view.events, reserve.event))}` : refuse;
   }
+  // The window of kiosk 3 keeps its height until the fifth opens, and the guide stays in sight at kiosk 2.
+  const at = self === 3 || others.includes(3) ? 3 : findWindow('protocol');
   switch (step) {
     case 'buy':
       return how.buy(findWindow('sell'));
+    case 'show':
+      return how.show(at);
     case 'rescue':
       if (missing !== undefined) return canRestart ? how.again : bringBack;
       if (leader === undefined) return how.election;
       if (leader === self) return how.watchElsewhere(findWindow('protocol'));
       return view.isSlowMotion ? how.rescue(leader, findWindow('sell', leader)) : how.slowMotion;
-    case 'majority': {
-      const toCrash = others.slice(Math.floor(members.length / 2) - 1);
-      return how.majority(toCrash.join(', '), toCrash.length, missing !== undefined);
-    }
+    case 'majority':
+      return how.majority(others.at(-1) ?? self);
     case 'restart':
       return bringBack;
     case 'grow': {
-      // The window of kiosk 3 keeps its height until the fifth opens.
-      const at = self === 3 || others.includes(3) ? 3 : findWindow('protocol');
       const grow = how.grow(at, view.kiosks.find(isNonVoter)?.id ?? members.length);
       // This window may not have seen the outcome of the step before: a kiosk can fetch its slots from any other.
       const isCaughtUp = members.length === 3 && members.every(({ lag }) => lag === 0);

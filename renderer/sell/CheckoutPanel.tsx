@@ -1,21 +1,19 @@
 import { TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { roundToCoins } from '../../shared/domain/money';
-import { notify } from '../api/call';
-import { useWholeView, windowMode } from '../api/queries';
+import { useWholeView } from '../api/queries';
 import { newRequestId } from '../features/actions/useAction';
 import { DrawerDialog } from '../features/cash/DrawerDialog';
 import { ignoreDoubleTap, ignoreSlidButtons } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { useEffect } from '../ui/effects';
 import { formatMoney } from '../ui/format';
 import { type Cart, countTickets, listShortages, totalPrice, withCurrentPrices } from './cart';
 import type { Checkout } from './checkout/state';
 import { dispatch, useCheckout } from './checkout/store';
 import { FittedText } from './FittedText';
 import { PaymentPanel } from './PaymentPanel';
-import { type DisabledReason, findCartWarning, findDisabledReason, needsOtherKiosks } from './sellCheck';
+import { type DisabledReason, findCartWarning, findDisabledReason } from './sellCheck';
 import { changeDue, type Tender } from './tender';
 
 function findWarning({ view, events, draft: { cart } }: Checkout): string | null {
@@ -56,11 +54,6 @@ export function CheckoutPanel() {
     return { ...draft, currency: view.site.currency, disabledReason, warning, repricedCart: withCurrentPrices(draft.cart, events) };
   });
   const [isOpeningShift, setOpeningShift] = useState(false);
-  // The demo's guide waits for a refused sale. Sell can't be pressed then, so it counts that the visitor has chosen tickets.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a cart that was filled before the majority was lost is no attempt
-  useEffect(() => {
-    if (windowMode() === 'demo' && cart.length > 0 && needsOtherKiosks(disabledReason)) notify('noteRefusedSale');
-  }, [cart]);
   const total = totalPrice(cart);
   const cashDue = roundToCoins(total, currency);
   const change = changeDue(tender, cashDue);

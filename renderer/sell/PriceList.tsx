@@ -1,8 +1,6 @@
 import { Layers } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import { countPerEvent } from '../../shared/domain/packages';
-import { windowMode } from '../api/queries';
-import { isOffline } from '../features/stock/offline';
 import type { Offer } from '../features/stock/packages';
 import { canBeSold } from '../features/stock/stock';
 import { messages } from '../messages';
@@ -22,8 +20,7 @@ const PRICES_IN_SIGHT = 12;
 export function PriceList() {
   const { offers, selected, cursor, cart, room, common } = useCheckout((state) => {
     const { event, offer } = findSelected(state);
-    // The demo's guide asks for an attempt to sell without a majority.
-    const isOnSale = event !== undefined && (canBeSold(event) || (windowMode() === 'demo' && isOffline(state.view)));
+    const isOnSale = event !== undefined && canBeSold(event);
     const counts = state.events.map((other) => (other.open || other === event ? other.categories.length : 0));
     const room = Math.min(PRICES_IN_SIGHT, Math.max(1, ...counts));
     const common = { event: event?.id ?? '', isOnSale, currency: state.view.site.currency };

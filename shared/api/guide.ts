@@ -1,5 +1,5 @@
 /** The steps of the demo's guide, in the order of its story. */
-export const GUIDE_STEPS = ['buy', 'rescue', 'majority', 'restart', 'grow'] as const;
+export const GUIDE_STEPS = ['buy', 'show', 'rescue', 'majority', 'restart', 'grow'] as const;
 export type GuideStep = (typeof GUIDE_STEPS)[number];
 
 /** The state of the demo's guide, which all its windows share. The version increases with each change. */

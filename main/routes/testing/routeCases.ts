@@ -106,7 +106,8 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   stoppedKiosks: { roles: 'kiosks', validArgument: undefined },
   guide: { roles: 'kiosks', validArgument: undefined },
   setGuide: { roles: 'kiosks', validArgument: 'hidden' },
-  noteRefusedSale: { roles: 'sell', validArgument: undefined },
+  noteSaleAttempt: { roles: 'sell', validArgument: undefined },
+  noteShownLog: { roles: 'kiosks', validArgument: undefined },
   startKiosk: { roles: 'kiosks', validArgument: 4 },
 };
 

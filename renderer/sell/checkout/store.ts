@@ -8,7 +8,7 @@ import { call, notify, send } from '../../api/call';
 import { CHECK_INTERVAL_MS, getSiteTime } from '../../api/clock';
 import { getCached, onResult, queryClient, routeQuery } from '../../api/queries';
 import { currentSettings } from '../../api/useSettings';
-import { acknowledge, setWatch, waitForInput } from '../../features/actions/useAction';
+import { acknowledge, newRequestId, setWatch, waitForInput } from '../../features/actions/useAction';
 import { playSound } from '../../features/feedback/sound';
 import { toast } from '../../features/feedback/Toast';
 import { messages } from '../../messages';
@@ -18,9 +18,10 @@ import { formatMoney } from '../../ui/format';
 import { useSelect } from '../../ui/select';
 import { toBuyRequest } from '../cart';
 import { findLastSaleId, toPendingSale } from '../saleState';
+import { type DisabledReason, findDisabledReason } from '../sellCheck';
 import type { CheckoutEvent, Effect } from './events';
 import { createCheckout, step } from './reducer';
-import { type Checkout, showsCart } from './state';
+import { type Checkout, findSelected, showsCart } from './state';
 
 /** What the checkout needs of the screens around it. Each clerk has their own. */
 export interface Screens {
@@ -42,6 +43,18 @@ export function dispatch(event: CheckoutEvent): void {
   const [state, ...effects] = step(before, event);
   store.setState(state, true);
   for (const effect of effects) execute(effect, state.clerk!);
+}
+
+/** The demo's *Buy*: sells the cart, or else one ticket at the selected price. Returns why it can't, or null. */
+export function sellNow(): DisabledReason | null {
+  const { event, offer } = findSelected(store.getState()!);
+  if (event && offer && findDisabledReason(store.getState()!) === 'no_quantity')
+    dispatch({ type: 'add_one', price: { event: event.id, category: offer.id } });
+  const reason = findDisabledReason(store.getState()!);
+  if (reason === null) dispatch({ type: 'sell', id: newRequestId() });
+  // The last sale's "Sold" would look like the answer.
+  else if (store.getState()!.sale.kind === 'sold') dispatch({ type: 'dismiss' });
+  return reason;
 }
 
 /** Whether the Sell screen would show the result of this sale. */

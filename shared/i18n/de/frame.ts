@@ -88,6 +88,7 @@ export const majority: Catalogue['majority'] = {
   update: 'Update nötig',
   reached: (n, total) => `${n} von ${total} ${total === 1 ? 'Kiosk' : 'Kiosken'}`,
   leader: (id) => `Hauptkiosk ${id}`,
+  none: 'Keine Mehrheit',
   noLeader: 'kein Hauptkiosk',
   stalled: 'Antworten kommen zu spät',
 };
@@ -233,19 +234,16 @@ export const demo: Catalogue['demo'] = {
     name: 'Zeitlupe',
     waiting: 'In Zeitlupe brauchen die Kioske einige Sekunden, um sich zu einigen.',
   },
-  how: {
-    sell: 'Oben einen Preis antippen, dann „Verkaufen“.',
-    protocol: 'Jeder Pfeil ist eine Nachricht, die dieser Kiosk gesendet oder empfangen hat.',
-    log: 'Oben steht der aktuelle Stand, darunter das Protokoll.',
-    kiosks: 'Oben einen Kiosk aufnehmen, der noch keine Stimme hat.',
-  },
+  noMajority: 'Keine Mehrheit, also wurde nichts verkauft.',
+  pair: 'Kiosk koppeln',
+  allAdded: 'Alle Kioske der Demo sind schon aufgenommen.',
   crashTitle: (id) => `Kiosk ${id} abstürzen lassen?`,
   crashText:
     'Das beendet den Kiosk wie ein Stromausfall, genau wie das Schließen des Fensters. Kein Verkauf geht verloren, und die anderen verkaufen weiter, solange sie die Mehrheit haben.',
   crashLater: 'Im Verkauf',
   crashLaterText: '„Im Verkauf“ wartet mit dem Absturz, bis dieser Kiosk den nächsten Verkauf vorgeschlagen hat.',
   crashWaiting:
-    'Jetzt an einem anderen Kiosk ein Ticket verkaufen. Dieser stürzt ab, sobald er sein Accept gesendet hat, noch vor dem Beschluss.',
+    'Jetzt an einem anderen Kiosk „Kaufen“ drücken. Dieser stürzt ab, sobald er sein Accept gesendet hat, noch vor dem Beschluss.',
   crashUnplugged: 'Nach dem Neustart ist dieser Kiosk wieder mit dem Netz verbunden.',
   restart: { name: 'Neustart', hint: 'nach Absturz' },
   starting: (ids, n) => (n === 1 ? `Kiosk ${ids} startet.` : `Die Kioske ${ids} starten.`),

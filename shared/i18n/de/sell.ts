@@ -238,6 +238,7 @@ export const reserve: Catalogue['reserve'] = {
   cutOffNoReserve: 'Getrennt: dafür kein Vorrat',
   cutOffGate: 'Getrennt: Scannen möglich',
   toReport: (n) => `${formatSaleCount(n)} noch nicht gemeldet`,
+  onlyReserve: 'Nur noch Vorrat',
   working: 'Weiterarbeiten',
   keepSelling: 'Getrennt: weiter verkaufen',
   workingText: 'Verkäufe aus dem Vorrat und Scans werden gemeldet, sobald das Netzwerk wieder da ist.',

@@ -85,6 +85,7 @@ export const guide = {
   done: (step: string) => `Done: ${step}`,
   steps: {
     buy: 'Buy with a stable leader',
+    show: 'Print, and show the log',
     rescue: 'Crash the leader during a sale',
     majority: 'Lose the majority',
     restart: 'Restart and catch up',
@@ -92,25 +93,27 @@ export const guide = {
   },
   end: 'That was Multi-Paxos',
   how: {
-    buy: (seller: number) => `At kiosk ${seller}, press Buy and sell a ticket. Watch the messages here.`,
-    slowMotion: 'First turn on Slow motion, above, so that you can follow it.',
+    buy: (seller: number) => `At kiosk ${seller}, press Buy. It sells a ticket, and you see here how the kiosks agree on the sale.`,
+    show: (at: number) =>
+      `In the print dialog, press Print to get a PDF, and then press Done. At kiosk ${at}, press Show to find the same sale in its log.`,
+    slowMotion: 'First press Slow motion, so that you can follow each message.',
     rescue: (leader: number, seller: number) =>
-      `At kiosk ${leader}, the leader, press Crash and then Mid-sale. At kiosk ${seller}, press Buy and sell a ticket. Watch here.`,
+      `At kiosk ${leader}, the leader, press Crash and then press Mid-sale. At kiosk ${seller}, press Buy. Then watch the election here.`,
     election: 'Wait until the kiosks have elected a leader.',
     again: 'Watch the election. If it finds no open sale, press Restart at the bottom right, and try again.',
     watchElsewhere: (kiosk: number) => `This kiosk leads, so it is the one to crash. At kiosk ${kiosk}, press Watch and go on there.`,
-    majority: (kiosks: string, n: number, isOneGone: boolean) =>
-      `Crash ${n === 1 ? 'kiosk' : 'kiosks'} ${kiosks}${isOneGone ? ' too' : ''}. With half of the kiosks gone or more, nothing can be chosen.`,
-    refuse: (seller: number) =>
-      `At kiosk ${seller}, press Buy and try to sell a ticket for the first game. Without a majority, it refuses.`,
-    refuseHere: 'Press Buy below, and try to sell a ticket for the first game. This kiosk refuses. Then press Watch.',
+    majority: (kiosk: number) =>
+      `At kiosk ${kiosk}, press Crash, and press Crash again to confirm. With half of the kiosks gone, nothing can be chosen.`,
+    refuse: (seller: number) => `At kiosk ${seller}, press Buy to see a sale refused.`,
+    refuseHere: 'Press Buy to see a sale refused, and then press Watch.',
+    reserve: (event: string) => `“${event}” still sells, because a majority gave each kiosk a reserve of its tickets earlier.`,
     restart: 'Press Restart, at the bottom right. The kiosks come back, and fetch the slots that they have missed.',
     plugIn: (kiosk: number) => `Kiosk ${kiosk} is not connected. If it is unplugged, press Plug in there.`,
     plugInHere: 'This kiosk is unplugged. Press Plug in, at the bottom, to go on.',
     catchUp: 'Wait until the kiosks have found each other and caught up.',
     caughtUp: (slot: number) => `All have caught up, to slot ${slot}.`,
-    fullSpeed: 'Turn off Slow motion.',
-    grow: (at: number, kiosk: number) => `At kiosk ${at}, press Add kiosk at the bottom, and then Add kiosk ${kiosk}.`,
-    end: 'A sale takes one Accept, a new leader Prepare. For a partition, type unplug 3 4 5 under Manage, Console at kiosks 1 and 2.',
+    fullSpeed: 'Press Slow motion to turn it off.',
+    grow: (at: number, kiosk: number) => `At kiosk ${at}, press Add kiosk. Kiosk ${kiosk} starts, and gets a vote.`,
+    end: 'A stable leader needs one round of Accept for each sale. Only a new leader sends Prepare. To try a partition, press Unplug.',
   },
 };

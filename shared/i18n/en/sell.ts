@@ -244,6 +244,7 @@ export const reserve = {
   cutOffNoReserve: 'Cut off: no reserve for this event',
   cutOffGate: 'Cut off: scanning works',
   toReport: (n: number) => `${formatSaleCount(n)} not yet reported`,
+  onlyReserve: 'Only the reserve sells',
   working: 'Keep working',
   keepSelling: 'Cut off: keep selling',
   workingText: 'Sales from the reserve and scans are reported when the network is back.',
