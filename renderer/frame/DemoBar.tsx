@@ -32,11 +32,9 @@ function addKiosk(change: ChangeController): void {
   const next = view.kiosks.find(isNonVoter);
   if (findBlockedReason(view, change) !== null) return;
   change.dismiss();
+  if (next?.isConnected === false) notify('startKiosk', next.id);
   if (next === undefined) toast(messages.demo.allAdded);
-  else {
-    if (!next.isConnected) notify('startKiosk', next.id);
-    void change.run({ op: 'add_kiosk', kiosk: next.id });
-  }
+  else void change.run({ op: 'add_kiosk', kiosk: next.id });
 }
 
 /** The demo's toolbar, with the basic commands buy, show and add_kiosk, the protocol behind them, and the faults that it survives. */
@@ -44,9 +42,8 @@ export function DemoBar({ screen, change }: { screen: Screen; change: ChangeCont
   const [confirmingCrash, setConfirmingCrash] = useState(false);
   const isUnplugged = useView((view) => view.isUnplugged);
   const { demo } = messages;
-  const stoppedKiosks = useStoppedKiosks();
+  const [stoppedKiosks, { onNavigate }] = [useStoppedKiosks(), useNavigation()];
   const restart = () => startKiosks(stoppedKiosks);
-  const { onNavigate } = useNavigation();
   const runOn = (target: Screen, run: () => void) => () => {
     // A later change of screen would take the toast with it.
     flushSync(() => onNavigate(target));
