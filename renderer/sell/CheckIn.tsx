@@ -86,7 +86,7 @@ function EventCheckIn({ sale, event, tag }: { readonly sale: SaleView; readonly 
       {idPrices.size > 0 && action === 'in' && <p className="result-note text-warn">{label(gate.checkId([...idPrices].join(', ')))}</p>}
       {outcome && <p className={refused.length > 0 ? 'result-note text-bad' : 'result-note'}>{label(outcome)}</p>}
       <Button key={action} className="result-check-in" ref={button} disabled={isBusy || isDone} onClick={ignoreDoubleTap(run)}>
-        {label(gate.wholeSale[action])}
+        <span>{label(gate.wholeSale[action])}</span>
       </Button>
       {needsPin && <PinDialog requiredPermission="clerks" subject={subject} onSubmit={run} onClose={() => setNeedsPin(false)} />}
     </>
