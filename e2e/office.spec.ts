@@ -470,7 +470,7 @@ test('events are created, changed and closed, but never reduced below the sold t
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Total tickets').fill('5');
   await dialog.getByRole('button', { name: 'Save' }).click();
-  await expect(dialog.getByRole('alert')).toContainText('at least');
+  await expect(dialog.getByRole('alert')).toHaveText(/are sold or held; choose a capacity of at least \d+$/);
   await dialog.getByLabel('Total tickets').fill('8');
   await dialog.getByLabel('Amount of price 1').fill('7,50');
   await dialog.getByRole('button', { name: 'Add a price' }).click();

@@ -28,12 +28,12 @@ test.use({ site: SEASON_ARGS });
 /** Returns the bounding boxes of the keys, the Sell button and the panels around them. */
 function readLayout(page: Page): Promise<readonly string[]> {
   return page.evaluate(() => {
-    const selectors = '.events, .choose, .key, .counter, .payment, .payment-kind, .checkout-amount, .sell-button';
+    const selectors = '.events, .choose, .categories > button, .key, .counter, .payment, .payment-kind, .checkout-amount, .sell-button';
     const parts = [...document.querySelectorAll(selectors)].filter((part) => part.checkVisibility());
     return parts.map((part) => {
       // The amount's width depends on its digits, so its right edge is recorded instead of its left edge and width.
       const { x, y, right, width, height } = part.getBoundingClientRect();
-      const name = part.matches('.key') ? `key ${part.textContent}` : part.classList[0];
+      const name = part.matches('.key') ? `key ${part.textContent}` : part.matches('.categories > *') ? 'price' : part.classList[0];
       return `${name}: ${Math.round(part.matches('.checkout-amount') ? right : x)} ${Math.round(y)} ${part.matches('.checkout-amount') ? '' : Math.round(width)} ${Math.round(height)}`;
     });
   });
@@ -83,7 +83,7 @@ test('keys, cart, payment and Sell keep their places, whatever happens, and are 
       const size = `${width}x${height}`;
       const layout = await readLayout(page);
       if (!initialLayouts.has(size)) initialLayouts.set(size, layout);
-      const initial = initialLayouts.get(size)!;
+      const initial = initialLayouts.get(size)!.filter((part) => when !== 'all events are over' || !part.startsWith('price'));
       const hasResult = await page.locator('.result:not(.result-idle)').isVisible();
       expect
         .soft(layout, `${when}, ${size}`)

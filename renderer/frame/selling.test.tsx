@@ -346,7 +346,7 @@ describe('a payment of $24', () => {
     await open();
     await tap(ADULT, ADULT, 'Other amount', '9', 'Rest by card', sellButton());
     await respond(makeRefusal('sold_out'));
-    expect(read('.cart')).toContain('the $9.00 in cash, or more, give it back');
+    expect(read('.cart')).toContain('the $9.00 in cash and sell nothing, give it back');
   });
 
   it('by card warns of what happens to its own event, at every step', async () => {
@@ -405,6 +405,8 @@ describe('the result', () => {
     await respond(makeRefusal('closed', { said: { code: 'closed', values: ['Match'] } }));
     await tap(CHILD, 'Edit order');
     expect(read('.cart')).toMatch(/2 × Adult \$24.00 Not sold. Match is closed.* open it$/);
+    await tap('Clear', 'Waiting order: 1 ticket');
+    expect(read('.cart-what')).toBe('1 × Child');
   });
 
   it('names the change even if the next cart hides it', async () => {

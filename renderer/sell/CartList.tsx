@@ -59,7 +59,7 @@ type LineProps = ReturnType<typeof describeLine> & { readonly school: string };
 function describeRefusal({ sale, draft, view }: Checkout) {
   if (sale.kind !== 'returned' || draft.cart !== sale.pending.order.items) return null;
   const cash = findCashPart(sale.pending.order.payment);
-  return { refusal: sale.refusal, cashBack: cash > 0 && messages.payment.cashBack(formatMoney(cash, view.site.currency)) };
+  return { refusal: sale.refusal, cashBack: cash > 0 && messages.cart.cashPart(formatMoney(cash, view.site.currency)) };
 }
 
 /** Lists the cart's lines like a receipt, under the name of their event. If there are several events, each line names its own. */

@@ -56,7 +56,9 @@ function EventCheckIn({ sale, event, tag }: { readonly sale: SaleView; readonly 
     const [id, replacement] = [newRequestId(), findReplacements(sale, { event, number }).length];
     setWatch(id, id);
     const response = await send({ op: 'admit', id, action, manager, ticket: { sale: sale.sale, event, number, replacement } }, approval);
-    void acknowledge(id);
+    // Once the result is gone, Messages keeps a refusal.
+    if (response.ok || button.current !== null) void acknowledge(id);
+    else setWatch(id, undefined);
     return !response.ok && response.reason === 'too_late' && !manager ? admit(number, approval, true) : response;
   };
   const run = async (approval?: Approval) => {

@@ -43,9 +43,10 @@ const editOrder = () => dispatch({ type: 'edit_order' });
 
 /** Shows the progress or outcome of the latest sale, which stays visible until the next sale begins. */
 export function ResultPanel(props: ResultPanelProps) {
-  const { sale, cleared, card } = useCheckout((state) => ({
+  const { sale, cleared, waiting, card } = useCheckout((state) => ({
     sale: state.sale,
-    cleared: isEmpty(state.draft) ? state.cleared : null,
+    cleared: state.cleared,
+    waiting: isEmpty(state.draft) && state.waiting[0],
     card: findAskedCard(state)?.state,
   }));
   // This sale is a colleague's, or was made before a restart. It does not hold up the next one.
@@ -73,6 +74,7 @@ export function ResultPanel(props: ResultPanelProps) {
           {messages.cart.restore(countTickets(cleared.cart))}
         </Button>
       )}
+      {waiting && <Button onClick={() => dispatch({ type: 'fetch_waiting' })}>{messages.cart.waiting(countTickets(waiting.cart))}</Button>}
     </section>
   );
 }

@@ -41,14 +41,19 @@ const tenderSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('card'), cash: z.int().min(0) }),
 ]);
 
-const cartSchema = z.array(cartLineSchema).max(MAX_ITEMS_PER_BUY);
+const cartSchema = z.array(cartLineSchema).max(MAX_ITEMS_PER_BUY).readonly();
 
-export const checkoutStateSchema = z.strictObject({
+const draftSchema = z.strictObject({
   cart: cartSchema,
   /** The id of the hold (a reservation for a customer) that the cart was filled from, or null. */
   hold: saleIdSchema.nullable(),
   /** How the customer is going to pay. */
   tender: tenderSchema,
+});
+
+export const checkoutStateSchema = draftSchema.extend({
+  /** The orders of other customers that are neither sold nor given up, oldest first. */
+  waiting: z.array(draftSchema),
   pending: pendingSaleSchema.nullable(),
   /** The id of the last sale, which stays on the screen until the next sale begins. */
   lastSaleId: saleIdSchema.nullable(),

@@ -17,6 +17,7 @@ export const EMPTY_CHECKOUT: CheckoutState = {
   cart: [],
   hold: null,
   tender: { kind: 'cash', given: null },
+  waiting: [],
   pending: null,
   lastSaleId: null,
 };

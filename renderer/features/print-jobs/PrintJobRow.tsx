@@ -167,7 +167,7 @@ export function PrintJobRow({ jobs, view, queue: { printers, choice }, onReprint
           <ErrorLine error={error} />
           {/* A job that is stuck asks a question while the customer waits, so all its answers are in sight. */}
           {(actions.length > 1 || isAwaitingDecision(job)) && (
-            <div className="cluster">
+            <div className="cluster guards-taps">
               {isAwaitingDecision(job) && <JobAnswers job={job} onDecide={decide} />}
               {actions.map((action) => (
                 <RowButton key={action.label} {...action} />

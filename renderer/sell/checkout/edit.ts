@@ -2,9 +2,9 @@ import { MAX_LINE_QUANTITY } from '../../../shared/constants';
 import { type Cart, findCategory, getLineQuantity, listShortages, toPrice, withCurrentPrices, withLine } from '../cart';
 import { IDLE, toPendingSale } from '../saleState';
 import { selectForNextCustomer } from '../selection';
-import { EXACT_CASH, toTender } from '../tender';
+import { EXACT_CASH } from '../tender';
 import type { Edit, PriceRef } from './events';
-import { type Checkout, type Draft, EMPTY_DRAFT, findHold, findSelected, isEmpty, listEvents, showsCart } from './state';
+import { type Checkout, type Draft, EMPTY_DRAFT, findHold, findSelected, isEmpty, listEvents, showsCart, toDraft } from './state';
 
 /** Applies a tap or a key to the draft and the selection. */
 export function edit(state: Checkout, event: Edit): Checkout {
@@ -38,7 +38,11 @@ export function edit(state: Checkout, event: Edit): Checkout {
     case 'clear':
       return forNextCustomer(discardDraft(state));
     case 'bring_back':
-      return cleared === null || !isEmpty(draft) ? state : resumeDraft(state, cleared);
+      return cleared === null ? state : resumeDraft(state, cleared);
+    case 'fetch_waiting': {
+      const [first, ...waiting] = state.waiting;
+      return first && isEmpty(draft) ? resumeDraft({ ...state, waiting }, first) : state;
+    }
     case 'accept_prices':
       return withDraft(state, { ...draft, cart: withCurrentPrices(draft.cart, state.events) });
     case 'edit_order':
@@ -66,15 +70,15 @@ export function forNextCustomer(state: Checkout): Checkout {
 export function returnOrder(state: Checkout): Checkout {
   const { sale, draft } = state;
   if (sale.kind !== 'refused' && sale.kind !== 'cancelled') return state;
-  const { items: cart, hold = null, payment } = sale.pending.order;
+  const { cart, hold, tender } = toDraft(sale.pending);
   // A sale that was made and cancelled has used up its hold.
   const isHeld = sale.kind === 'refused' || findHold(state, hold, cart) !== null;
-  const next = resumeDraft(state, { cart, hold: isHeld ? hold : null, tender: toTender(payment) });
+  const next = resumeDraft(state, { cart, hold: isHeld ? hold : null, tender });
   const short = cart.findLast((line) => listShortages(line, cart, state.events).length > 0);
   return {
     ...(short ? select(next, short) : next),
     sale: sale.kind === 'refused' ? { ...sale, kind: 'returned' } : IDLE,
-    cleared: isEmpty(draft) ? state.cleared : draft,
+    waiting: draft.cart.length === 0 ? state.waiting : [...state.waiting, draft],
     beforeKeys: null,
   };
 }
@@ -86,12 +90,12 @@ export function resumeDraft(state: Checkout, draft: Draft): Checkout {
 }
 
 function withDraft(state: Checkout, draft: Draft): Checkout {
-  return { ...state, draft, isTyping: false, question: null, cleared: isEmpty(state.draft) && !isEmpty(draft) ? null : state.cleared };
+  return { ...state, draft, isTyping: false, question: null, cleared: isEmpty(draft) ? state.cleared : null };
 }
 
 /** Empties the cart without a sale. The last sale's result goes too, or it would reappear as if this cart had been sold. */
 function discardDraft(state: Checkout): Checkout {
-  const cleared = state.cleared ?? (state.draft.cart.length > 0 ? state.draft : null);
+  const cleared = state.draft.cart.length > 0 ? state.draft : state.cleared;
   return withDraft({ ...state, cleared, sale: showsCart(state) ? IDLE : state.sale }, EMPTY_DRAFT);
 }
 

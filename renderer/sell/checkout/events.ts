@@ -18,7 +18,7 @@ export type Edit =
   | { readonly type: 'burst' | 'scan' }
   | { readonly type: 'set_tender'; readonly tender: Tender }
   | { readonly type: 'take_hold'; readonly event: string; readonly hold: string }
-  | { readonly type: 'clear' | 'bring_back' | 'accept_prices' | 'drop_hold' | 'edit_order' | 'dismiss' }
+  | { readonly type: 'clear' | 'bring_back' | 'fetch_waiting' | 'accept_prices' | 'drop_hold' | 'edit_order' | 'dismiss' }
   | { readonly type: 'ask'; readonly kind: 'quantity' | 'cash' }
   | { readonly type: 'ask_undo' | 'open_screen' | 'close_question' };
 

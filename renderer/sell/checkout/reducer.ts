@@ -11,7 +11,7 @@ import { followCalendar, isMoved } from '../selection';
 import { edit, forNextCustomer, resumeDraft } from './edit';
 import type { CheckoutEvent } from './events';
 import { applyOutcome, cancelCard, checkHold, followActions, followSale, sell, submit } from './sale';
-import { type Checkout, type ClerkState, EMPTY_DRAFT, findSelected, isEmpty, listEvents, type Step } from './state';
+import { type Checkout, type ClerkState, EMPTY_DRAFT, findSelected, isEmpty, listEvents, type Step, toDraft } from './state';
 
 const NEW_CLERK: ClerkState = {
   selection: null,
@@ -28,7 +28,7 @@ const NEW_CLERK: ClerkState = {
 /** Returns the state of a page that has just loaded. Its first event must be `view`. */
 export function createCheckout(view: KioskView): Checkout {
   const inputs = { view, now: 0, today: { from: 0, to: 0 }, events: [], calendar: [] };
-  return { ...NEW_CLERK, ...inputs, isRestored: false, draft: EMPTY_DRAFT, clerk: null, absent: [] };
+  return { ...NEW_CLERK, ...inputs, isRestored: false, draft: EMPTY_DRAFT, waiting: [], clerk: null, absent: [] };
 }
 
 /** Takes the checkout through one event. It does no I/O and reads no clock. All effects are those of the clerk who is then selling. */
@@ -42,11 +42,14 @@ export function step(before: Checkout, event: CheckoutEvent): Step {
   const isSaved =
     state.clerk === before.clerk &&
     state.draft === before.draft &&
+    (state.sale.kind === 'refused') === (before.sale.kind === 'refused') &&
     pending === toPendingSale(before.sale) &&
     lastSaleId === findLastSaleId(before.sale);
   if (isSaved || state.clerk === null || !state.isRestored) return [state, ...effects];
+  // A reload forgets a refusal, but not its order.
+  const refused = [state, ...state.absent].flatMap(({ sale }) => (sale.kind === 'refused' ? toDraft(sale.pending) : []));
   // Saving comes first. After a reload, a sale that was sent is then resumed with its id, and one that was printed is not.
-  return [state, { type: 'save', saved: { ...state.draft, cart: [...state.draft.cart], pending, lastSaleId } }, ...effects];
+  return [state, { type: 'save', saved: { ...state.draft, waiting: [...state.waiting, ...refused], pending, lastSaleId } }, ...effects];
 }
 
 function reduce(state: Checkout, event: CheckoutEvent): Step {
@@ -149,8 +152,8 @@ function applyActions(state: Checkout, actions: readonly ActionView[]): Checkout
   return { ...state, actions, absent };
 }
 
-function restore(state: Checkout, { pending, lastSaleId, ...draft }: CheckoutState): Step {
-  const restored = resumeDraft({ ...state, isRestored: true }, draft);
+function restore(state: Checkout, { pending, lastSaleId, waiting, ...draft }: CheckoutState): Step {
+  const restored = resumeDraft({ ...state, waiting, isRestored: true }, draft);
   if (pending === null) return [{ ...restored, sale: { kind: 'idle', lastSaleId } }];
   return [
     { ...restored, sale: { kind: 'selling', pending, isResumed: true } },

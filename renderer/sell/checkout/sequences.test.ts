@@ -39,19 +39,15 @@ function playEvening(steps: readonly (readonly [string, number])[], reducer: typ
   const orders = new Map<string, Customer>();
   /** The request that has just been sent, until it has to wait. */
   let promptId: string | null = null;
-  /** The customer whom *Bring the cart back* offers. */
-  let waiting: Customer | null = null;
+  const waiting: Customer[] = [];
   const confirmedIds = new Set<string>();
   const hasBegun = () => customer.counts.size > 0 || customer.hold !== null;
   const listLines = () => [...customer.counts].map(([price, n]) => `${n} ${price}`);
   const setCount = (price: string, n: number) => {
     if (n > 999) return;
-    const before = { ...structuredClone(customer), tender: customer.tender };
-    if (n > 0 && !hasBegun()) waiting = null;
     if (n < 10) customer.typedPrices.delete(price);
     if (n > 0) customer.counts.set(price, n);
     else customer.counts.delete(price);
-    if (!hasBegun() && before.counts.size > 0) waiting ??= before;
     if (!hasBegun()) customer = newCustomer();
     typed = '';
   };
@@ -122,25 +118,25 @@ function playEvening(steps: readonly (readonly [string, number])[], reducer: typ
     hold() {
       counter.dispatch({ type: 'take_hold', event: MATCH.id, hold: HOLD.id });
       if (customer.hold !== null && customer.counts.size > 0) return;
-      if (!hasBegun()) waiting = null;
       [customer.hold, customer.tender, typed] = [HOLD.id, EXACT_CASH, ''];
       setCount('match/adult', (customer.counts.get('match/adult') ?? 0) + HOLD.n);
     },
     clear(n) {
       counter.press('Escape');
-      if (customer.counts.size > 0) waiting ??= customer;
-      [customer, typed] = [newCustomer(), ''];
-      if (n % 2 === 0) inputs.bringBack!(n);
+      typed = '';
+      if (n % 2 === 0 && customer.counts.size > 0) counter.dispatch({ type: 'bring_back' });
+      else customer = newCustomer();
     },
-    bringBack() {
-      counter.dispatch({ type: 'bring_back' });
-      if (waiting !== null && !hasBegun()) [customer, waiting, typed] = [waiting, null, ''];
+    fetch() {
+      counter.dispatch({ type: 'fetch_waiting' });
+      if (waiting.length > 0 && !hasBegun()) [customer, typed] = [waiting.shift()!, ''];
     },
     editOrder() {
       const { sale } = counter.state;
       if (sale.kind !== 'refused') return;
       counter.dispatch({ type: 'edit_order' });
-      [customer, waiting, typed] = [orders.get(sale.pending.id)!, hasBegun() ? customer : waiting, ''];
+      if (customer.counts.size > 0) waiting.push(customer);
+      [customer, typed] = [orders.get(sale.pending.id)!, ''];
     },
     undo() {
       const [{ sale }, effectCount] = [counter.state, counter.effects.length];
@@ -186,12 +182,16 @@ function playEvening(steps: readonly (readonly [string, number])[], reducer: typ
     view: (n) => counter.show({ applied: n }),
     clerk(n) {
       const clerk = pick([ANN, BEN, ...Object.values(CLERKS)], n);
-      if (clerk !== counter.clerk) [typed, promptId, waiting] = ['', null, null];
+      if (clerk !== counter.clerk) [typed, promptId] = ['', null];
       counter.signIn(clerk);
     },
     reload() {
+      // While nobody sells, the clerk who has left last comes first.
+      const { absent, clerk } = counter.state;
+      for (const { sale } of clerk === null ? absent.toReversed() : [counter.state, ...absent])
+        if (sale.kind === 'refused') waiting.push(orders.get(sale.pending.id)!);
       counter.reload();
-      [typed, promptId, waiting] = ['', null, null];
+      [typed, promptId] = ['', null];
     },
   };
 
@@ -203,6 +203,7 @@ function playEvening(steps: readonly (readonly [string, number])[], reducer: typ
     assert.equal(counter.requests.length, saleCount, 'something is sold without a tap on Sell');
     if (counter.state.clerk === null) continue;
     const { draft, sale, question } = counter.state;
+    assert.equal(counter.state.waiting.length, waiting.length, 'a waiting order is lost');
     assert(!wasOffered || (sale.kind === 'refused' && !showsCart(counter.state)), 'an offered order is lost');
     assert(question?.kind !== 'undo' || question.sale === findLastSaleId(sale), 'Undo asks about another sale');
     assert.deepEqual([counter.lines, draft.tender, draft.hold], [listLines(), customer.tender, customer.hold], 'the cart is wrong');
@@ -218,21 +219,7 @@ function playEvening(steps: readonly (readonly [string, number])[], reducer: typ
 }
 
 const WEIGHTS = { price: 6, sell: 8, clerk: 5, respond: 5, tender: 2, digit: 4, arrow: 2, messages: 2 };
-const RARE = [
-  'minus',
-  'remove',
-  'quantity',
-  'scan',
-  'hold',
-  'clear',
-  'bringBack',
-  'editOrder',
-  'undo',
-  'dismiss',
-  'approve',
-  'view',
-  'reload',
-];
+const RARE = ['minus', 'remove', 'quantity', 'scan', 'hold', 'clear', 'fetch', 'editOrder', 'undo', 'dismiss', 'approve', 'view', 'reload'];
 const names = [...Object.entries(WEIGHTS).flatMap(([name, weight]) => Array<string>(weight).fill(name)), ...RARE];
 const evenings = fc.array(fc.noBias(fc.tuple(fc.constantFrom(...names), fc.nat(59))), { maxLength: 120, size: 'max' });
 

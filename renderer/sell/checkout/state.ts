@@ -9,7 +9,7 @@ import type { EventWithOffers } from '../../features/stock/packages';
 import { type Cart, countTicketsByEvent, getLineQuantity } from '../cart';
 import { type SaleState, toPendingSale } from '../saleState';
 import type { Selection } from '../selection';
-import { EXACT_CASH, type Tender } from '../tender';
+import { EXACT_CASH, type Tender, toTender } from '../tender';
 import type { Effect, Outcome } from './events';
 
 /** What belongs to the customer at the counter. Nothing else passes from one clerk to the next. */
@@ -27,7 +27,7 @@ export interface ClerkState {
   readonly selection: Selection | null;
   /** Whether the next digit is appended. Tapping 4 and then typing 2 gives 2, not 42. */
   readonly isTyping: boolean;
-  /** The draft that was cleared, or that has made way for a refused order. It is kept until a new one begins. */
+  /** The draft that was cleared, until there is another one. */
   readonly cleared: Draft | null;
   /** What to return to if the latest keys turn out to be a scanner's. */
   readonly beforeKeys: Pick<Checkout, 'draft' | 'selection' | 'cleared' | 'question'> | null;
@@ -63,6 +63,8 @@ export interface Checkout extends ClerkState {
   /** False until the main process has said what it has kept from before a reload. */
   readonly isRestored: boolean;
   readonly draft: Draft;
+  /** The drafts that have made way for a refused order. Each is offered, to every clerk, until somebody fetches it. */
+  readonly waiting: readonly Draft[];
   /** The id of the clerk who is selling, or null if nobody is signed in who may. */
   readonly clerk: string | null;
   readonly absent: readonly AbsentClerk[];
@@ -100,6 +102,10 @@ export type CardSale = Required<Omit<ActionView, 'answerRefusal'>> &
 /** Returns the card sale to ask about. The outbox keeps it, whoever has made it and whenever. */
 export function findAskedCard({ actions, askedCard, clerk }: Checkout): CardSale | undefined {
   return actions.find((action): action is CardSale => clerk !== null && action.command.requestId === askedCard);
+}
+
+export function toDraft({ order }: PendingSale): Draft {
+  return { cart: order.items, hold: order.hold ?? null, tender: toTender(order.payment) };
 }
 
 export function isEmpty({ cart, hold }: Draft): boolean {

@@ -81,6 +81,8 @@ export const cart: Catalogue['cart'] = {
   tryAgain: 'Bitte die Bestellung ändern.',
   short: ({ event, price, left, needed }, more, isOffline) =>
     `${price === undefined ? '' : `${price}: `}${left === 0 ? 'Keine mehr' : `Nur noch ${left}`}${isOffline ? ' an diesem Kiosk' : ''} für ${event}, ${needed} im Warenkorb${more === 0 ? '' : ` (und ${more} weitere knapp)`}`,
+  cashPart: (part) => `Wenn Sie die ${part} in bar schon haben und nichts verkaufen, bitte zurückgeben.`,
+  waiting: (n) => `Wartende Bestellung: ${formatTicketCount(n)}`,
   restore: (n) => `Warenkorb zurückholen: ${formatTicketCount(n)}`,
 };
 

@@ -36,8 +36,8 @@ export const print = {
   jobTickets: (numbers: string, n: number) => `${n === 1 ? 'Ticket' : 'Tickets'} ${numbers}`,
   copy: (n: number) => `COPY ${n}`,
   kioskUnreachable: 'Its kiosk can’t be reached',
-  /** "Printed" is used only after a printer or a clerk has confirmed the page. */
   notNeeded: 'No need to print',
+  /** "Printed" is used only after a printer or a clerk has confirmed the page. */
   progressLabels: {
     printed: 'Printed',
     sent: 'Sent to the printer',

@@ -85,6 +85,8 @@ export const cart = {
     isOffline: boolean,
   ) =>
     `${price === undefined ? '' : `${price}: `}${left === 0 ? 'None' : `Only ${left}`} left${isOffline ? ' here' : ''} for ${event}, ${needed} in the cart${more === 0 ? '' : ` (and ${more} more short)`}`,
+  cashPart: (part: string) => `If you have taken the ${part} in cash and sell nothing, give it back.`,
+  waiting: (n: number) => `Waiting order: ${formatTicketCount(n)}`,
   restore: (n: number) => `Bring the cart back: ${formatTicketCount(n)}`,
 };
 
