@@ -102,7 +102,7 @@ function ResultContent({ state, ...props }: ResultPanelProps & { readonly state:
           <p>{'refusal' in state ? <ErrorText error={refusalError(state.refusal)} /> : messages.result.cancelledText}</p>
           {cashBack}
           <div className="result-actions">
-            <Button onClick={dismiss}>{messages.common.ok}</Button>
+            <Button onClick={dismiss}>{'refusal' in state ? messages.result.discard : messages.common.ok}</Button>
             <Button onClick={editOrder}>{messages.result.change}</Button>
           </div>
         </>

@@ -117,10 +117,11 @@ function UndoDialog({
   onUndo: (sale: string, refund: Amounts) => void;
 }) {
   const { cash, card } = computeRefund(sold.payment, sold.total, 0, currency);
+  const isUsed = useSaleView(sold.sale, ({ items }) => items.some(({ states }) => states.includes('used')));
   return (
     <OnlineDialog title={messages.result.undoTitle(sold.sale)} className="question" onClose={closeQuestion}>
       <RefundDue refund={{ cash, card }} currency={currency} isPlanned />
-      <p>{messages.voiding.text}</p>
+      {isUsed ? <p className="dialog-warning">{messages.result.undoUsed}</p> : <p>{messages.voiding.text}</p>}
       <DialogActions
         focusClose
         close={messages.voiding.keep}

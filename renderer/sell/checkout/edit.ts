@@ -48,6 +48,7 @@ export function edit(state: Checkout, event: Edit): Checkout {
     case 'edit_order':
       return returnOrder(state);
     case 'dismiss':
+      if (sale.kind === 'refused' && isEmpty(draft)) return { ...state, sale: IDLE, cleared: toDraft(sale.pending) };
       return toPendingSale(sale) === null ? { ...state, sale: IDLE } : state;
     case 'open_screen':
       return findSelected(state).event?.open === false && draft.cart.length === 0 ? { ...state, selection: null } : state;
@@ -56,7 +57,7 @@ export function edit(state: Checkout, event: Edit): Checkout {
     case 'ask_undo':
       return sale.kind === 'sold' && isEmpty(draft) ? { ...state, question: { kind: 'undo', sale: sale.sold.sale } } : state;
     case 'close_question':
-      return { ...state, question: null };
+      return { ...state, question: null, isTyping: false };
   }
 }
 

@@ -49,6 +49,14 @@ it('correcting the only line with Backspace keeps its payment', () => {
   expect([counter.lines, counter.state.draft.tender]).toEqual([['3 match/adult'], CARD.tender]);
 });
 
+it('a number ends with its question', () => {
+  const counter = new Counter();
+  counter.press('2', '0', 'Enter');
+  counter.dispatch({ type: 'close_question' });
+  counter.press('2');
+  expect(counter.lines).toEqual(['2 match/adult']);
+});
+
 describe('the selection', () => {
   it.each([
     ['returns to today’s game after a sale', NEXT_WEEK, 'Enter', 'match/adult'],

@@ -165,7 +165,7 @@ export const gate: Catalogue['gate'] = {
   oneGuest: 'Nur ein Gast',
   admitAnyway: 'Trotzdem einlassen',
   undo: 'Scan zurücknehmen',
-  wholeSale: { in: 'Einlassen', undo: 'Einlass zurücknehmen' },
+  wholeSale: { in: 'Einlassen', undo: 'Einlass widerrufen' },
   forEvent: (timeOrName) => `für ${timeOrName}`,
   notDone: { in: 'nicht eingelassen', undo: 'nicht zurückgenommen' },
   undoEarlier: (number) => `Einlass von Nr.\u00a0${number} zurücknehmen`,
