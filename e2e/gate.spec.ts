@@ -477,7 +477,7 @@ test('a steward at a cut-off gate, which has slept for a week', async ({ cluster
   await test.step('a guest who may have been added since learns how old the lists are', async () => {
     await scanBarcode(page, '7100002');
     // The date shows, because the last contact was a week ago.
-    await expect(verdict).toContainText(/Do not admit.*its guest lists are as of \w{3} \d+, \d+:\d\d/);
+    await expect(verdict).toContainText(/Do not admit.*its guest lists are as of \w{3}\s\d+, \d+:\d\d/);
     await auditSizes(app, page, 'lists-as-of');
   });
 
@@ -542,7 +542,7 @@ test('a game is postponed by hand or by its feed, and its tickets follow it', as
   await dialog.getByLabel('Starts').fill(`01/09/2090${time}`);
   await expect(dialog.getByLabel('Sales end')).toHaveValue(`01/09/2090${salesEndTime}`);
   await press(page, 'Save');
-  await expect(dialog.getByRole('alert')).toContainText(/Monday, January 9, 2090.* is a year or more away/);
+  await expect(dialog.getByRole('alert')).toContainText(/Monday, January\s9, 2090.* is a year or more away/);
   await press(page, 'Save');
   await expect(page.getByTestId('toast')).toContainText('It starts on Monday, January 9, 2090');
   await expect(dialog).toContainText('1 guest is checked in');
@@ -571,5 +571,5 @@ test('a game is postponed by hand or by its feed, and its tickets follow it', as
   await expect(dialog.getByRole('checkbox', { name: /Moved from/ })).toBeChecked();
   await auditScreen(page, 'moved-in-the-feed');
   await press(page, 'Continue', 'Import', 'Done');
-  await expect(card).toContainText(/Jan 16, 2090.*On sale/);
+  await expect(card).toContainText(/Jan\s16, 2090.*On sale/);
 });

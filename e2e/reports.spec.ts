@@ -1,17 +1,6 @@
 import { expect, test } from './harness/cluster';
 import { executeOk } from './helpers/api';
-import {
-  eventTile,
-  goToScreen,
-  openKioskWithShift,
-  press,
-  resize,
-  resultPanel,
-  saveExportsHere,
-  selectSale,
-  signIn,
-  signOut,
-} from './helpers/clerk';
+import { eventTile, goToScreen, openKioskWithShift, press, resize, saveExportsHere, selectSale, signIn, signOut } from './helpers/clerk';
 import { auditScreen } from './helpers/looks';
 import { openMoreSettings } from './helpers/manage';
 
@@ -60,9 +49,8 @@ test('Reports says how much came in cash, who got in for free and how many came,
     await press(page, /^Player guest/, '2');
     await sellComps();
     await press(dialog, 'Cancel');
-    await expect(resultPanel(page)).toContainText('Comps need the approval of a manager');
+    await expect(page.getByTestId('cart')).toContainText('Comps need the approval of a manager');
     await auditScreen(page, 'comp-unapproved');
-    await press(page, /^Player guest/, '2');
     await sellComps();
     await dialog.getByLabel('PIN').fill('4711');
     await press(dialog, 'Approve');

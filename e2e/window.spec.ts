@@ -34,6 +34,8 @@ test('the keyboard is enough to sell and print, but a scanner sells nothing; the
   await page.keyboard.type('12', HUMAN_PACE);
   await expect(page.locator('.cart-what')).toHaveText(['12 × Adult']);
   await page.keyboard.press('Enter');
+  await expect(page.getByRole('dialog', { name: 'Sell 12 tickets for $144.00?' }).getByRole('button', { name: 'Cancel' })).toBeFocused();
+  for (const key of ['Tab', 'Enter']) await page.keyboard.press(key, HUMAN_PACE);
   await expect(resultPanel(page)).toContainText('Tickets 1-12');
   await print(page);
   // The console's code must not be loaded until that screen is opened. Each loaded module has an element in the page's <head>.
