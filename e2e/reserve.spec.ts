@@ -180,7 +180,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
     await typeAmount(page, 'Starting cash', FLOAT_CENTS);
     await press(page.getByRole('dialog'), 'Open');
     await goToScreen(page, 'Sell');
-    await expect(page.locator('.why')).toContainText('No reserve here: try another kiosk');
+    await expect(page.locator('.why')).toContainText('No reserve for the selected event');
     await expect(page.getByTestId('result')).toContainText('This event can’t be sold here now');
     await auditSizes('no reserve');
     const offlineSale = await sellAndPrint(page, cashOrder(1));

@@ -336,7 +336,7 @@ test(
     await checkThemes(page, 'slow motion');
     await followGuide('At kiosk 3, the leader', page, pages);
     await expect(page.locator('[data-type=disconnected]').last()).toContainText('kiosk 3');
-    await expect(guide).toContainText('Watch the election');
+    await expect(guide).toContainText('If the leader is gone, watch the election');
     await animation.addCloseUp('In slow motion: the leader proposes a sale, and crashes.', 5, page, buyPage);
     await expect(resultPanel(buyPage)).toContainText('Slow motion is on');
     await expect(page.locator('[data-type=promise]').last()).toContainText(/slot \d+: buy 1, accepted in \d+\.2\.3/);

@@ -121,7 +121,7 @@ export function KiosksScreen({ view, change, onFlowChange: openFlow, onReady }: 
       <MembershipHistory view={view} />
       <section className="kiosks-changes">
         {blockedReason !== null && !isRemoved && (
-          <p className="text-warn" id="kiosks-blocked">
+          <p className={blockedReason === messages.kiosks.blockedWorking ? 'visually-hidden' : 'text-warn'} id="kiosks-blocked">
             {blockedReason}
           </p>
         )}

@@ -196,7 +196,7 @@ function SlotCard({ slot, text, isChosen, voters }: TracedSlot) {
   return (
     <li className="protocol-slot cluster" data-chosen={isChosen}>
       <span className="truncate" title={text}>
-        <strong className="numeric">{slot}</strong> {text}
+        <strong className="numeric">{slot}</strong> {text.replace(/^configuration /, '')}
       </span>
       <span className="protocol-slot-state flex-row text-warn semibold">{isChosen ? texts.chosen : texts.accepted}</span>
       {voters.length > 0 && (

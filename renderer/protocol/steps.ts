@@ -13,8 +13,8 @@ import { messages } from '../messages';
  */
 export function describeStep(step: GuideStep | undefined, view: KioskView, canRestart: boolean): string {
   const { how } = messages.guide;
-  if (step === undefined) return how.end;
   if (view.isUnplugged) return how.plugInHere;
+  if (step === undefined) return how.end;
   const self = view.kiosk.id;
   const members = view.kiosks.filter(isMember);
   const others = members.filter(({ isSelf, isConnected }) => !isSelf && isConnected).map(({ id }) => id);

@@ -200,7 +200,9 @@ function Waiting({ kind, sale, onCancel }: Pick<Pending & ResultPanelProps, 'kin
 const SoldDetails = memo(({ sold, school, currency }: { sold: CompletedSale; school: string; currency: string }) => {
   const events = useView((view) => sold.items.map(({ event: id }) => ({ id, name: findName(view.events, id) })));
   const isLastHere = useCheckout((state) =>
-    isOffline(state.view) ? findSelected(state).event?.remaining === 0 : state.view.connection === 'cut_off',
+    isOffline(state.view)
+      ? state.events.some(({ id, remaining }) => remaining === 0 && sold.items.some(({ event }) => event === id))
+      : state.view.connection === 'cut_off',
   );
   const { change, kind } = sold.payment;
   const { cash, card, rounding } = computeTakings(sold.payment, sold.total, currency);

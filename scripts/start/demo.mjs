@@ -163,13 +163,13 @@ export async function fetchMembers(siteFile) {
 }
 
 /**
- * Hands the lead to kiosk 3 if kiosk 1 has won the first election, which happens when the others are slow to start. The window of kiosk 1
- * opens on the Sell screen, so nobody would see the leader's messages. The request's id marks it as housekeeping.
+ * Hands the lead to kiosk 3 if another has won the first election, which happens when it is slow to start. The guide has the visitor buy
+ * at kiosk 1, watch at kiosk 2, and crash the leader. The request's id marks it as housekeeping.
  * @param {string} siteFile
  */
 export async function putLeaderInSight(siteFile) {
   const response = await sendCommand(siteFile, 1, ['status']);
-  if (response?.ok && response.op === 'status' && response.leader === 1)
+  if (response?.ok && response.op === 'status' && (response.leader === 1 || response.leader === 2))
     await sendCommand(siteFile, 1, ['change', 'leader', '3', '--id', `demo-leader-${Date.now()}`]);
 }
 

@@ -117,7 +117,7 @@ export function notSelling(cause: NotSelling, kiosk: number): string {
     case 'no_majority':
       return `das Netzwerkkabel prüfen und die anderen Kioske einschalten (${cause.reached} von ${cause.members} verbunden)`;
     case 'electing':
-      return 'die Kioske verbinden sich neu; gleich noch einmal versuchen';
+      return 'die Kioske verbinden sich neu; bitte kurz warten';
     case 'stalled': {
       const causes = cause.faults.map(({ kiosk, kind }) => `Kiosk ${kiosk} ${FAULTS[kind].what}`).join(', und ');
       return causes === ''

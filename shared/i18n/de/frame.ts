@@ -243,7 +243,7 @@ export const demo: Catalogue['demo'] = {
   crashLater: 'Im Verkauf',
   crashLaterText: '„Im Verkauf“ wartet mit dem Absturz, bis dieser Kiosk den nächsten Verkauf vorgeschlagen hat.',
   crashWaiting:
-    'Jetzt an einem anderen Kiosk „Kaufen“ drücken. Dieser stürzt ab, sobald er sein Accept gesendet hat, noch vor dem Beschluss.',
+    'Jetzt an einem anderen Kiosk „Kaufen“ drücken. Dieser stürzt ab, sobald er sein Accept gesendet hat, und erfährt den Ausgang nicht.',
   crashUnplugged: 'Nach dem Neustart ist dieser Kiosk wieder mit dem Netz verbunden.',
   restart: { name: 'Neustart', hint: 'nach Absturz' },
   starting: (ids, n) => (n === 1 ? `Kiosk ${ids} startet.` : `Die Kioske ${ids} starten.`),

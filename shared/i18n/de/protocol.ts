@@ -98,9 +98,9 @@ export const guide: Catalogue['guide'] = {
     rescue: (leader, seller) =>
       `Am Hauptkiosk ${leader} „Absturz“ und dann „Im Verkauf“ drücken. An Kiosk ${seller} „Kaufen“ drücken. Hier ist dann die Wahl zu sehen.`,
     election: 'Warten, bis die Kioske einen Hauptkiosk gewählt haben.',
-    again: 'Die Wahl verfolgen. Findet sie keinen offenen Verkauf, unten rechts „Neustart“ drücken und es erneut versuchen.',
+    again: 'Fehlt der Hauptkiosk, die Wahl verfolgen. Ist kein Verkauf offen, unten rechts „Neustart“ drücken und es erneut versuchen.',
     watchElsewhere: (kiosk) => `Dieser Kiosk führt und soll abstürzen. An Kiosk ${kiosk} „Zusehen“ drücken und dort weitermachen.`,
-    majority: (kiosk) => `An Kiosk ${kiosk} „Absturz“ drücken und bestätigen. Fehlt die Hälfte der Kioske, wird nichts beschlossen.`,
+    majority: (kiosk) => `An Kiosk ${kiosk} „Absturz“ drücken und bestätigen. Fehlt die Mehrheit, wird nichts beschlossen.`,
     refuse: (seller) => `An Kiosk ${seller} „Kaufen“ drücken: Er lehnt ab.`,
     refuseHere: '„Kaufen“ drücken: Der Kiosk lehnt ab. Dann „Zusehen“ drücken.',
     reserve: (event) => `Das Spiel ${event} wird weiter verkauft, weil eine Mehrheit jedem Kiosk vorher einen Vorrat dafür gegeben hat.`,
@@ -111,6 +111,6 @@ export const guide: Catalogue['guide'] = {
     caughtUp: (slot) => `Alle haben bis Eintrag ${slot} aufgeholt.`,
     fullSpeed: '„Zeitlupe“ wieder ausschalten.',
     grow: (at, kiosk) => `An Kiosk ${at} „Erweitern“ drücken. Kiosk ${kiosk} startet und erhält eine Stimme.`,
-    end: 'Ein stabiler Hauptkiosk braucht für jeden Verkauf eine Runde Accept. Nur ein neuer sendet Prepare. „Trennen“ erzeugt eine Partition.',
+    end: 'Ein stabiler Hauptkiosk braucht für jeden Verkauf eine Runde Accept. Nur eine Wahl braucht Prepare. „Trennen“ erzeugt eine Partition.',
   },
 };

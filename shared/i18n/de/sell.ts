@@ -37,7 +37,7 @@ export const sell: Catalogue['sell'] = {
     closed: 'Diese Veranstaltung ist geschlossen',
     postponed: 'Verschoben: Tickets bleiben gültig',
     none_here: 'Hier keine mehr: an anderen Kiosk verweisen',
-    no_reserve: 'Kein Vorrat: anderen Kiosk versuchen',
+    no_reserve: 'Kein Vorrat für die gewählte Veranstaltung',
     line_not_here: 'Entfernen, was es hier nicht gibt',
     few_here: 'Der Vorrat reicht dafür nicht',
     hold_ended: 'Die Reservierung ist beendet',

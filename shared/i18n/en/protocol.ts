@@ -100,10 +100,10 @@ export const guide = {
     rescue: (leader: number, seller: number) =>
       `At kiosk ${leader}, the leader, press Crash and then press Mid-sale. At kiosk ${seller}, press Buy. Then watch the election here.`,
     election: 'Wait until the kiosks have elected a leader.',
-    again: 'Watch the election. If it finds no open sale, press Restart at the bottom right, and try again.',
+    again: 'If the leader is gone, watch the election. If no open sale is found, press Restart at the bottom right, and try again.',
     watchElsewhere: (kiosk: number) => `This kiosk leads, so it is the one to crash. At kiosk ${kiosk}, press Watch and go on there.`,
     majority: (kiosk: number) =>
-      `At kiosk ${kiosk}, press Crash, and press Crash again to confirm. With half of the kiosks gone, nothing can be chosen.`,
+      `At kiosk ${kiosk}, press Crash, and press Crash again to confirm. Once the majority is gone, nothing can be chosen.`,
     refuse: (seller: number) => `At kiosk ${seller}, press Buy to see a sale refused.`,
     refuseHere: 'Press Buy to see a sale refused, and then press Watch.',
     reserve: (event: string) => `“${event}” still sells, because a majority gave each kiosk a reserve of its tickets earlier.`,
@@ -114,6 +114,6 @@ export const guide = {
     caughtUp: (slot: number) => `All have caught up, to slot ${slot}.`,
     fullSpeed: 'Press Slow motion to turn it off.',
     grow: (at: number, kiosk: number) => `At kiosk ${at}, press Add kiosk. Kiosk ${kiosk} starts, and gets a vote.`,
-    end: 'A stable leader needs one round of Accept for each sale. Only a new leader sends Prepare. To try a partition, press Unplug.',
+    end: 'A stable leader needs one round of Accept for each sale. Only an election needs Prepare. To try a partition, press Unplug.',
   },
 };

@@ -37,7 +37,7 @@ export const sell = {
     closed: 'This event is closed',
     postponed: 'Postponed: its tickets stay valid',
     none_here: 'None left here: try another kiosk',
-    no_reserve: 'No reserve here: try another kiosk',
+    no_reserve: 'No reserve for the selected event',
     line_not_here: 'Remove what is not for sale here',
     few_here: 'Not that many left here: choose fewer',
     hold_ended: 'This hold has ended',

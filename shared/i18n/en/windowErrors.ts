@@ -67,6 +67,6 @@ export function notSelling(why: NotSelling, kiosk: number): string {
     return 'the sales of this site are neither here nor at a kiosk that is reached; start one that has them. If there is none, choose Restore';
   if (why.kind === 'no_majority')
     return `check the network cable, and switch the other kiosks on (${why.reached} of ${why.members} connected)`;
-  if (why.kind === 'electing') return 'the kiosks are reconnecting; try again in a moment';
+  if (why.kind === 'electing') return 'the kiosks are reconnecting; wait a moment';
   return 'said' in why ? formatMessage(why.said) : clientNotSelling(why, kiosk);
 }
