@@ -1,5 +1,5 @@
 import { act, fireEvent } from '@testing-library/react/pure';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Response } from '../../shared/api/responses';
 import type { TicketState } from '../../shared/api/service';
 import type { AdmitRequest } from '../../shared/commands/admit';
@@ -16,6 +16,7 @@ const read = () => texts('.result-note, button').map((text) => text.replace(/\d+
 
 /** Shows a sale with tickets 1 to 4 for the match, and one for the cup. Returns what the kiosk does with an accepted request. */
 async function open(match: object, cup: object, clerk = ANN, states: TicketState[] = ['good', 'good', 'good', 'void']) {
+  vi.spyOn(Date, 'now').mockReturnValue(NOW);
   onTestFinished(startCheckout({ showsSell: () => true, show() {} }));
   const student = makeSaleItem({ tickets: [1, 2, 3, 4], states, categoryName: 'Student', checkId: true });
   const sale = makeSale({
