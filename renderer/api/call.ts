@@ -3,7 +3,7 @@ import type { AssistantRoutes } from '../../main/window/setup/assistantRoutes';
 import type { FailureRoutes } from '../../main/window/setup/failureRoutes';
 import type { Bridge, RouteArgument, RouteResult } from '../../shared/api/ipc';
 import type { PageRequest } from '../../shared/api/requests';
-import type { Response } from '../../shared/api/responses';
+import type { Refusal, Success } from '../../shared/api/responses';
 import type { Approval } from '../../shared/api/session';
 import { AppError, describeError, toMessageFields } from '../../shared/i18n/messages';
 
@@ -37,7 +37,8 @@ export function notify<N extends RouteName>(route: N, ...argument: Arguments<N>)
 }
 
 /** Sends a request, with or without a manager's PIN. Never throws: an error becomes a refusal. */
-export function send(request: PageRequest, approval?: Approval): Promise<Response> {
+export function send<R extends PageRequest>(request: R, approval?: Approval): Promise<Success<R['op']> | Refusal> {
   const response = approval === undefined ? call('execute', request) : call('approve', { request, approval });
-  return response.catch((error: unknown) => ({ ok: false, op: request.op, reason: 'faulty', ...toMessageFields(describeError(error)) }));
+  const refuse = (error: unknown): Refusal => ({ ok: false, op: request.op, reason: 'faulty', ...toMessageFields(describeError(error)) });
+  return (response as Promise<Success<R['op']> | Refusal>).catch(refuse);
 }

@@ -58,8 +58,7 @@ export function HoldsScreen({ view, onSell }: HoldsScreenProps) {
   const release = async (row: HoldListItem) => {
     setLatestId(row.hold.id);
     const response = await run({ op: 'hold', action: { kind: 'release', hold: row.hold.id } });
-    if (response?.ok && response.op === 'hold' && !row.isLost)
-      setReleased((old) => [...old, { ...row, hold: { ...row.hold, n: response.n }, isReleased: true }]);
+    if (response?.ok && !row.isLost) setReleased((old) => [...old, { ...row, hold: { ...row.hold, n: response.n }, isReleased: true }]);
   };
   const undo = async (row: HoldListItem) => {
     setLatestId(row.hold.id);

@@ -54,7 +54,7 @@ export function CardDialog({ list, view, onClose }: ListDialogProps) {
     const response = await send({ op: 'verify', ...card });
     if (!response.ok && response.reason === 'not_permitted' && learned !== undefined) return setStatus({ tone: 'good', text: learned });
     // A card that is used, or is for another day, is on its list all the same.
-    const ticket = response.ok ? (response.op === 'verify' ? response : undefined) : response.ticket;
+    const ticket = response.ok ? response : response.ticket;
     if (!response.ok && ticket === undefined && response.reason !== 'bad_code' && response.reason !== 'cannot_check')
       return setError(refusalError(response));
     const listName = !response.ok && response.reason === 'unlisted' ? undefined : ticket?.listName;

@@ -114,7 +114,7 @@ function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: Impo
     const selection = selectCodes(guests, filters, answers);
     const preview = await send({ op: 'list-preview', ...toFields(guests, selection) });
     if (!preview.ok) setError(refusalError(preview));
-    else if (preview.op === 'list-preview') goTo({ kind: 'confirm', guests, filters, selection, preview });
+    else goTo({ kind: 'confirm', guests, filters, selection, preview });
   };
   const advance = useMutation({
     async mutationFn() {
@@ -147,7 +147,7 @@ function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: Impo
       op: 'list',
       action: { kind: 'import', ...toFields(guests, selection), confirmed: preview.isLargeRemoval },
     });
-    if (!response?.ok || response.op !== 'list') return;
+    if (!response?.ok) return;
     saveLastChoices(response.list, toLastChoices(tables, filters, answers));
     onClose();
     toast(texts.imported(response.name, texts.codes(response.count, formatNumber(response.count))));

@@ -18,7 +18,7 @@ export function ReplaceDialog({ sale, view, onClose }: { sale: SaleView; view: K
   const submit = async () => {
     if (lostTickets.length === 0 || busy) return;
     const response = await run({ op: 'replace', sale: sale.sale, tickets: lostTickets });
-    if (!response?.ok || response.op !== 'replace') return;
+    if (!response?.ok) return;
     onClose();
     const done = messages.replacing.done(formatTicketRanges(response.tickets), response.tickets.length);
     if (response.notQueued) toast(`${done} ${messages.replacing.notQueued}`, { stays: true });

@@ -91,7 +91,7 @@ function CartOrResult({ onPrint }: Pick<SellScreenProps, 'onPrint'>) {
     closeQuestion();
     const response = await refund.run({ op: 'void', sale, undo: true, expects });
     if (response?.ok === false && response.reason !== 'already_void') setSaleToRefund(sale);
-    if (!response?.ok || response.op !== 'void') return;
+    if (!response?.ok) return;
     dispatch({ type: 'undone', sale });
     if (!showsResult(sale)) showRefundToast(response.refund, currency);
   };

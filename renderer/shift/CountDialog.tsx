@@ -46,7 +46,7 @@ export function CountDialog({ shift, view, isTakeover, onClose }: CountDialogPro
     // If the new shift is refused, the screen offers to open one.
     if (isTakeover) await run({ op: 'shift', action: { kind: 'open', float: totalCents } });
     onClose();
-    if (!isTakeover || response.op !== 'shift' || response.closed === undefined) return;
+    if (!isTakeover || response.closed === undefined) return;
     const isOff = response.closed.difference !== 0;
     toast(<span className={isOff ? 'text-warn' : ''}>{describeCount(response.closed, { currency, region, messages })}</span>, {
       stays: isOff,

@@ -80,6 +80,9 @@ export interface Refusal extends RefusalDetails {
 
 export type Response = Exclude<OkResponse, ShowSummary> | ShowResponse | Refusal;
 
+/** The response to a request with this `op`, unless it is refused. Some responses serve several operations, so `Extract` would miss them. */
+export type Success<Op, R = Response> = R extends { ok: true; op: infer Ops } ? (Op extends Ops ? R : never) : never;
+
 /** Returns a function that builds the refusals of one request. `requestId` is omitted for requests that have no id, such as reads. */
 export function refusalFactory(op: string, requestId?: string) {
   const id = requestId === undefined ? {} : { requestId };

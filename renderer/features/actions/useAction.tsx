@@ -2,7 +2,7 @@ import { type ReactNode, useId, useRef, useState, useSyncExternalStore } from 'r
 import { createStore } from 'zustand';
 import { type ActionView, DELAY_THRESHOLD_MS } from '../../../shared/api/actions';
 import type { MutatingRequest, PageRequest } from '../../../shared/api/requests';
-import type { Response } from '../../../shared/api/responses';
+import type { Refusal, Response, Success } from '../../../shared/api/responses';
 import type { Approval } from '../../../shared/api/session';
 import type { Permission } from '../../../shared/constants';
 import { call, send } from '../../api/call';
@@ -102,7 +102,7 @@ export interface Action {
    * Resolves with null if there is nothing to show: the call was a double tap, nobody approved the request, or `detach` was called.
    * @param approval a PIN that a manager has already entered
    */
-  run(request: MutatingRequest, approval?: Approval): Promise<Response | null>;
+  run<R extends MutatingRequest>(request: R, approval?: Approval): Promise<Success<R['op']> | Refusal | null>;
   /** Stops waiting for delayed requests. They keep running, and their outcomes appear in the Messages dialog. Unmounting also detaches. */
   detach(): void;
   readonly busy: boolean;
@@ -207,5 +207,6 @@ export function useAction(onDetach?: () => void): Action {
         <DialogActions close={messages.actions.detach} />
       </Dialog>
     );
-  return { run, detach, busy: ownWatches.length > 0, delayed: delayedActions[0] ?? null, error, setError, dialog, approval };
+  const busy = ownWatches.length > 0;
+  return { run: run as Action['run'], detach, busy, delayed: delayedActions[0] ?? null, error, setError, dialog, approval };
 }

@@ -82,7 +82,7 @@ function Invitation({ votes, old, onNewCode }: { votes: boolean; old?: KioskSumm
     const request = { op: 'invite', ...(name === undefined ? {} : { name }), ...(votes ? {} : { noVote: true as const }) } as const;
     void runInOrder(() => send(request, approval)).then((response) => {
       if (!response.ok) setError(refusalError(response));
-      else if ('code' in response && response.op === 'invite') setOpened(response);
+      else if ('code' in response) setOpened(response);
     });
     return () => {
       setOpened(null);

@@ -45,7 +45,7 @@ export function ImportButtons({ onImported }: { onImported: (report: ReactNode) 
         </>,
       );
     }
-    if (!response?.ok || response.op !== 'import') return;
+    if (!response?.ok) return;
     const { sales, uncertain, refundedTwice, leftBehind, differences } = response;
     const sentences = [
       writeOff.imported(sales.length),

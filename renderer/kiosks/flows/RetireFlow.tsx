@@ -122,7 +122,7 @@ export function WriteOffFlow({ id }: { id: string }) {
       { op: 'write-off', reserve: id, soldUpTo: numbers!.map(({ event, n }) => ({ event, upTo: n })) },
       approval,
     );
-    if (!response?.ok || response.op !== 'write-off') return;
+    if (!response?.ok) return;
     const counts = response.counts ?? { freed: countTickets(response.freed), heldBack: countTickets(response.heldBack) };
     setOutcome(writeOff.done(counts.freed, counts.heldBack));
   };
