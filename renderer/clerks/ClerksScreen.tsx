@@ -2,20 +2,17 @@ import { UserPlus } from 'lucide-react';
 import { useState } from 'react';
 import { hasManagerPermission } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
-import type { ClerkRequest } from '../../shared/commands/clerk';
 import { DEFAULT_PERMISSIONS, PERMISSIONS, type Permission } from '../../shared/constants';
 import type { ClerkView } from '../../shared/domain/clerks';
 import { makeSlug } from '../../shared/domain/slug';
 import { isTrivialPin } from '../../shared/domain/trivialPin';
-import { useEdits, useOverwriteCheck } from '../features/actions/edits';
-import { useAction } from '../features/actions/useAction';
+import { useEdits } from '../features/actions/edits';
+import { type Draft, FormDialog, useForm } from '../features/actions/FormDialog';
 import { toast } from '../features/feedback/Toast';
 import { PIN_DIGITS_MIN, PinField } from '../input/PinField';
-import { isPinConfirmed, RepeatedPinFields } from '../input/RepeatedPinFields';
+import { isPinConfirmed, type RepeatedPin, RepeatedPinFields } from '../input/RepeatedPinFields';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
-import { ErrorLine } from '../ui/errors';
 import { Checkbox, FieldGroup, NameField } from '../ui/fields';
 import { Initials } from '../ui/Initials';
 import { List, ListRow } from '../ui/List';
@@ -80,77 +77,71 @@ interface ClerkDialogProps {
 
 type ClerkForm = Pick<ClerkView, 'name' | 'active'> & Partial<Record<Permission, boolean>>;
 
-function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
-  const savedPermissions: readonly Permission[] = clerk?.permissions ?? DEFAULT_PERMISSIONS;
-  const ticks = Object.fromEntries(PERMISSIONS.map((permission) => [permission, savedPermissions.includes(permission)]));
-  const saved: ClerkForm = { ...ticks, name: clerk?.name ?? '', active: clerk?.active ?? true };
-  const { form, edits, edit } = useEdits(saved);
-  const { name, active } = form;
-  const permissions = PERMISSIONS.filter((permission) => form[permission]);
-  const [pins, setPins] = useState({ pin: '', confirmation: '' });
-  const { pin } = pins;
-  const { run, busy, error, dialog } = useAction(onClose);
+export function toClerkForm(clerk: ClerkView | null): ClerkForm {
+  const granted: readonly Permission[] = clerk?.permissions ?? DEFAULT_PERMISSIONS;
+  const ticks = Object.fromEntries(PERMISSIONS.map((permission) => [permission, granted.includes(permission)]));
+  return { ...ticks, name: clerk?.name ?? '', active: clerk?.active ?? true };
+}
+
+const listTicked = (entries: ClerkForm) => PERMISSIONS.filter((permission) => entries[permission]);
+const isTooEasy = (pin: string, entries: ClerkForm) => hasManagerPermission({ permissions: listTicked(entries) }) && isTrivialPin(pin);
+
+export function toClerkRequest(clerk: ClerkView | null, edits: Partial<ClerkForm>, pins: RepeatedPin, view: KioskView): Draft<'clerk'> {
+  const entries = { ...toClerkForm(clerk), ...edits };
+  const [name, permissions, pin] = [entries.name.trim(), listTicked(entries), pins.pin];
   const isPinValid = clerk === null ? pin.length >= PIN_DIGITS_MIN : pin === '' || isPinConfirmed(pins);
+  if (name === '' || !isPinValid || isTooEasy(pin, entries)) return 'incomplete';
+  const takenIds = [...view.session.clerks.map(({ id }) => id), 'operator'];
+  if (clerk === null) return { op: 'clerk', action: { kind: 'add', target: makeSlug(name, takenIds, 'clerk'), name, permissions, pin } };
+  // Send only the edited fields, because another manager may have changed the others meanwhile.
+  const changes = {
+    ...(name !== clerk.name && { name }),
+    ...(PERMISSIONS.some((permission) => permission in edits) && { permissions }),
+    ...(entries.active !== clerk.active && { active: entries.active }),
+    ...(pin !== '' && { pin }),
+  };
+  return { op: 'clerk', action: { kind: 'change', target: clerk.id, ...changes } };
+}
+
+function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
+  const { entries, saved, edits, edit } = useEdits(toClerkForm(clerk));
+  const { name, active } = entries;
+  const [pins, setPins] = useState({ pin: '', confirmation: '' });
+  const form = useForm({
+    toRequest: () => toClerkRequest(clerk, edits, pins, view),
+    overwrite: { saved, edits, labels: { ...messages.clerks.permissions, name: messages.common.name, active: messages.clerks.active } },
+    onSaved: () => toast(messages.common.saved(name.trim())),
+    onClose,
+  });
   const permissionTicks = bindTicks<Permission>(
-    (permission) => permissions.includes(permission),
+    (permission) => entries[permission] === true,
     (some, checked) => edit(Object.fromEntries(some.map((permission) => [permission, checked]))),
   );
-  const isPinTooEasy = hasManagerPermission({ permissions }) && isTrivialPin(pin);
-  const pinError = isPinTooEasy ? messages.setUp.trivialPin : null;
-  const canSubmit = name.trim() !== '' && isPinValid && !isPinTooEasy && !busy;
-
-  const save = async () => {
-    const trimmedName = name.trim();
-    const takenIds = [...view.session.clerks.map(({ id }) => id), 'operator'];
-    const action: ClerkRequest['action'] =
-      clerk === null
-        ? { kind: 'add', target: makeSlug(trimmedName, takenIds, 'clerk'), name: trimmedName, permissions, pin }
-        : {
-            kind: 'change',
-            target: clerk.id,
-            // Send only the edited fields, because another manager may have changed the others meanwhile.
-            ...(trimmedName === clerk.name ? {} : { name: trimmedName }),
-            ...(PERMISSIONS.some((permission) => permission in edits) ? { permissions } : {}),
-            ...(active === clerk.active ? {} : { active }),
-            ...(pin === '' ? {} : { pin }),
-          };
-    if (!(await run({ op: 'clerk', action }))?.ok) return;
-    onClose();
-    toast(messages.common.saved(trimmedName));
-  };
-  const labels = { ...messages.clerks.permissions, name: messages.common.name, active: messages.clerks.active };
-  const overwrite = useOverwriteCheck(saved, labels, save);
-
+  const pinError = isTooEasy(pins.pin, entries) ? messages.setUp.trivialPin : null;
   return (
-    <Dialog title={clerk === null ? messages.clerks.add : messages.common.editLabel(clerk.name)} onClose={onClose}>
-      <DialogForm className="form-beside" onSubmit={() => canSubmit && overwrite.submit(edits)}>
-        <NameField maxLength={60} value={name} onValue={(name) => edit({ name })} />
-        <FieldGroup className="options" label={messages.clerks.permissionsLabel}>
-          {PERMISSIONS.map((permission) => (
-            <Checkbox key={permission} label={messages.clerks.permissions[permission]} {...permissionTicks([permission])} />
-          ))}
-          <AllButton ticks={permissionTicks} rows={PERMISSIONS} />
-        </FieldGroup>
-        {clerk === null ? (
-          <PinField
-            label={messages.setUp.pin}
-            pin={pin}
-            error={pinError}
-            onPinChange={(digits) => setPins({ ...pins, pin: digits })}
-            focused={false}
-          />
-        ) : (
-          <div className="pin flex-column">
-            <RepeatedPinFields label={messages.clerks.newPin} pins={pins} error={pinError} onChange={setPins} />
-            {isPinConfirmed(pins) && !isPinTooEasy && <p className="dialog-warning">{messages.clerks.signsOut(clerk.name)}</p>}
-          </div>
-        )}
-        {clerk !== null && <Checkbox label={messages.clerks.active} checked={active} onChecked={(active) => edit({ active })} />}
-      </DialogForm>
-      <ErrorLine error={error} />
-      <DialogActions confirm={messages.common.save} disabled={!canSubmit} />
-      {overwrite.dialog}
-      {dialog}
-    </Dialog>
+    <FormDialog form={form} title={clerk ? messages.common.editLabel(clerk.name) : messages.clerks.add} formClassName="form-beside">
+      <NameField maxLength={60} value={name} onValue={(name) => edit({ name })} />
+      <FieldGroup className="options" label={messages.clerks.permissionsLabel}>
+        {PERMISSIONS.map((permission) => (
+          <Checkbox key={permission} label={messages.clerks.permissions[permission]} {...permissionTicks([permission])} />
+        ))}
+        <AllButton ticks={permissionTicks} rows={PERMISSIONS} />
+      </FieldGroup>
+      {clerk === null ? (
+        <PinField
+          label={messages.setUp.pin}
+          pin={pins.pin}
+          error={pinError}
+          onPinChange={(pin) => setPins({ ...pins, pin })}
+          focused={false}
+        />
+      ) : (
+        <div className="pin flex-column">
+          <RepeatedPinFields label={messages.clerks.newPin} pins={pins} error={pinError} onChange={setPins} />
+          {isPinConfirmed(pins) && pinError === null && <p className="dialog-warning">{messages.clerks.signsOut(clerk.name)}</p>}
+        </div>
+      )}
+      {clerk !== null && <Checkbox label={messages.clerks.active} checked={active} onChecked={(active) => edit({ active })} />}
+    </FormDialog>
   );
 }

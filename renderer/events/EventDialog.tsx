@@ -6,8 +6,7 @@ import { fromDateTimeInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { formatTypedDate } from '../../shared/i18n/formatters';
 import { getSiteTime } from '../api/clock';
-import { useOverwriteCheck } from '../features/actions/edits';
-import { useAction } from '../features/actions/useAction';
+import { type Draft, FormDialog, useForm } from '../features/actions/FormDialog';
 import {
   createFormLike,
   describeEventFields,
@@ -24,10 +23,10 @@ import { toast } from '../features/feedback/Toast';
 import { DateField } from '../input/DateField';
 import { messages, region } from '../messages';
 import { Button } from '../ui/Button';
-import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
-import { ErrorLine, inputError } from '../ui/errors';
+import { inputError } from '../ui/errors';
 import { Checkbox, NameField } from '../ui/fields';
 import { formatFullDate, formatTimeZone } from '../ui/format';
+import { useOnChange } from '../ui/Kept';
 import { createNewEventForm, TicketFields } from './TicketFields';
 
 /** The default start time when "Start time to be announced" is turned off. */
@@ -36,6 +35,8 @@ const DEFAULT_START_TIME = '19:00';
 const FAR_AWAY_MS = 365 * DAY_MS;
 
 type TimeField = (typeof TIME_FIELDS)[number];
+type EventDraft = Draft<'event', FormMistake>;
+const TIME_MISTAKES: Partial<Record<string, TimeField>> = { time: 'starts', same_date: 'starts', order: 'ends' };
 
 /** The actions that a manager has to confirm. */
 export type ConfirmedAction = 'close' | 'postpone' | 'open' | 'revalidate' | 'cancel';
@@ -53,6 +54,18 @@ interface EventDialogProps {
   readonly onClose: () => void;
 }
 
+/** Returns the entries of a form that started with `base`. A new start moves the times that were not edited. */
+export function applyEventEdits(base: EventForm, edits: Partial<EventForm>): EventForm {
+  return { ...base, ...moveFormTimes(base, { ...base, ...edits }), ...edits };
+}
+
+export function toEventRequest(event: EventState | null, entries: EventForm, view: KioskView, isNewDate: boolean): EventDraft {
+  const result = toEventAction(entries, event, view.events, view.site);
+  if (!result.ok) return { mistake: result };
+  if (isNewDate && entries.starts === toEventForm(event, view.site).starts) return { mistake: { error: 'same_date' } };
+  return result.action === null ? 'unchanged' : { op: 'event', action: result.action };
+}
+
 /** Edits an event. All changes are saved as one log entry. */
 export function EventDialog({ event, model, isNewDate, view, onAsk, onClose }: EventDialogProps) {
   const { timeZone, currency } = view.site;
@@ -60,71 +73,67 @@ export function EventDialog({ event, model, isNewDate, view, onAsk, onClose }: E
   const [edits, setEdits] = useState<Partial<EventForm>>({});
   const [newForm] = useState(() => (model ? createFormLike(model, view.site, getSiteTime()) : createNewEventForm(view.events, view.site)));
   const savedForm = toEventForm(event, view.site);
-  const baseForm = event === null ? newForm : savedForm;
-  const form = { ...baseForm, ...moveFormTimes(baseForm, { ...baseForm, ...edits }), ...edits };
-  const [mistake, setMistake] = useState<FormMistake | null>(null);
-  /** What is wrong with one of the times. If it is only a warning, saving again keeps the time. */
-  const [timeError, setTimeError] = useState<{ field: TimeField; text: string; isWarning?: true } | null>(null);
-  const { run, busy, error, setError, dialog } = useAction(onClose);
+  const entries = applyEventEdits(event === null ? newForm : savedForm, edits);
+  const texts = messages.events;
+  const day = entries.starts.slice(0, 10);
+  const isMoved = entries.starts !== savedForm.starts;
+  const getNewStart = () => (isMoved && entries.starts !== '' ? fromDateTimeInput(entries.starts, timeZone) : null);
+  const formatStart = (start: string) => formatFullDate(start, timeZone, entries.allDay || undefined);
+  /** Why one of the times is unlikely. Saving again keeps it. */
+  const [warning, setWarning] = useState<{ field: TimeField; text: string } | null>(null);
+  const form = useForm({
+    toRequest: () => toEventRequest(event, entries, view, isNewDate),
+    overwrite: {
+      saved: event && { ...savedForm, postponed: event.postponed === true },
+      // A new start ends a postponement.
+      edits: { ...edits, ...(isMoved && { postponed: false }) },
+      labels: { ...describeEventFields(currency), postponed: texts.phases.postponed },
+    },
+    warn() {
+      const start = getNewStart();
+      const isFarAway = start !== null && Date.parse(start) > getSiteTime() + FAR_AWAY_MS;
+      if (warning !== null || !(isFarAway || endsSales(entries, event, timeZone, getSiteTime()))) return false;
+      const field = isFarAway ? 'starts' : ((['starts', 'salesEnd', 'ends'] as const).find((time) => edits[time]) ?? 'starts');
+      setWarning({ field, text: `${isFarAway ? texts.farAway(formatStart(start)) : texts.timePassed} ${texts.saveAgain}` });
+      return true;
+    },
+    onSaved() {
+      const hasNewDay = isMoved && (event?.postponed || day !== savedForm.starts.slice(0, 10));
+      if (hasNewDay && event?.inside !== undefined && !event.cancelled) onAsk('revalidate', event);
+      const [saved, start] = [messages.common.saved(entries.name.trim()), getNewStart()];
+      toast(start === null ? saved : `${saved} ${texts.startsAt(formatStart(start))}`);
+    },
+    onClose,
+  });
   const update = (patch: Partial<EventForm>) => {
     setEdits((old) => ({ ...old, ...patch }));
-    setError(null);
-    setMistake(null);
-    setTimeError(null);
+    form.clearErrors();
+    setWarning(null);
   };
-  const day = form.starts.slice(0, 10);
-
-  const texts = messages.events;
+  const { mistake } = form;
+  // The form for a new date has no other fields that could show the mistake.
+  useOnChange(mistake, () => {
+    if (isNewDate && mistake && !TIME_MISTAKES[mistake.error]) form.setError(inputError(() => describeFormError(mistake.error, currency)));
+  });
+  const fieldError = mistake ? { field: TIME_MISTAKES[mistake.error], text: describeFormError(mistake.error, currency) } : warning;
   const { defaultTimes } = texts;
   const placeholders = {
     ...defaultTimes,
-    ends: day === '' ? defaultTimes.starts : form.allDay ? texts.endOfDay : defaultTimes.ends,
+    ends: day === '' ? defaultTimes.starts : entries.allDay ? texts.endOfDay : defaultTimes.ends,
   };
-  const getTimeError = (time: TimeField) => (timeError?.field === time ? timeError.text : null);
+  const getTimeError = (time: TimeField) => (fieldError?.field === time ? fieldError.text : null);
   const renderTimeField = (time: TimeField) => (
     <DateField
       label={texts.times[time]}
       timeZone={timeZone}
       placeholder={placeholders[time]}
-      value={form[time]}
+      value={entries[time]}
       error={getTimeError(time)}
       onValue={(value) => update({ [time]: value })}
     />
   );
 
-  const save = async () => {
-    const result = toEventAction(form, event, view.events, view.site);
-    if (!result.ok && (result.error === 'time' || result.error === 'order'))
-      return setTimeError({ field: result.error === 'time' ? 'starts' : 'ends', text: describeFormError(result.error, currency) });
-    // The form for a new date has no other fields that could show the mistake.
-    if (!result.ok) return isNewDate ? setError(inputError(() => describeFormError(result.error, currency))) : setMistake(result);
-    if (isNewDate && form.starts === savedForm.starts) return setTimeError({ field: 'starts', text: texts.sameDate });
-    if (result.action === null) return onClose();
-    const newStart = form.starts === savedForm.starts || form.starts === '' ? null : fromDateTimeInput(form.starts, timeZone);
-    const formatStart = (start: string) => formatFullDate(start, timeZone, form.allDay || undefined);
-    const isFarAway = newStart !== null && Date.parse(newStart) > getSiteTime() + FAR_AWAY_MS;
-    if (!timeError?.isWarning && (isFarAway || endsSales(form, event, timeZone, getSiteTime()))) {
-      const field = isFarAway ? 'starts' : ((['starts', 'salesEnd', 'ends'] as const).find((time) => edits[time]) ?? 'starts');
-      const warning = isFarAway ? texts.farAway(formatStart(newStart)) : texts.timePassed;
-      return setTimeError({ field, text: `${warning} ${texts.saveAgain}`, isWarning: true });
-    }
-    if (!(await run({ op: 'event', action: result.action }))?.ok) return;
-    const isMoved = form.starts !== savedForm.starts && (event?.postponed || day !== savedForm.starts.slice(0, 10));
-    if (isMoved && event?.inside !== undefined && !event.cancelled) onAsk('revalidate', event);
-    else onClose();
-    const saved = messages.common.saved(form.name.trim());
-    toast(newStart === null ? saved : `${saved} ${texts.startsAt(formatStart(newStart))}`);
-  };
-
-  const overwrite = useOverwriteCheck(
-    event && { ...savedForm, postponed: event.postponed === true },
-    { ...describeEventFields(currency), postponed: texts.phases.postponed },
-    save,
-  );
-  // A new start ends a postponement.
-  const submit = () => overwrite.submit({ ...edits, ...(form.starts !== savedForm.starts && { postponed: false }) });
-
-  const startField = form.allDay ? (
+  const startField = entries.allDay ? (
     <DateField
       type="date"
       label={texts.times.starts}
@@ -143,7 +152,7 @@ export function EventDialog({ event, model, isNewDate, view, onAsk, onClose }: E
         {renderTimeField('salesEnd')}
         <Checkbox
           label={texts.allDay}
-          checked={form.allDay === true}
+          checked={entries.allDay === true}
           onChecked={(allDay) =>
             update({
               allDay,
@@ -153,50 +162,47 @@ export function EventDialog({ event, model, isNewDate, view, onAsk, onClose }: E
           }
         />
       </div>
-      <p className="hint">{form.allDay ? texts.allDayHint : texts.timesHint(formatTimeZone(timeZone))}</p>
+      <p className="hint">{entries.allDay ? texts.allDayHint : texts.timesHint(formatTimeZone(timeZone))}</p>
     </>
   );
-  const describeTime = (time: TimeField) => `${texts.times[time]}: ${formatTypedDate(form[time], region) || placeholders[time]}`;
-  const summary = [...(form.allDay ? [texts.allDay] : []), describeTime('ends'), ...(form.salesEnd ? [describeTime('salesEnd')] : [])];
+  const describeTime = (time: TimeField) => `${texts.times[time]}: ${formatTypedDate(entries[time], region) || placeholders[time]}`;
+  const summary = [
+    ...(entries.allDay ? [texts.allDay] : []),
+    describeTime('ends'),
+    ...(entries.salesEnd ? [describeTime('salesEnd')] : []),
+  ];
   const title = event === null ? texts.create : (isNewDate ? texts.newDateLabel : messages.common.editLabel)(event.name);
+  const resume = isNewDate && event?.postponed && (
+    <Button icon={Play} onClick={() => onAsk('open', event)}>
+      {texts.resume}
+    </Button>
+  );
   return (
-    <Dialog className="event-dialog" title={title} onClose={onClose}>
-      <DialogForm className="event-form" onSubmit={submit}>
-        {isNewDate ? (
-          <>
-            {startField}
-            {otherTimeFields}
-          </>
-        ) : (
-          <TicketFields
-            form={form}
-            currency={currency}
-            event={event}
-            mistake={mistake}
-            more={{ fields: otherTimeFields, summary }}
-            onChange={update}
-          >
-            <NameField
-              className="field-wide"
-              maxLength={120}
-              value={form.name}
-              error={mistake?.error === 'name' ? texts.inputErrors.name : null}
-              onValue={(name) => update({ name })}
-            />
-            {startField}
-          </TicketFields>
-        )}
-      </DialogForm>
-      <ErrorLine error={error} />
-      <DialogActions confirm={messages.common.save} disabled={busy}>
-        {isNewDate && event?.postponed && (
-          <Button icon={Play} onClick={() => onAsk('open', event)}>
-            {texts.resume}
-          </Button>
-        )}
-      </DialogActions>
-      {overwrite.dialog}
-      {dialog}
-    </Dialog>
+    <FormDialog form={form} className="event-dialog" formClassName="event-form" title={title} betweenButtons={resume}>
+      {isNewDate ? (
+        <>
+          {startField}
+          {otherTimeFields}
+        </>
+      ) : (
+        <TicketFields
+          form={entries}
+          currency={currency}
+          event={event}
+          mistake={mistake}
+          more={{ fields: otherTimeFields, summary }}
+          onChange={update}
+        >
+          <NameField
+            className="field-wide"
+            maxLength={120}
+            value={entries.name}
+            error={mistake?.error === 'name' ? texts.inputErrors.name : null}
+            onValue={(name) => update({ name })}
+          />
+          {startField}
+        </TicketFields>
+      )}
+    </FormDialog>
   );
 }

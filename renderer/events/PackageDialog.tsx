@@ -1,4 +1,3 @@
-import { useState } from 'react';
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
 import { MAX_ITEMS_PER_BUY, MAX_PRICE_CENTS, MAX_TICKETS_PER_BUY, PACKAGE_NAME_LENGTH_MAX } from '../../shared/constants';
@@ -9,14 +8,12 @@ import { countPackageTickets, findMissingCategory, isStillToCome } from '../../s
 import { makeSlug } from '../../shared/domain/slug';
 import { parseCount } from '../../shared/i18n/formatters';
 import { getSiteTime } from '../api/clock';
-import { useEdits, useOverwriteCheck } from '../features/actions/edits';
-import { useAction } from '../features/actions/useAction';
+import { type FieldTexts, useEdits } from '../features/actions/edits';
+import { type Draft, FormDialog, useForm } from '../features/actions/FormDialog';
 import { EventChecklist, labelEvents } from '../features/event-forms/EventChecklist';
 import { describeFormError } from '../features/event-forms/eventForm';
 import { toast } from '../features/feedback/Toast';
 import { messages } from '../messages';
-import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
-import { ErrorLine } from '../ui/errors';
 import { FieldGroup, NameField, SegmentedControl, TextField, toOptions } from '../ui/fields';
 import { formatMoney, formatTypedAmount, parseMoney } from '../ui/format';
 
@@ -38,28 +35,20 @@ interface PackageDialogProps {
   readonly onClose: () => void;
 }
 
-/** Makes or edits a package. Only the edited fields are saved, so a colleague's change to another field stays. */
-export function PackageDialog({ saved, view, onClose }: PackageDialogProps) {
-  const texts = messages.packages;
-  const { currency } = view.site;
-  const savedForm: PackageForm = {
+export function toPackageForm(saved: PackageSpec | null, currency: string): PackageForm {
+  return {
     name: saved?.name ?? '',
     price: saved === null ? '' : formatTypedAmount(saved.price, currency),
     scope: saved?.events === undefined ? 'any' : 'chosen',
     counts: new Map(saved?.tickets.map(({ category, n }) => [category, String(n)])),
     events: saved?.events ?? [],
   };
-  const { form, edits, edit } = useEdits(savedForm);
-  const { run, busy, error, setError, dialog } = useAction(onClose);
-  const [mistakes, setMistakes] = useState<Partial<Record<keyof PackageForm, string>>>({});
-  const update = (patch: Partial<PackageForm>) => {
-    edit(patch);
-    setError(null);
-    setMistakes({});
-  };
+}
 
-  const allEvents = sortByDate(view.events, getSiteTime());
-  const toCome = allEvents.filter((event) => isStillToCome(event, getSiteTime()));
+/** Returns the events and prices that the form offers at `now` (ms since 1970), and what it has of them. An invalid count is NaN. */
+function readContents(form: PackageForm, view: KioskView, now: number) {
+  const allEvents = sortByDate(view.events, now);
+  const toCome = allEvents.filter((event) => isStillToCome(event, now));
   const categories = toCome.flatMap((event) => event.categories).filter(({ comp }) => !comp);
   // A price that no coming event has stays in the form, so that it can be taken out.
   const prices = groupBy([...categories, ...[...form.counts.keys()].map((id) => ({ id, name: id }))], ({ id }) => id).map(
@@ -76,102 +65,110 @@ export function PackageDialog({ saved, view, onClose }: PackageDialogProps) {
   const singly = pricedEvents
     .flatMap((event) => tickets.map(({ category, n }) => n * (event.categories.find(({ id }) => id === category)?.price ?? 0)))
     .reduce((sum, cents) => sum + cents, 0);
+  return { prices, tickets, events, size, singly };
+}
 
-  const save = async () => {
-    const [name, price] = [form.name.trim(), parseMoney(form.price, currency)];
-    if (name === '') return setMistakes({ name: texts.inputErrors.name });
-    if (price === null || price > MAX_PRICE_CENTS) return setMistakes({ price: describeFormError('price', currency) });
-    if (events?.length === 0) return setMistakes({ events: texts.inputErrors.events });
-    if (!(size > 0) || tickets.length > MAX_ITEMS_PER_BUY) return setMistakes({ counts: texts.inputErrors.tickets });
-    if (size > MAX_TICKETS_PER_BUY) return setMistakes({ counts: texts.tooLarge(size) });
-    const changes = {
-      ...('name' in edits && { name }),
-      ...('price' in edits && { price }),
-      ...('counts' in edits && { tickets }),
-      ...(('events' in edits || 'scope' in edits) && { events: events ?? null }),
-    };
-    if (Object.keys(changes).length === 0) return onClose();
-    const takenIds = view.packages.map(({ id }) => id);
-    const action =
-      saved === null
-        ? ({ kind: 'create', id: makeSlug(name, takenIds, 'package'), name, price, tickets, ...(events && { events }) } as const)
-        : ({ kind: 'change', id: saved.id, ...changes } as const);
-    if (!(await run({ op: 'package', action }))?.ok) return;
-    onClose();
-    toast(messages.common.saved(name));
+type PackageDraft = Draft<'package', Partial<Record<keyof PackageForm, string>>>;
+
+export function toPackageRequest(saved: PackageSpec | null, edits: Partial<PackageForm>, view: KioskView, now: number): PackageDraft {
+  const [texts, { currency }] = [messages.packages, view.site];
+  const form = { ...toPackageForm(saved, currency), ...edits };
+  const { tickets, events, size } = readContents(form, view, now);
+  const [name, price] = [form.name.trim(), parseMoney(form.price, currency)];
+  if (name === '') return { mistake: { name: texts.inputErrors.name } };
+  if (price === null || price > MAX_PRICE_CENTS) return { mistake: { price: describeFormError('price', currency) } };
+  if (events?.length === 0) return { mistake: { events: texts.inputErrors.events } };
+  if (!(size > 0) || tickets.length > MAX_ITEMS_PER_BUY) return { mistake: { counts: texts.inputErrors.tickets } };
+  if (size > MAX_TICKETS_PER_BUY) return { mistake: { counts: texts.tooLarge(size) } };
+  const changes = {
+    ...('name' in edits && { name }),
+    ...('price' in edits && { price }),
+    ...('counts' in edits && { tickets }),
+    ...(('events' in edits || 'scope' in edits) && { events: events ?? null }),
   };
-  const showCounts = (counts: PackageForm['counts']) => [...counts].map(([id, n]) => `${n || 0} × ${findName(prices, id)}`);
-  const overwrite = useOverwriteCheck(
-    savedForm,
-    {
-      name: messages.common.name,
-      price: texts.price(currency),
-      scope: [texts.scope, (scope) => texts.scopes[scope]],
-      counts: [texts.tickets[form.scope], showCounts],
-      events: [messages.events.label, (ids) => labelEvents(ids, view)],
-    },
-    save,
-  );
+  if (Object.keys(changes).length === 0) return 'unchanged';
+  if (saved !== null) return { op: 'package', action: { kind: 'change', id: saved.id, ...changes } };
+  const takenIds = view.packages.map(({ id }) => id);
+  const id = makeSlug(name, takenIds, 'package');
+  return { op: 'package', action: { kind: 'create', id, name, price, tickets, ...(events && { events }) } };
+}
 
+/** Makes or edits a package. Only the edited fields are saved, so a colleague's change to another field stays. */
+export function PackageDialog({ saved, view, onClose }: PackageDialogProps) {
+  const texts = messages.packages;
+  const { currency } = view.site;
+  const { entries, saved: savedForm, edits, edit } = useEdits(toPackageForm(saved, currency));
+  const { prices, size, singly } = readContents(entries, view, getSiteTime());
+  const labels: FieldTexts<PackageForm> = {
+    name: messages.common.name,
+    price: texts.price(currency),
+    scope: [texts.scope, (scope) => texts.scopes[scope]],
+    counts: [texts.tickets[entries.scope], (counts) => [...counts].map(([id, n]) => `${n || 0} × ${findName(prices, id)}`)],
+    events: [messages.events.label, (ids) => labelEvents(ids, view)],
+  };
+  const form = useForm({
+    toRequest: () => toPackageRequest(saved, edits, view, getSiteTime()),
+    overwrite: { saved: savedForm, edits: { ...edits, ...(edits.scope === 'any' && { events: [] }) }, labels },
+    onSaved: () => toast(messages.common.saved(entries.name.trim())),
+    onClose,
+  });
+  const update = (patch: Partial<PackageForm>) => {
+    edit(patch);
+    form.clearErrors();
+  };
+  const title = saved === null ? texts.create : messages.common.editLabel(saved.name);
+  const summary = <p className="hint dialog-summary">{size > 0 && texts.summary(size, formatMoney(singly, currency))}</p>;
   return (
-    <Dialog className="event-dialog" title={saved === null ? texts.create : messages.common.editLabel(saved.name)} onClose={onClose}>
-      <DialogForm onSubmit={() => overwrite.submit({ ...edits, ...(edits.scope === 'any' && { events: [] }) })}>
-        <div className="field-row">
-          <NameField
-            placeholder={texts.nameHint}
-            maxLength={PACKAGE_NAME_LENGTH_MAX}
-            className="field-wide"
-            value={form.name}
-            error={mistakes.name}
-            onValue={(name) => update({ name })}
-          />
-          <TextField
-            label={texts.price(currency)}
-            className="field-number"
-            inputMode="decimal"
-            value={form.price}
-            error={mistakes.price}
-            onValue={(price) => update({ price })}
-          />
-        </div>
-        <SegmentedControl
-          label={texts.scope}
-          value={form.scope}
-          options={toOptions(SCOPES, texts.scopes)}
-          onChange={(scope) => update({ scope })}
+    <FormDialog form={form} className="event-dialog" title={title} betweenButtons={summary}>
+      <div className="field-row">
+        <NameField
+          placeholder={texts.nameHint}
+          maxLength={PACKAGE_NAME_LENGTH_MAX}
+          className="field-wide"
+          value={entries.name}
+          error={form.mistake?.name}
+          onValue={(name) => update({ name })}
         />
-        <p className="hint">{texts.scopeHints[form.scope]}</p>
-        <FieldGroup className="package-counts" label={texts.tickets[form.scope]} error={mistakes.counts}>
-          {prices.map(({ id, name }) => (
-            <TextField
-              key={id}
-              label={name}
-              aria-label={texts.count(name)}
-              inputMode="numeric"
-              placeholder="0"
-              value={form.counts.get(id) ?? ''}
-              onValue={(count) => update({ counts: new Map(form.counts).set(id, count) })}
-            />
-          ))}
-          {prices.length === 0 && <p className="text-warn">{messages.lists.noEvents}</p>}
-        </FieldGroup>
-        {form.scope === 'chosen' && (
-          <EventChecklist
-            label={messages.events.label}
-            view={view}
-            saved={saved?.events ?? []}
-            chosen={form.events}
-            error={mistakes.events}
-            onChange={(chosen) => update({ events: chosen })}
+        <TextField
+          label={texts.price(currency)}
+          className="field-number"
+          inputMode="decimal"
+          value={entries.price}
+          error={form.mistake?.price}
+          onValue={(price) => update({ price })}
+        />
+      </div>
+      <SegmentedControl
+        label={texts.scope}
+        value={entries.scope}
+        options={toOptions(SCOPES, texts.scopes)}
+        onChange={(scope) => update({ scope })}
+      />
+      <p className="hint">{texts.scopeHints[entries.scope]}</p>
+      <FieldGroup className="package-counts" label={texts.tickets[entries.scope]} error={form.mistake?.counts}>
+        {prices.map(({ id, name }) => (
+          <TextField
+            key={id}
+            label={name}
+            aria-label={texts.count(name)}
+            inputMode="numeric"
+            placeholder="0"
+            value={entries.counts.get(id) ?? ''}
+            onValue={(count) => update({ counts: new Map(entries.counts).set(id, count) })}
           />
-        )}
-      </DialogForm>
-      <ErrorLine error={error} />
-      <DialogActions confirm={messages.common.save} disabled={busy}>
-        <p className="hint dialog-summary">{size > 0 && texts.summary(size, formatMoney(singly, currency))}</p>
-      </DialogActions>
-      {overwrite.dialog}
-      {dialog}
-    </Dialog>
+        ))}
+        {prices.length === 0 && <p className="text-warn">{messages.lists.noEvents}</p>}
+      </FieldGroup>
+      {entries.scope === 'chosen' && (
+        <EventChecklist
+          label={messages.events.label}
+          view={view}
+          saved={saved?.events ?? []}
+          chosen={entries.events}
+          error={form.mistake?.events}
+          onChange={(chosen) => update({ events: chosen })}
+        />
+      )}
+    </FormDialog>
   );
 }

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { PackageSpec } from '../../shared/domain/packageSpec';
 import { useView } from '../api/queries';
-import { useAction } from '../features/actions/useAction';
+import { useForm } from '../features/actions/FormDialog';
 import { toast } from '../features/feedback/Toast';
 import { describeContents, describeLateness, describeObstacle, type EventWithOffers, withPackages } from '../features/stock/packages';
 import { messages } from '../messages';
@@ -99,17 +99,13 @@ function PackageRow({ spec, events, onEdit, onWithdraw }: PackageRowProps) {
 
 function WithdrawDialog({ spec: { id, name }, onClose }: { spec: PackageSpec; onClose: () => void }) {
   const texts = messages.packages;
-  const { run, busy, error, dialog } = useAction(onClose);
-  const withdraw = async () => {
-    if (!(await run({ op: 'package', action: { kind: 'withdraw', id } }))?.ok) return;
-    onClose();
-    toast(texts.withdrawn(name));
-  };
+  const request = { op: 'package', action: { kind: 'withdraw', id } } as const;
+  const { submit, busy, error, dialog } = useForm({ toRequest: () => request, onSaved: () => toast(texts.withdrawn(name)), onClose });
   return (
     <Dialog title={texts.withdrawTitle(name)} onClose={onClose}>
       <p>{texts.withdrawText}</p>
       <ErrorLine error={error} />
-      <DialogActions focusClose danger confirm={texts.withdraw} disabled={busy} onConfirm={() => void withdraw()} />
+      <DialogActions focusClose danger confirm={texts.withdraw} disabled={busy} onConfirm={submit} />
       {dialog}
     </Dialog>
   );

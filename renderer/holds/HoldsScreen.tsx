@@ -9,7 +9,8 @@ import { countHeld } from '../../shared/domain/holds';
 import { matchesSearch } from '../../shared/domain/search';
 import { formatTypedDate } from '../../shared/i18n/formatters';
 import { getSiteTime, useNow } from '../api/clock';
-import { useEdits, useOverwriteCheck } from '../features/actions/edits';
+import { useEdits } from '../features/actions/edits';
+import { type Draft, FormDialog, useForm } from '../features/actions/FormDialog';
 import { useAction } from '../features/actions/useAction';
 import { canBeSold, findDefaultEvent } from '../features/stock/stock';
 import { DateField } from '../input/DateField';
@@ -17,7 +18,6 @@ import { listEventOptions } from '../input/filters';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages, region } from '../messages';
 import { Button, IconButton } from '../ui/Button';
-import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
 import { type DisplayError, ErrorLine, inputError } from '../ui/errors';
 import { NameField, SearchBox, SelectField, TextField } from '../ui/fields';
 import { describeEventDate, formatTimeRange } from '../ui/format';
@@ -210,12 +210,29 @@ function HoldRow({ hold, isReleased, isLost, timeZone, now, isPostponed, error, 
   );
 }
 
+/** `until` is a local time. A new hold gets its own from the event that is chosen. */
+export function toHoldForm(hold: Hold | undefined, timeZone: string) {
+  return { name: hold?.for ?? '', quantity: String(hold?.n ?? 2), until: hold ? toDateTimeInput(hold.until, timeZone) : '' };
+}
+
+/** `defaultExpiry` (ISO 8601) decides which moment is meant by a time that occurs twice when the clocks go back. */
+type HoldEntries = ReturnType<typeof toHoldForm> & { readonly event: string; readonly defaultExpiry: string };
+
+const isQuantity = (text: string) => /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= MAX_TICKETS_PER_BUY;
+
+export function toHoldRequest(hold: Hold | undefined, entries: HoldEntries, timeZone: string): Draft<'hold'> {
+  const { event, name, quantity, until, defaultExpiry } = entries;
+  if (event === '' || name.trim() === '' || until === '' || !isQuantity(quantity)) return 'incomplete';
+  const terms = { event, n: Number(quantity), for: name.trim(), until: fromDateTimeInput(until, timeZone, defaultExpiry) };
+  return { op: 'hold', action: { kind: 'make', ...terms, ...(hold && { replaces: hold.id }) } };
+}
+
 /** Makes a new hold, or changes the one that is `edited`. */
 function HoldDialog({ view, edited, onClose }: { view: KioskView; edited: HoldListItem | null; onClose: () => void }) {
   const { timeZone } = view.site;
-  const saved = { name: edited?.hold.for ?? '', quantity: String(edited?.hold.n ?? 2) };
-  const { form, edits, edit } = useEdits(saved);
-  const { name, quantity } = form;
+  const texts = messages.holds;
+  const { entries, saved, edits, edit } = useEdits(toHoldForm(edited?.hold, timeZone));
+  const { name, quantity } = entries;
   const [eventId, setEventId] = useState(edited?.event ?? '');
   // The selected event stays in the list even if it sells out, so that the selection never changes unnoticed.
   const events = sortByDate(view.events, getSiteTime()).filter((other) => (edited === null && canBeSold(other)) || other.id === eventId);
@@ -224,63 +241,38 @@ function HoldDialog({ view, edited, onClose }: { view: KioskView; edited: HoldLi
   // The hold's expiry is derived from the selected event until the clerk edits it.
   const defaultExpiry = edited?.hold.until ?? getDefaultHoldExpiry(events.find(({ id }) => id === eventId) ?? {}, getSiteTime());
   const [until = toDateTimeInput(defaultExpiry, timeZone), setUntil] = useState<string>();
-  const { run, busy, error, setError, dialog } = useAction(onClose);
-  const count = /^\d+$/.test(quantity) ? Number(quantity) : 0;
-  const isCountValid = count >= 1 && count <= MAX_TICKETS_PER_BUY;
-  const canSubmit = !busy && eventId !== '' && name.trim() !== '' && until !== '' && isCountValid;
-  const save = async () => {
-    const expiry = fromDateTimeInput(until, timeZone, defaultExpiry);
-    const action = {
-      kind: 'make',
-      event: eventId,
-      n: count,
-      for: name.trim(),
-      until: expiry,
-      ...(edited && { replaces: edited.hold.id }),
-    } as const;
-    const response = await run({ op: 'hold', action });
-    if (response?.ok) onClose();
-    else if (response?.reason === 'unknown_hold') setError(inputError(() => messages.holds.endedMeanwhile));
-  };
-  const overwrite = useOverwriteCheck(
-    edited && { ...saved, until: toDateTimeInput(edited.hold.until, timeZone) },
-    {
-      name: messages.common.name,
-      quantity: messages.sell.quantity,
-      until: [messages.holds.untilLabel, (time) => formatTypedDate(time, region)],
-    },
-    save,
-  );
+  const showTime = (time: string) => formatTypedDate(time, region);
+  const labels = { name: messages.common.name, quantity: messages.sell.quantity, until: [texts.untilLabel, showTime] } as const;
+  const form = useForm({
+    toRequest: () => toHoldRequest(edited?.hold, { name, quantity, until, event: eventId, defaultExpiry }, timeZone),
+    overwrite: { saved: edited && saved, edits: { ...edits, until }, labels },
+    onRefused: ({ reason }): unknown => reason === 'unknown_hold' && form.setError(inputError(() => messages.holds.endedMeanwhile)),
+    onClose,
+  });
+  const [title, confirm] = edited === null ? [texts.create, texts.confirm] : [texts.edit(edited.hold.for), messages.common.save];
   return (
-    <Dialog title={edited === null ? messages.holds.create : messages.holds.edit(edited.hold.for)} onClose={onClose}>
-      <p>{messages.holds.text}</p>
-      <DialogForm onSubmit={() => canSubmit && overwrite.submit({ ...edits, until })}>
-        <NameField maxLength={CUSTOMER_NAME_LENGTH_MAX} value={name} onValue={(name) => edit({ name })} />
-        <SelectField
-          label={messages.sales.event}
-          value={eventId}
-          options={listEventOptions(events, timeZone)}
-          onChange={(id) => {
-            setEventId(id);
-            setUntil(undefined);
-          }}
+    <FormDialog form={form} title={title} intro={<p>{texts.text}</p>} errorInForm confirm={confirm}>
+      <NameField maxLength={CUSTOMER_NAME_LENGTH_MAX} value={name} onValue={(name) => edit({ name })} />
+      <SelectField
+        label={messages.sales.event}
+        value={eventId}
+        options={listEventOptions(events, timeZone)}
+        onChange={(id) => {
+          setEventId(id);
+          setUntil(undefined);
+        }}
+      />
+      <div className="form-pair">
+        <TextField
+          label={messages.sell.quantity}
+          inputMode="numeric"
+          error={quantity === '' || isQuantity(quantity) ? null : messages.holds.quantityError}
+          value={quantity}
+          onValue={(quantity) => edit({ quantity })}
         />
-        <div className="form-pair">
-          <TextField
-            label={messages.sell.quantity}
-            inputMode="numeric"
-            error={quantity === '' || isCountValid ? null : messages.holds.quantityError}
-            value={quantity}
-            onValue={(quantity) => edit({ quantity })}
-          />
-          <DateField label={messages.holds.untilLabel} timeZone={timeZone} value={until} onValue={setUntil} />
-        </div>
-        <ErrorLine error={error} />
-      </DialogForm>
-      <DialogActions confirm={edited === null ? messages.holds.confirm : messages.common.save} disabled={!canSubmit} />
-      {overwrite.dialog}
-      {dialog}
-    </Dialog>
+        <DateField label={messages.holds.untilLabel} timeZone={timeZone} value={until} onValue={setUntil} />
+      </div>
+    </FormDialog>
   );
 }
 

@@ -4,10 +4,9 @@ import type { Approval } from '../../shared/api/session';
 import { useCall, useRoute } from '../api/queries';
 import { ManagerPinGuard } from '../features/actions/ApprovalDialog';
 import { useEdits } from '../features/actions/edits';
+import { FormDialog } from '../features/actions/FormDialog';
 import { toast } from '../features/feedback/Toast';
 import { messages } from '../messages';
-import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
-import { ErrorLine } from '../ui/errors';
 import { Checkbox } from '../ui/fields';
 import { List, ListRow } from '../ui/List';
 import { Section } from '../ui/layout';
@@ -43,26 +42,18 @@ export function MachineSettings() {
 
 function StartupDialog({ saved, approval, onClose }: { saved: Startup; approval: Approval | null; onClose: () => void }) {
   const texts = messages.kiosks.machine;
-  const { form: startup, edit } = useEdits(saved);
+  const { entries: startup, edit } = useEdits(saved);
   const save = useCall('setStartup');
   const onSuccess = () => {
     onClose();
     toast(texts.saved);
   };
+  const submit = () => save.isPending || save.mutate({ ...startup, approval }, { onSuccess });
   return (
-    <Dialog title={texts.title} onClose={onClose}>
-      <DialogForm onSubmit={() => save.isPending || save.mutate({ ...startup, approval }, { onSuccess })}>
-        {(['kioskMode', 'startAtLogin'] as const).map((name) => (
-          <Checkbox
-            key={name}
-            label={messages.assistant[name]}
-            checked={startup[name]}
-            onChecked={(checked) => edit({ [name]: checked })}
-          />
-        ))}
-      </DialogForm>
-      <ErrorLine error={save.error} />
-      <DialogActions confirm={messages.common.save} disabled={save.isPending} />
-    </Dialog>
+    <FormDialog form={{ submit, disabled: save.isPending, error: save.error, onClose }} title={texts.title}>
+      {(['kioskMode', 'startAtLogin'] as const).map((name) => (
+        <Checkbox key={name} label={messages.assistant[name]} checked={startup[name]} onChecked={(checked) => edit({ [name]: checked })} />
+      ))}
+    </FormDialog>
   );
 }

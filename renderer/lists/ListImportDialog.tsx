@@ -90,7 +90,7 @@ function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: Impo
   });
   const [name, setName] = useState(list?.name ?? fileName.replace(/\.\w+$/, '').slice(0, LIST_NAME_LENGTH_MAX));
   const [isFromShop] = useState(tables.some(({ shop }) => shop !== null));
-  const { form: settings, edits, edit } = useEdits({ ...getSettings(list), takesPlaces: list?.takesPlaces ?? isFromShop });
+  const { entries: settings, edits, edit } = useEdits({ ...getSettings(list), takesPlaces: list?.takesPlaces ?? isFromShop });
   const [codeWords, setCodeWords] = useState<ReadonlySet<string>>(new Set());
   const [answers, setAnswers] = useState<Answers>(new Map());
   const [step, setStep] = useState<Step>({ kind: 'table' });

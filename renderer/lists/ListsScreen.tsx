@@ -2,20 +2,20 @@ import { ArrowLeft, CreditCard, FileUp, ListPlus, Pencil, Trash2 } from 'lucide-
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { ListView } from '../../shared/domain/lists';
-import { useEdits, useOverwriteCheck } from '../features/actions/edits';
-import { useAction } from '../features/actions/useAction';
+import { useEdits } from '../features/actions/edits';
+import { type Draft, FormDialog, useForm } from '../features/actions/FormDialog';
 import { toast } from '../features/feedback/Toast';
 import { listEventOptions } from '../input/filters';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
+import { Dialog, DialogActions } from '../ui/Dialog';
 import { useEffect } from '../ui/effects';
 import { ErrorLine } from '../ui/errors';
 import { formatNumber, formatTimestamp } from '../ui/format';
 import { List, ListRow } from '../ui/List';
 import { EmptyState, Page } from '../ui/layout';
 import { CardDialog, type ListDialogProps } from './CardDialog';
-import { describeListFields, getSettings, ListFields } from './ListFields';
+import { describeListFields, getSettings, ListFields, type ListSettings } from './ListFields';
 import { ListImportDialog } from './ListImportDialog';
 import { keepLastChoices } from './lastChoices';
 
@@ -118,47 +118,37 @@ function GuestListRow({ list, view, onOpen }: { list: ListView; view: KioskView;
   );
 }
 
+export function toListRequest(list: ListView, edits: Partial<ListSettings>): Draft<'list', 'events'> {
+  const settings = { ...getSettings(list), ...edits };
+  return settings.events.length === 0 ? { mistake: 'events' } : { op: 'list', action: { kind: 'change', name: list.name, ...settings } };
+}
+
 function EditDialog({ list, view, onClose }: ListDialogProps) {
-  const { name } = list;
-  const { form: settings, edits, edit } = useEdits(getSettings(list));
-  const { run, busy, error, dialog } = useAction(onClose);
-  const [isSubmitted, setSubmitted] = useState(false);
-  const save = async () => {
-    setSubmitted(true);
-    if (settings.events.length === 0) return;
-    if (!(await run({ op: 'list', action: { kind: 'change', name, ...settings } }))?.ok) return;
-    onClose();
-    toast(messages.common.saved(name));
-  };
-  const overwrite = useOverwriteCheck(getSettings(list), describeListFields(view), save);
+  const { entries, saved, edits, edit } = useEdits(getSettings(list));
+  const form = useForm({
+    toRequest: () => toListRequest(list, edits),
+    overwrite: { saved, edits, labels: describeListFields(view) },
+    onSaved: () => toast(messages.common.saved(list.name)),
+    onClose,
+  });
   return (
-    <Dialog className="list-dialog" title={messages.common.editLabel(name)} onClose={onClose}>
-      <DialogForm onSubmit={() => overwrite.submit(edits)}>
-        <ListFields list={list} view={view} settings={settings} showsMistakes={isSubmitted} onChange={edit} />
-      </DialogForm>
-      <ErrorLine error={error} />
-      <DialogActions confirm={messages.common.save} disabled={busy} />
-      {overwrite.dialog}
-      {dialog}
-    </Dialog>
+    <FormDialog form={form} className="list-dialog" title={messages.common.editLabel(list.name)}>
+      <ListFields list={list} view={view} settings={entries} showsMistakes={Boolean(form.mistake ?? form.error)} onChange={edit} />
+    </FormDialog>
   );
 }
 
 function EraseDialog({ list: { name, takesPlaces, isExpired }, onClose }: ListDialogProps) {
   const texts = messages.lists;
-  const { run, busy, error, dialog } = useAction(onClose);
-  const erase = async () => {
-    if (!(await run({ op: 'list', action: { kind: 'erase', name } }))?.ok) return;
-    onClose();
-    toast(texts.erased(name));
-  };
+  const request = { op: 'list', action: { kind: 'erase', name } } as const;
+  const { submit, busy, error, dialog } = useForm({ toRequest: () => request, onSaved: () => toast(texts.erased(name)), onClose });
   return (
     <Dialog className="list-dialog" title={texts.eraseTitle(name)} onClose={onClose}>
       <p>{texts.eraseText}</p>
       {takesPlaces && !isExpired && <p>{texts.erasePlaces}</p>}
       <p className="hint">{texts.eraseLimits}</p>
       <ErrorLine error={error} />
-      <DialogActions focusClose danger close={texts.keep} confirm={texts.erase} disabled={busy} onConfirm={() => void erase()} />
+      <DialogActions focusClose danger close={texts.keep} confirm={texts.erase} disabled={busy} onConfirm={submit} />
       {dialog}
     </Dialog>
   );

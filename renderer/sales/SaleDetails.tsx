@@ -9,9 +9,8 @@ import { type AuditStamp, findReplacements } from '../../shared/domain/sales';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { getSiteTime } from '../api/clock';
 import { routeQuery, usePrintQueue, useQuery } from '../api/queries';
-import { useOverwriteCheck } from '../features/actions/edits';
+import { type Draft, FormDialog, useForm } from '../features/actions/FormDialog';
 import { OnlineDialog } from '../features/actions/OnlineDialog';
-import { useAction } from '../features/actions/useAction';
 import { PrintJobRows } from '../features/print-jobs/PrintJobRow';
 import { listAskedJobs } from '../features/print-jobs/printStage';
 import { ReceiptButton } from '../features/print-jobs/ReceiptButton';
@@ -20,7 +19,7 @@ import { ReplacedCodeWarning, VoidDialog } from '../features/sold-tickets/VoidDi
 import { AmountPad } from '../input/AmountPad';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { DialogActions, DialogForm } from '../ui/Dialog';
+import { DialogActions } from '../ui/Dialog';
 import { ErrorLine } from '../ui/errors';
 import { describeEventDate, formatMoney, formatShortDateTime, joinFacts } from '../ui/format';
 import { List, ListRow } from '../ui/List';
@@ -233,40 +232,38 @@ function ItemRow({ sale, item, scans, currency }: ItemRowProps) {
   );
 }
 
+export function toPaymentForm({ payment: { kind, given } }: SaleView): { payment: Payment } {
+  return { payment: kind === 'split' ? { kind, cash: given } : { kind } };
+}
+
+export function toPaymentRequest({ sale, total }: SaleView, { payment }: { payment?: Payment }): Draft<'payment'> {
+  const isComplete = payment && (payment.kind !== 'split' || (payment.cash > 0 && payment.cash < total));
+  return isComplete ? { op: 'payment', sale, payment } : 'incomplete';
+}
+
 function CorrectPaymentDialog({ sale, view, onClose }: { sale: SaleView; view: KioskView; onClose: () => void }) {
-  const { run, busy, error, dialog } = useAction(onClose);
   /** The part in cash of a split payment. It is undefined until the clerk chooses a split, and null while the amount is invalid. */
   const [cash, setCash] = useState<number | null>();
   const { currency } = view.site;
-  const save = async ({ payment }: { payment: Payment }) => {
-    if ((await run({ op: 'payment', sale: sale.sale, payment }))?.ok) onClose();
-  };
   const showPayment = (payment: Payment) =>
     payment.kind === 'split'
       ? messages.payment.parts(formatMoney(payment.cash, currency), formatMoney(sale.total - payment.cash, currency))
       : messages.payment.kinds[payment.kind];
-  const { kind, given } = sale.payment;
-  const overwrite = useOverwriteCheck<{ payment: Payment }, { payment: Payment }>(
-    { payment: kind === 'split' ? { kind, cash: given } : { kind } },
-    { payment: [messages.result.sale(sale.sale), showPayment] },
-    save,
-  );
-  const correctPayment = (payment: Payment) => overwrite.submit({ payment });
+  const edits = { payment: { kind: 'split', cash: cash ?? 0 } } as const;
+  const form = useForm({
+    overwrite: { saved: toPaymentForm(sale), edits, labels: { payment: [messages.result.sale(sale.sale), showPayment] } },
+    toRequest: (chosen) => toPaymentRequest(sale, chosen),
+    onClose,
+  });
+  const { busy, error, dialog } = form;
+  const correctPayment = (payment: Payment) => form.submitWith({ payment });
   if (cash !== undefined) {
-    const isPart = cash !== null && cash > 0 && cash < sale.total;
+    const total = `${messages.common.total} ${formatMoney(sale.total, currency)}`;
+    const intro = <p className="semibold">{toPaymentRequest(sale, edits) === 'incomplete' ? total : showPayment(edits.payment)}</p>;
     return (
-      <OnlineDialog key="split" title={messages.sales.editPayment} onClose={onClose}>
-        <p className="semibold">
-          {isPart ? showPayment({ kind: 'split', cash }) : `${messages.common.total} ${formatMoney(sale.total, currency)}`}
-        </p>
-        <DialogForm className="form-beside" onSubmit={() => isPart && correctPayment({ kind: 'split', cash })}>
-          <AmountPad label={messages.payment.partInCash} currency={currency} maxPlausibleCents={sale.total} onAmountChange={setCash} />
-          <ErrorLine error={error} />
-        </DialogForm>
-        <DialogActions confirm={messages.common.save} disabled={busy || !isPart} />
-        {overwrite.dialog}
-        {dialog}
-      </OnlineDialog>
+      <FormDialog form={form} onlineOnly title={messages.sales.editPayment} intro={intro} formClassName="form-beside" errorInForm>
+        <AmountPad label={messages.payment.partInCash} currency={currency} maxPlausibleCents={sale.total} onAmountChange={setCash} />
+      </FormDialog>
     );
   }
   return (
@@ -288,7 +285,6 @@ function CorrectPaymentDialog({ sale, view, onClose }: { sale: SaleView; view: K
             </Button>
           ))}
       </DialogActions>
-      {overwrite.dialog}
       {dialog}
     </OnlineDialog>
   );

@@ -6,16 +6,16 @@ import { messages } from '../../messages';
 import { Dialog, DialogActions } from '../../ui/Dialog';
 import { ScrollRegion } from '../../ui/layout';
 
-/** Returns a form that shows the latest `saved` values, except for its `edits`. `edit` ignores the values that the form has already. */
+/** Returns a form's `entries`: the latest `saved` values, except for its `edits`. `edit` ignores the values that it has already. */
 export function useEdits<Form extends object>(saved: Form) {
   const [edits, setEdits] = useState<Partial<Form>>({});
-  const form: Form = { ...saved, ...edits };
+  const entries: Form = { ...saved, ...edits };
   const edit = (patch: Partial<Form>) => {
     const changed = { ...patch };
-    for (const key in patch) if (patch[key] === form[key]) delete changed[key];
+    for (const key in patch) if (patch[key] === entries[key]) delete changed[key];
     setEdits((old) => ({ ...old, ...changed }));
   };
-  return { form, edits, edit };
+  return { entries, saved, edits, edit };
 }
 
 type Shown = string | boolean | undefined | readonly string[];
@@ -32,19 +32,19 @@ const VERSIONS = ['before', 'now', 'yours'] as const;
  * must render `dialog`, outside of any form.
  * @param saved the latest saved values; null while they are loading, and for something new
  */
-export function useOverwriteCheck<Form extends object, Edits extends Partial<Form> = Partial<Form>>(
+export function useOverwriteCheck<Form extends object>(
   saved: Form | null,
   fields: NoInfer<FieldTexts<Form>>,
-  save: (edits: Edits) => unknown,
+  save: (edits: Partial<Form>) => unknown,
 ) {
   const [seen, setSeen] = useState(saved);
   if (seen === null && saved !== null) setSeen(saved);
-  const [asked, setAsked] = useState<Edits | null>(null);
+  const [asked, setAsked] = useState<Partial<Form> | null>(null);
   // A form may stay open after saving. What it has saved itself is no colleague's change.
-  const [sent, setSent] = useState<Edits | null>(null);
-  const check = (edits: Edits | null) =>
+  const [sent, setSent] = useState<Partial<Form> | null>(null);
+  const check = (edits: Partial<Form> | null) =>
     edits && seen && saved ? listConflicts([seen, saved, { ...saved, ...edits }, { ...seen, ...sent }], fields) : [];
-  const proceed = (edits: Edits) => {
+  const proceed = (edits: Partial<Form>) => {
     setSeen(saved);
     setSent(edits);
     setAsked(null);
@@ -71,7 +71,7 @@ export function useOverwriteCheck<Form extends object, Edits extends Partial<For
       <DialogActions focusClose danger close={messages.common.back} confirm={texts.confirm} onConfirm={() => proceed(asked)} />
     </Dialog>
   );
-  return { submit: (edits: Edits) => (check(edits).length > 0 ? setAsked(edits) : proceed(edits)), dialog };
+  return { submit: (edits: Partial<Form>) => (check(edits).length > 0 ? setAsked(edits) : proceed(edits)), dialog };
 }
 
 /** `forms` and `values` are in the order of `VERSIONS`, and then what was sent. Lines that all share are left out. */

@@ -5,13 +5,9 @@ import { routeQuery, useQuery, useRoute } from '../../api/queries';
 import { AmountPad } from '../../input/AmountPad';
 import { messages } from '../../messages';
 import { ToggleButton } from '../../ui/Button';
-import { Dialog, DialogActions, DialogForm } from '../../ui/Dialog';
-import { ErrorLine } from '../../ui/errors';
 import { TextField } from '../../ui/fields';
 import { formatMoney } from '../../ui/format';
-import { useOverwriteCheck } from '../actions/edits';
-import { OnlineDialog } from '../actions/OnlineDialog';
-import { useAction } from '../actions/useAction';
+import { type Draft, FormDialog, useForm } from '../actions/FormDialog';
 import { toast } from '../feedback/Toast';
 import { findLargestBanknote } from './denominations';
 
@@ -28,15 +24,20 @@ interface DrawerDialogProps {
   readonly onClose: () => void;
 }
 
+/** `cents` is null while no valid amount is typed. `shift` is the shift whose starting cash is corrected. */
+export function toDrawerRequest(kind: DrawerOperation, cents: number | null, reason: string, shift?: number): Draft<'shift'> {
+  if (cents === null) return 'incomplete';
+  if (kind === 'open' || kind === 'float') return { op: 'shift', action: { kind, float: cents, ...(shift && { shift }) } };
+  return cents > 0 && reason.trim() !== '' ? { op: 'shift', action: { kind, cents, reason: reason.trim() } } : 'incomplete';
+}
+
 /** Asks for the starting cash (the float) of a shift, or for an amount of cash to add to or remove from the drawer. */
 export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps) {
   const [cents, setCents] = useState<number | null>(step === 'float' ? null : 0);
   const [reason, setReason] = useState('');
-  const { run, busy, error, dialog } = useAction(onClose);
   const isCashMovement = step === 'in' || step === 'out';
   const lastCount = useRoute('lastCount').data ?? null;
   const money = (amount: number) => formatMoney(amount, view.site.currency);
-  const canSubmit = !busy && cents !== null && (!isCashMovement || (cents > 0 && reason.trim() !== ''));
   const { shift } = view.session;
   // The shift may be closed, and another one opened, while this form waits behind the lock.
   const [correctedShift] = useState(step === 'float' ? shift?.shift : undefined);
@@ -48,51 +49,45 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
     PLAUSIBLE_BANKNOTES_MAX * findLargestBanknote(view.site.currency),
     isCashMovement ? 0 : 50 * (lastCount ?? 0),
   );
-  const save = async () => {
-    if (!canSubmit) return;
-    const action = isCashMovement
-      ? { kind: step, cents, reason: reason.trim() }
-      : { kind: step, float: cents, ...(correctedShift && { shift: correctedShift }) };
-    if (!(await run({ op: 'shift', action }))?.ok) return;
-    onDone();
-    if (step !== 'open') toast(messages.shift.moved[step](money(cents)));
-  };
-  const overwrite = useOverwriteCheck(report ? { float: report.float } : null, { float: [texts.amount, money] }, save);
-  // A shift can be opened offline.
-  const Frame = step === 'open' ? Dialog : OnlineDialog;
-  return (
-    <Frame title={texts.title} onClose={onClose}>
-      <p>
-        {step !== 'open' && shift !== null
-          ? messages.shift.owner(view.kiosk.name, correctedShift ?? shift.shift)
-          : messages.shift.floatHint}
-      </p>
+  const form = useForm({
+    toRequest: () => toDrawerRequest(step, cents, reason, correctedShift),
+    overwrite: { saved: report ? { float: report.float } : null, edits: { float: cents ?? 0 }, labels: { float: [texts.amount, money] } },
+    onSaved: () => step !== 'open' && toast(messages.shift.moved[step](money(cents ?? 0))),
+    onDone,
+    onClose,
+  });
+  const intro = (
+    <>
+      <p>{step !== 'open' && shift ? messages.shift.owner(view.kiosk.name, correctedShift ?? shift.shift) : messages.shift.floatHint}</p>
       {step === 'float' && report && <p className="semibold">{messages.shift.floatNow(money(report.float))}</p>}
       {!isCashMovement && lastCount !== null && (
         <p className={floatWarning === null ? undefined : 'text-warn'} role="status">
           {floatWarning ?? messages.shift.lastCount(money(lastCount))}
         </p>
       )}
-      <DialogForm className="form-beside form-drawer" onSubmit={() => canSubmit && overwrite.submit({ float: cents })}>
-        {isCashMovement && <TextField label={messages.common.reason} maxLength={200} value={reason} onValue={setReason} />}
-        {isCashMovement && (
-          <div className="options">
-            {Object.values(messages.shift.reasons[step]).map((text) => (
-              <ToggleButton key={text} pressed={reason === text} onClick={() => setReason(text)}>
-                {text}
-              </ToggleButton>
-            ))}
-          </div>
-        )}
-        <AmountPad label={texts.amount} currency={view.site.currency} maxPlausibleCents={maxPlausibleCents} onAmountChange={setCents} />
-        <ErrorLine error={error} />
-      </DialogForm>
-      <DialogActions
-        confirm={cents === null && step === 'float' ? messages.common.save : texts.done(money(cents ?? 0))}
-        disabled={!canSubmit}
-      />
-      {overwrite.dialog}
-      {dialog}
-    </Frame>
+    </>
+  );
+  return (
+    <FormDialog
+      form={form}
+      onlineOnly={step !== 'open'}
+      title={texts.title}
+      intro={intro}
+      formClassName="form-beside form-drawer"
+      errorInForm
+      confirm={cents === null && step === 'float' ? messages.common.save : texts.done(money(cents ?? 0))}
+    >
+      {isCashMovement && <TextField label={messages.common.reason} maxLength={200} value={reason} onValue={setReason} />}
+      {isCashMovement && (
+        <div className="options">
+          {Object.values(messages.shift.reasons[step]).map((text) => (
+            <ToggleButton key={text} pressed={reason === text} onClick={() => setReason(text)}>
+              {text}
+            </ToggleButton>
+          ))}
+        </div>
+      )}
+      <AmountPad label={texts.amount} currency={view.site.currency} maxPlausibleCents={maxPlausibleCents} onAmountChange={setCents} />
+    </FormDialog>
   );
 }

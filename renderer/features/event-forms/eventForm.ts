@@ -44,8 +44,7 @@ export interface CategoryForm {
   readonly comp?: boolean;
 }
 
-export type FormError =
-  'name' | 'time' | 'order' | 'capacity' | 'categories' | 'category_name' | 'category_twice' | 'price' | 'quota' | 'keep';
+export type FormError = keyof typeof messages.events.inputErrors | 'price';
 export const CATEGORIES_MAX = 20;
 const WEEK_MS = 7 * DAY_MS;
 
@@ -209,40 +208,22 @@ export function toEventAction(
     ...(allDay && changedTimes.includes('starts') ? { allDay } : {}),
   };
   if (event === null) {
-    const newEvent = {
-      id: makeSlug(
-        name,
-        events.map(({ id }) => id),
-        'event',
-      ),
-      name,
-      capacity,
-      categories,
-      ...(times as EventTimes),
-      ...(form.reentry ? { reentry: true } : {}),
-      ...(keep === 0 ? {} : { keep }),
+    const takenIds = events.map(({ id }) => id);
+    const settings = { ...(times as EventTimes), ...(form.reentry && { reentry: true }), ...(keep !== 0 && { keep }) };
+    return {
+      ok: true,
+      action: { kind: 'create', event: { id: makeSlug(name, takenIds, 'event'), name, capacity, categories, ...settings } },
     };
-    return { ok: true, action: { kind: 'create', event: newEvent } };
   }
-  const hasSameCategories =
-    JSON.stringify(categories) ===
-    JSON.stringify(
-      event.categories.map(({ id, name, price, quota, checkId, comp }) => ({
-        id,
-        name,
-        price,
-        quota,
-        checkId: checkId || undefined,
-        comp: comp || undefined,
-      })),
-    );
+  const toText = (list: readonly CategorySpec[]) =>
+    JSON.stringify(list.map(({ id, name, price, quota, checkId = false, comp = false }) => [id, name, price, quota, checkId, comp]));
   const changes = {
     ...(name === event.name ? {} : { name }),
     ...times,
     ...(capacity === event.capacity ? {} : { capacity }),
     ...(form.reentry === (event.reentry === true) ? {} : { reentry: form.reentry }),
     ...(keep === (event.keep ?? 0) ? {} : { keep }),
-    ...(hasSameCategories ? {} : { categories }),
+    ...(toText(categories) === toText(event.categories) ? {} : { categories }),
   };
   return { ok: true, action: Object.keys(changes).length === 0 ? null : { kind: 'change', event: event.id, ...changes } };
 }

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { findCashTaken } from '../../../shared/api/actions';
+import { type Amounts, findCashTaken } from '../../../shared/api/actions';
 import type { ScannedTicket } from '../../../shared/api/reports';
 import type { KioskView, SaleView } from '../../../shared/api/service';
 import { REASON_LENGTH_MAX } from '../../../shared/constants';
@@ -14,8 +14,9 @@ import { Dialog, DialogActions, DialogForm } from '../../ui/Dialog';
 import { ErrorLine, inputError, messageError, toDisplayError } from '../../ui/errors';
 import { FieldGroup, TextField } from '../../ui/fields';
 import { formatMoney, formatTimestamp } from '../../ui/format';
+import { type Draft, useForm } from '../actions/FormDialog';
 import { OnlineDialog } from '../actions/OnlineDialog';
-import { useAction, useDelayedActions } from '../actions/useAction';
+import { useDelayedActions } from '../actions/useAction';
 import { LargeAmount, RefundDue, showRefundToast } from '../cash/LargeAmount';
 import { findRefundDue, isPaymentFailed } from './refundDue';
 import { TerminalWarning } from './TerminalWarning';
@@ -45,6 +46,15 @@ interface VoidDialogProps {
   readonly onClose: () => void;
 }
 
+function toVoidRequest(sale: SaleView, choice: TicketSelection, reason: string, expects: Amounts): Draft<'void'> {
+  const selection = filterSelected(listValidTickets(sale), choice);
+  if (reason.trim() === '' || selection.length === 0) return 'incomplete';
+  // List each ticket, so that the request is refused if somebody else has refunded one of them meanwhile.
+  const tickets = selection.map(({ event, number }) => ({ event, number }));
+  const manager = selection.some(({ isUsed }) => isUsed);
+  return { op: 'void', sale: sale.sale, reason: reason.trim(), tickets, ...(manager && { manager }), expects };
+}
+
 /** Refunds a sale or some of its tickets. Asks for a reason, and for a manager's PIN if the clerk lacks the permission. */
 export function VoidDialog({ sale, view, reason: initialReason = '', isUndo, event, scans: initialScans = [], onClose }: VoidDialogProps) {
   const [reason, setReason] = useState(initialReason);
@@ -56,16 +66,6 @@ export function VoidDialog({ sale, view, reason: initialReason = '', isUndo, eve
     const dueEvents = event === undefined ? view.events.filter(({ cancelled }) => cancelled).map(({ id }) => id) : [event];
     return tickets.filter((ticket) => isUndo || tickets.length === 1 || dueEvents.includes(ticket.event)).map(ticketKey);
   });
-  const { run, busy, error, setError, dialog } = useAction(onClose);
-  const addScan = async (text: string) => {
-    const { scanned } = await call('search', { text, limit: 1 });
-    if (scanned?.sale !== sale.sale) return setError(inputError(() => messages.voiding.otherSale(sale.sale)));
-    const isValid = tickets.some((ticket) => ticketKey(ticket) === ticketKey(scanned));
-    setError(isValid ? null : messageError(localized('ticket_refunded', sale.sale)));
-    setScans((old) => [...old, scanned]);
-    setChoice((old) => [...old, ...listCurrentKeys([scanned])]);
-  };
-  useDialogScan((text) => busy || void addScan(text).catch((cause) => setError(toDisplayError(cause))));
   const selection = filterSelected(tickets, choice);
   // Warn about replaced tickets unless their new code was scanned, because the customer may be somebody who found the lost original.
   const unscannedReplacements = selection
@@ -78,28 +78,28 @@ export function VoidDialog({ sale, view, reason: initialReason = '', isUndo, eve
   const owed = findRefundDue(sale, { cash, card }, reason, actions);
   const cashTaken = findCashTaken(actions, sale.sale);
   const usedCount = selection.filter((ticket) => ticket.isUsed).length;
-  const isValid = reason.trim() !== '' && selection.length > 0;
+  const draft = toVoidRequest(sale, choice, reason, { cash, card });
+  const isValid = draft !== 'incomplete';
   const refundBasis = `${sale.payment.kind} ${refundableCents}`;
   const [confirmedBasis, setConfirmedBasis] = useState(refundBasis);
-  const submit = async () => {
-    if (!isValid || busy) return;
+  // If the sale changed while the dialog was open, warn once: the clerk may have counted out the old amount already.
+  const warn = (): boolean => {
     setConfirmedBasis(refundBasis);
-    // If the sale changed while the dialog was open, warn once: the clerk may have counted out the old amount already.
-    if (refundBasis !== confirmedBasis && error?.code !== 'refund_changed')
-      return setError(messageError(localized('refund_changed', sale.sale)));
-    const response = await run({
-      op: 'void',
-      sale: sale.sale,
-      reason: reason.trim(),
-      // List each ticket, so that the request is refused if somebody else has refunded one of them meanwhile.
-      tickets: selection.map(({ event: id, number }) => ({ event: id, number })),
-      ...(usedCount > 0 ? { manager: true } : {}),
-      expects: { cash, card },
-    });
-    if (!response?.ok) return;
-    onClose();
-    showRefundToast(owed, view.site.currency);
+    const isNews = refundBasis !== confirmedBasis && error?.code !== 'refund_changed';
+    if (isNews) setError(messageError(localized('refund_changed', sale.sale)));
+    return isNews;
   };
+  const onSaved = () => showRefundToast(owed, view.site.currency);
+  const { submit, disabled, busy, error, setError, dialog } = useForm({ toRequest: () => draft, warn, onSaved, onClose });
+  const addScan = async (text: string) => {
+    const { scanned } = await call('search', { text, limit: 1 });
+    if (scanned?.sale !== sale.sale) return setError(inputError(() => messages.voiding.otherSale(sale.sale)));
+    const isValid = tickets.some((ticket) => ticketKey(ticket) === ticketKey(scanned));
+    setError(isValid ? null : messageError(localized('ticket_refunded', sale.sale)));
+    setScans((old) => [...old, scanned]);
+    setChoice((old) => [...old, ...listCurrentKeys([scanned])]);
+  };
+  useDialogScan((text) => busy || void addScan(text).catch((cause) => setError(toDisplayError(cause))));
   const describeNextStep = () => {
     if (selection.length === 0) return messages.voiding.chooseTickets;
     if (!isValid) return messages.voiding.chooseReason;
@@ -151,7 +151,7 @@ export function VoidDialog({ sale, view, reason: initialReason = '', isUndo, eve
         </FieldGroup>
         <TextField label={messages.voiding.otherReason} maxLength={REASON_LENGTH_MAX} value={reason} onValue={setReason} />
       </DialogForm>
-      <DialogActions close={messages.voiding.keep} confirm={describeNextStep()} danger disabled={busy || !isValid} />
+      <DialogActions close={messages.voiding.keep} confirm={describeNextStep()} danger disabled={disabled} />
       {dialog}
     </OnlineDialog>
   );

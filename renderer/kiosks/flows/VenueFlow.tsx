@@ -8,13 +8,20 @@ import { messages } from '../../messages';
 import { Checkbox, TextField } from '../../ui/fields';
 import { FlowDialog, MajorityWarning, Success, useFlow } from './FlowDialog';
 
+export function toVenueForm({ id, place, timeZone, region }: KioskView['site']) {
+  return { place: place || id, timeZone, region };
+}
+
+export function toVenueRequest({ place, timeZone, region }: ReturnType<typeof toVenueForm>) {
+  return { op: 'site', place: place.trim(), timeZone, region } as const;
+}
+
 /** Corrects the venue's name, time zone and region, and the times of the events that were typed in the wrong zone. */
 export function VenueFlow() {
   const { view, approval, action } = useFlow();
   const texts = messages.flows.venue;
-  const saved = { place: view.site.place || view.site.id, timeZone: view.site.timeZone, region: view.site.region };
-  const { form, edits, edit } = useEdits(saved);
-  const { place, timeZone, region } = form;
+  const { entries, saved, edits, edit } = useEdits(toVenueForm(view.site));
+  const { place, timeZone, region } = entries;
   // Once the zone may have changed, the events are moved from their times before that, so that saving again moves none of them twice.
   const [viewBefore, setViewBefore] = useState<KioskView>();
   const { site, events, clockOffMs } = viewBefore ?? view;
@@ -23,7 +30,7 @@ export function VenueFlow() {
   const moves = keepLocalTimes(events, site.timeZone, timeZone, Date.now() - clockOffMs);
   const save = async () => {
     setViewBefore(viewBefore ?? view);
-    const response = await action.run({ op: 'site', place: place.trim(), timeZone, region }, approval);
+    const response = await action.run(toVenueRequest(entries), approval);
     if (response === null) return;
     if (!response.ok) return setViewBefore(viewBefore);
     for (const move of keepsTimes ? moves : []) if (!(await action.run({ op: 'event', action: move }, approval))?.ok) return;
@@ -45,13 +52,7 @@ export function VenueFlow() {
   return (
     <>
       <FlowDialog action={{ label: messages.common.save, run, disabled: action.busy || place.trim() === '' }} error={action.error}>
-        <TextField
-          label={messages.assistant.siteName}
-          autoCapitalize="words"
-          maxLength={120}
-          value={place}
-          onValue={(place) => edit({ place })}
-        />
+        <TextField label={labels.siteName} autoCapitalize="words" maxLength={120} value={place} onValue={(place) => edit({ place })} />
         <ZoneAndRegion site={{ ...site, timeZone, region }} onChange={edit} />
         {moves.length > 0 && <Checkbox label={texts.keepTimes(moves.length)} checked={keepsTimes} onChecked={setKeepsTimes} />}
         <MajorityWarning />

@@ -96,10 +96,10 @@ export const events: Catalogue['events'] = {
   addCategory: 'Preis hinzufügen',
   timePassed: 'Diese Zeit ist vorbei, es ließe sich nichts verkaufen. Bitte Datum und Uhrzeit prüfen.',
   farAway: (start) => `Bis ${start} ist es noch ein Jahr oder länger. Bitte Datum und Uhrzeit prüfen.`,
-  sameDate: 'Das ist noch der alte Termin. Bitte den neuen eingeben, oder den alten beibehalten.',
   startsAt: (start) => `Beginn: ${start}.`,
   saveAgain: 'Wenn sie stimmen, noch einmal speichern.',
   inputErrors: {
+    same_date: 'Das ist noch der alte Termin. Bitte den neuen eingeben, oder den alten beibehalten.',
     name: 'Bitte einen Namen eingeben.',
     time: 'Datum oder Uhrzeit ist ungültig. Bitte neu eingeben.',
     order: 'Die Veranstaltung endet, bevor sie beginnt. Bitte ein späteres Ende eingeben.',

@@ -95,10 +95,10 @@ export const events = {
   addCategory: 'Add a price',
   timePassed: 'That time has passed, so nothing could be sold. Check the date and the time.',
   farAway: (start: string) => `${start} is a year or more away. Check the date and the time.`,
-  sameDate: 'This is still the old date. Enter the new one, or tap Keep the old date.',
   startsAt: (start: string) => `It starts on ${start}.`,
   saveAgain: 'To keep them, save again.',
   inputErrors: {
+    same_date: 'This is still the old date. Enter the new one, or tap Keep the old date.',
     name: 'Give the event a name.',
     time: 'This is not a valid date and time. Enter it again.',
     order: 'The event ends before it starts. Enter a later end.',
