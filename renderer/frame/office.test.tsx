@@ -13,6 +13,7 @@ import { useAutoLock } from '../input/useAutoLock';
 import { AddFlow } from '../kiosks/flows/AddFlow';
 import { AddressFlow } from '../kiosks/flows/AddressFlow';
 import { FlowContext } from '../kiosks/flows/FlowDialog';
+import { RecoverFlow } from '../kiosks/flows/RecoverFlow';
 import { WriteOffFlow } from '../kiosks/flows/RetireFlow';
 import { VenueFlow } from '../kiosks/flows/VenueFlow';
 import { ListsScreen } from '../lists/ListsScreen';
@@ -158,4 +159,38 @@ it('an import of damaged data names what may have happened, and stays on offer w
   await tap(/kiosk-3/);
   await kiosk.push('view', makeView());
   expect(textOf()).toMatch(/Refused as not_allowed.*\$36\.00.*Still on sale: Match 3-5.*If a customer has paid.*kiosk-3/);
+});
+
+const numbers = () => findAll('input[inputmode=numeric]').map((field) => (field as HTMLInputElement).value);
+
+describe.each(['reserves', 'heldBack'])('a write-off of %s', (kind) => {
+  it.each([
+    ['empty', {}, ''],
+    ['with "none sold" if the sales are handed in', { isHandedIn: true }, '0'],
+  ])('starts %s, and sends what is typed once that is confirmed', async (_name, fields, start) => {
+    const items = [{ event: 'match', tickets: [3, 4, 5], n: 3, first: 3, last: 5, downward: false }];
+    const view = makeView({ [kind]: [{ id: '5.1', kiosk: 2, since: 0, state: 'open', items, ...fields }] });
+    await render(<Host show={() => <WriteOffFlow id="5.1" />} />, { view });
+    expect(numbers()).toEqual([start]);
+    await fill(/Match/, '4');
+    await save();
+    expect(sent()).toEqual([]);
+    await tap(findAll('[type=checkbox]')[0]!);
+    await save();
+    expect(kiosk.calls('execute')).toMatchObject([{ op: 'write-off', reserve: '5.1', soldUpTo: [{ event: 'match', upTo: 4 }] }]);
+  });
+});
+
+it('a recovery starts with a quarter of what is left, and holds that back', async () => {
+  await render(<Host show={() => <RecoverFlow />} />, { view: makeView({ connection: 'cut_off' }) });
+  await save();
+  expect(numbers()).toEqual(['25']);
+  await save();
+  expect(kiosk.calls('execute')).toEqual([{ op: 'recover', site: 'campus', unseen: [{ event: 'match', n: 25 }] }]);
+});
+
+it('a permission whose tick is removed is taken away', async () => {
+  await render(<Host show={(view) => <ClerksScreen view={view} />} />);
+  await tap('Edit Ben', messages.clerks.permissions.reprint, 'Save');
+  expect(kiosk.calls('execute')).toMatchObject([{ action: { target: 'ben', permissions: ['sell', 'admit'] } }]);
 });

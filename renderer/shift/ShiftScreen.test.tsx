@@ -47,6 +47,12 @@ describe('the drawer', () => {
     expect(toasts()).toEqual([toast]);
   });
 
+  it('corrects the starting cash only once an amount is typed', async () => {
+    await open();
+    await tap('Correct the starting cash');
+    expect(isDisabled('Save')).toBe(true);
+  });
+
   it('pays out only an amount with a reason, and says if that is refused', async () => {
     await open();
     kiosk.answer({ execute: makeRefusal('shift', 'faulty') });
@@ -111,13 +117,15 @@ describe('the count', () => {
 
   it('starts the next clerk’s shift with what was counted', async () => {
     await open(makeShift({ clerk: 'ben' }));
-    kiosk.answer({ execute: { ...DONE, closed: { z: 1, expected: 16_100, counted: 10_000, difference: -6_100 } } });
-    await tap('Count and take over', '1', 'Take over', 'Close with $100.00');
+    kiosk.answer({ execute: { ...DONE, closed: { z: 1, expected: 16_100, counted: 20_000, difference: 3_900 } } });
+    await tap('Count and take over');
+    expect(isDisabled('Take over')).toBe(true);
+    await tap('2', 'Take over', 'Close with $200.00');
     expect(sent()).toEqual([
-      { kind: 'close', counted: 10_000, shift: 3 },
-      { kind: 'open', float: 10_000 },
+      { kind: 'close', counted: 20_000, shift: 3 },
+      { kind: 'open', float: 20_000 },
     ]);
-    expect(toasts()[0]).toContain('$61.00 short');
+    expect(toasts()[0]).toContain('$39.00 over');
   });
 
   it('closes the selected shift of another kiosk, and leaves this drawer shut', async () => {
