@@ -1,0 +1,263 @@
+/** What the forms start with, and what their requests do to the real state machine. */
+
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import type { Tickets } from '../../main/tickets';
+import { applyOne, bootstrapSite, event, type PartialCommand, PIN } from '../../main/tickets/fixtures';
+import { fakeList } from '../../main/tickets/testing/lists';
+import { requestSchema } from '../../shared/api/requests';
+import { PERMISSIONS } from '../../shared/constants';
+import { byDepth } from '../../shared/testing/depth';
+import { toClerkForm, toClerkRequest } from '../clerks/ClerksScreen';
+import { applyEventEdits, toEventRequest } from '../events/EventDialog';
+import { toPackageForm, toPackageRequest } from '../events/PackageDialog';
+import type { Draft } from '../features/actions/FormDialog';
+import { toDrawerRequest } from '../features/cash/DrawerDialog';
+import { toEventForm } from '../features/event-forms/eventForm';
+import { toHoldForm, toHoldRequest } from '../holds/HoldsScreen';
+import { toVenueForm, toVenueRequest } from '../kiosks/flows/VenueFlow';
+import { getSettings } from '../lists/ListFields';
+import { toListRequest } from '../lists/ListsScreen';
+import { toReplaceRequest } from '../sales/ReplaceDialog';
+import { toPaymentForm, toPaymentRequest } from '../sales/SaleDetails';
+import { toSetUpRequest } from '../sign-in/SetUpDialog';
+import { BEN, makeSale, makeView } from '../testing/fixtures';
+
+const LIST = fakeList('a');
+const NO_PIN = { pin: '', confirmation: '' };
+
+/** A site with one of everything. Of the match's 100 tickets, 2 are sold and 4 are held. */
+function createSite(): Tickets {
+  const tickets = bootstrapSite(event('match', 100), event('gala', 100));
+  const commands: PartialCommand[] = [
+    { op: 'shift', action: { kind: 'open', float: 5_000 } },
+    { op: 'buy', items: [{ event: 'match', category: 'adult', n: 2 }], shift: 1, payment: { kind: 'card' } },
+    { op: 'site', place: 'Hall', timeZone: 'Europe/London', region: 'GB' },
+    { op: 'event', action: { kind: 'change', event: 'match', starts: '2030-05-01T18:00:00Z', ends: '2030-05-01T20:00:00Z' } },
+    { op: 'hold', action: { kind: 'make', event: 'match', n: 4, for: 'Kim', until: '2030-01-01T10:00:00Z' } },
+    { op: 'clerk', action: { kind: 'add', target: 'ann', name: 'Ann', pin: PIN, permissions: [...PERMISSIONS] } },
+    { op: 'clerk', action: { kind: 'add', target: 'ben', name: 'Ben', pin: PIN, permissions: ['sell', 'void'] } },
+    { op: 'package', action: { kind: 'create', id: 'duo', name: 'Duo', price: 2_000, tickets: [{ category: 'adult', n: 2 }] } },
+    { ...LIST, action: { kind: 'create', events: ['gala'], takesPlaces: true } },
+  ];
+  for (const command of commands) expect(applyOne(tickets, command)).toMatchObject({ ok: true });
+  return tickets;
+}
+
+function readSaved(tickets: Tickets) {
+  const view = makeView({ events: tickets.events(), site: { id: 'campus', ...tickets.venueSettings! } });
+  return {
+    view,
+    match: view.events[0]!,
+    hold: view.events[0]!.holds![0]!,
+    clerk: tickets.clerks.get('ben')!,
+    spec: tickets.packages.get('duo')!,
+    list: { ...tickets.lists.current[0]!, hasKey: true, isExpired: false },
+    sale: tickets.sale('3.1')!,
+    shift: tickets.shifts.view(1)!,
+  };
+}
+type Saved = ReturnType<typeof readSaved>;
+
+interface FormCase<Entries> {
+  readonly open: (saved: Saved) => Entries;
+  readonly toRequest: (saved: Saved, edits: Partial<Entries>) => Draft<string, unknown>;
+  /** The entries for the site of `createSite`. */
+  readonly startsWith: NoInfer<Entries>;
+  /** What may be entered in each field. */
+  readonly values: NoInfer<{ readonly [K in keyof Entries]: readonly Entries[K][] }>;
+  /** The fields that come back other than they were left, because they are normalised or follow another field. */
+  readonly effects?: (entries: Entries, before: Entries, edits: Partial<Entries>) => NoInfer<Partial<Entries>>;
+  /** Whether the form or the log refuses. Without this, a form that saves nothing would pass. */
+  readonly isRefused?: (entries: Entries) => boolean;
+}
+
+/** Makes any edits, time after time. Each time they are refused and nothing changes, or the form opens with them from then on. */
+function describeForm<Entries extends object>(name: string, form: FormCase<Entries>): void {
+  const fields = Object.entries<readonly unknown[]>(form.values).map(([key, values]) => [key, fc.constantFrom(...values)]);
+  const anyEdits = fc
+    .tuple(fc.record(Object.fromEntries(fields)), fc.subarray(Object.keys(form.values), { minLength: 1 }))
+    .map(([all, edited]) => Object.fromEntries(Object.entries(all).filter(([key]) => edited.includes(key))) as Partial<Entries>);
+  describe(`the form for ${name}`, () => {
+    it('starts with what is saved', () => {
+      expect(form.open(readSaved(createSite()))).toEqual(form.startsWith);
+    });
+
+    it('saves any edits, or nothing', () => {
+      const property = fc.property(fc.array(anyEdits, { minLength: 1, maxLength: 12, size: 'max' }), (visits) => {
+        const tickets = createSite();
+        for (const edits of visits) {
+          const before = form.open(readSaved(tickets));
+          const entries = { ...before, ...edits };
+          const expected = { ...entries, ...form.effects?.(entries, before, edits) };
+          const draft = form.toRequest(readSaved(tickets), edits);
+          // A request names a list, and its command also has the list's id. The other commands are their requests.
+          if (typeof draft === 'object' && 'op' in draft)
+            applyOne(tickets, { ...(draft.op === 'list' && LIST), ...requestSchema.parse(draft) } as PartialCommand);
+          expect(form.open(readSaved(tickets))).toEqual(form.isRefused?.(expected) ? before : expected);
+        }
+      });
+      fc.assert(property, { numRuns: byDepth({ quick: 30, all: 30, nightly: 900 }) });
+    });
+  });
+}
+
+const NAMES = ['Lee', ' Zoë Ng ', 'Max', ' '];
+const TICKS = [true, false];
+const forPermissions = <T>(toValue: (name: string) => T) => Object.fromEntries(PERMISSIONS.map((name) => [name, toValue(name)]));
+const price = (key: number, name: string, amount: string, rules = {}) => {
+  return { id: name.toLowerCase(), key, name, price: amount, quota: '', checkId: false, ...rules };
+};
+const PRICES = [price(0, 'Adult', '12.00'), price(1, 'Child', '5.00')];
+
+describeForm('a clerk', {
+  open: ({ clerk }) => toClerkForm(clerk),
+  toRequest: ({ clerk, view }, edits) => toClerkRequest(clerk, edits, NO_PIN, view),
+  startsWith: { ...forPermissions(() => false), name: 'Ben', active: true, sell: true, void: true },
+  values: { ...forPermissions(() => TICKS), name: NAMES, active: TICKS },
+  effects: ({ name }) => ({ name: name.trim() }),
+  isRefused: ({ name }) => name === '',
+});
+
+describeForm('an event', {
+  open: ({ match, view }) => toEventForm(match, view.site),
+  toRequest: ({ match, view }, edits) => toEventRequest(match, applyEventEdits(toEventForm(match, view.site), edits), view, false),
+  startsWith: {
+    name: 'Event match',
+    starts: '2030-05-01T19:00',
+    ends: '2030-05-01T21:00',
+    salesEnd: '',
+    allDay: false,
+    capacity: '100',
+    reentry: false,
+    keep: '',
+    categories: PRICES,
+  },
+  values: {
+    name: NAMES,
+    starts: ['2030-05-01T19:00', '2030-05-02T15:00', '2030-05-03T20:00'],
+    ends: ['', '2030-05-03T18:00', '2030-05-03T23:00'],
+    salesEnd: ['', '2030-05-02T12:00'],
+    capacity: ['5', '6', '40', ' 70', '100', '250'],
+    reentry: TICKS,
+    keep: ['', '0', '3', '10'],
+    categories: [
+      PRICES,
+      [price(0, 'Adult', '9.50')],
+      ...[{ quota: '5' }, { checkId: true }, { comp: true }, {}].map((rules) => [PRICES[0]!, price(1, 'Child', '0.00', rules)]),
+    ],
+  },
+  effects({ name, starts, capacity, keep }, before, edits) {
+    const toMs = (time: string) => Date.parse(`${time}Z`);
+    const move = (time: string) => time && new Date(toMs(time) + toMs(starts) - toMs(before.starts)).toISOString().slice(0, 16);
+    const { ends = move(before.ends), salesEnd = move(before.salesEnd) } = edits;
+    return { name: name.trim(), capacity: capacity.trim(), keep: keep === '0' ? '' : keep, ends, salesEnd };
+  },
+  isRefused: ({ name, capacity, starts, ends }) => name === '' || capacity === '5' || (ends !== '' && ends <= starts),
+});
+
+const counts = (byCategory: Record<string, string>) => new Map(Object.entries(byCategory));
+describeForm('a package', {
+  open: ({ spec }) => toPackageForm(spec, 'USD'),
+  toRequest: ({ spec, view }, edits) => toPackageRequest(spec, edits, view, 0),
+  startsWith: { name: 'Duo', price: '20.00', scope: 'any', counts: counts({ adult: '2' }), events: [] },
+  values: {
+    name: NAMES,
+    price: ['7.5', '20.00', '45', 'x'],
+    scope: ['any', 'chosen'],
+    counts: [counts({ adult: '2', child: '3' }), counts({ adult: '0', child: '2' }), counts({ adult: '4' }), counts({ adult: '' })],
+    events: [[], ['gala'], ['match', 'gala']],
+  },
+  effects: (entries) => ({
+    name: entries.name.trim(),
+    price: Number(entries.price).toFixed(2),
+    counts: new Map([...entries.counts].filter(([, n]) => Number(n) > 0)),
+    events: entries.scope === 'any' ? [] : entries.events,
+  }),
+  isRefused: ({ name, price, counts, scope, events }) => !name || price === 'NaN' || !counts.size || (scope === 'chosen' && !events.length),
+});
+
+describeForm('a hold', {
+  open: ({ hold }) => toHoldForm(hold, 'Europe/Berlin'),
+  toRequest: ({ hold }, edits) =>
+    toHoldRequest(hold, { ...toHoldForm(hold, 'Europe/Berlin'), ...edits, event: 'match', defaultExpiry: hold.until }, 'Europe/Berlin'),
+  startsWith: { name: 'Kim', quantity: '4', until: '2030-01-01T11:00' },
+  values: { name: NAMES, quantity: ['0', '1', '07', '98', '99'], until: ['2029-12-24T09:30', '2030-04-30T18:00', ''] },
+  effects: ({ name, quantity }) => ({ name: name.trim(), quantity: String(Number(quantity)) }),
+  isRefused: ({ name, quantity, until }) => name === '' || until === '' || ['0', '99'].includes(quantity),
+});
+
+describeForm('a guest list', {
+  // The events are ticks, so their order means nothing.
+  open: ({ list }) => ({ ...getSettings(list), events: getSettings(list).events.toSorted() }),
+  toRequest: ({ list }, edits) => toListRequest(list, edits),
+  startsWith: { events: ['gala'], takesPlaces: true },
+  values: { events: [[], ['match'], ['gala'], ['gala', 'match']], takesPlaces: TICKS },
+  isRefused: ({ events }) => events.length === 0,
+});
+
+describeForm('the venue', {
+  open: ({ view }) => toVenueForm(view.site),
+  toRequest: ({ view }, edits) => toVenueRequest({ ...toVenueForm(view.site), ...edits }),
+  startsWith: { place: 'Hall', timeZone: 'Europe/London', region: 'GB' },
+  values: { place: ['Hall', ' Arena '], timeZone: ['Europe/Berlin', 'America/Chicago'], region: ['DE', 'US'] },
+  effects: ({ place }) => ({ place: place.trim() }),
+});
+
+describeForm('a payment', {
+  open: ({ sale }) => toPaymentForm(sale),
+  toRequest: ({ sale }, edits) => toPaymentRequest(sale, edits),
+  startsWith: { payment: { kind: 'card' } },
+  values: { payment: [{ kind: 'cash' }, { kind: 'card' }, ...[0, 1, 2_399, 2_400].map((cash) => ({ kind: 'split', cash }) as const)] },
+  isRefused: ({ payment }) => payment.kind === 'split' && [0, 2_400].includes(payment.cash),
+});
+
+describeForm<{ float: number | null }>('the starting cash', {
+  open: ({ shift }) => ({ float: shift.float }),
+  toRequest: ({ shift }, { float = null }) => toDrawerRequest('float', float, '', shift.shift),
+  startsWith: { float: 5_000 },
+  values: { float: [null, 0, 750, 20_000] },
+  isRefused: ({ float }) => float === null,
+});
+
+it('a form for something new starts with these entries', () => {
+  const granted = ['sell', 'reprint', 'admit', 'manual'];
+  expect(toClerkForm(null)).toEqual({ ...forPermissions((name) => granted.includes(name)), name: '', active: true });
+  expect(toPackageForm(null, 'USD')).toEqual({ name: '', price: '', scope: 'any', counts: counts({}), events: [] });
+  expect(toHoldForm(undefined, 'UTC')).toEqual({ name: '', quantity: '2', until: '' });
+  expect(getSettings(null)).toEqual({ events: [], takesPlaces: false });
+  const categories = [{ id: null, key: 0, name: '', price: '', quota: '' }];
+  const times = { starts: '', ends: '', salesEnd: '' };
+  expect(toEventForm(null, makeView().site)).toEqual({ name: '', ...times, capacity: '100', reentry: false, keep: '', categories });
+});
+
+it('a new clerk gets a free id and what is ticked, and the first manager gets everything', () => {
+  const pins = { pin: '4711', confirmation: '4711' };
+  expect(toClerkRequest(null, { ...forPermissions((name) => name === 'admit'), name: 'Ben ' }, pins, makeView())).toEqual({
+    op: 'clerk',
+    action: { kind: 'add', target: 'ben-2', name: 'Ben', permissions: ['admit'], pin: '4711' },
+  });
+  expect(toSetUpRequest({ name: ' Mia', ...pins })).toEqual({
+    op: 'clerk',
+    action: { kind: 'add', target: 'mia', name: 'Mia', permissions: PERMISSIONS, pin: '4711', first: true },
+  });
+});
+
+it('a new PIN is typed twice, and a manager’s is not trivial', () => {
+  const change = (confirmation: string, edits = {}) => toClerkRequest(BEN, edits, { pin: '1111', confirmation }, makeView());
+  expect(change('1111')).toEqual({ op: 'clerk', action: { kind: 'change', target: 'ben', pin: '1111' } });
+  expect([change('1112'), change('1111', { clerks: true })]).toEqual(['incomplete', 'incomplete']);
+});
+
+it('a new package has what was entered', () => {
+  const edits = { name: 'Pass', price: '9', scope: 'chosen' as const, events: ['match'], counts: counts({ child: '3' }) };
+  expect(toPackageRequest(null, edits, makeView(), 0)).toEqual({
+    op: 'package',
+    action: { kind: 'create', id: 'pass', name: 'Pass', price: 900, events: ['match'], tickets: [{ category: 'child', n: 3 }] },
+  });
+});
+
+it('only the chosen tickets are replaced', () => {
+  expect(toReplaceRequest(makeSale(), [])).toBe('incomplete');
+  expect(toReplaceRequest(makeSale(), ['match/2'])).toEqual({ op: 'replace', sale: '4.1', tickets: [{ event: 'match', number: 2 }] });
+});
