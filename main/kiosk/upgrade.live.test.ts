@@ -127,6 +127,11 @@ async function start(programs: string, kiosks: readonly number[] = KIOSKS): Prom
   await site.startAll(kiosks);
 }
 
+/** Checks the version of kiosk 1. If the wrong commit were built, the tests would pass by running new code against new. */
+async function expectToRun(version: string): Promise<void> {
+  expect((await site.status(1)).version).toBe(version);
+}
+
 function soldCount({ state }: ShowResponse): number {
   return state.events.find(({ id }) => id === 'match')!.sold;
 }
@@ -147,6 +152,7 @@ describe('the last release', () => {
     site.programs = oldProgram;
     await site.createFiles({ events: ['match=100000:1200'] });
     await start(oldProgram);
+    await expectToRun(LAST_RELEASE);
     const owner = { target: 'owner', name: 'Owner', permissions: [...PERMISSIONS], pin: '7294' };
     await site.askUntilOk(1, { op: 'clerk', action: { kind: 'add', ...owner, first: true }, id: 'owner' });
     const soldBefore = soldCount(await site.waitForConvergence(KIOSKS));
@@ -285,6 +291,7 @@ describe('release 0.4.0', () => {
     site.programs = await buildRelease('0.4.0', context);
     await site.createFiles({ kiosks: 3, events: ['match=100000:1200'] });
     await site.startAll(KIOSKS);
+    await expectToRun('0.4.0');
     for (const kiosk of KIOSKS) await site.askUntilOk(kiosk, { op: 'buy', items: [{ n: 1, event: 'match' }], id: `sale-${kiosk}` });
   }
 
@@ -329,6 +336,7 @@ describe('release 0.4.0', () => {
 
   it('gives generated commands the same results, and fails at none that an updated kiosk makes before the update is finished', async (context) => {
     const sources = path.join(await buildRelease('0.4.0', context), 'sources');
+    // This is the folder in 0.4.0, so it must not follow a move.
     const { Tickets: OldTickets }: { Tickets: typeof Tickets } = await import(path.join(sources, 'main/tickets/index.ts'));
     /** The generator also makes what the bounds of requests and imports keep out. An import's own id is random. */
     const isWithinBounds = (command: Command) =>

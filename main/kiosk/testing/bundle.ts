@@ -1,4 +1,4 @@
-import { writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { build } from 'vite';
 
@@ -9,15 +9,23 @@ export type SourcePatch = readonly [file: string, from: string, to: string];
 
 /** Bundles the command-line program of the sources in `root` into `folder`, as one minified file, cli.js, that needs nothing else. */
 export function bundleCli(folder: string, changes: readonly SourcePatch[] = [], root = ROOT): Promise<void> {
-  return bundle('main/cli/index.ts', 'cli.js', folder, changes, root);
+  return bundle('cli', folder, changes, root);
 }
 
 /** Like `bundleCli`, but bundles the thread that runs a window's kiosk, as worker.js. */
 export function bundleWorker(folder: string, changes: readonly SourcePatch[]): Promise<void> {
-  return bundle('main/window/worker.ts', 'worker.js', folder, changes, ROOT);
+  return bundle('worker', folder, changes, ROOT);
 }
 
-async function bundle(entry: string, name: string, folder: string, changes: readonly SourcePatch[], root: string): Promise<void> {
+/** Returns the entry file of a program. An old release has other folders, so this asks its own build configuration. */
+async function findEntry(program: string, root: string): Promise<string> {
+  const config = path.join(root, 'electron.vite.config.ts');
+  const entry = new RegExp(`\\b${program}: entry\\('(.+)'\\)`).exec(await readFile(config, 'utf8'))?.[1];
+  if (entry === undefined) throw new Error(`${config} has no entry for ${program}`);
+  return path.join(root, entry);
+}
+
+async function bundle(program: string, folder: string, changes: readonly SourcePatch[], root: string): Promise<void> {
   const unappliedChanges = new Set(changes);
   await build({
     configFile: false,
@@ -25,12 +33,12 @@ async function bundle(entry: string, name: string, folder: string, changes: read
     root,
     ssr: { noExternal: true },
     build: {
-      ssr: path.join(root, entry),
+      ssr: await findEntry(program, root),
       outDir: folder,
       emptyOutDir: false,
       target: 'node20.18',
       minify: true,
-      rolldownOptions: { output: { entryFileNames: name, format: 'cjs', codeSplitting: false } },
+      rolldownOptions: { output: { entryFileNames: `${program}.js`, format: 'cjs', codeSplitting: false } },
     },
     plugins: [
       {

@@ -76,7 +76,9 @@ export async function unpackSample(sample: string, site: Site): Promise<Response
 export async function findReleaseCommit(version: string): Promise<string | null> {
   const git = (...args: readonly string[]) => execOutput('git', '-C', ROOT, ...args).catch(() => '');
   if ((await git('rev-parse', '--is-shallow-repository')).trim() !== 'false') return null;
-  return (await git('log', '-1', '--format=%H', '--', path.join(RELEASES_FOLDER, version, RESPONSES_FILE))).trim() || null;
+  // Moving the sample changes it too, so take the oldest commit that has it, in whichever folder.
+  const commits = await git('log', '--reverse', '--format=%H', '--', `*/releases/${version}/${RESPONSES_FILE}`);
+  return commits.split('\n')[0] || null;
 }
 
 /** Builds the command-line program of a commit in `folder`, with the packages of that commit's lock file. Returns `folder`. */
