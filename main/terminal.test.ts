@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { ROOT } from '../scripts/setup/paths.mjs';
 import { escapeLines } from './terminal';
 
 it('leaves no control character but the newline, and keeps the meaning of JSON', () => {
@@ -11,11 +12,9 @@ it('leaves no control character but the newline, and keeps the meaning of JSON',
 });
 
 it('is the only way in which the product writes to the terminal', () => {
-  const writers = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' })
-    .map((name) => name.replaceAll(path.sep, '/'))
-    .filter((name) => name.endsWith('.ts') && !/\.test\.ts$|\/testing\/|^(simulator|example)\/|^terminal\.ts$/.test(name))
-    .filter((name) =>
-      /\b(stdout|stderr|output)\.write\(|\bconsole\.\w+\(/.test(readFileSync(path.join(import.meta.dirname, name), 'utf8')),
-    );
-  expect(writers).toEqual([]);
+  const writers = readdirSync(path.join(ROOT, 'main'), { recursive: true, encoding: 'utf8' })
+    .map((name) => `main/${name.replaceAll(path.sep, '/')}`)
+    .filter((name) => name.endsWith('.ts') && !/\.test\.ts$|\/testing\/|^main\/(simulator|example)\//.test(name))
+    .filter((name) => /\b(stdout|stderr|output)\.write\(|\bconsole\.\w+\(/.test(readFileSync(path.join(ROOT, name), 'utf8')));
+  expect(writers).toEqual(['main/terminal.ts']);
 });

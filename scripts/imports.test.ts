@@ -3,12 +3,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { listAlternatives } from '../shared/testing/patterns';
 import { ROOT } from './setup/paths.mjs';
 
 const read = (file: string) => readFileSync(path.join(ROOT, file), 'utf8');
 
 /** The folders of each part, lowest first. */
-const MAIN = [...read('main/README.md').matchAll(/^\| `main\/(\w+)\/` \|/gm)].map(([, folder]) => folder!);
+const MAIN = [...read('main/README.md').matchAll(/^\| `main\/([\w/]+)\/` \|/gm)].map(([, folder]) => folder!);
 const SHARED = ['domain', 'commands', 'api'];
 const RENDERER = ['ui', 'api', 'input', 'features'];
 
@@ -123,7 +124,18 @@ function findViolations(file: string, source: string): string[] {
 }
 
 it('every folder of main has one place in the order', () => {
-  expect(MAIN.toSorted()).toEqual(listFolders('main').sort());
+  const folders = FILES.filter((file) => /^main\/.+\//.test(file)).map(
+    (file) => MAIN.find((folder) => file.startsWith(`main/${folder}/`)) ?? file,
+  );
+  expect([...new Set(folders)].sort()).toEqual(MAIN.toSorted());
+});
+
+it('every path that a rule restricts or forbids exists', () => {
+  // An exception or an `only` that is out of date makes its rule stricter, so it shows by itself.
+  const patterns = RULES.flatMap(({ files, never = '' }) => [files, never]).map((pattern) => pattern.replace(/\(\?!.*?\)/g, ''));
+  const paths = [...new Set(patterns.flatMap(listAlternatives))].filter((pattern) => /^\w+\//.test(pattern));
+  const allFiles = FILES.join('\n');
+  expect(paths.filter((pattern) => !new RegExp(`^${pattern}(/|(\\.ts)?$)`, 'm').test(allFiles))).toEqual([]);
 });
 
 it('whatever screens share is in the folder of its subject', () => {
@@ -147,15 +159,18 @@ it('only shared/i18n/formatters.ts formats money, numbers and times, so that all
 it('of any two folders of main, the lower one may not import the higher one, in any way', () => {
   for (const [index, lower] of MAIN.entries())
     for (const higher of MAIN.slice(index + 1)) {
-      const source = `import type { A } from '../../${higher}'; export * from '../../${higher}/a';
-        import '../../${higher}/a'; await import('../../../main/${higher}/a');
-        await import(/* why */ \`../../${higher}/\${name}\`);`;
+      const up = path.posix.relative(`${lower}/inner`, '.');
+      const source = `import type { A } from '${up}/${higher}'; export * from '${up}/${higher}/a';
+        import '${up}/${higher}/a'; await import('${up}/../main/${higher}/a');
+        await import(/* why */ \`${up}/${higher}/\${name}\`);`;
       expect(findViolations(`main/${lower}/inner/a.ts`, source), `${lower} and ${higher}`).toHaveLength(5);
     }
 });
 
 it.each([
-  ...PURE.flatMap((folder) => ['node:fs', 'net', 'electron', '../timeout'].map((name) => [`main/${folder}/a.ts`, name])),
+  ...PURE.flatMap((folder) =>
+    ['node:fs', 'net', 'electron', path.posix.relative(`main/${folder}`, 'main/timeout')].map((name) => [`main/${folder}/a.ts`, name]),
+  ),
   ['main/a.ts', './paxos'],
   ['main/a.ts', 'child_process'],
   ['main/window/a.ts', 'node:child_process'],

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { NotSelling } from '../api/service';
 import { LOGGED_COMMANDS } from '../commands';
 import { PERMISSIONS } from '../constants';
+import { listAlternatives } from '../testing/patterns';
 import { withSlashes } from '../testing/platform';
 import { CATALOGUES } from '.';
 import { LANGUAGES } from './languages';
@@ -35,8 +36,11 @@ const SOURCES = ['main', 'renderer', 'shared'].flatMap((folder) => {
     .map((name) => ({ name: `${folder}/${withSlashes(name)}`, source: readFileSync(path.join(root, name), 'utf8') }));
 });
 
+/** @throws Error if no name matches, because a check of no files would always pass */
 function findSources(namePattern: RegExp) {
-  return SOURCES.filter(({ name }) => namePattern.test(name));
+  const sources = SOURCES.filter(({ name }) => namePattern.test(name));
+  if (sources.length === 0) throw new Error(`no source file matches ${namePattern}`);
+  return sources;
 }
 
 function stripComments(source: string): string {
@@ -323,12 +327,27 @@ describe('components', () => {
 
 describe('main', () => {
   /** The folders whose errors can reach the window. Errors on the command line or at start-up are for the operator, and stay in English. */
-  const folderPattern =
-    /^main\/((tickets|driver|kiosk|requests|routes|reports|history|status|printing|window(\/(ipc|print|setup))?)\/[^/]+|site\/ticketCode\.ts)$/;
+  const folders = [
+    'main/tickets',
+    'main/tickets/commands',
+    'main/history',
+    'main/driver',
+    'main/printing',
+    'main/reports',
+    'main/status',
+    'main/requests',
+    'main/requests/(gate|kiosks|reads|sales)',
+    'main/kiosk',
+    'main/routes',
+    'main/window',
+    'main/window/(ipc|print|setup)',
+  ];
   /** The files whose messages never reach a window, because they are for the operator, a developer or the command-line client. */
-  const operatorFilePattern =
-    /^(index|headless|arguments|installation|failStop|media|kioskMode|links|startAtLogin|metrics|program|pages|(page|thread)Watchdog)\.ts$/;
-  const files = findSources(folderPattern).filter(({ name }) => !operatorFilePattern.test(path.basename(name)));
+  const operatorFilePattern = /^(admit|doubts|index|failStop|kioskMode|links|startAtLogin|metrics|pages|(page|thread)Watchdog)\.ts$/;
+  const files = [...folders.map((folder) => `${folder}/[^/]+`), 'main/site/ticketCode.ts']
+    .flatMap(listAlternatives)
+    .flatMap((pattern) => findSources(new RegExp(`^${pattern}$`)))
+    .filter(({ name }) => !operatorFilePattern.test(path.basename(name)));
 
   function findMessages(source: string): readonly string[] {
     const code = stripComments(source).replace(/\$\{[^}]*\}/g, '…');
