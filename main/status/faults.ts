@@ -23,21 +23,37 @@ export class FaultFilter {
     private readonly startedAt: number,
   ) {}
 
-  /** Call it regularly, so that it notices when links open and when slowness begins. */
-  filter(faults: readonly Fault[], linked: readonly KioskId[], now: number): readonly Fault[] {
-    // On one machine, a busy processor delays the end of a write too.
-    const isSlowness = ({ kiosk, kind }: Fault) => SLOWNESS.includes(kind) || (kind === 'disk' && this.isLocal(kiosk));
-    for (const kiosk of linked.filter((other) => !this.linked.includes(other)))
-      if (now - (this.linkedSince.get(kiosk) ?? Number.NEGATIVE_INFINITY) >= EXCUSE_INTERVAL_MS) this.linkedSince.set(kiosk, now);
+  /** Notes when links open and when slowness begins. Call it regularly. */
+  observe(faults: readonly Fault[], linked: readonly KioskId[], now: number): void {
+    for (const kiosk of linked) if (this.hasNewExcuse(kiosk, linked, now)) this.linkedSince.set(kiosk, now);
     this.linked = linked;
-    this.slowSince = new Map(faults.filter(isSlowness).map(({ kiosk }) => [kiosk, this.slowSince.get(kiosk) ?? now]));
-    // On one machine, a kiosk that starts slows the others down before they can know of it. So there only lasting slowness counts.
-    const findStart = (kiosk: KioskId) => (this.isLocal(kiosk) ? this.slowSince : this.linkedSince).get(kiosk) ?? this.startedAt;
+    this.slowSince = new Map(
+      faults.filter((fault) => this.isSlowness(fault)).map(({ kiosk }) => [kiosk, this.slowSince.get(kiosk) ?? now]),
+    );
+  }
+
+  /** Returns the faults to warn of. Whatever has not been observed yet counts as beginning `now`. */
+  filter(faults: readonly Fault[], linked: readonly KioskId[], now: number): readonly Fault[] {
+    const findStart = (kiosk: KioskId) => {
+      // On one machine, a kiosk that starts slows the others down before they can know of it. So there only lasting slowness counts.
+      if (this.isLocal(kiosk)) return this.slowSince.get(kiosk) ?? now;
+      return this.hasNewExcuse(kiosk, linked, now) ? now : (this.linkedSince.get(kiosk) ?? this.startedAt);
+    };
     return (
       faults
-        .filter((fault) => !isSlowness(fault) || now - findStart(fault.kiosk) >= START_GRACE_MS)
-        // No cable lies between the kiosks of one machine.
+        .filter((fault) => !this.isSlowness(fault) || now - findStart(fault.kiosk) >= START_GRACE_MS)
+        // No cable lies between the kiosks of one machine, so there a slow link means a busy processor.
         .map(({ kiosk, kind }) => ({ kiosk, kind: kind === 'link' && this.isLocal(kiosk) ? 'processor' : kind }))
     );
+  }
+
+  private hasNewExcuse(kiosk: KioskId, linked: readonly KioskId[], now: number): boolean {
+    const hasOpened = linked.includes(kiosk) && !this.linked.includes(kiosk);
+    return hasOpened && now - (this.linkedSince.get(kiosk) ?? Number.NEGATIVE_INFINITY) >= EXCUSE_INTERVAL_MS;
+  }
+
+  private isSlowness({ kiosk, kind }: Fault): boolean {
+    // On one machine, a busy processor delays the end of a write too, so a slow disk has the same excuse.
+    return SLOWNESS.includes(kind) || (kind === 'disk' && this.isLocal(kiosk));
   }
 }

@@ -170,21 +170,29 @@ export class Status {
     });
   }
 
-  /** Logs new warnings, and refreshes the elapsed times on the screen. Call it regularly. */
+  /** Notes when troubles begin, logs new warnings, and refreshes the elapsed times on the screen. Call it regularly. */
   tick(): void {
-    // A kiosk that is switched off is no news, and every start would log one.
-    const faults = this.listFaults().filter(({ kind }) => kind !== 'silent');
     const now = this.deps.driver.now();
+    const { faults, linked } = this.measureFaults();
+    this.faultFilter.observe(faults, linked, now);
+    this.unlinkedSince = new Map(this.listUnlinkedKiosks().map((id) => [id, this.unlinkedSince.get(id) ?? now]));
+    void this.loadRecoveryTime();
+    this.logWarnings(now);
+    this.deps.feed.scheduleUpdate();
+  }
+
+  private logWarnings(now: number): void {
+    // Silent kiosks are left out: one that is switched off is no news, and every start would log one.
+    const faults = this.listFaults().filter(({ kind }) => kind !== 'silent');
     for (const text of faults.map((fault) => toEnglish(describeFault(fault)))) {
       if (now - (this.faultSeenAt.get(text) ?? Number.NEGATIVE_INFINITY) >= FAULT_REPEAT_MS) this.deps.log(`warning: ${text}`);
       this.faultSeenAt.set(text, now);
     }
     const warnings = this.listWarnings();
-    // A warning about clocks shows times, and so changes every minute.
+    // A warning about clocks shows times, which change every minute. So its code identifies it, or it would be logged each time.
     const identify = (warning: LocalizedMessage) => (warning.code.startsWith('clock') ? warning.code : toEnglish(warning));
     for (const warning of warnings) if (!this.loggedWarnings.includes(identify(warning))) this.deps.log(`warning: ${toEnglish(warning)}`);
     this.loggedWarnings = warnings.map(identify);
-    this.deps.feed.scheduleUpdate();
   }
 
   /** Builds everything that this kiosk's screens show. */
@@ -221,7 +229,7 @@ export class Status {
       lists: listGuestLists(this.deps),
       session: this.requests.session.view(),
       warnings: this.listWarnings(),
-      // The log of a kiosk that was removed stands still.
+      // The log of a kiosk that was removed stands still, so its leftovers may have been dealt with long ago.
       leftovers:
         cluster.role === 'removed' ? [] : listLeftovers(engine.tickets, engine.siteTime, (id) => files.keyring.stateOf(id) === 'known'),
       incidents: this.deps.incidents.view(),
@@ -235,19 +243,22 @@ export class Status {
     };
   }
 
+  /** Reads the time of the last recovery for `describeOtherLog`, which does without it until then, or if it can't be read. */
+  private async loadRecoveryTime(): Promise<void> {
+    const { engine, history } = this.deps;
+    const slot = engine.tickets.logTags.all.at(-1)?.slot;
+    if (engine.otherLog === null || slot === undefined || this.recoveryTimes.has(slot)) return;
+    const time = await history.readRecoveryTime(slot).catch(() => null);
+    if (time !== null) this.recoveryTimes.set(slot, time);
+  }
+
   /** Adds what this kiosk knows of its own side to the stop for another log, so that a manager can compare the two. */
   private describeOtherLog(): LocalizedMessage | null {
-    const { self, engine, driver, history } = this.deps;
+    const { self, engine, driver } = this.deps;
     if (engine.otherLog === null) return null;
     const { peers, reachesMajority } = driver.view();
     const slot = engine.tickets.logTags.all.at(-1)?.slot;
     const at = slot === undefined ? undefined : this.recoveryTimes.get(slot);
-    // A later view has the time. If it can't be read, the message does without it.
-    if (slot !== undefined && at === undefined)
-      history.readRecoveryTime(slot).then(
-        (time) => time !== null && this.recoveryTimes.set(slot, time),
-        () => {},
-      );
     return localized('other_log_sells', engine.otherLog.values[0] as KioskId, {
       kiosks: [self.id, ...peers.filter(({ isReachable }) => isReachable).map(({ node }) => node)].sort((a, b) => a - b),
       hasMajority: reachesMajority,
@@ -255,26 +266,26 @@ export class Status {
     });
   }
 
-  private listFaults(): readonly Fault[] {
+  private measureFaults(): { faults: readonly Fault[]; linked: readonly KioskId[] } {
     const { driver, links } = this.deps;
     const replica = driver.view();
-    return this.faultFilter.filter(
-      listFaults(replica, links.reports).filter(({ kiosk }) => !links.isUnpluggedFrom(kiosk)),
-      replica.peers.map(({ node }) => node),
-      driver.now(),
-    );
+    return {
+      faults: listFaults(replica, links.reports).filter(({ kiosk }) => !links.isUnpluggedFrom(kiosk)),
+      linked: replica.peers.map(({ node }) => node),
+    };
   }
 
-  /**
-   * Returns a warning for each member that is running but has no link to this kiosk. The site still works, but one more failure may stop
-   * it.
-   */
-  private listLinkWarnings(): readonly LocalizedMessage[] {
+  private listFaults(): readonly Fault[] {
+    const { faults, linked } = this.measureFaults();
+    return this.faultFilter.filter(faults, linked, this.deps.driver.now());
+  }
+
+  /** Returns the members that are running but have no link to this kiosk. */
+  private listUnlinkedKiosks(): readonly KioskId[] {
     const { driver, self, links } = this.deps;
     const { members, peers } = driver.view();
-    const now = driver.now();
     const reachedPeers = peers.filter((peer) => peer.isReachable);
-    const unlinkedKiosks = members
+    return members
       .map(({ node }) => node)
       .filter(
         (id) =>
@@ -283,9 +294,13 @@ export class Status {
           !reachedPeers.some(({ node: kiosk }) => kiosk === id) &&
           reachedPeers.some(({ reaches }) => reaches?.includes(id)),
       );
-    this.unlinkedSince = new Map(unlinkedKiosks.map((id) => [id, this.unlinkedSince.get(id) ?? now]));
-    return unlinkedKiosks
-      .filter((id) => now - this.unlinkedSince.get(id)! >= UNLINKED_WARNING_MS)
+  }
+
+  /** Warns of each link that stays missing. The site still works, but one more failure may stop it. */
+  private listLinkWarnings(): readonly LocalizedMessage[] {
+    const now = this.deps.driver.now();
+    return this.listUnlinkedKiosks()
+      .filter((id) => now - (this.unlinkedSince.get(id) ?? now) >= UNLINKED_WARNING_MS)
       .map((id) => localized('link_missing', id));
   }
 

@@ -61,7 +61,7 @@ export function addMissingGates(response: Extract<Response, { ok: true }>, { fee
     const missingGates = figures.length === 0 ? [] : listMissingGates(feed.sharedView, figures, engine.siteTime).map(({ id }) => id);
     return missingGates.length === 0 ? counted : { ...counted, missingGates };
   };
-  // Nobody seems to have come if the only gate is cut off.
+  // If the only gate is cut off, there are no figures, as if nobody had come. So then look for missing gates at every event.
   if (response.op === 'attendance')
     return add(response, response.attendance.length > 0 ? response.attendance : engine.tickets.inventory.ids.map((event) => ({ event })));
   if (response.op === 'admit') return add(response, response.offline ? [] : [response]);
