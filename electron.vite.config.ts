@@ -30,10 +30,10 @@ export default defineConfig({
       rolldownOptions: {
         // One bundle per program; all but `window` and its `worker` run under plain Node.
         input: {
-          window: entry('main/window/index.ts'),
-          worker: entry('main/window/worker.ts'),
-          cli: entry('main/cli/index.ts'),
-          prompt: entry('main/cli/prompt.ts'),
+          window: entry('main/app/window/index.ts'),
+          worker: entry('main/app/window/worker.ts'),
+          cli: entry('main/app/cli/index.ts'),
+          prompt: entry('main/app/cli/prompt.ts'),
           story: entry('e2e/story/index.ts'),
           simulate: entry('main/simulator/index.ts'),
           counter: entry('main/example/main.ts'),

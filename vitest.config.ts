@@ -7,7 +7,7 @@ const LIVE = '**/*.live.test.ts';
 /** The test that the simulator finds deliberately injected bugs. It is CPU-bound, so it runs alongside the mostly idle live tests. */
 const RED = 'main/simulator/red.test.ts';
 /** Live tests that load the machine, with busy processes or fifteen kiosks. Only the nightly run has them, one at a time after the others. */
-const HEAVY = 'main/kiosk/{busy,noVote}.live.test.ts';
+const HEAVY = 'main/app/kiosk/{busy,noVote}.live.test.ts';
 /** Tests that need a new user, Wine or actionlint. */
 const PLATFORMS = 'e2e/platforms/*.test.ts';
 /** The real page against a real kiosk. The page can start only once in a process. */
@@ -18,17 +18,17 @@ const RESTORE = 'shared/testing/restore.ts';
 /** Unit tests that `npm test` leaves to `npm test -- all`, because they need system tools, start programs, make keys, or run for long. */
 const SLOW_FILES = [
   'e2e/**',
-  'main/client/{client,endpoint,listImport,watch}.test.ts',
-  'main/handIn/{enter,plan}.test.ts',
-  'main/{history,operator,pairing,window/setup}/**',
-  'main/mesh/{floods,servers,strangers,trust}.test.ts',
-  'main/printing/{cups,queue,testing/*,escpos/{faults,link,profiles,spooler}}.test.ts',
-  'main/reports/{attendanceTotals,evenings,reports}.test.ts',
-  'main/{requests/gate/codes,signIn/pinGuard,signIn/pinReset}.test.ts',
+  'main/io/client/{client,endpoint,listImport,watch}.test.ts',
+  'main/office/handIn/{enter,plan}.test.ts',
+  'main/{io/history,office/operator,office/pairing,app/window/setup}/**',
+  'main/io/mesh/{floods,servers,strangers,trust}.test.ts',
+  'main/io/printing/{cups,queue,testing/*,escpos/{faults,link,profiles,spooler}}.test.ts',
+  'main/office/reports/{attendanceTotals,evenings,reports}.test.ts',
+  'main/service/{requests/gate/codes,signIn/pinGuard,signIn/pinReset}.test.ts',
   'main/simulator/{gray.test.ts,scenarios/!(choosing|clients|membership|pending|splits|undo).test.ts}',
-  'main/site/{installation,site}.test.ts',
-  'main/storage/{anchor,collection,diskErrors,history,ledgerFile,owner,store}.test.ts',
-  'main/tickets/{roster,scans,total}.test.ts',
+  'main/io/site/{installation,site}.test.ts',
+  'main/io/storage/{anchor,collection,diskErrors,history,ledgerFile,owner,store}.test.ts',
+  'main/core/tickets/{roster,scans,total}.test.ts',
   'renderer/input/scan{ner,Queue}.test.ts',
   'scripts/{checkout,dependencies,programs,dist/site,setup/*}.test.ts',
   'shared/api/optionOrder.test.ts',
@@ -42,11 +42,11 @@ const TIMEOUT_FACTOR = process.env.QK_DEPTH === 'nightly' ? 10 : 1;
  * coverage from the first import on. All other unit tests share their workers, so that each module is loaded and compiled only once.
  */
 const ISOLATED = [
-  'main/*.test.ts',
-  '{main/{driver,kiosk,storage,window},preload,scripts}/**/*.test.ts',
+  'main/lib/*.test.ts',
+  '{main/{io/driver,io/storage,app/kiosk,app/window},preload,scripts}/**/*.test.ts',
   STORIES,
-  'main/operator/powerCuts.test.ts',
-  'main/printing/escpos/link.test.ts',
+  'main/office/operator/powerCuts.test.ts',
+  'main/io/printing/escpos/link.test.ts',
   'main/simulator/random.test.ts',
 ];
 

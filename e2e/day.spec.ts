@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { PROFILES, ReceiptPrinter } from '../main/printing/testing/receiptPrinter';
+import { PROFILES, ReceiptPrinter } from '../main/io/printing/testing/receiptPrinter';
 import { suggestCashAmounts } from '../renderer/sell/tender';
 import { test as base, type Cluster, NIGHTLY } from './harness/cluster';
 import { call } from './helpers/api';

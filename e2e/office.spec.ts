@@ -1,9 +1,9 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { encodeTicket } from '../main/kiosk/testing/codes';
-import { Keyring } from '../main/site/keyring';
-import { verifyCode } from '../main/site/ticketCode';
+import { encodeTicket } from '../main/app/kiosk/testing/codes';
+import { Keyring } from '../main/io/site/keyring';
+import { verifyCode } from '../main/io/site/ticketCode';
 import { listPinnedEnrolments } from '../shared/domain/site';
 import { parseId } from '../shared/i18n/ticketText';
 import { buildCalendar, buildGame } from '../shared/testing/calendar';

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
-import type { TestCupsServer } from '../main/printing/testing/cups';
-import { PROFILES, ReceiptPrinter } from '../main/printing/testing/receiptPrinter';
+import type { TestCupsServer } from '../main/io/printing/testing/cups';
+import { PROFILES, ReceiptPrinter } from '../main/io/printing/testing/receiptPrinter';
 import type { PageRequest } from '../shared/api/requests';
 import { formatId } from '../shared/i18n/ticketText';
 import { type Cluster, expect, test } from './harness/cluster';

@@ -1,4 +1,4 @@
-import { encodeTicket, readSaleSecret } from '../main/kiosk/testing/codes';
+import { encodeTicket, readSaleSecret } from '../main/app/kiosk/testing/codes';
 import type { BuyResponse } from '../shared/commands/buy';
 import { formatId } from '../shared/i18n/ticketText';
 import { Cable } from './harness/cable';

@@ -1,6 +1,6 @@
 import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
-import { RELEASES, RELEASES_FOLDER, SAMPLE_KIOSK, unpackSample } from '../main/kiosk/testing/releases';
+import { RELEASES, RELEASES_FOLDER, SAMPLE_KIOSK, unpackSample } from '../main/app/kiosk/testing/releases';
 import { PERMISSIONS } from '../shared/constants';
 import { Cluster, expect, test } from './harness/cluster';
 import { call } from './helpers/api';

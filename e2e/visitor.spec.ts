@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { mkdir, mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { test as base, chromium, type Page } from '@playwright/test';
-import { computeTileBounds } from '../main/window/layout';
+import { computeTileBounds } from '../main/app/window/layout';
 import { startDisplay, windowEnvironment } from '../scripts/start/display.mjs';
 import { DEMO_LIST } from '../shared/constants';
 import { expect, NIGHTLY, onlyInElectron, SEASON_ARGS, START_TIMEOUT_MS } from './harness/cluster';

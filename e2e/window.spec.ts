@@ -1,7 +1,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { SLOW_MOTION_FILE } from '../main/driver/slowMotion';
+import { SLOW_MOTION_FILE } from '../main/io/driver/slowMotion';
 import { expect, onlyInElectron, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
 import { buildAppCommand } from './harness/launch';

@@ -14,7 +14,7 @@ const SHARED = ['domain', 'commands', 'api'];
 const RENDERER = ['ui', 'api', 'input', 'features'];
 
 /** The engine and the folders below it. `biome.json` also denies them the globals for clocks, timers and the process. */
-const PURE = MAIN.slice(0, MAIN.indexOf('engine') + 1);
+const PURE = MAIN.slice(MAIN.indexOf('paxos'), MAIN.indexOf('core/engine') + 1);
 
 const TEST_CODE = /\.test\.tsx?$|\/testing\/|[/.]fixtures\.ts$/;
 
@@ -59,30 +59,34 @@ const RULES: readonly Rule[] = [
     never: '.*/(testing|([^/]*\\.)?fixtures)',
   },
   ...keepOrder('main', MAIN),
-  { why: 'the files directly in main/ are below all its folders', files: 'main/[^/]+\\.ts', never: anyOf('main', MAIN) },
+  { why: 'the helpers are below all other folders', files: 'main/lib', never: anyOf('main', MAIN.slice(1)) },
   { why: 'main knows nothing of the page or the tools', files: 'main', never: 'renderer|preload|e2e|scripts' },
-  { why: 'only main/window uses Electron: the same kiosk runs headless', files: 'main/(?!window/).*', never: 'electron' },
-  { why: 'use runCommand, which has a time limit', files: 'main/(?!childProcess\\.ts).*', never: '(node:)?child_process' },
-  { why: 'this folder is pure: no clock, socket or disk', files: anyOf('main', PURE), only: `${anyOf('main', PURE)}|main/hash|shared|zod` },
+  { why: 'only main/app/window uses Electron: the same kiosk runs headless', files: 'main/(?!app/window/).*', never: 'electron' },
+  { why: 'use runCommand, which has a time limit', files: 'main/(?!lib/childProcess\\.ts).*', never: '(node:)?child_process' },
+  {
+    why: 'this folder is pure: no clock, socket or disk',
+    files: anyOf('main', PURE),
+    only: `${anyOf('main', PURE)}|main/lib/hash|shared|zod`,
+  },
   {
     why: 'Paxos knows nothing of the application, and neither do its tests',
     files: 'main/paxos',
-    only: 'main/(paxos|hash)|shared/(ballot|clocks|invariant)|zod|vitest|fast-check|node:fs',
+    only: 'main/(paxos|lib/hash)|shared/(ballot|clocks|invariant)|zod|vitest|fast-check|node:fs',
     testsToo: true,
   },
-  { why: 'the example knows nothing of the shop', files: 'main/example', only: 'main/(example|paxos|storage/(files|line))|zod|node:.*' },
-  { why: 'the engine uses the interfaces of its two halves', files: 'main/engine', never: 'main/(paxos|tickets)/.+' },
-  { why: 'what reaches these folders is already parsed', files: 'main/(tickets|engine)', never: 'zod' },
+  { why: 'the example knows nothing of the shop', files: 'main/example', only: 'main/(example|paxos|io/storage/(files|line))|zod|node:.*' },
+  { why: 'the engine uses the interfaces of its two halves', files: 'main/core/engine', never: 'main/(paxos|core/tickets)/.+' },
+  { why: 'what reaches these folders is already parsed', files: 'main/core/(tickets|engine)', never: 'zod' },
   {
     why: "this folder knows the log's formats, but not how entries are chosen",
-    files: 'main/(tickets|storage|printing|site|client)',
+    files: 'main/core/tickets|main/io/(storage|printing|site|client)',
     never: 'main/paxos',
   },
-  { why: 'this folder does not apply the log', files: 'main/(storage|printing|site|client)', never: 'main/(tickets|engine)' },
+  { why: 'this folder does not apply the log', files: 'main/io/(storage|printing|site|client)', never: 'main/core/(tickets|engine)' },
   {
-    why: 'no single file has the whole log after a power cut: use main/handIn/dataFolder.ts',
-    files: 'main/(?!storage/|handIn/dataFolder\\.ts).*',
-    never: 'main/storage/(archive|journal|snapshots)',
+    why: 'no single file has the whole log after a power cut: use main/office/handIn/dataFolder.ts',
+    files: 'main/(?!io/storage/|office/handIn/dataFolder\\.ts).*',
+    never: 'main/io/storage/(archive|journal|snapshots)',
   },
 
   ...keepOrder('shared', SHARED),
@@ -106,7 +110,7 @@ const RULES: readonly Rule[] = [
   { why: 'the page and its bridge do no I/O', files: 'renderer|preload', never: 'node:.*|socket\\.io.*|nedb-promises|@seald-io' },
   { why: 'the page knows nothing of main but the types of its routes', files: 'renderer/(?!api/call\\.ts).*|preload', never: 'main' },
 
-  { why: 'the benchmarks run on plain Node', files: 'e2e/bench', never: 'electron|main/window' },
+  { why: 'the benchmarks run on plain Node', files: 'e2e/bench', never: 'electron|main/app/window' },
 ];
 
 const matches = (pattern: string, name: string) => new RegExp(`^(${pattern})(/|$)`).test(name);
@@ -169,20 +173,20 @@ it('of any two folders of main, the lower one may not import the higher one, in 
 
 it.each([
   ...PURE.flatMap((folder) =>
-    ['node:fs', 'net', 'electron', path.posix.relative(`main/${folder}`, 'main/timeout')].map((name) => [`main/${folder}/a.ts`, name]),
+    ['node:fs', 'net', 'electron', path.posix.relative(`main/${folder}`, 'main/lib/timeout')].map((name) => [`main/${folder}/a.ts`, name]),
   ),
-  ['main/a.ts', './paxos'],
-  ['main/a.ts', 'child_process'],
-  ['main/window/a.ts', 'node:child_process'],
-  ['main/kiosk/a.ts', 'electron/main'],
-  ['main/kiosk/a.ts', '../../e2e/harness/site'],
+  ['main/lib/a.ts', '../paxos'],
+  ['main/lib/a.ts', 'child_process'],
+  ['main/app/window/a.ts', 'node:child_process'],
+  ['main/app/kiosk/a.ts', 'electron/main'],
+  ['main/app/kiosk/a.ts', '../../../e2e/harness/site'],
   ['main/paxos/a.test.ts', '../../shared/commands'],
-  ['main/engine/a.ts', '../paxos/acceptor'],
-  ['main/engine/a.ts', 'zod'],
-  ['main/engine/a.ts', './testing/a'],
-  ['main/tickets/commands/a.ts', '../../paxos'],
-  ['main/storage/a.ts', '../engine'],
-  ['main/operator/a.ts', '../storage/archive'],
+  ['main/core/engine/a.ts', '../../paxos/acceptor'],
+  ['main/core/engine/a.ts', 'zod'],
+  ['main/core/engine/a.ts', './testing/a'],
+  ['main/core/tickets/commands/a.ts', '../../../paxos'],
+  ['main/io/storage/a.ts', '../../core/engine'],
+  ['main/office/operator/a.ts', '../../io/storage/archive'],
   ['shared/a.ts', 'node:fs'],
   ['shared/domain/a.ts', '../commands'],
   ['shared/commands/a.ts', '../calendar/read'],
@@ -190,9 +194,9 @@ it.each([
   ['renderer/features/a.ts', '../sell/cart'],
   ['renderer/kiosks/flows/a.tsx', '../../sell/cart'],
   ['renderer/sell/a.ts', '../frame/App'],
-  ['renderer/sell/a.ts', '../../main/hash'],
+  ['renderer/sell/a.ts', '../../main/lib/hash'],
   ['preload/a.ts', 'node:fs'],
-  ['e2e/bench/a.ts', '../../main/window/pages'],
+  ['e2e/bench/a.ts', '../../main/app/window/pages'],
 ])('%s may not import %s', (file, specifier) => {
   expect(findViolations(file, `import { a } from '${specifier}';`)).toHaveLength(1);
 });

@@ -27,7 +27,7 @@ try {
   process.chdir(work);
   execFileSync('dpkg-deb', ['--raw-extract', current, 'deb']);
   extractAll(archive, 'app');
-  edit('main/version.ts', /(?<=APP_VERSION = ')[^']+/, () => VERSION);
+  edit('main/lib/version.ts', /(?<=APP_VERSION = ')[^']+/, () => VERSION);
   edit('shared/constants.ts', /(?<=COMMANDS_VERSION = )\d+/, (old) => String(Number(old) + 1));
   edit('app/package.json', /(?<="version": ")[^"-]+/, () => VERSION);
   edit('deb/DEBIAN/control', /(?<=^Version: )[^-]+/m, () => VERSION);

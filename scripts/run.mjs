@@ -24,7 +24,7 @@ function runWithWindow({ id, siteFile, paths }) {
   // A restarted kiosk of the demo site gets its old window position beside the others.
   const tileArgs = path.dirname(siteFile) === demoFolder() ? [`--window-tile=${id}`] : [];
   // Electron can't read a terminal on Windows, so the prompt runs here, and the kiosk's output passes through it.
-  /** @type {typeof import('../main/cli/prompt')} */
+  /** @type {typeof import('../main/app/cli/prompt')} */
   const { print, printError, runKioskPrompt } = createRequire(import.meta.url)(builtProgramPath('prompt'));
   const child = spawn(command, [...tileArgs, ...electronArgs, ...args], {
     stdio: ['ignore', 'pipe', 'pipe'],

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { withTimeout } from '../../main/timeout';
+import { withTimeout } from '../../main/lib/timeout';
 import { startDisplay, windowEnvironment } from '../../scripts/start/display.mjs';
 import { sandboxArguments } from '../../scripts/start/sandbox.mjs';
 import { Program } from './processes';

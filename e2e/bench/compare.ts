@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { SettingsFile } from '../../main/routes/settings';
+import { SettingsFile } from '../../main/app/routes/settings';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import type { Placement } from '../harness/hosts';
 import { SlowNetwork } from '../harness/slowNetwork';

@@ -4,9 +4,9 @@ import type { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import tls from 'node:tls';
-import { unwrap } from '../../main/cli/command';
-import { tlsOptions } from '../../main/mesh/tls';
-import { readKeys } from '../../main/site/keyFiles';
+import { unwrap } from '../../main/app/cli/command';
+import { tlsOptions } from '../../main/io/mesh/tls';
+import { readKeys } from '../../main/io/site/keyFiles';
 import {
   COSTLY_CERTIFICATES,
   type ConnectionFlood,

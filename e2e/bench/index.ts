@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { FAILURE_STATUS, runProgram, UsageError } from '../../main/cli/command';
+import { FAILURE_STATUS, runProgram, UsageError } from '../../main/app/cli/command';
 import { ROOT } from './app';
 import { measureEvening, measureFailover, measureLatency, measureNetwork } from './compare';
 import { checkDurability } from './durability';

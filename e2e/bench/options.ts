@@ -1,7 +1,7 @@
 import os from 'node:os';
 import { Argument } from 'commander';
-import { createProgram } from '../../main/cli/command';
-import { createIntegerParser, parsePath } from '../../main/cli/options';
+import { createProgram } from '../../main/app/cli/command';
+import { createIntegerParser, parsePath } from '../../main/app/cli/options';
 
 export interface Options {
   readonly bench: string;

@@ -1,7 +1,7 @@
 import { EventEmitter, once } from 'node:events';
 import type { Readable, Writable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { withTimeout } from '../../main/timeout';
+import { withTimeout } from '../../main/lib/timeout';
 import type { Arguments, Result, RouteName } from '../../renderer/api/call';
 import type { App, LaunchOptions } from './app';
 import type { Site } from './site';

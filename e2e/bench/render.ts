@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { SettingsFile } from '../../main/routes/settings';
-import { FOLLOW_UP_VIEW_MS, VIEW_INTERVAL_MS } from '../../main/status/viewFeed';
+import { SettingsFile } from '../../main/app/routes/settings';
+import { FOLLOW_UP_VIEW_MS, VIEW_INTERVAL_MS } from '../../main/service/status/viewFeed';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import type { Options } from './options';
 import { Page, PRICE_SELECTOR } from './page';

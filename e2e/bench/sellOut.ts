@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { unwrap } from '../../main/cli/command';
-import { readSaleSecret } from '../../main/kiosk/testing/codes';
-import { readKeys } from '../../main/site/keyFiles';
-import { signTicketCode } from '../../main/site/ticketCode';
+import { unwrap } from '../../main/app/cli/command';
+import { readSaleSecret } from '../../main/app/kiosk/testing/codes';
+import { readKeys } from '../../main/io/site/keyFiles';
+import { signTicketCode } from '../../main/io/site/ticketCode';
 import { isFinal, type Response, type ShowResponse } from '../../shared/api/responses';
 import type { AttendanceResponse } from '../../shared/commands/attendance';
 import type { BuyResponse } from '../../shared/commands/buy';

@@ -1,6 +1,6 @@
 /** Generated evenings of card sales on real kiosks. To repeat one: SEED=7 npx vitest run e2e/cards */
 import { expect, it } from 'vitest';
-import { bundleWorker, type SourcePatch } from '../../main/kiosk/testing/bundle';
+import { bundleWorker, type SourcePatch } from '../../main/app/kiosk/testing/bundle';
 import { Random } from '../../main/simulator/random';
 import { byDepth } from '../../shared/testing/depth';
 import { tempPath } from '../../shared/testing/folder';
@@ -38,14 +38,14 @@ it.for(SEEDS)(
   },
 );
 
-const CARDS = 'main/outbox/cardSales.ts';
-const OUTBOX = 'main/outbox/outbox.ts';
-const CARD_SALE = 'main/outbox/cardRules.ts';
+const CARDS = 'main/service/outbox/cardSales.ts';
+const OUTBOX = 'main/service/outbox/outbox.ts';
+const CARD_SALE = 'main/service/outbox/cardRules.ts';
 const RED_VARIANTS: readonly [string, SourcePatch, Pick<Customer, 'ending' | 'faults'> & Partial<Customer>, RegExp][] = [
   ['prints before the answer', [CARDS, 'this.isUnpaid(sale)', 'false'], { ending: 'approved', faults: {} }, /can be printed/],
   [
     'does not let a cancellation wait for the report',
-    ['main/requests/sales/soldTickets.ts', 'return mustWait ?', 'return false ?'],
+    ['main/service/requests/sales/soldTickets.ts', 'return mustWait ?', 'return false ?'],
     { ending: 'cancel', faults: { 'during the sale': ['outage'] } },
     /cancellation was refused/,
   ],
@@ -73,7 +73,7 @@ const RED_VARIANTS: readonly [string, SourcePatch, Pick<Customer, 'ending' | 'fa
   ],
   [
     'does not print without a vote while cut off',
-    ['main/engine/offline/offlineHandler.ts', "? 'copies' : null", '? null : null'],
+    ['main/core/engine/offline/offlineHandler.ts', "? 'copies' : null", '? null : null'],
     { setting: 'without a vote', ending: 'approved', faults: { 'at the question': ['outage'] } },
     /not printed while cut off/,
   ],

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
 import { type BirpcReturn, createBirpc } from 'birpc';
-import type { KioskThread, MainThread } from '../../main/window/worker';
+import type { KioskThread, MainThread } from '../../main/app/window/worker';
 import type { Arguments, Result, RouteName } from '../../renderer/api/call';
 import { AppError } from '../../shared/i18n/messages';
 import { programEnvironment } from '../harness/process';

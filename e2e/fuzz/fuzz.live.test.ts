@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { messageSchema } from '../../main/log/messages';
+import { messageSchema } from '../../main/core/formats/messages';
 import { Random } from '../../main/simulator/random';
 import { removeAfterTest } from '../harness/liveSite';
 import { randomMalformed, SAMPLES } from './messages';

@@ -1,5 +1,5 @@
-import { createProgram, FAILURE_STATUS, runProgram } from '../../main/cli/command';
-import { createIntegerParser } from '../../main/cli/options';
+import { createProgram, FAILURE_STATUS, runProgram } from '../../main/app/cli/command';
+import { createIntegerParser } from '../../main/app/cli/options';
 import { type FuzzResult, findStalls, fuzz, type Latencies, openSite } from './run';
 
 const DEFAULT_COUNT = 1_000_000;

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import http from 'node:http';
 import tls from 'node:tls';
-import { type LinkKeys, tlsOptions } from '../../main/mesh/tls';
+import { type LinkKeys, tlsOptions } from '../../main/io/mesh/tls';
 import { encodeFrame, FrameReader } from './frames';
 
 export interface LinkOptions {

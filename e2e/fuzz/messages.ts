@@ -1,4 +1,4 @@
-import { type Message, messageSchema } from '../../main/log/messages';
+import { type Message, messageSchema } from '../../main/core/formats/messages';
 import type { Random } from '../../main/simulator/random';
 import type { Command } from '../../shared/commands';
 import { GOOD_REPORT } from '../../shared/testing/kioskReport';

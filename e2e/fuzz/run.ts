@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Hello } from '../../main/log/messages';
-import { joinSite } from '../../main/pairing/joiner';
-import { Stranger } from '../../main/pairing/testing/stranger';
+import type { Hello } from '../../main/core/formats/messages';
+import { readKeys } from '../../main/io/site/keyFiles';
+import { joinSite } from '../../main/office/pairing/joiner';
+import { Stranger } from '../../main/office/pairing/testing/stranger';
 import { Random } from '../../main/simulator/random';
-import { readKeys } from '../../main/site/keyFiles';
 import type { Response } from '../../shared/api/responses';
 import type { InviteResponse } from '../../shared/commands/invite';
 import { PROTOCOL_VERSION } from '../../shared/constants';

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { type Browser, chromium, type LaunchOptions, type Page, test } from '@playwright/test';
-import { ASSISTANT_URL, CONTENT_SECURITY_POLICY, PAGE_URL, resolvePageFile } from '../../main/window/pages';
+import { ASSISTANT_URL, CONTENT_SECURITY_POLICY, PAGE_URL, resolvePageFile } from '../../main/app/window/pages';
 import type { Bridge } from '../../shared/api/ipc';
 
 const RENDERER_FOLDER = path.resolve(import.meta.dirname, '../../out/renderer');

@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { test as base, expect as baseExpect, type ElectronApplication, type Page, type TestInfo } from '@playwright/test';
-import { cupsSkipReason, TestCupsServer } from '../../main/printing/testing/cups';
+import { cupsSkipReason, TestCupsServer } from '../../main/io/printing/testing/cups';
 import { isRunning, killProcess, wasKilled } from '../../scripts/setup/processes.mjs';
 import { writeSeasonFile } from '../../scripts/start/season.mjs';
 import { resolveTestPage } from './chromium';

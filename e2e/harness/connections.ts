@@ -1,4 +1,4 @@
-import type { Connection } from '../../main/client/connection';
+import type { Connection } from '../../main/io/client/connection';
 import type { Request } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';
 import type { Site } from './site';

@@ -1,7 +1,7 @@
 import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { highWaterMarkFolder } from '../../main/site/folders';
-import { scan } from '../../main/storage/line';
+import { highWaterMarkFolder } from '../../main/io/site/folders';
+import { scan } from '../../main/io/storage/line';
 import { type Ballot, compareBallots, ZERO_BALLOT } from '../../shared/ballot';
 import { DISK_SCRIPTS, type DiskFailure, POWER_CUT_SCRIPT } from './disks';
 import { LiveSite } from './liveSite';

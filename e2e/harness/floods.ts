@@ -4,11 +4,11 @@ import net from 'node:net';
 import { Duplex } from 'node:stream';
 import tls from 'node:tls';
 import * as x509 from '@peculiar/x509';
-import { LOG_ID_LENGTH } from '../../main/log/messages';
-import { encodeAnnouncement, QUERY } from '../../main/mesh/mdnsPackets';
-import { LINK_PROTOCOL, type LinkKeys, PAIRING_PROTOCOL, tlsOptions } from '../../main/mesh/tls';
-import { createCertificate } from '../../main/site/certificate';
-import { generateKeys } from '../../main/site/keys';
+import { LOG_ID_LENGTH } from '../../main/core/formats/messages';
+import { encodeAnnouncement, QUERY } from '../../main/io/mesh/mdnsPackets';
+import { LINK_PROTOCOL, type LinkKeys, PAIRING_PROTOCOL, tlsOptions } from '../../main/io/mesh/tls';
+import { createCertificate } from '../../main/io/site/certificate';
+import { generateKeys } from '../../main/io/site/keys';
 import { encodeFrame } from '../fuzz/frames';
 
 /** What a machine without a key of the site can send to a kiosk's ports, for the tests and the bench. */

@@ -1,10 +1,10 @@
 import path from 'node:path';
-import type { AppliedEntry } from '../../main/log/appliedEntry';
-import type { Bootstrap, Value } from '../../main/log/values';
-import { highWaterMarkFolder } from '../../main/site/folders';
-import { loadSite } from '../../main/site/load';
-import { Store } from '../../main/storage';
-import { Tickets } from '../../main/tickets';
+import type { AppliedEntry } from '../../main/core/formats/appliedEntry';
+import type { Bootstrap, Value } from '../../main/core/formats/values';
+import { Tickets } from '../../main/core/tickets';
+import { highWaterMarkFolder } from '../../main/io/site/folders';
+import { loadSite } from '../../main/io/site/load';
+import { Store } from '../../main/io/storage';
 import type { KioskId } from '../../shared/ballot';
 import { COMMANDS_VERSION } from '../../shared/constants';
 import { listPinnedEnrolments, pickVenueSettings } from '../../shared/domain/site';

@@ -1,9 +1,9 @@
 import { writeFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
-import { TEST_CODE } from '../../main/printing/singlePages';
-import { drawPiece, findRoll, type Piece, type ReceiptPrinter, readCodes } from '../../main/printing/testing/receiptPrinter';
-import { Keyring } from '../../main/site/keyring';
-import { verifyCode } from '../../main/site/ticketCode';
+import { TEST_CODE } from '../../main/io/printing/singlePages';
+import { drawPiece, findRoll, type Piece, type ReceiptPrinter, readCodes } from '../../main/io/printing/testing/receiptPrinter';
+import { Keyring } from '../../main/io/site/keyring';
+import { verifyCode } from '../../main/io/site/ticketCode';
 import { BITMAP_WIDTH_MAX } from '../../shared/domain/paper';
 import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
 import { goToScreen } from './clerk';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { listTickets } from '../../main/core/tickets/testing/model';
 import type { Random } from '../../main/simulator/random';
-import { listTickets } from '../../main/tickets/testing/model';
 import type { KioskId } from '../../shared/ballot';
 import type { BuyItem, BuyResponse } from '../../shared/commands/buy';
 import { type Attempt, type CommandCall, isSettled } from './history';

@@ -1,6 +1,6 @@
 import { appendFileSync } from 'node:fs';
 import path from 'node:path';
-import { withTimeout } from '../../main/timeout';
+import { withTimeout } from '../../main/lib/timeout';
 import type { KioskId } from '../../shared/ballot';
 import type { FakeClock } from '../harness/clock';
 import { READY_PATTERN, type TestProcess } from '../harness/process';

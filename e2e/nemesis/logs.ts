@@ -1,4 +1,4 @@
-import { canonicalJson } from '../../main/hash';
+import { canonicalJson } from '../../main/lib/hash';
 import { ALPHA } from '../../main/paxos';
 import type * as api from '../../shared/api/log';
 import type { KioskId, Slot } from '../../shared/ballot';

@@ -1,5 +1,5 @@
+import { type ExpectedResult, Model, matches, type Position } from '../../main/core/tickets/testing/model';
 import { Violation } from '../../main/simulator/violation';
-import { type ExpectedResult, Model, matches, type Position } from '../../main/tickets/testing/model';
 import { toCommandView, toLoggedCommand } from '../../shared/api/log';
 import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';

@@ -1,4 +1,4 @@
-import { type ExpectedResult, fingerprint, listTickets, matches, type Position } from '../../main/tickets/testing/model';
+import { type ExpectedResult, fingerprint, listTickets, matches, type Position } from '../../main/core/tickets/testing/model';
 import type { RequestId } from '../../shared/domain/ids';
 import type { SoldItem } from '../../shared/domain/sales';
 import type { Findings } from './findings';

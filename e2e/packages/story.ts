@@ -1,9 +1,9 @@
 import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { type Page, test } from '@playwright/test';
-import { BACKUP_EXTENSION, BACKUPS_FOLDER } from '../../main/operator/backupFile';
-import type { TestCupsServer } from '../../main/printing/testing/cups';
-import { PROFILES, ReceiptPrinter, readCodes } from '../../main/printing/testing/receiptPrinter';
+import type { TestCupsServer } from '../../main/io/printing/testing/cups';
+import { PROFILES, ReceiptPrinter, readCodes } from '../../main/io/printing/testing/receiptPrinter';
+import { BACKUP_EXTENSION, BACKUPS_FOLDER } from '../../main/office/operator/backupFile';
 import type { ClerkRequest } from '../../shared/commands/clerk';
 import { expect } from '../harness/cluster';
 import { call } from '../helpers/api';

@@ -3,7 +3,7 @@ import { mkdtemp, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { chromium, expect, type Page, test } from '@playwright/test';
-import { PAGE_URL } from '../../main/window/pages';
+import { PAGE_URL } from '../../main/app/window/pages';
 import { type Command, execOutput, TestProcess } from '../harness/process';
 import { removeFolder, Site } from '../harness/site';
 import { print, resultPanel, sell } from '../helpers/clerk';

@@ -1,6 +1,6 @@
 import { type Page, test } from '@playwright/test';
-import type { TestCupsServer } from '../../main/printing/testing/cups';
-import { APP_VERSION } from '../../main/version';
+import type { TestCupsServer } from '../../main/io/printing/testing/cups';
+import { APP_VERSION } from '../../main/lib/version';
 import { expect } from '../harness/cluster';
 import { call } from '../helpers/api';
 import { goToScreen, putInCart, resultPanel } from '../helpers/clerk';

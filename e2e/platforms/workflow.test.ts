@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { APP_VERSION } from '../../main/version';
+import { APP_VERSION } from '../../main/lib/version';
 import { ROOT } from '../../scripts/setup/paths.mjs';
 import { ACTIONLINT, findTool } from '../../scripts/setup/tools.mjs';
 import { tempPath } from '../../shared/testing/folder';

@@ -1,7 +1,7 @@
 import { mkdtempSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { FAILURE_STATUS, print, printError } from '../../main/cli/command';
+import { FAILURE_STATUS, print, printError } from '../../main/app/cli/command';
 import { runPrompt } from './prompt';
 import { Story } from './story';
 

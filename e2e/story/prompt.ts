@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline';
-import { print } from '../../main/cli/command';
-import type { Client } from '../../main/client/client';
+import { print } from '../../main/app/cli/command';
+import type { Client } from '../../main/io/client/client';
 import { KIOSKS, type Story } from './story';
 
 const INTRODUCTION = `

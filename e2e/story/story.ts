@@ -1,8 +1,8 @@
 import { PassThrough, type Writable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { CommandError, print } from '../../main/cli/command';
-import { Client } from '../../main/client/client';
-import { isKioskRunning } from '../../main/client/connection';
+import { CommandError, print } from '../../main/app/cli/command';
+import { Client } from '../../main/io/client/client';
+import { isKioskRunning } from '../../main/io/client/connection';
 import type { ShowResponse } from '../../shared/api/responses';
 import type { StatusResponse } from '../../shared/commands/status';
 import { Site } from '../harness/site';

@@ -1,9 +1,9 @@
 /** What customers do between the steps of a walk. A kiosk may refuse any of it. What it grants is recorded. */
 import { expect } from 'vitest';
-import { unwrap } from '../../main/cli/command';
+import { unwrap } from '../../main/app/cli/command';
+import { readSiteFiles } from '../../main/io/site/siteFiles';
+import { signTicketCode } from '../../main/io/site/ticketCode';
 import type { Random } from '../../main/simulator/random';
-import { readSiteFiles } from '../../main/site/siteFiles';
-import { signTicketCode } from '../../main/site/ticketCode';
 import { findLine, type Receipt, readLines, type Sale } from './receipts';
 import { demand, EVENT, type Kiosk, type Venue } from './venue';
 

@@ -1,9 +1,9 @@
 /** What customers were told, and which tickets they hold. A walk's end is judged by this record, and not by what any log says. */
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { ARCHIVE_FOLDER } from '../../main/storage/archive';
-import { nullIfMissing } from '../../main/storage/files';
-import { LEDGER_FILE } from '../../main/storage/ledgerFile';
+import { ARCHIVE_FOLDER } from '../../main/io/storage/archive';
+import { nullIfMissing } from '../../main/io/storage/files';
+import { LEDGER_FILE } from '../../main/io/storage/ledgerFile';
 
 interface Request {
   readonly requestId: string;

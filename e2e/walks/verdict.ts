@@ -1,10 +1,10 @@
 /** Checks the end of a walk against what customers were told. */
 import { expect } from 'vitest';
-import { unwrap } from '../../main/cli/command';
-import type { AuditResult } from '../../main/operator/audit';
-import { HistoryVerifier } from '../../main/operator/historyVerifier';
-import { openSource } from '../../main/operator/source';
-import { SalesTotals } from '../../main/reports/salesTotals';
+import { unwrap } from '../../main/app/cli/command';
+import type { AuditResult } from '../../main/office/operator/audit';
+import { HistoryVerifier } from '../../main/office/operator/historyVerifier';
+import { openSource } from '../../main/office/operator/source';
+import { SalesTotals } from '../../main/office/reports/salesTotals';
 import type { Request } from '../../shared/api/requests';
 import { isFinal, type Response, type ShowResponse } from '../../shared/api/responses';
 import type { BuyResponse } from '../../shared/commands/buy';

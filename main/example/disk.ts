@@ -2,10 +2,10 @@
 import { randomBytes } from 'node:crypto';
 import { constants, open, readFile } from 'node:fs/promises';
 import path from 'node:path';
+import { exists, fileSize, makeFolder, writeDurably } from '../io/storage/files';
+import { encodeLines, escapeNonAscii, scan } from '../io/storage/line';
 import type { Member } from '../paxos';
 import type { Io, Stored } from '../paxos/example/counter';
-import { exists, fileSize, makeFolder, writeDurably } from '../storage/files';
-import { encodeLines, escapeNonAscii, scan } from '../storage/line';
 import { fromJson, toJson } from './json';
 
 type Disk = Pick<Io, 'appendToJournal' | 'replaceJournal' | 'replaceSnapshot'>;

@@ -1,6 +1,6 @@
 import type { Ballot, NodeId } from '../../shared/ballot';
 import { invariant } from '../../shared/invariant';
-import { canonicalJson } from '../hash';
+import { canonicalJson } from '../lib/hash';
 import { isSameIdentity } from './configurations';
 import type { Core } from './core';
 import { areBootstrapFieldsValid, memberSchema } from './misuse';

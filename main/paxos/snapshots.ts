@@ -1,5 +1,5 @@
 import type { NodeId, Slot } from '../../shared/ballot';
-import { sha256 } from '../hash';
+import { sha256 } from '../lib/hash';
 import { ChunkSizer } from './chunkSizer';
 import type { Core } from './core';
 import type { Neighbour } from './failureDetector';

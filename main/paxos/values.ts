@@ -1,7 +1,7 @@
 /** The values in the log. */
 import type { z } from 'zod';
 import type { Ballot, Incarnation, NodeId, Slot } from '../../shared/ballot';
-import { canonicalJson } from '../hash';
+import { canonicalJson } from '../lib/hash';
 
 /**
  * The types that an application gives to a replica. The application extends this interface and passes the result as the type parameter of

@@ -4,9 +4,9 @@ import type { Command } from '../../shared/commands';
 import { PERMISSIONS } from '../../shared/constants';
 import { GOOD_REPORT } from '../../shared/testing/kioskReport';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
-import type { EpochList } from '../log/epochs';
-import type { Message } from '../log/messages';
-import type { Value } from '../log/values';
+import type { EpochList } from '../core/formats/epochs';
+import type { Message } from '../core/formats/messages';
+import type { Value } from '../core/formats/values';
 import type { Identity, PeerStatus } from '../paxos';
 
 /** Every command that the attacker makes has a request id with this prefix, followed by the kiosk that the command names. */

@@ -6,7 +6,7 @@
  * 3. The status says which of these is true, and names the sick kiosks.
  */
 import type { KioskId } from '../../shared/ballot';
-import type { CommandBody } from '../engine';
+import type { CommandBody } from '../core/engine';
 import { IDLE_AFTER_MS, isMember } from '../paxos';
 import { endGrayFaults, fillLog, GRAY_FAULTS, type GrayFault, type GrayFaultName } from './grayFaults';
 import { checkIdle } from './idle';

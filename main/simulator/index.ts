@@ -1,5 +1,5 @@
-import { createProgram, runProgram, UsageError } from '../cli/command';
-import { createIntegerParser } from '../cli/options';
+import { createProgram, runProgram, UsageError } from '../app/cli/command';
+import { createIntegerParser } from '../app/cli/options';
 import { CELLS, describeCell, pickCell, runGray } from './gray';
 import { runRandomSimulation } from './run';
 import { shrink } from './shrink';

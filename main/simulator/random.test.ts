@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { byDepth, DEPTH } from '../../shared/testing/depth';
 import { slowIt } from '../../shared/testing/slow';
-import { messageSchema } from '../log/messages';
+import { messageSchema } from '../core/formats/messages';
 import { BranchCoverage } from './coverage';
 import type { CrashPoint } from './kiosk';
 import { Random } from './random';

@@ -1,6 +1,6 @@
 import { compareBallots } from '../../shared/ballot';
-import { canonicalJson } from '../hash';
-import { commandsIn } from '../log/values';
+import { commandsIn } from '../core/formats/values';
+import { canonicalJson } from '../lib/hash';
 import { isSameIdentity } from '../paxos';
 import type { ChosenEntry } from './checker';
 import type { Faults } from './faults';

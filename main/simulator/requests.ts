@@ -1,7 +1,7 @@
-import type { CommandBody } from '../engine';
-import { deriveSecret } from '../tickets/commands/replace';
-import { PIN } from '../tickets/fixtures';
-import { drawListCommand } from '../tickets/testing/lists';
+import type { CommandBody } from '../core/engine';
+import { deriveSecret } from '../core/tickets/commands/replace';
+import { PIN } from '../core/tickets/fixtures';
+import { drawListCommand } from '../core/tickets/testing/lists';
 import { EPOCH_MS } from './kiosk';
 import type { Random } from './random';
 import type { ClientRequest, Site } from './site';

@@ -1,6 +1,6 @@
 import { MAX_RESERVE_PER_EVENT, MAX_TICKETS_PER_BUY } from '../../shared/constants';
-import { commandsIn } from '../log/values';
-import { Ledger, listEventNumbers } from '../tickets';
+import { commandsIn } from '../core/formats/values';
+import { Ledger, listEventNumbers } from '../core/tickets';
 import { checkIdle } from './idle';
 import type { Random } from './random';
 import { drawManual } from './requests';

@@ -1,6 +1,6 @@
 import type { KioskId } from '../../shared/ballot';
 import { listKiosksIn } from '../../shared/domain/keys';
-import { MEMBERS_MAX } from '../log/values';
+import { MEMBERS_MAX } from '../core/formats/values';
 import type { Faults } from './faults';
 import { checkIdle } from './idle';
 import type { Random } from './random';

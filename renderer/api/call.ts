@@ -1,6 +1,6 @@
-import type { KioskRoutes } from '../../main/routes/routes';
-import type { AssistantRoutes } from '../../main/window/setup/assistantRoutes';
-import type { FailureRoutes } from '../../main/window/setup/failureRoutes';
+import type { KioskRoutes } from '../../main/app/routes/routes';
+import type { AssistantRoutes } from '../../main/app/window/setup/assistantRoutes';
+import type { FailureRoutes } from '../../main/app/window/setup/failureRoutes';
 import type { Bridge, RouteArgument, RouteResult } from '../../shared/api/ipc';
 import type { PageRequest } from '../../shared/api/requests';
 import type { Refusal, Success } from '../../shared/api/responses';

@@ -2,9 +2,9 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Tickets } from '../../main/tickets';
-import { applyOne, bootstrapSite, event, type PartialCommand, PIN } from '../../main/tickets/fixtures';
-import { fakeList } from '../../main/tickets/testing/lists';
+import type { Tickets } from '../../main/core/tickets';
+import { applyOne, bootstrapSite, event, type PartialCommand, PIN } from '../../main/core/tickets/fixtures';
+import { fakeList } from '../../main/core/tickets/testing/lists';
 import { requestSchema } from '../../shared/api/requests';
 import { PERMISSIONS } from '../../shared/constants';
 import { byDepth } from '../../shared/testing/depth';

@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
-import type { KioskThread, MainThread } from '../../main/window/worker';
+import type { KioskThread, MainThread } from '../../main/app/window/worker';
 import { assignFreePorts } from '../../scripts/ports.mjs';
 import type { Bridge } from '../../shared/api/ipc';
 

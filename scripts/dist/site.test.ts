@@ -2,8 +2,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { cli } from '../../main/cli/testing/run';
-import { loadPackagedTemplate } from '../../main/site/template';
+import { cli } from '../../main/app/cli/testing/run';
+import { loadPackagedTemplate } from '../../main/io/site/template';
 import { formatRevision, prepareSite } from './site.mjs';
 
 const root = mkdtempSync(path.join(os.tmpdir(), 'qk-dist-'));

@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util';
 import { errorMessage, log } from './report.mjs';
 
 /**
- * Reads a script's arguments. It ends the process for `--help` and for wrong arguments. Scripts can't use commander as main/cli does,
+ * Reads a script's arguments. It ends the process for `--help` and for wrong arguments. Scripts can't use commander as main/app/cli does,
  * because they run before node_modules exists.
  * @template {import('node:util').ParseArgsConfig} T
  * @param {string} command what the user typed, for example `npm run demo`

@@ -27,7 +27,7 @@ const LONGEST_EVENT_MS = 25 * 60 * 60 * 1_000;
 /** As in shared/constants.ts. */
 const DATA_FORMAT = 18;
 
-/** Returns the folder with the data of this user's sites, as in main/site/folders.ts. */
+/** Returns the folder with the data of this user's sites, as in main/io/site/folders.ts. */
 export function appHomeFolder() {
   const { QUORUM_HOME, APPDATA, XDG_DATA_HOME } = process.env;
   if (QUORUM_HOME) return resolveFromInitCwd(QUORUM_HOME);
@@ -71,12 +71,12 @@ function makeDemoSiteIn(folder) {
   return site;
 }
 
-/** Switches slow motion off. The switch is a file, as in main/driver/slowMotion.ts. */
+/** Switches slow motion off. The switch is a file, as in main/io/driver/slowMotion.ts. */
 export function endSlowMotion() {
   rmSync(path.join(demoFolder(), 'slow-motion'), { force: true });
 }
 
-/** Takes back the ticks of the guide. They are files, as in main/routes/guide.ts. */
+/** Takes back the ticks of the guide. They are files, as in main/app/routes/guide.ts. */
 export function resetGuide() {
   for (const name of readdirSync(demoFolder())) if (name.startsWith('guide-run-')) rmSync(path.join(demoFolder(), name), { force: true });
 }

@@ -14,7 +14,7 @@ import {
 
 export const CODE_DIGEST_LENGTH = 22;
 
-/** The digest of each ticket's code as this kiosk prints it, in the order of the tickets; see `main/tickets/codeDigests.ts`. */
+/** The digest of each ticket's code as this kiosk prints it, in the order of the tickets; see `main/core/tickets/codeDigests.ts`. */
 const digestsSchema = z.array(
   z
     .string()

@@ -76,7 +76,7 @@ export const show = {
       all: options.has('all') || undefined,
     };
   },
-  /** Formats only the first line. `ShowText` in main/client adds the rest. */
+  /** Formats only the first line. `ShowText` in main/io/client adds the rest. */
   formatResponse(response: ShowSummary): string {
     const { state, confirmed, ageSeconds = 0 } = response;
     const event = findShownEvent(response);

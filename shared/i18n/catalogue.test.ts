@@ -328,23 +328,23 @@ describe('components', () => {
 describe('main', () => {
   /** The folders whose errors can reach the window. Errors on the command line or at start-up are for the operator, and stay in English. */
   const folders = [
-    'main/tickets',
-    'main/tickets/commands',
-    'main/history',
-    'main/driver',
-    'main/printing',
-    'main/reports',
-    'main/status',
-    'main/requests',
-    'main/requests/(gate|kiosks|reads|sales)',
-    'main/kiosk',
-    'main/routes',
-    'main/window',
-    'main/window/(ipc|print|setup)',
+    'main/core/tickets',
+    'main/core/tickets/commands',
+    'main/io/history',
+    'main/io/driver',
+    'main/io/printing',
+    'main/office/reports',
+    'main/service/status',
+    'main/service/requests',
+    'main/service/requests/(gate|kiosks|reads|sales)',
+    'main/app/kiosk',
+    'main/app/routes',
+    'main/app/window',
+    'main/app/window/(ipc|print|setup)',
   ];
   /** The files whose messages never reach a window, because they are for the operator, a developer or the command-line client. */
   const operatorFilePattern = /^(admit|doubts|index|failStop|kioskMode|links|startAtLogin|metrics|pages|(page|thread)Watchdog)\.ts$/;
-  const files = [...folders.map((folder) => `${folder}/[^/]+`), 'main/site/ticketCode.ts']
+  const files = [...folders.map((folder) => `${folder}/[^/]+`), 'main/io/site/ticketCode.ts']
     .flatMap(listAlternatives)
     .flatMap((pattern) => findSources(new RegExp(`^${pattern}$`)))
     .filter(({ name }) => !operatorFilePattern.test(path.basename(name)));
@@ -371,27 +371,27 @@ describe('main', () => {
       [...source.matchAll(callPattern)].map(([, code]) => `${name.replace('main/', '')}: ${code}`),
     );
     expect(matches.sort()).toEqual([
-      'engine/engine.ts: entry_failed',
-      'engine/requests/door.ts: misunderstood',
-      'operator/backup.ts: backup_failed',
-      'operator/newSite.ts: backup_not_verified',
-      'operator/newSite.ts: restore_failed',
-      'operator/newSite.ts: restore_failed',
-      'operator/openHandIn.ts: backup_not_verified',
-      'operator/openHandIn.ts: backup_not_verified',
-      'printing/cups.ts: spooler_silent',
-      'printing/drivers.ts: page_not_taken',
-      'routes/routes.ts: misunderstood',
-      'routes/routes.ts: misunderstood',
-      'storage/errors.ts: data_impossible',
+      'app/routes/routes.ts: misunderstood',
+      'app/routes/routes.ts: misunderstood',
+      'core/engine/engine.ts: entry_failed',
+      'core/engine/proposals/door.ts: misunderstood',
+      'io/printing/cups.ts: spooler_silent',
+      'io/printing/drivers.ts: page_not_taken',
+      'io/storage/errors.ts: data_impossible',
       // Errors that only prevent a start are for the operator, and are written in English where they occur.
-      'storage/errors.ts: unexpected',
+      'io/storage/errors.ts: unexpected',
+      'office/operator/backup.ts: backup_failed',
+      'office/operator/newSite.ts: backup_not_verified',
+      'office/operator/newSite.ts: restore_failed',
+      'office/operator/newSite.ts: restore_failed',
+      'office/operator/openHandIn.ts: backup_not_verified',
+      'office/operator/openHandIn.ts: backup_not_verified',
     ]);
   });
 
   it('only stops a running kiosk with messages from the list', () => {
     // Only these files may throw plain-text errors. They do so only at start-up, when the kiosk refuses to start or skips damaged data.
-    const matches = findSources(/^main\/storage\/[^/]+$/).filter(({ source }) => /new StorageError\(\s*'\w+',\s*['`]/.test(source));
+    const matches = findSources(/^main\/io\/storage\/[^/]+$/).filter(({ source }) => /new StorageError\(\s*'\w+',\s*['`]/.test(source));
     expect(matches.map(({ name }) => path.basename(name))).toEqual([
       'highWaterMark.ts',
       'journal.ts',

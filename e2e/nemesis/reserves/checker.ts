@@ -1,4 +1,4 @@
-import { type Model, type ModelSale, matches } from '../../../main/tickets/testing/model';
+import { type Model, type ModelSale, matches } from '../../../main/core/tickets/testing/model';
 import type { KioskId } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
 import type { EventSpec } from '../../../shared/domain/site';

@@ -1,4 +1,4 @@
-import { encodeTicket, readSaleSecret } from '../../../main/kiosk/testing/codes';
+import { encodeTicket, readSaleSecret } from '../../../main/app/kiosk/testing/codes';
 import type { KioskId } from '../../../shared/ballot';
 import { formatId } from '../../../shared/i18n/ticketText';
 import type { BuyAttempt } from '../history';

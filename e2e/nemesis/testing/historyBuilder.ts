@@ -1,8 +1,8 @@
-import { toLogEntryView } from '../../../main/history/logEntryView';
-import type { Value } from '../../../main/log/values';
+import type { Value } from '../../../main/core/formats/values';
+import { Tickets } from '../../../main/core/tickets';
+import { batch, bootstrap, change, event } from '../../../main/core/tickets/fixtures';
+import { toLogEntryView } from '../../../main/io/history/logEntryView';
 import { ALPHA } from '../../../main/paxos';
-import { Tickets } from '../../../main/tickets';
-import { batch, bootstrap, change, event } from '../../../main/tickets/fixtures';
 import type { Response } from '../../../shared/api/responses';
 import { ZERO_BALLOT } from '../../../shared/ballot';
 import type { CommandResult } from '../../../shared/commands/results';

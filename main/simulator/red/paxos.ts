@@ -101,7 +101,7 @@ export const PAXOS_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'lets a wrong value from a peer stop the leader',
-    patches: [patch('main/engine/requests/changes.ts', 'leadership.findProposalError(plan) !== null', 'false')],
+    patches: [patch('main/core/engine/proposals/changes.ts', 'leadership.findProposalError(plan) !== null', 'false')],
     scenario: (scenarios) => scenarios.addMalformedKiosk(),
     caughtBy: /a proposal is refused: members.3.incarnation/,
   },
@@ -110,7 +110,7 @@ export const PAXOS_VARIANTS: readonly RedVariant[] = [
     // The engine's own rule, that a change follows the applied log directly, would hide the fault.
     patches: [
       patch(LEADER, 'get isChangePending(): boolean {', '$& return false;'),
-      patch('main/engine/requests/batcher.ts', 'leadership.isAnyProposed(() => true)', 'false'),
+      patch('main/core/engine/proposals/batcher.ts', 'leadership.isAnyProposed(() => true)', 'false'),
     ],
     caughtBy: /one change at a time/,
   },

@@ -5,14 +5,14 @@
 
 import { expect } from 'vitest';
 import { ZERO_BALLOT } from '../../../shared/ballot';
-import type { Value } from '../../log/values';
+import type { Value } from '../../core/formats/values';
+import { Tickets } from '../../core/tickets';
+import { batch, bootstrap, buy, event, fakeEnrolment } from '../../core/tickets/fixtures';
+import { fakeDigests, fakeList } from '../../core/tickets/testing/lists';
+import { Model } from '../../core/tickets/testing/model';
 import { ALPHA } from '../../paxos';
 import { BOOTSTRAP_RECORD, peer, sendInvalidVotes, TestReplica, WHOLE_SNAPSHOT_PAGE } from '../../paxos/cluster.fixtures';
 import { ballot, command, configuration } from '../../paxos/fixtures';
-import { Tickets } from '../../tickets';
-import { batch, bootstrap, buy, event, fakeEnrolment } from '../../tickets/fixtures';
-import { fakeDigests, fakeList } from '../../tickets/testing/lists';
-import { Model } from '../../tickets/testing/model';
 import { checkIdle } from '../idle';
 import { ALL_SEEDS, awaitResult, execute, openSite, restartOffline, sell } from '../scenarios/harness';
 import { reconnect, sellThree, sellWithoutVote } from '../scenarios/offline';

@@ -1,29 +1,29 @@
 /** Every red variant. `red.test.ts` checks that each is caught, and `patch.test.ts` that each still applies. */
-import type { Statement } from '../../engine';
+import type { Statement } from '../../core/engine';
 import type { Key, Target } from '../scenarios/adversary';
 import { patch, type Scenarios } from './patch';
 import { PAXOS_VARIANTS } from './paxos';
 import { anyOf, DISAGREEMENT, type RedVariant } from './variant';
 
-const ENGINE = 'main/engine/engine.ts';
-const FORWARDER = 'main/engine/requests/forwarder.ts';
-const BORROWER = 'main/engine/offline/borrower.ts';
-const OFFLINE = 'main/engine/offline/offlineHandler.ts';
+const ENGINE = 'main/core/engine/engine.ts';
+const FORWARDER = 'main/core/engine/proposals/forwarder.ts';
+const BORROWER = 'main/core/engine/offline/borrower.ts';
+const OFFLINE = 'main/core/engine/offline/offlineHandler.ts';
 const WRITE_QUEUE = 'main/paxos/writeQueue.ts';
 /** The simulated kiosk. It stands in for the product's storage, which the simulator does not run. */
 const DISK = 'main/simulator/kiosk.ts';
-const LEDGER = 'main/log/ledger.ts';
-const ADMISSIONS = 'main/tickets/admissions.ts';
-const ADMIT = 'main/tickets/commands/admit.ts';
-const SCANS = 'main/tickets/scans.ts';
-const LISTS = 'main/tickets/commands/list.ts';
-const HAND_IN = 'main/tickets/commands/handIn.ts';
-const HOLDS = 'main/tickets/holds.ts';
-const POOL = 'main/tickets/pool.ts';
-const RESERVES = 'main/tickets/reserves.ts';
-const ROSTER = 'main/tickets/roster.ts';
-const SALES = 'main/tickets/sales.ts';
-const TICKETS = 'main/tickets/tickets.ts';
+const LEDGER = 'main/core/formats/ledger.ts';
+const ADMISSIONS = 'main/core/tickets/admissions.ts';
+const ADMIT = 'main/core/tickets/commands/admit.ts';
+const SCANS = 'main/core/tickets/scans.ts';
+const LISTS = 'main/core/tickets/commands/list.ts';
+const HAND_IN = 'main/core/tickets/commands/handIn.ts';
+const HOLDS = 'main/core/tickets/holds.ts';
+const POOL = 'main/core/tickets/pool.ts';
+const RESERVES = 'main/core/tickets/reserves.ts';
+const ROSTER = 'main/core/tickets/roster.ts';
+const SALES = 'main/core/tickets/sales.ts';
+const TICKETS = 'main/core/tickets/tickets.ts';
 
 const USED_TWICE = /should be refused as already_used|got .*"reason":"not_inside"|cancel should be refused as printed|"used":\[\{/;
 /** Matches the errors raised when the product and the model disagree about which tickets are on hold, and so about how many are left. */
@@ -54,24 +54,24 @@ const ENGINE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'removes a member while only half of the others have the whole history',
-    patches: [patch('main/engine/requests/changes.ts', '2 * withFullHistory.length >', '$&=')],
+    patches: [patch('main/core/engine/proposals/changes.ts', '2 * withFullHistory.length >', '$&=')],
     scenario: (code) => code.removeWithHalfTheHistory(1),
     caughtBy: /lack the history/,
   },
   {
     name: 'says "nothing was sold" for a request in flight',
-    patches: [patch('main/engine/requests/pendingRequests.ts', '!this.byId.get(command.requestId)?.isInFlight &&', '')],
+    patches: [patch('main/core/engine/proposals/pendingRequests.ts', '!this.byId.get(command.requestId)?.isInFlight &&', '')],
     caughtBy: /nothing was done/,
   },
   {
     name: 'has a split-brain guard that ignores a dispute',
-    patches: [patch('main/engine/trust/splitBrainGuard.ts', 'disputedBy.length > 0', 'false')],
+    patches: [patch('main/core/engine/trust/splitBrainGuard.ts', 'disputedBy.length > 0', 'false')],
     scenario: (scenarios) => scenarios.sellDuringDispute(1),
     caughtBy: /dispute:/,
   },
   {
     name: "has a door that does not check the log's schema",
-    patches: [patch('main/engine/requests/door.ts', 'issue !== undefined', 'false')],
+    patches: [patch('main/core/engine/proposals/door.ts', 'issue !== undefined', 'false')],
     scenario: ({ submitInvalidCommand }) => submitInvalidCommand(1),
     caughtBy: /too_big/,
   },
@@ -89,7 +89,7 @@ const ENGINE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'is stopped by an old machine without a majority',
-    patches: [patch('main/engine/trust/splitBrainGuard.ts', '!hasLeader || ', '')],
+    patches: [patch('main/core/engine/trust/splitBrainGuard.ts', '!hasLeader || ', '')],
     scenario: ({ startOldMinority }) => startOldMinority(1),
     caughtBy: /who stops/,
   },
@@ -196,7 +196,7 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'sells in a closed shift',
-    patches: [patch('main/tickets/shifts.ts', 'return this.open.has(shift)', 'return true')],
+    patches: [patch('main/core/tickets/shifts.ts', 'return this.open.has(shift)', 'return true')],
     faults: { otherRequestChance: 1 },
     caughtBy: /should be refused as no_shift/,
   },
@@ -214,12 +214,12 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'lets a request that cancels itself take effect twice',
-    patches: [patch('main/tickets/commands/reversal.ts', 'target === requestId', 'false')],
+    patches: [patch('main/core/tickets/commands/reversal.ts', 'target === requestId', 'false')],
     caughtBy: /takes effect a second time/,
   },
   {
     name: 'sells a package without the events that are sold out',
-    patches: [patch('main/tickets/commands/buy.ts', 'found.pools', '$&.filter((pool) => pool.remaining > 0)')],
+    patches: [patch('main/core/tickets/commands/buy.ts', 'found.pools', '$&.filter((pool) => pool.remaining > 0)')],
     scenario: ({ sellSeasonTickets }) => sellSeasonTickets(),
     caughtBy: /buy should be refused as sold_out/,
   },
@@ -260,7 +260,7 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'forgets a theft',
-    patches: [patch('main/tickets/commands/roster.ts', "state.roster.revoke(kiosk, 'stolen', slot)", '')],
+    patches: [patch('main/core/tickets/commands/roster.ts', "state.roster.revoke(kiosk, 'stolen', slot)", '')],
     scenario: (scenarios) => scenarios.enrolAtStolenKiosk(),
     caughtBy: /stolen: |should be refused as not_allowed/,
   },
@@ -290,7 +290,7 @@ const RESERVE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'answers before the sale is durable',
-    patches: [patch('main/engine/offline/ledgerWriter.ts', '.after <= this.durableCount', '')],
+    patches: [patch('main/core/engine/offline/ledgerWriter.ts', '.after <= this.durableCount', '')],
     caughtBy: /ledger first/,
   },
   {
@@ -355,7 +355,7 @@ const RESERVE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'gives one number to two machines',
-    patches: [patch('main/tickets/commands/roster.ts', "roster.stateOf(kiosk) !== 'unknown' || ", '')],
+    patches: [patch('main/core/tickets/commands/roster.ts', "roster.stateOf(kiosk) !== 'unknown' || ", '')],
     scenario: (scenarios) => scenarios.enrolTwoMachines(),
     caughtBy: /enrol should be refused/,
   },
@@ -395,7 +395,7 @@ const OFFLINE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'sends a print claim before it is journaled',
-    patches: [patch('main/engine/requests/traits.ts', "print: { ...USUAL, journal: 'before-sending' }", 'print: USUAL')],
+    patches: [patch('main/core/engine/proposals/traits.ts', "print: { ...USUAL, journal: 'before-sending' }", 'print: USUAL')],
     scenario: (scenarios) => scenarios.printAroundPowerCut(),
     caughtBy: /two originals/,
   },
@@ -407,7 +407,7 @@ const OFFLINE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'forgets a page that it has printed offline if one of its tickets is refunded',
-    patches: [patch('main/tickets/ledger.ts', ', ...listFollowUps(this.state(), commands[0]!)', '')],
+    patches: [patch('main/core/tickets/ledger.ts', ', ...listFollowUps(this.state(), commands[0]!)', '')],
     scenario: (scenarios) => scenarios.printAroundRefund(),
     caughtBy: /two originals/,
   },
@@ -489,15 +489,15 @@ function believe(statements: readonly Statement[], key: Key, target: Target, cau
   return {
     name: `believes ${statements.join(', ')} from a ${key} key at ${target}`,
     patches: ['hello' as const, ...statements].map((statement) =>
-      patch('main/engine/trust/rights.ts', toRow(statement), '$& from: STANDINGS, to: STANDINGS }, unused: {'),
+      patch('main/core/engine/trust/rights.ts', toRow(statement), '$& from: STANDINGS, to: STANDINGS }, unused: {'),
     ),
     scenario: ({ Attack, checkRule }) => checkRule(new Attack(key, target), 1, statements),
     caughtBy,
   };
 }
 
-const KEYS = 'main/engine/trust/keys.ts';
-const CHANGES = 'main/engine/requests/changes.ts';
+const KEYS = 'main/core/engine/trust/keys.ts';
+const CHANGES = 'main/core/engine/proposals/changes.ts';
 
 const KEY_VARIANTS: readonly RedVariant[] = [
   believe(['ping', 'accept'], 'stolen spare', 'a follower', /quorum:/),
@@ -507,13 +507,13 @@ const KEY_VARIANTS: readonly RedVariant[] = [
   believe(['ping', 'accepted'], 'left-behind', 'a follower', /amnesia:/),
   {
     name: 'lets a retired key stop the sales',
-    patches: [patch('main/engine/trust/splitBrainGuard.ts', "state === 'known' || state === 'left_behind'", 'true')],
+    patches: [patch('main/core/engine/trust/splitBrainGuard.ts', "state === 'known' || state === 'left_behind'", 'true')],
     scenario: ({ Attack, checkRule }) => checkRule(new Attack('retired', 'a kiosk without a leader'), 1, ['greeting']),
     caughtBy: /has no answer/,
   },
   {
     name: 'learns a recovery that its keyring does not come from',
-    patches: [patch('main/engine/trust/peers.ts', 'this.keys.isLogCurrent && generation', 'false && generation')],
+    patches: [patch('main/core/engine/trust/peers.ts', 'this.keys.isLogCurrent && generation', 'false && generation')],
     scenario: ({ offerFalseRecovery }) => {
       if (offerFalseRecovery()) throw new Error('the recovery is learned');
     },
@@ -521,7 +521,7 @@ const KEY_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'takes a snapshot whose epochs revoke its sender',
-    patches: [patch('main/engine/trust/peers.ts', 'revoked.includes(from)', 'false')],
+    patches: [patch('main/core/engine/trust/peers.ts', 'revoked.includes(from)', 'false')],
     scenario: ({ offerSnapshotWithoutRevocation }) => {
       if (offerSnapshotWithoutRevocation('retired')) throw new Error('the snapshot is taken');
     },
@@ -553,7 +553,7 @@ const KEY_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'revokes a key while its vote is needed',
-    patches: [patch('main/tickets/commands/change.ts', 'roster.beginRetirement(kiosk)', "roster.revoke(kiosk, 'retired', slot)")],
+    patches: [patch('main/core/tickets/commands/change.ts', 'roster.beginRetirement(kiosk)', "roster.revoke(kiosk, 'retired', slot)")],
     scenario: ({ retireNeededVoter }) => retireNeededVoter(1),
     caughtBy: /has no answer/,
   },
@@ -577,7 +577,7 @@ const KEY_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'proposes a membership change behind uncommitted slots',
-    patches: [patch('main/engine/requests/batcher.ts', 'leadership.isAnyProposed(() => true)', 'false')],
+    patches: [patch('main/core/engine/proposals/batcher.ts', 'leadership.isAnyProposed(() => true)', 'false')],
     scenario: ({ endAdditionWithoutLeader }) => endAdditionWithoutLeader('cancel'),
     caughtBy: /the votes/,
   },

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
-import type { CommandBody } from '../../engine';
-import { CUT_OFF_MS } from '../../engine/health/progress';
-import { FREE_EPOCHS } from '../../log/epochs';
-import type { Message } from '../../log/messages';
-import { commandsIn, type Value } from '../../log/values';
+import type { CommandBody } from '../../core/engine';
+import { CUT_OFF_MS } from '../../core/engine/health/progress';
+import { FREE_EPOCHS } from '../../core/formats/epochs';
+import type { Message } from '../../core/formats/messages';
+import { commandsIn, type Value } from '../../core/formats/values';
+import { Tickets } from '../../core/tickets';
+import { fakeEnrolment } from '../../core/tickets/fixtures';
 import { ALPHA } from '../../paxos';
-import { Tickets } from '../../tickets';
-import { fakeEnrolment } from '../../tickets/fixtures';
 import { addManager, claimToBeAhead, FORGED, listAttacks, toBatch } from '../attacks';
 import type { Site } from '../site';
 import {

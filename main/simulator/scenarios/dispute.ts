@@ -1,4 +1,4 @@
-import { HASH_INTERVAL_SLOTS } from '../../engine/trust/divergence';
+import { HASH_INTERVAL_SLOTS } from '../../core/engine/trust/divergence';
 import { awaitResult, openSite } from './harness';
 
 /** Makes the states of a site's two members differ, so that neither has a majority. Then tries to buy at kiosk 1, which has a reserve. */

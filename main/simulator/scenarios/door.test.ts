@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
-import { commandsIn } from '../../log/values';
-import { MESSAGE_BYTES_MAX } from '../../mesh/settings';
-import { Tickets } from '../../tickets';
+import { commandsIn } from '../../core/formats/values';
+import { Tickets } from '../../core/tickets';
+import { MESSAGE_BYTES_MAX } from '../../io/mesh/settings';
 import { releaseLongHold, submitInvalidCommand } from './door';
 import { awaitResult, leaderFirst, openSite, SEEDS, sell } from './harness';
 

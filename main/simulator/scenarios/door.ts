@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { offlineSale } from '../../tickets/fixtures';
+import { offlineSale } from '../../core/tickets/fixtures';
 import { awaitConvergence, awaitResult, execute, leaderFirst, openSite, sell, waitUntil } from './harness';
 
 /** The leader and a follower are asked to import a sale that breaks the log's schema. Neither saves or sends it. */

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { byDepth } from '../../../shared/testing/depth';
-import type { CommandBody } from '../../engine';
+import type { CommandBody } from '../../core/engine';
 import { type ClientRequest, Site, type SiteOptions } from '../site';
 
 /** The seeds of a scenario, which change the delays. A red variant that shows with only some of them tries all. */

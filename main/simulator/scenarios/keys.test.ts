@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { slowIt } from '../../../shared/testing/slow';
-import { CUT_OFF_MS } from '../../engine/health/progress';
-import { MEMBERS_MAX } from '../../log/values';
+import { CUT_OFF_MS } from '../../core/engine/health/progress';
+import { MEMBERS_MAX } from '../../core/formats/values';
 import { checkIdle } from '../idle';
 import { addKiosks, awaitConvergence, awaitResult, execute, openSite, restartOffline, SEEDS, sell, waitUntil } from './harness';
 import { addKioskWithoutKeys, pair, pairBehindVoter, retireNeededVoter, returnReplacedVoter, takeNeededVote } from './keys';

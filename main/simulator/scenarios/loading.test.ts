@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { LOAD_STALL_MS } from '../../engine/health/loadMonitor';
-import { CUT_OFF_MS } from '../../engine/health/progress';
+import { LOAD_STALL_MS } from '../../core/engine/health/loadMonitor';
+import { CUT_OFF_MS } from '../../core/engine/health/progress';
 import { awaitConvergence, awaitResult, openSite, SEEDS, waitUntil } from './harness';
 import { type Absence, admitWithoutGate, GATE } from './loading';
 

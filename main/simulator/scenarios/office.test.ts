@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { PIN } from '../../tickets/fixtures';
+import { PIN } from '../../core/tickets/fixtures';
 import { awaitConvergence, awaitResult, execute, leaderFirst, openSite, SEEDS, sell } from './harness';
 
 describe.each(SEEDS)('the box office, seed %i', (seed) => {

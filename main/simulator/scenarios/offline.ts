@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import type { GateAction } from '../../../shared/commands/admit';
-import { CUT_OFF_MS } from '../../engine';
+import { CUT_OFF_MS } from '../../core/engine';
 import type { Site, SiteOptions } from '../site';
 import { ALL_SEEDS, awaitResult, openSite, restartOffline, sell } from './harness';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { Forwarder } from '../../engine/requests/forwarder';
+import { Forwarder } from '../../core/engine/proposals/forwarder';
 import type { Site } from '../site';
 import { awaitConvergence, awaitResult, leaderFirst, openSite, restartOffline, SEEDS, sell, waitUntil } from './harness';
 

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { OTHER_LOG_TTL_MS } from '../../engine/trust/splitBrainGuard';
+import { OTHER_LOG_TTL_MS } from '../../core/engine/trust/splitBrainGuard';
 import type { Site, SiteOptions } from '../site';
 import { awaitConvergence, awaitResult, execute, openSite, sell } from './harness';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { messageSchema } from '../../log/messages';
+import { messageSchema } from '../../core/formats/messages';
 import { listAttacks } from '../attacks';
 import { Attack, checkRule, KEYS, type Key, MEMBERS, TARGETS } from './adversary';
 import { withRandomSeed } from './harness';

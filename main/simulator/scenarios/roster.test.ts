@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { commandsIn } from '../../log/values';
+import { commandsIn } from '../../core/formats/values';
 import { checkIdle } from '../idle';
 import type { Site } from '../site';
 import { awaitResult, openSite, SEEDS, waitUntil } from './harness';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { CUT_OFF_MS } from '../../engine/health/progress';
-import type { Standing } from '../../engine/trust/rights';
-import { OTHER_LOG_TTL_MS } from '../../engine/trust/splitBrainGuard';
+import { CUT_OFF_MS } from '../../core/engine/health/progress';
+import type { Standing } from '../../core/engine/trust/rights';
+import { OTHER_LOG_TTL_MS } from '../../core/engine/trust/splitBrainGuard';
 import type { Site } from '../site';
 import { sellDuringDispute } from './dispute';
 import { awaitConvergence, awaitResult, execute, openSite, SEEDS, sell, startOver, waitUntil } from './harness';

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { event } from '../../tickets/fixtures';
+import { event } from '../../core/tickets/fixtures';
 import { EPOCH_MS } from '../kiosk';
 import type { Site, SiteOptions } from '../site';
 import { awaitConvergence, awaitResult, execute, leaderFirst, openSite, restartOffline, sell, waitUntil } from './harness';

@@ -1,7 +1,7 @@
 import { type Ballot, formatBallot, type Slot } from '../../../shared/ballot';
-import { canonicalJson } from '../../hash';
-import type { JournalRecord } from '../../log/journal';
-import type { Value } from '../../log/values';
+import type { JournalRecord } from '../../core/formats/journal';
+import type { Value } from '../../core/formats/values';
+import { canonicalJson } from '../../lib/hash';
 import { ALPHA, type Identity } from '../../paxos';
 import { assertRule, Violation } from '../violation';
 import * as spec from './paxos';

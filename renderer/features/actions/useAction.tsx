@@ -117,7 +117,7 @@ export interface Action {
 }
 
 /**
- * Sends requests that change the log. The main process (main/outbox/outbox.ts) tracks each request until its outcome is final.
+ * Sends requests that change the log. The main process (main/service/outbox/outbox.ts) tracks each request until its outcome is final.
  * @param onDetach called when the clerk stops waiting for a delayed request, or returns after it has succeeded; typically closes the caller's form
  */
 export function useAction(onDetach?: () => void): Action {

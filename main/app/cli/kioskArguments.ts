@@ -1,0 +1,98 @@
+import type { Command } from 'commander';
+import type { KioskId } from '../../../shared/ballot';
+import { defaultSiteFile, readJoinedKiosk } from '../../io/site/folders';
+import type { Result } from '../../io/site/load';
+import { quotePath, toolCommand } from '../../io/site/remedies';
+import type { JoinArguments } from '../../office/pairing/unattended';
+import { type MetricsAddress, parseMetricsAddress } from '../../service/status/metricsAddress';
+import type { KioskArguments } from '../kiosk';
+import { createProgram, describeUsageError, printError, UsageError } from './command';
+import { createDataOption, createSiteOption, type PathOptions, parseKioskId, parsePath, requireOnlyKiosk } from './options';
+
+/** The arguments of a command line without a kiosk id. Such a command runs this machine's own kiosk, or joins a site as a new kiosk. */
+export interface ArgumentsWithoutId {
+  readonly base: Omit<KioskArguments, 'kiosk' | 'sitePath'>;
+  readonly join: JoinArguments | null;
+}
+
+export interface KioskOptions extends PathOptions {
+  readonly metrics?: MetricsAddress | 'off';
+  readonly join?: string;
+  readonly codeFile?: string;
+  readonly name?: string;
+  readonly startOver?: true;
+}
+
+const USAGE =
+  '[<kiosk_id>] [--site FILE] [--join ADDRESS --code-file FILE [--name NAME] [--start-over]] [--data DIR] [--headless] [--metrics [HOST:]PORT]';
+
+/** Adds the kiosk id argument and the options for running a kiosk. Pass the parsed values to `resolveKioskOptions` to validate them. */
+export function addKioskOptions(command: Command): Command {
+  return command
+    .argument('[kiosk_id]', "the kiosk's number (default: the only one of --site, or the one that has joined with --join)", parseKioskId)
+    .addOption(createSiteOption())
+    .addOption(createDataOption())
+    .option('--join <address>', 'join the site of the kiosk at HOST[:PORT], and run as a new kiosk. Give it at the first start only')
+    .option('--code-file <file>', 'with --join: the file with the code that the command invite has shown there', parsePath)
+    .option('--name <name>', "with --join: the new kiosk's name")
+    .option('--start-over', "with --join: hand in this stopped kiosk's data, set them aside, and go on as a new kiosk")
+    .option('--headless', 'run without a window, on plain Node')
+    .option('--metrics <[host:]port>', 'serve metrics for Prometheus at /metrics; without a host, to this machine only', parseMetrics);
+}
+
+function parseMetrics(text: string): MetricsAddress | 'off' {
+  const address = text === 'off' ? text : parseMetricsAddress(text);
+  if (address === null) throw new UsageError(`--metrics is a port, HOST:PORT or off, not "${text}"`);
+  return address;
+}
+
+/** Checks the values of the options that `addKioskOptions` defines, and fills in their defaults. @throws UsageError */
+export function resolveKioskOptions(kiosk: KioskId | undefined, options: KioskOptions): KioskArguments | ArgumentsWithoutId {
+  const { site, data = null, metrics = 'off', join, codeFile, name = null } = options;
+  const base = { dataPath: data, metrics: metrics === 'off' ? null : metrics };
+  if (join !== undefined || codeFile !== undefined || name !== null || options.startOver) {
+    if (join === undefined || codeFile === undefined) throw new UsageError('to join a site, give both --join and --code-file');
+    if (options.startOver)
+      return { base, join: { address: join, codeFile, name, startOver: { kiosk: kiosk ?? null, sitePath: site ?? null, data } } };
+    if (kiosk !== undefined || site !== undefined)
+      throw new UsageError('--join takes no kiosk id and no --site: the site provides both. If this machine is a kiosk, add --start-over');
+    return { base, join: { address: join, codeFile, name } };
+  }
+  if (kiosk !== undefined) return { kiosk, sitePath: site ?? defaultSiteFile(kiosk), ...base };
+  if (site !== undefined) return { kiosk: requireOnlyKiosk(site), sitePath: site, ...base };
+  return { base, join: null };
+}
+
+/**
+ * Determines which kiosk to run when the app is started from a source checkout without a kiosk id. With `--join`, this machine first joins
+ * the site as a new kiosk. Otherwise the kiosk from an earlier `--join` is used, and the result is null if there is none.
+ */
+export async function findJoinedKiosk({ base, join }: ArgumentsWithoutId): Promise<Result<KioskArguments> | null> {
+  const result = join === null ? null : await (await import('../../office/pairing/unattended')).joinFromCheckout(join);
+  if (result?.ok === false) return result;
+  if (result !== null && join?.startOver !== undefined) {
+    const command = `${toolCommand('kiosk')} ${result.value}${base.dataPath === null ? '' : ` --data ${quotePath(base.dataPath)}`}`;
+    printError(`This machine is kiosk ${result.value} now. From now on, start it with: ${command}`);
+  }
+  const kiosk = readJoinedKiosk()?.kiosk;
+  return kiosk === undefined ? null : { ok: true, value: { kiosk, sitePath: defaultSiteFile(kiosk), ...base } };
+}
+
+/** Reads the app's command line. It ignores unknown switches, because they may be for Chromium or for the window. */
+export function parseKioskArguments(
+  args: readonly string[],
+): { readonly ok: true; readonly value: KioskArguments | ArgumentsWithoutId } | { readonly ok: false; readonly message: string } {
+  const command = addKioskOptions(createProgram(toolCommand('kiosk')));
+  const isRecognized = (word: string) => !word.startsWith('-') || command.options.some(({ long }) => long === word.split('=')[0]);
+  try {
+    command.parse(args.filter(isRecognized), { from: 'user' });
+    return { ok: true, value: resolveKioskOptions(command.processedArgs[0], command.opts()) };
+  } catch (error) {
+    return { ok: false, message: withUsage(describeUsageError(error)) };
+  }
+}
+
+/** Appends the usage line of the kiosk command to an error message. */
+export function withUsage(message: string): string {
+  return `${message}; use: ${toolCommand('kiosk')} ${USAGE}`;
+}

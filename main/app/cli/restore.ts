@@ -1,0 +1,113 @@
+import os from 'node:os';
+import path from 'node:path';
+import type { Command } from 'commander';
+import type { KioskId } from '../../../shared/ballot';
+import { MAX_CAPACITY } from '../../../shared/constants';
+import { listPinnedEnrolments } from '../../../shared/domain/site';
+import { pluralize } from '../../../shared/i18n/pluralize';
+import { BASE_PORT, writeKioskFiles } from '../../io/site/create';
+import { dataFolder } from '../../io/site/folders';
+import { formatFingerprint } from '../../io/site/keys';
+import { loadSite, siteFilePath } from '../../io/site/load';
+import { noteDataFolder } from '../../io/site/localKiosks';
+import { quotePath } from '../../io/site/remedies';
+import { exists } from '../../io/storage/files';
+import { escapeControls } from '../../lib/terminal';
+import { formatReport, formatSigner, formatUncertainLines } from '../../office/operator/audit';
+import { readCodeFile } from '../../office/operator/encryptedFile';
+import { findBackups } from '../../office/operator/findBackups';
+import { compareWithOtherBackups } from '../../office/operator/laterBackup';
+import { inspectBackup, restoreAsNewSite } from '../../office/operator/newSite';
+import { checkEmpty, checkUnseen, type RestoreResult } from '../../office/operator/restore';
+import { isUnfinished } from '../../office/operator/source';
+import { loadTrustAnchor, NO_TRUST_ANCHOR, NO_TRUST_ANCHOR_MESSAGE } from '../../office/operator/trustAnchor';
+import { CommandError, print, printError, UsageError, unwrap } from './command';
+import { createDataOption, createFingerprintOption, createSiteOption, type PathOptions, parseKioskId, parsePath } from './options';
+
+interface Options extends PathOptions {
+  readonly fingerprint?: string;
+  readonly codeFile?: string;
+  readonly unseen?: ReadonlyMap<string, number>;
+  /** Set if nothing was sold after the backup. */
+  readonly nothingSince?: true;
+}
+
+export function defineSubcommand(command: Command, installedSite?: string): void {
+  command
+    .description(
+      "Restores a site from one backup (or one kiosk's data folder) when all kiosks with newer data are lost for good. It makes a " +
+        'new kiosk with new keys, which has everything in the backup and begins a new log. Give --site a site.json that does not exist ' +
+        'yet, --fingerprint, and a kiosk number that the site has never used. A restore is final: the old machines can only start over. ' +
+        "Don't use this to test a backup: the restored kiosk sells. Use audit for that.\n\n" +
+        'THE BACKUP DOES NOT HAVE LATER SALES. So that these tickets are not sold twice, say for each event how many they may be. ' +
+        'So many numbers are held back from sale, with a margin for reserves. If in doubt, give more: write-off frees them again.',
+    )
+    .argument('<backup>', "a backup, or a kiosk's data folder", parsePath)
+    .argument('<kiosk_id>', "the new kiosk's number", parseKioskId)
+    .option('--unseen <event=n>', 'n tickets of the event may have been sold after the backup. Give it for each event', addUnseen)
+    .option('--nothing-since', 'nothing was sold after the backup, for example because all kiosks were stopped')
+    .option('--code-file <file>', 'the code that the backup was encrypted with', parsePath)
+    .addOption(createSiteOption(installedSite))
+    .addOption(createFingerprintOption())
+    .addOption(createDataOption())
+    .addHelpText('after', '\nExit status: 0 restored, 1 not restored, 2 wrong arguments.')
+    .action((backup, kiosk, options) => restoreKiosk(backup, kiosk, options, installedSite));
+}
+
+function addUnseen(text: string, previous?: ReadonlyMap<string, number>): ReadonlyMap<string, number> {
+  const [, event, number] = /^(.+)=(\d{1,7})$/.exec(text) ?? [];
+  if (event === undefined || Number(number) > MAX_CAPACITY)
+    throw new UsageError(`--unseen is EVENT=N, for example match=25, not "${text}"`);
+  return new Map(previous).set(event, Number(number));
+}
+
+async function restoreKiosk(backup: string, kiosk: KioskId, options: Options, installedSite?: string): Promise<void> {
+  const { site: siteFile, codeFile, fingerprint = null, unseen = new Map(), nothingSince = false } = options;
+  const code = codeFile === undefined ? null : unwrap(await readCodeFile(codeFile, false));
+  if (siteFile === undefined || (await exists(siteFile)))
+    throw new CommandError('a restore makes a new kiosk with new keys: give --site a site.json that does not exist yet');
+  const known =
+    installedSite === undefined ? NO_TRUST_ANCHOR : loadTrustAnchor(path.dirname(installedSite), unwrap(await loadSite(installedSite)));
+  // A thief's backup is refused, but a retired kiosk's is not compared with a log, because no log may be left.
+  const anchor = { ...known, believed: null, fingerprint };
+  const folder = path.dirname(siteFile);
+  if (siteFile !== siteFilePath(folder)) throw new UsageError(`a new site's file must be named ${siteFilePath(folder)}`);
+  const inspected = unwrap(await inspectBackup(backup, code, anchor));
+  const { audit, summary } = inspected;
+  if (audit.problems.includes(NO_TRUST_ANCHOR_MESSAGE)) throw new CommandError(`${formatReport(audit)}\nnothing was restored`);
+  const { later, uncompared } = await compareWithOtherBackups(inspected, await findBackups());
+  if (later !== null)
+    printError(
+      `warning: this backup has ${pluralize(summary.sales, 'sale')}, and ends before ${later.path}, which has ${later.sales}: restore that one, unless you distrust it${inspected.offlineWork.stages.flat().length > 0 ? ', and then import this one for its offline work' : ''}`,
+    );
+  if (uncompared > 0)
+    printError(`note: ${uncompared} of the other backups need another code, are damaged or took too long, and may be newer`);
+  const data = options.data ?? dataFolder(summary.site, kiosk);
+  if (nothingSince && summary.isDamaged)
+    throw new CommandError(`${audit.notes.join('; ')}. Give --unseen for each event, instead of --nothing-since`);
+  const problem = checkUnseen(audit, unseen, nothingSince) ?? ((await isUnfinished(data)) ? null : await checkEmpty(data));
+  if (problem !== null) throw new CommandError(problem);
+  const self = { id: kiosk, host: os.hostname(), port: BASE_PORT };
+  const restored = unwrap(await restoreAsNewSite(inspected, { self, unseen, data }));
+  await writeKioskFiles(folder, restored);
+  await noteDataFolder(folder, kiosk, data);
+  printRestoreResult(data, restored);
+  for (const line of formatUncertainLines(audit.uncertain, audit.totals)) print(line);
+  if (restored.uncertainFile !== null) print(`this list is also in ${restored.uncertainFile}`);
+  if (audit.uncertain?.unseen.length)
+    print(
+      'the numbers of these sales are held back, and the free ones before them. When you write those off, count these sales as sold, unless you have replaced them or paid them back',
+    );
+  const newFingerprint = formatFingerprint(summary.uid, listPinnedEnrolments(restored.site)[0]!);
+  print(`write these down, for the backups from now on: fingerprint ${newFingerprint}, backup code ${restored.keys.backupCode}`);
+  print(`next: start kiosk ${kiosk} with --site ${quotePath(siteFile)}; then let the other machines start over, or join it`);
+}
+
+function printRestoreResult(data: string, { slot, generation, offline, offlineScans, notes, signer, heldBack }: RestoreResult): void {
+  print(`restored ${data}: everything that was sold up to slot ${slot - 1}. Generation ${generation} of the site begins with slot ${slot}`);
+  if (signer !== null) print(formatSigner(signer));
+  if (offline > 0) print(`${offline} offline sales were entered into the log`);
+  if (offlineScans > 0) print(`${pluralize(offlineScans, 'offline scan')} entered into the log`);
+  for (const note of notes) print(`note: ${escapeControls(note)}`);
+  for (const { event, n } of heldBack) print(`${n} of ${event} are held back from sale`);
+}

@@ -1,0 +1,51 @@
+import type { GateTicket, LogPageView, SaleView } from '../../../shared/api/service';
+import type { GateQuery } from '../../../shared/commands/admit';
+import { measureCode } from '../../io/site/ticketCode';
+import type { Actions } from '../../service/outbox/actions';
+import { listGateTickets } from '../../service/requests/gate/admit';
+import type { HandlerDeps } from '../../service/requests/handler';
+import { handleTrace } from '../../service/requests/reads/status';
+import type { Requests } from '../../service/requests/requests';
+import { getVenueSettings } from '../../service/status/status';
+
+/** Returns the `KioskService` for the command line, together with what only the window asks for. */
+export function createService(requests: Requests, actions: Actions, deps: HandlerDeps) {
+  const { engine, feed, history, links, outbox } = deps;
+  return {
+    handle: requests.handle.bind(requests),
+    get format() {
+      const { currency, timeZone, region } = getVenueSettings(deps);
+      return { currency, timeZone, region };
+    },
+    get slowdown() {
+      return links.slowdown;
+    },
+    nameEvent: (id: string) => engine.tickets.inventory.get(id)?.spec.name ?? id,
+    view: () => feed.view,
+    subscribe: feed.subscribe.bind(feed),
+    sale(id: string): SaleView | null {
+      const sale = engine.findSale(id);
+      return sale?.status === 'live' && requests.shutDrawerSales.has(id) ? { ...sale, isDrawerDue: true } : sale;
+    },
+    trace: (after?: number, limit?: number) => handleTrace(deps, after, limit),
+    gateTickets: (query: GateQuery): Promise<readonly GateTicket[]> => listGateTickets(query, deps),
+
+    /** Returns the length of the code that begins with `head`, or null if the gate can't tell from the head which code it is. */
+    codeLength(head: string): number | null {
+      const code = engine.escrow.ledger.findCode(head);
+      return code && measureCode(code);
+    },
+
+    /** Returns up to `limit` applied entries, starting at slot `from`. If they are up to date, they show what became of lost actions. */
+    async log(from: number, limit: number): Promise<LogPageView> {
+      if (engine.isOnline) void outbox.endLostWarning();
+      return { entries: await history.range(from, from + limit - 1), firstSlot: history.firstSlot, applied: history.lastSlot };
+    },
+
+    /** Records that a clerk has seen an outcome, or has taken the payment of a card sale; see `Actions.acknowledge`. */
+    async acknowledge(...args: Parameters<Actions['acknowledge']>): Promise<void> {
+      const taken = await actions.acknowledge(...args);
+      if (taken !== null && taken.cash > 0) requests.openDrawer();
+    },
+  };
+}

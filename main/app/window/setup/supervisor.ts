@@ -1,0 +1,107 @@
+import { mkdir } from 'node:fs/promises';
+import path from 'node:path';
+import { isInstalled } from '../../../io/site/remedies';
+import { writeDurably } from '../../../io/storage/files';
+import { runCommand } from '../../../lib/childProcess';
+import { FATAL_STATUS } from '../../kiosk/failStop';
+
+/** The name of the kiosk's systemd user unit. */
+export const SYSTEMD_UNIT = 'quorum-kiosk.service';
+const SUPERVISED_VARIABLE = 'QUORUM_KIOSK_SUPERVISED';
+/** This file exists if the last run ended with an internal error. systemd expands %t to the runtime folder and %N to the unit's name. */
+const FATAL_MARKER = '%t/%N.wrong';
+
+/** The delay before a crashed kiosk restarts. It is longer after an internal error, so that a crash loop disrupts other kiosks less. */
+const RESTART_DELAY_S = 5;
+const FATAL_RESTART_DELAY_S = 25;
+/** The timeout for a systemctl call. `FATAL_RESTART_DELAY_S` is added for `systemctl start`, because the unit may sleep that long. */
+const SYSTEMCTL_TIMEOUT_MS = 10_000;
+
+/** The options that set up the machine. Their effect is saved, so they are omitted when the program restarts. */
+const SETUP_OPTIONS = ['--join', '--code-file', '--name'];
+/** The flags that answer a question of the set-up, each with the place where that answer is changed later. */
+const CHOICE_FLAGS = { '--kiosk-mode': 'Kiosks, This machine', '--start-at-login': 'Kiosks, This machine', '--print-at-once': 'Printing' };
+const SETUP_FLAGS = [...Object.keys(CHOICE_FLAGS), '--start-over'];
+
+/** Returns a line for each flag of the set-up that has no effect at this start. */
+export function describeIgnoredFlags(argv: readonly string[]): string[] {
+  if (isInstalled() && argv.some((argument) => /^--join\b/.test(argument)) && !argv.includes('--start-over')) return [];
+  return Object.entries(CHOICE_FLAGS)
+    .filter(([flag]) => argv.includes(flag))
+    .map(([flag, place]) => `${flag} is ignored: it only counts with an installed kiosk's first --join. Change this under ${place}`);
+}
+
+/** Reports whether this process is run by systemd, which restarts it after a crash. */
+export function isSupervised(): boolean {
+  return process.env[SUPERVISED_VARIABLE] !== undefined;
+}
+
+/** Quotes a string for a systemd unit file, which uses C-style escapes and needs `%` doubled. */
+function quoteUnitValue(text: string): string {
+  return JSON.stringify(text).replaceAll('%', '%%');
+}
+
+/** Returns the systemd unit that runs this command and restarts it after a crash. */
+export function buildUnitFile(command: readonly string[], folder: string, environment: NodeJS.ProcessEnv): string {
+  const variables = Object.entries({ ...environment, [SUPERVISED_VARIABLE]: '1' }).filter(([name]) => /^[A-Za-z_]\w*$/.test(name));
+  return `[Unit]
+Description=Quorum Kiosk
+PartOf=graphical-session.target
+StartLimitIntervalSec=0
+
+[Service]
+Type=exec
+ExecStart=:${command.map(quoteUnitValue).join(' ')}
+WorkingDirectory=-${folder.replaceAll('%', '%%')}
+${variables.map(([name, value]) => `Environment=${quoteUnitValue(`${name}=${value}`)}`).join('\n')}
+Restart=on-failure
+# SIGALRM kills a kiosk that hangs during a requested stop, so it must not cause a restart.
+RestartPreventExitStatus=SIGALRM
+RestartSec=${RESTART_DELAY_S}
+ExecStopPost=/bin/sh -c 'test "$$EXIT_STATUS" != ${FATAL_STATUS} || touch "${FATAL_MARKER}"'
+ExecStartPre=/bin/sh -c 'if rm "${FATAL_MARKER}" 2>/dev/null; then sleep ${FATAL_RESTART_DELAY_S}; fi'
+# Send SIGTERM to the main process only, and keep the kiosk running if the page's process runs out of memory.
+KillMode=mixed
+OOMPolicy=continue
+`;
+}
+
+function withoutSetupArguments(argv: readonly string[]): readonly string[] {
+  // An installed app saves its metrics address. A kiosk that runs from a source checkout does not, and needs `--metrics` at every start.
+  // A kiosk that has started over no longer has the number and the site file that it was started with.
+  const startedOver = argv.includes('--start-over');
+  const options = [...SETUP_OPTIONS, ...(isInstalled() ? ['--metrics'] : []), ...(startedOver ? ['--site'] : [])];
+  return argv.filter(
+    (argument, index) =>
+      !SETUP_FLAGS.includes(argument) &&
+      !(startedOver && /^\d+$/.test(argument) && !['--data', '--metrics'].includes(argv[index - 1]!)) &&
+      !options.some((name) => argument === name || argument.startsWith(`${name}=`) || argv[index - 1] === name),
+  );
+}
+
+/** Returns the arguments for restarting this program: the current ones, minus the setup options. */
+export function listRestartArguments(): string[] {
+  return [...withoutSetupArguments(process.argv.slice(1))];
+}
+
+/**
+ * Starts this program as a systemd user service, so that it is restarted after a crash. On success, the caller should exit.
+ * @returns null if the service has started, and otherwise an error message
+ */
+export async function handOverToSystemd(): Promise<string | null> {
+  const { XDG_RUNTIME_DIR, APPIMAGE, DISPLAY, WAYLAND_DISPLAY } = process.env;
+  if (process.platform !== 'linux' || !XDG_RUNTIME_DIR) return 'this user has no systemd';
+  // Without a display, as in an ssh session, the kiosk would fail to start, and systemd would restart it forever.
+  if (!DISPLAY && !WAYLAND_DISPLAY) return 'there is no display';
+  const folder = path.join(XDG_RUNTIME_DIR, 'systemd', 'user');
+  try {
+    await mkdir(folder, { recursive: true });
+    const text = buildUnitFile([APPIMAGE ?? process.execPath, ...listRestartArguments()], process.cwd(), process.env);
+    await writeDurably(path.join(folder, SYSTEMD_UNIT), text);
+    await runCommand('systemctl', ['--user', 'daemon-reload'], SYSTEMCTL_TIMEOUT_MS);
+    await runCommand('systemctl', ['--user', 'start', SYSTEMD_UNIT], SYSTEMCTL_TIMEOUT_MS + FATAL_RESTART_DELAY_S * 1_000);
+    return null;
+  } catch (error) {
+    return (error as Error).message.trim();
+  }
+}

@@ -1,0 +1,85 @@
+import { existsSync, readFileSync } from 'node:fs';
+import type { KioskId } from '../../../shared/ballot';
+import { DATA_FORMAT, isKioskId, NAME_ID_PATTERN } from '../../../shared/constants';
+import { dataFolder, defaultSiteFile, installationFile, installedSiteFile, resolveUserPath, startOverFile } from '../../io/site/folders';
+
+const OPTIONS_WITH_VALUE = ['--site', '--data', '--metrics', '--join', '--code-file', '--name'];
+
+export interface WindowSpec {
+  /** The kiosk's data folder. */
+  readonly folder: string;
+  readonly title: string;
+  /** Whether the window runs in kiosk mode: full screen and impossible to leave. See `enterKioskMode`. */
+  readonly kioskMode: boolean;
+}
+
+export function formatWindowTitle(kiosk: KioskId, name: string, site: string): string {
+  return `Kiosk ${kiosk} · ${name} · ${site}`;
+}
+
+/**
+ * Quickly determines the window spec for the kiosk named on the command line, or for the installed kiosk. To save time, it does not load
+ * the code that validates a site. It is synchronous because it finds the folder for Chromium's profile, which must be set before the app is
+ * ready.
+ * @param mayBeInstalled whether to use the installed kiosk if the command line names none
+ * @returns null if anything is missing or invalid. The full startup code then reports the error, or runs the setup assistant.
+ */
+export function peekWindowSpec(argv: readonly string[], mayBeInstalled: boolean): WindowSpec | null {
+  const args = peekArguments(argv);
+  if (args === null || args.has('--join')) return null;
+  const dataPath = args.get('--data') ?? null;
+  const id = args.get('id');
+  if (id !== undefined) return readWindowSpec(Number(id), args.get('--site') ?? defaultSiteFile(Number(id)), dataPath, false);
+  // Give up if `--metrics` is given, because that option changes the saved installation, which only the full startup code can do.
+  if (!mayBeInstalled || args.has('--site') || args.has('--metrics')) return null;
+  const installation = readJson(installationFile());
+  const { version, site, kiosk, kioskMode } = installation ?? {};
+  if (version !== DATA_FORMAT || existsSync(startOverFile())) return null;
+  if (typeof site !== 'string' || !NAME_ID_PATTERN.test(site) || !isKioskId(kiosk)) return null;
+  return readWindowSpec(kiosk, installedSiteFile(site), dataPath, kioskMode === true);
+}
+
+/**
+ * Parses the command line into a map of option values, with the kiosk id under the key `id`. Returns null if the arguments are malformed.
+ * Full validation is left to `parseKioskArguments`, because that function loads the commander library, which would delay the window by 10
+ * ms.
+ */
+function peekArguments(argv: readonly string[]): ReadonlyMap<string, string> | null {
+  const args = new Map<string, string>();
+  const rest = [...argv];
+  while (rest.length > 0) {
+    const [word = '', inlineValue] = rest.shift()!.split(/=(.*)/s);
+    if (OPTIONS_WITH_VALUE.includes(word)) {
+      const value = inlineValue ?? rest.shift();
+      if (!value || value.startsWith('-')) return null;
+      args.set(word, value);
+    } else if (!word.startsWith('-')) {
+      if (!/^\d+$/.test(word) || args.has('id')) return null;
+      args.set('id', word);
+    }
+  }
+  return args;
+}
+
+function readWindowSpec(kiosk: KioskId, sitePath: string, dataPath: string | null, kioskMode: boolean): WindowSpec | null {
+  const { site, kiosks } = readJson(sitePath) ?? {};
+  if (typeof site !== 'string' || !NAME_ID_PATTERN.test(site) || !Array.isArray(kiosks)) return null;
+  const entry: unknown = kiosks.find((other: unknown) => isObject(other) && other.id === kiosk);
+  if (!isObject(entry) || typeof entry.name !== 'string') return null;
+  const folder = dataPath === null ? dataFolder(site, kiosk) : resolveUserPath(dataPath);
+  return { folder, title: formatWindowTitle(kiosk, entry.name, site), kioskMode };
+}
+
+function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null;
+}
+
+function readJson(file: string): Readonly<Record<string, unknown>> | null {
+  try {
+    // Some editors write a byte order mark at the start.
+    const value: unknown = JSON.parse(readFileSync(resolveUserPath(file), 'utf8').replace(/^\uFEFF/, ''));
+    return isObject(value) ? value : null;
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,11 @@
+export { TICK_MS } from '../../paxos';
+export type { EngineConfig } from './config';
+export type { Effect, Event, Outcome, StopReason } from './effects';
+export { Engine } from './engine';
+export type { EngineView } from './health/consensus';
+export { CUT_OFF_MS } from './health/progress';
+export { AUTO_ID_PREFIX, type CommandBody } from './proposals/automatic';
+export { checkAtDoor } from './proposals/door';
+export { NO_MAJORITY_MS } from './proposals/pendingRequests';
+export { RIGHTS, type Standing, type Statement } from './trust/rights';
+export { DISK_STALL_MS } from './trust/splitBrainGuard';

@@ -1,0 +1,111 @@
+import type { Slot } from '../../../../shared/ballot';
+import type { SaleHistory } from '../../../../shared/domain/handIn';
+import type { ReconciliationNote } from '../../../../shared/domain/reserves';
+import { formatSaleId, type Sale, selectTickets } from '../sales';
+import { toRefund, toTransaction } from '../shifts';
+import { identifySoldTicket, recordScan } from './admit';
+import type { State } from './handler';
+import { isUnissued, isUsed } from './reversal';
+
+type HandedInAdmission = SaleHistory['admissions'][number];
+type HandedInReversal = SaleHistory['reversals'][number];
+
+/** Returns the refunds and admissions in another log's history of a sale that would change this state. */
+export function findNewHistory(state: State, sale: Sale, { reversals, admissions }: SaleHistory): SaleHistory {
+  const isValid = (ticketIndex: number) => sale.returned[ticketIndex] === false;
+  // Reports subtract a cancelled sale as a whole. And whoever got its tickets here has paid for them.
+  const mayCancel = () => !sale.returned.includes(true) && isUnissued(state, sale);
+  return {
+    reversals: reversals
+      .map((reversal) => ({ ...reversal, ticketIndexes: [...new Set(reversal.ticketIndexes)].filter(isValid) }))
+      .filter(({ status, ticketIndexes }) =>
+        status === 'void' ? ticketIndexes.length > 0 : ticketIndexes.length === sale.returned.length && mayCancel(),
+      ),
+    admissions: admissions.filter((admission) => isNewAdmission(state, sale, admission)),
+  };
+}
+
+function isNewAdmission(state: State, sale: Sale, { ticketIndex, kiosk, at }: HandedInAdmission): boolean {
+  if (ticketIndex >= sale.returned.length) return false;
+  const { pool, id } = identifySoldTicket(sale, ticketIndex);
+  // An admission that both logs had may have been undone here since.
+  if (state.scans.list(id).some((scan) => scan.kiosk === kiosk && scan.at === at)) return false;
+  return at >= (pool.revalidation?.at ?? 0) && !(pool.spec.reentry === true && isUsed(state, sale, ticketIndex));
+}
+
+/** Returns the alarm for an admission with a ticket that is used or refunded here, or null if the ticket is valid. */
+function findConflict({ admissions }: State, sale: Sale, { ticketIndex, kiosk, at }: HandedInAdmission) {
+  const { pool, tickets } = selectTickets(sale, [ticketIndex]).items[0]!;
+  const fields = { sale: formatSaleId(sale), event: pool.spec.id, number: tickets[0]!, scan: { kiosk, at } };
+  const other = admissions.find({ sale: sale.row, ticketIndex });
+  if (other !== null) return { kind: 'admitted_twice', ...fields, otherScan: { kiosk: other.kiosk, at: other.at } } as const;
+  return sale.returned[ticketIndex] ? ({ kind: 'admitted_invalid', ...fields } as const) : null;
+}
+
+/** Returns the indexes of the tickets that were refunded without being used. Their numbers went back on sale in the other log. */
+export function listReleasedIndexes({ reversals, admissions }: SaleHistory): number[] {
+  const refunded = reversals.flatMap(({ status, ticketIndexes }) => (status === 'void' ? ticketIndexes : []));
+  return refunded.filter((index) => !admissions.some(({ ticketIndex }) => ticketIndex === index));
+}
+
+/**
+ * Records what has happened to a sale's tickets in another log. Repeating it changes nothing.
+ * @param unnumbered the indexes of the tickets whose numbers were never taken from the pool
+ * @returns the alarms that it has raised
+ */
+export function recordHistory(
+  state: State,
+  row: number,
+  history: SaleHistory,
+  unnumbered: readonly number[],
+  slot: Slot,
+): ReconciliationNote[] {
+  const { sales, admissions, reserves } = state;
+  const notes: ReconciliationNote[] = [];
+  const sale = sales.read(row);
+  sales.markHandedIn(sale);
+  for (const handedIn of history.admissions) {
+    if (!isNewAdmission(state, sale, handedIn)) continue;
+    const conflict = findConflict(state, sale, handedIn);
+    const { ticketIndex, leftAt, manual, ...stamp } = handedIn;
+    const admission = { ...stamp, slot, ...(manual && { manual }) };
+    if (conflict === null) admissions.set({ sale: row, ticketIndex }, admission);
+    else {
+      notes.push(conflict);
+      reserves.alarms.push({ note: conflict, at: state.now });
+    }
+    const { pool, id } = identifySoldTicket(sale, ticketIndex);
+    const scan = { ...admission, knownSlot: 0, isValid: conflict === null };
+    recordScan(state, pool, id, { ...scan, action: 'in' });
+    if (leftAt !== undefined) recordScan(state, pool, id, { ...scan, action: 'out', at: leftAt });
+  }
+  for (const handedIn of history.reversals) {
+    const current = sales.read(row);
+    const [reversal] = findNewHistory(state, current, { reversals: [handedIn], admissions: [] }).reversals;
+    if (reversal !== undefined) recordReversal(state, current, reversal, unnumbered, slot);
+  }
+  return notes;
+}
+
+/** Unlike a refund that is made here, this frees no number. The other log may have sold it again, in entries that are not handed in. */
+function recordReversal(
+  state: State,
+  sale: Sale,
+  { shift, ...reversal }: HandedInReversal,
+  unnumbered: readonly number[],
+  slot: Slot,
+): void {
+  const { sales, shifts, reversals } = state;
+  const { ticketIndexes, status, clerk } = reversal;
+  const { currency } = state.venueSettings!;
+  const released = ticketIndexes.filter((ticketIndex) => !isUsed(state, sale, ticketIndex) && !unnumbered.includes(ticketIndex));
+  for (const { pool, tickets, categoryIndex } of selectTickets(sale, released).items) {
+    pool.restock(tickets, categoryIndex);
+    for (const number of tickets) state.reserves.heldBack.add(pool.spec.id, number);
+  }
+  if (status === 'cancelled') shifts.subtractSale(sale.shift, toTransaction(sale, currency));
+  else shifts.addRefund(shift, toRefund(sale, ticketIndexes, clerk, currency));
+  sales.markReturned(sale, ticketIndexes, status);
+  const afterClose = status === 'cancelled' && sale.shift !== null && !shifts.isOpen(sale.shift);
+  reversals.add({ ...reversal, at: Math.min(reversal.at, state.now), sale: sale.row, afterClose, slot });
+}

@@ -1,0 +1,57 @@
+import type { Slot } from '../../../shared/ballot';
+import type { CommandResult } from '../../../shared/commands/results';
+import { canonicalJson, sha256 } from '../../lib/hash';
+import type { Value } from '../formats/values';
+
+/** The state hash before slot 1. */
+export const INITIAL_HASH = sha256('quorum-kiosk');
+
+/** Computes the state hash of a slot from the previous hash, the entry and its results. Ballots and local times are not included. */
+export function chainHash(previousHash: string, slot: Slot, value: Value, results: readonly CommandResult[]): string {
+  return sha256(`${previousHash} ${slot} ${canonicalJson(value)} ${canonicalJson(results.map(withoutMessage))}`);
+}
+
+/** Removes the message from a result before hashing, so that app versions with different wording compute the same hash. */
+export function withoutMessage(result: CommandResult | undefined): unknown {
+  if (result === undefined || result.ok) return result;
+  const { said: _, ...rest } = result;
+  return { ...rest, message: '' };
+}
+
+interface PendingEntry {
+  readonly slot: Slot;
+  readonly value: Value;
+  readonly results: readonly CommandResult[];
+  /** The state hash, or an empty string if it has not been computed yet. */
+  hash: string;
+}
+
+/** Computes the state hash of each applied slot lazily, so that hashing does not delay the response to a sale. */
+export class HashChain {
+  private pending: PendingEntry[] = [];
+
+  /** @param newestHash the state hash of the last applied slot, from which the chain continues */
+  constructor(private newestHash: string) {}
+
+  add(slot: Slot, value: Value, results: readonly CommandResult[]): void {
+    this.pending.push({ slot, value, results, hash: '' });
+  }
+
+  /** Returns a function that computes the state hash of the current last slot, even if more slots are added before it is called. */
+  lazyHash(): () => string {
+    const entry = this.pending.at(-1);
+    const { newestHash } = this;
+    return () => {
+      if (entry === undefined) return newestHash;
+      if (entry.hash === '') this.computeHashesUpTo(entry);
+      return entry.hash;
+    };
+  }
+
+  private computeHashesUpTo(last: PendingEntry): void {
+    for (const entry of this.pending.splice(0, this.pending.indexOf(last) + 1)) {
+      this.newestHash = chainHash(this.newestHash, entry.slot, entry.value, entry.results);
+      entry.hash = this.newestHash;
+    }
+  }
+}

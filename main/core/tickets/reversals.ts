@@ -1,0 +1,92 @@
+import type { KioskId, Slot } from '../../../shared/ballot';
+import { RowReader, type Rows, RowWriter } from './rows';
+
+/** A refund or cancellation of some tickets of a sale: who made it, when and why. */
+export interface Reversal {
+  /** The sale's row number in the sales table. */
+  readonly sale: number;
+  /** The tickets, by their indexes in the sale. */
+  readonly ticketIndexes: readonly number[];
+  /** `void` for a refund, and `cancelled` for a sale that was cancelled before the customer got a ticket. */
+  readonly status: 'cancelled' | 'void';
+  /**
+   * True if the sale was cancelled after its shift had closed. The shift's closing report still counts the sale, and lists the cancellation
+   * separately.
+   */
+  readonly afterClose: boolean;
+  readonly slot: Slot;
+  /** The log's time, in ms since 1970. */
+  readonly at: number;
+  readonly kiosk: KioskId;
+  readonly clerk: string;
+  /** Who approved the reversal with a PIN; null if no approval was needed. */
+  readonly approver: string | null;
+  readonly reason: string | null;
+}
+
+/** The values of the status byte in a reversal's row. */
+const CANCELLED = 0;
+const VOID = 1;
+const CANCELLED_AFTER_CLOSE = 2;
+
+/** The table of cancellations and refunds, in log order. */
+export class Reversals {
+  /** Maps the row of a sale to the rows of its reversals. */
+  private readonly bySale = new Map<number, number[]>();
+
+  constructor(private readonly rows: Rows) {
+    for (let row = rows.first; row < rows.count; row += 1) this.index(new RowReader(rows.read(row)).u32(), row);
+  }
+
+  /** Yields the row numbers of the sales that were cancelled after their shift was closed. */
+  *listCancelledAfterClose(): Iterable<number> {
+    for (let row = this.rows.first; row < this.rows.count; row += 1) {
+      const reader = new RowReader(this.rows.read(row));
+      const sale = reader.u32();
+      if (reader.u8() === CANCELLED_AFTER_CLOSE) yield sale;
+    }
+  }
+
+  /** Yields the reversals from slot `from` to slot `to`, both included, newest first. */
+  *listBetween(from: Slot, to: Slot): Iterable<Reversal> {
+    for (let row = this.rows.count - 1; row >= this.rows.first; row -= 1) {
+      const reversal = this.read(row);
+      if (reversal.slot < from) return;
+      if (reversal.slot <= to) yield reversal;
+    }
+  }
+
+  get count(): number {
+    return this.rows.count;
+  }
+
+  add({ sale, ticketIndexes, status, afterClose, slot, at, kiosk, clerk, approver, reason }: Reversal): void {
+    const statusByte = status === 'void' ? VOID : afterClose ? CANCELLED_AFTER_CLOSE : CANCELLED;
+    const writer = new RowWriter().u32(sale).u8(statusByte).u53(slot).u53(at).u8(kiosk);
+    for (const text of [clerk, approver ?? '', reason ?? '']) writer.text(text);
+    writer.u8(ticketIndexes.length);
+    for (const ticketIndex of ticketIndexes) writer.u8(ticketIndex);
+    this.index(sale, writer.addTo(this.rows));
+  }
+
+  /** Returns the reversals of the sale with this row number, oldest first. */
+  findBySale(sale: number): readonly Reversal[] {
+    return (this.bySale.get(sale) ?? []).map((row) => this.read(row));
+  }
+
+  read(row: number): Reversal {
+    const reader = new RowReader(this.rows.read(row));
+    const sale = reader.u32();
+    const statusByte = reader.u8();
+    const status = statusByte === VOID ? 'void' : 'cancelled';
+    const afterClose = statusByte === CANCELLED_AFTER_CLOSE;
+    const [slot, at, kiosk] = [reader.u53(), reader.u53(), reader.u8()];
+    const [clerk, approver, reason] = [reader.text(), reader.text() || null, reader.text() || null];
+    const ticketIndexes = Array.from({ length: reader.u8() }, () => reader.u8());
+    return { sale, ticketIndexes, status, afterClose, slot, at, kiosk, clerk, approver, reason };
+  }
+
+  private index(sale: number, row: number): void {
+    this.bySale.set(sale, [...(this.bySale.get(sale) ?? []), row]);
+  }
+}

@@ -1,0 +1,99 @@
+import { expect, it } from 'vitest';
+import { describeLoggedCommand, describeOutcome } from '../../../shared/api/commandText';
+import { exportSchema } from '../../../shared/api/reports';
+import type { ShowResponse } from '../../../shared/api/responses';
+import { ZERO_BALLOT } from '../../../shared/ballot';
+import { LOGGED_COMMANDS } from '../../../shared/commands';
+import { CATALOGUES } from '../../../shared/i18n';
+import { toEnglish } from '../../../shared/i18n/messages';
+import { byDepth } from '../../../shared/testing/depth';
+import { formatLogEntry, ShowText } from '../../io/client/showText';
+import { toLogEntryView } from '../../io/history/logEntryView';
+import { handInSchema, summarizeHandIn, toHandIn } from '../../office/handIn';
+import { HistoryVerifier } from '../../office/operator/historyVerifier';
+import { Reports } from '../../office/reports/reports';
+import { listLeftovers } from '../../service/status/leftovers';
+import { findLostHoldsWarning, listMissingReserveWarnings, listReserveAlarms } from '../../service/status/reserveViews';
+import { Random } from '../../simulator/random';
+import type { AppliedEntry } from '../formats/appliedEntry';
+import { Tickets } from './index';
+import { LogGenerator } from './testing/generate';
+
+const SLOT_COUNT = 80;
+const SNAPSHOT_INTERVAL = 10;
+/** A log takes about two seconds. To repeat one, set `QK_FIRST_SEED` to its seed and `QK_SEEDS` to 1. */
+const SEED_COUNT = Number(process.env.QK_SEEDS ?? byDepth({ quick: 1, all: 10, nightly: 300 }));
+const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1);
+
+/** Applies a generated log, and does with it all that a kiosk does. Returns the kinds of commands that have succeeded. */
+async function runLog(seed: number): Promise<string[]> {
+  const [tickets, verifier] = [new Tickets(), new HistoryVerifier()];
+  const generator = new LogGenerator(new Random(seed), tickets);
+  const entries: AppliedEntry[] = [];
+  /** A kiosk that restarts from its snapshot again and again. */
+  let restarted = new Tickets();
+  for (let slot = 1; slot <= SLOT_COUNT; slot += 1) {
+    const value = generator.next();
+    const results = tickets.apply(slot, value);
+    generator.learn(value, results);
+    const entry = { slot, ballot: ZERO_BALLOT, value, results, hash: tickets.hash };
+    entries.push(entry);
+    expect(verifier.verify(JSON.parse(JSON.stringify(entry)))?.what, `the audit of slot ${slot}`).toBeUndefined();
+    restarted.apply(slot, value);
+    expect(restarted.hash, `the hash of a restarted kiosk in slot ${slot}`).toBe(tickets.hash);
+    if (slot % SNAPSHOT_INTERVAL === 0) restarted = new Tickets(restarted.snapshot());
+  }
+  expect((await verifier.computeTotals()).slots).toBe(SLOT_COUNT);
+  show(tickets, entries);
+  await report(tickets, entries);
+  const handIn = handInSchema.parse(await toHandIn('uid', tickets));
+  await summarizeHandIn(handIn, { self: { id: 1 }, engine: { tickets, config: { dataFolder: '' } }, files: { site: { uid: 'uid' } } });
+  return entries.flatMap(({ results }) => results.flatMap(({ ok, op }) => (ok ? op : [])));
+}
+
+function show(tickets: Tickets, entries: readonly AppliedEntry[]): void {
+  const site = { ...tickets.venueSettings!, events: tickets.events(), packages: [...tickets.packages.values()], clerks: [] };
+  const views = entries.map(toLogEntryView);
+  for (const view of views) formatLogEntry(view, site);
+  for (const messages of Object.values(CATALOGUES))
+    for (const command of views.flatMap(({ commands }) => commands))
+      for (const describe of [describeLoggedCommand, describeOutcome]) describe(command, { ...site, messages });
+  const state = { ...site, applied: tickets.applied, members: [], reserves: [], heldBack: tickets.reserves.heldBack.view() };
+  new ShowText({ op: 'show', all: true }, { ok: true, op: 'show', state } as unknown as ShowResponse, site).formatState();
+  for (const warning of [
+    ...listReserveAlarms(tickets, []),
+    ...listMissingReserveWarnings(tickets),
+    findLostHoldsWarning(tickets) ?? [],
+  ].flat())
+    toEnglish(warning);
+  listLeftovers(tickets, Date.UTC(2027, 5), () => true);
+}
+
+async function report(tickets: Tickets, entries: readonly AppliedEntry[]): Promise<void> {
+  const reports = new Reports({
+    tickets: () => tickets,
+    now: () => Date.UTC(2027, 5),
+    listUnreportedSales: () => [],
+    history: { range: async (from, to) => entries.slice(from - 1, to).map(toLogEntryView) },
+    kioskName: String,
+    readCode: () => ({ ok: false, why: { code: 'stopped', values: [] } }),
+    site: 'test',
+    venueSettings: () => tickets.venueSettings!,
+  });
+  for (const { shape } of exportSchema.options)
+    await reports.exportCsv(exportSchema.parse({ what: shape.what.value, ...('query' in shape && { query: {} }) }), 'en');
+  await reports.membershipChanges();
+  for (const shift of tickets.shifts.list(null, 10)) await reports.shiftReport(shift);
+}
+
+it('every command that the log accepts can be applied, saved, shown, reported and audited', {
+  timeout: 120_000 + SEED_COUNT * 30_000,
+}, async () => {
+  const succeeded = new Set<string>();
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + SEED_COUNT; seed += 1) {
+    const ops = await runLog(seed).catch((cause: Error) => Promise.reject(new Error(`seed ${seed}: ${cause.message}`, { cause })));
+    for (const op of ops) succeeded.add(op);
+  }
+  // A generator whose commands are all refused would prove little.
+  if (SEED_COUNT >= 10) expect(LOGGED_COMMANDS.map(({ op }) => op).filter((op) => !succeeded.has(op))).toEqual([]);
+});

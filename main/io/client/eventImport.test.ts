@@ -1,0 +1,245 @@
+import { writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { type Request, requestSchema } from '../../../shared/api/requests';
+import type { Response } from '../../../shared/api/responses';
+import type { EventAction } from '../../../shared/commands/event';
+import { MAX_EVENTS } from '../../../shared/constants';
+import { parseDayRange } from '../../../shared/domain/day';
+import { getEventPhase, isOnDay } from '../../../shared/domain/eventTimes';
+import { buildCalendar, buildGame, IMPOSSIBLE_RULE } from '../../../shared/testing/calendar';
+import { tempPath } from '../../../shared/testing/folder';
+import type { Tickets } from '../../core/tickets';
+import { applyOne, bootstrapSite, buy, event } from '../../core/tickets/fixtures';
+import { formatImport as formatForSite, importEvents, readCalendarWithTimeout } from './eventImport';
+import { STATUS, showResponse } from './testing/service';
+
+const EXAMPLE = path.resolve(import.meta.dirname, '../../../docs/examples/ucsb-soccer/season.ics');
+const TEMPLATE = '--capacity 50 --price adult=12,child=5';
+const HOME = 'LOCATION:Harder Stadium';
+
+let tickets: Tickets;
+beforeEach(() => {
+  vi.setSystemTime('2027-01-01T12:00:00Z');
+  tickets = bootstrapSite(event('parking', 10));
+});
+
+const toCommand = (action: EventAction) => ({
+  op: 'event' as const,
+  action,
+  requestId: `r${tickets.applied}`,
+  kiosk: 1,
+  clerk: 'operator',
+  issued: tickets.applied,
+  at: 0,
+});
+const apply = (action: EventAction) => applyOne(tickets, toCommand(action));
+
+/** Stands in for a kiosk, with the real schemas and the real state machine. */
+async function execute(request: Request): Promise<Response> {
+  requestSchema.parse(request);
+  if (request.op === 'event') return apply(request.action) as unknown as Response;
+  if (request.op !== 'show') return STATUS;
+  const shown = showResponse(request, 1);
+  return { ...shown, state: { ...shown.state, events: tickets.events() } };
+}
+
+async function importGames(options: string, ...games: string[]) {
+  const file = tempPath('the season.ics');
+  await writeFile(file, buildCalendar(...games));
+  return importEvents(`${file} ${TEMPLATE} ${options}`, execute);
+}
+
+const listIds = () =>
+  tickets
+    .events()
+    .slice(1)
+    .map(({ id }) => id);
+const findEvent = (uid: string) => tickets.events().find((other) => other.uid === uid)!;
+
+const formatImport = (response: Parameters<typeof formatForSite>[0]) => formatForSite(response, STATUS);
+
+describe('a first import', () => {
+  it('takes only the upcoming games at the site’s place, and nothing in a dry run', async () => {
+    const dryRun = formatImport(await importEvents(`${EXAMPLE} --dry-run`, execute));
+    expect(dryRun).toContain('11/07/2027 (time TBA)');
+    expect(dryRun).toContain('nothing was changed: 5 new, 0 moved, 0 linked, 0 unchanged, 3 skipped, 1 past');
+    expect(await importEvents(EXAMPLE, execute)).toMatchObject({ reason: 'bad_request' });
+    expect(listIds()).toEqual([]);
+    await importEvents(`${EXAMPLE} ${TEMPLATE} --match "men's soccer"`, execute);
+    expect(listIds()).toEqual(['stanford-08-27', 'uc-san-diego-09-19-2', 'sacramento-s-11-07']);
+    expect(findEvent('game-2@athletics.example')).toMatchObject({ capacity: 50, categories: [{ price: 1_200 }, { price: 500 }] });
+    await importEvents(`${EXAMPLE} ${TEMPLATE} --place the thunderdome`, execute);
+    expect(listIds()).toHaveLength(4);
+    await importEvents(`${EXAMPLE} ${TEMPLATE} --all`, execute);
+    expect(listIds()).toHaveLength(8);
+  });
+
+  it('adds each game once if two kiosks import at once', async () => {
+    const otherKiosk = async (request: Request) => {
+      // This kiosk gives its events different ids, so that only the uid can reveal the duplicates.
+      if (request.op !== 'event' || request.action.kind !== 'create') return execute(request);
+      return execute({ ...request, action: { kind: 'create', event: { ...request.action.event, id: `x${tickets.applied}` } } });
+    };
+    const staleState = Promise.resolve(showResponse({ op: 'show' }, 1));
+    const responses = await Promise.all(
+      [execute, otherKiosk].map((kiosk) =>
+        importEvents(`${EXAMPLE} ${TEMPLATE}`, (request) => (request.op === 'show' ? staleState : kiosk(request))),
+      ),
+    );
+    expect(responses).toMatchObject([{ ok: true }, { ok: true }]);
+    expect(listIds()).toHaveLength(5);
+  });
+
+  it('reports how far it got, and a second import adds the rest', async () => {
+    const failing = async (request: Request): Promise<Response> =>
+      listIds().length < 2 ? execute(request) : { ok: false, op: 'event', reason: 'no_majority', message: 'cut off' };
+    expect(formatImport(await importEvents(`${EXAMPLE} ${TEMPLATE}`, failing))).toMatch(/2 new.*\ncut off$/);
+    expect(formatImport(await importEvents(`${EXAMPLE} ${TEMPLATE}`, execute))).toContain('3 new, 0 moved, 0 linked, 2 unchanged');
+  });
+
+  it('links a game that was typed by hand, and holds back one that may have been', async () => {
+    apply({ kind: 'create', event: { ...event('typed', 9), name: 'UCSB v UC San Diego', starts: '2027-09-19T19:00:00-07:00' } });
+    apply({ kind: 'create', event: { ...event('opener', 9), name: 'Opening night', starts: '2027-08-27T19:00:00-07:00' } });
+    expect(formatImport(await importEvents(`${EXAMPLE} ${TEMPLATE}`, execute))).toMatch(/may be opener.*3 new, 0 moved, 1 linked/s);
+    expect(findEvent('game-8@athletics.example')).toMatchObject({ id: 'typed', name: 'UCSB v UC San Diego', capacity: 9 });
+  });
+
+  it('knows the opponent in a feed that names the visitor first', async () => {
+    apply({ kind: 'create', event: { ...event('gala', 9), name: 'Wheaton alumni gala', starts: '2027-01-11T12:00:00-08:00' } });
+    const games = ['Babson vs. Wheaton (Mass.)', 'MIT vs. Wheaton (Mass.)', 'Wheaton (Mass.) at WPI'];
+    await importGames('', ...games.map((name, day) => buildGame(name, `(Men's Basketball) ${name}`, `:2027011${day}T190000`)));
+    expect(listIds()).toEqual(['gala', 'babson-01-10', 'mit-01-11']);
+  });
+
+  it('changes nothing if the site has no room for all, or the file is bad', async () => {
+    const series = buildGame('a', 'Show', ':20270109T190000', HOME, `RRULE:FREQ=DAILY;COUNT=${MAX_EVENTS}`);
+    expect(await importGames('', series)).toMatchObject({ said: { code: 'calendar_no_room' } });
+    expect(await importEvents(import.meta.dirname, execute)).toMatchObject({ said: { code: 'file_not_read' } });
+    expect(await importEvents(import.meta.filename, execute)).toMatchObject({ said: { code: 'not_a_calendar' } });
+    expect(() => readCalendarWithTimeout(buildCalendar(buildGame('a', 'A', ':20270109T190000', IMPOSSIBLE_RULE)), 'UTC', 100)).toThrow(
+      'too long',
+    );
+    expect(listIds()).toEqual([]);
+  });
+});
+
+describe('a second import', () => {
+  it.each(['a', ''])('moves a game with the uid %j only when asked, and keeps what was changed by hand', async (uid) => {
+    await importGames('', buildGame(uid, 'Us vs A', ':20270109T190000', HOME));
+    const [id = ''] = listIds();
+    apply({ kind: 'change', event: id, name: 'Derby', capacity: 70, salesEnd: '2027-01-09T20:00:00-08:00' });
+    applyOne(tickets, buy('sale', `2 ${id}`));
+    const moved = buildGame(uid, '[W] Us vs A', ':20270110T140000', HOME);
+    expect(await importGames('--all', moved)).toMatchObject({
+      games: [{ status: 'moved', outcome: 'skipped', sold: 2, from: { starts: '2027-01-09T19:00:00-08:00' } }],
+    });
+    await importGames('--moves', moved);
+    expect(tickets.events().slice(1)).toMatchObject([
+      { name: 'Derby', capacity: 70, starts: '2027-01-10T14:00:00-08:00', salesEnd: '2027-01-10T15:00:00-08:00' },
+    ]);
+    expect(await importGames('', moved)).toMatchObject({ games: [{ status: 'unchanged' }] });
+  });
+
+  it.each([
+    ['Us vs A', 'LOCATION:Reno'],
+    ['Us at A', ''],
+  ])('tells that an imported game is now %j with %j', async (name, place) => {
+    const other = buildGame('b', 'Us vs B', ':20270116T190000', HOME);
+    await importGames('', buildGame('a', 'Us vs A', ':20270109T190000', HOME), other);
+    const lines = formatImport(await importGames('', buildGame('a', name, ':20270109T190000', place), other)).split('\n');
+    expect(lines.map((line) => line.includes('check its place'))).toEqual([true, false, false]);
+  });
+
+  it.each([
+    ['has left the file', 'Us vs Riverton', []],
+    ['was renamed here', 'Derby', []],
+    ['is cancelled in the file', 'Us vs Riverton', [buildGame('0308-R', 'Us vs Riverton', ':20270308T190000', HOME, 'STATUS:CANCELLED')]],
+  ])('never creates a game that may be an event which %s', async (_how, name, others) => {
+    await importGames('', buildGame('0308-R', 'Us vs Riverton', ':20270308T190000', HOME));
+    apply({ kind: 'change', event: 'riverton-03-08', name });
+    const response = await importGames('--all --moves', buildGame('0311-R', 'Us vs Riverton', ':20270311T190000', HOME), ...others);
+    expect(formatImport(response)).toContain('may be riverton-03-08');
+    expect(listIds()).toEqual(['riverton-03-08']);
+  });
+
+  it('cancels nothing, and recognises a game whose uid has changed', async () => {
+    const game = (uid: string, day: number, line = '') => buildGame(uid, `Us vs ${day}`, `:202701${day}T190000`, HOME, line);
+    await importGames('', game('a', 11), game('b', 12), game('c', 13));
+    expect(await importGames('--all --moves', game('a', 11, 'STATUS:CANCELLED'), game('new', 12))).toMatchObject({
+      games: [{ status: 'cancelled' }, { status: 'typed' }],
+      missing: ['13-01-13'],
+    });
+    expect(tickets.events().map(({ open }) => open)).toEqual([true, true, true, true]);
+  });
+});
+
+describe('a game that is rained out', () => {
+  const game = (name: string, day: string, uid = 'a') => buildGame(uid, name, `:202701${day}T190000`, HOME);
+  const [original, postponed, replay] = [game('Us vs A', '09'), game('POSTPONED: Us vs A', '09'), game('Us vs A', '16')];
+  const id = 'a-01-09';
+  beforeEach(async () => void (await importGames('', original)));
+
+  it.each(['2027-01-09', '2027-01-11'])('is postponed by its feed on %s, and moved by its new date', async (today) => {
+    apply({ kind: 'change', event: id, salesEnd: '2027-01-09T20:00:00-08:00' });
+    vi.setSystemTime(`${today}T12:00:00Z`);
+    expect(formatImport(await importGames('', postponed))).toContain('0 moved, 1 postponed');
+    expect(findEvent('a')).toMatchObject({ postponed: true, open: false });
+    vi.setSystemTime('2027-01-13T12:00:00Z');
+    expect(await importGames('--all --moves', postponed)).toMatchObject({ games: [{ status: 'postponed', outcome: 'skipped' }] });
+    expect(await importGames('', replay)).toMatchObject({ games: [{ status: 'moved', outcome: 'imported' }] });
+    expect(findEvent('a')).toMatchObject({ open: true, starts: '2027-01-16T19:00:00-08:00', salesEnd: '2027-01-16T20:00:00-08:00' });
+  });
+
+  it.each([
+    ['postpone', original, 'postponed_here'],
+    ['cancel', replay, 'cancelled_here'],
+    ['cancel', postponed, 'cancelled_here'],
+  ] as const)('is not called imported after a manager’s %s', async (kind, entry, status) => {
+    apply({ kind, event: id });
+    expect(await importGames('--all --moves', entry)).toMatchObject({ games: [{ status, outcome: 'skipped' }] });
+    expect(findEvent('a').open).toBe(false);
+  });
+
+  it('keeps a new date that a manager entered before the feed did', async () => {
+    apply({ kind: 'change', event: id, starts: '2027-01-16T19:00:00-08:00' });
+    await importGames('--all --moves', postponed);
+    expect(findEvent('a').open).toBe(true);
+  });
+
+  it('is not added twice if its new date has an entry of its own', async () => {
+    const games = [postponed, game('Us vs A', '16', 'b')];
+    expect(await importGames('', ...games)).toMatchObject({ games: [{ outcome: 'imported' }, { similar: id, outcome: 'skipped' }] });
+  });
+
+  it('follows its feed even if it was typed by hand', async () => {
+    apply({ kind: 'create', event: { ...event('typed', 9), name: 'Derby with B', starts: '2027-01-10T19:00:00-08:00' } });
+    await importGames('', game('Us vs B (postponed)', '10', 'b'));
+    await importGames('', game('Us vs B', '17', 'b'));
+    expect(findEvent('b')).toMatchObject({ id: 'typed', starts: '2027-01-17T19:00:00-08:00', open: true });
+  });
+});
+
+describe('a game without a time', () => {
+  // The clocks go back on this day, so it has 25 hours.
+  const day = parseDayRange('2027-11-07', STATUS.timeZone)!;
+  const withoutTime = buildGame('a', 'Us vs A', ';VALUE=DATE:20271107', HOME);
+  beforeEach(async () => void (await importGames('', withoutTime)));
+
+  it('is sold and admitted all that day, and not admitted the evening before', () => {
+    const game = findEvent('a');
+    expect([day.from, day.to - 1, day.to].map((now) => getEventPhase(game, now))).toEqual(['on_sale', 'on_sale', 'over']);
+    expect([isOnDay(game, parseDayRange('2027-11-06', STATUS.timeZone)!, day.from - 1), isOnDay(game, day, day.to - 1)]).toEqual([
+      false,
+      true,
+    ]);
+    expect(applyOne(tickets, buy('late', `1 ${game.id}`, { at: day.to - 1 })).ok).toBe(true);
+    expect(tickets.sale(`${tickets.applied}.1`)).toMatchObject({ items: [{ allDay: true }] });
+  });
+
+  it('keeps a time that a manager has entered', async () => {
+    apply({ kind: 'change', event: findEvent('a').id, starts: '2027-11-07T15:00:00-08:00' });
+    expect(await importGames('--moves', withoutTime)).toMatchObject({ games: [{ status: 'unchanged' }] });
+    expect(findEvent('a')).not.toHaveProperty('allDay');
+  });
+});

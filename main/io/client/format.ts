@@ -1,0 +1,61 @@
+import type { ProgressResponse, Refusal, Response } from '../../../shared/api/responses';
+import { findDefinition } from '../../../shared/commands';
+import type { NameEvent } from '../../../shared/commands/definition';
+import { breakLine } from '../../../shared/commands/typedText';
+import type { SiteFormat } from '../../../shared/i18n/formatters';
+
+/** Formats a response as text without a final newline. For all of `show`, use `ShowText`. */
+export function formatResponse(response: Response, site: SiteFormat, nameEvent: NameEvent = (id) => id): string {
+  if (response.ok && response.op === 'trace') return findDefinition('trace').formatResponse(response as never, site, nameEvent);
+  return breakLines(response.ok ? findDefinition(response.op).formatResponse(response as never, site, nameEvent) : formatRefusal(response));
+}
+
+function formatRefusal({ message, next, reason, requestId, cause }: Refusal): string {
+  if (cause !== undefined && !message.includes(cause)) return `${message}\n${cause}`;
+  // Only a request whose outcome is unknown needs its id, to be repeated or cancelled.
+  if (reason === 'timeout' && requestId !== undefined && !message.includes(requestId))
+    return `${message}\nthe id of this request is ${requestId}`;
+  return next === undefined ? message : `${message}\nfor ${next.name}, type: ${next.command}`;
+}
+
+/** Breaks long lines after punctuation only, so that a command that the reader is to type stays in one piece. */
+export function breakLines(text: string): string {
+  const breakAt = (at: RegExp) => (line: string) => breakLine(line, at, '  ').split('\n');
+  return text
+    .split('\n')
+    .flatMap(breakAt(/(?<=;|[a-z)]\.) /))
+    .flatMap(breakAt(/(?<=[,+]) /))
+    .flatMap(breakAt(/(?<=:) /))
+    .join('\n');
+}
+
+/**
+ * Says what a membership change is waiting for.
+ * @param formatStartCommand returns the command that starts a kiosk
+ */
+export function formatProgress(
+  { progress, percent, awaited, silent }: ProgressResponse,
+  formatStartCommand: (kiosk: number) => string,
+): string {
+  const kiosks = formatKiosks(awaited);
+  if (progress === 'contacting' || silent) return formatSilence(awaited, formatStartCommand);
+  if (progress === 'catching_up') return `waiting for ${kiosks} to load the log (${percent} %)`;
+  if (progress === 'introducing') return `waiting for ${kiosks} to be on, and to save the new kiosk's key`;
+  return `waiting for the votes of ${awaited.length === 1 ? '' : 'a majority of '}${kiosks}`;
+}
+
+/** Says which kiosks don't answer, and how to start the first. */
+export function formatSilence(kiosks: readonly number[], formatStartCommand: (kiosk: number) => string): string {
+  const [first = 0] = kiosks;
+  const advice = `if ${kiosks.length === 1 ? 'it' : `kiosk ${first}`} is not running, start it: ${formatStartCommand(first)}`;
+  return breakLines(`no answer from ${formatKiosks(kiosks)} yet; ${advice}`);
+}
+
+/** Says which kiosks don't answer, although they run. */
+export function formatUnlinked(kiosks: readonly number[]): string {
+  return breakLines(`no answer from ${formatKiosks(kiosks)}, running on this machine; see status there`);
+}
+
+function formatKiosks(kiosks: readonly number[]): string {
+  return `kiosk${kiosks.length === 1 ? '' : 's'} ${kiosks.join(' ')}`;
+}

@@ -1,0 +1,112 @@
+import { existsSync, type FSWatcher, watch } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import path from 'node:path';
+import type { KioskId } from '../../../shared/ballot';
+import { writeDurably } from '../storage/files';
+
+/** How long a message travels in slow motion. A visitor has twice this time to crash the leader between Accept and Commit. */
+export const SLOW_MOTION_DELAY_MS = 1_500;
+/** How many times slower the engine's clock runs. To the engine a message then takes 25 ms, as on a healthy network. */
+export const SLOW_MOTION_FACTOR = 60;
+/** Slow motion is on while the site's folder has a file of this name. `npm start` deletes it (scripts/start/demo.mjs). */
+export const SLOW_MOTION_FILE = 'slow-motion';
+
+interface Arrival {
+  readonly from: KioskId;
+  readonly deliver: () => void;
+  readonly timer: NodeJS.Timeout;
+}
+
+/**
+ * The demo's slow motion. It delays whatever arrives on the links, and slows the engine's clock to match, so that no time limit expires and
+ * the protocol does just what it does at full speed.
+ *
+ * The receiver holds a message back, so it still arrives if its sender crashes, and is lost if its receiver does. The switch is a file,
+ * because the demo's kiosks share the site's folder, and it must also reach those that are unplugged or start later.
+ */
+export class SlowMotion {
+  /** Whether the site's switch is on. */
+  isOn = false;
+  private hasMajority = false;
+  /** The readings of the real clock and of the engine's when the speed last changed. */
+  private changedAt = { real: 0, engine: 0 };
+  /** What is on its way, oldest first. */
+  private readonly arrivals = new Set<Arrival>();
+  private watcher: FSWatcher | null = null;
+
+  /** @param siteFolder the folder of the demo site. If it is null, slow motion can't be switched on */
+  constructor(private readonly siteFolder: string | null) {}
+
+  /** Follows the site's switch until `close` is called. `onChange` is called whenever `isOn` changes. */
+  open(onChange: () => void): void {
+    const { siteFolder } = this;
+    if (siteFolder === null) return;
+    const read = () => {
+      const isOn = existsSync(path.join(siteFolder, SLOW_MOTION_FILE));
+      if (isOn === this.isOn) return;
+      this.update(isOn, this.hasMajority);
+      onChange();
+    };
+    this.watcher = watch(siteFolder, { persistent: false }, read).on('error', () => this.watcher?.close());
+    read();
+  }
+
+  /** Sets the switch for all kiosks of the site. Outside the demo it does nothing. */
+  async setOn(isOn: boolean): Promise<void> {
+    if (this.siteFolder === null) return;
+    const file = path.join(this.siteFolder, SLOW_MOTION_FILE);
+    await (isOn ? writeDurably(file, '') : rm(file, { force: true }));
+  }
+
+  /** A kiosk without links to a majority runs at full speed. It has nothing to show, and would take a minute to refuse a sale. */
+  setHasMajority(hasMajority: boolean): void {
+    if (hasMajority !== this.hasMajority) this.update(this.isOn, hasMajority);
+  }
+
+  /** Returns the engine's monotonic clock, in milliseconds. */
+  now(real = performance.now()): number {
+    return this.changedAt.engine + (real - this.changedAt.real) / (this.isSlow ? SLOW_MOTION_FACTOR : 1);
+  }
+
+  /** Calls `deliver` for something that has come from a kiosk: at once, or in slow motion after the delay. The order is kept. */
+  receive(from: KioskId, deliver: () => void): void {
+    if (this.isSlow) {
+      const arrival: Arrival = { from, deliver, timer: setTimeout(() => this.deliver(arrival), SLOW_MOTION_DELAY_MS) };
+      this.arrivals.add(arrival);
+    } else deliver();
+  }
+
+  /** Delivers at once what is on its way from one kiosk, or from all. */
+  flush(from?: KioskId): void {
+    for (const arrival of this.arrivals) if (from === undefined || arrival.from === from) this.deliver(arrival);
+  }
+
+  /** Loses everything that is on its way. */
+  dropAll(): void {
+    for (const { timer } of this.arrivals) clearTimeout(timer);
+    this.arrivals.clear();
+  }
+
+  close(): void {
+    this.watcher?.close();
+    this.dropAll();
+  }
+
+  private get isSlow(): boolean {
+    return this.isOn && this.hasMajority;
+  }
+
+  private update(isOn: boolean, hasMajority: boolean): void {
+    const real = performance.now();
+    if (this.isSlow !== (isOn && hasMajority)) this.changedAt = { real, engine: this.now(real) };
+    this.isOn = isOn;
+    this.hasMajority = hasMajority;
+    if (!this.isSlow) this.flush();
+  }
+
+  private deliver(arrival: Arrival): void {
+    clearTimeout(arrival.timer);
+    this.arrivals.delete(arrival);
+    arrival.deliver();
+  }
+}

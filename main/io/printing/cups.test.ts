@@ -1,0 +1,77 @@
+import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { skipAllBecause } from '../../../shared/testing/skip';
+import { CupsSpooler } from './cups';
+import type { SpooledState } from './spooler';
+import { cupsSkipReason, TestCupsServer } from './testing/cups';
+
+const skipReason = cupsSkipReason();
+const PAGE = { size: { widthMm: 72, heightMm: 90 }, document: Buffer.from('%PDF') };
+
+describe('a real CUPS', () => {
+  skipAllBecause(skipReason);
+  let cups: TestCupsServer;
+  const spooler = new CupsSpooler();
+  let jobCount = 0;
+
+  beforeAll(async () => {
+    if (skipReason !== null) return;
+    cups = await TestCupsServer.start();
+    return () => cups.stop();
+  });
+  beforeEach(async () => {
+    vi.stubEnv('CUPS_SERVER', cups.socket);
+    await cups.setMode('ok');
+    await cups.enablePrinter('front');
+    await vi.waitFor(async () => expect((await findPrinter('front'))?.state).toBe('ready'), WAIT);
+  });
+
+  const WAIT = { timeout: 20_000, interval: 50 };
+
+  async function findPrinter(name: string) {
+    return (await spooler.printers())?.find((view) => view.name === name);
+  }
+
+  async function submit(): Promise<string> {
+    jobCount += 1;
+    const name = `test-${jobCount}`;
+    expect(await spooler.submit({ name, printer: 'front', ...PAGE })).toEqual({ kind: 'accepted' });
+    return name;
+  }
+
+  async function waitForJobState(name: string, state: SpooledState): Promise<void> {
+    await vi.waitFor(async () => expect((await spooler.find('front', [name]))?.get(name)).toEqual(state), WAIT);
+  }
+
+  it('lists printers by name, with the default one', async () => {
+    expect(await spooler.printers()).toEqual([
+      { name: 'back', label: 'The back printer', isDefault: false, state: 'ready', detail: null },
+      { name: 'front', label: 'The front printer', isDefault: true, state: 'ready', detail: null },
+    ]);
+  });
+
+  it('refuses a job for an unknown printer, with a reason', async () => {
+    expect(await spooler.submit({ name: 'x', printer: 'gone', size: { widthMm: 210, heightMm: 297 }, document: PAGE.document })).toEqual({
+      kind: 'refused',
+      // Expect a message from CUPS, which contains spaces, rather than the bare status code that is used as a fallback.
+      detail: expect.stringContaining(' '),
+    });
+  });
+
+  it('cancels a job by its name', async () => {
+    await cups.setMode('paper');
+    const name = await submit();
+    await waitForJobState(name, { state: 'printing' });
+    await spooler.cancel('front', name);
+    await waitForJobState(name, { state: 'failed', reason: 'cancelled', detail: null });
+  });
+
+  it('does not answer when it is dead, and may have forgotten a job after a restart', async () => {
+    await cups.kill();
+    expect(await spooler.printers()).toBeNull();
+    expect(await spooler.find('front', ['test-1'])).toBeNull();
+    expect(await spooler.submit({ name: 'late', printer: 'front', ...PAGE })).toMatchObject({ kind: 'refused' });
+    await cups.run();
+    await vi.waitFor(async () => expect(await findPrinter('front')).toBeDefined(), WAIT);
+    expect(await spooler.find('front', ['late'])).toEqual(new Map());
+  });
+});

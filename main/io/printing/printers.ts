@@ -1,0 +1,111 @@
+import { isPrinterUsable, type PrintChoice, type PrinterState, type PrinterView, type PrintJob } from '../../../shared/api/printing';
+import { isReceiptPrinter } from '../../../shared/api/receiptPrinter';
+import type { QueueDeps } from './deps';
+import type { Jobs } from './jobs';
+import type { Spooler } from './spooler';
+
+/**
+ * The maximum number of pages in flight to a system printer, for each state of the printer. The limits are low, so that after a crash the
+ * outcome of only a few pages is unknown, and so that waiting pages can still be sent to another printer.
+ */
+const IN_FLIGHT_MAX: Readonly<Record<PrinterState, number>> = {
+  ready: 4,
+  paper_low: 4,
+  untold: 4,
+  // Allow one page even in these states. The state may be stale, and CUPS refreshes it only when another page is submitted.
+  out_of_paper: 1,
+  cover_open: 1,
+  faulty: 1,
+  unreachable: 1,
+  stopped: 0,
+  untested: 0,
+  taken: 0,
+  no_access: 0,
+  none: 0,
+};
+
+/** The printers of this machine as the spoolers last reported them, plus "PDF to a folder". */
+export class Printers {
+  private readonly reported = new Map<Spooler, readonly PrinterView[]>();
+  private readonly unresponsiveSpoolers = new Set<Spooler>();
+
+  constructor(
+    private readonly deps: Pick<QueueDeps, 'spooler' | 'receiptSpooler'>,
+    private readonly jobs: Jobs,
+  ) {}
+
+  findSpooler(printer: string): Spooler {
+    return isReceiptPrinter(printer) ? this.deps.receiptSpooler : this.deps.spooler;
+  }
+
+  isSpoolerResponding(printer: string): boolean {
+    return !this.unresponsiveSpoolers.has(this.findSpooler(printer));
+  }
+
+  async refresh(spooler: Spooler): Promise<void> {
+    const printers = await spooler.printers();
+    if (printers === null) this.unresponsiveSpoolers.add(spooler);
+    else {
+      this.unresponsiveSpoolers.delete(spooler);
+      this.reported.set(spooler, printers);
+    }
+  }
+
+  /** Reports whether this is the name of a receipt printer that a manager has removed. */
+  isRemoved(printer: string | null): boolean {
+    return isReceiptPrinter(printer) && this.find(printer) === undefined;
+  }
+
+  /** Reports whether a printer can take another page now. The PDF folder (`printer` is null) has no limit. */
+  hasRoom(printer: string | null): boolean {
+    if (printer === null) return true;
+    if (!this.isSpoolerResponding(printer)) return false;
+    const state = this.find(printer)?.state ?? 'none';
+    // A receipt printer gets one page at a time, so that a fault leaves at most one ticket with an unknown outcome.
+    const limit = isReceiptPrinter(printer) ? Number(isPrinterUsable(state)) : IN_FLIGHT_MAX[state];
+    return this.listInFlight(printer).length < limit;
+  }
+
+  /** Returns the sale whose page a receipt printer is printing. It is undefined if the printer is idle, has a fault or is of another kind. */
+  findSaleBeingPrinted(printer: string | null): string | undefined {
+    return isReceiptPrinter(printer) && isPrinterUsable(this.find(printer)?.state ?? 'none')
+      ? this.listInFlight(printer)[0]?.sale
+      : undefined;
+  }
+
+  /** For a receipt printer, replaces the chosen paper with the roll in the printer's settings. Other choices are returned unchanged. */
+  withLoadedPaper({ printer, paper }: PrintChoice): PrintChoice {
+    return { printer, paper: this.find(printer)?.receipt?.paper ?? paper };
+  }
+
+  defaultChoice(): PrintChoice {
+    return { printer: this.all.find(({ isDefault }) => isDefault)?.name ?? null, paper: 'roll80' };
+  }
+
+  /** Returns all printers to choose from. A printer that has disappeared is still listed if it is selected or has jobs. */
+  list(choice: PrintChoice): readonly PrinterView[] {
+    const printers = this.all.map((printer) =>
+      this.isSpoolerResponding(printer.name!) ? printer : { ...printer, state: 'unreachable' as const, detail: null },
+    );
+    const hasJobs = (name: string | null) =>
+      this.jobs.getIndex(`open at ${JSON.stringify(name)}`, (job) => job.printer === name && job.state !== 'done').size > 0;
+    for (const name of [choice.printer, ...[...this.jobs.printers].filter(hasJobs)]) {
+      if (name === null || isReceiptPrinter(name) || printers.some((printer) => printer.name === name)) continue;
+      printers.push({ name, label: name, isDefault: false, state: this.isSpoolerResponding(name) ? 'none' : 'unreachable', detail: null });
+    }
+    printers.push({ name: null, label: '', isDefault: this.defaultChoice().printer === null, state: 'ready', detail: null });
+    return printers;
+  }
+
+  private listInFlight(printer: string | null): readonly PrintJob[] {
+    return this.jobs.inState('submitted', 'printing').filter((job) => job.printer === printer);
+  }
+
+  private find(printer: string | null): PrinterView | undefined {
+    return this.all.find(({ name }) => name === printer);
+  }
+
+  private get all(): readonly PrinterView[] {
+    return [this.deps.receiptSpooler, this.deps.spooler].flatMap((spooler) => this.reported.get(spooler) ?? []);
+  }
+}

@@ -1,0 +1,89 @@
+import type { SaleView } from '../../../shared/api/service';
+import { groupByPackage } from '../../../shared/domain/packages';
+import { computeRefund, computeTakings } from '../../../shared/domain/takings';
+import { CATALOGUES } from '../../../shared/i18n';
+import { formatMoney } from '../../../shared/i18n/formatters';
+import { formatId, formatTicketRanges } from '../../../shared/i18n/ticketText';
+import { formatDate, formatDateAndTime, formatSeller, type PrintContext } from './format';
+import { BOLD, gap, paragraph, row, rule, type Slip, stack, stamp } from './slip';
+
+type Item = SaleView['items'][number];
+
+/** Lays out the receipt of a sale, including any refunds. `copy` is 0 for the original; copy n is stamped "COPY n". */
+export function layOutReceipt(sale: SaleView, copy: number, context: PrintContext): Slip {
+  const { site } = context;
+  const texts = CATALOGUES[context.language].paper;
+  const money = (cents: number) => formatMoney(cents, site);
+  const rowUnlessZero = (label: string, cents: number, style = {}) => (cents === 0 ? [] : [row(label, money(cents), style)]);
+  const isRefund = sale.status === 'void';
+  const listRefunded = ({ tickets, states }: Item) => tickets.filter((_, index) => sale.status !== 'live' || states[index] === 'void');
+  const layOutItem = (item: Item) => {
+    const refunded = listRefunded(item);
+    return stack([
+      paragraph(item.eventName, { ...BOLD, size: 30 }),
+      ...(item.cancelled ? [paragraph(texts.eventCancelled, BOLD)] : []),
+      ...(item.postponed ? [paragraph(texts.postponed)] : []),
+      ...(item.starts === null || item.postponed ? [] : [paragraph((item.allDay ? formatDate : formatDateAndTime)(item.starts, context))]),
+      row(`${item.tickets.length} × ${money(item.price)} ${item.categoryName}`, money(item.tickets.length * item.price)),
+      paragraph(texts.tickets(formatTicketRanges(item.tickets), item.tickets.length)),
+      ...(refunded.length === 0 ? [] : [paragraph(texts.refunded(formatTicketRanges(refunded)), BOLD)]),
+      gap(12),
+    ]);
+  };
+  const { packages, singles } = groupByPackage(sale);
+  const layOutPackage = ({ name, items }: (typeof packages)[number], index: number) => {
+    const price = items.reduce((sum, item) => sum + item.price * item.tickets.length, 0);
+    const [first, ...others] = items.map(layOutItem);
+    const isLast = index === packages.length - 1 && singles.length === 0;
+    return [
+      stack([paragraph(`${name}: ${money(price)}`, { ...BOLD, size: 33 }), gap(12), first!]),
+      ...others,
+      ...(isLast ? [] : [rule('thin')]),
+    ];
+  };
+
+  const { kind, given, change, rounding } = sale.payment;
+  const paid = computeTakings(sale.payment, sale.total, site.currency);
+  const refundedTotal = sale.items.reduce((sum, item) => sum + listRefunded(item).length * item.price, 0);
+  const refund = computeRefund(sale.payment, sale.total, sale.total - refundedTotal, site.currency);
+  const payment = [
+    rule('thick'),
+    row(texts.total, money(sale.total), isRefund ? BOLD : { ...BOLD, size: 48 }),
+    ...rowUnlessZero(texts.rounding, rounding),
+    ...(kind === 'free' ? [paragraph(texts.paid.free)] : []),
+    ...(kind === 'cash' || kind === 'split' ? [row(texts.paid.cash, money(given))] : []),
+    ...rowUnlessZero(texts.paid.card, paid.card),
+    ...(kind === 'cash' ? [row(texts.change, money(change))] : []),
+  ];
+  const refunds = [
+    rule('thin'),
+    ...rowUnlessZero(texts.refund.cash, -refund.cash, isRefund ? { ...BOLD, size: 36 } : {}),
+    ...rowUnlessZero(texts.refund.card, -refund.card, isRefund ? { ...BOLD, size: 36 } : {}),
+    row(texts.afterRefunds, money(paid.cash + paid.card - refund.cash - refund.card), { ...BOLD, size: 33 }),
+  ];
+  const title = isRefund ? texts.refundReceipt : texts.receipt;
+  const refundStamps = sale.reversals.flatMap((reversal) => [
+    paragraph(texts.refunded(formatTicketRanges(reversal.items.flatMap(({ tickets }) => tickets)))),
+    paragraph(formatDateAndTime(reversal.at, context)),
+    paragraph(formatSeller(reversal, context)),
+  ]);
+  return {
+    label: `${title}, ${texts.sale} ${formatId(sale.sale)}`,
+    header: [
+      paragraph(site.place || site.id, { ...BOLD, size: 42, maxHeight: 96 }),
+      row(title.toUpperCase(), `${texts.sale} ${formatId(sale.sale)}`, { ...BOLD, size: 33 }),
+      rule('thick'),
+      ...(sale.status === 'cancelled' ? [stamp(texts.void)] : []),
+      ...(copy === 0 ? [] : [stamp(texts.copy(copy))]),
+    ],
+    body: [
+      paragraph(formatDateAndTime(sale.at, context)),
+      paragraph(formatSeller(sale, context)),
+      rule('thin'),
+      ...packages.flatMap(layOutPackage),
+      ...singles.map(layOutItem),
+      stack([...payment, ...(refundedTotal === 0 ? [] : refunds), gap(18), paragraph(texts.noTaxInvoice)]),
+      ...(sale.status === 'cancelled' || refundStamps.length === 0 ? [] : [rule('thin'), ...refundStamps]),
+    ],
+  };
+}

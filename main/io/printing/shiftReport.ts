@@ -1,0 +1,105 @@
+import type { KioskView, SaleView } from '../../../shared/api/service';
+import type { BlindShiftReport, CashMovement, Correction, ShiftReport } from '../../../shared/domain/shifts';
+import { CATALOGUES } from '../../../shared/i18n';
+import { formatMoney } from '../../../shared/i18n/formatters';
+import {
+  compareWithLastCount,
+  describeCorrection,
+  formatLineAmount,
+  formatReportTitle,
+  formatUnreportedSalesWarning,
+  listCancelledCardSales,
+  listCashFlow,
+  listChangesSinceClosing,
+  listSalesRows,
+  type ReportLine,
+} from '../../../shared/i18n/shiftText';
+import { formatZNumber } from '../../../shared/i18n/ticketText';
+import { findClerkName, formatDateAndTime, formatSeller, type PrintContext } from './format';
+import { type Block, BOLD, gap, paragraph, row, rule, type Slip, stack } from './slip';
+
+/** The state of the kiosk when a report's figures were read. */
+interface KioskStateAtPrint {
+  /** The time, in ms since 1970. */
+  readonly printedAt: number;
+  readonly view: KioskView;
+  readonly unreportedSales: readonly SaleView[];
+}
+
+const LARGE_BOLD = { ...BOLD, size: 33 } as const;
+
+/** Lays out an X or Z report. A blind report hides the takings, and shows only the starting cash, corrections, pay-ins and pay-outs. */
+export function layOutShiftReport(
+  report: ShiftReport | BlindShiftReport,
+  { printedAt, view, unreportedSales }: KioskStateAtPrint,
+  context: PrintContext,
+): Slip {
+  const { site } = context;
+  const catalogue = CATALOGUES[context.language];
+  const { shift: texts, paper } = catalogue;
+  const money = (cents: number) => formatMoney(cents, site);
+  const time = (at: number) => formatDateAndTime(at, context);
+  const layOutLine = (line: ReportLine) => row(line.label, formatLineAmount(line, catalogue, money), line.isDifference && BOLD);
+  const section = (blocks: readonly Block[]) => (blocks.length === 0 ? [] : [stack([rule('thin'), ...blocks])]);
+
+  const layOutFigures = (shift: ShiftReport) => {
+    const { expected, closed } = shift;
+    const countRows =
+      closed === null
+        ? []
+        : [
+            row(texts.counted, money(closed.counted), LARGE_BOLD),
+            row(texts.difference, formatLineAmount({ cents: closed.difference, isDifference: true }, catalogue, money), LARGE_BOLD),
+          ];
+    const sales = listSalesRows(shift, catalogue, money, String).map(({ label, values: [sold, back, net] }) =>
+      stack([paragraph(label, BOLD), row(texts.sold, sold), row(catalogue.reports.refunded, back), row(catalogue.sales.net, net), gap(9)]),
+    );
+    return [
+      ...section([
+        ...listCashFlow(shift, catalogue).map(layOutLine),
+        rule('thick'),
+        row(paper.expected, money(expected), LARGE_BOLD),
+        ...countRows,
+      ]),
+      ...section(listChangesSinceClosing(shift, catalogue).map(layOutLine)),
+      ...section(sales),
+      ...section(listCancelledCardSales(shift, catalogue).map(layOutLine)),
+      ...section(
+        shift.clerks.length === 0 ? [] : [paragraph(texts.workedBy(shift.clerks.map((id) => findClerkName(id, context)).join(', ')))],
+      ),
+    ];
+  };
+  const layOutEntry = (text: string, cents: number, { at, clerk, approver }: CashMovement | Correction) =>
+    stack([
+      gap(9),
+      row(text, money(cents), BOLD),
+      paragraph(time(at)),
+      paragraph(findClerkName(clerk, context) + (approver === null ? '' : `, ${texts.approvedBy(findClerkName(approver, context))}`)),
+    ]);
+
+  const { shift, closed, corrections, movements, hasAllMovements } = report;
+  const floatNote = compareWithLastCount(report, catalogue, money);
+  const warning = formatUnreportedSalesWarning(report, view, unreportedSales, catalogue, money);
+  const title = formatReportTitle(shift, closed && formatZNumber(closed), catalogue);
+  return {
+    label: title,
+    header: [paragraph(site.place || site.id, BOLD), paragraph(title, { ...BOLD, size: 48, maxHeight: 66 }), rule('thick')],
+    body: [
+      paragraph(formatSeller(report, context), BOLD),
+      paragraph(paper.opened(shift)),
+      paragraph(time(report.openedAt)),
+      ...(closed === null ? [] : [gap(9), paragraph(paper.closedBy(findClerkName(closed.clerk, context))), paragraph(time(closed.at))]),
+      ...section(warning === null ? [] : [paragraph(warning, BOLD)]),
+      ...(report.totals === null
+        ? section([row(texts.float, money(report.float)), paragraph(texts.blindCountHint)])
+        : layOutFigures(report)),
+      ...section(floatNote === null ? [] : [paragraph(floatNote)]),
+      ...section(corrections.length === 0 ? [] : [paragraph(texts.corrections.toUpperCase())]),
+      ...corrections.map((entry) => layOutEntry(describeCorrection(entry, catalogue, money), entry.cents, entry)),
+      ...section(movements.length === 0 && hasAllMovements ? [] : [paragraph(texts.movements.toUpperCase())]),
+      ...movements.map((entry) => layOutEntry(entry.reason, entry.kind === 'in' ? entry.cents : -entry.cents, entry)),
+      ...(hasAllMovements ? [] : [paragraph(texts.movementsMissing, BOLD)]),
+      ...section([paragraph(paper.asOf(time(printedAt)))]),
+    ],
+  };
+}

@@ -1,0 +1,69 @@
+import { mkdir, readdir, readFile, rename } from 'node:fs/promises';
+import path from 'node:path';
+import { tryParseJson } from '../../lib/json';
+import { exists, FOLDER_MODE, nullIfNoSuchPath, syncFolder, writeDurably } from './files';
+import { GITIGNORE } from './gitignore';
+
+/** A marker file that records why the data in its folder must not be used again. */
+export const CONDEMNED_FILE = 'journal.condemned';
+export const QUARANTINE_FOLDER = 'aside';
+/** The folder with the data that the machine had before it started over. */
+export const FORMER_FOLDER = 'former';
+const PRINT_FOLDER = 'printing';
+/** The files in a data folder that hold the machine's settings: the window's, the chosen printer, and the receipt printers. */
+export const SETTINGS_FILES = ['window.db', path.join(PRINT_FOLDER, 'choice.db'), path.join(PRINT_FOLDER, 'printers.db')];
+/** What is never quarantined, because it has nothing to do with the replicated log. `window` is the profile of a window that is open. */
+const NEVER_QUARANTINED = new Set([
+  ...[QUARANTINE_FOLDER, FORMER_FOLDER, PRINT_FOLDER, GITIGNORE, 'endpoint', 'logs', 'window', 'pins.json', 'incidents.json'],
+  ...SETTINGS_FILES,
+]);
+
+/** Reports whether a folder holds data that a kiosk has set aside. */
+export function isSetAside(folder: string): boolean {
+  return path.basename(path.dirname(folder)) === QUARANTINE_FOLDER;
+}
+
+/** Returns the paths of the folders that were set aside in a data folder, oldest first. @throws the system's error */
+export async function listQuarantinedFolders(dataFolder: string): Promise<string[]> {
+  const root = path.join(dataFolder, QUARANTINE_FOLDER);
+  const names = (await readdir(root).catch(nullIfNoSuchPath)) ?? [];
+  return names.sort((a, b) => a.localeCompare(b, 'en', { numeric: true })).map((name) => path.join(root, name));
+}
+
+/** Durably marks a folder's data as unusable. If the folder is already marked, the first reason is kept. @throws the system's error */
+export async function condemn(folder: string, reason: string): Promise<void> {
+  if (await readCondemnation(folder)) return;
+  await writeDurably(path.join(folder, CONDEMNED_FILE), `${JSON.stringify({ reason })}\n`);
+}
+
+/** Returns the reason why the folder was condemned, or null if it was not. */
+export async function readCondemnation(folder: string): Promise<string | null> {
+  const file = path.join(folder, CONDEMNED_FILE);
+  if (!(await exists(file))) return null;
+  const marker = tryParseJson(await readFile(file, 'utf8')) as { reason?: unknown } | undefined;
+  return marker ? String(marker.reason) : 'the data in this folder were given up';
+}
+
+/**
+ * Moves a folder's data into a new subfolder for later inspection, and returns the subfolder's path. A crash partway through is harmless:
+ * `CONDEMNED_FILE` stays in place until there is a new journal, so the next start quarantines the rest.
+ * @throws the system's error
+ */
+export async function quarantine(folder: string): Promise<string> {
+  const printFiles = (await readdir(path.join(folder, PRINT_FOLDER)).catch(nullIfNoSuchPath)) ?? [];
+  const names = [...(await readdir(folder)), ...printFiles.map((name) => path.join(PRINT_FOLDER, name))].filter(
+    (name) => name !== CONDEMNED_FILE && !NEVER_QUARANTINED.has(name) && !name.endsWith('.sock'),
+  );
+  const quarantineRoot = path.join(folder, QUARANTINE_FOLDER);
+  await mkdir(quarantineRoot, { recursive: true, mode: FOLDER_MODE });
+  let number = (await readdir(quarantineRoot)).length + 1;
+  while (await exists(path.join(quarantineRoot, String(number)))) number += 1;
+  const targetFolder = path.join(quarantineRoot, String(number));
+  await mkdir(targetFolder, { mode: FOLDER_MODE });
+  if (printFiles.length > 0) await mkdir(path.join(targetFolder, PRINT_FOLDER), { mode: FOLDER_MODE });
+  for (const name of names) await rename(path.join(folder, name), path.join(targetFolder, name));
+  if (printFiles.length > 0) for (const parent of [targetFolder, folder]) await syncFolder(path.join(parent, PRINT_FOLDER));
+  await syncFolder(targetFolder);
+  await syncFolder(folder);
+  return targetFolder;
+}

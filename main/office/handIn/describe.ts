@@ -1,0 +1,79 @@
+import type { Command } from '../../../shared/commands';
+import type { CommandResult } from '../../../shared/commands/results';
+import { formatPlainAmount } from '../../../shared/domain/money';
+import { toDate } from '../../../shared/i18n/formatters';
+import { pluralize } from '../../../shared/i18n/pluralize';
+import { formatId } from '../../../shared/i18n/ticketText';
+import { formatSaleId, listUsedNumbers, selectTickets, type Tickets, toSoldItems } from '../../core/tickets';
+import { TEXT_LENGTH_MAX } from './handIn';
+
+export const formatTime = (at: number) => `${toDate(at).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
+
+/**
+ * Describes the parts of a state that a hand-in does not enter: events, holds, packages, clerks, shifts, corrected payments, replacements
+ * and the guests of lists.
+ * @returns a text for each of them, by its name, such as "shift 3". Two logs agree on a part if they give it the same text. Two machines
+ * compare these texts, so they follow no region
+ */
+export function describeState(state: Tickets): Map<string, string> {
+  const { inventory, packages, clerks, shifts, sales, lists, venueSettings } = state;
+  const money = (cents: number) => formatPlainAmount(cents, venueSettings!.currency);
+  const texts = new Map<string, string>();
+  const add = (name: string, ...parts: readonly (string | false | undefined)[]) =>
+    texts.set(name, parts.filter(Boolean).join(', ').slice(0, TEXT_LENGTH_MAX));
+  for (const { spec, categories, holds, isCancelled, isPostponed, revalidation } of inventory.pools) {
+    add(
+      `event ${spec.id}`,
+      spec.name,
+      spec.starts,
+      pluralize(spec.capacity, 'ticket'),
+      ...categories.map(({ name, price, quota }) => `${name} ${money(price)}${quota === undefined ? '' : ` (at most ${quota})`}`),
+      isCancelled && 'cancelled',
+      isPostponed && 'postponed',
+      revalidation && `used tickets made valid again ${formatTime(revalidation.at)}`,
+    );
+    for (const hold of holds.all) add(`hold ${formatId(hold.id)}`, `${hold.n} of ${spec.id} for ${hold.for}`, `until ${hold.until}`);
+  }
+  for (const { id, name, price, tickets, events = ['any one event'] } of packages.values())
+    add(`package ${id}`, name, money(price), ...tickets.map(({ category, n }) => `${n} ${category}`), `for ${events.join(' ')}`);
+  for (const { id, name, permissions, active } of clerks.values())
+    add(`clerk ${id}`, name, `may ${permissions.join(' ') || 'nothing'}`, !active && 'disabled');
+  for (const { shift, kiosk, clerk, openedAt, float, totals, expected, closed } of shifts.list(null, Infinity).toReversed())
+    add(
+      `shift ${shift}`,
+      `opened at kiosk ${kiosk} by ${clerk} ${formatTime(openedAt)}`,
+      `float ${money(float)}`,
+      `cash in ${money(totals.cashIn)}`,
+      `cash out ${money(totals.cashOut)}`,
+      closed ? `closed ${formatTime(closed.at)}, expected ${money(expected)}, counted ${money(closed.counted)}` : 'open',
+    );
+  for (const { sale, to, clerk, at } of shifts.corrections)
+    if (sale !== null) add(`payment of sale ${formatId(sale)}`, `corrected to ${to} by ${clerk} ${formatTime(at)}`);
+  for (const { row, ticketIndex, kiosk, clerk, at } of sales.replacements) {
+    const sale = sales.read(row);
+    const { event, tickets } = toSoldItems(selectTickets(sale, [ticketIndex]))[0]!;
+    add(
+      `ticket ${event} ${tickets[0]} of sale ${formatId(formatSaleId(sale))}`,
+      `replaced at kiosk ${kiosk} by ${clerk} ${formatTime(at)}`,
+    );
+  }
+  for (const { id, name, events } of lists.current)
+    for (const { event } of events) {
+      const { length } = listUsedNumbers(state, id, event, lists.listNumbers(id));
+      if (length > 0) add(`guest list ${name} at ${event}`, `${pluralize(length, 'guest')} admitted`);
+    }
+  return texts;
+}
+
+/** The name of a scan's description is this, and its request id. */
+export const SCAN_PREFIX = 'scan ';
+
+/** Describes an exit or an undone scan, which the history of a sale does not show. Returns nothing for any other command. */
+export function describeOtherScan(command: Command, result: CommandResult): [name: string, text: string][] {
+  if (command.op !== 'admit' || command.action === 'in' || !result.ok || result.duplicate) return [];
+  const { requestId, action, list, event, number, kiosk, clerk, at } = command;
+  const who = list === undefined ? `ticket ${event} ${number}` : `a guest of ${event}`;
+  return [
+    [SCAN_PREFIX + requestId, `${action === 'out' ? 'exit' : 'undone entry'} of ${who} (kiosk ${kiosk}, ${clerk}, ${formatTime(at)})`],
+  ];
+}

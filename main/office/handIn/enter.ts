@@ -1,0 +1,69 @@
+import type { Refusal, Response } from '../../../shared/api/responses';
+import type { CommandBase } from '../../../shared/commands';
+import type { HandInOutcome } from '../../../shared/commands/import';
+import { formatOffSale, formatUncertain } from '../../../shared/commands/invite';
+import type { OfflineSalesReport } from '../../../shared/commands/settle';
+import { toEnglish } from '../../../shared/i18n/messages';
+import { compareStates, describeUncertain, writeDifferences } from './differences';
+import type { HandIn } from './handIn';
+import { isOfSite } from './ledgers';
+import { findOwnLog, planHandIn, type Receiver } from './plan';
+import { type EnteredCommand, submitStages } from './stages';
+import { countUncertain, type HandInSummary, summarize } from './summary';
+import { traceNumbers } from './uncertain';
+
+export type HandInReport = { readonly ok: true } & OfflineSalesReport & HandInOutcome & Pick<HandInSummary, 'warnings' | 'lost'>;
+
+/** Says what `enterHandIn` would enter, and changes nothing. */
+export async function summarizeHandIn(handIn: HandIn, receiver: Receiver): Promise<HandInSummary> {
+  return summarize(await planHandIn(handIn, receiver), receiver.engine.tickets);
+}
+
+/**
+ * Enters into the log what it lacks of a hand-in, and writes the other differences to a file. Repeating it enters only what is still missing.
+ * @param buildBaseFields returns the common fields of a command, with a new request id each time
+ * @returns the report, or the refusal of the command at which it stopped
+ * @throws the system's error if the file can't be written
+ */
+export async function enterHandIn(
+  handIn: HandIn,
+  receiver: Receiver,
+  buildBaseFields: () => CommandBase,
+  submit: (command: EnteredCommand) => Promise<Response>,
+): Promise<HandInReport | Refusal> {
+  const { engine, self } = receiver;
+  const plan = await planHandIn(handIn, receiver);
+  const { refunded, used, lost, leftBehind, uncertain, refundedTwice, warnings, offSale } = summarize(plan, engine.tickets);
+  const { refusal, ...report } = await submitStages(plan.stages, { engine, buildBaseFields, importedBy: self.id }, (command) => {
+    const keys = plan.keys.filter(({ enrolment }) => engine.tickets.roster.findByKey(enrolment) === undefined);
+    return submit(command.op === 'import' && keys.length > 0 ? { ...command, keys } : command);
+  });
+  if (refusal !== undefined) return refusal;
+  const numbers = traceNumbers(engine.tickets, plan.uncertain);
+  const lines = [
+    ...warnings.map((warning) => toEnglish(warning)),
+    ...plan.uncertain.flatMap(({ sale, history, isNew }) => describeUncertain(engine.tickets, sale, history, isNew)),
+    ...(numbers.length === 0 ? [] : formatUncertain({ ...uncertain, numbers }, engine.tickets.venueSettings!).split('\n')),
+    ...offSale.map(formatOffSale),
+    ...plan.notEntered,
+    ...compareStates(engine.tickets, findOwnLog(handIn, receiver)),
+  ];
+  return {
+    ok: true,
+    ...report,
+    refunded,
+    used,
+    lost,
+    warnings,
+    differences: await writeDifferences(lines, engine.config.dataFolder),
+    ...(leftBehind.length > 0 && { leftBehind }),
+    ...(countUncertain(uncertain) > 0 && { uncertain: { ...uncertain, numbers } }),
+    ...(refundedTwice.tickets > 0 && { refundedTwice }),
+  };
+}
+
+/** Reports whether a hand-in has a log or a ledger of this site. */
+export function hasDataOfSite(handIn: HandIn, receiver: Receiver): boolean {
+  const isOwn = ({ records }: HandIn['ledgers'][number]) => isOfSite(records, receiver.engine.tickets, receiver.files.site.uid);
+  return findOwnLog(handIn, receiver) !== null || handIn.ledgers.some(isOwn);
+}

@@ -1,0 +1,129 @@
+import { setImmediate } from 'node:timers/promises';
+import { z } from 'zod';
+import { type KioskId, kioskIdSchema } from '../../../shared/ballot';
+import { admit } from '../../../shared/commands/admit';
+import { confirm } from '../../../shared/commands/confirm';
+import { countSchema } from '../../../shared/commands/fields';
+import { print } from '../../../shared/commands/print';
+import { shift } from '../../../shared/commands/shift';
+import { LATEST_TIME, MAX_PRICE_CENTS, MAX_TICKETS_PER_BUY } from '../../../shared/constants';
+import { HANDED_IN_KEYS_MAX, saleHistorySchema } from '../../../shared/domain/handIn';
+import { newClerkSchema, saleIdSchema, shiftNumberSchema, splitId } from '../../../shared/domain/ids';
+import { keyRecordSchema } from '../../../shared/domain/keys';
+import { possibleSaleSchema, reserveSaleSchema, ticketNumberSchema } from '../../../shared/domain/reserves';
+import { nameIdSchema } from '../../../shared/domain/site';
+import { ledgerRecordSchema } from '../../core/formats/ledger';
+
+// A hand-in becomes new commands, so everything in it has a bound, also where the log's and the ledger's schemas have none.
+
+/** The longest path or description. */
+export const TEXT_LENGTH_MAX = 10_000;
+/** The highest position in the id of a sale: the last sale of a reserve that the last command of a batch has lent. */
+const SALE_INDEX_MAX = 999_999;
+
+const textSchema = z.string().max(TEXT_LENGTH_MAX);
+const timeSchema = z.int().min(0).max(LATEST_TIME);
+const listOf = <Item extends z.ZodType>(item: Item) => z.array(item).max(10_000_000);
+
+const saleSchema = possibleSaleSchema.safeExtend({
+  sale: saleIdSchema.refine((id) => splitId(id).index <= SALE_INDEX_MAX, 'is not the id of a sale'),
+  clerk: newClerkSchema,
+  at: timeSchema,
+  payment: reserveSaleSchema.shape.payment.extend({ rounding: z.int().min(-MAX_PRICE_CENTS).max(MAX_PRICE_CENTS) }),
+});
+const reversalSchema = saleHistorySchema.shape.reversals.element.extend({ at: timeSchema });
+const admissionSchema = saleHistorySchema.shape.admissions.element.extend({ at: timeSchema, leftAt: timeSchema.optional() });
+
+const handedInSaleSchema = z.strictObject({
+  /** The sale, with the id that is on its tickets. */
+  sale: saleSchema,
+  history: z.strictObject({
+    reversals: z.array(reversalSchema).max(MAX_TICKETS_PER_BUY),
+    admissions: z.array(admissionSchema).max(MAX_TICKETS_PER_BUY),
+  }),
+  /** How many times each ticket was claimed for printing. */
+  claims: z.array(countSchema).max(MAX_TICKETS_PER_BUY),
+});
+export type HandedInSale = z.infer<typeof handedInSaleSchema>;
+
+const descriptionsSchema = listOf(z.tuple([textSchema, textSchema]));
+const unreportedAdmissionSchema = admissionSchema.omit({ ticketIndex: true }).extend({ event: nameIdSchema, number: ticketNumberSchema });
+
+export const handedInLogSchema = z.strictObject({
+  /** The uid of its site. */
+  uid: textSchema,
+  /** In log order. */
+  sales: listOf(handedInSaleSchema),
+  /** The admissions of tickets whose sales that log lacks. */
+  admissions: listOf(unreportedAdmissionSchema),
+  /**
+   * The same lists for the entries above the commit index, which may never have been chosen. A sale's history has only what those entries
+   * add. It is absent if they add nothing.
+   */
+  uncertain: z
+    .strictObject({ sales: listOf(handedInSaleSchema), admissions: listOf(unreportedAdmissionSchema), descriptions: descriptionsSchema })
+    .optional(),
+  /** Two logs may use one number for different shifts. These fields tell them apart. */
+  shifts: listOf(z.strictObject({ shift: shiftNumberSchema, kiosk: kioskIdSchema, openedAt: timeSchema })),
+  /** The rest of the state, as `describeState` returns it. */
+  descriptions: descriptionsSchema,
+});
+export type HandedInLog = z.infer<typeof handedInLogSchema>;
+
+const stampFields = { issued: countSchema, at: timeSchema };
+const { tickets, missing } = confirm.requestSchema.shape;
+const digests = print.commandSchema.shape.digests.unwrap().max(MAX_TICKETS_PER_BUY).optional();
+const gate = z.union([nameIdSchema, z.strictObject({ from: timeSchema, to: timeSchema })]);
+const commandSchema = z.discriminatedUnion('op', [
+  print.commandSchema.safeExtend({ ...stampFields, tickets, digests }),
+  confirm.commandSchema.safeExtend({ ...stampFields, tickets, missing }),
+  admit.commandSchema.safeExtend({ ...stampFields, number: countSchema.min(1), gate }),
+  shift.commandSchema.safeExtend(stampFields),
+]);
+const [begun, ended, sale, command, ...otherRecords] = ledgerRecordSchema.options;
+const recordSchema = z.discriminatedUnion('t', [
+  begun.extend({ uid: textSchema }),
+  ended,
+  sale.extend({ sale: saleSchema }),
+  command.extend({ command: commandSchema }),
+  ...otherRecords,
+]);
+
+export const handedInLedgerSchema = z.strictObject({
+  /** Its path on the machine that it comes from. */
+  file: textSchema,
+  /** Without the sales and commands that the handed-in log has. */
+  records: listOf(recordSchema),
+  /** The numbers of the records that damage has destroyed, and the sales that are known to be among them. */
+  missingRecords: listOf(countSchema),
+  missingSales: listOf(saleIdSchema),
+});
+export type HandedInLedger = z.infer<typeof handedInLedgerSchema>;
+
+/** What a machine has sold, refunded and admitted, for a site whose log may lack it. It is plain JSON, and holds the tickets' secrets. */
+export const handInSchema = z.strictObject({
+  /** The applied entries. It is null if there are none, or if only ledgers are handed in. */
+  log: handedInLogSchema.nullable(),
+  /** Oldest first. */
+  ledgers: listOf(handedInLedgerSchema),
+  /** The keys that may have signed its tickets. */
+  keys: z.array(keyRecordSchema).max(HANDED_IN_KEYS_MAX),
+  /** What could not be read, or only in part: the paths of files and folders, and the sales that are beyond the bounds. */
+  unread: listOf(textSchema),
+});
+export type HandIn = z.infer<typeof handInSchema> & {
+  /** The kiosk whose ledgers these are, if the receiver knows it. Otherwise each ledger belongs to the kiosk of its first record. */
+  readonly kiosk?: KioskId | undefined;
+};
+
+const ITEMS_PER_YIELD = 500;
+
+/** Calls `visit` for each item, and lets the kiosk's other work run in between. */
+export async function visitAll<T>(items: Iterable<T>, visit: (item: T) => void): Promise<void> {
+  let count = 0;
+  for (const item of items) {
+    visit(item);
+    count += 1;
+    if (count % ITEMS_PER_YIELD === 0) await setImmediate();
+  }
+}

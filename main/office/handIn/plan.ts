@@ -1,0 +1,195 @@
+/** Turns a hand-in into the commands that enter it. The question to the manager is made from these commands, and nothing else is entered. */
+import type { KioskId } from '../../../shared/ballot';
+import type { SaleHistory } from '../../../shared/domain/handIn';
+import { findKey, type KeyRecord } from '../../../shared/domain/keys';
+import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
+import { findNewHistory, findTicketIndex, formatSaleId, type Sale, SaleMatcher, type Tickets } from '../../core/tickets';
+import {
+  describeConflicts,
+  describeLostSale,
+  describeUnknownAdmission,
+  listRefundedTwice,
+  listValidPrices,
+  nameTickets,
+  UNCERTAIN_PREFIX,
+} from './differences';
+import { type HandedInLedger, type HandedInLog, type HandedInSale, type HandIn, visitAll } from './handIn';
+import { awaitsEvent, type LedgerPlan, listLostEvents, type PlannedCommand, type PlannedImport, planLedgers } from './ledgers';
+import { toHandedInSale } from './read';
+
+/** The site that a hand-in is compared with. */
+interface Site {
+  readonly engine: { readonly tickets: Tickets };
+  readonly files: { readonly site: { readonly uid: string } };
+}
+
+/** The kiosk that takes a hand-in. The handlers' dependencies have this shape. */
+export interface Receiver extends Site {
+  readonly self: { readonly id: KioskId };
+  readonly engine: Site['engine'] & { readonly config: { readonly dataFolder: string } };
+}
+
+export interface Plan extends LedgerPlan {
+  /** The keys that are unknown here, which the `import` commands carry. */
+  readonly keys: readonly KeyRecord[];
+  /** What may never have been chosen, and is neither in the log nor among the commands. It is never entered. */
+  readonly uncertain: readonly UncertainSale[];
+  /** The price of each ticket that both logs have refunded, in cents. The books can take only one of the two refunds. */
+  readonly refundedTwice: readonly number[];
+}
+
+/** A sale with the refunds and admissions that may have happened. If `isNew` is set, the sale itself is uncertain too. */
+export interface UncertainSale extends Pick<HandedInSale, 'sale' | 'history'> {
+  readonly isNew: boolean;
+}
+
+/** Compares a hand-in with this kiosk's log, and changes nothing. */
+export function planHandIn(handIn: HandIn, receiver: Site): Promise<Plan> {
+  return new Planner(handIn, receiver).plan();
+}
+
+export function findOwnLog({ log }: HandIn, { files }: Site): HandIn['log'] {
+  return log?.uid === files.site.uid ? log : null;
+}
+
+class Planner {
+  private readonly log: HandedInLog | null;
+  /** The numbers that stand for the same shift in both logs. */
+  private readonly commonShifts: ReadonlySet<number>;
+  private readonly handedInIds: ReadonlySet<string>;
+  private readonly knownSales: PlannedImport[] = [];
+  private readonly newSales: PlannedImport[] = [];
+  private readonly lost: PlannedImport[] = [];
+  private readonly refundedTwice: number[] = [];
+  private readonly notEntered: string[] = [];
+  private readonly warnings: LocalizedMessage[];
+
+  constructor(
+    private readonly handIn: HandIn,
+    private readonly receiver: Site,
+  ) {
+    this.log = findOwnLog(handIn, receiver);
+    this.handedInIds = new Set(this.log?.sales.map(({ sale }) => sale.sale));
+    this.warnings = handIn.unread.map((file) => localized('hand_in_unread', file));
+    if (this.log !== handIn.log) this.warnings.push(localized('hand_in_of_other_site'));
+    this.commonShifts = new Set(
+      this.log?.shifts.flatMap(({ shift, kiosk, openedAt }) => {
+        const own = this.tickets.shifts.view(shift);
+        return own?.kiosk === kiosk && own.openedAt === openedAt ? shift : [];
+      }),
+    );
+  }
+
+  async plan(): Promise<Plan> {
+    const { handIn, log, knownSales, newSales, lost, refundedTwice, notEntered, warnings } = this;
+    const thefts = this.planThefts();
+    await visitAll(log?.sales ?? [], (sale) => this.addLoggedSale(sale));
+    await visitAll(log?.admissions ?? [], (admission) => {
+      const found = this.findAdmittedSale(admission);
+      if (found === null) notEntered.push(describeUnknownAdmission(admission));
+      else if (found.history.admissions.length > 0) knownSales.push({ op: 'import', ...found });
+    });
+    const { tickets } = this;
+    const alarms = lost.flatMap(({ sale }) => (awaitsEvent(tickets, sale) ? [] : { op: 'import' as const, sale }));
+    const withOwnShift = (record: HandedInLedger['records'][number]) =>
+      record.t === 'sale' ? { ...record, sale: this.withOwnShift(record.sale) } : record;
+    const ledgers = handIn.ledgers.map((ledger) => ({ ...ledger, records: ledger.records.map(withOwnShift) }));
+    const offline = planLedgers(tickets, { ledgers, kiosk: handIn.kiosk, uid: this.receiver.files.site.uid, isOwnLog: false });
+    for (const command of offline.lost) lost.push(command);
+    for (const command of lost) notEntered.push(describeLostSale(tickets, command));
+    notEntered.push(...offline.notEntered);
+    warnings.push(...offline.warnings);
+    // The refunds of known sales go first, because the other log may have sold their numbers again. Thefts go last, because the log takes
+    // no scans from a stolen kiosk.
+    const stages = [knownSales, newSales, alarms, ...offline.stages, thefts];
+    const hasImports = stages.some((stage) => stage.some(({ op }) => op === 'import'));
+    const keys = hasImports ? handIn.keys.filter(({ enrolment }) => tickets.roster.findByKey(enrolment) === undefined) : [];
+    return { stages, keys, lost, uncertain: this.listUncertain(stages.flat()), refundedTwice, notEntered, warnings };
+  }
+
+  /** A snapshot may replace the state while the plan is made. */
+  private get tickets(): Tickets {
+    return this.receiver.engine.tickets;
+  }
+
+  /** The other log may still be selling, so only a manager can say whether it is right about a key that is known here. */
+  private planThefts(): PlannedCommand[] {
+    return this.handIn.keys.flatMap(({ enrolment: { kiosk, link }, state }) => {
+      const own = findKey(this.tickets.roster.keys, kiosk);
+      if (state !== 'stolen' || own?.enrolment.link !== link || own.state === 'stolen') return [];
+      if (own.state !== 'known') return { op: 'stolen' as const, kiosk };
+      this.notEntered.push(`kiosk ${kiosk}: marked as stolen there, but in use here`);
+      return [];
+    });
+  }
+
+  private addLoggedSale({ sale, history, claims }: HandedInSale): void {
+    const { tickets } = this;
+    const own = tickets.sales.findReported(sale);
+    const news = own === null ? history : findNewHistory(tickets, own, history);
+    const command: PlannedImport = {
+      op: 'import',
+      sale: this.withOwnShift(sale),
+      history: { ...news, reversals: news.reversals.map((reversal) => this.withOwnShift(reversal)) },
+    };
+    if (own === null) {
+      const list = listLostEvents(tickets, sale).length > 0 ? this.lost : this.newSales;
+      if (!history.reversals.some(({ status }) => status === 'cancelled')) list.push(command);
+      return;
+    }
+    this.notEntered.push(...describeConflicts(tickets, own, sale, history, news));
+    for (const { ticketIndex } of listRefundedTwice(tickets, own, history))
+      this.refundedTwice.push(listValidPrices({ sale })[ticketIndex] ?? 0);
+    const printed = own.isHandedIn ? 0 : claims.filter((count, ticketIndex) => count > own.claims[ticketIndex]!).length;
+    if (!isEmpty(news) || printed > 0) this.knownSales.push({ ...command, printed });
+  }
+
+  /** The other log has admitted a ticket by its number. Returns its sale, which only this log has, with what is new of that admission. */
+  private findAdmittedSale({ event, number, ...admission }: HandedInLog['admissions'][number]) {
+    const { tickets } = this;
+    const { count } = tickets.sales;
+    const matcher = new SaleMatcher({ event: tickets.eventIndex(event) ?? -1, ticket: number });
+    const isItsSale = (sale: Sale) => !this.handedInIds.has(formatSaleId(sale)) && !sale.returned[findTicketIndex(sale, event, number)];
+    const own = tickets.sales.search(matcher, count, count, count).sales.findLast(isItsSale);
+    if (own === undefined) return null;
+    const admissions = [{ ...admission, ticketIndex: findTicketIndex(own, event, number) }];
+    return { sale: toHandedInSale(tickets, own, [], false).sale, history: findNewHistory(tickets, own, { reversals: [], admissions }) };
+  }
+
+  /** Leaves out what the log or the commands have for certain. */
+  private listUncertain(commands: readonly PlannedCommand[]): UncertainSale[] {
+    const { tickets, log } = this;
+    if (log?.uncertain === undefined) return [];
+    // A request that was sent, and then served from the reserve, is one sale.
+    const requests = new Set([...commands, ...this.lost].flatMap((command) => (command.op === 'import' ? command.sale.requestId : [])));
+    const scans = new Set(
+      commands.flatMap((command) => (command.op === 'admit' && command.action === 'in' ? `${command.event} ${command.number}` : [])),
+    );
+    const sales = log.uncertain.sales.map(({ sale, history }) => {
+      // A new leader may have put the request into another slot, which gives the sale another id.
+      const sameRequest = tickets.sales.findByRequest(sale.requestId);
+      const own =
+        tickets.sales.findReported(sale) ?? (sameRequest?.status !== 'never' && sameRequest?.kiosk === sale.kiosk ? sameRequest : null);
+      const isNew = own === null && !requests.has(sale.requestId) && !this.handedInIds.has(sale.sale);
+      return { sale, history: own === null ? history : findNewHistory(tickets, own, history), isNew };
+    });
+    for (const admission of log.uncertain.admissions) {
+      const found = this.findAdmittedSale(admission);
+      if (found === null) this.notEntered.push(UNCERTAIN_PREFIX + describeUnknownAdmission(admission));
+      else sales.push({ ...found, isNew: false });
+    }
+    return sales.flatMap(({ sale, history, isNew }) => {
+      const names = nameTickets(sale);
+      const rest = { ...history, admissions: history.admissions.filter(({ ticketIndex }) => !scans.has(names[ticketIndex]!)) };
+      return isNew || !isEmpty(rest) ? { sale, history: rest, isNew } : [];
+    });
+  }
+
+  private withOwnShift<T extends { shift: number | null }>(item: T): T {
+    return this.log === null || this.commonShifts.has(item.shift ?? 0) ? item : { ...item, shift: null };
+  }
+}
+
+function isEmpty({ reversals, admissions }: SaleHistory): boolean {
+  return reversals.length + admissions.length === 0;
+}

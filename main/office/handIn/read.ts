@@ -1,0 +1,263 @@
+import { stat } from 'node:fs/promises';
+import path from 'node:path';
+import type { Slot } from '../../../shared/ballot';
+import { usesDrawer } from '../../../shared/domain/clerks';
+import { HANDED_IN_KEYS_MAX } from '../../../shared/domain/handIn';
+import { type KeyRecord, mergeKeys } from '../../../shared/domain/keys';
+import type { ReserveSale } from '../../../shared/domain/reserves';
+import { pickExtras } from '../../../shared/domain/saleExtras';
+import type { ShiftView } from '../../../shared/domain/shifts';
+import { formatId } from '../../../shared/i18n/ticketText';
+import type { ScanRecord } from '../../core/formats/ledger';
+import type { UndecidedEntry } from '../../core/formats/values';
+import {
+  findVisit,
+  formatSaleId,
+  Ledger,
+  listUnreportedAdmissions,
+  type Sale,
+  Tickets,
+  toReserveItem,
+  toTicketSaleId,
+} from '../../core/tickets';
+import { readLedger, StorageError } from '../../io/storage';
+import { impossibleDataError, isNewerData } from '../../io/storage/errors';
+import { readOwner } from '../../io/storage/format';
+import { LEDGER_FILE } from '../../io/storage/ledgerFile';
+import { listLedgers, readStoredLog, requireReadableFormat, UNDECIDED_SLOTS_MAX } from './dataFolder';
+import { describeOtherScan, describeState } from './describe';
+import {
+  type HandedInLedger,
+  type HandedInLog,
+  type HandedInSale,
+  type HandIn,
+  handedInLedgerSchema,
+  handedInLogSchema,
+  visitAll,
+} from './handIn';
+import { isUnreported } from './ledgers';
+
+/** What a data folder or a backup has beside its chosen entries. */
+export interface Unlogged {
+  /** Its kiosk's offline work that is not in those entries. It has happened. */
+  readonly ledgers: readonly HandedInLedger[];
+  /** The sales and scans among that. Releases up to 0.6.0 write and read only these. */
+  readonly sales: readonly ReserveSale[];
+  readonly scans: readonly ScanRecord[];
+  /** These only may have happened. */
+  readonly undecided: readonly UndecidedEntry[];
+}
+
+export const NOTHING_UNLOGGED: Unlogged = { ledgers: [], sales: [], scans: [], undecided: [] };
+
+/** Returns all offline work of a source as ledgers. The last one repeats a part of the others, unless the source is an old backup. */
+export function toLedgers(file: string, uid: string, { ledgers, sales, scans }: Omit<Unlogged, 'undecided'>): HandedInLedger[] {
+  const records = [{ t: 'begun' as const, uid }, ...sales.map((sale) => ({ t: 'sale' as const, sale })), ...scans];
+  return [...ledgers, ...(records.length > 1 ? [{ file, records, missingRecords: [], missingSales: [] }] : [])];
+}
+
+export interface ReadOptions {
+  /** Leaves the log out, because it may be false. */
+  readonly ledgersOnly?: boolean;
+  /** The machine's keyring, which may have more than the log. */
+  readonly keys?: readonly KeyRecord[];
+}
+
+/**
+ * Reads what a data folder has to hand in: its log and its ledger, also those that it has set aside. It changes nothing. What is
+ * damaged is named in the result, and the rest is still read. A folder that is missing or empty gives an empty hand-in.
+ * @throws StorageError if the folder has another version's format, or the system's error if it can't be listed
+ */
+export async function readHandIn(dataFolder: string, { ledgersOnly = false, keys }: ReadOptions = {}): Promise<HandIn> {
+  const log = ledgersOnly ? await requireReadableFormat(dataFolder) : await readStoredLog(dataFolder);
+  const { uid = '', tickets = new Tickets(), undecided = [], unread = [] } = log ?? {};
+  const handIn = await toHandIn(uid, tickets, keys, { ...NOTHING_UNLOGGED, undecided }, dataFolder);
+  handIn.unread = [...new Set([...unread.map(({ folder }) => folder), ...handIn.unread])];
+  for (const file of await listLedgers(dataFolder)) {
+    const ledger = await readHandedInLedger(file, tickets).catch((error: unknown) => (isNewerData(error) ? Promise.reject(error) : null));
+    if (ledger === null) handIn.unread.push(file);
+    else handIn.ledgers.push(ledger);
+  }
+  // A kiosk begins its ledger before it borrows a reserve.
+  const [owner, current] = [await readOwner(dataFolder), path.join(dataFolder, LEDGER_FILE)];
+  const isGone = handIn.ledgers.every(({ records }) => records.length === 0) && !handIn.unread.includes(current);
+  if (isGone && tickets.reserves.open.some(({ kiosk }) => kiosk === owner?.kiosk)) handIn.unread.push(current);
+  return handIn;
+}
+
+/**
+ * Adds to a hand-in what its source has beside the entries that led to `tickets`.
+ * @param name the source's path. It counts as unread if an undecided entry can't be applied
+ */
+export async function addUnlogged(handIn: HandIn, name: string, tickets: Tickets, { undecided, ...work }: Unlogged): Promise<void> {
+  const { log } = handIn;
+  if (log === null) return;
+  handIn.ledgers.push(...toLedgers(name, log.uid, work));
+  if (undecided.length > 0 && !(await addUncertain(log, tickets, undecided))) handIn.unread.push(name);
+}
+
+/** Applies undecided entries to a copy of a state, and adds what they did to `log`. Returns false if one can't be applied, or is beyond the bounds. */
+async function addUncertain(log: HandedInLog, state: Tickets, undecided: Unlogged['undecided']): Promise<boolean> {
+  const { applied } = state;
+  const tickets = new Tickets(state.snapshot());
+  const otherScans: [string, string][] = [];
+  let isWhole = true;
+  try {
+    for (const { slot, value } of undecided) {
+      while (tickets.applied < Math.min(slot - 1, applied + 2 * UNDECIDED_SLOTS_MAX)) tickets.apply(tickets.applied + 1, { kind: 'no-op' });
+      const results = tickets.apply(slot, value);
+      otherScans.push(...value.commands.flatMap((command, index) => describeOtherScan(command, results[index]!)));
+    }
+  } catch {
+    isWhole = false;
+  }
+  const sales: HandedInSale[] = [];
+  await visitAll(Array(tickets.sales.count).keys(), (row) => {
+    const sale = tickets.sales.read(row);
+    if (sale.status === 'never' || tickets.sales.findByRequest(sale.requestId)?.row !== row) return;
+    const item = toHandedInSale(tickets, sale, [], false, applied);
+    if (row >= state.sales.count || item.history.reversals.length + item.history.admissions.length > 0) sales.push(item);
+  });
+  const { shape } = handedInLogSchema;
+  const certain = describeState(state);
+  const uncertain = {
+    descriptions: [...[...describeState(tickets)].filter(([name, text]) => certain.get(name) !== text), ...otherScans],
+    sales: sales.filter((item) => shape.sales.element.safeParse(item).success),
+    admissions: listAdmissionsByNumber(tickets, applied).filter((item) => shape.admissions.element.safeParse(item).success),
+  };
+  if (Object.values(uncertain).some(({ length }) => length > 0)) log.uncertain = uncertain;
+  return isWhole && uncertain.sales.length === sales.length;
+}
+
+/** Reads a single ledger file as a hand-in. Returns null if it is none. @throws StorageError if it has another version's format, or is beyond the bounds */
+export async function readLedgerHandIn(file: string): Promise<HandIn | null> {
+  const ledger = await readHandedInLedger(file, new Tickets()).catch((error: unknown) =>
+    error instanceof StorageError ? Promise.reject(error) : null,
+  );
+  return ledger && { log: null, ledgers: [ledger], keys: [], unread: [] };
+}
+
+/**
+ * Returns the hand-in of a log's state.
+ * @param name the path of the data folder or backup that it comes from
+ */
+export async function toHandIn(
+  uid: string,
+  tickets: Tickets,
+  keyring: readonly KeyRecord[] = [],
+  unlogged = NOTHING_UNLOGGED,
+  name = '',
+): Promise<HandIn> {
+  const log = tickets.applied === 0 ? null : await toLog(uid, tickets);
+  const handIn: HandIn = { log, ledgers: [], keys: mergeKeys(tickets.roster.keys, keyring).slice(0, HANDED_IN_KEYS_MAX), unread: [] };
+  if (log === null) return handIn;
+  await addUnlogged(handIn, name, tickets, unlogged);
+  // A log has what it was given, also beyond the bounds. That must not keep the rest from being handed in.
+  const { sales, admissions, shifts } = handedInLogSchema.shape;
+  const possibleSales: HandedInSale[] = [];
+  await visitAll(log.sales, (item) => {
+    if (sales.element.safeParse(item).success) possibleSales.push(item);
+    else handIn.unread.push(`sale ${formatId(item.sale.sale)}`);
+  });
+  log.sales = possibleSales;
+  log.admissions = log.admissions.filter((item) => admissions.element.safeParse(item).success);
+  log.shifts = log.shifts.filter((item) => shifts.element.safeParse(item).success);
+  return handIn;
+}
+
+/** A larger file is not imported. This is enough for tens of thousands of offline sales. */
+const LEDGER_BYTES_MAX = 32_000_000;
+
+/** Returns null unless the file is regular and of limited size, because reading a pipe or a device might never end. Throws as `readLedger` and `toHandedInLedger` do. */
+export async function readHandedInLedger(file: string, tickets: Tickets): Promise<HandedInLedger | null> {
+  const stats = await stat(file);
+  return stats.isFile() && stats.size <= LEDGER_BYTES_MAX ? toHandedInLedger(file, await readLedger(file), tickets) : null;
+}
+
+/** Returns what a log lacks of a ledger. @throws StorageError if that is beyond the bounds */
+export function toHandedInLedger(file: string, contents: Awaited<ReturnType<typeof readLedger>>, tickets: Tickets): HandedInLedger {
+  const { data, error } = handedInLedgerSchema.safeParse({
+    file,
+    // The log knows better what has become of the others, and a scan must not be handed in by both.
+    records: contents.records.filter((record) => record.t === 'begun' || isUnreported(tickets, record)),
+    // A power cut tears only a record that nobody has relied on. But an interrupted copy looks the same.
+    missingRecords: contents.tail === 'torn' ? [contents.records.length + 1] : contents.missing,
+    missingSales: [...new Ledger(() => tickets, contents.records).missingSales()],
+  });
+  if (error !== undefined) throw impossibleDataError(file, error);
+  return data;
+}
+
+async function toLog(uid: string, tickets: Tickets): Promise<HandedInLog> {
+  const shifts = tickets.shifts.list(null, Infinity);
+  const sales: HandedInSale[] = [];
+  /** The requests whose first sale was cancelled, because an offline sale replaced it. The site does the same if it has that sale. */
+  const replaced = new Set<string>();
+  await visitAll(Array(tickets.sales.count).keys(), (row) => {
+    const sale = tickets.sales.read(row);
+    if (sale.status === 'never') return;
+    if (tickets.sales.findByRequest(sale.requestId)!.row !== row) replaced.add(sale.requestId);
+    else sales.push(toHandedInSale(tickets, sale, shifts, replaced.has(sale.requestId)));
+  });
+  return {
+    uid,
+    sales,
+    admissions: listAdmissionsByNumber(tickets),
+    shifts: shifts.map(({ shift, kiosk, openedAt }) => ({ shift, kiosk, openedAt })),
+    descriptions: [...describeState(tickets)],
+  };
+}
+
+function listAdmissionsByNumber(tickets: Tickets, afterSlot: Slot = 0): HandedInLog['admissions'] {
+  return listUnreportedAdmissions(tickets).flatMap(({ admission: { slot, ...admission }, ...ticket }) =>
+    slot > afterSlot ? { ...ticket, ...admission } : [],
+  );
+}
+
+/**
+ * @param shifts newest first
+ * @param afterSlot the history has only what happened after this slot
+ */
+export function toHandedInSale(
+  tickets: Tickets,
+  sale: Sale,
+  shifts: readonly ShiftView[],
+  gaveUp: boolean,
+  afterSlot: Slot = 0,
+): HandedInSale {
+  const { row, requestId, kiosk, clerk, at, shift, secret, payment, remaining } = sale;
+  const items = sale.items.map(toReserveItem);
+  const reversals = tickets.reversals
+    .findBySale(row)
+    .filter(({ slot }) => slot > afterSlot)
+    .map(({ sale: _, afterClose: __, slot, ticketIndexes, ...reversal }) => {
+      const drawer = shifts.find((other) => other.kiosk === reversal.kiosk && other.openedSlot <= slot);
+      const hasPaid = drawer !== undefined && slot <= (drawer.closed?.slot ?? slot) && usesDrawer(reversal.clerk, drawer);
+      return { ...reversal, ticketIndexes: [...ticketIndexes], shift: hasPaid ? drawer.shift : null };
+    });
+  const admissions = [...sale.claims.keys()].flatMap((ticketIndex) => {
+    const visit = findVisit(tickets, sale, ticketIndex);
+    if (visit === null || visit.slot <= afterSlot) return [];
+    const { slot: _, ...admission } = visit;
+    return { ...admission, ticketIndex };
+  });
+  return {
+    sale: {
+      sale: toTicketSaleId(formatSaleId(sale), secret),
+      requestId,
+      kiosk,
+      clerk,
+      at,
+      shift,
+      secret,
+      payment,
+      remaining,
+      items,
+      confirmed: [...sale.confirmed],
+      ...pickExtras(sale),
+      ...(gaveUp && { gaveUp }),
+    },
+    history: { reversals, admissions },
+    claims: [...sale.claims],
+  };
+}

@@ -1,0 +1,129 @@
+import type { HandInSummary as Counts } from '../../../shared/commands/invite';
+import { groupBy } from '../../../shared/domain/groupBy';
+import type { SaleHistory } from '../../../shared/domain/handIn';
+import { advanceKey, listKiosksIn, mergeKeys } from '../../../shared/domain/keys';
+import type { Tickets } from '../../core/tickets';
+import { listValidPrices, sum } from './differences';
+import { listLostEvents, type PlannedCommand, type PlannedImport } from './ledgers';
+import type { Plan } from './plan';
+
+/** What a hand-in has that the site's log lacks. */
+export interface HandInSummary extends Readonly<Counts>, Pick<Plan, 'warnings'> {
+  /** The tickets of the new sales that are not refunded. */
+  readonly tickets: number;
+}
+
+/** Returns how many things a hand-in has that the log lacks. If it is 0, entering the hand-in submits no command. */
+export function countNews(counts: Counts): number {
+  const { sales, refunded, used, printed, exits, undone, shifts, stolen, lost, uncertain, refundedTwice } = counts;
+  const notEntered = lost.sales + countUncertain(uncertain) + refundedTwice.tickets;
+  return sales + refunded + used + printed + exits + undone + shifts.count + stolen.length + notEntered;
+}
+
+export function countUncertain({ sales, refunded, used }: Counts['uncertain']): number {
+  return sales + refunded + used;
+}
+
+const SCAN_COUNTS = { in: 'used', out: 'exits', undo: 'undone' } as const;
+
+/** Counts what a plan's commands will do to this state. */
+export function summarize({ stages, keys, lost, uncertain, refundedTwice, warnings }: Plan, state: Tickets): HandInSummary {
+  const counts = { sales: 0, tickets: 0, cents: 0, refunded: 0, used: 0, printed: 0, exits: 0, undone: 0 };
+  const shifts = { count: 0, cents: 0 };
+  const thefts: number[] = [];
+  /** A print and its confirmation are about the same page. */
+  const pages = new Set<string>();
+  const countImport = (command: PlannedImport) => {
+    if (listLostEvents(state, command.sale).length > 0) return;
+    counts.refunded += countRefunded(command.history);
+    counts.used += command.history?.admissions.length ?? 0;
+    counts.printed += command.printed ?? 0;
+    if (state.sales.findReported(command.sale) !== null) return;
+    const prices = listValidPrices(command);
+    counts.sales += 1;
+    counts.tickets += prices.length;
+    counts.cents += sum(prices);
+  };
+  const count = (command: PlannedCommand) => {
+    switch (command.op) {
+      case 'import':
+        countImport(command);
+        break;
+      case 'admit':
+        counts[SCAN_COUNTS[command.action]] += 1;
+        break;
+      case 'print':
+      case 'confirm':
+        if (command.tickets.length === 0) pages.add(command.sale);
+        for (const { event, number } of command.tickets) pages.add(`${command.sale} ${event} ${number}`);
+        break;
+      case 'shift':
+        shifts.count += 1;
+        shifts.cents += 'float' in command.action ? command.action.float : 0;
+        break;
+      case 'stolen':
+        thefts.push(command.kiosk);
+        break;
+      default:
+        command satisfies never;
+    }
+  };
+  for (const stage of stages) stage.forEach(count);
+
+  const before = state.roster.keys;
+  const after = mergeKeys(
+    before,
+    keys.map((key) => advanceKey(key, 'left_behind')),
+  );
+  const listAdded = (as: 'left_behind' | 'stolen') => listKiosksIn(after, as).filter((kiosk) => !listKiosksIn(before, as).includes(kiosk));
+  const uncertainSales = uncertain.filter(({ isNew }) => isNew);
+  return {
+    ...counts,
+    printed: counts.printed + pages.size,
+    offSale: listOffSale(stages.flat(), state),
+    shifts,
+    stolen: [...thefts, ...listAdded('stolen')],
+    leftBehind: listAdded('left_behind'),
+    lost: {
+      sales: lost.length,
+      cents: sum(lost.flatMap(listValidPrices)),
+      events: [...new Set(lost.flatMap(({ sale }) => listLostEvents(state, sale)))],
+    },
+    uncertain: {
+      sales: uncertainSales.length,
+      cents: sum(uncertainSales.flatMap(({ sale }) => listValidPrices({ sale }))),
+      refunded: sum(uncertain.map(({ history }) => countRefunded(history))),
+      used: sum(uncertain.map(({ history }) => history.admissions.length)),
+    },
+    refundedTwice: { tickets: refundedTwice.length, cents: sum(refundedTwice) },
+    warnings,
+  };
+}
+
+/** Counts, for each event, the seats of known sales that these commands refund, but that neither they nor a write-off put to use again. */
+function listOffSale(commands: readonly PlannedCommand[], state: Tickets): Counts['offSale'] {
+  const seats = new Map<string, string>();
+  const resold = new Set<string>();
+  for (const command of commands) {
+    if (command.op !== 'import' || listLostEvents(state, command.sale).length > 0) continue;
+    const { sale, history = { reversals: [], admissions: [] } } = command;
+    const own = state.sales.findReported(sale);
+    const reversed = history.reversals.flatMap(({ ticketIndexes }) => ticketIndexes);
+    const tickets = sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => ({ event, number })));
+    for (const [ticketIndex, { event, number }] of tickets.entries()) {
+      const isUsed =
+        history.admissions.some((admission) => admission.ticketIndex === ticketIndex) ||
+        (own !== null && state.admissions.find({ sale: own.row, ticketIndex }) !== null);
+      const isReleased = reversed.includes(ticketIndex) && !isUsed;
+      if (own === null && !isReleased) resold.add(`${event} ${number}`);
+      if (own !== null && isReleased && state.reserves.heldBack.findReaching(event, number) === undefined)
+        seats.set(`${event} ${number}`, event);
+    }
+  }
+  const events = [...seats].flatMap(([seat, event]) => (resold.has(seat) ? [] : event));
+  return groupBy(events, (event) => event).map((group) => ({ event: group[0]!, n: group.length }));
+}
+
+function countRefunded(history: SaleHistory | undefined): number {
+  return sum(history?.reversals.map(({ ticketIndexes }) => ticketIndexes.length) ?? []);
+}

@@ -1,0 +1,35 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { execOutput } from '../../../e2e/harness/process';
+import { tempPath } from '../../../shared/testing/folder';
+import { IS_WINDOWS } from '../../../shared/testing/platform';
+import { skipBecause } from '../../../shared/testing/skip';
+import { MARKER_FILE, readOwner } from '../../io/storage/format';
+import { LEDGER_FILE } from '../../io/storage/ledgerFile';
+import { findImports } from '../../service/requests/kiosks/import';
+import { FOLDER_ENTRIES_MAX, listFolder, listMountPoints } from './drives';
+import { findBackupsIn } from './findBackups';
+import { findImportFiles } from './findImportFiles';
+
+it('only a part of a drive with very many files is read', async () => {
+  const stick = tempPath();
+  for (let index = 0; index <= FOLDER_ENTRIES_MAX; index += 1) writeFileSync(path.join(stick, `${index}.ics`), '');
+  expect(await listFolder(stick)).toHaveLength(FOLDER_ENTRIES_MAX);
+  expect((await listMountPoints([stick])).length).toBeLessThan(100);
+  expect(await findImportFiles('calendar', [], stick)).toHaveLength(50);
+});
+
+it('a pipe on a drive is neither opened nor offered', async (context) => {
+  if (IS_WINDOWS) return skipBecause(context, 'Windows has no pipes in folders');
+  const [media, stick] = [tempPath('media'), tempPath('media', 'stick')];
+  mkdirSync(stick, { recursive: true });
+  await execOutput('mkfifo', ...[MARKER_FILE, LEDGER_FILE, 'season.ics'].map((name) => path.join(stick, name)));
+  const found = await Promise.all([
+    readOwner(stick),
+    findBackupsIn(stick),
+    findImports([media]),
+    findImportFiles('calendar', [media], stick),
+  ]);
+  expect(found).toEqual([null, [], [], []]);
+});

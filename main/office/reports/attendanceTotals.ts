@@ -1,0 +1,240 @@
+import { setImmediate } from 'node:timers/promises';
+import type { ReportQuery } from '../../../shared/api/reports';
+import type { KioskId } from '../../../shared/ballot';
+import type { Attendance, GuestKind, ReportedEvent } from '../../../shared/domain/attendance';
+import { isOver } from '../../../shared/domain/eventTimes';
+import { listArrivals, type Pool, type RecordedScan, type Tickets } from '../../core/tickets';
+import { SerialQueue } from '../../lib/serialQueue';
+import { CategoryNames } from './categoryNames';
+import { type DayCounts, EventCounts } from './eventCounts';
+
+/** How many rows are processed before yielding to the event loop. That takes a few milliseconds at most, so a gate's verdict need not wait. */
+const ROWS_PER_YIELD = 200;
+
+export interface AttendanceDeps {
+  readonly tickets: () => Tickets;
+  /** Returns the site's time, in ms since 1970. */
+  readonly now: () => number;
+  readonly kioskName: (kiosk: KioskId) => string;
+}
+
+/** A scan, without anything that tells its ticket from another of the same kind. */
+export interface AnonymousScan extends Pick<RecordedScan, 'action' | 'at' | 'kiosk' | 'clerk' | 'manual'> {
+  readonly event: ReportedEvent;
+  /** Its kind is `conflict` only if the ticket is both invalid and unknown. */
+  readonly guest: GuestKind;
+  readonly isOffline: boolean;
+  /** True for an entry with a copy or an invalid ticket. */
+  readonly isConflict: boolean;
+}
+
+/**
+ * Running totals of who came. An event is not counted until it is first asked for, so a gate does not work through the whole season. Later
+ * queries add only the new rows.
+ */
+export class AttendanceTotals {
+  private countedState: Tickets | null = null;
+  private events = new Map<string, EventCounts>();
+  private categoryNames = new CategoryNames();
+  private nextSale = 0;
+  private nextReversal = 0;
+  private nextScan = 0;
+  private readonly queue = new SerialQueue();
+
+  constructor(private readonly deps: AttendanceDeps) {}
+
+  /** Returns an event's attendance, after that of its earlier days. The result is empty if there is no such event. */
+  ofEvent(event: string): Promise<Attendance[]> {
+    return this.count(
+      ({ pool }) => pool.spec.id === event,
+      (counts) => this.toAttendance(counts),
+    );
+  }
+
+  /**
+   * Returns the attendance of the events that start in a period, or to which somebody came in it. An event that has neither tickets, codes
+   * nor guests is left out.
+   * @param alsoEvents the ids of events to include whatever their date
+   */
+  ofPeriod(query: ReportQuery, alsoEvents: readonly string[] = []): Promise<Attendance[]> {
+    const isDue = ({ pool: { spec } }: EventCounts) =>
+      alsoEvents.includes(spec.id) || isInPeriod(spec.starts === undefined ? 0 : Date.parse(spec.starts), query);
+    return this.count(
+      (counts) => isSelected(counts, query) && (isDue(counts) || mayHaveScansIn(counts, query)),
+      (counts) =>
+        this.toAttendance(counts).filter(
+          ({ earlierDay, kinds, quarters }) =>
+            quarters.some(({ from }) => isInPeriod(from, query)) || (earlierDay === undefined && kinds.length > 0 && isDue(counts)),
+        ),
+    );
+  }
+
+  /** Yields the scans that were made in a period, in pages: event by event, and oldest first. */
+  async *listScans(query: ReportQuery): AsyncIterable<AnonymousScan[]> {
+    const events = await this.count(
+      (counts) => isSelected(counts, query) && mayHaveScansIn(counts, query),
+      (counts) => [counts],
+    );
+    for (const counts of events) {
+      const scans: AnonymousScan[] = [];
+      for (const [index, row] of [...counts.scanRows].entries()) {
+        const scan = readAnonymousScan(counts, row);
+        if (isInPeriod(scan.at, query)) scans.push(scan);
+        if (index % ROWS_PER_YIELD === 0) await setImmediate();
+      }
+      scans.sort((a, b) => a.at - b.at);
+      for (let start = 0; start < scans.length; start += ROWS_PER_YIELD) {
+        await setImmediate();
+        yield scans.slice(start, start + ROWS_PER_YIELD);
+      }
+    }
+  }
+
+  /** Brings the wanted events up to date, and reads them while they are. */
+  private count<T>(isWanted: (counts: EventCounts) => boolean, read: (counts: EventCounts) => T[]): Promise<T[]> {
+    return this.queue.run(async () => {
+      for (const counts of this.events.values()) counts.lookForReportedSales();
+      for (; ; await setImmediate()) {
+        const tickets = this.deps.tickets();
+        if (tickets !== this.countedState) this.reset(tickets);
+        let rowsLeft = ROWS_PER_YIELD;
+        while (rowsLeft > 0 && this.readNextRow(tickets)) rowsLeft -= 1;
+        const wanted = tickets.inventory.pools.map((pool) => this.findCounts(tickets, pool)).filter(isWanted);
+        for (const counts of wanted) while (rowsLeft > 0 && counts.countNext()) rowsLeft -= 1;
+        if (rowsLeft > 0) return wanted.flatMap(read);
+      }
+    });
+  }
+
+  /** Starts counting from the beginning. This is needed after a snapshot has replaced the state. */
+  private reset(tickets: Tickets): void {
+    this.countedState = tickets;
+    this.events = new Map();
+    this.categoryNames = new CategoryNames();
+    this.nextSale = tickets.sales.first;
+    this.nextReversal = 0;
+    this.nextScan = 0;
+  }
+
+  /** Hands the next sale, reversal or scan to its events. Returns false if there is none. */
+  private readNextRow(tickets: Tickets): boolean {
+    const { sales, reversals, scans, inventory } = tickets;
+    if (this.nextSale < sales.count) {
+      for (const line of sales.readReportFields(this.nextSale)?.lines ?? []) {
+        this.categoryNames.add(line);
+        this.findCounts(tickets, inventory.pools[line.event]!).sold.add(line.categoryName, line.tickets);
+      }
+      this.nextSale += 1;
+    } else if (this.nextReversal < reversals.count) {
+      const { sale: row, ticketIndexes } = reversals.read(this.nextReversal);
+      const sale = sales.read(row);
+      const pools = sale.items.flatMap((item) => item.tickets.map(() => item.pool));
+      for (const ticketIndex of ticketIndexes) this.findCounts(tickets, pools[ticketIndex]!).addReversal(sale, ticketIndex);
+      this.nextReversal += 1;
+    } else if (this.nextScan < scans.count) {
+      const { ticket, scan } = scans.read(this.nextScan);
+      this.findCounts(tickets, inventory.get(ticket.event)!).addScan(this.nextScan, scan.at);
+      this.nextScan += 1;
+    } else return false;
+    return true;
+  }
+
+  private findCounts(tickets: Tickets, pool: Pool): EventCounts {
+    if (!this.events.has(pool.spec.id)) this.events.set(pool.spec.id, new EventCounts(tickets, pool));
+    return this.events.get(pool.spec.id)!;
+  }
+
+  private toAttendance(counts: EventCounts): Attendance[] {
+    const days = counts.listDays();
+    return days.map((day) => this.describeDay(counts, day, day === days.at(-1)));
+  }
+
+  private describeDay({ tickets, pool, sold }: EventCounts, day: DayCounts, isCurrent: boolean): Attendance {
+    const { spec, isCancelled, isPostponed } = pool;
+    const quarters = day.quarters.list().map(([from, admitted]) => ({ from, admitted }));
+    const admitted = sum(quarters.map((quarter) => quarter.admitted));
+    const isPlayed = isCurrent && admitted > 0 && !isPostponed && !isCancelled;
+    const hasNoShows = isPlayed && isOver(spec, this.deps.now());
+    /** `places` is how many guests are expected, or null if that is not known. */
+    const toRow = (guest: GuestKind, admitted: number, issued: number | null = null, places = issued, admittedThenRefunded = 0) => {
+      const absent = places === null ? null : Math.max(0, places - admitted + admittedThenRefunded);
+      return {
+        row: { ...guest, issued: isCurrent ? issued : null, admitted, admittedThenRefunded, noShows: hasNoShows ? absent : null },
+        absent,
+      };
+    };
+    const rows = [
+      ...this.categoryNames
+        .list(tickets.inventory.pools.indexOf(pool))
+        .map(([name]) => toRow({ kind: 'price', name }, day.prices.get(name), sold.get(name), sold.get(name), day.refunded.get(name))),
+      ...tickets.lists.all.flatMap(({ id, name, events }) =>
+        events
+          .filter(({ event }) => event === spec.id)
+          .map(({ count, places }) => toRow({ kind: 'list', name }, day.lists.get(id), count, places || null)),
+      ),
+      toRow({ kind: 'unreported' }, day.unreported.size),
+      toRow({ kind: 'conflict' }, day.conflicts),
+    ];
+    const kinds = rows.map(({ row }) => row).filter((row) => row.admitted > 0 || (row.issued ?? 0) > 0);
+    const sumIssued = (kind: GuestKind['kind']) => (isCurrent ? sum(kinds.map((row) => (row.kind === kind ? row.issued : 0))) : null);
+    const absent = sum(rows.map((row) => row.absent));
+    return {
+      ...toReportedEvent(pool),
+      ...(!isCurrent && { earlierDay: quarters[0]!.from }),
+      sold: sumIssued('price'),
+      listed: sumIssued('list'),
+      inside: isCurrent ? pool.insideCount : null,
+      admitted,
+      awaited: isPlayed && !hasNoShows ? absent : null,
+      noShows: hasNoShows ? absent : null,
+      kinds,
+      gates: day.gates.list().map(([kiosk, admitted]) => ({ kiosk, name: this.deps.kioskName(kiosk), admitted })),
+      quarters,
+    };
+  }
+}
+
+export function toReportedEvent({ spec: { id, name, starts, allDay }, isPostponed, isCancelled }: Pool): ReportedEvent {
+  return {
+    event: id,
+    name,
+    ...(starts && { starts }),
+    ...(allDay && { allDay }),
+    ...(isPostponed && { postponed: isPostponed }),
+    ...(isCancelled && { cancelled: isCancelled }),
+  };
+}
+
+function readAnonymousScan(counts: EventCounts, row: number): AnonymousScan {
+  const { tickets, pool } = counts;
+  const { ticket } = tickets.scans.read(row);
+  const scans = tickets.scans.list(ticket);
+  const scan = scans[tickets.scans.list(ticket, row).length]!;
+  const { action, at, kiosk, clerk, manual, knownSlot, isValid } = scan;
+  const price = counts.findPrice(ticket);
+  const guest: GuestKind =
+    price !== null
+      ? { kind: 'price', name: price.categoryName }
+      : ticket.list !== undefined && tickets.lists.get(ticket.list) !== undefined
+        ? { kind: 'list', name: tickets.lists.get(ticket.list)!.name }
+        : { kind: isValid ? 'unreported' : 'conflict' };
+  const isConflict = action === 'in' && (!isValid || listArrivals(scans).others.includes(scan));
+  const event = toReportedEvent(pool);
+  return { action, at, kiosk, clerk, ...(manual && { manual }), event, guest, isOffline: knownSlot !== null, isConflict };
+}
+
+function isSelected({ pool }: EventCounts, { event }: ReportQuery): boolean {
+  return event === undefined || pool.spec.id === event;
+}
+
+function isInPeriod(at: number, { from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery): boolean {
+  return at >= from && at < to;
+}
+
+function mayHaveScansIn({ firstScanAt, lastScanAt }: EventCounts, { from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery): boolean {
+  return lastScanAt >= from && firstScanAt < to;
+}
+
+function sum(values: readonly (number | null)[]): number {
+  return values.reduce<number>((total, value) => total + (value ?? 0), 0);
+}

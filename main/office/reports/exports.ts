@@ -1,0 +1,423 @@
+import { setImmediate } from 'node:timers/promises';
+import type {
+  ExportQuery,
+  PackageFigures,
+  ReportQuery,
+  SalesFigures,
+  SalesReport,
+  SearchPage,
+  SearchQuery,
+} from '../../../shared/api/reports';
+import type { SaleView } from '../../../shared/api/service';
+import type { KioskId } from '../../../shared/ballot';
+import type { Attendance, GuestKind, ReportedEvent } from '../../../shared/domain/attendance';
+import { toDateInput } from '../../../shared/domain/day';
+import { findPackageName } from '../../../shared/domain/packages';
+import { findReplacements } from '../../../shared/domain/sales';
+import { SHIFT_PAYMENT_KINDS, type ShiftReport, type ShiftView, type TotalsByPaymentKind } from '../../../shared/domain/shifts';
+import type { VenueSettings } from '../../../shared/domain/site';
+import { allocatePayment, computeRefund, type Takings } from '../../../shared/domain/takings';
+import type { Catalogue } from '../../../shared/i18n/catalogue';
+import { formatId, formatTicketRanges, formatZNumber } from '../../../shared/i18n/ticketText';
+import type { AnonymousScan, AttendanceTotals } from './attendanceTotals';
+import { type CsvCell, CsvTable } from './csv';
+
+type CsvTexts = Catalogue['csv'];
+
+type Column = keyof CsvTexts['columns'];
+/** A row's cells. The other columns stay empty. */
+type Row = { readonly [Name in Column]?: CsvCell | undefined };
+
+const COLUMNS: Readonly<Record<ExportQuery['what'], readonly Column[]>> = {
+  sales: [
+    ...([
+      'sale',
+      'time',
+      'kiosk',
+      'clerk',
+      'shift',
+      'status',
+      'payment',
+      'eventName',
+      'eventDate',
+      'category',
+      'price',
+      'numbers',
+    ] as const),
+    ...(['tickets', 'revenue', 'cash', 'card', 'refundedTickets', 'refundedAmount', 'guest'] as const),
+    ...(['cashTaken', 'cardTaken', 'cashRefunded', 'cardRefunded', 'refundShift'] as const),
+    ...(['refundedAt', 'refundedBy', 'approvedBy', 'reason', 'firstPayment', 'editedBy', 'editApprovedBy'] as const),
+    ...(['replaced', 'manual', 'event', 'requestId', 'package'] as const),
+  ],
+  report: [
+    ...(['from', 'to', 'by', 'eventName', 'eventDate', 'category', 'name'] as const),
+    ...(['sales', 'tickets', 'freeTickets', 'revenue', 'cash', 'card', 'rounding'] as const),
+    ...(['refundedAmount', 'refundedTickets', 'grossAmount', 'grossTickets'] as const),
+    ...([
+      'soldInAll',
+      'admitted',
+      'admittedThenRefunded',
+      'noShows',
+      'approvedBy',
+      'of',
+      'listed',
+      'inside',
+      'status',
+      'refundsDue',
+      'grossSales',
+      'refundedSales',
+    ] as const),
+  ],
+  scans: [
+    'time',
+    'eventName',
+    'eventDate',
+    'scan',
+    'kiosk',
+    'gate',
+    'clerk',
+    'kind',
+    'priceOrList',
+    'isManual',
+    'isOffline',
+    'isConflict',
+    'event',
+  ],
+  shifts: [
+    ...(['shift', 'z', 'kiosk', 'opened', 'openedBy', 'closed', 'closedBy', 'clerks'] as const),
+    ...(['grossTickets', 'refundedTickets', 'freeTickets', 'float', 'cashSales', 'cardSales'] as const),
+    ...(['cashRefunded', 'cardRefunded', 'rounding', 'cashIn', 'cashOut', 'expected', 'counted', 'difference'] as const),
+    ...(['firstFloat', 'floatCorrectedBy', 'editedSales', 'editedCash'] as const),
+    ...(['cashCancelled', 'cardCancelled', 'cashReported', 'cardReported'] as const),
+  ],
+  'pay-ins-and-outs': ['shift', 'z', 'kiosk', 'time', 'amount', 'reason', 'clerk', 'approvedBy'],
+};
+
+const SALES_PER_PAGE = 200;
+/** The maximum number of shifts in one file, which is enough for several seasons. */
+const SHIFTS_MAX = 100_000;
+
+/** The methods of `Reports` that supply the data for exports. */
+interface ExportSource {
+  search(query: SearchQuery): Promise<SearchPage>;
+  report(query: ReportQuery): Promise<SalesReport>;
+  shifts(before: number | null, limit: number): readonly ShiftView[];
+  shiftReport(shift: ShiftView): Promise<ShiftReport>;
+  readonly attendance: Pick<AttendanceTotals, 'listScans'>;
+  kioskName(kiosk: KioskId): string;
+  clerkName(clerk: string): string;
+}
+
+interface RowContext extends VenueSettings {
+  readonly texts: CsvTexts;
+  /** Returns a clerk's name, or an empty text for nobody. */
+  readonly nameOf: (clerk: string | null | undefined) => string;
+  readonly lacksGate: (day: Attendance) => boolean;
+}
+
+export async function buildExport(
+  query: ExportQuery,
+  texts: CsvTexts,
+  venueSettings: VenueSettings,
+  source: ExportSource,
+  lacksGate: RowContext['lacksGate'],
+): Promise<CsvTable> {
+  const header = COLUMNS[query.what].map((column) => texts.columns[column]);
+  const table = new CsvTable(header, venueSettings);
+  const context: RowContext = { ...venueSettings, texts, lacksGate, nameOf: (clerk) => (clerk == null ? '' : source.clerkName(clerk)) };
+  const add = (rows: readonly Row[]) => table.add(rows.map((row) => COLUMNS[query.what].map((column) => row[column] ?? '')));
+  switch (query.what) {
+    case 'sales': {
+      const shifts = source.shifts(null, SHIFTS_MAX);
+      for (let before: number | null | undefined; before !== null; ) {
+        const page: SearchPage = await source.search({ ...query.query, limit: SALES_PER_PAGE, before });
+        add(page.sales.flatMap((sale) => toSaleRows(sale, query.query.event, shifts, context)));
+        before = page.next;
+        // Let other work run between pages.
+        await setImmediate();
+      }
+      return table;
+    }
+    case 'report':
+      return add(toReportRows(await source.report(query.query), query.query, context));
+    case 'scans':
+      for await (const scans of source.attendance.listScans(query.query))
+        add(scans.map((scan) => toScanRow(scan, source.kioskName(scan.kiosk), context)));
+      return table;
+    default: {
+      const toRows = query.what === 'shifts' ? toShiftRows : toMovementRows;
+      for (const shift of source.shifts(null, SHIFTS_MAX)) add(toRows(await source.shiftReport(shift), context));
+      return table;
+    }
+  }
+}
+
+/** Returns the date of an event's start, unless it has none or is postponed. */
+function toEventDate(
+  { starts, postponed }: Pick<ReportedEvent, 'postponed'> & { readonly starts?: string | null | undefined },
+  timeZone: string,
+) {
+  return starts == null || postponed ? undefined : { date: toDateInput(Date.parse(starts), timeZone) };
+}
+
+function listNames(clerks: readonly (string | null)[], { nameOf }: RowContext): string {
+  return [...new Set(clerks)].map(nameOf).filter(Boolean).join(', ');
+}
+
+/** Returns a sale's rows, or those for `onlyEvent`. Each item gets one row for its unrefunded tickets, and one for each refund. */
+function toSaleRows(sale: SaleView, onlyEvent: string | undefined, shifts: readonly ShiftView[], context: RowContext): Row[] {
+  const { texts, currency, timeZone, nameOf } = context;
+  const groups = sale.items.flatMap((item) => {
+    const liveTickets = item.tickets.filter((_, ticketIndex) => item.states[ticketIndex] !== 'void');
+    const refundedGroups = sale.reversals.flatMap((reversal) =>
+      reversal.items
+        .filter(({ event, category }) => event === item.event && category === item.category)
+        .map(({ tickets }) => ({ item, tickets: tickets.filter((number) => item.tickets.includes(number)), reversal })),
+    );
+    return [{ item, tickets: liveTickets, reversal: null }, ...refundedGroups].filter(({ tickets }) => tickets.length > 0);
+  });
+  const lines = groups.map(({ item, tickets, reversal }) => ({ cents: reversal === null ? item.price * tickets.length : 0 }));
+  const takings = allocatePayment(sale.payment, lines, currency);
+  // A split payment is refunded to the card first, so the refunds are worked out in the order in which they were made.
+  const refunds = new Map<(typeof groups)[number], Takings>();
+  let validCents = sale.items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0);
+  for (const group of sale.reversals.flatMap((reversal) => groups.filter((other) => other.reversal === reversal))) {
+    const cents = group.item.price * group.tickets.length;
+    refunds.set(group, computeRefund(sale.payment, validCents, validCents - cents, currency));
+    validCents -= cents;
+  }
+  /** A cancellation is taken out of the sale's own shift. A refund is paid from the drawer of its kiosk. */
+  const findRefundShift = ({ kiosk, slot }: SaleView['reversals'][number]) =>
+    sale.status === 'cancelled'
+      ? sale.shift
+      : shifts.find((shift) => shift.kiosk === kiosk && shift.openedSlot <= slot && slot <= (shift.closed?.slot ?? slot))?.shift;
+  const { corrections = [] } = sale;
+  const rows = groups.map(({ item, tickets, reversal }, index): Row => {
+    const refundedCount = reversal === null ? 0 : tickets.length;
+    const [kept, refund] = [takings[index]!, refunds.get(groups[index]!) ?? { cash: 0, card: 0 }];
+    return {
+      sale: { id: formatId(sale.sale) },
+      time: { at: sale.at },
+      kiosk: sale.kiosk,
+      clerk: nameOf(sale.clerk),
+      shift: sale.shift ?? '',
+      status: texts.statuses[reversal === null ? 'live' : sale.status === 'cancelled' ? 'cancelled' : 'void'],
+      payment: texts.payments[sale.payment.kind],
+      eventName: item.eventName,
+      eventDate: toEventDate(item, timeZone),
+      category: item.categoryName,
+      price: { cents: item.price },
+      numbers: { id: formatTicketRanges(tickets) },
+      tickets: tickets.length - refundedCount,
+      revenue: lines[index]!,
+      cash: { cents: kept.cash },
+      card: { cents: kept.card },
+      refundedTickets: refundedCount,
+      refundedAmount: { cents: item.price * refundedCount },
+      guest: sale.comp?.guest ?? sale.heldFor,
+      cashTaken: { cents: kept.cash + refund.cash },
+      cardTaken: { cents: kept.card + refund.card },
+      cashRefunded: { cents: refund.cash },
+      cardRefunded: { cents: refund.card },
+      refundShift: (reversal && findRefundShift(reversal)) ?? '',
+      refundedAt: reversal === null ? '' : { at: reversal.at },
+      refundedBy: nameOf(reversal?.clerk),
+      approvedBy: nameOf((reversal ?? sale.comp)?.approver),
+      reason: reversal?.reason ?? '',
+      firstPayment: corrections[0] && texts.payments[corrections[0].from],
+      editedBy: listNames(
+        corrections.map(({ clerk }) => clerk),
+        context,
+      ),
+      editApprovedBy: listNames(
+        corrections.map(({ approver }) => approver),
+        context,
+      ),
+      replaced: { id: formatTicketRanges(tickets.filter((number) => findReplacements(sale, { event: item.event, number }).length > 0)) },
+      manual: { id: formatTicketRanges(tickets.filter((number) => item.manual?.includes(number))) },
+      event: { id: item.event },
+      requestId: { id: sale.requestId },
+      package: findPackageName(sale, item),
+    };
+  });
+  return rows.filter((_, index) => onlyEvent === undefined || groups[index]!.item.event === onlyEvent);
+}
+
+/** Returns the first and the last day of a period, such as 2026-12-01. An end that is open is empty. */
+export function listPeriodDates({ from, to }: ReportQuery, timeZone: string): readonly [string, string] {
+  return [from === undefined ? '' : toDateInput(from, timeZone), to === undefined ? '' : toDateInput(Math.max(0, to - 1), timeZone)];
+}
+
+/** Returns the tables of the Reports screen, in its order. Each row begins with the period and the name of its table. */
+function toReportRows(report: SalesReport, query: ReportQuery, { timeZone, texts, nameOf, lacksGate }: RowContext): Row[] {
+  const [from, to] = listPeriodDates(query, timeZone);
+  const row = (table: keyof CsvTexts['groups'], ...cells: Row[]): Row =>
+    Object.assign({ from: { date: from }, to: { date: to }, by: texts.groups[table] }, ...cells);
+  const identify = (event: ReportedEvent): Row => ({
+    of: { id: event.event },
+    eventName: event.name,
+    eventDate: toEventDate(event, timeZone),
+    status: event.cancelled && texts.eventCancelled,
+  });
+  const identifyById = (id: string | undefined) => report.events.filter(({ event }) => event === id).map(identify);
+  const toDate = (at: number) => ({ date: toDateInput(at, timeZone) });
+  const soldAmounts = (figures: SalesFigures | PackageFigures): Row => ({
+    sales: figures.sales - figures.refundedSales,
+    tickets: figures.tickets - figures.refundedTickets,
+    revenue: { cents: figures.cents - figures.refundedCents },
+    refundedAmount: { cents: figures.refundedCents },
+    refundedTickets: figures.refundedTickets,
+    grossAmount: { cents: figures.cents },
+    grossTickets: figures.tickets,
+    grossSales: figures.sales,
+    refundedSales: figures.refundedSales,
+  });
+  const amounts = (figures: SalesFigures): Row => ({
+    ...soldAmounts(figures),
+    freeTickets: figures.freeTickets,
+    cash: { cents: figures.cash },
+    card: { cents: figures.card },
+    rounding: { cents: figures.rounding },
+  });
+  const toAttendanceRows = (day: Attendance): Row[] => {
+    const { earlierDay, kinds, gates, quarters } = day;
+    const event = { ...identify(day), ...(earlierDay !== undefined && { eventDate: toDate(earlierDay) }) };
+    const figures = {
+      soldInAll: day.sold ?? '',
+      listed: day.listed ?? '',
+      admitted: day.admitted,
+      admittedThenRefunded: kinds.reduce((sum, kind) => sum + kind.admittedThenRefunded, 0),
+      noShows: day.noShows ?? '',
+      inside: day.inside ?? '',
+    };
+    const status = earlierDay === undefined && !day.cancelled && lacksGate(day) ? { status: texts.gateMissing } : {};
+    return [
+      row(earlierDay === undefined ? 'attendance' : 'earlierAttendance', event, figures, status),
+      ...kinds.map((kind) =>
+        row('attendanceByKind', event, {
+          name: nameKind(kind) || texts.kinds[kind.kind],
+          [kind.kind === 'list' ? 'listed' : 'soldInAll']: kind.issued ?? '',
+          admitted: kind.admitted,
+          admittedThenRefunded: kind.admittedThenRefunded,
+          noShows: kind.noShows ?? '',
+        }),
+      ),
+      ...gates.map(({ name, admitted }) => row('attendanceByGate', event, { name, admitted })),
+      ...quarters.map(({ from: at, admitted }) => row('attendanceByQuarter', event, { name: { at }, admitted })),
+    ];
+  };
+  return [
+    row('total', { of: { id: query.event ?? '' } }, ...identifyById(query.event), amounts(report.totals)),
+    ...report.refundsDue.map((due) => row('refundsDue', identify(due), { tickets: due.tickets, refundsDue: { cents: due.cents } })),
+    ...report.attendance.flatMap(toAttendanceRows),
+    ...report.comps.map(({ sale, guest, tickets, event, eventName, categoryName, clerk, approver }) =>
+      row('comp', ...identifyById(event), {
+        of: { id: formatId(sale) },
+        eventName,
+        category: categoryName,
+        name: guest,
+        tickets,
+        approvedBy: nameOf(approver ?? clerk),
+      }),
+    ),
+    ...report.events.map((event) => row('event', identify(event), amounts(event))),
+    ...report.events.flatMap((event) =>
+      event.categories.map((category) =>
+        row(
+          'eventCategory',
+          identify(event),
+          { of: { id: `${event.event}/${category.category}` }, category: category.name },
+          amounts(category),
+        ),
+      ),
+    ),
+    ...report.categories.map((category) => row('category', { category: category.name }, amounts(category))),
+    ...report.packages.map((figures) => row('package', { of: { id: figures.package }, name: figures.name }, soldAmounts(figures))),
+    ...report.clerks.map((clerk) => row('clerk', { of: { id: clerk.clerk }, name: clerk.name }, amounts(clerk))),
+    ...report.kiosks.map((kiosk) => row('kiosk', { of: kiosk.kiosk, name: kiosk.name }, amounts(kiosk))),
+    ...report.days.map((day) => row('day', { name: toDate(day.from) }, amounts(day))),
+    ...report.hours.map((hour) => row('hour', { name: { at: hour.from } }, amounts(hour))),
+  ];
+}
+
+function nameKind(guest: GuestKind): string {
+  return 'name' in guest ? guest.name : '';
+}
+
+function toScanRow({ event, guest, ...scan }: AnonymousScan, gate: string, { texts, timeZone, nameOf }: RowContext): Row {
+  const mark = (isSet = false) => (isSet ? texts.yes : '');
+  return {
+    time: { at: scan.at },
+    eventName: event.name,
+    eventDate: toEventDate(event, timeZone),
+    scan: texts.scans[scan.action],
+    kiosk: scan.kiosk,
+    gate,
+    clerk: nameOf(scan.clerk),
+    kind: texts.kinds[guest.kind],
+    priceOrList: nameKind(guest),
+    isManual: mark(scan.manual),
+    isOffline: mark(scan.isOffline),
+    isConflict: mark(scan.isConflict),
+    event: { id: event.event },
+  };
+}
+
+function toShiftRows({ totals, closed, corrections, ...shift }: ShiftReport, context: RowContext): Row[] {
+  const countTickets = (sums: TotalsByPaymentKind) => SHIFT_PAYMENT_KINDS.reduce((count, kind) => count + sums[kind].tickets, 0);
+  const floats = corrections.filter((correction) => correction.sale === null);
+  const edits = corrections.filter((correction) => correction.sale !== null);
+  const row: Row = {
+    shift: shift.shift,
+    kiosk: shift.kiosk,
+    opened: { at: shift.openedAt },
+    openedBy: context.nameOf(shift.clerk),
+    clerks: listNames(shift.clerks, context),
+    grossTickets: countTickets(totals.sold),
+    refundedTickets: countTickets(totals.back),
+    freeTickets: totals.sold.free.tickets,
+    float: { cents: shift.float },
+    cashSales: { cents: totals.sold.cash.cents },
+    cardSales: { cents: totals.sold.card.cents },
+    cashRefunded: { cents: totals.back.cash.cents },
+    cardRefunded: { cents: totals.back.card.cents },
+    rounding: { cents: totals.rounding },
+    cashIn: { cents: totals.cashIn },
+    cashOut: { cents: totals.cashOut },
+    expected: { cents: shift.expected },
+    firstFloat: floats[0] && { cents: floats[0].from },
+    floatCorrectedBy: listNames(
+      floats.map(({ clerk }) => clerk),
+      context,
+    ),
+    editedSales: { id: [...new Set(edits.map(({ sale }) => formatId(sale)))].join(', ') },
+    editedCash: { cents: edits.reduce((sum, { cents }) => sum + cents, 0) },
+  };
+  const closing: Row | null = closed && {
+    z: formatZNumber(closed),
+    closed: { at: closed.at },
+    closedBy: context.nameOf(closed.clerk),
+    counted: { cents: closed.counted },
+    difference: { cents: closed.difference },
+    cashCancelled: { cents: closed.cancelledSince?.cash.cents ?? 0 },
+    cardCancelled: { cents: closed.cancelledSince?.card.cents ?? 0 },
+    cashReported: { cents: closed.reportedSince?.cash.cents ?? 0 },
+    cardReported: { cents: closed.reportedSince?.card.cents ?? 0 },
+  };
+  return [{ ...row, ...closing }];
+}
+
+/**
+ * Returns a row for each pay-in (positive) and pay-out (negative). If this kiosk's history lacks some of them, a final row shows their net
+ * amount.
+ */
+function toMovementRows({ shift, closed, kiosk, totals, movements, hasAllMovements }: ShiftReport, { texts, nameOf }: RowContext): Row[] {
+  const start = { shift, z: closed === null ? undefined : formatZNumber(closed), kiosk };
+  let balance = totals.cashIn - totals.cashOut;
+  const rows = movements.map(({ at, kind, cents, reason, clerk, approver }): Row => {
+    const signedCents = kind === 'in' ? cents : -cents;
+    balance -= signedCents;
+    return { ...start, time: { at }, amount: { cents: signedCents }, reason, clerk: nameOf(clerk), approvedBy: nameOf(approver) };
+  });
+  return hasAllMovements ? rows : [...rows, { ...start, amount: { cents: balance }, reason: texts.notListed }];
+}

@@ -1,0 +1,191 @@
+import type { LoggedCommand } from '../../../shared/api/log';
+import type {
+  CsvFile,
+  ExportQuery,
+  MembershipChange,
+  PdfSubject,
+  ReportQuery,
+  SalesReport,
+  SearchPage,
+  SearchQuery,
+} from '../../../shared/api/reports';
+import type { KioskView } from '../../../shared/api/service';
+import type { KioskId, Slot } from '../../../shared/ballot';
+import { SYSTEM_CLERK } from '../../../shared/constants';
+import type { Attendance } from '../../../shared/domain/attendance';
+import { toDateInput } from '../../../shared/domain/day';
+import type { ShiftReport, ShiftView } from '../../../shared/domain/shifts';
+import { usesCard } from '../../../shared/domain/takings';
+import { CATALOGUES } from '../../../shared/i18n';
+import type { Language } from '../../../shared/i18n/languages';
+import { nameShiftReport } from '../../../shared/i18n/ticketText';
+import { listMissingGates } from '../../../shared/readiness/missingGates';
+import { toTransaction } from '../../core/tickets';
+import type { History } from '../../io/history/history';
+import { toClientKind } from '../../io/history/logEntryView';
+import type { MembershipEntry } from '../../paxos';
+import { type AttendanceDeps, AttendanceTotals } from './attendanceTotals';
+import { CashMovements } from './cashMovements';
+import { buildExport, listPeriodDates } from './exports';
+import { SalesTotals, type TotalsDeps } from './salesTotals';
+import { type SearchDeps, searchSales } from './search';
+
+/** The maximum number of membership changes to list. A site has only a handful per season. */
+const CHANGES_MAX = 100;
+
+export interface ReportsDeps extends SearchDeps, TotalsDeps, AttendanceDeps {
+  readonly history: Pick<History, 'range'>;
+  readonly site: string;
+}
+
+/** Looks up sales, reports, attendance, shifts and membership changes. Permissions are not checked here but in `app/routes/routes.ts`. */
+export class Reports {
+  /** The commands that changed the membership, by slot. They are kept because reading the archive is slow. */
+  private readonly changeCommands = new Map<Slot, readonly LoggedCommand[]>();
+  private readonly cashMovements: CashMovements;
+  private readonly salesTotals: SalesTotals;
+  readonly attendance: AttendanceTotals;
+
+  constructor(private readonly deps: ReportsDeps) {
+    this.cashMovements = new CashMovements(deps.history);
+    this.salesTotals = new SalesTotals(deps);
+    this.attendance = new AttendanceTotals(deps);
+  }
+
+  async search(query: SearchQuery): Promise<SearchPage> {
+    return searchSales(query, this.deps);
+  }
+
+  async report(query: ReportQuery): Promise<SalesReport> {
+    const sales = await this.salesTotals.report(query);
+    const eventsWithSales = sales.events.map(({ event }) => event);
+    return { ...sales, attendance: await this.attendance.ofPeriod(query, eventsWithSales) };
+  }
+
+  /**
+   * Builds a CSV export with the column names and number format of a language. Times are in the site's time zone.
+   * @param view this kiosk's view, by which an attendance says that a gate is missing
+   */
+  async exportCsv(query: ExportQuery, language: Language, view?: KioskView): Promise<CsvFile> {
+    const venueSettings = this.deps.venueSettings();
+    const lacksGate = (day: Attendance) => view !== undefined && listMissingGates(view, [day], this.deps.now()).length > 0;
+    const table = await buildExport(query, CATALOGUES[language].csv, venueSettings, this, lacksGate);
+    return { name: `${this.nameExport(query)}.csv`, text: table.toText(), rows: table.rowCount };
+  }
+
+  /** Returns the name of an exported file, without its extension: the site, what is in it, and its event and period. */
+  nameExport(subject: ExportQuery | PdfSubject): string {
+    if (subject.what === 'shift') return `${this.deps.site}-${nameShiftReport(subject)}`;
+    const { timeZone } = this.deps.venueSettings();
+    const filter: ReportQuery = 'query' in subject ? subject.query : {};
+    const [from, to] = listPeriodDates(filter, timeZone);
+    const scope = [filter.event, from, to || `until-${toDateInput(this.deps.now(), timeZone)}`];
+    return [this.deps.site, subject.what, ...new Set(scope.filter(Boolean))].join('-');
+  }
+
+  kioskName(kiosk: KioskId): string {
+    return this.deps.kioskName(kiosk);
+  }
+
+  clerkName(clerk: string): string {
+    return this.deps.tickets().clerks.get(clerk)?.name ?? clerk;
+  }
+
+  /** Returns the shifts, open or closed, whose number is less than `before`, newest first. */
+  shifts(before: number | null, limit: number): readonly ShiftView[] {
+    return this.deps.tickets().shifts.list(before, limit);
+  }
+
+  /** Returns the X or Z report of a shift, with each correction, pay-in and pay-out. */
+  async shiftReport(view: ShiftView): Promise<ShiftReport> {
+    const { shifts, applied } = this.deps.tickets();
+    const corrections = shifts.corrections.filter(({ shift }) => shift === view.shift);
+    const cancelledCardSales = this.sumCancelledCardSales(view);
+    return { ...(await this.cashMovements.toReport(view, applied)), corrections, cancelledCardSales };
+  }
+
+  private sumCancelledCardSales({ shift, openedSlot, closed }: ShiftView): ShiftReport['cancelledCardSales'] {
+    const { reversals, sales } = this.deps.tickets();
+    const sum = { sales: 0, cents: 0 };
+    for (const { sale: row, status, afterClose } of reversals.listBetween(openedSlot, closed?.slot ?? Number.POSITIVE_INFINITY)) {
+      if (status !== 'cancelled' || afterClose) continue;
+      const sale = sales.read(row);
+      // An abandoned attempt has lost its request id to the sale from the reserve that replaced it. No clerk has cancelled it.
+      if (sale.shift !== shift || !usesCard(sale.payment) || sales.findByRequest(sale.requestId)?.row !== row) continue;
+      sum.sales += 1;
+      sum.cents += toTransaction(sale, this.deps.venueSettings().currency).takings.card;
+    }
+    return sum;
+  }
+
+  /** Returns the cash that was counted at the end of a kiosk's last shift, or null if it has not closed any. */
+  lastCount(kiosk: KioskId): number | null {
+    return this.deps.tickets().shifts.findLastCount(kiosk);
+  }
+
+  /**
+   * Returns the membership changes and retirements, newest first. If a change's entry is missing from the archive, its clerk, kiosk and time
+   * are null.
+   */
+  async membershipChanges(): Promise<readonly MembershipChange[]> {
+    const entries: (MembershipEntry & { command?: LoggedCommand })[] = [
+      ...this.deps.tickets().memberships,
+      ...(await this.listNonVoterRetirements()),
+    ];
+    return Promise.all(
+      entries
+        .sort((a, b) => b.slot - a.slot)
+        .slice(0, CHANGES_MAX)
+        .map(async (entry): Promise<MembershipChange> => {
+          const { slot, kind, members, generation } = entry;
+          const command = entry.command ?? (await this.listCommandsAt(slot))[0];
+          const change = command?.op === 'change' ? command.change : null;
+          const { kiosk = null, at = null } = command ?? {};
+          const cause = await this.findCause(slot, change, command?.clerk);
+          const clerk = cause.clerk === SYSTEM_CLERK ? null : (cause.clerk ?? null);
+          return {
+            slot,
+            kind: toClientKind(kind),
+            change,
+            members: members.map((member) => member.node),
+            generation,
+            isTheft: cause.isTheft,
+            clerk,
+            kiosk,
+            at,
+          };
+        }),
+    );
+  }
+
+  /** These leave the members as they are, so they are in ordinary batches. */
+  private async listNonVoterRetirements() {
+    const { roster, memberships } = this.deps.tickets();
+    const retirements = [];
+    for (const { kiosk, reason, slot } of roster.state().revocations) {
+      const commands = reason === 'retired' ? await this.listCommandsAt(slot) : [];
+      const command = commands.find((other) => other.op === 'change' && other.change === `retire ${kiosk}`);
+      const { members, generation } = memberships.findLast((membership) => membership.slot <= slot)!;
+      if (command !== undefined) retirements.push({ slot, kind: 'configuration' as const, members, generation, command });
+    }
+    return retirements;
+  }
+
+  /** Returns who is behind a change. A stolen kiosk is removed, and an enrolled one is added, by a command that no clerk has issued. */
+  private async findCause(slot: Slot, change: string | null, clerk: string | undefined) {
+    const { roster } = this.deps.tickets();
+    const [kind, id] = change?.split(' ') ?? [];
+    const kiosk = Number(id);
+    if (kind === 'add' && clerk === SYSTEM_CLERK) return { isTheft: false, clerk: roster.get(kiosk)?.clerk };
+    const theftSlot = roster.findRevocationSlot(kiosk, 'stolen');
+    if (kind !== 'remove' || theftSlot === null || theftSlot > slot) return { isTheft: false, clerk };
+    const commands = await this.listCommandsAt(theftSlot);
+    return { isTheft: true, clerk: commands.find((command) => command.op === 'stolen' && command.kiosks.includes(kiosk))?.clerk };
+  }
+
+  private async listCommandsAt(slot: Slot): Promise<readonly LoggedCommand[]> {
+    const [entry] = this.changeCommands.has(slot) ? [] : await this.deps.history.range(slot, slot);
+    if (entry?.slot === slot) this.changeCommands.set(slot, entry.commands);
+    return this.changeCommands.get(slot) ?? [];
+  }
+}

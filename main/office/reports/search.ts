@@ -1,0 +1,107 @@
+import { setImmediate } from 'node:timers/promises';
+import type { ScannedTicket, SearchPage, SearchQuery } from '../../../shared/api/reports';
+import type { SaleView } from '../../../shared/api/service';
+import type { CodeCheckResult } from '../../../shared/domain/codes';
+import { saleIdSchema } from '../../../shared/domain/ids';
+import { hasName } from '../../../shared/domain/sales';
+import { parseId } from '../../../shared/i18n/ticketText';
+import { SaleMatcher, type Tickets } from '../../core/tickets';
+import { LastResultCache } from './lastResult';
+
+/** How many rows are searched before yielding to the event loop. A slice of this size takes a millisecond or two. */
+const ROWS_PER_YIELD = 5_000;
+/** Rows are searched in aligned blocks of this size, so that a repeated search can skip the blocks without a match. */
+const BLOCK_ROWS = 100;
+const TICKET_NUMBER_PATTERN = /^\d{1,7}$/;
+
+/** The ranges of rows in which the last search found no match. It maps the end of each range (exclusive) to its start. */
+const emptyRangeCache = new LastResultCache<Map<number, number>>();
+
+export interface SearchDeps {
+  readonly tickets: () => Tickets;
+  /** Returns the offline sales that are not in the log yet, oldest first. Those that match are listed at the top of the first page. */
+  readonly listUnreportedSales?: () => readonly SaleView[];
+  readonly readCode: (text: string) => CodeCheckResult;
+}
+
+/** Finds sales, newest first. The text may be a sale id, a ticket number, a ticket code, a request id, or the name on a hold or on comps. */
+export async function searchSales(
+  query: SearchQuery,
+  { tickets: currentTickets, readCode, listUnreportedSales }: SearchDeps,
+): Promise<SearchPage> {
+  const tickets = currentTickets();
+  const unreportedSales = (query.before === undefined ? (listUnreportedSales?.() ?? []) : []).filter(
+    (sale) => matchesFilters(sale, query) && matchesText(sale, query.text ?? '', readCode),
+  );
+  const toPage = (sales: readonly SaleView[], next: number | null): SearchPage => ({
+    sales: [...unreportedSales.toReversed(), ...sales],
+    next,
+  });
+  const { text = '', event, before, until = 0, limit, ...filters } = query;
+  const eventIndex = event === undefined ? undefined : tickets.eventIndex(event);
+  if (event !== undefined && eventIndex === undefined) return toPage([], null);
+  const isNumber = TICKET_NUMBER_PATTERN.test(text);
+  if (text !== '' && !isNumber) {
+    const scanned = findScannedTicket(readCode(text), tickets);
+    const id = saleIdSchema.safeParse(parseId(text)).data ?? scanned?.sale;
+    const sale = (id === undefined ? null : tickets.sale(id)) ?? tickets.findSaleByRequest(text);
+    const page = toPage(sale !== null && matchesFilters(sale, query) ? [sale] : [], null);
+    if (sale !== null || !/\p{L}/u.test(text)) return scanned === null || page.sales.length === 0 ? page : { ...page, scanned };
+  }
+  const matcher = new SaleMatcher({
+    ...filters,
+    event: eventIndex,
+    ...(text !== '' && (isNumber ? { ticket: Number(text) } : { name: text })),
+  });
+  // An old row can only become a match through a refund or a payment correction. Their counters are part of the cache key, so either one
+  // invalidates the cached gaps (ranges of rows without a match).
+  const changeCounters = [filters.status && tickets.reversals.count, filters.payment && tickets.sales.corrections];
+  const gaps = emptyRangeCache.get(tickets, [text, event, filters, changeCounters], () => new Map());
+  const matches: SaleView[] = [];
+  let next = Math.min(before ?? Number.POSITIVE_INFINITY, tickets.sales.count);
+  let gapEnd: number | null = null;
+  for (let blockCount = 1; next > until && matches.length < limit; blockCount += 1) {
+    const from = Math.max(until, gaps.get(next) ?? Math.floor((next - 1) / BLOCK_ROWS) * BLOCK_ROWS);
+    const page = gaps.has(next) ? { sales: [], next: from } : tickets.sales.search(matcher, next, limit - matches.length, next - from);
+    matches.push(...page.sales.map((sale) => tickets.view(sale)));
+    if (page.sales.length > 0) gapEnd = null;
+    else if (next % BLOCK_ROWS === 0) gapEnd ??= next;
+    next = page.next ?? 0;
+    if (gapEnd !== null) gaps.set(gapEnd, next);
+    if (blockCount % (ROWS_PER_YIELD / BLOCK_ROWS) === 0) await setImmediate();
+  }
+  return toPage(matches, next || null);
+}
+
+/**
+ * Returns the ticket that a code belongs to, even if that ticket has since been given a new code. Returns null if the code is invalid or
+ * has a wrong secret.
+ */
+function findScannedTicket(code: CodeCheckResult, tickets: Tickets): ScannedTicket | null {
+  if (!code.ok) return null;
+  const secrets = tickets.ticketSecrets(code);
+  const secretIndex = secrets.length === 0 ? 0 : secrets.lastIndexOf(code.secret);
+  return secretIndex === -1 ? null : { sale: code.sale, event: code.event, number: code.number, secretIndex };
+}
+
+/** Reports whether a search text matches an offline sale. Such a sale is not in the log yet, so it can't be looked up in `Tickets`. */
+function matchesText(view: SaleView, text: string, readCode: SearchDeps['readCode']): boolean {
+  const { sale, requestId, items } = view;
+  if (TICKET_NUMBER_PATTERN.test(text)) return items.some(({ tickets }) => tickets.includes(Number(text)));
+  if (['', requestId].includes(text) || sale === parseId(text) || hasName(view, text)) return true;
+  const code = readCode(text);
+  return code.ok && code.sale === sale;
+}
+
+function matchesFilters(sale: SaleView, { event, from, to, kiosk, clerk, payment, status, shift }: SearchQuery): boolean {
+  return (
+    (event === undefined || sale.items.some((item) => item.event === event)) &&
+    (from === undefined || sale.at >= from) &&
+    (to === undefined || sale.at < to) &&
+    (kiosk === undefined || sale.kiosk === kiosk) &&
+    (clerk === undefined || sale.clerk === clerk) &&
+    (payment === undefined || sale.payment.kind === payment) &&
+    (status === undefined || sale.status === status) &&
+    (shift === undefined || sale.shift === shift)
+  );
+}

@@ -1,0 +1,465 @@
+import { commandSchema } from '../../../../shared/commands';
+import type { BuyCommand } from '../../../../shared/commands/buy';
+import type { ShiftCommand } from '../../../../shared/commands/shift';
+import { HOUR_MS, MINUTE_MS } from '../../../../shared/constants';
+import type { CategorySpec, EventSpec } from '../../../../shared/domain/site';
+import type { AppliedEntry } from '../../../core/formats/appliedEntry';
+import type { Value } from '../../../core/formats/values';
+import { Ledger, Tickets } from '../../../core/tickets';
+import { batch, bootstrap } from '../../../core/tickets/fixtures';
+import { ballot } from '../../../paxos/fixtures';
+import { Crowd, type Dice, type Pass } from './crowd';
+
+/** The site is 8 hours behind UTC in December. */
+export const TIME_ZONE = 'America/Los_Angeles';
+export const FIRST_DAY = Date.parse('2026-12-04T00:00:00-08:00');
+
+const CATEGORIES: CategorySpec[] = [
+  { id: 'adult', name: 'Adult', price: 1_503 },
+  { id: 'youth', name: 'Youth (12 and under)', price: 701 },
+  { id: 'student', name: 'UCSB Student', price: 0 },
+  { id: 'guest', name: 'Player guest', price: 0, comp: true },
+];
+/** The names that prices get. Two prices may have the same one, in turn or at once. */
+const NAMES = ['Adult', 'Senior', 'Ermäßigt', 'Player guest'];
+const GAME = { capacity: 5_000, categories: CATEGORIES, keep: 100, reentry: true, salesEnd: '2027-06-01T00:00:00Z' };
+/** The first game ends during the evening. */
+export const EVENTS = [
+  { ...GAME, id: 'men', name: "Men's Soccer vs. Fullerton", starts: '2026-12-04T20:00:00-08:00', ends: '2026-12-05T01:00:00-08:00' },
+  { ...GAME, id: 'women', name: "Women's Soccer vs. Fullerton", starts: '2026-12-09T19:00:00-08:00', ends: '2026-12-09T22:00:00-08:00' },
+] as const satisfies readonly EventSpec[];
+/** The packages, with the share of each ticket as worked out by hand. Those of the family ticket have no event, since it is for either. */
+const PACKAGES = [
+  {
+    terms: {
+      id: 'family',
+      price: 3_000,
+      tickets: [
+        { category: 'adult', n: 2 },
+        { category: 'youth', n: 1 },
+        { category: 'student', n: 1 },
+      ],
+    },
+    shares: [
+      { category: 'adult', price: 1_217 },
+      { category: 'adult', price: 1_216 },
+      { category: 'youth', price: 567 },
+      { category: 'student', price: 0 },
+    ],
+  },
+  {
+    terms: { id: 'season', price: 1_001, tickets: [{ category: 'student', n: 1 }], events: ['men', 'women'] },
+    shares: [
+      { event: 'men', category: 'student', price: 501 },
+      { event: 'women', category: 'student', price: 500 },
+    ],
+  },
+];
+const CLERKS = ['ann', 'ben', 'mia'];
+const INCARNATION = 'incarnation1';
+const SECRET = 7;
+
+/** A shift, as the people at its drawer know it. */
+export interface Drawer {
+  readonly kiosk: number;
+  /** It is 0 while the shift is known only to a kiosk that is cut off. */
+  number: number;
+  float: number;
+  /** The cash that is in the drawer. */
+  cash: number;
+  /** By how much the drawer was miscounted, or null while it is open. */
+  miscount: number | null;
+}
+
+/** Who did something, where and when. */
+export interface Deed {
+  readonly at: number;
+  readonly kiosk: number;
+  readonly clerk: string;
+  readonly drawer: Drawer;
+}
+
+export interface Ticket extends Pass {
+  readonly category: string;
+  readonly number: number;
+  /** The name, the price and the comp flag that it was sold with. */
+  readonly name: string;
+  readonly price: number;
+  readonly isComp: boolean;
+  /** The package that it is part of. The tickets of one package share this object. */
+  readonly package?: { readonly name: string };
+  refund: Deed | null;
+}
+
+/** A ticket that is ordered, and has no number yet. */
+type OrderedTicket = Pick<Ticket, 'event' | 'category' | 'price' | 'package'>;
+
+export interface Sale extends Deed {
+  readonly id: string;
+  readonly requestId: string;
+  readonly guest: string | undefined;
+  readonly tickets: readonly Ticket[];
+  /** What the customer has paid in the first place. */
+  paid: Money;
+  readonly refunds: (Deed & Money)[];
+}
+
+export interface Money {
+  readonly cash: number;
+  readonly card: number;
+}
+
+/**
+ * Works a random evening, which runs past midnight, at two kiosks. Beside the log it keeps its own record of what the clerks did. That
+ * record takes only ids and numbers from the log's results, and computes every amount itself.
+ */
+export class Evening {
+  tickets = new Tickets();
+  readonly entries: AppliedEntry[] = [];
+  sales: Sale[] = [];
+  readonly drawers: Drawer[] = [];
+  /** The names of the things that have happened. */
+  readonly happenings = new Set<string>();
+  readonly crowd: Crowd;
+  /** Reports the sales of an outage. It is null if the log has all sales. */
+  private pendingReport: (() => void) | null = null;
+  now = FIRST_DAY + 19 * HOUR_MS;
+  private requestCount = 0;
+  private readonly packageNames = new Map(PACKAGES.map(({ terms }) => [terms.id, terms.id]));
+  /** The prices that are on sale for each event. */
+  private readonly categories = new Map<string, CategorySpec[]>(EVENTS.map(({ id }) => [id, CATEGORIES]));
+  private lastReserve: string | null = null;
+  private readonly ledger = new Ledger(() => this.tickets, []);
+
+  constructor(
+    private readonly dice: Dice,
+    readonly currency: 'USD' | 'CHF',
+  ) {
+    const first = bootstrap(...EVENTS);
+    this.apply({ ...first, locality: { ...first.locality, currency, timeZone: TIME_ZONE } });
+    for (const { terms } of PACKAGES)
+      this.run('package', { op: 'package', action: { kind: 'create', name: terms.id, ...terms } }, { kiosk: 1, clerk: 'mia' });
+    this.crowd = new Crowd(dice, EVENTS, {
+      evening: this,
+      listTickets: () => this.sales.flatMap(({ tickets }) => tickets),
+      toCommand: (fields, origin) => this.toCommand(fields, origin),
+      submit: (command) => this.apply(batch(command))!,
+    });
+  }
+
+  /** Lets the kiosk that was cut off report its sales. */
+  reportSales(): void {
+    this.pendingReport?.();
+    this.pendingReport = null;
+  }
+
+  step(): void {
+    const { dice } = this;
+    this.reportSales();
+    this.now += dice.int(0, 15) * MINUTE_MS;
+    if (dice.chance(0.05)) this.tickets = new Tickets(this.tickets.snapshot());
+    this.crowd.step();
+    if (dice.chance(0.15)) this.editPrices('prices edited');
+    const kiosk = dice.int(1, 2);
+    if (kiosk === 1 && dice.chance(0.15)) {
+      this.workOffline();
+      return;
+    }
+    const deed = {
+      at: this.now,
+      kiosk,
+      clerk: dice.pick(CLERKS),
+      drawer: this.findDrawer(kiosk) ?? this.open(kiosk, dice.int(0, 40) * 500),
+    };
+    const actions = [this.sell, this.sell, this.sell, this.refund, this.correctPayment, this.cancel, this.moveCash, this.count];
+    (dice.chance(0.04) ? this.rain : dice.pick(actions)).call(this, deed);
+  }
+
+  /** Renames a price. That of the guests, which is in no package, is also repriced, made a comp or not, removed and added again. */
+  private editPrices(happening: string): void {
+    const { dice } = this;
+    const event = dice.pick(EVENTS).id;
+    const [before, renamed] = [this.categories.get(event)!, dice.pick(CATEGORIES).id];
+    const categories = before
+      .filter(({ id }) => id !== 'guest')
+      .map((category) => (category.id === renamed ? { ...category, name: dice.pick(NAMES) } : category));
+    if (dice.chance(0.75)) {
+      if (before.length === categories.length) this.happenings.add('price added again');
+      categories.push({ id: 'guest', name: dice.pick(NAMES), price: dice.pick([0, 0, 300]), comp: dice.chance(0.7) });
+    }
+    this.run(happening, { op: 'event', action: { kind: 'change', event, categories } }, { kiosk: 2, clerk: 'mia' });
+    this.categories.set(event, categories);
+  }
+
+  private findCategory({ event, category }: Pick<Ticket, 'event' | 'category'>): CategorySpec {
+    return this.categories.get(event)!.find(({ id }) => id === category)!;
+  }
+
+  private rain(deed: Deed): void {
+    const event = this.dice.pick(EVENTS).id;
+    this.crowd.sendHome(event);
+    this.run('rain', { op: 'event', action: { kind: 'revalidate', event } }, deed);
+  }
+
+  private sell(deed: Deed): void {
+    const { order, ordered } = this.drawOrder(this.dice.chance(0.3) ? this.dice.int(1, 2) : 0);
+    const action = { kind: 'make', event: ordered[0]!.event, n: this.dice.int(1, 3), for: 'Smith', until: '2027-01-01T00:00:00Z' };
+    const held = this.dice.chance(0.2) ? this.run('hold', { op: 'hold', action }, deed) : null;
+    const result = this.run('sale', { ...order, shift: deed.drawer.number, ...(held?.op === 'hold' && { hold: held.hold }) }, deed);
+    if (result.op === 'buy') this.recordSale(deed, order, ordered, result, `r${this.requestCount}`);
+    if (order.packages !== undefined && this.dice.chance(0.2)) this.renamePackage(order.packages[0]!.package, deed);
+  }
+
+  private renamePackage(id: string, deed: Deed): void {
+    const name = `${id} ${this.requestCount}`;
+    this.run('package renamed', { op: 'package', action: { kind: 'change', id, name } }, deed);
+    this.packageNames.set(id, name);
+  }
+
+  private drawOrder(packageLineCount: number) {
+    const { dice } = this;
+    const ordered: OrderedTicket[] = [];
+    const packages = Array.from({ length: packageLineCount }, () => {
+      const [{ terms, shares }, event, n] = [dice.pick(PACKAGES), dice.pick(EVENTS).id, dice.int(1, 2)];
+      for (let copy = 0; copy < n; copy += 1) {
+        const sold = { name: this.packageNames.get(terms.id)! };
+        ordered.push(...shares.map((share) => ({ event, ...share, package: sold })));
+      }
+      return { package: terms.id, n, event };
+    });
+    const items = Array.from({ length: packages.length === 0 ? dice.int(1, 3) : dice.int(0, 1) }, () => {
+      const event = dice.pick(EVENTS).id;
+      return { event, category: dice.pick([...this.categories.get(event)!, CATEGORIES[0]!]).id, n: dice.int(1, 3) };
+    });
+    for (const { event, category, n } of items)
+      ordered.push(...Array(n).fill({ event, category, price: this.findCategory({ event, category }).price }));
+    const guest = items.some((item) => this.findCategory(item).comp) ? `Guest ${this.requestCount}` : undefined;
+    const fields = { ...(packages.length > 0 && { packages }), ...(guest && { guest, approver: 'mia' }) };
+    return { order: { op: 'buy', items, secret: SECRET, ...this.drawPayment(sumPrices(ordered)), ...fields } as const, ordered };
+  }
+
+  private drawPayment(total: number) {
+    const cash = this.dice.int(1, 4) * 500;
+    const split = cash < total ? [{ kind: 'split', cash } as const] : [];
+    return { payment: this.dice.pick([{ kind: 'cash', given: total + 2_000 } as const, { kind: 'card' } as const, ...split]) };
+  }
+
+  private pay({ payment }: ReturnType<Evening['drawPayment']>, total: number): Money {
+    this.happenings.add(payment.kind);
+    if (payment.kind === 'cash') return { cash: this.toCoins(total), card: 0 };
+    const cash = payment.kind === 'split' ? payment.cash : 0;
+    return { cash, card: total - cash };
+  }
+
+  private toCoins(cents: number): number {
+    return this.currency === 'CHF' ? Math.round(cents / 5) * 5 : cents;
+  }
+
+  private recordSale(
+    deed: Deed,
+    order: ReturnType<Evening['drawOrder']>['order'],
+    ordered: readonly OrderedTicket[],
+    sold: { readonly sale: string; readonly items: readonly { readonly tickets: readonly number[] }[] },
+    requestId: string,
+    isReported = true,
+  ): void {
+    const numbers = sold.items.flatMap((item) => item.tickets);
+    const tickets = ordered.map(
+      (ticket, index): Ticket => ({
+        ...ticket,
+        number: numbers[index]!,
+        refund: null,
+        name: this.findCategory(ticket).name,
+        isComp: this.findCategory(ticket).comp === true,
+        kind: `price ${this.findCategory(ticket).name}`,
+        code: { sale: sold.sale, number: numbers[index]!, secret: SECRET },
+        isValid: true,
+        isReported,
+      }),
+    );
+    const paid = this.pay(order, sumPrices(tickets));
+    deed.drawer.cash += paid.cash;
+    this.sales.push({ ...deed, id: sold.sale, requestId, guest: order.guest, tickets, paid, refunds: [] });
+  }
+
+  private refund(deed: Deed): void {
+    const sale = this.pickSale(({ tickets }) => tickets.some(isValid));
+    if (sale === undefined) return;
+    const valid = sale.tickets.filter(isValid);
+    const tickets = valid.filter((_, index) => index === 0 || this.dice.chance(0.5));
+    const price = sumPrices(tickets);
+    // The card gets its money back first.
+    const card = Math.min(price, sale.paid.card - sum(sale.refunds, (refund) => refund.card));
+    const rest = sumPrices(valid) - price;
+    const cash = card === price ? 0 : sale.paid.cash - sum(sale.refunds, (refund) => refund.cash) - this.toCoins(rest);
+    if (cash > deed.drawer.cash) return;
+    const named = tickets.map(({ event, number }) => ({ event, number }));
+    const happening = sale.drawer === deed.drawer ? 'refund' : 'refund in another shift';
+    this.run(happening, { op: 'void', sale: sale.id, tickets: named, manager: true, shift: deed.drawer.number }, deed);
+    if (sale.at < FIRST_DAY + 24 * HOUR_MS && deed.at >= FIRST_DAY + 24 * HOUR_MS) this.happenings.add('refund on another day');
+    for (const ticket of tickets) Object.assign(ticket, { refund: deed, isValid: false });
+    for (const { package: refunded } of tickets)
+      if (refunded)
+        this.happenings.add(
+          sale.tickets.some((other) => other.package === refunded && other.isValid) ? 'package refunded in part' : 'package refunded',
+        );
+    deed.drawer.cash -= cash;
+    sale.refunds.push({ ...deed, cash, card });
+  }
+
+  private correctPayment(deed: Deed): void {
+    const sale = this.pickUntouchedSale(deed);
+    if (sale === undefined) return;
+    const payment = this.drawPayment(sumPrices(sale.tickets));
+    this.run('payment corrected', { op: 'payment', sale: sale.id, ...payment }, deed);
+    const paid = this.pay(payment, sumPrices(sale.tickets));
+    deed.drawer.cash += paid.cash - sale.paid.cash;
+    sale.paid = paid;
+  }
+
+  private cancel(deed: Deed): void {
+    const sale = this.pickUntouchedSale(deed);
+    if (sale === undefined || sale.tickets.some((ticket) => this.crowd.wasScanned(ticket))) return;
+    this.run('cancellation', { op: 'cancel', target: sale.requestId, incarnation: INCARNATION }, deed);
+    if (sale.tickets[0]!.package) this.happenings.add('package cancelled');
+    deed.drawer.cash -= sale.paid.cash;
+    for (const ticket of sale.tickets) ticket.isValid = false;
+    this.sales = this.sales.filter((other) => other !== sale);
+  }
+
+  private moveCash(deed: Deed): void {
+    const { drawer } = deed;
+    const [kind, cents] = [this.dice.pick(['in', 'out', 'float'] as const), this.dice.int(1, 10) * 500];
+    const change = { in: cents, out: -cents, float: cents - drawer.float }[kind];
+    if (drawer.cash + change < 0) return;
+    const fields = kind === 'float' ? { float: cents } : { cents, reason: 'bank' };
+    this.run(`shift ${kind}`, { op: 'shift', action: { kind, shift: drawer.number, ...fields } }, deed);
+    drawer.cash += change;
+    if (kind === 'float') drawer.float = cents;
+  }
+
+  /** Counts a drawer and closes its shift. Often the clerk takes over at once, with the counted cash. */
+  private count(deed: Deed): void {
+    const counted = this.close(deed);
+    if (this.dice.chance(0.5)) return;
+    this.happenings.add('handover');
+    this.open(deed.kiosk, counted);
+  }
+
+  private close({ drawer, ...deed }: Deed): number {
+    drawer.miscount = Math.max(-drawer.cash, this.dice.pick([0, 0, -100, 500])) || 0;
+    const counted = drawer.cash + drawer.miscount;
+    this.run('count', { op: 'shift', action: { kind: 'close', shift: drawer.number, counted } }, deed);
+    return counted;
+  }
+
+  private open(kiosk: number, float: number): Drawer {
+    const result = this.run('opening', { op: 'shift', action: { kind: 'open', float } }, { kiosk, clerk: this.dice.pick(CLERKS) });
+    return this.addDrawer(kiosk, result.op === 'shift' ? result.shift : 0, float);
+  }
+
+  private addDrawer(kiosk: number, number: number, float: number): Drawer {
+    const drawer = { kiosk, number, float, cash: float, miscount: null };
+    this.drawers.push(drawer);
+    return drawer;
+  }
+
+  /** Cuts kiosk 1 off for a few sales by any clerks. It may open its shift meanwhile, or a manager may close it from kiosk 2. */
+  private workOffline(): void {
+    const { dice, ledger } = this;
+    const origin = { kiosk: 1, clerk: 'ann' };
+    const wanted = EVENTS.map(({ id }) => ({ event: id, n: 50 }));
+    const lent = this.run('outage', { op: 'lend', incarnation: INCARNATION, after: this.lastReserve, wanted }, origin);
+    const reserve = structuredClone(this.tickets.reserves.get((lent.op === 'lend' && lent.reserve) || '')!);
+    this.lastReserve = reserve.id;
+    const drawer = this.findDrawer(1) ?? this.addDrawer(1, 0, 10_000);
+    if (drawer.number === 0) {
+      const opening = this.toCommand({ op: 'shift', action: { kind: 'open', float: drawer.float } }, origin) as ShiftCommand;
+      ledger.add(unlessRefused(ledger.planCommand(opening, this.now, [])));
+    }
+    for (let count = dice.int(1, 4); count > 0; count -= 1) {
+      this.now += dice.int(0, 15) * MINUTE_MS;
+      const [deed, { order, ordered }] = [{ at: this.now, kiosk: 1, clerk: dice.pick(CLERKS), drawer }, this.drawOrder(0)];
+      const command = this.toCommand({ ...order, ...(drawer.number > 0 && { shift: drawer.number }) }, deed) as BuyCommand;
+      const record = unlessRefused(ledger.planSale(command, reserve, this.now));
+      ledger.add(record);
+      if (order.guest !== undefined) this.happenings.add('offline comp');
+      this.recordSale(deed, order, ordered, record.sale, command.requestId, false);
+    }
+    if (drawer.number > 0 && dice.chance(0.3)) {
+      this.happenings.add('count during an outage');
+      this.close({ at: this.now, kiosk: 2, clerk: 'mia', drawer });
+    }
+    if (dice.chance(0.5)) this.editPrices('prices edited during an outage');
+    const unreported = this.sales.flatMap(({ tickets }) => tickets).filter(({ isReported }) => !isReported);
+    for (const ticket of unreported) if (dice.chance(0.3)) this.crowd.move(ticket);
+    this.pendingReport = () => {
+      this.reportOutage(reserve.id, drawer);
+      for (const ticket of unreported) ticket.isReported = true;
+    };
+  }
+
+  private reportOutage(reserve: string, drawer: Drawer): void {
+    const { ledger } = this;
+    for (const opening of ledger.unreportedCommands()) {
+      const result = this.run('offline opening', opening, opening);
+      if (result.op === 'shift') drawer.number = result.shift;
+    }
+    this.run(
+      'report',
+      { op: 'settle', incarnation: INCARNATION, reserve, sales: ledger.unreportedSales(), last: true },
+      { kiosk: 1, clerk: 'ann' },
+    );
+  }
+
+  private findDrawer(kiosk: number): Drawer | undefined {
+    return this.drawers.find((drawer) => drawer.kiosk === kiosk && drawer.miscount === null);
+  }
+
+  private pickSale(isWanted: (sale: Sale) => boolean): Sale | undefined {
+    const sales = this.sales.filter(isWanted);
+    return sales.length === 0 ? undefined : this.dice.pick(sales);
+  }
+
+  /** Picks a sale of this shift that has no refunds, and whose cash is still in the drawer. */
+  private pickUntouchedSale({ drawer }: Deed): Sale | undefined {
+    return this.pickSale((sale) => sale.drawer === drawer && sale.refunds.length === 0 && sale.paid.cash <= drawer.cash);
+  }
+
+  private toCommand(fields: object, { kiosk, clerk }: Pick<Deed, 'kiosk' | 'clerk'>) {
+    this.requestCount += 1;
+    return commandSchema.parse({ requestId: `r${this.requestCount}`, kiosk, clerk, issued: this.tickets.applied, at: this.now, ...fields });
+  }
+
+  /** Applies a command that must succeed. */
+  private run(happening: string, fields: object, origin: Pick<Deed, 'kiosk' | 'clerk'>) {
+    this.happenings.add(happening);
+    const result = this.apply(batch(this.toCommand(fields, origin)))!;
+    if (!result.ok) throw new Error(`${happening}: ${result.message}`);
+    return result;
+  }
+
+  private apply(value: Value) {
+    const slot = this.tickets.applied + 1;
+    const results = this.tickets.apply(slot, value);
+    this.entries.push({ slot, ballot: ballot(1), value, results, hash: this.tickets.hash });
+    return results[0];
+  }
+}
+
+function unlessRefused<Plan extends object>(plan: Plan) {
+  if ('message' in plan) throw new Error(String(plan.message));
+  return plan as Exclude<Plan, { readonly ok: false }>;
+}
+
+function sumPrices(tickets: readonly OrderedTicket[]): number {
+  return sum(tickets, ({ price }) => price);
+}
+
+export function isValid(ticket: Ticket): boolean {
+  return ticket.isValid;
+}
+
+export function sum<T>(items: readonly T[], getValue: (item: T) => number): number {
+  return items.reduce((total, item) => total + getValue(item), 0);
+}

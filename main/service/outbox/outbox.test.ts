@@ -1,0 +1,390 @@
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { DELAY_THRESHOLD_MS } from '../../../shared/api/actions';
+import type { MutatingRequest } from '../../../shared/api/requests';
+import type { RefusalReason, Response } from '../../../shared/api/responses';
+import type { Command } from '../../../shared/commands';
+import type { CancelCommand } from '../../../shared/commands/cancel';
+import type { PaymentCommand } from '../../../shared/commands/payment';
+import { tempPath } from '../../../shared/testing/folder';
+import { VENUE_SETTINGS } from '../../../shared/testing/venue';
+import { quarantine } from '../../io/storage/quarantine';
+import { Actions } from './actions';
+import { type Attempt, final, refusedHere } from './attempt';
+import { type CardRole, CardSales, type CardSalesDeps } from './cardSales';
+import { Outbox, type OutboxDeps, RETRY_MS, type Submission } from './outbox';
+import { Questions } from './questions';
+
+const BASE = { kiosk: 1, clerk: 'ann', issued: 7, at: 0 };
+const PAY_OUT: Command = { ...BASE, op: 'shift', requestId: 'a', action: { kind: 'out', cents: 5_000, reason: 'ice', shift: 1 } };
+const BUY: Command = { ...BASE, op: 'buy', requestId: 'b', items: [{ event: 'match', category: 'adult', n: 1 }], secret: 1 };
+const CANCEL: CancelCommand = { ...BASE, op: 'cancel', requestId: 'c', target: 'b' };
+const SUCCESS = { ok: true } as Response;
+const allVisible = () => true;
+const refusal = (reason: RefusalReason): Response => ({ ok: false, op: 'shift', reason, message: '' });
+const endWith = (response: Response): Attempt =>
+  response.ok ? final(response) : response.reason === 'timeout' ? { kind: 'try-again', response } : refusedHere(response);
+
+let file: string;
+/** Sale 8.1, as the log has it. */
+let sale: NonNullable<ReturnType<CardSalesDeps['findSale']>>;
+beforeEach(() => {
+  const payment = { kind: 'card', given: 900, change: 0, rounding: 0 } as const;
+  sale = { sale: '8.1', requestId: 'b', kiosk: 1, clerk: 'ann', status: 'live', total: 900, payment, reversals: [] };
+  file = tempPath('actions.json');
+  vi.useFakeTimers({ toFake: ['setTimeout'] });
+});
+
+const readSaved = (): unknown => JSON.parse(readFileSync(file, 'utf8'));
+
+/** Creates the outbox as a new process would. Its retries get the given responses in order. */
+function start(...retryResponses: Response[]) {
+  const resubmit = vi.fn<OutboxDeps['resume']>(async () => endWith(retryResponses.shift()!));
+  const questions = new Questions(tempPath('questions.json'));
+  const outbox = new Outbox({ file, notes: questions, resume: resubmit, log() {} });
+  const cards = new CardSales(outbox, questions, {
+    findSale: (id) => (id === '8.1' ? sale : null),
+    getFormat: () => VENUE_SETTINGS,
+    getSignIn: () => 1,
+  });
+  const actions = new Actions(outbox, cards);
+  outbox.restore();
+  const run = (fields: Command, send: () => Response | Promise<Response>, role: CardRole = fields.op === 'buy' ? 'may-ask' : 'answer') => {
+    const command = { ...fields };
+    const submission: Submission = { command, send: async () => endWith(await send()), explain: (why) => why };
+    return outbox.run(
+      command.requestId,
+      command,
+      { clerk: command.clerk, signIn: 1 },
+      async () => cards.enter(command, role) ?? submission,
+    );
+  };
+  /** Resolves once the command is sent, with a function that responds to it and returns the outcome. */
+  const startInFlight = (command: Command) =>
+    new Promise<(response: Response) => Promise<Response>>((onSent) => {
+      const outcome = run(
+        command,
+        () =>
+          new Promise((respond) =>
+            onSent((response) => {
+              respond(response);
+              return outcome;
+            }),
+          ),
+      );
+    });
+  return { outbox, actions, cards, resubmit, run, startInFlight };
+}
+
+it('saves a command before it is sent, and keeps it until its own clerk has seen the outcome', async () => {
+  const { actions, startInFlight } = start();
+  const respond = await startInFlight(PAY_OUT);
+  expect(readSaved()).toEqual([PAY_OUT]);
+  actions.acknowledge('a', allVisible);
+  await respond(SUCCESS);
+  actions.acknowledge('a', (clerk) => clerk === 'bob');
+  expect(actions.view(allVisible).actions).toEqual([]);
+  vi.advanceTimersByTime(DELAY_THRESHOLD_MS);
+  expect(actions.view(allVisible).actions).toMatchObject([{ command: { requestId: 'a' }, response: SUCCESS }]);
+  expect(actions.view(() => false).actions).toEqual([]);
+  actions.acknowledge('a', allVisible);
+  expect(actions.view(allVisible).actions).toEqual([]);
+  await expect.poll(readSaved).toEqual([]);
+});
+
+it.each([SUCCESS, refusal('no_shift')])(
+  'after a timeout, retries the same command until the log responds with %j',
+  async (finalResponse) => {
+    const { resubmit, startInFlight } = start(refusal('no_majority'), refusal('faulty'), refusal('timeout'), finalResponse);
+    const outcome = (await startInFlight(PAY_OUT))(refusal('timeout'));
+    await vi.advanceTimersByTimeAsync(RETRY_MS - 1);
+    expect(resubmit).toHaveBeenCalledTimes(1);
+    await vi.advanceTimersByTimeAsync(3 * RETRY_MS);
+    expect(await outcome).toBe(finalResponse);
+    expect(resubmit.mock.calls.map(([command]) => command)).toEqual(Array(4).fill(PAY_OUT));
+  },
+);
+
+it('continues after a restart, even if the outcome was known but not seen', async () => {
+  await start().run(PAY_OUT, () => SUCCESS);
+  const { actions, resubmit } = start(SUCCESS);
+  await expect.poll(() => actions.view(allVisible).actions).toMatchObject([{ response: SUCCESS }]);
+  expect(resubmit).toHaveBeenCalledExactlyOnceWith(PAY_OUT, { isRestored: true, onProgress: expect.anything() });
+});
+
+it('does not say that nothing was done if the log has forgotten an action from before the restart', async () => {
+  await start().run(PAY_OUT, () => SUCCESS);
+  const { actions } = start(refusal('expired'));
+  await expect.poll(() => actions.view(allVisible).actions).toMatchObject([{ response: { said: { code: 'outcome_forgotten' } } }]);
+});
+
+it('says that nothing was done only when no restart can send the command', async () => {
+  const { run, startInFlight } = start(SUCCESS);
+  expect(await run(PAY_OUT, () => refusal('no_majority'))).toMatchObject({ reason: 'no_majority' });
+  expect(readSaved()).toEqual([]);
+  const respond = await startInFlight(BUY);
+  rmSync(file);
+  mkdirSync(file);
+  expect(await respond(refusal('no_majority'))).toBe(SUCCESS);
+});
+
+it('warns if it cannot read what an earlier process has saved, until that is dealt with', async () => {
+  expect(start().outbox.warning).toBeNull();
+  writeFileSync(file, '[{');
+  const { outbox } = start();
+  expect(outbox.warning).toMatchObject({ code: 'actions_lost' });
+  await outbox.endLostWarning();
+  expect([outbox.warning, start().outbox.warning]).toEqual([null, null]);
+});
+
+it('warns of the actions that went into quarantine with the data folder, and does not send them', async () => {
+  await start().startInFlight(PAY_OUT);
+  await quarantine(path.dirname(file));
+  const { outbox } = start();
+  expect(outbox.warning).toMatchObject({ code: 'actions_lost' });
+  expect(outbox.findPendingCommand('a')).toBeNull();
+  writeFileSync(file, '[]');
+  await quarantine(path.dirname(file));
+  expect(start().outbox.warning).toBeNull();
+});
+
+it('sends nothing that it cannot save', async () => {
+  mkdirSync(file);
+  const send = vi.fn();
+  expect(await start().run(PAY_OUT, send)).toMatchObject({ reason: 'faulty', said: { code: 'action_unsaved' } });
+  expect(send).not.toHaveBeenCalled();
+});
+
+it('gives a repeated id the first outcome, and refuses an open action under a new id', async () => {
+  const { run, startInFlight } = start();
+  const respond = await startInFlight(PAY_OUT);
+  const send = vi.fn();
+  const repeatedOutcome = run(PAY_OUT, send);
+  expect(await run({ ...PAY_OUT, clerk: 'bob' }, send)).toMatchObject({ reason: 'id_reused' });
+  expect(await run({ ...PAY_OUT, requestId: 'again' }, send)).toMatchObject({ said: { code: 'still_checking' } });
+  await respond(SUCCESS);
+  expect(await repeatedOutcome).toBe(SUCCESS);
+  expect(send).not.toHaveBeenCalled();
+  await startInFlight(BUY);
+  expect(await run({ ...BUY, requestId: 'next-customer' }, () => SUCCESS)).toBe(SUCCESS);
+});
+
+it.each([
+  [SUCCESS, refusal('cancelled')],
+  [refusal('printed'), SUCCESS],
+])('a sale that succeeds while it is being cancelled waits for the cancellation: %j', async (cancellation, expected) => {
+  const { actions, startInFlight } = start(refusal('cancelled'));
+  const [respondToBuy, respondToCancel] = [await startInFlight(BUY), await startInFlight(CANCEL)];
+  const outcome = respondToBuy(SUCCESS);
+  await vi.advanceTimersByTimeAsync(DELAY_THRESHOLD_MS);
+  expect(actions.view(allVisible).actions).toMatchObject([{ state: 'cancelling', response: null }]);
+  await respondToCancel(cancellation);
+  expect(await outcome).toEqual(expected);
+  await expect.poll(readSaved).toEqual([BUY]);
+});
+
+it('shows a cancellation only once it is on disk', async () => {
+  const { outbox, actions, startInFlight } = start();
+  await startInFlight(BUY);
+  vi.advanceTimersByTime(DELAY_THRESHOLD_MS);
+  const pendingSend = startInFlight(CANCEL);
+  // Only microtasks run here, so the write can't have finished.
+  while (outbox.findPendingCommand('c') === null) await Promise.resolve();
+  expect(actions.view(allVisible).actions).toMatchObject([{ state: 'checking' }]);
+  await pendingSend;
+  expect(actions.view(allVisible).actions).toMatchObject([{ state: 'cancelling' }]);
+});
+
+it('refuses a request that throws before it is saved, and frees its id', async () => {
+  const { outbox, run } = start();
+  expect(await outbox.run('a', PAY_OUT, { clerk: 'ann' }, () => Promise.reject(new Error('bug')))).toMatchObject({ reason: 'faulty' });
+  expect(await run(PAY_OUT, () => SUCCESS)).toBe(SUCCESS);
+});
+
+it('retries a saved command whose attempts throw, because it may have been sent', async () => {
+  vi.useRealTimers();
+  const { run, resubmit } = start(SUCCESS);
+  resubmit.mockRejectedValueOnce(new Error('bug'));
+  expect(await run(PAY_OUT, () => Promise.reject(new Error('bug')))).toBe(SUCCESS);
+});
+
+describe('a card sale', () => {
+  const CARD_BUY: Command = { ...BUY, payment: { kind: 'card' } };
+  const SOLD = { ok: true, op: 'buy', sale: '8.1', requestId: 'b', payment: { kind: 'card' } } as Response;
+  const TO_CASH: PaymentCommand = { ...BASE, op: 'payment', requestId: 'p', sale: '8.1', payment: { kind: 'cash' } };
+  const isAnswer = (cards: CardSales, request: MutatingRequest) => cards.findRole(request, 'none') === 'answer';
+  const SALE = { sale: '8.1', requestId: 'b' };
+  const findState = (actions: Actions) => actions.view(allVisible).actions.find(({ command }) => command.op === 'buy')?.state;
+
+  /** How to reach each state, and whether the sale is then unpaid, whether it is open, and which answers it takes. */
+  const STATES: Record<string, [(outbox: ReturnType<typeof start>) => Promise<unknown>, boolean, boolean, string]> = {
+    checking: [({ startInFlight }) => startInFlight(CARD_BUY), true, true, 'cancel'],
+    asking: [({ run }) => run(CARD_BUY, () => SOLD), true, true, 'cancel payment approved'],
+    asking_cash: [({ run, startInFlight }) => run(CARD_BUY, () => SOLD).then(() => startInFlight(TO_CASH)), true, true, 'cancel'],
+    cancelling: [({ run, startInFlight }) => run(CARD_BUY, () => SOLD).then(() => startInFlight(CANCEL)), true, true, ''],
+    not_cancelled: [({ run }) => run(CARD_BUY, () => SOLD).then(() => run(CANCEL, () => refusal('printed'))), true, false, ''],
+    refused: [({ run }) => run(CARD_BUY, () => refusal('sold_out')), false, false, ''],
+  };
+
+  it.each(Object.entries(STATES))('in the state %s takes only its answers', async (state, [reach, isUnpaid, isOpen, answers]) => {
+    const kiosk = start();
+    const { cards, actions } = kiosk;
+    await reach(kiosk);
+    vi.advanceTimersByTime(DELAY_THRESHOLD_MS);
+    expect([findState(actions), cards.isUnpaid(SALE), cards.hasOpenSale, actions.hasOpenAction]).toEqual([state, isUnpaid, isOpen, isOpen]);
+    const taken = [CANCEL, TO_CASH].filter((answer) => isAnswer(cards, answer)).map(({ op }): string => op);
+    if ((await actions.acknowledge('b', allVisible).catch(() => null)) !== null) taken.push('approved');
+    expect(taken.join(' ')).toBe(answers);
+  });
+
+  it('is approved only once that is on disk, and takes no other answer from the tap on', async () => {
+    const { cards, actions, run } = start();
+    await run(CARD_BUY, () => SOLD);
+    expect(isAnswer(cards, { ...TO_CASH, payment: { kind: 'split', cash: 1 } })).toBe(false);
+    rmSync(file);
+    mkdirSync(file);
+    await expect(actions.acknowledge('b', allVisible)).rejects.toThrow("can't write");
+    expect(findState(actions)).toBe('asking');
+    rmSync(file, { recursive: true });
+    const approval = actions.acknowledge('b', allVisible);
+    expect([isAnswer(cards, CANCEL), cards.isUnpaid(SALE)]).toEqual([false, true]);
+    expect(await approval).toEqual({ cash: 0, card: 900 });
+    expect([readSaved(), cards.isUnpaid(SALE)]).toEqual([[], false]);
+  });
+
+  /** How a card sale gets into the outbox, and its state after a restart. */
+  const ORIGINS: Record<string, [(outbox: ReturnType<typeof start>) => Promise<unknown>, string]> = {
+    'the window': [({ run }) => run(CARD_BUY, () => SOLD), 'asking'],
+    'the console': [({ run }) => run(CARD_BUY, () => SOLD, 'none'), 'done'],
+    'a repeat after its approval': [
+      async ({ actions, run }) => {
+        await run(CARD_BUY, () => SOLD);
+        await actions.acknowledge('b', allVisible);
+        await run(CARD_BUY, () => SOLD, 'none');
+      },
+      'done',
+    ],
+    '0.4.0, which took the card first': [async () => writeFileSync(file, JSON.stringify([CARD_BUY])), 'done'],
+  };
+
+  it.each(Object.entries(ORIGINS))('from %s is asked about after a restart only if it is unpaid', async (_, [save, state]) => {
+    await save(start());
+    const { cards, actions } = start(SOLD);
+    await expect.poll(() => findState(actions)).toBe(state);
+    expect(cards.isUnpaid(SALE)).toBe(state === 'asking');
+  });
+
+  it('keeps its question while 0.4.0 runs, whose own card sales get none', async () => {
+    await start().run(CARD_BUY, () => SOLD);
+    writeFileSync(file, JSON.stringify([CARD_BUY, { ...CARD_BUY, requestId: 'old' }]));
+    const { actions } = start(SOLD, { ...SOLD, sale: '9.1' } as Response);
+    await expect.poll(() => actions.view(allVisible).actions.map(({ state }) => state)).toEqual(['asking', 'done']);
+  });
+
+  it('is neither saved nor sent before its question is on disk', async () => {
+    const { run } = start();
+    mkdirSync(tempPath('questions.json'));
+    expect(await run(CARD_BUY, () => expect.unreachable())).toMatchObject({ reason: 'faulty' });
+    expect(existsSync(file)).toBe(false);
+  });
+
+  it('is not taken for paid if the questions are damaged: the clerk is warned once', async () => {
+    await start().run(CARD_BUY, () => SOLD);
+    writeFileSync(tempPath('questions.json'), '["b');
+    const { outbox, actions } = start(SOLD);
+    expect([outbox.warning?.code, findState(actions)]).toEqual(['actions_lost', undefined]);
+    await outbox.endLostWarning();
+    expect(start().outbox.warning).toBeNull();
+  });
+
+  it('is not approved while a cancellation is still being checked at this kiosk', async () => {
+    const { outbox, actions, run } = start();
+    await run(CARD_BUY, () => SOLD);
+    void outbox.run('c', CANCEL, { clerk: 'ann' }, () => new Promise(() => {}));
+    await expect(actions.acknowledge('b', allVisible)).rejects.toThrow('has just changed');
+  });
+
+  const IN_CASH = { cash: 900, card: 0 };
+  const listStates = (actions: Actions) => actions.view(allVisible).actions.map(({ command, state }) => `${command.op} ${state}`);
+
+  it('is forgotten together with its cancellation, and with a change to cash that still waits', async () => {
+    const kiosk = start();
+    await STATES.asking_cash![0](kiosk);
+    await kiosk.run(CANCEL, () => SUCCESS);
+    expect([listStates(kiosk.actions), kiosk.actions.hasOpenAction]).toEqual([[], false]);
+    await expect.poll(readSaved).toEqual([]);
+  });
+
+  it('does not take a change to cash for paid if a restart finds the sale cancelled', async () => {
+    const kiosk = start();
+    await STATES.asking_cash![0](kiosk);
+    await kiosk.startInFlight(CANCEL);
+    start(refusal('cancelled'), SUCCESS, refusal('cancelled'));
+    await expect.poll(readSaved).toEqual([]);
+  });
+
+  it('asks for the cash until it is taken, also after a restart', async () => {
+    await STATES.asking_cash![0](start());
+    sale = { ...sale, payment: { ...sale.payment, kind: 'cash' } };
+    const { actions } = start(SOLD, SUCCESS);
+    await expect.poll(() => actions.view(allVisible).actions).toMatchObject([{ state: 'asking_cash', card: { mayBePaid: true } }]);
+    await actions.acknowledge('p', allVisible);
+    expect(await actions.acknowledge('b', allVisible, IN_CASH)).toEqual(IN_CASH);
+    expect(readSaved()).toEqual([]);
+  });
+
+  it.each([
+    [SUCCESS, []],
+    [refusal('no_shift'), ['payment not_changed']],
+  ])('takes cash without a network, and never asks again: the log responds %j', async (response, states) => {
+    const { cards, actions, run, resubmit } = start();
+    resubmit.mockReturnValue(new Promise(() => {}));
+    await run(CARD_BUY, () => SOLD);
+    void run(TO_CASH, () => refusal('no_majority'));
+    await expect.poll(() => resubmit.mock.calls).toHaveLength(1);
+    await actions.acknowledge('b', allVisible, IN_CASH);
+    expect([readSaved(), listStates(actions)]).toEqual([[TO_CASH], ['payment changing']]);
+    expect([cards.isUnpaid(SALE), cards.findObstacle('8.1', 'money') !== null, cards.hasOpenSale]).toEqual([false, true, true]);
+    const restarted = start(response).actions;
+    await expect.poll(() => listStates(restarted)).toEqual(states);
+    await expect.poll(readSaved).toEqual(response.ok ? [] : [TO_CASH]);
+  });
+
+  it('is asked about again if the change is refused before the cash is taken', async () => {
+    const { cards, actions, run } = start();
+    await run(CARD_BUY, () => SOLD);
+    await run(TO_CASH, () => refusal('no_shift'));
+    expect([listStates(actions), isAnswer(cards, TO_CASH)]).toEqual([['buy asking'], true]);
+    await expect(actions.acknowledge('b', allVisible, IN_CASH)).rejects.toThrow('has just changed');
+  });
+
+  it('is approved only for the amount that it owes now', async () => {
+    const { actions, run } = start();
+    await run(CARD_BUY, () => SOLD);
+    sale = { ...sale, reversals: [{ kiosk: 2, clerk: 'bob', total: 300 }] };
+    for (const taken of [undefined, { cash: 0, card: 900 }, { cash: 0, card: 0 }])
+      await expect(actions.acknowledge('b', allVisible, taken)).rejects.toThrow('has just changed');
+    await actions.acknowledge('b', allVisible, { cash: 0, card: 600 });
+    expect(readSaved()).toEqual([]);
+  });
+
+  it('keeps a refused cancellation across a restart, until the clerk has seen it', async () => {
+    await STATES.not_cancelled![0](start());
+    const { actions } = start(refusal('printed'), SOLD);
+    await expect
+      .poll(() => actions.view(allVisible).actions)
+      .toMatchObject([{ state: 'not_cancelled', answerRefusal: { reason: 'printed' } }]);
+    await actions.acknowledge('c', allVisible);
+    expect(findState(actions)).toBe('not_cancelled');
+    await actions.acknowledge('b', allVisible);
+    await expect.poll(readSaved).toEqual([]);
+  });
+
+  it('ends when its cancellation goes through after a restart', async () => {
+    await STATES.cancelling![0](start());
+    const { actions } = start(SUCCESS, refusal('cancelled'));
+    await expect.poll(readSaved).toEqual([]);
+    expect(findState(actions)).toBeUndefined();
+  });
+});

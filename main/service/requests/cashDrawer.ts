@@ -1,0 +1,25 @@
+import type { Request } from '../../../shared/api/requests';
+import type { Response } from '../../../shared/api/responses';
+import type { Command } from '../../../shared/commands';
+import { computeTakings } from '../../../shared/domain/takings';
+
+/** If an action takes longer than this, the drawer stays shut, because the clerk may no longer be standing at it. */
+export const DRAWER_DEADLINE_MS = 15_000;
+
+/**
+ * Reports whether a clerk needs the cash drawer after an action. It is not needed after closing a shift, because the clerk has already
+ * opened it to count the cash.
+ * @param isOwnSale reports whether a sale was made at this kiosk, in which case its cash belongs in this drawer
+ */
+export function needsCashDrawer(
+  request: Request | Command,
+  response: Response,
+  currency: string,
+  isOwnSale: (sale: string) => boolean,
+): boolean {
+  if (!response.ok) return false;
+  if (response.op === 'buy') return response.voided !== true && computeTakings(response.payment, response.total, currency).cash > 0;
+  if (response.op === 'payment') return isOwnSale(response.sale) && computeTakings(response.payment, response.total, currency).cash > 0;
+  if (response.op === 'void') return response.refund.cash > 0;
+  return request.op === 'shift' && request.action.kind !== 'close' && request.action.kind !== 'float';
+}

@@ -1,0 +1,208 @@
+import { type Refusal, type RefusalReason, refusalFactory } from '../../../../shared/api/responses';
+import type { GateTicket } from '../../../../shared/api/service';
+import type { CommandBase } from '../../../../shared/commands';
+import type { AdmitCommand, AdmitRequest, GateQuery, ScannedTicketRef } from '../../../../shared/commands/admit';
+import type { VerifyRequest, VerifyResponse } from '../../../../shared/commands/verify';
+import { OPERATOR } from '../../../../shared/domain/clerks';
+import type { CodeCheckResult } from '../../../../shared/domain/codes';
+import { getDayRange } from '../../../../shared/domain/day';
+import type { GateScope } from '../../../../shared/domain/eventTimes';
+import { joinId, splitId } from '../../../../shared/domain/ids';
+import { formatClockTime, formatNumericDate } from '../../../../shared/i18n/formatters';
+import { type LocalizedMessage, type MessageFields, messageFields, toMessageFields } from '../../../../shared/i18n/messages';
+import {
+  commandFingerprint,
+  deriveReserveId,
+  findHeldBackReserve,
+  hasUnknownSecret,
+  parseSaleSlot,
+  type Scan,
+} from '../../../core/tickets';
+import { refusedHere } from '../../outbox/attempt';
+import { getVenueSettings } from '../../status/status';
+import type { Handler, HandlerDeps } from '../handler';
+import { toAttempt } from '../submitter';
+import { readCode } from './codes';
+import { checkGateReady, excuseWhileLoading } from './doubts';
+import { findListTickets, findUncheckableList } from './listScans';
+import { findByNumber, resolveTicketNumber } from './ticketNumbers';
+
+type ScanRequest = AdmitRequest | VerifyRequest;
+
+export const admit: Handler<'admit'> = {
+  async build(request, { requestId, approver }, deps) {
+    const wait = await checkGateReady(request, deps);
+    if (wait !== null) return wait;
+    // The site's time and the log may have moved on while the gate was waiting.
+    const built = await buildAdmit(request, deps.submitter.buildBaseFields({ ...request, id: requestId }, approver), deps);
+    return 'ok' in built ? (excuseWhileLoading(built, deps) ?? built) : built;
+  },
+  async send(command, deps, { timeoutMs }) {
+    const attempt = toAttempt(command, await deps.submitter.send(command, timeoutMs));
+    const wait = attempt.response.ok ? null : excuseWhileLoading(attempt.response, deps);
+    return wait === null ? attempt : refusedHere(wait);
+  },
+  explain: (refusal, command, deps) => addRefusalDetails(excuseWhileLoading(refusal, deps) ?? refusal, command, deps),
+};
+
+export const verify: Handler<'verify'> = {
+  answer: async (request, deps) => (await checkGateReady(request, deps)) ?? handleVerify(request, deps),
+};
+
+/** Reads the ticket of a guest. The log then decides whether it was already used. An offline kiosk checks its own ledger instead. */
+export async function buildAdmit(request: AdmitRequest, base: CommandBase, deps: HandlerDeps): Promise<AdmitCommand | Refusal> {
+  const { action = 'in', manager } = request;
+  const flags = { ...(manager && { manager }), ...((request.ticket ?? request.manual) && { manual: true as const }) };
+  const scan = { op: 'admit', ...base, gate: resolveGate(request, deps), action, ...flags } as const;
+  const commands = findListTickets(listReadings(request), request.manual === true, scan, deps).map(
+    (ticket): AdmitCommand => ({ ...scan, ...ticket }),
+  );
+  if (commands.length > 0) return commands.find((command) => isRetry(command, deps)) ?? chooseListScan(commands, deps);
+  const code = await readTicket(request, deps);
+  if (!code.ok) return refusalFactory('admit', base.requestId)(...explainNotFound(request, code.why, deps));
+  const { ok: _, ...ticket } = code;
+  return { ...scan, ...ticket };
+}
+
+/** Reports whether an earlier attempt with this request id was for the same ticket. */
+function isRetry(command: AdmitCommand, { engine }: HandlerDeps): boolean {
+  const pending = engine.requests.findJournaled(command.requestId);
+  if (pending !== null) return commandFingerprint(pending) === commandFingerprint(command);
+  const result = engine.escrow.ledger.findKnownResult(command) ?? engine.tickets.findKnownResult(command);
+  return result !== null && (result.ok || result.reason !== 'id_reused');
+}
+
+/** A code may be on several lists, or for several events that are on. Returns the scan that does what the clerk wants, if one does. */
+function chooseListScan<S extends Scan>(scans: readonly S[], { engine }: HandlerDeps): S {
+  const candidates = scans.map((scan, index) => {
+    const verdict = engine.escrow.ledger.checkScan(scan);
+    const rank = verdict.ok ? (verdict.unmatched ? 1 : 0) : verdict.reason === 'already_used' || verdict.reason === 'too_late' ? 2 : 3;
+    // Entries use the tickets up from the first. So an exit or an undo concerns the last known entry, or else the first ticket.
+    return { scan, rank, order: scan.action === 'in' || rank === 1 ? index : -index };
+  });
+  return candidates.sort((a, b) => a.rank - b.rank || a.order - b.order)[0]!.scan;
+}
+
+/** Verifies a code's signature, and checks the ticket against this kiosk's copy of the log. */
+export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): Promise<VerifyResponse | Refusal> {
+  const refuse = refusalFactory('verify');
+  const scan = { action: 'in', clerk: OPERATOR, at: deps.engine.siteTime, gate: resolveGate(request, deps) } as const;
+  const listScans = findListTickets(listReadings(request), request.manual === true, scan, deps).map((ticket) => ({ ...scan, ...ticket }));
+  if (listScans.length > 0) {
+    const chosen = chooseListScan(listScans, deps);
+    const verdict = deps.engine.escrow.ledger.checkScan(chosen);
+    if (!verdict.ok) return { ...addRefusalDetails(verdict, chosen, deps), op: 'verify' };
+    const { list, listName, event, number } = verdict;
+    return { ok: true, op: 'verify', list, listName, event, number, check: null, checked: 'log' };
+  }
+  const code = await readTicket(request, deps);
+  if (!code.ok) return refuse(...explainNotFound(request, code.why, deps));
+  const { ok: _, ...ticket } = code;
+  const { sale, event, number } = ticket;
+  const tickets = deps.engine.tickets;
+  const isKnown =
+    tickets.sale(sale) !== null || (tickets.reserves.get(deriveReserveId(sale)) ?? findHeldBackReserve(tickets, ticket)) !== undefined;
+  // A stolen kiosk can sign tickets that were never sold. A sale id starts with its log slot, so if this kiosk has applied that slot and
+  // doesn't know the sale, the sale was never made.
+  if (!isKnown && parseSaleSlot(sale) <= tickets.applied) return refuse('unknown_sale', messageFields('never_made', sale));
+  // An unknown secret could belong to a replacement ticket that this kiosk has not heard of yet. But a kiosk that is online and up to date
+  // knows all replacements, so in that case the code is refused.
+  const isUnconfirmed = tickets.sale(sale) !== null && hasUnknownSecret(tickets, ticket);
+  if (isUnconfirmed && deps.feed.view.connection === 'selling') return refuse('bad_code', messageFields('code_not_of_sale', sale));
+  const verdict = deps.engine.escrow.ledger.checkScan({ ...scan, ...ticket });
+  if (!verdict.ok && (isKnown || verdict.reason !== 'unknown_sale')) return { ...addRefusalDetails(verdict, ticket, deps), op: 'verify' };
+  const details =
+    verdict.ok && isKnown ? { check: verdict.check, ...(verdict.unreported && { unreported: true as const }) } : { check: null };
+  return { ok: true, op: 'verify', sale, event, number, ...details, checked: isKnown && !isUnconfirmed ? 'log' : 'signature' };
+}
+
+/** Lists the tickets that match typed numbers. The gate's keypad has no letters, so a sale id may lack the tag of its log. */
+export async function listGateTickets(query: GateQuery, deps: HandlerDeps): Promise<GateTicket[]> {
+  const { engine } = deps;
+  const [gate, at] = [resolveGate(query, deps), engine.siteTime];
+  const tickets = await findByNumber(query.ticket, gate, engine);
+  const id = query.ticket.sale === undefined ? undefined : splitId(query.ticket.sale);
+  const tag = id !== undefined && id.tag === undefined ? engine.tickets.logTags.find(id.slot) : undefined;
+  if (id !== undefined && tag !== undefined)
+    tickets.unshift(...(await findByNumber({ ...query.ticket, sale: joinId({ ...id, tag }) }, gate, engine)));
+  return tickets.map((ticket) => {
+    const verdict = engine.escrow.ledger.checkScan({ ...ticket, action: query.action, clerk: OPERATOR, at, gate });
+    const { secret: _, ...printed } = ticket;
+    return {
+      ...printed,
+      ...(verdict.ok && verdict.check !== null && { needsId: true as const }),
+      refusal: verdict.ok ? null : verdict.reason,
+    };
+  });
+}
+
+/** Identifies the request's ticket, either by decoding its code or by looking up its printed number. */
+async function readTicket(request: ScanRequest, deps: HandlerDeps): Promise<CodeCheckResult> {
+  if (request.ticket !== undefined) return resolveTicketNumber(request.ticket, resolveGate(request, deps), deps.engine);
+  const { files, engine } = deps;
+  const results = listReadings(request).map((reading) => readCode(reading, files.keyring, engine.tickets, engine.escrow.ledger));
+  // The wrong layout swaps letters, and so breaks the signature.
+  const isGarbled = (result: CodeCheckResult) => !result.ok && ['code_unreadable', 'code_forged'].includes(result.why.code);
+  return results.find(({ ok }) => ok) ?? results.find((result) => !isGarbled(result)) ?? results[0]!;
+}
+
+function listReadings({ code, otherLayout }: ScanRequest): string[] {
+  return code === undefined ? [] : [...new Set([code, otherLayout ?? code])];
+}
+
+/** Explains why neither a ticket nor a code of a list was found. It never repeats what was scanned, which may be a bank card. */
+function explainNotFound(request: ScanRequest, why: LocalizedMessage, deps: HandlerDeps): [RefusalReason, MessageFields] {
+  if (request.ticket !== undefined) return ['unknown_sale', toMessageFields(why)];
+  const { tickets, siteTime } = deps.engine;
+  if (why.code !== 'code_unreadable' || tickets.lists.current.length === 0) return ['bad_code', toMessageFields(why)];
+  const list = findUncheckableList({ gate: resolveGate(request, deps), at: siteTime }, deps);
+  return list === undefined ? ['bad_code', messageFields('code_not_listed')] : ['cannot_check', messageFields('list_not_here', list.name)];
+}
+
+function resolveGate({ gate }: { readonly gate?: string | undefined }, deps: HandlerDeps): GateScope {
+  return gate ?? getDayRange(deps.engine.siteTime, getVenueSettings(deps).timeZone, 0);
+}
+
+/**
+ * Adds the ticket and an explanation to a refusal. For a used, refunded or replaced ticket, the message says when and where that happened.
+ * For a ticket to another event, it says when that event starts.
+ */
+export function addRefusalDetails(plainRefusal: Refusal, { sale, list, event, number }: ScannedTicketRef, deps: HandlerDeps): Refusal {
+  const { tickets } = deps.engine;
+  const listName = list && tickets.lists.get(list)?.name;
+  const refusal = { ...plainRefusal, ticket: { ...(list === undefined ? { sale } : { list, listName }), event, number } };
+  const site = getVenueSettings(deps);
+  const formatTime = (at: number) => formatClockTime(at, site);
+  switch (refusal.reason) {
+    case 'already_used': {
+      const { kiosk, at, manual } = refusal.first!;
+      const subject = list === undefined ? `ticket ${number} of ${event}` : `this code of ${listName} for ${event}`;
+      const message = `${subject} was used before${manual ? ' (manual)' : ''}, at kiosk ${kiosk} on ${formatTime(at)}; let nobody else in with it`;
+      return { ...refusal, message };
+    }
+    case 'replaced': {
+      const { kiosk, at } = refusal.replaced!;
+      const message = `ticket ${number} of ${event} was replaced, at kiosk ${kiosk} on ${formatTime(at)}; let nobody in with this old code`;
+      return { ...refusal, message };
+    }
+    case 'wrong_event': {
+      const { starts, allDay } = tickets.events().find(({ id }) => id === event) ?? {};
+      if (starts === undefined) return refusal;
+      const start = allDay ? `${formatNumericDate(starts, site)} (time TBA)` : formatTime(Date.parse(starts));
+      return { ...refusal, message: `${refusal.message} (it begins on ${start})` };
+    }
+    case 'already_void':
+    case 'cancelled': {
+      if (sale === undefined) return refusal;
+      const reversals = tickets.sale(sale)?.reversals ?? [];
+      const reversal = reversals.find(({ items }) => items.some((item) => item.event === event && item.tickets.includes(number)));
+      // If the ticket has no reversal, it was refused because its event was cancelled.
+      if (reversal === undefined) return refusal;
+      const { at, slot, kiosk, clerk } = reversal;
+      const message = `this ticket of sale ${sale} was refunded, at kiosk ${kiosk} on ${formatTime(at)}; let nobody in with it`;
+      return { ...refusal, ...messageFields('ticket_undone', sale), message, undone: { at, slot, kiosk, clerk } };
+    }
+    default:
+      return refusal;
+  }
+}

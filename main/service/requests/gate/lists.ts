@@ -1,0 +1,199 @@
+import { setImmediate } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
+import { type Refusal, refusalFactory } from '../../../../shared/api/responses';
+import type { CommandBase } from '../../../../shared/commands';
+import {
+  DIGESTS_PER_COMMAND,
+  type ListCommand,
+  type ListPreview,
+  type ListPreviewRequest,
+  type ListRequest,
+} from '../../../../shared/commands/list';
+import { DEMO_REQUEST_PREFIX, LIST_CARD_RULES_MAX } from '../../../../shared/constants';
+import { foldCode, learnCardRules, listCases, normalizeCode, readsBankCards } from '../../../../shared/domain/listCodes';
+import type { GuestList } from '../../../../shared/domain/lists';
+import { messageFields, toMessageFields } from '../../../../shared/i18n/messages';
+import { checkListPlan, listEventIds, listUsedNumbers } from '../../../core/tickets';
+import { type Attempt, tryAgain } from '../../outbox/attempt';
+import type { HandlerDeps, SendOptions } from '../handler';
+import { toAttempt } from '../submitter';
+
+/** How many codes are hashed before the kiosk attends to other work. That takes a few milliseconds. */
+const CODES_PER_YIELD = 1_000;
+/** An import must be confirmed if it removes more than this share of a list's codes. */
+const LARGE_REMOVAL_SHARE = 0.1;
+/** A file that has none of a list's codes is another game's, unless the list is so short that all of them may have been cancelled. */
+const SHORT_LIST_COUNT = 4;
+/** So many codes are enough to tell whether a file is that of another list. */
+const SAMPLE_COUNT = 200;
+
+type Import = Omit<ListPreviewRequest, 'op'> & { readonly confirmed?: boolean | undefined };
+
+/** Turns a request into the command that changes a list. For an import, it first sends the commands that come before that one. */
+export async function buildList({ action, timeoutMs }: ListRequest, base: CommandBase, deps: HandlerDeps): Promise<ListCommand | Refusal> {
+  const { engine, submitter } = deps;
+  const { requestId } = base;
+  const refuse = refusalFactory('list', requestId);
+  const notReady = await submitter.checkReady('list', requestId);
+  if (notReady !== null) return notReady;
+  const { lists } = engine.tickets;
+  // A repeated request must get its result again, even if the list was erased by it.
+  const earlier = engine.tickets.findStoredResult(requestId)?.result;
+  const current = earlier?.ok && earlier.op === 'list' ? lists.get(earlier.list) : lists.findByName(action.name);
+  if (action.kind === 'import' && (earlier === undefined || current === undefined)) return stageImport(action, base, deps, timeoutMs);
+  if (current === undefined) return refuse('unknown_list', messageFields('unknown_list', action.name));
+  const isOtherFile = async (codes: readonly string[]) =>
+    codes.length !== current.count || (await findListed(current, codes, deps))?.size !== codes.length;
+  if (action.kind === 'import' && earlier?.ok && (await isOtherFile(action.codes)))
+    return refuse('id_reused', messageFields('id_reused', requestId));
+  const fields = { op: 'list', ...base, list: current.id, name: current.name } as const;
+  switch (action.kind) {
+    case 'import':
+    case 'change':
+      return { ...fields, action: { kind: 'change', ...resolveSettings(action, current) } };
+    case 'erase':
+      return { ...fields, action: { kind: 'erase' } };
+    case 'forget-cards':
+      return { ...fields, action: { kind: 'cards', rules: [] } };
+    case 'card': {
+      const learned = learnCardRules(action.readings, action.number);
+      if (learned === null) return refuse('bad_request', messageFields('card_lacks_number'));
+      if (learned.some(readsBankCards)) return refuse('not_allowed', messageFields('card_like_bank_card'));
+      // Only a number that the list has shows that the rule reads the right digits. A repeated request has been checked already.
+      if (earlier === undefined) {
+        const listed = await findListed(current, [action.number], deps);
+        if (listed === null) return refuse('cannot_check', messageFields('list_key_missing', current.name));
+        if (listed.size === 0) return refuse('not_allowed', messageFields('card_not_listed', current.name));
+      }
+      const rules = [...current.cards, ...learned.filter((rule) => !current.cards.some((other) => isDeepStrictEqual(rule, other)))];
+      if (rules.length > LIST_CARD_RULES_MAX) return refuse('not_allowed', messageFields('card_rules_full', current.name));
+      return { ...fields, action: { kind: 'cards', rules } };
+    }
+  }
+}
+
+/** Confirms an erasure only once the list's key is deleted. Otherwise its codes would admit again after a power cut, while offline. */
+export async function sendList(command: ListCommand, { submitter, links }: HandlerDeps, { timeoutMs }: SendOptions): Promise<Attempt> {
+  const attempt = toAttempt(command, await submitter.send(command, timeoutMs));
+  if (!attempt.response.ok || command.action.kind !== 'erase') return attempt;
+  const error = await links.listKeys.deleteErased().catch((cause: NodeJS.ErrnoException) => cause.code ?? cause.message);
+  return error === undefined ? attempt : tryAgain(command, messageFields('list_key_not_deleted', error));
+}
+
+function resolveSettings({ events, takesPlaces }: Pick<Import, 'events' | 'takesPlaces'>, current: GuestList | undefined) {
+  return {
+    events: events ?? (current === undefined ? [] : listEventIds(current)),
+    takesPlaces: takesPlaces ?? current?.takesPlaces ?? false,
+  };
+}
+
+/** Makes the list if it is new, and sends the digests as a draft. Returns the command that puts the draft into effect. */
+async function stageImport(request: Import, base: CommandBase, deps: HandlerDeps, timeoutMs?: number): Promise<ListCommand | Refusal> {
+  const { engine, links, driver, submitter } = deps;
+  const refuse = refusalFactory('list', base.requestId);
+  // A kiosk that is behind would show a wrong difference, or make a list that exists.
+  if (!(await driver.confirm())) return refuse('no_majority', messageFields('list_needs_majority'));
+  const preview = await previewImport(request, deps);
+  if (!preview.ok) return refuse(preview.reason, toMessageFields(preview.said!));
+  const { name, count, removed, takesPlaces } = preview;
+  if (preview.isLargeRemoval && request.confirmed !== true)
+    return refuse('not_allowed', messageFields('list_large_removal', name, removed));
+  const events = [...preview.events];
+  const existing = engine.tickets.lists.findByName(name);
+  const list = existing?.id ?? (await links.listKeys.create().catch((error: NodeJS.ErrnoException) => error));
+  if (typeof list !== 'string') return refuse('faulty', messageFields('action_unsaved', list.code ?? list.name));
+  const digest = findStableDigester(list, deps);
+  if (digest === null) return refuse('cannot_check', messageFields('list_key_missing', name));
+  // The order of the file might tell who is behind a digest.
+  const digests = (await mapCodes(request.codes, digest)).sort();
+  await setImmediate();
+  const draft = submitter.newRequestId();
+  const steps: ListCommand['action'][] = existing === undefined ? [{ kind: 'create', events, takesPlaces }] : [];
+  for (let start = 0; start < count; start += DIGESTS_PER_COMMAND)
+    steps.push({ kind: 'stage', draft, isFirst: start === 0, digests: digests.slice(start, start + DIGESTS_PER_COMMAND).join('') });
+  // The steps of the demo's import are housekeeping too.
+  const idPrefix = base.requestId.startsWith(DEMO_REQUEST_PREFIX) ? DEMO_REQUEST_PREFIX : '';
+  for (const action of steps) {
+    const id = `${idPrefix}${submitter.newRequestId()}`;
+    const fields = submitter.buildBaseFields({ id, clerk: base.clerk }, base.approver);
+    const response = await submitter.submit({ op: 'list', ...fields, list, name, action }, timeoutMs);
+    if (response.ok) continue;
+    // Whatever becomes of this step, the import can't take effect without its last command.
+    const isLost = response.reason === 'timeout' || response.reason === 'no_majority';
+    return isLost ? refuse('no_majority', messageFields('list_needs_majority')) : { ...response, requestId: base.requestId };
+  }
+  return { op: 'list', ...base, list, name, action: { kind: 'change', events, takesPlaces, draft: { id: draft, count } } };
+}
+
+/** Returns what an import would change, or why it is refused. */
+export async function previewImport(request: Import, deps: HandlerDeps): Promise<ListPreview | Refusal> {
+  const refuse = refusalFactory('list-preview');
+  const { codes } = request;
+  const { tickets } = deps.engine;
+  const { lists } = tickets;
+  const current = lists.findByName(request.name);
+  const name = current?.name ?? request.name;
+  const { events, takesPlaces } = resolveSettings(request, current);
+  if (events.length === 0) return refuse('bad_request', messageFields('list_needs_events', name));
+  const distinctCodes = new Set<string>();
+  await mapCodes(codes, (code) => distinctCodes.add(foldCode(code)));
+  const duplicateCount = codes.length - distinctCodes.size;
+  if (duplicateCount > 0) return refuse('bad_request', messageFields('list_duplicates', duplicateCount));
+  const kept = current === undefined ? new Set<number>() : await findListed(current, codes, deps);
+  if (kept === null) return refuse('cannot_check', messageFields('list_key_missing', name));
+  const oldCount = current?.count ?? 0;
+  if (kept.size === 0 && oldCount > SHORT_LIST_COUNT) return refuse('bad_request', messageFields('list_unrelated', name));
+
+  const overlaps: { name: string; count: number }[] = [];
+  const sample = codes.filter((_, index) => index % Math.ceil(codes.length / SAMPLE_COUNT) === 0);
+  // The same students may well be on the lists of two terms.
+  const isForOneGame = request.isPresale || (takesPlaces && !sample.every((code) => /^\d+$/.test(code)));
+  for (const other of lists.current.filter(({ id }) => id !== current?.id)) {
+    if (listEventIds(other).some((event) => events.includes(event))) {
+      const count = (await findListed(other, codes, deps))?.size ?? 0;
+      if (count > 0) overlaps.push({ name: other.name, count });
+    } else if (oldCount === 0 && isForOneGame && ((await findListed(other, sample, deps))?.size ?? 0) > sample.length / 2)
+      return refuse('bad_request', messageFields('list_of_other_game', other.name));
+  }
+
+  const count = codes.length;
+  const refusal = checkListPlan(tickets, current, { events, takesPlaces, count, isListed: (number) => kept.has(number) });
+  if (refusal !== null) return refuse(refusal.reason, toMessageFields(refusal.said));
+  const removedNumbers =
+    current === undefined ? [] : lists.listNumbers(current.id).filter((number) => lists.isListed(number) && !kept.has(number));
+  const used = new Set<number>();
+  for (const event of current === undefined ? [] : listEventIds(current)) {
+    for (const number of listUsedNumbers(tickets, current!.id, event, removedNumbers)) used.add(number);
+    await setImmediate();
+  }
+  const removed = removedNumbers.length;
+  const changes = { added: count - kept.size, removed, removedUsed: used.size, isLargeRemoval: removed > LARGE_REMOVAL_SHARE * oldCount };
+  return { ok: true, op: 'list-preview', name, isNew: current === undefined, events, takesPlaces, count, ...changes, overlaps };
+}
+
+/** Like `ListKeys.findDigester`, but a code that the list has had in another case keeps its digest, so that it stays used. */
+function findStableDigester(list: string, { engine, links }: HandlerDeps): ((code: string) => string) | null {
+  const digest = links.listKeys.findDigester(list);
+  if (digest === null) return null;
+  return (code) => {
+    const cases = listCases(code);
+    const known = cases.length === 1 ? undefined : cases.map(digest).find((other) => engine.tickets.lists.findNumber(list, other) !== null);
+    return known ?? digest(code);
+  };
+}
+
+/** Returns the numbers of those codes that are on a list, or null if this kiosk lacks the list's key. */
+async function findListed({ id }: GuestList, codes: readonly string[], deps: HandlerDeps): Promise<Set<number> | null> {
+  const digest = findStableDigester(id, deps);
+  if (digest === null) return null;
+  const { lists } = deps.engine.tickets;
+  const numbers = await mapCodes(codes, (code) => lists.findNumber(id, digest(code)));
+  return new Set(numbers.filter((number): number is number => number !== null && lists.isListed(number)));
+}
+
+/** Applies a function to each normalized code, without holding up the kiosk's thread. */
+async function mapCodes<T>(codes: readonly string[], transform: (code: string) => T): Promise<T[]> {
+  const results: T[] = [];
+  for (const code of codes) if (results.push(transform(normalizeCode(code))) % CODES_PER_YIELD === 0) await setImmediate();
+  return results;
+}

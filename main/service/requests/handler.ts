@@ -1,0 +1,63 @@
+import type { MutatingRequest, Operation, Request } from '../../../shared/api/requests';
+import type { ProgressListener, Refusal, Response } from '../../../shared/api/responses';
+import type { Command, CommandBase } from '../../../shared/commands';
+import type { AutomaticBackups } from '../../office/operator/automaticBackups';
+import type { Inviter } from '../../office/pairing/inviter';
+import type { Reports } from '../../office/reports/reports';
+import type { Attempt } from '../outbox/attempt';
+import type { CardSales } from '../outbox/cardSales';
+import type { Outbox } from '../outbox/outbox';
+import type { StatusDeps } from '../status/status';
+import type { Reprinter } from './sales/reprint';
+import type { Submitter } from './submitter';
+
+/** The parts of the kiosk that a handler may use. */
+export interface HandlerDeps extends Omit<StatusDeps, 'incidents'> {
+  readonly backups: AutomaticBackups;
+  readonly reports: Reports;
+  readonly inviter: Inviter;
+  readonly submitter: Submitter;
+  readonly outbox: Outbox;
+  readonly cards: CardSales;
+  readonly reprinter: Reprinter;
+  /** Begins an orderly shutdown of the kiosk. */
+  readonly stop: () => void;
+}
+
+/** The clerk who has asked for something, and the manager who has approved it. */
+export type Author = Pick<CommandBase, 'clerk' | 'approver'>;
+
+export interface SendOptions {
+  readonly timeoutMs?: number | undefined;
+  readonly onProgress?: ProgressListener | undefined;
+  /** Whether an earlier process has saved the command. */
+  readonly isRestored?: boolean;
+}
+
+/** What the kiosk does with a request that has an id. Most need only `build`. */
+export interface CommandHandler<R = MutatingRequest, C = Command> {
+  /** Turns a request into its command. A request that is refused here, or has no single command, gets its response instead. */
+  build(request: R, base: CommandBase, deps: HandlerDeps): C | Response | Promise<C | Response>;
+  /** Makes one attempt. By default, it submits the command and responds with the log's result. */
+  send?(command: C, deps: HandlerDeps, options: SendOptions): Promise<Attempt>;
+  /** Makes another attempt for the outbox. By default, that is `Submitter.check` and `send`. */
+  resume?(command: C, deps: HandlerDeps, options: SendOptions): Promise<Attempt>;
+  /** Adds to a refusal of the built command what this kiosk knows about it. */
+  explain?(refusal: Refusal, command: C, deps: HandlerDeps): Refusal;
+}
+
+/** What the kiosk does with a request that has no id and no command. `approver` is the manager who authorized it, if any. */
+export interface LocalHandler<R = Exclude<Request, MutatingRequest>> {
+  answer(request: R, deps: HandlerDeps, approver?: string): Response | Promise<Response>;
+}
+
+export type RequestOf = { [R in Request as R['op']]: R };
+type CommandOf<Op> = Extract<Command, { op: Op extends 'add_kiosk' | 'retire' ? 'change' : Op }>;
+export type Handler<Op extends Operation> = Op extends MutatingRequest['op']
+  ? CommandHandler<RequestOf[Op], CommandOf<Op>>
+  : LocalHandler<RequestOf[Op]>;
+
+/** Builds a command that has the same fields as its request. */
+export function copyFields<R extends MutatingRequest>({ id: _, timeoutMs: __, ...fields }: R, base: CommandBase) {
+  return { ...fields, ...base };
+}

@@ -1,0 +1,75 @@
+import { mkdir, truncate, utimes, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { Readable } from 'node:stream';
+import { expect, it } from 'vitest';
+import type { ImportRequest } from '../../../../shared/commands/import';
+import { DATA_FORMAT } from '../../../../shared/constants';
+import { tempPath } from '../../../../shared/testing/folder';
+import type { PartialCommand } from '../../../core/tickets/fixtures';
+import { LEDGER_FILE, readLedger } from '../../../io/storage/ledgerFile';
+import { encodeLines } from '../../../io/storage/line';
+import { TestLog } from '../../../office/handIn/testing/log';
+import { writeBackupFile } from '../../../office/operator/backupFile';
+import { UID, useCheapKeyDerivation, writeDataFolder, writeOfflineFolder } from '../../../office/operator/testing/sold';
+import type { HandlerDeps } from '../handler';
+import { findImports, handleImport } from './import';
+
+const SITE_CODE = 'THE-CODE-OF-THE-SITE';
+
+function runImport(site: TestLog, request: Omit<ImportRequest, 'op'>) {
+  const submitter = { buildBaseFields: () => ({}), submit: async (command: PartialCommand) => site.execute(command) };
+  const deps = { ...site, submitter, files: { ...site.files, keys: { backupCode: SITE_CODE } } } as unknown as HandlerDeps;
+  const base = { requestId: 'import', kiosk: 2, clerk: 'ann', issued: 0, at: 0 };
+  return handleImport({ op: 'import', ...request }, base, deps);
+}
+
+it("finds a drive's ledger, its data folders, and its backups with and without a date", async () => {
+  const media = tempPath();
+  for (const drive of ['stick', 'empty']) await mkdir(path.join(media, drive));
+  const onStick = (name: string) => path.join(media, 'stick', name);
+  const [older, newer] = ['one-2026-01-01T10-00-00-000Z-kiosk-1.backup', 'one-2026-01-02T10-00-00-000Z-kiosk-1.backup'];
+  for (const name of ['ledger.db', 'mine.backup', newer, older]) await writeFile(onStick(name), 'x');
+  await utimes(onStick(newer), 1, 1);
+  await writeDataFolder(onStick('kiosk-1'), new TestLog().entries);
+  const found = await findImports([media, path.join(media, 'missing')]);
+  expect(found.map((source) => source.path).sort()).toEqual(['kiosk-1', 'ledger.db', 'mine.backup', older, newer].map(onStick));
+});
+
+it('reads neither a huge file, nor a list of billions of lost records', async () => {
+  const file = tempPath(LEDGER_FILE);
+  await writeFile(file, encodeLines([JSON.stringify({ _id: 4e9, version: DATA_FORMAT, record: { t: 'begun', uid: UID } })]));
+  expect((await readLedger(file)).missing).toHaveLength(10_001);
+  await truncate(file, 33_000_000);
+  expect(await runImport(new TestLog(), { file })).toMatchObject({ said: { code: 'nothing_to_import' } });
+});
+
+it.each([
+  ['a data folder', ''],
+  ['a ledger', LEDGER_FILE],
+])('imports the offline sales in %s, once', async (_, name) => {
+  await writeOfflineFolder(tempPath('data'), 3, 1);
+  const [site, file] = [new TestLog(), path.join(tempPath('data'), name)];
+  expect(await runImport(site, { file })).toMatchObject({ sales: [{ sale: '2.1001' }, { sale: '2.1002' }, { sale: '2.1003' }] });
+  expect(site.tickets.sale('2.1003')).toMatchObject({ items: [{ confirmed: [true] }] });
+  expect(await runImport(site, { file })).toMatchObject({ ok: true, sales: [] });
+});
+
+it("imports a whole backup of this site, with the site's code or its own", async () => {
+  useCheapKeyDerivation();
+  const other = new TestLog();
+  other.sell(1);
+  const write = async (code: string | null, uid = UID) => {
+    const header = { site: 'one', uid, kiosk: 1, version: '1', at: 0, keys: [] };
+    await writeBackupFile(tempPath('one.backup'), header, Readable.from(other.entries), null, code);
+    return tempPath('one.backup');
+  };
+  const imported = { ok: true, sales: [{ sale: '2.1' }] };
+  expect(await runImport(new TestLog(), { file: await write(SITE_CODE) })).toMatchObject(imported);
+  const [file, codeFile] = [await write('OTHER'), tempPath('code')];
+  await writeFile(codeFile, 'OTHER\n');
+  expect(await runImport(new TestLog(), { file })).toMatchObject({ said: { code: 'import_needs_code' } });
+  for (const code of [{ code: 'OTHER' }, { codeFile }]) expect(await runImport(new TestLog(), { file, ...code })).toMatchObject(imported);
+  expect(await runImport(new TestLog(), { file: await write(null, 'elsewhere') })).toMatchObject({ said: { code: 'nothing_to_import' } });
+  await truncate(await write(null), 600);
+  expect(await runImport(new TestLog(), { file })).toMatchObject({ said: { code: 'backup_not_verified' } });
+});

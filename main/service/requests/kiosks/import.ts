@@ -1,0 +1,70 @@
+import { stat } from 'node:fs/promises';
+import path from 'node:path';
+import type { FoundBackup } from '../../../../shared/api/backups';
+import { type Refusal, type Response, refusalFactory } from '../../../../shared/api/responses';
+import type { CommandBase } from '../../../../shared/commands';
+import type { ImportRequest } from '../../../../shared/commands/import';
+import { formatUncertain } from '../../../../shared/commands/invite';
+import { messageFields, toMessageFields } from '../../../../shared/i18n/messages';
+import { LEDGER_FILE } from '../../../io/storage/ledgerFile';
+import { enterHandIn, type HandIn, type HandInReport, hasDataOfSite } from '../../../office/handIn';
+import { BACKUP_EXTENSION } from '../../../office/operator/backupFile';
+import { formatDriveName, listMountPoints, mediaFolders, withDriveTimeout } from '../../../office/operator/drives';
+import { readCodeFile } from '../../../office/operator/encryptedFile';
+import { findBackupsIn } from '../../../office/operator/findBackups';
+import { openHandIn } from '../../../office/operator/openHandIn';
+import type { Author, HandlerDeps } from '../handler';
+import { sendStolen } from './roster';
+
+const BACKUPS_PER_KIND = 5;
+
+/**
+ * Enters a hand-in in the name of the manager who has accepted it; see `enterHandIn`.
+ * @param timeoutMs the time limit of each command
+ */
+export function acceptHandIn(handIn: HandIn, author: Author, deps: HandlerDeps, timeoutMs?: number): Promise<HandInReport | Refusal> {
+  const buildBaseFields = () => deps.submitter.buildBaseFields(author, author.approver);
+  return enterHandIn(handIn, deps, buildBaseFields, async (command) =>
+    command.op === 'stolen' ? (await sendStolen(command, deps, { timeoutMs })).response : deps.submitter.submit(command, timeoutMs),
+  );
+}
+
+/** Enters the hand-in that a data folder, a backup or a ledger holds. After a failure, repeating the request enters the rest. */
+export async function handleImport(request: ImportRequest, base: CommandBase, deps: HandlerDeps): Promise<Response> {
+  const { op, file, codeFile, timeoutMs } = request;
+  const { requestId } = base;
+  const refuse = refusalFactory(op, requestId);
+  const code = codeFile === undefined ? ({ ok: true, value: request.code ?? null } as const) : await readCodeFile(codeFile, false);
+  if (!code.ok) return refuse('bad_request', toMessageFields(code.said));
+  const handIn = await openHandIn(file, code.value, deps.files.keys.backupCode);
+  if ('code' in handIn) return refuse('bad_request', toMessageFields(handIn));
+  if (!hasDataOfSite(handIn, deps)) return refuse('bad_request', messageFields('nothing_to_import', file));
+  const report = await acceptHandIn(handIn, base, deps, timeoutMs);
+  if (!report.ok) return { ...report, op, requestId };
+  const { warnings, lost: _, ...outcome } = report;
+  if (warnings[0] === undefined) return { ...outcome, op, requestId, slot: deps.engine.tickets.applied };
+  const refusal = refuse('not_allowed', toMessageFields(warnings[0]));
+  const { sales, differences, uncertain } = outcome;
+  const message = `${refusal.message}. New sales: ${sales.length}; see ${differences}`;
+  if (uncertain === undefined) return { ...refusal, message };
+  return { ...refusal, message: `${message}\n${formatUncertain(uncertain, deps.engine.tickets.venueSettings!)}`, uncertain };
+}
+
+/**
+ * Lists what can be imported from the connected drives: a ledger at the top, the data folders, and each drive's newest few backups, with and
+ * without a date, because a wrong clock may have put the newest behind another. Importing several is harmless.
+ */
+export async function findImports(folders = mediaFolders()): Promise<readonly FoundBackup[]> {
+  const search = async (mountPoint: string) => {
+    const file = path.join(mountPoint, LEDGER_FILE);
+    const [stats, found] = await Promise.all([withDriveTimeout(stat(file)), findBackupsIn(mountPoint)]);
+    const isBackup = ({ name }: FoundBackup) => name.endsWith(BACKUP_EXTENSION);
+    const drive = formatDriveName(mountPoint);
+    const ledgers = stats?.isFile() ? [{ path: file, name: LEDGER_FILE, drive, at: null, isEncrypted: false }] : [];
+    const backups = found.filter(isBackup);
+    const dated = backups.filter(({ at }) => at !== null).slice(0, BACKUPS_PER_KIND);
+    const undated = backups.filter(({ at }) => at === null).slice(0, BACKUPS_PER_KIND);
+    return [...found.filter((other) => !isBackup(other)), ...dated, ...undated, ...ledgers];
+  };
+  return (await Promise.all((await listMountPoints(folders)).map(search))).flat();
+}

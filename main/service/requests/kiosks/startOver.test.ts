@@ -1,0 +1,123 @@
+import { expect, it, vi } from 'vitest';
+import { markLog } from '../../../core/formats/epochs';
+import { bootstrap, change, event, fakeKey, type PartialCommand, recovery } from '../../../core/tickets/fixtures';
+import { Keyring } from '../../../io/site/keyring';
+import { TestLog, UID } from '../../../office/handIn/testing/log';
+import type { FormerKiosk } from '../../../office/pairing/inviter';
+import { ALPHA } from '../../../paxos';
+import { member } from '../../../paxos/fixtures';
+import type { HandlerDeps } from '../handler';
+import { resultToResponse } from '../submitter';
+import { closeFormerKiosk } from './startOver';
+
+/** Returns a site of the kiosks 1 to 4 with the sale 2.1, and a copy of its log. Kiosk 3 starts over with that copy. */
+function fork() {
+  const kiosks = [1, 2, 3, 4];
+  const enrolments = kiosks.map((kiosk) => fakeKey(kiosk).enrolment);
+  const site = new TestLog([{ ...bootstrap(event('match', 100)), members: [member(1), member(2)], enrolments }]);
+  site.sell(1);
+  const other = site.fork();
+  /** Returns the outcome, and what the manager was asked. */
+  const startOver = async (isAccepted = true, fields: Partial<FormerKiosk> = {}) => {
+    const keyring = new Keyring(UID, [], { keys: site.tickets.roster.keys, log: markLog(site.tickets) });
+    const submitter = {
+      buildBaseFields: () => ({}),
+      submit: async (command: PartialCommand) => resultToResponse('import', '', site.execute(command)),
+      send: async (command: PartialCommand) => ({ kind: 'applied', result: site.execute(command) }),
+    };
+    const deps = {
+      submitter,
+      ...site,
+      feed: { view: { kiosks: [] } },
+      files: { ...site.files, keyring },
+      log: () => undefined,
+    } as unknown as HandlerDeps;
+    const mark = markLog(other.tickets);
+    const ask = vi.fn<FormerKiosk['ask']>(async () => isAccepted);
+    const log = mark && { id: mark.id, epoch: mark.epochs.at(-1)! };
+    const old: FormerKiosk = { uid: UID, kiosk: 3, key: null, log, fetchHandIn: () => other.handIn(), ask, ...fields };
+    const outcome = await closeFormerKiosk(old, { clerk: 'mia' }, deps);
+    return { outcome, asked: ask.mock.calls[0]?.[0] };
+  };
+  return { site, other, startOver };
+}
+
+const steal = (log: TestLog, ...kiosks: number[]) => log.execute({ op: 'stolen', kiosks });
+
+it.each<[string, (site: TestLog, other: TestLog) => unknown, boolean]>([
+  ['has missed no revocation', (site, other) => [steal(site, 4), other.apply(site.entries.at(-1)!.value)], true],
+  [
+    'has missed only its own',
+    (site) => site.apply({ kind: 'configuration', command: change('c', 'retire', 3), members: [member(1), member(2)] }),
+    true,
+  ],
+  ['was left behind by a recovery', (site) => site.apply(recovery()), true],
+  ['was left behind after a theft', (site) => [steal(site, 4), site.apply(recovery())], false],
+  ['was left behind before a theft', (site) => [site.apply(recovery()), steal(site, 4)], false],
+  ["has missed another kiosk's revocation", (site) => steal(site, 4), false],
+  ['has an epoch that the site lacks', (_, other) => steal(other, 4), false],
+])('the log of a machine that %s is entered, or else the manager is told of it', async (_what, prepare, isEntered) => {
+  const { site, other, startOver } = fork();
+  prepare(site, other);
+  site.skip(ALPHA);
+  other.sell(2);
+  const { outcome, asked } = await startOver();
+  const sale = { sales: 1, cents: 2_400 };
+  expect({ outcome, asked }).toMatchObject(isEntered ? { asked: sale } : { outcome: { distrusted: sale }, asked: undefined });
+  expect(site.tickets.events()[0]!.sold).toBe(isEntered ? 3 : 1);
+});
+
+it.each<[string, (other: TestLog) => unknown, object]>([
+  ['a print', (other) => other.execute({ op: 'print', kiosk: 4, sale: '2.1', tickets: [{ event: 'match', number: 1 }] }), { printed: 1 }],
+  ['a theft', (other) => steal(other, 4), { stolen: [4] }],
+  [
+    'a sale for an event that the site lacks',
+    (other) => {
+      other.execute({ op: 'event', action: { kind: 'create', event: event('gala', 5) } });
+      other.sell(1, { items: [{ event: 'gala', category: 'adult', n: 3 }] });
+    },
+    { lost: { sales: 1, cents: 3_600, events: ['gala'] } },
+  ],
+])('%s reaches the log only if a manager accepts it', async (_what, prepare, asked) => {
+  const { site, other, startOver } = fork();
+  site.apply(recovery());
+  prepare(other);
+  const { applied } = site.tickets;
+  expect([await startOver(false), site.tickets.applied]).toMatchObject([{ asked }, applied]);
+  expect([await startOver(), site.tickets.applied]).toMatchObject([{ outcome: { handIn: 'accepted' } }, applied + 1]);
+});
+
+it.each([false, true])(
+  'held-back tickets count as unsold only if the machine would tell of uncertain sales (%s)',
+  async (omitsUncertain) => {
+    const { site, startOver } = fork();
+    site.apply(recovery([{ event: 'match', n: 5 }]));
+    site.tickets.roster.add([fakeKey(3, 'retired')], 3);
+    const { outcome } = await startOver(true, { key: { ...fakeKey(3).enrolment, proof: '' }, omitsUncertain });
+    expect(outcome).toEqual({ kiosk: 3, handIn: 'none', ...(!omitsUncertain && { lastSold: [] }) });
+  },
+);
+
+it('the question names the kiosks that a hand-in brings as left behind', async () => {
+  const { site, other, startOver } = fork();
+  site.apply(recovery());
+  other.tickets.roster.add([fakeKey(5), fakeKey(6, 'retired'), fakeKey(7, 'stolen'), fakeKey(4, 'known', 'other')], 2);
+  other.sell(1);
+  expect((await startOver()).asked).toMatchObject({ leftBehind: [5], stolen: [7] });
+  expect([5, 6, 7].map((kiosk) => site.tickets.roster.stateOf(kiosk))).toEqual(['left_behind', 'retired', 'stolen']);
+});
+
+it('a hand-in marks a revoked key as stolen, and never a known one', async () => {
+  const { site, other, startOver } = fork();
+  site.apply(recovery());
+  other.execute({ op: 'stolen', kiosk: 2, kiosks: [1, 4] });
+  expect(await startOver()).toMatchObject({ outcome: { differences: expect.any(String) } });
+  expect(await startOver()).toMatchObject({ outcome: { handIn: 'none' } });
+  expect(site.tickets.roster.keys.map(({ state }) => state)).toEqual(['known', 'left_behind', 'left_behind', 'stolen']);
+});
+
+it('the manager is told of damaged data, even if there is nothing to ask', async () => {
+  const { other, startOver } = fork();
+  const fetchHandIn = async () => ({ ...(await other.handIn()), unread: ['ledger.db'] });
+  expect((await startOver(true, { fetchHandIn })).outcome).toMatchObject({ handIn: 'none', isDamaged: true });
+});

@@ -1,0 +1,67 @@
+import type { LogEntryView } from '../../../../shared/api/log';
+import type { ShowResponse } from '../../../../shared/api/responses';
+import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../../shared/commands/show';
+import { sortByDate } from '../../../../shared/domain/eventTimes';
+import { toEnglish } from '../../../../shared/i18n/messages';
+import { listHeldBack, listReserveAlarms, listReserves } from '../../status/reserveViews';
+import type { HandlerDeps } from '../handler';
+
+/** A page of `show` ends once it has this many commands, because a larger page would block the kiosk for too long. */
+const SHOW_COMMANDS_MAX = 5_000;
+const SLOTS_PER_READ = 64;
+
+/** Returns the state and one page of the log. */
+export async function handleShow(request: ShowRequest, deps: HandlerDeps): Promise<ShowResponse> {
+  const { history, engine, driver } = deps;
+  // An up-to-date log shows what has become of any lost actions. Without `from`, a program only asks for the state.
+  if (request.from !== undefined && engine.isOnline) void deps.outbox.endLostWarning();
+  const confirmed = request.confirm !== false && engine.problem === null && (await driver.confirm());
+  const replica = driver.view();
+  const tickets = engine.tickets;
+  const limit = Math.min(request.last ?? SHOW_ENTRIES_MAX, SHOW_ENTRIES_MAX);
+  const { lastSlot } = history;
+  const from = Math.max(1, history.firstSlot, request.from ?? lastSlot - limit + 1);
+  const events = sortByDate(tickets.events(), engine.siteTime).filter((event) => request.event === undefined || event.id === request.event);
+  const reserves = listReserves(driver);
+  const heldBack = listHeldBack(tickets);
+  const alarms = listReserveAlarms(tickets, reserves).map(toEnglish);
+  const state = {
+    events,
+    ...(tickets.packages.size === 0 ? {} : { packages: [...tickets.packages.values()] }),
+    members: replica.members.map(({ node }) => node),
+    leader: replica.leader,
+    applied: tickets.applied,
+    hash: tickets.hash,
+    timeZone: tickets.venueSettings?.timeZone ?? 'UTC',
+    ...(reserves.length === 0 ? {} : { reserves }),
+    ...(heldBack.length === 0 ? {} : { heldBack }),
+    ...(alarms.length === 0 ? {} : { alarms }),
+  };
+  // Stop at `lastSlot`, so that the page matches `state` even if more entries are applied while it is being read.
+  const end = Math.min(from + limit - 1, lastSlot);
+  const log: LogEntryView[] = [];
+  let chunkStart = from;
+  for (let commandCount = 0; chunkStart <= end && commandCount < SHOW_COMMANDS_MAX; chunkStart += SLOTS_PER_READ) {
+    const chunkEnd = Math.min(end, chunkStart + SLOTS_PER_READ - 1);
+    const entries = await (request.event === undefined
+      ? history.range(chunkStart, chunkEnd)
+      : history.rangeForEvent(request.event, chunkStart, chunkEnd));
+    for (const entry of entries) {
+      log.push(entry);
+      commandCount += entry.commands.length;
+    }
+    // Yield to the event loop, because 10,000 slots can hold hundreds of thousands of sales.
+    if (chunkEnd < end) await new Promise(setImmediate);
+  }
+  const nextSlot = Math.min(chunkStart, end + 1);
+  return {
+    ok: true,
+    op: 'show',
+    confirmed,
+    ...(confirmed ? {} : { ageSeconds: engine.reads.ageSeconds(driver.now()) }),
+    state,
+    log,
+    firstSlot: history.firstSlot,
+    ...(nextSlot <= lastSlot ? { nextSlot } : {}),
+  };
+}

@@ -1,0 +1,139 @@
+import { isMutating, type MutatingRequest, type Request } from '../../../shared/api/requests';
+import type { ProgressListener, Response } from '../../../shared/api/responses';
+import type { Actor } from '../../../shared/api/service';
+import type { Command } from '../../../shared/commands';
+import { OPERATOR } from '../../../shared/domain/clerks';
+import { type Attempt, refusedHere } from '../outbox/attempt';
+import type { CardRole } from '../outbox/cardSales';
+import type { Submission } from '../outbox/outbox';
+import type { ClerkSession } from '../signIn/session';
+import { MetricsCollector } from '../status/metricsCollector';
+import { getVenueSettings } from '../status/status';
+import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
+import { DRAWER_DEADLINE_MS, needsCashDrawer } from './cashDrawer';
+import { addListsAsOf, addMissingGates } from './gate/doubts';
+import type { CommandHandler, HandlerDeps, LocalHandler, SendOptions } from './handler';
+import { addCause } from './noMajority';
+import { toAttempt } from './submitter';
+import { HANDLERS } from './table';
+
+const DEFAULTS: Required<Pick<CommandHandler, 'send' | 'explain'>> = {
+  send: async (command, { submitter }, { timeoutMs }) => toAttempt(command, await submitter.send(command, timeoutMs)),
+  explain: (refusal) => refusal,
+};
+
+/** Takes every request through the same steps: authorize, build, save, send, explain. `HANDLERS` has each one's own part. */
+export class Requests {
+  readonly metrics = new MetricsCollector(Date.now());
+  /** Opens the cash drawer, whenever the clerk takes in or pays out cash. It does nothing if the kiosk runs without a window. */
+  openDrawer = () => {};
+  /** The ids of the cash sales whose drawer has stayed shut. A seller can open it once for each. */
+  readonly shutDrawerSales = new Set<string>();
+  /** Tells the demo's guide that a sale was refused for lack of a majority. */
+  onNoMajority = () => {};
+
+  constructor(
+    private readonly deps: HandlerDeps,
+    private readonly session: ClerkSession,
+  ) {
+    // Nobody knows whether the drawer has opened for an action from before the restart.
+    deps.outbox.on('finish', (action) => {
+      if (action.signIn === undefined && !deps.cards.hasQuestion(action)) this.openOrOfferDrawer(action.command!, action.response!, false);
+    });
+  }
+
+  /** See `KioskService.handle`. */
+  async handle(request: Request, actor: Actor, onProgress?: ProgressListener): Promise<Response> {
+    const { deps } = this;
+    const clerk = actor.kind === 'clerk' ? this.session.clerk?.id : undefined;
+    // Only a clerk's command is saved. The operator's gets one attempt, and repeating it is the operator's job.
+    const isSaved = clerk !== undefined && isMutating(request);
+    const prepared = await (isSaved ? this.runInOutbox(request, actor, clerk) : this.prepare(request, actor, 'none'));
+    const response = 'ok' in prepared ? prepared : (await prepared.send(onProgress)).response;
+    // The window finds the missing gates in its view, so its scans need not wait for another one to be built.
+    if (response.ok) return actor.kind === 'operator' ? addMissingGates(response, deps) : response;
+    if (response.reason !== 'no_majority') return addListsAsOf(response, deps);
+    if (request.op === 'buy') this.onNoMajority();
+    return addCause(response, deps.feed.sharedView, deps.links.unplugged);
+  }
+
+  /** Authorizes a request, and builds and checks its command. A request that needs none, or is refused here, gets its response instead. */
+  private async prepare(input: Request, actor: Actor, role: CardRole): Promise<Submission | Response> {
+    const { deps } = this;
+    const authorized = actor.kind === 'clerk' ? await this.session.authorize(input, actor.approval, role === 'answer') : { request: input };
+    if ('ok' in authorized) return authorized;
+    const { request, approver } = authorized;
+    const startedAt = performance.now();
+    const measure = (response: Response) => {
+      this.metrics.record(response, performance.now() - startedAt);
+      return response;
+    };
+    if (!isMutating(request)) {
+      const handler: LocalHandler = HANDLERS[request.op];
+      return measure(await handler.answer(request, deps, approver));
+    }
+
+    const handler: Pick<CommandHandler, 'build'> & typeof DEFAULTS = { ...DEFAULTS, ...HANDLERS[request.op] };
+    const command = await handler.build(request, deps.submitter.buildBaseFields(request, approver), deps);
+    if ('ok' in command) return measure(command);
+    const explain = (response: Response) => (response.ok ? response : handler.explain(response, command, deps));
+    const tooLittle = deps.cards.enter(command, role);
+    // The customer is at the counter, so the answer is saved even if this kiosk can't send it now.
+    if (role === 'answer') return tooLittle ?? { command, send: () => this.resume(command, {}), explain };
+    const refusal = await deps.submitter.check(command);
+    if (refusal !== null) return measure(explain(refusal));
+
+    const send = async (onProgress?: ProgressListener) => {
+      const { kind, response } = await handler.send(command, deps, { timeoutMs: request.timeoutMs, onProgress });
+      return { kind, response: measure(explain(response)) };
+    };
+    return { command, send, explain };
+  }
+
+  /** Lets the outbox save a clerk's command and send it until the response is final. Then opens the drawer, if cash changes hands. */
+  private async runInOutbox(request: MutatingRequest, actor: Actor, clerk: string): Promise<Response> {
+    const { engine, submitter, outbox, cards, feed } = this.deps;
+    const { op, id = submitter.newRequestId() } = request;
+    const isRepeat = engine.wasServedOffline(id) || (engine.tickets.findSaleByRequest(id) ?? engine.tickets.findStoredResult(id)) !== null;
+    // The console has no terminal, and a repeated request has had its question.
+    const role = cards.findRole(request, isRepeat || (actor.kind === 'clerk' && actor.isConsole) ? 'none' : 'may-ask');
+    // Only the first call with this id may open the drawer. The outbox skips the callback for an id that it already has.
+    let drawerDeadline = 0;
+    const response = await outbox.run(id, request, { clerk, signIn: this.session.signInCount }, () => {
+      if (!isRepeat) drawerDeadline = performance.now() + DRAWER_DEADLINE_MS;
+      return this.prepare({ ...request, id }, actor, role);
+    });
+    // The drawer of a card sale opens when its question ends.
+    if (role !== 'answer' && cards.find(id) === undefined && drawerDeadline > 0)
+      this.openOrOfferDrawer(request, response, performance.now() < drawerDeadline && this.session.clerk?.id === clerk);
+    if (clerk === OPERATOR) this.session.onResponse(response);
+    // Delay the view update after a sale. The page renders the sale from the response, and building a new view now would slow that down.
+    feed.scheduleUrgentUpdate(response.ok && op === 'buy' ? FOLLOW_UP_VIEW_MS : 0);
+    return response;
+  }
+
+  private openOrOfferDrawer(request: Request | Command, response: Response, isClerkThere: boolean): void {
+    const isOwnSale = (sale: string) => this.deps.engine.findSale(sale)?.kiosk === this.deps.self.id;
+    if (!needsCashDrawer(request, response, getVenueSettings(this.deps).currency, isOwnSale)) return;
+    if (isClerkThere) this.openDrawer();
+    else if (response.ok && response.op === 'buy') this.shutDrawerSales.add(response.sale);
+  }
+
+  /** Makes another attempt with a command that the outbox has saved. */
+  async resume(command: Command, options: SendOptions): Promise<Attempt> {
+    const handlers: Partial<Record<Command['op'], CommandHandler>> = HANDLERS;
+    const { resume, send, explain } = { ...DEFAULTS, ...handlers[command.op] };
+    const refusal = resume ? null : await this.deps.submitter.check(command);
+    const { kind, response } = refusal ? refusedHere(refusal) : await (resume ?? send)(command, this.deps, options);
+    return { kind, response: response.ok ? response : explain(response, command, this.deps) };
+  }
+
+  /** Returns the command with this request id, unless its outcome is known, or it only repeats a completed sale. */
+  findPendingCommand(id: string): Command | null {
+    const { engine, outbox } = this.deps;
+    const command = outbox.findPendingCommand(id) ?? engine.requests.findJournaled(id);
+    if (command === null || engine.wasServedOffline(id)) return null;
+    const sale = engine.tickets.findSaleByRequest(id);
+    return sale !== null && sale.slot <= command.issued ? null : command;
+  }
+}

@@ -1,0 +1,73 @@
+import { type Response, refusalFactory } from '../../../../shared/api/responses';
+import type { ReplaceResponse } from '../../../../shared/commands/replace';
+import type { ReprintRequest, ReprintResponse } from '../../../../shared/commands/reprint';
+import { isReplacementPrint } from '../../../../shared/domain/sales';
+import { describeError, messageFields, toMessageFields } from '../../../../shared/i18n/messages';
+import type { Engine } from '../../../core/engine';
+import type { PrintOrder } from '../../../io/printing/deps';
+import { findTicketStatus, isSameTicket } from '../../../io/printing/jobs';
+
+const CACHED_RESPONSES_MAX = 1_000;
+
+/** Adds reprints and replacement tickets to the window's print queue. The queue claims each one in the log, so that copies are counted. */
+export class Reprinter {
+  /** Adds tickets to the print queue, or rejects with an AppError. It is null if the kiosk runs without a window. */
+  enqueue: ((order: Pick<PrintOrder, 'sale' | 'tickets' | 'skipQueued'>) => Promise<unknown>) | null = null;
+  /** The recent responses by request id, so that a repeated request does not print again. */
+  private readonly responses = new Map<string, ReprintResponse>();
+
+  constructor(private readonly deps: { readonly engine: Pick<Engine, 'findSale' | 'problem'>; readonly log: (line: string) => void }) {}
+
+  /**
+   * Queues the replacement tickets from a `replace` command. A repeated request must not print them twice, so tickets are skipped if they
+   * are already queued or have been claimed for printing since the replacement.
+   */
+  async printReplacements(response: ReplaceResponse): Promise<ReplaceResponse> {
+    const sale = this.deps.engine.findSale(response.sale)!;
+    const tickets = (sale.replacements ?? []).filter((replacement) => {
+      const status = findTicketStatus(sale, replacement)!;
+      return replacement.slot === response.slot && !status.isVoid && status.claimCount === replacement.copy;
+    });
+    const references = tickets.map(({ event, number }) => ({ event, number }));
+    if (references.length === 0) return response;
+    if (this.enqueue === null) return { ...response, notQueued: true };
+    try {
+      await this.enqueue({ sale, tickets: references, skipQueued: true });
+      return response;
+    } catch (error) {
+      this.deps.log(`the new tickets of sale ${sale.sale} were not queued: ${(error as Error).message}`);
+      return { ...response, notQueued: true };
+    }
+  }
+
+  async reprint(request: ReprintRequest, requestId: string): Promise<Response> {
+    const refuse = refusalFactory('reprint', requestId);
+    const previousResponse = this.responses.get(requestId);
+    if (previousResponse !== undefined)
+      return previousResponse.sale === request.sale ? previousResponse : refuse('id_reused', messageFields('id_reused', requestId));
+    const problem = this.deps.engine.problem;
+    if (problem !== null) return refuse('faulty', toMessageFields(problem));
+    const sale = this.deps.engine.findSale(request.sale);
+    if (sale === null) return refuse('unknown_sale', messageFields('unknown_here', request.sale));
+    if (sale.status !== 'live')
+      return refuse(sale.status === 'void' ? 'already_void' : 'cancelled', messageFields('no_tickets_left', sale.sale));
+    const validTickets = sale.items.flatMap(({ event, tickets, printed, states }) =>
+      tickets.flatMap((number, index) => (states[index] === 'void' ? [] : [{ event, number, copy: printed[index] ?? 0 }])),
+    );
+    const requestedTickets = request.tickets ?? validTickets.map(({ event, number }) => ({ event, number }));
+    const matches = requestedTickets.flatMap((ticket) => validTickets.find((other) => isSameTicket(other, ticket)) ?? []);
+    if (matches.length < requestedTickets.length) return refuse('unknown_sale', messageFields('not_all_of_sale', sale.sale));
+    if (this.enqueue === null) return refuse('not_allowed', messageFields('no_window', sale.sale));
+    try {
+      await this.enqueue({ sale, tickets: requestedTickets });
+    } catch (error) {
+      return refuse('not_allowed', toMessageFields(describeError(error)));
+    }
+    const replacements = matches.filter((ticket) => isReplacementPrint(sale, ticket)).length;
+    const counts = { copies: matches.map(({ copy }) => copy), ...(replacements > 0 && { replacements }) };
+    const response: ReprintResponse = { ok: true, op: 'reprint', requestId, sale: sale.sale, ...counts };
+    this.responses.set(requestId, response);
+    if (this.responses.size > CACHED_RESPONSES_MAX) this.responses.delete(this.responses.keys().next().value!);
+    return response;
+  }
+}

@@ -1,0 +1,111 @@
+/** The requests that work on an earlier sale. */
+
+import { randomBytes } from 'node:crypto';
+import { type Refusal, refusalFactory } from '../../../../shared/api/responses';
+import type { CommandBase } from '../../../../shared/commands';
+import type { ReplaceCommand } from '../../../../shared/commands/replace';
+import { messageFields, toMessageFields } from '../../../../shared/i18n/messages';
+import { refusedHere, tryAgain } from '../../outbox/attempt';
+import type { SaleUse } from '../../outbox/cardSales';
+import { addCodeDigests } from '../gate/codes';
+import { copyFields, type Handler, type HandlerDeps, type RequestOf } from '../handler';
+import { explainCorrection } from '../staff';
+import { toAttempt } from '../submitter';
+
+/** The size of the random seed from which the new secrets of replaced tickets are derived. */
+const SEED_BYTES = 16;
+
+type TicketsField = Pick<ReplaceCommand, 'tickets'>;
+
+export const cancel: Handler<'cancel'> = {
+  build({ op, target }, base) {
+    if (target === base.requestId) return refusalFactory(op, target)('bad_request', messageFields('cancels_itself'));
+    return { op, ...base, target };
+  },
+  async resume(command, { submitter, engine }) {
+    const refusal = await submitter.check(command);
+    if (refusal !== null) return refusedHere(refusal);
+    const outcome = await submitter.send(command);
+    // The ledger allows no cancellation of a sale from the reserve before that is reported: it would hit the abandoned first attempt. So
+    // wait for the report, unless that has given the sale another request id.
+    const isHeldUp = outcome.kind === 'applied' && outcome.fromLedger && !outcome.result.ok && outcome.result.reason === 'not_allowed';
+    const sale = isHeldUp ? engine.escrow.ledger.findByRequest(command.target) : undefined;
+    const mustWait = sale !== undefined && (engine.tickets.sales.findReported(sale) ?? sale).requestId === sale.requestId;
+    return mustWait ? tryAgain(command) : toAttempt(command, outcome);
+  },
+  // A cancellation is journaled at once, and takes effect when it is committed.
+  explain: (refusal, { target }) => (refusal.reason === 'timeout' ? { ...refusal, ...messageFields('cancelling', target) } : refusal),
+};
+
+/** Voids a sale or some of its tickets. The refund is booked to this kiosk's open shift. */
+export const voidSale: Handler<'void'> = {
+  build(request, base, deps) {
+    const { tickets: _, ...fields } = copyFields(request, base);
+    const tickets = checkSale(request, 'money', base, deps) ?? resolveTickets(request, base, deps);
+    return 'ok' in tickets ? tickets : { ...fields, ...deps.submitter.buildShiftField(base.clerk), ...tickets };
+  },
+};
+
+export const payment: Handler<'payment'> = {
+  build: (request, base, deps) => checkSale(request, 'money', base, deps) ?? copyFields(request, base),
+  explain: explainCorrection,
+};
+
+/** Claims tickets for printing. Nothing is printed without a claim, so no ticket is printed twice by accident. */
+export const print: Handler<'print'> = {
+  build(request, base, deps) {
+    const refusal = checkSale(request, request.receipt ? 'receipt' : 'tickets', base, deps);
+    if (refusal !== null) return refusal;
+    const { tickets, requests, escrow } = deps.engine;
+    const command = copyFields(request, base);
+    const sale = tickets.sale(command.sale);
+    // If the same request was also served offline from the reserve, the log will cancel this sale when the offline sale is reported.
+    const isReplaced = escrow.ledger.unreportedSales().some(({ requestId }) => requestId === sale?.requestId);
+    const isBeingCancelled = sale !== null && (isReplaced || requests.isBeingCancelled(sale.requestId));
+    // Refuse to print a sale that is about to be cancelled, unless this is a retry of a claim that is already in the log.
+    if (isBeingCancelled && tickets.findKnownResult(command) === null)
+      return refusalFactory('print', command.requestId)('cancelled', messageFields('being_cancelled', command.sale));
+    return addCodeDigests(command, deps.files, deps.engine);
+  },
+};
+
+export const reprint: Handler<'reprint'> = {
+  build: (request, base, deps) => checkSale(request, 'tickets', base, deps) ?? deps.reprinter.reprint(request, base.requestId),
+};
+
+export const replace: Handler<'replace'> = {
+  build(request, base, deps) {
+    const tickets = checkSale(request, 'tickets', base, deps) ?? resolveTickets(request, base, deps);
+    return 'ok' in tickets
+      ? tickets
+      : { op: 'replace', sale: request.sale, ...base, ...tickets, seed: randomBytes(SEED_BYTES).toString('hex') };
+  },
+  async send(command, { submitter, reprinter }, { timeoutMs }) {
+    const { kind, response } = toAttempt(command, await submitter.send(command, timeoutMs));
+    return { kind, response: response.ok && response.op === 'replace' ? await reprinter.printReplacements(response) : response };
+  },
+};
+
+function checkSale({ op, sale }: { op: string; sale: string }, use: SaleUse, base: CommandBase, { cards }: HandlerDeps): Refusal | null {
+  const obstacle = cards.findObstacle(sale, use);
+  return obstacle && refusalFactory(op, base.requestId)('not_allowed', toMessageFields(obstacle));
+}
+
+/** Returns a command's `tickets` field, or a refusal. If only a ticket's number is given, the event is looked up in the sale. */
+function resolveTickets(
+  { op, sale, tickets }: RequestOf['void' | 'replace'],
+  base: CommandBase,
+  deps: HandlerDeps,
+): TicketsField | Refusal {
+  if (tickets === undefined) return {};
+  const refuse = refusalFactory(op, base.requestId);
+  const items = deps.engine.findSale(sale)?.items ?? [];
+  const resolvedTickets: { event: string; number: number }[] = [];
+  for (const { event, number } of tickets) {
+    const events = event === undefined ? items.filter((item) => item.tickets.includes(number)).map((item) => item.event) : [event];
+    if (events.length === 0) return refuse('unknown_sale', messageFields('not_all_of_sale', sale));
+    if (events.length > 1) return refuse('bad_request', messageFields('which_ticket', number, sale));
+    resolvedTickets.push({ event: events[0]!, number });
+  }
+  return { tickets: resolvedTickets };
+}

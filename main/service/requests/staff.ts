@@ -1,0 +1,43 @@
+/** Clerks and their shifts. */
+
+import { type Refusal, type Response, refusalFactory } from '../../../shared/api/responses';
+import type { CommandBase } from '../../../shared/commands';
+import type { ClerkCommand, ClerkRequest } from '../../../shared/commands/clerk';
+import { DEFAULT_SHIFT_LIMIT, type ShiftsRequest } from '../../../shared/commands/shifts';
+import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
+import { hashPin } from '../signIn/pins';
+import type { Handler, HandlerDeps } from './handler';
+
+/** Adds or changes a clerk. The PIN is hashed first, so that it never enters the log. */
+export async function buildClerk({ action }: ClerkRequest, base: CommandBase): Promise<ClerkCommand> {
+  if (action.kind === 'add') return { op: 'clerk', ...base, action: { ...action, pin: await hashPin(action.pin) } };
+  const { pin, ...rest } = action;
+  const pinField = pin === undefined ? {} : { pin: await hashPin(pin) };
+  return { op: 'clerk', ...base, action: { ...rest, ...pinField } };
+}
+
+/** Opens, closes or updates a shift. If the request names no shift, it applies to this kiosk's open shift. */
+export const shift: Handler<'shift'> = {
+  build({ action }, base, deps) {
+    if (action.kind === 'open') return { op: 'shift', ...base, action };
+    const refuse = refusalFactory('shift', base.requestId);
+    const ownShift = deps.engine.tickets.shifts.findOpen(deps.self.id)?.shift;
+    const shift = action.shift ?? ownShift;
+    if (shift === undefined) return refuse('no_shift', messageFields('no_open_shift'));
+    if (action.kind === 'close' && shift === ownShift && deps.cards.hasOpenSale) return refuse('not_allowed', messageFields('card_open'));
+    return { op: 'shift', ...base, action: { ...action, shift } };
+  },
+  explain: (refusal, { action }) => (action.kind === 'float' || action.kind === 'close' ? explainCorrection(refusal) : refusal),
+};
+
+/** If a shift is closed, the log's message says to open a new one. That does not help with a correction of the old one. */
+export function explainCorrection(refusal: Refusal): Refusal {
+  return refusal.said?.code === 'shift_closed' ? { ...refusal, ...toMessageFields({ ...refusal.said, code: 'shift_final' }) } : refusal;
+}
+
+export async function handleShifts({ shift }: ShiftsRequest, { engine, reports }: HandlerDeps): Promise<Response> {
+  if (shift !== undefined && engine.tickets.shifts.view(shift) === null)
+    return { ok: false, op: 'shifts', reason: 'no_shift', ...messageFields('unknown_shift', shift) };
+  const views = shift === undefined ? reports.shifts(null, DEFAULT_SHIFT_LIMIT) : reports.shifts(shift + 1, 1);
+  return { ok: true, op: 'shifts', shifts: await Promise.all(views.map((view) => reports.shiftReport(view))) };
+}

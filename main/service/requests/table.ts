@@ -1,0 +1,74 @@
+import { respondToHelp } from '../../../shared/api/commandLine';
+import type { Operation } from '../../../shared/api/requests';
+import { hashResetCode } from '../../io/site/backupCode';
+import { getVenueSettings, listGuestLists } from '../status/status';
+import { admit, verify } from './gate/admit';
+import { handleClock } from './gate/doubts';
+import { buildList, previewImport, sendList } from './gate/lists';
+import { copyFields, type Handler } from './handler';
+import { handleBackups, handleCable, handleExit, handleStop } from './kiosks/control';
+import { handleImport } from './kiosks/import';
+import { handleInvite } from './kiosks/invite';
+import { changeMembers } from './kiosks/membership';
+import { handleRecover } from './kiosks/recover';
+import { buildWriteOff, lockOutStolen, sendStolen } from './kiosks/roster';
+import { buildUpdate } from './kiosks/update';
+import { handleAttendance, handleRefunds } from './reads/reports';
+import { handleShow } from './reads/show';
+import { handleStatus, handleTrace } from './reads/status';
+import { buy } from './sales/buy';
+import { buildHold } from './sales/hold';
+import { cancel, payment, print, replace, reprint, voidSale } from './sales/soldTickets';
+import { buildClerk, handleShifts, shift } from './staff';
+
+/** What the kiosk does with each request. A missing one does not compile. */
+export const HANDLERS: { readonly [Op in Operation]: Handler<Op> } = {
+  buy,
+  cancel,
+  void: voidSale,
+  payment,
+  print,
+  confirm: { build: copyFields },
+  reprint,
+  replace,
+  hold: { build: buildHold },
+
+  admit,
+  verify,
+  clock: { answer: handleClock },
+  list: { build: buildList, send: sendList },
+  'list-preview': { answer: previewImport },
+  lists: { answer: ({ op }, deps) => ({ ok: true, op, lists: listGuestLists(deps) }) },
+
+  event: { build: copyFields },
+  package: { build: copyFields },
+  site: { build: copyFields },
+  clerk: { build: buildClerk },
+  'reset-code': { build: ({ op, code }, base) => ({ op, ...base, hash: hashResetCode(code) }) },
+  shift,
+  shifts: { answer: handleShifts },
+
+  show: { answer: handleShow },
+  status: { answer: handleStatus },
+  trace: { answer: ({ after }, deps) => handleTrace(deps, after) },
+  refunds: { answer: (request, { engine }) => handleRefunds(request, engine.tickets) },
+  attendance: {
+    answer: (request, deps) => handleAttendance(request, deps.engine.tickets, deps.reports.attendance, getVenueSettings(deps).timeZone),
+  },
+  help: { answer: ({ command }) => respondToHelp(command) },
+
+  invite: { answer: handleInvite },
+  add_kiosk: changeMembers('add_kiosk'),
+  retire: changeMembers('retire'),
+  change: changeMembers('change'),
+  stolen: { build: lockOutStolen, send: sendStolen },
+  'write-off': { build: buildWriteOff },
+  import: { build: handleImport },
+  recover: { answer: handleRecover },
+  update: { build: buildUpdate },
+  backups: { answer: handleBackups },
+  unplug: { answer: handleCable },
+  plug: { answer: handleCable },
+  stop: { answer: handleStop },
+  exit: { answer: handleExit },
+};

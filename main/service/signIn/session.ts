@@ -1,0 +1,398 @@
+import { setTimeout } from 'node:timers/promises';
+import { activeClerk, hasAccess, hasManagerPermission, MANAGER_PERMISSIONS } from '../../../shared/api/access';
+import { isMutating, type Operation, type Request } from '../../../shared/api/requests';
+import { isFinal, type Refusal, type Response, refusalFactory } from '../../../shared/api/responses';
+import type { KioskService } from '../../../shared/api/service';
+import type { Approval, SessionView, SignInResult } from '../../../shared/api/session';
+import type { KioskId } from '../../../shared/ballot';
+import { type Command, findDefinition } from '../../../shared/commands';
+import type { RequiredPermission } from '../../../shared/commands/definition';
+import { DEMO_CLERK, DEMO_REQUEST_PREFIX, PERMISSIONS, type Permission } from '../../../shared/constants';
+import { type Clerk, type ClerkView, OPERATOR } from '../../../shared/domain/clerks';
+import { type ShiftView, toShiftHeader } from '../../../shared/domain/shifts';
+import { AppError, appError, type MessageFields, messageFields } from '../../../shared/i18n/messages';
+import type { Engine } from '../../core/engine';
+import type { Driver } from '../../io/driver/driver';
+import type { ViewFeed } from '../status/viewFeed';
+import type { PinGuard } from './pinGuard';
+import type { PinReset } from './pinReset';
+
+const DEMO_RETRY_MS = 250;
+/** After this many attempts to pay out more than the drawer holds, further pay-outs in that shift need the `reports` permission. */
+const OVERDRAFT_ATTEMPTS_MAX = 2;
+
+export interface ClerkSessionDeps {
+  readonly kiosk: KioskId;
+  readonly isDemo: boolean;
+  readonly engine: Pick<Engine, 'tickets' | 'findOpenShift'>;
+  readonly driver: Pick<Driver, 'confirm'>;
+  readonly pins: Pick<PinGuard, 'check'>;
+  readonly pinReset: Pick<PinReset, 'findPendingPin'>;
+  readonly feed: Pick<ViewFeed, 'scheduleUrgentUpdate'>;
+  readonly getRequests: () => Pick<KioskService, 'handle'> & {
+    /** Returns this kiosk's pending command with the given request id, or null if there is none. */
+    findPendingCommand(id: string): Command | null;
+  };
+}
+
+/** The operator may do everything. On a new site without clerks, everybody is the operator. */
+const OPERATOR_VIEW: ClerkView = { id: OPERATOR, name: 'Operator', permissions: PERMISSIONS, active: true };
+
+/** A request that has passed authorization, and is executed in the name of the signed-in clerk. */
+interface AuthorizedRequest {
+  readonly request: Request;
+  /** The manager who approved the request by entering their PIN. */
+  readonly approver?: string;
+}
+
+interface SignInState {
+  readonly clerk: string;
+  /** The clerk's PIN hash at sign-in. If the PIN changes, the session ends. */
+  readonly pinHash?: string | undefined;
+  readonly isLocked: boolean;
+}
+
+/**
+ * Tracks who is signed in at this kiosk's window, and decides what that clerk may do. The session is kept in memory only, so it survives
+ * a reload of the page, but not a restart of the kiosk, unless an update hands it over.
+ */
+export class ClerkSession {
+  /** How often somebody has signed in or unlocked the screen since the start. */
+  signInCount = 0;
+  private signInState: SignInState | null = null;
+  private isSigningInDemoClerk = false;
+  /** True once a majority has confirmed that the site has no clerks. It is never reset, because clerks added later show up in the log. */
+  private noClerksConfirmed = false;
+  private isCheckingClerks = false;
+  /** For each shift, how often clerks have tried to pay out more than the drawer holds. */
+  private readonly overdraftAttempts = new Map<number, number>();
+
+  constructor(private readonly deps: ClerkSessionDeps) {}
+
+  view(): SessionView {
+    const { signInState } = this;
+    const clerks = this.clerks.map(toClerkView);
+    const site = {
+      clerks,
+      hasResetCode: this.deps.engine.tickets.resetCodeHash !== null,
+      demo: this.deps.isDemo,
+      ...(this.isSigningInDemoClerk && { isSigningIn: true as const }),
+    };
+    if (clerks.length === 0) return { state: 'set_up', clerk: OPERATOR_VIEW, shift: null, ...site };
+    const clerk =
+      clerks.find(({ id, active }) => active && id === signInState?.clerk && this.getPinHash(id) === signInState.pinHash) ?? null;
+    // End the session if the clerk was deactivated or the PIN was changed, so that reactivating the clerk does not resume it.
+    if (clerk === null) this.signInState = null;
+    if (signInState === null || clerk === null) return { state: 'signed_out', clerk: null, shift: null, ...site };
+    const shift = this.findShift();
+    return { state: signInState.isLocked ? 'locked' : 'signed_in', clerk, shift: shift && toShiftHeader(shift), ...site };
+  }
+
+  /** Signs a clerk in. This also unlocks a locked screen, even if another clerk locked it. */
+  async signIn(id: string, pin: string): Promise<SignInResult> {
+    const result = await this.checkPin(id, pin);
+    if (result.ok) this.startSession(id);
+    return result;
+  }
+
+  /** Returns what `resume` needs to continue this session in the next run. */
+  handOver(): SignInState | null {
+    return this.signInState;
+  }
+
+  /** Continues a session of the previous run, unless somebody has signed in since. */
+  resume(state: SignInState | null): void {
+    if (this.signInCount === 0) this.signInState = state;
+    this.deps.feed.scheduleUrgentUpdate();
+  }
+
+  signOut(): void {
+    this.signInState = null;
+    this.deps.feed.scheduleUrgentUpdate();
+  }
+
+  /** Locks the screen. The cart stays, and nothing works until a PIN is entered. */
+  lock(): void {
+    if (this.signInState === null) return;
+    this.signInState = { ...this.signInState, isLocked: true };
+    this.deps.feed.scheduleUrgentUpdate();
+  }
+
+  /**
+   * Authorizes a request if the clerk has the required permission or a manager has approved it. Otherwise it returns a refusal.
+   * @param isCardAnswer whether the request answers the question of a card sale, which any seller may do
+   */
+  async authorize(request: Request, approval: Approval | null, isCardAnswer = false): Promise<AuthorizedRequest | Refusal> {
+    const { state, clerk } = this.view();
+    const { op } = request;
+    if (state === 'set_up') {
+      if (isCardAnswer || (await this.isAllowedWithoutClerks(request))) return { request: withClerk(request, OPERATOR) };
+      // Either the site has turned out to have clerks, or this kiosk can't tell yet because it is new or has been offline.
+      return refusal(request, 'signed_out', messageFields(this.clerks.length === 0 ? 'clerks_unknown' : 'signed_out'));
+    }
+    // Anybody with the `kiosks` permission can stop the kiosk by entering their PIN, even if the screen is locked or nobody is signed in.
+    if (op === 'stop' && approval !== null) return this.checkApproval(request, 'kiosks', approval);
+    if (clerk === null) return refusal(request, 'signed_out', messageFields('signed_out'));
+    if (state === 'locked') return refusal(request, 'signed_out', messageFields('locked'));
+    const clerkRequest = withClerk(request, clerk.id);
+    if (isCardAnswer && clerk.permissions.includes('sell')) return { request: clerkRequest };
+    const permission = this.isProbingDrawer(request, clerk) ? 'reports' : this.findRequiredPermission(request, clerk.id);
+    if (permission === 'operator')
+      return refusal(request, 'not_allowed', op === 'cancel' ? messageFields('not_open') : messageFields('operator_only'));
+    if (needsFreshPin(request, permission, this.clerks) && !this.deps.isDemo) {
+      // Managers must enter their old PIN to change it. That request needs no specific permission, so the approval is checked against one
+      // of the clerk's manager permissions instead.
+      const needs = permission === 'clerk' ? (MANAGER_PERMISSIONS.find((own) => clerk.permissions.includes(own)) ?? 'kiosks') : permission;
+      if (approval !== null) return this.checkApproval(clerkRequest, needs, approval);
+      return { ...refusal(request, 'not_permitted', messageFields('needs_pin')), needs };
+    }
+    if (permission === 'clerk' || clerk.permissions.includes(permission)) return this.checkDrawer(request) ?? { request: clerkRequest };
+    // Check that a shift is open before asking for a manager's PIN. Check again afterwards, because the shift may have been
+    // closed in the meantime.
+    const earlyRefusal = op === 'void' ? this.checkDrawer(request) : null;
+    if (earlyRefusal !== null) return earlyRefusal;
+    const approvalResult = await this.checkApproval(clerkRequest, permission, approval);
+    return 'ok' in approvalResult ? approvalResult : (this.checkDrawer(request) ?? approvalResult);
+  }
+
+  /**
+   * Checks that `approval` holds the PIN of a clerk with the `kiosks` permission. The check is local if this kiosk knows the site's clerks.
+   * The PIN is waived if the site has no clerks, or if a manager is signed in on a demo site.
+   * @param isRepair if true, the PIN is also waived when this kiosk can't tell whether the site has clerks, for example because it has no
+   * log
+   * @throws AppError if the PIN is missing or wrong, or can't be checked
+   */
+  async requireManager(approval: Approval | null, isRepair = false): Promise<void> {
+    if (this.clerks.length === 0 && (isRepair || (await this.confirmNoClerks()))) return;
+    if (this.areClerksUnknown) throw appError('no_pin_to_check');
+    if (this.deps.isDemo && hasAccess(this.view(), ['kiosks'])) return;
+    if (approval === null) throw appError('needs_pin');
+    const result = await this.checkApproval({ op: 'stop' }, 'kiosks', approval);
+    if ('ok' in result) throw new AppError(result.said!);
+  }
+
+  /**
+   * Reports whether a request may be executed while this kiosk's list of clerks is empty. An empty list does not prove that the site has no
+   * clerks, because this kiosk's log may be behind.
+   */
+  private async isAllowedWithoutClerks(request: Request): Promise<boolean> {
+    const cancelsPending = request.op === 'cancel' && this.deps.getRequests().findPendingCommand(request.target) !== null;
+    if (OPS_ALLOWED_IF_CLERKS_UNKNOWN.has(request.op) || cancelsPending || (await this.confirmNoClerks())) return true;
+    // This can't bypass the PIN of a manager created in the setup assistant, because that manager is in slot 1.
+    return this.hasLog && this.clerks.length === 0 && (SELLING_OPS.has(request.op) || restoresMajority(request));
+  }
+
+  /** False while this kiosk is new or has lost its data. It then can't tell who is at its screen. */
+  get hasLog(): boolean {
+    return this.deps.engine.tickets.applied > 0;
+  }
+
+  /**
+   * Counts the attempts to take out more than the drawer holds, and reports whether they have reached the limit. Each refusal
+   * reveals something about the expected cash, so without a limit a clerk could defeat the blind count by trying ever smaller amounts.
+   */
+  private isProbingDrawer(request: Request, { permissions }: ClerkView): boolean {
+    if (request.op !== 'shift' || permissions.includes('reports')) return false;
+    const { action } = request;
+    if (action.kind !== 'out') return false;
+    const drawer = this.findShift();
+    if (drawer === null || (action.shift ?? drawer.shift) !== drawer.shift) return false;
+    const count = this.overdraftAttempts.get(drawer.shift) ?? 0;
+    if (action.cents > drawer.expected) this.overdraftAttempts.set(drawer.shift, count + 1);
+    return count >= OVERDRAFT_ATTEMPTS_MAX;
+  }
+
+  private findRequiredPermission(request: Request, id: string): RequiredPermission {
+    const { permission } = findDefinition(request.op);
+    if (typeof permission !== 'function') return permission;
+    return permission(request as never, {
+      id,
+      shift: this.findShift(),
+      findPendingCommand: (target) => this.deps.getRequests().findPendingCommand(target),
+    });
+  }
+
+  /** Signs in the first manager of a new site as soon as that clerk is created. */
+  onResponse(response: Response): void {
+    if (this.signInState === null && response.ok && response.op === 'clerk') this.startSession(response.clerk);
+  }
+
+  /** The active clerk, or null if nobody is signed in or the screen is locked. */
+  get clerk(): ClerkView | null {
+    return activeClerk(this.view());
+  }
+
+  /** Called when the window opens. On a demo site it signs in the demo clerk as soon as there is a majority. */
+  open(): void {
+    if (this.deps.isDemo) void this.signInDemoClerk();
+  }
+
+  private async signInDemoClerk(): Promise<void> {
+    this.isSigningInDemoClerk = true;
+    this.deps.feed.scheduleUrgentUpdate();
+    while (!(await this.trySignInDemoClerk())) await setTimeout(DEMO_RETRY_MS);
+    this.isSigningInDemoClerk = false;
+    this.deps.feed.scheduleUrgentUpdate();
+  }
+
+  /**
+   * Creates the demo clerk and opens a shift, unless they already exist, and signs that clerk in. Neither is requested twice, because the
+   * second request would be a refusal in the log.
+   * @returns false if the site is not ready yet, in which case the caller should try again
+   */
+  async trySignInDemoClerk(): Promise<boolean> {
+    const { id, name, pin, float } = DEMO_CLERK;
+    const { engine, driver, getRequests, kiosk } = this.deps;
+    const runAsOperator = (request: Request) => getRequests().handle(request, { kind: 'operator' });
+    // What is missing here may be in the part of the log that this kiosk has not applied yet.
+    if (this.findShift() === null && !(await driver.confirm())) return false;
+    if (engine.tickets.clerks.get(id) === undefined) {
+      // All demo kiosks use the same request id, so the clerk is created only once.
+      const response = await runAsOperator({
+        op: 'clerk',
+        action: { kind: 'add', target: id, name, permissions: [...PERMISSIONS], pin },
+        id: `${DEMO_REQUEST_PREFIX}clerk`,
+      });
+      if (!response.ok) return isFinal(response);
+    }
+    if (this.findShift() === null) {
+      // The id is the same for an attempt that has timed out and its retry, even after a restart.
+      const requestId = `${DEMO_REQUEST_PREFIX}shift-${kiosk}-${engine.tickets.shifts.closedCount}`;
+      const response = await runAsOperator({ op: 'shift', action: { kind: 'open', float }, clerk: id, id: requestId });
+      if (!response.ok) return isFinal(response);
+    }
+    this.signInState ??= { clerk: id, pinHash: this.getPinHash(id), isLocked: false };
+    this.deps.feed.scheduleUrgentUpdate();
+    return true;
+  }
+
+  private get clerks(): readonly Clerk[] {
+    return [...this.deps.engine.tickets.clerks.values()];
+  }
+
+  /** Returns this kiosk's open shift with all its figures, or null. */
+  findShift(): ShiftView | null {
+    return this.deps.engine.findOpenShift();
+  }
+
+  /** Returns a refusal if the request needs a cash drawer and this kiosk has no open shift. */
+  private checkDrawer(request: Request): Refusal | null {
+    if ((request.op !== 'buy' && request.op !== 'void') || this.findShift() !== null) return null;
+    if (request.op === 'buy') return refusal(request, 'no_shift', messageFields('drawer_closed'));
+    const sale = this.deps.engine.tickets.sale(request.sale);
+    const refundsCash = sale !== null && sale.status === 'live' && sale.payment.kind !== 'card' && sale.total > 0;
+    return refundsCash ? refusal(request, 'no_shift', messageFields('cash_back_drawer')) : null;
+  }
+
+  private getPinHash(clerk: string): string | undefined {
+    return this.findClerk(clerk)?.pin.key;
+  }
+
+  /** Returns a clerk with the PIN that is valid at this kiosk. */
+  private findClerk(id: string): Clerk | undefined {
+    const clerk = this.deps.engine.tickets.clerks.get(id);
+    return clerk && { ...clerk, pin: this.deps.pinReset.findPendingPin(id) ?? clerk.pin };
+  }
+
+  private startSession(clerk: string): void {
+    this.signInCount += 1;
+    this.signInState = { clerk, pinHash: this.getPinHash(clerk), isLocked: false };
+    this.deps.feed.scheduleUrgentUpdate();
+  }
+
+  /** True if this kiosk's list of clerks is empty, and no majority has confirmed yet that the site really has none. */
+  get areClerksUnknown(): boolean {
+    return !this.noClerksConfirmed && this.clerks.length === 0;
+  }
+
+  /**
+   * Asks a majority in the background whether the site has clerks, so that the first sale need not wait for the answer. It is called when
+   * this kiosk reaches a leader.
+   */
+  checkForClerks(): void {
+    if (this.isCheckingClerks || !this.areClerksUnknown) return;
+    this.isCheckingClerks = true;
+    setImmediate(() => void this.confirmNoClerks().finally(() => (this.isCheckingClerks = false)));
+  }
+
+  private async confirmNoClerks(): Promise<boolean> {
+    this.noClerksConfirmed ||= (await this.deps.driver.confirm()) && this.clerks.length === 0;
+    return this.noClerksConfirmed && this.clerks.length === 0;
+  }
+
+  /** Every PIN that is entered in the window ends up here: to sign in, unlock, approve a request, or prove again who is at the screen. */
+  private async checkPin(id: string, pin: string): Promise<SignInResult> {
+    const clerk = this.findClerk(id);
+    if (clerk?.active !== true) return { ok: false, reason: 'unknown_clerk', ...messageFields('clerk_gone', id) };
+    const { isRight, waitMs } = await this.deps.pins.check(clerk, pin);
+    // The PIN may have been changed during the check.
+    if (isRight && this.getPinHash(id) === clerk.pin.key) return { ok: true };
+    if (waitMs > 0) return { ok: false, reason: 'wait', ...messageFields('pin_wait', Math.ceil(waitMs / 1_000)), waitMs };
+    return { ok: false, reason: 'wrong_pin', ...messageFields('wrong_pin') };
+  }
+
+  private async checkApproval(request: Request, permission: Permission, approval: Approval | null): Promise<AuthorizedRequest | Refusal> {
+    if (approval === null) {
+      const isComp = request.op === 'buy' && request.guest !== undefined;
+      const message = isComp ? messageFields('comp_needs_manager') : messageFields('not_permitted', permission);
+      return { ...refusal(request, 'not_permitted', message), needs: permission };
+    }
+    const result = await this.checkPin(approval.clerk, approval.pin);
+    if (!result.ok) return refusal(request, 'wrong_pin', result);
+    if (this.deps.engine.tickets.clerks.get(approval.clerk)?.permissions.includes(permission) !== true)
+      return refusal(request, 'not_permitted', messageFields('may_not_allow', approval.clerk));
+    return { request, approver: approval.clerk };
+  }
+}
+
+/** The operations that are allowed even before this kiosk knows whether the site has clerks. */
+const OPS_ALLOWED_IF_CLERKS_UNKNOWN: ReadonlySet<Operation> = new Set(['show', 'status', 'trace', 'help', 'verify', 'stop', 'exit']);
+/** A kiosk whose log has no clerks keeps selling while it is offline, although the site may have got some meanwhile. */
+const SELLING_OPS: ReadonlySet<Operation> = new Set(['buy', 'print', 'confirm']);
+const OPS_WITHOUT_FRESH_PIN: ReadonlySet<Operation> = new Set(['show', 'status', 'trace', 'cancel', 'stop', 'exit']);
+
+/** Reports whether a request is meant to restore a majority. Such a request can't wait for a majority to confirm that there are no clerks. */
+function restoresMajority(request: Request): boolean {
+  return request.op === 'recover' || (request.op === 'change' && request.change === 'address');
+}
+
+/**
+ * Reports whether a request needs a PIN even from a manager who is signed in. A passer-by at an unlocked screen must not be able to add or
+ * remove a kiosk, redirect the backups, cause tickets to be sold twice, or give themselves manager access.
+ *
+ * Every request that needs the `kiosks` permission is covered unless it is exempted here, so new commands are protected by default.
+ */
+function needsFreshPin(request: Request, permission: RequiredPermission, clerks: readonly Clerk[]): boolean {
+  switch (request.op) {
+    case 'clerk': {
+      const { action } = request;
+      const grantsAccess = action.pin !== undefined || (action.kind === 'change' && action.active === true);
+      return (
+        hasManagerPermission(action) || (grantsAccess && clerks.some((clerk) => clerk.id === action.target && hasManagerPermission(clerk)))
+      );
+    }
+    case 'reset-code':
+      return true;
+    case 'backups':
+      return request.target !== undefined;
+    case 'invite':
+      return request.cancel !== true;
+    case 'change':
+      return request.change !== 'leader';
+    default:
+      return permission === 'kiosks' && !OPS_WITHOUT_FRESH_PIN.has(request.op);
+  }
+}
+
+/** Overwrites the clerk of a request, so that the page can't act in another clerk's name. */
+function withClerk(request: Request, clerk: string): Request {
+  return isMutating(request) || request.op === 'invite' ? { ...request, clerk } : request;
+}
+
+function toClerkView({ id, name, permissions, active }: Clerk): ClerkView {
+  return { id, name, permissions, active };
+}
+
+function refusal(request: Request, reason: Refusal['reason'], { message, said }: MessageFields): Refusal {
+  return refusalFactory(request.op, 'id' in request ? request.id : undefined)(reason, { message, said });
+}

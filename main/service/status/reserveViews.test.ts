@@ -1,0 +1,128 @@
+import { expect, it } from 'vitest';
+import { Tickets } from '../../core/tickets';
+import { applyOne, bootstrapSite, buy, event, fakeEnrolment, offlineSale, recovery, setTime } from '../../core/tickets/fixtures';
+import { TestBoxOffice } from '../../core/tickets/testing/office';
+import { member } from '../../paxos/fixtures';
+import { formatSuccessionId, listHeldBack, listMissingReserveWarnings, listReserveAlarms } from './reserveViews';
+
+const alarmCodes = ({ tickets }: TestBoxOffice) => listReserveAlarms(tickets, []).map(({ code }) => code);
+
+it('ends the alarm of a number that was sold twice when one ticket is refunded, even a used one', () => {
+  const office = new TestBoxOffice();
+  office.sellOffline('a', '2 match');
+  office.writeOff(0);
+  office.execute(buy('b', '1 match'));
+  office.settle();
+  office.admit('3.1001', 1);
+  expect(alarmCodes(office)).toEqual(['note_sold_twice']);
+  office.execute({ op: 'void', sale: '3.1001', tickets: [{ event: 'match', number: 1 }], manager: true });
+  expect(alarmCodes(office)).toEqual([]);
+});
+
+it('has an alarm about a number for as long as two of its tickets are valid, and names only those', () => {
+  const sales = ['9.1001', '9.1002', '9.1003', '9.1004'];
+  for (let refunds = 0; refunds < 2 ** sales.length; refunds += 1) {
+    const tickets = bootstrapSite(event('match', 100));
+    for (const sale of sales) applyOne(tickets, { op: 'import', sale: offlineSale(sale, [7]) });
+    const valid = sales.filter((_, index) => (refunds & (1 << index)) === 0);
+    for (const sale of sales) if (!valid.includes(sale)) applyOne(tickets, { op: 'void', sale, manager: true });
+    const pairs = listReserveAlarms(tickets, []).map(({ values }) => values.slice(2));
+    expect(pairs, String(valid)).toHaveLength(Math.max(0, valid.length - 1));
+    expect(new Set(pairs.flat()), String(valid)).toEqual(new Set(valid.length > 1 ? valid : []));
+  }
+});
+
+it('takes held-back tickets for unsold only once every voter that was left behind has handed in', () => {
+  const office = new TestBoxOffice();
+  office.setMembers(1, 2, 3);
+  office.apply({ ...recovery([{ event: 'match', n: 5 }]), members: [member(2)] });
+  const handIn = (old: number, kiosk: number) => {
+    const enrol = { op: 'enrol', kiosk: 2, requestId: formatSuccessionId(old), ...fakeEnrolment(kiosk, `machine${kiosk}`, 2) };
+    expect(office.execute(enrol)).toMatchObject({ ok: true });
+    return listHeldBack(new Tickets(office.tickets.snapshot()))[0]!.isHandedIn;
+  };
+  expect([handIn(1, 8), handIn(3, 9)]).toEqual([undefined, true]);
+});
+
+it('says what has become of the holder of a lost reserve', () => {
+  const office = new TestBoxOffice();
+  const lost = { id: '3.1', kiosk: 1, since: 0, state: 'lost', items: [] } as const;
+  const findCode = (fields = {}) => listReserveAlarms(office.tickets, [{ ...lost, ...fields }])[0]!.code;
+  office.setMembers(1, 2);
+  expect(findCode()).toBe('reserve_lost');
+  office.setMembers(2);
+  expect(findCode()).toBe('reserve_without_vote');
+  office.apply({ ...recovery(), members: [member(2)] });
+  expect([findCode(), findCode({ isHandedIn: true })]).toEqual(['reserve_left', 'reserve_handed_in']);
+});
+
+it('has one alarm for a sale of a lost event, until it is entered', () => {
+  const office = new TestBoxOffice();
+  const sale = {
+    ...office.sellOffline('a', '1 match'),
+    items: [{ event: 'cup', category: 'gone', categoryName: 'Gone', price: 1_200, tickets: [4] }],
+  };
+  office.settle([sale, sale]);
+  expect(alarmCodes(office)).toEqual(['note_event_lost']);
+  office.execute({ op: 'event', action: { kind: 'create', event: event('cup', 2) } });
+  office.execute({ op: 'import', sale });
+  expect(alarmCodes(office)).toEqual(['note_capacity_raised']);
+  expect(office.tickets.events()[1]).toMatchObject({ capacity: 4, sold: 1, remaining: 2 });
+  const change = (id: string, fields: object) => office.execute({ op: 'event', action: { kind: 'change', event: id, ...fields } });
+  // Another event, another field and a refused capacity don't end the alarm.
+  const results = [change('match', { capacity: 90 }), change('cup', { name: 'Cup', capacity: 4 }), change('cup', { capacity: 1 })];
+  expect([results.map((result) => result?.ok), alarmCodes(office)]).toEqual([[true, true, false], ['note_capacity_raised']]);
+  change('cup', { capacity: 2 });
+  expect(alarmCodes(office)).toEqual([]);
+});
+
+it('lists conflicts at the gates in the order in which they happened, not in the order of their reports', () => {
+  const { tickets } = new TestBoxOffice();
+  const scan = (at: number) => ({ kiosk: 1, at: tickets.now + at });
+  const ticket = { event: 'match', sale: '4.1' };
+  tickets.reserves.alarms.push(
+    { at: tickets.now, note: { kind: 'admitted_twice', ...ticket, number: 3, scan: scan(-9), otherScan: scan(-1) } },
+    { at: tickets.now, note: { kind: 'admitted_invalid', ...ticket, number: 2, scan: scan(-2) } },
+    { at: tickets.now, note: { kind: 'admitted_twice', ...ticket, number: 1, scan: scan(-3), otherScan: scan(-4) } },
+  );
+  expect(listReserveAlarms(tickets, []).map(({ values }) => values[0])).toEqual([1, 2, 3]);
+});
+
+it('warns of events that get no reserve: those with quotas only, and the last ones if there is no room', () => {
+  const office = new TestBoxOffice();
+  expect(listMissingReserveWarnings(office.tickets)).toEqual([]);
+  office.changeEvent({ quotas: ['adult', 'child'].map((category) => ({ category, quota: 50 })) });
+  for (const day of [9, 1, 2, 3, 4, 5, 6, 7, 8]) {
+    const newEvent = { ...event(`day${day}`, 5_000), name: `Day ${day}`, keep: 150, starts: `2030-01-0${day}T18:00:00Z` };
+    office.execute({ op: 'event', action: { kind: 'create', event: newEvent } });
+  }
+  expect(listMissingReserveWarnings(office.tickets)).toMatchObject([{ code: 'reserve_quotas' }, { values: [999, 'Day 9, Day 7, Day 8'] }]);
+});
+
+it('shows an alarm for a day of true time, whether it was raised before a clock was wrong or meanwhile', () => {
+  const DAY_MS = 86_400_000;
+  const { tickets } = new TestBoxOffice();
+  const start = tickets.now;
+  const raise = (number: number) =>
+    tickets.reserves.alarms.push({
+      at: tickets.now,
+      note: { kind: 'admitted_invalid', event: 'match', sale: '4.1', number, scan: { kiosk: 1, at: 0 } },
+    });
+  raise(1);
+  setTime(tickets, start + 365 * DAY_MS);
+  raise(2);
+  const counts = [0, DAY_MS - 1, DAY_MS].map((ms) => {
+    setTime(tickets, start + ms);
+    return listReserveAlarms(tickets, []).length;
+  });
+  expect(counts).toEqual([2, 2, 0]);
+});
+
+it('only the newest thousand alarms are listed', () => {
+  const tickets = bootstrapSite(event('match', 100));
+  const numbers = Array.from({ length: 100 }, (_, index) => index + 1);
+  for (let sale = 1_001; sale <= 1_012; sale += 1) applyOne(tickets, { op: 'import', sale: offlineSale(`9.${sale}`, numbers) });
+  const alarms = listReserveAlarms(tickets, []);
+  expect([tickets.reserves.alarms.length, alarms.length]).toEqual([1_100, 1_000]);
+  expect(alarms.at(-1)?.values).toContain('9.1012');
+});
