@@ -1,4 +1,4 @@
-/** What may import what. The order of the folders of main/ is that of their table in main/README.md. */
+/** What may import what. The order of the wings and folders of main/ is that of their table in main/README.md. */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -8,13 +8,18 @@ import { ROOT } from './setup/paths.mjs';
 
 const read = (file: string) => readFileSync(path.join(ROOT, file), 'utf8');
 
-/** The folders of each part, lowest first. */
-const MAIN = [...read('main/README.md').matchAll(/^\| `main\/([\w/]+)\/` \|/gm)].map(([, folder]) => folder!);
+/** The rows of the table, lowest first: wings such as `core`, each followed by its folders, such as `core/engine`. */
+const ROWS = [...read('main/README.md').matchAll(/^\| (?:\*\*|\| )`([\w/]+)\/`/gm)].map(([, name]) => name!);
+const WINGS = ROWS.filter((name) => !name.includes('/'));
+const listFoldersOf = (wing: string) => ROWS.filter((name) => name.startsWith(`${wing}/`));
+
+/** The folders of each part, lowest first. A wing that lists no folders counts as one. */
+const MAIN = ROWS.filter((name) => listFoldersOf(name).length === 0);
 const SHARED = ['domain', 'commands', 'api'];
 const RENDERER = ['ui', 'api', 'input', 'features'];
 
-/** The engine and the folders below it. `biome.json` also denies them the globals for clocks, timers and the process. */
-const PURE = MAIN.slice(MAIN.indexOf('paxos'), MAIN.indexOf('core/engine') + 1);
+/** `biome.json` also denies these wings the globals for clocks, timers and the process. */
+const PURE = ['paxos', 'core'];
 
 const TEST_CODE = /\.test\.tsx?$|\/testing\/|[/.]fixtures\.ts$/;
 
@@ -58,8 +63,11 @@ const RULES: readonly Rule[] = [
     files: '(main|shared|renderer|preload)(?!/simulator)',
     never: '.*/(testing|([^/]*\\.)?fixtures)',
   },
-  ...keepOrder('main', MAIN),
-  { why: 'the helpers are below all other folders', files: 'main/lib', never: anyOf('main', MAIN.slice(1)) },
+  ...keepOrder('main', WINGS),
+  ...WINGS.flatMap((wing) => keepOrder('main', listFoldersOf(wing))),
+  { why: 'the office also works where no kiosk is running', files: 'main/office', never: 'main/io/driver' },
+  { why: 'a hand-in is read from files alone', files: 'main/office/handIn', never: 'main/io/(client|mesh|history)' },
+  { why: 'the simulator runs on plain Node', files: 'main/simulator', never: 'main/app/window' },
   { why: 'main knows nothing of the page or the tools', files: 'main', never: 'renderer|preload|e2e|scripts' },
   { why: 'only main/app/window uses Electron: the same kiosk runs headless', files: 'main/(?!app/window/).*', never: 'electron' },
   { why: 'use runCommand, which has a time limit', files: 'main/(?!lib/childProcess\\.ts).*', never: '(node:)?child_process' },
@@ -127,8 +135,8 @@ function findViolations(file: string, source: string): string[] {
   );
 }
 
-it('every folder of main has one place in the order', () => {
-  const folders = FILES.filter((file) => /^main\/.+\//.test(file)).map(
+it('every file of main is in a folder that has one place in the order', () => {
+  const folders = FILES.filter((file) => file.startsWith('main/')).map(
     (file) => MAIN.find((folder) => file.startsWith(`main/${folder}/`)) ?? file,
   );
   expect([...new Set(folders)].sort()).toEqual(MAIN.toSorted());
@@ -187,6 +195,9 @@ it.each([
   ['main/core/tickets/commands/a.ts', '../../../paxos'],
   ['main/io/storage/a.ts', '../../core/engine'],
   ['main/office/operator/a.ts', '../../io/storage/archive'],
+  ['main/office/pairing/a.ts', '../../io/driver/links'],
+  ['main/office/handIn/a.ts', '../../io/mesh/mesh'],
+  ['main/simulator/a.ts', '../app/window/pages'],
   ['shared/a.ts', 'node:fs'],
   ['shared/domain/a.ts', '../commands'],
   ['shared/commands/a.ts', '../calendar/read'],
