@@ -120,15 +120,13 @@ export function listStateNotices(
   return notices;
 }
 
-/** Where a message goes on from what has happened to its consequence, its cause or its remedy, in any language. */
-const END_OF_SUBJECT = /[;:] |, (?:so|because|daher|darum|weil|denn) /;
-
 /** Makes a message's first clause the title. A reader who is no manager is also told to fetch one. */
 function splitMessage(message: LocalizedMessage, isManager: boolean): Pick<Notice, 'title' | 'text'> {
   const text = capitalize(messages.formatMessage(message));
   // A name such as "Cup: final" must not end the title.
   const values = message.values.map((value) => (typeof value === 'string' ? value.replaceAll(' ', '_') : value));
-  const end = END_OF_SUBJECT.exec(messages.formatMessage({ ...message, values }))?.index ?? text.length;
+  const endOfClause = new RegExp(messages.state.endOfClause);
+  const end = endOfClause.exec(messages.formatMessage({ ...message, values }))?.index ?? text.length;
   return { title: text.slice(0, end), text: `${text.slice(end)}.${isManager ? '' : ` ${messages.state.tellManager}`}` };
 }
 

@@ -102,6 +102,7 @@ export const state: Catalogue['state'] = {
   removed: 'Dieser Kiosk wurde vom Standort entfernt',
   stolen: 'Dieser Kiosk ist als gestohlen gesperrt',
   dataLost: 'Dieser Kiosk hat seine Daten verloren',
+  endOfClause: '[;:] |, (daher|darum|weil|denn) ',
   tellManager: 'Bitte die Schichtleitung informieren.',
   lastKnown: (seconds) => `Die angezeigten Daten sind ${formatAge(seconds)} alt und nicht bestätigt.`,
   noScreens: 'Sie haben noch keine Berechtigungen. Bitte die Leitung fragen.',

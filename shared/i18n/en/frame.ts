@@ -101,6 +101,8 @@ export const state = {
   removed: 'This kiosk was removed from the site',
   stolen: 'This kiosk is locked out as stolen',
   dataLost: 'This kiosk lost its data',
+  /** A regular expression for where a warning goes on to its consequence, cause or remedy. What comes before is its title. */
+  endOfClause: '[;:] |, (so|because) ',
   tellManager: 'Tell a manager.',
   lastKnown: (seconds: number) => `The data on this screen is ${formatAge(seconds)} old and not confirmed.`,
   noScreens: 'You have no permissions yet. Ask a manager.',
