@@ -5,14 +5,14 @@ import { PNG } from 'pngjs';
 
 type Palette = number[][];
 /** The part of gifenc that is used here. The package has no types. */
-const { GIFEncoder, quantize, applyPalette } = createRequire(import.meta.url)('gifenc') as {
+const { GIFEncoder, quantize, nearestColorIndex } = createRequire(import.meta.url)('gifenc') as {
   GIFEncoder(): {
     writeFrame(pixels: Uint8Array, width: number, height: number, options: object): void;
     finish(): void;
     bytes(): Uint8Array;
   };
   quantize(rgba: Uint8Array, colourCount: number): Palette;
-  applyPalette(rgba: Uint8Array, palette: Palette): Uint8Array;
+  nearestColorIndex(palette: Palette, rgb: number[]): number;
 };
 
 /** The palette index of a pixel that is the same as in the previous frame. */
@@ -49,10 +49,14 @@ export class Animation {
     for (const { seconds, ...frame } of this.frames)
       frames.push({ image: PNG.sync.read(Buffer.from(await page.evaluate(drawDesktop, frame), 'base64')), seconds });
     const palette = quantize(new Uint8Array(Buffer.concat(frames.map(({ image }) => image.data))), UNCHANGED);
+    // gifenc's own mapping rounds each colour, and would give a white card the grey of its buttons.
+    const indexes = new Map<number, number>();
+    const findIndex = (rgb: number) =>
+      indexes.get(rgb) ?? indexes.set(rgb, nearestColorIndex(palette, [rgb >> 16, (rgb >> 8) & 255, rgb & 255])).get(rgb)!;
     const gif = GIFEncoder();
     let previous: Uint8Array | undefined;
     for (const { image, seconds } of frames) {
-      const pixels = applyPalette(new Uint8Array(image.data), palette);
+      const pixels = Uint8Array.from({ length: image.width * image.height }, (_, pixel) => findIndex(image.data.readUIntBE(4 * pixel, 3)));
       const changes = pixels.map((colour, index) => (colour === previous?.[index] ? UNCHANGED : colour));
       // Disposal method 1 leaves a frame in place under the next one.
       const options = { palette, delay: seconds * 1_000, transparent: true, transparentIndex: UNCHANGED, dispose: 1 };
