@@ -49,32 +49,35 @@ export function useForm<Op extends string, Mistake, Entries extends object>(prop
   return { ...action, dialog: check.dialog || action.dialog, mistake, clearErrors, disabled, submit, submitWith: check.submit, onClose };
 }
 
-interface FormDialogProps extends Pick<ComponentProps<typeof DialogActions>, 'close' | 'confirm' | 'danger' | 'children'> {
-  /** From `useForm`, unless the form calls a route. */
-  readonly form: { submit(): void; onClose(): void; disabled: boolean; error: DisplayError | Error | null; dialog?: ReactNode };
+interface FormDialogProps extends Pick<ComponentProps<typeof DialogActions>, 'close' | 'focusClose' | 'confirm' | 'danger' | 'children'> {
+  /** From `useForm`, if the form sends one request and then closes. */
+  readonly form: { submit(): void; onClose(): void; disabled: boolean; error?: DisplayError | Error | null; dialog?: ReactNode };
   readonly title: string;
   readonly className?: string;
   readonly formClassName?: string;
+  readonly hasEntries?: boolean;
   readonly onlineOnly?: boolean;
   /** Shown above the fields. */
   readonly intro?: ReactNode;
   /** Makes an error scroll with the fields. By default, it stays above the buttons. */
   readonly errorInForm?: boolean;
+  readonly aboveButtons?: ReactNode;
   readonly betweenButtons?: ReactNode;
 }
 
 /** The dialog of a form. Its children are the fields. */
-export function FormDialog({ form, title, className = '', formClassName = '', ...props }: FormDialogProps) {
-  const { onlineOnly, intro, errorInForm, betweenButtons, children, ...buttons } = props;
+export function FormDialog({ form, title, className = '', formClassName = '', hasEntries = false, ...props }: FormDialogProps) {
+  const { onlineOnly, intro, errorInForm, aboveButtons, betweenButtons, children, ...buttons } = props;
   const Frame = onlineOnly ? OnlineDialog : Dialog;
   return (
-    <Frame title={title} className={className} onClose={form.onClose}>
+    <Frame title={title} className={className} hasEntries={hasEntries} onClose={form.onClose}>
       {intro}
       <DialogForm className={formClassName} onSubmit={form.submit}>
         {children}
-        {errorInForm && <ErrorLine error={form.error} />}
+        {errorInForm && <ErrorLine error={form.error ?? null} />}
       </DialogForm>
-      {!errorInForm && <ErrorLine error={form.error} />}
+      {!errorInForm && <ErrorLine error={form.error ?? null} />}
+      {aboveButtons}
       <DialogActions confirm={messages.common.save} disabled={form.disabled} {...buttons}>
         {betweenButtons}
       </DialogActions>

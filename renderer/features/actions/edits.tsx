@@ -1,7 +1,7 @@
 // The rule for every form that changes what is saved: a field that was not edited follows the saved value (`useEdits`), and an edit
 // overwrites a colleague's change only after that was shown (`useOverwriteCheck`).
 
-import { useState } from 'react';
+import { useReducer, useState } from 'react';
 import { messages } from '../../messages';
 import { Dialog, DialogActions } from '../../ui/Dialog';
 import { ScrollRegion } from '../../ui/layout';
@@ -16,6 +16,11 @@ export function useEdits<Form extends object>(saved: Form) {
     setEdits((old) => ({ ...old, ...changed }));
   };
   return { entries, saved, edits, edit };
+}
+
+/** Returns entries that follow nothing that is saved, and a function that changes some of them. */
+export function useEntries<Form extends object>(getFirst: () => Form) {
+  return useReducer((entries: Form, patch: Partial<Form>) => ({ ...entries, ...patch }), undefined, getFirst);
 }
 
 type Shown = string | boolean | undefined | readonly string[];

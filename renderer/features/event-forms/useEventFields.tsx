@@ -5,7 +5,7 @@ import { messages } from '../../messages';
 import { TextField } from '../../ui/fields';
 import { formatNumber } from '../../ui/format';
 
-interface EventField {
+export interface EventField {
   readonly event: string;
   readonly label: string;
   /** Without it, the input starts empty. */

@@ -15,9 +15,9 @@ export function AddressFlow({ kiosk }: { kiosk: KioskSummary }) {
   const [isSent, setIsSent] = useState(false);
   const [isInvalid, setIsInvalid] = useState(false);
   const save = async () => {
-    const fields = parseAddress(kiosk.id, address.trim());
-    if (fields === null) return setIsInvalid(true);
-    const response = await action.run({ op: 'change', change: 'address', ...fields }, approval);
+    const request = toAddressRequest(kiosk.id, address);
+    if (request === null) return setIsInvalid(true);
+    const response = await action.run(request, approval);
     if (response !== null && (response.ok || response.reason === 'no_majority')) setIsSent(true);
   };
   const saved = kiosk.loggedAddress ?? kiosk.address;
@@ -30,30 +30,28 @@ export function AddressFlow({ kiosk }: { kiosk: KioskSummary }) {
       </FlowDialog>
     );
   return (
-    <>
-      <FlowDialog action={{ label: messages.common.save, run, disabled: action.busy }} error={action.error}>
-        <p>{texts.text(kiosk.id)}</p>
-        <TextField
-          label={texts.field}
-          spellCheck={false}
-          inputMode="decimal"
-          placeholder={saved}
-          value={address}
-          error={isInvalid ? texts.invalid : null}
-          onValue={(value) => {
-            setAddress(value);
-            setIsInvalid(false);
-          }}
-        />
-      </FlowDialog>
-      {overwrite.dialog}
-    </>
+    <FlowDialog action={{ label: messages.common.save, run, disabled: action.busy }} error={action.error} dialog={overwrite.dialog}>
+      <p>{texts.text(kiosk.id)}</p>
+      <TextField
+        label={texts.field}
+        spellCheck={false}
+        inputMode="decimal"
+        placeholder={saved}
+        value={address}
+        error={isInvalid ? texts.invalid : null}
+        onValue={(value) => {
+          setAddress(value);
+          setIsInvalid(false);
+        }}
+      />
+    </FlowDialog>
   );
 }
 
-function parseAddress(kiosk: number, address: string) {
+/** Returns null unless `address` is host:port. */
+export function toAddressRequest(kiosk: number, address: string) {
   try {
-    return parseKioskAndAddress('change address', [String(kiosk), address]);
+    return { op: 'change', change: 'address', ...parseKioskAndAddress('change address', [String(kiosk), address.trim()]) } as const;
   } catch {
     return null;
   }

@@ -46,26 +46,31 @@ interface FlowDialogProps {
   /** If true, the closing button gets the focus. See `DialogActions`. */
   readonly focusClose?: boolean;
   readonly error?: DisplayError | Error | null;
+  /** Lies on top of the step, such as *Checking*. */
+  readonly dialog?: ReactNode;
   readonly children?: ReactNode;
 }
 
 /** Shows one step of a guided flow as a dialog. */
-export function FlowDialog({ action = null, isDone = false, focusClose = false, error = null, children }: FlowDialogProps) {
+export function FlowDialog({ action = null, isDone = false, focusClose = false, error = null, dialog, children }: FlowDialogProps) {
   const { title, onFlowChange, action: request } = useFlow();
   const { close, cancel } = messages.common;
   // The React key remounts the dialog for each step, so that `useTouchInput` ignores the second tap of a double tap.
   return (
-    <Dialog key={action?.label} title={title} className="flow" onClose={() => onFlowChange(null)}>
-      <DialogForm onSubmit={() => !action?.disabled && action?.run()}>{children}</DialogForm>
-      <ErrorLine error={error} />
-      <DialogActions
-        close={isDone || request.busy ? close : cancel}
-        focusClose={focusClose}
-        confirm={action?.label}
-        danger={action?.danger ?? false}
-        disabled={action?.disabled ?? false}
-      />
-    </Dialog>
+    <>
+      <Dialog key={action?.label} title={title} className="flow" onClose={() => onFlowChange(null)}>
+        <DialogForm onSubmit={() => !action?.disabled && action?.run()}>{children}</DialogForm>
+        <ErrorLine error={error} />
+        <DialogActions
+          close={isDone || request.busy ? close : cancel}
+          focusClose={focusClose}
+          confirm={action?.label}
+          danger={action?.danger ?? false}
+          disabled={action?.disabled ?? false}
+        />
+      </Dialog>
+      {dialog}
+    </>
   );
 }
 

@@ -1,6 +1,7 @@
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { RecoverRequest } from '../../../shared/commands/recover';
+import type { KioskView } from '../../../shared/api/service';
+import type { RecoverRequest, Unseen } from '../../../shared/commands/recover';
 import { countUnsold } from '../../../shared/domain/holds';
 import { isMember, isOnline } from '../../../shared/readiness/members';
 import { send } from '../../api/call';
@@ -11,6 +12,14 @@ import { Checkbox } from '../../ui/fields';
 import { BlockedStep, FlowDialog, Success, useCheckedKiosks, useFlow, Warning } from './FlowDialog';
 import { describeKiosk, findKioskWithLongerLog } from './flow';
 
+function toRecoverForm({ events }: KioskView) {
+  return events.filter((event) => countUnsold(event) > 0).map((event) => toUnseenField(event, countUnsold(event)));
+}
+
+function toRecoverRequest({ site }: KioskView, unseen: Unseen): RecoverRequest {
+  return { op: 'recover', site: site.id, unseen };
+}
+
 /**
  * Recovers a site that has lost its majority, with this kiosk as the only member. A manager must first confirm that the missing kiosks are
  * off, and say how many tickets of each event may have been sold unseen.
@@ -20,9 +29,7 @@ export function RecoverFlow() {
   const texts = messages.flows.recover;
   const [checkedIds, checkbox] = useCheckedKiosks();
   const [hasContinued, setHasContinued] = useState(false);
-  const { fields, numbers } = useEventFields(
-    view.events.filter((event) => countUnsold(event) > 0).map((event) => toUnseenField(event, countUnsold(event))),
-  );
+  const { fields, numbers } = useEventFields(toRecoverForm(view));
   const { mutate, data: response, isPending } = useMutation({ mutationFn: (request: RecoverRequest) => send(request, approval) });
   if (response?.ok) return <NextSteps />;
 
@@ -46,7 +53,7 @@ export function RecoverFlow() {
       </FlowDialog>
     );
 
-  const run = () => mutate({ op: 'recover', site: view.site.id, unseen: numbers! });
+  const run = () => mutate(toRecoverRequest(view, numbers!));
   return (
     <FlowDialog
       action={{ label: texts.confirm, run, disabled: numbers === null || isPending, danger: true }}

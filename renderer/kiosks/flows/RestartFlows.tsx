@@ -1,5 +1,6 @@
 // The guided flows for starting over and restoring. Both apply to this machine, and end with a restart.
 
+import type { ReactNode } from 'react';
 import { useCall, useRoute } from '../../api/queries';
 import { messages, useLanguage } from '../../messages';
 import { capitalize } from '../../ui/format';
@@ -11,19 +12,14 @@ import { isMajorityDependentOn } from './flow';
  * This kiosk can't know which site is kept, so it only warns about its own majority. The kiosk that gives the code refuses if need be.
  */
 export function StartOverFlow() {
-  const { view, approval = null } = useFlow();
+  const { view } = useFlow();
   const texts = messages.flows.startOver;
-  const language = useLanguage();
-  const isInstalled = useRoute('machine').data?.isInstalled;
-  const { mutate, isPending, isSuccess, error } = useCall('startOver');
-  if (isPending || isSuccess) return <RestartingDialog />;
-  if (isInstalled === false) return <BlockedStep reason={texts.notInstalled} />;
   // The message also says when not to start over, as after a theft.
   const cause = view.remedy === 'start_over' ? view.notSellingCause : null;
   const rumour = view.warnings.find(({ code }) => code === 'strangers_sell');
   const stopsSales = view.remedy !== 'start_over' && isMajorityDependentOn(view, [view.kiosk.id]);
   return (
-    <FlowDialog action={{ label: texts.confirm, run: () => mutate({ approval, language }), danger: true }} error={error}>
+    <StopStep notInstalled={texts.notInstalled}>
       {cause !== null && <Warning text={`${capitalize(messages.notSelling(cause, view.kiosk.id))}.`} />}
       {rumour && <Warning text={`${capitalize(messages.formatMessage(rumour))}.`} />}
       <ol className="flow-list">
@@ -33,35 +29,40 @@ export function StartOverFlow() {
       </ol>
       <p className="quiet">{texts.restore}</p>
       {stopsSales && <Warning text={view.memberCount === 1 ? texts.onlyKiosk : texts.majorityAtRisk} />}
-    </FlowDialog>
+    </StopStep>
   );
 }
 
 /** Leads to the same screen as `StartOverFlow`, which also offers *Restore*. */
 export function RestoreFlow() {
-  const { approval = null } = useFlow();
   const texts = messages.flows.restore;
-  const language = useLanguage();
-  const isInstalled = useRoute('machine').data?.isInstalled;
-  const { mutate, isPending, isSuccess, error } = useCall('startOver');
-  if (isPending || isSuccess) return <RestartingDialog />;
-  if (isInstalled === false) return <BlockedStep reason={texts.notInstalled} />;
-  const label = messages.flows.startOver.confirm;
   return (
-    <FlowDialog action={{ label, run: () => mutate({ approval, language }), danger: true }} error={error}>
+    <StopStep notInstalled={texts.notInstalled}>
       <ol className="flow-list">
         <li>{texts.stop}</li>
         <li>{texts.choose}</li>
       </ol>
       <Warning text={texts.isFinal} />
-    </FlowDialog>
+    </StopStep>
   );
 }
 
-function RestartingDialog() {
+/** Asks whether to stop the kiosk. If it is not installed, it only shows the text `notInstalled`. */
+function StopStep({ notInstalled, children }: { notInstalled: string; children: ReactNode }) {
+  const { approval = null } = useFlow();
+  const language = useLanguage();
+  const isInstalled = useRoute('machine').data?.isInstalled;
+  const { mutate, isPending, isSuccess, error } = useCall('startOver');
+  if (isPending || isSuccess)
+    return (
+      <FlowDialog isDone>
+        <p role="status">{messages.flows.restarting}</p>
+      </FlowDialog>
+    );
+  if (isInstalled === false) return <BlockedStep reason={notInstalled} />;
   return (
-    <FlowDialog isDone>
-      <p role="status">{messages.flows.restarting}</p>
+    <FlowDialog action={{ label: messages.flows.startOver.confirm, run: () => mutate({ approval, language }), danger: true }} error={error}>
+      {children}
     </FlowDialog>
   );
 }

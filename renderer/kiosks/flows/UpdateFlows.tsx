@@ -40,15 +40,12 @@ export function FinishUpdateFlow() {
   const kiosksOff = listKiosksOff(view);
   const run = () => void action.run({ op: 'update', action: { kind: 'finish' } }, approval);
   return (
-    <>
-      <FlowDialog action={{ label: texts.confirm, run, disabled: action.busy }} error={action.error}>
-        <p>{texts.text(view.appVersion)}</p>
-        <Warning text={texts.noWayBack} />
-        {kiosksOff.length > 0 && <p>{texts.kiosksOff(kiosksOff.join(', '))}</p>}
-        {action.busy && view.backup.isRunning && <p role="status">{texts.backingUp}</p>}
-        <MajorityWarning />
-      </FlowDialog>
-      {action.dialog}
-    </>
+    <FlowDialog action={{ label: texts.confirm, run, disabled: action.busy }} error={action.error} dialog={action.dialog}>
+      <p>{texts.text(view.appVersion)}</p>
+      <Warning text={texts.noWayBack} />
+      {kiosksOff.length > 0 && <p>{texts.kiosksOff(kiosksOff.join(', '))}</p>}
+      {action.busy && view.backup.isRunning && <p role="status">{texts.backingUp}</p>}
+      <MajorityWarning />
+    </FlowDialog>
   );
 }
