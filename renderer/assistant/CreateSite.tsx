@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import type { NewSite, SiteTemplate } from '../../shared/api/assistant';
 import { KIOSK_NAME_LENGTH_MAX } from '../../shared/constants';
 import { OPERATOR } from '../../shared/domain/clerks';
 import { toDateInput } from '../../shared/domain/day';
@@ -7,6 +8,7 @@ import type { EventSpec } from '../../shared/domain/site';
 import { makeSlug } from '../../shared/domain/slug';
 import { describeError } from '../../shared/i18n/messages';
 import { routeQuery, useCall, useQuery } from '../api/queries';
+import { useEntries } from '../features/actions/edits';
 import { describeFormError, endsSales, type FormError, toEventAction, toEventForm } from '../features/event-forms/eventForm';
 import { EMPTY_MANAGER_FORM, isManagerComplete, ManagerFields } from '../features/site-setup/ManagerFields';
 import { ZoneAndRegion } from '../features/site-setup/ZoneAndRegion';
@@ -20,24 +22,33 @@ import { formatFullDate } from '../ui/format';
 import { List, ListRow } from '../ui/List';
 import { SearchableSelect } from '../ui/SearchableSelect';
 import { MachineStep, useMachineSetup } from './MachineStep';
-import { type FlowProps, Step, useSteps } from './Step';
+import { bindLastCall, type FlowProps, Step, useSteps } from './Step';
 import { guessCurrency, listCurrencies, makeSiteId } from './siteDefaults';
 
 const STEPS = ['site', 'manager', 'event', 'machine'] as const;
+
+/** What the installer's template does not say is guessed from the machine's time zone and locale. */
+export function toSiteForm(template: SiteTemplate | null, machineZone: string, locale: string) {
+  const timeZone = template?.timeZone ?? machineZone;
+  const place = template === null ? '' : template.place || template.site;
+  const currency = template?.currency ?? guessCurrency(timeZone, locale);
+  const region = template?.region ?? guessRegion({ timeZone, currency });
+  return { place, timeZone, currency, region, kioskName: '', manager: EMPTY_MANAGER_FORM };
+}
+
+export function toNewSite(template: SiteTemplate | null, entries: ReturnType<typeof toSiteForm>, events: EventSpec[]): NewSite {
+  const { name, pin } = entries.manager;
+  const manager = { id: makeSlug(name, [OPERATOR], 'manager'), name: name.trim(), pin };
+  return { ...entries, site: template?.site ?? makeSiteId(entries.place), place: entries.place.trim(), manager, events };
+}
 
 /** Asks for everything that a new site needs. Nothing is saved until the last step. It looks for other kiosks first, and again at the end. */
 export function CreateSite({ template, onBack, onJoin, onDone }: FlowProps) {
   const texts = messages.assistant;
   const { step, navigation, goToNext } = useSteps(texts.flows.create.title, STEPS, onBack);
-  const [venueSettings, setVenueSettings] = useState(() => {
-    const timeZone = template?.timeZone ?? getMachineTimeZone();
-    const place = template === null ? '' : template.place || template.site;
-    const currency = template?.currency ?? guessCurrency(timeZone, navigator.language);
-    return { place, timeZone, currency, region: template?.region ?? guessRegion({ timeZone, currency }) };
-  });
+  const [entries, edit] = useEntries(() => toSiteForm(template, getMachineTimeZone(), navigator.language));
+  const { kioskName, manager, ...venueSettings } = entries;
   useLayoutEffect(() => void setRegion(venueSettings.region), [venueSettings.region]);
-  const [kioskName, setKioskName] = useState('');
-  const [manager, setManager] = useState(EMPTY_MANAGER_FORM);
   const [event, setEvent] = useState({ name: '', starts: '', capacity: '100', price: '' });
   const [eventError, setEventError] = useState<FormError | null>(null);
   const [events, setEvents] = useState<EventSpec[]>([]);
@@ -50,12 +61,15 @@ export function CreateSite({ template, onBack, onJoin, onDone }: FlowProps) {
   const templateEvents = template?.currency === currency ? template.events : [];
 
   const today = toDateInput(Date.now(), timeZone) + (event.starts.match(/T.*/)?.[0] ?? DEFAULT_TIME);
-  const updateVenue = (change: Partial<typeof venueSettings>) => setVenueSettings({ ...venueSettings, ...change });
   const updateEvent = (change: Partial<typeof event>) => {
     setEvent({ ...event, ...change });
     setEventError(null);
   };
-  const errorAt = (field: FormError) => (eventError === field ? describeFormError(field, currency) : null);
+  const bindEvent = (field: keyof typeof event, error: FormError) => ({
+    value: event[field],
+    error: eventError === error ? describeFormError(error, currency) : null,
+    onValue: (value: string) => updateEvent({ [field]: value }),
+  });
   const acceptEvents = (accepted: EventSpec[]) => {
     setEvents(accepted);
     goToNext();
@@ -67,17 +81,8 @@ export function CreateSite({ template, onBack, onJoin, onDone }: FlowProps) {
     if (!result.ok) setEventError(result.error);
     else if (result.action?.kind === 'create') acceptEvents([result.action.event]);
   };
-  const submit = () => {
-    const site = {
-      site: template?.site ?? makeSiteId(place),
-      ...venueSettings,
-      place: place.trim(),
-      kioskName,
-      manager: { id: makeSlug(manager.name, [OPERATOR], 'manager'), name: manager.name.trim(), pin: manager.pin },
-      events,
-    };
-    create.mutate({ site, choices: machine.choices, isSeparate }, { onSuccess: onDone });
-  };
+  const submit = () =>
+    create.mutate({ site: toNewSite(template, entries, events), choices: machine.choices, isSeparate }, { onSuccess: onDone });
 
   const progress = texts.flows.create.title;
   if (search.isPending)
@@ -112,16 +117,21 @@ export function CreateSite({ template, onBack, onJoin, onDone }: FlowProps) {
     case 'site':
       return (
         <Step key="site" {...navigation} title={texts.siteTitle} canContinue={place.trim() !== ''} onNext={goToNext}>
-          <NameField label={texts.siteName} maxLength={120} value={place} onValue={(value) => updateVenue({ place: value })} />
+          <NameField label={texts.siteName} maxLength={120} value={place} onValue={(value) => edit({ place: value })} />
           <SearchableSelect
             label={texts.currency}
             value={currency}
             options={listCurrencies(currency, messages.languageCode)}
-            onChange={(value) => updateVenue({ currency: value })}
+            onChange={(value) => edit({ currency: value })}
           />
           <p className="hint">{texts.siteHint}</p>
-          <ZoneAndRegion site={venueSettings} onChange={updateVenue} />
-          <NameField label={texts.kioskName} maxLength={KIOSK_NAME_LENGTH_MAX} value={kioskName} onValue={setKioskName} />
+          <ZoneAndRegion site={venueSettings} onChange={edit} />
+          <NameField
+            label={texts.kioskName}
+            maxLength={KIOSK_NAME_LENGTH_MAX}
+            value={kioskName}
+            onValue={(kioskName) => edit({ kioskName })}
+          />
           <p className="hint">{texts.kioskNameHint}</p>
         </Step>
       );
@@ -129,7 +139,7 @@ export function CreateSite({ template, onBack, onJoin, onDone }: FlowProps) {
       return (
         <Step key="manager" {...navigation} title={texts.managerTitle} canContinue={isManagerComplete(manager)} onNext={goToNext}>
           <p className="hint">{texts.managerHint}</p>
-          <ManagerFields manager={manager} onChange={setManager} />
+          <ManagerFields manager={manager} onChange={(manager) => edit({ manager })} />
         </Step>
       );
     case 'event':
@@ -145,30 +155,12 @@ export function CreateSite({ template, onBack, onJoin, onDone }: FlowProps) {
       ) : (
         <Step key="event" {...navigation} title={texts.eventTitle} onNext={submitEventForm}>
           <div className="form-row">
-            <NameField error={errorAt('name')} maxLength={120} value={event.name} onValue={(name) => updateEvent({ name })} />
-            <TextField
-              label={messages.events.capacity}
-              error={errorAt('capacity')}
-              inputMode="numeric"
-              value={event.capacity}
-              onValue={(capacity) => updateEvent({ capacity })}
-            />
-            <TextField
-              label={messages.events.priceIn(currency)}
-              error={errorAt('price')}
-              inputMode="decimal"
-              value={event.price}
-              onValue={(price) => updateEvent({ price })}
-            />
+            <NameField maxLength={120} {...bindEvent('name', 'name')} />
+            <TextField label={messages.events.capacity} inputMode="numeric" {...bindEvent('capacity', 'capacity')} />
+            <TextField label={messages.events.priceIn(currency)} inputMode="decimal" {...bindEvent('price', 'price')} />
           </div>
           <div className="form-row">
-            <DateField
-              label={messages.events.times.starts}
-              error={errorAt('time')}
-              timeZone={timeZone}
-              value={event.starts}
-              onValue={(starts) => updateEvent({ starts })}
-            />
+            <DateField label={messages.events.times.starts} timeZone={timeZone} {...bindEvent('starts', 'time')} />
             <Button onClick={() => updateEvent({ starts: today })}>{messages.sales.periods.today}</Button>
             <Button onClick={() => updateEvent({ starts: stepTime(today, 'day', 1) })}>{texts.tomorrow}</Button>
           </div>
@@ -182,15 +174,6 @@ export function CreateSite({ template, onBack, onJoin, onDone }: FlowProps) {
         </Step>
       );
     case 'machine':
-      return (
-        <MachineStep
-          {...navigation}
-          machine={machine}
-          nextLabel={texts.create}
-          busy={create.isPending || create.isSuccess}
-          error={create.error}
-          onNext={submit}
-        />
-      );
+      return <MachineStep {...navigation} {...bindLastCall(create)} machine={machine} nextLabel={texts.create} onNext={submit} />;
   }
 }

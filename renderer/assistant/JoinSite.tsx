@@ -7,24 +7,23 @@ import { messages } from '../messages';
 import { describeTypo } from '../ui/errors';
 import { TextField } from '../ui/fields';
 import { MachineStep, useMachineSetup } from './MachineStep';
-import { type FlowProps, Step, useSteps } from './Step';
+import { bindLastCall, type FlowProps, Step, useSteps } from './Step';
 
 /** Error codes that mean the inviting kiosk was not found. After such an error, the form also asks for that kiosk's address. */
 const NOT_FOUND_CODES: readonly string[] = ['join_nobody_found', 'join_nobody_invites'];
 
 /**
  * Holds the invitation code, and the inviting kiosk's address. The address is asked for only after `onError` has found it necessary.
- * @param error why the last attempt failed. A typo is shown at the code's field, and anything else is returned as `refusal`
+ * Spread `step` into the props of `Step`. Its error leaves out a typo, which is shown at the code's field.
  */
-export function useCodeForm(error: Error | null) {
+export function useCodeForm({ busy, error }: ReturnType<typeof bindLastCall>) {
   const texts = messages.assistant;
   const [code, setCode] = useState('');
   const [address, setAddress] = useState<string | null>(null);
   const typo = describeTypo(error);
   return {
-    refusal: typo === null ? error : null,
+    step: { title: texts.joinTitle, canContinue: code.trim() !== '', busy, error: typo === null ? error : null },
     values: { code, address: address?.trim() || null },
-    isComplete: code.trim() !== '',
     onError: (failure: Error) => NOT_FOUND_CODES.includes(describeError(failure).code) && setAddress(address ?? ''),
     codeField: <CodeField label={texts.code} error={typo} groupLength={4} value={code} onValue={setCode} />,
     addressField: address !== null && (
@@ -42,19 +41,11 @@ export function JoinSite({ template, onBack }: FlowProps) {
   const [name, setName] = useState('');
   const machine = useMachineSetup(template);
   const join = useCall('joinSite');
-  const form = useCodeForm(join.error);
+  const form = useCodeForm(bindLastCall(join));
   if (step === 'machine') return <MachineStep {...navigation} machine={machine} onNext={goToNext} />;
   const submit = () => join.mutate({ ...form.values, name, choices: machine.choices }, { onError: form.onError });
   return (
-    <Step
-      {...navigation}
-      title={texts.joinTitle}
-      nextLabel={texts.join}
-      canContinue={form.isComplete}
-      busy={join.isPending || join.isSuccess}
-      error={form.refusal}
-      onNext={submit}
-    >
+    <Step {...navigation} {...form.step} nextLabel={texts.join} onNext={submit}>
       <p className="hint">{texts.joinHint}</p>
       <div className="form-pair">
         {form.codeField}

@@ -3,8 +3,10 @@ import { useState } from 'react';
 import type { MachineChoices, SiteTemplate } from '../../shared/api/assistant';
 import { needsAttention, type PrinterView } from '../../shared/api/printing';
 import { isReceiptPrinter, type ReceiptPrinterSettings } from '../../shared/api/receiptPrinter';
-import { chooseSheetSize, type SheetFormat } from '../../shared/domain/paper';
+import { chooseSheetSize } from '../../shared/domain/paper';
+import type { Language } from '../../shared/i18n/languages';
 import { useCall, useDeviceRoute } from '../api/queries';
+import { useEntries } from '../features/actions/edits';
 import { listPaperOptions } from '../features/print-jobs/paperOptions';
 import { ReceiptPrinterDialog } from '../features/print-jobs/ReceiptPrinterDialog';
 import { messages, region, useLanguage } from '../messages';
@@ -15,12 +17,20 @@ import { Step, type StepProps } from './Step';
 
 const CHECKBOX_SETTINGS = ['printsAtOnce', 'kioskMode', 'startAtLogin'] as const;
 
-interface MachineSetup {
-  readonly choices: MachineChoices;
-  readonly printers: readonly PrinterView[];
-  readonly sheet: SheetFormat;
-  readonly refresh: () => void;
-  readonly update: (change: Partial<MachineChoices>) => void;
+type MachineSetup = ReturnType<typeof useMachineSetup>;
+
+export function toMachineForm(template: SiteTemplate | null, printers: readonly PrinterView[], language: Language): MachineChoices {
+  const { kioskMode = true, printsAtOnce = true, startAtLogin = true } = template?.counter ?? {};
+  const printer = printers.find(({ isDefault }) => isDefault)?.name ?? null;
+  return { kioskMode, printsAtOnce, startAtLogin, language, printer, paper: 'roll80' };
+}
+
+/** A receipt printer brings its own paper. If it has been removed, the printer of `first` is used. */
+export function toMachineChoices(first: MachineChoices, edits: Partial<MachineChoices>, printers: readonly PrinterView[]): MachineChoices {
+  const choices = { ...first, ...edits };
+  const { receipt } = printers.find(({ name }) => name === choices.printer) ?? {};
+  const isRemoved = isReceiptPrinter(choices.printer) && receipt === undefined;
+  return { ...choices, printer: isRemoved ? first.printer : choices.printer, paper: receipt?.paper ?? choices.paper };
 }
 
 /**
@@ -28,22 +38,12 @@ interface MachineSetup {
  * The printers are polled, because one may be plugged in later.
  * @param site the site's time zone, which determines the sheet size. If it is null, this machine's time zone is used
  */
-export function useMachineSetup(template: SiteTemplate | null, site = { region }): MachineSetup {
+export function useMachineSetup(template: SiteTemplate | null, site = { region }) {
   const language = useLanguage();
   const { data: printers = [], refetch } = useDeviceRoute('listPrintersForSetup');
-  const [changes, setChanges] = useState<Partial<MachineChoices>>({});
-  const { kioskMode = true, printsAtOnce = true, startAtLogin = true } = template?.counter ?? {};
-  const printer = printers.find(({ isDefault }) => isDefault)?.name ?? null;
-  const choices: MachineChoices = { kioskMode, printsAtOnce, startAtLogin, language, printer, paper: 'roll80', ...changes };
-  const { receipt } = printers.find(({ name }) => name === choices.printer) ?? {};
-  const isRemoved = isReceiptPrinter(choices.printer) && receipt === undefined;
-  return {
-    choices: { ...choices, printer: isRemoved ? printer : choices.printer, paper: receipt?.paper ?? choices.paper },
-    refresh: () => void refetch(),
-    printers,
-    sheet: chooseSheetSize(site),
-    update: (change) => setChanges({ ...changes, ...change }),
-  };
+  const [changes, update] = useEntries<Partial<MachineChoices>>(() => ({}));
+  const choices = toMachineChoices(toMachineForm(template, printers, language), changes, printers);
+  return { choices, refresh: () => void refetch(), printers, sheet: chooseSheetSize(site), update };
 }
 
 /** The step that asks for this machine's printer and its other settings, such as kiosk mode and starting at login. */

@@ -14,7 +14,7 @@ import { Checkbox } from '../ui/fields';
 import { formatDateTime, formatMoney, formatNumber } from '../ui/format';
 import { List, ListRow } from '../ui/List';
 import { MachineStep, useMachineSetup } from './MachineStep';
-import { type FlowProps, Step, type StepProps, useSteps } from './Step';
+import { bindLastCall, type FlowProps, Step, type StepProps, useSteps } from './Step';
 
 const STEPS = ['backup', 'check', 'unseen', 'machine'] as const;
 
@@ -44,16 +44,8 @@ export function RestoreSite({ template, onBack, onDone }: FlowProps) {
   if (step === 'check')
     return <VerifyBackupStep key={summary.later?.path} {...navigation} summary={summary} onOpened={setSummary} onNext={goToNext} />;
   if (step === 'unseen') return <UnseenStep {...navigation} summary={summary} initial={unseen} onSubmit={onSubmitUnseen} />;
-  return (
-    <MachineStep
-      {...navigation}
-      machine={machine}
-      nextLabel={texts.restore}
-      busy={restore.isPending || restore.isSuccess}
-      error={restore.error}
-      onNext={() => restore.mutate({ unseen, choices: machine.choices }, { onSuccess: onDone })}
-    />
-  );
+  const submit = () => restore.mutate({ unseen, choices: machine.choices }, { onSuccess: onDone });
+  return <MachineStep {...navigation} {...bindLastCall(restore)} machine={machine} nextLabel={texts.restore} onNext={submit} />;
 }
 
 /** Asks for a backup and, if it is encrypted, for the backup code. */
@@ -192,6 +184,13 @@ function UncertainList({ summary: { uncertain, currency, timeZone } }: { readonl
   );
 }
 
+function toRestoreForm(events: BackupSummary['events'], entered: Unseen) {
+  return events.map((event) => {
+    const earlier = entered.find((entry) => entry.event === event.id);
+    return { ...toUnseenField(event, event.remaining), ...(earlier && { initial: earlier.n }) };
+  });
+}
+
 interface UnseenStepProps extends Navigation {
   readonly summary: BackupSummary;
   readonly initial: Unseen;
@@ -201,12 +200,7 @@ interface UnseenStepProps extends Navigation {
 /** Asks how many tickets of each event may have been sold after the backup, so that they are not sold again. */
 function UnseenStep({ summary: { events }, initial, onSubmit, ...navigation }: UnseenStepProps) {
   const texts = messages.assistant;
-  const { fields, numbers } = useEventFields(
-    events.map((event) => {
-      const earlier = initial.find((entry) => entry.event === event.id);
-      return { ...toUnseenField(event, event.remaining), ...(earlier && { initial: earlier.n }) };
-    }),
-  );
+  const { fields, numbers } = useEventFields(toRestoreForm(events, initial));
   return (
     <Step {...navigation} title={texts.unseenTitle} canContinue={numbers !== null} onNext={() => onSubmit(numbers!)}>
       <p className="hint">{texts.unseenHint}</p>

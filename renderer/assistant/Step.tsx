@@ -47,6 +47,11 @@ export function useSteps<S extends string>(flowTitle: string, steps: readonly S[
   return { step: steps[index]!, navigation, goToNext: () => setIndex(index + 1) };
 }
 
+/** Returns the props of the step whose call ends a flow. It stays busy after a success, so that the call is not made again. */
+export function bindLastCall({ isPending, isSuccess, error }: { isPending: boolean; isSuccess: boolean; error: Error | null }) {
+  return { busy: isPending || isSuccess, error };
+}
+
 /**
  * One step of the setup assistant. Only the step's content scrolls, so that the error and the buttons stay above the on-screen keyboard.
  */
