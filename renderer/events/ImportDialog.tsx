@@ -18,15 +18,16 @@ import type { readCalendar } from '../../shared/calendar/read';
 import type { EventTimes } from '../../shared/domain/eventTimes';
 import { localized } from '../../shared/i18n/messages';
 import { getSiteTime } from '../api/clock';
-import { useOverwriteCheck } from '../features/actions/edits';
+import { useEntries, useOverwriteCheck } from '../features/actions/edits';
+import { FormDialog } from '../features/actions/FormDialog';
 import { useAction } from '../features/actions/useAction';
-import { type FormMistake, toEventAction } from '../features/event-forms/eventForm';
+import { type EventForm, type FormMistake, toEventAction } from '../features/event-forms/eventForm';
 import { FileChooser } from '../features/files/FileChooser';
 import { runInWorker } from '../features/files/workers';
 import { ALL } from '../input/filters';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
+import { Dialog, DialogActions } from '../ui/Dialog';
 import { ErrorLine, messageError } from '../ui/errors';
 import { SelectField, TextField } from '../ui/fields';
 import { capitalize, formatEventStart } from '../ui/format';
@@ -63,6 +64,14 @@ interface CalendarSource {
   readonly fileName: string;
 }
 
+/** Returns a request for each game, or the mistake in `form`, which only new games need. */
+export function toImportRequests(games: readonly Game[], form: EventForm, { events, site }: KioskView) {
+  const result = toEventAction({ ...form, name: messages.calendar.title }, null, events, site);
+  if (!result.ok && games.some(({ status }) => status === 'new')) return { mistake: result };
+  const template = result.ok && result.action?.kind === 'create' ? result.action.event : null;
+  return games.map((game) => ({ op: 'event', action: toImportAction(game, template) }) as const);
+}
+
 /** The state of a running import. */
 interface ImportProgress {
   readonly games: readonly Game[];
@@ -76,16 +85,12 @@ interface ImportProgress {
  * The steps of an import: select, confirm, and show the progress. Each step is a separate dialog, so that a double tap can't press the next
  * step's button (see input/touch.ts).
  */
-export function ImportSteps({
-  calendar,
-  fileName,
-  view: { events, site },
-  onClose,
-}: CalendarSource & { view: KioskView; onClose: () => void }) {
+export function ImportSteps({ calendar, fileName, view, onClose }: CalendarSource & { view: KioskView; onClose: () => void }) {
+  const { events, site } = view;
   const texts = messages.calendar;
   const [moves, setMoves] = useState<ReadonlyMap<string, string>>(new Map());
   const plan = useMemo(() => planImport(calendar.entries, events, site, getSiteTime(), moves), [calendar, events, site, moves]);
-  const [filter, setFilter] = useState({ text: '', place: ALL });
+  const [filter, editFilter] = useEntries(() => ({ text: '', place: ALL }));
   /** Maps a game's UID to whether it is selected. Only games that the manager has checked or unchecked by hand have an entry. */
   const [selections, setSelections] = useState<ReadonlyMap<string, boolean>>(new Map());
   const [isConfirming, setIsConfirming] = useState(false);
@@ -117,15 +122,14 @@ export function ImportSteps({
   };
 
   const startImport = async () => {
-    const result = toEventAction({ ...form, name: texts.title }, null, events, site);
-    if (hasNew && !result.ok) return setMistake(result);
+    const requests = toImportRequests(chosen, form, view);
+    if ('mistake' in requests) return setMistake(requests.mistake);
     const noRoom = checkEventLimit(chosen, events);
     if (noRoom !== null) return setError(messageError(noRoom));
-    const template = result.ok && result.action?.kind === 'create' ? result.action.event : null;
     let imported: readonly Game[] = [];
     for (const [position, game] of chosen.entries()) {
       setProgress({ games: chosen, position, imported });
-      const response = await run({ op: 'event', action: toImportAction(game, template) });
+      const response = await run(requests[position]!);
       if (response === null || !(response.ok || isAlreadyImported(response))) return;
       setError(null);
       if (response.ok) imported = [...imported, game];
@@ -167,31 +171,21 @@ export function ImportSteps({
 
   if (isConfirming) {
     const soldCount = chosen.reduce((sum, game) => sum + (game.status === 'moved' ? game.event.sold : 0), 0);
+    const submit = () => overwrite.submit(Object.fromEntries(rescheduled.map(({ id, entry }) => [id, entry])));
+    const step = { submit, onClose, disabled: chosen.length === 0, error, dialog: overwrite.dialog };
+    const back = <Button onClick={() => setIsConfirming(false)}>{messages.common.back}</Button>;
+    const edit = (patch: Partial<EventForm>) => {
+      setForm({ ...form, ...patch });
+      setMistake(null);
+    };
     return (
-      <Dialog key="confirm" hasEntries title={texts.title} onClose={onClose}>
-        <DialogForm onSubmit={() => overwrite.submit(Object.fromEntries(rescheduled.map(({ id, entry }) => [id, entry])))}>
-          <p className="semibold">{capitalize(summarize(chosen))}</p>
-          {soldCount > 0 && <p className="dialog-warning">{texts.soldWarning(soldCount)}</p>}
-          {hasNew && <p className="hint">{texts.templateHint}</p>}
-          {hasNew && (
-            <TicketFields
-              form={form}
-              currency={site.currency}
-              mistake={mistake}
-              onChange={(patch) => {
-                setForm({ ...form, ...patch });
-                setMistake(null);
-              }}
-            />
-          )}
-          <GameList games={chosen} timeZone={site.timeZone} />
-        </DialogForm>
-        <ErrorLine error={error} />
-        <DialogActions focusClose confirm={texts.confirm} disabled={chosen.length === 0}>
-          <Button onClick={() => setIsConfirming(false)}>{messages.common.back}</Button>
-        </DialogActions>
-        {overwrite.dialog}
-      </Dialog>
+      <FormDialog form={step} hasEntries title={texts.title} focusClose confirm={texts.confirm} betweenButtons={back}>
+        <p className="semibold">{capitalize(summarize(chosen))}</p>
+        {soldCount > 0 && <p className="dialog-warning">{texts.soldWarning(soldCount)}</p>}
+        {hasNew && <p className="hint">{texts.templateHint}</p>}
+        {hasNew && <TicketFields form={form} currency={site.currency} mistake={mistake} onChange={edit} />}
+        <GameList games={chosen} timeZone={site.timeZone} />
+      </FormDialog>
     );
   }
 
@@ -205,12 +199,7 @@ export function ImportSteps({
   return (
     <Dialog key="games" hasEntries className="import-dialog" title={texts.fileTitle(fileName)} onClose={onClose}>
       <div className="import-filters">
-        <TextField
-          label={texts.search}
-          placeholder={texts.searchHint}
-          value={filter.text}
-          onValue={(text) => setFilter({ ...filter, text })}
-        />
+        <TextField label={texts.search} placeholder={texts.searchHint} value={filter.text} onValue={(text) => editFilter({ text })} />
         <SelectField
           label={texts.place}
           value={filter.place}
@@ -218,7 +207,7 @@ export function ImportSteps({
             { value: ALL, label: texts.allPlaces },
             ...placeCounts.map(([place, count]) => ({ value: place, label: `${place} (${count})` })),
           ]}
-          onChange={(place) => setFilter({ ...filter, place })}
+          onChange={(place) => editFilter({ place })}
         />
         <AllButton ticks={bindTicks(isChosen, select)} rows={newGames} />
       </div>

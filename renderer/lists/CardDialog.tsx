@@ -4,14 +4,13 @@ import { LIST_CODE_PATTERN, learnCardRules } from '../../shared/domain/listCodes
 import type { ListView } from '../../shared/domain/lists';
 import { localized } from '../../shared/i18n/messages';
 import { send } from '../api/call';
-import { OnlineDialog } from '../features/actions/OnlineDialog';
+import { FormDialog } from '../features/actions/FormDialog';
 import { useAction } from '../features/actions/useAction';
 import { type ScannedCode, useCardScan } from '../input/useScan';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { DialogActions, DialogForm } from '../ui/Dialog';
 import { useEffect } from '../ui/effects';
-import { ErrorLine, messageError, refusalError } from '../ui/errors';
+import { messageError, refusalError } from '../ui/errors';
 import { SegmentedControl, TextField, toOptions } from '../ui/fields';
 
 const MODES = ['teach', 'try'] as const;
@@ -25,6 +24,13 @@ export interface ListDialogProps {
   readonly list: ListView;
   readonly view: KioskView;
   readonly onClose: () => void;
+}
+
+/** Returns null unless `number` can be a code of a list. */
+export function toCardRequest(name: string, { code, otherLayout }: ScannedCode, number: string) {
+  const readings = otherLayout === undefined ? [code] : [code, otherLayout];
+  const action = { kind: 'card', name, readings, number: number.trim() } as const;
+  return LIST_CODE_PATTERN.test(action.number) ? ({ op: 'list', action } as const) : null;
 }
 
 /** Teaches a guest list where the number is on the campus's cards, and lets a manager try other cards. It never shows a swipe. */
@@ -69,12 +75,10 @@ export function CardDialog({ list, view, onClose }: ListDialogProps) {
     setStatus(mode === 'teach' && card !== null ? { tone: 'good', text: texts.read } : null);
     if (mode === 'try' && card !== null) void check(card);
   });
-  const canTeach = !busy && swipe !== null && LIST_CODE_PATTERN.test(number.trim());
+  const request = busy || swipe === null ? null : toCardRequest(name, swipe, number);
   const teach = async () => {
-    if (!canTeach) return;
-    const readings = [swipe.code, ...(swipe.otherLayout === undefined ? [] : [swipe.otherLayout])];
-    if (!(await run({ op: 'list', action: { kind: 'card', name, readings, number: number.trim() } }))?.ok) return;
-    const text = learnCardRules(readings, number.trim())?.length === 0 ? texts.needsNoRule : texts.learned;
+    if (swipe === null || request === null || !(await run(request))?.ok) return;
+    const text = learnCardRules(request.action.readings, request.action.number)?.length === 0 ? texts.needsNoRule : texts.learned;
     begin('try', { tone: 'good', text });
     await check(swipe, text);
   };
@@ -82,25 +86,21 @@ export function CardDialog({ list, view, onClose }: ListDialogProps) {
     if ((await run({ op: 'list', action: { kind: 'forget-cards', name } }))?.ok) begin('teach', { tone: 'good', text: texts.forgotten });
   };
 
+  const forgetButton = cards.length > 0 && (
+    <Button disabled={busy} onClick={() => void forget()}>
+      {texts.forget}
+    </Button>
+  );
+  const buttons = { close: messages.common.close, betweenButtons: forgetButton, confirm: mode === 'teach' ? texts.learn : undefined };
+  const form = { submit: teach, onClose, disabled: request === null, error, dialog };
   return (
-    <OnlineDialog title={texts.title(name)} onClose={onClose}>
-      <DialogForm onSubmit={teach}>
-        <SegmentedControl label={texts.mode} value={mode} options={toOptions(MODES, texts.modes)} onChange={begin} />
-        <p>{texts.hints[mode]}</p>
-        <p className={status === null ? 'job' : `job job-${status.tone}`} role="status">
-          {status?.text ?? texts.waiting}
-        </p>
-        {mode === 'teach' && <TextField ref={field} label={texts.number} inputMode="numeric" value={number} onValue={setNumber} />}
-        <ErrorLine error={error} />
-      </DialogForm>
-      <DialogActions close={messages.common.close} confirm={mode === 'teach' ? texts.learn : undefined} disabled={!canTeach}>
-        {cards.length > 0 && (
-          <Button disabled={busy} onClick={() => void forget()}>
-            {texts.forget}
-          </Button>
-        )}
-      </DialogActions>
-      {dialog}
-    </OnlineDialog>
+    <FormDialog form={form} title={texts.title(name)} onlineOnly errorInForm {...buttons}>
+      <SegmentedControl label={texts.mode} value={mode} options={toOptions(MODES, texts.modes)} onChange={begin} />
+      <p>{texts.hints[mode]}</p>
+      <p className={status === null ? 'job' : `job job-${status.tone}`} role="status">
+        {status?.text ?? texts.waiting}
+      </p>
+      {mode === 'teach' && <TextField ref={field} label={texts.number} inputMode="numeric" value={number} onValue={setNumber} />}
+    </FormDialog>
   );
 }

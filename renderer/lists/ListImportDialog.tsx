@@ -81,6 +81,17 @@ function readInWorker(bytes: Uint8Array): Promise<Sheet[]> {
   return runInWorker<typeof readSheets>(worker, [bytes], READ_TIMEOUT_MS, localized('guests_too_slow'));
 }
 
+/** A new list is named after its file, and takes places if that is a ticket shop's export. */
+export function toListImportForm(list: ListView | null, fileName: string, isFromShop: boolean) {
+  const name = list?.name ?? fileName.replace(/\.\w+$/, '').slice(0, LIST_NAME_LENGTH_MAX);
+  return { name, settings: { ...getSettings(list), takesPlaces: list?.takesPlaces ?? isFromShop } };
+}
+
+/** Returns what both the preview and the import send. */
+export function toListImportFields(form: ReturnType<typeof toListImportForm>, guests: Guests, { codes }: Selection) {
+  return { name: form.name.trim(), ...form.settings, codes, isPresale: guests.shop !== null };
+}
+
 function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: ImportProps & { readonly source: Source }) {
   const texts = messages.lists;
   const [last] = useState(() => (list === null ? new Set<string>() : loadLastChoices(list.id)));
@@ -88,9 +99,10 @@ function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: Impo
     const [recalled, sheet] = [recallTables(last, sheets), proposeSheet(sheets)];
     return recalled.length > 0 || sheet === null ? recalled : [proposeTable(sheet)];
   });
-  const [name, setName] = useState(list?.name ?? fileName.replace(/\.\w+$/, '').slice(0, LIST_NAME_LENGTH_MAX));
   const [isFromShop] = useState(tables.some(({ shop }) => shop !== null));
-  const { entries: settings, edits, edit } = useEdits({ ...getSettings(list), takesPlaces: list?.takesPlaces ?? isFromShop });
+  const first = toListImportForm(list, fileName, isFromShop);
+  const [name, setName] = useState(first.name);
+  const { entries: settings, edits, edit } = useEdits(first.settings);
   const [codeWords, setCodeWords] = useState<ReadonlySet<string>>(new Set());
   const [answers, setAnswers] = useState<Answers>(new Map());
   const [step, setStep] = useState<Step>({ kind: 'table' });
@@ -102,7 +114,6 @@ function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: Impo
     setError(null);
     setStep(next);
   };
-  const toFields = (guests: Guests, { codes }: Selection) => ({ name: name.trim(), ...settings, codes, isPresale: guests.shop !== null });
 
   /** The kiosk would take a new list with a name that is in use for that list's next import. */
   const checkName = (): string | null => {
@@ -112,7 +123,7 @@ function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: Impo
   };
   const showPreview = async (guests: Guests, filters: readonly Filter[]) => {
     const selection = selectCodes(guests, filters, answers);
-    const preview = await send({ op: 'list-preview', ...toFields(guests, selection) });
+    const preview = await send({ op: 'list-preview', ...toListImportFields({ name, settings }, guests, selection) });
     if (!preview.ok) setError(refusalError(preview));
     else goTo({ kind: 'confirm', guests, filters, selection, preview });
   };
@@ -143,10 +154,8 @@ function ImportSteps({ list, view, source: { fileName, sheets }, onClose }: Impo
     const { guests, filters, selection, preview } = step;
     const mistake = checkName();
     if (mistake !== null) return setError(inputError(() => mistake));
-    const response = await run({
-      op: 'list',
-      action: { kind: 'import', ...toFields(guests, selection), confirmed: preview.isLargeRemoval },
-    });
+    const fields = toListImportFields({ name, settings }, guests, selection);
+    const response = await run({ op: 'list', action: { kind: 'import', ...fields, confirmed: preview.isLargeRemoval } });
     if (!response?.ok) return;
     saveLastChoices(response.list, toLastChoices(tables, filters, answers));
     onClose();

@@ -1,11 +1,12 @@
 import { type KeyboardEvent, useState } from 'react';
 import { findLineNames } from '../../shared/api/orderText';
 import { CUSTOMER_NAME_LENGTH_MAX, MAX_LINE_QUANTITY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
+import { FormDialog } from '../features/actions/FormDialog';
 import { NumberField } from '../input/AmountPad';
 import { Keypad } from '../input/Keypad';
 import { messages } from '../messages';
-import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
-import { TextField } from '../ui/fields';
+import { Dialog, DialogActions } from '../ui/Dialog';
+import { NameField } from '../ui/fields';
 import { formatMoney } from '../ui/format';
 import { countTickets, totalPrice } from './cart';
 import { findHold, findSelected } from './checkout/state';
@@ -65,19 +66,18 @@ function QuantityDialog({ price }: { readonly price: string }) {
     apply(true);
   };
   const field = { label: messages.sell.quantity, typed, value: n, valueText: String(n), onTyped: type, onKey };
+  const form = { submit: apply, disabled: !isValid, onClose };
+  const title = messages.sell.quantityOf(price);
   return (
-    <Dialog title={messages.sell.quantityOf(price)} className="quantity-dialog" onClose={onClose}>
-      <DialogForm className="form-beside" onSubmit={apply}>
-        <div className="amount flex-column">
-          <NumberField {...field} className="amount-value control flex-row numeric">
-            {n}
-          </NumberField>
-          <Keypad onDigit={(digit) => type(typed + digit)} onErase={() => type(typed.slice(0, -1))} />
-        </div>
-        <p className={isValid || typed === '' ? 'note' : 'text-bad'}>{messages.holds.quantityError}</p>
-      </DialogForm>
-      <DialogActions confirm={messages.payment.apply} disabled={!isValid} />
-    </Dialog>
+    <FormDialog form={form} title={title} className="quantity-dialog" formClassName="form-beside" confirm={messages.payment.apply}>
+      <div className="amount flex-column">
+        <NumberField {...field} className="amount-value control flex-row numeric">
+          {n}
+        </NumberField>
+        <Keypad onDigit={(digit) => type(typed + digit)} onErase={() => type(typed.slice(0, -1))} />
+      </div>
+      <p className={isValid || typed === '' ? 'note' : 'text-bad'}>{messages.holds.quantityError}</p>
+    </FormDialog>
   );
 }
 
@@ -85,18 +85,10 @@ function QuantityDialog({ price }: { readonly price: string }) {
 function GuestDialog({ suggestion }: { readonly suggestion: string }) {
   const [name, setName] = useState(suggestion);
   const guest = name.trim();
+  const submit = () => guest !== '' && dispatch({ type: 'name_guest', guest });
   return (
-    <Dialog title={messages.comps.title} onClose={onClose}>
-      <DialogForm onSubmit={() => guest !== '' && dispatch({ type: 'name_guest', guest })}>
-        <TextField
-          label={messages.comps.guest}
-          autoCapitalize="words"
-          maxLength={CUSTOMER_NAME_LENGTH_MAX}
-          value={name}
-          onValue={setName}
-        />
-      </DialogForm>
-      <DialogActions confirm={messages.common.continue} disabled={guest === ''} />
-    </Dialog>
+    <FormDialog form={{ submit, disabled: guest === '', onClose }} title={messages.comps.title} confirm={messages.common.continue}>
+      <NameField label={messages.comps.guest} maxLength={CUSTOMER_NAME_LENGTH_MAX} value={name} onValue={setName} />
+    </FormDialog>
   );
 }

@@ -24,6 +24,12 @@ interface CountDialogProps {
   readonly onClose: () => void;
 }
 
+/** Returns the request that closes the shift with the counted cents, and the one that follows it in a takeover. */
+function toCountRequests(shift: number, counted: number) {
+  const close = { op: 'shift', action: { kind: 'close', counted, shift } } as const;
+  return { close, open: { op: 'shift', action: { kind: 'open', float: counted } } as const };
+}
+
 /**
  * Lets the clerk count the cash in the drawer, and then closes the shift. The expected amount is not shown. If the count differs from it,
  * the clerk is asked to recount or confirm. Clerks who may not see the expected amount are asked to confirm every count, so that the prompt
@@ -41,10 +47,11 @@ export function CountDialog({ shift, view, isTakeover, onClose }: CountDialogPro
   const isDisabled = busy || alreadyClosed || totalCents === null;
   const closeShift = async () => {
     if (totalCents === null) return;
-    const response = await run({ op: 'shift', action: { kind: 'close', counted: totalCents, shift: shift.shift } });
+    const { close, open } = toCountRequests(shift.shift, totalCents);
+    const response = await run(close);
     if (!response?.ok) return;
     // If the new shift is refused, the screen offers to open one.
-    if (isTakeover) await run({ op: 'shift', action: { kind: 'open', float: totalCents } });
+    if (isTakeover) await run(open);
     onClose();
     if (!isTakeover || response.closed === undefined) return;
     const isOff = response.closed.difference !== 0;

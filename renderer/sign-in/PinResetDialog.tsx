@@ -1,15 +1,15 @@
 import { CircleCheckBig } from 'lucide-react';
-import { useState } from 'react';
 import { managesClerks } from '../../shared/api/access';
 import { findName } from '../../shared/api/orderText';
 import type { SessionView } from '../../shared/api/session';
 import { isTrivialPin } from '../../shared/domain/trivialPin';
 import { useCall } from '../api/queries';
+import { useEntries } from '../features/actions/edits';
+import { FormDialog } from '../features/actions/FormDialog';
 import { CodeField } from '../input/CodeField';
 import { isPinConfirmed, RepeatedPinFields } from '../input/RepeatedPinFields';
 import { messages } from '../messages';
-import { Dialog, DialogActions, DialogForm } from '../ui/Dialog';
-import { ErrorLine } from '../ui/errors';
+import { Dialog, DialogActions } from '../ui/Dialog';
 import { SelectField } from '../ui/fields';
 import { StatusLine } from '../ui/layout';
 
@@ -20,16 +20,23 @@ interface PinResetDialogProps {
   readonly onClose: () => void;
 }
 
+function toPinResetForm(managers: SessionView['clerks'], selectedId: string | null) {
+  return { clerk: (managers.find(({ id }) => id === selectedId) ?? managers[0]!).id, code: '', pin: '', confirmation: '' };
+}
+
+function toPinResetRequest({ code, clerk, ...pins }: ReturnType<typeof toPinResetForm>) {
+  return isPinConfirmed(pins) && !isTrivialPin(pins.pin) ? { code, clerk, pin: pins.pin } : null;
+}
+
 /** Asks for the emergency sheet's reset code, and then for a manager's new PIN. */
 export function PinResetDialog({ session, selectedId, onClose }: PinResetDialogProps) {
   const texts = messages.pinReset;
   const managers = session.clerks.filter(managesClerks);
-  const [clerk, setClerk] = useState((managers.find(({ id }) => id === selectedId) ?? managers[0]!).id);
-  const [code, setCode] = useState('');
-  const [pins, setPins] = useState({ pin: '', confirmation: '' });
+  const [entries, edit] = useEntries(() => toPinResetForm(managers, selectedId));
+  const { clerk, code, pin } = entries;
   const check = useCall('checkResetCode');
   const { mutate, data: scope, error, isPending } = useCall('resetPin');
-  const { close, continue: next, save } = messages.common;
+  const { close, continue: next } = messages.common;
 
   if (scope !== undefined)
     return (
@@ -39,39 +46,26 @@ export function PinResetDialog({ session, selectedId, onClose }: PinResetDialogP
         <DialogActions close={close} closeButtonKind="primary" />
       </Dialog>
     );
-  if (!check.isSuccess)
+  if (!check.isSuccess) {
+    const form = { submit: () => check.mutate({ code, clerk }), disabled: code === '' || check.isPending, error: check.error, onClose };
     return (
-      <Dialog key="code" title={texts.open} onClose={onClose}>
-        <DialogForm onSubmit={() => check.mutate({ code, clerk })}>
-          <p>
-            {texts.askManager} {session.hasResetCode ? texts.text : texts.noCode}
-          </p>
-          {session.hasResetCode && <CodeField label={texts.code} groupLength={5} value={code} onValue={setCode} />}
-        </DialogForm>
-        <ErrorLine error={check.error} />
-        <DialogActions close={close} confirm={session.hasResetCode ? next : undefined} disabled={code === '' || check.isPending} />
-      </Dialog>
+      <FormDialog key="code" form={form} title={texts.open} close={close} confirm={session.hasResetCode ? next : undefined}>
+        <p>
+          {texts.askManager} {session.hasResetCode ? texts.text : texts.noCode}
+        </p>
+        {session.hasResetCode && <CodeField label={texts.code} groupLength={5} value={code} onValue={(code) => edit({ code })} />}
+      </FormDialog>
     );
-  const { pin } = pins;
+  }
+  const request = toPinResetRequest(entries);
+  const form = { submit: () => request && mutate(request), disabled: isPending || request === null, error, onClose };
+  const options = managers.map(({ id, name }) => ({ value: id, label: name }));
+  const { pin: label, trivialPin } = messages.setUp;
   return (
-    <Dialog key="pin" hasEntries title={texts.open} onClose={onClose}>
-      <DialogForm onSubmit={() => mutate({ code, clerk, pin })}>
-        <RepeatedPinFields
-          label={messages.setUp.pin}
-          error={isTrivialPin(pin) ? messages.setUp.trivialPin : null}
-          pins={pins}
-          onChange={setPins}
-        >
-          <SelectField
-            label={texts.manager}
-            value={clerk}
-            options={managers.map(({ id, name }) => ({ value: id, label: name }))}
-            onChange={setClerk}
-          />
-        </RepeatedPinFields>
-      </DialogForm>
-      <ErrorLine error={error} />
-      <DialogActions confirm={save} disabled={isPending || !isPinConfirmed(pins) || isTrivialPin(pin)} />
-    </Dialog>
+    <FormDialog key="pin" form={form} hasEntries title={texts.open}>
+      <RepeatedPinFields label={label} error={isTrivialPin(pin) ? trivialPin : null} pins={entries} onChange={edit}>
+        <SelectField label={texts.manager} value={clerk} options={options} onChange={(clerk) => edit({ clerk })} />
+      </RepeatedPinFields>
+    </FormDialog>
   );
 }

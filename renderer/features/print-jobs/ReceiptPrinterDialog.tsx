@@ -11,12 +11,13 @@ import {
 import { routeQuery, useCall, useQuery } from '../../api/queries';
 import { messages, useLanguage } from '../../messages';
 import { Button } from '../../ui/Button';
-import { Dialog, DialogActions, DialogForm } from '../../ui/Dialog';
+import { Dialog, DialogActions } from '../../ui/Dialog';
 import { ErrorLine, ErrorText, toDisplayError } from '../../ui/errors';
 import { Checkbox, FieldGroup, SegmentedControl, TextField, toOptions } from '../../ui/fields';
 import { List, ListRow } from '../../ui/List';
 import { StatusLine } from '../../ui/layout';
 import { useOverwriteCheck } from '../actions/edits';
+import { FormDialog } from '../actions/FormDialog';
 
 const USB_POLL_MS = 1_000;
 
@@ -26,6 +27,17 @@ interface ReceiptPrinterDialogProps {
   /** Called once the printer's test page is confirmed, so that the caller can select the printer. */
   readonly onTested: (name: string) => void;
   readonly onClose: () => void;
+}
+
+/** A new printer starts as the first USB device, if there is one. */
+export function toPrinterForm(printer: ReceiptPrinterForm | null, devices: readonly UsbPrinter[]): ReceiptPrinterForm {
+  return printer ?? { label: messages.receiptPrinter.defaultLabel, ...toChoice(devices[0], ''), paper: 'roll80', hasDrawer: true };
+}
+
+/** Returns the settings to save, and whether their address allows that. */
+export function toPrinterRequest({ label, address, identity, paper, hasDrawer }: ReceiptPrinterForm) {
+  const settings = { label: label.trim() || messages.receiptPrinter.defaultLabel, address: address.trim(), identity, paper, hasDrawer };
+  return { settings, isValid: parsePrinterAddress(settings.address) !== null };
 }
 
 /** Adds, changes or removes a receipt printer. A printer with a new address or paper is tested as soon as it has been saved. */
@@ -38,32 +50,27 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
   const [isRemoving, setRemoving] = useState(false);
   const [hasBadAddress, setBadAddress] = useState(false);
   const [save, test, remove] = [useCall('saveReceiptPrinter'), useCall('testReceiptPrinter'), useCall('removeReceiptPrinter')];
-  const defaults = { label: texts.defaultLabel, ...toChoice(devices[0], ''), paper: 'roll80', hasDrawer: true } as const;
-  const form: ReceiptPrinterForm = { ...(printer ?? defaults), ...changes };
+  const form = { ...toPrinterForm(printer, devices), ...changes };
   const { label, address, identity, paper, hasDrawer } = form;
   const isUsb = isUsbAddress(address);
+  const { settings, isValid } = toPrinterRequest(form);
+  const isSame = settings.address === printer?.address && identity === printer.identity && paper === printer.paper;
   // The dialog stays open after saving only if the test has failed.
-  const needsTest =
-    printer === null ||
-    printer.proof === null ||
-    address.trim() !== printer.address ||
-    identity !== printer.identity ||
-    paper !== printer.paper ||
-    save.isSuccess;
+  const needsTest = !isSame || printer.proof === null || save.isSuccess;
   const isBusy = save.isPending || test.isPending;
   const update = (change: Partial<ReceiptPrinterForm>) => {
     setChanges({ ...changes, ...change });
     setBadAddress(false);
   };
   const saveAndTest = () => {
-    if (parsePrinterAddress(address.trim()) === null) return setBadAddress(true);
+    if (!isValid) return setBadAddress(true);
     test.reset();
     const onSuccess = (savedName: string) => {
       setName(savedName);
       if (needsTest) test.mutate({ name: savedName, language });
       else onClose();
     };
-    save.mutate({ name, label: label.trim() || texts.defaultLabel, address: address.trim(), identity, paper, hasDrawer }, { onSuccess });
+    save.mutate({ name, ...settings }, { onSuccess });
   };
   const overwrite = useOverwriteCheck<Pick<ReceiptPrinterForm, 'label' | 'address' | 'paper' | 'hasDrawer'>>(
     printer,
@@ -75,7 +82,7 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
     },
     saveAndTest,
   );
-  const submit = () => !isBusy && overwrite.submit({ ...form, label: label.trim() || texts.defaultLabel, address: address.trim() });
+  const submit = () => !isBusy && overwrite.submit(settings);
 
   if (isRemoving && name !== null)
     return (
@@ -87,68 +94,64 @@ export function ReceiptPrinterDialog({ printer, onTested, onClose }: ReceiptPrin
     );
   if (test.isSuccess)
     return <TestPageDialog label={label} test={test} onWhole={() => onTested(test.variables.name)} onEdit={test.reset} onClose={onClose} />;
+  const removeButton = name !== null && (
+    <Button disabled={isBusy} onClick={() => setRemoving(true)}>
+      {texts.remove}
+    </Button>
+  );
   return (
-    <Dialog key="form" title={printer === null ? texts.add : messages.common.editLabel(printer.label)} onClose={onClose}>
-      <DialogForm onSubmit={submit}>
-        <div className="form-pair form-pair-top">
-          <SegmentedControl
-            label={texts.connection}
-            value={isUsb ? 'usb' : 'network'}
-            options={toOptions(['network', 'usb'] as const, texts.connections)}
-            onChange={(next) => update(next === 'usb' ? toChoice(devices[0], '/dev/') : toChoice(undefined, ''))}
+    <FormDialog
+      form={{ submit, onClose, disabled: isBusy, error: save.error, dialog: overwrite.dialog }}
+      title={printer === null ? texts.add : messages.common.editLabel(printer.label)}
+      close={save.isSuccess ? messages.common.close : messages.common.cancel}
+      confirm={needsTest ? texts.saveAndTest : messages.common.save}
+      aboveButtons={<TestProgress test={test} />}
+      betweenButtons={removeButton}
+    >
+      <div className="form-pair form-pair-top">
+        <SegmentedControl
+          label={texts.connection}
+          value={isUsb ? 'usb' : 'network'}
+          options={toOptions(['network', 'usb'] as const, texts.connections)}
+          onChange={(next) => update(next === 'usb' ? toChoice(devices[0], '/dev/') : toChoice(undefined, ''))}
+        />
+        {isUsb ? (
+          <FieldGroup label={messages.print.printer} error={hasBadAddress ? texts.chooseUsb : null}>
+            <List>
+              {devices.map((device) => (
+                <ListRow
+                  key={device.address}
+                  title={formatUsbPrinter(device)}
+                  checked={device.address === address && device.identity === identity}
+                  onOpen={() => update(toChoice(device, ''))}
+                />
+              ))}
+            </List>
+          </FieldGroup>
+        ) : (
+          <TextField
+            label={texts.address}
+            error={hasBadAddress ? texts.badAddress : null}
+            inputMode="decimal"
+            autoCapitalize="none"
+            maxLength={260}
+            value={address}
+            onValue={(next) => update({ address: next.replaceAll(',', '.') })}
           />
-          {isUsb ? (
-            <FieldGroup label={messages.print.printer} error={hasBadAddress ? texts.chooseUsb : null}>
-              <List>
-                {devices.map((device) => (
-                  <ListRow
-                    key={device.address}
-                    title={formatUsbPrinter(device)}
-                    checked={device.address === address && device.identity === identity}
-                    onOpen={() => update(toChoice(device, ''))}
-                  />
-                ))}
-              </List>
-            </FieldGroup>
-          ) : (
-            <TextField
-              label={texts.address}
-              error={hasBadAddress ? texts.badAddress : null}
-              inputMode="decimal"
-              autoCapitalize="none"
-              maxLength={260}
-              value={address}
-              onValue={(next) => update({ address: next.replaceAll(',', '.') })}
-            />
-          )}
-        </div>
-        <p className="hint">{!isUsb ? texts.addressHint : devices.length === 0 ? texts.noUsb : texts.usbHint}</p>
-        <div className="form-pair">
-          <SegmentedControl
-            label={messages.print.paper}
-            value={paper}
-            options={toOptions(['roll80', 'roll58'] as const, messages.print.papers)}
-            onChange={(next) => update({ paper: next })}
-          />
-          <TextField label={messages.common.name} maxLength={PRINTER_LABEL_MAX} value={label} onValue={(next) => update({ label: next })} />
-        </div>
-        <Checkbox label={texts.hasDrawer} checked={hasDrawer} onChecked={(checked) => update({ hasDrawer: checked })} />
-      </DialogForm>
-      <ErrorLine error={save.error} />
-      <TestProgress test={test} />
-      <DialogActions
-        close={save.isSuccess ? messages.common.close : messages.common.cancel}
-        confirm={needsTest ? texts.saveAndTest : messages.common.save}
-        disabled={isBusy}
-      >
-        {name !== null && (
-          <Button disabled={isBusy} onClick={() => setRemoving(true)}>
-            {texts.remove}
-          </Button>
         )}
-      </DialogActions>
-      {overwrite.dialog}
-    </Dialog>
+      </div>
+      <p className="hint">{!isUsb ? texts.addressHint : devices.length === 0 ? texts.noUsb : texts.usbHint}</p>
+      <div className="form-pair">
+        <SegmentedControl
+          label={messages.print.paper}
+          value={paper}
+          options={toOptions(['roll80', 'roll58'] as const, messages.print.papers)}
+          onChange={(next) => update({ paper: next })}
+        />
+        <TextField label={messages.common.name} maxLength={PRINTER_LABEL_MAX} value={label} onValue={(next) => update({ label: next })} />
+      </div>
+      <Checkbox label={texts.hasDrawer} checked={hasDrawer} onChecked={(checked) => update({ hasDrawer: checked })} />
+    </FormDialog>
   );
 }
 
