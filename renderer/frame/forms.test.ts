@@ -1,13 +1,11 @@
 /** What the forms start with, and what their requests do to the real state machine. */
 
-import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import type { Tickets } from '../../main/core/tickets';
 import { applyOne, bootstrapSite, event, type PartialCommand, PIN } from '../../main/core/tickets/fixtures';
 import { fakeList } from '../../main/core/tickets/testing/lists';
 import { requestSchema } from '../../shared/api/requests';
 import { PERMISSIONS } from '../../shared/constants';
-import { byDepth } from '../../shared/testing/depth';
 import { toClerkForm, toClerkRequest } from '../clerks/ClerksScreen';
 import { applyEventEdits, toEventRequest } from '../events/EventDialog';
 import { toPackageForm, toPackageRequest } from '../events/PackageDialog';
@@ -22,6 +20,7 @@ import { toReplaceRequest } from '../sales/ReplaceDialog';
 import { toPaymentForm, toPaymentRequest } from '../sales/SaleDetails';
 import { toSetUpRequest } from '../sign-in/SetUpDialog';
 import { BEN, makeSale, makeView } from '../testing/fixtures';
+import { createFormRule } from '../testing/formRule';
 
 const LIST = fakeList('a');
 const NO_PIN = { pin: '', confirmation: '' };
@@ -57,50 +56,16 @@ function readSaved(tickets: Tickets) {
     shift: tickets.shifts.view(1)!,
   };
 }
-type Saved = ReturnType<typeof readSaved>;
 
-interface FormCase<Entries> {
-  readonly open: (saved: Saved) => Entries;
-  readonly toRequest: (saved: Saved, edits: Partial<Entries>) => Draft<string, unknown>;
-  /** The entries for the site of `createSite`. */
-  readonly startsWith: NoInfer<Entries>;
-  /** What may be entered in each field. */
-  readonly values: NoInfer<{ readonly [K in keyof Entries]: readonly Entries[K][] }>;
-  /** The fields that come back other than they were left, because they are normalised or follow another field. */
-  readonly effects?: (entries: Entries, before: Entries, edits: Partial<Entries>) => NoInfer<Partial<Entries>>;
-  /** Whether the form or the log refuses. Without this, a form that saves nothing would pass. */
-  readonly isRefused?: (entries: Entries) => boolean;
-}
-
-/** Makes any edits, time after time. Each time they are refused and nothing changes, or the form opens with them from then on. */
-function describeForm<Entries extends object>(name: string, form: FormCase<Entries>): void {
-  const fields = Object.entries<readonly unknown[]>(form.values).map(([key, values]) => [key, fc.constantFrom(...values)]);
-  const anyEdits = fc
-    .tuple(fc.record(Object.fromEntries(fields)), fc.subarray(Object.keys(form.values), { minLength: 1 }))
-    .map(([all, edited]) => Object.fromEntries(Object.entries(all).filter(([key]) => edited.includes(key))) as Partial<Entries>);
-  describe(`the form for ${name}`, () => {
-    it('starts with what is saved', () => {
-      expect(form.open(readSaved(createSite()))).toEqual(form.startsWith);
-    });
-
-    it('saves any edits, or nothing', () => {
-      const property = fc.property(fc.array(anyEdits, { minLength: 1, maxLength: 12, size: 'max' }), (visits) => {
-        const tickets = createSite();
-        for (const edits of visits) {
-          const before = form.open(readSaved(tickets));
-          const entries = { ...before, ...edits };
-          const expected = { ...entries, ...form.effects?.(entries, before, edits) };
-          const draft = form.toRequest(readSaved(tickets), edits);
-          // A request names a list, and its command also has the list's id. The other commands are their requests.
-          if (typeof draft === 'object' && 'op' in draft)
-            applyOne(tickets, { ...(draft.op === 'list' && LIST), ...requestSchema.parse(draft) } as PartialCommand);
-          expect(form.open(readSaved(tickets))).toEqual(form.isRefused?.(expected) ? before : expected);
-        }
-      });
-      fc.assert(property, { numRuns: byDepth({ quick: 30, all: 30, nightly: 900 }) });
-    });
-  });
-}
+const describeForm = createFormRule(() => {
+  const tickets = createSite();
+  const apply = (draft: Draft<string, unknown>) => {
+    // A request names a list, and its command also has the list's id. The other commands are their requests.
+    if (typeof draft === 'object' && 'op' in draft)
+      applyOne(tickets, { ...(draft.op === 'list' && LIST), ...requestSchema.parse(draft) } as PartialCommand);
+  };
+  return { read: () => readSaved(tickets), apply };
+});
 
 const NAMES = ['Lee', ' Zoë Ng ', 'Max', ' '];
 const TICKS = [true, false];
