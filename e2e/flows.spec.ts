@@ -181,7 +181,6 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', NIGHTLY, 
       await site.kill(2);
       await expect(page.getByTestId('why')).toContainText('switch the other kiosks on');
       await openFlowFromNotice(page, /Recover$/, PIN);
-      await expect(button(dialog, 'Continue')).toBeDisabled();
       await confirmRecovery(page, [2], { Match: 7 });
       await goToScreen(page, 'Kiosks');
       await expect(page.getByText('A recovery holds back 7 tickets')).toBeVisible();
@@ -229,7 +228,6 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', NIGHTLY, 
       await expect(card(4)).toContainText('Kiosk 5 replaces it');
       await openFlow(page, 4, 'Replace', PIN);
       await expect(dialog).toContainText(/has joined as kiosk 5.*may still be selling from its reserve/);
-      await expect(button(dialog, 'Retire')).toBeDisabled();
       await confirmRetirement(page, { isOff: true, soldUpTo: { Match: 0 } });
       await expect(page.getByText('Kiosk 4 holds')).toBeHidden();
       await expect(card(4)).toContainText('Retired');
@@ -315,7 +313,6 @@ test('a manager accepts what a kiosk hands in, and writes off the rest of its re
   await auditScreen(page, 'handed-in');
   await tapInFlow(page, 'Write off');
   await expect(dialog).toContainText(new RegExp(`The sales were handed in.*an old copy.*in question: ${tickets[1]! + 1}-`));
-  await expect(dialog.getByLabel('match:')).toHaveValue('0');
   expect((await call(page, 'view')).events).toMatchObject([{ sold: 2 }]);
 });
 

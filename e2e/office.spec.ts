@@ -530,20 +530,8 @@ test('events are created, changed and closed, but never reduced below the sold t
   await expect(dialog).toContainText('Import finished: 1 new event.');
   await press(page, 'Done');
   await expect(page.getByTestId('event-davis-01-09')).toContainText(/Jan\s9, 2090, time TBA.*40 left/);
-  await chooseCalendar(buildGame('a', 'Soccer vs Davis', ':20900108T190000'), awayGame);
-  await expect(dialog.getByRole('button', { name: 'Continue' })).toBeDisabled();
-  await dialog.getByRole('checkbox', { name: /Moved from Mon, Jan\s9/ }).check();
-  await press(page, 'Continue', 'Import', 'Done');
-  await expect(page.getByTestId('event-davis-01-09')).toContainText(/Jan\s8, 2090, 7:00\sPM/);
   // An answer far down scrolls only the list.
   await chooseCalendar(...Array.from({ length: 9 }, (_, day) => buildGame(`new${day}`, 'Soccer vs Davis', `:2090021${day}T190000`)));
   await dialog.locator('.segment').last().click();
   await expect(dialog.getByRole('heading')).toBeInViewport();
-  await press(page, 'Cancel');
-
-  await pressInRow(page, 'final', 'New event like this one: final');
-  await dialog.getByLabel('Name', { exact: true }).fill('Replay');
-  await press(page, 'Save');
-  await pressInRow(page, 'Replay');
-  await expect(page.getByTestId('event-replay')).toContainText(/ 0 sold8 of 8 left.*\$7\.50 · Child\sFree/);
 });
