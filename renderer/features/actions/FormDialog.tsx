@@ -38,6 +38,8 @@ export function useForm<Op extends string, Mistake, Entries extends object>(prop
     if (draft === 'incomplete') return;
     if (draft === 'unchanged') return onClose();
     if ('mistake' in draft) return setMistake(draft.mistake);
+    // A colleague's change may have mended the last mistake, which would hide a warning.
+    setMistake(null);
     const response = props.warn?.() ? null : await run<MutatingRequest>(draft);
     if (!response?.ok) return response && props.onRefused?.(response);
     onDone();
