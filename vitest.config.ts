@@ -23,7 +23,6 @@ const SLOW_FILES = [
   'main/{io/history,office/operator,office/pairing,app/window/setup}/**',
   'main/io/mesh/{floods,servers,strangers,trust}.test.ts',
   'main/io/printing/{cups,queue,testing/*,escpos/{faults,link,profiles,spooler}}.test.ts',
-  'main/office/reports/{attendanceTotals,evenings,reports}.test.ts',
   'main/service/{requests/gate/codes,signIn/pinGuard,signIn/pinReset}.test.ts',
   'main/simulator/{gray.test.ts,scenarios/!(choosing|clients|membership|pending|splits|undo).test.ts}',
   'main/io/site/{installation,site}.test.ts',

@@ -40,11 +40,6 @@ test('a new price is confirmed by the clerk, and cash is rounded', async ({ solo
   await expect(page.locator('#sell-why')).toContainText('7.45');
   await sellButton.click();
   await expect(page.getByTestId('change-due')).toContainText('CHF\u00a07.45');
-  await page.getByRole('button', { name: 'Later' }).click();
-  await goToScreen(page, 'Shift');
-  const report = page.getByTestId('shift-report');
-  await expect(report).toContainText('Cash roundingCHF\u00a00.02');
-  await expect(report).toContainText('Expected in the drawerCHF\u00a0140.55');
 });
 
 test('a sale is paid in parts, and is shown as sold once the terminal has approved the card', async ({ soloSite }) => {

@@ -148,11 +148,6 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   const figures = ['1', '2', '0', '24.00', '24.00', '0.00', '0.00', '12.00'];
   expect(table.find(([, , by]) => by === 'total')!.slice(7, 15)).toEqual(figures);
   expect(table.find(([, , by]) => by === 'total')!.slice(-2)).toEqual(['2', '1']);
-  for (const by of ['event', 'price', 'hour', 'kiosk', 'clerk', 'day']) {
-    const rows = table.filter(([, , kind]) => kind === by).map((row) => row.slice(7, 15).map(Number));
-    const totals = rows.reduce((sums, row) => sums.map((sum, at) => sum + row[at]!), [0, 0, 0, 0, 0, 0, 0, 0]);
-    expect(totals, by).toEqual(figures.map(Number));
-  }
 });
 
 const PRINTED_REPORT_TITLE =

@@ -10,7 +10,7 @@ const categories = [
   { id: 'child', name: 'Child', price: 500 },
 ];
 
-test('a family ticket and a late season ticket are made, sold in one cart, partly refunded and counted', async ({ soloSite }) => {
+test('a family ticket and a late season ticket are made, sold in one cart and partly refunded', async ({ soloSite }) => {
   const events = ['Irvine', 'Davis', 'Fullerton', 'Riverside'].map((name, week) => ({
     id: name.toLowerCase(),
     name: `Soccer v ${name}`,
@@ -77,10 +77,4 @@ test('a family ticket and a late season ticket are made, sold in one cart, partl
   await press(dialog, 'Wrong tickets', /^Refund 1 ticket/);
   await expect(details).toContainText('Refunded $13.33');
   await expect(details.locator('.details-sums')).toContainText('Soccer v Riverside');
-
-  await goToScreen(page, 'Reports');
-  await expect(page.getByRole('table', { name: 'Packages' }).locator('tbody tr')).toHaveText([
-    /^Season ticket13 tickets01 ticket\$26\.67$/,
-    /^Family ticket14 tickets00 tickets\$30\.00$/,
-  ]);
 });

@@ -24,6 +24,10 @@ describe('bars by the hour', () => {
     expect(bars.cents).toEqual([300, 0, 300, 0, 0, 100]);
   });
 
+  it('span at most four days', () => {
+    expect([96, 97].map((span) => toBars([hourFigures(10, 3), hourFigures(10 + span, 1)], 'UTC').unit)).toEqual(['hour', 'day']);
+  });
+
   it('begin with the first sale and end with the last', () => {
     expect(toBars([hourFigures(10, 3)], 'UTC')).toEqual({ unit: 'hour', from: [36_000], tickets: [3], cents: [300] });
     expect(toBars([], 'UTC')).toEqual({ unit: 'hour', from: [], tickets: [], cents: [] });

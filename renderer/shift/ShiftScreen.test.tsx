@@ -1,5 +1,6 @@
 import { act } from '@testing-library/react/pure';
 import { describe, expect, it } from 'vitest';
+import type { KioskView, SaleView } from '../../shared/api/service';
 import { type BlindShiftReport, type ShiftReport, toBlindReport } from '../../shared/domain/shifts';
 import { Toast } from '../features/feedback/Toast';
 import {
@@ -8,6 +9,7 @@ import {
   isDisabled,
   kiosk,
   makeRefusal,
+  makeSale,
   makeSession,
   makeShift,
   makeView,
@@ -17,6 +19,7 @@ import {
   textOf,
   texts,
 } from '../testing';
+import { type CashCounts, sumCounts } from './CashCount';
 import { ShiftScreen } from './ShiftScreen';
 
 const DONE = { ...APPLIED, op: 'shift', shift: 3, expected: 16_100 } as const;
@@ -94,10 +97,16 @@ describe('the count', () => {
     expect(isDisabled('Close the shift')).toBe(true);
     await count({ '$50.00': '3', 'Other amount': '8.5', '$0.25': '10' });
     expect(textOf()).toMatch(/Bills \$150.00 .* Coins \$2.50 /);
+    expect(texts('.count-entry:not(.quiet)')).toEqual(['× 3', '× 10', '$ 8 . 5 0']);
     expect(texts('.count-amount')).toEqual(['$150', '$2.50']);
     expect(texts('.count-total')).toEqual(['Counted $161.00 10 × $0.25 = $2.50']);
     await tap('Close the shift');
     expect(sent()).toEqual([{ kind: 'close', counted: 16_100, shift: 3 }]);
+  });
+
+  it('has no total while it is empty or an amount is invalid', () => {
+    const cases: CashCounts[] = [{ 100: '' }, { 100: '2', 0: '1.2.3' }, { 100: '2', 500: '' }];
+    expect(cases.map((counts) => sumCounts(counts, 'USD'))).toEqual([null, null, 200]);
   });
 
   it.each([
@@ -137,6 +146,9 @@ describe('the count', () => {
 });
 
 describe('the report', () => {
+  const CLOSING = { z: 1, at: 0, slot: 9, clerk: 'ann', cancelledSince: null };
+  const listRows = () => texts('[data-testid=shift-report] li:not(.tile)');
+
   it('has each amount in its place', async () => {
     const stamp = { reason: 'Safe', at: 0, clerk: 'ann', approver: null };
     await open(
@@ -170,8 +182,84 @@ describe('the report', () => {
     [164, '$3.00 over', 'bad'],
   ])('calls a count of %i dollars %s', async (dollars, text, tone) => {
     const counted = 100 * dollars;
-    await open(makeShift({ closed: { z: 1, at: 0, slot: 9, clerk: 'ann', counted, difference: counted - 16_100, cancelledSince: null } }));
+    const shift = makeShift({ closed: { ...CLOSING, counted, difference: counted - 16_100 } });
+    await open(shift, [shift]);
+    expect(texts('.shift-list .row-amount')).toEqual([`Z report 1 ${tone === 'good' ? 'Balanced' : text}`]);
+    expect(listRows()).toEqual([]);
     expect(texts('.tile')).toEqual(['Expected in the drawer $161.00', `Counted $${dollars}.00`, `Difference ${text}`]);
     expect(texts(`.tile .text-${tone}`)).toEqual([text]);
+  });
+
+  it('has the rounding, the corrections and the cancelled card sales', async () => {
+    const stamp = { shift: 3, at: 0, clerk: 'ann', approver: null };
+    await open(
+      makeShift({
+        lastCount: 9_100,
+        totals: { ...makeShift().totals, rounding: -3 },
+        cancelledCardSales: { sales: 2, cents: 4_400 },
+        corrections: [
+          { ...stamp, sale: null, from: 1_500, to: 10_000, cents: 8_500 },
+          { ...stamp, sale: '4.1', from: 'cash', to: 'card', cents: -2_400, approver: 'ben' },
+        ],
+        hasAllMovements: false,
+      }),
+    );
+    expect(texts('tbody tr')).toContain('Cash rounding -$0.03');
+    expect(listRows()).toEqual([
+      '2 cancelled card sales $44.00',
+      expect.stringMatching(/^Starting cash changed from \$15.00 to \$100.00 .* Ann \$85.00$/),
+      expect.stringMatching(/Payment changed from Cash to Card .* Ann, approved by Ben -\$24.00$/),
+    ]);
+    expect(texts('.dialog-warning')).toEqual([
+      'The starting cash is $9.00 more than the last count, $91.00.',
+      expect.stringMatching(/^Some are not listed yet/),
+    ]);
+  });
+
+  it('corrects the difference by the cash that was cancelled or reported since the closing', async () => {
+    const sum = (sales: number, cents: number) => ({ sales, tickets: 9 * sales, cents });
+    const cancelledSince = { cash: sum(2, 1_100), card: sum(0, 600), free: sum(0, 0) };
+    const reportedSince = { cash: sum(3, 4_000), card: sum(4, 5_200), free: sum(5, 0) };
+    const shift = makeShift({ closed: { ...CLOSING, counted: 18_600, difference: 2_500, cancelledSince, reportedSince } });
+    await open(shift, [shift]);
+    expect(listRows()).toEqual([
+      '2 sales cancelled since, Cash -$11.00',
+      '1 sale cancelled since, Card -$6.00',
+      '3 sales reported since, Cash $40.00',
+      '4 sales reported since, Card $52.00',
+      '5 sales reported since, Free $0.00',
+    ]);
+    expect(texts('.tile').slice(2)).toEqual([
+      'Difference $25.00 over',
+      'Expected after these changes $190.00',
+      'Difference after these changes $4.00 short',
+    ]);
+    expect(texts('.shift-list .row-amount')).toEqual(['Z report 1 $4.00 short Corrected difference']);
+  });
+
+  it('has only the starting cash if the count is blind', async () => {
+    await open(toBlindReport(makeShift({ lastCount: 10_000 })));
+    expect(texts('.tile, tbody tr, .dialog-warning')).toEqual(['Starting cash $100.00']);
+  });
+
+  it('says how much cash of this shift is not reported yet, once it knows all of those sales', async () => {
+    const card = { kind: 'card', given: 0, change: 0, rounding: 0 } as const;
+    const sales = [
+      makeSale({ sale: '4.1', shift: 3, total: 700 }),
+      makeSale({ sale: '5.1', shift: 3, total: 1_100 }),
+      makeSale({ sale: '6.1', shift: 3, payment: card }),
+      makeSale({ sale: '7.1', shift: 2 }),
+    ];
+    const shift = makeShift();
+    const reserve = { unreported: sales.map(({ sale }) => sale) } as unknown as KioskView['reserve'];
+    const view = makeView({ session: makeSession({ shift }), reserve });
+    const loads: (() => void)[] = [];
+    const sale = (id: string) => new Promise<SaleView>((resolve) => loads.push(() => resolve(sales.find((other) => other.sale === id)!)));
+    await render(<ShiftScreen view={view} />, { view, shiftReport: shift, shifts: [], sale });
+    for (const load of loads) {
+      expect(texts('.dialog-warning')).toEqual([expect.stringMatching(/reported 4 sales[^$]*$/)]);
+      await act(async () => load());
+    }
+    expect(texts('.dialog-warning')).toEqual([expect.stringContaining('hold $18.00 more in cash')]);
   });
 });

@@ -1,6 +1,8 @@
 import { describe, expect, it, vi } from 'vitest';
+import type { ReportQuery } from '../../../shared/api/reports';
 import { attendance } from '../../../shared/commands/attendance';
 import { DAY_MS, HOUR_MS } from '../../../shared/constants';
+import { slowIt } from '../../../shared/testing/slow';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 import type { Tickets } from '../../core/tickets';
 import { applyOne, batch, bootstrapSite, buy, event, type PartialCommand } from '../../core/tickets/fixtures';
@@ -67,6 +69,7 @@ it('counts a guest once whose first entry is reported only after the ticket was 
   const { tickets, totals } = createSite();
   run(tickets, buy('sale', '1 match', { at: STARTS }));
   const scan = { op: 'admit', sale: '2.1', event: 'match', number: 1, gate: 'match' } as const;
+  expect(await totals.ofEvent('match')).toMatchObject([{ admitted: 0 }]);
   run(tickets, { ...scan, action: 'out', at: STARTS + 2 });
   run(tickets, { ...scan, action: 'in', at: STARTS + 3 });
   run(tickets, { op: 'void', sale: '2.1', manager: true });
@@ -74,6 +77,39 @@ it('counts a guest once whose first entry is reported only after the ticket was 
   expect(await totals.ofEvent('match')).toMatchObject([
     { admitted: 1, inside: 1, kinds: [{ name: 'Adult', issued: 0, admitted: 1, admittedThenRefunded: 1 }], gates: [{ kiosk: 3 }] },
   ]);
+});
+
+it('counts a copy and a refund after entry, and has only the events and scans that are asked for', async () => {
+  const { tickets, totals } = createSite();
+  run(tickets, buy('sale', '7 match + 1 gala', { at: STARTS }));
+  const scan = { op: 'admit', action: 'in', sale: '2.1', event: 'match', gate: 'match' } as const;
+  run(tickets, { ...scan, number: 1, kiosk: 2 });
+  run(tickets, { ...scan, number: 2, at: STARTS + 2 * HOUR_MS + 1 });
+  applyOne(tickets, { ...scan, number: 1, at: STARTS + HOUR_MS, kiosk: 3, issued: 2, offline: 'copy' });
+  expect(await totals.ofEvent('match')).toMatchObject([{ sold: 7, awaited: 5 }]);
+  run(tickets, { op: 'void', sale: '2.1', manager: true, tickets: [2, 3, 4].map((number) => ({ event: 'match', number })) });
+  expect(await totals.ofEvent('match')).toMatchObject([
+    {
+      sold: 4,
+      awaited: 3,
+      kinds: [
+        { admitted: 2, admittedThenRefunded: 1 },
+        { kind: 'conflict', admitted: 1 },
+      ],
+      quarters: [0, 1, 2].map((hours) => ({ from: STARTS + hours * HOUR_MS, admitted: 1 })),
+    },
+  ]);
+  const list = async (query: ReportQuery) => {
+    const found = (await totals.ofPeriod(query)).map(({ event }) => event);
+    for await (const page of totals.listScans(query))
+      found.push(...page.map(({ kiosk, guest, isConflict }) => `${kiosk} ${isConflict ? 'copy' : guest.kind}`));
+    return found;
+  };
+  expect(await list({ event: 'match' })).toEqual(['match', '2 price', '3 copy', '1 price']);
+  expect(await list({ event: 'gala' })).toEqual(['gala']);
+  expect(await list({ from: STARTS + HOUR_MS, to: STARTS + 2 * HOUR_MS })).toEqual(['match', '3 copy']);
+  expect(await list({ from: STARTS + 1, to: STARTS + HOUR_MS })).toEqual([]);
+  expect(await list({ from: STARTS + 2 * HOUR_MS + 1 })).toEqual(['gala', '1 price']);
 });
 
 it('finds the price of a ticket whose sale id a restored kiosk has used twice', async () => {
@@ -104,7 +140,7 @@ it('the client says who came, and for one event also where and when', async () =
   expect(await ask('opera')).toMatchObject({ reason: 'unknown_event' });
 });
 
-it('reads a bounded number of rows per turn of the event loop, and after a scan only a few', async () => {
+slowIt('reads a bounded number of rows per turn of the event loop, and after a scan only a few', async () => {
   const GUEST_COUNT = 5_000;
   const READS_PER_TURN_MAX = 2_000;
   const { tickets, totals } = createSite();

@@ -9,13 +9,15 @@ import { CATALOGUES } from '../../../shared/i18n';
 import { sumCashSinceClosing } from '../../../shared/i18n/shiftText';
 import { formatId } from '../../../shared/i18n/ticketText';
 import { DEPTH } from '../../../shared/testing/depth';
+import { slowIt } from '../../../shared/testing/slow';
 import { toLogEntryView } from '../../io/history/logEntryView';
 import { Random } from '../../simulator/random';
 import { HistoryVerifier } from '../operator/historyVerifier';
 import { Reports, type ReportsDeps } from './reports';
 import { type Deed, EVENTS, Evening, FIRST_DAY, isValid, sum, TIME_ZONE } from './testing/evening';
 
-const SEEDS = Array.from({ length: DEPTH === 'nightly' ? 30 : 10 }, (_, seed) => seed);
+/** `npm test` has time for one evening, so it takes the one in which the most kinds of things happen. */
+const SEEDS = DEPTH === 'quick' ? [3] : Array.from({ length: DEPTH === 'nightly' ? 30 : 10 }, (_, seed) => seed);
 const STEP_COUNT = 80;
 const DAY_MS = 24 * HOUR_MS;
 const QUERIES: readonly ReportQuery[] = [{ from: FIRST_DAY, to: FIRST_DAY + DAY_MS }, { from: FIRST_DAY + DAY_MS }, { event: 'women' }, {}];
@@ -372,7 +374,7 @@ it.each(SEEDS)('reports, exports, Z reports and the audit agree with a tally of 
   await checkSalesAndAudit(evening, reports);
 });
 
-it('the evenings have everything that moves money or tickets', () => {
+slowIt('the evenings have everything that moves money or tickets', () => {
   const happenings = SEEDS.flatMap((seed) => {
     const evening = new Evening(new Random(seed), 'USD');
     for (let step = 0; step < STEP_COUNT; step += 1) evening.step();

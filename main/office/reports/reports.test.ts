@@ -3,6 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import type { SaleView } from '../../../shared/api/service';
 import { PAYMENT_KINDS } from '../../../shared/domain/money';
 import { localized } from '../../../shared/i18n/messages';
+import { slowIt } from '../../../shared/testing/slow';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 import { Tickets } from '../../core/tickets';
 import { applyOne, batch, bootstrapSite, buy, event, PIN } from '../../core/tickets/fixtures';
@@ -77,7 +78,7 @@ function listSales(tickets: Tickets): SaleView[] {
 }
 
 describe('a search', () => {
-  it('finds the same as a check of every sale, newest first, in pages', { timeout: 120_000 }, async () => {
+  slowIt('finds the same as a check of every sale, newest first, in pages', async () => {
     const query = fc.record(
       {
         event: fc.constantFrom('match', 'gala', 'opera'),
@@ -158,7 +159,7 @@ describe('a search', () => {
     }
   });
 
-  it('reads a bounded number of rows per turn of the event loop, and decodes only the matches', async () => {
+  slowIt('reads a bounded number of rows per turn of the event loop, and decodes only the matches', async () => {
     const SALE_COUNT = 20_000;
     const ROWS_PER_TURN = 5_000;
     /** The extra row reads that a query is allowed: enough for a binary search and for decoding the sale that it finds. */
@@ -208,7 +209,7 @@ describe('an open screen', () => {
   const createSeason = (saleCount: number) =>
     applySales([{ event: 'gala' }, ...Array.from({ length: saleCount }, (_, hour) => ({ at: hour * HOUR_MS }))], createTickets(10_000));
 
-  it('repeats its queries after a sale with work that does not depend on the history', async () => {
+  slowIt('repeats its queries after a sale with work that does not depend on the history', async () => {
     const spies = [vi.spyOn(Rows.prototype, 'read'), vi.spyOn(ReportAccumulator.prototype, 'add')];
     const measure = async (saleCount: number) => {
       const tickets = createSeason(saleCount);
@@ -267,7 +268,7 @@ describe('reports', () => {
     }
   });
 
-  it('have the same sums as a count of every sale, at any time', { timeout: 120_000 }, async () => {
+  slowIt('have the same sums as a count of every sale, at any time', async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.array(saleSpec, { maxLength: 12 }),
@@ -361,8 +362,9 @@ describe('reports', () => {
 
   it('can be limited to some hours and to one event', async () => {
     const tickets = applySales([{ at: 10 }, { event: 'gala', at: HOUR_MS + 10 }, { at: 2 * HOUR_MS }]);
+    applyOne(tickets, { op: 'cancel', at: 2 * HOUR_MS, target: 'never-sold' });
     const reports = createReports(tickets);
-    expect((await reports.report({ from: HOUR_MS })).totals.sales).toBe(2);
+    expect(await reports.report({ from: HOUR_MS })).toMatchObject({ totals: { sales: 2 }, attendance: [{ sold: 2 }, { sold: 1 }] });
     expect((await reports.report({ to: HOUR_MS })).totals.sales).toBe(1);
     const gala = await reports.report({ event: 'gala' });
     expect(gala.totals.sales).toBe(1);
@@ -410,6 +412,7 @@ describe('reports', () => {
     applyOne(tickets, { op: 'shift', at: 6_000, action: { kind: 'close', shift: 1, counted: 11_800 } });
     applyOne(tickets, { op: 'cancel', at: 7_000, target: 'r3' });
     const reports = createReports(tickets);
+    expect(reports.lastCount(1)).toBe(11_800);
     expect((await reports.exportCsv({ what: 'shifts' }, 'en')).text.split('\r\n')[1]).toBe(
       '1,1,1,1970-01-01 00:00:01,ann,1970-01-01 00:00:06,ann,ann,4,2,0,100.00,24.00,24.00,0.00,24.00,0.00,0.00,5.00,119.00,118.00,-1.00,,,,0.00,24.00,0.00,0.00,0.00',
     );
@@ -424,7 +427,7 @@ describe('reports', () => {
     expect((await createReports(tickets).exportCsv({ what: 'sales', query: {} }, 'en')).text).toMatch(/,sold,cash,.*,card,bob,eve,/);
   });
 
-  it('contain all sales that match the search, however many pages these are', async () => {
+  slowIt('contain all sales that match the search, however many pages these are', async () => {
     const reports = createReports(applySales(Array.from({ length: 450 }, (_, at) => ({ at }))));
     expect((await reports.exportCsv({ what: 'sales', query: {} }, 'en')).rows).toBe(450);
     expect((await reports.exportCsv({ what: 'sales', query: { from: 100, to: 110 } }, 'en')).rows).toBe(10);
