@@ -46,7 +46,7 @@ export function toPackageForm(saved: PackageSpec | null, currency: string): Pack
 }
 
 /** Returns the events and prices that the form offers at `now` (ms since 1970), and what it has of them. An invalid count is NaN. */
-function readContents(form: PackageForm, view: KioskView, now: number) {
+export function readContents(form: PackageForm, view: KioskView, now: number) {
   const allEvents = sortByDate(view.events, now);
   const toCome = allEvents.filter((event) => isStillToCome(event, now));
   const categories = toCome.flatMap((event) => event.categories).filter(({ comp }) => !comp);

@@ -214,12 +214,27 @@ it('a new PIN is typed twice, and a manager’s is not trivial', () => {
   expect([change('1112'), change('1111', { clerks: true })]).toEqual(['incomplete', 'incomplete']);
 });
 
-it('a new package has what was entered', () => {
-  const edits = { name: 'Pass', price: '9', scope: 'chosen' as const, events: ['match'], counts: counts({ child: '3' }) };
-  expect(toPackageRequest(null, edits, makeView(), 0)).toEqual({
-    op: 'package',
-    action: { kind: 'create', id: 'pass', name: 'Pass', price: 900, events: ['match'], tickets: [{ category: 'child', n: 3 }] },
-  });
+it('nobody is added without a whole PIN', () => {
+  const add = (pin: string) => toClerkRequest(null, { name: 'Lee' }, { ...NO_PIN, pin }, makeView());
+  expect(['', '471', '4711'].map(add)).toMatchObject(['incomplete', 'incomplete', { action: { pin: '4711' } }]);
+  expect(toSetUpRequest({ name: 'Mia', pin: '4711', confirmation: '4712' })).toBe('incomplete');
+});
+
+it('a shift may open with an empty drawer, but cash moves only with an amount and a reason', () => {
+  expect(toDrawerRequest('open', 0, '')).toEqual({ op: 'shift', action: { kind: 'open', float: 0 } });
+  expect(toDrawerRequest('out', 1, ' Ice ')).toEqual({ op: 'shift', action: { kind: 'out', cents: 1, reason: 'Ice' } });
+  expect([toDrawerRequest('in', 0, 'Ice'), toDrawerRequest('in', 1, ' ')]).toEqual(['incomplete', 'incomplete']);
+});
+
+it('a hold needs an event, and a whole number of tickets that fits in one sale', () => {
+  const entries = { name: ' Kim', until: '2030-01-01T10:00', defaultExpiry: '2030-01-01T10:00:00Z' };
+  const hold = (quantity: string, event = 'match') => toHoldRequest(undefined, { ...entries, quantity, event }, 'UTC');
+  expect(hold('100')).toMatchObject({ action: { n: 100, for: 'Kim' } });
+  expect([hold('101'), hold('1.5'), hold('1', '')]).toEqual(['incomplete', 'incomplete', 'incomplete']);
+});
+
+it('a split payment leaves something for the card', () => {
+  expect(toPaymentRequest(makeSale({ total: 900 }), { payment: { kind: 'split', cash: 900 } })).toBe('incomplete');
 });
 
 it('only the chosen tickets are replaced', () => {

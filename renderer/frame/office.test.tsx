@@ -20,6 +20,7 @@ import { ListsScreen } from '../lists/ListsScreen';
 import { messages } from '../messages';
 import {
   ANN,
+  APPLIED,
   BEN,
   fill,
   findAll,
@@ -116,6 +117,29 @@ describe.each(FORMS)('the form for %s', (_name, show, taps, enter) => {
     await save();
     expect(sent()).toEqual([expect.stringContaining('83'), sent()[0]]);
   });
+});
+
+it('a shift opens with an empty drawer if no amount is typed', async () => {
+  await render(<DrawerDialog step="open" view={makeView()} onDone={ignore} onClose={ignore} />);
+  await save();
+  expect(kiosk.calls('execute')).toMatchObject([{ action: { kind: 'open', float: 0 } }]);
+});
+
+it('a new time zone keeps an event’s time of day, also if that has to be saved again', async () => {
+  const view = makeView({ events: [makeEvent({ starts: '2098-01-10T19:00:00Z' })] });
+  await render(<Host show={() => <VenueFlow />} />, {
+    view,
+    execute: ({ op }) => (op === 'site' ? { ...APPLIED, op } : makeRefusal(op, 'not_allowed')),
+  });
+  await tap(findAll('.picker')[0]!);
+  await tap(findAll('.search-results button').find((zone) => zone.textContent.includes('Berlin'))!);
+  await save();
+  await kiosk.push('view', { ...view, site: { ...view.site, timeZone: 'Europe/Berlin' } });
+  kiosk.answer({ execute: ({ op }) => (op === 'site' ? { ...APPLIED, op } : { ...APPLIED, op: 'event', event: 'match' }) });
+  await save();
+  const requests = [{ timeZone: 'Europe/Berlin' }, { action: { event: 'match', starts: '2098-01-10T19:00:00+01:00' } }];
+  expect(kiosk.calls('execute')).toMatchObject([...requests, ...requests]);
+  expect(textOf()).toContain(messages.flows.venue.done);
 });
 
 it('asks before a new start ends a colleague’s postponement', async () => {

@@ -59,9 +59,19 @@ it('holds a valid quantity for the chosen event, until shortly before it starts'
   expect(sent()).toEqual([{ kind: 'make', event: 'cup', for: 'Joe', n: 5, until: '2030-05-08T14:30:00+00:00' }]);
 });
 
+it('offers a new hold only for events on sale, and begins with the next one', async () => {
+  await open([CUP, MATCH, makeEvent({ id: 'gala', name: 'Gala', open: false })]);
+  await tap('New hold');
+  expect(texts('option')).toEqual([expect.stringContaining('Match'), expect.stringContaining('Cup')]);
+  await fill('Name', 'Joe');
+  await tap('Hold');
+  expect(sent()).toEqual([{ kind: 'make', event: 'match', for: 'Joe', n: 2, until }]);
+});
+
 it('replaces the hold that is edited, and keeps its other terms', async () => {
   await open();
   await tap(/^Lee/, 'Edit hold for Lee');
+  expect(texts('option')).toEqual([expect.stringContaining('Cup')]);
   await fill('Name', 'Leo');
   await tap('Save');
   expect(sent()).toEqual([{ kind: 'make', event: 'cup', for: 'Leo', n: 3, until, replaces: LEE.id }]);

@@ -1,8 +1,19 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { eventActionSchema } from '../../../shared/commands/event';
+import { MAX_CAPACITY, MAX_PRICE_CENTS, MAX_RESERVE_PER_EVENT } from '../../../shared/constants';
 import type { EventState } from '../../../shared/domain/events';
-import { setRegion } from '../../messages';
-import { createFormLike, type EventForm, endsSales, moveFormTimes, toEventAction, toEventForm } from './eventForm';
+import { messages, setRegion } from '../../messages';
+import {
+  CATEGORIES_MAX,
+  createFormLike,
+  describeEventFields,
+  type EventForm,
+  endsSales,
+  moveFormTimes,
+  TIME_FIELDS,
+  toEventAction,
+  toEventForm,
+} from './eventForm';
 
 const SITE = { timeZone: 'America/Los_Angeles', currency: 'USD' };
 const event: EventState = {
@@ -20,6 +31,7 @@ const event: EventState = {
 };
 const form = toEventForm(event, SITE);
 const submitChange = (patch: Partial<EventForm>) => toEventAction({ ...form, ...patch }, event, [event], SITE);
+const newPrice = (name: string, key = 0) => ({ id: null, key, name, price: '1', quota: '' });
 
 describe('the form of an event', () => {
   it("has prices with the decimal places of the site's currency", () => {
@@ -49,6 +61,7 @@ describe('the form of an event', () => {
       expect(check(old, { salesEnd: '2026-11-27T19:00' }, '2026-11-28T13:00')).toBe(true);
       expect(check(old, { starts: '2026-13-45T07:00' }, '2026-11-28T13:00')).toBe(false);
       expect(check(old, { starts: '2026-11-28T12:00' }, '2026-11-28T13:00')).toBe(false);
+      expect(check(old, { starts: '2026-11-28T00:00', allDay: true }, '2026-11-28T13:00')).toBe(false);
     }
     const postponed = { ...event, postponed: true as const };
     expect(check(postponed, { starts: '2026-11-29T19:00' }, '2026-12-05T13:00')).toBe(true);
@@ -62,6 +75,7 @@ describe('the form of an event', () => {
     const withoutTime = { ...event, starts, allDay: true as const };
     const submit = (patch: Partial<EventForm>) => toEventAction({ ...toEventForm(withoutTime, SITE), ...patch }, withoutTime, [], SITE);
     expect(submit({})).toEqual({ ok: true, action: null });
+    expect(submit({ starts: '' })).toEqual({ ok: true, action: { kind: 'change', event: 'match', starts: null } });
     expect(submit({ allDay: false })).toEqual({ ok: true, action: { kind: 'change', event: 'match', starts } });
   });
 
@@ -127,6 +141,43 @@ describe('the form of an event', () => {
     });
   });
 
+  it('gives a new category neither the id of a later one nor that of another new one', () => {
+    const categories = [newPrice(' Child '), newPrice('Child!'), { ...form.categories[1]!, name: 'Junior' }];
+    expect(submitChange({ categories })).toMatchObject({
+      action: { categories: [{ id: 'child-2', name: 'Child' }, { id: 'child-3' }, { id: 'child' }] },
+    });
+  });
+
+  it('saves a category that only becomes complimentary', () => {
+    const categories = form.categories.with(1, { ...form.categories[1]!, comp: true });
+    expect(submitChange({ categories })).toMatchObject({ action: { categories: [{ id: 'adult' }, { comp: true }] } });
+  });
+
+  it('shows its times and all rules of a category, or a colleague’s change would be overwritten without a question', () => {
+    const fields = describeEventFields('USD');
+    for (const time of TIME_FIELDS) {
+      const [, showTime] = fields[time] as Exclude<typeof fields.starts, string>;
+      expect(showTime(form.starts)).toMatch(/^11\/28\/2026.*7:00/);
+    }
+    const [, show] = fields.categories;
+    const { quota, checkId, comp } = messages.events;
+    expect(show([newPrice('A'), { ...newPrice('B'), quota: '5', checkId: true, comp: true }])).toEqual([
+      'A · 1',
+      `B · 1 · ${quota} 5 · ${checkId} · ${comp}`,
+    ]);
+  });
+
+  it.each<[string, number, number, (n: number) => Partial<EventForm>]>([
+    ['capacity', 1, MAX_CAPACITY, (n) => ({ capacity: String(n) })],
+    ['keep', 0, MAX_RESERVE_PER_EVENT, (n) => ({ keep: String(n) })],
+    ['price', 0, MAX_PRICE_CENTS, (n) => ({ categories: [{ ...newPrice('A'), price: String(n / 100) }] })],
+    ['quota', 1, MAX_CAPACITY, (n) => ({ categories: [{ ...newPrice('A'), quota: String(n) }] })],
+    ['categories', 1, CATEGORIES_MAX, (length) => ({ categories: Array.from({ length }, (_, key) => newPrice(`Row ${key}`, key)) })],
+  ])('takes %s from %i to %i', (error, min, max, enter) => {
+    const results = [min - 1, min, max, max + 1].map((n) => submitChange(enter(n)));
+    expect(results).toMatchObject([{ error }, { ok: true }, { ok: true }, { error }]);
+  });
+
   it('creates a valid new event', () => {
     const result = toEventAction(
       { ...form, name: 'Grand Final', categories: [{ id: null, key: 0, name: 'Everybody', price: '0', quota: '' }] },
@@ -158,6 +209,7 @@ describe('the form of an event', () => {
     for (const now of ['2026-09-01T12:00:00-07:00', '2026-10-31T18:59:00-07:00'])
       expect(create({}, now)).toMatchObject(created({ starts: '2026-10-31T19:00:00-07:00' }));
     expect(create({ starts: undefined }, times.starts)).toEqual(created({}));
+    expect(createFormLike({ ...model, starts: undefined }, SITE, 0).allDay).toBe(false);
     expect(create({ starts: '2026-10-24T00:00:00-07:00', allDay: true, ends: undefined, salesEnd: undefined }, times.starts)).toEqual(
       created({ starts: '2026-10-31T00:00:00-07:00', allDay: true }),
     );
@@ -165,7 +217,8 @@ describe('the form of an event', () => {
 
   it.each([
     [{ name: ' ' }, 'name', undefined],
-    [{ capacity: '0' }, 'capacity', undefined],
+    [{ salesEnd: '2026-13-45T07:00' }, 'time', undefined],
+    [{ ends: form.starts }, 'order', undefined],
     [{ capacity: 'many' }, 'capacity', undefined],
     [{ categories: [] }, 'categories', undefined],
     [{ categories: [{ id: null, key: 0, name: '', price: '1', quota: '' }] }, 'category_name', 0],

@@ -5,6 +5,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Amounts } from '../../../shared/api/actions';
 import type { SaleView } from '../../../shared/api/service';
 import { interceptScans } from '../../input/useScan';
+import { messages } from '../../messages';
 import {
   cleanUp,
   isDisabled,
@@ -38,7 +39,7 @@ const CONFIRM = /^Refund (the sale|\d tickets?)$/;
 
 const dialog = (props: Partial<ComponentProps<typeof VoidDialog>> = {}) => (
   <>
-    <VoidDialog sale={SALE} view={makeView()} reason="Rain" isUndo onClose={() => {}} {...props} />
+    <VoidDialog sale={SALE} view={makeView()} reason="Rain " isUndo onClose={() => {}} {...props} />
     <Toast />
   </>
 );
@@ -77,7 +78,7 @@ it.each([
   ['card', 2_600, ['Payment failed'], 'Nothing to give back $0.00', 0, 2_600],
 ] as const)('refunds %s of %i after %s with “%s”', async (kind, given, taps, order, cash, card) => {
   const sale = { ...SALE, payment: { ...SALE.payment, kind, given } };
-  await render(dialog({ sale, reason: '' }), { execute: makeRefund(cash, card) });
+  await render(dialog({ sale, reason: ' ' }), { execute: makeRefund(cash, card) });
   expect(isDisabled('Choose a reason')).toBe(true);
   await tap(...taps);
   expect(due()).toBe(
@@ -126,6 +127,7 @@ it('leaves out a refunded ticket, and needs a manager for a used one', async () 
   const sale = makeSale({ items: [makeSaleItem({ tickets: [1, 2, 3], states: ['void', 'used', 'good'] })] });
   await render(dialog({ sale }), { execute: makeRefund(2_400, 0) });
   expect(texts('.row-amount')).toEqual(['$24.00', '$12.00 used', '$12.00']);
+  expect(texts('.dialog-warning')).toEqual([messages.voiding.used(1)]);
   await tap(CONFIRM);
   expect(kiosk.calls('execute')).toMatchObject([{ manager: true, tickets: [{ number: 2 }, { number: 3 }], expects: { cash: 2_400 } }]);
 });
