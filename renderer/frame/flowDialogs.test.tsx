@@ -1,6 +1,6 @@
 /** What the fields of the flows start with, and what is sent. */
 
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { KioskSummary } from '../../shared/api/service';
 import { appError } from '../../shared/i18n/messages';
 import { CreateSite } from '../assistant/CreateSite';
@@ -184,7 +184,9 @@ it('a new site has what each step has asked for', async () => {
   await submit();
   expect(findAll('[aria-invalid]')).toEqual(findAll('[inputmode=decimal]'));
   await fill(/USD/, '7.5');
-  await fill('Starts', '03/08/2098 7:00 PM');
+  vi.setSystemTime('2098-03-07T12:00:00Z');
+  await fill('Starts', '05/20/2098 7:00 PM');
+  await tap('Tomorrow');
   await submit();
   await tap(messages.assistant.kioskMode);
   await submit();

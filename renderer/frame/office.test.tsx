@@ -192,11 +192,11 @@ describe.each(['reserves', 'heldBack'])('a write-off of %s', (kind) => {
     ['empty', {}, ''],
     ['with "none sold" if the sales are handed in', { isHandedIn: true }, '0'],
   ])('starts %s, and sends what is typed once that is confirmed', async (_name, fields, start) => {
-    const items = [{ event: 'match', tickets: [3, 4, 5], n: 3, first: 3, last: 5, downward: false }];
+    const items = [{ event: 'match', tickets: [3, 4, 5], n: 3, first: 3, last: 5, downward: kind === 'heldBack' }];
     const view = makeView({ [kind]: [{ id: '5.1', kiosk: 2, since: 0, state: 'open', items, ...fields }] });
     await render(<Host show={() => <WriteOffFlow id="5.1" />} />, { view });
     expect(numbers()).toEqual([start]);
-    await fill(/Match/, '4');
+    await fill(kind === 'heldBack' ? /Match: lowest/ : /Match: highest/, '4');
     await save();
     expect(sent()).toEqual([]);
     await tap(findAll('[type=checkbox]')[0]!);

@@ -2,6 +2,7 @@ import { act } from '@testing-library/react/pure';
 import { describe, expect, it } from 'vitest';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import { type BlindShiftReport, type ShiftReport, toBlindReport } from '../../shared/domain/shifts';
+import { DrawerDialog } from '../features/cash/DrawerDialog';
 import { Toast } from '../features/feedback/Toast';
 import {
   APPLIED,
@@ -56,6 +57,20 @@ describe('the drawer', () => {
     expect(isDisabled('Save')).toBe(true);
   });
 
+  it('corrects the shift that it was opened for, even if another one has begun', async () => {
+    const show = (shift: number) => (
+      <DrawerDialog
+        step="float"
+        view={makeView({ session: makeSession({ shift: makeShift({ shift }) }) })}
+        onDone={() => {}}
+        onClose={() => {}}
+      />
+    );
+    (await render(show(3), { shiftReport: makeShift(), lastCount: null })).rerender(show(4));
+    await tap('7', 'Change to $7.00');
+    expect(sent()).toEqual([{ kind: 'float', float: 700, shift: 3 }]);
+  });
+
   it('pays out only an amount with a reason, and says if that is refused', async () => {
     await open();
     kiosk.answer({ execute: makeRefusal('shift', 'faulty') });
@@ -102,6 +117,12 @@ describe('the count', () => {
     expect(texts('.count-total')).toEqual(['Counted $161.00 10 × $0.25 = $2.50']);
     await tap('Close the shift');
     expect(sent()).toEqual([{ kind: 'close', counted: 16_100, shift: 3 }]);
+  });
+
+  it('takes at most four digits for a banknote', async () => {
+    await open();
+    await tap('Count and close', ...'12345');
+    expect(findAll('[role=spinbutton]')[0]!.getAttribute('aria-valuenow')).toBe('1234');
   });
 
   it('has no total while it is empty or an amount is invalid', () => {

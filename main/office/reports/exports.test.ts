@@ -65,6 +65,12 @@ it('the sales have a row for what is kept and for each refund, which goes to the
   ]);
 });
 
+it('a refund between two shifts is in neither', async () => {
+  const close = { op: 'shift', action: { kind: 'close', shift: 1, counted: 0 } } as const;
+  const reports = createReports(OPEN_SHIFT, { ...buy('sale', '1 match'), shift: 1 }, close, { op: 'void', sale: '3.1' }, OPEN_SHIFT);
+  expect((await exportTable({ what: 'sales', query: {} }, reports))('amount refunded', 'refund shift')).toEqual(['12.00 _']);
+});
+
 it('a shift counts what the cards of its own cancelled sales were to pay, and lists its own corrections', async () => {
   const card = { shift: 1, payment: { kind: 'card' } } as const;
   const reports = createReports(
