@@ -4,7 +4,9 @@ import type { ShiftReport } from '../../../shared/domain/shifts';
 import { CATALOGUES } from '../../../shared/i18n';
 import { makeSalesReport } from '../../../shared/testing/salesReport';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
+import type { Tickets } from '../../core/tickets';
 import { applyOne, bootstrapSite, buy, event, type PartialCommand } from '../../core/tickets/fixtures';
+import { TestBoxOffice } from '../../core/tickets/testing/office';
 import { buildExport } from './exports';
 import { Reports, type ReportsDeps } from './reports';
 
@@ -25,6 +27,10 @@ async function exportTable(query: ExportQuery, source: Partial<Source>) {
 function createReports(...commands: PartialCommand[]): Reports {
   const tickets = bootstrapSite(event('match', 100), event('gala', 100));
   for (const command of commands) expect(applyOne(tickets, command)).toMatchObject({ ok: true });
+  return toReports(tickets);
+}
+
+function toReports(tickets: Tickets): Reports {
   return new Reports({
     tickets: () => tickets,
     now: () => 0,
@@ -90,6 +96,15 @@ it('a shift counts what the cards of its own cancelled sales were to pay, and li
     { cancelledCardSales: { sales: 1, cents: 4_800 }, corrections: [] },
     { cancelledCardSales: { sales: 2, cents: 2_900 }, corrections: [{ cents: -4_100 }] },
   ]);
+});
+
+it('a card sale that one from the reserve has replaced does not count as cancelled', async () => {
+  const office = new TestBoxOffice();
+  const offlineSale = office.sellOffline('a', '1 match');
+  for (const command of [OPEN_SHIFT, { ...buy('a', '1 match'), shift: 1, payment: { kind: 'card' } }]) office.execute(command);
+  expect(office.settle([{ ...offlineSale, gaveUp: true }])).toMatchObject({ notes: [{ kind: 'replaced' }] });
+  const reports = toReports(office.tickets);
+  expect((await reports.shiftReport(reports.shifts(null, 1)[0]!)).cancelledCardSales).toEqual({ sales: 0, cents: 0 });
 });
 
 it('the report has each figure in its column', async () => {
