@@ -41,7 +41,14 @@ test('random clicks never break the page: each has an effect, and everything sho
     await cluster.askUntilOk(1, { op: 'cancel', target: 'first' });
     await sellAndDismiss(page, 1);
     for (const action of fc.sample(actionArbitrary, { seed, numRuns: STEP_COUNT })) {
-      const { targets, sold } = await page.evaluate(scanPage, { timeoutMs: REACTION_TIMEOUT_MS, deleteKeys: DELETE_KEYS });
+      const scan = () => page.evaluate(scanPage, { timeoutMs: REACTION_TIMEOUT_MS, deleteKeys: DELETE_KEYS });
+      let { targets, sold } = await scan();
+      // All buttons of a question ignore taps while they are new.
+      if (targets.length === 0)
+        await expect(async () => {
+          ({ targets, sold } = await scan());
+          expect(targets).not.toEqual([]);
+        }).toPass({ timeout: REACTION_TIMEOUT_MS });
       if (sold !== null) ticketsBySale.set(sold.sale, parseTicketNumbers(sold.tickets));
       if ('reload' in action) {
         actionLog.push('reload');
