@@ -20,6 +20,8 @@ export interface ClerkContext {
   readonly shift: { readonly shift: number; readonly clerk: string; readonly float: number } | null;
   /** Looks up one of this kiosk's pending commands by its request id. Returns null if no such command is pending. */
   readonly findPendingCommand: (id: RequestId) => { readonly op: string; readonly clerk: string } | null;
+  /** Reports whether one of these tickets of a sale, by default its valid ones, is for an event that has taken place. */
+  readonly hasPastTicket: (sale: string, tickets?: readonly { readonly event?: string | undefined; readonly number: number }[]) => boolean;
 }
 
 /**

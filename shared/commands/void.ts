@@ -62,7 +62,12 @@ export interface VoidResponse extends ResponseTo<VoidResult> {
 /** Refunds a sale or some of its tickets, printed or not. */
 export const voidSale = {
   op: 'void',
-  permission: ({ manager, undo }: VoidRequest) => (manager === true ? 'clerks' : undo === true ? 'sell' : 'void'),
+  permission: ({ manager, undo, sale, tickets }: VoidRequest, { hasPastTicket }) => {
+    if (manager === true) return 'clerks';
+    if (undo === true) return 'sell';
+    // Nobody would miss the unused tickets of a past game, so a clerk could turn them into cash.
+    return hasPastTicket(sale, tickets) ? 'clerks' : 'void';
+  },
   refusalPhrase: 'undone',
   requestSchema,
   commandSchema,

@@ -84,6 +84,11 @@ export function getEventPhase(event: EventTimes & { readonly open: boolean; read
   return event.open ? 'on_sale' : 'upcoming';
 }
 
+/** Reports whether an event is over at `now`, in ms since 1970, and was not called off. Its refunds then need a manager. */
+export function hasTakenPlace(event: EventTimes & { readonly cancelled?: boolean | undefined }, now: number): boolean {
+  return !event.cancelled && isOver(event, now);
+}
+
 /** Reports whether an event's doors have opened and it is still on. That is never known of an event without a start time. */
 export function hasOpenDoors(event: Parameters<typeof getEventPhase>[0], now: number): boolean {
   return ['doors_open', 'started'].includes(getEventPhase(event, now));

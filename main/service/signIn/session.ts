@@ -6,9 +6,10 @@ import type { KioskService } from '../../../shared/api/service';
 import type { Approval, SessionView, SignInResult } from '../../../shared/api/session';
 import type { KioskId } from '../../../shared/ballot';
 import { type Command, findDefinition } from '../../../shared/commands';
-import type { RequiredPermission } from '../../../shared/commands/definition';
+import type { ClerkContext, RequiredPermission } from '../../../shared/commands/definition';
 import { DEMO_CLERK, DEMO_REQUEST_PREFIX, PERMISSIONS, type Permission } from '../../../shared/constants';
 import { type Clerk, type ClerkView, OPERATOR } from '../../../shared/domain/clerks';
+import { hasTakenPlace } from '../../../shared/domain/eventTimes';
 import { type ShiftView, toShiftHeader } from '../../../shared/domain/shifts';
 import { AppError, appError, type MessageFields, messageFields } from '../../../shared/i18n/messages';
 import type { Engine } from '../../core/engine';
@@ -24,7 +25,7 @@ const OVERDRAFT_ATTEMPTS_MAX = 2;
 export interface ClerkSessionDeps {
   readonly kiosk: KioskId;
   readonly isDemo: boolean;
-  readonly engine: Pick<Engine, 'tickets' | 'findOpenShift'>;
+  readonly engine: Pick<Engine, 'tickets' | 'findOpenShift' | 'siteTime'>;
   readonly driver: Pick<Driver, 'confirm'>;
   readonly pins: Pick<PinGuard, 'check'>;
   readonly pinReset: Pick<PinReset, 'findPendingPin'>;
@@ -209,8 +210,21 @@ export class ClerkSession {
       id,
       shift: this.findShift(),
       findPendingCommand: (target) => this.deps.getRequests().findPendingCommand(target),
+      hasPastTicket: this.hasPastTicket,
     });
   }
+
+  private readonly hasPastTicket: ClerkContext['hasPastTicket'] = (id, chosen) => {
+    const { tickets, siteTime } = this.deps.engine;
+    const isChosen = (event: string, number: number) =>
+      chosen?.some((one) => one.number === number && (one.event ?? event) === event) ?? true;
+    const items = tickets
+      .sale(id)
+      ?.items.filter((item) => item.tickets.some((n, at) => item.states[at] !== 'void' && isChosen(item.event, n)));
+    // A sale that this kiosk has not applied yet may be for any event.
+    const isConcerned = (event: string) => (items ?? chosen)?.some((item) => (item.event ?? event) === event) ?? true;
+    return tickets.events().some((event) => isConcerned(event.id) && hasTakenPlace(event, siteTime));
+  };
 
   /** Signs in the first manager of a new site as soon as that clerk is created. */
   onResponse(response: Response): void {

@@ -153,3 +153,15 @@ it('does not tell the clerk to pay if the refund is refused', async () => {
   expect(textOf(document.body)).not.toContain('Give back');
   expect(onClose).not.toHaveBeenCalled();
 });
+
+it('says that a game is over only while its ticket is ticked, and does not ask to refund used tickets', async () => {
+  const starts = '1960-01-01T19:00:00Z';
+  const view = makeView({ events: [makeEvent({ id: 'match', starts, cancelled: true }), makeEvent({ id: 'cup', name: 'Cup', starts })] });
+  await render(dialog({ view }), { execute: makeRefund(0, 0) });
+  await tap(/Senior/);
+  expect(texts('.refund-summary > p')).toEqual(['The tickets become invalid.']);
+  await tap(/Senior/);
+  expect(texts('.refund-summary > p')).toEqual(['Cup is over, so this refund needs a manager.']);
+  await tap(CONFIRM);
+  expect(kiosk.calls('execute').map((request) => 'manager' in request)).toEqual([false]);
+});

@@ -3,10 +3,12 @@ import { type Amounts, findCashTaken } from '../../../shared/api/actions';
 import type { ScannedTicket } from '../../../shared/api/reports';
 import type { KioskView, SaleView } from '../../../shared/api/service';
 import { REASON_LENGTH_MAX } from '../../../shared/constants';
+import { hasTakenPlace } from '../../../shared/domain/eventTimes';
 import { computeRefund } from '../../../shared/domain/takings';
 import { localized } from '../../../shared/i18n/messages';
 import { formatTicketRanges } from '../../../shared/i18n/ticketText';
 import { call } from '../../api/call';
+import { getSiteTime } from '../../api/clock';
 import { useDialogScan } from '../../input/useScan';
 import { messages } from '../../messages';
 import { ToggleButton } from '../../ui/Button';
@@ -78,6 +80,9 @@ export function VoidDialog({ sale, view, reason: initialReason = '', isUndo, eve
   const owed = findRefundDue(sale, { cash, card }, reason, actions);
   const cashTaken = findCashTaken(actions, sale.sale);
   const usedCount = selection.filter((ticket) => ticket.isUsed).length;
+  const events = view.events.filter(({ id }) => selection.some((ticket) => ticket.event === id));
+  const pastEvents = events.filter((one) => hasTakenPlace(one, getSiteTime()));
+  const goesOnSale = events.length > 0 && !events.some(({ cancelled }) => cancelled);
   const draft = toVoidRequest(sale, choice, reason, { cash, card });
   const isValid = draft !== 'incomplete';
   const refundBasis = `${sale.payment.kind} ${refundableCents}`;
@@ -130,11 +135,9 @@ export function VoidDialog({ sale, view, reason: initialReason = '', isUndo, eve
             {messages.voiding.replaced(formatTicketRanges(unscannedReplacements.map(({ number }) => number)), unscannedReplacements.length)}
           </p>
         )}
-        {usedCount > 0 ? (
-          <p className="dialog-warning">{messages.voiding.used(usedCount)}</p>
-        ) : (
-          <p className="hint">{messages.voiding.text}</p>
-        )}
+        {pastEvents.length > 0 && <p className="dialog-warning">{messages.voiding.past(pastEvents[0]!.name, pastEvents.length)}</p>}
+        {usedCount > 0 && <p className="dialog-warning">{messages.voiding.used(usedCount)}</p>}
+        {usedCount + pastEvents.length === 0 && <p className="hint">{messages.voiding[goesOnSale ? 'text' : 'onlyInvalid']}</p>}
         <ErrorLine error={error ?? (tickets.length === 0 && !busy ? messageError(localized('already_void', sale.sale)) : null)} />
       </div>
       <TicketChoice label={messages.voiding.tickets} view={view} tickets={tickets} selection={choice} onChange={setChoice} />

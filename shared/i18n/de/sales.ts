@@ -65,6 +65,10 @@ export const voiding: Catalogue['voiding'] = {
   replaced: (numbers, n) =>
     `${n === 1 ? `Ticket ${numbers} wurde` : `Tickets ${numbers} wurden`} ersetzt. Nur gegen das neue Ticket erstatten und es zur Sicherheit scannen.`,
   text: 'Die Tickets werden ungültig und gehen zurück in den Verkauf.',
+  onlyInvalid: 'Die Tickets werden ungültig.',
+  past: (event, n) =>
+    `${n === 1 ? `${event} ist` : `${n} dieser Veranstaltungen sind`} vorbei. Diese Erstattung braucht daher die Leitung.`,
+  pastShort: 'die Veranstaltung ist vorbei',
   reasons: {
     changed: 'Kundenwunsch',
     wrong: 'Falsche Tickets',

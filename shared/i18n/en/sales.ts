@@ -65,6 +65,9 @@ export const voiding = {
   replaced: (numbers: string, n: number) =>
     `${n === 1 ? `Ticket ${numbers} was` : `Tickets ${numbers} were`} replaced. Refund only against the new ticket, and scan it to be sure.`,
   text: 'The tickets become invalid and go back on sale.',
+  onlyInvalid: 'The tickets become invalid.',
+  past: (event: string, n: number) => `${n === 1 ? `${event} is` : `${n} of these events are`} over, so this refund needs a manager.`,
+  pastShort: 'the event is over',
   reasons: {
     changed: 'Customer changed their mind',
     wrong: 'Wrong tickets',

@@ -1,0 +1,56 @@
+import { expect, it } from 'vitest';
+import type { Command } from '../../../shared/commands';
+import type { VoidRequest } from '../../../shared/commands/void';
+import { PERMISSIONS } from '../../../shared/constants';
+import { Tickets } from '../../core/tickets';
+import { applyOne, bootstrap, event } from '../../core/tickets/fixtures';
+import { createSession, hashTestPin } from './testing/session';
+
+const ENDS = '2030-01-01T21:00:00Z';
+
+it('a refund needs a manager if one of its tickets is for an event that has taken place, unless it is an undo', async () => {
+  const tickets = new Tickets();
+  const events = [
+    ...['played', 'cancel', 'postpone'].map((id) => ({ ...event(id, 9), starts: '2030-01-01T19:00:00Z', ends: ENDS })),
+    event('undated', 9),
+  ];
+  tickets.apply(1, bootstrap(...events));
+  const apply = (fields: object) =>
+    expect(applyOne(tickets, { requestId: `r${tickets.applied}`, kiosk: 1, clerk: 'ann', issued: 1, at: 0, ...fields } as Command).ok).toBe(
+      true,
+    );
+  apply({ op: 'buy', items: events.map(({ id }) => ({ event: id, category: 'adult', n: id === 'undated' ? 2 : 1 })) });
+  for (const kind of ['cancel', 'postpone']) apply({ op: 'event', action: { kind, event: kind } });
+  for (const [target, permissions] of Object.entries({ mia: PERMISSIONS, ann: ['sell', 'void'] }))
+    apply({ op: 'clerk', action: { kind: 'add', target, name: target, permissions, pin: hashTestPin('4711') } });
+  apply({ op: 'shift', action: { kind: 'open', float: 9_000 } });
+  const engine = { tickets, siteTime: Date.parse(ENDS) - 1, findOpenShift: () => tickets.shifts.findOpen(1) };
+  const session = createSession(tickets, { engine });
+  await session.signIn('ann', '4711');
+  const request = { op: 'void', sale: '2.1' } as const;
+  const listNeeds = (...cases: Partial<VoidRequest>[]) =>
+    Promise.all(
+      cases.map((fields) =>
+        session.authorize({ ...request, ...fields }, null).then((result) => ('ok' in result ? result.needs : 'nobody')),
+      ),
+    );
+  const of = (...ids: string[]) => ({ tickets: ids.map((id) => ({ event: id, number: 1 })) });
+
+  expect(await listNeeds({})).toEqual(['nobody']);
+  // The log's time stands still, as it does between two seasons.
+  engine.siteTime += 1;
+  const unknown = { sale: '99.1' };
+  expect(await listNeeds({}, of('undated', 'played'), { tickets: [{ number: 1 }] }, unknown, { ...unknown, ...of('played') })).toEqual(
+    Array(5).fill('clerks'),
+  );
+  expect(await listNeeds({ undo: true }, of('cancel', 'postpone', 'undated'), { tickets: [{ number: 2 }] })).toEqual(
+    Array(3).fill('nobody'),
+  );
+  expect(await session.authorize(request, { clerk: 'ann', pin: '4711' })).toMatchObject({ reason: 'not_permitted' });
+  expect(await session.authorize(request, { clerk: 'mia', pin: '4711' })).toEqual({
+    request: { ...request, clerk: 'ann' },
+    approver: 'mia',
+  });
+  apply({ ...request, ...of('played') });
+  expect(await listNeeds({})).toEqual(['nobody']);
+});
