@@ -106,4 +106,21 @@ test('a break, a manager’s refund, corrections and a handover leave the count 
     await press(dialog, 'Open');
     await expect(report).toContainText('$144.00 less than the last count');
   });
+
+  await test.step('the manager approves a recount, and Drawers follows it', async () => {
+    await press(page, /Z report 1/, 'Recount', 'Mistyped');
+    await typeAmount(page, 'Recounted', 16_700);
+    await auditScreen(page, 'drawer-recount');
+    await press(dialog, 'Record $167.00');
+    await expect(page.getByTestId('approval-subject')).toHaveText('Recount, Shift 1: Mistyped$167.00');
+    await dialog.getByLabel('PIN').fill('4711');
+    await press(dialog, 'Approve');
+    await expect(report).toContainText(/Counted\$162.00.*approved by.*after the recount\$5.00 over/);
+    await relieve(page, ANN, MANAGER);
+    await goToScreen(page, 'Reports');
+    await press(page, 'Drawers');
+    await page.locator('.segment', { hasText: 'All' }).click();
+    await expect(page.getByTestId('drawers')).toContainText(/Short\$2.00.*Over\$5.00.*Between shifts.*Total\$149.00/);
+    await auditScreen(page, 'drawers');
+  });
 });

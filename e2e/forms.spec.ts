@@ -48,6 +48,7 @@ const CALENDAR = buildCalendar(buildGame('a', 'Cup', ':20900109T190000'));
 const ALL_FORMS: readonly Form[] = [
   { name: 'count', screen: 'Shift', open: ['Count and close'], enter: amount('Other amount', 38_000) },
   { name: 'pay in', screen: 'Shift', open: ['Pay in'], enter: amount('Amount', 1_250) },
+  { name: 'recount', screen: 'Shift', open: (page) => press(page, /Z report 1/, 'Recount'), enter: amount('Recounted', 17_000) },
   { name: 'pay out', screen: 'Shift', open: ['Pay out'] },
   { name: 'starting cash', screen: 'Shift', open: ['Correct the starting cash'], enter: (page) => press(page, '7') },
   {
@@ -162,6 +163,8 @@ test('every form keeps its entries, for its own clerk only', async ({ cluster })
     { id: 'guest', name: 'Guest', price: 0, comp: true as const },
   ];
   for (const request of [
+    { op: 'shift', action: { kind: 'open', float: 10_000 } },
+    { op: 'shift', action: { kind: 'close', counted: 10_000 } },
     { op: 'shift', clerk: 'c0', action: { kind: 'open', float: 10_000 } },
     {
       op: 'event',

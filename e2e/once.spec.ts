@@ -235,6 +235,10 @@ test('the actions of the counter and the gate', async ({ cluster }) => {
   await button(page, 'Count and close').click();
   await typeAmount(page, 'Other amount', 16_200);
   await tapDuringStall(cluster, button(page, 'Close the shift'), report('Difference$0.00'));
+  await button(page, 'Recount').click();
+  await button(page, 'Mistyped').click();
+  await typeAmount(page, 'Recounted', 16_000);
+  await tapDuringStall(cluster, button(page, 'Record $160.00'), report('after the recount$2.00 short'));
 });
 
 test('the actions of a manager', async ({ cluster }) => {

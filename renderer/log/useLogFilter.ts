@@ -29,6 +29,7 @@ const KIND_BY_OP: Readonly<Record<LoggedCommand['op'], LogKind>> = {
   confirm: 'printing',
   replace: 'printing',
   shift: 'shifts',
+  recount: 'shifts',
   event: 'setup',
   list: 'setup',
   clerk: 'setup',

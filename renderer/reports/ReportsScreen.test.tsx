@@ -6,6 +6,7 @@ import type { Attendance } from '../../shared/domain/attendance';
 import { makeAttendance, makeFigures, makeSalesReport } from '../../shared/testing/salesReport';
 import { fill, kiosk, makeView, render, texts } from '../testing';
 import { AttendanceReport } from './AttendanceReport';
+import { DrawersReport } from './DrawersReport';
 import { ReportsScreen } from './ReportsScreen';
 
 /** Returns the lines of a table, its heading first. A table with a single row is one line. */
@@ -117,4 +118,55 @@ describe('the attendance', () => {
     expect(readTable('Attendance').slice(0, 2)).toEqual(['Attendance Sold in all Admitted No-shows', line]);
     expect(texts('h3')).toHaveLength(detailedCount);
   });
+});
+
+it('the drawers have each figure in its place', async () => {
+  const figures = (n: number) => ({
+    shifts: n,
+    float: 30 * n,
+    expected: 100 * n,
+    counted: 200 * n,
+    short: 300 * n,
+    over: 400 * n,
+    cashIn: 500 * n,
+    cashOut: 600 * n,
+    undos: n,
+    undoneCents: 700 * n,
+    refunds: 2 * n,
+    refundedCents: 800 * n,
+  });
+  const header = { shift: 3, kiosk: 9, clerk: 'ann', openedAt: DAY_MS };
+  const closed = { z: 5, at: 2 * DAY_MS, slot: 9, clerk: 'ben', counted: 2_000, difference: 1_900, cancelledSince: null };
+  const recounts = [{ shift: 3, counted: 200, reason: 'Mistyped', at: 3 * DAY_MS, clerk: 'ann', approver: 'ben' }];
+  const report = {
+    totals: figures(10),
+    clerks: [{ clerk: 'ben', ...figures(2) }],
+    shifts: [
+      { ...header, ...figures(1), over: 0, closed: { ...closed, recounts } },
+      { ...header, ...figures(0), closed },
+    ],
+    openings: [60_600, 15_000].map((lastCount) => ({ ...header, float: 20_000, lastCount, countedAt: 0 })),
+  };
+  await render(<DrawersReport report={report} view={makeView()} />);
+  expect(texts('[data-table="Closed shifts"] > p')[0]).toContain('$3.00 starting cash and $17.00 cash sales');
+  expect(texts('.tile')).toEqual([
+    'Short $30.00 in 1 of 2 shifts',
+    'Over $40.00 in 0 of 2 shifts',
+    'Undos $70.00 10 times',
+    'Refunds $80.00 20 times',
+  ]);
+  expect(
+    ['Drawers by clerk', 'Closed shifts', 'Recounts', 'Between shifts'].flatMap(readTable).map((line) => line.replaceAll(', 1970', '')),
+  ).toEqual([
+    'Drawers by clerk Ben opened 2 shifts Expected $2.00 Counted $4.00 Short $6.00 Over $8.00 Paid in $10.00 Paid out $12.00 Undos $14.00 2 times Refunds $16.00 4 times',
+    'Closed shifts Expected Counted Short Over Paid in Paid out Undos Refunds',
+    'Jan 3 · Kiosk 9 Ann · Shift 3 · Z report 5 $1.00 $2.00 recounted $3.00 – $5.00 $6.00 $7.00 once $8.00 2 times',
+    'Jan 3 · Kiosk 9 Ann · Shift 3 · Z report 5 $0.00 $0.00 – – – – – –',
+    'Total $10.00 $20.00 $30.00 $40.00 $50.00 $60.00 $70.00 10 times $80.00 20 times',
+    'Recounts Shift 3: Mistyped Jan 4 · Ann · approved by Ben On the Z report $20.00 Recounted $2.00',
+    'Between shifts Last count Starting cash Less More',
+    'Jan 2 · Kiosk 9 Ann · Shift 3 $606.00 Jan 1 $200.00 $406.00 –',
+    'Jan 2 · Kiosk 9 Ann · Shift 3 $150.00 Jan 1 $200.00 – $50.00',
+    'Total $406.00 $50.00',
+  ]);
 });

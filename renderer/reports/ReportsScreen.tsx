@@ -21,15 +21,16 @@ import { List, ListRow } from '../ui/List';
 import { EmptyState, Page, ScrollRegion, Section } from '../ui/layout';
 import { Facts, Noted, Table, type TableProps, Tiles } from '../ui/Table';
 import { AttendanceReport } from './AttendanceReport';
+import { DrawersReport } from './DrawersReport';
 import { HoursChart } from './HoursChart';
 
-const TABS = ['revenue', 'attendance'] as const;
+const TABS = ['revenue', 'drawers', 'attendance'] as const;
 const CLOCK_INTERVAL_MS = 30_000;
 /** The chosen period stays in the cache under this key, until somebody else signs in. */
 const PERIOD_KEY = ['reportPeriod'];
 queryClient.setQueryDefaults(PERIOD_KEY, { gcTime: Infinity });
 
-/** Shows the revenue and the attendance from the committed log, each on a tab. The printed report has both. */
+/** Shows the revenue, the drawers and the attendance from the committed log, each on a tab. The printed report has all. */
 export function ReportsScreen({ view }: { view: KioskView }) {
   const texts = messages.reports;
   const { currency, timeZone } = view.site;
@@ -116,13 +117,13 @@ export function ReportsScreen({ view }: { view: KioskView }) {
             </p>
           </div>
           {unreportedCount > 0 && <p className="dialog-warning">{messages.reserve.notInReport(unreportedCount)}</p>}
+          <LeftOpenShifts view={view} />
           <div className={classOf('revenue')}>
             {report.refundsDue.map(({ event: id, name, cents, tickets }) => (
               <p key={id} className="dialog-warning" data-testid="refunds-due">
                 {texts.refundsDue(name, formatMoney(cents, currency), messages.common.tickets(tickets))}
               </p>
             ))}
-            <LeftOpenShifts view={view} />
             <Totals report={report} currency={currency} />
             {report.events.length === 0 ? renderEmpty(texts.none, texts.noneYet) : <Breakdowns report={report} site={view.site} />}
             {report.comps.length > 0 && (
@@ -141,6 +142,16 @@ export function ReportsScreen({ view }: { view: KioskView }) {
                   ))}
                 </List>
               </Section>
+            )}
+          </div>
+          <div className={classOf('drawers')} data-testid="drawers">
+            {report.drawers !== null && report.drawers.shifts.length + report.drawers.openings.length > 0 ? (
+              <>
+                <h2 className="drawers-title only-printed">{texts.drawers}</h2>
+                <DrawersReport report={report.drawers} view={view} />
+              </>
+            ) : (
+              tab === 'drawers' && renderEmpty(texts.drawerFigures[report.drawers ? 'none' : 'notByEvent'], texts.drawerFigures.noneYet)
             )}
           </div>
           <div className={classOf('attendance')}>

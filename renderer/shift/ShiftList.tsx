@@ -1,8 +1,7 @@
 import { hasAccess } from '../../shared/api/access';
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
-import type { ShiftHeader, ShiftView } from '../../shared/domain/shifts';
-import { sumCashSinceClosing } from '../../shared/i18n/shiftText';
+import { type Closing, getLatestCount, type ShiftHeader, type ShiftView, sumCashSinceClosing } from '../../shared/domain/shifts';
 import { formatZNumber } from '../../shared/i18n/ticketText';
 import { CsvButton } from '../features/files/ExportButton';
 import { Picker } from '../input/filters';
@@ -114,13 +113,14 @@ export function ShiftList({ shifts, selectedShiftNumber, view, onSelect }: Shift
   );
 }
 
-function CashDifference({ closed, currency }: { readonly closed: NonNullable<ShiftView['closed']>; readonly currency: string }) {
-  const cents = closed.difference - sumCashSinceClosing(closed);
+function CashDifference({ closed, currency }: { readonly closed: Closing; readonly currency: string }) {
+  const cents = getLatestCount(closed).difference;
   const amount = formatMoney(Math.abs(cents), currency);
   return (
     <>
       {cents === 0 ? messages.shift.balanced : <span className="text-bad">{messages.shift[cents < 0 ? 'short' : 'over'](amount)}</span>}
       {sumCashSinceClosing(closed) !== 0 && <span className="quiet">{messages.reserve.corrected}</span>}
+      {closed.recounts && <span className="quiet">{messages.reports.drawerFigures.recounted}</span>}
     </>
   );
 }

@@ -1,19 +1,22 @@
 import { useQueries } from '@tanstack/react-query';
-import { EyeOff, Pencil, Printer } from 'lucide-react';
+import { Calculator, EyeOff, Pencil, Printer } from 'lucide-react';
+import { type ReactNode, useState } from 'react';
 import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import { findName } from '../../shared/api/orderText';
 import { isInProgress } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
-import type { BlindShiftReport, CashMovement, ShiftReport as Report } from '../../shared/domain/shifts';
+import { RECOUNT_VERSION } from '../../shared/constants';
+import type { BlindShiftReport, ShiftReport as Report } from '../../shared/domain/shifts';
 import {
   compareWithLastCount,
-  describeCorrection,
+  type EntryList,
   formatLineAmount,
   formatReportTitle,
   formatUnreportedSalesWarning,
   listCancelledCardSales,
   listCashFlow,
   listChangesSinceClosing,
+  listEntries,
   listSalesRows,
   type ReportLine,
 } from '../../shared/i18n/shiftText';
@@ -29,6 +32,7 @@ import { formatMoney, formatNumber, formatShortDateTime } from '../ui/format';
 import { List, ListRow } from '../ui/List';
 import { Section, StatusLine } from '../ui/layout';
 import { Table, Tiles } from '../ui/Table';
+import { RecountDialog } from './RecountDialog';
 
 interface ShiftReportProps {
   readonly shift: Report | BlindShiftReport;
@@ -45,6 +49,10 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
   /** The print queue, or undefined if the clerk may not see it. */
   const queue = useQuery({ ...routeQuery('printQueue'), enabled: hasAccess(view.session, PRINT_ACCESS) }).data;
   const latestJob = queue?.jobs.findLast(({ report }) => report?.shift === shift.shift && report.z === z);
+  const lists = listEntries(shift, messages, formatCash);
+  const renderList = (name: keyof typeof lists) => <Entries list={lists[name]} shift={shift} view={view} />;
+  const [isRecounting, setRecounting] = useState(false);
+  const waitsForUpdate = view.update.commandsVersion < RECOUNT_VERSION;
   const print = useCall('printShiftReport');
   const printReport = () =>
     print.mutate(shift.shift, {
@@ -69,6 +77,11 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
               {messages.shift.steps.float.title}
             </Button>
           )}
+          {shift.closed !== null && (
+            <Button icon={Calculator} disabled={waitsForUpdate} onClick={() => setRecounting(true)}>
+              {messages.shift.recount[waitsForUpdate ? 'waits' : 'title']}
+            </Button>
+          )}
           <Button icon={Printer} disabled={print.isPending || (latestJob !== undefined && isInProgress(latestJob))} onClick={printReport}>
             {messages.common.print}
           </Button>
@@ -81,38 +94,28 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
         </List>
       )}
       {shift.closed === null && <UnreportedSalesWarning shift={shift} view={view} />}
-      {floatNote !== null && <p className="dialog-warning">{floatNote}</p>}
+      {floatNote !== null && <p className="note">{floatNote}</p>}
       {shift.totals === null ? (
         <>
           <Amounts lines={[{ label: messages.shift.float, cents: shift.float }]} currency={currency} />
           <StatusLine icon={EyeOff} text={messages.shift.blindCountHint} />
         </>
       ) : (
-        <ShiftFigures shift={shift} currency={currency} />
+        <ShiftFigures shift={shift} currency={currency} recounts={renderList('recounts')} />
       )}
-      <EntryList
-        title={messages.shift.corrections}
-        entries={shift.corrections.map((entry) => ({ ...entry, text: describeCorrection(entry, messages, formatCash) }))}
-        shift={shift}
-        view={view}
-      />
-      <EntryList
-        title={messages.shift.movements}
-        entries={shift.movements.map(({ kind, cents, reason, ...entry }) => ({
-          ...entry,
-          text: reason,
-          kind: messages.shift[kind],
-          cents: kind === 'in' ? cents : -cents,
-        }))}
-        shift={shift}
-        view={view}
-      />
+      {renderList('corrections')}
+      {renderList('movements')}
       {!shift.hasAllMovements && <p className="dialog-warning">{messages.shift.movementsMissing}</p>}
+      {renderList('undos')}
+      {renderList('refunds')}
+      {isRecounting && shift.closed !== null && (
+        <RecountDialog shift={{ ...shift, closed: shift.closed }} view={view} onClose={() => setRecounting(false)} />
+      )}
     </section>
   );
 }
 
-function ShiftFigures({ shift, currency }: { shift: Report; currency: string }) {
+function ShiftFigures({ shift, currency, recounts }: { shift: Report; currency: string; recounts: ReactNode }) {
   const texts = messages.shift;
   const formatCash = (cents: number) => formatMoney(cents, currency);
   const count: readonly ReportLine[] | null = shift.closed && [
@@ -126,6 +129,7 @@ function ShiftFigures({ shift, currency }: { shift: Report; currency: string }) 
       <Amounts lines={[{ label: texts.expected, cents: shift.expected }, ...(count ?? [])]} currency={currency} />
       <List>{changes.filter(({ isTotal }) => !isTotal).map(toRow)}</List>
       <Amounts lines={changes.filter(({ isTotal }) => isTotal)} currency={currency} />
+      {recounts}
       <div className="tables">
         <Table
           title={texts.drawer}
@@ -145,14 +149,8 @@ function ShiftFigures({ shift, currency }: { shift: Report; currency: string }) 
   );
 }
 
-interface EntryListProps extends ShiftReportProps {
-  readonly title: string;
-  /** `cents` is the effect on the expected cash. */
-  readonly entries: readonly (Pick<CashMovement, 'cents' | 'at' | 'clerk' | 'approver'> & { text: string; kind?: string })[];
-}
-
-/** Lists corrections, or pay-ins and pay-outs, each with its time, clerk and approver. */
-function EntryList({ title, entries, shift, view: { site, session } }: EntryListProps) {
+/** Shows each entry of a list with its time, clerk and approver. */
+function Entries({ list: { title, entries, result }, shift, view: { site, session } }: ShiftReportProps & { list: EntryList }) {
   if (entries.length === 0) return null;
   return (
     <Section title={title}>
@@ -172,6 +170,13 @@ function EntryList({ title, entries, shift, view: { site, session } }: EntryList
             value={formatMoney(cents, site.currency)}
           />
         ))}
+        {result && (
+          <ListRow
+            tone="quiet"
+            title={result.label}
+            value={formatLineAmount(result, messages, (cents) => formatMoney(cents, site.currency))}
+          />
+        )}
       </List>
     </Section>
   );

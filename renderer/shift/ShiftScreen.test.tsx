@@ -6,6 +6,7 @@ import { DrawerDialog } from '../features/cash/DrawerDialog';
 import { Toast } from '../features/feedback/Toast';
 import {
   APPLIED,
+  fill,
   findAll,
   isDisabled,
   kiosk,
@@ -27,8 +28,8 @@ const DONE = { ...APPLIED, op: 'shift', shift: 3, expected: 16_100 } as const;
 const sent = () => kiosk.calls('execute').map((request) => request.op === 'shift' && request.action);
 const toasts = () => texts('[data-testid=toast]', document.body).filter(Boolean);
 
-function open(shift: ShiftReport | BlindShiftReport | null = makeShift(), others: ShiftReport[] = []) {
-  const view = makeView({ session: makeSession({ shift }) });
+function open(shift: ShiftReport | BlindShiftReport | null = makeShift(), others: ShiftReport[] = [], update = makeView().update) {
+  const view = makeView({ session: makeSession({ shift }), update });
   const shiftReport = (number: number) => others.find((other) => other.shift === number) ?? shift;
   return render(
     <>
@@ -211,6 +212,39 @@ describe('the report', () => {
     expect(texts(`.tile .text-${tone}`)).toEqual([text]);
   });
 
+  it('has the recounts below the first count, and the undos apart from the refunds', async () => {
+    const stamp = { shift: 3, at: 0, clerk: 'ann', approver: 'ben', reason: 'Why' };
+    const refunds = [false, true].map((isUndo) => ({ ...stamp, isUndo, sale: '4.1', cents: isUndo ? 43_600 : 1_800, card: 0 }));
+    const closed = { ...CLOSING, counted: 160_000, difference: 143_900, recounts: [{ ...stamp, counted: 16_000 }] };
+    const shift = makeShift({ closed, refunds });
+    await open(shift, [shift]);
+    expect(texts('.shift-list .row-amount')).toEqual(['Z report 1 $1.00 short recounted']);
+    expect(texts('[data-testid=shift-report]')[0]).toMatch(
+      /\$1,439.00 over Recounts Why .*Ann, approved by Ben \$160.00 Difference after the recount \$1.00 short .* Undos Sale 4-1.*\$436.00 Refunds Sale 4-1: Why Cash .*Ben \$18.00$/,
+    );
+  });
+
+  it('takes a recount with an amount and a reason', async () => {
+    await open(makeShift({ closed: { ...CLOSING, counted: 170_000, difference: 153_900 } }));
+    kiosk.answer({ execute: { ...APPLIED, op: 'recount', shift: 3, count: { z: 1, expected: 16_100, counted: 17_000, difference: 900 } } });
+    await tap('Recount', 'Mistyped');
+    expect(isDisabled('Save')).toBe(true);
+    await tap(...'170');
+    await fill('Reason', ' ');
+    expect(isDisabled('Record $170.00')).toBe(true);
+    await tap('Miscounted', 'Record $170.00');
+    expect(kiosk.calls('execute')).toMatchObject([{ op: 'recount', shift: 3, counted: 17_000, reason: 'Miscounted' }]);
+    expect(toasts()).toEqual(['Recount recorded. Difference: $9.00 over.']);
+  });
+
+  it('says that a recount waits until the update is finished', async () => {
+    await open(makeShift({ closed: { ...CLOSING, counted: 170_000, difference: 153_900 } }), [], {
+      ...makeView().update,
+      commandsVersion: 2,
+    });
+    expect(isDisabled('Recount waits for “Finish the update”')).toBe(true);
+  });
+
   it('has the rounding, the corrections and the cancelled card sales', async () => {
     const stamp = { shift: 3, at: 0, clerk: 'ann', approver: null };
     await open(
@@ -231,10 +265,8 @@ describe('the report', () => {
       expect.stringMatching(/^Starting cash changed from \$15.00 to \$100.00 .* Ann \$85.00$/),
       expect.stringMatching(/Payment changed from Cash to Card .* Ann, approved by Ben -\$24.00$/),
     ]);
-    expect(texts('.dialog-warning')).toEqual([
-      'The starting cash is $9.00 more than the last count, $91.00.',
-      expect.stringMatching(/^Some are not listed yet/),
-    ]);
+    expect(texts('.note')).toContain('The starting cash is $9.00 more than the last count, $91.00.');
+    expect(texts('.dialog-warning')).toEqual([expect.stringMatching(/^Some are not listed yet/)]);
   });
 
   it('corrects the difference by the cash that was cancelled or reported since the closing', async () => {

@@ -120,7 +120,12 @@ export function ShiftScreen({ view }: { view: KioskView }) {
             </EmptyState>
           )}
           {report !== null && !isCounting && (
-            <ShiftReport shift={report} view={view} onCorrectFloat={isOwnShift && maySell ? () => setDrawerStep('float') : undefined} />
+            <ShiftReport
+              key={report.shift}
+              shift={report}
+              view={view}
+              onCorrectFloat={isOwnShift && maySell ? () => setDrawerStep('float') : undefined}
+            />
           )}
         </div>
         {showsList && <ShiftList {...listProps} />}

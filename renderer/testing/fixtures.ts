@@ -2,7 +2,7 @@ import type { PrintJob, PrintQueueView } from '../../shared/api/printing';
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import type { SessionView } from '../../shared/api/session';
-import { PERMISSIONS } from '../../shared/constants';
+import { COMMANDS_VERSION, PERMISSIONS } from '../../shared/constants';
 import type { ClerkView } from '../../shared/domain/clerks';
 import type { EventState } from '../../shared/domain/events';
 import type { ShiftReport } from '../../shared/domain/shifts';
@@ -63,7 +63,15 @@ export function makeView(fields: Partial<KioskView> = {}): KioskView {
     backup: { target: null, isOnOwnDisk: false, lastGoodAt: null, error: null, isRunning: false },
     isUnplugged: false,
     isSlowMotion: false,
-    update: { installed: null, hasFailed: false, turn: null, isRestarting: false, resumedChoices: {}, isUnfinished: false },
+    update: {
+      installed: null,
+      hasFailed: false,
+      turn: null,
+      isRestarting: false,
+      resumedChoices: {},
+      isUnfinished: false,
+      commandsVersion: COMMANDS_VERSION,
+    },
     reserve: null,
     ...fields,
   };
@@ -177,6 +185,7 @@ export function makeShift(fields: Partial<ShiftReport> = {}): ShiftReport {
     expected: 16_100,
     closed: null,
     corrections: [],
+    refunds: [],
     cancelledCardSales: { sales: 0, cents: 0 },
     movements: [],
     hasAllMovements: true,

@@ -6,10 +6,12 @@ export interface TableProps {
   /** Each row begins with its name, which is followed by a value for each of the `columns`. */
   readonly rows: readonly (readonly ReactNode[])[];
   readonly hint?: string;
+  /** Set if the columns need a wide page. On a narrower one, each row has its labelled figures below its name. */
+  readonly wide?: true;
 }
 
 /** A table of figures. It is not shown if it has no rows, and a single row is shown as a line of labelled figures. */
-export function Table({ title, columns, rows, hint }: TableProps) {
+export function Table({ title, columns, rows, hint, wide }: TableProps) {
   if (rows.length === 0) return null;
   const note = hint !== undefined && <p className="note">{hint}</p>;
   if (rows.length === 1)
@@ -20,7 +22,7 @@ export function Table({ title, columns, rows, hint }: TableProps) {
       </div>
     );
   return (
-    <section className="card breakdown" data-table={title}>
+    <section className="card breakdown" data-table={title} data-wide={wide}>
       <table className="figures numeric">
         <caption className="visually-hidden">{title}</caption>
         <thead>
@@ -38,7 +40,9 @@ export function Table({ title, columns, rows, hint }: TableProps) {
             <tr key={index}>
               <th scope="row">{name}</th>
               {columns.map((column, at) => (
-                <td key={column}>{values[at]}</td>
+                <td key={column} data-label={column}>
+                  {values[at]}
+                </td>
               ))}
             </tr>
           ))}

@@ -37,7 +37,7 @@ exit               kill this kiosk, as a power cut does
 More commands:
   sales    void, cancel, refunds, payment, hold, reprint, replace
   gate     admit, verify, clock, list, lists
-  office   event, package, clerk, shift, shifts, attendance, site
+  office   event, package, clerk, shift, shifts, recount, attendance, site
   kiosks   status, trace, stop, invite, retire, backups, update
   losses   stolen, import, write-off, recover
   demo     unplug, plug

@@ -119,6 +119,10 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
     formatResult: ({ shift, closed }, _texts, site) =>
       closed === undefined ? site.messages.shift.numbered(shift) : describeCount(closed, site),
   },
+  recount: {
+    formatCommand: ({ shift, counted, reason }, texts, site) => texts.recounted(shift, formatMoney(counted, site), reason),
+    formatResult: ({ count }, _texts, site) => describeCount(count, site),
+  },
   hold: {
     formatCommand: ({ action }, texts, site) => describeHoldAction(action.action, texts, site),
     formatResult: ({ hold }, texts) => texts.held(hold),

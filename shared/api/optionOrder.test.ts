@@ -48,6 +48,7 @@ const FORMS: readonly (readonly [string, string?, string?])[] = [
   ['shift in', '5', '--shift 3 --reason TEXT'],
   ['shift out', '5', '--shift 3 --reason TEXT'],
   ['shifts', '3'],
+  ['recount', '170', '--shift 3 --reason TEXT'],
   ['attendance', 'gala'],
   ['show', 'gala', '--all --from 2 --last 3'],
   ['status', '', '--watch'],

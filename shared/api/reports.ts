@@ -3,6 +3,7 @@ import { type KioskId, kioskIdSchema, type Slot } from '../ballot';
 import type { Attendance, ReportedEvent } from '../domain/attendance';
 import { PAYMENT_KINDS } from '../domain/money';
 import type { Comp } from '../domain/sales';
+import type { Closing, ShiftHeader } from '../domain/shifts';
 import { nameIdSchema } from '../domain/site';
 import type { SaleView } from './service';
 
@@ -92,6 +93,35 @@ export interface PackageFigures extends Omit<SalesFigures, 'freeTickets' | 'cash
   readonly name: string;
 }
 
+/** The figures of one or more closed shifts, by their latest counts. Amounts are in cents, and none is negative. */
+export interface DrawerFigures {
+  readonly shifts: number;
+  readonly float: number;
+  /** With the sales that were reported or cancelled after closing. */
+  readonly expected: number;
+  readonly counted: number;
+  /** They are added up apart, so that they can't cancel out. */
+  readonly short: number;
+  readonly over: number;
+  readonly cashIn: number;
+  readonly cashOut: number;
+  readonly undos: number;
+  readonly undoneCents: number;
+  /** Without the undos. Both include what went back to cards. */
+  readonly refunds: number;
+  readonly refundedCents: number;
+}
+
+export interface DrawersReport {
+  readonly totals: DrawerFigures;
+  /** The shifts that were closed in the period, in the order of their Z reports. */
+  readonly shifts: readonly (DrawerFigures & ShiftHeader & { readonly closed: Closing })[];
+  /** A drawer counts for the clerk who opened its shift, and an undo or a refund for the clerk who made it. The largest shortage is first. */
+  readonly clerks: readonly (DrawerFigures & { readonly clerk: string })[];
+  /** The shifts that were opened in the period with other cash than the latest count of their kiosk's previous shift, oldest first. */
+  readonly openings: readonly (ShiftHeader & { readonly float: number; readonly lastCount: number; readonly countedAt: number })[];
+}
+
 /** A sales report, computed from the part of the log that this kiosk has applied. */
 export interface SalesReport {
   readonly applied: Slot;
@@ -104,6 +134,8 @@ export interface SalesReport {
   readonly packages: readonly PackageFigures[];
   /** The attendance of those events, and of the events that start in the period or to which somebody came in it. */
   readonly attendance: readonly Attendance[];
+  /** Null in the report of one event, because a drawer has the cash of all. */
+  readonly drawers: DrawersReport | null;
   /** What is still to be refunded for each cancelled event, whenever its tickets were sold. It stays in the revenue until it is refunded. */
   readonly refundsDue: readonly (ReportedEvent & { readonly tickets: number; readonly cents: number })[];
   /** The comps that were given in the period, in log order. */

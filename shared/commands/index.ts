@@ -21,6 +21,7 @@ import { list, listPreview, lists } from './list';
 import { ticketPackage } from './package';
 import { payment } from './payment';
 import { print } from './print';
+import { recount } from './recount';
 import { recover } from './recover';
 import { refunds } from './refunds';
 import { replace } from './replace';
@@ -63,6 +64,7 @@ export const COMMANDS = [
   site,
   shift,
   shifts,
+  recount,
   attendance,
   show,
   status,

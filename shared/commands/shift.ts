@@ -102,7 +102,7 @@ export const shift = {
   },
   formatResponse({ shift: number, expected, closed }: ShiftResponse, site) {
     const openText = expected === undefined ? 'done' : `${formatMoney(expected, site)} in the drawer`;
-    return `shift ${number || 'opened offline'}: ${closed === undefined ? openText : formatDrawerCount(closed, site)}`;
+    return `shift ${number || 'opened offline'}: ${closed === undefined ? openText : `closed, ${formatDrawerCount(closed, site)}`}`;
   },
   logView: defineLogView({
     command: ({ op, action }: ShiftCommand) => ({ action: { op, action } }),
@@ -110,16 +110,16 @@ export const shift = {
   }),
 } as const satisfies LoggedDefinition;
 
-function parseCash(positional: readonly string[], usage: string, site: MoneyFormat | null): number {
+export function parseCash(positional: readonly string[], usage: string, site: MoneyFormat | null): number {
   return parseAmount(requireOneArgument(positional, usage), 'that', site);
 }
 
-function parseShiftNumber(options: Options): number | undefined {
+export function parseShiftNumber(options: Options): number | undefined {
   return parseIntegerOption(options, 'shift', 1, SHIFT_NUMBER_MAX);
 }
 
-function formatDrawerCount(count: DrawerCount, site: MoneyFormat): string {
+export function formatDrawerCount(count: DrawerCount, site: MoneyFormat): string {
   const { expected, counted, difference } = count;
   const [expectedText, countedText, differenceText] = [expected, counted, difference].map((cents) => formatMoney(cents, site));
-  return `closed, Z report ${formatZNumber(count)}: ${expectedText} expected, ${countedText} counted, difference ${differenceText}`;
+  return `Z report ${formatZNumber(count)}: ${expectedText} expected, ${countedText} counted, difference ${differenceText}`;
 }

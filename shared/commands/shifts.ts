@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { SHIFT_NUMBER_MAX, shiftNumberSchema } from '../domain/ids';
-import type { CashMovement, Correction, ShiftReport } from '../domain/shifts';
+import { type CashMovement, type Correction, getLatestCount, type ShiftReport } from '../domain/shifts';
 import { formatClockTime, formatMoney, type SiteFormat } from '../i18n/formatters';
 import { formatId, formatZNumber } from '../i18n/ticketText';
 import type { CommandDefinition } from './definition';
@@ -43,14 +43,17 @@ function formatReport(report: ShiftReport, site: SiteFormat): string[] {
     totals,
     expected,
     closed,
+    lastCount,
     corrections,
+    // Kiosks before 0.8.0 send none.
+    refunds = [],
     movements,
     hasAllMovements,
     cancelledCardSales: cancelled,
   } = report;
   const formatAmount = (cents: number) => formatMoney(cents, site);
   const formatTime = (at: number) => formatClockTime(at, site);
-  const formatAuthor = (entry: CashMovement | Correction) =>
+  const formatAuthor = (entry: Pick<CashMovement, 'clerk' | 'approver'>) =>
     `by ${entry.clerk}${entry.approver === null ? '' : `, approved by ${entry.approver}`}`;
   const formatCorrection = ({ sale, from, to }: Correction) =>
     sale === null ? `the float from ${formatAmount(from)} to ${formatAmount(to)}` : `sale ${formatId(sale)} from ${from} to ${to}`;
@@ -58,12 +61,23 @@ function formatReport(report: ShiftReport, site: SiteFormat): string[] {
   return [
     `shift ${shift}, ${clerk} at kiosk ${kiosk}, ${closed === null ? 'open' : `Z report ${formatZNumber(closed)}`}: ${formatAmount(expected)} expected${count}`,
     `  ${formatAmount(float)} at the start, ${formatAmount(totals.sold.cash.cents + totals.rounding)} sold in cash, ${formatAmount(totals.back.cash.cents)} refunded in cash, ${formatAmount(totals.cashIn)} paid in, ${formatAmount(totals.cashOut)} paid out`,
+    ...(lastCount === null || lastCount === float
+      ? []
+      : [`  started with ${formatAmount(Math.abs(float - lastCount))} ${float < lastCount ? 'less' : 'more'} than the last count`]),
     ...(cancelled?.sales ? [`  cancelled card sales: ${cancelled.sales}, ${formatAmount(cancelled.cents)}`] : []),
     ...movements.map(
       (entry) =>
         `  ${formatTime(entry.at)} paid ${entry.kind} ${formatAmount(entry.cents)} ${formatAuthor(entry)}: ${JSON.stringify(entry.reason)}`,
     ),
     ...corrections.map((entry) => `  ${formatTime(entry.at)} corrected ${formatCorrection(entry)} ${formatAuthor(entry)}`),
+    ...[...refunds.filter(({ isUndo }) => isUndo), ...refunds.filter(({ isUndo }) => !isUndo)].map(
+      ({ isUndo, sale, cents, card, reason, ...entry }) =>
+        `  ${formatTime(entry.at)} ${isUndo ? 'undo' : 'refund'} of sale ${formatId(sale)}, ${formatAmount(cents)}${card > 0 ? ` (${formatAmount(card)} to the card)` : ''} ${formatAuthor(entry)}${reason === null ? '' : `: ${JSON.stringify(reason)}`}`,
+    ),
+    ...(closed?.recounts ?? []).map(
+      (entry) =>
+        `  ${formatTime(entry.at)} recounted ${formatAmount(entry.counted)}, difference ${formatAmount(entry.counted - getLatestCount(closed!).expected)}, ${formatAuthor(entry)}: ${JSON.stringify(entry.reason)}`,
+    ),
     ...(hasAllMovements ? [] : ['  some pay-ins or pay-outs are not listed: this kiosk is still fetching that part of the log']),
   ];
 }

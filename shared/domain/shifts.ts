@@ -82,7 +82,48 @@ export interface ShiftView {
     readonly cancelledSince: TotalsByPaymentKind | null;
     /** Offline sales that were reported after the shift was closed, and so are not in the totals. Omitted if there are none. */
     readonly reportedSince?: TotalsByPaymentKind;
+    /** Oldest first. Omitted if there are none. */
+    readonly recounts?: readonly Recount[];
   } | null;
+}
+
+export type Closing = NonNullable<ShiftView['closed']>;
+export type ClosedShift = ShiftView & { readonly closed: Closing };
+
+/** A manager's correction of a closed shift's count. It stands beside the Z report, which never changes. */
+export interface Recount extends Pick<CashMovement, 'reason' | 'at' | 'clerk' | 'approver'> {
+  readonly shift: number;
+  /** In cents. */
+  readonly counted: number;
+}
+
+/** Returns the correction to a closed shift's expected cash, in cents: cash sales reported since closing, minus those cancelled since. */
+export function sumCashSinceClosing({ reportedSince, cancelledSince }: Closing): number {
+  return (reportedSince?.cash.cents ?? 0) - (cancelledSince?.cash.cents ?? 0);
+}
+
+/** Returns a closed drawer's figures as they stand now: with the sales that were reported or cancelled since, and the latest recount. */
+export function getLatestCount(closed: Closing): DrawerCount {
+  const expected = closed.counted - closed.difference + sumCashSinceClosing(closed);
+  const { counted } = closed.recounts?.at(-1) ?? closed;
+  return { z: closed.z, ...(closed.tag !== undefined && { tag: closed.tag }), expected, counted, difference: counted - expected };
+}
+
+/** An undo or a refund that a shift's drawer has paid. */
+export interface ShiftRefund extends Pick<CashMovement, 'at' | 'clerk' | 'approver'> {
+  readonly isUndo: boolean;
+  readonly sale: string;
+  /** The price of its tickets, before cash rounding. `card` is the part that went back to the card. */
+  readonly cents: number;
+  readonly card: number;
+  readonly reason: string | null;
+}
+
+/** Counts and adds up the undos, and apart from them the other refunds. */
+export function sumRefunds(all: readonly ShiftRefund[]) {
+  const [undos, refunds] = [all.filter(({ isUndo }) => isUndo), all.filter(({ isUndo }) => !isUndo)];
+  const sum = (some: readonly ShiftRefund[]) => some.reduce((total, { cents }) => total + cents, 0);
+  return { undos: undos.length, undoneCents: sum(undos), refunds: refunds.length, refundedCents: sum(refunds) };
 }
 
 /** The fields that identify a shift. They include no amounts. */
@@ -101,9 +142,10 @@ export interface CashMovement {
   readonly approver: string | null;
 }
 
-/** An X or Z report: a shift with its corrections, pay-ins and pay-outs, oldest first. */
+/** An X or Z report: a shift with its corrections, undos, refunds, pay-ins and pay-outs, oldest first. */
 export interface ShiftReport extends ShiftView {
   readonly corrections: readonly Correction[];
+  readonly refunds: readonly ShiftRefund[];
   /** The card sales that were cancelled while the shift was open, and the cents that their cards were to pay. They are in no total. */
   readonly cancelledCardSales: Pick<PaymentTotals, 'sales' | 'cents'>;
   readonly movements: readonly CashMovement[];

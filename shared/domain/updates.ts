@@ -44,4 +44,6 @@ export interface UpdateView {
   readonly resumedChoices: PageChoices;
   /** True if this program has commands that the site can use only once a manager has finished the update. */
   readonly isUnfinished: boolean;
+  /** The command version that the site's log has turned on. */
+  readonly commandsVersion: number;
 }

@@ -3,10 +3,13 @@
 import type { KioskView, SaleView } from '../api/service';
 import {
   type BlindShiftReport,
+  type CashMovement,
   type Correction,
+  getLatestCount,
   SHIFT_PAYMENT_KINDS,
   type ShiftReport,
   type ShiftView,
+  sumCashSinceClosing,
   type TotalsByPaymentKind,
 } from '../domain/shifts';
 import { computeTakings } from '../domain/takings';
@@ -45,9 +48,55 @@ export function compareWithLastCount(
   return shift[float < lastCount ? 'belowLastCount' : 'aboveLastCount'](formatCash(Math.abs(float - lastCount)), formatCash(lastCount));
 }
 
-export function describeCorrection({ sale, from, to }: Correction, { shift, result, payment }: Catalogue, formatCash: FormatCash): string {
+function describeCorrection({ sale, from, to }: Correction, { shift, result, payment }: Catalogue, formatCash: FormatCash): string {
   if (sale === null) return shift.floatCorrected(formatCash(from), formatCash(to));
   return `${result.sale(sale)}: ${shift.paymentCorrected(payment.kinds[from], payment.kinds[to])}`;
+}
+
+/** One of the lists below a shift's figures. */
+export interface EntryList {
+  readonly title: string;
+  readonly entries: readonly (Pick<CashMovement, 'cents' | 'at' | 'clerk' | 'approver'> & { text: string; kind?: string })[];
+  /** What the entries come to. */
+  readonly result?: ReportLine;
+}
+
+/** Lists a shift's recounts, corrections, pay-ins and pay-outs, undos and refunds. A list may be empty. */
+export function listEntries(report: ShiftReport | BlindShiftReport, catalogue: Catalogue, formatCash: FormatCash) {
+  const { shift: texts, payment, result, common } = catalogue;
+  const { closed, corrections, movements } = report;
+  const listRefunds = (title: string, areUndos: boolean): EntryList => {
+    const refunds = report.totals === null ? [] : report.refunds.filter(({ isUndo }) => isUndo === areUndos);
+    const entries = refunds.map(({ sale, reason, card, ...entry }) => ({
+      ...entry,
+      text: reason === null ? result.sale(sale) : `${result.sale(sale)}: ${reason}`,
+      kind: payment.kinds[entry.cents === 0 ? 'free' : card === 0 ? 'cash' : card === entry.cents ? 'card' : 'split'],
+    }));
+    const cents = entries.reduce((sum, entry) => sum + entry.cents, 0);
+    return { title, entries, ...(entries.length > 1 && { result: { label: common.total, cents } }) };
+  };
+  return {
+    recounts: {
+      title: texts.recount.list,
+      entries: closed?.recounts?.map(({ reason, counted, ...entry }) => ({ ...entry, text: reason, cents: counted })) ?? [],
+      ...(closed && { result: { label: texts.recount.difference, cents: getLatestCount(closed).difference, isDifference: true } }),
+    },
+    corrections: {
+      title: texts.corrections,
+      entries: corrections.map((entry) => ({ ...entry, text: describeCorrection(entry, catalogue, formatCash) })),
+    },
+    movements: {
+      title: texts.movements,
+      entries: movements.map(({ kind, cents, reason, ...entry }) => ({
+        ...entry,
+        text: reason,
+        kind: texts[kind],
+        cents: kind === 'in' ? cents : -cents,
+      })),
+    },
+    undos: listRefunds(texts.undos, true),
+    refunds: listRefunds(texts.refunds, false),
+  } satisfies Record<string, EntryList>;
 }
 
 /** A row of a shift's sales. `values` has what was sold, what was refunded, and what remains. */
@@ -124,11 +173,6 @@ export function listChangesSinceClosing({ expected, closed }: ShiftView, { shift
       isTotal: true,
     },
   ];
-}
-
-/** Returns the correction to a closed shift's expected cash, in cents: cash sales reported since closing, minus those cancelled since. */
-export function sumCashSinceClosing({ reportedSince, cancelledSince }: NonNullable<ShiftView['closed']>): number {
-  return (reportedSince?.cash.cents ?? 0) - (cancelledSince?.cash.cents ?? 0);
 }
 
 /**

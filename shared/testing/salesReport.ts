@@ -56,6 +56,7 @@ export function makeSalesReport(fields: Partial<SalesReport> = {}): SalesReport 
     hours: [{ ...makeFigures(7), from: HOUR_MS }],
     days: [{ ...makeFigures(8), from: 0 }],
     packages: [{ ...makeFigures(9), package: 'family', name: 'Family' }],
+    drawers: null,
     refundsDue: [{ ...gala, tickets: 11, cents: 7_700 }],
     comps: [
       { ...comp, sale: '4.1', guest: 'Rosa', tickets: 4, approver: 'ben' },

@@ -79,6 +79,7 @@ export class Updater {
       isRestarting: this.isRestarting,
       resumedChoices: this.resumedChoices,
       isUnfinished: tickets.applied > 0 && tickets.commandsVersion < COMMANDS_VERSION,
+      commandsVersion: tickets.commandsVersion,
     };
   }
 

@@ -168,6 +168,24 @@ describe('a shift’s report', () => {
     ]);
   });
 
+  it('lists undos, refunds and recounts in the client', async () => {
+    const { apply, report } = await createKiosk();
+    apply({ op: 'void', sale: '6.1', shift: 1, tickets: [{ event: 'match', number: 1 }], reason: 'ill', approver: 'mia' });
+    apply({ op: 'void', sale: '6.1', shift: 1, undo: true });
+    apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 99_000 } });
+    apply({ op: 'recount', shift: 1, counted: 9_900, reason: 'mistyped', clerk: 'mia' });
+    expect(
+      shifts
+        .formatResponse({ ok: true, op: 'shifts', shifts: [await report()] }, VENUE_SETTINGS)
+        .split('\n')
+        .slice(2),
+    ).toEqual([
+      '  12/31/1969, 4:00 PM undo of sale 6-1, $24.00 by ann',
+      '  12/31/1969, 4:00 PM refund of sale 6-1, $12.00 by ann, approved by mia: "ill"',
+      '  12/31/1969, 4:00 PM recounted $99.00, difference -$1.00, by mia: "mistyped"',
+    ]);
+  });
+
   it('lists the corrections of the float and of payments, and knows the last count, also after a snapshot', async () => {
     const { state, apply, report, reports } = await createKiosk();
     apply({ op: 'shift', action: { kind: 'float', shift: 1, float: 15_000 } });

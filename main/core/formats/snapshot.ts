@@ -57,6 +57,10 @@ const correctionSchema = z.union([
   z.strictObject({ ...correctionFields, sale: z.null(), from: centsSchema, to: centsSchema }),
   z.strictObject({ ...correctionFields, sale: z.string(), from: z.enum(PAYMENT_KINDS), to: z.enum(PAYMENT_KINDS) }),
 ]);
+const recountSchema = z
+  .strictObject(correctionFields)
+  .omit({ cents: true })
+  .extend({ shift: z.int().min(1), counted: centsSchema, reason: z.string() });
 const countSchema = z.int().min(1).optional();
 
 /** The saved state of one event's ticket pool. See `Pool` for the fields. An optional field is omitted if it is zero, false or empty. */
@@ -198,6 +202,8 @@ export const snapshotHeaderSchema = z.strictObject({
   lastShift: rowSchema,
   /** The corrections of floats and payments. Omitted if there are none. */
   corrections: z.array(correctionSchema).readonly().optional(),
+  /** Omitted if there are none. */
+  recounts: z.array(recountSchema).readonly().optional(),
   /** The kiosks' offline reserves. This field is absent until the site uses reserves. */
   reserves: reservesSchema.optional(),
   /** The totals of offline sales that reached the log after their shift was closed, by shift number. Omitted if there are none. */

@@ -36,6 +36,7 @@ const OUTCOMES = {
   list: 'ok list_exists unknown_list unknown_event list_interrupted list_places_short',
   event: 'ok event_exists unknown_event unknown_category event_cancelled below_sold',
   clerk: 'ok first_is_manager clerk_exists unknown_clerk last_manager',
+  recount: 'ok recount_open recount_unknown',
   shift: 'ok shift_open_already shift_closed drawer_short float_spent',
   change: 'ok change_pending no_such_kiosk withdrawn',
   enrol: 'ok number_taken enrolment_of_other',
@@ -190,6 +191,11 @@ function drawRosterCommand(random: Random): Command {
   return commandSchema.parse({ ...contents, ...fields });
 }
 
+function drawRecount(random: Random): Command {
+  const fields = { requestId: `c${random.int(1, 20)}`, kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
+  return { op: 'recount', ...fields, shift: random.int(1, 2), counted: random.pick([0, 1_700]), reason: 'Mistyped' };
+}
+
 function throughJson(value: unknown): unknown {
   return JSON.parse(JSON.stringify(value));
 }
@@ -200,6 +206,7 @@ function throughJson(value: unknown): unknown {
 function drawLog(seed: number) {
   const random = new Random(seed);
   const rosterRandom = new Random(seed + SEEDS.length);
+  const recountRandom = new Random(seed + 2 * SEEDS.length);
   const tickets = new Tickets();
   const commands: Command[] = [];
   const entries: { slot: number; value: Value; results: readonly CommandResult[]; hash: string }[] = [];
@@ -213,8 +220,9 @@ function drawLog(seed: number) {
     const setsTimeBack = stepMs < -1 ? { setsTimeBack: true as const } : {};
     const count = random.int(0, 4);
     for (let drawn = 0; drawn < count; drawn += 1) commands.push(drawCommand(random, tickets, commands, at));
-    const rosterCommands = rosterRandom.chance(0.2) ? [drawRosterCommand(rosterRandom)] : [];
-    value = count === 0 ? NO_OP : { kind: 'batch', at, ...setsTimeBack, commands: [...commands.slice(-count), ...rosterCommands] };
+    const rareCommands = rosterRandom.chance(0.2) ? [drawRosterCommand(rosterRandom)] : [];
+    if (recountRandom.chance(0.1)) rareCommands.push(drawRecount(recountRandom));
+    value = count === 0 ? NO_OP : { kind: 'batch', at, ...setsTimeBack, commands: [...commands.slice(-count), ...rareCommands] };
   }
   return { seed, tickets, entries };
 }

@@ -47,12 +47,18 @@ export class Reversals {
     }
   }
 
-  /** Yields the reversals from slot `from` to slot `to`, both included, newest first. */
+  /** Yields the reversals from slot `from` to slot `to`, both included, in log order. */
   *listBetween(from: Slot, to: Slot): Iterable<Reversal> {
-    for (let row = this.rows.count - 1; row >= this.rows.first; row -= 1) {
+    let row = this.rows.first;
+    for (let end = this.rows.count; row < end; ) {
+      const middle = (row + end) >>> 1;
+      if (this.read(middle).slot < from) row = middle + 1;
+      else end = middle;
+    }
+    for (; row < this.rows.count; row += 1) {
       const reversal = this.read(row);
-      if (reversal.slot < from) return;
-      if (reversal.slot <= to) yield reversal;
+      if (reversal.slot > to) return;
+      yield reversal;
     }
   }
 

@@ -1,15 +1,20 @@
 import type { KioskId, Slot } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
+import type { RecountCommand } from '../../../shared/commands/recount';
 import type { CommandResult } from '../../../shared/commands/results';
 import type { ShiftCommand } from '../../../shared/commands/shift';
 import type { PaymentKind } from '../../../shared/domain/money';
-import type {
-  Correction,
-  PaymentCorrection,
-  PaymentTotals,
-  ShiftTotals,
-  ShiftView,
-  TotalsByPaymentKind,
+import {
+  type ClosedShift,
+  type Closing,
+  type Correction,
+  getLatestCount,
+  type PaymentCorrection,
+  type PaymentTotals,
+  type Recount,
+  type ShiftTotals,
+  type ShiftView,
+  type TotalsByPaymentKind,
 } from '../../../shared/domain/shifts';
 import type { Takings } from '../../../shared/domain/takings';
 import { formatZNumber } from '../../../shared/i18n/ticketText';
@@ -59,22 +64,21 @@ function sumBookings(bookings: readonly Booking[], kind: PaymentKind, clerk: str
 }
 
 /** A closed shift as it is stored. It does not include cancellations that were made after it closed. */
-type StoredShift = Omit<ShiftView, 'closed'> & { readonly closed: Omit<NonNullable<ShiftView['closed']>, 'cancelledSince'> };
+type StoredShift = Omit<ShiftView, 'closed'> & { readonly closed: Omit<Closing, 'cancelledSince'> };
 
 /**
  * Tracks the shifts and their cash drawers. A kiosk has one drawer, so at most one open shift. An open shift's totals are updated as sales are
- * applied. A closed shift never changes: later sales are refused, and later cancellations are listed separately. Closing a shift produces a
+ * applied. A closed shift never changes: later sales are refused, and later cancellations and recounts are listed separately. Closing a shift produces a
  * Z report (closing report). Z reports are numbered in the order of closing, without gaps.
  *
  * A sale need not belong to a shift. If a method is given `null` as the shift, its checks pass and no totals change.
  */
 export class Shifts {
   private readonly open: Map<number | null, OpenShift>;
-  private readonly closedRows = new Map<number, number>();
+  /** For each closed shift, its row and what it is looked up by. */
+  private readonly closedRows = new Map<number, { row: number; kiosk: KioskId; openedAt: number; closedAt: number }>();
   /** For each closed shift, the totals of its sales that were cancelled after it closed. */
   private readonly cancelledSince = new Map<number, TotalsByPaymentKind>();
-  /** For each kiosk, the cash that was counted when its last shift was closed. */
-  private readonly lastCounts = new Map<KioskId, number>();
   /** All corrections, oldest first. They are rare, so they are kept here rather than in rows. */
   readonly corrections: Correction[] = [];
   private readonly correctionsBySale = new Map<string, readonly PaymentCorrection[]>();
@@ -86,6 +90,8 @@ export class Shifts {
     /** For each closed shift, the totals of its offline sales that were reported after it closed. */
     readonly reportedSince: Map<number, TotalsByPaymentKind>,
     corrections: readonly Correction[] = [],
+    /** All recounts, oldest first. */
+    public recounts: readonly Recount[] = [],
   ) {
     this.open = new Map(open.map((shift) => [shift.shift, shift]));
     for (let row = 0; row < closed.count; row += 1) this.indexClosedShift(row);
@@ -124,8 +130,26 @@ export class Shifts {
     return null;
   }
 
+  /** Returns the cash at the end of a kiosk's last closed shift, by its latest count, or null if it has closed none. */
   findLastCount(kiosk: KioskId): number | null {
-    return this.lastCounts.get(kiosk) ?? null;
+    const last = this.findPrevious(kiosk, this.lastShift + 1);
+    return last && getLatestCount(last.closed).counted;
+  }
+
+  /** Returns a kiosk's last closed shift whose number is less than `before`. */
+  findPrevious(kiosk: KioskId, before: number): ClosedShift | null {
+    for (let shift = before - 1; shift >= 1; shift -= 1) {
+      const entry = this.closedRows.get(shift);
+      if (entry?.kiosk === kiosk) return this.readClosedShift(entry.row);
+    }
+    return null;
+  }
+
+  /** Returns the numbers of the shifts that were opened or closed at a wanted time, in rising order. It reads no rows. */
+  listOpenedOrClosed(isWanted: (at: number) => boolean): number[] {
+    const shifts = this.openShifts.flatMap(({ shift, openedAt }) => (isWanted(openedAt) ? shift : []));
+    for (const [shift, { openedAt, closedAt }] of this.closedRows) if (isWanted(openedAt) || isWanted(closedAt)) shifts.push(shift);
+    return shifts.sort((a, b) => a - b);
   }
 
   /** Returns the corrections of a sale's payment, oldest first. */
@@ -141,7 +165,7 @@ export class Shifts {
   view(shift: number): ShiftView | null {
     const open = this.open.get(shift);
     if (open !== undefined) return toShiftView(open);
-    const row = this.closedRows.get(shift);
+    const row = this.closedRows.get(shift)?.row;
     return row === undefined ? null : this.readClosedShift(row);
   }
 
@@ -206,6 +230,17 @@ export class Shifts {
     return this.update(slot, { ...shift, totals: { ...shift.totals, [side]: shift.totals[side] + action.cents } });
   }
 
+  /** Applies a `recount` command. */
+  recount(slot: Slot, { shift, counted, reason, at, clerk, approver }: RecountCommand): CommandResult {
+    if (this.isOpen(shift)) return refuse('recount', 'not_allowed', 'recount_open', shift);
+    const entry = this.closedRows.get(shift);
+    if (entry === undefined) return refuse('recount', 'not_allowed', 'recount_unknown', shift);
+    this.recounts = [...this.recounts, { shift, at, clerk, approver: approver ?? null, counted, reason }];
+    const next = this.openShifts.find(({ kiosk }) => kiosk === entry.kiosk);
+    if (next !== undefined) this.open.set(next.shift, { ...next, lastCount: this.findLastCount(next.kiosk) });
+    return { ok: true, op: 'recount', shift, count: getLatestCount(this.readClosedShift(entry.row).closed), slot };
+  }
+
   private update(slot: Slot, shift: OpenShift): CommandResult {
     this.open.set(shift.shift, shift);
     return { ok: true, op: 'shift', shift: shift.shift, expected: toShiftView(shift).expected, slot };
@@ -246,16 +281,17 @@ export class Shifts {
   }
 
   private indexClosedShift(row: number): void {
-    const { shift, kiosk, closed } = this.readClosedShift(row);
-    this.closedRows.set(shift, row);
-    this.lastCounts.set(kiosk, closed!.counted);
+    const { shift, kiosk, openedAt, closed } = this.readClosedShift(row);
+    this.closedRows.set(shift, { row, kiosk, openedAt, closedAt: closed.at });
   }
 
-  private readClosedShift(row: number): ShiftView {
+  private readClosedShift(row: number): ClosedShift {
     const stored = JSON.parse(new RowReader(this.closed.read(row)).text()) as StoredShift;
     const cancelledSince = this.cancelledSince.get(stored.shift) ?? null;
     const reportedSince = this.reportedSince.get(stored.shift);
-    return { ...stored, closed: { ...stored.closed, cancelledSince, ...(reportedSince === undefined ? {} : { reportedSince }) } };
+    const recounts = this.recounts.filter(({ shift }) => shift === stored.shift);
+    const since = { cancelledSince, ...(reportedSince && { reportedSince }), ...(recounts.length > 0 && { recounts }) };
+    return { ...stored, closed: { ...stored.closed, ...since } };
   }
 }
 

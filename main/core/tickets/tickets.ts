@@ -100,6 +100,10 @@ const HANDLERS: { readonly [Op in Command['op']]: CommandHandler<Extract<Command
   package: ticketPackage,
   payment,
   print,
+  recount: {
+    fingerprint: ({ shift, counted, reason }) => [shift, counted, reason],
+    apply: ({ shifts }, command, slot) => shifts.recount(slot, command),
+  },
   replace,
   'reset-code': resetCode,
   settle,
@@ -206,7 +210,14 @@ export class Tickets implements State {
     this.resetCodeHash = header.resetCodeHash ?? null;
     this.updates = header.updates;
     this.logTags = new LogTags(header.logTags);
-    this.shifts = new Shifts(header.openShifts, header.lastShift, this.tables.shifts, new Map(header.reportedSince), header.corrections);
+    this.shifts = new Shifts(
+      header.openShifts,
+      header.lastShift,
+      this.tables.shifts,
+      new Map(header.reportedSince),
+      header.corrections,
+      header.recounts,
+    );
     this.reserves = new Reserves(this.inventory, header.reserves);
     this.roster = new Roster(header.roster);
     this.epochs = header.epochs;
@@ -245,6 +256,7 @@ export class Tickets implements State {
       openShifts: this.shifts.openShifts,
       lastShift: this.shifts.lastShiftNumber,
       ...(this.shifts.corrections.length === 0 ? {} : { corrections: [...this.shifts.corrections] }),
+      ...(this.shifts.recounts.length === 0 ? {} : { recounts: this.shifts.recounts }),
       ...(reserves === null ? {} : { reserves }),
       ...(reportedSince.length === 0 ? {} : { reportedSince }),
       roster: this.roster.state(),

@@ -19,6 +19,14 @@ const OPEN = makeReport();
 const OFFLINE_SALE: SaleView = { ...makeSale([1, 2]), shift: 3, payment: { kind: 'cash', given: 2400, change: 0, rounding: 0 } };
 const CLOSING = { z: 9, at: OPEN.openedAt, slot: 9, clerk: 'mia', counted: 17_000, difference: -400, cancelledSince: null };
 
+const STAMP = { at: OPEN.openedAt, clerk: 'mia', approver: null };
+const UNDO = { ...STAMP, isUndo: true, sale: '4.1', cents: 40_000, card: 0, reason: null };
+const REFUNDS = [
+  UNDO,
+  { ...UNDO, isUndo: false, sale: '5.1', cents: 1_800, card: 800, reason: 'Ill' },
+  { ...UNDO, sale: '6.1', cents: 3_600, card: 3_600 },
+];
+
 const layOut = (report: ShiftReport | BlindShiftReport, unreportedSales: readonly SaleView[] = [], context = CONTEXT) => {
   const view = {
     kiosk: { id: 2 },
@@ -40,14 +48,25 @@ it('a Z report has the cash, the count, the sales by payment, and each pay-out w
     'Tickets Sold 4 Refunded 1 Net 3',
     'The starting cash is $10.00 less than the last count, $160.00.',
     'Starting cash changed from $15.00 to $150.00',
-    'Pizza -$12.00 Fri, Nov 20, 2026, 10:30 AM Ann López, approved by Mia',
+    'Pizza -$12.00 Pay out Fri, Nov 20, 2026, 10:30 AM Ann López, approved by Mia',
     'As of Fri, Nov 20, 2026, 10:00 PM',
   ])
     expect(text).toContain(part);
 });
 
+it('undos and refunds are listed apart, and the recounts stand below an unchanged Z report', () => {
+  const read = (closed: ShiftReport['closed']) =>
+    readSlip(layOut({ ...OPEN, refunds: REFUNDS, closed })).replaceAll(' Fri, Nov 20, 2026, 10:30 AM Mia', ';');
+  expect(read(CLOSING)).toContain(
+    'UNDOS Sale 4-1 $400.00 Cash; Sale 6-1 $36.00 Card; Total $436.00 REFUNDS Sale 5-1: Ill $18.00 Cash and card; As of',
+  );
+  const recounts = [1_750, 17_500].map((counted) => ({ ...STAMP, shift: 3, counted, reason: 'Mistyped' }));
+  const below = 'RECOUNTS Mistyped $17.50; Mistyped $175.00; Difference after the recount $1.00 over';
+  expect(read({ ...CLOSING, recounts })).toBe(read(CLOSING).replace('As of', `${below} As of`));
+});
+
 it('a blind X report has no amounts but the starting cash and the pay-outs', () => {
-  expect(readSlip(layOut(toBlindReport(OPEN), [OFFLINE_SALE])).match(/\$[\d.]+/g)).toEqual(['$150.00', '$12.00']);
+  expect(readSlip(layOut(toBlindReport({ ...OPEN, refunds: REFUNDS }), [OFFLINE_SALE])).match(/\$[\d.]+/g)).toEqual(['$150.00', '$12.00']);
 });
 
 it('a report says what it lacks, and what has changed since the closing', () => {

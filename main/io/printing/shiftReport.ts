@@ -1,16 +1,17 @@
 import type { KioskView, SaleView } from '../../../shared/api/service';
-import type { BlindShiftReport, CashMovement, Correction, ShiftReport } from '../../../shared/domain/shifts';
+import type { BlindShiftReport, ShiftReport } from '../../../shared/domain/shifts';
 import { CATALOGUES } from '../../../shared/i18n';
 import { formatMoney } from '../../../shared/i18n/formatters';
 import {
   compareWithLastCount,
-  describeCorrection,
+  type EntryList,
   formatLineAmount,
   formatReportTitle,
   formatUnreportedSalesWarning,
   listCancelledCardSales,
   listCashFlow,
   listChangesSinceClosing,
+  listEntries,
   listSalesRows,
   type ReportLine,
 } from '../../../shared/i18n/shiftText';
@@ -69,15 +70,21 @@ export function layOutShiftReport(
       ),
     ];
   };
-  const layOutEntry = (text: string, cents: number, { at, clerk, approver }: CashMovement | Correction) =>
+  const layOutEntry = ({ text, kind, cents, at, clerk, approver }: EntryList['entries'][number]) =>
     stack([
       gap(9),
       row(text, money(cents), BOLD),
+      ...(kind === undefined ? [] : [paragraph(kind)]),
       paragraph(time(at)),
       paragraph(findClerkName(clerk, context) + (approver === null ? '' : `, ${texts.approvedBy(findClerkName(approver, context))}`)),
     ]);
+  const layOutList = ({ title, entries, result }: EntryList, isShown = entries.length > 0) =>
+    isShown
+      ? [...section([paragraph(title.toUpperCase())]), ...entries.map(layOutEntry), ...(result ? [gap(9), layOutLine(result)] : [])]
+      : [];
 
-  const { shift, closed, corrections, movements, hasAllMovements } = report;
+  const { shift, closed, hasAllMovements } = report;
+  const { corrections, movements, undos, refunds, recounts } = listEntries(report, catalogue, money);
   const floatNote = compareWithLastCount(report, catalogue, money);
   const warning = formatUnreportedSalesWarning(report, view, unreportedSales, catalogue, money);
   const title = formatReportTitle(shift, closed && formatZNumber(closed), catalogue);
@@ -94,11 +101,10 @@ export function layOutShiftReport(
         ? section([row(texts.float, money(report.float)), paragraph(texts.blindCountHint)])
         : layOutFigures(report)),
       ...section(floatNote === null ? [] : [paragraph(floatNote)]),
-      ...section(corrections.length === 0 ? [] : [paragraph(texts.corrections.toUpperCase())]),
-      ...corrections.map((entry) => layOutEntry(describeCorrection(entry, catalogue, money), entry.cents, entry)),
-      ...section(movements.length === 0 && hasAllMovements ? [] : [paragraph(texts.movements.toUpperCase())]),
-      ...movements.map((entry) => layOutEntry(entry.reason, entry.kind === 'in' ? entry.cents : -entry.cents, entry)),
+      ...layOutList(corrections),
+      ...layOutList(movements, movements.entries.length > 0 || !hasAllMovements),
       ...(hasAllMovements ? [] : [paragraph(texts.movementsMissing, BOLD)]),
+      ...[undos, refunds, recounts].flatMap((list) => layOutList(list)),
       ...section([paragraph(paper.asOf(time(printedAt)))]),
     ],
   };

@@ -10,8 +10,8 @@ import { TEXT_LENGTH_MAX } from './handIn';
 export const formatTime = (at: number) => `${toDate(at).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 
 /**
- * Describes the parts of a state that a hand-in does not enter: events, holds, packages, clerks, shifts, corrected payments, replacements
- * and the guests of lists.
+ * Describes the parts of a state that a hand-in does not enter: events, holds, packages, clerks, shifts, recounts, corrected payments,
+ * replacements and the guests of lists.
  * @returns a text for each of them, by its name, such as "shift 3". Two logs agree on a part if they give it the same text. Two machines
  * compare these texts, so they follow no region
  */
@@ -47,6 +47,8 @@ export function describeState(state: Tickets): Map<string, string> {
       `cash out ${money(totals.cashOut)}`,
       closed ? `closed ${formatTime(closed.at)}, expected ${money(expected)}, counted ${money(closed.counted)}` : 'open',
     );
+  for (const { shift, counted, reason, clerk, at } of shifts.recounts)
+    add(`recount of shift ${shift} ${formatTime(at)}`, `counted ${money(counted)} by ${clerk}`, reason);
   for (const { sale, to, clerk, at } of shifts.corrections)
     if (sale !== null) add(`payment of sale ${formatId(sale)}`, `corrected to ${to} by ${clerk} ${formatTime(at)}`);
   for (const { row, ticketIndex, kiosk, clerk, at } of sales.replacements) {

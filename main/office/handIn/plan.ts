@@ -153,7 +153,10 @@ class Planner {
     const own = tickets.sales.search(matcher, count, count, count).sales.findLast(isItsSale);
     if (own === undefined) return null;
     const admissions = [{ ...admission, ticketIndex: findTicketIndex(own, event, number) }];
-    return { sale: toHandedInSale(tickets, own, [], false).sale, history: findNewHistory(tickets, own, { reversals: [], admissions }) };
+    return {
+      sale: toHandedInSale(tickets, own, () => null, false).sale,
+      history: findNewHistory(tickets, own, { reversals: [], admissions }),
+    };
   }
 
   /** Leaves out what the log or the commands have for certain. */

@@ -1,16 +1,16 @@
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { Slot } from '../../../shared/ballot';
-import { usesDrawer } from '../../../shared/domain/clerks';
 import { HANDED_IN_KEYS_MAX } from '../../../shared/domain/handIn';
 import { type KeyRecord, mergeKeys } from '../../../shared/domain/keys';
 import type { ReserveSale } from '../../../shared/domain/reserves';
 import { pickExtras } from '../../../shared/domain/saleExtras';
-import type { ShiftView } from '../../../shared/domain/shifts';
 import { formatId } from '../../../shared/i18n/ticketText';
 import type { ScanRecord } from '../../core/formats/ledger';
 import type { UndecidedEntry } from '../../core/formats/values';
 import {
+  createRefundShiftFinder,
+  type FindRefundShift,
   findVisit,
   formatSaleId,
   Ledger,
@@ -115,7 +115,7 @@ async function addUncertain(log: HandedInLog, state: Tickets, undecided: Unlogge
   await visitAll(Array(tickets.sales.count).keys(), (row) => {
     const sale = tickets.sales.read(row);
     if (sale.status === 'never' || tickets.sales.findByRequest(sale.requestId)?.row !== row) return;
-    const item = toHandedInSale(tickets, sale, [], false, applied);
+    const item = toHandedInSale(tickets, sale, () => null, false, applied);
     if (row >= state.sales.count || item.history.reversals.length + item.history.admissions.length > 0) sales.push(item);
   });
   const { shape } = handedInLogSchema;
@@ -190,6 +190,7 @@ export function toHandedInLedger(file: string, contents: Awaited<ReturnType<type
 
 async function toLog(uid: string, tickets: Tickets): Promise<HandedInLog> {
   const shifts = tickets.shifts.list(null, Infinity);
+  const findRefundShift = createRefundShiftFinder(tickets);
   const sales: HandedInSale[] = [];
   /** The requests whose first sale was cancelled, because an offline sale replaced it. The site does the same if it has that sale. */
   const replaced = new Set<string>();
@@ -197,7 +198,7 @@ async function toLog(uid: string, tickets: Tickets): Promise<HandedInLog> {
     const sale = tickets.sales.read(row);
     if (sale.status === 'never') return;
     if (tickets.sales.findByRequest(sale.requestId)!.row !== row) replaced.add(sale.requestId);
-    else sales.push(toHandedInSale(tickets, sale, shifts, replaced.has(sale.requestId)));
+    else sales.push(toHandedInSale(tickets, sale, findRefundShift, replaced.has(sale.requestId)));
   });
   return {
     uid,
@@ -214,14 +215,11 @@ function listAdmissionsByNumber(tickets: Tickets, afterSlot: Slot = 0): HandedIn
   );
 }
 
-/**
- * @param shifts newest first
- * @param afterSlot the history has only what happened after this slot
- */
+/** @param afterSlot the history has only what happened after this slot */
 export function toHandedInSale(
   tickets: Tickets,
   sale: Sale,
-  shifts: readonly ShiftView[],
+  findRefundShift: FindRefundShift,
   gaveUp: boolean,
   afterSlot: Slot = 0,
 ): HandedInSale {
@@ -230,11 +228,11 @@ export function toHandedInSale(
   const reversals = tickets.reversals
     .findBySale(row)
     .filter(({ slot }) => slot > afterSlot)
-    .map(({ sale: _, afterClose: __, slot, ticketIndexes, ...reversal }) => {
-      const drawer = shifts.find((other) => other.kiosk === reversal.kiosk && other.openedSlot <= slot);
-      const hasPaid = drawer !== undefined && slot <= (drawer.closed?.slot ?? slot) && usesDrawer(reversal.clerk, drawer);
-      return { ...reversal, ticketIndexes: [...ticketIndexes], shift: hasPaid ? drawer.shift : null };
-    });
+    .map(({ sale: _, afterClose: __, slot, ticketIndexes, ...reversal }) => ({
+      ...reversal,
+      ticketIndexes: [...ticketIndexes],
+      shift: findRefundShift(sale, { ...reversal, slot }),
+    }));
   const admissions = [...sale.claims.keys()].flatMap((ticketIndex) => {
     const visit = findVisit(tickets, sale, ticketIndex);
     if (visit === null || visit.slot <= afterSlot) return [];

@@ -85,7 +85,7 @@ describe('a backup', () => {
     expect(snapshot).toMatchObject({ slot: LAST_SLOT + 1 });
   });
 
-  it('keeps a replacement and a manual admission through the audit and a restore', async () => {
+  it('keeps a replacement, a manual admission and a recount through the audit and a restore', async () => {
     const [sale, lostTicket] = ['2.1', { event: 'match', number: 1 }];
     const scan = { op: 'admit', action: 'in', sale, event: 'match', secret: 7, gate: 'match' } as const;
     const history = applyCommands([
@@ -94,6 +94,9 @@ describe('a backup', () => {
       { op: 'print', sale, tickets: [lostTicket] },
       { ...scan, number: 1 },
       { ...scan, number: 2, manual: true },
+      { op: 'shift', action: { kind: 'open', float: 17_000 } },
+      { op: 'shift', action: { kind: 'close', shift: 1, counted: 170_000 } },
+      { op: 'recount', shift: 1, counted: 17_000, reason: 'Mistyped' },
     ]);
     await writeDataFolder(tempPath('data'), history.entries, history.tickets);
     expect([await backup(), await restore('backup', '--nothing-since')]).toMatchObject([{ status: 0 }, { status: 0 }]);
@@ -102,6 +105,7 @@ describe('a backup', () => {
     const store = await openRestored();
     await store.close();
     const restored = new Tickets(store.takeState().snapshot);
+    expect(restored.shifts.view(1)?.closed).toMatchObject({ counted: 170_000, recounts: [{ counted: 17_000, reason: 'Mistyped' }] });
     const ledger = new Ledger(() => restored, []);
     const check = (number: number, secret: number) => ledger.checkScan({ ...scan, number, secret, clerk: 'ann', at: 0 });
     expect([check(1, 7), check(1, history.tickets.ticketSecrets({ sale, ...lostTicket })[1]!), check(2, 7)]).toMatchObject([

@@ -16,7 +16,7 @@ export class CashMovements {
   constructor(private readonly history: Pick<History, 'range'>) {}
 
   /** Builds a shift's report, including its cash movements. `applied` is the last slot that `view` includes. */
-  async toReport(view: ShiftView, applied: Slot): Promise<Omit<ShiftReport, 'corrections' | 'cancelledCardSales'>> {
+  async toReport(view: ShiftView, applied: Slot): Promise<Omit<ShiftReport, 'corrections' | 'refunds' | 'cancelledCardSales'>> {
     const { shift, totals } = view;
     const lastSlot = view.closed?.slot ?? applied;
     let { next, movements } = this.found.get(shift) ?? { next: view.openedSlot, movements: [] };

@@ -4,9 +4,8 @@ import type { ReportQuery, SalesFigures } from '../../../shared/api/reports';
 import { HOUR_MS, QUARTER_HOUR_MS } from '../../../shared/constants';
 import type { Attendance, GuestKind } from '../../../shared/domain/attendance';
 import { toDateInput } from '../../../shared/domain/day';
-import { SHIFT_PAYMENT_KINDS, type TotalsByPaymentKind } from '../../../shared/domain/shifts';
+import { SHIFT_PAYMENT_KINDS, sumCashSinceClosing, type TotalsByPaymentKind } from '../../../shared/domain/shifts';
 import { CATALOGUES } from '../../../shared/i18n';
-import { sumCashSinceClosing } from '../../../shared/i18n/shiftText';
 import { formatId } from '../../../shared/i18n/ticketText';
 import { DEPTH } from '../../../shared/testing/depth';
 import { slowIt } from '../../../shared/testing/slow';
@@ -14,11 +13,14 @@ import { toLogEntryView } from '../../io/history/logEntryView';
 import { Random } from '../../simulator/random';
 import { HistoryVerifier } from '../operator/historyVerifier';
 import { Reports, type ReportsDeps } from './reports';
-import { type Deed, EVENTS, Evening, FIRST_DAY, isValid, sum, TIME_ZONE } from './testing/evening';
+import { type Deed, type Drawer, EVENTS, Evening, FIRST_DAY, isValid, sum, TIME_ZONE } from './testing/evening';
 
 /** `npm test` has time for one evening, so it takes the one in which the most kinds of things happen. */
 const SEEDS = DEPTH === 'quick' ? [3] : Array.from({ length: DEPTH === 'nightly' ? 30 : 10 }, (_, seed) => seed);
 const STEP_COUNT = 80;
+const LATER_DAY_COUNT = 25;
+/** The starts of December to March. */
+const MONTHS = ['2026-12', '2027-01', '2027-02', '2027-03'].map((month) => Date.parse(`${month}-01T00:00:00-08:00`));
 const DAY_MS = 24 * HOUR_MS;
 const QUERIES: readonly ReportQuery[] = [{ from: FIRST_DAY, to: FIRST_DAY + DAY_MS }, { from: FIRST_DAY + DAY_MS }, { event: 'women' }, {}];
 
@@ -280,12 +282,121 @@ async function checkAttendanceExports(evening: Evening, reports: Reports, query:
   if (query.from === undefined) for (const { pass } of copies) expect(conflicts.some((scan) => scan.pass === pass)).toBe(true);
 }
 
+function listRefunds({ sales }: Evening, drawers: readonly Drawer[]) {
+  return sales.flatMap(({ id, refunds }) =>
+    refunds.filter(({ drawer }) => drawers.includes(drawer)).map((refund) => ({ ...refund, sale: id })),
+  );
+}
+
+const getCount = ({ counts }: Drawer) => counts.at(-1)!.cents;
+
+function tallyDrawers(drawers: readonly Drawer[], refunds: ReturnType<typeof listRefunds>) {
+  return {
+    shifts: drawers.length,
+    float: sum(drawers, ({ float }) => float),
+    expected: sum(drawers, ({ cash }) => cash),
+    counted: sum(drawers, getCount),
+    short: sum(drawers, (drawer) => Math.max(0, drawer.cash - getCount(drawer))),
+    over: sum(drawers, (drawer) => Math.max(0, getCount(drawer) - drawer.cash)),
+    cashIn: sum(drawers, ({ paid }) => paid.in),
+    cashOut: sum(drawers, ({ paid }) => paid.out),
+    undos: sum(refunds, ({ isUndo }) => Number(isUndo)),
+    undoneCents: sum(refunds, ({ isUndo, price }) => (isUndo ? price : 0)),
+    refunds: sum(refunds, ({ isUndo }) => Number(!isUndo)),
+    refundedCents: sum(refunds, ({ isUndo, price }) => (isUndo ? 0 : price)),
+  };
+}
+
+function readRefundCells(row: Record<string, string>) {
+  const [undoneCents, refundedCents] = [row['amount of undos'], row['amount of refunds without undos']].map(toCents);
+  return { undos: Number(row.undos), undoneCents, refunds: Number(row['refunds without undos']), refundedCents };
+}
+
+async function checkDrawers(evening: Evening, reports: Reports, query: ReportQuery): Promise<void> {
+  const isInPeriod = (deed?: { at: number }) => deed !== undefined && deed.at >= (query.from ?? 0) && deed.at < (query.to ?? Infinity);
+  const report = (await reports.report(query)).drawers!;
+  const csv = parseCsv(await reports.exportCsv({ what: 'report', query }, 'en'));
+  const readTable = (table: string) => csv.filter((row) => row.table === table);
+  const drawers = evening.drawers.filter(({ counts }) => isInPeriod(counts[0]));
+  const refunds = listRefunds(evening, drawers);
+  const compare = <Row>(table: string, key: keyof Row & string, rows: readonly Row[], tallies: readonly (readonly [unknown, object])[]) => {
+    expect(rows, table).toHaveLength(tallies.length);
+    expect(Object.fromEntries(rows.map((row) => [row[key], row])), table).toMatchObject(Object.fromEntries(tallies));
+    const exported = readTable(table).map((row) => {
+      const [expected, counted, short, over, cashIn, cashOut] = ['expected', 'counted', 'short', 'over', 'cash in', 'cash out'].map(
+        (name) => toCents(row[name]),
+      );
+      return [
+        row[key],
+        {
+          shifts: Number(row.shifts),
+          float: toCents(row['starting cash']),
+          expected,
+          counted,
+          short,
+          over,
+          cashIn,
+          cashOut,
+          ...readRefundCells(row),
+        },
+      ];
+    });
+    expect(Object.fromEntries(exported), `export of ${table}`).toEqual(Object.fromEntries(tallies));
+  };
+  if (drawers.length > 0) compare('all drawers', 'shifts', [report.totals], [[drawers.length, tallyDrawers(drawers, refunds)]]);
+  compare(
+    'drawer',
+    'shift',
+    report.shifts,
+    drawers.map((drawer) => [drawer.number, tallyDrawers([drawer], listRefunds(evening, [drawer]))]),
+  );
+  const clerks = new Set([...drawers.map(({ opened }) => opened), ...refunds].map(({ clerk }) => clerk));
+  const tallyClerk = (id: string) =>
+    tallyDrawers(
+      drawers.filter(({ opened }) => opened.clerk === id),
+      refunds.filter(({ clerk }) => clerk === id),
+    );
+  compare(
+    'drawers by clerk',
+    'clerk',
+    report.clerks,
+    [...clerks].map((id) => [id, tallyClerk(id)]),
+  );
+  expect(
+    readTable('recount')
+      .map((row) => [Number(row.shift), toCents(row['counted on the z report']), toCents(row.counted)])
+      .sort(),
+  ).toEqual(drawers.flatMap(({ number, counts }) => counts.slice(1).map(({ cents }) => [number, counts[0]!.cents, cents])).sort());
+
+  const changes = evening.drawers.flatMap(({ kiosk, number, float, opened }, index) => {
+    const previous = evening.drawers.slice(0, index).findLast((other) => other.kiosk === kiosk);
+    return previous && isInPeriod(opened) && getCount(previous) !== float ? [[number, float - getCount(previous)] as const] : [];
+  });
+  expect(report.openings.map(({ shift, float, lastCount }) => [shift, float - lastCount])).toEqual(changes);
+  expect(
+    readTable('between shifts').map((row) => [
+      Number(row.shift),
+      toCents(row['less than the last count']),
+      toCents(row['more than the last count']),
+    ]),
+  ).toEqual(changes.map(([shift, cents]) => [shift, Math.max(0, -cents), Math.max(0, cents)]));
+  for (const kiosk of [1, 2]) {
+    const last = evening.drawers.findLast((drawer) => drawer.kiosk === kiosk && drawer.counts.length > 0);
+    const cents = last === undefined ? null : getCount(last);
+    expect([reports.lastCount(kiosk), evening.tickets.shifts.findOpen(kiosk)?.lastCount ?? cents]).toEqual([cents, cents]);
+  }
+}
+
 async function checkShifts(evening: Evening, reports: Reports): Promise<void> {
   const csv = parseCsv(await reports.exportCsv({ what: 'shifts' }, 'en'));
   const movements = parseCsv(await reports.exportCsv({ what: 'pay-ins-and-outs' }, 'en'));
   expect(csv).toHaveLength(evening.drawers.length);
   for (const drawer of evening.drawers) {
-    const { totals, closed, expected, float } = await reports.shiftReport(reports.shifts(drawer.number + 1, 1)[0]!);
+    const { totals, closed, expected, float, refunds } = await reports.shiftReport(reports.shifts(drawer.number + 1, 1)[0]!);
+    const paid = listRefunds(evening, [drawer]);
+    expect(
+      refunds.map(({ at, sale, clerk, approver, cents, card, isUndo }) => [at, sale, clerk, approver, cents, card, isUndo]).sort(),
+    ).toEqual(paid.map(({ at, sale, clerk, approver, price, card, isUndo }) => [at, sale, clerk, approver, price, card, isUndo]).sort());
     const net = (getValue: (sums: TotalsByPaymentKind) => number) =>
       getValue(totals.sold) - getValue(totals.back) + (closed?.reportedSince ? getValue(closed.reportedSince) : 0);
     const lateCash = closed === null ? 0 : sumCashSinceClosing(closed);
@@ -300,6 +411,12 @@ async function checkShifts(evening: Evening, reports: Reports): Promise<void> {
       miscount: closed && closed.difference - lateCash,
     }).toEqual({ tickets, free, cash, card, float: drawer.float, inDrawer: drawer.cash, miscount: drawer.miscount });
     const row = csv.find(({ shift }) => Number(shift) === drawer.number)!;
+    const [first, ...recounts] = drawer.counts.map(({ cents }) => cents);
+    const latest = recounts.slice(-1).flatMap((cents) => [cents, cents - drawer.cash]);
+    expect([row.counted, row.recounted, row['difference after the recount']].filter(Boolean).map(toCents)).toEqual(
+      closed ? [first, ...latest] : [],
+    );
+    expect(tallyDrawers([], paid)).toMatchObject(readRefundCells(row));
     if (!closed?.reportedSince) expect(Number(row['tickets sold']) - Number(row['tickets refunded'])).toBe(tickets);
     const add = (...columns: string[]) => sum(columns, (column) => toCents(row[column]));
     expect([
@@ -316,6 +433,8 @@ async function checkSalesAndAudit(evening: Evening, reports: Reports): Promise<v
   const rows = parseCsv(await reports.exportCsv({ what: 'sales', query: {} }, 'en'));
   const addUp = (sales: typeof rows) => ['net revenue', 'cash', 'card'].map((column) => sum(sales, (row) => toCents(row[column])));
   expect([sum(rows, (row) => Number(row.tickets)), ...addUp(rows)]).toEqual([tickets, revenue, cash, card]);
+  const undone = listRefunds(evening, evening.drawers).filter(({ isUndo }) => isUndo);
+  expect(sum(rows, (row) => (row.undo === 'yes' ? toCents(row['amount refunded']) : 0))).toBe(sum(undone, ({ price }) => price));
   const packed = evening.sales.flatMap((sale) => sale.tickets).filter((ticket) => ticket.package !== undefined && isValid(ticket));
   expect(rows.flatMap((row) => (row.package ? Array(Number(row.tickets)).fill(row.package) : [])).sort()).toEqual(
     packed.map((ticket) => ticket.package!.name).sort(),
@@ -370,6 +489,11 @@ it.each(SEEDS)('reports, exports, Z reports and the audit agree with a tally of 
     await checkReport(evening, reports, query);
     await checkAttendanceExports(evening, reports, query);
   }
+  await checkDrawers(evening, reports, QUERIES[0]!);
+  for (let day = 0; day < LATER_DAY_COUNT; day += 1) evening.workLaterDay();
+  evening.reportSales();
+  for (const query of [{}, ...MONTHS.slice(1).map((to, index) => ({ from: MONTHS[index]!, to }))])
+    await checkDrawers(evening, reports, query);
   await checkShifts(evening, reports);
   await checkSalesAndAudit(evening, reports);
 });
@@ -378,12 +502,14 @@ slowIt('the evenings have everything that moves money or tickets', () => {
   const happenings = SEEDS.flatMap((seed) => {
     const evening = new Evening(new Random(seed), 'USD');
     for (let step = 0; step < STEP_COUNT; step += 1) evening.step();
+    for (let day = 0; day < LATER_DAY_COUNT; day += 1) evening.workLaterDay();
     return [...evening.happenings];
   });
   const expected = `split, payment corrected, cancellation, refund, refund in another shift, refund on another day, hold, shift in, shift out,
     shift float, handover, offline opening, offline comp, count during an outage, guests sent home, import, import again, erase,
     entry, exit, undo, offline entry, offline exit, offline undo, copy, invalid entry, unreported guest, late report of an earlier day,
     package renamed, package refunded, package refunded in part, package cancelled,
-    prices edited, prices edited during an outage, price added again`;
+    prices edited, prices edited during an outage, price added again, recount, second recount, refund by the operator,
+    taken back: undo, taken back: late, taken back: by a colleague, taken back: elsewhere, taken back: with a reason`;
   expect(expected.split(/,\s+/).filter((happening) => !happenings.includes(happening))).toEqual([]);
 });

@@ -141,6 +141,7 @@ it('a shift and its pay-ins and pay-outs have each figure in its column', async 
   const sum = (tickets: number, price: number) => ({ sales: 1, tickets, cents: tickets * price });
   const byKind = (n: number) => ({ cash: sum(2 * n, 550), card: sum(3 * n, 100), free: sum(4 * n, 0) });
   const stamp = { shift: 3, at: 0, clerk: 'ann', approver: null };
+  const recounts = [100, 17_900].map((counted) => ({ ...stamp, counted, approver: 'mia', reason: 'Mistyped' }));
   const shift: ShiftReport = {
     shift: 3,
     kiosk: 1,
@@ -152,11 +153,12 @@ it('a shift and its pay-ins and pay-outs have each figure in its column', async 
     lastCount: 9_000,
     totals: { sold: byKind(7), back: byKind(2), cashIn: 2_000, cashOut: 700, rounding: -5 },
     expected: 16_795,
-    closed: { ...stamp, z: 1, slot: 9, counted: 16_700, difference: -95, cancelledSince: byKind(3), reportedSince: byKind(4) },
+    closed: { ...stamp, z: 1, slot: 9, counted: 16_700, difference: -95, cancelledSince: byKind(3), reportedSince: byKind(4), recounts },
     corrections: [
       { ...stamp, sale: '4.1', from: 'cash', to: 'card', cents: -2_400 },
       { ...stamp, sale: null, from: 1_500, to: 10_000, cents: 8_500 },
     ],
+    refunds: [],
     cancelledCardSales: { sales: 0, cents: 0 },
     movements: [
       { ...stamp, kind: 'in', cents: 1_200, reason: 'Safe' },
@@ -174,6 +176,9 @@ it('a shift and its pay-ins and pay-outs have each figure in its column', async 
   expect(read('starting cash first entered', 'sales with an edited payment', 'cash changed by these edits')).toEqual(['15.00 4-1 -24.00']);
   expect(read('cash cancelled since', 'card cancelled since')).toEqual(['33.00 9.00']);
   expect(read('cash reported since', 'card reported since')).toEqual(['44.00 12.00']);
+  expect(read('recounted', 'difference after the recount', 'recounted by', 'recount approved by', 'reason for the recount')).toEqual([
+    '179.00 0.05 ann mia Mistyped',
+  ]);
   // The last row has the net amount of those that this kiosk's history lacks.
   expect((await exportTable({ what: 'pay-ins-and-outs' }, source))('amount')).toEqual(['12.00', '-4.00', '5.00']);
 });

@@ -1,5 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import type {
+  DrawerFigures,
+  DrawersReport,
   ExportQuery,
   PackageFigures,
   ReportQuery,
@@ -14,11 +16,20 @@ import type { Attendance, GuestKind, ReportedEvent } from '../../../shared/domai
 import { toDateInput } from '../../../shared/domain/day';
 import { findPackageName } from '../../../shared/domain/packages';
 import { findReplacements } from '../../../shared/domain/sales';
-import { SHIFT_PAYMENT_KINDS, type ShiftReport, type ShiftView, type TotalsByPaymentKind } from '../../../shared/domain/shifts';
+import {
+  getLatestCount,
+  SHIFT_PAYMENT_KINDS,
+  type ShiftHeader,
+  type ShiftReport,
+  type ShiftView,
+  sumRefunds,
+  type TotalsByPaymentKind,
+} from '../../../shared/domain/shifts';
 import type { VenueSettings } from '../../../shared/domain/site';
 import { allocatePayment, computeRefund, type Takings } from '../../../shared/domain/takings';
 import type { Catalogue } from '../../../shared/i18n/catalogue';
 import { formatId, formatTicketRanges, formatZNumber } from '../../../shared/i18n/ticketText';
+import { type FindRefundShift, isUndo } from '../../core/tickets';
 import type { AnonymousScan, AttendanceTotals } from './attendanceTotals';
 import { type CsvCell, CsvTable } from './csv';
 
@@ -27,6 +38,8 @@ type CsvTexts = Catalogue['csv'];
 type Column = keyof CsvTexts['columns'];
 /** A row's cells. The other columns stay empty. */
 type Row = { readonly [Name in Column]?: CsvCell | undefined };
+
+const REFUND_COLUMNS = ['undos', 'undoneAmount', 'refunds', 'otherRefundsAmount'] as const;
 
 const COLUMNS: Readonly<Record<ExportQuery['what'], readonly Column[]>> = {
   sales: [
@@ -47,7 +60,7 @@ const COLUMNS: Readonly<Record<ExportQuery['what'], readonly Column[]>> = {
     ...(['tickets', 'revenue', 'cash', 'card', 'refundedTickets', 'refundedAmount', 'guest'] as const),
     ...(['cashTaken', 'cardTaken', 'cashRefunded', 'cardRefunded', 'refundShift'] as const),
     ...(['refundedAt', 'refundedBy', 'approvedBy', 'reason', 'firstPayment', 'editedBy', 'editApprovedBy'] as const),
-    ...(['replaced', 'manual', 'event', 'requestId', 'package'] as const),
+    ...(['replaced', 'manual', 'event', 'requestId', 'package', 'isUndo'] as const),
   ],
   report: [
     ...(['from', 'to', 'by', 'eventName', 'eventDate', 'category', 'name'] as const),
@@ -67,6 +80,23 @@ const COLUMNS: Readonly<Record<ExportQuery['what'], readonly Column[]>> = {
       'grossSales',
       'refundedSales',
     ] as const),
+    ...([
+      'shift',
+      'z',
+      'kiosk',
+      'time',
+      'clerk',
+      'shifts',
+      'expected',
+      'counted',
+      'firstCount',
+      'short',
+      'over',
+      'cashIn',
+      'cashOut',
+    ] as const),
+    ...REFUND_COLUMNS,
+    ...(['reason', 'lastCountAt', 'lastCount', 'float', 'belowLastCount', 'aboveLastCount'] as const),
   ],
   scans: [
     'time',
@@ -89,6 +119,8 @@ const COLUMNS: Readonly<Record<ExportQuery['what'], readonly Column[]>> = {
     ...(['cashRefunded', 'cardRefunded', 'rounding', 'cashIn', 'cashOut', 'expected', 'counted', 'difference'] as const),
     ...(['firstFloat', 'floatCorrectedBy', 'editedSales', 'editedCash'] as const),
     ...(['cashCancelled', 'cardCancelled', 'cashReported', 'cardReported'] as const),
+    ...REFUND_COLUMNS,
+    ...(['recounted', 'recountDifference', 'recountedAt', 'recountedBy', 'recountApprovedBy', 'recountReason'] as const),
   ],
   'pay-ins-and-outs': ['shift', 'z', 'kiosk', 'time', 'amount', 'reason', 'clerk', 'approvedBy'],
 };
@@ -103,6 +135,7 @@ interface ExportSource {
   report(query: ReportQuery): Promise<SalesReport>;
   shifts(before: number | null, limit: number): readonly ShiftView[];
   shiftReport(shift: ShiftView): Promise<ShiftReport>;
+  createRefundShiftFinder(): FindRefundShift;
   readonly attendance: Pick<AttendanceTotals, 'listScans'>;
   kioskName(kiosk: KioskId): string;
   clerkName(clerk: string): string;
@@ -128,10 +161,10 @@ export async function buildExport(
   const add = (rows: readonly Row[]) => table.add(rows.map((row) => COLUMNS[query.what].map((column) => row[column] ?? '')));
   switch (query.what) {
     case 'sales': {
-      const shifts = source.shifts(null, SHIFTS_MAX);
+      const findRefundShift = source.createRefundShiftFinder();
       for (let before: number | null | undefined; before !== null; ) {
         const page: SearchPage = await source.search({ ...query.query, limit: SALES_PER_PAGE, before });
-        add(page.sales.flatMap((sale) => toSaleRows(sale, query.query.event, shifts, context)));
+        add(page.sales.flatMap((sale) => toSaleRows(sale, query.query.event, findRefundShift, context)));
         before = page.next;
         // Let other work run between pages.
         await setImmediate();
@@ -165,7 +198,7 @@ function listNames(clerks: readonly (string | null)[], { nameOf }: RowContext): 
 }
 
 /** Returns a sale's rows, or those for `onlyEvent`. Each item gets one row for its unrefunded tickets, and one for each refund. */
-function toSaleRows(sale: SaleView, onlyEvent: string | undefined, shifts: readonly ShiftView[], context: RowContext): Row[] {
+function toSaleRows(sale: SaleView, onlyEvent: string | undefined, findRefundShift: FindRefundShift, context: RowContext): Row[] {
   const { texts, currency, timeZone, nameOf } = context;
   const groups = sale.items.flatMap((item) => {
     const liveTickets = item.tickets.filter((_, ticketIndex) => item.states[ticketIndex] !== 'void');
@@ -186,11 +219,6 @@ function toSaleRows(sale: SaleView, onlyEvent: string | undefined, shifts: reado
     refunds.set(group, computeRefund(sale.payment, validCents, validCents - cents, currency));
     validCents -= cents;
   }
-  /** A cancellation is taken out of the sale's own shift. A refund is paid from the drawer of its kiosk. */
-  const findRefundShift = ({ kiosk, slot }: SaleView['reversals'][number]) =>
-    sale.status === 'cancelled'
-      ? sale.shift
-      : shifts.find((shift) => shift.kiosk === kiosk && shift.openedSlot <= slot && slot <= (shift.closed?.slot ?? slot))?.shift;
   const { corrections = [] } = sale;
   const rows = groups.map(({ item, tickets, reversal }, index): Row => {
     const refundedCount = reversal === null ? 0 : tickets.length;
@@ -219,7 +247,7 @@ function toSaleRows(sale: SaleView, onlyEvent: string | undefined, shifts: reado
       cardTaken: { cents: kept.card + refund.card },
       cashRefunded: { cents: refund.cash },
       cardRefunded: { cents: refund.card },
-      refundShift: (reversal && findRefundShift(reversal)) ?? '',
+      refundShift: (reversal && findRefundShift(sale, reversal)) ?? '',
       refundedAt: reversal === null ? '' : { at: reversal.at },
       refundedBy: nameOf(reversal?.clerk),
       approvedBy: nameOf((reversal ?? sale.comp)?.approver),
@@ -238,6 +266,7 @@ function toSaleRows(sale: SaleView, onlyEvent: string | undefined, shifts: reado
       event: { id: item.event },
       requestId: { id: sale.requestId },
       package: findPackageName(sale, item),
+      isUndo: reversal !== null && sale.status !== 'cancelled' && isUndo(sale, reversal) ? texts.yes : '',
     };
   });
   return rows.filter((_, index) => onlyEvent === undefined || groups[index]!.item.event === onlyEvent);
@@ -337,7 +366,46 @@ function toReportRows(report: SalesReport, query: ReportQuery, { timeZone, texts
     ...report.kiosks.map((kiosk) => row('kiosk', { of: kiosk.kiosk, name: kiosk.name }, amounts(kiosk))),
     ...report.days.map((day) => row('day', { name: toDate(day.from) }, amounts(day))),
     ...report.hours.map((hour) => row('hour', { name: { at: hour.from } }, amounts(hour))),
+    ...(report.drawers === null ? [] : toDrawerRows(report.drawers, row, nameOf)),
   ];
+}
+
+function toDrawerRows(
+  { totals, shifts, clerks, openings }: DrawersReport,
+  row: (table: keyof CsvTexts['groups'], ...cells: Row[]) => Row,
+  nameOf: RowContext['nameOf'],
+): Row[] {
+  const amounts = ({ float, expected, counted, short, over, cashIn, cashOut, ...counts }: DrawerFigures): Row => ({
+    shifts: counts.shifts,
+    ...toAmounts({ float, expected, counted, short, over, cashIn, cashOut }),
+    ...toRefundCells(counts),
+  });
+  const identify = ({ shift, kiosk, clerk }: ShiftHeader, at: number): Row => ({ shift, kiosk, clerk: nameOf(clerk), time: { at } });
+  return [
+    ...(shifts.length === 0 ? [] : [row('drawersTotal', amounts(totals))]),
+    ...clerks.map((figures) => row('drawersByClerk', { of: { id: figures.clerk }, clerk: nameOf(figures.clerk) }, amounts(figures))),
+    ...shifts.flatMap(({ closed, ...shift }) => {
+      const zReport = { z: formatZNumber(closed), firstCount: { cents: closed.counted } };
+      const recounts = closed.recounts?.map(({ counted, reason, at, clerk, approver }) =>
+        row('recount', identify({ ...shift, clerk }, at), zReport, toAmounts({ counted }), { reason, approvedBy: nameOf(approver) }),
+      );
+      return [row('drawer', identify(shift, closed.at), zReport, amounts(shift)), ...(recounts ?? [])];
+    }),
+    ...openings.map(({ float, lastCount, countedAt, ...shift }) => {
+      const [belowLastCount, aboveLastCount] = [Math.max(0, lastCount - float), Math.max(0, float - lastCount)];
+      const cells = toAmounts({ float, lastCount, belowLastCount, aboveLastCount });
+      return row('betweenShifts', identify(shift, shift.openedAt), { lastCountAt: { at: countedAt } }, cells);
+    }),
+  ];
+}
+
+/** Turns numbers of cents into cells. */
+function toAmounts(amounts: { readonly [Name in Column]?: number }): Row {
+  return Object.fromEntries(Object.entries(amounts).map(([column, cents]) => [column, { cents }]));
+}
+
+function toRefundCells({ undos, undoneCents, refunds, refundedCents }: ReturnType<typeof sumRefunds>): Row {
+  return { undos, refunds, ...toAmounts({ undoneAmount: undoneCents, otherRefundsAmount: refundedCents }) };
 }
 
 function nameKind(guest: GuestKind): string {
@@ -404,7 +472,15 @@ function toShiftRows({ totals, closed, corrections, ...shift }: ShiftReport, con
     cashReported: { cents: closed.reportedSince?.cash.cents ?? 0 },
     cardReported: { cents: closed.reportedSince?.card.cents ?? 0 },
   };
-  return [{ ...row, ...closing }];
+  const recount = closed?.recounts?.at(-1);
+  const recounting: Row | undefined = recount && {
+    ...toAmounts({ recounted: recount.counted, recountDifference: getLatestCount(closed!).difference }),
+    recountedAt: { at: recount.at },
+    recountedBy: context.nameOf(recount.clerk),
+    recountApprovedBy: context.nameOf(recount.approver),
+    recountReason: recount.reason,
+  };
+  return [{ ...row, ...closing, ...toRefundCells(sumRefunds(shift.refunds)), ...recounting }];
 }
 
 /**

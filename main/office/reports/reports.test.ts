@@ -414,10 +414,10 @@ describe('reports', () => {
     const reports = createReports(tickets);
     expect(reports.lastCount(1)).toBe(11_800);
     expect((await reports.exportCsv({ what: 'shifts' }, 'en')).text.split('\r\n')[1]).toBe(
-      '1,1,1,1970-01-01 00:00:01,ann,1970-01-01 00:00:06,ann,ann,4,2,0,100.00,24.00,24.00,0.00,24.00,0.00,0.00,5.00,119.00,118.00,-1.00,,,,0.00,24.00,0.00,0.00,0.00',
+      '1,1,1,1970-01-01 00:00:01,ann,1970-01-01 00:00:06,ann,ann,4,2,0,100.00,24.00,24.00,0.00,24.00,0.00,0.00,5.00,119.00,118.00,-1.00,,,,0.00,24.00,0.00,0.00,0.00,0,0.00,1,24.00,,,,,,',
     );
     expect((await reports.exportCsv({ what: 'sales', query: {} }, 'en')).text.split('\r\n')[1]).toBe(
-      `\t4-1,1970-01-01 00:00:03,1,ann,1,refunded,card,Event match,,Adult,12.00,\t3-4,0,0.00,0.00,0.00,2,24.00,,0.00,24.00,0.00,24.00,1,1970-01-01 00:00:04,ann,eve,"'=late, ""rain""",,,,,,match,r4,`,
+      `\t4-1,1970-01-01 00:00:03,1,ann,1,refunded,card,Event match,,Adult,12.00,\t3-4,0,0.00,0.00,0.00,2,24.00,,0.00,24.00,0.00,24.00,1,1970-01-01 00:00:04,ann,eve,"'=late, ""rain""",,,,,,match,r4,,`,
     );
   });
 
@@ -452,13 +452,14 @@ describe('reports', () => {
     expect(sales).toMatchObject({ name: 'ucsb-sales-until-1970-01-01.csv', rows: 4 });
     const lines = sales.text.split('\r\n');
     expect(lines[1]).toBe(
-      '\t3-1,1970-01-01 00:00:00,1,ann,,refunded,card,Event gala,,Adult,12.00,\t3-4,0,0.00,0.00,0.00,2,24.00,,0.00,24.00,0.00,24.00,,1970-01-01 01:00:00,max,,,,,,,,gala,r3,',
+      '\t3-1,1970-01-01 00:00:00,1,ann,,refunded,card,Event gala,,Adult,12.00,\t3-4,0,0.00,0.00,0.00,2,24.00,,0.00,24.00,0.00,24.00,,1970-01-01 01:00:00,max,,,,,,,,gala,r3,,',
     );
     expect(lines[4]).toBe(
-      '\t2-1,1970-01-01 00:00:00,1,ann,,sold,card,Event match,,Child,5.00,\t1,1,5.00,0.00,5.00,0,0.00,,0.00,5.00,0.00,0.00,,,,,,,,,,,match,r2,',
+      '\t2-1,1970-01-01 00:00:00,1,ann,,sold,card,Event match,,Child,5.00,\t1,1,5.00,0.00,5.00,0,0.00,,0.00,5.00,0.00,0.00,,,,,,,,,,,match,r2,,',
     );
     const report = await reports.exportCsv({ what: 'report', query: {} }, 'en');
-    expect(report.text.split('\r\n').slice(1)).toEqual([
+    // The last 23 columns are for the drawers.
+    expect(report.text.split(/,{23}\r\n|\r\n/).slice(1)).toEqual([
       ',,total,,,,,1,3,0,29.00,0.00,29.00,0.00,29.00,3,58.00,6,,,,,,,,,,,2,1',
       ',,attendance,Event match,,,,,,,,,,,,,,,1,0,0,,,match,0,0,,,,',
       ',,attendance by price or list,Event match,,,Child,,,,,,,,,,,,1,0,0,,,match,,,,,,',
@@ -488,12 +489,12 @@ describe('reports', () => {
     settings.region = 'DE';
     expect((await reports.exportCsv({ what: 'sales', query: {} }, 'en')).text).toMatch(/^\uFEFFsale;.*;Adult;12,00;/is);
     const germanLines = (await reports.exportCsv({ what: 'sales', query: {} }, 'de')).text.split('\r\n');
-    expect(germanLines[0]).toMatch(/^\uFEFFVerkauf;Zeit;Kiosk;.*;Grund;.*;manuell eingelassen;.*;Anfragekennung;Paket$/);
+    expect(germanLines[0]).toMatch(/^\uFEFFVerkauf;Zeit;Kiosk;.*;Grund;.*;manuell eingelassen;.*;Anfragekennung;Paket;Storno$/);
     expect(germanLines[1]).toContain(';erstattet;Karte;Event gala;;Adult;12,00;\t3-4;0;0,00;0,00;0,00;2;24,00;;');
     const germanReport = await reports.exportCsv({ what: 'report', query: { from: 0, to: 31 * 24 * HOUR_MS } }, 'de');
     expect(germanReport.name).toBe('ucsb-report-1970-01-01-1970-01-31.csv');
     expect(germanReport.text).toContain(
-      '\r\n1970-01-01;1970-01-31;Summe;;;;;1;3;0;29,00;0,00;29,00;0,00;29,00;3;58,00;6;;;;;;;;;;;2;1\r\n',
+      `\r\n1970-01-01;1970-01-31;Summe;;;;;1;3;0;29,00;0,00;29,00;0,00;29,00;3;58,00;6;;;;;;;;;;;2;1${';'.repeat(23)}\r\n`,
     );
     expect((await reports.exportCsv({ what: 'shifts' }, 'de')).text).toMatch(/^\uFEFFSchicht;Z-Bericht;Kiosk;.*;Differenz;.*\r\n$/);
   });

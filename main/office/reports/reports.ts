@@ -20,12 +20,13 @@ import { CATALOGUES } from '../../../shared/i18n';
 import type { Language } from '../../../shared/i18n/languages';
 import { nameShiftReport } from '../../../shared/i18n/ticketText';
 import { listMissingGates } from '../../../shared/readiness/missingGates';
-import { toTransaction } from '../../core/tickets';
+import { createRefundShiftFinder, type FindRefundShift, toTransaction } from '../../core/tickets';
 import type { History } from '../../io/history/history';
 import { toClientKind } from '../../io/history/logEntryView';
 import type { MembershipEntry } from '../../paxos';
 import { type AttendanceDeps, AttendanceTotals } from './attendanceTotals';
 import { CashMovements } from './cashMovements';
+import { Drawers } from './drawers';
 import { buildExport, listPeriodDates } from './exports';
 import { SalesTotals, type TotalsDeps } from './salesTotals';
 import { type SearchDeps, searchSales } from './search';
@@ -44,6 +45,7 @@ export class Reports {
   private readonly changeCommands = new Map<Slot, readonly LoggedCommand[]>();
   private readonly cashMovements: CashMovements;
   private readonly salesTotals: SalesTotals;
+  private readonly drawers = new Drawers();
   readonly attendance: AttendanceTotals;
 
   constructor(private readonly deps: ReportsDeps) {
@@ -59,7 +61,8 @@ export class Reports {
   async report(query: ReportQuery): Promise<SalesReport> {
     const sales = await this.salesTotals.report(query);
     const eventsWithSales = sales.events.map(({ event }) => event);
-    return { ...sales, attendance: await this.attendance.ofPeriod(query, eventsWithSales) };
+    const drawers = query.event === undefined ? await this.drawers.report(this.deps.tickets(), query) : null;
+    return { ...sales, drawers, attendance: await this.attendance.ofPeriod(query, eventsWithSales) };
   }
 
   /**
@@ -96,12 +99,17 @@ export class Reports {
     return this.deps.tickets().shifts.list(before, limit);
   }
 
-  /** Returns the X or Z report of a shift, with each correction, pay-in and pay-out. */
+  /** Returns the X or Z report of a shift, with each correction, undo, refund, pay-in and pay-out. */
   async shiftReport(view: ShiftView): Promise<ShiftReport> {
     const { shifts, applied } = this.deps.tickets();
     const corrections = shifts.corrections.filter(({ shift }) => shift === view.shift);
     const cancelledCardSales = this.sumCancelledCardSales(view);
-    return { ...(await this.cashMovements.toReport(view, applied)), corrections, cancelledCardSales };
+    const refunds = await this.drawers.listRefunds(this.deps.tickets(), view);
+    return { ...(await this.cashMovements.toReport(view, applied)), corrections, refunds, cancelledCardSales };
+  }
+
+  createRefundShiftFinder(): FindRefundShift {
+    return createRefundShiftFinder(this.deps.tickets());
   }
 
   private sumCancelledCardSales({ shift, openedSlot, closed }: ShiftView): ShiftReport['cancelledCardSales'] {

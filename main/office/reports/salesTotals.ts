@@ -76,7 +76,7 @@ export class SalesTotals {
   constructor(private readonly deps: TotalsDeps) {}
 
   /** Builds a report. Totals are kept per hour, so the report covers every hour that begins within the requested period. */
-  report(query: ReportQuery): Promise<Omit<SalesReport, 'attendance'>> {
+  report(query: ReportQuery): Promise<Omit<SalesReport, 'attendance' | 'drawers'>> {
     return this.queue.run(async () => {
       await this.catchUp();
       return this.buildReport(query);
@@ -205,7 +205,11 @@ export class SalesTotals {
     return getOrCreate(this.dayStarts, at, () => getDayRange(at, this.deps.venueSettings().timeZone, 0).from);
   }
 
-  private async buildReport({ event, from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery): Promise<Omit<SalesReport, 'attendance'>> {
+  private async buildReport({
+    event,
+    from = 0,
+    to = Number.POSITIVE_INFINITY,
+  }: ReportQuery): Promise<Omit<SalesReport, 'attendance' | 'drawers'>> {
     const tickets = this.deps.tickets();
     const applied = tickets.applied;
     const onlyEvent = event === undefined ? undefined : (tickets.eventIndex(event) ?? -1);

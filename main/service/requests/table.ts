@@ -47,6 +47,7 @@ export const HANDLERS: { readonly [Op in Operation]: Handler<Op> } = {
   'reset-code': { build: ({ op, code }, base) => ({ op, ...base, hash: hashResetCode(code) }) },
   shift,
   shifts: { answer: handleShifts },
+  recount: { build: copyFields },
 
   show: { answer: handleShow },
   status: { answer: handleStatus },

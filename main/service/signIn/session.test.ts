@@ -589,6 +589,7 @@ it('every command is checked for every role, and refused when signed out or lock
     ['event', 'clerks', { action: { kind: 'revalidate' } }],
     ['clerk', 'clerks', { action: { kind: 'change', target: 'role', permissions: ['void'] } }],
     ['shifts', 'reports'],
+    ['recount', 'clerks'],
     ['shift', 'sell', { action: { kind: 'out' } }],
     ['shift', 'clerks', { action: { kind: 'out', shift: 99 } }],
     ['verify', anyClerk, { code: 'QK3'.repeat(40) }],

@@ -6,7 +6,9 @@ import type { Response } from '../../../shared/api/responses';
 import type { KioskView } from '../../../shared/api/service';
 import type { Approval } from '../../../shared/api/session';
 import type { Permission } from '../../../shared/constants';
+import { hasTakenPlace } from '../../../shared/domain/eventTimes';
 import { call, send } from '../../api/call';
+import { getSiteTime } from '../../api/clock';
 import { routeQuery, useQuery, useRoute } from '../../api/queries';
 import { PinField } from '../../input/PinField';
 import { messages } from '../../messages';
@@ -14,7 +16,7 @@ import { Dialog, DialogActions, DialogForm } from '../../ui/Dialog';
 import { useEffect } from '../../ui/effects';
 import { type DisplayError, ErrorLine, refusalError, toDisplayError } from '../../ui/errors';
 import { SelectField } from '../../ui/fields';
-import { formatMoney } from '../../ui/format';
+import { formatMoney, joinFacts } from '../../ui/format';
 import { Kept } from '../../ui/Kept';
 
 interface PinDialogProps {
@@ -85,8 +87,9 @@ function describeRequest(
   switch (request.op) {
     case 'void': {
       const { cash = 0, card = 0 } = request.expects ?? {};
+      const isPast = events.some((one) => request.tickets?.some(({ event }) => event === one.id) && hasTakenPlace(one, getSiteTime()));
       return [
-        texts.refund(request.sale),
+        joinFacts(texts.refund(request.sale), isPast && messages.voiding.pastShort),
         ...(cash > 0 ? [texts.inCash(money(cash))] : []),
         ...(card > 0 ? [texts.toCard(money(card))] : []),
       ];
@@ -101,6 +104,8 @@ function describeRequest(
       if (action.kind === 'open' || action.kind === 'float') return [messages.shift.steps[action.kind].title, money(action.float)];
       return [`${messages.shift[action.kind]}: ${action.reason}`, money(action.cents)];
     }
+    case 'recount':
+      return [`${messages.shift.recount.title}, ${messages.shift.numbered(request.shift)}: ${request.reason}`, money(request.counted)];
     case 'buy': {
       if (request.guest === undefined) return [];
       const lines = request.items.flatMap(({ n, event, category }) => {

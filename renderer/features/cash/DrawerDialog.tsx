@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { KioskView } from '../../../shared/api/service';
+import { REASON_LENGTH_MAX } from '../../../shared/constants';
 import { compareWithLastCount } from '../../../shared/i18n/shiftText';
 import { routeQuery, useQuery, useRoute } from '../../api/queries';
 import { AmountPad } from '../../input/AmountPad';
@@ -43,12 +44,8 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
   const [correctedShift] = useState(step === 'float' ? shift?.shift : undefined);
   const report = useQuery({ ...routeQuery('shiftReport', correctedShift ?? 0), enabled: step === 'float' }).data;
   const texts = messages.shift.steps[step];
-  const floatWarning = cents ? compareWithLastCount({ float: cents, lastCount }, messages, money) : null;
-  // A missing decimal point would make the starting cash about a hundred times the last count.
-  const maxPlausibleCents = Math.max(
-    PLAUSIBLE_BANKNOTES_MAX * findLargestBanknote(view.site.currency),
-    isCashMovement ? 0 : 50 * (lastCount ?? 0),
-  );
+  const floatNote = cents ? compareWithLastCount({ float: cents, lastCount }, messages, money) : null;
+  const maxPlausibleCents = getMaxPlausibleCents(view.site.currency, isCashMovement ? 0 : (lastCount ?? 0));
   const form = useForm({
     toRequest: () => toDrawerRequest(step, cents, reason, correctedShift),
     overwrite: { saved: report ? { float: report.float } : null, edits: { float: cents ?? 0 }, labels: { float: [texts.amount, money] } },
@@ -60,11 +57,7 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
     <>
       <p>{step !== 'open' && shift ? messages.shift.owner(view.kiosk.name, correctedShift ?? shift.shift) : messages.shift.floatHint}</p>
       {step === 'float' && report && <p className="semibold">{messages.shift.floatNow(money(report.float))}</p>}
-      {!isCashMovement && lastCount !== null && (
-        <p className={floatWarning === null ? undefined : 'text-warn'} role="status">
-          {floatWarning ?? messages.shift.lastCount(money(lastCount))}
-        </p>
-      )}
+      {!isCashMovement && lastCount !== null && <p role="status">{floatNote ?? messages.shift.lastCount(money(lastCount))}</p>}
     </>
   );
   return (
@@ -77,17 +70,30 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
       errorInForm
       confirm={cents === null && step === 'float' ? messages.common.save : texts.done(money(cents ?? 0))}
     >
-      {isCashMovement && <TextField label={messages.common.reason} maxLength={200} value={reason} onValue={setReason} />}
-      {isCashMovement && (
-        <div className="options">
-          {Object.values(messages.shift.reasons[step]).map((text) => (
-            <ToggleButton key={text} pressed={reason === text} onClick={() => setReason(text)}>
-              {text}
-            </ToggleButton>
-          ))}
-        </div>
-      )}
+      {isCashMovement && <ReasonField reason={reason} usualReasons={messages.shift.reasons[step]} onChange={setReason} />}
       <AmountPad label={texts.amount} currency={view.site.currency} maxPlausibleCents={maxPlausibleCents} onAmountChange={setCents} />
     </FormDialog>
+  );
+}
+
+/** Returns the cents above which the keypad warns. A missing decimal point would make an amount about a hundred times the likely one. */
+export function getMaxPlausibleCents(currency: string, likelyCents: number): number {
+  return Math.max(PLAUSIBLE_BANKNOTES_MAX * findLargestBanknote(currency), 50 * likelyCents);
+}
+
+/** A field for a reason, with a button for each usual one. */
+export function ReasonField(props: { reason: string; usualReasons: Record<string, string>; onChange: (reason: string) => void }) {
+  const { reason, usualReasons, onChange } = props;
+  return (
+    <>
+      <TextField label={messages.common.reason} maxLength={REASON_LENGTH_MAX} value={reason} onValue={onChange} />
+      <div className="options">
+        {Object.values(usualReasons).map((text) => (
+          <ToggleButton key={text} pressed={reason === text} onClick={() => onChange(text)}>
+            {text}
+          </ToggleButton>
+        ))}
+      </div>
+    </>
   );
 }

@@ -536,8 +536,10 @@ export const errors: Catalogue['errors'] = {
   change_waits: (sale) =>
     `die neue Zahlart von Verkauf ${sale} hat die anderen Kioske noch nicht erreicht; erneut versuchen, wenn das Netzwerk zurück ist`,
   card_answered: () => 'dieser Kartenverkauf hat sich gerade geändert; den Bildschirm noch einmal lesen',
+  recount_open: (shift) => `Schicht ${shift} ist noch offen und hat keine Zählung, die sich korrigieren ließe; den Kassenabschluss machen`,
+  recount_unknown: (shift) => `die Schicht ${shift} gibt es nicht; ihre Nummer im Z-Bericht prüfen`,
   shift_final: (shift, z) =>
-    `Schicht ${shift} ist geschlossen, und ihr Z-Bericht ${z} lässt sich nicht ändern; bei einem Fehler die Leitung informieren`,
+    `Schicht ${shift} ist geschlossen, und ihr Z-Bericht ${z} lässt sich nicht ändern; ist die Zählung falsch, kann die Leitung eine Nachzählung eintragen`,
   not_open: () => 'das ist schon abgeschlossen und lässt sich nicht abbrechen; einen Verkauf unter Verkäufe erstatten',
   outcome_forgotten: () => 'das ist zu alt, um es hier zu prüfen; die Leitung bitten, im Protokoll nachzusehen',
   actions_lost: () =>

@@ -212,6 +212,7 @@ export const commands: Catalogue['commands'] = {
   shiftOpened: (amount) => `Schicht mit ${amount} geöffnet`,
   floatCorrected: (amount) => `Anfangsbestand auf ${amount} korrigiert`,
   shiftClosed: (shift, counted) => `Schicht ${shift} geschlossen, ${counted} gezählt`,
+  recounted: (shift, counted, reason) => `Schicht ${shift} nachgezählt: ${counted} (${reason})`,
   paidIn: (amount, reason) => `${amount} eingelegt (${reason})`,
   paidOut: (amount, reason) => `${amount} entnommen (${reason})`,
 };

@@ -1,6 +1,7 @@
 // Texts for shifts, reports and CSV exports.
 
 import type { Catalogue } from '../catalogue';
+import { pluralize } from '../pluralize';
 import { nav } from './frame';
 
 export const shift: Catalogue['shift'] = {
@@ -32,6 +33,20 @@ export const shift: Catalogue['shift'] = {
   cashOut: 'Entnahmen',
   movements: 'Einlagen und Entnahmen',
   corrections: 'Korrekturen, oben enthalten',
+  undos: 'Stornos',
+  refunds: 'Erstattungen',
+  recount: {
+    title: 'Nachzählung',
+    waits: 'Nachzählung wartet auf „Update abschließen“',
+    text: (counted) =>
+      `Gezählt wurden ${counted}. Eingeben, was beim Abschluss wirklich in der Kasse war. Der Z-Bericht bleibt, wie er ist.`,
+    amount: 'Nachgezählt',
+    reasons: { mistyped: 'Vertippt', miscounted: 'Verzählt' },
+    done: (amount) => `${amount} eintragen`,
+    saved: (difference) => `Nachzählung eingetragen. Differenz: ${difference}.`,
+    list: 'Nachzählungen',
+    difference: 'Differenz nach der Nachzählung',
+  },
   floatCorrected: (from, to) => `Anfangsbestand von ${from} auf ${to} geändert`,
   paymentCorrected: (from, to) => `Zahlungsart von ${from} auf ${to} geändert`,
   lastCount: (amount) => `Zuletzt wurden an diesem Kiosk ${amount} gezählt.`,
@@ -132,6 +147,33 @@ export const reports: Catalogue['reports'] = {
   soldInAll: 'Verkauft',
   admitted: 'Eingelassen',
   noShows: 'Nicht da',
+  drawers: 'Kassen',
+  drawerFigures: {
+    expected: 'Sollbestand',
+    short: 'Zu wenig',
+    over: 'Zu viel',
+    inShifts: (n, all) => `in ${n} von ${pluralize(all, 'Schicht', 'Schichten')}`,
+    shifts: (n) => `${pluralize(n, 'Schicht', 'Schichten')} geöffnet`,
+    times: (n) => `${n}-mal`,
+    recounted: 'nachgezählt',
+    onZ: 'Im Z-Bericht',
+    perClerk: 'Kassen nach Mitarbeiter',
+    clerkHint:
+      'Eine Kasse zählt für die Person, die ihre Schicht geöffnet hat, Stornos und Erstattungen für die, die sie gebucht hat. Storno heißt: den eigenen Verkauf binnen einer Minute zurückgenommen, ohne Grund oder Genehmigung. Kartenzahlungen zählen bei beidem mit.',
+    perShift: 'Geschlossene Schichten',
+    expectedHint: (float, sold) =>
+      `Der Sollbestand ist ${float} Anfangsbestand und ${sold} Barverkäufe nach Erstattungen, mit Einlagen und Entnahmen.`,
+    shiftHint: 'Eine Schicht zählt am Tag ihres Abschlusses. Ihr Z-Bericht unter Schicht hat die Einzelheiten und die Nachzählung.',
+    between: 'Zwischen den Schichten',
+    lastCount: 'Letzte Zählung',
+    less: 'Weniger',
+    more: 'Mehr',
+    betweenHint:
+      'Der Anfangsbestand wich von der letzten Zählung ab. Mit der Bank oder dem Tresor vergleichen. Was nach einer Zählung entnommen wird, erscheint mit der nächsten Schicht dieses Kiosks.',
+    none: 'In diesem Zeitraum wurde keine Schicht geschlossen',
+    notByEvent: 'Kassen gibt es nur für alle Veranstaltungen zusammen',
+    noneYet: 'Eine Kasse erscheint, sobald ihre Schicht geschlossen ist.',
+  },
   perHour: 'Nach Stunde',
   perKiosk: 'Nach Kiosk',
   perClerk: 'Nach Mitarbeiter',
@@ -250,6 +292,25 @@ export const csv: Catalogue['csv'] = {
     cardCancelled: 'Karte, seither abgebrochen',
     cashReported: 'bar, seither gemeldet',
     cardReported: 'Karte, seither gemeldet',
+    isUndo: 'Storno',
+    shifts: 'Schichten',
+    firstCount: 'Istbestand im Z-Bericht',
+    short: 'zu wenig',
+    over: 'zu viel',
+    undos: 'Stornos',
+    undoneAmount: 'Betrag der Stornos',
+    refunds: 'Erstattungen ohne Stornos',
+    otherRefundsAmount: 'Betrag der Erstattungen ohne Stornos',
+    lastCountAt: 'zuletzt gezählt am',
+    lastCount: 'letzte Zählung',
+    belowLastCount: 'weniger als zuletzt gezählt',
+    aboveLastCount: 'mehr als zuletzt gezählt',
+    recounted: 'nachgezählt',
+    recountDifference: 'Differenz nach der Nachzählung',
+    recountedAt: 'nachgezählt am',
+    recountedBy: 'nachgezählt von',
+    recountApprovedBy: 'Nachzählung genehmigt von',
+    recountReason: 'Grund der Nachzählung',
   },
   groups: {
     total: 'Summe',
@@ -268,6 +329,11 @@ export const csv: Catalogue['csv'] = {
     attendanceByKind: 'Besucher nach Preis oder Liste',
     attendanceByGate: 'Besucher nach Eingang',
     attendanceByQuarter: 'Besucher nach Viertelstunde',
+    drawersTotal: 'alle Kassen',
+    drawersByClerk: 'Kassen nach Mitarbeiter',
+    drawer: 'Kasse',
+    recount: 'Nachzählung',
+    betweenShifts: 'zwischen den Schichten',
   },
   scans: { in: 'Einlass', out: 'Auslass', undo: 'zurückgenommen' },
   kinds: {

@@ -536,8 +536,10 @@ export const errors = {
   change_waits: (sale: string) =>
     `the new payment of sale ${formatId(sale)} has not reached the other kiosks yet; try again when the network is back`,
   card_answered: () => 'this card sale has just changed; read the screen again',
+  recount_open: (shift: number) => `shift ${shift} is still open, so it has no count to correct; count and close it instead`,
+  recount_unknown: (shift: number) => `there is no shift ${shift}; check its number on the Z report`,
   shift_final: (shift: number, z: string) =>
-    `shift ${shift} is closed, and its Z report ${z} can't be changed; tell a manager if it is wrong`,
+    `shift ${shift} is closed, and its Z report ${z} can't be changed; if the count is wrong, a manager can record a recount`,
   not_open: () => "this is already finished, so it can't be cancelled; refund a sale under Sales",
   outcome_forgotten: () => 'this is too old to check here; ask a manager to look it up in the log',
   actions_lost: () => 'the list of open actions was lost; repeat none until a manager has checked the last ones in the log, at this kiosk',

@@ -212,6 +212,7 @@ export const commands = {
   shiftOpened: (amount: string) => `Shift opened with ${amount}`,
   floatCorrected: (amount: string) => `Starting cash corrected to ${amount}`,
   shiftClosed: (shift: number, counted: string) => `Shift ${shift} closed with ${counted} counted`,
+  recounted: (shift: number, counted: string, reason: string) => `Shift ${shift} recounted with ${counted} (${reason})`,
   paidIn: (amount: string, reason: string) => `${amount} paid in (${reason})`,
   paidOut: (amount: string, reason: string) => `${amount} paid out (${reason})`,
 };

@@ -89,6 +89,7 @@ async function loseTwoKiosks(site: LiveSite): Promise<void> {
     site.askUntilOk<BuyResponse>(kiosk, { op: 'buy', items: [{ n: 2, event }], id: `offline-${kiosk}` });
   const code = await sellAndPrint(site, 'guest');
   await site.askUntilOk(1, { op: 'shift', action: { kind: 'close', counted: 0 }, id: 'close' });
+  await site.askUntilOk(1, { op: 'recount', shift: 1, counted: 1_700, reason: 'Mistyped', id: 'recount' });
   await keep(10);
   await expect.poll(listReserves).toHaveLength(3);
   await site.waitForConvergence([1, 2, 3]);

@@ -65,6 +65,7 @@ const TRAITS: Readonly<Record<Kind, Traits>> = {
   list: USUAL,
   package: USUAL,
   payment: USUAL,
+  recount: USUAL,
   replace: USUAL,
   'reset-code': USUAL,
   settle: USUAL,

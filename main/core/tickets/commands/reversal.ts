@@ -60,15 +60,13 @@ export const voidSale: CommandHandler<VoidCommand> = {
     const { shifts, venueSettings } = state;
     const sale = findLiveSale(state, command);
     if ('ok' in sale) return sale;
-    const { clerk, kiosk, at } = command;
-    if (command.undo === true && (sale.clerk !== clerk || sale.kiosk !== kiosk || Math.abs(at - sale.at) > UNDO_WINDOW_MS))
-      return refuse('void', 'too_late', 'void_late');
+    if (command.undo === true && !mayUndo(sale, command)) return refuse('void', 'too_late', 'void_late');
     const ticketIndexes = findValidTickets(sale, command);
     if ('ok' in ticketIndexes) return ticketIndexes;
     const usedIndexes = ticketIndexes.filter((ticketIndex) => isUsed(state, sale, ticketIndex));
     if (usedIndexes.length > 0 && command.manager !== true) return refuse('void', 'already_used', 'used_refund', command.sale);
     const part = selectTickets(sale, ticketIndexes);
-    const transaction = toRefund(sale, ticketIndexes, clerk, venueSettings!.currency);
+    const transaction = toRefund(sale, ticketIndexes, command.clerk, venueSettings!.currency);
     const [total, refund] = [computeTotal(part), transaction.takings];
     const { expects, shift = null } = command;
     if (expects !== undefined && (expects.cash !== refund.cash || expects.card !== refund.card))
@@ -82,6 +80,11 @@ export const voidSale: CommandHandler<VoidCommand> = {
     return { ok: true, op: 'void', sale: formatSaleId(sale), items: toItemTickets(part), used, total, refund, slot };
   },
 };
+
+/** Reports whether a refund is made by the seller, at the same kiosk and within the minute. */
+export function mayUndo(sale: Pick<Sale, 'clerk' | 'kiosk' | 'at'>, { clerk, kiosk, at }: typeof sale): boolean {
+  return sale.clerk === clerk && sale.kiosk === kiosk && Math.abs(at - sale.at) <= UNDO_WINDOW_MS;
+}
 
 /** Returns the sale that a command names, or a refusal if it is not in the log or was cancelled or fully refunded. */
 export function findLiveSale({ sales, reserves }: State, { op, sale: id }: VoidCommand | ReplaceCommand): Sale | Refused {

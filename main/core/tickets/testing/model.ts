@@ -263,6 +263,8 @@ export class Model {
         if ([...this.stolen].some((kiosk) => this.members.get(kiosk) !== undefined)) return refuse('not_allowed');
         this.resetCodeHash = command.hash;
         return this.succeed({});
+      case 'recount':
+        return this.recount(command);
       case 'shift':
         return this.manageShift(command);
       case 'enrol':
@@ -749,6 +751,10 @@ export class Model {
     return this.succeed({ clerk: action.target });
   }
 
+  private recount({ shift, counted }: CommandOf<'recount'>): ExpectedResult {
+    return this.shifts.get(shift)?.open === false ? this.succeed({ shift, count: { counted } }) : refuse('not_allowed');
+  }
+
   private manageShift({ action, kiosk }: CommandOf<'shift'>): ExpectedResult {
     const shifts = [...this.shifts.values()];
     if (action.kind === 'open') {
@@ -977,6 +983,7 @@ export function fingerprint(command: Command): string {
   if (command.op === 'change') return canonicalJson(['change', command.change.kind, command.change.kiosk]);
   if (command.op === 'list') return canonicalJson([command.list, { ...command.action, draft: 0, digests: 0, isFirst: 0, rules: 0 }]);
   if (command.op === 'enrol') return canonicalJson({ ...command.enrolment, by: undefined, signature: undefined });
+  if (command.op === 'recount') return canonicalJson([command.op, command.shift, command.counted, command.reason]);
   if (command.op === 'stolen') return canonicalJson(command.kiosks);
   const fields: Readonly<Record<string, unknown>> = command;
   const keys = ['op', 'action', 'target', 'sale', 'tickets', 'receipt', 'missing', 'payment', 'event', 'number', 'reserve', 'soldUpTo'];

@@ -61,6 +61,7 @@ export function makeReport(): ShiftReport {
     lastCount: null,
     clerks: ['ann'],
     corrections: [],
+    refunds: [],
     cancelledCardSales: { sales: 2, cents: 3600 },
     openedAt: at,
     openedSlot: 2,

@@ -69,6 +69,10 @@ export interface Drawer {
   cash: number;
   /** By how much the drawer was miscounted, or null while it is open. */
   miscount: number | null;
+  readonly opened: Pick<Deed, 'at' | 'clerk'>;
+  /** When it was closed and recounted, and what was counted. */
+  readonly counts: { readonly at: number; readonly cents: number }[];
+  readonly paid: { in: number; out: number };
 }
 
 /** Who did something, where and when. */
@@ -101,7 +105,7 @@ export interface Sale extends Deed {
   readonly tickets: readonly Ticket[];
   /** What the customer has paid in the first place. */
   paid: Money;
-  readonly refunds: (Deed & Money)[];
+  readonly refunds: (Deed & Money & { readonly price: number; readonly isUndo: boolean; readonly approver: string | null })[];
 }
 
 export interface Money {
@@ -165,14 +169,60 @@ export class Evening {
       this.workOffline();
       return;
     }
-    const deed = {
-      at: this.now,
-      kiosk,
-      clerk: dice.pick(CLERKS),
-      drawer: this.findDrawer(kiosk) ?? this.open(kiosk, dice.int(0, 40) * 500),
-    };
+    const deed = this.drawDeed(kiosk);
     const actions = [this.sell, this.sell, this.sell, this.refund, this.correctPayment, this.cancel, this.moveCash, this.count];
     (dice.chance(0.04) ? this.rain : dice.pick(actions)).call(this, deed);
+  }
+
+  /** Works a few minutes at the counters, one to five days later. The gates stay shut. */
+  workLaterDay(): void {
+    const { dice } = this;
+    this.reportSales();
+    this.now += dice.int(24, 120) * HOUR_MS;
+    const actions = [this.sell, this.takeBack, this.takeBack, this.refund, this.refundByOperator, this.moveCash, this.count, this.recount];
+    for (let count = 0; count < 4; count += 1) {
+      this.now += dice.int(2, 15) * MINUTE_MS;
+      dice.pick(actions).call(this, this.drawDeed(dice.int(1, 2)));
+    }
+    if (dice.chance(0.2)) this.tickets = new Tickets(this.tickets.snapshot());
+    if (dice.chance(0.15)) this.workOffline();
+  }
+
+  private drawDeed(kiosk: number): Deed {
+    return {
+      at: this.now,
+      kiosk,
+      clerk: this.dice.pick(CLERKS),
+      drawer: this.findDrawer(kiosk) ?? this.open(kiosk, this.dice.int(0, 40) * 500),
+    };
+  }
+
+  /** Sells, and then undoes the sale, or makes a refund that differs from an undo in one way. */
+  private takeBack(sold: Deed): void {
+    this.sell(sold);
+    const way = this.dice.pick(['undo', 'undo', 'late', 'by a colleague', 'elsewhere', 'with a reason']);
+    this.happenings.add(`taken back: ${way}`);
+    this.now += way === 'late' ? MINUTE_MS + 1 : MINUTE_MS;
+    const deed = {
+      ...this.drawDeed(way === 'elsewhere' ? 3 - sold.kiosk : sold.kiosk),
+      clerk: way === 'by a colleague' ? 'kim' : sold.clerk,
+    };
+    this.refund(deed, this.sales.at(-1), way === 'undo' ? { undo: true } : way === 'with a reason' ? { reason: 'Wrong tickets' } : {});
+  }
+
+  /** The operator pays from the safe, although the kiosk has an open shift. */
+  private refundByOperator(deed: Deed): void {
+    this.happenings.add('refund by the operator');
+    this.refund({ ...deed, clerk: 'operator', drawer: { ...deed.drawer, number: 0, cash: Number.POSITIVE_INFINITY } });
+  }
+
+  private recount(deed: Deed): void {
+    const closed = this.drawers.filter(({ miscount }) => miscount !== null).slice(-3);
+    if (closed.length === 0) return;
+    const { number, cash, counts } = this.dice.pick(closed);
+    const counted = Math.max(0, cash + this.dice.pick([0, -2_000, 300]));
+    this.run(counts.length > 1 ? 'second recount' : 'recount', { op: 'recount', shift: number, counted, reason: 'Mistyped' }, deed);
+    counts.push({ at: this.now, cents: counted });
   }
 
   /** Renames a price. That of the guests, which is in no package, is also repriced, made a comp or not, removed and added again. */
@@ -203,7 +253,7 @@ export class Evening {
 
   private sell(deed: Deed): void {
     const { order, ordered } = this.drawOrder(this.dice.chance(0.3) ? this.dice.int(1, 2) : 0);
-    const action = { kind: 'make', event: ordered[0]!.event, n: this.dice.int(1, 3), for: 'Smith', until: '2027-01-01T00:00:00Z' };
+    const action = { kind: 'make', event: ordered[0]!.event, n: this.dice.int(1, 3), for: 'Smith', until: '2027-05-01T00:00:00Z' };
     const held = this.dice.chance(0.2) ? this.run('hold', { op: 'hold', action }, deed) : null;
     const result = this.run('sale', { ...order, shift: deed.drawer.number, ...(held?.op === 'hold' && { hold: held.hold }) }, deed);
     if (result.op === 'buy') this.recordSale(deed, order, ordered, result, `r${this.requestCount}`);
@@ -282,8 +332,11 @@ export class Evening {
     this.sales.push({ ...deed, id: sold.sale, requestId, guest: order.guest, tickets, paid, refunds: [] });
   }
 
-  private refund(deed: Deed): void {
-    const sale = this.pickSale(({ tickets }) => tickets.some(isValid));
+  private refund(
+    deed: Deed,
+    sale = this.pickSale(({ tickets }) => tickets.some(isValid)),
+    fields: { undo?: true; reason?: string; approver?: string } = { reason: 'Ill', approver: 'mia' },
+  ): void {
     if (sale === undefined) return;
     const valid = sale.tickets.filter(isValid);
     const tickets = valid.filter((_, index) => index === 0 || this.dice.chance(0.5));
@@ -295,7 +348,11 @@ export class Evening {
     if (cash > deed.drawer.cash) return;
     const named = tickets.map(({ event, number }) => ({ event, number }));
     const happening = sale.drawer === deed.drawer ? 'refund' : 'refund in another shift';
-    this.run(happening, { op: 'void', sale: sale.id, tickets: named, manager: true, shift: deed.drawer.number }, deed);
+    this.run(
+      happening,
+      { op: 'void', sale: sale.id, tickets: named, manager: true, ...(deed.drawer.number > 0 && { shift: deed.drawer.number }), ...fields },
+      deed,
+    );
     if (sale.at < FIRST_DAY + 24 * HOUR_MS && deed.at >= FIRST_DAY + 24 * HOUR_MS) this.happenings.add('refund on another day');
     for (const ticket of tickets) Object.assign(ticket, { refund: deed, isValid: false });
     for (const { package: refunded } of tickets)
@@ -304,7 +361,7 @@ export class Evening {
           sale.tickets.some((other) => other.package === refunded && other.isValid) ? 'package refunded in part' : 'package refunded',
         );
     deed.drawer.cash -= cash;
-    sale.refunds.push({ ...deed, cash, card });
+    sale.refunds.push({ ...deed, cash, card, price, isUndo: fields.undo === true, approver: fields.approver ?? null });
   }
 
   private correctPayment(deed: Deed): void {
@@ -336,6 +393,7 @@ export class Evening {
     this.run(`shift ${kind}`, { op: 'shift', action: { kind, shift: drawer.number, ...fields } }, deed);
     drawer.cash += change;
     if (kind === 'float') drawer.float = cents;
+    else drawer.paid[kind] += cents;
   }
 
   /** Counts a drawer and closes its shift. Often the clerk takes over at once, with the counted cash. */
@@ -350,16 +408,27 @@ export class Evening {
     drawer.miscount = Math.max(-drawer.cash, this.dice.pick([0, 0, -100, 500])) || 0;
     const counted = drawer.cash + drawer.miscount;
     this.run('count', { op: 'shift', action: { kind: 'close', shift: drawer.number, counted } }, deed);
+    drawer.counts.push({ at: this.now, cents: counted });
     return counted;
   }
 
   private open(kiosk: number, float: number): Drawer {
-    const result = this.run('opening', { op: 'shift', action: { kind: 'open', float } }, { kiosk, clerk: this.dice.pick(CLERKS) });
-    return this.addDrawer(kiosk, result.op === 'shift' ? result.shift : 0, float);
+    const clerk = this.dice.pick(CLERKS);
+    const result = this.run('opening', { op: 'shift', action: { kind: 'open', float } }, { kiosk, clerk });
+    return this.addDrawer(kiosk, result.op === 'shift' ? result.shift : 0, float, clerk);
   }
 
-  private addDrawer(kiosk: number, number: number, float: number): Drawer {
-    const drawer = { kiosk, number, float, cash: float, miscount: null };
+  private addDrawer(kiosk: number, number: number, float: number, clerk: string): Drawer {
+    const drawer = {
+      kiosk,
+      number,
+      float,
+      cash: float,
+      miscount: null,
+      opened: { at: this.now, clerk },
+      counts: [],
+      paid: { in: 0, out: 0 },
+    };
     this.drawers.push(drawer);
     return drawer;
   }
@@ -372,7 +441,7 @@ export class Evening {
     const lent = this.run('outage', { op: 'lend', incarnation: INCARNATION, after: this.lastReserve, wanted }, origin);
     const reserve = structuredClone(this.tickets.reserves.get((lent.op === 'lend' && lent.reserve) || '')!);
     this.lastReserve = reserve.id;
-    const drawer = this.findDrawer(1) ?? this.addDrawer(1, 0, 10_000);
+    const drawer = this.findDrawer(1) ?? this.addDrawer(1, 0, 10_000, origin.clerk);
     if (drawer.number === 0) {
       const opening = this.toCommand({ op: 'shift', action: { kind: 'open', float: drawer.float } }, origin) as ShiftCommand;
       ledger.add(unlessRefused(ledger.planCommand(opening, this.now, [])));

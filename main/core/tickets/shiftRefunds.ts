@@ -1,0 +1,59 @@
+/** Works out which drawer has paid a refund, and whether it was an undo. The row of a refund stores neither. */
+import { usesDrawer } from '../../../shared/domain/clerks';
+import { SHIFT_PAYMENT_KINDS, type ShiftRefund, type ShiftView } from '../../../shared/domain/shifts';
+import type { State } from './commands/handler';
+import { mayUndo } from './commands/reversal';
+import type { Reversal } from './reversals';
+import { formatSaleId, type Sale } from './sales';
+import { toRefund } from './shifts';
+
+type Stamp = Pick<Reversal, 'slot' | 'at' | 'kiosk' | 'clerk'>;
+
+/** Returns the number of the shift whose totals have a refund or cancellation of this sale, or null if no drawer has paid it. */
+export type FindRefundShift = (sale: Pick<Sale, 'status' | 'shift'>, reversal: Stamp) => number | null;
+
+/** Reports whether a refund is an undo: it has no reason, and was made by the seller at that kiosk within the minute. */
+export function isUndo(sale: Omit<Stamp, 'slot'>, refund: Stamp & Pick<Reversal, 'reason'>): boolean {
+  return refund.reason === null && mayUndo(sale, refund);
+}
+
+/** Returns the refunds that a shift's drawer has paid, oldest first. */
+export function listPaidRefunds({ reversals }: State, shift: ShiftView): Reversal[] {
+  const count = SHIFT_PAYMENT_KINDS.reduce((sum, kind) => sum + shift.totals.back[kind].sales, 0);
+  if (count === 0) return [];
+  // A refund in the slot of the opening was made before its kiosk knew the shift.
+  const candidates = [...reversals.listBetween(shift.openedSlot + 1, shift.closed?.slot ?? Number.POSITIVE_INFINITY)].filter(
+    ({ status, kiosk, clerk }) => status === 'void' && kiosk === shift.kiosk && usesDrawer(clerk, shift),
+  );
+  // If there are more than the totals count, the oldest were made before the shift, and handed in during it.
+  return candidates.sort((a, b) => a.at - b.at).slice(-count);
+}
+
+/** Returns a refund as a shift's report lists it. */
+export function toShiftRefund({ sales, reversals, venueSettings }: State, refund: Reversal): ShiftRefund {
+  const { at, clerk, approver, reason, ticketIndexes } = refund;
+  const sale = sales.read(refund.sale);
+  // How a refund is paid depends on those before it.
+  const order = reversals.findBySale(sale.row).flatMap((reversal) => reversal.ticketIndexes);
+  const earlier = order.slice(0, order.indexOf(ticketIndexes[0]!));
+  const returned = sale.returned.map((_, index) => earlier.includes(index));
+  const { cash, card, rounding } = toRefund({ ...sale, returned }, ticketIndexes, clerk, venueSettings!.currency).takings;
+  return { isUndo: isUndo(sale, refund), sale: formatSaleId(sale), cents: cash - rounding + card, card, reason, at, clerk, approver };
+}
+
+/** A cancellation is taken out of the sale's own shift. A refund is paid from the drawer of its kiosk. Use the result for one pass only. */
+export function createRefundShiftFinder(state: State): FindRefundShift {
+  const toKey = ({ slot, at, clerk }: Stamp) => `${slot} ${at} ${clerk}`;
+  const shifts = state.shifts.list(null, Number.POSITIVE_INFINITY);
+  const paid = new Map<ShiftView, ReadonlySet<string>>();
+  let { count } = state.reversals;
+  return (sale, reversal) => {
+    if (sale.status === 'cancelled') return sale.shift;
+    const shift = shifts.find(({ kiosk, openedSlot }) => kiosk === reversal.kiosk && openedSlot < reversal.slot);
+    if (shift === undefined) return null;
+    if (count !== state.reversals.count) paid.clear();
+    count = state.reversals.count;
+    if (!paid.has(shift)) paid.set(shift, new Set(listPaidRefunds(state, state.shifts.view(shift.shift)!).map(toKey)));
+    return paid.get(shift)!.has(toKey(reversal)) ? shift.shift : null;
+  };
+}
