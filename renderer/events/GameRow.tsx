@@ -1,5 +1,6 @@
-import { canImport, type Game, isLaterHere, isListedElsewhere } from '../../shared/calendar/plan';
+import { canImport, countStrandedTickets, type Game, isLaterHere, isListedElsewhere } from '../../shared/calendar/plan';
 import type { EventState } from '../../shared/domain/events';
+import { getSiteTime } from '../api/clock';
 import { useView } from '../api/queries';
 import { messages } from '../messages';
 import { SegmentedControl } from '../ui/fields';
@@ -30,6 +31,8 @@ export function GameRow({ game, checked, onChecked }: GameRowProps) {
   const existingName = status === 'new' ? undefined : game.event?.name;
   const similar = game.similar.slice(0, SIMILAR_MAX);
   const isUnanswered = similar.length > 0 && !checked;
+  const moved = status === 'moved' ? game.event : status === 'new' ? similar[0] : undefined;
+  const strandedCount = moved === undefined ? 0 : countStrandedTickets(moved, getSiteTime());
   const labelMove = (event: EventState) =>
     similar.length === 1
       ? texts.statuses.moved
@@ -48,6 +51,7 @@ export function GameRow({ game, checked, onChecked }: GameRowProps) {
           <span>{[formatEventStart(entry, timeZone), entry.place].filter(Boolean).join(' · ')}</span>
           {existingName !== undefined && existingName !== entry.name && <span>{texts.listedAs(existingName)}</span>}
           {warning !== null && <em className="game-warning">{warning}</em>}
+          {strandedCount > 0 && <em className="game-warning">{texts.validAgain(strandedCount)}</em>}
           {status === 'moved' && game.event.inside !== undefined && <em className="game-warning">{texts.usedTickets}</em>}
           {isElsewhere && <em className="game-warning">{texts.notHomeGame}</em>}
         </span>

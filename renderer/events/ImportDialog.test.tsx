@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { APPLIED, findAll, isDisabled, kiosk, makeEvent, makeView, render, tap, texts } from '../testing';
 import { ImportSteps } from './ImportDialog';
 
@@ -40,12 +40,23 @@ it.each([
   ['a new game, on second thoughts', [10], [13], [0, 1], [create(13)]],
   ['a second game against the same team', [10], [10, 20], [], [create(20)]],
   ['a moved game and a second one', [10], [13, 20], [2], [move(10, 20), create(13)]],
-  ['two moved games', [10, 11], [17, 18], [1, 3], [move(10, 17), move(11, 18)]],
+  ['two moved games', [10, 11], [17, 18], [0, 3], [move(10, 17), move(11, 18)]],
 ])('imports %s', async (_name, before, days, answers, actions) => {
   await render(dialog(days, before.map(toEvent)), ANSWERS);
   for (const answer of answers) await tap(findAll('.segment input')[answer]!);
   await tap('Continue', 'Import');
   expect(sent()).toMatchObject(actions);
+});
+
+it('says how many tickets of a rained-out game become valid again', async () => {
+  vi.setSystemTime('2098-03-15T12:00:00Z');
+  await render(dialog([10, 20], [toEvent(10), { ...toEvent(12), sold: 6 }]), ANSWERS);
+  expect(isDisabled('Continue')).toBe(true);
+  expect(texts('.game-warning').join()).toContain('makes 6 tickets valid again');
+  await tap('Moved');
+  expect(texts('.game-warning').join()).toContain('makes 6 tickets valid again');
+  await tap('Continue', 'Import');
+  expect(sent()).toEqual([move(12, 20)]);
 });
 
 it('asks before it overwrites a date that a colleague has entered meanwhile', async () => {

@@ -32,3 +32,9 @@ export interface Calendar {
 export function formatGeneratedUidPrefix(name: string): string {
   return `~${name}/`;
 }
+
+/** Splits a generated UID into its counter and what comes before. Returns null for any other UID. */
+export function parseGeneratedUid(uid: string): { readonly nameAndDay: string; readonly number: number } | null {
+  const match = /^(~.*\/\d{4}-\d\d-\d\d)\/(\d+)$/.exec(uid);
+  return match && { nameAndDay: match[1]!, number: Number(match[2]) };
+}

@@ -1,20 +1,38 @@
 import type { EventAction } from '../commands/event';
 import { DAY_MS, MAX_EVENTS } from '../constants';
-import { toDateInput } from '../domain/day';
 import type { EventState } from '../domain/events';
 import { isOver } from '../domain/eventTimes';
 import type { EventSpec, VenueSettings } from '../domain/site';
 import { makeSlug } from '../domain/slug';
 import { type LocalizedMessage, localized } from '../i18n/messages';
-import { type CalendarEntry, formatGeneratedUidPrefix } from './entry';
+import type { CalendarEntry } from './entry';
 import { guessMatchups, type Matchup, matchesWords, mayBeSameTeam, toWords } from './games';
+import {
+  getDay,
+  getEntryUid,
+  getGapMs,
+  getIdName,
+  hasName,
+  isPast,
+  isSameDay,
+  isSameTime,
+  makeUidFree,
+  matchEvents,
+  mentionsOpponent,
+  RECENT_MS,
+  sortByStart,
+} from './match';
 
 /** The id of an imported event is the opponent's name, cut to this length, followed by the date. Short ids keep the QR code small. */
 const ID_NAME_LENGTH_MAX = 12;
+/** A season's first game has none before it, so the games of the next two weeks also count as games of its time. */
+const NEXT_GAMES_MS = 15 * DAY_MS;
 
 /** An entry of a calendar, with a status that says what importing it would do. */
 export type Game = Matchup & {
   readonly entry: CalendarEntry;
+  /** The UID that the game's event has after the import. */
+  readonly uid: string;
   /** The events that this game may be, although its UID, name or day differs, the likeliest first. Only a manager can tell. */
   readonly similar: readonly EventState[];
 } & (
@@ -69,31 +87,53 @@ export function planImport(
 ): ImportPlan {
   const matchups = guessMatchups(entries, site.place);
   const matches = matchEvents(entries, matchups, events, site.timeZone, now);
-  const isKnownCalendar = [...matches].some(([entry, event]) => entry.uid === event.uid);
+  const isKnownCalendar = [...matches].some(([entry, event]) => entry.uid === getEntryUid(event));
   const entriesByEvent = new Map([...matches].map(([entry, event]) => [event, entry]));
   // Some feeds keep the old entry of a game as postponed or cancelled, and add another for its new date.
   const unlisted = events.filter((event) => {
     const entry = entriesByEvent.get(event);
-    return !event.cancelled && !isOver(event, now) && (entry === undefined || entry.postponed || entry.cancelled);
+    return !event.cancelled && !isOver(event, now - RECENT_MS) && (entry === undefined || entry.postponed || entry.cancelled);
   });
   // The file helps to tell which side of an event's name is the site's own team.
   const guessed = guessMatchups([...unlisted.map(({ name }) => ({ name, place: '' })), ...entries], site.place);
   const opponents = new Map(unlisted.map((event, index) => [event, guessed[index]!.opponent]));
+  const isUnmatched = (entry: CalendarEntry) => !matches.has(entry) && !entry.cancelled && !entry.postponed;
+  const newEntries = new Set(entries.filter((entry) => isUnmatched(entry) && !isPast(entry, now)));
+  const coming = unlisted.filter((event) => !isOver(event, now));
+  const mayBeUnplayed = (event: EventState) => {
+    const ownEntry = entriesByEvent.get(event);
+    if (ownEntry !== undefined) return ownEntry.postponed || countStrandedTickets(event, now) > 0;
+    const isListedAs = (entry: CalendarEntry, index: number) =>
+      isSameDay(entry, event, site.timeZone) &&
+      isUnmatched(entry) &&
+      isPast(entry, now) &&
+      listSimilar(entry, matchups[index]!, [event], opponents).length > 0;
+    if (event.hasScans || entries.some(isListedAs)) return false;
+    // A doubleheader may be moved when the time of its first game has already passed.
+    if (
+      coming.some((other) => other.name === event.name && !other.postponed && getDay(other, site.timeZone) === getDay(event, site.timeZone))
+    )
+      return true;
+    return countStrandedTickets(event, now) > 0 && entries.some((entry) => isOfItsTime(entry, event, site.timeZone, now));
+  };
+  const movable = unlisted.filter((event) => !isOver(event, now) || mayBeUnplayed(event));
+  const uids = new Set(events.map(({ uid }) => uid));
   const movedIds = new Set(moves.values());
   const ids = events.map(({ id }) => id);
   const games = entries.map((entry, index): Game => {
     const [match, matchup, movedId] = [matches.get(entry), matchups[index]!, moves.get(entry.uid)];
-    const isNew = match === undefined && !entry.cancelled && !entry.postponed && !isPast(entry, now);
-    const candidates = isNew ? unlisted.filter(({ id }) => id === movedId || !movedIds.has(id)) : [];
-    const game = { entry, ...matchup, similar: listSimilar(entry, matchup, candidates, opponents) };
+    const candidates = newEntries.has(entry) ? listSimilar(entry, matchup, movable, opponents) : [];
+    const similar = preferSameOrder(entry, newEntries, candidates, site.timeZone).filter(({ id }) => id === movedId || !movedIds.has(id));
     const event =
-      match !== undefined && (match.id === movedId || !movedIds.has(match.id)) ? match : game.similar.find(({ id }) => id === movedId);
+      match !== undefined && (match.id === movedId || !movedIds.has(match.id)) ? match : similar.find(({ id }) => id === movedId);
+    const uid = event !== undefined && getEntryUid(event) === entry.uid ? event.uid! : makeUidFree(entry.uid, uids);
+    const game = { entry, uid, ...matchup, similar };
     // A postponed entry matters even after its old date, unless the site has no such game or has moved on from that date.
     const awaitsDate = entry.postponed && event !== undefined && !event.cancelled && isSameDay(entry, event, site.timeZone);
     if (isPast(entry, now) && !awaitsDate && (event === undefined || isOver(event, now))) return { ...game, status: 'past', event };
     if (entry.cancelled) return { ...game, status: 'cancelled', event };
     if (event?.cancelled) return { ...game, status: 'cancelled_here', event };
-    if (entry.postponed && event?.postponed && event.uid !== entry.uid) return { ...game, status: 'typed', event };
+    if (entry.postponed && event?.postponed && event.uid !== uid) return { ...game, status: 'typed', event };
     if (entry.postponed) return { ...game, status: 'postponed', event };
     if (event === undefined) {
       // Assign ids in calendar order, regardless of the selection, so that two kiosks give the same id to the same game.
@@ -101,12 +141,10 @@ export function planImport(
       ids.push(id);
       return { ...game, status: 'new', id };
     }
-    // If the entry has only a date, compare only the day, so that a start time entered by a manager is not overwritten.
-    const isSameTime = entry.allDay ? isSameDay(entry, event, site.timeZone) : !event.allDay && getStartDifferenceMs(entry, event) === 0;
-    if (!isSameTime) return { ...game, status: 'moved', event };
-    return { ...game, status: event.uid !== entry.uid ? 'typed' : event.postponed ? 'postponed_here' : 'unchanged', event };
+    if (!isSameTime(entry, event, site.timeZone)) return { ...game, status: 'moved', event };
+    return { ...game, status: event.uid !== uid ? 'typed' : event.postponed ? 'postponed_here' : 'unchanged', event };
   });
-  const missing = unlisted.filter((event) => event.uid !== undefined && !entriesByEvent.has(event) && !movedIds.has(event.id));
+  const missing = coming.filter((event) => event.uid !== undefined && !entriesByEvent.has(event) && !movedIds.has(event.id));
   return { games, missing: isKnownCalendar ? missing : [] };
 }
 
@@ -121,73 +159,44 @@ function listSimilar(
   events: readonly EventState[],
   opponents: ReadonlyMap<EventState, string>,
 ): EventState[] {
-  const hasName = ({ name }: EventState) => name === entry.name;
-  const getGap = (event: EventState) => getStartDifferenceMs(entry, event);
-  // An event that was renamed still has the opponent in its id.
+  const getGap = (event: EventState) => getGapMs(entry, event);
   const hasOpponent = (event: EventState) =>
-    matchup.venue !== 'away' &&
-    [opponents.get(event)!, event.id.replace(/-\d\d-\d\d(-\d+)?$/, '')].some((opponent) => mayBeSameTeam(opponent, matchup.opponent));
+    matchup.venue !== 'away' && [opponents.get(event)!, getIdName(event)].some((opponent) => mayBeSameTeam(opponent, matchup.opponent));
   const findTeam = ({ name }: { name: string }) => toWords(name).find((word) => word === 'mens' || word === 'womens') ?? [];
   return events
-    .filter((event) => hasName(event) || getGap(event) === 0 || hasOpponent(event) || mentionsOpponent(event, matchup))
+    .filter((event) => hasName(event, entry) || getGap(event) === 0 || hasOpponent(event) || mentionsOpponent(event, matchup))
     .filter((event) => new Set([entry, event].flatMap(findTeam)).size < 2)
-    .sort((a, b) => Number(hasName(b)) - Number(hasName(a)) || getGap(a) - getGap(b));
+    .sort((a, b) => Number(hasName(b, entry)) - Number(hasName(a, entry)) || getGap(a) - getGap(b));
 }
 
-/** Reports whether the times of an entry have passed, even if it is postponed. */
-function isPast(entry: CalendarEntry, now: number): boolean {
-  return isOver({ ...entry, postponed: undefined }, now);
+/** Games of one name keep their order, so this puts the second of the `similar` events first for the second entry, and so on. */
+function preferSameOrder(entry: CalendarEntry, newEntries: Iterable<CalendarEntry>, similar: readonly EventState[], timeZone: string) {
+  if (similar.length < 2) return similar;
+  const namesakes = [...newEntries].filter(({ name }) => name === entry.name);
+  const ofDay = namesakes.filter(({ starts }) => starts.startsWith(entry.starts.slice(0, 10)));
+  const named = similar.filter((event) => hasName(event, entry));
+  const pair = (entries: readonly CalendarEntry[], events: readonly EventState[]) =>
+    entries.length === events.length ? sortByStart(events)[entries.indexOf(entry)] : undefined;
+  const pairOnDay = (events: readonly EventState[]) =>
+    ofDay.length < 2
+      ? undefined
+      : pair(
+          ofDay,
+          events.filter((event) => getDay(event, timeZone) === getDay(similar[0]!, timeZone)),
+        );
+  const first = pair(namesakes, named) ?? pairOnDay(named) ?? pair(namesakes, similar) ?? pairOnDay(similar);
+  return first === undefined ? similar : [first, ...similar.filter((event) => event !== first)];
 }
 
-/** Matches calendar entries to existing events, first by UID and then by name and day. No event is matched to more than one entry. */
-function matchEvents(
-  entries: readonly CalendarEntry[],
-  matchups: readonly Matchup[],
-  events: readonly EventState[],
-  timeZone: string,
-  now: number,
-): Map<CalendarEntry, EventState> {
-  const entriesByUid = new Map(entries.map((entry) => [entry.uid, entry]));
-  const matches = new Map<CalendarEntry, EventState>();
-  const unlinked: EventState[] = [];
-  for (const event of events) {
-    const entry = entriesByUid.get(event.uid ?? '');
-    if (entry !== undefined) matches.set(entry, event);
-    else if (!isOver(event, now)) unlinked.push(event);
-  }
-  const candidates = unlinked.flatMap((event) => {
-    const day = event.starts === undefined ? null : toDateInput(Date.parse(event.starts), timeZone);
-    return entries.flatMap((entry, index) => {
-      const isOnDay = day !== null && entry.starts.startsWith(day);
-      // A generated UID includes the date, so a game that was rescheduled can be matched only by its name.
-      const hadName = event.uid?.startsWith(formatGeneratedUidPrefix(entry.name)) === true && !isOver(entry, now);
-      const matchup = matchups[index]!;
-      const isMatch = hadName || (isOnDay && (event.name === entry.name || (event.uid === undefined && mentionsOpponent(event, matchup))));
-      return isMatch ? [{ entry, event, gap: getStartDifferenceMs(entry, event), isElsewhere: Number(matchup.venue !== 'home') }] : [];
-    });
-  });
-  // Prefer the closest start time, so that the two games of a double-header are not confused.
-  const taken = new Set<EventState>();
-  for (const { entry, event } of candidates.sort((a, b) => a.gap - b.gap || a.isElsewhere - b.isElsewhere)) {
-    if (matches.has(entry) || taken.has(event)) continue;
-    matches.set(entry, event);
-    taken.add(event);
-  }
-  return matches;
+/** Reports whether an entry shows that the file reaches back to a past event. Many feeds drop every game once it has been played. */
+function isOfItsTime(entry: CalendarEntry, event: EventState, timeZone: string, now: number): boolean {
+  const maxGapMs = isLaterHere(entry, event) ? RECENT_MS : NEXT_GAMES_MS;
+  return isSameDay(entry, event, timeZone) || (isOver(entry, now) && getGapMs(entry, event) < maxGapMs);
 }
 
-/** Returns the difference in ms between the start times of an entry and an event. An undated event gives the maximum value. */
-function getStartDifferenceMs(entry: CalendarEntry, { starts }: EventState): number {
-  return starts === undefined ? Number.MAX_SAFE_INTEGER : Math.abs(Date.parse(entry.starts) - Date.parse(starts));
-}
-
-function isSameDay(entry: CalendarEntry, { starts }: EventState, timeZone: string): boolean {
-  return starts !== undefined && entry.starts.startsWith(toDateInput(Date.parse(starts), timeZone));
-}
-
-/** Reports whether an event's name mentions the game's opponent. It always returns false for an away game. */
-function mentionsOpponent(event: EventState, { venue, opponent }: Matchup): boolean {
-  return venue !== 'away' && toWords(opponent).length > 0 && matchesWords(event.name, opponent);
+/** Counts the tickets of an event that is over at `now` (ms since 1970) without a scan. A new date makes them valid again. */
+export function countStrandedTickets(event: EventState, now: number): number {
+  return isOver(event, now) && !event.hasScans ? event.sold : 0;
 }
 
 export function matchesFilter({ entry }: Game, { text, place }: GameFilter): boolean {
@@ -234,8 +243,9 @@ export function checkEventLimit(games: readonly Game[], events: readonly EventSt
  */
 export function toImportAction(game: Game, template: EventTemplate | null): EventAction {
   const { place: _, cancelled: __, postponed: ___, ...entry } = game.entry;
-  const { uid, starts, ends, allDay } = entry;
-  if (game.status === 'new' && template !== null) return { kind: 'create', event: { ...template, ...entry, id: game.id } };
+  const { starts, ends, allDay } = entry;
+  const { uid } = game;
+  if (game.status === 'new' && template !== null) return { kind: 'create', event: { ...template, ...entry, uid, id: game.id } };
   if (game.status === 'typed') return { kind: 'change', event: game.event.id, uid };
   if (game.status === 'postponed' && game.event !== undefined) return { kind: 'postpone', event: game.event.id, uid };
   if (game.status !== 'moved') throw new Error(`${entry.name} can't be imported`);

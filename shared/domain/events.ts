@@ -39,6 +39,8 @@ export interface EventState extends Omit<EventSpec, 'categories'> {
   readonly open: boolean;
   /** How many people are inside. Omitted if zero. */
   readonly inside?: number;
+  /** Set if a gate has ever accepted a scan for the event. */
+  readonly hasScans?: true;
   /** The event's guest lists, including erased ones. Their `places` do not count toward `remaining`. Omitted if there are none. */
   readonly lists?: readonly EventList[];
   /** Set if sales have ended automatically. */

@@ -456,6 +456,7 @@ export class Pool {
       remaining: this.remaining,
       open: this.isOnSale,
       ...(this.insideCount > 0 ? { inside: this.insideCount } : {}),
+      ...(this.hasScans ? { hasScans: true } : {}),
       ...(this.haveSalesEnded ? { ended: true } : {}),
       ...(this.isReopened ? { reopened: true } : {}),
       ...(this.isCancelled ? { cancelled: true } : {}),

@@ -3,11 +3,14 @@ import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { type Request, requestSchema } from '../../../shared/api/requests';
 import type { Response } from '../../../shared/api/responses';
+import { canImport, planImport, toImportAction } from '../../../shared/calendar/plan';
+import { readCalendar } from '../../../shared/calendar/read';
 import type { EventAction } from '../../../shared/commands/event';
 import { MAX_EVENTS } from '../../../shared/constants';
 import { parseDayRange } from '../../../shared/domain/day';
 import { getEventPhase, isOnDay } from '../../../shared/domain/eventTimes';
 import { buildCalendar, buildGame, IMPOSSIBLE_RULE } from '../../../shared/testing/calendar';
+import { DEPTH } from '../../../shared/testing/depth';
 import { tempPath } from '../../../shared/testing/folder';
 import type { Tickets } from '../../core/tickets';
 import { applyOne, bootstrapSite, buy, event } from '../../core/tickets/fixtures';
@@ -217,6 +220,129 @@ describe('a game that is rained out', () => {
     await importGames('', game('Us vs B (postponed)', '10', 'b'));
     await importGames('', game('Us vs B', '17', 'b'));
     expect(findEvent('b')).toMatchObject({ id: 'typed', starts: '2027-01-17T19:00:00-08:00', open: true });
+  });
+});
+
+/** A game at a time such as `0109T12`, in 2027. */
+const gameAt = (uid: string, time: string, name = 'Us vs A') => buildGame(uid, name, `:2027${time}0000`, HOME);
+const listTimes = () => tickets.events().flatMap(({ starts }) => starts?.slice(5, 13).replace('-', '') ?? []);
+
+/** Imports at most `limit` games as the window does, for a manager who takes the first answer to each question. Returns their number. */
+function importWithAnswers(games: readonly string[], limit = games.length): number {
+  const { entries } = readCalendar(buildCalendar(...games), STATUS.timeZone, Date.now());
+  const moves = new Map<string, string>();
+  const plan = () => planImport(entries, tickets.events(), STATUS, Date.now(), moves).games;
+  for (const [index, { uid }] of entries.entries()) {
+    const [first] = plan()[index]!.similar;
+    if (first !== undefined) moves.set(uid, first.id);
+  }
+  const chosen = plan().filter(canImport).slice(0, limit);
+  for (const game of chosen) expect(apply(toImportAction(game, event('template', 9)))).toMatchObject({ ok: true });
+  return chosen.length;
+}
+
+describe.each([
+  ['UIDs that name the time', (time: string) => time],
+  ['new UIDs in each file', (time: string) => `${time}-${Date.now()}`],
+  ['no UIDs', () => ''],
+])('a past game that nobody postponed, with %s', (_kind, toUid) => {
+  const game = (time: string, name?: string) => gameAt(toUid(time), time, name);
+  const id = 'a-01-09';
+  const earlier = () => game('0102T19', 'Us vs B');
+  const scan = (action: 'in' | 'out') =>
+    expect(
+      applyOne(tickets, { ...toCommand({ kind: 'open', event: id }), op: 'admit', action, sale, event: id, number: 1, gate: id }).ok,
+    ).toBe(true);
+  let sale: string;
+  beforeEach(async () => {
+    await importGames('--reentry yes', earlier(), game('0109T19'));
+    applyOne(tickets, buy('sale', `6 ${id}`));
+    sale = `${tickets.applied}.1`;
+    vi.setSystemTime('2027-02-20T12:00:00Z');
+  });
+
+  it.each([
+    ['an earlier game', earlier],
+    ['the next week’s game', () => game('0116T19', 'Us at C')],
+    ['it as postponed', () => game('0109T19', 'POSTPONED: Us vs A')],
+    ['it as cancelled', () => game('0109T19', 'CANCELLED: Us vs A')],
+  ])('is asked about if the file lists %s', async (_name, other) => {
+    const games = [other(), game('0501T19')];
+    const response = await importGames('--all --moves --dry-run', ...games);
+    expect(formatImport(response)).toContain(`may be ${id}, with 6 sold that the move makes valid again`);
+    expect(response.missing).toEqual([]);
+    expect([importWithAnswers(games), importWithAnswers(games)]).toEqual([1, 0]);
+    expect(listTimes()).toEqual(['0102T19', '0501T19']);
+  });
+
+  const rename = () => apply({ kind: 'change', event: id, name: 'Derby' });
+  it.each<[string, () => string[], (() => unknown)?]>([
+    ['it is still listed', () => [earlier(), game('0109T19')]],
+    ['it is listed with another time and name', () => [earlier(), game('0109T20', 'Us vs A - Senior Night')], rename],
+    ['the file has no past games', () => [game('0301T19', 'Us vs C')]],
+    ['the file has only the last weeks', () => [game('0206T19', 'Us vs C')]],
+    ['its guest came and left', () => [earlier()], () => [scan('in'), scan('out')]],
+    ['it was called off', () => [earlier()], () => apply({ kind: 'cancel', event: id })],
+    ['it was 91 days ago', () => [earlier()], () => vi.setSystemTime('2027-04-11T03:00:00Z')],
+  ])('leaves a return match new if %s', async (_name, others, prepare = () => {}) => {
+    prepare();
+    expect((await importGames('', ...others(), game('0501T19'))).games?.at(-1)).toMatchObject({ status: 'new', outcome: 'imported' });
+  });
+
+  it('is not asked about without tickets', async () => {
+    await importGames('', game('0109T19'), game('0501T19', 'Us vs B'));
+    expect(listIds()).toContain('b-05-01');
+  });
+
+  it.each([[['0301T12', '0501T19']], [['0501T19', '0301T15']], [['0501T12', '0501T15']]])(
+    'is told from the other game of its doubleheader: %j',
+    async (times) => {
+      await importGames('', game('0301T12', 'Us vs D'), game('0301T15', 'Us vs D'));
+      for (const other of listIds()) applyOne(tickets, buy(other, `1 ${other}`));
+      vi.setSystemTime('2027-03-05T12:00:00Z');
+      importWithAnswers([earlier(), ...times.map((time) => game(time, 'Us vs D'))]);
+      expect(listTimes().slice(2)).toEqual(times);
+    },
+  );
+});
+
+describe.each(['new', 'no', 'timed'] as const)('a doubleheader with %s UIDs', (kind) => {
+  const toGames = (times: readonly string[]) =>
+    times.map((time) => gameAt({ new: `${time} of ${times.join(' ')}`, no: '', timed: time }[kind], time));
+  const TIMES = ['0108T15', '0109T09', '0109T12', '0109T15', '0109T18', '0109T21', '0110T12', '0110T15'];
+  const choose = (n: number, times: readonly string[]): string[][] =>
+    n === 0 ? [[]] : times.flatMap((time, index) => choose(n - 1, times.slice(index + 1)).map((rest) => [time, ...rest]));
+  const [before, later] = [TIMES.slice(2, 4), TIMES.slice(3, 5)];
+
+  it.each([2, 3])('keeps the order of %i games wherever they move, also if the import is interrupted', (n) => {
+    // A game that keeps its UID and its start is believed if the other leaves the day.
+    const slots = kind === 'timed' ? TIMES.slice(1, 6) : DEPTH === 'nightly' ? TIMES : [TIMES[0]!, ...TIMES.slice(2, 5), TIMES[6]!];
+    for (const times of choose(n, slots))
+      for (let limit = 0; limit < n; limit += 1) {
+        tickets = bootstrapSite(event('parking', 10));
+        importWithAnswers(toGames(TIMES.slice(2, 2 + n)));
+        importWithAnswers(toGames(times), limit);
+        importWithAnswers(toGames(times));
+        expect.soft([listTimes(), importWithAnswers(toGames(times))], `${times}, stopped after ${limit}`).toEqual([times, 0]);
+      }
+  });
+
+  it.each([
+    ['as imported', () => {}],
+    ['with a renamed game', () => apply({ kind: 'change', event: 'a-01-09', name: 'Opener' })],
+    ['after the old end of game 1', () => vi.setSystemTime('2027-01-09T15:30:00-08:00')],
+  ])('is neither linked nor moved unasked, %s', async (_name, prepare) => {
+    await importGames('', ...toGames(before));
+    prepare();
+    const { games = [] } = await importGames('--all', ...toGames(later));
+    expect(games.map((game) => [game.similar ?? game.event, game.outcome])).toEqual(listIds().map((id) => [id, 'skipped']));
+  });
+
+  it.each(['0109T09', '0109T13', '0109T18'])('gains a game at %s without a question', async (time) => {
+    await importGames('', ...toGames(before));
+    await importGames('--moves', ...toGames([...before, time]));
+    expect(listTimes()).toEqual([...before, time]);
+    expect(importWithAnswers(toGames([...before, time]))).toBe(0);
   });
 });
 

@@ -5,6 +5,7 @@ import { CALENDAR_TIMEOUT_MS, type Calendar, type CalendarEntry } from '../../..
 import type { Venue } from '../../../shared/calendar/games';
 import {
   checkEventLimit,
+  countStrandedTickets,
   type Game,
   isAlreadyImported,
   isListedElsewhere,
@@ -41,6 +42,8 @@ interface GameReport extends CalendarEntry {
   readonly sold?: number;
   /** The id of an event that might be the same game. It is set only if `status` is `new`. */
   readonly similar?: string;
+  /** How many tickets become valid again if the event, or the `similar` one, is moved here from the past. Omitted if zero. */
+  readonly validAgain?: number;
   /** Set if the site has an event for this game, but the calendar lists it as an away game or at another venue. */
   readonly notHere?: true;
   /** `chosen` means that the game was selected but not imported, because this is a dry run or the import stopped at an error. */
@@ -119,7 +122,15 @@ export function readCalendarWithTimeout(bytes: Uint8Array, timeZone: string, tim
 }
 
 function toGameReport(game: Game, isChosen: boolean): GameReport {
-  const report = { ...game.entry, status: game.status, venue: game.venue, outcome: isChosen ? 'chosen' : 'skipped' } as const;
+  const moved = game.status === 'moved' ? game.event : game.similar[0];
+  const validAgain = moved === undefined ? 0 : countStrandedTickets(moved, Date.now());
+  const report = {
+    ...game.entry,
+    ...(validAgain > 0 && { validAgain }),
+    status: game.status,
+    venue: game.venue,
+    outcome: isChosen ? 'chosen' : 'skipped',
+  } as const;
   if (game.status === 'new') return { ...report, event: game.id, ...(game.similar[0] ? { similar: game.similar[0].id } : {}) };
   if (game.event === undefined) return report;
   const { id, sold, starts, allDay } = game.event;
@@ -163,8 +174,11 @@ function formatStart({ starts, allDay }: NonNullable<GameReport['from']>, site: 
   return allDay ? `${formatNumericDate(starts, site)} (time TBA)` : formatClockTime(starts, site);
 }
 
-function describeGameStatus({ status, venue, place, event, from, sold, similar, outcome }: GameReport, site: SiteFormat): string {
-  const soldText = sold ? `, with ${sold} sold` : '';
+function describeGameStatus(
+  { status, venue, place, event, from, sold, similar, validAgain, outcome }: GameReport,
+  site: SiteFormat,
+): string {
+  const soldText = validAgain ? `, with ${validAgain} sold that the move makes valid again` : sold ? `, with ${sold} sold` : '';
   if (from !== undefined)
     return `${event} from ${formatStart(from, site)}${soldText}${outcome === 'skipped' ? '; --moves applies this' : ''}`;
   if (status === 'cancelled') return event === undefined ? '' : `${event} was left as it is${soldText}; see event cancel`;
@@ -172,7 +186,7 @@ function describeGameStatus({ status, venue, place, event, from, sold, similar, 
   if (status === 'postponed_here') return `${event} is postponed, but the calendar has no new date; see event open`;
   if (status === 'postponed' && event !== undefined) return `${event}${outcome === 'skipped' ? ' was left as it is' : ''}${soldText}`;
   if (status !== 'new' || outcome !== 'skipped') return event ?? '';
-  if (similar !== undefined) return `may be ${similar}; choose Moved or New in the window, or use event change or event create`;
+  if (similar !== undefined) return `may be ${similar}${soldText}; choose Moved or New in the window, or use event change or event create`;
   const where = venue === 'away' ? 'away' : place === '' ? 'may be home or away' : 'not at the usual place';
   return `${where}; --all takes it`;
 }

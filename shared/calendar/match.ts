@@ -1,0 +1,207 @@
+// Finds the event of each calendar entry, as far as that needs no manager.
+
+import { DAY_MS } from '../constants';
+import { toDateInput } from '../domain/day';
+import type { EventState } from '../domain/events';
+import { isOver } from '../domain/eventTimes';
+import { groupBy } from '../domain/groupBy';
+import { type CalendarEntry, formatGeneratedUidPrefix, parseGeneratedUid } from './entry';
+import { type Matchup, matchesWords, toWords } from './games';
+
+/** How long after its start a game may turn out not to have been played. */
+export const RECENT_MS = 90 * DAY_MS;
+
+/** An event that no UID links to an entry, and the entries that it may be, the closest in time first. */
+interface Unlinked {
+  readonly event: EventState;
+  readonly day: string | null;
+  readonly candidates: readonly CalendarEntry[];
+}
+
+/**
+ * Matches entries to events, first by UID and then by name and day. No event is matched twice, and games that could be mistaken for each
+ * other stay unmatched if they have moved.
+ * @param entries sorted by start, each with its matchup at the same index
+ * @param now in ms since 1970
+ */
+export function matchEvents(
+  entries: readonly CalendarEntry[],
+  matchups: readonly Matchup[],
+  events: readonly EventState[],
+  timeZone: string,
+  now: number,
+): Map<CalendarEntry, EventState> {
+  const matches = matchByUid(entries, events);
+  const recent = events.filter((event) => !isOver(event, now - RECENT_MS));
+  for (const entry of listOutOfOrder(matches, entries, recent, timeZone)) matches.delete(entry);
+  const linked = new Set(matches.values());
+  const homeGames = new Set(entries.filter((_, index) => matchups[index]!.venue === 'home'));
+  const toUnlinked = (event: EventState): Unlinked => {
+    const day = getDay(event, timeZone);
+    const candidates = entries.filter((entry, index) => {
+      if (matches.has(entry)) return false;
+      if (day !== null && entry.starts.startsWith(day))
+        return hasName(event, entry) || (event.uid === undefined && mentionsOpponent(event, matchups[index]!));
+      // A generated UID includes the date, so a game that was rescheduled can be matched only by its name.
+      return hadName(event, entry) && !isOver(entry, now) && !isOver(event, now);
+    });
+    candidates.sort((a, b) => getGapMs(a, event) - getGapMs(b, event) || Number(homeGames.has(b)) - Number(homeGames.has(a)));
+    return { event, day, candidates };
+  };
+  const waiting = new Set(
+    sortByStart(recent)
+      .filter((event) => !linked.has(event))
+      .map(toUnlinked),
+  );
+  const claimed = new Set([...waiting].flatMap(({ candidates }) => candidates));
+  const unclaimed = entries.filter((entry) => !matches.has(entry) && !claimed.has(entry) && !isPast(entry, now));
+  for (const first of waiting) {
+    if (first.candidates.length === 0) continue;
+    const wanted = new Set(first.candidates);
+    // A game that was renamed here has no candidates, but is still a part of its doubleheader.
+    const rivals = [...waiting].filter(({ event, day, candidates }) =>
+      candidates.length === 0
+        ? day === first.day && getIdName(event) === getIdName(first.event)
+        : candidates.some((entry) => wanted.has(entry)),
+    );
+    for (const rival of rivals) waiting.delete(rival);
+    const free = rivals.map((rival) => ({ ...rival, candidates: rival.candidates.filter((entry) => !matches.has(entry)) }));
+    const namesakes = unclaimed.filter((entry) => hasName(first.event, entry));
+    const order = sortByStart([...new Set(free.flatMap(({ candidates }) => candidates)), ...namesakes]);
+    for (const [entry, event] of matchRivals(free, order, timeZone, now)) matches.set(entry, event);
+  }
+  return matches;
+}
+
+function matchByUid(entries: readonly CalendarEntry[], events: readonly EventState[]): Map<CalendarEntry, EventState> {
+  const entriesByUid = new Map(entries.map((entry) => [entry.uid, entry]));
+  const matches = new Map<CalendarEntry, EventState>();
+  for (const group of groupBy(events, (event) => parseGeneratedUid(getEntryUid(event))?.nameAndDay ?? getEntryUid(event))) {
+    // An import was interrupted while a UID passed from one game to another.
+    if (new Set(group.map(getEntryUid)).size < group.length) continue;
+    // Generated UIDs count the games of a day, so they mean other games once that day has gained or lost one.
+    const [last] = group.flatMap((event) => parseGeneratedUid(getEntryUid(event)) ?? []).sort((a, b) => b.number - a.number);
+    const isListed = (number: number) => entriesByUid.has(`${last?.nameAndDay}/${number}`);
+    if (last !== undefined && (!isListed(last.number) || isListed(last.number + 1))) continue;
+    for (const event of group) {
+      const entry = entriesByUid.get(getEntryUid(event));
+      if (entry !== undefined) matches.set(entry, event);
+    }
+  }
+  return matches;
+}
+
+/**
+ * Lists the matched entries that have another place in their doubleheader than their event, if one of its games has lost its UID. In a feed
+ * whose UIDs name the start, a game that moves to the time of another also gets its UID.
+ */
+function listOutOfOrder(
+  matches: ReadonlyMap<CalendarEntry, EventState>,
+  entries: readonly CalendarEntry[],
+  events: readonly EventState[],
+  timeZone: string,
+): CalendarEntry[] {
+  const linked = new Set(matches.values());
+  return groupBy(events, (event) => `${getDay(event, timeZone)} ${getIdName(event)}`).flatMap((games) => {
+    // Games that are out of the order of their creation were moved by an interrupted import, or by hand.
+    if (games.every((event) => linked.has(event)) || sortByStart(games).some((event, place) => event !== games[place])) return [];
+    const listed = entries.filter((entry) => games.some((event) => hasName(event, entry)) && isSameDay(entry, games[0]!, timeZone));
+    const isOutOfOrder = (entry: CalendarEntry, index: number) =>
+      games.some((event, place) => event === matches.get(entry) && place !== index && isSameTime(entry, event, timeZone));
+    return listed.length === games.length ? listed.filter(isOutOfOrder) : [];
+  });
+}
+
+/** Matches events that compete for the entries in `order`, such as the games of a doubleheader. Both lists are sorted by start. */
+function matchRivals(
+  rivals: readonly Unlinked[],
+  order: readonly CalendarEntry[],
+  timeZone: string,
+  now: number,
+): Map<CalendarEntry, EventState> {
+  const matches = new Map<CalendarEntry, EventState>();
+  const matchRest = (fits: (entry: CalendarEntry, event: EventState) => boolean) => {
+    const matched = new Set(matches.values());
+    for (const { event, candidates } of rivals) {
+      const entry = matched.has(event) ? undefined : candidates.find((other) => !matches.has(other) && fits(other, event));
+      if (entry !== undefined) matches.set(entry, event);
+    }
+  };
+  // An interrupted import has moved a game past its rivals if the game has the UID and the start of an entry that comes before its place.
+  for (const [place, { event }] of rivals.entries()) {
+    const entry = order.slice(0, place).find((other) => other.uid === getEntryUid(event) && isSameTime(other, event, timeZone));
+    if (entry === undefined || parseGeneratedUid(entry.uid) === null) continue;
+    const without = (list: readonly CalendarEntry[]) => list.filter((other) => other !== entry);
+    const rest = rivals.toSpliced(place, 1).map((rival) => ({ ...rival, candidates: without(rival.candidates) }));
+    return matchRivals(rest, without(order), timeZone, now).set(entry, event);
+  }
+  const isHistory = (entry: CalendarEntry, event: EventState) => isPast(entry, now) && isOver(event, now);
+  matchRest((entry, event) => isSameTime(entry, event, timeZone));
+  if (matches.size === rivals.length) return matches;
+  // Some game has moved, maybe to the time of another. So a start counts only if the game also has its place in the order.
+  for (const [entry, event] of matches)
+    if (rivals[order.indexOf(entry)]?.event !== event && !isHistory(entry, event)) matches.delete(entry);
+  const isClear = rivals.length === 1 || rivals.every(({ event }) => event.cancelled);
+  matchRest((entry, event) => isHistory(entry, event) || (isClear && !isOver(event, now)));
+  return matches;
+}
+
+/** Returns the UID of the entry that an event is linked to, or '' if there is none. */
+export function getEntryUid({ uid = '' }: EventState): string {
+  return uid.replace(/( \+)+$/, '');
+}
+
+/** Marks a UID with plus signs while it is taken. It can pass from one game to another, but no two events may have the same. */
+export function makeUidFree(uid: string, taken: ReadonlySet<string | undefined>): string {
+  return taken.has(uid) ? makeUidFree(`${uid} +`, taken) : uid;
+}
+
+/** Returns an event's id without its date. For an imported event that is the opponent, even if it was renamed. */
+export function getIdName({ id }: EventState): string {
+  return id.replace(/-\d\d-\d\d(-\d+)?$/, '');
+}
+
+function hadName({ uid = '' }: EventState, entry: CalendarEntry): boolean {
+  return uid.startsWith(formatGeneratedUidPrefix(entry.name));
+}
+
+/** Reports whether an event has an entry's name, or is known to have been imported with it. */
+export function hasName(event: EventState, entry: CalendarEntry): boolean {
+  return event.name === entry.name || hadName(event, entry);
+}
+
+/** Reports whether an event's name mentions the game's opponent. It always returns false for an away game. */
+export function mentionsOpponent(event: EventState, { venue, opponent }: Matchup): boolean {
+  return venue !== 'away' && toWords(opponent).length > 0 && matchesWords(event.name, opponent);
+}
+
+/** Reports whether the times of an entry have passed, even if it is postponed. */
+export function isPast(entry: CalendarEntry, now: number): boolean {
+  return isOver({ ...entry, postponed: undefined }, now);
+}
+
+/** Returns the difference between the start times of an entry and an event. An undated event gives the maximum value. */
+export function getGapMs(entry: CalendarEntry, { starts }: EventState): number {
+  return starts === undefined ? Number.MAX_SAFE_INTEGER : Math.abs(Date.parse(entry.starts) - Date.parse(starts));
+}
+
+/** Returns an event's local date, such as `2027-03-08`, or null if it has none. */
+export function getDay({ starts }: EventState, timeZone: string): string | null {
+  return starts === undefined ? null : toDateInput(Date.parse(starts), timeZone);
+}
+
+export function isSameDay(entry: CalendarEntry, event: EventState, timeZone: string): boolean {
+  // The gap is much faster to work out than the date.
+  return getGapMs(entry, event) < 2 * DAY_MS && entry.starts.slice(0, 10) === getDay(event, timeZone);
+}
+
+/** If the entry has only a date, this compares only the day, so that a start time entered by a manager is not overwritten. */
+export function isSameTime(entry: CalendarEntry, event: EventState, timeZone: string): boolean {
+  return entry.allDay ? isSameDay(entry, event, timeZone) : !event.allDay && getGapMs(entry, event) === 0;
+}
+
+/** Sorts by start, with undated events first. */
+export function sortByStart<T extends Pick<EventState, 'starts'>>(games: readonly T[]): T[] {
+  const getStart = ({ starts }: T) => (starts === undefined ? 0 : Date.parse(starts));
+  return games.toSorted((a, b) => getStart(a) - getStart(b));
+}
