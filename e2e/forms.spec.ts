@@ -74,6 +74,17 @@ const ALL_FORMS: readonly Form[] = [
   { name: 'new package', screen: 'Events', open: ['Packages', 'New package'] },
   { name: 'new event', screen: 'Events', open: ['New event'] },
   {
+    name: 'prices of other events',
+    screen: 'Events',
+    open: async (page) => {
+      await press(page, 'Edit final');
+      await page.getByLabel('Amount of price 1').fill('13');
+      await press(page, 'Save');
+      await button(page, 'Skip').waitFor();
+    },
+    enter: (page) => press(page, 'Select all'),
+  },
+  {
     name: 'games to import',
     screen: 'Events',
     open: withFile(['Import calendar'], 'a.ics', CALENDAR),

@@ -258,7 +258,10 @@ test('the actions of a manager', async ({ cluster }) => {
   await button(page, 'Done').click();
   await button(page, 'Edit final').click();
   await page.getByLabel('Total tickets').fill('20');
+  await page.getByLabel('Amount of price 1').fill('13');
   await tapDuringStall(cluster, button(page, 'Save'), text('final was saved.'));
+  await button(dialog(page), /^Derby/).click();
+  await tapDuringStall(cluster, button(page, 'Save'), text('Prices changed for 1 more event.'));
   await pressInRow(page, 'final', 'Stop sales for final');
   await tapDuringStall(cluster, button(page, 'Stop sales'), text('final is closed.'));
   await tapDuringStall(cluster, button(page, 'Open final'), text('final is on sale.'));

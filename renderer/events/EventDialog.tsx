@@ -27,6 +27,7 @@ import { inputError } from '../ui/errors';
 import { Checkbox, NameField } from '../ui/fields';
 import { formatFullDate, formatTimeZone } from '../ui/format';
 import { useOnChange } from '../ui/Kept';
+import { listPricedEvents, type PriceChange } from './PricesDialog';
 import { createNewEventForm, TicketFields } from './TicketFields';
 
 /** The default start time when "Start time to be announced" is turned off. */
@@ -51,6 +52,8 @@ interface EventDialogProps {
   readonly view: KioskView;
   /** Closes this dialog, and asks the manager to confirm an action. */
   readonly onAsk: (kind: ConfirmedAction, event: EventState) => void;
+  /** Called after saving new amounts that other coming events could get too. */
+  readonly onNewPrices: (change: PriceChange) => void;
   readonly onClose: () => void;
 }
 
@@ -66,8 +69,17 @@ export function toEventRequest(event: EventState | null, entries: EventForm, vie
   return result.action === null ? 'unchanged' : { op: 'event', action: result.action };
 }
 
+function toPriceChange(event: EventState, entries: EventForm, view: KioskView): PriceChange {
+  const result = toEventAction(entries, event, view.events, view.site);
+  const categories = result.ok && result.action?.kind === 'change' ? (result.action.categories ?? []) : [];
+  return {
+    event: event.id,
+    prices: categories.filter(({ id, price }) => event.categories.some((old) => old.id === id && old.price !== price)),
+  };
+}
+
 /** Edits an event. All changes are saved as one log entry. */
-export function EventDialog({ event, model, isNewDate, view, onAsk, onClose }: EventDialogProps) {
+export function EventDialog({ event, model, isNewDate, view, onAsk, onNewPrices, onClose }: EventDialogProps) {
   const { timeZone, currency } = view.site;
   /** The fields that the manager has edited. All other fields keep showing the latest values from the log. */
   const [edits, setEdits] = useState<Partial<EventForm>>({});
@@ -100,6 +112,8 @@ export function EventDialog({ event, model, isNewDate, view, onAsk, onClose }: E
     onSaved() {
       const hasNewDay = isMoved && (event?.postponed || day !== savedForm.starts.slice(0, 10));
       if (hasNewDay && event?.inside !== undefined && !event.cancelled) onAsk('revalidate', event);
+      const change = event && toPriceChange(event, entries, view);
+      if (change && listPricedEvents(change, view.events).some(({ changed }) => changed.length > 0)) onNewPrices(change);
       const [saved, start] = [messages.common.saved(entries.name.trim()), getNewStart()];
       toast(start === null ? saved : `${saved} ${texts.startsAt(formatStart(start))}`);
     },

@@ -21,6 +21,7 @@ import { EmptyState, Fold, Page } from '../ui/layout';
 import { type ConfirmedAction, EventDialog } from './EventDialog';
 import { EventRow } from './EventRow';
 import { ImportDialog } from './ImportDialog';
+import { type PriceChange, PricesDialog } from './PricesDialog';
 
 /** The search field is shown only if there are more events than this. */
 const SEARCH_BOX_THRESHOLD = 6;
@@ -28,6 +29,7 @@ const SEARCH_BOX_THRESHOLD = 6;
 export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate: (page: 'lists' | 'packages') => void }) {
   const [edited, setEdited] = useState<{ event: EventState | null; model?: EventState; isNewDate: boolean } | null>(null);
   const [prompt, setPrompt] = useState<ConfirmPrompt | null>(null);
+  const [priceChange, setPriceChange] = useState<PriceChange | null>(null);
   const [isImporting, setIsImporting] = useState(false);
   const [query, setQuery] = useState('');
   const eventAction = useAction();
@@ -111,6 +113,7 @@ export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate
             setEdited(null);
             setPrompt({ kind, event });
           }}
+          onNewPrices={setPriceChange}
           onClose={() => setEdited(null)}
         />
       )}
@@ -129,6 +132,7 @@ export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate
           }}
         />
       )}
+      {priceChange !== null && prompt === null && <PricesDialog change={priceChange} view={view} onClose={() => setPriceChange(null)} />}
       {eventAction.dialog}
     </Page>
   );

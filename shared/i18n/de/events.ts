@@ -97,7 +97,7 @@ export const events: Catalogue['events'] = {
   otherPrices: {
     title: 'Weitere Veranstaltungen ändern?',
     intro: (prices) => `Wählen, wo ebenfalls ${prices} gelten soll. Verkaufte Tickets behalten ihren Preis.`,
-    decline: 'Keine weiteren',
+    decline: 'Überspringen',
     stopped: (n, total) => `Nach ${n} von ${total} abgebrochen. Erneutes Speichern ändert den Rest.`,
     saved: (n) => `Preise für ${n} weitere ${n === 1 ? 'Veranstaltung' : 'Veranstaltungen'} geändert.`,
   },
