@@ -477,7 +477,7 @@ test('a steward at a cut-off gate, which has slept for a week', async ({ cluster
   await test.step('a guest who may have been added since learns how old the lists are', async () => {
     await scanBarcode(page, '7100002');
     // The date shows, because the last contact was a week ago.
-    await expect(verdict).toContainText(/Do not admit.*its guest lists are as of \w{3}\s\d+, \d+:\d\d/);
+    await expect(verdict).toContainText(/Do not admit.*its guest lists are as of \w{3}\s\d+, (\d{4}, )?\d+:\d\d/);
     await auditSizes(app, page, 'lists-as-of');
   });
 

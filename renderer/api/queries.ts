@@ -17,6 +17,7 @@ import { createStore } from 'zustand/vanilla';
 import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import type { WindowMode } from '../../shared/api/ipc';
 import type { KioskView, SaleView } from '../../shared/api/service';
+import { setClockOffset } from '../../shared/i18n/formatters';
 import { setRegion } from '../messages';
 import { useIsHidden } from '../ui/Kept';
 import { useSelect } from '../ui/select';
@@ -113,6 +114,7 @@ onResult('view', (view) => {
   if (previous !== null && sessionKey(previous) !== sessionKey(view))
     queryClient.removeQueries({ predicate: ({ queryKey }) => !['view', 'settings', 'windowMode'].includes(String(queryKey[0])) });
   setRegion(view.site.region);
+  setClockOffset(view.clockOffMs);
   latestView.setState(view, true);
 });
 

@@ -115,6 +115,7 @@ export function EventRow({ event, now, view, onEdit, onCopy, onAsk, onReopen }: 
   );
 }
 
+/** It needs no year, because the whole date stands beside it. */
 function DateStub({ starts, now, timeZone }: { starts: string | undefined; now: number; timeZone: string }) {
   const isToday = starts !== undefined && formatDateTime(starts, 'date', timeZone) === formatDateTime(now, 'date', timeZone);
   return (
@@ -123,7 +124,7 @@ function DateStub({ starts, now, timeZone }: { starts: string | undefined; now: 
         <CalendarDays />
       ) : (
         <>
-          <span className="note">{isToday ? messages.sales.periods.today : formatDateTime(starts, 'month', timeZone)}</span>
+          <span className="note">{isToday ? messages.sales.periods.today : formatDateTime(starts, 'month', timeZone, starts)}</span>
           <span className="bold numeric">{formatDateTime(starts, 'day', timeZone)}</span>
         </>
       )}

@@ -159,7 +159,7 @@ describe('the cart', () => {
     });
     await tap(CHILD, /Match/, ADULT, '3');
     expect(read('.event[aria-pressed=true] .event-body')).toBe('Match Only 2 left');
-    expect([read('.cart-line-event'), read('.cart-price')]).toEqual(['Cup Not today: Jan 9 | Match', '$7.00 | $36.00']);
+    expect([read('.cart-line-event'), read('.cart-price')]).toEqual(['Cup Not today: Jan 9, 2099 | Match', '$7.00 | $36.00']);
     expect([read('.cart-note'), read('.why')]).toEqual(['Only 2 left', 'Not enough left: see the cart']);
   });
 

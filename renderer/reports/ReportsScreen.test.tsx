@@ -43,7 +43,7 @@ describe('the revenue', () => {
       'By price Adult Tickets 68 Revenue $644.00',
       'By clerk Ann Sold $950.00 100 tickets Refunded $145.00 15 tickets Net $805.00 85 tickets',
       'By kiosk Kiosk 1 (North) Tickets 102 Revenue $966.00',
-      'By hour Thu, Jan 1, 1 AM Tickets 119 Revenue $1,127.00',
+      'By hour Thu, Jan 1, 1970, 1 AM Tickets 119 Revenue $1,127.00',
       'Packages Family Sold 63 180 tickets Refunded 9 27 tickets Revenue $1,449.00',
     ]);
     expect(texts('.breakdown.not-printed dt')).toEqual(['By price', 'By clerk', 'By kiosk']);
@@ -92,8 +92,8 @@ describe('the attendance', () => {
       'Kiosk 1 (North) 45',
       'Kiosk 2 (South) 8',
       'By quarter hour :00 :15 :30 :45 Total',
-      'Thu, Jan 1, 1 AM 0 11 0 15 26',
-      'Thu, Jan 1, 2 AM 27 0 0 0 27',
+      'Thu, Jan 1, 1970, 1 AM 0 11 0 15 26',
+      'Thu, Jan 1, 1970, 2 AM 27 0 0 0 27',
     ]);
   });
 

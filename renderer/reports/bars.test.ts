@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { formatTickLabels, toBars } from './bars';
 
 const MS_PER_HOUR = 3_600_000;
@@ -66,6 +66,7 @@ describe('bars of a season', () => {
 });
 
 describe('the labels below the bars', () => {
+  beforeEach(() => void vi.useFakeTimers({ now: new Date('2026-12-01') }));
   const labelsFor = (unit: 'hour' | 'day', ...ticks: string[]) =>
     formatTickLabels(ticks.map(toSeconds), unit, ZONE).map((text) => text.replace(/\s/g, ' '));
 

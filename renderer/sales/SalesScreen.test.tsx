@@ -44,6 +44,12 @@ async function open(answers: Answers = {}, view = makeView()) {
   return onPrint;
 }
 
+it('goes by the year of the site, not of this machine', async () => {
+  await open({ view: makeView({ clockOffMs: Date.now() - Date.parse('1970-06-01') }) });
+  await tap(/Sale.6-1/);
+  expect(textOf()).toContain('Ill · Jan 1, 12:00 AM');
+});
+
 it('shows the amounts and the state of each sale, and prints the selected one', async () => {
   const onPrint = await open();
   expect(texts('.sale-row .row-amount')).toEqual(['$12.00 Refunded', '$41.00 Cash and card 1 refunded', '$24.00 Cash']);
@@ -62,7 +68,7 @@ it('shows the amounts and the state of each sale, and prints the selected one', 
     '3 × Adult No. 5-6 · not printed No. 5 used No. 7 refunded $36.00',
     '1 × Child No. 8 · not printed $5.00',
     'Total $41.00',
-    'Refunded: No. 7 Ill · Jan 1, 12:00 AM · Ann · Kiosk 1 -$12.00',
+    'Refunded: No. 7 Ill · Jan 1, 1970, 12:00 AM · Ann · Kiosk 1 -$12.00',
     'Net $29.00',
   ]);
   expect(onPrint.mock.calls).toEqual([['6.1']]);

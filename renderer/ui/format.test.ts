@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { formatEventDate, formatHour, formatMoney, formatTime, formatTimeRange } from './format';
 
 const ZONE = 'America/Los_Angeles';
@@ -37,6 +37,7 @@ describe('format', () => {
 
   it('lets no line break inside a day or a time', () => {
     const from = Date.parse('2026-11-24T12:05:00Z');
+    vi.useFakeTimers({ now: from });
     expect(formatTimeRange(from, from + 60_000, ZONE).replaceAll('\u00a0', '_')).toBe('Nov_24, 4:05_AM – 4:06_AM');
   });
 

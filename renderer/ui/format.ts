@@ -41,9 +41,9 @@ export function formatNumber(value: number): string {
 /** Keeps a line from breaking inside "7:00 PM", "Jan 3" or "3. Jan.". */
 const keepWhole = (text: string) => text.replace(/(?<=\b\d\d?\.?) (?=\p{L})|(?<=\p{L}\.?) (?=\d\d?(,|$))|(?<=\b[ap]\.) /gu, '\u00a0');
 
-/** Formats a moment in one of `DATE_STYLES`. */
-export function formatDateTime(at: formatters.Moment, style: formatters.DateStyle, timeZone: string): string {
-  return keepWhole(formatters.formatDateTime(at, style, { timeZone, region }, messages.languageCode));
+/** Formats a moment in one of `DATE_STYLES`. A date has its year unless that is the year of `now`, by default the site's time. */
+export function formatDateTime(at: formatters.Moment, style: formatters.DateStyle, timeZone: string, now?: formatters.Moment): string {
+  return keepWhole(formatters.formatDateTime(at, style, { timeZone, region }, messages.languageCode, now));
 }
 
 /** Formats the date and hour of `from`. Adds the time zone if that hour occurs twice because daylight saving time ends. */
@@ -67,12 +67,11 @@ export interface EventDate {
 }
 
 export function formatEventDate(starts: string, timeZone: string, now: Date, allDay?: true): EventDate {
-  const format = (style: formatters.DateStyle) => formatDateTime(starts, style, timeZone);
-  const isSame = (style: formatters.DateStyle) => format(style) === formatDateTime(now, style, timeZone);
-  const isToday = isSame('date');
+  const format = (style: formatters.DateStyle) => formatDateTime(starts, style, timeZone, now);
+  const isToday = format('date') === formatDateTime(now, 'date', timeZone);
   const weekdayAndTime = allDay ? `${format('weekday')} · ${messages.events.tba}` : format(isToday ? 'time' : 'weekdayAndTime');
   return {
-    month: isToday ? messages.sales.periods.today : format(isSame('year') ? 'month' : 'shortMonthAndYear'),
+    month: isToday ? messages.sales.periods.today : format('month'),
     day: format('day'),
     weekdayAndTime,
   };
@@ -94,7 +93,7 @@ export function describeEventDate(event: EventTimes, timeZone: string): string {
   return event.postponed ? messages.events.phases.postponed : formatEventStart(event, timeZone);
 }
 
-/** Formats the day of an ISO 8601 time briefly, for example "Dec 28". */
+/** Formats the day of an ISO 8601 time briefly, for example "Dec 28", or "Dec 28, 2026" in another year. */
 export function formatDayAndMonth(isoTime: string, timeZone: string): string {
   return formatDateTime(isoTime, 'dayAndMonth', timeZone);
 }

@@ -73,6 +73,22 @@ describe('in every region', () => {
     }
   });
 
+  it.each([
+    ['America/Los_Angeles', '2027-01-01T08:00:00Z'],
+    ['Pacific/Auckland', '2026-12-31T11:00:00Z'],
+  ])('a date has its year if that is not the current one in %s', (timeZone, newYear) => {
+    const moments = Object.entries({ 2026: Date.parse(newYear) - 1, 2027: Date.parse(newYear) });
+    const styles = fc.constantFrom(...(Object.keys(DATE_STYLES) as DateStyle[]));
+    const property = fc.property(fc.constantFrom(...regions), fc.constantFrom(...LANGUAGES), styles, (region, language, style) => {
+      for (const [year, at] of moments)
+        for (const [, now] of moments) {
+          const hasYear = 'year' in DATE_STYLES[style] || ('month' in DATE_STYLES[style] && at !== now);
+          expect(formatDateTime(at, style, { timeZone, region }, language, now).match(/\d{4}/g)).toEqual(hasYear ? [year] : null);
+        }
+    });
+    fc.assert(property);
+  });
+
   it('an amount is in Latin script, has the decimal mark of the keypad, and is read back', () => {
     const currencies = fc.constantFrom('USD', 'EUR', 'JPY', 'KWD', 'CHF', 'DKK', 'INR', 'RSD', 'AED', 'CVE');
     const property = fc.property(fc.constantFrom(...REGIONS), currencies, fc.nat(999_999_999), (region, currency, cents) => {
@@ -105,7 +121,7 @@ describe('in every region', () => {
   });
 
   it.each(LANGUAGES)('the year follows the day and the month, and precedes the time, in %s', (language) => {
-    const styles = (Object.keys(DATE_STYLES) as DateStyle[]).filter((style) => 'year' in DATE_STYLES[style] && style !== 'year');
+    const styles = (Object.keys(DATE_STYLES) as DateStyle[]).filter((style) => 'year' in DATE_STYLES[style]);
     for (const region of regions)
       for (const style of styles)
         expect(formatDateTime(AT, style, inUtc(region), language), `${region} ${style}`).toMatch(/^[^:]*Feb[^:]*2027(?!.*\b0?3\b)/);

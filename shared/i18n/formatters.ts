@@ -208,11 +208,12 @@ function stripCurrency(text: string, site: MoneyFormat): string {
 }
 
 const TIME = { hour: 'numeric', minute: '2-digit' } as const;
+const YEAR = { year: 'numeric' } as const;
 const DAY_AND_MONTH = { day: 'numeric', month: 'short' } as const;
 const DATE = { weekday: 'short', ...DAY_AND_MONTH, year: 'numeric' } as const;
 const FULL_DATE = { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' } as const;
 
-/** The ways to write a time. The examples are for Britain, in English. */
+/** The ways to write a time. The examples are for Britain, in English, in 2027. */
 export const DATE_STYLES = {
   /** 19:45 */
   time: TIME,
@@ -226,8 +227,6 @@ export const DATE_STYLES = {
   weekday: { weekday: 'short' },
   /** Feb */
   month: { month: 'short' },
-  /** 2027 */
-  year: { year: 'numeric' },
   /** Wed 19:45 */
   weekdayAndTime: { weekday: 'short', ...TIME },
   /** Feb 2027 */
@@ -265,13 +264,36 @@ export function toDate(at: Moment): Date {
   return new Date(typeof at === 'number' ? Math.min(at, LATEST_TIME) : at);
 }
 
-/** Formats a moment as the site's region does, with the words of `language`. @throws RangeError if `at` is invalid */
-export function formatDateTime(at: Moment, style: DateStyle, { timeZone, region }: TimeFormat, language = 'en'): string {
-  const [pattern, words] = remember(`${style} ${timeZone} ${region} ${language}`, () => {
+let clockOffMs = 0;
+
+/** Says by how many ms this machine's clock is ahead of the site's time, which decides what the current year is. */
+export function setClockOffset(ms: number): void {
+  clockOffMs = ms;
+}
+
+function formatYear(at: Moment, timeZone: string): string {
+  return remember(`year in ${timeZone}`, () => getDateFormat('en-US', { ...YEAR, timeZone })).format(toDate(at));
+}
+
+/**
+ * Formats a moment as the site's region does, with the words of `language`. Every style with a month also gets the year, unless that is
+ * the year of `now` in the site's time zone.
+ * @throws RangeError if `at` is invalid
+ */
+export function formatDateTime(
+  at: Moment,
+  style: DateStyle,
+  { timeZone, region }: TimeFormat,
+  language = 'en',
+  now: Moment = Date.now() - clockOffMs,
+): string {
+  const fields = DATE_STYLES[style];
+  const addsYear = 'month' in fields && !('year' in fields) && formatYear(at, timeZone) !== formatYear(now, timeZone);
+  const [pattern, words] = remember(`${style} ${addsYear} ${timeZone} ${region} ${language}`, () => {
     const { locale, isMonthFirst, hourCycle } = getConventions(region);
     // A bare "19" does not look like a time.
-    const clock = 'hour' in DATE_STYLES[style] && hourCycle === 'h23' ? ({ hour: '2-digit', minute: '2-digit' } as const) : {};
-    const options = { ...DATE_STYLES[style], ...clock, hourCycle, timeZone };
+    const clock = 'hour' in fields && hourCycle === 'h23' ? ({ hour: '2-digit', minute: '2-digit' } as const) : {};
+    const options = { ...fields, ...(addsYear && YEAR), ...clock, hourCycle, timeZone };
     const own = locale.split('-')[0] === language;
     const wordsLocale = own ? locale : language === 'en' ? (isMonthFirst ? 'en-US' : 'en-GB') : language;
     // German has no pattern with the month first, so its words are put into the American one.

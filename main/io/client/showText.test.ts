@@ -134,10 +134,10 @@ it.each<[string, Partial<ShowResponse['state']>, Partial<ShowResponse>]>([
 });
 
 it("describes other commands as the window does, in the site's time zone", () => {
-  const action = { op: 'hold', action: { kind: 'make', event: 'gala', n: 2, for: 'Smith', until: '2027-01-06T00:30:00Z' } };
+  const action = { op: 'hold', action: { kind: 'make', event: 'gala', n: 2, for: 'Smith', until: '2099-01-06T00:30:00Z' } };
   const hold = { ...BASE, op: 'hold', action, result: { ok: true, hold: '2.1' } } as LoggedCommand;
   expect(format({ ...SHOW, log: [entry(2, [hold])] }).at(-1)).toMatch(
-    /Hold for Smith: 2 tickets, Gala, until Jan 5, 7:30\sPM -> hold 2-1$/,
+    /Hold for Smith: 2 tickets, Gala, until Jan 5, 2099, 7:30\sPM -> hold 2-1$/,
   );
 });
 

@@ -28,8 +28,9 @@ export function DateKeys({ field, children }: { field: HTMLInputElement; childre
   const localTime = (day || today) + (time ?? DEFAULT_TIME);
   const dateUnits: Unit[] = putsMonthFirst(region) ? ['month', 'day'] : ['day', 'month'];
   const units: Unit[] = hasTime ? [...dateUnits, 'hour', 'minute'] : dateUnits;
+  // The month has the year, so the day never needs it.
   const formatUnit = (unit: Unit) =>
-    formatDateTime(`${unit === 'hour' ? localTime.replace(/\d\d$/, '00') : localTime}Z`, STYLES[unit], 'UTC');
+    formatDateTime(`${unit === 'hour' ? localTime.replace(/\d\d$/, '00') : localTime}Z`, STYLES[unit], 'UTC', `${localTime}Z`);
   const write = (next: string) => writeField(field, formatTypedDate(hasTime ? next : next.split('T')[0]!, region));
   const texts = messages.keyboard;
   const renderRow = (sign: 1 | -1, name: string, icon: ReactNode) => (
