@@ -1,7 +1,7 @@
 import { BookmarkPlus, Pencil, X } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import { CUSTOMER_NAME_LENGTH_MAX, HOUR_MS, MAX_TICKETS_PER_BUY } from '../../shared/constants';
+import { HOUR_MS, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { fromDateTimeInput, toDateTimeInput } from '../../shared/domain/day';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { type EventTimes, getSalesEndTime, parseTime, sortByDate } from '../../shared/domain/eventTimes';
@@ -19,7 +19,7 @@ import { ignoreDoubleTap } from '../input/touch';
 import { messages, region } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { type DisplayError, ErrorLine, inputError } from '../ui/errors';
-import { NameField, SearchBox, SelectField, TextField } from '../ui/fields';
+import { CustomerNameField, SearchBox, SelectField, TextField } from '../ui/fields';
 import { describeEventDate, formatTimeRange } from '../ui/format';
 import { List, ListRow, type RowAction } from '../ui/List';
 import { EmptyState, Page, Section } from '../ui/layout';
@@ -252,7 +252,7 @@ function HoldDialog({ view, edited, onClose }: { view: KioskView; edited: HoldLi
   const [title, confirm] = edited === null ? [texts.create, texts.confirm] : [texts.edit(edited.hold.for), messages.common.save];
   return (
     <FormDialog form={form} title={title} intro={<p>{texts.text}</p>} errorInForm confirm={confirm}>
-      <NameField maxLength={CUSTOMER_NAME_LENGTH_MAX} value={name} onValue={(name) => edit({ name })} />
+      <CustomerNameField value={name} onValue={(name) => edit({ name })} />
       <SelectField
         label={messages.sales.event}
         value={eventId}

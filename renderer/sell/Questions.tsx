@@ -1,12 +1,12 @@
 import { type KeyboardEvent, useState } from 'react';
 import { findLineNames } from '../../shared/api/orderText';
-import { CUSTOMER_NAME_LENGTH_MAX, MAX_LINE_QUANTITY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
+import { MAX_LINE_QUANTITY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { FormDialog } from '../features/actions/FormDialog';
 import { NumberField } from '../input/AmountPad';
 import { Keypad } from '../input/Keypad';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { NameField } from '../ui/fields';
+import { CustomerNameField } from '../ui/fields';
 import { formatMoney } from '../ui/format';
 import { countTickets, totalPrice } from './cart';
 import { findHold, findSelected } from './checkout/state';
@@ -88,7 +88,7 @@ function GuestDialog({ suggestion }: { readonly suggestion: string }) {
   const submit = () => guest !== '' && dispatch({ type: 'name_guest', guest });
   return (
     <FormDialog form={{ submit, disabled: guest === '', onClose }} title={messages.comps.title} confirm={messages.common.continue}>
-      <NameField label={messages.comps.guest} maxLength={CUSTOMER_NAME_LENGTH_MAX} value={name} onValue={setName} />
+      <CustomerNameField label={messages.comps.guest} value={name} onValue={setName} />
     </FormDialog>
   );
 }

@@ -1,5 +1,6 @@
 import { type LucideIcon, Search } from 'lucide-react';
 import { type ComponentProps, createContext, type ReactNode, useContext, useId } from 'react';
+import { CUSTOMER_NAME_LENGTH_MAX } from '../../shared/constants';
 import { messages } from '../messages';
 
 export interface Option<V extends string = string> {
@@ -14,6 +15,8 @@ export interface FieldProps {
   readonly label: string;
   /** What is wrong with this field's value. It is shown below the field, which is then outlined. */
   readonly error?: string | null | undefined;
+  /** What to know before filling in the field. It is shown below it. */
+  readonly hint?: string | undefined;
   readonly className?: string | undefined;
 }
 
@@ -21,21 +24,30 @@ export interface FieldProps {
 export const HidesLabels = createContext(false);
 
 /** A control with its label and its own error. */
-export function Field({ label, error, className = '', children }: FieldProps & { children: (control: ControlProps) => ReactNode }) {
+export function Field({ label, error, hint, className = '', children }: FieldProps & { children: (control: ControlProps) => ReactNode }) {
   const id = useId();
   return (
     <div className={`field ${className}`}>
       <label htmlFor={id} className={useContext(HidesLabels) ? 'visually-hidden' : undefined}>
         {label}
       </label>
-      {children({ id, ...(error && { 'aria-invalid': true, 'aria-describedby': `${id}-error` }) })}
+      {children({
+        id,
+        ...(hint && { 'aria-describedby': `${id}-hint` }),
+        ...(error && { 'aria-invalid': true, 'aria-describedby': `${id}-error` }),
+      })}
       <FieldError id={`${id}-error`} error={error} />
+      {hint && (
+        <span id={`${id}-hint`} className="field-hint">
+          {hint}
+        </span>
+      )}
     </div>
   );
 }
 
 /** Several controls that answer one question, with their common label and error. */
-export function FieldGroup({ label, error, children, ...props }: FieldProps & ComponentProps<'fieldset'>) {
+export function FieldGroup({ label, error, children, ...props }: Omit<FieldProps, 'hint'> & ComponentProps<'fieldset'>) {
   const id = useId();
   return (
     <fieldset aria-describedby={error ? id : undefined} {...props}>
@@ -60,9 +72,9 @@ interface TextFieldProps extends FieldProps, Omit<ComponentProps<'input'>, 'clas
 }
 
 /** A text input in a `Field`. The props that are not the field's are passed to the `<input>`. */
-export function TextField({ label, error, className, onValue, ...props }: TextFieldProps) {
+export function TextField({ label, error, hint, className, onValue, ...props }: TextFieldProps) {
   return (
-    <Field label={label} error={error} className={className}>
+    <Field label={label} error={error} hint={hint} className={className}>
       {(control) => <input autoComplete="off" {...control} {...props} onChange={({ target }) => onValue(target.value)} />}
     </Field>
   );
@@ -73,7 +85,12 @@ export function NameField(props: Omit<TextFieldProps, 'label'> & { label?: strin
   return <TextField label={messages.common.name} autoCapitalize="words" {...props} />;
 }
 
-interface SearchBoxProps extends Omit<TextFieldProps, 'label' | 'error'> {
+/** The field for a customer's name, which goes into the log. */
+export function CustomerNameField(props: ComponentProps<typeof NameField>) {
+  return <NameField maxLength={CUSTOMER_NAME_LENGTH_MAX} hint={messages.common.nameIsKept} {...props} />;
+}
+
+interface SearchBoxProps extends Omit<TextFieldProps, 'label' | 'error' | 'hint'> {
   /** The visible label. If you omit it, set `aria-label`. */
   readonly label?: string;
   readonly icon?: LucideIcon;

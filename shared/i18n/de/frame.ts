@@ -36,6 +36,7 @@ export const common: Catalogue['common'] = {
   invalidEntry: 'Eine Eingabe ist zu lang, zu groß oder hier nicht erlaubt. Bitte korrigieren und erneut versuchen.',
   refund: 'Erstatten',
   name: 'Name',
+  nameIsKept: 'Bleibt für immer im Protokoll. Bitte keine Telefonnummern.',
   chooseFile: 'Datei wählen',
   reason: 'Grund',
   wait: 'Einen Moment …',

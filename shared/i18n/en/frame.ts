@@ -35,6 +35,7 @@ export const common = {
   invalidEntry: 'Something that you entered is too long, too large or not allowed here. Correct it, and try again.',
   refund: 'Refund',
   name: 'Name',
+  nameIsKept: 'This stays in the log for good, so leave out telephone numbers.',
   chooseFile: 'Choose a file',
   reason: 'Reason',
   wait: 'One moment …',
