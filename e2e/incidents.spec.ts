@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import tls from 'node:tls';
 import { expect, test } from './harness/cluster';
-import { saveSettings } from './helpers/api';
+import { call, saveSettings } from './helpers/api';
 import { button, enterPin, goToScreen, press, resize, signIn, signOut } from './helpers/clerk';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
 
@@ -41,6 +41,16 @@ test('guessing at one kiosk is slowed down over a power cut, and a manager at an
     await expect(page.getByRole('dialog')).not.toContainText('Incidents');
     await page.keyboard.press('Escape');
     await expect(notice).toHaveCount(0);
+  });
+
+  await test.step('a clerk changes their PIN, and finds the form closed afterwards', async () => {
+    await press(page, /^Tom: shift/, 'Change your PIN');
+    for (const label of ['New PIN', 'Repeat the PIN']) await page.getByLabel(label).fill('2222');
+    await press(page, 'Continue');
+    await page.getByLabel('Current PIN').fill('1234');
+    await page.keyboard.press('Enter');
+    await expect(page.getByText('Tom has a new PIN, and was signed out.')).toBeVisible();
+    await enterPin(page, 'Tom', '2222');
     await signOut(page, 'Tom');
   });
 
@@ -73,6 +83,8 @@ test('guessing at one kiosk is slowed down over a power cut, and a manager at an
     await expect(page.getByRole('dialog')).toContainText('Choose digits without a pattern');
     await expect(button(page, 'Save')).toBeDisabled();
     await shot('trivial');
+    // Tom could not acknowledge his new PIN, but it is not left over as a message.
+    expect((await call(page, 'actions')).actions.filter(({ command }) => command.clerk === 'tom')).toEqual([]);
     await press(page, 'Cancel');
   });
 

@@ -106,7 +106,7 @@ export function ConsoleScreen({ log: { entries, run, pinPrompt }, view }: { log:
           {messages.commandConsole.run}
         </Button>
       </form>
-      {pinPrompt !== null && <ManagerPinDialog title={messages.approval.own.title} onEnd={pinPrompt.onEnd} />}
+      {pinPrompt !== null && <ManagerPinDialog title={messages.approval.own.title} {...pinPrompt} />}
     </Page>
   );
 }

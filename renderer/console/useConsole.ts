@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react';
 import type { ConsoleOutput } from '../../shared/api/ipc';
-import type { Approval } from '../../shared/api/session';
+import type { Approval, RequiredApproval } from '../../shared/api/session';
 import { call } from '../api/call';
 import { acknowledge } from '../features/actions/useAction';
 import { useEffect } from '../ui/effects';
@@ -33,12 +33,16 @@ export function useConsole(visible: boolean) {
   // A command may contain a PIN.
   useOnReturn(() => setEntries([]));
   const lastKey = useRef(0);
-  const [pinPrompt, setPinPrompt] = useState<{ readonly onEnd: (approval: Approval | null) => void } | null>(null);
-  /** Sends a command line to the kiosk. If the command needs a manager's PIN, this asks for the PIN and sends the line again. */
+  const [pinPrompt, setPinPrompt] = useState<{
+    readonly requiredPermission: RequiredApproval;
+    readonly onEnd: (approval: Approval | null) => void;
+  } | null>(null);
+  /** Sends a command line to the kiosk. If the command needs a PIN, this asks for the PIN and sends the line again. */
   const send = async (line: string) => {
     const output = await call('console', { line, approval: null });
-    if (!output.needsPin) return output;
-    const approval = await new Promise<Approval | null>((onEnd) => setPinPrompt({ onEnd }));
+    const { needsPin } = output;
+    if (needsPin === undefined) return output;
+    const approval = await new Promise<Approval | null>((onEnd) => setPinPrompt({ requiredPermission: needsPin, onEnd }));
     setPinPrompt(null);
     return approval === null ? output : call('console', { line, approval });
   };

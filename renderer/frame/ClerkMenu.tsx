@@ -1,4 +1,4 @@
-import { Banknote, ClipboardCheck, Coins, Lock, LogOut, type LucideIcon, Settings2, ShieldAlert } from 'lucide-react';
+import { Banknote, ClipboardCheck, Coins, KeyRound, Lock, LogOut, type LucideIcon, Settings2, ShieldAlert } from 'lucide-react';
 import { hasAccess, MANAGER_PERMISSIONS } from '../../shared/api/access';
 import type { SessionView } from '../../shared/api/session';
 import { notify } from '../api/call';
@@ -12,12 +12,13 @@ import { listAllowedScreens } from './screens';
 interface ClerkMenuProps {
   readonly name: string;
   readonly session: SessionView;
+  readonly onChangePin: () => void;
   readonly onSettings: () => void;
   readonly onClose: () => void;
 }
 
-/** The signed-in clerk's menu, with items for the shift, the managers' checks, the settings, locking the screen and signing out. */
-export function ClerkMenu({ name, session, onSettings, onClose }: ClerkMenuProps) {
+/** The signed-in clerk's menu, with items for the shift, the managers' checks, the settings, the PIN, locking the screen and signing out. */
+export function ClerkMenu({ name, session, onChangePin, onSettings, onClose }: ClerkMenuProps) {
   const { onNavigate, show } = useNavigation();
   const noSale = useNoSale();
   const onIncidents = () => show({ showsIncidents: true });
@@ -44,6 +45,7 @@ export function ClerkMenu({ name, session, onSettings, onClose }: ClerkMenuProps
         {renderItem(Lock, texts.lock, texts.lockHint, () => notify('lock'))}
         {renderItem(LogOut, texts.signOut, session.shift && texts.signOutHint, () => notify('signOut'))}
         {renderItem(Settings2, messages.settings.title, null, onSettings)}
+        {renderItem(KeyRound, messages.clerks.ownPin.title, null, onChangePin)}
       </List>
       <DialogActions close={messages.common.close} />
     </Dialog>

@@ -11,6 +11,7 @@ import { AgreementDots, listDots } from '../features/cluster/AgreementDots';
 import { messages, useLanguage } from '../messages';
 import { useCheckout } from '../sell/checkout/store';
 import { sellingStatus } from '../sell/sellCheck';
+import { OwnPinDialog } from '../sign-in/OwnPinDialog';
 import { IconButton } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
 import { SegmentedControl, toOptions } from '../ui/fields';
@@ -27,7 +28,7 @@ const CLOCK_INTERVAL_MS = 5_000;
 export function Header({ onSetUp, children }: { readonly onSetUp?: () => void; readonly children: ReactNode }) {
   const view = useView(({ kiosk, site, session, connection }) => ({ kiosk, site, session, connection }));
   const needsSetUp = useView(hasNoClerks);
-  const [openDialog, setOpenDialog] = useState<'clerk' | 'settings' | null>(null);
+  const [openDialog, setOpenDialog] = useState<'clerk' | 'pin' | 'settings' | null>(null);
   const { clerk, state, shift } = view.session;
   const close = () => setOpenDialog(null);
   const numberedName = messages.common.kiosk(view.kiosk.id);
@@ -73,8 +74,15 @@ export function Header({ onSetUp, children }: { readonly onSetUp?: () => void; r
         <IconButton icon={Settings2} label={messages.settings.title} onClick={() => setOpenDialog('settings')} />
       )}
       {openDialog === 'clerk' && isSignedIn && (
-        <ClerkMenu name={clerk.name} session={view.session} onSettings={() => setOpenDialog('settings')} onClose={close} />
+        <ClerkMenu
+          name={clerk.name}
+          session={view.session}
+          onChangePin={() => setOpenDialog('pin')}
+          onSettings={() => setOpenDialog('settings')}
+          onClose={close}
+        />
       )}
+      {openDialog === 'pin' && isSignedIn && <OwnPinDialog clerk={clerk} onClose={close} />}
       {openDialog === 'settings' && <SettingsDialog session={view.session} onClose={close} />}
     </header>
   );

@@ -18,6 +18,7 @@ import { getSettings } from '../lists/ListFields';
 import { toListRequest } from '../lists/ListsScreen';
 import { toReplaceRequest } from '../sales/ReplaceDialog';
 import { toPaymentForm, toPaymentRequest } from '../sales/SaleDetails';
+import { toOwnPinRequest } from '../sign-in/OwnPinDialog';
 import { toSetUpRequest } from '../sign-in/SetUpDialog';
 import { BEN, makeSale, makeView } from '../testing/fixtures';
 import { createFormRule } from '../testing/formRule';
@@ -212,6 +213,9 @@ it('a new PIN is typed twice, and a manager’s is not trivial', () => {
   const change = (confirmation: string, edits = {}) => toClerkRequest(BEN, edits, { pin: '1111', confirmation }, makeView());
   expect(change('1111')).toEqual({ op: 'clerk', action: { kind: 'change', target: 'ben', pin: '1111' } });
   expect([change('1112'), change('1111', { clerks: true })]).toEqual(['incomplete', 'incomplete']);
+  const changeOwn = (confirmation: string, clerk = BEN) => toOwnPinRequest(clerk, { pin: '1111', confirmation });
+  expect(changeOwn('1111')).toEqual(change('1111'));
+  expect([changeOwn('1112'), changeOwn('1111', { ...BEN, permissions: ['kiosks'] })]).toEqual(['incomplete', 'incomplete']);
 });
 
 it('nobody is added without a whole PIN', () => {

@@ -1,5 +1,6 @@
 import { CircleAlert, CircleX, KeyRound, Lock } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
+import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
 import type { SignInResult } from '../../shared/api/session';
 import { DEMO_CLERK, SECOND_MS } from '../../shared/constants';
@@ -24,7 +25,9 @@ export function SignInScreen({ view }: { view: KioskView }) {
   const { session, kiosk } = view;
   const activeClerks = session.clerks.filter((clerk) => clerk.active).toSorted((a, b) => a.name.localeCompare(b.name));
   const lockedClerk = session.state === 'locked' ? session.clerk : null;
-  const [selectedId, setSelectedId] = useState<string | null>(lockedClerk?.id ?? (activeClerks.length === 1 ? activeClerks[0]!.id : null));
+  const [selectedId, setSelectedId] = useState<string | null>(
+    lockedClerk?.id ?? session.endedByNewPin ?? (activeClerks.length === 1 ? activeClerks[0]!.id : null),
+  );
   const [pin, setPin] = useState('');
   const { mutate, reset, data, error, isPending: busy } = useCall('signIn');
   const clerk = activeClerks.find(({ id }) => id === selectedId) ?? null;
@@ -59,6 +62,9 @@ export function SignInScreen({ view }: { view: KioskView }) {
           {lockedClerk === null ? messages.signIn.hint(kiosk.name) : messages.signIn.lockedHint(lockedClerk.name)}
           {session.demo && ` ${messages.signIn.demo(DEMO_CLERK.pin)}`}
         </p>
+        {session.endedByNewPin !== undefined && (
+          <StatusLine tone="good" icon={KeyRound} text={messages.signIn.newPin(findName(session.clerks, session.endedByNewPin))} />
+        )}
         {hasMissedScan && (
           <div className="sign-in-missed flex-row" role="alert">
             <CircleX aria-hidden="true" />

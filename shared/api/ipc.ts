@@ -75,8 +75,8 @@ export interface ConsoleOutput {
   readonly ok: boolean;
   /** The ids of the line's requests that change the state of the site. */
   readonly requestIds?: readonly string[];
-  /** True if the command was refused, but would be accepted with a manager's PIN. */
-  readonly needsPin?: boolean;
+  /** Set if the command was refused, but would be accepted with a manager's PIN, or with the clerk's own. */
+  readonly needsPin?: 'kiosks' | 'own_pin';
 }
 
 export interface RemoteSale extends SaleRef {

@@ -4,11 +4,11 @@ import type { ScannedTicketRef } from '../commands/admit';
 import type { UncertainReport } from '../commands/invite';
 import type { AppliedRefusalReason, RefusalDetails } from '../commands/results';
 import type { ShowSummary } from '../commands/show';
-import type { Permission } from '../constants';
 import type { RequestId } from '../domain/ids';
 import type { AuditStamp } from '../domain/sales';
 import type { LocalizedMessage, MessageFields } from '../i18n/messages';
 import type { LogEntryView } from './log';
+import type { RequiredApproval } from './session';
 
 /**
  * The reasons for refusals that come from the kiosk or the client itself, rather than from applying the log. After a `timeout`, the request
@@ -60,8 +60,8 @@ export interface Refusal extends RefusalDetails {
   readonly message: string;
   /** The translatable form of `message`: a code and its parameters. Omitted if the refusal is specific to the command-line client. */
   readonly said?: LocalizedMessage;
-  /** For `not_permitted`: the permission that a manager needs in order to approve the request. */
-  readonly needs?: Permission;
+  /** For `not_permitted`: whose PIN would allow the request. */
+  readonly needs?: RequiredApproval;
   /** For a refusal at the gate: the ticket, if its code or number could be read. */
   readonly ticket?: ScannedTicketRef;
   /** For a scanned ticket that is `already_void` or `cancelled`: when and where it was refunded or cancelled. */

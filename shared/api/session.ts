@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Permission } from '../constants';
 import { type ClerkView, clerkIdSchema, pinSchema } from '../domain/clerks';
 import type { ShiftHeader } from '../domain/shifts';
 import type { LocalizedMessage } from '../i18n/messages';
@@ -19,6 +20,8 @@ export interface SessionView {
   readonly shift: ShiftHeader | null;
   /** All clerks of the site, including former ones. */
   readonly clerks: readonly ClerkView[];
+  /** The id of the clerk who was signed out because their PIN has changed. It is set until somebody signs in. */
+  readonly endedByNewPin?: string;
   /** True if the log has the hash of a reset code that was not used yet. */
   readonly hasResetCode: boolean;
   /** True on a demo site, where each window starts with a signed-in clerk and an open shift. */
@@ -45,7 +48,10 @@ export type SignInResult =
       readonly waitMs?: number;
     };
 
-/** A manager's id and PIN, entered to approve a request that the clerk lacks permission for. */
+/** Whose PIN a request needs: that of anybody with this permission, or that of the clerk who is signed in. */
+export type RequiredApproval = Permission | 'own_pin';
+
+/** A clerk's id and PIN, entered to approve a request; see `RequiredApproval`. */
 export interface Approval {
   readonly clerk: string;
   readonly pin: string;

@@ -6,7 +6,7 @@ import { OPERATOR } from '../../../shared/domain/clerks';
 import { type Attempt, refusedHere } from '../outbox/attempt';
 import type { CardRole } from '../outbox/cardSales';
 import type { Submission } from '../outbox/outbox';
-import type { ClerkSession } from '../signIn/session';
+import { type ClerkSession, setsPinOf } from '../signIn/session';
 import { MetricsCollector } from '../status/metricsCollector';
 import { getVenueSettings } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
@@ -106,6 +106,9 @@ export class Requests {
     // The drawer of a card sale opens when its question ends.
     if (role !== 'answer' && cards.find(id) === undefined && drawerDeadline > 0)
       this.openOrOfferDrawer(request, response, performance.now() < drawerDeadline && this.session.clerk?.id === clerk);
+    // The clerk is signed out, and so can't acknowledge this outcome. The sign-in screen shows it.
+    if (response.ok && setsPinOf(request, clerk) && this.session.view().endedByNewPin === clerk)
+      outbox.forget(outbox.list().filter((action) => action.id === id));
     if (clerk === OPERATOR) this.session.onResponse(response);
     // Delay the view update after a sale. The page renders the sale from the response, and building a new view now would slow that down.
     feed.scheduleUrgentUpdate(response.ok && op === 'buy' ? FOLLOW_UP_VIEW_MS : 0);

@@ -320,12 +320,24 @@ describe('a clerk', () => {
     // A clerk who changes their own PIN may not change any other field in the same request.
     for (const extraFields of [{ permissions: [...PERMISSIONS] }, { name: 'Mia' }, { active: true }]) {
       const request: Request = { op: 'clerk', action: { kind: 'change', target: 'ann', pin: '4444', ...extraFields } };
-      expect(await run(request)).toMatchObject({ ok: false, reason: 'not_permitted' });
+      for (const approval of [null, ANN, MIA]) expect(await run(request, approval)).toMatchObject({ ok: false, reason: 'not_permitted' });
     }
-    expect(await run(changePin('ann'))).toMatchObject({ ok: true });
-    expect(session.view().state).toBe('signed_out');
+    for (const approval of [null, MIA]) expect(await run(changePin('ann'), approval)).toMatchObject({ ok: false, needs: 'own_pin' });
+    expect(await run(changePin('ann'), ANN)).toMatchObject({ ok: true });
+    expect(session.view()).toMatchObject({ state: 'signed_out', endedByNewPin: 'ann' });
     expect(await session.signIn('ann', '2222')).toMatchObject({ ok: false });
     expect(await session.signIn('ann', '4444')).toEqual({ ok: true });
+    session.signOut();
+    expect(session.view().endedByNewPin).toBeUndefined();
+  });
+
+  it('has no more guesses at the old PIN than at signing in', async () => {
+    const { fake, session, run } = await createStaffedKiosk(ANN);
+    const request: Request = { op: 'clerk', action: { kind: 'change', target: 'ann', pin: '4444' } };
+    for (const pin of ['', '4444', MIA.pin, '22222', ANN.pin])
+      expect(await run(request, { ...ANN, pin })).toMatchObject({ reason: 'wrong_pin' });
+    expect(fake.wrongPins).toEqual(['ann', 'ann', 'ann', 'ann']);
+    expect(await session.signIn('ann', ANN.pin)).toMatchObject({ reason: 'wait' });
   });
 });
 
@@ -435,16 +447,19 @@ describe("a manager's unlocked screen", () => {
       change('eve', { active: true }),
       change('max', { pin: '6037' }),
       change('ann', { permissions: ['sell', 'kiosks'], pin: '6037' }),
-      change('mia', { pin: '6037' }),
     ]) {
       expect(await run(request), JSON.stringify(request)).toMatchObject({ ok: false, needs: 'clerks' });
       expect(await run(request, MIA)).toMatchObject({ ok: true });
     }
+    for (const fields of [{}, { name: 'M' }, { active: true }, { permissions: ['sell'] }])
+      for (const other of [null, { clerk: 'max', pin: '6037' }])
+        expect(await run(change('mia', { pin: '6037', ...fields }), other)).toMatchObject({ ok: false, needs: 'own_pin' });
+    expect(await run(change('mia', { pin: '6037', name: 'M' }), MIA)).toMatchObject({ ok: true });
     // A manager who may not edit clerks approves the change of their own PIN, but of nobody else's.
     await session.signIn('eve', '3859');
     const approval = { clerk: 'eve', pin: '3859' };
     expect(await run(change('mia', { pin: '9146' }), approval)).toMatchObject({ ok: false });
-    expect(await run(change('eve', { pin: '9146' }))).toMatchObject({ ok: false, needs: 'kiosks' });
+    expect(await run(change('eve', { pin: '9146' }))).toMatchObject({ ok: false, needs: 'own_pin' });
     expect(await run(change('eve', { pin: '9146' }), approval)).toMatchObject({ ok: true });
   });
 

@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import { activeClerk, hasAccess, hasManagerPermission, MANAGER_PERMISSIONS } from '../../../shared/api/access';
+import { activeClerk, hasAccess, hasManagerPermission } from '../../../shared/api/access';
 import { isMutating, type Operation, type Request } from '../../../shared/api/requests';
 import { isFinal, type Refusal, type Response, refusalFactory } from '../../../shared/api/responses';
 import type { KioskService } from '../../../shared/api/service';
@@ -61,6 +61,7 @@ export class ClerkSession {
   /** How often somebody has signed in or unlocked the screen since the start. */
   signInCount = 0;
   private signInState: SignInState | null = null;
+  private endedByNewPin: string | undefined;
   private isSigningInDemoClerk = false;
   /** True once a majority has confirmed that the site has no clerks. It is never reset, because clerks added later show up in the log. */
   private noClerksConfirmed = false;
@@ -83,8 +84,13 @@ export class ClerkSession {
     const clerk =
       clerks.find(({ id, active }) => active && id === signInState?.clerk && this.getPinHash(id) === signInState.pinHash) ?? null;
     // End the session if the clerk was deactivated or the PIN was changed, so that reactivating the clerk does not resume it.
-    if (clerk === null) this.signInState = null;
-    if (signInState === null || clerk === null) return { state: 'signed_out', clerk: null, shift: null, ...site };
+    if (clerk === null && signInState !== null) {
+      this.signInState = null;
+      this.endedByNewPin = clerks.find(({ id, active }) => active && id === signInState.clerk)?.id;
+    }
+    const { endedByNewPin } = this;
+    if (signInState === null || clerk === null)
+      return { state: 'signed_out', clerk: null, shift: null, ...site, ...(endedByNewPin && { endedByNewPin }) };
     const shift = this.findShift();
     return { state: signInState.isLocked ? 'locked' : 'signed_in', clerk, shift: shift && toShiftHeader(shift), ...site };
   }
@@ -121,6 +127,7 @@ export class ClerkSession {
 
   /**
    * Authorizes a request if the clerk has the required permission or a manager has approved it. Otherwise it returns a refusal.
+   * A clerk's own new PIN always needs their old one as `approval`, and nobody else's will do.
    * @param isCardAnswer whether the request answers the question of a card sale, which any seller may do
    */
   async authorize(request: Request, approval: Approval | null, isCardAnswer = false): Promise<AuthorizedRequest | Refusal> {
@@ -140,12 +147,17 @@ export class ClerkSession {
     const permission = this.isProbingDrawer(request, clerk) ? 'reports' : this.findRequiredPermission(request, clerk.id);
     if (permission === 'operator')
       return refusal(request, 'not_allowed', op === 'cancel' ? messageFields('not_open') : messageFields('operator_only'));
-    if (needsFreshPin(request, permission, this.clerks) && !this.deps.isDemo) {
-      // Managers must enter their old PIN to change it. That request needs no specific permission, so the approval is checked against one
-      // of the clerk's manager permissions instead.
-      const needs = permission === 'clerk' ? (MANAGER_PERMISSIONS.find((own) => clerk.permissions.includes(own)) ?? 'kiosks') : permission;
-      if (approval !== null) return this.checkApproval(clerkRequest, needs, approval);
-      return { ...refusal(request, 'not_permitted', messageFields('needs_pin')), needs };
+    if (setsPinOf(request, clerk.id)) {
+      // A request has room for one PIN, so no manager can approve further changes along with it.
+      if (permission !== 'clerk' && !clerk.permissions.includes(permission))
+        return refusal(request, 'not_permitted', messageFields('not_permitted', permission));
+      if (approval?.clerk !== clerk.id) return { ...refusal(request, 'not_permitted', messageFields('needs_own_pin')), needs: 'own_pin' };
+      const result = await this.checkPin(clerk.id, approval.pin);
+      return result.ok ? { request: clerkRequest } : refusal(request, 'wrong_pin', result);
+    }
+    if (permission !== 'clerk' && needsFreshPin(request, permission, this.clerks) && !this.deps.isDemo) {
+      if (approval !== null) return this.checkApproval(clerkRequest, permission, approval);
+      return { ...refusal(request, 'not_permitted', messageFields('needs_pin')), needs: permission };
     }
     if (permission === 'clerk' || clerk.permissions.includes(permission)) return this.checkDrawer(request) ?? { request: clerkRequest };
     // Check that a shift is open before asking for a manager's PIN. Check again afterwards, because the shift may have been
@@ -310,6 +322,7 @@ export class ClerkSession {
 
   private startSession(clerk: string): void {
     this.signInCount += 1;
+    this.endedByNewPin = undefined;
     this.signInState = { clerk, pinHash: this.getPinHash(clerk), isLocked: false };
     this.deps.feed.scheduleUrgentUpdate();
   }
@@ -376,7 +389,7 @@ function restoresMajority(request: Request): boolean {
  *
  * Every request that needs the `kiosks` permission is covered unless it is exempted here, so new commands are protected by default.
  */
-function needsFreshPin(request: Request, permission: RequiredPermission, clerks: readonly Clerk[]): boolean {
+function needsFreshPin(request: Request, permission: Permission, clerks: readonly Clerk[]): boolean {
   switch (request.op) {
     case 'clerk': {
       const { action } = request;
@@ -396,6 +409,10 @@ function needsFreshPin(request: Request, permission: RequiredPermission, clerks:
     default:
       return permission === 'kiosks' && !OPS_WITHOUT_FRESH_PIN.has(request.op);
   }
+}
+
+export function setsPinOf(request: Request, clerk: string): boolean {
+  return request.op === 'clerk' && request.action.kind === 'change' && request.action.target === clerk && request.action.pin !== undefined;
 }
 
 /** Overwrites the clerk of a request, so that the page can't act in another clerk's name. */

@@ -4,8 +4,7 @@ import { findName } from '../../../shared/api/orderText';
 import type { PageRequest } from '../../../shared/api/requests';
 import type { Response } from '../../../shared/api/responses';
 import type { KioskView } from '../../../shared/api/service';
-import type { Approval } from '../../../shared/api/session';
-import type { Permission } from '../../../shared/constants';
+import type { Approval, RequiredApproval } from '../../../shared/api/session';
 import { hasTakenPlace } from '../../../shared/domain/eventTimes';
 import { call, send } from '../../api/call';
 import { getSiteTime } from '../../api/clock';
@@ -20,8 +19,7 @@ import { formatMoney, joinFacts } from '../../ui/format';
 import { Kept } from '../../ui/Kept';
 
 interface PinDialogProps {
-  /** The permission that the approver must have. */
-  readonly requiredPermission: Permission;
+  readonly requiredPermission: RequiredApproval;
   /** Overrides the dialog's texts. By default, a clerk is asked to get a manager, and a signed-in manager is asked to reenter their PIN. */
   readonly texts?: { readonly title: string; readonly text: string; readonly allow: string };
   /** Says what is to be approved. */
@@ -160,27 +158,31 @@ export function ManagerPinGuard({ title, skipsPin = false, onClose, children }: 
   );
 }
 
-interface ManagerPinDialogProps extends Pick<PinDialogProps, 'hasEntries'> {
+interface ManagerPinDialogProps extends Partial<Pick<PinDialogProps, 'hasEntries' | 'requiredPermission'>> {
   readonly title: string;
   readonly onEnd: (approval: Approval | null) => void;
 }
 
 /** Asks for a manager's PIN until a correct one is entered. `onEnd` receives the approval, or null if the dialog was closed. */
-export function ManagerPinDialog({ title, onEnd, ...props }: ManagerPinDialogProps) {
+export function ManagerPinDialog({ title, requiredPermission = 'kiosks', onEnd, ...props }: ManagerPinDialogProps) {
   const check = (entered: Approval) =>
     call('checkManager', entered).then(() => {
       onEnd(entered);
       return null;
     }, toDisplayError);
-  const texts = { title, text: messages.flows.pin, allow: messages.common.continue };
-  return <PinDialog {...props} requiredPermission="kiosks" texts={texts} onSubmit={check} onClose={() => onEnd(null)} />;
+  const texts =
+    requiredPermission === 'own_pin' ? messages.approval.own : { title, text: messages.flows.pin, allow: messages.common.continue };
+  return <PinDialog {...props} requiredPermission={requiredPermission} texts={texts} onSubmit={check} onClose={() => onEnd(null)} />;
 }
 
-/** Asks for the name and the PIN of a clerk who has the permission `requiredPermission`. */
+/** Asks for the name and the PIN of a clerk who has the permission `requiredPermission`, or only for the clerk's own PIN. */
 export function PinDialog({ requiredPermission, texts: customTexts, subject, hasEntries = false, onSubmit, onClose }: PinDialogProps) {
   const { session } = useRoute('view').data!;
-  const texts = customTexts ?? (hasAccess(session, [requiredPermission]) ? messages.approval.own : messages.approval);
-  const approvers = session.clerks.filter(({ active, permissions }) => active && permissions.includes(requiredPermission));
+  const isOwn = requiredPermission === 'own_pin';
+  const texts = customTexts ?? (isOwn || hasAccess(session, [requiredPermission]) ? messages.approval.own : messages.approval);
+  const approvers = session.clerks.filter(({ id, active, permissions }) =>
+    isOwn ? id === session.clerk?.id : active && permissions.includes(requiredPermission),
+  );
   const [selectedId, setSelectedId] = useState(session.clerk?.id);
   const clerk = (approvers.find(({ id }) => id === selectedId) ?? approvers[0])?.id ?? '';
   const [pin, setPin] = useState('');
@@ -203,15 +205,17 @@ export function PinDialog({ requiredPermission, texts: customTexts, subject, has
             <div className="stack-wide">
               {subject}
               <p>{texts.text}</p>
-              <SelectField
-                label={messages.approval.who}
-                value={clerk}
-                options={approvers.map(({ id, name }) => ({ value: id, label: name }))}
-                onChange={setSelectedId}
-              />
+              {!isOwn && (
+                <SelectField
+                  label={messages.approval.who}
+                  value={clerk}
+                  options={approvers.map(({ id, name }) => ({ value: id, label: name }))}
+                  onChange={setSelectedId}
+                />
+              )}
               <ErrorLine error={error} />
             </div>
-            <PinField label={messages.approval.pin} pin={pin} onPinChange={setPin} disabled={busy} />
+            <PinField label={isOwn ? messages.clerks.ownPin.old : messages.approval.pin} pin={pin} onPinChange={setPin} disabled={busy} />
           </div>
         </DialogForm>
       )}

@@ -3,8 +3,7 @@ import { createStore } from 'zustand';
 import { type ActionView, DELAY_THRESHOLD_MS } from '../../../shared/api/actions';
 import type { MutatingRequest, PageRequest } from '../../../shared/api/requests';
 import type { Refusal, Response, Success } from '../../../shared/api/responses';
-import type { Approval } from '../../../shared/api/session';
-import type { Permission } from '../../../shared/constants';
+import type { Approval, RequiredApproval } from '../../../shared/api/session';
 import { call, send } from '../../api/call';
 import { getCached, queryClient, useRoute } from '../../api/queries';
 import { messages } from '../../messages';
@@ -128,7 +127,7 @@ export function useAction(onDetach?: () => void): Action {
   const [error, setError] = useState<DisplayError | null>(null);
   const [approvalPrompt, setApprovalPrompt] = useState<{
     request: PageRequest & { id: string };
-    requiredPermission: Permission;
+    requiredPermission: RequiredApproval;
     onEnd: (response: Response | null) => void;
   } | null>(null);
   const isOwn = (watch: Watch) => watch.owner === owner;

@@ -10,6 +10,7 @@ export const signIn: Catalogue['signIn'] = {
   locked: 'Gesperrt',
   lockedHint: (name) => `Mit einer PIN geht es weiter, wo ${name} aufgehört hat.`,
   demo: (pin) => `Die Demo-PIN lautet ${pin}.`,
+  newPin: (name) => `${name} hat eine neue PIN und wurde abgemeldet.`,
   choose: 'Zuerst einen Namen wählen.',
   pin: (name) => `PIN für ${name}`,
   unlock: 'Entsperren',
@@ -114,5 +115,11 @@ export const clerks: Catalogue['clerks'] = {
   },
   newPin: 'Neue PIN (optional)',
   signsOut: (name) => `Beim Speichern wird ${name} überall abgemeldet. Dann gilt nur die neue PIN.`,
+  ownPin: {
+    title: 'Eigene PIN ändern',
+    text: 'Die Änderung meldet Sie an allen Kiosken ab.',
+    new: 'Neue PIN, 4 bis 12 Ziffern',
+    old: 'Aktuelle PIN',
+  },
   active: 'Anmeldung erlaubt',
 };

@@ -519,6 +519,7 @@ export const errors: Catalogue['errors'] = {
   signed_out: () => 'an diesem Kiosk ist niemand angemeldet; bitte zuerst anmelden',
   locked: () => 'der Bildschirm ist gesperrt; bitte die PIN eingeben',
   not_permitted: (permission) => `keine Berechtigung ${PERMITTED_ACTIONS[permission]}; von der Leitung per PIN genehmigen lassen`,
+  needs_own_pin: () => 'für eine neue PIN ist Ihre aktuelle nötig; erneut versuchen und sie bei der Abfrage eingeben',
   needs_pin: () => 'dafür ist die PIN der Leitung nötig; erneut versuchen und sie bei der Abfrage eingeben',
   no_pin_to_check: () =>
     'dieser Kiosk hat die Mitarbeiter noch nicht geladen und kann keine PIN prüfen; erneut versuchen, sobald der Verkauf läuft. Bis dahin kann er nur neu anfangen oder den Standort wiederherstellen',

@@ -9,6 +9,7 @@ export const signIn = {
   locked: 'Locked',
   lockedHint: (name: string) => `Enter a PIN to continue where ${name} left off.`,
   demo: (pin: string) => `The demo PIN is ${pin}.`,
+  newPin: (name: string) => `${name} has a new PIN, and was signed out.`,
   choose: 'Choose a name first.',
   pin: (name: string) => `PIN for ${name}`,
   unlock: 'Unlock',
@@ -113,5 +114,11 @@ export const clerks = {
   },
   newPin: 'New PIN (optional)',
   signsOut: (name: string) => `Saving signs ${name} out at every kiosk. Then only the new PIN works.`,
+  ownPin: {
+    title: 'Change your PIN',
+    text: 'The change signs you out at every kiosk.',
+    new: 'New PIN, 4 to 12 digits',
+    old: 'Current PIN',
+  },
   active: 'Can sign in',
 };

@@ -520,6 +520,7 @@ export const errors = {
   locked: () => 'the screen is locked; enter your PIN',
   not_permitted: (permission: keyof typeof PERMITTED_ACTIONS) =>
     `you don't have permission for ${PERMITTED_ACTIONS[permission]}; ask a manager for a PIN`,
+  needs_own_pin: () => 'a new PIN needs your current one; try again, and enter it when you are asked',
   needs_pin: () => "this needs a manager's PIN; try again, and enter it when you are asked",
   no_pin_to_check: () =>
     "this kiosk has not loaded the site's clerks, so it can't check a manager's PIN; try again once it is selling. Until then it can only start over, or restore the site",
