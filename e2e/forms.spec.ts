@@ -196,7 +196,7 @@ test('every form keeps its entries, for its own clerk only', async ({ cluster })
   };
   const expectLocked = async () => {
     await expect(page.getByRole('heading', { name: 'Locked' })).toBeVisible();
-    await expect(page.locator('dialog, .rail, input:not([type=password])')).toHaveCount(0);
+    await expect(page.locator('dialog, .rail, input:not(.sign-in input)')).toHaveCount(0);
   };
   const lock = () => call(page, 'lock').then(expectLocked);
   const entered = new Map<Form, Awaited<ReturnType<typeof readEntries>>>();

@@ -9,51 +9,63 @@ import { isTrivialPin } from '../../shared/domain/trivialPin';
 import { useEdits } from '../features/actions/edits';
 import { type Draft, FormDialog, useForm } from '../features/actions/FormDialog';
 import { toast } from '../features/feedback/Toast';
+import { FEW_CLERKS_MAX, searchClerks, sortClerks } from '../input/clerks';
 import { PIN_DIGITS_MIN, PinField } from '../input/PinField';
 import { isPinConfirmed, type RepeatedPin, RepeatedPinFields } from '../input/RepeatedPinFields';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
-import { Checkbox, FieldGroup, NameField } from '../ui/fields';
+import { Checkbox, FieldGroup, NameField, SearchBox } from '../ui/fields';
 import { Initials } from '../ui/Initials';
 import { List, ListRow } from '../ui/List';
-import { EmptyState, Page } from '../ui/layout';
+import { EmptyState, Fold, Page } from '../ui/layout';
 import { AllButton, bindTicks } from '../ui/ticks';
 
 export function ClerksScreen({ view }: { view: KioskView }) {
   /** The clerk whose dialog is open, or null. A new clerk has no id. */
   const [editedClerk, setEditedClerk] = useState<{ readonly id?: string } | null>(null);
   const { clerks } = view.session;
+  const [search, setSearch] = useState('');
+  // Former clerks pile up over the years, so their rows are drawn only on demand.
+  const [wasUnfolded, setWasUnfolded] = useState(false);
+  const matches = sortClerks(searchClerks(clerks, search));
+  const former = matches.filter(({ active }) => !active);
+  const renderRow = (clerk: ClerkView) => (
+    <ListRow
+      key={clerk.id}
+      data-testid={`clerk-${clerk.id}`}
+      data-active={clerk.active}
+      tone={clerk.active ? undefined : 'quiet'}
+      lead={<Initials name={clerk.name} />}
+      title={clerk.name}
+      detail={describeRights(clerk)}
+      value={clerk.id === view.session.clerk?.id ? <span className="quiet">{messages.clerks.you}</span> : undefined}
+      action={{
+        label: messages.common.edit,
+        'aria-label': messages.common.editLabel(clerk.name),
+        onClick: () => setEditedClerk({ id: clerk.id }),
+      }}
+    />
+  );
+  const searchBox = <SearchBox label={messages.clerks.search} placeholder={messages.clerks.search} value={search} onValue={setSearch} />;
   const addButton = (
     <Button kind="primary" icon={UserPlus} onClick={() => setEditedClerk({})}>
       {messages.clerks.add}
     </Button>
   );
   return (
-    <Page title={messages.nav.clerks} actions={clerks.length > 0 && addButton}>
+    <Page title={messages.nav.clerks} filters={clerks.length > FEW_CLERKS_MAX && searchBox} actions={clerks.length > 0 && addButton}>
       {clerks.length === 0 && (
         <EmptyState title={messages.clerks.none} hint={messages.setUp.text}>
           {addButton}
         </EmptyState>
       )}
-      <List>
-        {clerks.map((clerk) => (
-          <ListRow
-            key={clerk.id}
-            data-testid={`clerk-${clerk.id}`}
-            data-active={clerk.active}
-            tone={clerk.active ? undefined : 'quiet'}
-            lead={<Initials name={clerk.name} />}
-            title={clerk.name}
-            detail={describeRights(clerk)}
-            value={clerk.id === view.session.clerk?.id ? <span className="quiet">{messages.clerks.you}</span> : undefined}
-            action={{
-              label: messages.common.edit,
-              'aria-label': messages.common.editLabel(clerk.name),
-              onClick: () => setEditedClerk({ id: clerk.id }),
-            }}
-          />
-        ))}
-      </List>
+      {clerks.length > 0 && matches.length === 0 && <EmptyState title={messages.events.noMatch} hint={messages.events.noMatchHint} />}
+      <List>{[...matches.filter(({ active }) => active), ...(search === '' ? [] : former)].map(renderRow)}</List>
+      {search === '' && former.length > 0 && (
+        <Fold title={messages.clerks.former} onClick={() => setWasUnfolded(true)}>
+          <List>{wasUnfolded && former.map(renderRow)}</List>
+        </Fold>
+      )}
       {editedClerk !== null && (
         <ClerkDialog clerk={clerks.find(({ id }) => id === editedClerk.id) ?? null} view={view} onClose={() => setEditedClerk(null)} />
       )}
@@ -85,12 +97,27 @@ export function toClerkForm(clerk: ClerkView | null): ClerkForm {
 
 const listTicked = (entries: ClerkForm) => PERMISSIONS.filter((permission) => entries[permission]);
 const isTooEasy = (pin: string, entries: ClerkForm) => hasManagerPermission({ permissions: listTicked(entries) }) && isTrivialPin(pin);
+/** Names that differ only in case, spaces or invisible characters look the same in a list. */
+const toNameKey = (name: string) =>
+  name
+    .normalize('NFKC')
+    .toLowerCase()
+    .replace(/[\s\p{Cf}]/gu, '');
 
-export function toClerkRequest(clerk: ClerkView | null, edits: Partial<ClerkForm>, pins: RepeatedPin, view: KioskView): Draft<'clerk'> {
+export function toClerkRequest(
+  clerk: ClerkView | null,
+  edits: Partial<ClerkForm>,
+  pins: RepeatedPin,
+  view: KioskView,
+): Draft<'clerk', 'nameTaken'> {
   const entries = { ...toClerkForm(clerk), ...edits };
   const [name, permissions, pin] = [entries.name.trim(), listTicked(entries), pins.pin];
   const isPinValid = clerk === null ? pin.length >= PIN_DIGITS_MIN : pin === '' || isPinConfirmed(pins);
   if (name === '' || !isPinValid || isTooEasy(pin, entries)) return 'incomplete';
+  // Two clerks who already share a name can still be edited.
+  const takesName = name !== clerk?.name || (entries.active && !clerk.active);
+  const hasName = (other: ClerkView) => other.active && other.id !== clerk?.id && toNameKey(other.name) === toNameKey(name);
+  if (takesName && view.session.clerks.some(hasName)) return { mistake: 'nameTaken' };
   const takenIds = [...view.session.clerks.map(({ id }) => id), 'operator'];
   if (clerk === null) return { op: 'clerk', action: { kind: 'add', target: makeSlug(name, takenIds, 'clerk'), name, permissions, pin } };
   // Send only the edited fields, because another manager may have changed the others meanwhile.
@@ -117,10 +144,14 @@ function ClerkDialog({ clerk, view, onClose }: ClerkDialogProps) {
     (permission) => entries[permission] === true,
     (some, checked) => edit(Object.fromEntries(some.map((permission) => [permission, checked]))),
   );
+  const rename = (name: string) => {
+    form.clearErrors();
+    edit({ name });
+  };
   const pinError = isTooEasy(pins.pin, entries) ? messages.setUp.trivialPin : null;
   return (
     <FormDialog form={form} title={clerk ? messages.common.editLabel(clerk.name) : messages.clerks.add} formClassName="form-beside">
-      <NameField maxLength={60} value={name} onValue={(name) => edit({ name })} />
+      <NameField maxLength={60} value={name} error={form.mistake && messages.clerks[form.mistake]} onValue={rename} />
       <FieldGroup className="options" label={messages.clerks.permissionsLabel}>
         {PERMISSIONS.map((permission) => (
           <Checkbox key={permission} label={messages.clerks.permissions[permission]} {...permissionTicks([permission])} />

@@ -199,9 +199,9 @@ it('a form for something new starts with these entries', () => {
 
 it('a new clerk gets a free id and what is ticked, and the first manager gets everything', () => {
   const pins = { pin: '4711', confirmation: '4711' };
-  expect(toClerkRequest(null, { ...forPermissions((name) => name === 'admit'), name: 'Ben ' }, pins, makeView())).toEqual({
+  expect(toClerkRequest(null, { ...forPermissions((name) => name === 'admit'), name: 'Bén ' }, pins, makeView())).toEqual({
     op: 'clerk',
-    action: { kind: 'add', target: 'ben-2', name: 'Ben', permissions: ['admit'], pin: '4711' },
+    action: { kind: 'add', target: 'ben-2', name: 'Bén', permissions: ['admit'], pin: '4711' },
   });
   expect(toSetUpRequest({ name: ' Mia', ...pins })).toEqual({
     op: 'clerk',
@@ -216,6 +216,24 @@ it('a new PIN is typed twice, and a manager’s is not trivial', () => {
   const changeOwn = (confirmation: string, clerk = BEN) => toOwnPinRequest(clerk, { pin: '1111', confirmation });
   expect(changeOwn('1111')).toEqual(change('1111'));
   expect([changeOwn('1112'), changeOwn('1111', { ...BEN, permissions: ['kiosks'] })]).toEqual(['incomplete', 'incomplete']);
+});
+
+it('no clerk takes the name of an active one', () => {
+  const [twin, leaver] = [
+    { ...BEN, id: 'twin' },
+    { ...BEN, id: 'left', active: false },
+  ];
+  const others = [
+    { ...BEN, id: 'zoe', name: 'Zoë Cole' },
+    { ...leaver, id: 'old', name: 'Old' },
+  ];
+  const view = makeView({ session: { ...makeView().session, clerks: [BEN, twin, leaver, ...others] } });
+  const save = (clerk: typeof BEN | null, edits: object) => toClerkRequest(clerk, edits, { pin: '4711', confirmation: '4711' }, view);
+  for (const name of ['Zoë Cole', ' zoë  COLE', 'Zoe\u0308\u00a0Cole\u200b'])
+    for (const clerk of [null, BEN, leaver]) expect(save(clerk, { name })).toEqual({ mistake: 'nameTaken' });
+  expect(save(leaver, { active: true })).toEqual({ mistake: 'nameTaken' });
+  for (const draft of [save(null, { name: 'Old' }), save(twin, { void: true }), save(others[0]!, { name: 'ZOË COLE' })])
+    expect(draft).toMatchObject({ op: 'clerk' });
 });
 
 it('nobody is added without a whole PIN', () => {

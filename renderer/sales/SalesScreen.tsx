@@ -11,6 +11,7 @@ import { useSaleView } from '../api/queries';
 import { CsvButton } from '../features/files/ExportButton';
 import { formatSaleTitle, listSaleContents } from '../features/sold-tickets/saleText';
 import { countRefundedTickets, listValidItems } from '../features/sold-tickets/TicketChoice';
+import { ClerkSelect, sortClerks } from '../input/clerks';
 import { createPeriod, listEventOptions, PERIOD_KINDS, PeriodFields, type PeriodKind, Picker } from '../input/filters';
 import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
@@ -50,7 +51,6 @@ export function SalesScreen({ view, onPrint, onSell }: SalesScreenProps) {
   const renderPicker = (name: Exclude<keyof Filters, 'text' | 'time'>, options: readonly Option[], all = messages.sales.all) => (
     <Picker label={messages.sales[name]} all={all} options={options} value={filters[name]} onChange={(id) => update({ [name]: id })} />
   );
-  const clerkOptions = view.session.clerks.map(({ id, name }) => ({ value: id, label: name }));
   const kioskOptions = view.kiosks.map(({ id, name }) => ({ value: String(id), label: `${id} ${name}` }));
   const mainFilters = (
     <>
@@ -104,7 +104,13 @@ export function SalesScreen({ view, onPrint, onSell }: SalesScreenProps) {
         <div className="sales-filters cluster">
           {!isWide && mainFilters}
           <PeriodFields timeZone={view.site.timeZone} period={filters.time} onChange={(time) => update({ time })} />
-          {renderPicker('clerk', clerkOptions)}
+          <ClerkSelect
+            label={messages.sales.clerk}
+            all={messages.sales.all}
+            clerks={sortClerks(view.session.clerks, view.session.recentClerks)}
+            value={filters.clerk}
+            onChange={(clerk) => update({ clerk })}
+          />
           {renderPicker('kiosk', kioskOptions)}
           {renderPicker('payment', toOptions(PAYMENT_KINDS, messages.payment.kinds))}
           {renderPicker('status', toOptions(STATUSES, messages.sales.statuses))}

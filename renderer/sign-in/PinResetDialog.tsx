@@ -7,10 +7,10 @@ import { useCall } from '../api/queries';
 import { useEntries } from '../features/actions/edits';
 import { FormDialog } from '../features/actions/FormDialog';
 import { CodeField } from '../input/CodeField';
+import { ClerkSelect, sortClerks } from '../input/clerks';
 import { isPinConfirmed, RepeatedPinFields } from '../input/RepeatedPinFields';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
-import { SelectField } from '../ui/fields';
 import { StatusLine } from '../ui/layout';
 
 interface PinResetDialogProps {
@@ -31,7 +31,7 @@ function toPinResetRequest({ code, clerk, ...pins }: ReturnType<typeof toPinRese
 /** Asks for the emergency sheet's reset code, and then for a manager's new PIN. */
 export function PinResetDialog({ session, selectedId, onClose }: PinResetDialogProps) {
   const texts = messages.pinReset;
-  const managers = session.clerks.filter(managesClerks);
+  const managers = sortClerks(session.clerks, session.recentClerks).filter(managesClerks);
   const [entries, edit] = useEntries(() => toPinResetForm(managers, selectedId));
   const { clerk, code, pin } = entries;
   const check = useCall('checkResetCode');
@@ -59,12 +59,11 @@ export function PinResetDialog({ session, selectedId, onClose }: PinResetDialogP
   }
   const request = toPinResetRequest(entries);
   const form = { submit: () => request && mutate(request), disabled: isPending || request === null, error, onClose };
-  const options = managers.map(({ id, name }) => ({ value: id, label: name }));
   const { pin: label, trivialPin } = messages.setUp;
   return (
     <FormDialog key="pin" form={form} hasEntries title={texts.open}>
       <RepeatedPinFields label={label} error={isTrivialPin(pin) ? trivialPin : null} pins={entries} onChange={edit}>
-        <SelectField label={texts.manager} value={clerk} options={options} onChange={(clerk) => edit({ clerk })} />
+        <ClerkSelect label={texts.manager} value={clerk} clerks={managers} onChange={(clerk) => edit({ clerk })} />
       </RepeatedPinFields>
     </FormDialog>
   );

@@ -6,12 +6,14 @@ import type { SignInResult } from '../../shared/api/session';
 import { DEMO_CLERK, SECOND_MS } from '../../shared/constants';
 import { useCall } from '../api/queries';
 import { playSound } from '../features/feedback/sound';
+import { FEW_CLERKS_MAX, searchClerks, sortClerks } from '../input/clerks';
 import { PIN_DIGITS_MIN, PinField } from '../input/PinField';
 import { useIgnoredScan } from '../input/useScan';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
 import { ErrorLine, ErrorText, messageError } from '../ui/errors';
+import { SearchBox } from '../ui/fields';
 import { Initials } from '../ui/Initials';
 import { List, ListRow } from '../ui/List';
 import { StatusLine } from '../ui/layout';
@@ -23,11 +25,15 @@ type Failure = Extract<SignInResult, { ok: false }>;
 /** Lets a clerk pick their name and enter their PIN. If the screen is locked, the clerk who locked it is preselected. */
 export function SignInScreen({ view }: { view: KioskView }) {
   const { session, kiosk } = view;
-  const activeClerks = session.clerks.filter((clerk) => clerk.active).toSorted((a, b) => a.name.localeCompare(b.name));
+  const activeClerks = sortClerks(session.clerks, session.recentClerks).filter((clerk) => clerk.active);
+  const [search, setSearch] = useState('');
+  const matches = searchClerks(activeClerks, search);
   const lockedClerk = session.state === 'locked' ? session.clerk : null;
   const [selectedId, setSelectedId] = useState<string | null>(
     lockedClerk?.id ?? session.endedByNewPin ?? (activeClerks.length === 1 ? activeClerks[0]!.id : null),
   );
+  // Each choice, even of the same name, moves the focus to the PIN. Otherwise it would be typed into the search, for all to see.
+  const [choiceCount, setChoiceCount] = useState(0);
   const [pin, setPin] = useState('');
   const { mutate, reset, data, error, isPending: busy } = useCall('signIn');
   const clerk = activeClerks.find(({ id }) => id === selectedId) ?? null;
@@ -40,8 +46,13 @@ export function SignInScreen({ view }: { view: KioskView }) {
 
   const select = (id: string) => {
     setSelectedId(id);
+    setChoiceCount(choiceCount + 1);
     setPin('');
     reset();
+  };
+  const selectOnlyMatch = (event: FormEvent) => {
+    event.preventDefault();
+    if (matches.length === 1) select(matches[0]!.id);
   };
   const endReset = () => {
     setResetting(false);
@@ -73,8 +84,14 @@ export function SignInScreen({ view }: { view: KioskView }) {
             </p>
           </div>
         )}
-        <List className="scroll">
-          {activeClerks.map(({ id, name }) => (
+        {(activeClerks.length > FEW_CLERKS_MAX || search !== '') && (
+          <form onSubmit={selectOnlyMatch}>
+            <SearchBox aria-label={messages.clerks.search} placeholder={messages.clerks.search} value={search} onValue={setSearch} />
+          </form>
+        )}
+        {matches.length === 0 && <p role="status">{messages.events.noMatch}</p>}
+        <List key={search} className="scroll">
+          {matches.map(({ id, name }) => (
             <ListRow
               key={id}
               lead={id === lockedClerk?.id ? <Lock /> : <Initials name={name} />}
@@ -94,7 +111,7 @@ export function SignInScreen({ view }: { view: KioskView }) {
       <form className="card sign-in-pin stack-wide scroll" onSubmit={submit}>
         <fieldset disabled={clerk === null}>
           <PinField
-            key={clerk?.id}
+            key={choiceCount}
             label={clerk === null ? messages.signIn.choose : messages.signIn.pin(clerk.name)}
             pin={pin}
             onPinChange={setPin}

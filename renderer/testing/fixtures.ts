@@ -14,7 +14,7 @@ export const ANN: ClerkView = { id: 'ann', name: 'Ann', permissions: [...PERMISS
 export const BEN: ClerkView = { id: 'ben', name: 'Ben', permissions: ['sell', 'reprint', 'admit'], active: true };
 
 export function makeSession(fields: Partial<SessionView> = {}): SessionView {
-  return { state: 'signed_in', clerk: ANN, shift: null, clerks: [ANN, BEN], hasResetCode: true, demo: false, ...fields };
+  return { state: 'signed_in', clerk: ANN, shift: null, clerks: [ANN, BEN], recentClerks: [], hasResetCode: true, demo: false, ...fields };
 }
 
 export function makeEvent(fields: Partial<EventState> = {}): EventState {

@@ -4,18 +4,29 @@ import { matchesSearch } from '../../shared/domain/search';
 import { messages } from '../messages';
 import { ToggleButton } from './Button';
 import { Dialog, DialogActions } from './Dialog';
-import { type ChoiceProps, Field, TextField } from './fields';
-import { EmptyState } from './layout';
+import { type ChoiceProps, Field, type Option, TextField } from './fields';
+import { EmptyState, Fold } from './layout';
+
+interface SearchableSelectProps extends ChoiceProps<string> {
+  /** Options that are rarely needed. A search finds them too. */
+  readonly folded?: { readonly title: string; readonly options: readonly Option[] };
+}
 
 /** A searchable picker for a long list. The native drop-down list is too small for a finger, and can't be searched. */
-export function SearchableSelect({ label, value, options, onChange }: ChoiceProps<string>) {
+export function SearchableSelect({ label, value, options, folded, onChange }: SearchableSelectProps) {
   const [search, setSearch] = useState<string | null>(null);
-  const matches = options.filter((option) => matchesSearch(option.label, search ?? ''));
-  const chosen = options.find((option) => option.value === value)?.label;
+  const all = [...options, ...(folded?.options ?? [])];
+  const matches = search ? all.filter((option) => matchesSearch(option.label, search)) : options;
+  const chosen = all.find((option) => option.value === value)?.label;
   const choose = (next: string) => {
     onChange(next);
     setSearch(null);
   };
+  const renderOption = (option: Option) => (
+    <ToggleButton key={option.value} pressed={option.value === value} onClick={() => choose(option.value)}>
+      {option.label}
+    </ToggleButton>
+  );
   return (
     <>
       <Field label={label}>
@@ -31,11 +42,12 @@ export function SearchableSelect({ label, value, options, onChange }: ChoiceProp
           {/* The field belongs to no form, so that Enter does not submit the one around the picker. */}
           <TextField form="none" label={messages.assistant.search} value={search} onValue={setSearch} />
           <div className="options search-results scroll">
-            {matches.map((option) => (
-              <ToggleButton key={option.value} pressed={option.value === value} onClick={() => choose(option.value)}>
-                {option.label}
-              </ToggleButton>
-            ))}
+            {matches.map(renderOption)}
+            {search === '' && folded !== undefined && folded.options.length > 0 && (
+              <Fold title={folded.title}>
+                <div className="options">{folded.options.map(renderOption)}</div>
+              </Fold>
+            )}
           </div>
           {matches.length === 0 && <EmptyState title={messages.events.noMatch} hint={messages.events.noMatchHint} />}
           <DialogActions />

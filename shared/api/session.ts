@@ -20,6 +20,8 @@ export interface SessionView {
   readonly shift: ShiftHeader | null;
   /** All clerks of the site, including former ones. */
   readonly clerks: readonly ClerkView[];
+  /** The ids of the last few clerks who have signed in at this kiosk, the latest first. They outlast a restart. */
+  readonly recentClerks: readonly string[];
   /** The id of the clerk who was signed out because their PIN has changed. It is set until somebody signs in. */
   readonly endedByNewPin?: string;
   /** True if the log has the hash of a reset code that was not used yet. */

@@ -37,7 +37,7 @@ export function createSite(kiosks: readonly Differences[], site: Partial<SiteFac
       ...differences,
     };
   });
-  const session = { clerks: [], hasResetCode: false, demo: false };
+  const session = { clerks: [], recentClerks: [], hasResetCode: false, demo: false };
   return {
     site: { region: 'US' },
     session,

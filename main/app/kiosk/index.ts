@@ -42,6 +42,7 @@ import { Reprinter } from '../../service/requests/sales/reprint';
 import { Submitter } from '../../service/requests/submitter';
 import { type BackOffFile, openBackOffFile, PinGuard } from '../../service/signIn/pinGuard';
 import { PinReset } from '../../service/signIn/pinReset';
+import { openRecentClerksFile, type RecentClerksFile } from '../../service/signIn/recentClerks';
 import { ClerkSession } from '../../service/signIn/session';
 import { type IncidentFile, Incidents, openIncidentFile } from '../../service/status/incidents';
 import { type MetricsServer, startMetrics } from '../../service/status/metrics';
@@ -105,15 +106,16 @@ export async function startKiosk(options: KioskOptions): Promise<{ readonly ok: 
     store = await openStore({ folder, marksFolder: highWaterMarkFolder(), kiosk: id, uid: site.uid, joinsLater }, log);
     await options.onFolderLocked(folder);
     for (const note of store.notes) log(note);
-    const [fences, backOffFile, incidentFile] = await Promise.all([
+    const [fences, backOffFile, incidentFile, recentClerksFile] = await Promise.all([
       readFences(folder),
       openBackOffFile(folder, log),
       openIncidentFile(folder, log),
+      openRecentClerksFile(folder, log),
       noteDataFolder(path.dirname(sitePath), id, folder).catch(({ message }: Error) =>
         log(`the data folder could not be noted: ${message}`),
       ),
     ]);
-    const kiosk = new Kiosk(options, files.value, folder, store, { fences, backOffFile, incidentFile });
+    const kiosk = new Kiosk(options, files.value, folder, store, { fences, backOffFile, incidentFile, recentClerksFile });
     options.onCreated?.(kiosk);
     await kiosk.open();
     log(
@@ -177,7 +179,12 @@ class Kiosk implements DriverListener {
     siteFiles: LoadedSiteFiles,
     readonly dataFolder: string,
     private readonly store: Store,
-    { fences, backOffFile, incidentFile }: { fences: FencesByKind; backOffFile: BackOffFile; incidentFile: IncidentFile },
+    {
+      fences,
+      backOffFile,
+      incidentFile,
+      recentClerksFile,
+    }: { fences: FencesByKind; backOffFile: BackOffFile; incidentFile: IncidentFile; recentClerksFile: RecentClerksFile },
   ) {
     const { log } = options;
     const { self } = siteFiles;
@@ -260,7 +267,15 @@ class Kiosk implements DriverListener {
     this.reprinter = new Reprinter(parts);
     const { outbox, cards, pinReset, inviter, reprinter } = this;
     const isDemo = files.site.demo ?? false;
-    this.session = new ClerkSession({ ...parts, kiosk: self.id, isDemo, pins, pinReset, getRequests: () => this.requests });
+    this.session = new ClerkSession({
+      ...parts,
+      kiosk: self.id,
+      isDemo,
+      pins,
+      pinReset,
+      recentClerksFile,
+      getRequests: () => this.requests,
+    });
     const handlerDeps = { ...parts, reports, submitter, outbox, cards, inviter, reprinter, stop: () => void this.stop() };
     this.requests = new Requests(handlerDeps, this.session);
     this.service = createService(this.requests, this.actions, handlerDeps);

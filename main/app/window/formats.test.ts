@@ -10,6 +10,7 @@ import { recordSchema } from '../../office/operator/backupRecord';
 import { unattendedSchema } from '../../office/pairing/unattended';
 import { questionsSchema } from '../../service/outbox/questions';
 import { backOffSchema } from '../../service/signIn/pinGuard';
+import { recentClerksSchema } from '../../service/signIn/recentClerks';
 import { fileSchema as incidentsSchema } from '../../service/status/incidents';
 import { handOverSchema } from './updates';
 
@@ -26,6 +27,7 @@ const SCHEMAS: Readonly<Record<string, z.ZodType>> = {
   'pins.json': backOffSchema,
   'printers.db': receiptPrintersSchema,
   'questions.json': questionsSchema,
+  'recent-clerks.json': recentClerksSchema,
   'restart.json': handOverSchema,
   'window.db': settingsSchema,
   'an unattended set-up': unattendedSchema,

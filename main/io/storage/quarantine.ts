@@ -15,6 +15,7 @@ export const SETTINGS_FILES = ['window.db', path.join(PRINT_FOLDER, 'choice.db')
 /** What is never quarantined, because it has nothing to do with the replicated log. `window` is the profile of a window that is open. */
 const NEVER_QUARANTINED = new Set([
   ...[QUARANTINE_FOLDER, FORMER_FOLDER, PRINT_FOLDER, GITIGNORE, 'endpoint', 'logs', 'window', 'pins.json', 'incidents.json'],
+  'recent-clerks.json',
   ...SETTINGS_FILES,
 ]);
 

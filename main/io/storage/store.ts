@@ -39,7 +39,7 @@ const SEGMENT_RECORDS_MAX = 5_000;
 const SEGMENT_BYTES_MAX = 2 * 1024 * 1024;
 /** The files and folders that a kiosk creates in its data folder, as gitignore patterns. */
 const DATA_FOLDER_ENTRIES =
-  'journal-0* journal.* ledger.db* archive snapshot aside logs endpoint client.sock printing tickets exports window window.db* actions.json questions.json fences.json pins.json incidents.json'.split(
+  'journal-0* journal.* ledger.db* archive snapshot aside logs endpoint client.sock printing tickets exports window window.db* actions.json questions.json fences.json pins.json incidents.json recent-clerks.json'.split(
     ' ',
   );
 const INCARNATION_BYTES = 8;

@@ -341,6 +341,15 @@ describe('a clerk', () => {
   });
 });
 
+it('remembers who has last signed in here, across a restart', async () => {
+  const { tickets } = await createStaffedKiosk();
+  const save = vi.fn(async () => {});
+  const session = createSession(tickets, { recentClerksFile: { saved: [...'abcdefg', 'mia'], save } });
+  for (const { clerk, pin } of [MIA, ANN, ANN, { ...MIA, pin: '0000' }]) await session.signIn(clerk, pin);
+  expect(session.view().recentClerks).toEqual(['ann', 'mia', ...'abcdef']);
+  expect(save.mock.calls).toEqual([[['mia', ...'abcdefg']], [session.view().recentClerks]]);
+});
+
 describe('leaving kiosk mode', () => {
   const stopRequest: Request = { op: 'stop' };
 

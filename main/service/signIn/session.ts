@@ -17,8 +17,11 @@ import type { Driver } from '../../io/driver/driver';
 import type { ViewFeed } from '../status/viewFeed';
 import type { PinGuard } from './pinGuard';
 import type { PinReset } from './pinReset';
+import type { RecentClerksFile } from './recentClerks';
 
 const DEMO_RETRY_MS = 250;
+/** As many as the sign-in screen shows at once. The rest are easier to find by name. */
+const RECENT_CLERKS_MAX = 8;
 /** After this many attempts to pay out more than the drawer holds, further pay-outs in that shift need the `reports` permission. */
 const OVERDRAFT_ATTEMPTS_MAX = 2;
 
@@ -29,6 +32,7 @@ export interface ClerkSessionDeps {
   readonly driver: Pick<Driver, 'confirm'>;
   readonly pins: Pick<PinGuard, 'check'>;
   readonly pinReset: Pick<PinReset, 'findPendingPin'>;
+  readonly recentClerksFile: RecentClerksFile;
   readonly feed: Pick<ViewFeed, 'scheduleUrgentUpdate'>;
   readonly getRequests: () => Pick<KioskService, 'handle'> & {
     /** Returns this kiosk's pending command with the given request id, or null if there is none. */
@@ -68,14 +72,18 @@ export class ClerkSession {
   private isCheckingClerks = false;
   /** For each shift, how often clerks have tried to pay out more than the drawer holds. */
   private readonly overdraftAttempts = new Map<number, number>();
+  private recentClerks: readonly string[];
 
-  constructor(private readonly deps: ClerkSessionDeps) {}
+  constructor(private readonly deps: ClerkSessionDeps) {
+    this.recentClerks = deps.recentClerksFile.saved ?? [];
+  }
 
   view(): SessionView {
     const { signInState } = this;
     const clerks = this.clerks.map(toClerkView);
     const site = {
       clerks,
+      recentClerks: this.recentClerks,
       hasResetCode: this.deps.engine.tickets.resetCodeHash !== null,
       demo: this.deps.isDemo,
       ...(this.isSigningInDemoClerk && { isSigningIn: true as const }),
@@ -323,6 +331,10 @@ export class ClerkSession {
   private startSession(clerk: string): void {
     this.signInCount += 1;
     this.endedByNewPin = undefined;
+    if (this.recentClerks[0] !== clerk) {
+      this.recentClerks = [...new Set([clerk, ...this.recentClerks])].slice(0, RECENT_CLERKS_MAX);
+      void this.deps.recentClerksFile.save(this.recentClerks);
+    }
     this.signInState = { clerk, pinHash: this.getPinHash(clerk), isLocked: false };
     this.deps.feed.scheduleUrgentUpdate();
   }

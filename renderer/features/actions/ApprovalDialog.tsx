@@ -9,12 +9,12 @@ import { hasTakenPlace } from '../../../shared/domain/eventTimes';
 import { call, send } from '../../api/call';
 import { getSiteTime } from '../../api/clock';
 import { routeQuery, useQuery, useRoute } from '../../api/queries';
+import { ClerkSelect, sortClerks } from '../../input/clerks';
 import { PinField } from '../../input/PinField';
 import { messages } from '../../messages';
 import { Dialog, DialogActions, DialogForm } from '../../ui/Dialog';
 import { useEffect } from '../../ui/effects';
 import { type DisplayError, ErrorLine, refusalError, toDisplayError } from '../../ui/errors';
-import { SelectField } from '../../ui/fields';
 import { formatMoney, joinFacts } from '../../ui/format';
 import { Kept } from '../../ui/Kept';
 
@@ -180,7 +180,7 @@ export function PinDialog({ requiredPermission, texts: customTexts, subject, has
   const { session } = useRoute('view').data!;
   const isOwn = requiredPermission === 'own_pin';
   const texts = customTexts ?? (isOwn || hasAccess(session, [requiredPermission]) ? messages.approval.own : messages.approval);
-  const approvers = session.clerks.filter(({ id, active, permissions }) =>
+  const approvers = sortClerks(session.clerks, session.recentClerks).filter(({ id, active, permissions }) =>
     isOwn ? id === session.clerk?.id : active && permissions.includes(requiredPermission),
   );
   const [selectedId, setSelectedId] = useState(session.clerk?.id);
@@ -205,14 +205,7 @@ export function PinDialog({ requiredPermission, texts: customTexts, subject, has
             <div className="stack-wide">
               {subject}
               <p>{texts.text}</p>
-              {!isOwn && (
-                <SelectField
-                  label={messages.approval.who}
-                  value={clerk}
-                  options={approvers.map(({ id, name }) => ({ value: id, label: name }))}
-                  onChange={setSelectedId}
-                />
-              )}
+              {!isOwn && <ClerkSelect label={messages.approval.who} value={clerk} clerks={approvers} onChange={setSelectedId} />}
               <ErrorLine error={error} />
             </div>
             <PinField label={isOwn ? messages.clerks.ownPin.old : messages.approval.pin} pin={pin} onPinChange={setPin} disabled={busy} />

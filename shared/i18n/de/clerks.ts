@@ -97,6 +97,10 @@ export const setUp: Catalogue['setUp'] = {
 export const clerks: Catalogue['clerks'] = {
   add: 'Neuer Mitarbeiter',
   none: 'Keine Mitarbeiter',
+  search: 'Name suchen',
+  former: 'Ehemalige Mitarbeiter',
+  formerName: (name) => `${name} (ehemalig)`,
+  nameTaken: 'So heißt schon jemand. Ergänzen Sie etwa eine Initiale.',
   inactive: 'Anmeldung gesperrt',
   you: 'Sie',
   manager: 'Leitung: alle Berechtigungen',

@@ -96,6 +96,10 @@ export const setUp = {
 export const clerks = {
   add: 'New clerk',
   none: 'No clerks yet',
+  search: 'Search by name',
+  former: 'Former clerks',
+  formerName: (name: string) => `${name} (former)`,
+  nameTaken: 'Another clerk has this name. Add an initial, for example.',
   inactive: 'Can’t sign in',
   you: 'You',
   manager: 'Manager: all permissions',

@@ -31,6 +31,7 @@ export function createSession(tickets: Tickets, overrides: Partial<ClerkSessionD
     driver: { confirm: async () => true },
     pins: createPinGuard(() => 0),
     pinReset: { findPendingPin: () => undefined },
+    recentClerksFile: { saved: null, save: async () => {} },
     feed: { scheduleUrgentUpdate: () => {} },
     ...overrides,
   });
