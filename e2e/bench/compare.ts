@@ -57,37 +57,58 @@ async function measureClients(
   clientCount: number,
   role: 'leader' | 'follower',
   roundTripMs = 0,
+  connectionCount = clientCount,
 ) {
   const passMs = 1_000 * seconds;
-  logProgress(`  ${clientCount} at the ${role}`);
+  logProgress(`  ${clientCount} at the ${role}, connections: ${connectionCount}`);
   const runPass = async (cluster: Cluster, durationMs: number) => {
     const leader = await cluster.waitForLeader();
     const node = role === 'leader' ? leader : cluster.nodes.find((other) => other !== leader)!;
-    await sell(cluster, node, clientCount, { ms: passMs / 3 });
-    const readUsage = measureNodes(cluster);
-    const { latencies, perSecond } = await sell(cluster, node, clientCount, { ms: durationMs });
+    await sell(cluster, node, clientCount, { ms: passMs / 3, connectionCount });
+    let readUsage!: () => ProcessorTime[];
+    let ownUsage!: NodeJS.CpuUsage;
+    // Connecting is left out, because it costs etcd a write.
+    const onStart = () => {
+      readUsage = measureNodes(cluster);
+      ownUsage = process.cpuUsage();
+    };
+    const { latencies, perSecond } = await sell(cluster, node, clientCount, { ms: durationMs, connectionCount, onStart });
+    const { user, system } = process.cpuUsage(ownUsage);
+    const clientMs = (user + system) / 1_000 / latencies.length;
     assertDelayed(latencies, roundTripMs);
     const processorMs = sum(readUsage().map(({ total }) => total)) / latencies.length;
-    return { p50: median(latencies), p99: quantile(latencies, 0.99), perSecond, processorMs };
+    return { p50: median(latencies), p99: quantile(latencies, 0.99), perSecond, processorMs, clientMs };
   };
   // The first pass does not count, because V8 compiles a kiosk's code while it runs.
   for (const cluster of clusters) await runPass(cluster, 3 * passMs);
   return compareClusters(await measureInterleaved(clusters, passes, (cluster) => runPass(cluster, passMs)));
 }
 
-/** Only the leader's rate has a bound. A follower has to forward each command. */
-function makeLoadRows(what: string, role: 'leader' | 'follower', makeRows: Awaited<ReturnType<typeof measureClients>>): Row[] {
-  return [
-    ...makeRows({ what, unit: 'sales/s', ...(role === 'leader' && { atLeast: 1 }) }, (pass) => pass.perSecond),
-    ...makeRows({ what: `${what}, p99`, unit: 'ms' }, (pass) => pass.p99),
-  ];
+/**
+ * Measures many clients with a connection each, and all on one, because that can decide who is ahead. The clients share the processors
+ * with the nodes, so their time is shown too. Only the leader's rate has a bound. A follower has to forward each command.
+ */
+async function measureLoad(clusters: readonly Cluster[], options: Options, role: 'leader' | 'follower', roundTripMs = 0): Promise<Row[]> {
+  const rows: Row[] = [];
+  for (const connectionCount of [MANY_CLIENTS, 1]) {
+    const makeRows = await measureClients(clusters, options, MANY_CLIENTS, role, roundTripMs, connectionCount);
+    const connections = connectionCount === 1 ? '1 connection' : `${connectionCount} connections`;
+    const what = `${roundTripMs === 0 ? '' : `${roundTripMs} ms, `}${MANY_CLIENTS} clients, ${connections}, ${role}`;
+    rows.push(
+      ...makeRows({ what, unit: 'sales/s', ...(role === 'leader' && { atLeast: 1 }) }, (pass) => pass.perSecond),
+      ...makeRows({ what: `${what}, p99`, unit: 'ms' }, (pass) => pass.p99),
+      ...makeRows({ what: `${what}, processor time`, unit: 'ms/sale', isInChart: roundTripMs === 0 }, (pass) => pass.processorMs),
+      ...makeRows({ what: `${what}, clients' processor time`, unit: 'ms/sale' }, (pass) => pass.clientMs),
+    );
+  }
+  return rows;
 }
 
 /** Measures the latency and the rate of sales with one client and with many, compared with etcd. */
 export async function measureLatency(folder: string, options: Options): Promise<Row[]> {
   const clusters = await startClusters(folder, options.baseline);
-  const manyClients = await measureClients(clusters, options, MANY_CLIENTS, 'leader');
-  const manyAtFollower = await measureClients(clusters, options, MANY_CLIENTS, 'follower');
+  const manyClients = await measureLoad(clusters, options, 'leader');
+  const manyAtFollower = await measureLoad(clusters, options, 'follower');
   const follower = await measureClients(clusters, options, 1, 'follower');
   const oneClient = await measureClients(clusters, options, 1, 'leader');
   for (const cluster of clusters) await cluster.kill();
@@ -96,10 +117,9 @@ export async function measureLatency(folder: string, options: Options): Promise<
     ...oneClient({ what: '1 client at the leader, p99', unit: 'ms', atMost: 3 }, (pass) => pass.p99),
     ...follower({ what: '1 client at a follower, p50', unit: 'ms', atMost: 2 }, (pass) => pass.p50),
     ...follower({ what: '1 client at a follower, p99', unit: 'ms', atMost: 3 }, (pass) => pass.p99),
-    ...makeLoadRows('64 clients at the leader', 'leader', manyClients),
-    ...makeLoadRows('64 clients at a follower', 'follower', manyAtFollower),
-    ...oneClient({ what: 'processor time per sale, 1 client', unit: 'ms' }, (pass) => pass.processorMs),
-    ...manyClients({ what: 'processor time per sale, 64 clients', unit: 'ms' }, (pass) => pass.processorMs),
+    ...oneClient({ what: '1 client at the leader, processor time', unit: 'ms/sale' }, (pass) => pass.processorMs),
+    ...manyClients,
+    ...manyAtFollower,
   ];
 }
 
@@ -117,8 +137,7 @@ export async function measureNetwork(folder: string, options: Options): Promise<
     const what = `${ROUND_TRIP_MS} ms round trip, ${role}`;
     rows.push(...makeRows({ what: `${what}, p50`, unit: 'ms', atMost: 2 }, (pass) => pass.p50));
     rows.push(...makeRows({ what: `${what}, p99`, unit: 'ms', atMost: 3 }, (pass) => pass.p99));
-    const manyClients = await measureClients(clusters, options, MANY_CLIENTS, role, ROUND_TRIP_MS);
-    rows.push(...makeLoadRows(`${ROUND_TRIP_MS} ms, 64 clients, ${role}`, role, manyClients));
+    rows.push(...(await measureLoad(clusters, options, role, ROUND_TRIP_MS)));
   }
   // On a slow machine a sale takes a round trip's time anyway, so check each node with a delay that can't be missed.
   network.setRoundTrip(PROBE_ROUND_TRIP_MS);

@@ -32,10 +32,17 @@ export async function sellOrThrow(client: Client): Promise<string> {
 
 /**
  * Lets each client make one sale after another, until `ms` have passed or the clients have made `sales` sales in total. Returns the
- * latencies in ms and the rate of sales.
+ * latencies in ms and the rate of sales. The clients share `connectionCount` connections, and `onStart` is called once those are open.
  */
-export async function sell(cluster: Cluster, node: number, clientCount: number, { ms = Infinity, sales = Infinity }) {
-  const clients = await Promise.all(Array.from({ length: clientCount }, () => cluster.openClient(node)));
+export async function sell(
+  cluster: Cluster,
+  node: number,
+  clientCount: number,
+  { ms = Infinity, sales = Infinity, connectionCount = clientCount, onStart = () => {} },
+) {
+  const connections = await Promise.all(Array.from({ length: connectionCount }, () => cluster.openClient(node)));
+  const clients = Array.from({ length: clientCount }, (_, index) => connections[index % connectionCount]!);
+  onStart();
   const latencies: number[] = [];
   const start = performance.now();
   let remainingSales = sales;
@@ -46,10 +53,11 @@ export async function sell(cluster: Cluster, node: number, clientCount: number, 
         await sellOrThrow(client);
         latencies.push(performance.now() - now);
       }
-      client.close();
     }),
   );
-  return { latencies, perSecond: (1_000 * latencies.length) / (performance.now() - start) };
+  const perSecond = (1_000 * latencies.length) / (performance.now() - start);
+  for (const connection of connections) connection.close();
+  return { latencies, perSecond };
 }
 
 /** @throws Error if a sale was faster than the `delayMs` that were put in its way, so that it must have gone round them */

@@ -19,7 +19,8 @@ export interface Options {
 
 const BENCHES_HELP = `
 Benches and their parts:
-  compare     latency   three kiosks next to three nodes of etcd: one client and 64, at the leader and at a follower
+  compare     latency   three kiosks next to three nodes of etcd: one client and 64, at the leader and at a follower;
+                        the 64 with a connection each, and all on one
               network   the same, with a round trip of 10 ms between the nodes of both; needs root
               outage    both on loopback, after the leader is killed (--rounds times) or paused (half as often)
               evening   the processor time of a kiosk while clerks sell and print one sale per second

@@ -28,6 +28,7 @@ test('contenders go first in turns, and keep their own results', async () => {
 test('the chart shows the rows next to etcd that have a bound, and a rate even without one', () => {
   const svg = drawChart([{ ...ROW, atMost: 1 }, COMPARED_ROW, { ...COMPARED_ROW, atMost: 2 }, { ...COMPARED_ROW, unit: 'sales/s' }], '');
   expect(svg.match(/\S{3} of etcd, \w+/g)).toEqual(['1.5 of etcd, less', '1.5 of etcd, more']);
+  expect(drawChart([{ ...COMPARED_ROW, unit: 'ms/sale', isInChart: true }], '')).toContain('1.5 of etcd, less');
   expect(svg).not.toContain('NaN');
 });
 

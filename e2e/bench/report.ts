@@ -13,6 +13,8 @@ export interface Row {
   readonly reference?: { readonly name: string; readonly samples: readonly number[] };
   readonly atMost?: number;
   readonly atLeast?: number;
+  /** Puts the figure into the chart, although it is no rate and has no bound. */
+  readonly isInChart?: boolean;
   /** The figure's place and text in the grid that is printed below the table. */
   readonly cell?: { readonly row: string; readonly column: string; readonly text: string };
 }
@@ -122,15 +124,15 @@ function formatColumns(header: readonly string[], body: readonly (readonly strin
 }
 
 const WIDTH = 760;
-const LABEL_WIDTH = 250;
-const BAR_WIDTH = 400;
+const LABEL_WIDTH = 380;
+const BAR_WIDTH = 275;
 const ROW_HEIGHT = 46;
 const TOP_MARGIN = 58;
 
-/** Draws the rows next to etcd that are a rate or have a bound as an SVG chart, for light and dark pages. */
+/** Draws the rows next to etcd that are a rate, have a bound or ask for it as an SVG chart, for light and dark pages. */
 export function drawChart(rows: readonly Row[], caption: string): string {
   const isRate = (row: Row) => row.unit.endsWith('/s');
-  const chartRows = rows.filter((row) => row.reference?.name === 'etcd' && (isRate(row) || row.atMost !== undefined));
+  const chartRows = rows.filter((row) => row.reference?.name === 'etcd' && (isRate(row) || row.atMost !== undefined || row.isInChart));
   const height = TOP_MARGIN + chartRows.length * ROW_HEIGHT + 18;
   const parts = chartRows.map((row, index) => {
     const y = TOP_MARGIN + index * ROW_HEIGHT;
