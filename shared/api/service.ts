@@ -259,11 +259,18 @@ export interface LogPageView {
   readonly applied: Slot;
 }
 
+/** The client at the other end of the kiosk's socket, as one of its requests sees it. */
+export interface Caller {
+  hasLeft(): boolean;
+  /** Call it once, before work that takes much time or memory. Resolves when that may begin, or when the client has left. */
+  waitForTurn(): Promise<void>;
+}
+
 /**
  * The sender of a request. The operator may do anything. A clerk is limited by their permissions, unless a manager approves the request.
  */
 export type Actor =
-  | { readonly kind: 'operator' }
+  | { readonly kind: 'operator'; readonly caller?: Caller }
   /** `isConsole` is set for a typed command. Like the client, the console has no card terminal. */
   | { readonly kind: 'clerk'; readonly approval: Approval | null; readonly isConsole?: boolean };
 

@@ -214,6 +214,49 @@ describe('the local endpoint', () => {
   });
 });
 
+describe('long requests', () => {
+  /** Returns a kiosk at which every request is long, and what has become of each. */
+  function createLongService(work: (op: string) => Promise<string> | string) {
+    const fates: string[] = [];
+    const service = new FakeService(async ({ op }, _, caller) => {
+      await caller!.waitForTurn();
+      fates.push(caller!.hasLeft() ? 'dropped' : op);
+      return { ok: true, op: 'help', text: caller!.hasLeft() ? '' : await work(op) };
+    });
+    return { service, fates };
+  }
+
+  it('run one of a kind at a time, and stop waiting as soon as their client leaves', async () => {
+    let finish = (_: string) => {};
+    const work = new Promise<string>((resolve) => (finish = resolve));
+    const { service, fates } = createLongService((op) => (op === 'show' ? work : ''));
+    const client = await open(service);
+    for (const [seq, op] of ['show', 'show', 'shifts'].entries()) client.sendRequest(seq, { op });
+    expect(await client.nextResponse()).toMatchObject({ seq: 2 });
+    const leaver = await RawClient.open(endpoint!.address);
+    leaver.sendRequest(1, { op: 'show' });
+    await service.waitForRequests(4);
+    leaver.socket.destroy();
+    await expect.poll(() => fates).toEqual(['show', 'shifts', 'dropped']);
+    finish('');
+    expect(await client.next(2)).toMatchObject([{ seq: 0 }, { seq: 1 }]);
+  });
+
+  it('wait while their client does not read, and let those of others pass', async () => {
+    const { service, fates } = createLongService(() => 'x'.repeat(4_000_000));
+    const client = await open(service);
+    client.socket.pause();
+    client.send(`${JSON.stringify({ seq: 1, request: { op: 'show' } })}\n`.repeat(3));
+    await service.waitForRequests(3);
+    const otherClient = await RawClient.open(endpoint!.address);
+    otherClient.sendRequest(1, { op: 'show' });
+    await otherClient.next();
+    expect(fates).toHaveLength(2);
+    client.socket.resume();
+    await client.next(3);
+  });
+});
+
 describe('closing', () => {
   it('answers open requests before it closes', async () => {
     const resolvers: (() => void)[] = [];

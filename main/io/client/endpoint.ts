@@ -8,6 +8,7 @@ import { describeIssue } from '../../../shared/domain/site';
 import { tryParseJson } from '../../lib/json';
 import { prepareEndpoint } from './address';
 import { type EndpointReply, type EndpointRequest, endpointRequestSchema, LineReader, REQUEST_LINE_MAX_BYTES } from './protocol';
+import { Turns } from './turns';
 
 /** The socket's file mode, which lets only the owner use it. Until the mode is set, the socket is protected by its private folder. */
 const SOCKET_MODE = 0o600;
@@ -32,8 +33,9 @@ export interface Endpoint {
 export async function startEndpoint(dataFolder: string, service: KioskService): Promise<Endpoint> {
   const address = await prepareEndpoint(dataFolder);
   const clients = new Set<ClientConnection>();
+  const turns = new Turns();
   const server = net.createServer((socket) => {
-    const client = new ClientConnection(socket, service);
+    const client = new ClientConnection(socket, service, turns);
     clients.add(client);
     socket.once('close', () => clients.delete(client));
   });
@@ -66,6 +68,8 @@ export async function startEndpoint(dataFolder: string, service: KioskService): 
 
 class ClientConnection {
   private inFlight = 0;
+  /** The total length of the lines of the requests in flight. */
+  private inFlightLength = 0;
   private isFinishing = false;
   /** The lines that wait for a later turn of the event loop. The socket is paused meanwhile. */
   private readonly lines: string[] = [];
@@ -77,6 +81,7 @@ class ClientConnection {
   constructor(
     private readonly socket: net.Socket,
     private readonly service: KioskService,
+    private readonly turns: Turns,
   ) {
     // An error ends only this client's connection.
     socket.on('error', () => socket.destroy());
@@ -85,6 +90,7 @@ class ClientConnection {
       this.handleLines();
     });
     socket.on('drain', () => this.applyBackpressure());
+    for (const event of ['drain', 'close']) socket.on(event, () => turns.advance());
   }
 
   /** Closes the connection once the requests in flight have their responses. */
@@ -116,15 +122,20 @@ class ClientConnection {
       return;
     }
     const { seq, request } = parsed.value;
+    const turn = { op: request.op, socket: this.socket };
+    const caller = { hasLeft: () => !this.socket.writable, waitForTurn: () => this.turns.wait(turn) };
     this.inFlight += 1;
+    this.inFlightLength += line.length;
     const { slowdown } = this.service;
     if (slowdown > 1) this.reply({ seq, slowdown });
-    const response = await this.service.handle(request, { kind: 'operator' }, (progress) => {
+    const response = await this.service.handle(request, { kind: 'operator', caller }, (progress) => {
       // Progress updates are optional, so drop them if the client is reading too slowly.
       if (!this.socket.writableNeedDrain) this.reply({ seq, progress });
     });
     this.inFlight -= 1;
+    this.inFlightLength -= line.length;
     this.respond(seq, response);
+    this.turns.end(turn);
     if (this.isFinishing && this.inFlight === 0) this.socket.destroySoon();
   }
 
@@ -141,7 +152,8 @@ class ClientConnection {
 
   /** Reads requests only as fast as the client reads responses. */
   private applyBackpressure(): void {
-    if (this.isFinishing || this.lines.length > 0 || this.inFlight >= IN_FLIGHT_MAX || this.socket.writableNeedDrain) this.socket.pause();
+    const isFull = this.inFlight >= IN_FLIGHT_MAX || this.inFlightLength >= REQUEST_LINE_MAX_BYTES;
+    if (this.isFinishing || this.lines.length > 0 || isFull || this.socket.writableNeedDrain) this.socket.pause();
     else this.socket.resume();
   }
 }

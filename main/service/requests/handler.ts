@@ -1,5 +1,6 @@
 import type { MutatingRequest, Operation, Request } from '../../../shared/api/requests';
 import type { ProgressListener, Refusal, Response } from '../../../shared/api/responses';
+import type { Caller } from '../../../shared/api/service';
 import type { Command, CommandBase } from '../../../shared/commands';
 import type { AutomaticBackups } from '../../office/operator/automaticBackups';
 import type { Inviter } from '../../office/pairing/inviter';
@@ -34,8 +35,13 @@ export interface SendOptions {
   readonly isRestored?: boolean;
 }
 
+interface HandlerTraits {
+  /** Set if the work grows with the log or a file. A client's request then waits for its turn, and is dropped if the client leaves first. */
+  readonly isLong?: true;
+}
+
 /** What the kiosk does with a request that has an id. Most need only `build`. */
-export interface CommandHandler<R = MutatingRequest, C = Command> {
+export interface CommandHandler<R = MutatingRequest, C = Command> extends HandlerTraits {
   /** Turns a request into its command. A request that is refused here, or has no single command, gets its response instead. */
   build(request: R, base: CommandBase, deps: HandlerDeps): C | Response | Promise<C | Response>;
   /** Makes one attempt. By default, it submits the command and responds with the log's result. */
@@ -47,8 +53,8 @@ export interface CommandHandler<R = MutatingRequest, C = Command> {
 }
 
 /** What the kiosk does with a request that has no id and no command. `approver` is the manager who authorized it, if any. */
-export interface LocalHandler<R = Exclude<Request, MutatingRequest>> {
-  answer(request: R, deps: HandlerDeps, approver?: string): Response | Promise<Response>;
+export interface LocalHandler<R = Exclude<Request, MutatingRequest>> extends HandlerTraits {
+  answer(request: R, deps: HandlerDeps, approver?: string, caller?: Caller): Response | Promise<Response>;
 }
 
 export type RequestOf = { [R in Request as R['op']]: R };

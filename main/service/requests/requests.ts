@@ -3,6 +3,7 @@ import type { ProgressListener, Response } from '../../../shared/api/responses';
 import type { Actor } from '../../../shared/api/service';
 import type { Command } from '../../../shared/commands';
 import { OPERATOR } from '../../../shared/domain/clerks';
+import { createClientRefusal } from '../../io/client/connection';
 import { type Attempt, refusedHere } from '../outbox/attempt';
 import type { CardRole } from '../outbox/cardSales';
 import type { Submission } from '../outbox/outbox';
@@ -63,6 +64,11 @@ export class Requests {
     const authorized = actor.kind === 'clerk' ? await this.session.authorize(input, actor.approval, role === 'answer') : { request: input };
     if ('ok' in authorized) return authorized;
     const { request, approver } = authorized;
+    const caller = actor.kind === 'operator' ? actor.caller : undefined;
+    if (caller !== undefined && HANDLERS[request.op].isLong) {
+      await caller.waitForTurn();
+      if (caller.hasLeft()) return createClientRefusal(request, 'unreachable', 'the client has left');
+    }
     const startedAt = performance.now();
     const measure = (response: Response) => {
       this.metrics.record(response, performance.now() - startedAt);
@@ -70,7 +76,7 @@ export class Requests {
     };
     if (!isMutating(request)) {
       const handler: LocalHandler = HANDLERS[request.op];
-      return measure(await handler.answer(request, deps, approver));
+      return measure(await handler.answer(request, deps, approver, caller));
     }
 
     const handler: Pick<CommandHandler, 'build'> & typeof DEFAULTS = { ...DEFAULTS, ...HANDLERS[request.op] };

@@ -2,14 +2,14 @@ import { EventEmitter, once } from 'node:events';
 import type { LogEntryView } from '../../../../shared/api/log';
 import type { Request } from '../../../../shared/api/requests';
 import type { ProgressResponse, Response, ShowResponse } from '../../../../shared/api/responses';
-import type { Actor, KioskService } from '../../../../shared/api/service';
+import type { Actor, Caller, KioskService } from '../../../../shared/api/service';
 import { idToDisplayName } from '../../../../shared/commands/parsing';
 import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../../shared/commands/show';
 import type { StatusResponse } from '../../../../shared/commands/status';
 import { makeBuyResult } from '../../../../shared/testing/sale';
 import { VENUE_SETTINGS } from '../../../../shared/testing/venue';
 
-type Handler = (request: Request, onProgress: (progress: ProgressResponse) => void) => Promise<Response> | Response;
+type Handler = (request: Request, onProgress: (progress: ProgressResponse) => void, caller?: Caller) => Promise<Response> | Response;
 
 export class FakeService implements KioskService {
   format = { currency: 'USD', timeZone: 'UTC', region: 'US' };
@@ -23,10 +23,10 @@ export class FakeService implements KioskService {
     return idToDisplayName(id);
   }
 
-  async handle(request: Request, _: Actor, onProgress: (progress: ProgressResponse) => void = () => {}): Promise<Response> {
+  async handle(request: Request, actor: Actor, onProgress: (progress: ProgressResponse) => void = () => {}): Promise<Response> {
     this.requests.push(request);
     this.arrivals.emit('request');
-    return this.handler(request, onProgress);
+    return this.handler(request, onProgress, actor.kind === 'operator' ? actor.caller : undefined);
   }
 
   async waitForRequests(count: number): Promise<void> {

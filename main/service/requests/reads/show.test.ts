@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { LogEntryView } from '../../../../shared/api/log';
 import { Tickets } from '../../../core/tickets';
 import { Inventory } from '../../../core/tickets/pool';
@@ -50,6 +50,11 @@ it.each([
   expect(slots).toEqual(Array.from({ length: LAST_SLOT }, (_unused, index) => index + 1));
   expect(responseCount).toBe(salesPerSlot === 0 ? 1 : 11);
   expect(largestRange).toBe(64);
+  // Nothing is read before the client's turn, or after it has left.
+  largestRange = 0;
+  const caller = { hasLeft: () => largestRange > 0, waitForTurn: vi.fn(async () => expect(largestRange).toBe(0)) };
+  expect((await handleShow({ op: 'show', confirm: false }, deps, caller)).log).toHaveLength(64);
+  expect(caller.waitForTurn).toHaveBeenCalledOnce();
   // A request for fewer slots stops early and returns `nextSlot`, unless it has reached the end of the log.
   for (const [from, last, nextSlot] of [
     [1, 3, 4],

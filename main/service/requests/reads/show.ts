@@ -1,5 +1,6 @@
 import type { LogEntryView } from '../../../../shared/api/log';
 import type { ShowResponse } from '../../../../shared/api/responses';
+import type { Caller } from '../../../../shared/api/service';
 import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../../shared/commands/show';
 import { sortByDate } from '../../../../shared/domain/eventTimes';
 import { toEnglish } from '../../../../shared/i18n/messages';
@@ -10,12 +11,14 @@ import type { HandlerDeps } from '../handler';
 const SHOW_COMMANDS_MAX = 5_000;
 const SLOTS_PER_READ = 64;
 
-/** Returns the state and one page of the log. */
-export async function handleShow(request: ShowRequest, deps: HandlerDeps): Promise<ShowResponse> {
+/** Returns the state and one page of the log. The page ends early if `caller` leaves. */
+export async function handleShow(request: ShowRequest, deps: HandlerDeps, caller?: Caller): Promise<ShowResponse> {
   const { history, engine, driver } = deps;
   // An up-to-date log shows what has become of any lost actions. Without `from`, a program only asks for the state.
   if (request.from !== undefined && engine.isOnline) void deps.outbox.endLostWarning();
   const confirmed = request.confirm !== false && engine.problem === null && (await driver.confirm());
+  // The turn begins only now, or each client would also wait for the others' confirmations.
+  await caller?.waitForTurn();
   const replica = driver.view();
   const tickets = engine.tickets;
   const limit = Math.min(request.last ?? SHOW_ENTRIES_MAX, SHOW_ENTRIES_MAX);
@@ -42,6 +45,7 @@ export async function handleShow(request: ShowRequest, deps: HandlerDeps): Promi
   const log: LogEntryView[] = [];
   let chunkStart = from;
   for (let commandCount = 0; chunkStart <= end && commandCount < SHOW_COMMANDS_MAX; chunkStart += SLOTS_PER_READ) {
+    if (caller?.hasLeft()) break;
     const chunkEnd = Math.min(end, chunkStart + SLOTS_PER_READ - 1);
     const entries = await (request.event === undefined
       ? history.range(chunkStart, chunkEnd)
