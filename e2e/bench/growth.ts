@@ -29,8 +29,8 @@ export async function measureGrowth(folder: string, { count, passes }: Options):
     addRow('memory of all processes', 'MB', [page.app.readMemoryMb()]);
 
     const queryPhase = await watchPauses(site.files, [KIOSK], async () => ({
-      searches: await measureInterleaved(QUERIES, passes, (query) => page.evaluate(timeCall, 'search', { ...query, limit: 50 })),
-      reportMs: await page.evaluate(timeCall, 'report', {}),
+      searches: await measureInterleaved(QUERIES, passes, (query) => page.time('search', { ...query, limit: 50 })),
+      reportMs: await page.time('report', {}),
     }));
     const slowestSearchMs = Math.max(...queryPhase.result.searches.map(median));
     addRow('slowest kind of search', 'ms', [slowestSearchMs], totalSales <= SEARCH_BOUND_SALES ? { atMost: 50 } : {});
@@ -48,12 +48,4 @@ export async function measureGrowth(folder: string, { count, passes }: Options):
     await site.kill();
   }
   return rows;
-}
-
-/** Runs in the page. Returns how many ms a call to the main process takes. */
-async function timeCall(route: string, argument: object): Promise<number> {
-  const start = performance.now();
-  const response = await window.kiosk.call(route, argument);
-  if (!response.ok) throw new Error(JSON.stringify(response.error));
-  return performance.now() - start;
 }

@@ -15,6 +15,7 @@ import { defineProgram, type Options } from './options';
 import { measurePaper } from './paper';
 import { measureRendering } from './render';
 import { checkBound, drawChart, formatGrid, formatTable, type Row } from './report';
+import { measureSeasons } from './seasons';
 import { measureImport, measureSellOut } from './sellOut';
 import { ensureInstalled, logProgress } from './system';
 import { measureFrames, measureMemory, measureScrolling, measureStart, measureTaps, measureWatching, withBaseline } from './window';
@@ -35,7 +36,7 @@ const BENCHES: Record<string, Record<string, Part>> = {
     scroll: measureScrolling,
     paper: measurePaper,
   },
-  growth: { growth: measureGrowth },
+  growth: { sales: measureGrowth, seasons: measureSeasons },
   durability: { durability: checkDurability },
   flapping: { flapping: measureFlapping },
   gate: { import: measureImport, rush: measureSellOut },

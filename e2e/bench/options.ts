@@ -33,7 +33,8 @@ Benches and their parts:
               protocol  a sale's latency at 200 a second, with the leader's Protocol screen open and closed
               scroll    scrolling a log with --count entries
               paper     from a tap to 1, 4 and 20 tickets at a receipt printer, with slow disks and links; needs root
-  growth      memory, pauses, restart and search at a tenth of --count sales, and at all of them
+  growth      sales     memory, pauses, restart and search at a tenth of --count sales, and at all of them
+              seasons   the start, memory, a sale and the opening of each screen after ten seasons, next to a new site
   durability  checks that every acknowledged sale survives a simulated power cut; needs root
   flapping    how many of --rounds customers per kiosk get a printed ticket in time while links come and go; needs root
   gate        import    the time, the pauses and the memory of importing 25,000 student numbers
@@ -63,10 +64,10 @@ export function defineProgram(benches: readonly string[], run: (options: Options
     )
     .addHelpText('after', BENCHES_HELP)
     .addArgument(new Argument('[bench]', 'the bench to run').choices(benches).default('compare'))
-    .option('--only <part>', 'run one part of compare, window, gate, gray or flood')
+    .option('--only <part>', 'run one part of compare, window, growth, gate, gray or flood')
     .option(
       '--passes <n>',
-      'how often latency, network, evening, render, protocol, paper, growth and flood repeat a measurement',
+      'how often latency, network, evening, render, protocol, paper, sales and flood repeat a measurement',
       createIntegerParser('--passes', 1, 100),
       5,
     )
@@ -76,7 +77,7 @@ export function defineProgram(benches: readonly string[], run: (options: Options
       createIntegerParser('--seconds', 1, 30),
       3,
     )
-    .option('--rounds <n>', 'how often outage, start, click and gate repeat', createIntegerParser('--rounds', 1, 1_000), 20)
+    .option('--rounds <n>', 'how often outage, start, click, gate and seasons repeat', createIntegerParser('--rounds', 1, 1_000), 20)
     .option(
       '--count <n>',
       'the number of sales (default: 100000 for window, 1000000 for growth)',

@@ -33,11 +33,13 @@ export class Page {
     });
   }
 
-  static async open(site: Site, kiosk: number, options: LaunchOptions = {}): Promise<Page> {
+  /** Starts a kiosk, and resolves when it can sell. At a site with clerks, that needs `signIn`. */
+  static async open(site: Site, kiosk: number, options: LaunchOptions = {}, signIn?: (page: Page) => Promise<unknown>): Promise<Page> {
     const page = new Page(await site.start(kiosk, { ...options, switches: ['--remote-debugging-pipe'] }));
     const { targetInfos } = await page.send<{ targetInfos: { url: string; targetId: string }[] }>('Target.getTargets');
     const { targetId } = targetInfos.find(({ url }) => url.startsWith('app://kiosk/'))!;
     page.sessionId = (await page.send<{ sessionId: string }>('Target.attachToTarget', { targetId, flatten: true })).sessionId;
+    await signIn?.(page);
     await page.waitFor('[data-testid="majority-bar"][data-connection="selling"]');
     return page;
   }
@@ -67,6 +69,11 @@ export class Page {
     );
     if (!reply.ok) throw new Error(`${route} failed: ${JSON.stringify(reply.error)}`);
     return reply.value as Result<N>;
+  }
+
+  /** Returns how many ms a call of a route takes, without bringing its result here. */
+  time<N extends RouteName>(route: N, ...[argument]: Arguments<N>): Promise<number> {
+    return this.evaluate(timeCall, route, argument);
   }
 
   async waitFor(selector: string, pollMs = POLL_MS): Promise<void> {
@@ -125,4 +132,11 @@ function locateButton(selector: string, text: string) {
   const { left, top, width, height } = button.getBoundingClientRect();
   const [x, y] = [left + width / 2, top + height / 2];
   return button.contains(document.elementFromPoint(x, y)) ? { x, y } : null;
+}
+
+async function timeCall(route: string, argument: unknown): Promise<number> {
+  const start = performance.now();
+  const response = await window.kiosk.call(route, argument);
+  if (!response.ok) throw new Error(JSON.stringify(response.error));
+  return performance.now() - start;
 }

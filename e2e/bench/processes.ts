@@ -1,5 +1,5 @@
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { sum } from './report';
 import { waitFor } from './system';
 
@@ -34,6 +34,18 @@ export function readMemoryMb(pid: number): number {
   return Number(match?.[1] ?? 0) / 1_024;
 }
 
+/** Starts to measure the processor time of all threads, in ms. It reads the scheduler's statistics, because a tap takes only a few ticks. */
+function measureThreads(processes: readonly { readonly pid: number }[]): () => number {
+  const readThreads = () =>
+    processes.flatMap(({ pid }) =>
+      (existsSync(`/proc/${pid}`) ? readdirSync(`/proc/${pid}/task`) : []).map(
+        (thread) => [thread, Number(readProc(pid, `task/${thread}/schedstat`).split(' ')[0]) / 1e6] as const,
+      ),
+    );
+  const before = new Map(readThreads());
+  return () => sum(readThreads().map(([thread, ms]) => Math.max(0, ms - (before.get(thread) ?? 0))));
+}
+
 /** A program with all the processes that it starts. They share a Linux session, so they are found even after their parent has died. */
 export class Program {
   readonly child: ChildProcess;
@@ -57,17 +69,20 @@ export class Program {
     };
   }
 
-  /**
-   * Like `measureProcessorTime`, in ms, for all threads of the renderer that has worked most so far. It reads the scheduler's statistics,
-   * because a tap takes only a few ticks.
-   */
+  /** Like `measureProcessorTime`, in ms, for the renderer that has worked most so far. */
   measurePageTime(): () => number {
     const renderers = this.processes().filter(({ pid }) => this.findType(pid) === 'renderer');
-    const { pid } = renderers.sort((a, b) => b.ownMs - a.ownMs)[0]!;
-    const readMs = (thread: string) => Number(readProc(pid, `task/${thread}/schedstat`).split(' ')[0]) / 1e6;
-    const listThreads = () => readdirSync(`/proc/${pid}/task`);
-    const before = new Map(listThreads().map((thread) => [thread, readMs(thread)]));
-    return () => sum(listThreads().map((thread) => Math.max(0, readMs(thread) - (before.get(thread) ?? 0))));
+    return measureThreads(renderers.sort((a, b) => b.ownMs - a.ownMs).slice(0, 1));
+  }
+
+  /** Like `measurePageTime`, for all processes that are running now. */
+  measureShortTime(): () => number {
+    return measureThreads(this.processes());
+  }
+
+  /** Returns the processor time since the program's start, in ms. */
+  readTotalTime(): number {
+    return sum(this.processes().map(({ withChildrenMs }) => withChildrenMs));
   }
 
   readMemoryMb(): number {

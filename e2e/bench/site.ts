@@ -9,7 +9,7 @@ import { waitFor } from './system';
 /** An event has at most a million tickets, so the clients alternate between two events to avoid selling out. */
 const EVENTS = ['cup', 'league'];
 const GAME_COUNT = 30;
-const PRICES = [
+export const PRICES = [
   { id: 'adult', name: 'Adult', price: 1_200 },
   { id: 'student', name: 'Student', price: 800 },
   { id: 'senior', name: 'Senior', price: 700 },

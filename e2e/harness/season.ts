@@ -6,6 +6,7 @@ import { highWaterMarkFolder } from '../../main/io/site/folders';
 import { loadSite } from '../../main/io/site/load';
 import { Store } from '../../main/io/storage';
 import type { KioskId } from '../../shared/ballot';
+import type { CommandResult } from '../../shared/commands/results';
 import { COMMANDS_VERSION } from '../../shared/constants';
 import { listPinnedEnrolments, pickVenueSettings } from '../../shared/domain/site';
 import type { Site } from './site';
@@ -16,11 +17,22 @@ const ARCHIVE_BATCH_SIZE = 1_000;
 const SALE_INTERVAL_MS = 5_000;
 const SEASON_START = Date.UTC(2026, 8, 1);
 
+/** Writes the data folder of a single kiosk whose log has `slotCount` slots. Every slot after the first has one sale. */
+export function writeSeason(files: Site, kiosk: KioskId, slotCount: number): Promise<void> {
+  return writeLog(files, kiosk, function* ({ inventory }) {
+    const { id, categories } = inventory.pools[0]!.spec;
+    for (let slot = 2; slot <= slotCount; slot += 1) yield makeSaleBatch(slot, kiosk, id, categories[0]!.id);
+  });
+}
+
+/** Yields the entries of a log, and gets the results of each. */
+export type Story = Generator<Value, void, readonly CommandResult[]>;
+
 /**
- * Writes the data folder of a single kiosk whose log has `slotCount` slots. Every slot after the first has one sale. This uses the real
- * state machine and store, but skips the fsync for each slot, which would take most of a minute in total.
+ * Writes the data folder of a single kiosk, whose log has the entries of a story after its first. This uses the real state machine and
+ * store, but skips the fsync for each slot, which would take most of the time.
  */
-export async function writeSeason(files: Site, kiosk: KioskId, slotCount: number): Promise<void> {
+export async function writeLog(files: Site, kiosk: KioskId, tell: (tickets: Tickets) => Story): Promise<void> {
   const site = await loadSite(files.siteFile);
   if (!site.ok) throw new Error(site.message);
   const { uid, events, kiosks } = site.value;
@@ -46,17 +58,18 @@ export async function writeSeason(files: Site, kiosk: KioskId, slotCount: number
     ]);
     const tickets = new Tickets();
     let entries: AppliedEntry[] = [];
-    const [{ id: event, categories }] = events as [(typeof events)[number]];
-    for (let slot = 1; slot <= slotCount; slot += 1) {
-      const value: Value = slot === 1 ? bootstrap : makeSaleBatch(slot, kiosk, event, categories[0]!.id);
+    const story = tell(tickets);
+    for (let value: Value | undefined = bootstrap; value; ) {
+      const slot = tickets.applied + 1;
       const results = tickets.apply(slot, value);
       entries.push({ slot, ballot: slot === 1 ? bootstrapBallot : ballot, value, results, hash: tickets.hash });
-      if (entries.length < ARCHIVE_BATCH_SIZE && slot < slotCount) continue;
+      value = story.next(results).value ?? undefined;
+      if (entries.length < ARCHIVE_BATCH_SIZE && value) continue;
       await store.archive.append(entries);
       entries = [];
     }
     await store.saveSnapshot(tickets.snapshot());
-    await store.checkpoint([{ t: 'commit', commitIndex: slotCount }]);
+    await store.checkpoint([{ t: 'commit', commitIndex: tickets.applied }]);
   } finally {
     await store.close();
   }
