@@ -14,12 +14,14 @@ const CLERKS_PER_SEASON = 15;
 const SHIFTS_PER_GAME = 3;
 const SALES_PER_GAME = 500;
 const SALES_PER_REFUND = 50;
+const SALES_PER_COMP = 25;
 /** A kiosk believes no clock before 2025, so the seasons are short. */
 const FIRST_GAME = Date.UTC(2025, 0, 3, 19);
 const SECRET = 7;
+const COMP = { id: 'guest', name: 'Guest', price: 0, comp: true };
 
 function toGame(id: string, starts: number): EventSpec {
-  return { id, name: `Home ${id}`, starts: new Date(starts).toISOString(), capacity: 5_000, categories: PRICES };
+  return { id, name: `Home ${id}`, starts: new Date(starts).toISOString(), capacity: 5_000, categories: [...PRICES, COMP] };
 }
 
 /** A site file needs an event, so it has the first of these. */
@@ -54,8 +56,11 @@ export function* tellSeasons(tickets: Tickets, seasonCount: number, pin: PinHash
   }
   /** Sells and prints a ticket for each of the events. */
   function* sell(events: readonly string[], shift: number) {
-    const order = (event: string, index: number) => [{ event, category: PRICES[index % PRICES.length]!.id, n: 1 }];
-    const results = yield* run(...events.map((event, index) => ({ op: 'buy', items: order(event, index), secret: SECRET, shift })));
+    const order = (event: string, index: number) =>
+      (index + 1) % SALES_PER_COMP === 0
+        ? { items: [{ event, category: COMP.id, n: 1 }], guest: `Guest ${index}`, approver: MANAGER }
+        : { items: [{ event, category: PRICES[index % PRICES.length]!.id, n: 1 }] };
+    const results = yield* run(...events.map((event, index) => ({ op: 'buy', ...order(event, index), secret: SECRET, shift })));
     const sold = results.flatMap((result) =>
       result.ok && result.op === 'buy' ? { sale: result.sale, event: result.items[0]!.event, number: result.items[0]!.tickets[0]! } : [],
     );

@@ -1,5 +1,7 @@
 import type { KioskId, Slot } from '../../../shared/ballot';
+import { RowIndex } from './rowIndex';
 import { RowReader, type Rows, RowWriter } from './rows';
+import type { SaleReportFields } from './saleRow';
 
 /** A refund or cancellation of some tickets of a sale: who made it, when and why. */
 export interface Reversal {
@@ -33,9 +35,14 @@ const CANCELLED_AFTER_CLOSE = 2;
 export class Reversals {
   /** Maps the row of a sale to the rows of its reversals. */
   private readonly bySale = new Map<number, number[]>();
+  /** The reversals by the events of their sales, and by the time at which reports count them: a cancellation's is that of its sale. */
+  readonly rowIndex = new RowIndex<number>();
 
-  constructor(private readonly rows: Rows) {
-    for (let row = rows.first; row < rows.count; row += 1) this.index(new RowReader(rows.read(row)).u32(), row);
+  constructor(
+    private readonly rows: Rows,
+    private readonly readSale: (row: number) => SaleReportFields | null,
+  ) {
+    for (let row = rows.first; row < rows.count; row += 1) this.index(row);
   }
 
   /** Yields the row numbers of the sales that were cancelled after their shift was closed. */
@@ -72,7 +79,7 @@ export class Reversals {
     for (const text of [clerk, approver ?? '', reason ?? '']) writer.text(text);
     writer.u8(ticketIndexes.length);
     for (const ticketIndex of ticketIndexes) writer.u8(ticketIndex);
-    this.index(sale, writer.addTo(this.rows));
+    this.index(writer.addTo(this.rows));
   }
 
   /** Returns the reversals of the sale with this row number, oldest first. */
@@ -92,7 +99,11 @@ export class Reversals {
     return { sale, ticketIndexes, status, afterClose, slot, at, kiosk, clerk, approver, reason };
   }
 
-  private index(sale: number, row: number): void {
+  private index(row: number): void {
+    const reader = new RowReader(this.rows.read(row));
+    const [sale, statusByte, , at] = [reader.u32(), reader.u8(), reader.u53(), reader.u53()];
+    const sold = this.readSale(sale);
+    for (const { event } of sold?.lines ?? []) this.rowIndex.add(row, statusByte === VOID ? at : sold!.at, event);
     this.bySale.set(sale, [...(this.bySale.get(sale) ?? []), row]);
   }
 }

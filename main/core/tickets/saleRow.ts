@@ -5,6 +5,7 @@ import type { PaymentDetails } from '../../../shared/domain/payment';
 import type { SaleExtras } from '../../../shared/domain/saleExtras';
 import { hasName } from '../../../shared/domain/sales';
 import { invariant } from '../../../shared/invariant';
+import type { RowIndex } from './rowIndex';
 import type { Row, RowReader, RowWriter } from './rows';
 
 /** The status of a row. `never` marks a request that was cancelled before it made a sale. */
@@ -167,6 +168,18 @@ function hasTicket(view: DataView, itemsOffset: number, event: number | undefine
     offset += NAME_HEAD_BYTES + view.getUint16(offset + 1);
   }
   return false;
+}
+
+/** Adds a sale's row to an index, with its time and the indexes of its events. It decodes nothing else. */
+export function indexSaleRow(index: RowIndex<number>, row: number, { view, start }: Row): void {
+  const at = view.getFloat64(start + ROW_OFFSETS.at);
+  const itemsOffset = findLineItemsOffset(view, start + ROW_OFFSETS.id + 1 + view.getUint8(start + ROW_OFFSETS.id));
+  let offset = itemsOffset + 1;
+  for (let line = view.getUint8(itemsOffset); line > 0; line -= 1) {
+    index.add(row, at, view.getUint16(offset));
+    offset += LINE_ITEM_BYTES + view.getUint16(offset + LINE_ITEM_BYTES - 2) * RANGE_BYTES;
+    offset += NAME_HEAD_BYTES + view.getUint16(offset + 1);
+  }
 }
 
 /** The fields of a sale that reports use. */

@@ -17,10 +17,12 @@ import type { LogTags } from './logTags';
 import { expandRange, type Pool, toRanges } from './pool';
 import { RequestIndex } from './requestIndex';
 import type { Reversal } from './reversals';
+import { RowIndex } from './rowIndex';
 import { RowReader, type Rows, RowWriter } from './rows';
 import {
   EXTRA_FLAGS,
   flagExtras,
+  indexSaleRow,
   packStatus,
   RECEIPT_CLAIMS_MAX,
   ROW_OFFSETS,
@@ -120,6 +122,8 @@ export interface Sale extends NewSale {
 /** All sales in log order. The table also has a row for each request that was cancelled before it made a sale. */
 export class Sales {
   private readonly index = new RequestIndex();
+  /** The sales by their time, and by the indexes of their events in `Inventory.pools`. */
+  readonly rowIndex = new RowIndex<number>();
   /** The row numbers of offline sales, by sale id. */
   private readonly offlineById = new Map<string, number>();
   /** The row numbers of offline sales, by request id. An offline sale takes precedence over an online one with the same request id. */
@@ -141,7 +145,9 @@ export class Sales {
   ) {
     for (const replacement of replacements) this.addReplacement(replacement);
     for (let row = rows.first; row < rows.count; row += 1) {
-      const { view, start } = rows.read(row);
+      const bytes = rows.read(row);
+      const { view, start } = bytes;
+      indexSaleRow(this.rowIndex, row, bytes);
       this.index.addBytes(view, start + ROW_OFFSETS.id + 1, view.getUint8(start + ROW_OFFSETS.id), row);
       if (view.getUint16(start + ROW_OFFSETS.index) & OFFLINE_FLAG) this.indexOfflineSale(this.read(row));
     }
@@ -362,7 +368,9 @@ export class Sales {
   }
 
   private write(sale: NewSale, status: RowStatus): void {
-    this.index.add(sale.requestId, this.encodeToFit(sale, status).addTo(this.rows));
+    const row = this.encodeToFit(sale, status).addTo(this.rows);
+    this.index.add(sale.requestId, row);
+    indexSaleRow(this.rowIndex, row, this.rows.read(row));
     for (const { pool, tickets, price } of sale.items) pool.addPaid(tickets.length, price);
   }
 

@@ -8,6 +8,7 @@ import type { GateAction } from '../../../shared/commands/admit';
 import type { Admission } from '../../../shared/domain/sales';
 import type { Pool } from './pool';
 import { RequestIndex } from './requestIndex';
+import { RowIndex } from './rowIndex';
 import { RowReader, type Rows, RowWriter } from './rows';
 
 /** A ticket of a sale, or a code of a list, at one event. It has either `sale`, which is the id in its code, or `list`. */
@@ -32,16 +33,24 @@ const ACTIONS: readonly GateAction[] = ['in', 'out', 'undo'];
 const FLAG_MANUAL = 1;
 const FLAG_VALID = 2;
 const FLAG_REPORTED = 4;
+/** How many bytes lie between a row's key and its time: the action (1), the flags (1) and the slot (8). */
+const TIME_OFFSET = 10;
 
 /** The table of scans, in log order. Rows are only appended. */
 export class Scans {
   private readonly index = new RequestIndex();
+  /** The scans by their time, and by the ids of their events. */
+  readonly rowIndex = new RowIndex<string>();
 
   constructor(private readonly rows: Rows) {
+    let event = '';
     for (let row = 0; row < rows.count; row += 1) {
       const { view, start } = rows.read(row);
       // The key follows the byte with its length.
       this.index.addBytes(view, start + 1, view.getUint8(start), row);
+      // Decoding each key would slow down the start. Most scans are for the same event as the one before.
+      if (!isKeyOf(event, view, start + 1)) event = this.read(row).ticket.event;
+      this.rowIndex.add(row, view.getFloat64(start + 1 + view.getUint8(start) + TIME_OFFSET), event);
     }
   }
 
@@ -55,7 +64,9 @@ export class Scans {
     const flags = (manual ? FLAG_MANUAL : 0) | (isValid ? FLAG_VALID : 0) | (knownSlot === null ? 0 : FLAG_REPORTED);
     const writer = new RowWriter().ascii(key).u8(ACTIONS.indexOf(action)).u8(flags).u53(slot).u53(at).u8(kiosk).text(clerk);
     if (knownSlot !== null) writer.u53(knownSlot);
-    this.index.add(key, writer.addTo(this.rows));
+    const row = writer.addTo(this.rows);
+    this.index.add(key, row);
+    this.rowIndex.add(row, at, ticket.event);
   }
 
   read(row: number): { readonly ticket: TicketId; readonly scan: RecordedScan } {
@@ -101,6 +112,12 @@ function readScan(reader: RowReader): RecordedScan {
 /** Returns a text that is the same for two ids only if they mean the same ticket. */
 export function encodeTicketId({ event, round, sale = '', list = '', number }: TicketId): string {
   return `${event} ${round} ${sale} ${list} ${number}`;
+}
+
+/** Reports whether the result of `encodeTicketId` at `offset` is that of a ticket for `event`. */
+function isKeyOf(event: string, view: DataView, offset: number): boolean {
+  for (let index = 0; index < event.length; index += 1) if (view.getUint8(offset + index) !== event.charCodeAt(index)) return false;
+  return view.getUint8(offset + event.length) === ' '.charCodeAt(0);
 }
 
 function decodeTicketId(key: string): TicketId {

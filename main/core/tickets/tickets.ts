@@ -222,7 +222,7 @@ export class Tickets implements State {
     this.roster = new Roster(header.roster);
     this.epochs = header.epochs;
     this.sales = new Sales(this.inventory.pools, () => this.venueSettings!.currency, this.logTags, this.tables.sales, header.replacements);
-    this.reversals = new Reversals(this.tables.undone);
+    this.reversals = new Reversals(this.tables.undone, (row) => this.sales.readReportFields(row));
     for (const row of this.reversals.listCancelledAfterClose()) {
       const sale = this.sales.read(row);
       this.shifts.subtractSale(sale.shift, toTransaction(sale, header.locality!.currency));

@@ -165,8 +165,8 @@ slowIt('reads a bounded number of rows per turn of the event loop, and after a s
     endTurn();
     return { total: reads.reduce((sum, n) => sum + n), most: Math.max(...reads) };
   };
-  // A gate for another event only passes over these scans.
-  expect((await measure(() => totals.ofEvent('gala'))).total).toBe(GUEST_COUNT);
+  // A gate for another event reads none of these scans.
+  expect((await measure(() => totals.ofEvent('gala'))).total).toBe(0);
   expect((await measure(() => totals.ofEvent('match'))).most).toBeLessThan(READS_PER_TURN_MAX);
   admit(GUEST_COUNT + 1);
   expect((await measure(() => totals.ofEvent('match'))).total).toBeLessThan(10);

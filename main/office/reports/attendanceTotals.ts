@@ -5,7 +5,6 @@ import type { Attendance, GuestKind, ReportedEvent } from '../../../shared/domai
 import { isOver } from '../../../shared/domain/eventTimes';
 import { listArrivals, type Pool, type RecordedScan, type Tickets } from '../../core/tickets';
 import { SerialQueue } from '../../lib/serialQueue';
-import { CategoryNames } from './categoryNames';
 import { type DayCounts, EventCounts } from './eventCounts';
 
 /** How many rows are processed before yielding to the event loop. That takes a few milliseconds at most, so a gate's verdict need not wait. */
@@ -33,12 +32,8 @@ export interface AnonymousScan extends Pick<RecordedScan, 'action' | 'at' | 'kio
  * queries add only the new rows.
  */
 export class AttendanceTotals {
-  private countedState: Tickets | null = null;
-  private events = new Map<string, EventCounts>();
-  private categoryNames = new CategoryNames();
-  private nextSale = 0;
-  private nextReversal = 0;
-  private nextScan = 0;
+  /** The events that were asked for. A state that a snapshot has replaced takes its counts along. */
+  private readonly events = new WeakMap<Pool, EventCounts>();
   private readonly queue = new SerialQueue();
 
   constructor(private readonly deps: AttendanceDeps) {}
@@ -46,7 +41,7 @@ export class AttendanceTotals {
   /** Returns an event's attendance, after that of its earlier days. The result is empty if there is no such event. */
   ofEvent(event: string): Promise<Attendance[]> {
     return this.count(
-      ({ pool }) => pool.spec.id === event,
+      ({ spec }) => spec.id === event,
       (counts) => this.toAttendance(counts),
     );
   }
@@ -57,14 +52,14 @@ export class AttendanceTotals {
    * @param alsoEvents the ids of events to include whatever their date
    */
   ofPeriod(query: ReportQuery, alsoEvents: readonly string[] = []): Promise<Attendance[]> {
-    const isDue = ({ pool: { spec } }: EventCounts) =>
+    const isDue = ({ spec }: Pool) =>
       alsoEvents.includes(spec.id) || isInPeriod(spec.starts === undefined ? 0 : Date.parse(spec.starts), query);
     return this.count(
-      (counts) => isSelected(counts, query) && (isDue(counts) || mayHaveScansIn(counts, query)),
+      (pool, tickets) => isSelected(pool, query) && (isDue(pool) || mayHaveScansIn(pool, tickets, query)),
       (counts) =>
         this.toAttendance(counts).filter(
           ({ earlierDay, kinds, quarters }) =>
-            quarters.some(({ from }) => isInPeriod(from, query)) || (earlierDay === undefined && kinds.length > 0 && isDue(counts)),
+            quarters.some(({ from }) => isInPeriod(from, query)) || (earlierDay === undefined && kinds.length > 0 && isDue(counts.pool)),
         ),
     );
   }
@@ -72,12 +67,14 @@ export class AttendanceTotals {
   /** Yields the scans that were made in a period, in pages: event by event, and oldest first. */
   async *listScans(query: ReportQuery): AsyncIterable<AnonymousScan[]> {
     const events = await this.count(
-      (counts) => isSelected(counts, query) && mayHaveScansIn(counts, query),
+      (pool, tickets) => isSelected(pool, query) && mayHaveScansIn(pool, tickets, query),
       (counts) => [counts],
     );
     for (const counts of events) {
       const scans: AnonymousScan[] = [];
-      for (const [index, row] of [...counts.scanRows].entries()) {
+      const { rowIndex, count: end } = counts.tickets.scans;
+      const findNext = (row: number) => rowIndex.findNext(row, end, { ...query, event: counts.pool.spec.id });
+      for (let row = findNext(0), index = 0; row < end; row = findNext(row + 1), index += 1) {
         const scan = readAnonymousScan(counts, row);
         if (isInPeriod(scan.at, query)) scans.push(scan);
         if (index % ROWS_PER_YIELD === 0) await setImmediate();
@@ -91,57 +88,27 @@ export class AttendanceTotals {
   }
 
   /** Brings the wanted events up to date, and reads them while they are. */
-  private count<T>(isWanted: (counts: EventCounts) => boolean, read: (counts: EventCounts) => T[]): Promise<T[]> {
+  private count<T>(isWanted: (pool: Pool, tickets: Tickets) => boolean, read: (counts: EventCounts) => T[]): Promise<T[]> {
+    const listWanted = (tickets = this.deps.tickets()) =>
+      tickets.inventory.pools.flatMap((pool, event) => {
+        if (!isWanted(pool, tickets)) return [];
+        if (!this.events.has(pool)) this.events.set(pool, new EventCounts(tickets, pool, event));
+        return this.events.get(pool)!;
+      });
     return this.queue.run(async () => {
-      for (const counts of this.events.values()) counts.lookForReportedSales();
+      let rowCount = 0;
+      for (const counts of listWanted()) {
+        counts.lookForReportedSales();
+        while (counts.countNext()) if (++rowCount % ROWS_PER_YIELD === 0) await setImmediate();
+      }
+      // Add what the log has got meanwhile, so that all figures are of the same slot.
       for (; ; await setImmediate()) {
-        const tickets = this.deps.tickets();
-        if (tickets !== this.countedState) this.reset(tickets);
         let rowsLeft = ROWS_PER_YIELD;
-        while (rowsLeft > 0 && this.readNextRow(tickets)) rowsLeft -= 1;
-        const wanted = tickets.inventory.pools.map((pool) => this.findCounts(tickets, pool)).filter(isWanted);
+        const wanted = listWanted();
         for (const counts of wanted) while (rowsLeft > 0 && counts.countNext()) rowsLeft -= 1;
         if (rowsLeft > 0) return wanted.flatMap(read);
       }
     });
-  }
-
-  /** Starts counting from the beginning. This is needed after a snapshot has replaced the state. */
-  private reset(tickets: Tickets): void {
-    this.countedState = tickets;
-    this.events = new Map();
-    this.categoryNames = new CategoryNames();
-    this.nextSale = tickets.sales.first;
-    this.nextReversal = 0;
-    this.nextScan = 0;
-  }
-
-  /** Hands the next sale, reversal or scan to its events. Returns false if there is none. */
-  private readNextRow(tickets: Tickets): boolean {
-    const { sales, reversals, scans, inventory } = tickets;
-    if (this.nextSale < sales.count) {
-      for (const line of sales.readReportFields(this.nextSale)?.lines ?? []) {
-        this.categoryNames.add(line);
-        this.findCounts(tickets, inventory.pools[line.event]!).sold.add(line.categoryName, line.tickets);
-      }
-      this.nextSale += 1;
-    } else if (this.nextReversal < reversals.count) {
-      const { sale: row, ticketIndexes } = reversals.read(this.nextReversal);
-      const sale = sales.read(row);
-      const pools = sale.items.flatMap((item) => item.tickets.map(() => item.pool));
-      for (const ticketIndex of ticketIndexes) this.findCounts(tickets, pools[ticketIndex]!).addReversal(sale, ticketIndex);
-      this.nextReversal += 1;
-    } else if (this.nextScan < scans.count) {
-      const { ticket, scan } = scans.read(this.nextScan);
-      this.findCounts(tickets, inventory.get(ticket.event)!).addScan(this.nextScan, scan.at);
-      this.nextScan += 1;
-    } else return false;
-    return true;
-  }
-
-  private findCounts(tickets: Tickets, pool: Pool): EventCounts {
-    if (!this.events.has(pool.spec.id)) this.events.set(pool.spec.id, new EventCounts(tickets, pool));
-    return this.events.get(pool.spec.id)!;
   }
 
   private toAttendance(counts: EventCounts): Attendance[] {
@@ -149,7 +116,7 @@ export class AttendanceTotals {
     return days.map((day) => this.describeDay(counts, day, day === days.at(-1)));
   }
 
-  private describeDay({ tickets, pool, sold }: EventCounts, day: DayCounts, isCurrent: boolean): Attendance {
+  private describeDay({ tickets, pool, event, sold, categoryNames }: EventCounts, day: DayCounts, isCurrent: boolean): Attendance {
     const { spec, isCancelled, isPostponed } = pool;
     const quarters = day.quarters.list().map(([from, admitted]) => ({ from, admitted }));
     const admitted = sum(quarters.map((quarter) => quarter.admitted));
@@ -164,8 +131,8 @@ export class AttendanceTotals {
       };
     };
     const rows = [
-      ...this.categoryNames
-        .list(tickets.inventory.pools.indexOf(pool))
+      ...categoryNames
+        .list(event)
         .map(([name]) => toRow({ kind: 'price', name }, day.prices.get(name), sold.get(name), sold.get(name), day.refunded.get(name))),
       ...tickets.lists.all.flatMap(({ id, name, events }) =>
         events
@@ -223,7 +190,7 @@ function readAnonymousScan(counts: EventCounts, row: number): AnonymousScan {
   return { action, at, kiosk, clerk, ...(manual && { manual }), event, guest, isOffline: knownSlot !== null, isConflict };
 }
 
-function isSelected({ pool }: EventCounts, { event }: ReportQuery): boolean {
+function isSelected(pool: Pool, { event }: ReportQuery): boolean {
   return event === undefined || pool.spec.id === event;
 }
 
@@ -231,8 +198,8 @@ function isInPeriod(at: number, { from = 0, to = Number.POSITIVE_INFINITY }: Rep
   return at >= from && at < to;
 }
 
-function mayHaveScansIn({ firstScanAt, lastScanAt }: EventCounts, { from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery): boolean {
-  return lastScanAt >= from && firstScanAt < to;
+function mayHaveScansIn({ spec }: Pool, { scans }: Tickets, { from, to }: ReportQuery): boolean {
+  return scans.rowIndex.mayHave({ event: spec.id, from, to });
 }
 
 function sum(values: readonly (number | null)[]): number {

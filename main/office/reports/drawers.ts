@@ -37,7 +37,7 @@ export class Drawers {
     const refunds = [];
     for (const refund of listPaidRefunds(tickets, shift)) {
       refunds.push(toShiftRefund(tickets, refund));
-      await this.countRow();
+      await this.yieldNowAndThen();
     }
     if (shift.closed !== null) this.closedRefunds.set(tickets, known.set(shift.shift, refunds));
     return refunds;
@@ -51,13 +51,13 @@ export class Drawers {
     const addToClerk = (clerk: string, part: Partial<DrawerFigures>) =>
       clerks.set(clerk, addFigures(clerks.get(clerk) ?? NO_FIGURES, part));
     for (const shift of tickets.shifts.listOpenedOrClosed(isInPeriod)) {
-      await this.countRow();
+      await this.yieldNowAndThen();
       const view = tickets.shifts.view(shift)!;
       const { kiosk, clerk, openedAt, float, totals, closed } = view;
       const header = { shift, kiosk, clerk, openedAt };
       const previous = isInPeriod(openedAt) ? tickets.shifts.findPrevious(kiosk, shift) : null;
-      const lastCount = previous === null ? float : getLatestCount(previous.closed).counted;
-      if (lastCount !== float) openings.push({ ...header, float, lastCount, countedAt: previous!.closed.at });
+      const last = previous && { lastCount: getLatestCount(previous.closed).counted, countedAt: previous.closed.at };
+      if (last !== null && last.lastCount !== float) openings.push({ ...header, float, ...last });
       if (closed === null || !isInPeriod(closed.at)) continue;
 
       const { expected, counted, difference } = getLatestCount(closed);
@@ -76,7 +76,7 @@ export class Drawers {
     };
   }
 
-  private async countRow(): Promise<void> {
+  private async yieldNowAndThen(): Promise<void> {
     this.rowCount += 1;
     if (this.rowCount % ROWS_PER_TURN === 0) await setImmediate();
   }

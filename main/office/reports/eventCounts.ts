@@ -11,6 +11,7 @@ import {
   type TicketId,
   type Tickets,
 } from '../../core/tickets';
+import { CategoryNames } from './categoryNames';
 
 class Counter<Key extends number | string> {
   private readonly counts = new Map<Key, number>();
@@ -50,12 +51,9 @@ export class DayCounts {
 export class EventCounts {
   /** The valid tickets, by the name under which they were sold. */
   readonly sold = new Counter<string>();
-  /** The event's rows in the table of scans. The first `countedScans` of them are counted. */
-  readonly scanRows: number[] = [];
-  private countedScans = 0;
-  /** The earliest and the latest time of a scan, in ms since 1970. */
-  firstScanAt = Number.POSITIVE_INFINITY;
-  lastScanAt = Number.NEGATIVE_INFINITY;
+  readonly categoryNames = new CategoryNames();
+  /** In each table, the event's rows below this one are counted. */
+  private readonly next = { sales: 0, reversals: 0, scans: 0 };
   private readonly days = new Map<number, DayCounts>();
   /** The unreported tickets that are still to be looked up again, and how many sales the log had when they were listed. */
   private lookups: TicketId[] = [];
@@ -64,9 +62,11 @@ export class EventCounts {
   constructor(
     readonly tickets: Tickets,
     readonly pool: Pool,
+    /** The event's index in `Inventory.pools`. */
+    readonly event: number,
   ) {}
 
-  addReversal(sale: Sale, ticketIndex: number): void {
+  private addReversal(sale: Sale, ticketIndex: number): void {
     const { categoryName } = selectTickets(sale, [ticketIndex]).items[0]!;
     this.sold.add(categoryName, -1);
     for (const [round, day] of this.days) {
@@ -76,12 +76,6 @@ export class EventCounts {
     }
   }
 
-  addScan(row: number, at: number): void {
-    this.scanRows.push(row);
-    this.firstScanAt = Math.min(this.firstScanAt, at);
-    this.lastScanAt = Math.max(this.lastScanAt, at);
-  }
-
   /** Has `countNext` look up the unreported tickets again, if the log has new sales. */
   lookForReportedSales(): void {
     if (this.lookupSaleCount === this.tickets.sales.count) return;
@@ -89,14 +83,42 @@ export class EventCounts {
     this.lookups = [...this.days.values()].flatMap(({ unreported }) => [...unreported.values()]);
   }
 
-  /** Counts one scan, or looks up one unreported ticket. Returns false if nothing is left. All reversals must have been added before. */
+  /** Counts one sale, reversal or scan, in that order, or looks up one unreported ticket. Returns false if nothing is left. */
   countNext(): boolean {
-    const row = this.scanRows[this.countedScans];
-    const ticket = row === undefined ? this.lookups.pop() : this.tickets.scans.read(row).ticket;
+    return this.countSale() || this.countReversal() || this.countScan();
+  }
+
+  private countSale(): boolean {
+    const { sales } = this.tickets;
+    this.next.sales = sales.rowIndex.findNext(this.next.sales, sales.count, { event: this.event });
+    if (this.next.sales === sales.count) return false;
+    for (const line of sales.readReportFields(this.next.sales++)!.lines) {
+      if (line.event !== this.event) continue;
+      this.categoryNames.add(line);
+      this.sold.add(line.categoryName, line.tickets);
+    }
+    return true;
+  }
+
+  private countReversal(): boolean {
+    const { sales, reversals } = this.tickets;
+    this.next.reversals = reversals.rowIndex.findNext(this.next.reversals, reversals.count, { event: this.event });
+    if (this.next.reversals === reversals.count) return false;
+    const { sale: row, ticketIndexes } = reversals.read(this.next.reversals++);
+    const sale = sales.read(row);
+    const pools = sale.items.flatMap((item) => item.tickets.map(() => item.pool));
+    for (const ticketIndex of ticketIndexes) if (pools[ticketIndex] === this.pool) this.addReversal(sale, ticketIndex);
+    return true;
+  }
+
+  private countScan(): boolean {
+    const { scans: table } = this.tickets;
+    this.next.scans = table.rowIndex.findNext(this.next.scans, table.count, { event: this.pool.spec.id });
+    const isNew = this.next.scans < table.count;
+    const ticket = isNew ? table.read(this.next.scans++).ticket : this.lookups.pop();
     if (ticket === undefined) return false;
-    if (row !== undefined) this.countedScans += 1;
     const scans = this.listCountedScans(ticket);
-    this.addArrivals(ticket, row === undefined ? scans : scans.slice(0, -1), -1);
+    this.addArrivals(ticket, isNew ? scans.slice(0, -1) : scans, -1);
     this.addArrivals(ticket, scans, 1);
     return true;
   }
@@ -118,7 +140,7 @@ export class EventCounts {
   }
 
   private listCountedScans(ticket: TicketId): RecordedScan[] {
-    return this.tickets.scans.list(ticket, (this.scanRows[this.countedScans - 1] ?? -1) + 1);
+    return this.tickets.scans.list(ticket, this.next.scans);
   }
 
   private addArrivals(ticket: TicketId, scans: readonly RecordedScan[], sign: 1 | -1): void {

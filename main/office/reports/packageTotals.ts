@@ -12,19 +12,21 @@ interface Ticket {
   readonly price: number;
 }
 
-/** The running totals of packages, by hour. Each package is counted once as a whole, and once for each of its events. */
+/** The running totals of packages. If `event` is set, only its tickets count. */
 export class PackageTotals {
-  /** The figures by event, and then by hour, package and name. Those of whole packages are under `undefined`. */
-  private readonly cells = new Map<string | undefined, Map<string, PackageFigures & { readonly hour: number }>>();
+  /** The figures by package and name. */
+  private readonly rows = new Map<string, PackageFigures>();
 
-  /** Counts the packages of a sale, or takes them out again if `sign` is -1. `hour` is the start of an hour, in ms since 1970. */
-  addSale(sale: Sale, hour: number, sign: 1 | -1): void {
-    this.add(sale, hour, (tickets) => ({ ...NOTHING, sales: sign, tickets: sign * tickets.length, cents: sign * sumPrices(tickets) }));
+  constructor(private readonly event: string | undefined) {}
+
+  /** Counts the packages of a sale, or takes them out again if `sign` is -1. */
+  addSale(sale: Sale, sign: 1 | -1): void {
+    this.add(sale, (tickets) => ({ ...NOTHING, sales: sign, tickets: sign * tickets.length, cents: sign * sumPrices(tickets) }));
   }
 
   /** Counts the refund of the tickets at `indexes` in a sale. Those at `earlierIndexes` were refunded before. */
-  addRefund(sale: Sale, hour: number, indexes: readonly number[], earlierIndexes: readonly number[]): void {
-    this.add(sale, hour, (tickets) => {
+  addRefund(sale: Sale, indexes: readonly number[], earlierIndexes: readonly number[]): void {
+    this.add(sale, (tickets) => {
       const valid = tickets.filter(({ index }) => !earlierIndexes.includes(index));
       const refunded = valid.filter(({ index }) => indexes.includes(index));
       const isLast = refunded.length > 0 && refunded.length === valid.length;
@@ -32,28 +34,18 @@ export class PackageTotals {
     });
   }
 
-  /** Returns the figures of the hours that begin in [from, to), for one event or for all. */
-  list(event: string | undefined, from: number, to: number): PackageFigures[] {
-    const rows = new Map<string, PackageFigures>();
-    for (const { hour, ...figures } of this.cells.get(event)?.values() ?? []) {
-      const key = `${figures.package} ${figures.name}`;
-      if (hour >= from && hour < to) rows.set(key, addCounts(figures, rows.get(key)));
-    }
-    return [...rows.values()].filter(({ tickets, refundedTickets }) => tickets > 0 || refundedTickets > 0);
+  list(): PackageFigures[] {
+    return [...this.rows.values()].filter(({ tickets, refundedTickets }) => tickets > 0 || refundedTickets > 0);
   }
 
-  private add(sale: Sale, hour: number, count: (tickets: readonly Ticket[]) => Counts): void {
+  private add(sale: Sale, count: (tickets: readonly Ticket[]) => Counts): void {
     let index = 0;
     for (const { id, name, items } of groupByPackage(sale).packages) {
-      const tickets = items.flatMap(({ pool, price, tickets: numbers }) =>
-        numbers.map(() => ({ event: pool.spec.id, price, index: index++ })),
-      );
-      for (const event of [undefined, ...new Set(tickets.map((ticket) => ticket.event))]) {
-        const cells = this.cells.get(event) ?? new Map();
-        const key = `${hour} ${id} ${name}`;
-        const counts = count(tickets.filter((ticket) => ticket.event === (event ?? ticket.event)));
-        this.cells.set(event, cells.set(key, addCounts({ hour, package: id, name, ...counts }, cells.get(key))));
-      }
+      const tickets = items
+        .flatMap(({ pool, price, tickets: numbers }) => numbers.map(() => ({ event: pool.spec.id, price, index: index++ })))
+        .filter(({ event }) => event === (this.event ?? event));
+      const key = `${id} ${name}`;
+      if (tickets.length > 0) this.rows.set(key, addCounts({ package: id, name, ...count(tickets) }, this.rows.get(key)));
     }
   }
 }

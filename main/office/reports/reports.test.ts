@@ -10,7 +10,6 @@ import { applyOne, batch, bootstrapSite, buy, event, PIN } from '../../core/tick
 import { Rows } from '../../core/tickets/rows';
 import { handleRefunds } from '../../service/requests/reads/reports';
 import { Reports, type ReportsDeps } from './reports';
-import { ReportAccumulator } from './salesTotals';
 
 const HOUR_MS = 3_600_000;
 const CLERKS = ['ann', 'bob', 'çelik'];
@@ -210,7 +209,7 @@ describe('an open screen', () => {
     applySales([{ event: 'gala' }, ...Array.from({ length: saleCount }, (_, hour) => ({ at: hour * HOUR_MS }))], createTickets(10_000));
 
   slowIt('repeats its queries after a sale with work that does not depend on the history', async () => {
-    const spies = [vi.spyOn(Rows.prototype, 'read'), vi.spyOn(ReportAccumulator.prototype, 'add')];
+    const read = vi.spyOn(Rows.prototype, 'read');
     const measure = async (saleCount: number) => {
       const tickets = createSeason(saleCount);
       tickets.inventory.pools[1]!.isCancelled = true;
@@ -232,7 +231,7 @@ describe('an open screen', () => {
         { sales: 1 },
         [{ slot: 1 }],
       ]);
-      return [...spies, history.range].map(({ mock }) => mock.calls.length);
+      return [read, history.range].map(({ mock }) => mock.calls.length);
     };
     expect(await measure(3_000)).toEqual(await measure(300));
   });

@@ -1,38 +1,19 @@
 import { setImmediate } from 'node:timers/promises';
-import { isDeepStrictEqual } from 'node:util';
 import type { CompRow, EventFigures, ReportQuery, SalesFigures, SalesReport } from '../../../shared/api/reports';
 import type { KioskId } from '../../../shared/ballot';
-import { MINUTE_MS, QUARTER_HOUR_MS } from '../../../shared/constants';
+import { HOUR_MS, MINUTE_MS, QUARTER_HOUR_MS } from '../../../shared/constants';
 import { getDayRange, toWallClock } from '../../../shared/domain/day';
 import type { VenueSettings } from '../../../shared/domain/site';
 import { type Booking, bookRefund, bookSale, type Reversal, type SaleReportFields, type Tickets } from '../../core/tickets';
-import { SerialQueue } from '../../lib/serialQueue';
 import { toReportedEvent } from './attendanceTotals';
 import { CategoryNames } from './categoryNames';
 import { PackageTotals } from './packageTotals';
 
-/** How many rows or cells are processed before yielding to the event loop. A batch of this size takes a few milliseconds at most. */
+/** How many rows are processed before yielding to the event loop. A batch of this size takes a few milliseconds at most. */
 const ROWS_PER_YIELD = 500;
-
-/** Figures for one combination of hour, event, category, kiosk and clerk. */
-interface Cell {
-  readonly hour: number;
-  /** The start of the hour's day. */
-  readonly day: number;
-  readonly event: number;
-  /** The name under which the tickets were sold. */
-  readonly category: string;
-  readonly kiosk: KioskId;
-  readonly clerk: string;
-  readonly figures: Readonly<Record<Scope, MutableFigures>>;
-}
-
-/**
- * The levels at which sales are counted. A sale with several lines counts once for the site, once for each of its events, and once for each
- * of its categories.
- */
-const SCOPES = ['site', 'event', 'category'] as const;
-type Scope = (typeof SCOPES)[number];
+const COMPS_PER_YIELD = 100;
+/** The sums of so many queries are kept, so that going back to a report over all times need not count it again. */
+const QUERIES_KEPT = 10;
 
 /** `kept` is set in a refund, and is the number of the line's tickets that the customer keeps. */
 type BookedLine = Booking<SaleReportFields['lines'][number]> & { readonly kept?: number };
@@ -43,6 +24,8 @@ export interface RowCounts {
   readonly reversals: number;
 }
 
+type Effect = 1 | -1 | 'refund';
+
 type MutableFigures = { -readonly [K in keyof SalesFigures]: SalesFigures[K] };
 
 export interface TotalsDeps {
@@ -52,205 +35,218 @@ export interface TotalsDeps {
 }
 
 /**
- * Running totals of sales and refunds by hour, event, kiosk and clerk. They are not computed until the first report is requested,
- * so that they don't slow down startup. Later reports add only the new sales.
+ * Sums of sales and refunds by hour, event, kiosk and clerk. A query reads only the rows of its period and event, and a repeated one only
+ * those that are new.
  */
 export class SalesTotals {
-  private cells = new Map<string, Cell>();
-  /** The sums for the last query. They are updated with each new sale, so that refreshing a report need not add up all cells again. */
-  private accumulator: ReportAccumulator | null = null;
-  private countedState: Tickets | null = null;
-  /** The rows and the hours of the sales that have complimentary tickets. */
-  private compSales: { readonly row: number; readonly hour: number }[] = [];
-  private categoryNames = new CategoryNames();
-  private packages = new PackageTotals();
-  private nextSale = 0;
-  private nextReversal = 0;
-  private correctionCount = 0;
-  private timeZone = '';
-  /** Caches the results of `findHourStart`, keyed by UTC quarter hour, because time zone lookups are slow. */
-  private readonly hourStarts = new Map<number, number>();
-  private readonly dayStarts = new Map<number, number>();
-  private readonly queue = new SerialQueue();
+  /** By query. The one that was used last comes last. */
+  private readonly tallies = new Map<string, Tally>();
 
   constructor(private readonly deps: TotalsDeps) {}
 
-  /** Builds a report. Totals are kept per hour, so the report covers every hour that begins within the requested period. */
-  report(query: ReportQuery): Promise<Omit<SalesReport, 'attendance' | 'drawers'>> {
-    return this.queue.run(async () => {
-      await this.catchUp();
-      return this.buildReport(query);
-    });
+  /** Builds a report. It covers every hour that begins within the requested period. */
+  async report(query: ReportQuery): Promise<Omit<SalesReport, 'attendance' | 'drawers'>> {
+    for (let tally = this.findTally(query); ; await setImmediate()) {
+      if (!tally.isOf(this.deps.tickets(), this.deps.venueSettings())) tally = this.findTally(query);
+      if (tally.countSome()) return { ...tally.toReport(this.deps.kioskName), comps: await tally.listComps() };
+    }
   }
 
   /** Returns the totals of a report over all times, for the state as it was when its tables had these sizes. */
   static async sumUpTo(tickets: Tickets, end: RowCounts): Promise<SalesFigures> {
-    const { venueSettings } = tickets;
-    if (venueSettings === null) return zeroFigures();
-    const salesTotals = new SalesTotals({ tickets: () => tickets, venueSettings: () => venueSettings, kioskName: String });
-    await salesTotals.catchUp(end);
-    return (await salesTotals.buildReport({ from: Number.NEGATIVE_INFINITY })).totals;
+    if (tickets.venueSettings === null) return zeroFigures();
+    const tally = new Tally(tickets, tickets.venueSettings, { from: Number.NEGATIVE_INFINITY });
+    while (!tally.countSome(end)) await setImmediate();
+    return tally.totals;
   }
 
-  private async catchUp(end?: RowCounts): Promise<void> {
-    for (let rowsLeft = ROWS_PER_YIELD; ; rowsLeft -= 1) {
-      const tickets = this.deps.tickets();
-      const isCorrected = tickets.sales.corrections !== this.correctionCount || this.deps.venueSettings().timeZone !== this.timeZone;
-      if (tickets !== this.countedState || isCorrected) this.reset(tickets);
-      if (this.nextSale < (end?.sales ?? tickets.sales.count)) this.countSale(tickets);
-      else if (this.nextReversal < (end?.reversals ?? tickets.reversals.count)) this.countReversal(tickets);
-      else return;
-      if (rowsLeft > 0) continue;
-      rowsLeft = ROWS_PER_YIELD;
-      await setImmediate();
-    }
+  /** A query is counted anew after a snapshot has replaced the state, or a payment or the time zone was corrected. */
+  private findTally({ event, from, to }: ReportQuery): Tally {
+    const [tickets, venueSettings] = [this.deps.tickets(), this.deps.venueSettings()];
+    if ([...this.tallies.values()].some((tally) => !tally.isOf(tickets, venueSettings))) this.tallies.clear();
+    // An unknown event may be created later.
+    const key = JSON.stringify([event, event && tickets.eventIndex(event), from, to]);
+    const tally = this.tallies.get(key) ?? new Tally(tickets, venueSettings, { event, from, to });
+    this.tallies.delete(key);
+    this.tallies.set(key, tally);
+    if (this.tallies.size > QUERIES_KEPT) this.tallies.delete([...this.tallies.keys()][0]!);
+    return tally;
   }
+}
 
-  /** Starts counting from the beginning. This is needed after a snapshot has replaced the state, or a payment or the time zone was corrected. */
-  private reset(tickets: Tickets): void {
-    this.cells = new Map();
-    this.accumulator = null;
-    this.countedState = tickets;
-    this.compSales = [];
-    this.categoryNames = new CategoryNames();
-    this.packages = new PackageTotals();
+/** The running sums of one query, grouped in each of the ways that a report shows. */
+class Tally {
+  readonly totals = zeroFigures();
+  private readonly events = new Map<number, MutableFigures>();
+  /** By the index of the event, and the name under which the tickets were sold. */
+  private readonly categories = new Map<string, MutableFigures>();
+  private readonly hours = new Map<number, MutableFigures>();
+  private readonly days = new Map<number, MutableFigures>();
+  private readonly kiosks = new Map<KioskId, MutableFigures>();
+  private readonly clerks = new Map<string, MutableFigures>();
+  private readonly categoryNames = new CategoryNames();
+  private readonly packages: PackageTotals;
+  /** The rows of the sales that have complimentary tickets. */
+  private readonly compRows: number[] = [];
+  /** The index of the query's event. It is -1 if the event is unknown. */
+  private readonly onlyEvent: number | undefined;
+  private readonly correctionCount: number;
+  private nextSale = 0;
+  private nextReversal = 0;
+  /** Caches the results of `findHour`, keyed by UTC quarter hour, because time zone lookups are slow. */
+  private readonly hourStarts = new Map<number, number>();
+  private readonly dayStarts = new Map<number, number>();
+
+  constructor(
+    private readonly tickets: Tickets,
+    private readonly venueSettings: VenueSettings,
+    private readonly query: ReportQuery,
+  ) {
+    this.onlyEvent = query.event === undefined ? undefined : (tickets.eventIndex(query.event) ?? -1);
     this.correctionCount = tickets.sales.corrections;
-    this.timeZone = this.deps.venueSettings().timeZone;
-    this.hourStarts.clear();
-    this.dayStarts.clear();
-    this.nextSale = tickets.sales.first;
-    this.nextReversal = 0;
+    this.packages = new PackageTotals(query.event);
   }
 
-  private countSale(tickets: Tickets): void {
-    const saleFields = tickets.sales.readReportFields(this.nextSale);
-    if (saleFields?.hasComps) this.compSales.push({ row: this.nextSale, hour: this.findHourStart(saleFields.at) });
-    if (saleFields?.hasPackages) this.packages.addSale(tickets.sales.read(this.nextSale), this.findHourStart(saleFields.at), 1);
-    this.nextSale += 1;
-    if (saleFields !== null) this.add(saleFields, 1, bookSale(saleFields, this.currency));
+  isOf(tickets: Tickets, { timeZone, currency }: VenueSettings): boolean {
+    const isSameVenue = timeZone === this.venueSettings.timeZone && currency === this.venueSettings.currency;
+    return tickets === this.tickets && tickets.sales.corrections === this.correctionCount && isSameVenue;
   }
 
-  private countReversal(tickets: Tickets): void {
-    const reversal = tickets.reversals.read(this.nextReversal);
-    this.nextReversal += 1;
-    const saleFields = tickets.sales.readReportFields(reversal.sale);
-    if (saleFields === null) return;
-    const earlierIndexes = listEarlierIndexes(reversal, tickets.reversals.findBySale(reversal.sale));
+  /** Counts a batch of the rows below `end`. Returns true if none is left. */
+  countSome(end: RowCounts = { sales: this.tickets.sales.count, reversals: this.tickets.reversals.count }): boolean {
+    const { sales, reversals } = this.tickets;
+    const { from, to } = this.query;
+    // The last hour may end after the period.
+    const filter = { event: this.onlyEvent, from, to: to === undefined ? to : to + HOUR_MS };
+    for (let rowsLeft = ROWS_PER_YIELD; rowsLeft > 0; rowsLeft -= 1) {
+      this.nextSale = sales.rowIndex.findNext(this.nextSale, end.sales, filter);
+      this.nextReversal = reversals.rowIndex.findNext(this.nextReversal, end.reversals, filter);
+      if (this.nextSale < end.sales) this.countSale(this.nextSale++, 1);
+      else if (this.nextReversal < end.reversals) this.countReversal(reversals.read(this.nextReversal++));
+      else return true;
+    }
+    return false;
+  }
+
+  /** Adds the sale in a row, or subtracts it if `sign` is -1. */
+  private countSale(row: number, sign: 1 | -1): void {
+    const sale = this.tickets.sales.readReportFields(row);
+    const hour = sale && this.findHour(sale.at);
+    if (sale === null || hour === null) return;
+    if (sale.hasComps && sign === 1) this.compRows.push(row);
+    if (sale.hasPackages) this.packages.addSale(this.tickets.sales.read(row), sign);
+    this.add(hour, sale, sign, bookSale(sale, this.venueSettings.currency));
+  }
+
+  private countReversal(reversal: Reversal): void {
     // Unlike a refund, a cancellation means that the customer never got the tickets, so subtract the sale as if it had never been made.
-    if (reversal.status === 'cancelled') this.add(saleFields, -1, bookSale(saleFields, this.currency));
-    else this.add(reversal, 'refund', bookRefund(saleFields, reversal.ticketIndexes, earlierIndexes, this.currency));
-    if (!saleFields.hasPackages) return;
-    const sale = tickets.sales.read(reversal.sale);
-    if (reversal.status === 'cancelled') this.packages.addSale(sale, this.findHourStart(sale.at), -1);
-    else this.packages.addRefund(sale, this.findHourStart(reversal.at), reversal.ticketIndexes, earlierIndexes);
+    if (reversal.status === 'cancelled') this.countSale(reversal.sale, -1);
+    else this.countRefund(reversal);
   }
 
-  private get currency(): string {
-    return this.deps.venueSettings().currency;
+  private countRefund(refund: Reversal): void {
+    const { sales, reversals } = this.tickets;
+    const hour = this.findHour(refund.at);
+    const sale = hour === null ? null : sales.readReportFields(refund.sale);
+    if (sale === null || hour === null) return;
+    const earlierIndexes = listEarlierIndexes(refund, reversals.findBySale(refund.sale));
+    this.add(hour, refund, 'refund', bookRefund(sale, refund.ticketIndexes, earlierIndexes, this.venueSettings.currency));
+    if (sale.hasPackages) this.packages.addRefund(sales.read(refund.sale), refund.ticketIndexes, earlierIndexes);
   }
 
   /**
-   * Adds a sale or a refund to the totals. The first argument gives its time, kiosk and clerk.
+   * Adds a sale or a refund. One with several lines counts once for the site, once for each of its events, and once for each category.
    * @param effect 1 to add a sale, -1 to subtract a sale, or 'refund' to add a refund
    */
-  private add(
-    { at, kiosk, clerk }: Pick<SaleReportFields, 'at' | 'kiosk' | 'clerk'>,
-    effect: 1 | -1 | 'refund',
-    lines: readonly BookedLine[],
-  ): void {
-    const hour = this.findHourStart(at);
-    const day = this.findDayStart(hour);
-    const sign = effect === 1 ? 1 : -1;
+  private add(hour: number, { kiosk, clerk }: Pick<Reversal, 'kiosk' | 'clerk'>, effect: Effect, allLines: readonly BookedLine[]): void {
+    const day = getOrCreate(this.dayStarts, hour, () => getDayRange(hour, this.venueSettings.timeZone, 0).from);
+    const lines = allLines.filter(({ event }) => event === (this.onlyEvent ?? event));
     for (const line of lines) {
       this.categoryNames.add(line);
-      const { event, categoryName: category, tickets, cents } = line;
-      const { cash, card, rounding } = line.takings;
-      const delta = emptyCell({ hour, day, event, category, kiosk, clerk });
-      const cell = getOrCreate(this.cells, `${hour} ${event} ${kiosk} ${clerk} ${category}`, () => emptyCell(delta));
-      for (const scope of SCOPES) {
-        const inScope = (other: BookedLine) =>
-          scope === 'site' || (other.event === event && (scope === 'event' || other.categoryName === category));
-        const isFirst = lines.find((other) => other.tickets > 0 && inScope(other)) === line;
-        const saleCount = isFirst && !lines.some((other) => other.kept && inScope(other)) ? 1 : 0;
-        const figures = delta.figures[scope];
-        if (effect === 'refund') {
-          figures.refundedSales += saleCount;
-          figures.refundedTickets += tickets;
-          figures.refundedCents += cents;
-        } else {
-          figures.sales += effect * saleCount;
-          figures.tickets += effect * tickets;
-          figures.cents += effect * cents;
-        }
-        if (cents === 0) figures.freeTickets += sign * tickets;
-        figures.cash += sign * cash;
-        figures.card += sign * card;
-        figures.rounding += sign * rounding;
-        addFigures(cell.figures[scope], figures);
-      }
-      this.accumulator?.add(delta);
+      const ofEvent = lines.filter(({ event }) => event === line.event);
+      const ofCategory = ofEvent.filter(({ categoryName }) => categoryName === line.categoryName);
+      const overall = toFigures(line, lines, effect);
+      addFigures(this.totals, overall);
+      addToGroup(this.hours, hour, overall);
+      addToGroup(this.days, day, overall);
+      addToGroup(this.kiosks, kiosk, overall);
+      addToGroup(this.clerks, clerk, overall);
+      addToGroup(this.events, line.event, toFigures(line, ofEvent, effect));
+      addToGroup(this.categories, `${line.event} ${line.categoryName}`, toFigures(line, ofCategory, effect));
     }
   }
 
-  /** Rounds `at` down to the start of the hour in the site's time zone. Both times are in ms since 1970. */
-  private findHourStart(at: number): number {
+  /** Rounds `at` down to the start of the hour in the site's time zone. Returns null unless that is in the period. */
+  private findHour(at: number): number | null {
+    const { from = 0, to = Number.POSITIVE_INFINITY } = this.query;
+    if (at < from) return null;
     const quarter = at - (at % QUARTER_HOUR_MS);
-    return getOrCreate(this.hourStarts, quarter, () => {
-      const minutes = new Date(toWallClock(quarter, this.deps.venueSettings().timeZone)).getUTCMinutes();
+    const hour = getOrCreate(this.hourStarts, quarter, () => {
+      const minutes = new Date(toWallClock(quarter, this.venueSettings.timeZone)).getUTCMinutes();
       return quarter - minutes * MINUTE_MS;
     });
+    return hour >= from && hour < to ? hour : null;
   }
 
-  private findDayStart(at: number): number {
-    return getOrCreate(this.dayStarts, at, () => getDayRange(at, this.deps.venueSettings().timeZone, 0).from);
-  }
-
-  private async buildReport({
-    event,
-    from = 0,
-    to = Number.POSITIVE_INFINITY,
-  }: ReportQuery): Promise<Omit<SalesReport, 'attendance' | 'drawers'>> {
-    const tickets = this.deps.tickets();
-    const applied = tickets.applied;
-    const onlyEvent = event === undefined ? undefined : (tickets.eventIndex(event) ?? -1);
-    if (!isDeepStrictEqual(this.accumulator?.filter, { onlyEvent, from, to })) {
-      this.accumulator = new ReportAccumulator({ onlyEvent, from, to });
-      for (const [index, cell] of [...this.cells.values()].entries()) {
-        this.accumulator.add(cell);
-        if (index % ROWS_PER_YIELD === ROWS_PER_YIELD - 1) await setImmediate();
-      }
+  async listComps(): Promise<CompRow[]> {
+    const comps: CompRow[] = [];
+    for (const [index, row] of [...this.compRows].entries()) {
+      comps.push(...listComps(this.tickets, row, this.query.event));
+      if (index % COMPS_PER_YIELD === COMPS_PER_YIELD - 1) await setImmediate();
     }
-    const { totals, events, categories, hours, days, kiosks, clerks } = this.accumulator!;
+    return comps;
+  }
+
+  toReport(kioskName: TotalsDeps['kioskName']): Omit<SalesReport, 'attendance' | 'drawers' | 'comps'> {
+    const { tickets, totals, events, categories, hours, days, kiosks, clerks } = this;
+    const { event } = this.query;
     const eventRows: EventFigures[] = [];
     const categoriesByName = new Map<string, MutableFigures>();
-    for (const [index, pool] of tickets.inventory.pools.entries()) {
-      if (onlyEvent !== undefined && index !== onlyEvent) continue;
+    for (const [index, figures] of [...events].sort(([a], [b]) => a - b)) {
+      const pool = tickets.inventory.pools[index]!;
       const { spec, remaining } = pool;
-      const figures = events.get(index) ?? zeroFigures();
       const categoryRows = this.categoryNames
         .list(index)
-        .map(([name, at]) => ({ category: spec.categories[at]!.id, name, ...(categories.get(`${index} ${name}`) ?? zeroFigures()) }))
+        .map(([name, at]) => ({ category: spec.categories[at]!.id, name, ...categories.get(`${index} ${name}`)! }))
         .filter(hasActivity);
       for (const row of categoryRows) addToGroup(categoriesByName, row.name, row);
       if (categoryRows.length > 0)
         eventRows.push({ ...toReportedEvent(pool), capacity: spec.capacity, remaining, ...figures, categories: categoryRows });
     }
     return {
-      applied,
+      applied: tickets.applied,
       totals: { ...totals },
       events: eventRows,
       categories: [...categoriesByName].map(([name, figures]) => ({ name, ...figures })),
       refundsDue: tickets.inventory.pools.flatMap((pool) =>
         pool.refundsDue !== null && pool.spec.id === (event ?? pool.spec.id) ? [{ ...toReportedEvent(pool), ...pool.refundsDue }] : [],
       ),
-      packages: this.packages.list(event, from, to),
-      comps: this.compSales.flatMap(({ row, hour }) => (hour >= from && hour < to ? listComps(tickets, row, event) : [])),
+      packages: this.packages.list(),
       days: listGroups(days).map(([start, figures]) => ({ from: start, ...figures })),
       hours: listGroups(hours).map(([start, figures]) => ({ from: start, ...figures })),
-      kiosks: listGroups(kiosks).map(([kiosk, figures]) => ({ kiosk, name: this.deps.kioskName(kiosk), ...figures })),
+      kiosks: listGroups(kiosks).map(([kiosk, figures]) => ({ kiosk, name: kioskName(kiosk), ...figures })),
       clerks: listGroups(clerks).map(([clerk, figures]) => ({ clerk, name: tickets.clerks.get(clerk)?.name ?? clerk, ...figures })),
     };
   }
+}
+
+/** Returns what a line adds to a group that has these `lines` of its sale. The first counts as the sale, unless the customer keeps some. */
+function toFigures(line: BookedLine, lines: readonly BookedLine[], effect: Effect): SalesFigures {
+  const { tickets, cents, takings } = line;
+  const sales = Number(lines.find((other) => other.tickets > 0) === line && !lines.some(({ kept }) => kept));
+  const [sold, refunded, sign] = effect === 'refund' ? [0, 1, -1] : [effect, 0, effect];
+  return {
+    sales: sold * sales,
+    tickets: sold * tickets,
+    cents: sold * cents,
+    refundedSales: refunded * sales,
+    refundedTickets: refunded * tickets,
+    refundedCents: refunded * cents,
+    freeTickets: cents === 0 ? sign * tickets : 0,
+    cash: sign * takings.cash,
+    card: sign * takings.card,
+    rounding: sign * takings.rounding,
+  };
 }
 
 /** Lists the comps of the sale in a row. */
@@ -268,37 +264,6 @@ function listComps(tickets: Tickets, row: number, onlyEvent: string | undefined)
 function listEarlierIndexes(refund: Reversal, refunds: readonly Reversal[]): number[] {
   const position = refunds.findIndex(({ ticketIndexes }) => ticketIndexes[0] === refund.ticketIndexes[0]);
   return refunds.slice(0, position).flatMap(({ ticketIndexes }) => ticketIndexes);
-}
-
-function emptyCell({ hour, day, event, category, kiosk, clerk }: Omit<Cell, 'figures'>): Cell {
-  return { hour, day, event, category, kiosk, clerk, figures: { site: zeroFigures(), event: zeroFigures(), category: zeroFigures() } };
-}
-
-/** Adds up the cells that match a report's filter, grouped in each of the ways that a report shows. */
-export class ReportAccumulator {
-  readonly totals = zeroFigures();
-  readonly events = new Map<number, MutableFigures>();
-  readonly categories = new Map<string, MutableFigures>();
-  readonly hours = new Map<number, MutableFigures>();
-  readonly days = new Map<number, MutableFigures>();
-  readonly kiosks = new Map<KioskId, MutableFigures>();
-  readonly clerks = new Map<string, MutableFigures>();
-
-  /** @param filter selects the cells in the period [from, to). If `onlyEvent` is set, only the event with that index is counted */
-  constructor(readonly filter: { readonly onlyEvent: number | undefined; readonly from: number; readonly to: number }) {}
-
-  add({ hour, day, event, category, kiosk, clerk, figures }: Cell): void {
-    const { onlyEvent, from, to } = this.filter;
-    if (hour < from || hour >= to || (onlyEvent !== undefined && event !== onlyEvent)) return;
-    const overall = onlyEvent === undefined ? figures.site : figures.event;
-    addFigures(this.totals, overall);
-    addToGroup(this.hours, hour, overall);
-    addToGroup(this.kiosks, kiosk, overall);
-    addToGroup(this.clerks, clerk, overall);
-    addToGroup(this.days, day, overall);
-    addToGroup(this.events, event, figures.event);
-    addToGroup(this.categories, `${event} ${category}`, figures.category);
-  }
 }
 
 /** Returns the value for a key, and creates it on first use. */
