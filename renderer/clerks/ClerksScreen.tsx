@@ -17,7 +17,8 @@ import { Button } from '../ui/Button';
 import { Checkbox, FieldGroup, NameField, SearchBox } from '../ui/fields';
 import { Initials } from '../ui/Initials';
 import { List, ListRow } from '../ui/List';
-import { EmptyState, Fold, Page } from '../ui/layout';
+import { FoldedList } from '../ui/LongList';
+import { EmptyState, Page } from '../ui/layout';
 import { AllButton, bindTicks } from '../ui/ticks';
 
 export function ClerksScreen({ view }: { view: KioskView }) {
@@ -25,8 +26,6 @@ export function ClerksScreen({ view }: { view: KioskView }) {
   const [editedClerk, setEditedClerk] = useState<{ readonly id?: string } | null>(null);
   const { clerks } = view.session;
   const [search, setSearch] = useState('');
-  // Former clerks pile up over the years, so their rows are drawn only on demand.
-  const [wasUnfolded, setWasUnfolded] = useState(false);
   const matches = sortClerks(searchClerks(clerks, search));
   const former = matches.filter(({ active }) => !active);
   const renderRow = (clerk: ClerkView) => (
@@ -61,11 +60,7 @@ export function ClerksScreen({ view }: { view: KioskView }) {
       )}
       {clerks.length > 0 && matches.length === 0 && <EmptyState title={messages.events.noMatch} hint={messages.events.noMatchHint} />}
       <List>{[...matches.filter(({ active }) => active), ...(search === '' ? [] : former)].map(renderRow)}</List>
-      {search === '' && former.length > 0 && (
-        <Fold title={messages.clerks.former} onClick={() => setWasUnfolded(true)}>
-          <List>{wasUnfolded && former.map(renderRow)}</List>
-        </Fold>
-      )}
+      {search === '' && <FoldedList title={messages.clerks.former} items={former} renderRow={renderRow} />}
       {editedClerk !== null && (
         <ClerkDialog clerk={clerks.find(({ id }) => id === editedClerk.id) ?? null} view={view} onClose={() => setEditedClerk(null)} />
       )}

@@ -17,7 +17,8 @@ import { refusalError } from '../ui/errors';
 import { SearchBox } from '../ui/fields';
 import { formatMoney } from '../ui/format';
 import { List } from '../ui/List';
-import { EmptyState, Fold, Page } from '../ui/layout';
+import { FoldedList } from '../ui/LongList';
+import { EmptyState, Page } from '../ui/layout';
 import { type ConfirmedAction, EventDialog } from './EventDialog';
 import { EventRow } from './EventRow';
 import { ImportDialog } from './ImportDialog';
@@ -46,21 +47,17 @@ export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate
   // Postponed events come first, because they wait for the manager.
   upcomingEvents.sort((a, b) => Number(b.postponed ?? false) - Number(a.postponed ?? false));
   const pastEvents = foundEvents.filter((event) => isOver(event, now));
-  const renderList = (list: readonly EventState[]) => (
-    <List>
-      {list.map((event) => (
-        <EventRow
-          key={event.id}
-          event={event}
-          now={now}
-          view={view}
-          onEdit={(isNewDate) => setEdited({ event, isNewDate })}
-          onCopy={() => setEdited({ event: null, model: event, isNewDate: false })}
-          onAsk={(kind) => setPrompt({ kind, event })}
-          onReopen={() => void run({ kind: 'open', event: event.id }, texts.opened(event.name))}
-        />
-      ))}
-    </List>
+  const renderRow = (event: EventState) => (
+    <EventRow
+      key={event.id}
+      event={event}
+      now={now}
+      view={view}
+      onEdit={(isNewDate) => setEdited({ event, isNewDate })}
+      onCopy={() => setEdited({ event: null, model: event, isNewDate: false })}
+      onAsk={(kind) => setPrompt({ kind, event })}
+      onReopen={() => void run({ kind: 'open', event: event.id }, texts.opened(event.name))}
+    />
   );
   const createButton = (
     <Button kind="primary" icon={CalendarPlus} onClick={() => setEdited({ event: null, isNewDate: false })}>
@@ -100,8 +97,8 @@ export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate
           <Button onClick={() => setQuery('')}>{texts.showAll}</Button>
         </EmptyState>
       )}
-      {renderList(upcomingEvents)}
-      {pastEvents.length > 0 && <Fold title={texts.past(pastEvents.length)}>{renderList(pastEvents)}</Fold>}
+      <List>{upcomingEvents.map(renderRow)}</List>
+      <FoldedList title={texts.past(pastEvents.length)} items={pastEvents} renderRow={renderRow} />
       {isImporting && <ImportDialog view={view} onClose={() => setIsImporting(false)} />}
       {edited !== null && (
         <EventDialog

@@ -1,26 +1,54 @@
 import { type DayRange, getDayRange, parseDayRange, toDateInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
-import { type EventTimes, sortByDate } from '../../shared/domain/eventTimes';
+import { type EventTimes, isOver, sortByDate } from '../../shared/domain/eventTimes';
 import { getSiteTime } from '../api/clock';
 import { messages } from '../messages';
 import { type ChoiceProps, type Option, SelectField } from '../ui/fields';
 import { formatDayAndMonth } from '../ui/format';
+import { SearchableSelect } from '../ui/SearchableSelect';
 import { DateField } from './DateField';
 
 /** The value of a filter's "All" option. */
 export const ALL = '';
+/** About two seasons. A longer list of events gets a search. */
+const FEW_EVENTS_MAX = 60;
 
 /** A drop-down list for a toolbar. If `all` is given, an option with that label and the value `ALL` is added at the top. */
 export function Picker({ all, options, ...props }: ChoiceProps<string> & { all?: string }) {
   return <SelectField options={all === undefined ? options : [{ value: ALL, label: all }, ...options]} {...props} />;
 }
 
-export function listEventOptions(events: readonly (EventTimes & Pick<EventState, 'id' | 'name'>)[], timeZone: string): readonly Option[] {
+type NamedEvent = EventTimes & Pick<EventState, 'id' | 'name'>;
+
+/** A label is made only when it is shown, because formatting hundreds of dates would slow down a screen. */
+export function listEventOptions(events: readonly NamedEvent[], timeZone: string): readonly Option[] {
   return sortByDate(events, getSiteTime()).map(({ id, name, starts, postponed }) => ({
     value: id,
     // The date comes first, because a narrow field cuts off the end, where long names differ.
-    label: starts === undefined ? name : `${postponed ? messages.events.phases.postponed : formatDayAndMonth(starts, timeZone)} · ${name}`,
+    get label() {
+      return starts === undefined
+        ? name
+        : `${postponed ? messages.events.phases.postponed : formatDayAndMonth(starts, timeZone)} · ${name}`;
+    },
   }));
+}
+
+interface EventFilterProps extends Omit<ChoiceProps<string>, 'options'> {
+  readonly events: readonly NamedEvent[];
+  readonly timeZone: string;
+  /** The label of a first option with the value `ALL`. */
+  readonly all: string;
+  /** Options that come before the events. */
+  readonly others?: readonly Option[];
+}
+
+/** Chooses one of all the events that a site has had. Among many, it has a search, and folds the past ones away. */
+export function EventFilter({ events, timeZone, all, others = [], ...props }: EventFilterProps) {
+  const options = [{ value: ALL, label: all }, ...others, ...listEventOptions(events, timeZone)];
+  if (events.length <= FEW_EVENTS_MAX) return <SelectField options={options} {...props} />;
+  const now = getSiteTime();
+  const past = options.splice(options.length - events.filter((event) => isOver(event, now)).length);
+  return <SearchableSelect {...props} options={options} folded={{ title: messages.events.past(past.length), options: past }} />;
 }
 
 export const PERIOD_KINDS = ['today', 'yesterday', 'dates', 'all'] as const;

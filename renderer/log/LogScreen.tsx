@@ -10,7 +10,7 @@ import { isMember } from '../../shared/readiness/members';
 import { getSiteTime } from '../api/clock';
 import { useView } from '../api/queries';
 import { listEventsOnSale } from '../features/stock/stock';
-import { ALL, listEventOptions, Picker } from '../input/filters';
+import { ALL, EventFilter } from '../input/filters';
 import { messages, useLanguage } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';
@@ -264,15 +264,14 @@ interface LogFiltersProps extends Pick<ReturnType<typeof useSite>, 'events' | 't
 
 const LogFilters = memo(({ events, timeZone, filter, onFilter }: LogFiltersProps) => (
   <>
-    <Picker
+    <EventFilter
       label={messages.log.filter}
       value={filter.scope ?? ALL}
       all={messages.log.allEntries}
       onChange={(id) => onFilter({ ...filter, scope: id === ALL ? null : id })}
-      options={[
-        ...LOG_KINDS.map((kind) => ({ value: toKindFilter(kind), label: messages.log.kinds[kind] })),
-        ...listEventOptions(events, timeZone),
-      ]}
+      others={LOG_KINDS.map((kind) => ({ value: toKindFilter(kind), label: messages.log.kinds[kind] }))}
+      events={events}
+      timeZone={timeZone}
     />
     <SearchBox
       label={messages.log.search}

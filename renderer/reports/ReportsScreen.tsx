@@ -10,7 +10,7 @@ import { queryClient, routeQuery, useQuery } from '../api/queries';
 import { MissingGates } from '../features/attendance/MissingGates';
 import { LeftOpenShifts } from '../features/cash/LeftOpenShifts';
 import { CsvButton, PdfButton } from '../features/files/ExportButton';
-import { ALL, createPeriod, listEventOptions, PERIOD_KINDS, type Period, PeriodFields, Picker, resolvePeriod } from '../input/filters';
+import { ALL, createPeriod, EventFilter, PERIOD_KINDS, type Period, PeriodFields, resolvePeriod } from '../input/filters';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { useEffect } from '../ui/effects';
@@ -76,12 +76,13 @@ export function ReportsScreen({ view }: { view: KioskView }) {
             onChange={(kind) => setPeriod({ ...period, kind })}
           />
           <PeriodFields timeZone={timeZone} period={period} onChange={setPeriod} />
-          <Picker
+          <EventFilter
             label={messages.sales.event}
             value={event}
             onChange={setEvent}
             all={texts.allEvents}
-            options={listEventOptions(view.events, timeZone)}
+            events={view.events}
+            timeZone={timeZone}
           />
         </>
       }

@@ -12,7 +12,7 @@ import { CsvButton } from '../features/files/ExportButton';
 import { formatSaleTitle, listSaleContents } from '../features/sold-tickets/saleText';
 import { countRefundedTickets, listValidItems } from '../features/sold-tickets/TicketChoice';
 import { ClerkSelect, sortClerks } from '../input/clerks';
-import { createPeriod, listEventOptions, PERIOD_KINDS, PeriodFields, type PeriodKind, Picker } from '../input/filters';
+import { createPeriod, EventFilter, PERIOD_KINDS, PeriodFields, type PeriodKind, Picker } from '../input/filters';
 import { useScan, useScannerField } from '../input/useScan';
 import { messages } from '../messages';
 import { Button, IconButton } from '../ui/Button';
@@ -48,8 +48,14 @@ export function SalesScreen({ view, onPrint, onSell }: SalesScreenProps) {
   useScannerField(field);
   const isWide = useWindowSize(() => innerWidth >= WIDE_PX);
   const showsAllFilters = isExpanded || hasFoldedFilter(filters, isWide);
-  const renderPicker = (name: Exclude<keyof Filters, 'text' | 'time'>, options: readonly Option[], all = messages.sales.all) => (
-    <Picker label={messages.sales[name]} all={all} options={options} value={filters[name]} onChange={(id) => update({ [name]: id })} />
+  const renderPicker = (name: Exclude<keyof Filters, 'text' | 'time'>, options: readonly Option[]) => (
+    <Picker
+      label={messages.sales[name]}
+      all={messages.sales.all}
+      options={options}
+      value={filters[name]}
+      onChange={(id) => update({ [name]: id })}
+    />
   );
   const kioskOptions = view.kiosks.map(({ id, name }) => ({ value: String(id), label: `${id} ${name}` }));
   const mainFilters = (
@@ -60,7 +66,14 @@ export function SalesScreen({ view, onPrint, onSell }: SalesScreenProps) {
         onChange={(kind) => update({ time: createPeriod(kind as PeriodKind, getSiteTime(), view.site.timeZone) })}
         options={toOptions(PERIOD_KINDS, { ...messages.sales.periods, all: messages.sales.allDates })}
       />
-      {renderPicker('event', listEventOptions(view.events, view.site.timeZone), messages.log.allEvents)}
+      <EventFilter
+        label={messages.sales.event}
+        all={messages.log.allEvents}
+        events={view.events}
+        timeZone={view.site.timeZone}
+        value={filters.event}
+        onChange={(event) => update({ event })}
+      />
     </>
   );
 

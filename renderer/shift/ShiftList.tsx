@@ -1,3 +1,4 @@
+import type { ComponentProps } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
@@ -7,8 +8,13 @@ import { CsvButton } from '../features/files/ExportButton';
 import { Picker } from '../input/filters';
 import { messages } from '../messages';
 import { formatMoney, formatTimeRange, joinFacts } from '../ui/format';
-import { List, ListRow } from '../ui/List';
-import { Section } from '../ui/layout';
+import { ListRow } from '../ui/List';
+import { LongList } from '../ui/LongList';
+import { Section, useWindowSize } from '../ui/layout';
+import { Pager } from '../ui/Pager';
+
+/** As in shift.css. */
+const NARROW_PX = 860;
 
 interface ShiftProps {
   readonly shift: ShiftHeader & Partial<Pick<ShiftView, 'closed'>>;
@@ -51,6 +57,7 @@ export function ShiftSummary(props: ShiftProps) {
 interface ShiftListProps {
   /** Null until the list has been loaded. */
   readonly shifts: readonly ShiftView[] | null;
+  readonly pager: ComponentProps<typeof Pager>;
   readonly selectedShiftNumber: number | null;
   readonly view: KioskView;
   readonly onSelect: (shift: number) => void;
@@ -58,7 +65,8 @@ interface ShiftListProps {
 
 /** A drop-down list of the shifts. It replaces `ShiftList` in a narrow window. */
 export function ShiftPicker({ shifts, selectedShiftNumber, view, onSelect }: ShiftListProps) {
-  if (!shifts?.length) return null;
+  const isNarrow = useWindowSize(() => innerWidth <= NARROW_PX);
+  if (!isNarrow || !shifts?.length) return null;
   const options = shifts.map((shift) => ({
     value: String(shift.shift),
     label: `${formatKiosk({ shift, view })} · ${formatShiftNumber(shift)} · ${formatTimeRange(shift.openedAt, null, view.site.timeZone)}`,
@@ -76,13 +84,16 @@ export function ShiftPicker({ shifts, selectedShiftNumber, view, onSelect }: Shi
   );
 }
 
-export function ShiftList({ shifts, selectedShiftNumber, view, onSelect }: ShiftListProps) {
+export function ShiftList({ shifts, pager, selectedShiftNumber, view, onSelect }: ShiftListProps) {
   return (
     <div className="shift-list stack not-printed">
       <Section title={messages.shift.shifts}>
         {shifts?.length === 0 && <p className="hint">{messages.shift.listEmpty}</p>}
-        <List className="scroll">
-          {shifts?.map((shift) => (
+        <LongList
+          className="scroll"
+          key={pager.page}
+          items={shifts ?? []}
+          renderRow={(shift) => (
             <ListRow
               key={shift.shift}
               title={`${messages.shift.numbered(shift.shift)} · ${formatKiosk({ shift, view })}`}
@@ -100,9 +111,10 @@ export function ShiftList({ shifts, selectedShiftNumber, view, onSelect }: Shift
               selected={shift.shift === selectedShiftNumber}
               onOpen={() => onSelect(shift.shift)}
             />
-          ))}
-        </List>
+          )}
+        />
       </Section>
+      <Pager {...pager} />
       {hasAccess(view.session, ['reports']) && (
         <div className="cluster">
           <CsvButton query={{ what: 'shifts' }} label={`${messages.shift.shifts} (CSV)`} />

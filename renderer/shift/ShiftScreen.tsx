@@ -16,7 +16,7 @@ import { CountDialog } from './CountDialog';
 import { ShiftList, ShiftPicker, ShiftSummary } from './ShiftList';
 import { ShiftReport } from './ShiftReport';
 
-const SHIFTS_MAX = 50;
+const SHIFTS_PER_PAGE = 50;
 
 export function ShiftScreen({ view }: { view: KioskView }) {
   const { session } = view;
@@ -44,14 +44,14 @@ export function ShiftScreen({ view }: { view: KioskView }) {
     setSelectedShiftNumber(shift);
     setCount(kind);
   };
-  const { data: shifts = null, error } = useRoute('shifts', { before: null, limit: SHIFTS_MAX });
+  const { shifts, pager, error } = useShifts(hasAccess(session, ['reports']));
   const showsList = hasAccess(session, ['reports']) || Boolean(shifts?.length);
 
   const isOwnShift = shownNumber === session.shift?.shift;
   const maySell = hasAccess(session, ['sell']);
   const mayTakeOver = isOwnShift && maySell && session.shift.clerk !== session.clerk?.id;
   const shown = report ?? (isOwnShift ? session.shift : null);
-  const listProps = { shifts, selectedShiftNumber: shownNumber, view, onSelect: setSelectedShiftNumber };
+  const listProps = { shifts, pager, selectedShiftNumber: shownNumber, view, onSelect: setSelectedShiftNumber };
   const openButton = (
     <Button kind="primary" disabled={!maySell} onClick={() => setDrawerStep('open')}>
       {shown === null || shown.kiosk === view.kiosk.id ? messages.shift.open : messages.shift.openAt(view.kiosk.name)}
@@ -146,4 +146,15 @@ export function ShiftScreen({ view }: { view: KioskView }) {
       )}
     </Page>
   );
+}
+
+/** Loads a page of shifts, newest first. Shifts are numbered without gaps. Only a clerk who sees them all gets further pages. */
+function useShifts(seesAll: boolean) {
+  const [page, setPage] = useState(0);
+  const newest = useRoute('shifts', { before: null, limit: SHIFTS_PER_PAGE });
+  const lastNumber = newest.data?.[0]?.shift ?? 0;
+  const before = lastNumber + 1 - page * SHIFTS_PER_PAGE;
+  const older = useQuery({ ...routeQuery('shifts', { before, limit: SHIFTS_PER_PAGE }), enabled: page > 0 });
+  const { data: shifts = null, error } = page === 0 ? newest : older;
+  return { shifts, error, pager: { page, count: seesAll ? Math.ceil(lastNumber / SHIFTS_PER_PAGE) : 1, onPage: setPage } };
 }

@@ -103,7 +103,10 @@ export function sortByDate<E extends EventTimes>(events: readonly E[], now: numb
   const lacksDate = (event: E) => event.starts === undefined || (event.postponed && now >= (getEndTime(event) ?? 0));
   const rank = (event: E) => (isOver(event, now) ? 2 : lacksDate(event) ? 1 : 0);
   const parseStart = ({ starts, ends }: E) => Date.parse(starts ?? ends ?? '1970-01-01T00:00:00Z');
-  return [...events].sort((a, b) => rank(a) - rank(b) || (rank(a) === 2 ? parseStart(b) - parseStart(a) : parseStart(a) - parseStart(b)));
+  return events
+    .map((event) => ({ event, rank: rank(event), start: parseStart(event) }))
+    .sort((a, b) => a.rank - b.rank || (a.rank === 2 ? b.start - a.start : a.start - b.start))
+    .map(({ event }) => event);
 }
 
 /** Which tickets a gate accepts: those for one event (given by its id), or those for whatever is on during a given day. */

@@ -1,0 +1,43 @@
+import { type ComponentProps, type ReactNode, useRef, useState } from 'react';
+import { useEffect } from './effects';
+import { List } from './List';
+import { Fold } from './layout';
+
+/** A row is at least this high. */
+const ROW_PX = 60;
+
+interface LongListProps<Item> extends Omit<ComponentProps<typeof List>, 'children'> {
+  readonly items: readonly Item[];
+  /** Returns an item's `ListRow`, with its key. */
+  readonly renderRow: (item: Item) => ReactNode;
+}
+
+/** A list that grows over the years. It draws a window's height of rows, and as many again whenever the last one comes into sight. */
+export function LongList<Item>({ items, renderRow, ...props }: LongListProps<Item>) {
+  const [step] = useState(() => Math.ceil(innerHeight / ROW_PX));
+  const [count, setCount] = useState(step);
+  const list = useRef<HTMLUListElement>(null);
+  // Without a list of dependencies, because a search can replace the last row.
+  useEffect(() => {
+    if (count >= items.length) return;
+    const observer = new IntersectionObserver((entries) => entries.some(({ isIntersecting }) => isIntersecting) && setCount(count + step));
+    observer.observe(list.current!.lastElementChild!);
+    return () => observer.disconnect();
+  });
+  return (
+    <List ref={list} {...props}>
+      {items.slice(0, count).map(renderRow)}
+    </List>
+  );
+}
+
+/** A `LongList` that is folded away, and not drawn until it is unfolded. It shows nothing without items. */
+export function FoldedList<Item>({ title, ...props }: LongListProps<Item> & { readonly title: string }) {
+  const [wasUnfolded, setWasUnfolded] = useState(false);
+  if (props.items.length === 0) return null;
+  return (
+    <Fold title={title} onClick={() => setWasUnfolded(true)}>
+      {wasUnfolded && <LongList {...props} />}
+    </Fold>
+  );
+}
