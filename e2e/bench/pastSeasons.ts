@@ -37,12 +37,15 @@ export function listComingGames(now: number): EventSpec[] {
 export function* tellSeasons(tickets: Tickets, seasonCount: number, pin: PinHash, now: number): Story {
   let at = FIRST_GAME - DAY_MS;
   let clerk = MANAGER;
-  /** Puts commands into one slot, and returns their results. */
-  function* run(...list: readonly object[]) {
-    const origin = { kiosk: 1, clerk, at, issued: tickets.applied };
-    const commands = list.map((fields, index) => ({ requestId: `past-${origin.issued}-${index}`, ...origin, ...fields }) as Command);
-    const results: readonly CommandResult[] = yield { kind: 'batch' as const, at, commands };
-    for (const result of results) if (!result.ok) throw new Error(`the seasons can't be told: ${result.message}`);
+  /** Gives each command a slot of its own, as at a counter, and returns their results. */
+  function* run(...commands: readonly object[]) {
+    const results: CommandResult[] = [];
+    for (const fields of commands) {
+      const command = { requestId: `past-${tickets.applied}`, kiosk: 1, clerk, at, issued: tickets.applied, ...fields } as Command;
+      const [result]: readonly CommandResult[] = yield { kind: 'batch' as const, at, commands: [command] };
+      if (!result!.ok) throw new Error(`the seasons can't be told: ${result!.message}`);
+      results.push(result!);
+    }
     return results;
   }
   const addClerk = (target: string) => ({
@@ -91,8 +94,7 @@ export function* tellSeasons(tickets: Tickets, seasonCount: number, pin: PinHash
         yield* run({ op: 'shift', action: { kind: 'close', shift, counted: tickets.shifts.view(shift)!.expected } });
       }
       const guests = unused.filter(({ event }) => event === id);
-      while (guests.length > 0)
-        yield* run(...guests.splice(0, 200).map((ticket) => ({ op: 'admit', action: 'in', ...ticket, secret: SECRET, gate: id })));
+      yield* run(...guests.map((ticket) => ({ op: 'admit', action: 'in', ...ticket, secret: SECRET, gate: id })));
       unused = unused.filter(({ event }) => event !== id);
     }
     clerk = MANAGER;

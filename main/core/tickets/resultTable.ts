@@ -83,8 +83,9 @@ export class ResultTable {
   private fillIndex(): void {
     this.index = new RequestIndex();
     for (let row = this.rows.first; row < this.rows.count; row += 1) {
-      const id = new RowReader(this.rows.read(row)).skip(SLOT_BYTES).ascii();
-      if (id !== '') this.index.add(id, row);
+      const { view, start } = this.rows.read(row);
+      const idLength = view.getUint8(start + SLOT_BYTES);
+      if (idLength > 0) this.index.addBytes(view, start + SLOT_BYTES + 1, idLength, row);
     }
   }
 }
