@@ -1,4 +1,5 @@
 import type { KioskId } from '../ballot';
+import type { LocalizedMessage } from '../i18n/messages';
 
 /**
  * A source from which a site could be restored: a backup file on a drive, or an old data folder on this machine. Its contents have not been
@@ -78,6 +79,8 @@ export interface BackupSummary {
   readonly sales: number;
   readonly currency: string;
   readonly uncertain: Uncertain | null;
+  /** Names the money of its offline work that no Z report will have. It is absent if there is none. */
+  readonly shiftNotes?: readonly LocalizedMessage[];
   /** True for data that were set aside, and are damaged so that their last entries may be missing. */
   readonly isDamaged: boolean;
   /** The events that have tickets left. */

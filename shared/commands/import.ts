@@ -4,6 +4,7 @@ import { HANDED_IN_KEYS_MAX, saleHistorySchema } from '../domain/handIn';
 import { keyRecordSchema } from '../domain/keys';
 import { reserveSaleSchema } from '../domain/reserves';
 import type { MoneyFormat } from '../i18n/formatters';
+import { type LocalizedMessage, toEnglish } from '../i18n/messages';
 import { pluralize } from '../i18n/pluralize';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
@@ -48,6 +49,8 @@ export interface HandInOutcome {
   readonly uncertain?: UncertainReport;
   /** The tickets that were refunded both there and here. It is absent if there are none. */
   readonly refundedTwice?: HandInSummary['refundedTwice'];
+  /** Names the money that is in no shift, and the old shifts that are open now. It is absent if there is nothing to say. */
+  readonly shiftNotes?: readonly LocalizedMessage[];
   /** The path of the file that lists what else differs, or null if nothing does. */
   readonly differences: string | null;
 }
@@ -56,12 +59,13 @@ export interface HandInOutcome {
 const LISTED_SALES_MAX = 25;
 
 function formatResponse(response: ResponseTo<ImportResult> & Partial<HandInOutcome>, site: MoneyFormat): string {
-  const { sales, notes, refunded = 0, used = 0, leftBehind = [], uncertain, refundedTwice, differences } = response;
+  const { sales, notes, refunded = 0, used = 0, leftBehind = [], uncertain, refundedTwice, shiftNotes = [], differences } = response;
   const doubled = notes.filter(({ kind }) => kind === 'sold_twice').length;
   const summary = `${pluralize(sales.length, 'sale')}${doubled === 0 ? '' : `; tickets sold twice: ${doubled} (see status)`}`;
   return [
     `imported: ${Math.max(sales.length, notes.length) > LISTED_SALES_MAX ? summary : formatSalesReport({ sales, notes })}`,
     ...(refunded + used === 0 ? [] : [`tickets refunded there: ${refunded}; used there: ${used}`]),
+    ...shiftNotes.map(toEnglish),
     ...leftBehind.map(formatLeftBehind),
     ...(uncertain ? [formatUncertain(uncertain, site)] : []),
     ...(refundedTwice ? [formatRefundedTwice(refundedTwice, site)] : []),

@@ -3,6 +3,7 @@ import { type KioskId, kioskIdSchema } from '../ballot';
 import { KIOSK_NAME_LENGTH_MAX } from '../constants';
 import { flows } from '../i18n/en/flows';
 import { formatMoney, type MoneyFormat } from '../i18n/formatters';
+import { type LocalizedMessage, toEnglish } from '../i18n/messages';
 import { formatId } from '../i18n/ticketText';
 import type { CommandDefinition } from './definition';
 import { requestFields } from './fields';
@@ -88,6 +89,8 @@ export interface StartedOver {
   /** What may have happened, and was not entered. */
   readonly uncertain?: UncertainReport;
   readonly refundedTwice?: HandInSummary['refundedTwice'];
+  /** Names the money that is in no shift, and the old shifts that are open now. */
+  readonly shiftNotes?: readonly LocalizedMessage[];
   /** Set if the site has taken only its ledgers, although its log has more. It counts the sales among that, and their sum in cents. */
   readonly distrusted?: { readonly sales: number; readonly cents: number };
   /** Set if a part of its data is damaged, forged or of another site. `differences` names it. */
@@ -198,7 +201,7 @@ function formatInvitation(view: InvitationView, site: MoneyFormat): string {
     case 'used': {
       const { kiosk, name, startedOver } = view;
       if (startedOver === undefined) return `a machine has joined as kiosk ${kiosk} (${name})`;
-      const { handIn, lost, uncertain, refundedTwice, distrusted, differences, lastSold = [] } = startedOver;
+      const { handIn, lost, uncertain, refundedTwice, shiftNotes = [], distrusted, differences, lastSold = [] } = startedOver;
       return [
         `kiosk ${startedOver.kiosk} has started over as kiosk ${kiosk} (${name}); ${distrusted && handIn === 'none' ? 'nothing was entered' : HAND_IN_OUTCOMES[handIn]}`,
         ...(lost === undefined
@@ -211,6 +214,7 @@ function formatInvitation(view: InvitationView, site: MoneyFormat): string {
             ]),
         ...(uncertain === undefined ? [] : [formatUncertain(uncertain, site)]),
         ...(refundedTwice === undefined ? [] : [formatRefundedTwice(refundedTwice, site)]),
+        ...shiftNotes.map(toEnglish),
         ...(startedOver.isDamaged ? ['its data are damaged or were changed, so sales may be missing'] : []),
         ...(differences === undefined ? [] : [`what was not entered is listed in ${differences}`]),
         ...lastSold.map(

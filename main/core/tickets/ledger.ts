@@ -117,7 +117,7 @@ export class Ledger {
     if (!this.salesToReport.has(id)) return null;
     const { sale, opening } = this.sales.get(id)!;
     if (this.state().sales.findReported(sale) === null)
-      return opening === undefined ? sale : { ...sale, shift: findOpenedShift(this.state(), opening, sale) };
+      return opening === undefined ? sale : { ...sale, shift: this.findOwnDrawer(opening, sale) };
     this.salesToReport.delete(id);
     return null;
   }
@@ -183,7 +183,7 @@ export class Ledger {
   /** Returns the number of the shift that was opened offline, if it is in the log and still open, and this clerk uses its drawer. */
   findOpenShiftNumber(clerk: string): number | null {
     const opening = this.lastOpening;
-    const shift = opening !== null && usesDrawer(clerk, opening) ? findOpenedShift(this.state(), opening.requestId, opening) : null;
+    const shift = opening !== null && usesDrawer(clerk, opening) ? this.findOwnDrawer(opening.requestId, opening) : null;
     return shift !== null && this.state().shifts.isOpen(shift) ? shift : null;
   }
 
@@ -416,6 +416,16 @@ export class Ledger {
     return commands;
   }
 
+  /**
+   * Returns the number of a shift that was opened offline, for a kiosk that reconnects. The log refuses the opening only if the kiosk already
+   * has a shift open. The kiosk has had the same drawer all along, so it uses that shift. Work that is handed in must not.
+   */
+  private findOwnDrawer(opening: RequestId, { kiosk }: Pick<Command, 'kiosk'>): number | null {
+    const state = this.state();
+    if (state.findStoredResult(opening) === null) return null;
+    return findOpenedShift(state, opening) ?? state.shifts.findOpen(kiosk)?.shift ?? null;
+  }
+
   private isReported(command: OfflineCommand): boolean {
     return this.state().findKnownResult(command) !== null;
   }
@@ -472,12 +482,10 @@ export function listFollowUps(state: Tickets, command: OfflineCommand): OfflineC
   return (sale?.status === 'live' && splitAfterRefund(command, sale)) || [];
 }
 
-/** Returns the number that the log has given to a shift that was opened offline, or null if the shift has no number yet. */
-export function findOpenedShift(state: Tickets, opening: RequestId, { kiosk }: Pick<Command, 'kiosk'>): number | null {
+/** Returns the number that the log has given to a shift that was opened offline, or null if it lacks the opening or has refused it. */
+export function findOpenedShift(state: Tickets, opening: RequestId): number | null {
   const result = state.findStoredResult(opening)?.result;
-  if (result === undefined) return null;
-  // The log refuses to open a shift only if the kiosk already has one open. In that case, use the existing shift.
-  return result.ok && result.op === 'shift' ? result.shift : (state.shifts.findOpen(kiosk)?.shift ?? null);
+  return result?.ok && result.op === 'shift' ? result.shift : null;
 }
 
 function formatItems({ items }: BuyCommand | BuyResult): string {

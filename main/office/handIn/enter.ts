@@ -8,6 +8,7 @@ import { compareStates, describeUncertain, writeDifferences } from './difference
 import type { HandIn } from './handIn';
 import { isOfSite } from './ledgers';
 import { findOwnLog, planHandIn, type Receiver } from './plan';
+import { describeMoneyWithoutShift, describeOpenShifts } from './shifts';
 import { type EnteredCommand, submitStages } from './stages';
 import { countUncertain, type HandInSummary, summarize } from './summary';
 import { traceNumbers } from './uncertain';
@@ -40,8 +41,10 @@ export async function enterHandIn(
   });
   if (refusal !== undefined) return refusal;
   const numbers = traceNumbers(engine.tickets, plan.uncertain);
+  const withoutShift = describeMoneyWithoutShift(engine.tickets, plan.shifts);
+  const shiftNotes = [...withoutShift, ...describeOpenShifts(engine.tickets, plan.shifts)];
   const lines = [
-    ...warnings.map((warning) => toEnglish(warning)),
+    ...[...warnings, ...withoutShift].map((warning) => toEnglish(warning)),
     ...plan.uncertain.flatMap(({ sale, history, isNew }) => describeUncertain(engine.tickets, sale, history, isNew)),
     ...(numbers.length === 0 ? [] : formatUncertain({ ...uncertain, numbers }, engine.tickets.venueSettings!).split('\n')),
     ...offSale.map(formatOffSale),
@@ -59,6 +62,7 @@ export async function enterHandIn(
     ...(leftBehind.length > 0 && { leftBehind }),
     ...(countUncertain(uncertain) > 0 && { uncertain: { ...uncertain, numbers } }),
     ...(refundedTwice.tickets > 0 && { refundedTwice }),
+    ...(shiftNotes.length > 0 && { shiftNotes }),
   };
 }
 

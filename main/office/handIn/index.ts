@@ -6,6 +6,7 @@ export { isOfSite, type LedgerPlan, listImportedSales, planLedgers } from './led
 export { OldLedgers } from './oldLedgers';
 export type { Receiver } from './plan';
 export { NOTHING_UNLOGGED, readHandIn, readLedgerHandIn, toHandedInLedger, toHandIn, toLedgers, type Unlogged } from './read';
+export { describeMoneyWithoutShift } from './shifts';
 export { buildEntries } from './stages';
 export { countNews, type HandInSummary } from './summary';
 export { findUncertain } from './uncertain';

@@ -7,6 +7,7 @@ import { type LocalizedMessage, localized } from '../../../shared/i18n/messages'
 import { type CommandRecord, findKiosk, type LedgerRecord, mayBeOf, type OfflineCommand } from '../../core/formats/ledger';
 import { deriveReserveId, Ledger, listFollowUps, type Tickets, withoutFirstPrints } from '../../core/tickets';
 import type { HandedInLedger, HandIn } from './handIn';
+import { findOwnShift, listOfflineShifts, type OfflineShift } from './shifts';
 
 export interface PlannedImport {
   readonly op: 'import';
@@ -26,6 +27,8 @@ export interface LedgerPlan {
   readonly stages: (readonly PlannedCommand[])[];
   /** The sales whose events the log lacks. Each has a command that raises its alarm, unless it has that alarm already. */
   readonly lost: PlannedImport[];
+  /** The shifts of the ledgers' work, whether or not the log has that already. */
+  readonly shifts: readonly OfflineShift[];
   /** English lines about what the commands leave out. */
   readonly notEntered: string[];
   /** What is damaged, forged or of another site, and so can't be entered. */
@@ -43,7 +46,8 @@ interface Origin extends Pick<HandIn, 'kiosk'> {
 
 /** Plans what a state lacks of each ledger: its shifts, then its sales, and then its prints and scans. It changes nothing. */
 export function planLedgers(tickets: Tickets, { ledgers, kiosk, uid, isOwnLog }: Origin): LedgerPlan {
-  const plan: LedgerPlan = { stages: [], lost: [], notEntered: [], warnings: [] };
+  const plan: Omit<LedgerPlan, 'shifts'> = { stages: [], lost: [], notEntered: [], warnings: [] };
+  const ownRecords: LedgerRecord[][] = [];
   // Two ledgers may be copies of each other. And two sales may have one id, if a disk was restored from a copy.
   const seen = new Set<string>();
   const isFirstSight = (key: string) => seen.size < seen.add(key).size;
@@ -59,13 +63,19 @@ export function planLedgers(tickets: Tickets, { ledgers, kiosk, uid, isOwnLog }:
     if (forged.length > 0) plan.warnings.push(localized('hand_in_unread', file));
     note(forged, 'records that are left out, because they are not the offline work of its kiosk at this site');
 
+    ownRecords.push(records.filter((record) => mayBeOf(owner, record)));
     const allowed = unreported.filter((record) => mayBeOf(owner, record));
     const ledger = new Ledger(() => tickets, allowed);
     const openings = new Map(records.flatMap((record) => (record.t === 'sale' ? [[record.sale.sale, record.opening]] : [])));
     const sales = ledger
       .unreportedSales()
       .filter(({ sale, secret }) => isFirstSight(`${sale} ${secret}`))
-      .map((sale): PlannedImport => ({ op: 'import', sale: ledger.toImportedSale(sale), opening: openings.get(sale.sale) }));
+      .map((sale): PlannedImport => {
+        const opening = openings.get(sale.sale);
+        // The ledger names the shift of a kiosk that reconnects, and a backup would keep that.
+        const shift = opening === undefined ? sale.shift : findOwnShift(tickets, sale, opening);
+        return { op: 'import', sale: { ...ledger.toImportedSale(sale), shift }, opening };
+      });
     const isLost = (sale: ReserveSale | null) => sale !== null && listLostEvents(tickets, sale).length > 0;
     const commands = allowed
       .flatMap((record) => (record.t === 'command' ? toCommands(tickets, ledger, record) : []))
@@ -80,12 +90,15 @@ export function planLedgers(tickets: Tickets, { ledgers, kiosk, uid, isOwnLog }:
     for (const command of sales) if (isLost(command.sale)) plan.lost.push(command);
 
     const unprinted = sales.filter(({ sale }) => sale.confirmed?.includes(false));
-    const withoutShift = [...openings].filter(([sale, opening]) => opening !== undefined && tickets.sales.find(sale)?.shift === null);
+    const getsShift = (opening: RequestId) => tickets.findStoredResult(opening)?.result.ok ?? tickets.shifts.findOpen(owner ?? 0) === null;
+    const withoutShift = [...openings].filter(
+      ([sale, opening]) => opening && tickets.sales.find(sale)?.shift === null && getsShift(opening),
+    );
     note(commands.filter(isOfOtherLog), 'scans of guest lists that are left out, so these guests are not counted and can enter again');
     note(unprinted, 'sales with unprinted tickets, which now print as marked copies, because these data may be older than their print');
     note(withoutShift, 'sales that were entered earlier without their shift, so its Z report will be over by their cash');
   }
-  return plan;
+  return { ...plan, shifts: listOfflineShifts(ownRecords.flat()) };
 }
 
 /** Returns the sales that a plan's commands import. */

@@ -12,6 +12,7 @@ import type { HandedInLedger } from './handIn';
 import { awaitsEvent, type LedgerPlan, listImportedSales, listLostEvents, planLedgers } from './ledgers';
 import type { Receiver } from './plan';
 import { readHandedInLedger } from './read';
+import { describeMoneyWithoutShift } from './shifts';
 import { type EnteredCommand, submitStages } from './stages';
 
 interface Deps extends Receiver {
@@ -32,7 +33,7 @@ const EMPTY_VIEW: LocalReserveView = { alone: false, left: [], unreported: [], s
  * compares the ledgers with the log. So the work resumes after a crash, and is repeated if it went to a log that was given up since.
  */
 export class OldLedgers {
-  /** Warnings about ledgers whose sales can't all be reported. */
+  /** Warnings about ledgers whose sales can't all be reported, or have lost their shift. */
   readonly warnings: LocalizedMessage[] = [];
   /** Oldest first. */
   private readonly ledgers: HandedInLedger[] = [];
@@ -100,7 +101,7 @@ export class OldLedgers {
     return plan;
   }
 
-  private async report({ stages, lost, warnings, notEntered }: LedgerPlan): Promise<void> {
+  private async report({ stages, lost, shifts, warnings, notEntered }: LedgerPlan): Promise<void> {
     const { submitter, deps } = this;
     const { engine } = deps;
     for (const warning of warnings) this.warn(warning);
@@ -111,7 +112,10 @@ export class OldLedgers {
     const buildBaseFields = () =>
       submitter.buildBaseFields({ id: `${AUTO_ID_PREFIX}${submitter.newRequestId()}`, clerk: SYSTEM_CLERK }, undefined);
     const { sales, notes, refusal } = await submitStages(stages, { engine, buildBaseFields }, (command) => submitter.submit(command));
-    if (refusal === undefined) this.lost = lost;
+    if (refusal === undefined) {
+      this.lost = lost;
+      for (const warning of describeMoneyWithoutShift(engine.tickets, shifts)) this.warn(warning);
+    }
     const first = sales[0] ?? notes[0];
     if (first === undefined) return;
     const earlier = this.lastReport ?? { reserve: deriveReserveId(first.sale!), sales: 0, notes: [] };

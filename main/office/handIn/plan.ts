@@ -104,7 +104,8 @@ class Planner {
     const stages = [knownSales, newSales, alarms, ...offline.stages, thefts];
     const hasImports = stages.some((stage) => stage.some(({ op }) => op === 'import'));
     const keys = hasImports ? handIn.keys.filter(({ enrolment }) => tickets.roster.findByKey(enrolment) === undefined) : [];
-    return { stages, keys, lost, uncertain: this.listUncertain(stages.flat()), refundedTwice, notEntered, warnings };
+    const uncertain = this.listUncertain(stages.flat());
+    return { stages, keys, lost, shifts: offline.shifts, uncertain, refundedTwice, notEntered, warnings };
   }
 
   /** A snapshot may replace the state while the plan is made. */

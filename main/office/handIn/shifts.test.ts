@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest';
+import { toEnglish } from '../../../shared/i18n/messages';
+import type { LedgerRecord } from '../../core/formats/ledger';
 import { createRefundShiftFinder, listPaidRefunds } from '../../core/tickets';
 import { recovery } from '../../core/tickets/fixtures';
+import { OfflineEvening } from '../operator/testing/offlineEvening';
 import { compareStates } from './differences';
 import { TestLog } from './testing/log';
 
@@ -31,4 +34,84 @@ it('a hand-in lists a recount that the site lacks', async () => {
   const { log } = await other.handIn();
   expect(compareStates(site.tickets, log).join()).toMatch(/^recount of shift 1 .* there: counted 170.00 by mia, Mistyped, +here: +none$/);
   expect(compareStates(other.tickets, log)).toEqual([]);
+});
+
+const openShift = (float: number) => ({ op: 'shift', action: { kind: 'open', float } }) as const;
+const closeShift = (log: TestLog, shift: number) => log.execute({ op: 'shift', action: { kind: 'close', shift, counted: 0 } });
+const listExpected = ({ tickets }: TestLog) => tickets.shifts.list(null, 9).map(({ expected }) => expected);
+
+/** Hands in these ledgers, and returns what is said about their shifts, or null if the log has stopped answering. */
+async function enterLedgers(site: TestLog, lists: LedgerRecord[][], commandsMax?: number) {
+  const ledgers = lists.map((records) => ({ file: 'ledger.db', records, missingRecords: [], missingSales: [] }));
+  const report = await site.enter({ log: null, ledgers, keys: [], unread: [] }, commandsMax);
+  return report.ok ? (report.shiftNotes ?? []).map(toEnglish) : null;
+}
+
+/** A shift with $50, and sales for $60 in cash and $12 by card. */
+function sellOffline(evening = new OfflineEvening()) {
+  evening.execute(openShift(5_000));
+  evening.sell(5, 'cash');
+  evening.sell(1, 'card');
+  return evening;
+}
+const REFUSED = expect.stringMatching(/kiosk 1 .* another one open; its sales of \$72.00 .* \$50.00 starting cash, and \$60.00 from sales/);
+
+it.each([0, 1, 2, 3])('late sales stay out of every later shift, if a hand-in is repeated after %i commands', async (count) => {
+  const { log, records } = sellOffline();
+  log.execute(openShift(10_000));
+  await enterLedgers(log, [records], count);
+  closeShift(log, 1);
+  log.execute(openShift(20_000));
+  expect(await enterLedgers(log, [records, records])).toEqual([REFUSED]);
+  closeShift(log, 2);
+  expect(await enterLedgers(log, [records])).toEqual([REFUSED]);
+  expect(listExpected(log)).toEqual([20_000, 10_000]);
+});
+
+it('a hand-in that opens the old shift says to close it, until that is done', async () => {
+  const { log, records } = sellOffline();
+  await enterLedgers(log, [records], 2);
+  expect(await enterLedgers(log, [records])).toEqual([expect.stringMatching(/open as shift 1; .* close it before that kiosk sells/)]);
+  closeShift(log, 1);
+  expect(await enterLedgers(log, [records])).toEqual([]);
+  expect(listExpected(log)).toEqual([11_000]);
+});
+
+it('a kiosk that reconnects goes on in the shift that it has open, and a later hand-in has nothing to say', async () => {
+  const evening = sellOffline();
+  const { log, records } = evening;
+  log.execute(openShift(5_000));
+  evening.reconnect(log);
+  expect(await enterLedgers(log, [records])).toEqual([]);
+  expect(listExpected(log)).toEqual([11_000]);
+});
+
+it('a shift of a ledger takes no sales of the next one, nor of a lost shift whose number it gets', async () => {
+  const evening = new OfflineEvening();
+  const { log, records } = evening;
+  const site = log.fork();
+  site.apply({ ...recovery(), members: recovery().members.map((member) => ({ ...member, node: 2 })) });
+  log.execute(openShift(1_000));
+  evening.sell(2, 'cash');
+  closeShift(log, 1);
+  evening.execute(openShift(2_000));
+  evening.sell(1, 'cash');
+  evening.reconnect(log);
+  closeShift(log, 2);
+  sellOffline(evening);
+  expect(await enterLedgers(site, [records])).toEqual([
+    expect.stringMatching(/sales of \$24.00 .* lacks their shift/),
+    REFUSED,
+    expect.stringContaining('open as shift 1'),
+  ]);
+  expect(listExpected(site)).toEqual([3_200]);
+});
+
+it('the kiosk that has recovered keeps the shifts that it has opened since', async () => {
+  const evening = new OfflineEvening();
+  evening.log.apply(recovery());
+  evening.log.execute(openShift(1_000));
+  evening.sell(2, 'cash');
+  expect(await enterLedgers(evening.log, [evening.records])).toEqual([]);
+  expect(listExpected(evening.log)).toEqual([3_400]);
 });

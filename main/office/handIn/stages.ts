@@ -8,8 +8,9 @@ import type { StolenCommand } from '../../../shared/commands/stolen';
 import { MAX_SALES_PER_SETTLE } from '../../../shared/domain/reserves';
 import type { OfflineCommand } from '../../core/formats/ledger';
 import type { Value } from '../../core/formats/values';
-import { findOpenedShift, type Tickets } from '../../core/tickets';
+import type { Tickets } from '../../core/tickets';
 import { type LedgerPlan, listUnreported, type PlannedCommand } from './ledgers';
+import { findOwnShift } from './shifts';
 
 export type EnteredCommand = OfflineCommand | ImportCommand | StolenCommand;
 
@@ -30,7 +31,7 @@ function* buildCommands(stages: LedgerPlan['stages'], size: number, { engine, bu
     if (command.op === 'stolen') return { op: 'stolen', ...buildBaseFields(), kiosks: [command.kiosk] };
     if (command.op !== 'import') return { ...command, ...(importedBy && { importedBy }) };
     const { sale, history, opening } = command;
-    const shift = opening === undefined ? sale.shift : findOpenedShift(engine.tickets, opening, sale);
+    const shift = findOwnShift(engine.tickets, sale, opening);
     return { op: 'import', ...buildBaseFields(), sale: { ...sale, shift }, ...(history && { history }) };
   };
   for (const stage of stages) {

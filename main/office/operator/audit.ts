@@ -1,11 +1,11 @@
 import type { Uncertain } from '../../../shared/api/backups';
 import { flows } from '../../../shared/i18n/en/flows';
 import { formatMoney, type MoneyFormat } from '../../../shared/i18n/formatters';
-import { localized, toEnglish } from '../../../shared/i18n/messages';
+import { type LocalizedMessage, localized, toEnglish } from '../../../shared/i18n/messages';
 import { pluralize } from '../../../shared/i18n/pluralize';
 import { describeReconciliationNote } from '../../../shared/i18n/reserveText';
 import { escapeControls } from '../../lib/terminal';
-import { findUncertain, type LedgerPlan, NOTHING_UNLOGGED, planLedgers, toLedgers } from '../handIn';
+import { describeMoneyWithoutShift, findUncertain, type LedgerPlan, NOTHING_UNLOGGED, planLedgers, toLedgers } from '../handIn';
 import type { HistoryEnd } from './backupFile';
 import { formatEntry, HistoryVerifier, type InvalidEntry, type SiteMetadata, type Totals } from './historyVerifier';
 import { checkRetiredBackup } from './retiredBackup';
@@ -52,10 +52,17 @@ export function audit(sources: readonly HistorySource[], anchor: TrustAnchor): P
 export async function auditOne(
   source: HistorySource,
   anchor: TrustAnchor,
-): Promise<{ result: AuditResult; offlineWork: LedgerPlan; metadata: SiteMetadata | null; isNewer: boolean }> {
+): Promise<{
+  result: AuditResult;
+  offlineWork: LedgerPlan;
+  shiftNotes: readonly LocalizedMessage[];
+  metadata: SiteMetadata | null;
+  isNewer: boolean;
+}> {
   const reader = new HistoryReader(source, anchor);
   const [result] = await compare([reader]);
-  return { result: result!, offlineWork: reader.offlineWork, metadata: reader.verifier.metadata, isNewer: reader.isNewer };
+  const { offlineWork, shiftNotes, verifier, isNewer } = reader;
+  return { result: result!, offlineWork, shiftNotes, metadata: verifier.metadata, isNewer };
 }
 
 async function compare(readers: readonly HistoryReader[]): Promise<readonly AuditResult[]> {
@@ -77,7 +84,8 @@ class HistoryReader {
   isReading = true;
   /** Whether the reading has ended at an entry that needs a newer program. */
   isNewer = false;
-  offlineWork: LedgerPlan = { stages: [], lost: [], notEntered: [], warnings: [] };
+  offlineWork: LedgerPlan = { stages: [], lost: [], shifts: [], notEntered: [], warnings: [] };
+  shiftNotes: readonly LocalizedMessage[] = [];
   readonly verifier = new HistoryVerifier();
   private finding: InvalidEntry | null = null;
   private signature: AuditResult['signature'];
@@ -155,10 +163,12 @@ class HistoryReader {
       this.notes.push('its offline shifts, prints and scans are left out; import it if you trust it');
     if (this.verifier.slots > 0) this.uncertain = await findUncertain(uid, this.verifier.tickets, end.unlogged);
     this.offlineWork = planLedgers(this.verifier.tickets, { ledgers: toLedgers(name, uid, work), kiosk, uid, isOwnLog: true });
-    const { stages, warnings, notEntered } = this.offlineWork;
+    const { stages, shifts, warnings, notEntered } = this.offlineWork;
     this.notes.push(...warnings.map((warning) => toEnglish(warning)), ...notEntered);
     const { added, notes } = this.verifier.addOfflineWork(stages, kiosk);
     this.offline = added;
+    this.shiftNotes = describeMoneyWithoutShift(this.verifier.tickets, shifts);
+    this.notes.push(...this.shiftNotes.map(toEnglish));
     this.notes.push(...notes.map((note) => toEnglish(describeReconciliationNote(note))), ...this.verifier.overbooking.map(toEnglish));
     for (const holder of this.verifier.reserveHolders)
       if (holder !== kiosk) this.notes.push(`kiosk ${holder} holds a reserve, and may have offline sales that are not included`);

@@ -58,7 +58,7 @@ export async function inspectBackup(
   const { uid, header } = source.value;
   const anchor = localAnchor.uid === uid ? localAnchor : { ...NO_TRUST_ANCHOR, fingerprint: localAnchor.fingerprint };
   if (anchor.problem !== null) return toFailure(anchor.problem);
-  const { result, offlineWork, metadata, isNewer } = await auditOne(source.value, anchor);
+  const { result, offlineWork, shiftNotes, metadata, isNewer } = await auditOne(source.value, anchor);
   if (isNewer) return toFailure(localized('data_newer', backup));
   const problem = result.finding?.what ?? result.problems.find((text) => text !== NO_TRUST_ANCHOR_MESSAGE);
   if (problem !== undefined || metadata === null) return toFailure(localized('backup_not_verified', escapeControls(problem ?? '')));
@@ -86,6 +86,7 @@ export async function inspectBackup(
     sales: result.totals.sales,
     currency: result.totals.currency,
     uncertain: result.uncertain,
+    ...(shiftNotes.length > 0 && { shiftNotes }),
     // A ledger that was damaged long ago stays in the folder. It is among the gaps for as long as that matters.
     isDamaged: source.value.gaps.length > 0 || offlineWork.warnings.some(({ code }) => code !== 'ledger_in_part'),
     events: result.totals.events.filter(({ remaining }) => remaining > 0),

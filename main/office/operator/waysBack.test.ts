@@ -3,6 +3,7 @@ import { cp, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { formatMoney } from '../../../shared/i18n/formatters';
 import { toEnglish } from '../../../shared/i18n/messages';
 import { byDepth } from '../../../shared/testing/depth';
 import { tempPath } from '../../../shared/testing/folder';
@@ -18,9 +19,10 @@ import { LEDGER_FILE } from '../../io/storage/ledgerFile';
 import { Random } from '../../simulator/random';
 import { OldLedgers, readHistory, readStoredLog } from '../handIn';
 import * as ledgers from '../handIn/ledgers';
-import type { TestLog } from '../handIn/testing/log';
+import { type TestLog, UID } from '../handIn/testing/log';
 import { writeBackup } from './backup';
 import { inspectBackup, restoreAsNewSite } from './newSite';
+import { readOfflineWork } from './offlineWork';
 import { openHandIn } from './openHandIn';
 import { forgeBackup } from './testing/forge';
 import { GUEST_LIST, OfflineEvening } from './testing/offlineEvening';
@@ -177,6 +179,56 @@ describe.each(SEEDS)('any offline evening gives the books of reconnecting (SEED=
   });
 });
 
+/** The site has a shift open at that kiosk in which nothing was sold offline: the one before, as an older backup has it, or a later one. */
+function generateWithOtherShift(seed: number) {
+  const [evening, random] = [new OfflineEvening(), new Random(seed + 1)];
+  const open = (log: TestLog) => log.execute({ op: 'shift', action: { kind: 'open', float: 10_000 } });
+  const isEarlier = random.chance(0.5);
+  if (isEarlier) open(evening.log);
+  const backup = evening.log.fork();
+  if (isEarlier) closeShift(evening.log);
+  OfflineEvening.generate(seed, evening);
+  // An evening may have had no shift so far.
+  evening.execute({ op: 'shift', action: { kind: 'open', float: 5_000 } });
+  evening.sell(1, 'cash');
+  if (isEarlier) return [evening, backup] as const;
+  const site = evening.log.fork();
+  if (site.tickets.shifts.isOpen(1)) closeShift(site);
+  open(site);
+  return [evening, site] as const;
+}
+
+/** The rule: all sales are entered, that shift is as before, and the operator is told of the money of a shift that was opened offline. */
+async function expectOtherDrawerUnchanged(evening: OfflineEvening, site: TestLog, names: readonly string[]): Promise<void> {
+  const other = site.tickets.shifts.findOpen(1);
+  const records = evening.records.filter((record) => record.t === 'sale');
+  const items = records.flatMap(({ sale, opening }) => (opening === undefined ? [] : sale.items));
+  const cents = items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0);
+  for (const [index, name] of names.entries()) {
+    const told = await WAYS[name]!(site, await writeFolder(name.startsWith('restore') ? site : evening.log, evening.records));
+    expect(site.tickets.shifts.findOpen(1), `the other drawer after ${name}`).toEqual(other);
+    for (const { sale } of records) expect(site.tickets.sales.findReported(sale), name).not.toBeNull();
+    if (cents === 0 || (index > 0 && !name.startsWith('import'))) continue;
+    for (const amount of [cents, 5_000]) expect(told, name).toContain(formatMoney(amount, site.tickets.venueSettings!));
+  }
+}
+
+describe.each(SEEDS)('no offline evening goes into another shift of its kiosk (SEED=%i)', (seed) => {
+  it.each(Object.keys(WAYS))('after %s, and after another way that follows', async (name) => {
+    for (const index of [0, 1]) {
+      const ownSeed = seed + 10 * NAMES.indexOf(name) + index;
+      await expectOtherDrawerUnchanged(...generateWithOtherShift(ownSeed), [name, new Random(ownSeed).pick(Object.keys(WAYS))]);
+    }
+  });
+});
+
+it('the rule catches a broken variant that takes the open shift, as a kiosk that reconnects does', async () => {
+  vi.spyOn(ledger, 'findOpenedShift').mockImplementation(({ shifts }) => shifts.findOpen(1)!.shift);
+  await expect(async () => {
+    for (let seed = 1; seed <= 30; seed += 1) await expectOtherDrawerUnchanged(...generateWithOtherShift(seed), ['import of the folder']);
+  }).rejects.toThrow('the other drawer after');
+});
+
 const { planLedgers } = ledgers;
 const planWithout = (dropped: string) => () =>
   vi.spyOn(ledgers, 'planLedgers').mockImplementation((...args) => {
@@ -220,6 +272,14 @@ it('a kiosk that reconnects reports the prints of a sale that was imported befor
   evening.print('2.1001', [2], 'printed');
   evening.reconnect(site);
   expect(site.tickets.sales.find('2.1001')).toMatchObject({ claims: [1, 2, 1], confirmed: [true, true, true] });
+});
+
+it('the sales that a backup lists for 0.6.0 name no other shift either', async () => {
+  const [{ records }, site] = playExample();
+  site.execute({ op: 'shift', action: { kind: 'open', float: 10_000 } });
+  site.execute(records.find((record) => record.t === 'command')!.command);
+  const { sales } = unwrap(await readOfflineWork(await writeFolder(site, records), UID, site.tickets));
+  expect(sales).toMatchObject([{ shift: null }]);
 });
 
 it('refuses to import a backup whose signature does not fit', async () => {

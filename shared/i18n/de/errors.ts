@@ -192,6 +192,12 @@ export const errors: Catalogue['errors'] = {
     `${file} ist beschädigt, daher werden nur die intakten Verkäufe übernommen: Eintrag ${records} ist nicht lesbar${lost && `, und Verkauf ${lost} fehlt`}; prüfen Sie die Tickets, bevor Sie abschreiben`,
   old_ledger_unread: (file) =>
     `${file} ist kein lesbares Vorratsbuch dieses Standorts, daher werden seine Verkäufe nicht gemeldet; prüfen Sie die Tickets, bevor Sie abschreiben`,
+  late_shift_refused: (kiosk, total, cash, float) =>
+    `eine Schicht, die Kiosk ${kiosk} offline geöffnet hat, steht in keinem Z-Bericht, weil dort eine andere offen war; ihre Verkäufe über ${total} zählen ohne Schicht. Legen Sie ihr Bargeld nicht in die andere Kasse: ${float} Anfangsbestand und ${cash} aus Verkäufen`,
+  late_shift_unknown: (kiosk, total, cash) =>
+    `Offline-Verkäufe über ${total} an Kiosk ${kiosk} stehen in keinem Z-Bericht, weil diesem Standort ihre Schicht fehlt; sie zählen ohne Schicht. Legen Sie ihre ${cash} Bargeld in keine andere Kasse`,
+  late_shift_open: (kiosk, shift) =>
+    `die Schicht, die Kiosk ${kiosk} offline geöffnet hat, ist jetzt als Schicht ${shift} offen; zählen Sie ihr Bargeld und schließen Sie sie, bevor jener Kiosk verkauft, sonst kommen neue Verkäufe hinein`,
   note_sold_twice: (number, event, sale, other) =>
     `Ticket ${number} für ${event} wurde zweimal verkauft, in den Verkäufen ${other} und ${sale}; erstatten Sie einen davon`,
   note_repeated: (sale, other) =>

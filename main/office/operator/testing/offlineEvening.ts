@@ -28,8 +28,8 @@ export class OfflineEvening {
     log.execute({ ...GUEST_LIST, action: { kind: 'change', ...settings, draft: { id: 'one', count: 3 } } });
   }
 
-  static generate(seed: number): OfflineEvening {
-    const [evening, random] = [new OfflineEvening(), new Random(seed)];
+  static generate(seed: number, evening = new OfflineEvening()): OfflineEvening {
+    const random = new Random(seed);
     if (random.chance(0.25)) evening.log.execute({ op: 'shift', action: { kind: 'open', float: 2_000 } });
     for (let steps = random.int(5, 20); steps > 0; steps -= 1) {
       const { sale, secret, numbers } = random.pick(evening.sales);

@@ -5,7 +5,7 @@ import { type Refusal, type Response, refusalFactory } from '../../../../shared/
 import type { CommandBase } from '../../../../shared/commands';
 import type { ImportRequest } from '../../../../shared/commands/import';
 import { formatUncertain } from '../../../../shared/commands/invite';
-import { messageFields, toMessageFields } from '../../../../shared/i18n/messages';
+import { messageFields, toEnglish, toMessageFields } from '../../../../shared/i18n/messages';
 import { LEDGER_FILE } from '../../../io/storage/ledgerFile';
 import { enterHandIn, type HandIn, type HandInReport, hasDataOfSite } from '../../../office/handIn';
 import { BACKUP_EXTENSION } from '../../../office/operator/backupFile';
@@ -44,10 +44,13 @@ export async function handleImport(request: ImportRequest, base: CommandBase, de
   const { warnings, lost: _, ...outcome } = report;
   if (warnings[0] === undefined) return { ...outcome, op, requestId, slot: deps.engine.tickets.applied };
   const refusal = refuse('not_allowed', toMessageFields(warnings[0]));
-  const { sales, differences, uncertain } = outcome;
-  const message = `${refusal.message}. New sales: ${sales.length}; see ${differences}`;
-  if (uncertain === undefined) return { ...refusal, message };
-  return { ...refusal, message: `${message}\n${formatUncertain(uncertain, deps.engine.tickets.venueSettings!)}`, uncertain };
+  const { sales, differences, uncertain, shiftNotes } = outcome;
+  const lines = [
+    `${refusal.message}. New sales: ${sales.length}; see ${differences}`,
+    ...(shiftNotes?.map(toEnglish) ?? []),
+    ...(uncertain ? [formatUncertain(uncertain, deps.engine.tickets.venueSettings!)] : []),
+  ];
+  return { ...refusal, message: lines.join('\n'), ...(uncertain && { uncertain }), ...(shiftNotes && { shiftNotes }) };
 }
 
 /**

@@ -132,6 +132,7 @@ async function takeHandIn(
     ...(report.lost.sales > 0 && { lost: report.lost }),
     ...(report.uncertain && { uncertain: report.uncertain }),
     ...(report.refundedTwice && { refundedTwice: report.refundedTwice }),
+    ...(report.shiftNotes && { shiftNotes: report.shiftNotes }),
     ...(report.differences !== null && { differences: report.differences }),
     ...(isWhole && kiosk !== undefined && { lastSold: listLastSold(handIn, kiosk, deps.engine.tickets) }),
   };

@@ -1,0 +1,75 @@
+/** Late work goes into the shift in which it was done, or into none. */
+import type { KioskId } from '../../../shared/ballot';
+import { type RequestId, splitId } from '../../../shared/domain/ids';
+import type { ReserveSale } from '../../../shared/domain/reserves';
+import { formatMoney } from '../../../shared/i18n/formatters';
+import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
+import type { LedgerRecord } from '../../core/formats/ledger';
+import { findOpenedShift, type Tickets, toTransaction } from '../../core/tickets';
+import { sum } from './differences';
+
+/** A shift that a kiosk has opened offline, or else all its shifts that had a number, with the offline sales. */
+export interface OfflineShift {
+  readonly kiosk: KioskId;
+  /** The command that opened it offline. */
+  readonly opening: RequestId | undefined;
+  readonly sales: ReserveSale[];
+}
+
+/** Returns the number that this log has for a late sale's shift, or null. Call it after the log has taken or refused `opening`. */
+export function findOwnShift(tickets: Tickets, sale: ReserveSale, opening: RequestId | undefined): number | null {
+  if (opening !== undefined) return findOpenedShift(tickets, opening);
+  const shift = sale.shift === null ? null : tickets.shifts.view(sale.shift);
+  if (shift === null) return sale.shift;
+  // A recovery gives out the numbers of lost shifts again, and the kiosks that it leaves behind never learn of that.
+  const { tag } = splitId(sale.sale);
+  const since = tag === undefined ? 0 : (tickets.logTags.all.find((log) => log.tag === tag)?.slot ?? Number.POSITIVE_INFINITY);
+  const isReused = tickets.memberships.some(
+    ({ kind, slot, members }) => kind === 'recovery' && since < slot && slot < shift.openedSlot && members[0]!.node !== sale.kiosk,
+  );
+  return isReused ? null : sale.shift;
+}
+
+/** Groups a ledger's work by shift. Of two ledgers that are copies of each other, each sale counts once. */
+export function listOfflineShifts(records: readonly LedgerRecord[]): OfflineShift[] {
+  const shifts = new Map<string, OfflineShift>();
+  const get = (kiosk: KioskId, opening: RequestId | undefined) => {
+    const key = `${kiosk} ${opening}`;
+    return shifts.get(key) ?? shifts.set(key, { kiosk, opening, sales: [] }).get(key)!;
+  };
+  const seen = new Set<string>();
+  for (const record of records) {
+    if (record.t === 'command' && record.command.op === 'shift') get(record.command.kiosk, record.command.requestId);
+    if (record.t !== 'sale') continue;
+    const { sale, opening } = record;
+    const isFirstSight = seen.size < seen.add(`${sale.sale} ${sale.secret}`).size;
+    if (isFirstSight && (opening !== undefined || sale.shift !== null)) get(sale.kiosk, opening).sales.push(sale);
+  }
+  return [...shifts.values()];
+}
+
+/** Names the money of these shifts that no Z report has. Call it after their work is entered; a repeated hand-in gets the same answer. */
+export function describeMoneyWithoutShift(tickets: Tickets, shifts: readonly OfflineShift[]): LocalizedMessage[] {
+  const money = (cents: number) => formatMoney(cents, tickets.venueSettings!);
+  return shifts.flatMap(({ kiosk, opening, sales }) => {
+    const entered = sales.flatMap((sale) => tickets.sales.findReported(sale) ?? []);
+    const takings = entered.flatMap((sale) => (sale.shift === null ? toTransaction(sale, tickets.venueSettings!.currency).takings : []));
+    const [cash, card] = [sum(takings.map(({ cash }) => cash)), sum(takings.map(({ card }) => card))];
+    const stored = opening === undefined ? null : tickets.findStoredResult(opening);
+    if (stored?.result.op !== 'shift')
+      return takings.length === 0 ? [] : localized('late_shift_unknown', kiosk, money(cash + card), money(cash));
+    // If its kiosk has reconnected, the sales are in the shift that was open.
+    if (stored.result.ok || (entered.length > 0 && takings.length === 0)) return [];
+    // The ledger may no longer hand in the opening, but the log remembers what it has refused.
+    const [, { float = 0 }] = JSON.parse(stored.fingerprint) as ['shift', { float?: number }];
+    return localized('late_shift_refused', kiosk, money(cash + card), money(cash), money(float));
+  });
+}
+
+/** Says to close those of these shifts that the log has open. Their kiosk would sell on in them, perhaps with another drawer. */
+export function describeOpenShifts(tickets: Tickets, shifts: readonly OfflineShift[]): LocalizedMessage[] {
+  return shifts.flatMap(({ kiosk, opening }) => {
+    const shift = opening === undefined ? null : findOpenedShift(tickets, opening);
+    return shift !== null && tickets.shifts.isOpen(shift) ? localized('late_shift_open', kiosk, shift) : [];
+  });
+}
