@@ -2,6 +2,7 @@ import { act } from '@testing-library/react/pure';
 import type { ReactNode } from 'react';
 import { describe, expect, it, vi } from 'vitest';
 import type { KioskView } from '../../shared/api/service';
+import { localized } from '../../shared/i18n/messages';
 import { useWholeView } from '../api/queries';
 import { ClerksScreen } from '../clerks/ClerksScreen';
 import { EventsScreen } from '../events/EventsScreen';
@@ -183,6 +184,21 @@ it('an import of damaged data names what may have happened, and stays on offer w
   await tap(/kiosk-3/);
   await kiosk.push('view', makeView());
   expect(textOf()).toMatch(/Refused as not_allowed.*\$36\.00.*Still on sale: Match 3-5.*If a customer has paid.*kiosk-3/);
+});
+
+it('an import says what has become of the old shift, also if the data are damaged', async () => {
+  const shiftNotes = [localized('late_shift_open', 3, 7)];
+  const imported = { ok: true, op: 'import', requestId: 'a', slot: 9, sales: [], notes: [], shiftNotes } as const;
+  for (const execute of [imported, makeRefusal('import', 'not_allowed', { shiftNotes })]) {
+    const { unmount } = await render(<Host show={() => <WriteOffFlow id="5.1" />} />, {
+      view: makeView({ heldBack: [{ id: '5.1', since: 0, state: 'open', items: [] }] }),
+      imports: [{ path: '/stick/kiosk-3', name: 'kiosk-3', drive: 'stick', at: null, isEncrypted: false }],
+      execute,
+    });
+    await tap(/kiosk-3/);
+    expect(textOf()).toMatch(/The shift that kiosk 3 .* shift 7; .* close it before that kiosk sells/);
+    await act(async () => unmount());
+  }
 });
 
 const numbers = () => findAll('input[inputmode=numeric]').map((field) => (field as HTMLInputElement).value);

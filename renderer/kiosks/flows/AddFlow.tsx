@@ -14,6 +14,7 @@ import { useEffect } from '../../ui/effects';
 import { type DisplayError, refusalError } from '../../ui/errors';
 import { List, ListRow } from '../../ui/List';
 import { StatusLine } from '../../ui/layout';
+import { ShiftNotes } from '../../ui/ShiftNotes';
 import { JoinSteps } from '../ChangeStatus';
 import { FlowDialog, MajorityWarning, Success, useFlow, Warning } from './FlowDialog';
 import { describeKiosk, describeVoteWait, findInheritedName, findInvitedKiosk, findJoinProgress, findSuccessor } from './flow';
@@ -261,6 +262,7 @@ function JoiningKiosk({ id, name, old, startedOver, onNewCode }: JoiningKioskPro
       {lost && <Warning text={handIn.lost(describeSales(lost, view.site.currency), lost.events.join(', '))} />}
       {distrusted && <Warning text={handIn.distrusted(distrusted.sales === 0 ? null : describeSales(distrusted, view.site.currency))} />}
       <Warning text={describeRefundedTwice(startedOver?.refundedTwice, view.site.currency)} />
+      <ShiftNotes notes={startedOver?.shiftNotes} />
       <UncertainAdvice uncertain={startedOver?.uncertain} />
       {startedOver?.isDamaged && <Warning text={handIn.damaged} />}
       {startedOver?.differences && <p className="quiet">{handIn.differences(startedOver.differences)}</p>}

@@ -7,6 +7,7 @@ import { CodeField } from '../../input/CodeField';
 import { messages } from '../../messages';
 import { ErrorText, refusalError } from '../../ui/errors';
 import { List, ListRow } from '../../ui/List';
+import { ShiftNotes } from '../../ui/ShiftNotes';
 import { Success, useFlow, Warning } from './FlowDialog';
 import { describeRefundedTwice, describeUncertain } from './handInText';
 
@@ -41,6 +42,7 @@ export function ImportButtons({ onImported }: { onImported: (report: ReactNode) 
           <p className="dialog-warning" role="alert">
             <ErrorText error={refusalError(response)} />
           </p>
+          <ShiftNotes notes={response.shiftNotes} />
           <UncertainAdvice uncertain={response.uncertain} />
         </>,
       );
@@ -55,6 +57,7 @@ export function ImportButtons({ onImported }: { onImported: (report: ReactNode) 
     ];
     onImported(
       <>
+        <ShiftNotes notes={response.shiftNotes} />
         <UncertainAdvice uncertain={uncertain} />
         <Success text={sentences.filter(Boolean).join(' ')} />
       </>,
