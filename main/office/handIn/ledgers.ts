@@ -7,7 +7,7 @@ import { type LocalizedMessage, localized } from '../../../shared/i18n/messages'
 import { type CommandRecord, findKiosk, type LedgerRecord, mayBeOf, type OfflineCommand } from '../../core/formats/ledger';
 import { deriveReserveId, Ledger, listFollowUps, type Tickets, withoutFirstPrints } from '../../core/tickets';
 import type { HandedInLedger, HandIn } from './handIn';
-import { findOwnShift, listOfflineShifts, type OfflineShift } from './shifts';
+import { findOwnShift, type LateShift, listLateShifts } from './shifts';
 
 export interface PlannedImport {
   readonly op: 'import';
@@ -28,7 +28,7 @@ export interface LedgerPlan {
   /** The sales whose events the log lacks. Each has a command that raises its alarm, unless it has that alarm already. */
   readonly lost: PlannedImport[];
   /** The shifts of the ledgers' work, whether or not the log has that already. */
-  readonly shifts: readonly OfflineShift[];
+  readonly shifts: readonly LateShift[];
   /** English lines about what the commands leave out. */
   readonly notEntered: string[];
   /** What is damaged, forged or of another site, and so can't be entered. */
@@ -98,7 +98,7 @@ export function planLedgers(tickets: Tickets, { ledgers, kiosk, uid, isOwnLog }:
     note(unprinted, 'sales with unprinted tickets, which now print as marked copies, because these data may be older than their print');
     note(withoutShift, 'sales that were entered earlier without their shift, so its Z report will be over by their cash');
   }
-  return { ...plan, shifts: listOfflineShifts(ownRecords.flat()) };
+  return { ...plan, shifts: listLateShifts(ownRecords.flat()) };
 }
 
 /** Returns the sales that a plan's commands import. */

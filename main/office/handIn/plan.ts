@@ -16,6 +16,7 @@ import {
 import { type HandedInLedger, type HandedInLog, type HandedInSale, type HandIn, visitAll } from './handIn';
 import { awaitsEvent, type LedgerPlan, listLostEvents, type PlannedCommand, type PlannedImport, planLedgers } from './ledgers';
 import { toHandedInSale } from './read';
+import { type LateShift, listLateShifts } from './shifts';
 
 /** The site that a hand-in is compared with. */
 interface Site {
@@ -105,7 +106,8 @@ class Planner {
     const hasImports = stages.some((stage) => stage.some(({ op }) => op === 'import'));
     const keys = hasImports ? handIn.keys.filter(({ enrolment }) => tickets.roster.findByKey(enrolment) === undefined) : [];
     const uncertain = this.listUncertain(stages.flat());
-    return { stages, keys, lost, shifts: offline.shifts, uncertain, refundedTwice, notEntered, warnings };
+    const shifts = [...offline.shifts, ...this.listLostShifts()];
+    return { stages, keys, lost, shifts, uncertain, refundedTwice, notEntered, warnings };
   }
 
   /** A snapshot may replace the state while the plan is made. */
@@ -187,6 +189,13 @@ class Planner {
       const rest = { ...history, admissions: history.admissions.filter(({ ticketIndex }) => !scans.has(names[ticketIndex]!)) };
       return isNew || !isEmpty(rest) ? { sale, history: rest, isNew } : [];
     });
+  }
+
+  /** Lists the sales whose shifts only the other log has. */
+  private listLostShifts(): LateShift[] {
+    const offline = this.handIn.ledgers.flatMap(({ records }) => records.filter((record) => record.t === 'sale'));
+    const sales = [...(this.log?.sales ?? []), ...offline].map(({ sale }) => sale);
+    return listLateShifts(sales.flatMap((sale) => (this.withOwnShift(sale).shift === sale.shift ? [] : { t: 'sale' as const, sale })));
   }
 
   private withOwnShift<T extends { shift: number | null }>(item: T): T {

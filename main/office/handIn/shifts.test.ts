@@ -16,7 +16,8 @@ it('a hand-in is booked to the shifts that both logs have, and not to one that o
   for (const log of [site, other]) open(log, 3);
   const sales = [1, 2, 3].map((kiosk) => other.sell(3, { kiosk, shift: kiosk })!);
   for (const kiosk of [2, 3]) expect(other.refund(sales[0]!, kiosk, { kiosk, shift: kiosk })).toMatchObject({ ok: true });
-  await site.enter(await other.handIn());
+  const shiftNotes = [{ code: 'late_shift_unknown', values: [3, '$36.00', '$36.00'] }];
+  expect(await site.enter(await other.handIn())).toMatchObject({ shiftNotes });
   expect(sales.map((sale) => site.tickets.sale(sale)?.shift)).toEqual([1, 2, null]);
   expect([1, 2, 3].map((shift) => site.tickets.shifts.view(shift)?.expected)).toEqual([8_600, 7_400, 5_000]);
   site.refund(sales[0]!, 1, { kiosk: 3, shift: 3, clerk: 'ben' });
@@ -54,7 +55,7 @@ function sellOffline(evening = new OfflineEvening()) {
   evening.sell(1, 'card');
   return evening;
 }
-const REFUSED = expect.stringMatching(/kiosk 1 .* another one open; its sales of \$72.00 .* \$50.00 starting cash, and \$60.00 from sales/);
+const REFUSED = expect.stringMatching(/kiosk 1 .* another one open; .* sales of \$72.00 .* \$50.00 starting cash, and \$60.00 from sales/);
 
 it.each([0, 1, 2, 3])('late sales stay out of every later shift, if a hand-in is repeated after %i commands', async (count) => {
   const { log, records } = sellOffline();

@@ -8,8 +8,8 @@ import type { LedgerRecord } from '../../core/formats/ledger';
 import { findOpenedShift, type Tickets, toTransaction } from '../../core/tickets';
 import { sum } from './differences';
 
-/** A shift that a kiosk has opened offline, or else all its shifts that had a number, with the offline sales. */
-export interface OfflineShift {
+/** A shift that a kiosk has opened offline, or else all its shifts that had a number, with the sales that come late. */
+export interface LateShift {
   readonly kiosk: KioskId;
   /** The command that opened it offline. */
   readonly opening: RequestId | undefined;
@@ -30,9 +30,9 @@ export function findOwnShift(tickets: Tickets, sale: ReserveSale, opening: Reque
   return isReused ? null : sale.shift;
 }
 
-/** Groups a ledger's work by shift. Of two ledgers that are copies of each other, each sale counts once. */
-export function listOfflineShifts(records: readonly LedgerRecord[]): OfflineShift[] {
-  const shifts = new Map<string, OfflineShift>();
+/** Groups late work by shift. Of two ledgers that are copies of each other, each sale counts once. */
+export function listLateShifts(records: readonly LedgerRecord[]): LateShift[] {
+  const shifts = new Map<string, LateShift>();
   const get = (kiosk: KioskId, opening: RequestId | undefined) => {
     const key = `${kiosk} ${opening}`;
     return shifts.get(key) ?? shifts.set(key, { kiosk, opening, sales: [] }).get(key)!;
@@ -49,7 +49,7 @@ export function listOfflineShifts(records: readonly LedgerRecord[]): OfflineShif
 }
 
 /** Names the money of these shifts that no Z report has. Call it after their work is entered; a repeated hand-in gets the same answer. */
-export function describeMoneyWithoutShift(tickets: Tickets, shifts: readonly OfflineShift[]): LocalizedMessage[] {
+export function describeMoneyWithoutShift(tickets: Tickets, shifts: readonly LateShift[]): LocalizedMessage[] {
   const money = (cents: number) => formatMoney(cents, tickets.venueSettings!);
   return shifts.flatMap(({ kiosk, opening, sales }) => {
     const entered = sales.flatMap((sale) => tickets.sales.findReported(sale) ?? []);
@@ -67,7 +67,7 @@ export function describeMoneyWithoutShift(tickets: Tickets, shifts: readonly Off
 }
 
 /** Says to close those of these shifts that the log has open. Their kiosk would sell on in them, perhaps with another drawer. */
-export function describeOpenShifts(tickets: Tickets, shifts: readonly OfflineShift[]): LocalizedMessage[] {
+export function describeOpenShifts(tickets: Tickets, shifts: readonly LateShift[]): LocalizedMessage[] {
   return shifts.flatMap(({ kiosk, opening }) => {
     const shift = opening === undefined ? null : findOpenedShift(tickets, opening);
     return shift !== null && tickets.shifts.isOpen(shift) ? localized('late_shift_open', kiosk, shift) : [];

@@ -193,9 +193,9 @@ export const errors: Catalogue['errors'] = {
   old_ledger_unread: (file) =>
     `${file} ist kein lesbares Vorratsbuch dieses Standorts, daher werden seine Verkäufe nicht gemeldet; prüfen Sie die Tickets, bevor Sie abschreiben`,
   late_shift_refused: (kiosk, total, cash, float) =>
-    `eine Schicht, die Kiosk ${kiosk} offline geöffnet hat, steht in keinem Z-Bericht, weil dort eine andere offen war; ihre Verkäufe über ${total} zählen ohne Schicht. Legen Sie ihr Bargeld nicht in die andere Kasse: ${float} Anfangsbestand und ${cash} aus Verkäufen`,
+    `eine Schicht, die Kiosk ${kiosk} offline geöffnet hat, steht in keinem Z-Bericht, weil dort eine andere offen war; die Offline-Verkäufe über ${total} zählen ohne Schicht. Legen Sie dieses Bargeld in keine andere Kasse: ${float} Anfangsbestand und ${cash} aus Verkäufen`,
   late_shift_unknown: (kiosk, total, cash) =>
-    `Offline-Verkäufe über ${total} an Kiosk ${kiosk} stehen in keinem Z-Bericht, weil diesem Standort ihre Schicht fehlt; sie zählen ohne Schicht. Legen Sie ihre ${cash} Bargeld in keine andere Kasse`,
+    `Verkäufe über ${total} an Kiosk ${kiosk} stehen in keinem Z-Bericht, weil diesem Standort ihre Schicht fehlt; sie zählen ohne Schicht. Davon wurden ${cash} bar bezahlt, die in keine andere Kasse gehören`,
   late_shift_open: (kiosk, shift) =>
     `die Schicht, die Kiosk ${kiosk} offline geöffnet hat, ist jetzt als Schicht ${shift} offen; zählen Sie ihr Bargeld und schließen Sie sie, bevor jener Kiosk verkauft, sonst kommen neue Verkäufe hinein`,
   note_sold_twice: (number, event, sale, other) =>
