@@ -1,6 +1,6 @@
 /** Works out which drawer has paid a refund, and whether it was an undo. The row of a refund stores neither. */
 import { usesDrawer } from '../../../shared/domain/clerks';
-import { SHIFT_PAYMENT_KINDS, type ShiftRefund, type ShiftView } from '../../../shared/domain/shifts';
+import { type PaymentTotals, SHIFT_PAYMENT_KINDS, type ShiftRefund, type ShiftView } from '../../../shared/domain/shifts';
 import type { State } from './commands/handler';
 import { mayUndo } from './commands/reversal';
 import type { Reversal } from './reversals';
@@ -18,15 +18,35 @@ export function isUndo(sale: Omit<Stamp, 'slot'>, refund: Stamp & Pick<Reversal,
 }
 
 /** Returns the refunds that a shift's drawer has paid, oldest first. */
-export function listPaidRefunds({ reversals }: State, shift: ShiftView): Reversal[] {
-  const count = SHIFT_PAYMENT_KINDS.reduce((sum, kind) => sum + shift.totals.back[kind].sales, 0);
+export function listPaidRefunds(state: State, shift: ShiftView): Reversal[] {
+  const { reversals } = state;
+  const count = sumRefunded(shift, 'sales');
   if (count === 0) return [];
   // A refund in the slot of the opening was made before its kiosk knew the shift.
   const candidates = [...reversals.listBetween(shift.openedSlot + 1, shift.closed?.slot ?? Number.POSITIVE_INFINITY)].filter(
     ({ status, kiosk, clerk }) => status === 'void' && kiosk === shift.kiosk && usesDrawer(clerk, shift),
   );
-  // If there are more than the totals count, the oldest were made before the shift, and handed in during it.
-  return candidates.sort((a, b) => a.at - b.at).slice(-count);
+  candidates.sort((a, b) => a.at - b.at);
+  return candidates.length <= count ? candidates : dropForeignRefunds(state, shift, candidates, candidates.length - count);
+}
+
+function sumRefunded({ totals }: ShiftView, field: keyof PaymentTotals): number {
+  return SHIFT_PAYMENT_KINDS.reduce((sum, kind) => sum + totals.back[kind][field], 0);
+}
+
+/**
+ * A hand-in can bring refunds that this kiosk paid in a shift of another log. In time, those follow one another: before this shift, or after
+ * the other log closed it. So this drops the `surplus` refunds in a row without which the rest fits the shift's totals and clerks.
+ */
+function dropForeignRefunds(state: State, shift: ShiftView, refunds: readonly Reversal[], surplus: number): Reversal[] {
+  const cents = refunds.map((refund) => toShiftRefund(state, refund).cents);
+  const isHandedIn = refunds.map(({ sale }) => state.sales.read(sale).isHandedIn);
+  const mayDropFrom = (start: number) =>
+    isHandedIn.slice(start, start + surplus).every(Boolean) &&
+    cents.toSpliced(start, surplus).reduce((sum, amount) => sum + amount, 0) === sumRefunded(shift, 'cents') &&
+    refunds.toSpliced(start, surplus).every(({ at, clerk }) => at >= shift.openedAt && shift.clerks.includes(clerk));
+  const start = Array.from({ length: refunds.length - surplus + 1 }, (_, index) => index).findLast(mayDropFrom) ?? 0;
+  return refunds.toSpliced(start, surplus);
 }
 
 /** Returns a refund as a shift's report lists it. */
@@ -41,18 +61,18 @@ export function toShiftRefund({ sales, reversals, venueSettings }: State, refund
   return { isUndo: isUndo(sale, refund), sale: formatSaleId(sale), cents: cash - rounding + card, card, reason, at, clerk, approver };
 }
 
-/** A cancellation is taken out of the sale's own shift. A refund is paid from the drawer of its kiosk. Use the result for one pass only. */
+/** A cancellation is taken out of the sale's own shift. A refund is paid from the drawer of its kiosk. It knows only the shifts that exist now. */
 export function createRefundShiftFinder(state: State): FindRefundShift {
   const toKey = ({ slot, at, clerk }: Stamp) => `${slot} ${at} ${clerk}`;
   const shifts = state.shifts.list(null, Number.POSITIVE_INFINITY);
   const paid = new Map<ShiftView, ReadonlySet<string>>();
-  let { count } = state.reversals;
+  let reversalCount = state.reversals.count;
   return (sale, reversal) => {
     if (sale.status === 'cancelled') return sale.shift;
     const shift = shifts.find(({ kiosk, openedSlot }) => kiosk === reversal.kiosk && openedSlot < reversal.slot);
     if (shift === undefined) return null;
-    if (count !== state.reversals.count) paid.clear();
-    count = state.reversals.count;
+    if (reversalCount !== state.reversals.count) paid.clear();
+    reversalCount = state.reversals.count;
     if (!paid.has(shift)) paid.set(shift, new Set(listPaidRefunds(state, state.shifts.view(shift.shift)!).map(toKey)));
     return paid.get(shift)!.has(toKey(reversal)) ? shift.shift : null;
   };

@@ -47,8 +47,11 @@ export function describeState(state: Tickets): Map<string, string> {
       `cash out ${money(totals.cashOut)}`,
       closed ? `closed ${formatTime(closed.at)}, expected ${money(expected)}, counted ${money(closed.counted)}` : 'open',
     );
-  for (const { shift, counted, reason, clerk, at } of shifts.recounts)
-    add(`recount of shift ${shift} ${formatTime(at)}`, `counted ${money(counted)} by ${clerk}`, reason);
+  const recountCounts = new Map<number, number>();
+  for (const { shift, counted, reason, clerk, at } of shifts.recounts) {
+    recountCounts.set(shift, (recountCounts.get(shift) ?? 0) + 1);
+    add(`recount ${recountCounts.get(shift)} of shift ${shift} ${formatTime(at)}`, `counted ${money(counted)} by ${clerk}`, reason);
+  }
   for (const { sale, to, clerk, at } of shifts.corrections)
     if (sale !== null) add(`payment of sale ${formatId(sale)}`, `corrected to ${to} by ${clerk} ${formatTime(at)}`);
   for (const { row, ticketIndex, kiosk, clerk, at } of sales.replacements) {

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { SaleView } from '../../../shared/api/service';
 import { toEnglish } from '../../../shared/i18n/messages';
 import type { LedgerRecord } from '../../core/formats/ledger';
 import { createRefundShiftFinder, listPaidRefunds } from '../../core/tickets';
@@ -26,14 +27,38 @@ it('a hand-in is booked to the shifts that both logs have, and not to one that o
   expect(listPaidRefunds(site.tickets, site.tickets.shifts.view(3)!)).toMatchObject([{ clerk: 'ben' }]);
 });
 
+it.each([
+  { clerks: ['mia', 'ben', 'kim'], counts: [1, 2, 3] },
+  { clerks: ['mia', 'ben', 'kim'], counts: [1, 1, 1] },
+  { clerks: ['mia', 'mia', 'mia'], counts: [1, 2, 1] },
+])('a shift does not list the refunds that another log has paid in the next one: %o', async ({ clerks, counts }) => {
+  const site = new TestLog();
+  site.execute(openShift(5_000));
+  const sales = counts.map((count) => site.sell(count, { shift: 1 })!);
+  const refund = (log: TestLog, index: number, shift: number) =>
+    expect(log.execute({ op: 'void', sale: sales[index]!, shift, clerk: clerks[index]! })).toMatchObject({ ok: true });
+  const other = site.fork();
+  site.apply(recovery());
+  refund(other, 0, 1);
+  closeShift(other, 1);
+  other.execute(openShift(5_000));
+  refund(other, 1, 2);
+  await site.enter(await other.handIn());
+  refund(site, 2, 1);
+  const findShift = (sale: SaleView) => createRefundShiftFinder(site.tickets)(sale, sale.reversals[0]!);
+  expect(sales.map((sale) => findShift(site.tickets.sale(sale)!))).toEqual([1, null, 1]);
+});
+
 it('a hand-in lists a recount that the site lacks', async () => {
   const site = new TestLog();
   site.execute({ op: 'shift', action: { kind: 'open', float: 17_000 } });
   site.execute({ op: 'shift', action: { kind: 'close', shift: 1, counted: 170_000 } });
   const other = site.fork();
-  other.execute({ op: 'recount', shift: 1, counted: 17_000, reason: 'Mistyped', clerk: 'mia' });
+  for (const counted of [1_700, 17_000]) other.execute({ op: 'recount', shift: 1, counted, reason: 'Mistyped', clerk: 'mia' });
   const { log } = await other.handIn();
-  expect(compareStates(site.tickets, log).join()).toMatch(/^recount of shift 1 .* there: counted 170.00 by mia, Mistyped, +here: +none$/);
+  expect(compareStates(site.tickets, log).join()).toMatch(
+    /^recount 1 of shift 1 .* counted 17.00 .*recount 2 .* there: counted 170.00 by mia, Mistyped, +here: +none$/,
+  );
   expect(compareStates(other.tickets, log)).toEqual([]);
 });
 
