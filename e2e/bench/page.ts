@@ -35,7 +35,7 @@ export class Page {
 
   /** Starts a kiosk, and resolves when it can sell. At a site with clerks, that needs `signIn`. */
   static async open(site: Site, kiosk: number, options: LaunchOptions = {}, signIn?: (page: Page) => Promise<unknown>): Promise<Page> {
-    const page = new Page(await site.start(kiosk, { ...options, switches: ['--remote-debugging-pipe'] }));
+    const page = new Page(await site.start(kiosk, { ...options, switches: [...(options.switches ?? []), '--remote-debugging-pipe'] }));
     const { targetInfos } = await page.send<{ targetInfos: { url: string; targetId: string }[] }>('Target.getTargets');
     const { targetId } = targetInfos.find(({ url }) => url.startsWith('app://kiosk/'))!;
     page.sessionId = (await page.send<{ sessionId: string }>('Target.attachToTarget', { targetId, flatten: true })).sessionId;

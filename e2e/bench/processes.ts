@@ -80,11 +80,6 @@ export class Program {
     return measureThreads(this.processes());
   }
 
-  /** Returns the processor time since the program's start, in ms. */
-  readTotalTime(): number {
-    return sum(this.processes().map(({ withChildrenMs }) => withChildrenMs));
-  }
-
   readMemoryMb(): number {
     return sum(this.processes().map(({ pid }) => readMemoryMb(pid)));
   }

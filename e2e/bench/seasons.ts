@@ -12,7 +12,7 @@ import { listComingGames, MANAGER, tellSeasons } from './pastSeasons';
 import { compareSamples, measureInterleaved, type Row } from './report';
 import { Site } from './site';
 import { logProgress, waitFor } from './system';
-import { prepareSite } from './window';
+import { prepareSite, probeOptions, readStartMs } from './window';
 
 const KIOSK = 1;
 const PIN = '583914';
@@ -69,12 +69,17 @@ function signIn(page: Page) {
   return page.call('signIn', { clerk: MANAGER, pin: PIN });
 }
 
-/** Starts the kiosk, sells, and opens each screen for the first time. Returns the processor time of each step in ms, and the memory in MB. */
+/**
+ * Starts the kiosk, sells, and opens each screen for the first time. Returns the time of the start and the
+ * processor time of each other step, in ms, and the memory in MB.
+ */
 async function measureMorning(site: Site): Promise<Record<string, number>> {
-  const page = await Page.open(site, KIOSK, {}, signIn);
+  const figures: Record<string, number> = {};
+  const page = await Page.open(site, KIOSK, probeOptions('app://kiosk/', 'signIn.js'), async (opened) => {
+    figures.start = await readStartMs(opened.app);
+    await signIn(opened);
+  });
   const price = await page.locate(PRICE_SELECTOR);
-  await sleep(SETTLE_MS);
-  const figures: Record<string, number> = { start: page.app.readTotalTime() };
   const measure = async (step: () => Promise<unknown>) => {
     const readMs = page.app.measureShortTime();
     await step();

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { writeSeason } from '../harness/season';
-import { App, ROOT } from './app';
+import { App, type LaunchOptions, ROOT } from './app';
 import { MANY_CLIENTS, sell, sellAtRate } from './load';
 import type { Options } from './options';
 import { Page, PRINTED_SELECTOR, SOLD_SELECTOR } from './page';
@@ -57,22 +57,27 @@ export async function mapCheckouts<T>(
   return baseline === undefined ? [ours] : [ours, await task(path.join(folder, 'baseline'), baseline)];
 }
 
+const startFile = (name: string) => path.join(ROOT, 'e2e', 'bench', 'start', name);
+
+/** Has an app run a script of `start/` in its page at `url`. `readStartMs` then says when that was done. */
+export function probeOptions(url: string, script: string): LaunchOptions {
+  return { switches: ['-r', startFile('probe.cjs')], env: { QK_BENCH_PAGE: url, QK_BENCH_SCRIPT: script } };
+}
+
+export async function readStartMs(app: App): Promise<number> {
+  const [, usableAt] = await app.waitForOutput(/^bench ([\d.]+)\n/m);
+  return Number(usableAt) - app.startedAt;
+}
+
 /** Measures the time until a kiosk can sell, compared with the time until an empty Electron window is drawn, and with the baseline. */
 export async function measureStart(folder: string, options: Options): Promise<Row[]> {
   const sites = await mapCheckouts(folder, options, async (place, checkout) => prepareSite(await Site.createWithGames(place, 3, checkout)));
-  const startFile = (name: string) => path.join(ROOT, 'e2e', 'bench', 'start', name);
-  const probeOptions = (url: string, script: string) => ({
-    switches: ['-r', startFile('probe.cjs')],
-    env: { QK_BENCH_PAGE: url, QK_BENCH_SCRIPT: script },
-  });
   const kioskLaunchers = sites.map((site) => () => site.launch(KIOSK, probeOptions('app://kiosk/', 'sellable.js')));
   const launchEmpty = () =>
     App.launch([startFile('empty.cjs'), `--user-data-dir=${path.join(folder, 'empty')}`], probeOptions('file://', 'drawn.js'));
   const measure = async (launch: () => Promise<App>) => {
     const app = await launch();
-    const [, usableAt] = await app.waitForOutput(/^bench ([\d.]+)\n/m);
-    await app.stop();
-    return Number(usableAt) - app.startedAt;
+    return readStartMs(app).finally(() => app.stop());
   };
   await measure(launchEmpty);
   const [empty, ours, theirs] = await measureInterleaved([launchEmpty, ...kioskLaunchers], options.rounds, measure);
