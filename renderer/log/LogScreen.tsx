@@ -163,9 +163,11 @@ function useVisibleRows(rows: Rows, filter: LogFilter | null) {
     overscan: lastScroll.to === 0 ? 1 : OVERSCAN_ROWS,
     useFlushSync: false,
   });
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the virtualizer caches the height of the rows
-  useLayoutEffect(() => void virtualizer.measure(), [virtualizer, rowPx]);
   const items = virtualizer.getVirtualItems();
+  // The virtualizer caches the height of the rows. Measuring a long log again takes a frame.
+  useLayoutEffect(() => {
+    if (items.some(({ size }) => size !== rowPx)) virtualizer.measure();
+  });
   // Skip loading while the list scrolls by more than a screenful per frame, because nobody can read those rows.
   const scrollTop = virtualizer.scrollOffset ?? 0;
   if (scrollTop !== lastScroll.to) setLastScroll({ to: scrollTop, by: Math.abs(scrollTop - lastScroll.to) });

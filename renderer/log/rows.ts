@@ -6,8 +6,8 @@ import type { KioskView } from '../../shared/api/service';
 import { findBallotLeader, type Slot } from '../../shared/ballot';
 import type { SlotRange } from './useLogFilter';
 
-/** Browsers limit a scrolling area to 2^25 px, so a long log is shown in sections of this many rows. */
-export const SECTION_ROWS_MAX = 400_000;
+/** A long log is shown in sections of this many rows, because opening it measures each, and browsers limit a scrolling area to 2^25 px. */
+export const SECTION_ROWS_MAX = 100_000;
 
 /** The slots in the scrolling list, from `newest` down to `oldest`. */
 interface LogSection {

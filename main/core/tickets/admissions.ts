@@ -13,13 +13,13 @@ export interface TicketKey {
  * with `Scans`, which knows a ticket only by what its code says.
  */
 export class Admissions {
-  private readonly index = new RequestIndex();
+  private readonly index: RequestIndex;
 
   constructor(private readonly rows: Rows) {
-    for (let row = rows.first; row < rows.count; row += 1) {
-      const { view, start } = rows.read(row);
+    this.index = new RequestIndex(rows.count);
+    rows.forEach((row, view, start) => {
       this.index.addBytes(view, start, KEY_BYTES, row);
-    }
+    });
   }
 
   /** Returns the tickets that were ever admitted and whose `sale` is from `first` to `last`. A ticket may be listed more than once. */

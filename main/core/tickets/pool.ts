@@ -26,6 +26,8 @@ export type Range = readonly [first: number, count: number];
 
 /** An event with its current settings, including its removed categories. */
 type PoolSpec = PoolState['spec'];
+
+const salesEnds = new WeakMap<PoolSpec, number>();
 type Category = PoolSpec['categories'][number];
 
 /** Changes to an event's times. A null value removes that time. */
@@ -279,8 +281,9 @@ export class Pool {
   }
 
   private get isPastSalesEnd(): boolean {
-    const end = getSalesEndTime(this.spec);
-    return end !== null && this.now >= end;
+    // This is asked of every event many times a second, so each version of the spec is parsed only once.
+    if (!salesEnds.has(this.spec)) salesEnds.set(this.spec, getSalesEndTime(this.spec) ?? Number.POSITIVE_INFINITY);
+    return this.now >= salesEnds.get(this.spec)!;
   }
 
   /** Changes the capacity. Lowering it removes the highest free numbers, and throws InvariantError if too few are free. */

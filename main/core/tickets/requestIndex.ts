@@ -17,6 +17,9 @@ const FNV_PRIME = 0x01000193;
 export class RequestIndex {
   private readonly tables = new Array<Table | undefined>(SHARD_COUNT);
 
+  /** @param expectedCount how many ids are about to be added. Making room for them at once is faster than growing */
+  constructor(private readonly expectedCount = 0) {}
+
   /** Returns the row of a request id, or null. `matches` is called for each row with the same hash, and must check that the id is equal. */
   find(id: RequestId, matches: (row: number) => boolean): number | null {
     const hash = hashRequestId(id);
@@ -38,7 +41,7 @@ export class RequestIndex {
 
   private getOrCreateTable(hash: number): Table {
     const index = hash >>> (32 - SHARD_BITS);
-    this.tables[index] ??= new Table();
+    this.tables[index] ??= new Table(this.expectedCount / SHARD_COUNT);
     return this.tables[index];
   }
 }
@@ -46,10 +49,16 @@ export class RequestIndex {
 /** A hash table with linear probing. Its capacity is a power of two. */
 class Table {
   /** The row number plus 1 for each bucket; 0 marks an empty bucket. */
-  private rows = new Uint32Array(CAPACITY_MIN);
+  private rows: Uint32Array;
   /** The hash of the id in each bucket, stored so that the table can grow without reading the rows. */
-  private hashes = new Uint32Array(CAPACITY_MIN);
+  private hashes: Uint32Array;
   private count = 0;
+
+  constructor(expectedCount: number) {
+    let capacity = CAPACITY_MIN;
+    while (expectedCount > MAX_LOAD_FACTOR * capacity) capacity *= 2;
+    [this.rows, this.hashes] = [new Uint32Array(capacity), new Uint32Array(capacity)];
+  }
 
   find(hash: number, matches: (row: number) => boolean): number | null {
     const mask = this.rows.length - 1;

@@ -252,7 +252,7 @@ export class Reserves {
   }
 
   private listReservableEvents(now: number): readonly string[] {
-    const specs = this.inventory.pools.filter(({ spec, isOnSale }) => isOnSale && spec.keep).map(({ spec }) => spec);
+    const specs = this.inventory.pools.filter((pool) => pool.spec.keep && pool.isOnSale).map(({ spec }) => spec);
     return sortByDate(specs, now).map(({ id }) => id);
   }
 

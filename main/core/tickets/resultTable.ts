@@ -81,12 +81,11 @@ export class ResultTable {
   }
 
   private fillIndex(): void {
-    this.index = new RequestIndex();
-    for (let row = this.rows.first; row < this.rows.count; row += 1) {
-      const { view, start } = this.rows.read(row);
+    this.index = new RequestIndex(this.rows.count - this.rows.first);
+    this.rows.forEach((row, view, start) => {
       const idLength = view.getUint8(start + SLOT_BYTES);
       if (idLength > 0) this.index.addBytes(view, start + SLOT_BYTES + 1, idLength, row);
-    }
+    });
   }
 }
 

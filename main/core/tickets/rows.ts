@@ -65,6 +65,12 @@ export class Rows {
     return { view: chunk.view, start: chunk.rowOffsets[row - chunk.firstRow]! };
   }
 
+  /** Calls `visit` with each row, oldest first. It is faster than reading them one by one. */
+  forEach(visit: (row: number, view: DataView, start: number) => void): void {
+    for (const { firstRow, view, rowOffsets, rowCount } of this.chunks)
+      for (let index = 0; index < rowCount; index += 1) visit(firstRow + index, view, rowOffsets[index]!);
+  }
+
   /** Sets one byte of a row, copying its chunk first if a snapshot shares it. */
   setByte(row: number, offset: number, value: number): void {
     const chunk = this.findChunk(row);

@@ -121,7 +121,7 @@ export interface Sale extends NewSale {
 
 /** All sales in log order. The table also has a row for each request that was cancelled before it made a sale. */
 export class Sales {
-  private readonly index = new RequestIndex();
+  private readonly index: RequestIndex;
   /** The sales by their time, and by the indexes of their events in `Inventory.pools`. */
   readonly rowIndex = new RowIndex<number>();
   /** The row numbers of offline sales, by sale id. */
@@ -144,13 +144,12 @@ export class Sales {
     replacements: readonly Replacement[] = [],
   ) {
     for (const replacement of replacements) this.addReplacement(replacement);
-    for (let row = rows.first; row < rows.count; row += 1) {
-      const bytes = rows.read(row);
-      const { view, start } = bytes;
-      indexSaleRow(this.rowIndex, row, bytes);
+    this.index = new RequestIndex(rows.count);
+    rows.forEach((row, view, start) => {
+      indexSaleRow(this.rowIndex, row, { view, start });
       this.index.addBytes(view, start + ROW_OFFSETS.id + 1, view.getUint8(start + ROW_OFFSETS.id), row);
       if (view.getUint16(start + ROW_OFFSETS.index) & OFFLINE_FLAG) this.indexOfflineSale(this.read(row));
-    }
+    });
   }
 
   add(sale: NewSale): void {

@@ -38,20 +38,20 @@ const TIME_OFFSET = 10;
 
 /** The table of scans, in log order. Rows are only appended. */
 export class Scans {
-  private readonly index = new RequestIndex();
+  private readonly index: RequestIndex;
   /** The scans by their time, and by the ids of their events. */
   readonly rowIndex = new RowIndex<string>();
 
   constructor(private readonly rows: Rows) {
     let event = '';
-    for (let row = 0; row < rows.count; row += 1) {
-      const { view, start } = rows.read(row);
+    this.index = new RequestIndex(rows.count);
+    rows.forEach((row, view, start) => {
       // The key follows the byte with its length.
       this.index.addBytes(view, start + 1, view.getUint8(start), row);
       // Decoding each key would slow down the start. Most scans are for the same event as the one before.
       if (!isKeyOf(event, view, start + 1)) event = this.read(row).ticket.event;
       this.rowIndex.add(row, view.getFloat64(start + 1 + view.getUint8(start) + TIME_OFFSET), event);
-    }
+    });
   }
 
   /** The number of rows. */
