@@ -10,6 +10,7 @@ import { findEndpoint, prepareEndpoint } from './address';
 import { type Endpoint, LINES_PER_TURN, startEndpoint } from './endpoint';
 import { type EndpointReply, LineReader, REQUEST_LINE_MAX_BYTES } from './protocol';
 import { createHealthyService, FakeService, soldResponse } from './testing/service';
+import { UNREAD_LENGTH_MAX } from './unread';
 
 let data: string;
 let endpoint: Endpoint | null = null;
@@ -211,6 +212,42 @@ describe('the local endpoint', () => {
     expect(new Set(replies.map(({ seq }) => seq)).size).toBe(requestCount);
     // The bound is loose, because the endpoint still handles the requests that it had already buffered.
     expect(maxInFlight).toBeLessThan(requestCount / 2);
+  });
+
+  it('stops reading from a client whose requests in flight are as long as the longest line', async () => {
+    let finish = () => {};
+    const finished = new Promise<void>((resolve) => (finish = resolve));
+    const service = new FakeService((request) => finished.then(() => soldResponse(request)));
+    const client = await open(service);
+    const request = { op: 'buy', items: [{ n: 1 }] };
+    client.send(`${JSON.stringify({ seq: 1, request }).padEnd(REQUEST_LINE_MAX_BYTES)}\n`);
+    await service.waitForRequests(1);
+    client.sendRequest(2, request);
+    // Once another client has its response, the second request has arrived.
+    const otherClient = await RawClient.open(endpoint!.address);
+    otherClient.sendRequest(1, { op: 'nothing' });
+    await otherClient.nextResponse();
+    expect(service.requests).toHaveLength(1);
+    finish();
+    expect(await client.next(2)).toMatchObject([{ seq: 1 }, { seq: 2 }]);
+  });
+
+  it('disconnects the client that has hung the longest once too much is unread, and no other', async () => {
+    const service = new FakeService(() => ({ ok: true, op: 'help', text: 'x'.repeat(0.4 * UNREAD_LENGTH_MAX) }));
+    const reader = await open(service);
+    reader.sendRequest(1, { op: 'help' });
+    await reader.next();
+    const hung = await Promise.all([1, 2, 3].map(() => RawClient.open(endpoint!.address)));
+    for (const client of hung) {
+      client.socket.pause();
+      client.sendRequest(1, { op: 'help' });
+      await service.waitForRequests(service.requests.length + 1);
+    }
+    const fates = hung.map((client) =>
+      Promise.race([client.next().then(() => 'answered'), once(client.socket.resume(), 'close').then(() => 'disconnected')]),
+    );
+    expect(await Promise.all(fates)).toEqual(['disconnected', 'answered', 'answered']);
+    expect(reader.socket.destroyed).toBe(false);
   });
 });
 

@@ -9,6 +9,7 @@ import { tryParseJson } from '../../lib/json';
 import { prepareEndpoint } from './address';
 import { type EndpointReply, type EndpointRequest, endpointRequestSchema, LineReader, REQUEST_LINE_MAX_BYTES } from './protocol';
 import { Turns } from './turns';
+import { UnreadResponses } from './unread';
 
 /** The socket's file mode, which lets only the owner use it. Until the mode is set, the socket is protected by its private folder. */
 const SOCKET_MODE = 0o600;
@@ -34,8 +35,9 @@ export async function startEndpoint(dataFolder: string, service: KioskService): 
   const address = await prepareEndpoint(dataFolder);
   const clients = new Set<ClientConnection>();
   const turns = new Turns();
+  const unread = new UnreadResponses();
   const server = net.createServer((socket) => {
-    const client = new ClientConnection(socket, service, turns);
+    const client = new ClientConnection(socket, service, turns, unread);
     clients.add(client);
     socket.once('close', () => clients.delete(client));
   });
@@ -82,6 +84,7 @@ class ClientConnection {
     private readonly socket: net.Socket,
     private readonly service: KioskService,
     private readonly turns: Turns,
+    private readonly unread: UnreadResponses,
   ) {
     // An error ends only this client's connection.
     socket.on('error', () => socket.destroy());
@@ -90,7 +93,11 @@ class ClientConnection {
       this.handleLines();
     });
     socket.on('drain', () => this.applyBackpressure());
-    for (const event of ['drain', 'close']) socket.on(event, () => turns.advance());
+    for (const event of ['drain', 'close'])
+      socket.on(event, () => {
+        unread.remove(socket);
+        turns.advance();
+      });
   }
 
   /** Closes the connection once the requests in flight have their responses. */
@@ -147,6 +154,7 @@ class ClientConnection {
   private reply(reply: EndpointReply): void {
     if (!this.socket.writable) return;
     this.socket.write(`${JSON.stringify(reply)}\n`);
+    this.unread.add(this.socket);
     this.applyBackpressure();
   }
 

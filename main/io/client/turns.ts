@@ -7,8 +7,9 @@ interface Turn {
 }
 
 /**
- * Bounds the memory of long requests. One of each operation runs at a time, and none begins for a client that has yet to read an earlier
- * response. So a slow import holds up no `show`, and a client that hangs holds up nobody else.
+ * Bounds the memory of long requests while they run; `UnreadResponses` does so afterwards. One of each operation runs at a time, and none
+ * begins for a client that has yet to read an earlier response. So a slow import holds up no `show`, and a client that hangs holds up
+ * nobody else.
  */
 export class Turns {
   private readonly waiting = new Map<Turn, () => void>();

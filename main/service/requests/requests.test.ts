@@ -4,7 +4,7 @@ import type { ClerkSession } from '../signIn/session';
 import type { HandlerDeps } from './handler';
 import { Requests } from './requests';
 
-it.each(['attendance', 'import', 'list', 'list-preview', 'refunds', 'shifts', 'trace'])(
+it.each(['attendance', 'import', 'list', 'list-preview', 'refunds', 'shifts', 'show', 'trace'])(
   '`%s` is dropped if its client leaves before its turn',
   async (op) => {
     // Any work would throw, because this kiosk has no parts.
@@ -13,7 +13,8 @@ it.each(['attendance', 'import', 'list', 'list-preview', 'refunds', 'shifts', 't
     const waitForTurn = async () => {
       hasLeft = await Promise.resolve(true);
     };
-    const response = await requests.handle({ op } as Request, { kind: 'operator', caller: { hasLeft: () => hasLeft, waitForTurn } });
+    const request = { op, ...(op === 'show' && { confirm: false }) } as Request;
+    const response = await requests.handle(request, { kind: 'operator', caller: { hasLeft: () => hasLeft, waitForTurn } });
     expect(response).toMatchObject({ ok: false, reason: 'unreachable' });
   },
 );

@@ -49,6 +49,7 @@ export const HANDLERS: { readonly [Op in Operation]: Handler<Op> } = {
   shifts: { answer: handleShifts, isLong: true },
   recount: { build: copyFields },
 
+  // This is long too, but takes its turn by itself, after a majority has confirmed it.
   show: { answer: (request, deps, _, caller) => handleShow(request, deps, caller) },
   status: { answer: handleStatus },
   trace: { answer: ({ after }, deps) => handleTrace(deps, after), isLong: true },

@@ -1,9 +1,12 @@
 import { expect, it, vi } from 'vitest';
 import type { LogEntryView } from '../../../../shared/api/log';
+import type { ShowResponse } from '../../../../shared/api/responses';
 import { Tickets } from '../../../core/tickets';
 import { Inventory } from '../../../core/tickets/pool';
 import type { HandlerDeps } from '../handler';
 import { handleShow } from './show';
+
+const show = (...args: Parameters<typeof handleShow>) => handleShow(...args) as Promise<ShowResponse>;
 
 it.each([
   ['a long log of large batches', 28, undefined],
@@ -39,10 +42,7 @@ it.each([
   const slots: number[] = [];
   let responseCount = 0;
   for (let from: number | undefined = 1; from !== undefined; responseCount += 1) {
-    const response = await handleShow(
-      { op: 'show', from, last: LAST_SLOT, confirm: false, ...(event === undefined ? {} : { event }) },
-      deps,
-    );
+    const response = await show({ op: 'show', from, last: LAST_SLOT, confirm: false, ...(event === undefined ? {} : { event }) }, deps);
     expect(response.log.reduce((sum, { commands }) => sum + commands.length, 0)).toBeLessThan(7_000);
     slots.push(...response.log.map(({ slot }) => slot));
     from = response.nextSlot;
@@ -53,7 +53,7 @@ it.each([
   // Nothing is read before the client's turn, or after it has left.
   largestRange = 0;
   const caller = { hasLeft: () => largestRange > 0, waitForTurn: vi.fn(async () => expect(largestRange).toBe(0)) };
-  expect((await handleShow({ op: 'show', confirm: false }, deps, caller)).log).toHaveLength(64);
+  expect((await show({ op: 'show', confirm: false }, deps, caller)).log).toHaveLength(64);
   expect(caller.waitForTurn).toHaveBeenCalledOnce();
   // A request for fewer slots stops early and returns `nextSlot`, unless it has reached the end of the log.
   for (const [from, last, nextSlot] of [
@@ -62,10 +62,10 @@ it.each([
     [LAST_SLOT - 2, 2, LAST_SLOT],
     [LAST_SLOT + 5, 9, undefined],
   ] as const) {
-    expect(await handleShow({ op: 'show', from, last, confirm: false }, deps)).toMatchObject({
+    expect(await show({ op: 'show', from, last, confirm: false }, deps)).toMatchObject({
       ok: true,
       ...(nextSlot === undefined ? {} : { nextSlot }),
     });
-    expect('nextSlot' in (await handleShow({ op: 'show', from, last, confirm: false }, deps))).toBe(nextSlot !== undefined);
+    expect('nextSlot' in (await show({ op: 'show', from, last, confirm: false }, deps))).toBe(nextSlot !== undefined);
   }
 });

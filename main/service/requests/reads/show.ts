@@ -1,9 +1,10 @@
 import type { LogEntryView } from '../../../../shared/api/log';
-import type { ShowResponse } from '../../../../shared/api/responses';
+import type { Response } from '../../../../shared/api/responses';
 import type { Caller } from '../../../../shared/api/service';
 import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../../shared/commands/show';
 import { sortByDate } from '../../../../shared/domain/eventTimes';
 import { toEnglish } from '../../../../shared/i18n/messages';
+import { createClientRefusal } from '../../../io/client/connection';
 import { listHeldBack, listReserveAlarms, listReserves } from '../../status/reserveViews';
 import type { HandlerDeps } from '../handler';
 
@@ -11,14 +12,15 @@ import type { HandlerDeps } from '../handler';
 const SHOW_COMMANDS_MAX = 5_000;
 const SLOTS_PER_READ = 64;
 
-/** Returns the state and one page of the log. The page ends early if `caller` leaves. */
-export async function handleShow(request: ShowRequest, deps: HandlerDeps, caller?: Caller): Promise<ShowResponse> {
+/** Returns the state and one page of the log. If `caller` leaves, the request is dropped, or its page ends early. */
+export async function handleShow(request: ShowRequest, deps: HandlerDeps, caller?: Caller): Promise<Response> {
   const { history, engine, driver } = deps;
   // An up-to-date log shows what has become of any lost actions. Without `from`, a program only asks for the state.
   if (request.from !== undefined && engine.isOnline) void deps.outbox.endLostWarning();
   const confirmed = request.confirm !== false && engine.problem === null && (await driver.confirm());
   // The turn begins only now, or each client would also wait for the others' confirmations.
   await caller?.waitForTurn();
+  if (caller?.hasLeft()) return createClientRefusal(request, 'unreachable', 'the client has left');
   const replica = driver.view();
   const tickets = engine.tickets;
   const limit = Math.min(request.last ?? SHOW_ENTRIES_MAX, SHOW_ENTRIES_MAX);
