@@ -1,6 +1,16 @@
 // Finds the event of each calendar entry, as far as that needs no manager.
+//
+// Most of this is for doubleheaders. Say that games A at 12:00 and B at 15:00 have one name, and move to 15:00 and 18:00:
+// 1. If the feed's UIDs name the start, `matchByUid` gives the 15:00 entry to B, and none to A.
+// 2. `listOutOfOrder` takes that back, because it is the first entry of the day, and B is the second game.
+// 3. A and B are now rivals for both entries. B has the start of the first, but not its place, so `matchRivals` matches neither.
+// 4. So the manager is asked. `preferSameOrder` in plan.ts suggests A for 15:00, and B for 18:00.
+// 5. A is imported first, and gets a UID that B still has. `makeUidFree` marks it.
+// Had only B moved, A would keep its entry, and only B would be asked about.
+//
+// The tests are in main/io/client/eventImport.test.ts, under "a doubleheader".
 
-import { DAY_MS } from '../constants';
+import { DAY_MS, UID_LENGTH_MAX } from '../constants';
 import { toDateInput } from '../domain/day';
 import type { EventState } from '../domain/events';
 import { isOver } from '../domain/eventTimes';
@@ -151,9 +161,15 @@ export function getEntryUid({ uid = '' }: EventState): string {
   return uid.replace(/( \+)+$/, '');
 }
 
-/** Marks a UID with plus signs while it is taken. It can pass from one game to another, but no two events may have the same. */
+/**
+ * Marks a UID with plus signs while it is taken. It can pass from one game to another, but no two events may have the same. One that has
+ * no room for them is cut. The next import then finds its event by name and day, and links it again.
+ */
 export function makeUidFree(uid: string, taken: ReadonlySet<string | undefined>): string {
-  return taken.has(uid) ? makeUidFree(`${uid} +`, taken) : uid;
+  for (let marks = ''; ; marks += ' +') {
+    const marked = uid.slice(0, UID_LENGTH_MAX - marks.length) + marks;
+    if (!taken.has(marked)) return marked;
+  }
 }
 
 /** Returns an event's id without its date. For an imported event that is the opponent, even if it was renamed. */

@@ -25,7 +25,7 @@ import {
 
 /** The id of an imported event is the opponent's name, cut to this length, followed by the date. Short ids keep the QR code small. */
 const ID_NAME_LENGTH_MAX = 12;
-/** A season's first game has none before it, so the games of the next two weeks also count as games of its time. */
+/** A season's first game has none before it, so the games of the next two weeks also count as games of its time, once they are over. */
 const NEXT_GAMES_MS = 15 * DAY_MS;
 
 /** An entry of a calendar, with a status that says what importing it would do. */
@@ -188,7 +188,11 @@ function preferSameOrder(entry: CalendarEntry, newEntries: Iterable<CalendarEntr
   return first === undefined ? similar : [first, ...similar.filter((event) => event !== first)];
 }
 
-/** Reports whether an entry shows that the file reaches back to a past event. Many feeds drop every game once it has been played. */
+/**
+ * Reports whether an entry shows that the file reaches back to a past event. Many feeds drop every game once it has been played, so a
+ * coming game of another day shows nothing. Until the season's second game is over, the new date of a rained-out opener therefore looks
+ * exactly like the return match of one that was played without scans, and is new.
+ */
 function isOfItsTime(entry: CalendarEntry, event: EventState, timeZone: string, now: number): boolean {
   const maxGapMs = isLaterHere(entry, event) ? RECENT_MS : NEXT_GAMES_MS;
   return isSameDay(entry, event, timeZone) || (isOver(entry, now) && getGapMs(entry, event) < maxGapMs);

@@ -47,7 +47,10 @@ export const eventSchema = z.strictObject({
   starts: isoTimeSchema.optional(),
   /** Set if the day is known, but the start time is not. `starts` is then the beginning of that day at the site. */
   allDay: z.literal(true).optional(),
-  /** The UID of the calendar entry that the event is linked to. No two events at a site have the same UID. */
+  /**
+   * The UID of the calendar entry that the event is linked to. No two events at a site have the same UID, so an import appends " +" to one
+   * that is still taken. Read it with `getEntryUid` (shared/calendar/match.ts).
+   */
   uid: z.string().min(1).max(UID_LENGTH_MAX).optional(),
   /** The end time. The default is three hours after the start. */
   ends: isoTimeSchema.optional(),

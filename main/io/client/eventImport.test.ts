@@ -6,7 +6,7 @@ import type { Response } from '../../../shared/api/responses';
 import { canImport, planImport, toImportAction } from '../../../shared/calendar/plan';
 import { readCalendar } from '../../../shared/calendar/read';
 import type { EventAction } from '../../../shared/commands/event';
-import { MAX_EVENTS } from '../../../shared/constants';
+import { MAX_EVENTS, UID_LENGTH_MAX } from '../../../shared/constants';
 import { parseDayRange } from '../../../shared/domain/day';
 import { getEventPhase, isOnDay } from '../../../shared/domain/eventTimes';
 import { buildCalendar, buildGame, IMPOSSIBLE_RULE } from '../../../shared/testing/calendar';
@@ -237,7 +237,11 @@ function importWithAnswers(games: readonly string[], limit = games.length): numb
     if (first !== undefined) moves.set(uid, first.id);
   }
   const chosen = plan().filter(canImport).slice(0, limit);
-  for (const game of chosen) expect(apply(toImportAction(game, event('template', 9)))).toMatchObject({ ok: true });
+  for (const game of chosen) {
+    const action = toImportAction(game, event('template', 9));
+    requestSchema.parse({ op: 'event', action });
+    expect(apply(action)).toMatchObject({ ok: true });
+  }
   return chosen.length;
 }
 
@@ -287,6 +291,16 @@ describe.each([
   ])('leaves a return match new if %s', async (_name, others, prepare = () => {}) => {
     prepare();
     expect((await importGames('', ...others(), game('0501T19'))).games?.at(-1)).toMatchObject({ status: 'new', outcome: 'imported' });
+  });
+
+  it('is asked about only once the next game is over, if the file lists no earlier one', async () => {
+    const findSimilar = async (now: string) => {
+      vi.setSystemTime(now);
+      return (await importGames('--dry-run', game('0112T19', 'Us vs C'), game('0501T19'))).games!.at(-1)!.similar;
+    };
+    // A feed that drops played games gives the same file, with a return match.
+    expect(await findSimilar('2027-01-11T12:00:00Z')).toBeUndefined();
+    expect(await findSimilar('2027-01-14T12:00:00Z')).toBe(id);
   });
 
   it('is not asked about without tickets', async () => {
@@ -344,6 +358,16 @@ describe.each(['new', 'no', 'timed'] as const)('a doubleheader with %s UIDs', (k
     expect(listTimes()).toEqual([...before, time]);
     expect(importWithAnswers(toGames([...before, time]))).toBe(0);
   });
+});
+
+it('passes a UID of the greatest length from one game of a doubleheader to the other', () => {
+  const toGames = (...times: string[]) => times.map((time) => gameAt(time.padEnd(UID_LENGTH_MAX, 'x'), time));
+  importWithAnswers(toGames('0109T12', '0109T15'));
+  const later = toGames('0109T15', '0109T18');
+  // The second import only mends the UID that was cut.
+  expect([1, 2, 3].map(() => importWithAnswers(later))).toEqual([2, 1, 0]);
+  expect(listTimes()).toEqual(['0109T15', '0109T18']);
+  expect(findEvent('0109T15'.padEnd(UID_LENGTH_MAX, 'x')).id).toBe('a-01-09');
 });
 
 describe('a game without a time', () => {
