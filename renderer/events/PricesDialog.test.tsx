@@ -32,7 +32,7 @@ it('offers the coming events that have the price, and changes only that price of
     game('c', adult(900)),
     game('d', child(100, 'adult'), adult(400, 'adult-2')),
     game('e', adult(600)),
-    game('f', child(200)),
+    game('f', child(200), { ...adult(300), name: 'Student' }),
     { ...game('g', adult(500)), cancelled: true },
     { ...game('h', adult(500)), open: false, starts: '2001-01-01T12:00:00Z' },
   ]);

@@ -25,9 +25,8 @@ export function listPricedEvents(change: PriceChange, events: readonly EventStat
   const now = getSiteTime();
   const others = events.filter((event) => event.id !== change.event && isStillToCome(event, now));
   return sortByDate(others, now).flatMap((event) => {
-    // The name counts first, because a price that was renamed keeps its id, even if it now means something else.
-    const renamed = change.prices.filter(({ name }) => !event.categories.some((own) => own.name === name));
-    const findNew = (own: CategorySpec) => change.prices.find(({ name }) => name === own.name) ?? renamed.find(({ id }) => id === own.id);
+    // Only the name counts, because a price that was renamed keeps its id, even if it now means something else.
+    const findNew = (own: CategorySpec) => change.prices.find(({ name }) => name === own.name);
     const present = event.categories.filter(findNew);
     const wanted = present.map((own) => ({ ...own, price: findNew(own)!.price }));
     const changed = wanted.filter(({ price }, index) => price !== present[index]!.price);
