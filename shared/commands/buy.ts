@@ -136,7 +136,7 @@ export const buy = {
       usage: 'buy ... [--pay cash|card|free|cash=MONEY,card] [--given MONEY] [--expects MONEY]',
       description: 'how it is paid; --expects: only if that is the total',
     },
-    { usage: 'buy ... [--hold HOLD] [--guest NAME]', description: 'sell held tickets, or comps' },
+    { usage: 'buy ... [--hold HOLD] [--guest NAME]', description: 'sell held tickets, or comps; NAME stays in the log for good' },
   ],
   parse(words, site): BuyRequest {
     const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'pay', 'given', 'expects', 'hold'], {

@@ -87,7 +87,7 @@ export const hold = {
   help: [
     {
       usage: 'hold <n> [event] [--replaces HOLD] --until TIME --for NAME',
-      description: 'hold tickets for somebody, or change a hold; TIME is for example 18:30',
+      description: 'hold tickets for somebody, or change a hold; TIME is for example 18:30; NAME stays in the log for good',
     },
     { usage: 'hold release <hold>', description: 'sell them to anybody again' },
   ],
