@@ -92,6 +92,8 @@ describe('the drawer', () => {
     await open(null);
     await tap('Open a shift', ...String(dollars));
     expect(texts('[role=status]')).toEqual([note]);
+    // Banking the takings is usual, so a difference is no warning.
+    expect(texts('.text-warn')).not.toContain(note);
     await tap('Open');
     expect(sent()).toEqual([{ kind: 'open', float: 100 * dollars }]);
   });

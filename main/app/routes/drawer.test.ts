@@ -204,6 +204,19 @@ describe('a shift’s report', () => {
     expect(state.tickets.shifts.list(null, 9).map(({ lastCount }) => lastCount)).toEqual([null, 14_900, null]);
   });
 
+  it.each([
+    [4_000, ['  started with $60.00 less than the last count']],
+    [10_000, []],
+    [10_500, ['  started with $5.00 more than the last count']],
+  ])('compares a float of %i cents with the last count in the client', async (float, lines) => {
+    const { report } = await createKiosk();
+    const text = shifts.formatResponse(
+      { ok: true, op: 'shifts', shifts: [{ ...(await report()), float, lastCount: 10_000 }] },
+      VENUE_SETTINGS,
+    );
+    expect(text.split('\n').slice(2)).toEqual(lines);
+  });
+
   it('says when the history lacks some of them, and is complete once it has arrived', async () => {
     const { state, apply, reports, report } = await createKiosk();
     apply(payOut(100, 'first'));
