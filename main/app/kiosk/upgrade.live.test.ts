@@ -9,7 +9,7 @@ import { BUILD_FOLDER } from '../../../e2e/harness/process';
 import { Site } from '../../../e2e/harness/site';
 import type { Request } from '../../../shared/api/requests';
 import type { Response, ShowResponse } from '../../../shared/api/responses';
-import type { Command } from '../../../shared/commands';
+import { type Command, findLoggedDefinition } from '../../../shared/commands';
 import type { BuyResponse } from '../../../shared/commands/buy';
 import { COMMANDS_VERSION, MAX_EVENTS, PERMISSIONS } from '../../../shared/constants';
 import { isPossibleSale } from '../../../shared/domain/reserves';
@@ -205,11 +205,15 @@ describe('the last release', () => {
     await rename(target, `${target}-pulled`);
     expect(await finish()).toMatchObject({ ok: false, said: { code: 'backup_target_missing' } });
     expect(await enabledVersions(1)).not.toContain(NEXT_VERSIONS.commands);
+    // Every kiosk knows `recount` by now, but the last release does not, and the site may still go back to that.
+    const recount = () => site.ask(1, { op: 'recount', shift: 1, counted: 1_700, reason: 'Mistyped', id: 'recount' });
+    expect(await recount()).toMatchObject({ ok: false, said: { code: 'not_yet' } });
     await rename(`${target}-pulled`, target);
     const finished = await finish();
     expect(finished.ok, JSON.stringify(finished)).toBe(true);
     await expect.poll(() => enabledVersions(1)).toContain(NEXT_VERSIONS.commands);
     expect(await finish()).toMatchObject({ ok: false, said: { code: 'nothing_to_finish' } });
+    expect(await recount()).toMatchObject({ ok: true, shift: 1 });
     const soldAfterUpgrade = clerk.sold;
     await expect.poll(() => clerk.sold).toBeGreaterThan(soldAfterUpgrade + 3);
     await clerk.stop();
@@ -342,12 +346,15 @@ describe('release 0.4.0', () => {
     const isWithinBounds = (command: Command) =>
       !/[^"]{1000}/.test(JSON.stringify(command)) &&
       (command.op !== 'import' || (isPossibleSale(command.sale) && command.sale.requestId !== command.requestId));
+    /** Such a command is never sent before the update is finished. If its id is known, it passes the door, but is answered at once. */
+    const isNewer = (command: Command) => (findLoggedDefinition(command.op).getMinVersion?.(command as never) ?? 1) > 1;
     for (let seed = 1; seed <= byDepth({ quick: 1, all: 6, nightly: 20 }); seed += 1) {
       const [tickets, old] = [new Tickets(), new OldTickets()];
       const generator = new LogGenerator(new Random(seed), tickets);
       const recent: Command[] = [];
       for (let slot = 1; slot <= 80; slot += 1) {
-        const value = generator.next();
+        let value = generator.next();
+        while (commandsIn(value).some(isNewer)) value = generator.next();
         const isMade = commandsIn(value).every((command) => isWithinBounds(command) && checkAtDoor(command, tickets) === null);
         generator.learn(value, tickets.apply(slot, value));
         try {
