@@ -181,6 +181,11 @@ test(PRINTED_REPORT_TITLE, onlyInElectron('it prints the page of its window'), a
   await goToScreen(page, 'Shift');
   await expect(page.getByTestId('shift-report')).toContainText('Pizza');
   expect(await readText(await exportReport(page, 'PDF', /Saved as (.+x-report.+\.pdf)$/))).toMatch(/Pizza.*Pay out.*Maria/s);
+  // A closed shift adds Drawers, although another tab is open.
+  await execute(page, { op: 'shift', action: { kind: 'close', counted: 0 } });
+  await goToScreen(page, 'Reports');
+  await expect(page.getByTestId('drawers')).toContainText('Drawers by clerk');
+  expect(await readText(await exportReport(page, 'PDF', /Saved as (?!.*x-report)(.+\.pdf)$/))).toMatch(/Drawers by clerk.*Maria/s);
 });
 
 test('a Z report never changes; later cancellations are listed below it', async ({ soloSite }) => {
