@@ -3,8 +3,7 @@ import { useEffect } from './effects';
 import { List } from './List';
 import { Fold } from './layout';
 
-/** A row is at least this high. */
-const ROW_PX = 60;
+const FIRST_ROWS = 6;
 
 interface LongListProps<Item> extends Omit<ComponentProps<typeof List>, 'children'> {
   readonly items: readonly Item[];
@@ -12,15 +11,14 @@ interface LongListProps<Item> extends Omit<ComponentProps<typeof List>, 'childre
   readonly renderRow: (item: Item) => ReactNode;
 }
 
-/** A list that grows over the years. It draws a window's height of rows, and as many again whenever the last one comes into sight. */
+/** A list that grows over the years. It draws a few rows, and as many again whenever the last one comes into sight. */
 export function LongList<Item>({ items, renderRow, ...props }: LongListProps<Item>) {
-  const [step] = useState(() => Math.ceil(innerHeight / ROW_PX));
-  const [count, setCount] = useState(step);
+  const [count, setCount] = useState(FIRST_ROWS);
   const list = useRef<HTMLUListElement>(null);
   // Without a list of dependencies, because a search can replace the last row.
   useEffect(() => {
     if (count >= items.length) return;
-    const observer = new IntersectionObserver((entries) => entries.some(({ isIntersecting }) => isIntersecting) && setCount(count + step));
+    const observer = new IntersectionObserver((entries) => entries.some(({ isIntersecting }) => isIntersecting) && setCount(2 * count));
     observer.observe(list.current!.lastElementChild!);
     return () => observer.disconnect();
   });

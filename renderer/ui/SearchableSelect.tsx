@@ -4,7 +4,7 @@ import { matchesSearch } from '../../shared/domain/search';
 import { messages } from '../messages';
 import { ToggleButton } from './Button';
 import { Dialog, DialogActions } from './Dialog';
-import { type ChoiceProps, Field, type Option, TextField } from './fields';
+import { type ChoiceProps, Field, HidesLabels, type Option, TextField } from './fields';
 import { EmptyState, Fold } from './layout';
 
 interface SearchableSelectProps extends ChoiceProps<string> {
@@ -32,7 +32,7 @@ export function SearchableSelect({ label, value, options, folded, onChange }: Se
       <Field label={label}>
         {(control) => (
           <button {...control} type="button" className="picker flex-row" aria-label={`${label} ${chosen}`} onClick={() => setSearch('')}>
-            <span className="fill">{chosen}</span>
+            <span className="fill truncate">{chosen}</span>
             <ChevronDown className="chevron" />
           </button>
         )}
@@ -40,7 +40,9 @@ export function SearchableSelect({ label, value, options, folded, onChange }: Se
       {search !== null && (
         <Dialog title={label} onClose={() => setSearch(null)}>
           {/* The field belongs to no form, so that Enter does not submit the one around the picker. */}
-          <TextField form="none" label={messages.assistant.search} value={search} onValue={setSearch} />
+          <HidesLabels.Provider value={false}>
+            <TextField form="none" label={messages.assistant.search} value={search} onValue={setSearch} />
+          </HidesLabels.Provider>
           <div className="options search-results scroll">
             {matches.map(renderOption)}
             {search === '' && folded !== undefined && folded.options.length > 0 && (

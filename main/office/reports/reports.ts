@@ -146,7 +146,8 @@ export class Reports {
         .slice(0, CHANGES_MAX)
         .map(async (entry): Promise<MembershipChange> => {
           const { slot, kind, members, generation } = entry;
-          const command = entry.command ?? (await this.listCommandsAt(slot))[0];
+          // The first entry has no command, and reading it would decode a whole file of the archive.
+          const command = entry.command ?? (kind === 'bootstrap' ? undefined : (await this.listCommandsAt(slot))[0]);
           const change = command?.op === 'change' ? command.change : null;
           const { kiosk = null, at = null } = command ?? {};
           const cause = await this.findCause(slot, change, command?.clerk);
