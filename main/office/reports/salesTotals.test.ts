@@ -74,3 +74,9 @@ it('counts a package as refunded with its last ticket, and for one event only it
   expect(await list({ from: HOUR_MS, to: 2 * HOUR_MS })).toEqual([0, 0, 0, 0, 2, 2_000]);
   expect(await list({ from: 3 * HOUR_MS })).toEqual([]);
 });
+
+it('covers the whole of each hour that begins in the period', async () => {
+  const { totals, run } = createSite();
+  run(buy('late', '1 match', { at: HOUR_MS - 1 }));
+  expect([(await totals.report({ to: 1 })).totals.sales, (await totals.report({ from: 1 })).totals.sales]).toEqual([1, 0]);
+});
