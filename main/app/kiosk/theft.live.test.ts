@@ -85,6 +85,7 @@ it("the thief sells while kiosk 1 has recovered: both sides say to keep kiosk 1'
   await site.startAll([2, 3]);
   const problem = expect.stringMatching(/another log[^.]*\(no\. [^.]*\. After a theft, keep the side that never left your hands/);
   for (const kiosk of [1, 2]) await site.expectStatus(kiosk, { problem });
+  await site.expectStatus(3, { problem: expect.stringContaining('marked as stolen hands in nothing') });
   await site.expectStatus(1, { problem: expect.stringMatching(/with a recovery or a restore \([^.]*\d:\d\d[^.]*\)/) });
   await site.expectStatus(1, { incidents: expect.arrayContaining([expect.objectContaining({ kiosk: 2 })]) });
   // The smaller side gives no second piece of advice about the kiosks of the other.

@@ -1,9 +1,21 @@
-import { expect, it } from 'vitest';
-import { Tickets } from '../../core/tickets';
-import { applyOne, bootstrapSite, buy, event, fakeEnrolment, offlineSale, recovery, setTime } from '../../core/tickets/fixtures';
+import { describe, expect, it } from 'vitest';
+import type { KeyRecord } from '../../../shared/domain/keys';
+import {
+  applyOne,
+  bootstrapSite,
+  buy,
+  change,
+  event,
+  fakeEnrolment,
+  fakeKey,
+  offlineSale,
+  recovery,
+  setTime,
+} from '../../core/tickets/fixtures';
 import { TestBoxOffice } from '../../core/tickets/testing/office';
+import type { Driver } from '../../io/driver/driver';
 import { member } from '../../paxos/fixtures';
-import { formatSuccessionId, listHeldBack, listMissingReserveWarnings, listReserveAlarms } from './reserveViews';
+import { formatSuccessionId, listHeldBack, listMissingReserveWarnings, listReserveAlarms, listReserves } from './reserveViews';
 
 const alarmCodes = ({ tickets }: TestBoxOffice) => listReserveAlarms(tickets, []).map(({ code }) => code);
 
@@ -32,16 +44,75 @@ it('has an alarm about a number for as long as two of its tickets are valid, and
   }
 });
 
-it('takes held-back tickets for unsold only once every voter that was left behind has handed in', () => {
-  const office = new TestBoxOffice();
-  office.setMembers(1, 2, 3);
-  office.apply({ ...recovery([{ event: 'match', n: 5 }]), members: [member(2)] });
-  const handIn = (old: number, kiosk: number) => {
-    const enrol = { op: 'enrol', kiosk: 2, requestId: formatSuccessionId(old), ...fakeEnrolment(kiosk, `machine${kiosk}`, 2) };
+/** Enrols the machine of each of these kiosks after its hand-in. */
+function handIn(office: TestBoxOffice, ...kiosks: number[]): void {
+  for (const old of kiosks) {
+    const enrol = { op: 'enrol', kiosk: 2, requestId: formatSuccessionId(old), ...fakeEnrolment(old + 10, `machine${old}`, 2) };
     expect(office.execute(enrol)).toMatchObject({ ok: true });
-    return listHeldBack(new Tickets(office.tickets.snapshot()))[0]!.isHandedIn;
-  };
-  expect([handIn(1, 8), handIn(3, 9)]).toEqual([undefined, true]);
+  }
+}
+
+describe('held-back tickets count as unsold', () => {
+  const recoverAtTwo = (office: TestBoxOffice, ...keys: KeyRecord[]) =>
+    office.apply({ ...recovery([{ event: 'match', n: 5 }]), members: [member(2)], keys });
+  const isHandedIn = ({ tickets }: TestBoxOffice) => listHeldBack(tickets)[0]!.isHandedIn === true;
+  function openOffice(): TestBoxOffice {
+    const office = new TestBoxOffice([1, 2, 3, 4].map((kiosk) => fakeKey(kiosk).enrolment));
+    office.setMembers(1, 2, 3);
+    return office;
+  }
+
+  it.each<[string, (office: TestBoxOffice) => unknown]>([
+    ['was left behind', (office) => recoverAtTwo(office)],
+    ['was marked as stolen at the survivor', (office) => recoverAtTwo(office, fakeKey(3, 'stolen'))],
+    ['was marked as stolen in the log', (office) => [office.execute({ op: 'stolen', kiosks: [3] }), recoverAtTwo(office)]],
+    ['was retired in the lost entries', (office) => recoverAtTwo(office, fakeKey(3, 'retired'))],
+    [
+      'was about to lose its vote',
+      (office) => {
+        office.apply({ kind: 'configuration', members: [member(1), member(2)], command: change('remove', 'remove', 3) });
+        recoverAtTwo(office);
+      },
+    ],
+  ])('only once a voter that %s has handed in too', (_, recover) => {
+    const office = openOffice();
+    recover(office);
+    handIn(office, 1);
+    expect(isHandedIn(office)).toBe(false);
+    handIn(office, 3);
+    expect(isHandedIn(office)).toBe(true);
+  });
+
+  it('without a kiosk whose vote had ended', () => {
+    const office = openOffice();
+    office.setMembers(1, 2);
+    recoverAtTwo(office);
+    handIn(office, 1);
+    expect(isHandedIn(office)).toBe(true);
+  });
+
+  it.each(['known', 'stolen'] as const)('only once a %s kiosk has handed in that was paired in the lost entries', (state) => {
+    const office = openOffice();
+    recoverAtTwo(office);
+    office.execute({ op: 'import', sale: offlineSale('9.1001', [11]), keys: [fakeKey(5, state)] });
+    handIn(office, 1, 3);
+    expect(isHandedIn(office)).toBe(false);
+    handIn(office, 5);
+    expect(isHandedIn(office)).toBe(true);
+  });
+});
+
+it.each([
+  ['incarnation1', true],
+  ['incarnation9', undefined],
+])('takes a reserve for unsold only if the data that were handed in are those that borrowed it (%s)', (incarnation, isHandedIn) => {
+  const office = new TestBoxOffice();
+  const command = change('add', 'add', 1);
+  office.apply({ kind: 'configuration', members: [{ ...member(1), incarnation }, member(2)], command });
+  office.apply({ ...recovery(), members: [member(2)] });
+  handIn(office, 1);
+  const driver = { engine: { tickets: office.tickets, config: { self: member(2) } }, view: () => ({ peers: [] }) };
+  expect(listReserves(driver as unknown as Driver).map((reserve) => reserve.isHandedIn)).toEqual([isHandedIn]);
 });
 
 it('says what has become of the holder of a lost reserve', () => {

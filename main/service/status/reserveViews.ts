@@ -1,12 +1,13 @@
 import type { SaleView } from '../../../shared/api/service';
-import type { KioskId } from '../../../shared/ballot';
+import type { KioskId, Slot } from '../../../shared/ballot';
 import { MAX_RESERVE_TOTAL } from '../../../shared/constants';
 import { isOver } from '../../../shared/domain/eventTimes';
-import type { HeldBackView, ReconciliationNote, ReserveView } from '../../../shared/domain/reserves';
+import type { HeldBackView, ReconciliationNote, Reserve, ReserveView } from '../../../shared/domain/reserves';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import { describeReconciliationNote } from '../../../shared/i18n/reserveText';
 import { listReserveNumbers, parseSaleSlot, type Tickets } from '../../core/tickets';
 import type { Driver } from '../../io/driver/driver';
+import { getFirstGovernedSlot } from '../../paxos';
 
 type Alarm = Tickets['reserves']['alarms'][number];
 
@@ -26,14 +27,33 @@ function hasHandedIn(tickets: Tickets, kiosk: KioskId): boolean {
   return result?.ok === true && result.op === 'enrol';
 }
 
-/** Returns what recoveries have held back, oldest first. Only voters count for a hand-in: they had the chosen entries and the reserves. */
+/** Returns what recoveries have held back, oldest first. */
 export function listHeldBack(tickets: Tickets): readonly HeldBackView[] {
-  const { heldBack } = tickets.reserves;
-  return heldBack.view().map((view) => {
-    const { members } = tickets.memberships.findLast(({ slot }) => slot < parseSaleSlot(view.id))!;
-    const voters = heldBack.get(view.id)!.kiosks.filter((kiosk) => members.some(({ node }) => node === kiosk));
+  return tickets.reserves.heldBack.view().map((view) => {
+    const voters = listFormerVoters(tickets, parseSaleSlot(view.id));
     return voters.length > 0 && voters.every((kiosk) => hasHandedIn(tickets, kiosk)) ? { ...view, isHandedIn: true } : view;
   });
+}
+
+/**
+ * Returns the kiosks that may have voted in the entries that the recovery in `slot` has lost, and so may alone know of a sale. Stolen and
+ * retired ones count too, although the recovery's `kiosks` lack them.
+ */
+function listFormerVoters(tickets: Tickets, slot: Slot): KioskId[] {
+  const { memberships, roster } = tickets;
+  const recovery = memberships.findIndex((entry) => entry.slot === slot);
+  const inForce = memberships.findLastIndex((entry) => getFirstGovernedSlot(entry) <= slot);
+  const voters = memberships.slice(inForce, recovery).flatMap(({ members }) => members.map(({ node }) => node));
+  // A hand-in has told of these. They were paired in another log, and nobody here knows whether they had a vote.
+  const strangers = roster.keys
+    .map(({ enrolment }) => enrolment.kiosk)
+    .filter((kiosk) => (roster.findRevocationSlot(kiosk) ?? 0) > slot && roster.get(kiosk) === undefined && !tickets.wasEverMember(kiosk));
+  return [...voters, ...strangers].filter((kiosk) => kiosk !== memberships[recovery]!.members[0]!.node);
+}
+
+/** Reports whether a reserve's kiosk has lost its data since it borrowed it. A hand-in then proves nothing about that reserve. */
+export function isFromLostData({ memberships }: Tickets, { kiosk, incarnation }: Reserve): boolean {
+  return memberships.flatMap(({ members }) => members).findLast(({ node }) => node === kiosk)?.incarnation !== incarnation;
 }
 
 /** Returns the non-empty reserves, ordered by kiosk. A reserve is `lost` if its holder has left the site or has lost its data. */
@@ -45,7 +65,7 @@ export function listReserves(driver: Driver): readonly ReserveView[] {
     const isLost =
       !tickets.isMember(incarnation) || runningKiosks.some((other) => other.node === kiosk && other.incarnation !== incarnation);
     const view: ReserveView = { id, kiosk, since, state: state === 'open' && isLost ? 'lost' : state, items: listReserveNumbers(reserve) };
-    return isLost && hasHandedIn(tickets, kiosk) ? { ...view, isHandedIn: true } : view;
+    return isLost && hasHandedIn(tickets, kiosk) && !isFromLostData(tickets, reserve) ? { ...view, isHandedIn: true } : view;
   });
   return views.filter(({ items }) => items.length > 0).sort((a, b) => a.kiosk - b.kiosk);
 }

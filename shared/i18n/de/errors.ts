@@ -650,7 +650,7 @@ export const errors: Catalogue['errors'] = {
       side?.hasMajority === false
         ? 'schalten Sie ihre anderen Kioske ein; gibt es keine, lassen Sie dieses Gerät neu anfangen'
         : 'behalten Sie die Seite mit mehr Kiosken, bei Gleichstand das ältere Protokoll, und lassen Sie jedes Gerät der anderen Seite neu anfangen'
-    }. Verkäufe werden in jedem Fall übergeben; andere Änderungen werden aufgelistet und sind von Hand zu wiederholen`,
+    }. Ein Kiosk, der auf der behaltenen Seite als gestohlen eingetragen ist, übergibt nichts. Die übrigen übergeben ihre Verkäufe; andere Änderungen werden aufgelistet und sind von Hand zu wiederholen`,
   kiosk_left_behind: (kiosk) => `Kiosk ${kiosk} wurde bei einer Wiederherstellung zurückgelassen: auf diesem Gerät neu anfangen`,
   states_differ: (self, others) =>
     `Kiosk ${self} hat nicht dieselben Verkäufe wie Kiosk ${others.join(' und ')}, und es sind zu wenige andere da, um zu sagen, was stimmt, darum wird nichts verkauft: alle anderen Kioske starten; gibt es keine, den falschen anhalten, am anderen den Standort wiederherstellen und dann am falschen neu anfangen`,

@@ -130,7 +130,7 @@ export const flows: Catalogue['flows'] = {
       'Prüfen Sie gedruckte Tickets, Drucker und Kasse. Nummern über der höchsten verkauften kommen wieder in den Verkauf, geben Sie im Zweifel also eine höhere ein.',
     number: (event, tickets) => `${event}: höchste verkaufte Nummer, oder 0 für keine (fraglich: ${tickets})`,
     heldBackText:
-      'Die Kioske, die eine Wiederherstellung zurückgelassen hat, können diese Tickets verkauft haben. Der Eingang nimmt jedes einmal an.',
+      'Die Kioske von vor der Wiederherstellung, auch gestohlene, können diese Tickets verkauft haben. Der Eingang nimmt jedes einmal an.',
     lowestNumbers:
       'Prüfen Sie gedruckte Tickets, Drucker und Kasse. Nummern unter der niedrigsten verkauften kommen wieder in den Verkauf, geben Sie im Zweifel also eine niedrigere ein, aber nicht 0, denn das gibt alle frei.',
     onlyFrees: 'Eine Korrektur kann nur weitere Tickets wieder in den Verkauf geben.',
@@ -206,7 +206,8 @@ export const flows: Catalogue['flows'] = {
       `Senken Sie unter „Veranstaltungen“ die Kontingente von ${events}, denn niemand weiß, wie viele der verlorenen Verkäufe dazu zählen.`,
     reserves:
       'Sobald Sie wissen, was verkauft wurde, schreiben Sie unter „Kioske“ die Vorräte der anderen Kioske und die gesperrten Tickets ab.',
-    others: 'Taucht einer der anderen Kioske wieder auf, wählen Sie dort „Neu anfangen“. Er übergibt dann seine Verkäufe.',
+    others:
+      'Taucht einer der anderen Kioske wieder auf, wählen Sie dort „Neu anfangen“. Er übergibt dann seine Verkäufe, außer er ist als gestohlen eingetragen.',
     gates: 'Der Eingang nimmt die Tickets verlorener Verkäufe an, wenn ihre Nummern gesperrt sind.',
   },
 
@@ -226,7 +227,8 @@ export const flows: Catalogue['flows'] = {
     open: 'Neu anfangen',
     hint: 'Die Verkäufe dieses Rechners übergeben und als neuer Kiosk weitermachen. Oder den Standort wiederherstellen.',
     stop: 'Dieser Kiosk hält an und fragt nach einem Code aus „Kiosk aufnehmen“ an einem Kiosk des Standorts, den Sie behalten.',
-    handIn: 'Er übergibt die Verkäufe, die dem Standort fehlen. Seine alten Daten bleiben auf diesem Rechner.',
+    handIn:
+      'Er übergibt die Verkäufe, die dem Standort fehlen, außer er ist dort als gestohlen eingetragen. Seine alten Daten bleiben auf diesem Rechner.',
     join: 'Er bekommt eine neue Nummer und behält Namen und Einstellungen.',
     restore:
       'Sind alle anderen Kioske verloren, wählen Sie auf dem nächsten Bildschirm „Wiederherstellen“. Bis zur Wahl können Sie zurück.',

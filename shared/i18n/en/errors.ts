@@ -645,7 +645,7 @@ export const errors = {
       side?.hasMajority === false
         ? "switch this side's other kiosks on; if there are none, let this machine start over"
         : 'keep the side with more kiosks or, if they are equal, the older log, and let each machine of the other side start over'
-    }. Sales are handed in either way; other changes are listed, to be repeated by hand`,
+    }. A kiosk that the kept side has marked as stolen hands in nothing. The others hand in their sales; other changes are listed, to be repeated by hand`,
   kiosk_left_behind: (kiosk: number) => `kiosk ${kiosk} was left behind by a recovery or a restore: start over on that machine`,
   states_differ: (self: number, others: readonly number[]) =>
     `kiosk ${self} has different sales from kiosk ${others.join(' and ')}, and too few kiosks are running to decide which is right, so nothing is sold: start all other kiosks. If there are none, stop the wrong one, recover the site at the other, and then start over on the wrong one`,

@@ -128,7 +128,7 @@ export const flows = {
     numbers:
       'Check printed tickets, printers and cash. Numbers above the highest one sold go back on sale, so if in doubt, enter a higher one.',
     number: (event: string, tickets: string) => `${event}: highest number sold, or 0 for none (in question: ${tickets})`,
-    heldBackText: 'The kiosks that a recovery has left behind may have sold these tickets. The gates admit each of them once.',
+    heldBackText: 'The kiosks from before the recovery, also stolen ones, may have sold these tickets. The gates admit each of them once.',
     lowestNumbers:
       'Check printed tickets, printers and cash. Numbers below the lowest one sold go back on sale, so if in doubt, enter a lower one, but not 0, which frees all.',
     onlyFrees: 'A correction can only put more back on sale.',
@@ -200,7 +200,7 @@ export const flows = {
     done: 'The site is recovered. This kiosk sells all tickets that are not held back.',
     quotas: (events: string) => `Lower the quotas of ${events} under Events, because nobody knows how many of the lost sales they include.`,
     reserves: 'Once you know what was sold, write off the other kiosks’ reserves and the held-back tickets under Kiosks.',
-    others: 'If one of the other kiosks turns up, choose Start over there. It then hands in its sales.',
+    others: 'If one of the other kiosks turns up, choose Start over there. It then hands in its sales, unless it is marked as stolen.',
     gates: 'The gates admit the tickets of lost sales, if their numbers are held back.',
   },
 
@@ -219,7 +219,7 @@ export const flows = {
     open: 'Start over',
     hint: 'Hand in this machine’s sales, and go on as a new kiosk. Or restore the site.',
     stop: 'This kiosk stops, and asks for a code from “Add kiosk” at a kiosk of the site that you keep.',
-    handIn: 'It hands in the sales that the site lacks. Its old data stay on this machine.',
+    handIn: 'It hands in the sales that the site lacks, unless it is marked as stolen there. Its old data stay on this machine.',
     join: 'It gets a new number, and keeps its name and its settings.',
     restore: 'If all other kiosks are lost, choose Restore on the next screen. Until you choose, you can go back.',
     onlyKiosk: 'This is the only kiosk with a vote, so its site stops selling. Go on only if you keep another site, or want to restore.',

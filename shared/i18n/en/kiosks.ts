@@ -94,7 +94,8 @@ export const assistant = {
     unchanged: 'This kiosk is stopped. Nothing has changed yet, and its data are kept in any case.',
     createHint: 'A new site, without any of the old sales.',
     back: 'Back to the kiosk',
-    handsIn: 'This machine hands in the sales that the site lacks, and gets a new number. It keeps its name and its settings.',
+    handsIn:
+      'This machine hands in the sales that the site lacks, unless it is marked as stolen there. It gets a new number, and keeps its name and its settings.',
     waiting:
       'Now go to the kiosk that shows the code. If the site lacks sales of this machine, a manager has to accept or decline them there.',
   },

@@ -6,6 +6,7 @@ import { isMember, isOnline } from '../../../../shared/readiness/members';
 import { deriveReserveId, type Tickets } from '../../../core/tickets';
 import { countNews, type HandIn, type HandInSummary, summarizeHandIn } from '../../../office/handIn';
 import type { FormerKiosk, RefusalReason } from '../../../office/pairing/inviter';
+import { isFromLostData } from '../../status/reserveViews';
 import type { Author, HandlerDeps } from '../handler';
 import { acceptHandIn } from './import';
 
@@ -139,11 +140,11 @@ async function takeHandIn(
 }
 
 /** Returns the highest numbers that a hand-in has from each of a kiosk's open reserves. A write-off wants 0 for none. */
-function listLastSold({ log, ledgers }: HandIn, kiosk: KioskId, { reserves }: Tickets): NonNullable<StartedOver['lastSold']> {
+function listLastSold({ log, ledgers }: HandIn, kiosk: KioskId, tickets: Tickets): NonNullable<StartedOver['lastSold']> {
   const offlineSales = ledgers.flatMap(({ records }) => records.flatMap((record) => (record.t === 'sale' ? record.sale : [])));
   const sales = [...(log?.sales.map(({ sale }) => sale) ?? []), ...offlineSales];
-  return reserves.open
-    .filter((reserve) => reserve.kiosk === kiosk)
+  return tickets.reserves.open
+    .filter((reserve) => reserve.kiosk === kiosk && !isFromLostData(tickets, reserve))
     .flatMap(({ id, items }) => {
       const sold = sales.filter(({ sale }) => deriveReserveId(sale) === id).flatMap((sale) => sale.items);
       return items.map(({ event, first }) => {
