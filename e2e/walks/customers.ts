@@ -8,7 +8,7 @@ import { findLine, type Receipt, readLines, type Sale } from './receipts';
 import { demand, EVENT, type Kiosk, type Venue } from './venue';
 
 /** Sells at every running kiosk. Then one customer may come to a gate, and one may ask for a refund, at any kiosk of any log. */
-export async function serveCustomers(venue: Venue, random: Random, round: number): Promise<void> {
+export async function serveCustomers(venue: Venue, random: Random, round: number | 'theft'): Promise<void> {
   const { running } = venue;
   if (running.length === 0) return;
   const sales = await Promise.all(running.map((kiosk) => sell(venue, kiosk, `sale-${round}-${kiosk.machine}`, random.int(1, 2))));
@@ -47,7 +47,7 @@ async function sell(venue: Venue, kiosk: Kiosk, requestId: string, n: number): P
   const { site, keys } = unwrap(await readSiteFiles(kiosk.siteFile, kiosk.id));
   const signer = { uid: site.uid, kiosk: kiosk.id, key: keys.signing };
   const tickets = numbers.map((number) => ({ number, code: signTicketCode({ event: EVENT, number, sale: id, secret }, signer) }));
-  const sale: Sale = { kind: 'sale', requestId, marks, id, seller: kiosk, tickets };
+  const sale: Sale = { kind: 'sale', requestId, marks, id, seller: kiosk, log: kiosk.log.name, tickets };
   if (!unreported) kiosk.log.owed.add(sale);
   venue.note(`  ${requestId} at ${kiosk}: ${id} has tickets ${numbers.join(' ')}${unreported ? ', offline' : ''}`);
   return sale;

@@ -26,6 +26,8 @@ export interface Sale extends Request {
   readonly id: string;
   /** The kiosk that has signed them. */
   readonly seller: { readonly revoked: 'retired' | 'stolen' | null };
+  /** The name of the log in which it was made. */
+  readonly log: string;
   readonly tickets: readonly Ticket[];
 }
 

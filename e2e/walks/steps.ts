@@ -1,6 +1,7 @@
 /** All that a manager and fate can do to a site. */
 import type { Random } from '../../main/simulator/random';
 import type { StatusResponse } from '../../shared/commands/status';
+import { serveCustomers } from './customers';
 import { demand, type Kiosk, MACHINES, type Venue, waitFor } from './venue';
 
 /** How long a manager waits for something that need not happen. The walk then goes on without it. */
@@ -128,12 +129,34 @@ const STEPS: Readonly<Record<string, Step>> = {
   },
 };
 
-/** Founds a site, and pairs two more voters. Resolves once each has a reserve. */
-export async function openSite(venue: Venue): Promise<void> {
+/** Founds a site, and pairs further voters. Resolves once each has a reserve. */
+export async function openSite(venue: Venue, voterCount: number): Promise<void> {
   const founder = await venue.found();
-  for (const machine of [2, 3])
+  for (const machine of MACHINES.slice(1, voterCount))
     await demand(`machine ${machine} has joined`, async () => (await venue.pair(machine, founder, true)) ?? false);
   await demand('each kiosk has a reserve', async () => [...(await venue.survey()).values()].every(({ reserve }) => reserve?.left.length));
+}
+
+/** Three of five voters sell on alone, and are then stolen. One of the others recovers, and the last one starts over. */
+export async function stealMajority(venue: Venue, random: Random): Promise<void> {
+  venue.note('== steal a majority');
+  const survivor = random.pick(venue.running);
+  const other = random.pick(venue.running.filter((kiosk) => kiosk !== survivor));
+  for (const kiosk of [survivor, other]) await venue.switchOff(kiosk, 'SIGTERM');
+  const stolen = venue.running;
+  await demand('the three sell', async () => [...(await venue.survey()).values()].every(({ notSelling }) => notSelling === null));
+  await serveCustomers(venue, random, 'theft');
+  for (const kiosk of stolen) {
+    await venue.giveUp(kiosk);
+    kiosk.revoked = 'stolen';
+    kiosk.end = 'with_thief';
+  }
+  await venue.switchOn(survivor);
+  await venue.command(survivor, { op: 'stolen', kiosks: stolen.map(({ id }) => id) });
+  await demand(`${survivor} offers to recover`, async () => (await venue.status(survivor)).remedy === 'recover');
+  await venue.recover(survivor, 30);
+  await demand(`${survivor} leads`, async () => hasLeader(await venue.status(survivor)));
+  await venue.startOver(other, survivor, true);
 }
 
 /** Takes one of the steps that are possible now, and gives the kiosks time to find each other. */

@@ -37,12 +37,15 @@ const REPORTED_LINES = 15;
 /** One log of the site. Each recovery and restore begins another. */
 export interface Log {
   readonly name: string;
+  /** The names of the logs that it has branched off from. */
+  readonly ancestors: readonly string[];
   /** What it must have, because it has committed that, or was given data with it. */
   readonly owed: Set<Receipt>;
 }
 
 export interface Backup {
   readonly file: string;
+  readonly log: Log;
   readonly receipts: readonly Receipt[];
 }
 
@@ -51,8 +54,8 @@ export class Kiosk {
   process: TestProcess | null = null;
   /** Set once a manager has tried to retire it, or has reported it as stolen. Not every kiosk need have heard of that. */
   revoked: 'retired' | 'stolen' | null = null;
-  /** `gone` means that its machine will never run it again, though its data folder may be left. */
-  end: 'gone' | 'handed_in' | null = null;
+  /** `gone` means that its machine will never run it again, though its data folder may be left. A thief leaves none. */
+  end: 'gone' | 'with_thief' | 'handed_in' | null = null;
 
   constructor(
     readonly id: number,
@@ -278,7 +281,7 @@ export class Venue {
     if (!response.ok && response.reason !== 'timeout') return;
     // To the old log, this kiosk is gone.
     this.add(kiosk.id, kiosk.machine, kiosk.home, kiosk.log).end = 'handed_in';
-    kiosk.log = this.beginLog(receipts);
+    kiosk.log = this.beginLog(receipts, kiosk.log);
     this.note(`it is ${kiosk} now`);
   }
 
@@ -287,7 +290,7 @@ export class Venue {
     const sales = this.receipts.filter(({ kind }) => kind === 'sale');
     const receipts = [...(await listRecorded(this.receipts, kiosk.data, ['archive'])), ...(await listRecorded(sales, kiosk.data))];
     await runProgram('backup', String(kiosk.id), file, '--site', kiosk.siteFile, '--data', kiosk.data);
-    this.backups.push({ file, receipts });
+    this.backups.push({ file, log: kiosk.log, receipts });
     this.note(`backup ${this.backups.length} is made at ${kiosk}`);
   }
 
@@ -297,7 +300,7 @@ export class Venue {
     const home = this.newPath('home');
     const options = { self: { host: this.hosts.address(machine), port: BASE_PORT }, unseen: new Map([[EVENT, unseen]]), home };
     const files = unwrap(await restoreAsNewSite(unwrap(await inspectBackup(backup.file, null)), options));
-    const kiosk = this.add(files.kiosk, machine, home, this.beginLog(backup.receipts));
+    const kiosk = this.add(files.kiosk, machine, home, this.beginLog(backup.receipts, backup.log));
     await writeKioskFiles(path.dirname(kiosk.siteFile), files);
     this.note(`backup ${this.backups.indexOf(backup) + 1} is restored as ${kiosk}, with ${unseen} unseen`);
     await this.switchOn(kiosk);
@@ -358,9 +361,10 @@ export class Venue {
     return kiosk;
   }
 
-  private beginLog(receipts: readonly Receipt[]): Log {
+  private beginLog(receipts: readonly Receipt[], parent?: Log): Log {
     this.logCount += 1;
-    return { name: String.fromCharCode('@'.charCodeAt(0) + this.logCount), owed: new Set(receipts) };
+    const ancestors = parent === undefined ? [] : [...parent.ancestors, parent.name];
+    return { name: String.fromCharCode('@'.charCodeAt(0) + this.logCount), ancestors, owed: new Set(receipts) };
   }
 
   private newPath(kind: string): string {

@@ -1,6 +1,7 @@
 /** Checks the end of a walk against what customers were told. */
 import { expect } from 'vitest';
 import { unwrap } from '../../main/app/cli/command';
+import { deriveReserveId } from '../../main/core/tickets';
 import type { AuditResult } from '../../main/office/operator/audit';
 import { HistoryVerifier } from '../../main/office/operator/historyVerifier';
 import { openSource } from '../../main/office/operator/source';
@@ -43,6 +44,9 @@ export class Verdict {
     const valid = await this.admitAll(entries);
     const numbers = valid.map(({ number }) => number);
     await this.checkAlarms(numbers.filter((number, index) => numbers.indexOf(number) !== index));
+    newNumbers.push(...(await this.sellOut()), ...(await this.obeyWriteOffs(entries)));
+    // The rest is written off blindly, which must still free no number that the log has.
+    for (const { id } of await this.listWriteOffs()) await this.writeOff(id);
     newNumbers.push(...(await this.sellOut()));
     expect(
       newNumbers.filter((number, index) => numbers.includes(number) || newNumbers.indexOf(number) !== index),
@@ -140,17 +144,53 @@ export class Verdict {
         expect(warnings.join('\n'), `the warnings of ${kiosk}`).toContain(`ticket ${number} of ${EVENT} was sold twice`);
   }
 
-  /** Writes off all that is lost or held back, as if every sale had been handed in, and sells the rest. Returns the numbers. */
-  private async sellOut(): Promise<number[]> {
-    const show = async () => ((await this.ask({ op: 'show', last: 1 })) as ShowResponse).state;
-    const { reserves = [], heldBack = [] } = await show();
-    for (const { id } of [...reserves.filter(({ state }) => state === 'lost'), ...heldBack]) {
-      const response = await this.ask({ op: 'write-off', reserve: id, soldUpTo: [{ event: EVENT, upTo: 0 }], id: this.newId() });
-      expect(response, `the write-off of ${id}`).toMatchObject({ ok: true });
+  /**
+   * Writes off with 0 wherever the site proposes that, and sells what comes free. No customer may have such a number, even if the log lacks
+   * the sale. Call it once all else is sold out. Returns the numbers.
+   */
+  private async obeyWriteOffs(entries: readonly Entry[]): Promise<number[]> {
+    const { venue, log } = this;
+    const isRefunded = (sale: Sale) => venue.receipts.some((receipt) => receipt.kind === 'refund' && receipt.sale === sale);
+    const missing = listSales(venue).filter((sale) => !isRefunded(sale) && !entries.some((entry) => entry.sale === sale));
+    const numbers: number[] = [];
+    for (const reserve of await this.listWriteOffs()) {
+      venue.note(`for ${reserve.id}, the site proposes ${reserve.isHandedIn ? 0 : 'nothing'}`);
+      if (!reserve.isHandedIn) continue;
+      await this.writeOff(reserve.id);
+      const freed = await this.sellOut();
+      // Nothing is promised about a log that has branched off elsewhere, or about another reserve.
+      const promised = missing.filter((sale) =>
+        'kiosk' in reserve ? deriveReserveId(sale.id) === reserve.id : log.ancestors.includes(sale.log),
+      );
+      const resold = promised.filter(({ tickets }) => tickets.some(({ number }) => freed.includes(number))).map(({ id }) => id);
+      expect(resold, `the sales whose seats are sold again after the proposed write-off of ${reserve.id}`).toEqual([]);
+      numbers.push(...freed);
     }
+    return numbers;
+  }
+
+  /** Returns the lost reserves, and then what is held back, to which their numbers may pass. */
+  private async listWriteOffs() {
+    const { reserves = [], heldBack = [] } = await this.show();
+    return [...reserves.filter(({ state }) => state === 'lost'), ...heldBack];
+  }
+
+  private async show(): Promise<ShowResponse['state']> {
+    return ((await this.ask({ op: 'show', last: 1 })) as ShowResponse).state;
+  }
+
+  private async writeOff(reserve: string): Promise<void> {
+    const response = await this.ask({ op: 'write-off', reserve, soldUpTo: [{ event: EVENT, upTo: 0 }], id: this.newId() });
+    expect(response, `the write-off of ${reserve}`).toMatchObject({ ok: true });
+  }
+
+  /** Sells all that is on sale. Returns the numbers. */
+  private async sellOut(): Promise<number[]> {
     const numbers: number[] = [];
     await demand('the event is sold out', async () => {
-      const n = Math.min(MAX_TICKETS_PER_BUY, (await show()).events[0]!.remaining);
+      const { events, reserves = [] } = await this.show();
+      const lost = reserves.flatMap(({ state, items }) => (state === 'lost' ? items[0]!.tickets : []));
+      const n = Math.min(MAX_TICKETS_PER_BUY, events[0]!.remaining - lost.length);
       if (n === 0) return true;
       const response = await this.buy(n);
       if (response.ok) numbers.push(...(response as BuyResponse).tickets);

@@ -9,16 +9,18 @@ import { slowDescribe } from '../../shared/testing/slow';
 import { openHosts } from '../harness/liveSite';
 import { serveCustomers } from './customers';
 import { Manager } from './manager';
-import { openSite, takeStep } from './steps';
+import { openSite, stealMajority, takeStep } from './steps';
 import { MACHINES, Venue } from './venue';
 import { Verdict } from './verdict';
 
 const STEP_COUNT = 10;
 const WALK_TIMEOUT_MS = 600_000;
+/** From this seed on, a walk begins with the theft of three of five voters. It then takes no step, the next seed one, and so on. */
+const FIRST_THEFT_SEED = 31;
 /** `.ci/run` takes one walk. Together, 2, 13 and 14 take most kinds of steps, and sell numbers twice. */
 const SEEDS =
   process.env.SEED?.split(',').map(Number) ??
-  byDepth({ quick: [], all: [13], nightly: Array.from({ length: 30 }, (_, index) => index + 1) });
+  byDepth({ quick: [], all: [13], nightly: Array.from({ length: 33 }, (_, index) => index + 1) });
 
 slowDescribe('after a random walk, the remedies lead to one site that honours its tickets', () => {
   it.for(SEEDS)('seed %i', { timeout: WALK_TIMEOUT_MS }, async (seed, context) => {
@@ -29,10 +31,13 @@ slowDescribe('after a random walk, the remedies lead to one site that honours it
     const seeds = new Random(seed);
     const newRandom = () => new Random(seeds.int(0, 2 ** 32));
 
-    await openSite(venue);
+    const hasTheft = seed >= FIRST_THEFT_SEED;
+    const stepCount = hasTheft ? (seed - FIRST_THEFT_SEED) % STEP_COUNT : STEP_COUNT;
+    await openSite(venue, hasTheft ? 5 : 3);
     await serveCustomers(venue, newRandom(), 0);
     await venue.backUp(venue.running[0]!);
-    for (let round = 1; round <= STEP_COUNT; round += 1) {
+    if (hasTheft) await stealMajority(venue, newRandom());
+    for (let round = 1; round <= stepCount; round += 1) {
       await takeStep(venue, newRandom());
       await serveCustomers(venue, newRandom(), round);
     }
