@@ -3,6 +3,7 @@
 import { expect, it, vi } from 'vitest';
 import type { KioskSummary } from '../../shared/api/service';
 import { appError } from '../../shared/i18n/messages';
+import { AWAY, createSite, type Differences } from '../../shared/readiness/fixtures';
 import { CreateSite } from '../assistant/CreateSite';
 import { JoinSite } from '../assistant/JoinSite';
 import { StartOver } from '../assistant/StartOver';
@@ -15,7 +16,7 @@ import { useMembershipChange } from '../kiosks/useMembershipChange';
 import { CardDialog } from '../lists/CardDialog';
 import { messages } from '../messages';
 import { PinResetDialog } from '../sign-in/PinResetDialog';
-import { ANN, BEN, fill, findAll, isDisabled, kiosk, makeEvent, makeSession, makeView, render, tap, texts } from '../testing';
+import { ANN, BEN, fill, findAll, isDisabled, kiosk, makeEvent, makeSession, makeView, render, tap, textOf, texts } from '../testing';
 
 const ignore = () => {};
 const submit = () => tap(findAll('[type=submit]')[0]!);
@@ -82,6 +83,19 @@ it('a kiosk that is off is retired only if the manager has it', async () => {
   await submit();
   expect(approved()).toMatchObject([{ op: 'retire', kiosk: 2 }]);
 });
+
+it.each<Flow>([{ kind: 'retire', kiosk: 1 }, { kind: 'startOver' }])(
+  '$kind names a kiosk to switch on first, until it is on',
+  async (flow) => {
+    const paired = { enrolment: { by: 1, clerk: null, at: null } };
+    const withLaptop = (laptop: Differences) =>
+      makeView({ session: makeSession({ state: 'set_up' }), kiosks: createSite([{}, laptop, paired, paired]).kiosks });
+    await render(<Host flow={flow} />, { view: withLaptop({ ...AWAY, membership: 'none' }) });
+    expect([textOf(), canSubmit()]).toEqual([expect.stringContaining('First switch on: Kiosk 2 (Gate 2).'), true]);
+    await kiosk.push('view', withLaptop({ membership: 'learner' }));
+    expect(textOf()).not.toContain('First switch on');
+  },
+);
 
 it('a recovery goes on only once the missing kiosk is said to be off', async () => {
   await openFlow({ kind: 'recover' }, { isConnected: false, commitIndex: null });

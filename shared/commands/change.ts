@@ -60,6 +60,8 @@ export interface ChangeResponse {
   readonly members: readonly KioskId[];
   /** The slot at which the new member list takes effect. Omitted if the membership did not need to change. */
   readonly inForce?: Slot;
+  /** The absent kiosks that may know none of the voters that remain after a retirement; see `listStranded`. */
+  readonly stranded?: readonly KioskId[];
 }
 
 export const change = {
@@ -87,7 +89,8 @@ export const change = {
     `kiosk ${response.kiosk} ${describeOutcome(response)}; members ${response.members.join(' ')}` +
     (response.change === 'remove'
       ? `\nit may still sell while it runs; to take it out of the site for good: retire ${response.kiosk}`
-      : ''),
+      : '') +
+    (response.stranded === undefined ? '' : `\n${formatStranded(response.stranded)}`),
   logView: defineLogView({
     command: ({ change }: ChangeCommand) => ({
       change: `${change.kind} ${change.kiosk}${change.kind === 'address' ? ` ${change.host}:${change.port}` : ''}`,
@@ -95,6 +98,10 @@ export const change = {
     result: (_: AppliedResult<'change'>) => ({}),
   }),
 } as const satisfies LoggedDefinition;
+
+export function formatStranded(kiosks: readonly KioskId[]): string {
+  return `switched off, and older than every remaining voter: kiosk ${kiosks.join(', ')}; switch each on now, and let one that finds no majority start over`;
+}
 
 function describeUnknownChange(word: string | undefined, rest: readonly string[]): string {
   const suggestion = word === undefined ? null : suggestCommand(word, rest, ['retire']);

@@ -5,6 +5,7 @@ import { flows } from '../i18n/en/flows';
 import { formatMoney, type MoneyFormat } from '../i18n/formatters';
 import { type LocalizedMessage, toEnglish } from '../i18n/messages';
 import { formatId } from '../i18n/ticketText';
+import { formatStranded } from './change';
 import type { CommandDefinition } from './definition';
 import { requestFields } from './fields';
 import { rejectExtraWords, splitOptions } from './parsing';
@@ -97,6 +98,8 @@ export interface StartedOver {
   readonly isDamaged?: true;
   /** The file at the inviting kiosk that lists what else differed, and was not entered. */
   readonly differences?: string;
+  /** The absent kiosks that may know none of the voters that remain; see `listStranded`. */
+  readonly stranded?: readonly KioskId[];
   /** The last numbers that it has handed in from its reserves, for a write-off. It is absent if its data may be incomplete. */
   readonly lastSold?: readonly { readonly reserve: string; readonly event: string; readonly upTo: number }[];
 }
@@ -217,6 +220,7 @@ function formatInvitation(view: InvitationView, site: MoneyFormat): string {
         ...shiftNotes.map(toEnglish),
         ...(startedOver.isDamaged ? ['its data are damaged or were changed, so sales may be missing'] : []),
         ...(differences === undefined ? [] : [`what was not entered is listed in ${differences}`]),
+        ...(startedOver.stranded === undefined ? [] : [formatStranded(startedOver.stranded)]),
         ...lastSold.map(
           ({ reserve, event, upTo }) =>
             `for write-off ${formatId(reserve)}, the last number handed in is ${event}=${upTo}${lost ? '' : `; ${event}=0 frees all the rest, which is right unless its data were an old copy`}`,

@@ -1,4 +1,5 @@
 import type { KioskSummary, KioskView } from '../api/service';
+import type { KioskId } from '../ballot';
 import { MEMBERS_MAX } from '../constants';
 
 /**
@@ -38,6 +39,17 @@ export function isOnline({ commitIndex }: KioskSummary): boolean {
 /** Reports whether a kiosk is known to be at most `LAG_MAX_SLOTS` behind in the log. */
 export function isCaughtUp({ lag }: KioskSummary): boolean {
   return lag !== null && lag <= LAG_MAX_SLOTS;
+}
+
+/**
+ * Returns the absent kiosks that were enrolled before every voter that remains once `retired` has left. They may know none of those keys,
+ * and could then link with nobody. Numbers are given in ascending order, and all kiosks know the keys that the site began with.
+ */
+export function listStranded(kiosks: readonly KioskSummary[], retired: KioskId): KioskId[] {
+  const remaining = kiosks.filter((kiosk) => isKnown(kiosk) && kiosk.id !== retired);
+  const voters = remaining.filter(isMember);
+  const isOlder = ({ id }: KioskSummary) => voters.length > 0 && voters.every((voter) => voter.enrolment !== null && voter.id > id);
+  return remaining.filter((kiosk) => !isOnline(kiosk) && isOlder(kiosk)).map(({ id }) => id);
 }
 
 /** Reports whether kiosk `id` might be selling offline, because it is unreachable and has an open reserve. */

@@ -36,7 +36,8 @@ export function findRemedy(view: Standing & Pick<KioskView, 'notSellingCause'>):
   const isLeftAlone = cause?.kind === 'linkError' && cause.said.code === 'states_differ';
   const remedy = cause === null || isLeftAlone ? undefined : REMEDIES['said' in cause ? cause.said.code : cause.kind];
   // Until new members are in force, the old ones decide, so counting the new ones is not enough.
-  const isToldSo = cause?.kind === 'no_majority' && view.connection !== 'starting';
+  const mayBeStranded = cause?.kind === 'linkError' && cause.said.code === 'may_be_stranded';
+  const isToldSo = (cause?.kind === 'no_majority' || mayBeStranded) && view.connection !== 'starting';
   return remedy ?? (isToldSo || lacksMajority(view) ? 'recover' : null);
 }
 

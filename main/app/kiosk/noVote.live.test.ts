@@ -70,10 +70,13 @@ it('twelve kiosks without a vote sell and admit at games, and the box office nee
 
   // One has been off for so long that it knows none of the running kiosks. They are strangers to it, and so only cause a warning.
   await site.killKiosks(returning);
-  for (const kiosk of [2, 3]) await expect.poll(() => site.retire(successor, kiosk)).toMatchObject({ ok: true });
+  await site.expectStatus(successor, { connected: [2, 3] });
+  await expect.poll(() => site.retire(successor, 2)).toMatchObject({ ok: true });
+  await expect.poll(() => site.retire(successor, 3)).toMatchObject({ ok: true, stranded: laptops });
   await site.killKiosks([2, 3]);
   await site.start(straggler);
-  await site.expectStatus(straggler, { connected: [], warnings: expect.arrayContaining([errors.strangers_sell()]) });
+  await site.expectStatus(straggler, { connected: [], warnings: [errors.strangers_sell()], notSelling: errors.may_be_stranded(0, 3) });
+  expect(await site.buy(straggler)).not.toHaveProperty('silentKiosks');
   await site.kill(straggler);
   await site.sellWithRetry(await site.startOver(straggler, successor));
 });

@@ -216,6 +216,7 @@ export class Status {
       isPaired: (files.keyring.log !== null || engine.tickets.applied === 0) && !files.site.members.includes(self.id),
       keys: engine.keys,
       linkError: links.linkError,
+      hearsStrangers: engine.guard.hearsStrangers,
       problem: engine.problem,
       otherLog: this.describeOtherLog(),
     });

@@ -126,6 +126,7 @@ describe('the list of kiosks', () => {
       fence: null,
       isReplaced: false,
       linkError: null,
+      hearsStrangers: false,
       ...overrides,
     });
   }
@@ -236,6 +237,11 @@ describe('the list of kiosks', () => {
     const cutOff = { canPropose: false, reachesMajority: false, peers: [] };
     expect(view({}, cutOff)).toMatchObject({ role: 'follower', remedy: 'recover' });
     expect(view({ linkError: localized('shut_out') }, cutOff)).toMatchObject({ role: 'follower', remedy: 'start_over' });
+  });
+
+  it('says to start over if the others were replaced, but lets no stranger change the remedy', () => {
+    const { reason, remedy } = view({ hearsStrangers: true }, { canPropose: false, reachesMajority: false, peers: [] });
+    expect([reason, remedy]).toEqual([expect.stringContaining('if the other machines were replaced, let it start over'), 'recover']);
   });
 
   it('lets a kiosk without a vote sell, and does not call it joining', () => {

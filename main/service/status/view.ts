@@ -42,6 +42,8 @@ export interface ViewSources {
   readonly isReplaced: boolean;
   /** Why this kiosk can't reach the others, if known. */
   readonly linkError: LocalizedMessage | null;
+  /** Whether this kiosk is cut off while an unknown or revoked key says that it sells. Anybody can, so the remedy stays the same. */
+  readonly hearsStrangers: boolean;
 }
 
 /** Builds the part of a kiosk's view that describes the cluster and this kiosk's place in it. It only reads its sources. */
@@ -156,6 +158,8 @@ function explainNotSelling(sources: ViewSources, reached: readonly number[]): No
   const silent = faults.filter(({ kind }) => kind === 'silent');
   if (canPropose || (isStalled && reachesMajority && halfBroken.length > 0))
     return { kind: 'stalled', faults: listFaults({ faults: [...halfBroken, ...silent] }, reports) };
+  if (!reachesMajority && sources.hearsStrangers)
+    return { kind: 'linkError', said: localized('may_be_stranded', reached.length, replica.members.length) };
   return { kind: reachesMajority ? 'electing' : 'no_majority', reached: reached.length, members: replica.members.length };
 }
 

@@ -266,6 +266,7 @@ function JoiningKiosk({ id, name, old, startedOver, onNewCode }: JoiningKioskPro
       <UncertainAdvice uncertain={startedOver?.uncertain} />
       {startedOver?.isDamaged && <Warning text={handIn.damaged} />}
       {startedOver?.differences && <p className="quiet">{handIn.differences(startedOver.differences)}</p>}
+      {startedOver?.stranded && <Warning text={handIn.stranded(startedOver.stranded.join(', '))} />}
       {reserve && <Warning text={handIn.reserveLeft} />}
       <MajorityWarning />
       <div className="cluster">

@@ -4,14 +4,16 @@ import { CircleCheckBig } from 'lucide-react';
 import { createContext, type ReactNode, useContext, useState } from 'react';
 import type { KioskView } from '../../../shared/api/service';
 import type { Approval } from '../../../shared/api/session';
+import { listStranded } from '../../../shared/readiness/members';
 import type { Action } from '../../features/actions/useAction';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { Dialog, DialogActions, DialogForm } from '../../ui/Dialog';
 import { type DisplayError, ErrorLine } from '../../ui/errors';
+import { capitalize } from '../../ui/format';
 import { StatusLine } from '../../ui/layout';
 import { bindTickedRows } from '../../ui/ticks';
-import type { Flow } from './flow';
+import { describeKiosk, type Flow } from './flow';
 
 /** The screens that a guided flow can open. */
 export type FlowScreen = 'clerks' | 'shift';
@@ -101,6 +103,20 @@ export function MajorityWarning({ text = messages.flows.needsMajority }: { text?
       {view.remedy === 'recover' && <Button onClick={() => onFlowChange({ kind: 'recover' })}>{messages.flows.recover.offer}</Button>}
     </>
   );
+}
+
+/** Names the kiosks to switch on before `kiosk` is retired. Without a majority, this kiosk can't tell who is absent. */
+export function StrandedWarning({ kiosk }: { kiosk: number }) {
+  const { kiosks, connection } = useFlow().view;
+  const stranded = connection === 'selling' ? listStranded(kiosks, kiosk) : [];
+  const names = kiosks.filter(({ id }) => stranded.includes(id)).map(describeKiosk);
+  return names.length === 0 ? null : <Warning text={messages.flows.retire.switchOnFirst(names.join(', '))} />;
+}
+
+/** Repeats the warning that unknown machines are selling, because it says when to start over. */
+export function StrangersWarning() {
+  const rumour = useFlow().view.warnings.find(({ code }) => code === 'strangers_sell');
+  return rumour && <Warning text={`${capitalize(messages.formatMessage(rumour))}.`} />;
 }
 
 /** Returns the ids of the checked kiosks, and a function that returns the props for a kiosk's checkbox. */

@@ -9,7 +9,7 @@ import { toUnseenField, useEventFields } from '../../features/event-forms/useEve
 import { messages } from '../../messages';
 import { refusalError } from '../../ui/errors';
 import { Checkbox } from '../../ui/fields';
-import { BlockedStep, FlowDialog, Success, useCheckedKiosks, useFlow, Warning } from './FlowDialog';
+import { BlockedStep, FlowDialog, StrangersWarning, Success, useCheckedKiosks, useFlow, Warning } from './FlowDialog';
 import { describeKiosk, findKioskWithLongerLog } from './flow';
 
 function toRecoverForm({ events }: KioskView) {
@@ -43,6 +43,7 @@ export function RecoverFlow() {
   if (!hasContinued || !areAllOff)
     return (
       <FlowDialog action={{ label: messages.common.continue, run: () => setHasContinued(true), disabled: !areAllOff }}>
+        <StrangersWarning />
         <p>{texts.text}</p>
         <Warning text={texts.onlyOne} />
         <p>{texts.progress(view.applied)}</p>

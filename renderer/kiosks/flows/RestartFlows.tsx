@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useCall, useRoute } from '../../api/queries';
 import { messages, useLanguage } from '../../messages';
 import { capitalize } from '../../ui/format';
-import { BlockedStep, FlowDialog, useFlow, Warning } from './FlowDialog';
+import { BlockedStep, FlowDialog, StrandedWarning, StrangersWarning, useFlow, Warning } from './FlowDialog';
 import { isMajorityDependentOn } from './flow';
 
 /**
@@ -16,12 +16,12 @@ export function StartOverFlow() {
   const texts = messages.flows.startOver;
   // The message also says when not to start over, as after a theft.
   const cause = view.remedy === 'start_over' ? view.notSellingCause : null;
-  const rumour = view.warnings.find(({ code }) => code === 'strangers_sell');
   const stopsSales = view.remedy !== 'start_over' && isMajorityDependentOn(view, [view.kiosk.id]);
   return (
     <StopStep notInstalled={texts.notInstalled}>
       {cause !== null && <Warning text={`${capitalize(messages.notSelling(cause, view.kiosk.id))}.`} />}
-      {rumour && <Warning text={`${capitalize(messages.formatMessage(rumour))}.`} />}
+      <StrangersWarning />
+      <StrandedWarning kiosk={view.kiosk.id} />
       <ol className="flow-list">
         <li>{texts.stop}</li>
         <li>{texts.handIn}</li>

@@ -15,7 +15,7 @@ import { messageError } from '../../ui/errors';
 import { Checkbox } from '../../ui/fields';
 import { ChangeStatus } from '../ChangeStatus';
 import { useMembershipChange } from '../useMembershipChange';
-import { BlockedStep, FlowDialog, MajorityWarning, Success, useFlow, Warning } from './FlowDialog';
+import { BlockedStep, FlowDialog, MajorityWarning, StrandedWarning, Success, useFlow, Warning } from './FlowDialog';
 import { describeFailureRisk, describeKiosk } from './flow';
 import { ImportButtons } from './ImportButtons';
 
@@ -73,6 +73,7 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false, isVoteHanded
     <FlowDialog action={{ label: retire.open, run, disabled, danger: true }}>
       {intro !== null && <p>{intro}</p>}
       <p>{kiosk.key === 'left_behind' ? retire.leftBehind(name) : isOnline(kiosk) ? retire.connected(name) : away(name)}</p>
+      <StrandedWarning kiosk={kiosk.id} />
       {!isOnline(kiosk) && (
         <>
           <Checkbox label={retire.inPossession} checked={isInPossession} onChecked={setIsInPossession} />

@@ -686,7 +686,9 @@ export const errors: Catalogue['errors'] = {
   shut_out: () =>
     'dieser Kiosk kann sich mit keinem der Kioske verbinden, die verkaufen: hier neu anfangen. Kann aber ein Dieb jene erreicht haben, sie als gestohlen eintragen und den Standort wiederherstellen',
   strangers_sell: () =>
-    'Rechner, die dieser Kiosk nicht kennt oder ausgesperrt hat, melden, dass sie verkaufen; das kann jeder behaupten. Nur wenn sie Ihr eigener Standort sind und kein Dieb sie erreicht hat, hier neu anfangen',
+    'Rechner, die dieser Kiosk nicht kennt oder ausgesperrt hat, melden, dass sie verkaufen; das kann jeder behaupten. Wurden die anderen Rechner Ihres Standorts ersetzt, hier neu anfangen. Keinem beitreten, der nicht immer in Ihrer Hand war',
+  may_be_stranded: (reached, members) =>
+    `zu wenige Kioske antworten (${reached} von ${members} verbunden): wurden die anderen Rechner ersetzt, hier neu anfangen. Sonst das Netzwerkkabel prüfen und sie einschalten`,
   deceived: () => 'ein gestohlener oder stillgelegter Kiosk hat diesem falsche Einträge gegeben: hier neu anfangen',
   fences_unreadable: (file) =>
     `${file} ist beschädigt, darum weiß dieser Kiosk nicht, ob er ohne Netz verkaufen darf: ihn mit den anderen Kiosken verbinden`,

@@ -98,6 +98,8 @@ export const flows: Catalogue['flows'] = {
       `${kiosk} antwortet nicht. Er verkauft vielleicht noch aus seinem Vorrat, und seine Schlüssel gelten noch.`,
     leftBehind: (kiosk) =>
       `${kiosk} wurde bei einer Wiederherstellung zurückgelassen. Ist er stillgelegt, merkt dieser Standort nicht mehr, wenn er aus seinem eigenen Protokoll verkauft.`,
+    switchOnFirst: (kiosks) =>
+      `Schalten Sie zuerst ein: ${kiosks}. Ein Kiosk, der aus war, seit die verbleibenden Kioske mit Stimme dazukamen, kennt keinen davon und müsste neu anfangen.`,
     inPossession: 'Wir haben den Rechner, und er ist ausgeschaltet',
     missing: 'Wir haben ihn nicht: als gestohlen eintragen',
     afterwards: (cost) => `Danach gilt: ${cost}`,
@@ -290,6 +292,8 @@ export const flows: Catalogue['flows'] = {
       none: 'Er hatte nichts zu übergeben.',
       stolen: 'Jener Kiosk ist als gestohlen eingetragen, darum hat er nichts übergeben.',
     },
+    stranded: (kiosks) =>
+      `Ausgeschaltet und älter als alle verbleibenden Kioske mit Stimme: Kiosk ${kiosks}. Schalten Sie jeden jetzt ein. Wer keine Mehrheit findet, muss neu anfangen.`,
     reserveLeft: 'Der Rest seines Vorrats bleibt gesperrt, bis Sie ihn abschreiben.',
   },
 };

@@ -682,7 +682,9 @@ export const errors = {
   shut_out: () =>
     "this kiosk can't link with any of the kiosks that are selling; let it start over. But if a thief may have reached those, mark them as stolen, and recover",
   strangers_sell: () =>
-    'machines that this kiosk does not know, or has locked out, say that they are selling; anybody can say so. Only if they are your own site, and no thief has reached them, let this kiosk start over',
+    'machines that this kiosk does not know, or has locked out, say that they are selling; anybody can say so. If the other machines of your site were replaced, let this kiosk start over. Join none that has been out of your hands',
+  may_be_stranded: (reached: number, members: number) =>
+    `this kiosk reaches ${reached} of ${members} members, but needs a majority to sell; if the other machines were replaced, let it start over. Otherwise switch them on, or check the network`,
   deceived: () => 'a stolen or retired kiosk has given this one false entries; let it start over',
   fences_unreadable: (file: string) =>
     `${file} is damaged, so this kiosk does not know whether it may sell offline; connect it to the other kiosks`,

@@ -99,6 +99,8 @@ export const flows = {
       `${kiosk} does not answer. It may still be selling from its reserve, and its keys still work.`,
     leftBehind: (kiosk: string) =>
       `${kiosk} was left behind by a recovery or a restore. Once it is retired, this site no longer notices if it sells from its own log.`,
+    switchOnFirst: (kiosks: string) =>
+      `First switch on: ${kiosks}. A kiosk that has been off since before the remaining voters were added knows none of them, and would have to start over.`,
     inPossession: 'We have the machine, and it is switched off',
     missing: 'We don’t have it: mark it as stolen',
     afterwards: (cost: string) => `Afterwards: ${cost}`,
@@ -276,6 +278,8 @@ export const flows = {
       none: 'It had nothing to hand in.',
       stolen: 'That kiosk is marked as stolen, so it has handed in nothing.',
     },
+    stranded: (kiosks: string) =>
+      `Switched off, and older than every remaining voter: kiosk ${kiosks}. Switch each on now, and let one that finds no majority start over.`,
     reserveLeft: 'The rest of its reserve stays blocked until you write it off.',
   },
 };

@@ -29,6 +29,8 @@ export const errors: MessageFormatters = {
     `kiosk ${kiosk} has handed in its sales, but the rest of its reserve is out of sale; write off reserve ${reserve} under Kiosks`,
   own_reserve_lost: (reserve) =>
     `this kiosk can't be sure what it has sold from its reserve, so the rest of it is out of sale; write off reserve ${reserve} here, under Kiosks`,
+  may_be_stranded: (reached, members) =>
+    `too few kiosks answer (${reached} of ${members} connected); if the other machines were replaced, let this kiosk start over. Otherwise check the network cable, and switch them on`,
   unplugged: () => 'this kiosk is unplugged; plug it in again',
   unplugged_from: (kiosks) => `this kiosk is unplugged from kiosk ${kiosks}; plug it in again`,
   refunded_in_part: (sale) => `some tickets of sale ${sale} were refunded already; refund the rest under Sales`,

@@ -1,9 +1,10 @@
-import { type ProgressResponse, type Refusal, type Response, refusalFactory } from '../../../../shared/api/responses';
+import { type ProgressResponse, type Refusal, refusalFactory } from '../../../../shared/api/responses';
 import type { Slot } from '../../../../shared/ballot';
 import type { CommandBase } from '../../../../shared/commands';
 import { type ChangeCommand, type ChangeResponse, type MembershipChangeSpec, takesVote } from '../../../../shared/commands/change';
 import { CHANGE_TIMEOUT_MS } from '../../../../shared/commands/fields';
 import { type MessageFields, messageFields, toMessageFields } from '../../../../shared/i18n/messages';
+import { listStranded } from '../../../../shared/readiness/members';
 import { REVOCATION_MESSAGES } from '../../../core/tickets';
 import { ALPHA, type Identity, isSameIdentity } from '../../../paxos';
 import { type Attempt, final, refusedHere, tryAgain } from '../../outbox/attempt';
@@ -58,6 +59,8 @@ async function send(op: Op, command: ChangeCommand, deps: HandlerDeps, options: 
   const { requestId, change } = command;
   const refuse = refusalFactory(op, requestId);
   deps.links.learnAddress(command);
+  // Afterwards, a kiosk that has retired itself sees all others as absent.
+  const stranded = change.kind === 'retire' ? listStranded(deps.feed.view.kiosks, change.kiosk) : [];
   let lastStep = '';
   const reportProgress = () => {
     const progress = measureProgress(op, command, deps);
@@ -77,10 +80,17 @@ async function send(op: Op, command: ChangeCommand, deps: HandlerDeps, options: 
     return tryAgain({ op, requestId }, messageFields('still_joining', change.kiosk, progress, address));
   }
   if (outcome.kind !== 'applied') return deps.submitter.explain(outcome, { op, requestId }, 'changed');
-  return final(outcome.result.ok ? await confirm(op, command, outcome.slot, deps) : refuse(outcome.result.reason, outcome.result));
+  if (!outcome.result.ok) return final(refuse(outcome.result.reason, outcome.result));
+  const response = await confirm(op, command, outcome.slot, deps);
+  return final(response.ok && stranded.length > 0 ? { ...response, stranded } : response);
 }
 
-async function confirm(op: Op, { requestId, change }: ChangeCommand, slot: Slot | null, deps: HandlerDeps): Promise<Response> {
+async function confirm(
+  op: Op,
+  { requestId, change }: ChangeCommand,
+  slot: Slot | null,
+  deps: HandlerDeps,
+): Promise<ChangeResponse | Refusal> {
   const { kiosk } = change;
   const { members, membersEffectiveFrom } = deps.driver.view();
   // The result may be that of an earlier request with this id.

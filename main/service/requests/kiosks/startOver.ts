@@ -2,7 +2,7 @@ import type { KioskId } from '../../../../shared/ballot';
 import { CHANGE_TIMEOUT_MS } from '../../../../shared/commands/fields';
 import { handInSummarySchema, type StartedOver } from '../../../../shared/commands/invite';
 import { toKnownKey } from '../../../../shared/domain/keys';
-import { isMember, isOnline } from '../../../../shared/readiness/members';
+import { isMember, isOnline, listStranded } from '../../../../shared/readiness/members';
 import { deriveReserveId, type Tickets } from '../../../core/tickets';
 import { countNews, type HandIn, type HandInSummary, summarizeHandIn } from '../../../office/handIn';
 import type { FormerKiosk, RefusalReason } from '../../../office/pairing/inviter';
@@ -30,7 +30,8 @@ export async function closeFormerKiosk(old: FormerKiosk, author: Author, deps: H
     if (isNeeded(retiring, deps)) return 'needed';
     if (!(await retire(retiring, author, deps))) return 'not_retired';
   }
-  return { kiosk: old.kiosk, ...outcome };
+  const stranded = retiring === undefined ? [] : listStranded(deps.feed.view.kiosks, retiring);
+  return { kiosk: old.kiosk, ...outcome, ...(stranded.length > 0 && { stranded }) };
 }
 
 /**

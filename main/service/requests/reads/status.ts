@@ -18,11 +18,11 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
     const { title, detail } = describeIncident(incident, texts.incidents, (id) => id);
     return { ...incident, text: detail === null ? title : `${title}. ${detail}` };
   });
-  // A kiosk that has failed, was removed or has locked out a thief has its own advice. Its lack of links says nothing about the others.
+  // A kiosk that has failed, was removed, has locked out a thief or may be stranded has its own advice about the others.
   const cause = view.notSellingCause;
-  const isAfterTheft = cause?.kind === 'linkError' && cause.said.code === 'stolen_only_here';
+  const hasOwnAdvice = cause?.kind === 'linkError' && ['stolen_only_here', 'may_be_stranded'].includes(cause.said.code);
   const faults =
-    role === 'faulty' || role === 'removed' || isAfterTheft
+    role === 'faulty' || role === 'removed' || hasOwnAdvice
       ? []
       : kiosks.flatMap(({ id, fault }) => (fault === null ? [] : { kiosk: id, kind: fault }));
   const awaitingVote = kiosks.flatMap(({ id, isJoining, awaitedVoters: awaited }) =>
