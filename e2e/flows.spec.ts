@@ -323,6 +323,7 @@ test('a dead kiosk with a default name and an open shift is replaced, and the si
   await setUpManager(page, 'Maria', PIN);
   await cluster.askUntilOk(3, { op: 'shift', clerk: 'maria', action: { kind: 'open', float: 500 } });
   await cluster.kill(3);
+  await expect.poll(async () => (await call(page, 'view')).dependentKiosks).toEqual([3]);
   const newcomers = new Newcomers(cluster);
   const dialog = await openFlow(page, 3, 'Replace', PIN);
   const id = await newcomers.enrol(await readInvitation(page), null);

@@ -51,7 +51,7 @@ export function SignedIn({ reports, onSetUp }: { readonly reports: readonly Noti
   return (
     <div className="frame">
       <NavRail kiosk={kiosk} screens={screens} screen={screen} onNavigate={onNavigate}>
-        <ExitButton session={session} className="tab flex-column" />
+        <ExitButton className="tab flex-column" />
       </NavRail>
       <div className="stage fill flex-column">
         <Header onSetUp={onSetUp}>

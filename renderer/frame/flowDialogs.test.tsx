@@ -36,7 +36,11 @@ const approval = { clerk: 'ann', pin: '4711' };
 const approved = () => kiosk.calls('approve').map(({ request }) => request);
 
 function Host({ flow }: { flow: Flow }) {
-  return <FlowHost flow={flow} change={useMembershipChange(true)} onFlowChange={ignore} onNavigate={ignore} />;
+  return (
+    <div id="root">
+      <FlowHost flow={flow} change={useMembershipChange(true)} onFlowChange={ignore} onNavigate={ignore} />
+    </div>
+  );
 }
 
 /** Opens a flow with a manager's PIN. `second` is what is special about kiosk 2. */
@@ -44,12 +48,7 @@ async function openFlow(flow: Flow, second: Partial<KioskSummary> = {}): Promise
   const { kiosks, backup } = makeView();
   const connection = flow.kind === 'recover' ? 'cut_off' : 'selling';
   const view = makeView({ connection, kiosks: kiosks.with(1, { ...kiosks[1]!, ...second }), backup: { ...backup, target: '/old' } });
-  await render(
-    <div id="root">
-      <Host flow={flow} />
-    </div>,
-    { view, checkManager: ignore },
-  );
+  await render(<Host flow={flow} />, { view, checkManager: ignore });
   if (flow.kind === 'backups') await tap(messages.backups.change);
   await fill(messages.approval.pin, approval.pin);
   await submit();
@@ -119,6 +118,11 @@ it.each(['startOver', 'restore'] as const)('the flow %s stops the kiosk with the
   await openFlow({ kind });
   await submit();
   expect(kiosk.calls('startOver')).toEqual([{ approval, language: 'en' }]);
+});
+
+it.each(['startOver', 'restore', 'restart'] as const)('the flow %s warns of the shifts that need this kiosk', async (kind) => {
+  await render(<Host flow={{ kind }} />, { view: makeView({ session: makeSession({ state: 'set_up' }), dependentKiosks: [3] }) });
+  expect([textOf(), canSubmit()]).toEqual([expect.stringContaining('A shift is still open at: Kiosk 3'), true]);
 });
 
 it('a receipt printer is tested again only if it may print differently', async () => {

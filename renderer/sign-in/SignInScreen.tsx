@@ -105,7 +105,7 @@ export function SignInScreen({ view }: { view: KioskView }) {
           <Button icon={KeyRound} onClick={() => setResetting(true)}>
             {messages.pinReset.open}
           </Button>
-          <ExitButton session={view.session} className="button" />
+          <ExitButton className="button" />
         </div>
       </section>
       <form className="card sign-in-pin stack-wide scroll" onSubmit={submit}>

@@ -57,6 +57,7 @@ export function makeView(fields: Partial<KioskView> = {}): KioskView {
     problem: null,
     warnings: [],
     leftovers: [],
+    dependentKiosks: [],
     incidents: [],
     reserves: [],
     heldBack: [],

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import type { SiteFacts } from './checks';
 import { AWAY, createSite, type Differences } from './fixtures';
-import { assessSwitchOff } from './switchOff';
+import { isMember, isOnline } from './members';
+import { assessSwitchOff, listDependentKiosks } from './switchOff';
 
 /**
  * Every state that a kiosk can be in. `seat` means that the kiosk is a member, `vote` that it can vote now, and `history` that it has the
@@ -97,4 +98,22 @@ it.each<[string, readonly Differences[], object]>([
   ['a kiosk that is unreachable', [AWAY, {}, {}], { kind: 'unreachable' }],
 ])('gives the reason for %s', (_name, kiosks, expected) => {
   expect(judge(createSite(kiosks), 1)).toEqual(expected);
+});
+
+it.each<[string, Differences[], number[], number[]]>([
+  ['none while the others are a majority', [{}, {}, {}], [1, 2, 3], []],
+  ['the others with a shift, also one that is away', [{}, AWAY, {}], [1, 2, 3], [2, 3]],
+  ['none without a shift', [{}, AWAY, {}], [1], []],
+  ['the other of two voters', [{}, {}], [2], [2]],
+  ['a kiosk without a vote', [{}, { membership: 'learner' }], [2], [2]],
+  ['none if it has no vote itself', [{ membership: 'learner' }, {}], [2], []],
+  ['none that is retired', [{}, { ...AWAY, membership: 'none', key: 'retired' }], [2], []],
+  ['none once the majority is gone', [{}, AWAY, AWAY], [2], []],
+  ['one that reaches only this kiosk', [{}, { reachablePeers: [1] }, { reachablePeers: [1] }], [3], [3]],
+])('the shifts that need kiosk 1: %s', (_, differences, shifts, dependent) => {
+  const site = createSite(differences);
+  const members = site.kiosks.filter(isMember);
+  const view = { ...site, memberCount: members.length, reachableMemberCount: members.filter(isOnline).length };
+  const openShifts = shifts.map((kiosk) => ({ kiosk }));
+  expect(listDependentKiosks(view, openShifts)).toEqual(dependent);
 });

@@ -1,7 +1,7 @@
-import type { KioskSummary } from '../api/service';
+import type { KioskSummary, KioskView } from '../api/service';
 import type { KioskId } from '../ballot';
 import { type SiteFacts, SKEW_CRITICAL_MS } from './checks';
-import { findVoteObstacle, isCaughtUp, isMember, isOnline } from './members';
+import { findVoteObstacle, isCaughtUp, isKnown, isMember, isOnline } from './members';
 
 /** A disk with less free space than this may fill up while another kiosk is off. */
 const DISK_NEARLY_FULL_MB = 20;
@@ -47,6 +47,22 @@ export function assessSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | 
   if (pending.some(({ op }) => op === 'change') || kiosks.some((other) => hasPendingMembershipChange(kiosks, other)))
     return { kind: 'changing' };
   return kiosk.report?.hasHistory && !others.some(hasWholeLog) ? { kind: 'onlyHistory' } : ownWork;
+}
+
+/**
+ * Returns the other kiosks that could no longer close their shifts if this one stopped, because the site would lose its majority. One that is
+ * away counts too: it needs the majority when it is back.
+ */
+export function listDependentKiosks(
+  view: Pick<KioskView, 'kiosks' | 'pending' | 'reachableMemberCount' | 'memberCount'>,
+  openShifts: readonly { readonly kiosk: KioskId }[],
+): KioskId[] {
+  const self = view.kiosks.find(({ isSelf }) => isSelf);
+  if (self === undefined || 2 * view.reachableMemberCount <= view.memberCount) return [];
+  if (!['onlyKiosk', 'twoKiosks', 'majority', 'weakLinks'].includes(assessSwitchOff(view, self).kind)) return [];
+  return view.kiosks
+    .filter((other) => !other.isSelf && isKnown(other) && openShifts.some(({ kiosk }) => kiosk === other.id))
+    .map(({ id }) => id);
 }
 
 /** Reports whether a member can be relied on to vote. An idle kiosk with a full disk still looks healthy, but fails at the next sale. */

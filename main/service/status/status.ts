@@ -12,6 +12,7 @@ import { isOlderVersion } from '../../../shared/domain/versions';
 import { formatClockTime } from '../../../shared/i18n/formatters';
 import { describeError, type LocalizedMessage, localized, toEnglish } from '../../../shared/i18n/messages';
 import { REMEDIES } from '../../../shared/readiness/remedies';
+import { listDependentKiosks } from '../../../shared/readiness/switchOff';
 import { DISK_STALL_MS, type Engine } from '../../core/engine';
 import { isListExpired } from '../../core/tickets';
 import type { Driver } from '../../io/driver/driver';
@@ -233,6 +234,7 @@ export class Status {
       // The log of a kiosk that was removed stands still, so its leftovers may have been dealt with long ago.
       leftovers:
         cluster.role === 'removed' ? [] : listLeftovers(engine.tickets, engine.siteTime, (id) => files.keyring.stateOf(id) === 'known'),
+      dependentKiosks: listDependentKiosks(cluster, engine.tickets.shifts.openShifts),
       incidents: this.deps.incidents.view(),
       reserves: listReserves(driver),
       heldBack: listHeldBack(engine.tickets),

@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { useCall, useRoute } from '../../api/queries';
+import { DependentShifts } from '../../features/cash/DependentShifts';
 import { messages, useLanguage } from '../../messages';
 import { capitalize } from '../../ui/format';
 import { BlockedStep, FlowDialog, StrandedWarning, StrangersWarning, useFlow, Warning } from './FlowDialog';
@@ -49,7 +50,7 @@ export function RestoreFlow() {
 
 /** Asks whether to stop the kiosk. If it is not installed, it only shows the text `notInstalled`. */
 function StopStep({ notInstalled, children }: { notInstalled: string; children: ReactNode }) {
-  const { approval = null } = useFlow();
+  const { view, approval = null } = useFlow();
   const language = useLanguage();
   const isInstalled = useRoute('machine').data?.isInstalled;
   const { mutate, isPending, isSuccess, error } = useCall('startOver');
@@ -63,6 +64,7 @@ function StopStep({ notInstalled, children }: { notInstalled: string; children: 
   return (
     <FlowDialog action={{ label: messages.flows.startOver.confirm, run: () => mutate({ approval, language }), danger: true }} error={error}>
       {children}
+      <DependentShifts view={view} />
     </FlowDialog>
   );
 }

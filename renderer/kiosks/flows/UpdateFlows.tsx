@@ -1,6 +1,7 @@
 import { isNonVoter } from '../../../shared/readiness/members';
 import { assessRestart, listKiosksOff, toAppVersion } from '../../../shared/readiness/updates';
 import { useCall } from '../../api/queries';
+import { DependentShifts } from '../../features/cash/DependentShifts';
 import { messages } from '../../messages';
 import { BlockedStep, FlowDialog, MajorityWarning, Success, useFlow, Warning } from './FlowDialog';
 
@@ -18,6 +19,7 @@ export function RestartFlow() {
       {view.update.installed !== null && <p>{texts.text(view.appVersion, toAppVersion(view.update.installed))}</p>}
       {verdict === 'ended' && <Warning text={texts.ended} />}
       {stopsSales && <Warning text={texts.needsKiosk} />}
+      <DependentShifts view={view} />
     </FlowDialog>
   );
 }

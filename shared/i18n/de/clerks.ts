@@ -76,8 +76,12 @@ export const approval: Catalogue['approval'] = {
 export const exit: Catalogue['exit'] = {
   open: 'Beenden',
   title: 'Diesen Kiosk beenden?',
-  text: 'Der Kiosk wird beendet, die anderen verkaufen weiter. Offene Warenkörbe gehen verloren. Nötig ist die PIN eines Mitarbeiters, der Kioske verwalten darf.',
-  noClerks: 'Der Kiosk wird beendet, die anderen verkaufen weiter. Da noch keine Mitarbeiter angelegt sind, ist keine PIN nötig.',
+  text: 'Der Kiosk wird beendet. Offene Warenkörbe gehen verloren. Nötig ist die PIN eines Mitarbeiters, der Kioske verwalten darf.',
+  noClerks: 'Der Kiosk wird beendet. Da noch keine Mitarbeiter angelegt sind, ist keine PIN nötig.',
+  closes: 'Der Kiosk wird beendet. Offene Warenkörbe gehen verloren.',
+  openShifts: (kiosks: string) =>
+    `Eine Schicht ist noch offen an: ${kiosks}. Ohne diesen Kiosk fehlt die Mehrheit, und keine Schicht lässt sich abschließen. Schließen Sie zuerst alle Kassen ab.`,
+  anyway: 'Trotzdem beenden',
   busy: 'Kiosk wird beendet …',
   failed: (why: string) => `Dieser Kiosk ließ sich nicht beenden: ${why}`,
 };

@@ -75,8 +75,12 @@ export const approval = {
 export const exit = {
   open: 'Exit',
   title: 'Exit this kiosk?',
-  text: 'The kiosk closes, and the others continue to sell. Unsold carts are lost. Somebody with permission to manage kiosks must enter their PIN.',
-  noClerks: 'The kiosk closes, and the others continue to sell. This site has no clerks yet, so no PIN is needed.',
+  text: 'The kiosk closes. Unsold carts are lost. Somebody with permission to manage kiosks must enter their PIN.',
+  noClerks: 'The kiosk closes. This site has no clerks yet, so no PIN is needed.',
+  closes: 'The kiosk closes. Unsold carts are lost.',
+  openShifts: (kiosks: string) =>
+    `A shift is still open at: ${kiosks}. Without this kiosk there is no majority, and no shift can be closed. Close all drawers first.`,
+  anyway: 'Exit anyway',
   busy: 'Closing this kiosk …',
   failed: (why: string) => `This kiosk could not be closed: ${why}`,
 };

@@ -54,7 +54,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   membershipChanges: { roles: 'kiosks', validArgument: undefined },
   invitation: { roles: 'kiosks', validArgument: undefined },
   cancelInvitation: { roles: 'anyone', validArgument: undefined },
-  checkManager: { roles: 'clerk', validArgument: approval },
+  checkManager: { roles: 'anyone', validArgument: approval },
   machine: { roles: 'clerk', validArgument: undefined },
   startup: { roles: 'kiosks', validArgument: undefined },
   setStartup: { roles: 'kiosks', validArgument: { approval, kioskMode: false, startAtLogin: true } },
