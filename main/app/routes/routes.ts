@@ -359,8 +359,10 @@ export function createRunningRoutes(deps: RouteDeps) {
     invitation: route(['kiosks'], noArgument, () => kiosk.inviter.view(pairingCode)),
     /** Cancels the invitation if the page has opened it. Anyone may call this, because the code must also end when the screen locks. */
     cancelInvitation: route('anyone', noArgument, () => kiosk.inviter.cancel(pairingCode)),
-    /** Checks a manager's PIN at the start of a guided flow. It grants nothing: each step of the flow sends the PIN again. */
-    /** Anyone may call it, because *Exit* checks the PIN before it warns, also on a locked screen. */
+    /**
+     * Checks a manager's PIN at the start of a guided flow. It grants nothing: each step of the flow sends the PIN again. Anyone may call it,
+     * because *Exit* checks the PIN before it warns, also on a locked screen.
+     */
     checkManager: route('anyone', signInSchema, (approval) => session.requireManager(approval)),
     machine: route('clerk', noArgument, () => ({ isInstalled: lifecycle.isInstalled, addresses: kiosk.addresses })),
     startup: route(['kiosks'], noArgument, () => lifecycle.getStartup()),
