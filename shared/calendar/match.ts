@@ -2,11 +2,12 @@
 //
 // Most of this is for doubleheaders. Say that games A at 12:00 and B at 15:00 have one name, and move to 15:00 and 18:00:
 // 1. If the feed's UIDs name the start, `matchByUid` gives the 15:00 entry to B, and none to A.
-// 2. `listOutOfOrder` takes that back, because it is the first entry of the day, and B is the second game.
+// 2. `isOutOfOrder` takes that back, because A would have to pass B to reach the other entry.
 // 3. A and B are now rivals for both entries. B has the start of the first, but not its place, so `matchRivals` matches neither.
 // 4. So the manager is asked. `preferSameOrder` in plan.ts suggests A for 15:00, and B for 18:00.
 // 5. A is imported first, and gets a UID that B still has. `makeUidFree` marks it.
-// Had only B moved, A would keep its entry, and only B would be asked about.
+// Had only B moved, A would keep its entry, and only B would be asked about. An import that is interrupted after A has passed B
+// leaves what looks like step 1, so the manager is asked again.
 //
 // The tests are in main/io/client/eventImport.test.ts, under "a doubleheader".
 
@@ -20,11 +21,12 @@ import { type Matchup, matchesWords, toWords } from './games';
 
 /** How long after its start a game may turn out not to have been played. */
 export const RECENT_MS = 90 * DAY_MS;
+/** Games on different days are still a doubleheader if they start less than this apart. */
+const DOUBLEHEADER_GAP_MS = DAY_MS / 4;
 
 /** An event that no UID links to an entry, and the entries that it may be, the closest in time first. */
 interface Unlinked {
   readonly event: EventState;
-  readonly day: string | null;
   readonly candidates: readonly CalendarEntry[];
 }
 
@@ -32,6 +34,7 @@ interface Unlinked {
  * Matches entries to events, first by UID and then by name and day. No event is matched twice, and games that could be mistaken for each
  * other stay unmatched if they have moved.
  * @param entries sorted by start, each with its matchup at the same index
+ * @param events sorted by start
  * @param now in ms since 1970
  */
 export function matchEvents(
@@ -43,7 +46,10 @@ export function matchEvents(
 ): Map<CalendarEntry, EventState> {
   const matches = matchByUid(entries, events);
   const recent = events.filter((event) => !isOver(event, now - RECENT_MS));
-  for (const entry of listOutOfOrder(matches, entries, recent, timeZone)) matches.delete(entry);
+  const byUid = new Set(matches.values());
+  const lost = recent.filter((event) => !byUid.has(event));
+  const spare = entries.filter((entry) => !matches.has(entry));
+  for (const [entry, event] of matches) if (isOutOfOrder(entry, event, lost, spare, timeZone, now)) matches.delete(entry);
   const linked = new Set(matches.values());
   const homeGames = new Set(entries.filter((_, index) => matchups[index]!.venue === 'home'));
   const toUnlinked = (event: EventState): Unlinked => {
@@ -56,23 +62,17 @@ export function matchEvents(
       return hadName(event, entry) && !isOver(entry, now) && !isOver(event, now);
     });
     candidates.sort((a, b) => getGapMs(a, event) - getGapMs(b, event) || Number(homeGames.has(b)) - Number(homeGames.has(a)));
-    return { event, day, candidates };
+    return { event, candidates };
   };
-  const waiting = new Set(
-    sortByStart(recent)
-      .filter((event) => !linked.has(event))
-      .map(toUnlinked),
-  );
+  const waiting = new Set(recent.filter((event) => !linked.has(event)).map(toUnlinked));
   const claimed = new Set([...waiting].flatMap(({ candidates }) => candidates));
   const unclaimed = entries.filter((entry) => !matches.has(entry) && !claimed.has(entry) && !isPast(entry, now));
   for (const first of waiting) {
     if (first.candidates.length === 0) continue;
     const wanted = new Set(first.candidates);
     // A game that was renamed here has no candidates, but is still a part of its doubleheader.
-    const rivals = [...waiting].filter(({ event, day, candidates }) =>
-      candidates.length === 0
-        ? day === first.day && getIdName(event) === getIdName(first.event)
-        : candidates.some((entry) => wanted.has(entry)),
+    const rivals = [...waiting].filter(({ event, candidates }) =>
+      candidates.length === 0 ? isDoubleheader(event, first.event, timeZone) : candidates.some((entry) => wanted.has(entry)),
     );
     for (const rival of rivals) waiting.delete(rival);
     const free = rivals.map((rival) => ({ ...rival, candidates: rival.candidates.filter((entry) => !matches.has(entry)) }));
@@ -102,24 +102,34 @@ function matchByUid(entries: readonly CalendarEntry[], events: readonly EventSta
 }
 
 /**
- * Lists the matched entries that have another place in their doubleheader than their event, if one of its games has lost its UID. In a feed
- * whose UIDs name the start, a game that moves to the time of another also gets its UID.
+ * Reports whether a game can keep the entry with its UID only if another game of its doubleheader passes it. In a feed whose UIDs name the
+ * start, a game that moves to the time of another also gets its UID.
+ * @param lost the events that no UID links to an entry
+ * @param spare the entries that no UID links to an event
  */
-function listOutOfOrder(
-  matches: ReadonlyMap<CalendarEntry, EventState>,
-  entries: readonly CalendarEntry[],
-  events: readonly EventState[],
+function isOutOfOrder(
+  entry: CalendarEntry,
+  event: EventState,
+  lost: readonly EventState[],
+  spare: readonly CalendarEntry[],
   timeZone: string,
-): CalendarEntry[] {
-  const linked = new Set(matches.values());
-  return groupBy(events, (event) => `${getDay(event, timeZone)} ${getIdName(event)}`).flatMap((games) => {
-    // Games that are out of the order of their creation were moved by an interrupted import, or by hand.
-    if (games.every((event) => linked.has(event)) || sortByStart(games).some((event, place) => event !== games[place])) return [];
-    const listed = entries.filter((entry) => games.some((event) => hasName(event, entry)) && isSameDay(entry, games[0]!, timeZone));
-    const isOutOfOrder = (entry: CalendarEntry, index: number) =>
-      games.some((event, place) => event === matches.get(entry) && place !== index && isSameTime(entry, event, timeZone));
-    return listed.length === games.length ? listed.filter(isOutOfOrder) : [];
-  });
+  now: number,
+): boolean {
+  if (isOver(event, now) || !isSameTime(entry, event, timeZone)) return false;
+  const games = lost.filter((other) => isDoubleheader(event, other, timeZone));
+  if (games.length === 0) return false;
+  const places = spare.filter(
+    (other) => (other.name === entry.name || hasName(event, other)) && (!isPast(other, now) || isSameDay(other, event, timeZone)),
+  );
+  const count = (list: readonly Dated[], side: number) =>
+    list.filter((other) => Math.sign(getStart(other) - getStart(event)) === side).length;
+  // One side of the game has too few entries, and the other has too many.
+  return (count(places, -1) - count(games, -1)) * (count(places, 1) - count(games, 1)) < 0;
+}
+
+function isDoubleheader(a: EventState, b: EventState, timeZone: string): boolean {
+  if (a.name !== b.name && getIdName(a) !== getIdName(b)) return false;
+  return Math.abs(getStart(a) - getStart(b)) < DOUBLEHEADER_GAP_MS || getDay(a, timeZone) === getDay(b, timeZone);
 }
 
 /** Matches events that compete for the entries in `order`, such as the games of a doubleheader. Both lists are sorted by start. */
@@ -137,20 +147,14 @@ function matchRivals(
       if (entry !== undefined) matches.set(entry, event);
     }
   };
-  // An interrupted import has moved a game past its rivals if the game has the UID and the start of an entry that comes before its place.
-  for (const [place, { event }] of rivals.entries()) {
-    const entry = order.slice(0, place).find((other) => other.uid === getEntryUid(event) && isSameTime(other, event, timeZone));
-    if (entry === undefined || parseGeneratedUid(entry.uid) === null) continue;
-    const without = (list: readonly CalendarEntry[]) => list.filter((other) => other !== entry);
-    const rest = rivals.toSpliced(place, 1).map((rival) => ({ ...rival, candidates: without(rival.candidates) }));
-    return matchRivals(rest, without(order), timeZone, now).set(entry, event);
-  }
   const isHistory = (entry: CalendarEntry, event: EventState) => isPast(entry, now) && isOver(event, now);
   matchRest((entry, event) => isSameTime(entry, event, timeZone));
   if (matches.size === rivals.length) return matches;
   // Some game has moved, maybe to the time of another. So a start counts only if the game also has its place in the order.
-  for (const [entry, event] of matches)
-    if (rivals[order.indexOf(entry)]?.event !== event && !isHistory(entry, event)) matches.delete(entry);
+  // Games with the same start have no order.
+  const hasPlace = (event: EventState, place: number) =>
+    rivals[place]?.event === event && rivals.filter((rival) => getStart(rival.event) === getStart(event)).length === 1;
+  for (const [entry, event] of matches) if (!hasPlace(event, order.indexOf(entry)) && !isHistory(entry, event)) matches.delete(entry);
   const isClear = rivals.length === 1 || rivals.every(({ event }) => event.cancelled);
   matchRest((entry, event) => isHistory(entry, event) || (isClear && !isOver(event, now)));
   return matches;
@@ -216,8 +220,13 @@ export function isSameTime(entry: CalendarEntry, event: EventState, timeZone: st
   return entry.allDay ? isSameDay(entry, event, timeZone) : !event.allDay && getGapMs(entry, event) === 0;
 }
 
+type Dated = Pick<EventState, 'starts'>;
+
+function getStart({ starts }: Dated): number {
+  return starts === undefined ? 0 : Date.parse(starts);
+}
+
 /** Sorts by start, with undated events first. */
-export function sortByStart<T extends Pick<EventState, 'starts'>>(games: readonly T[]): T[] {
-  const getStart = ({ starts }: T) => (starts === undefined ? 0 : Date.parse(starts));
+export function sortByStart<T extends Dated>(games: readonly T[]): T[] {
   return games.toSorted((a, b) => getStart(a) - getStart(b));
 }

@@ -75,16 +75,18 @@ export interface GameFilter {
 
 /**
  * Compares a calendar with the site's events, and works out what importing each entry would do.
+ * @param siteEvents in any order
  * @param now in ms since 1970
  * @param moves by an entry's UID, the id of the `similar` event that a manager has recognised in it
  */
 export function planImport(
   entries: readonly CalendarEntry[],
-  events: readonly EventState[],
+  siteEvents: readonly EventState[],
   site: VenueSettings,
   now: number,
   moves: ReadonlyMap<string, string> = new Map(),
 ): ImportPlan {
+  const events = sortByStart(siteEvents.toSorted((a, b) => (a.id < b.id ? -1 : 1)));
   const matchups = guessMatchups(entries, site.place);
   const matches = matchEvents(entries, matchups, events, site.timeZone, now);
   const isKnownCalendar = [...matches].some(([entry, event]) => entry.uid === getEntryUid(event));

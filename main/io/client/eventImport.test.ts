@@ -227,11 +227,19 @@ describe('a game that is rained out', () => {
 const gameAt = (uid: string, time: string, name = 'Us vs A') => buildGame(uid, name, `:2027${time}0000`, HOME);
 const listTimes = () => tickets.events().flatMap(({ starts }) => starts?.slice(5, 13).replace('-', '') ?? []);
 
+/** Returns every rotation of a list, forwards and backwards. For three items, these are all orders. */
+const listOrders = <T>(items: readonly T[]) =>
+  items.map((_, index) => [...items.slice(index), ...items.slice(0, index)]).flatMap((order) => [order, order.toReversed()]);
+
 /** Imports at most `limit` games as the window does, for a manager who takes the first answer to each question. Returns their number. */
 function importWithAnswers(games: readonly string[], limit = games.length): number {
   const { entries } = readCalendar(buildCalendar(...games), STATUS.timeZone, Date.now());
   const moves = new Map<string, string>();
-  const plan = () => planImport(entries, tickets.events(), STATUS, Date.now(), moves).games;
+  const plan = (events = tickets.events()) => planImport(entries, events, STATUS, Date.now(), moves).games;
+  // The window lists events in the order of their creation, and `show` by date.
+  const [parking, ...imported] = tickets.events();
+  const [asCreated, ...others] = listOrders(imported).map((events) => plan([parking!, ...events]));
+  for (const other of others) expect(other, 'the plan for another order of the events').toEqual(asCreated);
   for (const [index, { uid }] of entries.entries()) {
     const [first] = plan()[index]!.similar;
     if (first !== undefined) moves.set(uid, first.id);
@@ -328,17 +336,49 @@ describe.each(['new', 'no', 'timed'] as const)('a doubleheader with %s UIDs', (k
     n === 0 ? [[]] : times.flatMap((time, index) => choose(n - 1, times.slice(index + 1)).map((rest) => [time, ...rest]));
   const [before, later] = [TIMES.slice(2, 4), TIMES.slice(3, 5)];
 
-  it.each([2, 3])('keeps the order of %i games wherever they move, also if the import is interrupted', (n) => {
-    // A game that keeps its UID and its start is believed if the other leaves the day.
-    const slots = kind === 'timed' ? TIMES.slice(1, 6) : DEPTH === 'nightly' ? TIMES : [TIMES[0]!, ...TIMES.slice(2, 5), TIMES[6]!];
+  /** Creates the games all at once, and then anew with the last one first. Yields a function that lists their times in their first order. */
+  function* createGames(times: readonly string[]) {
+    for (const files of [[times], [times.slice(-1), times]]) {
+      tickets = bootstrapSite(event('parking', 10));
+      for (const file of files) importWithAnswers(toGames(file));
+      expect(listTimes().toSorted()).toEqual(times);
+      const places = times.map((time) => listTimes().indexOf(time));
+      yield () => places.map((place) => listTimes()[place]!);
+    }
+  }
+  const listQuestions = async (times: readonly string[]) =>
+    (await importGames('--dry-run', ...toGames(times))).games!.map(({ similar }) => similar !== undefined);
+
+  it.each([2, 3])('keeps the order of %i games wherever they move, also if the import is interrupted', async (n) => {
+    const slots = DEPTH === 'nightly' ? TIMES : [TIMES[0]!, ...TIMES.slice(2, 5), TIMES[6]!];
     for (const times of choose(n, slots))
-      for (let limit = 0; limit < n; limit += 1) {
-        tickets = bootstrapSite(event('parking', 10));
-        importWithAnswers(toGames(TIMES.slice(2, 2 + n)));
-        importWithAnswers(toGames(times), limit);
-        importWithAnswers(toGames(times));
-        expect.soft([listTimes(), importWithAnswers(toGames(times))], `${times}, stopped after ${limit}`).toEqual([times, 0]);
-      }
+      for (let limit = 0; limit < n; limit += 1)
+        for (const listGames of createGames(TIMES.slice(2, 2 + n))) {
+          const story = `${listTimes()} to ${times}, stopped after ${limit}`;
+          importWithAnswers(toGames(times), limit);
+          // Once a game has reached or passed another, nothing tells their first order. It then takes a manager to keep or to change it.
+          const hasPassed = listGames().some((time, place, all) => place > 0 && time <= all[place - 1]!);
+          const isAsked = hasPassed && (await listQuestions(times)).includes(true);
+          importWithAnswers(toGames(times));
+          const result = isAsked ? listGames().toSorted() : listGames();
+          expect.soft([result, listTimes().length, importWithAnswers(toGames(times))], story).toEqual([times, n, 0]);
+        }
+  });
+
+  it.each<readonly [string, string]>([
+    // Without UIDs, games that stay on their day are counted, and so are known to have moved.
+    ...(kind === 'no' ? [] : [['0109T12 0109T15', '0109T15 0109T18'] as const]),
+    ['0109T12 0109T15', '0109T15 0110T12'],
+    ['0109T12 0109T15', '0108T15 0109T12'],
+    ['0109T18 0109T21', '0109T21 0110T00'],
+    ['0109T21 0110T00', '0109T18 0109T21'],
+    ['0109T21 0110T00', '0110T00 0110T03'],
+  ])('is asked about if it moves from %s to %s', async (from, to) => {
+    for (const listGames of createGames(from.split(' '))) {
+      expect(await listQuestions(to.split(' '))).toEqual([true, true]);
+      importWithAnswers(toGames(to.split(' ')));
+      expect(listGames().join(' ')).toBe(to);
+    }
   });
 
   it.each([
@@ -358,6 +398,16 @@ describe.each(['new', 'no', 'timed'] as const)('a doubleheader with %s UIDs', (k
     expect(listTimes()).toEqual([...before, time]);
     expect(importWithAnswers(toGames([...before, time]))).toBe(0);
   });
+});
+
+it.each([
+  ['the other game of its day leaves the file', ['0109T12', '0109T15'], ['0109T15']],
+  ['the other game of its day moves without passing it', ['0109T12', '0109T15'], ['0108T12', '0109T15']],
+  ['the game of the evening before moves past it', ['0108T19', '0109T15'], ['0109T15', '0111T19']],
+])('believes the UID of a game if %s', async (_name, before, after) => {
+  await importGames('', ...before.map((time) => gameAt(time, time)));
+  const { games } = await importGames('', ...after.map((time) => gameAt(time, time)));
+  expect(games![after.indexOf('0109T15')]).toMatchObject({ status: 'unchanged' });
 });
 
 it('passes a UID of the greatest length from one game of a doubleheader to the other', () => {
