@@ -189,6 +189,16 @@ describe('the local endpoint', () => {
     expect(await otherClient.nextResponse()).toMatchObject({ ok: true, op: 'help' });
   });
 
+  it('handles the commands of a client that has closed its end, but no longer its `show` requests', async () => {
+    const service = createHealthyService();
+    const client = await open(service);
+    const requests = [...Array(500).fill({ op: 'show' }), { op: 'buy', items: [{ n: 1 }] }, { op: 'stop' }];
+    client.socket.end(requests.map((request, seq) => `${JSON.stringify({ seq, request })}\n`).join(''));
+    await expect.poll(() => service.requests.slice(-2)).toMatchObject([{ op: 'buy' }, { op: 'stop' }]);
+    // Windows has no half-closed pipes, and tells of the end a little later.
+    if (process.platform !== 'win32') expect(service.requests.length).toBeLessThan(250);
+  });
+
   it('stops reading from a client with a thousand requests in flight until some are answered', async () => {
     const requestCount = 6_000;
     const resolvers: (() => void)[] = [];

@@ -123,7 +123,10 @@ class ClientConnection {
    */
   private async handle(line: string): Promise<void> {
     if (line.trim() === '' || this.isFinishing) return;
-    const parsed = parseRequest(line);
+    const value = tryParseJson(line);
+    // A client that has left can't read a page. Its commands still count, because it may have closed its end right after sending them.
+    if (!this.socket.writable && asRecord(asRecord(value).request).op === 'show') return;
+    const parsed = parseRequest(value);
     if (!parsed.ok) {
       this.respond(parsed.seq, parsed.response);
       return;
@@ -176,8 +179,7 @@ function listEvents(response: Response): readonly string[] {
 type ParsedRequest =
   { readonly ok: true; readonly value: EndpointRequest } | { readonly ok: false; readonly seq: number; readonly response: Response };
 
-function parseRequest(line: string): ParsedRequest {
-  const value = tryParseJson(line);
+function parseRequest(value: unknown): ParsedRequest {
   if (value === undefined) return { ok: false, seq: 0, response: badRequest('this line is not JSON') };
   const parsed = endpointRequestSchema.safeParse(value);
   if (parsed.success) return { ok: true, value: parsed.data };

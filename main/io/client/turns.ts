@@ -19,7 +19,7 @@ export class Turns {
   wait(turn: Turn): Promise<void> {
     return new Promise((resolve) => {
       this.waiting.set(turn, resolve);
-      this.advance();
+      this.release(turn, resolve);
     });
   }
 
@@ -35,14 +35,17 @@ export class Turns {
 
   /** Call it when a client has left, or has read its responses. */
   advance(): void {
-    for (const [turn, resolve] of this.waiting) {
-      const { op, socket } = turn;
-      if (socket.writable) {
-        if (socket.writableNeedDrain || this.running.has(op)) continue;
-        this.running.set(op, turn);
-      }
-      this.waiting.delete(turn);
-      resolve();
+    for (const [turn, resolve] of this.waiting) this.release(turn, resolve);
+  }
+
+  /** Ends the wait if the turn can begin, or its client has left. */
+  private release(turn: Turn, resolve: () => void): void {
+    const { op, socket } = turn;
+    if (socket.writable) {
+      if (socket.writableNeedDrain || this.running.has(op)) return;
+      this.running.set(op, turn);
     }
+    this.waiting.delete(turn);
+    resolve();
   }
 }
