@@ -40,7 +40,7 @@ it.each([
   ['a new game, on second thoughts', [10], [13], [0, 1], [create(13)]],
   ['a second game against the same team', [10], [10, 20], [], [create(20)]],
   ['a moved game and a second one', [10], [13, 20], [2], [move(10, 20), create(13)]],
-  ['two moved games', [10, 11], [17, 18], [0, 3], [move(10, 17), move(11, 18)]],
+  ['two moved games, the later one first', [10, 11], [17, 18], [0, 3], [move(11, 18), move(10, 17)]],
 ])('imports %s', async (_name, before, days, answers, actions) => {
   await render(dialog(days, before.map(toEvent)), ANSWERS);
   for (const answer of answers) await tap(findAll('.segment input')[answer]!);

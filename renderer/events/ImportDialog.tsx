@@ -11,6 +11,7 @@ import {
   isListedElsewhere,
   isSelectedByDefault,
   matchesFilter,
+  orderForImport,
   planImport,
   toImportAction,
 } from '../../shared/calendar/plan';
@@ -122,19 +123,20 @@ export function ImportSteps({ calendar, fileName, view, onClose }: CalendarSourc
   };
 
   const startImport = async () => {
-    const requests = toImportRequests(chosen, form, view);
+    const ordered = orderForImport(chosen);
+    const requests = toImportRequests(ordered, form, view);
     if ('mistake' in requests) return setMistake(requests.mistake);
     const noRoom = checkEventLimit(chosen, events);
     if (noRoom !== null) return setError(messageError(noRoom));
     let imported: readonly Game[] = [];
-    for (const [position, game] of chosen.entries()) {
+    for (const [position, game] of ordered.entries()) {
       setProgress({ games: chosen, position, imported });
       const response = await run(requests[position]!);
       if (response === null || !(response.ok || isAlreadyImported(response))) return;
       setError(null);
       if (response.ok) imported = [...imported, game];
     }
-    setProgress({ games: chosen, position: chosen.length, imported });
+    setProgress({ games: chosen, position: chosen.length, imported: chosen.filter((game) => imported.includes(game)) });
   };
   const rescheduled = chosen.flatMap((game) =>
     (game.status === 'moved' || game.status === 'postponed') && game.event ? { ...game.event, entry: game.entry } : [],

@@ -244,6 +244,15 @@ export function checkEventLimit(games: readonly Game[], events: readonly EventSt
 }
 
 /**
+ * Returns the games in the order in which to import them, so that none passes another if the import is interrupted: those that move to
+ * a later time go first, from the last one back. `games` must be in the order of their new starts.
+ */
+export function orderForImport(games: readonly Game[]): Game[] {
+  const movesLater = ({ status, event, entry }: Game) => status === 'moved' && Date.parse(entry.starts) > Date.parse(event.starts ?? '');
+  return [...games.filter(movesLater).reverse(), ...games.filter((game) => !movesLater(game))];
+}
+
+/**
  * Returns the action that imports a game. If the event already exists, it is only moved, postponed or linked to the calendar.
  * @throws Error if `canImport` is false for the game, or if the game is new and `template` is null
  */

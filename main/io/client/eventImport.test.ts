@@ -3,7 +3,7 @@ import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { type Request, requestSchema } from '../../../shared/api/requests';
 import type { Response } from '../../../shared/api/responses';
-import { canImport, planImport, toImportAction } from '../../../shared/calendar/plan';
+import { canImport, orderForImport, planImport, toImportAction } from '../../../shared/calendar/plan';
 import { readCalendar } from '../../../shared/calendar/read';
 import type { EventAction } from '../../../shared/commands/event';
 import { MAX_EVENTS, UID_LENGTH_MAX } from '../../../shared/constants';
@@ -244,7 +244,7 @@ function importWithAnswers(games: readonly string[], limit = games.length): numb
     const [first] = plan()[index]!.similar;
     if (first !== undefined) moves.set(uid, first.id);
   }
-  const chosen = plan().filter(canImport).slice(0, limit);
+  const chosen = orderForImport(plan().filter(canImport)).slice(0, limit);
   for (const game of chosen) {
     const action = toImportAction(game, event('template', 9));
     requestSchema.parse({ op: 'event', action });
@@ -349,19 +349,15 @@ describe.each(['new', 'no', 'timed'] as const)('a doubleheader with %s UIDs', (k
   const listQuestions = async (times: readonly string[]) =>
     (await importGames('--dry-run', ...toGames(times))).games!.map(({ similar }) => similar !== undefined);
 
-  it.each([2, 3])('keeps the order of %i games wherever they move, also if the import is interrupted', async (n) => {
+  it.each([2, 3])('keeps the order of %i games wherever they move, also if the import is interrupted', (n) => {
     const slots = DEPTH === 'nightly' ? TIMES : [TIMES[0]!, ...TIMES.slice(2, 5), TIMES[6]!];
     for (const times of choose(n, slots))
       for (let limit = 0; limit < n; limit += 1)
         for (const listGames of createGames(TIMES.slice(2, 2 + n))) {
           const story = `${listTimes()} to ${times}, stopped after ${limit}`;
           importWithAnswers(toGames(times), limit);
-          // Once a game has reached or passed another, nothing tells their first order. It then takes a manager to keep or to change it.
-          const hasPassed = listGames().some((time, place, all) => place > 0 && time <= all[place - 1]!);
-          const isAsked = hasPassed && (await listQuestions(times)).includes(true);
           importWithAnswers(toGames(times));
-          const result = isAsked ? listGames().toSorted() : listGames();
-          expect.soft([result, listTimes().length, importWithAnswers(toGames(times))], story).toEqual([times, n, 0]);
+          expect.soft([listGames(), listTimes().length, importWithAnswers(toGames(times))], story).toEqual([times, n, 0]);
         }
   });
 

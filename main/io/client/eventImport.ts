@@ -11,6 +11,7 @@ import {
   isListedElsewhere,
   isSelectedByDefault,
   matchesFilter,
+  orderForImport,
   planImport,
   toImportAction,
 } from '../../../shared/calendar/plan';
@@ -95,7 +96,7 @@ async function runImport({ file, options }: ImportArguments, execute: Execute): 
   if (dryRun) return { ok: true, ...report };
   if (template === null && chosen.some(({ status }) => status === 'new'))
     throw new ParseError('say how many tickets the new events have, and what they cost: --capacity N --price CATEGORY=MONEY,...');
-  for (const game of chosen) {
+  for (const game of orderForImport(chosen)) {
     const response = await execute({ op: 'event', action: toImportAction(game, template), ...requestOptions });
     if (!response.ok && !isAlreadyImported(response)) return { ...response, ...report };
     Object.assign(reports.get(game)!, response.ok ? { outcome: 'imported' } : { outcome: 'skipped', status: 'unchanged' });
