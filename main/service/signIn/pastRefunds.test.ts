@@ -1,14 +1,17 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { Command } from '../../../shared/commands';
 import type { VoidRequest } from '../../../shared/commands/void';
 import { PERMISSIONS } from '../../../shared/constants';
 import { Tickets } from '../../core/tickets';
-import { applyOne, bootstrap, event } from '../../core/tickets/fixtures';
+import { applyOne, bootstrap, event, setTime } from '../../core/tickets/fixtures';
 import { createSession, hashTestPin } from './testing/session';
 
 const ENDS = '2030-01-01T21:00:00Z';
 
-it('a refund needs a manager if one of its tickets is for an event that has taken place, unless it is an undo', async () => {
+const request = { op: 'void', sale: '2.1' } as const;
+
+/** Sells tickets for four events, and signs in a clerk who may refund. The site's time is just before the events end. */
+async function setUp(confirm = () => Promise.reject<boolean>(new Error('unexpected read'))) {
   const tickets = new Tickets();
   const events = [
     ...['played', 'cancel', 'postpone'].map((id) => ({ ...event(id, 9), starts: '2030-01-01T19:00:00Z', ends: ENDS })),
@@ -24,10 +27,15 @@ it('a refund needs a manager if one of its tickets is for an event that has take
   for (const [target, permissions] of Object.entries({ mia: PERMISSIONS, ann: ['sell', 'void'] }))
     apply({ op: 'clerk', action: { kind: 'add', target, name: target, permissions, pin: hashTestPin('4711') } });
   apply({ op: 'shift', action: { kind: 'open', float: 9_000 } });
-  const engine = { tickets, siteTime: Date.parse(ENDS) - 1, findOpenShift: () => tickets.shifts.findOpen(1) };
-  const session = createSession(tickets, { engine });
+  const engine = { tickets, siteTime: Date.parse(ENDS) - 1, isTimeConfirmed: true, findOpenShift: () => tickets.shifts.findOpen(1) };
+  const session = createSession(tickets, { engine, driver: { confirm } });
   await session.signIn('ann', '4711');
-  const request = { op: 'void', sale: '2.1' } as const;
+  const endEventsInLog = () => setTime(tickets, Date.parse(ENDS));
+  return { engine, session, apply, endEventsInLog };
+}
+
+it('a refund needs a manager if one of its tickets is for an event that has taken place, unless it is an undo', async () => {
+  const { engine, session, apply } = await setUp();
   const listNeeds = (...cases: Partial<VoidRequest>[]) =>
     Promise.all(
       cases.map((fields) =>
@@ -53,4 +61,25 @@ it('a refund needs a manager if one of its tickets is for an event that has take
   });
   apply({ ...request, ...of('played') });
   expect(await listNeeds({})).toEqual(['nobody']);
+});
+
+it('a clock that is behind the log does not spare a refund its manager', async () => {
+  const { session, endEventsInLog } = await setUp();
+  endEventsInLog();
+  expect(await session.authorize(request, null)).toMatchObject({ needs: 'clerks' });
+});
+
+it('a kiosk whose time no majority has confirmed catches up with the log before it judges a refund', async () => {
+  const confirm = vi.fn(async () => false);
+  const { engine, session, endEventsInLog } = await setUp(confirm);
+  engine.isTimeConfirmed = false;
+  expect(await session.authorize(request, null)).toMatchObject({ reason: 'no_majority' });
+  expect(await session.authorize({ ...request, undo: true }, null)).toHaveProperty('request');
+  confirm.mockResolvedValueOnce(true);
+  expect(await session.authorize(request, null)).toHaveProperty('request');
+  confirm.mockImplementationOnce(async () => {
+    endEventsInLog();
+    return true;
+  });
+  expect(await session.authorize(request, null)).toMatchObject({ needs: 'clerks' });
 });

@@ -28,7 +28,7 @@ const OVERDRAFT_ATTEMPTS_MAX = 2;
 export interface ClerkSessionDeps {
   readonly kiosk: KioskId;
   readonly isDemo: boolean;
-  readonly engine: Pick<Engine, 'tickets' | 'findOpenShift' | 'siteTime'>;
+  readonly engine: Pick<Engine, 'tickets' | 'findOpenShift' | 'siteTime' | 'isTimeConfirmed'>;
   readonly driver: Pick<Driver, 'confirm'>;
   readonly pins: Pick<PinGuard, 'check'>;
   readonly pinReset: Pick<PinReset, 'findPendingPin'>;
@@ -152,6 +152,10 @@ export class ClerkSession {
     if (state === 'locked') return refusal(request, 'signed_out', messageFields('locked'));
     const clerkRequest = withClerk(request, clerk.id);
     if (isCardAnswer && clerk.permissions.includes('sell')) return { request: clerkRequest };
+    // A slow clock could hide that a game is over, and the refund would be sent as soon as the other kiosks are heard.
+    const dependsOnTime = op === 'void' && request.undo !== true && !clerk.permissions.includes('clerks');
+    if (dependsOnTime && !this.deps.engine.isTimeConfirmed && !(await this.deps.driver.confirm()))
+      return refusal(request, 'no_majority', messageFields('only_selling', 'undone'));
     const permission = this.isProbingDrawer(request, clerk) ? 'reports' : this.findRequiredPermission(request, clerk.id);
     if (permission === 'operator')
       return refusal(request, 'not_allowed', op === 'cancel' ? messageFields('not_open') : messageFields('operator_only'));
@@ -243,7 +247,7 @@ export class ClerkSession {
       ?.items.filter((item) => item.tickets.some((n, at) => item.states[at] !== 'void' && isChosen(item.event, n)));
     // A sale that this kiosk has not applied yet may be for any event.
     const isConcerned = (event: string) => (items ?? chosen)?.some((item) => (item.event ?? event) === event) ?? true;
-    return tickets.events().some((event) => isConcerned(event.id) && hasTakenPlace(event, siteTime));
+    return tickets.events().some((event) => isConcerned(event.id) && hasTakenPlace(event, Math.max(siteTime, tickets.now)));
   };
 
   /** Signs in the first manager of a new site as soon as that clerk is created. */
