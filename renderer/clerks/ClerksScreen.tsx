@@ -4,6 +4,7 @@ import { hasManagerPermission } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
 import { DEFAULT_PERMISSIONS, PERMISSIONS, type Permission } from '../../shared/constants';
 import type { ClerkView } from '../../shared/domain/clerks';
+import { normalizeForSearch } from '../../shared/domain/search';
 import { makeSlug } from '../../shared/domain/slug';
 import { isTrivialPin } from '../../shared/domain/trivialPin';
 import { useEdits } from '../features/actions/edits';
@@ -92,12 +93,8 @@ export function toClerkForm(clerk: ClerkView | null): ClerkForm {
 
 const listTicked = (entries: ClerkForm) => PERMISSIONS.filter((permission) => entries[permission]);
 const isTooEasy = (pin: string, entries: ClerkForm) => hasManagerPermission({ permissions: listTicked(entries) }) && isTrivialPin(pin);
-/** Names that differ only in case, spaces or invisible characters look the same in a list. */
-const toNameKey = (name: string) =>
-  name
-    .normalize('NFKC')
-    .toLowerCase()
-    .replace(/[\s\p{Cf}]/gu, '');
+/** Names that the search can't tell apart are easily mixed up in a list. */
+const toNameKey = (name: string) => normalizeForSearch(name).replace(/\s/g, '');
 
 export function toClerkRequest(
   clerk: ClerkView | null,

@@ -199,7 +199,8 @@ it('a form for something new starts with these entries', () => {
 
 it('a new clerk gets a free id and what is ticked, and the first manager gets everything', () => {
   const pins = { pin: '4711', confirmation: '4711' };
-  expect(toClerkRequest(null, { ...forPermissions((name) => name === 'admit'), name: 'Bén ' }, pins, makeView())).toEqual({
+  const view = makeView({ session: { ...makeView().session, clerks: [{ ...BEN, active: false }] } });
+  expect(toClerkRequest(null, { ...forPermissions((name) => name === 'admit'), name: 'Bén ' }, pins, view)).toEqual({
     op: 'clerk',
     action: { kind: 'add', target: 'ben-2', name: 'Bén', permissions: ['admit'], pin: '4711' },
   });
@@ -225,11 +226,12 @@ it('no clerk takes the name of an active one', () => {
   ];
   const others = [
     { ...BEN, id: 'zoe', name: 'Zoë Cole' },
+    { ...BEN, id: 'bruno', name: 'Bruno O’Brien' },
     { ...leaver, id: 'old', name: 'Old' },
   ];
   const view = makeView({ session: { ...makeView().session, clerks: [BEN, twin, leaver, ...others] } });
   const save = (clerk: typeof BEN | null, edits: object) => toClerkRequest(clerk, edits, { pin: '4711', confirmation: '4711' }, view);
-  for (const name of ['Zoë Cole', ' zoë  COLE', 'Zoe\u0308\u00a0Cole\u200b'])
+  for (const name of ['Zoë Cole', ' zoë  COLE', 'Zoe\u0308\u00a0Cole\u200b', 'Zoe Cole', "Bruno O'Brien"])
     for (const clerk of [null, BEN, leaver]) expect(save(clerk, { name })).toEqual({ mistake: 'nameTaken' });
   expect(save(leaver, { active: true })).toEqual({ mistake: 'nameTaken' });
   for (const draft of [save(null, { name: 'Old' }), save(twin, { void: true }), save(others[0]!, { name: 'ZOË COLE' })])

@@ -1,7 +1,8 @@
 /** ASCII replacements for letters that Unicode normalization does not decompose into a base letter and an accent. */
 const ASCII_REPLACEMENTS: Readonly<Record<string, string>> = { ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', ł: 'l', đ: 'd', ı: 'i' };
 
-function normalizeForSearch(text: string): string {
+/** Drops case, accents, punctuation and invisible characters. */
+export function normalizeForSearch(text: string): string {
   return [...text.normalize('NFKD').toLowerCase()]
     .map((letter) => ASCII_REPLACEMENTS[letter] ?? letter)
     .join('')
