@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { getDayRange } from '../../shared/domain/day';
-import { createPeriod, resolvePeriod } from './filters';
+import { createPeriod, listEventOptions, resolvePeriod } from './filters';
 
 const ZONE = 'America/Los_Angeles';
 const NOW = Date.parse('2026-11-29T03:30:00Z');
@@ -24,4 +24,25 @@ describe('the selected period', () => {
   it('matches nothing while its date is incomplete', () => {
     expect(resolvePeriod({ kind: 'dates', first: '', last: '2026-12-31' }, NOW, ZONE)).toEqual({ from: 0, to: 0 });
   });
+});
+
+it('an event’s label has its time only if another would look the same', () => {
+  const game = (name: string, start: string, more = {}) => ({ id: name + start, name, starts: `2098-10-${start}:00:00-07:00`, ...more });
+  const events = [
+    ...['07T12', '07T18', '08T12'].map((start) => game('Owls', start)),
+    game('Emus', '08T15'),
+    ...['09T12', '09T15'].map((start) => game('Owls', start, { postponed: true })),
+    game('Emus', '10T15', { postponed: true }),
+    { id: 'undated', name: 'Owls' },
+  ];
+  expect(listEventOptions(events, ZONE).map(({ label }) => label.replace(/\s/g, ' '))).toEqual([
+    'Oct 7, 2098, 12:00 PM · Owls',
+    'Oct 7, 2098, 6:00 PM · Owls',
+    'Oct 8, 2098 · Owls',
+    'Oct 8, 2098 · Emus',
+    'Postponed (Oct 9, 2098, 12:00 PM) · Owls',
+    'Postponed (Oct 9, 2098, 3:00 PM) · Owls',
+    'Postponed · Emus',
+    'Owls',
+  ]);
 });

@@ -1,10 +1,11 @@
+import { DAY_MS } from '../../shared/constants';
 import { type DayRange, getDayRange, parseDayRange, toDateInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
 import { type EventTimes, isOver, sortByDate } from '../../shared/domain/eventTimes';
 import { getSiteTime } from '../api/clock';
 import { messages } from '../messages';
 import { type ChoiceProps, type Option, SelectField } from '../ui/fields';
-import { formatDayAndMonth } from '../ui/format';
+import { formatDateTime, formatDayAndMonth, joinFacts } from '../ui/format';
 import { SearchableSelect } from '../ui/SearchableSelect';
 import { DateField } from './DateField';
 
@@ -22,15 +23,25 @@ type NamedEvent = EventTimes & Pick<EventState, 'id' | 'name'>;
 
 /** A label is made only when it is shown, because formatting hundreds of dates would slow down a screen. */
 export function listEventOptions(events: readonly NamedEvent[], timeZone: string): readonly Option[] {
-  return sortByDate(events, getSiteTime()).map(({ id, name, starts, postponed }) => ({
-    value: id,
+  return sortByDate(events, getSiteTime()).map((event) => ({
+    value: event.id,
     // The date comes first, because a narrow field cuts off the end, where long names differ.
     get label() {
-      return starts === undefined
-        ? name
-        : `${postponed ? messages.events.phases.postponed : formatDayAndMonth(starts, timeZone)} · ${name}`;
+      return joinFacts(formatWhen(event, events, timeZone), event.name);
     },
   }));
+}
+
+/** Formats an event's day. It adds the time if another event would look the same, as in a doubleheader. */
+function formatWhen({ id, name, starts, allDay, postponed }: NamedEvent, events: readonly NamedEvent[], timeZone: string): string | null {
+  if (starts === undefined) return null;
+  const day = formatDayAndMonth(starts, timeZone);
+  const isSameDay = (other: string) =>
+    Math.abs(Date.parse(other) - Date.parse(starts)) < 2 * DAY_MS && formatDayAndMonth(other, timeZone) === day;
+  const namesakes = events.filter((other) => other.name === name && other.id !== id && other.postponed === postponed);
+  const hasTwin = namesakes.some((other) => other.starts !== undefined && (postponed || isSameDay(other.starts)));
+  const start = hasTwin && !allDay ? formatDateTime(starts, 'dayAndTime', timeZone) : day;
+  return postponed ? `${messages.events.phases.postponed}${hasTwin ? ` (${start})` : ''}` : start;
 }
 
 interface EventFilterProps extends Omit<ChoiceProps<string>, 'options'> {
