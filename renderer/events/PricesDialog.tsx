@@ -68,7 +68,11 @@ export function PricesDialog({ change, view, onClose }: { change: PriceChange; v
       form={{ submit, onClose, disabled: busy || tickedCount === 0, error, dialog: overwrite.dialog || dialog }}
       className="event-dialog"
       title={texts.title}
-      intro={<p>{texts.intro(joinFacts(...describe(change.prices)))}</p>}
+      intro={
+        <p>
+          {texts.intro(joinFacts(...describe(change.prices)))} {texts.hint}
+        </p>
+      }
       close={doneCount === 0 ? texts.decline : messages.common.close}
       aboveButtons={!busy && doneCount > 0 && chosen.length > 0 && <p role="status">{texts.stopped(doneCount, tickedCount)}</p>}
       betweenButtons={<AllButton ticks={ticks} rows={differing.map(({ event }) => event.id)} />}

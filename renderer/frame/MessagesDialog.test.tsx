@@ -2,6 +2,7 @@ import { expect, it, vi } from 'vitest';
 import type { ActionState, ActionView } from '../../shared/api/actions';
 import type { CommandView } from '../../shared/api/log';
 import type { Response } from '../../shared/api/responses';
+import type { EventAction } from '../../shared/commands/event';
 import {
   ANN,
   APPLIED,
@@ -52,6 +53,7 @@ const ITEM = { event: 'match', category: 'adult', categoryName: 'Adult', n: 2, p
 const BUY: CommandView = { ...STAMP, op: 'buy', n: 2, event: 'match', items: [ITEM] };
 const VOID: CommandView = { ...STAMP, op: 'void', sale: '4.1' };
 const ADMIT: CommandView = { ...STAMP, op: 'admit', sale: '4.1', event: 'match', number: 7, change: 'in' };
+const NEW_EVENT = { id: 'match', name: 'Match', capacity: 9, categories: [] };
 const payment = { kind: 'cash', given: 5_000, change: 2_600, rounding: 0 } as const;
 const SOLD: Response = { ...APPLIED, ...ITEM, op: 'buy', sale: '4.1', items: [ITEM], total: 2_400, payment, shift: 1, remaining: 9 };
 
@@ -80,6 +82,20 @@ it.each<[ActionState, RegExp, CommandView, Response | null, string | undefined, 
   const [row] = findAll('[data-testid=delayed-action]');
   expect(textOf(row)).toMatch(text);
   expect([row!.dataset.tone, offers()]).toEqual([tone, buttons]);
+});
+
+it.each<[EventAction, string]>([
+  [{ kind: 'change', event: 'match', prices: [{ category: 'adult', price: 600 }] }, 'edit one of them'],
+  [{ kind: 'change', event: 'match', starts: '2098-03-10T19:00:00Z' }, 'import it again'],
+  [{ kind: 'create', event: { ...NEW_EVENT, uid: 'a' } }, 'import it again'],
+  [{ kind: 'create', event: NEW_EVENT }, 'Don’t repeat it'],
+])('says how to go on after %j', async (action, text) => {
+  await open(
+    'done',
+    { ...STAMP, op: 'event', event: 'match', action: { op: 'event', action } },
+    { ...APPLIED, op: 'event', event: 'match' },
+  );
+  expect(textOf()).toContain(text);
 });
 
 it('prints and dismisses the sale of its row', async () => {

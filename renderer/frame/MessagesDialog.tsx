@@ -5,6 +5,7 @@ import { ACTION_STATES, type ActionView } from '../../shared/api/actions';
 import { describeCommand, describeCount, describeOrder, describeSale } from '../../shared/api/commandText';
 import { findName, formatSale } from '../../shared/api/orderText';
 import type { KioskView, SaleView } from '../../shared/api/service';
+import type { EventAction } from '../../shared/commands/event';
 import type { VoidResponse } from '../../shared/commands/void';
 import { usesCard } from '../../shared/domain/takings';
 import { getSiteTime } from '../api/clock';
@@ -189,6 +190,15 @@ function describeOutcome({ command, response, state, card, quote }: ActionView, 
     case 'shift':
       return response.closed ? describeCount(response.closed, { currency, region, messages }) : messages.actions.doneText;
     default:
-      return messages.actions.doneText;
+      return command.op === 'event' ? describeEventDone(command.action.action) : messages.actions.doneText;
   }
+}
+
+/** New prices and imports send one request for each event, so others may be missing. Both are safe to repeat. */
+function describeEventDone(action: EventAction): string {
+  const texts = messages.actions;
+  if (action.kind === 'change' && action.prices !== undefined) return texts.pricesDoneText;
+  const fields = action.kind === 'create' ? action.event : action;
+  const mayBeImported = 'uid' in fields || (action.kind === 'change' && action.starts !== undefined);
+  return mayBeImported ? texts.importDoneText : texts.doneText;
 }

@@ -97,6 +97,7 @@ export const events: Catalogue['events'] = {
   otherPrices: {
     title: 'Weitere Veranstaltungen ändern?',
     intro: (prices) => `Wählen, wo ebenfalls ${prices} gelten soll. Verkaufte Tickets behalten ihren Preis.`,
+    hint: 'Nach einer Unterbrechung eine Veranstaltung ändern, die noch den alten Preis hat.',
     decline: 'Überspringen',
     stopped: (n, total) => `Nach ${n} von ${total} abgebrochen. Erneutes Speichern ändert den Rest.`,
     saved: (n) => `Preise für ${n} weitere ${n === 1 ? 'Veranstaltung' : 'Veranstaltungen'} geändert.`,

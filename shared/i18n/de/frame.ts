@@ -119,6 +119,8 @@ export const actions: Catalogue['actions'] = {
   askElsewhere: 'Dieser Kiosk kann gerade nicht klären, ob das gebucht ist. Vor dem Wiederholen an einem anderen Kiosk nachsehen.',
   detach: 'Weiterarbeiten',
   doneText: 'Das ist gebucht. Nicht wiederholen.',
+  pricesDoneText: 'Das ist gebucht. Haben weitere Veranstaltungen noch den alten Preis, eine davon ändern und dann den Rest wählen.',
+  importDoneText: 'Das ist gebucht. Wurde der Import eines Kalenders unterbrochen, ergänzt ein neuer Import den Rest.',
   states: {
     checking: 'Wird geprüft',
     asking: 'Wartet auf die Karte',

@@ -96,6 +96,7 @@ export const events = {
   otherPrices: {
     title: 'Change other events too?',
     intro: (prices: string) => `Select the events that also get ${prices}. Sold tickets keep their prices.`,
+    hint: 'After an interruption, edit an event that still has the old price to go on.',
     decline: 'Skip',
     stopped: (n: number, total: number) => `Stopped after ${n} of ${total}. Save again to change the rest.`,
     saved: (n: number) => `Prices changed for ${n} more ${n === 1 ? 'event' : 'events'}.`,

@@ -119,6 +119,8 @@ export const actions = {
   askElsewhere: 'This kiosk can’t find out now whether this went through. Check at another kiosk before you repeat it.',
   detach: 'Continue working',
   doneText: 'This went through. Don’t repeat it.',
+  pricesDoneText: 'This went through. If other events still have the old price, edit one of them to change the rest.',
+  importDoneText: 'This went through. If a calendar’s import was interrupted, import it again to add the rest.',
   states: {
     checking: 'Checking',
     asking: 'Waiting for the card',
