@@ -2,14 +2,14 @@ import type { ReactNode } from 'react';
 import { findName } from '../../shared/api/orderText';
 import type { DrawerFigures, DrawersReport as Report } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
-import type { ShiftHeader } from '../../shared/domain/shifts';
 import { formatZNumber } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';
-import { formatDateTime, formatMoney, formatNumber, joinFacts } from '../ui/format';
-import { Noted, Table, Tiles } from '../ui/Table';
+import { formatDateTime, formatMoney, formatNumber } from '../ui/format';
+import { Noted, Phrases, Table, Tiles } from '../ui/Table';
 
 /** Stands for zero, so that the other amounts catch the eye. */
 const NONE = '–';
+const TONES = { short: 'bad', over: 'warn' } as const;
 
 /** Shows which drawers were off in a period, who undid and refunded how much, and what left the drawers between shifts. */
 export function DrawersReport({ report: { totals, shifts, clerks, openings }, view }: { report: Report; view: KioskView }) {
@@ -18,13 +18,14 @@ export function DrawersReport({ report: { totals, shifts, clerks, openings }, vi
   const moneyOrNone = (cents: number) => (cents === 0 ? NONE : money(cents));
   const day = (at: number) => formatDateTime(at, 'dayAndMonth', view.site.timeZone);
   const nameClerk = (clerk: string) => findName(view.session.clerks, clerk);
-  const nameShift = ({ kiosk, shift, clerk }: ShiftHeader, at: number, z: string | false = false) => (
-    <Noted notes={[nameClerk(clerk), labels.numbered(shift), z]}>
-      {joinFacts(day(at), view.kiosks.find(({ id }) => id === kiosk)?.name ?? messages.common.kiosk(kiosk))}
+  const nameShift = (kiosk: number, at: number, ...notes: string[]) => (
+    <Noted notes={notes}>
+      <Phrases phrases={[day(at), view.kiosks.find(({ id }) => id === kiosk)?.name ?? messages.common.kiosk(kiosk)]} />
     </Noted>
   );
   const total = <strong>{messages.common.total}</strong>;
-  const off = (cents: number) => (cents === 0 ? NONE : <strong className="text-bad">{money(cents)}</strong>);
+  const short = (cents: number) => (cents === 0 ? NONE : <strong className="text-bad">{money(-cents)}</strong>);
+  const over = (cents: number) => (cents === 0 ? NONE : <strong className="text-warn">{`+${money(cents)}`}</strong>);
   const counted = (n: number, cents: number) => (n === 0 ? NONE : <Noted notes={[texts.times(formatNumber(n))]}>{money(cents)}</Noted>);
   const columns = [texts.expected, labels.counted, texts.short, texts.over, labels.cashIn, labels.cashOut, labels.undos, labels.refunds];
   const toRow = (name: ReactNode, figures: DrawerFigures, isRecounted = false) => [
@@ -33,7 +34,8 @@ export function DrawersReport({ report: { totals, shifts, clerks, openings }, vi
     <Noted key="counted" notes={[isRecounted && texts.recounted]}>
       {money(figures.counted)}
     </Noted>,
-    ...[figures.short, figures.over].map(off),
+    short(figures.short),
+    over(figures.over),
     ...[figures.cashIn, figures.cashOut].map(moneyOrNone),
     counted(figures.undos, figures.undoneCents),
     counted(figures.refunds, figures.refundedCents),
@@ -49,7 +51,7 @@ export function DrawersReport({ report: { totals, shifts, clerks, openings }, vi
             ...(['short', 'over'] as const).map((side) => ({
               label: texts[side],
               value: money(totals[side]),
-              tone: totals[side] === 0 ? ('good' as const) : ('bad' as const),
+              tone: totals[side] === 0 ? ('good' as const) : TONES[side],
               note: texts.inShifts(shifts.filter((row) => row[side] > 0).length, shifts.length),
             })),
             { label: labels.undos, value: money(totals.undoneCents), note: texts.times(formatNumber(totals.undos)) },
@@ -69,10 +71,19 @@ export function DrawersReport({ report: { totals, shifts, clerks, openings }, vi
         wide
         columns={columns}
         rows={withTotal(
-          shifts.map((row) => toRow(nameShift(row, row.closed.at, labels.z(formatZNumber(row.closed))), row, 'recounts' in row.closed)),
+          shifts.map((row) => {
+            const { kiosk, clerk, shift, closed } = row;
+            const name = nameShift(kiosk, closed.at, nameClerk(clerk), labels.numbered(shift), labels.z(formatZNumber(closed)));
+            return toRow(name, row, 'recounts' in closed);
+          }),
           toRow(total, totals),
         )}
-        hint={`${texts.expectedHint(money(totals.float), money(totals.expected - totals.float - totals.cashIn + totals.cashOut))} ${texts.shiftHint}`}
+        hint={
+          <>
+            {texts.expectedHint(money(totals.float), money(totals.expected - totals.float - totals.cashIn + totals.cashOut))}{' '}
+            {texts.shiftHint} <span className="not-printed">{texts.detailsHint}</span>
+          </>
+        }
       />
       <Table
         title={labels.recount.list}
@@ -89,11 +100,13 @@ export function DrawersReport({ report: { totals, shifts, clerks, openings }, vi
       />
       <Table
         title={texts.between}
+        intro={texts.betweenHint}
         wide
         columns={[texts.lastCount, labels.float, texts.less, texts.more]}
         rows={withTotal(
           openings.map((row) => [
-            nameShift(row, row.openedAt),
+            // No clerk is named, because the one who opened the shift has not taken the money.
+            nameShift(row.kiosk, row.openedAt, labels.numbered(row.shift)),
             <Noted key="count" notes={[day(row.countedAt)]}>
               {money(row.lastCount)}
             </Noted>,
@@ -102,7 +115,6 @@ export function DrawersReport({ report: { totals, shifts, clerks, openings }, vi
           ]),
           [total, '', '', ...listChanges(openings)],
         )}
-        hint={texts.betweenHint}
       />
     </>
   );

@@ -158,15 +158,15 @@ it('the drawers have each figure in its place', async () => {
   expect(
     ['Drawers by clerk', 'Closed shifts', 'Recounts', 'Between shifts'].flatMap(readTable).map((line) => line.replaceAll(', 1970', '')),
   ).toEqual([
-    'Drawers by clerk Ben opened 2 shifts Expected $2.00 Counted $4.00 Short $6.00 Over $8.00 Paid in $10.00 Paid out $12.00 Undos $14.00 2 times Refunds $16.00 4 times',
+    'Drawers by clerk Ben opened 2 shifts Expected $2.00 Counted $4.00 Short -$6.00 Over +$8.00 Paid in $10.00 Paid out $12.00 Undos $14.00 2 times Refunds $16.00 4 times',
     'Closed shifts Expected Counted Short Over Paid in Paid out Undos Refunds',
-    'Jan 3 · Kiosk 9 Ann · Shift 3 · Z report 5 $1.00 $2.00 recounted $3.00 – $5.00 $6.00 $7.00 once $8.00 2 times',
+    'Jan 3 · Kiosk 9 Ann · Shift 3 · Z report 5 $1.00 $2.00 recounted -$3.00 – $5.00 $6.00 $7.00 once $8.00 2 times',
     'Jan 3 · Kiosk 9 Ann · Shift 3 · Z report 5 $0.00 $0.00 – – – – – –',
-    'Total $10.00 $20.00 $30.00 $40.00 $50.00 $60.00 $70.00 10 times $80.00 20 times',
+    'Total $10.00 $20.00 -$30.00 +$40.00 $50.00 $60.00 $70.00 10 times $80.00 20 times',
     'Recounts Shift 3: Mistyped Jan 4 · Ann · approved by Ben On the Z report $20.00 Recounted $2.00',
     'Between shifts Last count Starting cash Less More',
-    'Jan 2 · Kiosk 9 Ann · Shift 3 $606.00 Jan 1 $200.00 $406.00 –',
-    'Jan 2 · Kiosk 9 Ann · Shift 3 $150.00 Jan 1 $200.00 – $50.00',
+    'Jan 2 · Kiosk 9 Shift 3 $606.00 Jan 1 $200.00 $406.00 –',
+    'Jan 2 · Kiosk 9 Shift 3 $150.00 Jan 1 $200.00 – $50.00',
     'Total $406.00 $50.00',
   ]);
 });

@@ -1,28 +1,33 @@
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 
 export interface TableProps {
   readonly title: string;
   readonly columns: readonly string[];
   /** Each row begins with its name, which is followed by a value for each of the `columns`. */
   readonly rows: readonly (readonly ReactNode[])[];
-  readonly hint?: string;
+  /** What must be known before the figures are read. */
+  readonly intro?: string;
+  readonly hint?: ReactNode;
   /** Set if the columns need a wide page. On a narrower one, each row has its labelled figures below its name. */
   readonly wide?: true;
 }
 
 /** A table of figures. It is not shown if it has no rows, and a single row is shown as a line of labelled figures. */
-export function Table({ title, columns, rows, hint, wide }: TableProps) {
+export function Table({ title, columns, rows, intro, hint, wide }: TableProps) {
   if (rows.length === 0) return null;
+  const lead = intro !== undefined && <p className="note breakdown-intro">{intro}</p>;
   const note = hint !== undefined && <p className="note">{hint}</p>;
   if (rows.length === 1)
     return (
       <div className="card breakdown" data-table={title}>
+        {lead}
         <Facts facts={[title, ...columns].map((label, at) => [label, rows[0]![at]])} />
         {note}
       </div>
     );
   return (
     <section className="card breakdown" data-table={title} data-wide={wide}>
+      {lead}
       <table className="figures numeric">
         <caption className="visually-hidden">{title}</caption>
         <thead>
@@ -70,7 +75,7 @@ export function Facts({ facts }: { facts: readonly (readonly [label: string, val
 interface Tile {
   readonly label: string;
   readonly value: string;
-  readonly tone?: 'good' | 'bad' | undefined;
+  readonly tone?: 'good' | 'warn' | 'bad' | undefined;
   readonly note?: string | false;
   readonly warning?: string | false;
 }
@@ -93,11 +98,26 @@ export function Tiles({ tiles }: { tiles: readonly Tile[] }) {
 }
 
 /** A cell's content, with a line of notes below it. */
-export function Noted({ notes, children }: { notes: readonly (string | false)[]; children: string }) {
+export function Noted({ notes, children }: { notes: readonly (string | false)[]; children: ReactNode }) {
   return (
     <span className="flex-column">
       <span>{children}</span>
-      {notes.some(Boolean) && <span className="note">{notes.filter(Boolean).join(' · ')}</span>}
+      {notes.some(Boolean) && (
+        <span className="note">
+          <Phrases phrases={notes} />
+        </span>
+      )}
     </span>
   );
+}
+
+/** Like `joinFacts`, but a line breaks within a phrase only if that is longer than the line. */
+export function Phrases({ phrases }: { phrases: readonly (string | false)[] }) {
+  return phrases.filter(Boolean).map((phrase, index, all) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: the phrases have no state, and two of them can be the same
+    <Fragment key={index}>
+      {index > 0 && ' '}
+      <span className="phrase">{index < all.length - 1 ? `${phrase} ·` : phrase}</span>
+    </Fragment>
+  ));
 }
