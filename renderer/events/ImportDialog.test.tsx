@@ -48,6 +48,15 @@ it.each([
   expect(sent()).toMatchObject(actions);
 });
 
+it('says before the import how many games are unanswered', async () => {
+  await render(dialog([17, 18], [10, 11].map(toEvent)));
+  await tap(findAll('.segment input')[0]!, 'Continue');
+  expect(texts('.dialog-warning').join()).toContain('1 game is still unanswered and will be skipped');
+  await tap('Back');
+  await tap(findAll('.segment input').at(-1)!, 'Continue');
+  expect(texts('.dialog-warning').join()).not.toContain('unanswered');
+});
+
 it('says how many tickets of a rained-out game become valid again', async () => {
   vi.setSystemTime('2098-03-15T12:00:00Z');
   await render(dialog([10, 20], [toEvent(10), { ...toEvent(12), sold: 6 }]), ANSWERS);

@@ -173,6 +173,7 @@ export function ImportSteps({ calendar, fileName, view, onClose }: CalendarSourc
 
   if (isConfirming) {
     const soldCount = chosen.reduce((sum, game) => sum + (game.status === 'moved' ? game.event.sold : 0), 0);
+    const unansweredCount = listed.filter((game) => game.similar.length > 0 && !isChosen(game)).length;
     const submit = () => overwrite.submit(Object.fromEntries(rescheduled.map(({ id, entry }) => [id, entry])));
     const step = { submit, onClose, disabled: chosen.length === 0, error, dialog: overwrite.dialog };
     const back = <Button onClick={() => setIsConfirming(false)}>{messages.common.back}</Button>;
@@ -183,6 +184,7 @@ export function ImportSteps({ calendar, fileName, view, onClose }: CalendarSourc
     return (
       <FormDialog form={step} hasEntries title={texts.title} focusClose confirm={texts.confirm} betweenButtons={back}>
         <p className="semibold">{capitalize(summarize(chosen))}</p>
+        {unansweredCount > 0 && <p className="dialog-warning">{texts.unanswered(unansweredCount)}</p>}
         {soldCount > 0 && <p className="dialog-warning">{texts.soldWarning(soldCount)}</p>}
         {hasNew && <p className="hint">{texts.templateHint}</p>}
         {hasNew && <TicketFields form={form} currency={site.currency} mistake={mistake} onChange={edit} />}

@@ -176,6 +176,8 @@ export const calendar: Catalogue['calendar'] = {
   noChanges: 'keine Änderungen',
   templateHint:
     'Die neuen Veranstaltungen erhalten diese Tickets und Preise und sind sofort im Verkauf. Jede lässt sich später bearbeiten.',
+  unanswered: (n) =>
+    `${n === 1 ? '1 Spiel ist noch ohne Antwort und wird' : `${n} Spiele sind noch ohne Antwort und werden`} übersprungen. Zurückgehen und „Verlegt“ oder „Neu“ wählen.`,
   soldWarning: (n) =>
     `${formatTicketCount(n)} für den alten Termin verkauft. Verkaufte Tickets bleiben gültig, aber die Gäste müssen informiert werden.`,
   confirm: 'Importieren',

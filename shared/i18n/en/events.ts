@@ -174,6 +174,8 @@ export const calendar = {
   },
   noChanges: 'no changes',
   templateHint: 'The new events get these tickets and prices, and go on sale at once. You can edit each of them later.',
+  unanswered: (n: number) =>
+    `${n === 1 ? '1 game is' : `${n} games are`} still unanswered and will be skipped. Go back to choose Moved or New.`,
   soldWarning: (n: number) => `${formatTicketCount(n)} sold for the old time. Sold tickets stay valid, but their holders need to be told.`,
   confirm: 'Import',
   progress: (n: number, total: number) => `Importing: ${n} of ${total} done …`,
