@@ -71,7 +71,7 @@ const PERMITTED_ACTIONS: Readonly<Record<Parameters<Catalogue['errors']['not_per
   reports: 'für Berichte',
   events: 'zum Verwalten von Veranstaltungen',
   kiosks: 'zum Verwalten von Kiosken',
-  clerks: 'zum Verwalten von Mitarbeitern, Schließen von Schichten anderer Kioske und Erstatten entwerteter Tickets',
+  clerks: 'für Aufgaben der Leitung',
 };
 
 export function systemMessage(text: string): string {

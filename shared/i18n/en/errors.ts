@@ -129,7 +129,7 @@ const PERMITTED_ACTIONS = {
   reports: 'viewing reports',
   events: 'changing events',
   kiosks: 'changing the kiosks of the site',
-  clerks: "changing clerks, closing other kiosks' shifts and refunding used tickets",
+  clerks: "a manager's tasks",
 } as const;
 
 /**
