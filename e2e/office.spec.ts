@@ -490,10 +490,10 @@ test('events are created, changed and closed, but never reduced below the sold t
   await expectMistake('Quota of price 2', /^A quota must be/);
   await dialog.getByLabel('Quota of price 2').clear();
   await dialog.getByRole('button', { name: 'Save' }).click();
-  await expect(page.getByTestId('toast')).toContainText('final was saved');
   await expect(dialog.getByRole('listitem')).toHaveText(/match.*Adult \$12\.00/);
   await expectCleanLayout(page, 'prices of other events');
   await press(page, 'Skip');
+  await expect(page.getByTestId('toast')).toContainText('final was saved');
   await expect(page.getByTestId('event-final')).toContainText(/6 sold.*of 8 left/);
   await pressInRow(page, 'match', 'Stop sales for match');
   await page.getByRole('dialog').getByRole('button', { name: 'Stop sales', exact: true }).click();

@@ -52,8 +52,8 @@ interface EventDialogProps {
   readonly view: KioskView;
   /** Closes this dialog, and asks the manager to confirm an action. */
   readonly onAsk: (kind: ConfirmedAction, event: EventState) => void;
-  /** Called after saving new amounts that other coming events could get too. */
-  readonly onNewPrices: (change: PriceChange) => void;
+  /** Called after saving new amounts that other coming events could get too. The toast with `savedText` is left to the caller. */
+  readonly onNewPrices: (change: PriceChange, savedText: string) => void;
   readonly onClose: () => void;
 }
 
@@ -112,10 +112,11 @@ export function EventDialog({ event, model, isNewDate, view, onAsk, onNewPrices,
     onSaved() {
       const hasNewDay = isMoved && (event?.postponed || day !== savedForm.starts.slice(0, 10));
       if (hasNewDay && event?.inside !== undefined && !event.cancelled) onAsk('revalidate', event);
-      const change = event && toPriceChange(event, entries, view);
-      if (change && listPricedEvents(change, view.events).some(({ changed }) => changed.length > 0)) onNewPrices(change);
       const [saved, start] = [messages.common.saved(entries.name.trim()), getNewStart()];
-      toast(start === null ? saved : `${saved} ${texts.startsAt(formatStart(start))}`);
+      const savedText = start === null ? saved : `${saved} ${texts.startsAt(formatStart(start))}`;
+      const change = event && toPriceChange(event, entries, view);
+      if (change && listPricedEvents(change, view.events).some(({ changed }) => changed.length > 0)) onNewPrices(change, savedText);
+      else toast(savedText);
     },
     onClose,
   });

@@ -30,7 +30,8 @@ const SEARCH_BOX_THRESHOLD = 6;
 export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate: (page: 'lists' | 'packages') => void }) {
   const [edited, setEdited] = useState<{ event: EventState | null; model?: EventState; isNewDate: boolean } | null>(null);
   const [prompt, setPrompt] = useState<ConfirmPrompt | null>(null);
-  const [priceChange, setPriceChange] = useState<PriceChange | null>(null);
+  /** The toast for the edited event waits until this offer is closed, because it would cover the buttons. */
+  const [priceOffer, setPriceOffer] = useState<{ change: PriceChange; savedText: string } | null>(null);
   const [isImporting, setIsImporting] = useState(false);
   const [query, setQuery] = useState('');
   const eventAction = useAction();
@@ -110,7 +111,7 @@ export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate
             setEdited(null);
             setPrompt({ kind, event });
           }}
-          onNewPrices={setPriceChange}
+          onNewPrices={(change, savedText) => setPriceOffer({ change, savedText })}
           onClose={() => setEdited(null)}
         />
       )}
@@ -129,7 +130,16 @@ export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate
           }}
         />
       )}
-      {priceChange !== null && prompt === null && <PricesDialog change={priceChange} view={view} onClose={() => setPriceChange(null)} />}
+      {priceOffer !== null && prompt === null && (
+        <PricesDialog
+          change={priceOffer.change}
+          view={view}
+          onClose={() => {
+            setPriceOffer(null);
+            toast(priceOffer.savedText);
+          }}
+        />
+      )}
       {eventAction.dialog}
     </Page>
   );
