@@ -17,7 +17,11 @@ const fields = {
   counted: centsSchema,
   reason: z.string().trim().min(1).max(REASON_LENGTH_MAX),
 };
-const requestSchema = z.strictObject({ ...fields, ...requestFields });
+const requestSchema = z.strictObject({
+  ...fields,
+  ...requestFields,
+  reason: fields.reason.regex(/[^\s\p{Cc}\p{Cf}\p{Default_Ignorable_Code_Point}]/u, 'the reason must have a visible character'),
+});
 const commandSchema = z.strictObject({ ...fields, ...commandFields });
 
 export type RecountRequest = z.infer<typeof requestSchema>;
