@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { SHIFT_NUMBER_MAX, shiftNumberSchema } from '../domain/ids';
-import { type CashMovement, type Correction, getLatestCount, type ShiftReport } from '../domain/shifts';
+import { type CashMovement, type Correction, getLatestCount, type ShiftReport, sumCashSinceClosing } from '../domain/shifts';
 import { formatClockTime, formatMoney, type SiteFormat } from '../i18n/formatters';
 import { formatId, formatZNumber } from '../i18n/ticketText';
 import type { CommandDefinition } from './definition';
@@ -58,6 +58,7 @@ function formatReport(report: ShiftReport, site: SiteFormat): string[] {
   const formatCorrection = ({ sale, from, to }: Correction) =>
     sale === null ? `the float from ${formatAmount(from)} to ${formatAmount(to)}` : `sale ${formatId(sale)} from ${from} to ${to}`;
   const count = closed === null ? '' : `, ${formatAmount(closed.counted)} counted, difference ${formatAmount(closed.difference)}`;
+  const cashSince = closed === null ? 0 : sumCashSinceClosing(closed);
   return [
     `shift ${shift}, ${clerk} at kiosk ${kiosk}, ${closed === null ? 'open' : `Z report ${formatZNumber(closed)}`}: ${formatAmount(expected)} expected${count}`,
     `  ${formatAmount(float)} at the start, ${formatAmount(totals.sold.cash.cents + totals.rounding)} sold in cash, ${formatAmount(totals.back.cash.cents)} refunded in cash, ${formatAmount(totals.cashIn)} paid in, ${formatAmount(totals.cashOut)} paid out`,
@@ -74,6 +75,11 @@ function formatReport(report: ShiftReport, site: SiteFormat): string[] {
       ({ isUndo, sale, cents, card, reason, ...entry }) =>
         `  ${formatTime(entry.at)} ${isUndo ? 'undo' : 'refund'} of sale ${formatId(sale)}, ${formatAmount(cents)}${card > 0 ? ` (${formatAmount(card)} to the card)` : ''} ${formatAuthor(entry)}${reason === null ? '' : `: ${JSON.stringify(reason)}`}`,
     ),
+    ...(cashSince === 0
+      ? []
+      : [
+          `  ${formatAmount(cashSince)} in cash sales reported or cancelled since closing: ${formatAmount(expected + cashSince)} expected, difference ${formatAmount(closed!.difference - cashSince)}`,
+        ]),
     ...(closed?.recounts ?? []).map(
       (entry) =>
         `  ${formatTime(entry.at)} recounted ${formatAmount(entry.counted)}, difference ${formatAmount(entry.counted - getLatestCount(closed!).expected)}, ${formatAuthor(entry)}: ${JSON.stringify(entry.reason)}`,

@@ -186,6 +186,24 @@ describe('a shift’s report', () => {
     ]);
   });
 
+  it('explains a recount’s difference in the client by the cash that was reported after closing', async () => {
+    const { apply, report } = await createKiosk();
+    apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 13_600 } });
+    apply({ op: 'recount', shift: 1, counted: 18_600, reason: 'second bag', clerk: 'mia' });
+    const shift = await report();
+    const reportedSince = { ...shift.totals.back, cash: { ...shift.totals.back.cash, cents: 5_000 } };
+    const late = { ...shift, closed: { ...shift.closed!, reportedSince } };
+    expect(
+      shifts
+        .formatResponse({ ok: true, op: 'shifts', shifts: [late] }, VENUE_SETTINGS)
+        .split('\n')
+        .slice(2),
+    ).toEqual([
+      '  $50.00 in cash sales reported or cancelled since closing: $186.00 expected, difference -$50.00',
+      '  12/31/1969, 4:00 PM recounted $186.00, difference $0.00, by mia: "second bag"',
+    ]);
+  });
+
   it('lists the corrections of the float and of payments, and knows the last count, also after a snapshot', async () => {
     const { state, apply, report, reports } = await createKiosk();
     apply({ op: 'shift', action: { kind: 'float', shift: 1, float: 15_000 } });
