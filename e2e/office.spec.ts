@@ -136,18 +136,23 @@ test('first start: a manager, a shift, cash with change, a lock that keeps the c
   await refund(page);
   await expect(page.getByTestId('sale-details')).toHaveAttribute('data-status', 'void');
   await goToScreen(page, 'Reports');
-  await expect(page.locator('.tile strong')).toHaveText(['$24.00', '$24.00', '$0.00', '3', '1', '0']);
-  await expect(page.locator('.tile .note')).toHaveText(['after $12.00 refunded or undone', 'in 2 sales', '1 whole sale · net sold: 2']);
+  await expect(page.locator('.tile:visible strong')).toHaveText(['$24.00', '$24.00', '$0.00', '3', '1', '0']);
+  await expect(page.locator('.tile:visible .note')).toHaveText([
+    'after $12.00 refunded or undone',
+    'in 2 sales',
+    '1 whole sale · net sold: 2',
+  ]);
   await saveExportsHere(page);
   const table = (await readFile(await exportReport(page, 'CSV', /saved as (.+\.csv)$/), 'utf8'))
     .split('\r\n')
     .map((line) => line.split(','));
-  expect(table[0]!.join()).toBe(
+  // The columns of Drawers follow.
+  expect(table[0]!.slice(0, 30).join()).toBe(
     '\uFEFFfrom,to,table,event,event date,price name,name,sales,tickets,free tickets,net revenue,cash,card,rounding,amount refunded,tickets refunded,amount sold,tickets sold,sold in all,admitted,admitted and then refunded,no-shows,approved by,id,on lists,inside,status,amount left to refund,sales made,whole sales refunded',
   );
   const figures = ['1', '2', '0', '24.00', '24.00', '0.00', '0.00', '12.00'];
   expect(table.find(([, , by]) => by === 'total')!.slice(7, 15)).toEqual(figures);
-  expect(table.find(([, , by]) => by === 'total')!.slice(-2)).toEqual(['2', '1']);
+  expect(table.find(([, , by]) => by === 'total')!.slice(28, 30)).toEqual(['2', '1']);
 });
 
 const PRINTED_REPORT_TITLE =
