@@ -29,6 +29,6 @@ export {
 } from './sales';
 export { encodeTicketId, listArrivals, type RecordedScan, type TicketId } from './scans';
 export { createRefundShiftFinder, type FindRefundShift, isUndo, listPaidRefunds, toShiftRefund } from './shiftRefunds';
-export { toShiftView, toTransaction } from './shifts';
+export { toRefund, toShiftView, toTransaction } from './shifts';
 export { checkSigner, findHeldBackReserve, findSignerStanding, toSignerStanding } from './signers';
 export { commandFingerprint, EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, Tickets } from './tickets';

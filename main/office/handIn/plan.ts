@@ -1,6 +1,7 @@
 /** Turns a hand-in into the commands that enter it. The question to the manager is made from these commands, and nothing else is entered. */
 import type { KioskId } from '../../../shared/ballot';
 import type { SaleHistory } from '../../../shared/domain/handIn';
+import { splitId } from '../../../shared/domain/ids';
 import { findKey, type KeyRecord } from '../../../shared/domain/keys';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import { findNewHistory, findTicketIndex, formatSaleId, type Sale, SaleMatcher, type Tickets } from '../../core/tickets';
@@ -191,15 +192,27 @@ class Planner {
     });
   }
 
-  /** Lists the sales whose shifts only the other log has. */
+  /** Lists the sales and refunds whose shifts only the other log has. */
   private listLostShifts(): LateShift[] {
     const offline = this.handIn.ledgers.flatMap(({ records }) => records.filter((record) => record.t === 'sale'));
-    const sales = [...(this.log?.sales ?? []), ...offline].map(({ sale }) => sale);
-    return listLateShifts(sales.flatMap((sale) => (this.withOwnShift(sale).shift === sale.shift ? [] : { t: 'sale' as const, sale })));
+    const paid = (this.log?.sales ?? []).filter(({ history }) => history.reversals.every(({ status }) => status === 'void'));
+    const sales = [...paid, ...offline].map(({ sale }) => sale);
+    const refunds = paid.flatMap(({ sale, history: { reversals } }) =>
+      reversals.flatMap(({ kiosk, shift, ticketIndexes }, index) => {
+        if (shift === null || this.commonShifts.has(shift)) return [];
+        return { kiosk, sale, ticketIndexes, earlierIndexes: reversals.slice(0, index).flatMap((earlier) => earlier.ticketIndexes) };
+      }),
+    );
+    const records = sales.flatMap((sale) => (this.withOwnShift(sale).shift === sale.shift ? [] : { t: 'sale' as const, sale }));
+    return listLateShifts(records, refunds);
   }
 
-  private withOwnShift<T extends { shift: number | null }>(item: T): T {
-    return this.log === null || this.commonShifts.has(item.shift ?? 0) ? item : { ...item, shift: null };
+  /** Without its log, nothing tells which shifts a sale from an unknown recovery has in common with this log. */
+  private withOwnShift<T extends { shift: number | null; sale?: string }>(item: T): T {
+    const tag = item.sale && splitId(item.sale).tag;
+    const isOfKnownLog = tag === undefined || this.tickets.logTags.all.some((log) => log.tag === tag);
+    const isOwn = this.log === null ? isOfKnownLog : this.commonShifts.has(item.shift ?? 0);
+    return isOwn ? item : { ...item, shift: null };
   }
 }
 

@@ -6,7 +6,7 @@ import { createRefundShiftFinder, listPaidRefunds } from '../../core/tickets';
 import { recovery } from '../../core/tickets/fixtures';
 import { OfflineEvening } from '../operator/testing/offlineEvening';
 import { compareStates } from './differences';
-import { TestLog } from './testing/log';
+import { TestLog, UID } from './testing/log';
 
 it('a hand-in is booked to the shifts that both logs have, and not to one that only has the same number', async () => {
   const open = (log: TestLog, kiosk: number) => log.execute({ op: 'shift', kiosk, action: { kind: 'open', float: 5_000 } });
@@ -17,7 +17,7 @@ it('a hand-in is booked to the shifts that both logs have, and not to one that o
   for (const log of [site, other]) open(log, 3);
   const sales = [1, 2, 3].map((kiosk) => other.sell(3, { kiosk, shift: kiosk })!);
   for (const kiosk of [2, 3]) expect(other.refund(sales[0]!, kiosk, { kiosk, shift: kiosk })).toMatchObject({ ok: true });
-  const shiftNotes = [{ code: 'late_shift_unknown', values: [3, '$36.00', '$36.00'] }];
+  const shiftNotes = [{ code: 'late_shift_unknown', values: [3, '$24.00', '$24.00'] }];
   expect(await site.enter(await other.handIn())).toMatchObject({ shiftNotes });
   expect(sales.map((sale) => site.tickets.sale(sale)?.shift)).toEqual([1, 2, null]);
   expect([1, 2, 3].map((shift) => site.tickets.shifts.view(shift)?.expected)).toEqual([8_600, 7_400, 5_000]);
@@ -140,4 +140,43 @@ it('the kiosk that has recovered keeps the shifts that it has opened since', asy
   evening.sell(2, 'cash');
   expect(await enterLedgers(evening.log, [evening.records])).toEqual([]);
   expect(listExpected(evening.log)).toEqual([3_400]);
+});
+
+it('the money of a lost shift is what its drawer has kept', async () => {
+  const site = new TestLog();
+  const other = site.fork();
+  site.apply(recovery());
+  other.execute(openShift(0));
+  const sell = (count: number, kind: string) => other.sell(count, { shift: 1, payment: { kind } })!;
+  const findValues = async () => {
+    const report = await site.enter(await other.handIn());
+    return report.ok && report.shiftNotes?.map(({ values }) => values);
+  };
+  other.execute({ op: 'void', sale: sell(3, 'cash'), shift: 1 });
+  const kept = sell(1, 'cash');
+  expect(await findValues()).toEqual([[1, '$12.00', '$12.00']]);
+  other.refund(sell(2, 'card'), other.tickets.sale(kept)!.items[0]!.tickets[0]! + 1, { shift: 1 });
+  other.sell(4, { shift: 1, requestId: 'unpaid' });
+  expect(await findValues()).toEqual([[1, '$72.00', '$60.00']]);
+  expect(other.execute({ op: 'cancel', target: 'unpaid' })).toMatchObject({ ok: true });
+  // Another drawer pays this refund.
+  expect(site.execute({ op: 'void', sale: kept, kiosk: 2, manager: true })).toMatchObject({ ok: true });
+  expect(await findValues()).toEqual([[1, '$24.00', '$12.00']]);
+});
+
+it("the sales of an unknown log go into a shift only if that log comes along, and shows that the shift is the site's", async () => {
+  const other = new TestLog();
+  other.execute(openShift(1_000));
+  const site = other.fork();
+  other.apply(recovery());
+  other.sell(2, { shift: 1 });
+  const handIn = await other.handIn();
+  const bare = site.fork();
+  const ledger: LedgerRecord[] = [
+    { t: 'begun', uid: UID },
+    { t: 'sale', sale: { ...handIn.log!.sales[0]!.sale, sale: '3.1001.k3f' } },
+  ];
+  expect(await enterLedgers(bare, [ledger])).toEqual([expect.stringMatching(/sales of \$24.00 .* lacks their shift/)]);
+  await site.enter(handIn);
+  expect([bare, site].map(listExpected)).toEqual([[1_000], [3_400]]);
 });

@@ -5,7 +5,7 @@ import type { ReserveSale } from '../../../shared/domain/reserves';
 import { formatMoney } from '../../../shared/i18n/formatters';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import type { LedgerRecord } from '../../core/formats/ledger';
-import { findOpenedShift, type Tickets, toTransaction } from '../../core/tickets';
+import { findOpenedShift, type Tickets, toRefund, toTransaction } from '../../core/tickets';
 import { sum } from './differences';
 
 /** A shift that a kiosk has opened offline, or else all its shifts that had a number, with the sales that come late. */
@@ -14,6 +14,16 @@ export interface LateShift {
   /** The command that opened it offline. */
   readonly opening: RequestId | undefined;
   readonly sales: ReserveSale[];
+  readonly refunds: LateRefund[];
+}
+
+/** A refund that a drawer of `kiosk` has paid in another log. The sale may be of any shift. */
+export interface LateRefund {
+  readonly kiosk: KioskId;
+  readonly sale: ReserveSale;
+  readonly ticketIndexes: readonly number[];
+  /** The sale's tickets that were refunded before. They decide how this refund was paid. */
+  readonly earlierIndexes: readonly number[];
 }
 
 /** Returns the number that this log has for a late sale's shift, or null. Call it after the log has taken or refused `opening`. */
@@ -31,11 +41,11 @@ export function findOwnShift(tickets: Tickets, sale: ReserveSale, opening: Reque
 }
 
 /** Groups late work by shift. Of two ledgers that are copies of each other, each sale counts once. */
-export function listLateShifts(records: readonly LedgerRecord[]): LateShift[] {
+export function listLateShifts(records: readonly LedgerRecord[], refunds: readonly LateRefund[] = []): LateShift[] {
   const shifts = new Map<string, LateShift>();
   const get = (kiosk: KioskId, opening: RequestId | undefined) => {
     const key = `${kiosk} ${opening}`;
-    return shifts.get(key) ?? shifts.set(key, { kiosk, opening, sales: [] }).get(key)!;
+    return shifts.get(key) ?? shifts.set(key, { kiosk, opening, sales: [], refunds: [] }).get(key)!;
   };
   const seen = new Set<string>();
   for (const record of records) {
@@ -45,15 +55,19 @@ export function listLateShifts(records: readonly LedgerRecord[]): LateShift[] {
     const isFirstSight = seen.size < seen.add(`${sale.sale} ${sale.secret}`).size;
     if (isFirstSight && (opening !== undefined || sale.shift !== null)) get(sale.kiosk, opening).sales.push(sale);
   }
+  for (const refund of refunds) get(refund.kiosk, undefined).refunds.push(refund);
   return [...shifts.values()];
 }
 
 /** Names the money of these shifts that no Z report has. Call it after their work is entered; a repeated hand-in gets the same answer. */
 export function describeMoneyWithoutShift(tickets: Tickets, shifts: readonly LateShift[]): LocalizedMessage[] {
   const money = (cents: number) => formatMoney(cents, tickets.venueSettings!);
-  return shifts.flatMap(({ kiosk, opening, sales }) => {
+  return shifts.flatMap(({ kiosk, opening, sales, refunds }) => {
     const entered = sales.flatMap((sale) => tickets.sales.findReported(sale) ?? []);
-    const takings = entered.flatMap((sale) => (sale.shift === null ? toTransaction(sale, tickets.venueSettings!.currency).takings : []));
+    const takings = entered
+      .filter(({ shift, status }) => shift === null && status !== 'cancelled')
+      .map((sale) => toTransaction(sale, tickets.venueSettings!.currency).takings)
+      .concat(refunds.flatMap((refund) => toNegativeTakings(tickets, refund)));
     const [cash, card] = [sum(takings.map(({ cash }) => cash)), sum(takings.map(({ card }) => card))];
     const stored = opening === undefined ? null : tickets.findStoredResult(opening);
     if (stored?.result.op !== 'shift')
@@ -64,6 +78,15 @@ export function describeMoneyWithoutShift(tickets: Tickets, shifts: readonly Lat
     const [, { float = 0 }] = JSON.parse(stored.fingerprint) as ['shift', { float?: number }];
     return localized('late_shift_refused', kiosk, money(cash + card), money(cash), money(float));
   });
+}
+
+/** Returns what a refund has taken out of its drawer, or nothing if the log lacks its sale. */
+function toNegativeTakings({ sales, venueSettings }: Tickets, { sale, ticketIndexes, earlierIndexes }: LateRefund) {
+  const own = sales.findReported(sale);
+  if (own === null) return [];
+  const returned = own.returned.map((_, index) => earlierIndexes.includes(index));
+  const { cash, card, rounding } = toRefund({ ...own, returned }, ticketIndexes, own.clerk, venueSettings!.currency).takings;
+  return { cash: -cash, card: -card, rounding: -rounding };
 }
 
 /** Says to close those of these shifts that the log has open. Their kiosk would sell on in them, perhaps with another drawer. */

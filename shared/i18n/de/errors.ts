@@ -195,7 +195,7 @@ export const errors: Catalogue['errors'] = {
   late_shift_refused: (kiosk, total, cash, float) =>
     `eine Schicht, die Kiosk ${kiosk} offline geöffnet hat, steht in keinem Z-Bericht, weil dort eine andere offen war; die Offline-Verkäufe über ${total} zählen ohne Schicht. Legen Sie dieses Bargeld in keine andere Kasse: ${float} Anfangsbestand und ${cash} aus Verkäufen`,
   late_shift_unknown: (kiosk, total, cash) =>
-    `Verkäufe über ${total} an Kiosk ${kiosk} stehen in keinem Z-Bericht, weil diesem Standort ihre Schicht fehlt; sie zählen ohne Schicht. Davon wurden ${cash} bar bezahlt, die in keine andere Kasse gehören`,
+    `Verkäufe über ${total} (nach Erstattungen) an Kiosk ${kiosk} stehen in keinem Z-Bericht, weil diesem Standort ihre Schicht fehlt; sie zählen ohne Schicht. Davon sind ${cash} Bargeld, das in keine andere Kasse gehört`,
   late_shift_open: (kiosk, shift) =>
     `die Schicht, die Kiosk ${kiosk} offline geöffnet hat, ist jetzt als Schicht ${shift} offen; zählen Sie ihr Bargeld und schließen Sie sie, bevor jener Kiosk verkauft, sonst kommen neue Verkäufe hinein`,
   note_sold_twice: (number, event, sale, other) =>

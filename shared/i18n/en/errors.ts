@@ -217,7 +217,7 @@ export const errors = {
   late_shift_refused: (kiosk: number, total: string, cash: string, float: string) =>
     `a shift that kiosk ${kiosk} opened offline is in no Z report, because that kiosk had another one open; the offline sales of ${total} count without a shift. Keep this cash out of other drawers: ${float} starting cash, and ${cash} from sales`,
   late_shift_unknown: (kiosk: number, total: string, cash: string) =>
-    `sales of ${total} at kiosk ${kiosk} are in no Z report, because this site lacks their shift; they count without one. Of that sum, ${cash} was paid in cash, which belongs in no other drawer`,
+    `sales of ${total} (after refunds) at kiosk ${kiosk} are in no Z report, because this site lacks their shift; they count without one. Of that sum, ${cash} is cash, which belongs in no other drawer`,
   late_shift_open: (kiosk: number, shift: number) =>
     `the shift that kiosk ${kiosk} opened offline is now open as shift ${shift}; count its cash and close it before that kiosk sells, or new sales will go into it`,
   note_sold_twice: (number: number, event: string, sale: string, other: string) =>
