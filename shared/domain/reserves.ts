@@ -198,7 +198,7 @@ export interface ReserveView {
 
 /** The numbers that a recovery has held back, as displayed by `show`, `status` and the window. */
 export interface HeldBackView extends Pick<HeldBackReserve, 'id' | 'since' | 'state'> {
-  /** Set if every other voter from before the recovery has handed in, even a stolen one; see `ReserveView`. */
+  /** Set if every other kiosk from before the recovery has handed in, even a stolen one; see `ReserveView`. */
   readonly isHandedIn?: true;
   /** For each event, `n` numbers from `first` to `last`, with any gaps. If `downward` is true, the old log sold `last` first. */
   readonly items: readonly {

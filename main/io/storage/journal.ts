@@ -93,6 +93,7 @@ export async function listSegments(folder: string): Promise<number[]> {
 export interface JournalContents {
   /** The uid of the site. It is undefined if no segment is readable. */
   readonly uid: string | undefined;
+  readonly incarnation: string | undefined;
   /** The last entry that was written for each slot. Those up to `commitIndex` are chosen. */
   readonly entries: ReadonlyMap<Slot, { readonly ballot: Ballot; readonly value: Value }>;
   readonly commitIndex: Slot;
@@ -147,7 +148,7 @@ export async function readJournal(folder: string): Promise<JournalContents> {
       damage ??= `the journal ${file} is damaged at byte ${intactBytes}`;
   }
   if (header !== undefined && current[0]! > header.first) damage ??= `the journal in ${folder} lacks its segment ${current[0]! - 1}`;
-  return { uid: header?.uid, entries, commitIndex: summary.commitIndex, pending, damage };
+  return { uid: header?.uid, incarnation: header?.incarnation, entries, commitIndex: summary.commitIndex, pending, damage };
 }
 
 /** Checks and loads the segments in order. NeDB rewrites them, so the data folder must be locked. */

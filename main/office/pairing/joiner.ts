@@ -109,12 +109,12 @@ async function join(options: JoinOptions): Promise<KioskFiles> {
 }
 
 /** Returns nothing if the machine can't tell which site it belonged to. It then joins like a new one. */
-function describeOldKiosk({ uid, kiosk, keys, keyring }: OldKiosk, channel: Channel): JoinRequest['old'] {
+function describeOldKiosk({ uid, kiosk, incarnation, keys, keyring }: OldKiosk, channel: Channel): JoinRequest['old'] {
   if (uid === null) return undefined;
   const key = keys && { ...derivePublicKeys(keys), proof: channel.proveKey(keys.signing) };
   const { id = '', epochs = [] } = keyring?.log ?? {};
   const earlier = epochs.slice(-1 - EARLIER_EPOCHS_MAX, -1);
-  return { uid, kiosk, key, log: epochs.length === 0 ? null : { id, epoch: epochs.at(-1)!, earlier } };
+  return { uid, kiosk, incarnation, key, log: epochs.length === 0 ? null : { id, epoch: epochs.at(-1)!, earlier } };
 }
 
 /** Waits for the welcome or a refusal, and hands in the old kiosk's data if it is asked to. Returns null if the connection ends first. */

@@ -10,6 +10,7 @@ import type { PrivateKeys } from '../../io/site/keys';
 import { loadSite, siteFilePath } from '../../io/site/load';
 import { exists, FOLDER_MODE, makeFolder, nullIfMissing, retryWhileBusy, syncFolder, writeDurably } from '../../io/storage/files';
 import { readOwner } from '../../io/storage/format';
+import { readJournal } from '../../io/storage/journal';
 import { FORMER_FOLDER, SETTINGS_FILES } from '../../io/storage/quarantine';
 import { type HandIn, handInSchema, readHandIn } from '../handIn';
 import { type BackupRecord, backupRecordFile, readBackupRecord } from '../operator/backupRecord';
@@ -22,6 +23,7 @@ export interface OldKiosk {
   readonly data: string;
   /** The uid of its site. */
   readonly uid: string | null;
+  readonly incarnation?: string | undefined;
   readonly site: SiteFile | null;
   readonly keys: PrivateKeys | null;
   readonly keyring: SavedKeyring | null;
@@ -41,6 +43,7 @@ export async function readOldKiosk(kiosk: KioskId, sitePath: string, data: strin
     kiosk,
     data: dataPath,
     uid: site?.uid ?? (await readOwner(dataPath))?.uid ?? null,
+    incarnation: (await readJournal(dataPath).catch(() => null))?.incarnation,
     site,
     keys: keys.ok ? keys.value : null,
     keyring: keyring.ok ? keyring.value : null,

@@ -1,7 +1,7 @@
 import { createHmac, type KeyObject, randomBytes, sign, timingSafeEqual } from 'node:crypto';
 import type { TLSSocket } from 'node:tls';
 import { z } from 'zod';
-import { kioskIdSchema } from '../../../shared/ballot';
+import { incarnationSchema, kioskIdSchema } from '../../../shared/ballot';
 import { handInSummarySchema, joinerNameSchema } from '../../../shared/commands/invite';
 import { formatGroupedCode } from '../../../shared/domain/codes';
 import { publicKeySchema } from '../../../shared/domain/enrolment';
@@ -49,6 +49,8 @@ const oldKioskSchema = z.object({
   key: z.object({ link: publicKeySchema, signing: publicKeySchema, proof: z.string().regex(/^[\w-]{86}$/) }).nullable(),
   /** The mark in its keyring, with only the last epoch, and a few `earlier` ones. Releases before 0.6.0 omit those. */
   log: z.object({ id: epochSchema.shape.hash, epoch: epochSchema, earlier: z.array(epochSchema).optional() }).nullable(),
+  /** That of its data folder. It is absent if the folder has no journal, and up to release 0.7.0. */
+  incarnation: incarnationSchema.optional(),
 });
 
 /**

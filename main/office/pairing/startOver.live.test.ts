@@ -1,4 +1,4 @@
-import { cp, readdir, readFile, writeFile } from 'node:fs/promises';
+import { cp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { LiveSite } from '../../../e2e/harness/liveSite';
@@ -108,4 +108,30 @@ it('the site retires only the key that a machine proves, keeps its majority, and
   await site.expectStatus(1, { members: [1, 2, kiosk] });
   await site.sellWithRetry(kiosk);
   expect(await site.firstEvent(1)).toMatchObject({ sold: 1 });
+});
+
+it.each([false, true])('held-back tickets count as unsold only if no voter has lost its data (%s)', async (losesData) => {
+  const site = await LiveSite.create({ events: ['match=200:1200'], kiosks: 3 });
+  await site.editSite((file) => ({
+    ...file,
+    kiosks: file.kiosks.map((kiosk) => ({ ...kiosk, host: `127.36.${process.pid % 256}.1` })),
+    events: file.events.map((event) => ({ ...event, keep: 0 })),
+  }));
+  await site.startAll([1, 2, 3]);
+  await site.sellWithRetry(1);
+  await site.waitForConvergence([1, 2, 3]);
+  await site.killKiosks([1], 'SIGTERM');
+  await site.sellWithRetry(2);
+  await site.killKiosks([2, 3], 'SIGTERM');
+  await site.start(1);
+  if (losesData) {
+    for (const kiosk of [2, 3]) await rm(site.dataFolder(kiosk), { recursive: true });
+    await site.startAll([2, 3]);
+    for (const kiosk of [2, 3]) await expect.poll(async () => (await site.firstEvent(kiosk))?.sold).toBe(1);
+    await site.killKiosks([2, 3], 'SIGTERM');
+  }
+  await site.askUntilOk(1, { op: 'recover', site: 'test', unseen: [{ event: 'match', n: 10 }] });
+  for (const kiosk of [2, 3]) await site.startOver(kiosk, 1);
+  expect(await site.firstEvent(1)).toMatchObject({ sold: losesData ? 1 : 2 });
+  expect((await site.status(1)).heldBack!.map(({ isHandedIn }) => isHandedIn === true)).toEqual([!losesData]);
 });

@@ -57,7 +57,7 @@ describe('held-back tickets count as unsold', () => {
     office.apply({ ...recovery([{ event: 'match', n: 5 }]), members: [member(2)], keys });
   const isHandedIn = ({ tickets }: TestBoxOffice) => listHeldBack(tickets)[0]!.isHandedIn === true;
   function openOffice(): TestBoxOffice {
-    const office = new TestBoxOffice([1, 2, 3, 4].map((kiosk) => fakeKey(kiosk).enrolment));
+    const office = new TestBoxOffice([1, 2, 3].map((kiosk) => fakeKey(kiosk).enrolment));
     office.setMembers(1, 2, 3);
     return office;
   }
@@ -66,6 +66,7 @@ describe('held-back tickets count as unsold', () => {
     ['was left behind', (office) => recoverAtTwo(office)],
     ['was marked as stolen at the survivor', (office) => recoverAtTwo(office, fakeKey(3, 'stolen'))],
     ['was marked as stolen in the log', (office) => [office.execute({ op: 'stolen', kiosks: [3] }), recoverAtTwo(office)]],
+    ['may have got its vote back in the lost entries', (office) => [office.setMembers(1, 2), recoverAtTwo(office)]],
     ['was retired in the lost entries', (office) => recoverAtTwo(office, fakeKey(3, 'retired'))],
     [
       'was about to lose its vote',
@@ -83,9 +84,20 @@ describe('held-back tickets count as unsold', () => {
     expect(isHandedIn(office)).toBe(true);
   });
 
-  it('without a kiosk whose vote had ended', () => {
+  it('only once a paired kiosk has handed in that may have got its first vote in the lost entries', () => {
+    const office = openOffice();
+    office.execute({ op: 'enrol', kiosk: 2, ...fakeEnrolment(4, 'laptop', 2) });
+    recoverAtTwo(office);
+    handIn(office, 1, 3);
+    expect(isHandedIn(office)).toBe(false);
+    handIn(office, 4);
+    expect(isHandedIn(office)).toBe(true);
+  });
+
+  it('without a kiosk that had lost its vote and its key before', () => {
     const office = openOffice();
     office.setMembers(1, 2);
+    office.execute({ op: 'stolen', kiosks: [3] });
     recoverAtTwo(office);
     handIn(office, 1);
     expect(isHandedIn(office)).toBe(true);

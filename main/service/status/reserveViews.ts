@@ -44,16 +44,25 @@ function listFormerVoters(tickets: Tickets, slot: Slot): KioskId[] {
   const recovery = memberships.findIndex((entry) => entry.slot === slot);
   const inForce = memberships.findLastIndex((entry) => getFirstGovernedSlot(entry) <= slot);
   const voters = memberships.slice(inForce, recovery).flatMap(({ members }) => members.map(({ node }) => node));
-  // A hand-in has told of these. They were paired in another log, and nobody here knows whether they had a vote.
-  const strangers = roster.keys
+  // Nobody here knows who got a vote in those entries: any kiosk that the recovery has revoked, or that only a hand-in has told of.
+  const isStranger = (kiosk: KioskId) => roster.get(kiosk) === undefined && !tickets.wasEverMember(kiosk);
+  const others = roster.keys
     .map(({ enrolment }) => enrolment.kiosk)
-    .filter((kiosk) => (roster.findRevocationSlot(kiosk) ?? 0) > slot && roster.get(kiosk) === undefined && !tickets.wasEverMember(kiosk));
-  return [...voters, ...strangers].filter((kiosk) => kiosk !== memberships[recovery]!.members[0]!.node);
+    .filter((kiosk) => {
+      const revokedSlot = roster.findRevocationSlot(kiosk) ?? 0;
+      return revokedSlot === slot || (revokedSlot > slot && isStranger(kiosk));
+    });
+  return [...voters, ...others].filter((kiosk) => kiosk !== memberships[recovery]!.members[0]!.node);
+}
+
+/** Returns the incarnation with which a kiosk has last had a vote, if any. */
+export function findVotingIncarnation({ memberships }: Tickets, kiosk: KioskId): string | undefined {
+  return memberships.flatMap(({ members }) => members).findLast(({ node }) => node === kiosk)?.incarnation;
 }
 
 /** Reports whether a reserve's kiosk has lost its data since it borrowed it. A hand-in then proves nothing about that reserve. */
-export function isFromLostData({ memberships }: Tickets, { kiosk, incarnation }: Reserve): boolean {
-  return memberships.flatMap(({ members }) => members).findLast(({ node }) => node === kiosk)?.incarnation !== incarnation;
+export function isFromLostData(tickets: Tickets, { kiosk, incarnation }: Reserve): boolean {
+  return findVotingIncarnation(tickets, kiosk) !== incarnation;
 }
 
 /** Returns the non-empty reserves, ordered by kiosk. A reserve is `lost` if its holder has left the site or has lost its data. */

@@ -98,6 +98,39 @@ it.each([false, true])(
   },
 );
 
+it.each<[string, (site: TestLog, other: TestLog) => unknown, boolean]>([
+  ['without a sale', () => undefined, false],
+  ['with a sale, which brings its key', (_, other) => other.sell(1), true],
+  ['whose number is taken', (site, other) => [site.tickets.roster.add([fakeKey(5, 'known', 'other')], 4), other.sell(1)], false],
+  ['in a log that may be false', (site) => steal(site, 4), false],
+])('a hand-in that tells of an unknown kiosk counts only if the site can wait for that one: %s', async (_what, prepare, counts) => {
+  const { site, other, startOver } = fork();
+  site.apply(recovery([{ event: 'match', n: 5 }]));
+  other.tickets.roster.add([fakeKey(5)], 2);
+  prepare(site, other);
+  site.tickets.roster.add([fakeKey(3, 'retired')], 3);
+  const ledgers = [{ file: 'ledger.db', records: [{ t: 'begun' as const, uid: UID }], missingRecords: [], missingSales: [] }];
+  const fetchHandIn: FormerKiosk['fetchHandIn'] = async (scope) => ({
+    ...(scope === 'all' ? await other.handIn() : { log: null, keys: [], unread: [] }),
+    ledgers,
+  });
+  const { outcome } = await startOver(true, { key: { ...fakeKey(3).enrolment, proof: '' }, fetchHandIn });
+  expect(outcome).toMatchObject({ kiosk: 3 });
+  expect('lastSold' in (outcome as object)).toBe(counts);
+});
+
+it.each([
+  ['incarnation2', true],
+  ['incarnation9', false],
+  [undefined, false],
+])("a voter's hand-in counts for held-back tickets only if its data are those that voted (%s)", async (incarnation, counts) => {
+  const { site, startOver } = fork();
+  site.apply(recovery([{ event: 'match', n: 5 }]));
+  site.tickets.roster.add([fakeKey(2, 'retired')], 3);
+  const { outcome } = await startOver(true, { kiosk: 2, key: { ...fakeKey(2).enrolment, proof: '' }, incarnation });
+  expect(outcome).toEqual({ kiosk: 2, handIn: 'none', ...(counts && { lastSold: [] }) });
+});
+
 it('the question names the kiosks that a hand-in brings as left behind', async () => {
   const { site, other, startOver } = fork();
   site.apply(recovery());

@@ -1,16 +1,21 @@
 import type { KioskId } from '../../../../shared/ballot';
 import { CHANGE_TIMEOUT_MS } from '../../../../shared/commands/fields';
 import { handInSummarySchema, type StartedOver } from '../../../../shared/commands/invite';
-import { toKnownKey } from '../../../../shared/domain/keys';
+import { findKey, toKnownKey } from '../../../../shared/domain/keys';
 import { isMember, isOnline, listStranded } from '../../../../shared/readiness/members';
 import { deriveReserveId, type Tickets } from '../../../core/tickets';
 import { countNews, type HandIn, type HandInSummary, summarizeHandIn } from '../../../office/handIn';
 import type { FormerKiosk, RefusalReason } from '../../../office/pairing/inviter';
-import { isFromLostData } from '../../status/reserveViews';
+import { findVotingIncarnation, isFromLostData } from '../../status/reserveViews';
 import type { Author, HandlerDeps } from '../handler';
 import { acceptHandIn } from './import';
 
-type Fetched = { readonly handIn: HandIn; readonly summary: HandInSummary } & Pick<StartedOver, 'distrusted'>;
+interface Fetched extends Pick<StartedOver, 'distrusted'> {
+  readonly handIn: HandIn;
+  readonly summary: HandInSummary;
+  /** All keys that the machine knows, even if its log is left out. */
+  readonly keys: HandIn['keys'];
+}
 
 /**
  * Takes the data of a machine that starts over, and then retires its old key. Each step does nothing if it is repeated, so the machine can
@@ -80,7 +85,7 @@ async function fetchHandIn(old: FormerKiosk, deps: HandlerDeps): Promise<Fetched
   if (sent === null) return null;
   const whole = { ...sent, kiosk: old.kiosk };
   const all = await summarizeHandIn(whole, deps);
-  if (!mayBeDeceived(old, deps)) return { handIn: whole, summary: all };
+  if (!mayBeDeceived(old, deps)) return { handIn: whole, summary: all, keys: whole.keys };
   // The first hand-in has left out of the ledgers what its log claims to have.
   const ledgers = await old.fetchHandIn('ledgers');
   if (ledgers === null) return null;
@@ -89,7 +94,7 @@ async function fetchHandIn(old: FormerKiosk, deps: HandlerDeps): Promise<Fetched
   const countLeftOut = (field: 'sales' | 'cents') => Math.max(0, all[field] + all.lost[field] - summary[field] - summary.lost[field]);
   const distrusted = { sales: countLeftOut('sales'), cents: countLeftOut('cents') };
   const hasMore = countNews(all) > countNews(summary) || whole.unread.length > ledgers.unread.length;
-  return { handIn, summary, ...(hasMore && { distrusted }) };
+  return { handIn, summary, keys: whole.keys, ...(hasMore && { distrusted }) };
 }
 
 /**
@@ -104,7 +109,7 @@ async function takeHandIn(
 ): Promise<Omit<StartedOver, 'kiosk'> | null> {
   const fetched = await fetchHandIn(old, deps);
   if (fetched === null) return null;
-  const { handIn, summary, ...leftOut } = fetched;
+  const { handIn, summary, keys, ...leftOut } = fetched;
   const isNew = countNews(summary) > 0;
   // The machine's own key is retired in the next step.
   const ownKey = handIn.keys.find(({ enrolment }) => enrolment.signing === old.key?.signing);
@@ -124,7 +129,7 @@ async function takeHandIn(
   const isWhole =
     report.warnings.length === 0 &&
     !report.uncertain?.sales &&
-    !(old.omitsUncertain && reserves.heldBack.all.some(({ state }) => state === 'open')) &&
+    (reserves.heldBack.view().length === 0 || accountsForHeldBack(old, keys, deps.engine.tickets)) &&
     leftOut.distrusted === undefined &&
     (handIn.ledgers.length > 0 || !needsLedger);
   return {
@@ -138,6 +143,18 @@ async function takeHandIn(
     ...(report.differences !== null && { differences: report.differences }),
     ...(isWhole && kiosk !== undefined && { lastSold: listLastSold(handIn, kiosk, deps.engine.tickets) }),
   };
+}
+
+/**
+ * Reports whether a hand-in tells all that its kiosk has known of the entries that a recovery has lost. It does not if the data that voted
+ * are gone, or if it names a kiosk whose hand-in the site will not wait for. Keys enter the log only with a sale.
+ */
+function accountsForHeldBack(old: FormerKiosk, keys: HandIn['keys'], tickets: Tickets): boolean {
+  const voted = findVotingIncarnation(tickets, old.kiosk);
+  const isKnownHere = (kiosk: KioskId) => findKey(keys, kiosk)?.enrolment.link === findKey(tickets.roster.keys, kiosk)?.enrolment.link;
+  return (
+    !old.omitsUncertain && (voted === undefined || voted === old.incarnation) && keys.every(({ enrolment }) => isKnownHere(enrolment.kiosk))
+  );
 }
 
 /** Returns the highest numbers that a hand-in has from each of a kiosk's open reserves. A write-off wants 0 for none. */
