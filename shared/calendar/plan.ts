@@ -248,7 +248,7 @@ export function checkEventLimit(games: readonly Game[], events: readonly EventSt
  * a later time go first, from the last one back. `games` must be in the order of their new starts.
  */
 export function orderForImport(games: readonly Game[]): Game[] {
-  const movesLater = ({ status, event, entry }: Game) => status === 'moved' && Date.parse(entry.starts) > Date.parse(event.starts ?? '');
+  const movesLater = (game: Game) => game.status === 'moved' && Date.parse(game.entry.starts) > Date.parse(game.event.starts ?? '');
   return [...games.filter(movesLater).reverse(), ...games.filter((game) => !movesLater(game))];
 }
 
