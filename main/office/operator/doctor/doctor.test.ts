@@ -104,7 +104,7 @@ describe('the doctor', () => {
     const store = await Store.open({ folder: data, marksFolder: highWaterMarkFolder(), kiosk: 1, uid: site.uid });
     const [{ slot, ballot, value }] = makeHistory(1).entries as [AppliedEntry];
     await store.append([{ t: 'learn', slot, ballot, value }]);
-    expect(await examine()).toMatchObject({ 'data folder': check('good', 'needs version 0.5.0 or later') });
+    expect(await examine()).toMatchObject({ 'data folder': check('good', 'needs version 0.8.0 or later') });
     await store.append([{ t: 'learn', slot: 2, ballot, value: { kind: 'version', version: COMMANDS_VERSION + 1 } }]);
     await store.close();
     expect(await examine()).toMatchObject({ 'data folder': check('bad', 'newer version', `a version after ${APP_VERSION}`) });
