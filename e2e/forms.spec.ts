@@ -308,7 +308,7 @@ test('every form keeps its entries, for its own clerk only', async ({ cluster })
     await button(page, 'Continue working').click({ trial: true });
     await lock();
     for (const kiosk of [2, 3]) cluster.signal(kiosk, 'SIGCONT');
-    await expect.poll(() => cluster.ask(1, { op: 'shifts' })).toMatchObject({ shifts: [{ expected: 11_250 }] });
+    await expect.poll(() => cluster.ask(1, { op: 'shifts' })).toMatchObject({ shifts: [{ expected: 11_250 }, { shift: 1 }] });
     await signIn('c1');
     await expect(page.getByTestId('delayed-action')).toContainText('Done · $12.50 paid in');
     await expect(page.locator('dialog')).toHaveCount(1);

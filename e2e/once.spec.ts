@@ -259,7 +259,7 @@ test('the actions of a manager', async ({ cluster }) => {
   await button(page, 'Edit final').click();
   await page.getByLabel('Total tickets').fill('20');
   await page.getByLabel('Amount of price 1').fill('13');
-  await tapDuringStall(cluster, button(page, 'Save'), text('final was saved.'));
+  await tapDuringStall(cluster, button(page, 'Save'), button(page, 'Skip'));
   await button(dialog(page), /^Derby/).click();
   await tapDuringStall(cluster, button(page, 'Save'), text('Prices changed for 1 more event.'));
   await pressInRow(page, 'final', 'Stop sales for final');

@@ -360,7 +360,7 @@ test('a sale from before a crash is not made again from the reserve, even if the
   cluster.launchHeadless(...OTHER_KIOSKS);
   await expect(statusStrip(page)).toContainText('See the answer');
   await expect.poll(async () => (await cluster.status(1)).reserve?.unreported).toEqual([]);
-  expect((await cluster.status(1)).warnings).toEqual([]);
+  await expect.poll(async () => (await cluster.status(1)).warnings).toEqual([]);
   expect(await cluster.ask(1, { op: 'show' })).toMatchObject({ state: { events: [{ sold: 2 }] } });
 });
 
