@@ -3,7 +3,7 @@ import type { SyntheticEvent } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { CODE_LENGTH_MAX } from '../../shared/constants';
 import { routeQuery, useQuery } from '../api/queries';
-import { ALL, listEventOptions, Picker } from '../input/filters';
+import { ALL, EventFilter } from '../input/filters';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -111,11 +111,12 @@ function GateForm({ view, gate }: PartProps) {
               field.current?.focus();
             }}
           />
-          <Picker
+          <EventFilter
             label={messages.gate.events}
             all={messages.gate.current}
             value={chosenEvent ?? ALL}
-            options={listEventOptions(listChoosableEvents(view), view.site.timeZone)}
+            events={listChoosableEvents(view)}
+            timeZone={view.site.timeZone}
             onChange={(event) => chooseEvent(event === ALL ? null : event)}
           />
         </div>

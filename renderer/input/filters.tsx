@@ -53,7 +53,7 @@ interface EventFilterProps extends Omit<ChoiceProps<string>, 'options'> {
   readonly others?: readonly Option[];
 }
 
-/** Chooses one of all the events that a site has had. Among many, it has a search, and folds the past ones away. */
+/** Chooses one of the events, past ones included. Among many, it has a search, and folds the past ones away. */
 export function EventFilter({ events, timeZone, all, others = [], ...props }: EventFilterProps) {
   const options = [{ value: ALL, label: all }, ...others, ...listEventOptions(events, timeZone)];
   if (events.length <= FEW_EVENTS_MAX) return <SelectField options={options} {...props} />;
