@@ -238,3 +238,8 @@ function describeArchiveEnd(end: ArchiveEnd): string | null {
   if (end.kind === 'end') return null;
   return `the file ${end.file} is damaged or was changed at slot ${end.slot}: a running kiosk fetches it again from the others`;
 }
+
+/** Returns the incarnation of a data folder, or undefined if it has no readable journal. */
+export async function readIncarnation(folder: string): Promise<string | undefined> {
+  return (await readJournal(folder).catch(() => null))?.incarnation;
+}

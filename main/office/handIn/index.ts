@@ -1,4 +1,4 @@
-export { listLedgers, peekAtLog, readHistory, readStoredLog, type StoredHistory } from './dataFolder';
+export { listLedgers, peekAtLog, readHistory, readIncarnation, readStoredLog, type StoredHistory } from './dataFolder';
 export { writeList } from './differences';
 export { enterHandIn, type HandInReport, hasDataOfSite, summarizeHandIn } from './enter';
 export { type HandedInLedger, type HandIn, handedInLedgerSchema, handInSchema } from './handIn';

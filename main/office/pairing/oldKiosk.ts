@@ -10,9 +10,8 @@ import type { PrivateKeys } from '../../io/site/keys';
 import { loadSite, siteFilePath } from '../../io/site/load';
 import { exists, FOLDER_MODE, makeFolder, nullIfMissing, retryWhileBusy, syncFolder, writeDurably } from '../../io/storage/files';
 import { readOwner } from '../../io/storage/format';
-import { readJournal } from '../../io/storage/journal';
 import { FORMER_FOLDER, SETTINGS_FILES } from '../../io/storage/quarantine';
-import { type HandIn, handInSchema, readHandIn } from '../handIn';
+import { type HandIn, handInSchema, readHandIn, readIncarnation } from '../handIn';
 import { type BackupRecord, backupRecordFile, readBackupRecord } from '../operator/backupRecord';
 import type { HandInScope } from './protocol';
 
@@ -43,7 +42,7 @@ export async function readOldKiosk(kiosk: KioskId, sitePath: string, data: strin
     kiosk,
     data: dataPath,
     uid: site?.uid ?? (await readOwner(dataPath))?.uid ?? null,
-    incarnation: (await readJournal(dataPath).catch(() => null))?.incarnation,
+    incarnation: await readIncarnation(dataPath),
     site,
     keys: keys.ok ? keys.value : null,
     keyring: keyring.ok ? keyring.value : null,
