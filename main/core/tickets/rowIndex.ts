@@ -2,7 +2,7 @@
 const BLOCK_ROWS = 128;
 
 /** Selects the rows whose time lies in [from, to), in ms since 1970. If `event` is set, they must also belong to that event. */
-export interface RowFilter<Event> {
+interface RowFilter<Event> {
   readonly event?: Event | undefined;
   readonly from?: number | undefined;
   readonly to?: number | undefined;
