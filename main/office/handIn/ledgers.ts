@@ -7,7 +7,7 @@ import { type LocalizedMessage, localized } from '../../../shared/i18n/messages'
 import { type CommandRecord, findKiosk, type LedgerRecord, mayBeOf, type OfflineCommand } from '../../core/formats/ledger';
 import { deriveReserveId, Ledger, listFollowUps, type Tickets, withoutFirstPrints } from '../../core/tickets';
 import type { HandedInLedger, HandIn } from './handIn';
-import { findOwnShift, type LateShift, listLateShifts } from './shifts';
+import { findOwnShift, isOfKnownLog, type LateShift, listLateShifts } from './shifts';
 
 export interface PlannedImport {
   readonly op: 'import';
@@ -72,8 +72,9 @@ export function planLedgers(tickets: Tickets, { ledgers, kiosk, uid, isOwnLog }:
       .filter(({ sale, secret }) => isFirstSight(`${sale} ${secret}`))
       .map((sale): PlannedImport => {
         const opening = openings.get(sale.sale);
+        const numbered = isOwnLog && !isOfKnownLog(tickets, sale.sale) ? null : sale.shift;
         // The ledger names the shift of a kiosk that reconnects, and a backup would keep that.
-        const shift = opening === undefined ? sale.shift : findOwnShift(tickets, sale, opening);
+        const shift = opening === undefined ? numbered : findOwnShift(tickets, sale, opening);
         return { op: 'import', sale: { ...ledger.toImportedSale(sale), shift }, opening };
       });
     const isLost = (sale: ReserveSale | null) => sale !== null && listLostEvents(tickets, sale).length > 0;

@@ -1,7 +1,6 @@
 /** Turns a hand-in into the commands that enter it. The question to the manager is made from these commands, and nothing else is entered. */
 import type { KioskId } from '../../../shared/ballot';
 import type { SaleHistory } from '../../../shared/domain/handIn';
-import { splitId } from '../../../shared/domain/ids';
 import { findKey, type KeyRecord } from '../../../shared/domain/keys';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import { findNewHistory, findTicketIndex, formatSaleId, type Sale, SaleMatcher, type Tickets } from '../../core/tickets';
@@ -17,7 +16,7 @@ import {
 import { type HandedInLedger, type HandedInLog, type HandedInSale, type HandIn, visitAll } from './handIn';
 import { awaitsEvent, type LedgerPlan, listLostEvents, type PlannedCommand, type PlannedImport, planLedgers } from './ledgers';
 import { toHandedInSale } from './read';
-import { type LateShift, listLateShifts } from './shifts';
+import { isOfKnownLog, type LateShift, listLateShifts } from './shifts';
 
 /** The site that a hand-in is compared with. */
 interface Site {
@@ -207,11 +206,8 @@ class Planner {
     return listLateShifts(records, refunds);
   }
 
-  /** Without its log, nothing tells which shifts a sale from an unknown recovery has in common with this log. */
   private withOwnShift<T extends { shift: number | null; sale?: string }>(item: T): T {
-    const tag = item.sale && splitId(item.sale).tag;
-    const isOfKnownLog = tag === undefined || this.tickets.logTags.all.some((log) => log.tag === tag);
-    const isOwn = this.log === null ? isOfKnownLog : this.commonShifts.has(item.shift ?? 0);
+    const isOwn = this.log === null ? isOfKnownLog(this.tickets, item.sale ?? '') : this.commonShifts.has(item.shift ?? 0);
     return isOwn ? item : { ...item, shift: null };
   }
 }

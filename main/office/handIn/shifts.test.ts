@@ -6,6 +6,9 @@ import { createRefundShiftFinder, listPaidRefunds } from '../../core/tickets';
 import { recovery } from '../../core/tickets/fixtures';
 import { OfflineEvening } from '../operator/testing/offlineEvening';
 import { compareStates } from './differences';
+import { planLedgers } from './ledgers';
+import { describeMoneyWithoutShift } from './shifts';
+import { buildEntries } from './stages';
 import { TestLog, UID } from './testing/log';
 
 it('a hand-in is booked to the shifts that both logs have, and not to one that only has the same number', async () => {
@@ -177,6 +180,14 @@ it("the sales of an unknown log go into a shift only if that log comes along, an
     { t: 'sale', sale: { ...handIn.log!.sales[0]!.sale, sale: '3.1001.k3f' } },
   ];
   expect(await enterLedgers(bare, [ledger])).toEqual([expect.stringMatching(/sales of \$24.00 .* lacks their shift/)]);
+  // A restore, and a kiosk that has set its data aside, read the ledger beside the log that it goes into.
+  const restored = site.fork();
+  const ledgers = [{ file: 'ledger.db', records: ledger, missingRecords: [], missingSales: [] }];
+  const { stages, shifts } = planLedgers(restored.tickets, { ledgers, kiosk: 1, uid: UID, isOwnLog: true });
+  for (const entry of buildEntries(stages, restored.tickets, 1)) restored.apply(entry);
+  expect(describeMoneyWithoutShift(restored.tickets, shifts)).toMatchObject([
+    { code: 'late_shift_unknown', values: [1, '$24.00', '$24.00'] },
+  ]);
   await site.enter(handIn);
-  expect([bare, site].map(listExpected)).toEqual([[1_000], [3_400]]);
+  expect([bare, restored, site].map(listExpected)).toEqual([[1_000], [1_000], [3_400]]);
 });

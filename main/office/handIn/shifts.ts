@@ -40,6 +40,12 @@ export function findOwnShift(tickets: Tickets, sale: ReserveSale, opening: Reque
   return isReused ? null : sale.shift;
 }
 
+/** Reports whether a sale is from this log or one before it. If not, only its own log can tell which shift its number stands for. */
+export function isOfKnownLog({ logTags }: Tickets, sale: string): boolean {
+  const { tag } = splitId(sale);
+  return tag === undefined || logTags.all.some((log) => log.tag === tag);
+}
+
 /** Groups late work by shift. Of two ledgers that are copies of each other, each sale counts once. */
 export function listLateShifts(records: readonly LedgerRecord[], refunds: readonly LateRefund[] = []): LateShift[] {
   const shifts = new Map<string, LateShift>();
