@@ -94,6 +94,18 @@ describe('held-back tickets count as unsold', () => {
     expect(isHandedIn(office)).toBe(true);
   });
 
+  it('no longer after another recovery, whose lost entries may have sold them, until its voters have handed in too', () => {
+    const office = openOffice();
+    recoverAtTwo(office);
+    handIn(office, 1, 3);
+    office.setMembers(2, 11, 13);
+    office.apply({ ...recovery(), generation: 2, tag: 'two', members: [member(2)] });
+    handIn(office, 11);
+    expect(isHandedIn(office)).toBe(false);
+    handIn(office, 13);
+    expect(isHandedIn(office)).toBe(true);
+  });
+
   it('without a kiosk that had lost its vote and its key before', () => {
     const office = openOffice();
     office.setMembers(1, 2);

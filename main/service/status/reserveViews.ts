@@ -27,11 +27,12 @@ function hasHandedIn(tickets: Tickets, kiosk: KioskId): boolean {
   return result?.ok === true && result.op === 'enrol';
 }
 
-/** Returns what recoveries have held back, oldest first. */
+/** Returns what recoveries have held back, oldest first. The entries that a later recovery has lost may have written that off, and sold it. */
 export function listHeldBack(tickets: Tickets): readonly HeldBackView[] {
+  const areHandedIn = (voters: KioskId[]) => voters.length > 0 && voters.every((kiosk) => hasHandedIn(tickets, kiosk));
   return tickets.reserves.heldBack.view().map((view) => {
-    const voters = listFormerVoters(tickets, parseSaleSlot(view.id));
-    return voters.length > 0 && voters.every((kiosk) => hasHandedIn(tickets, kiosk)) ? { ...view, isHandedIn: true } : view;
+    const recoveries = tickets.memberships.filter(({ kind, slot }) => kind === 'recovery' && slot >= parseSaleSlot(view.id));
+    return recoveries.every(({ slot }) => areHandedIn(listFormerVoters(tickets, slot))) ? { ...view, isHandedIn: true } : view;
   });
 }
 

@@ -120,12 +120,15 @@ it.each<[string, (site: TestLog, other: TestLog) => unknown, boolean]>([
 });
 
 it.each([
-  ['incarnation2', true],
-  ['incarnation9', false],
-  [undefined, false],
-])("a voter's hand-in counts for held-back tickets only if its data are those that voted (%s)", async (incarnation, counts) => {
+  ['incarnation2', 5, true],
+  ['incarnation9', 5, false],
+  [undefined, 5, false],
+  ['incarnation2', 0, true],
+  ['incarnation9', 0, false],
+  [undefined, 0, false],
+])("a voter's hand-in counts only if its data are those that voted (%s, %i held back)", async (incarnation, n, counts) => {
   const { site, startOver } = fork();
-  site.apply(recovery([{ event: 'match', n: 5 }]));
+  site.apply(n === 0 ? recovery() : recovery([{ event: 'match', n }]));
   site.tickets.roster.add([fakeKey(2, 'retired')], 3);
   const { outcome } = await startOver(true, { kiosk: 2, key: { ...fakeKey(2).enrolment, proof: '' }, incarnation });
   expect(outcome).toEqual({ kiosk: 2, handIn: 'none', ...(counts && { lastSold: [] }) });

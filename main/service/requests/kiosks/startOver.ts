@@ -123,10 +123,12 @@ async function takeHandIn(
   const report = await acceptHandIn(handIn, author, deps);
   deps.log(`the data of kiosk ${old.kiosk}: ${report.ok ? `new sales: ${report.sales.length}` : report.message}`);
   if (!report.ok) return null;
-  // What could not be read, or may have happened, may hold later sales.
+  // What was lost, could not be read, or may have happened, may hold later sales.
   const { reserves } = deps.engine.tickets;
   const needsLedger = handIn.log === null || reserves.all.some((reserve) => reserve.kiosk === kiosk);
+  const voted = findVotingIncarnation(deps.engine.tickets, old.kiosk);
   const isWhole =
+    (voted === undefined || voted === old.incarnation) &&
     report.warnings.length === 0 &&
     !report.uncertain?.sales &&
     (reserves.heldBack.view().length === 0 || accountsForHeldBack(old, keys, deps.engine.tickets)) &&
@@ -146,15 +148,12 @@ async function takeHandIn(
 }
 
 /**
- * Reports whether a hand-in tells all that its kiosk has known of the entries that a recovery has lost. It does not if the data that voted
- * are gone, or if it names a kiosk whose hand-in the site will not wait for. Keys enter the log only with a sale.
+ * Reports whether a hand-in tells all that its kiosk has known of the entries that a recovery has lost. It does not if it names a
+ * kiosk whose hand-in the site will not wait for. Keys enter the log only with a sale.
  */
 function accountsForHeldBack(old: FormerKiosk, keys: HandIn['keys'], tickets: Tickets): boolean {
-  const voted = findVotingIncarnation(tickets, old.kiosk);
   const isKnownHere = (kiosk: KioskId) => findKey(keys, kiosk)?.enrolment.link === findKey(tickets.roster.keys, kiosk)?.enrolment.link;
-  return (
-    !old.omitsUncertain && (voted === undefined || voted === old.incarnation) && keys.every(({ enrolment }) => isKnownHere(enrolment.kiosk))
-  );
+  return !old.omitsUncertain && keys.every(({ enrolment }) => isKnownHere(enrolment.kiosk));
 }
 
 /** Returns the highest numbers that a hand-in has from each of a kiosk's open reserves. A write-off wants 0 for none. */
