@@ -10,6 +10,7 @@ it.each<[string, Differences[], number[]]>([
   ['none that is on', [{}, { ...PAIRED, membership: 'learner' }, PAIRED], []],
   ['none that is retired', [{}, { ...LAPTOP, key: 'retired' }, PAIRED], []],
   ['none while an older voter remains', [{}, PAIRED, LAPTOP, PAIRED], []],
+  ['one whose older voter is off, and may stay off', [{}, AWAY, LAPTOP, PAIRED], [3]],
   ['one whose older voter is stolen', [{}, { ...PAIRED, key: 'stolen' }, LAPTOP, PAIRED], [3]],
   ['none while a voter of the site file remains', [{}, { ...LAPTOP, enrolment: null }, {}], []],
   ['none if no voter would remain', [{}, LAPTOP], []],

@@ -43,13 +43,14 @@ export function isCaughtUp({ lag }: KioskSummary): boolean {
 
 /**
  * Returns the absent kiosks that were enrolled before every voter that remains once `retired` has left. They may know none of those keys,
- * and could then link with nobody. Numbers are given in ascending order, and all kiosks know the keys that the site began with.
+ * and could then link with nobody. A voter that is off does not count, because it may be broken and be retired next. Numbers are given in
+ * ascending order, and all kiosks know the keys that the site began with.
  */
 export function listStranded(kiosks: readonly KioskSummary[], retired: KioskId): KioskId[] {
   const remaining = kiosks.filter((kiosk) => isKnown(kiosk) && kiosk.id !== retired);
-  const voters = remaining.filter(isMember);
+  const voters = remaining.filter((kiosk) => isMember(kiosk) && isOnline(kiosk));
   const isOlder = ({ id }: KioskSummary) => voters.length > 0 && voters.every((voter) => voter.enrolment !== null && voter.id > id);
-  return remaining.filter((kiosk) => !isOnline(kiosk) && isOlder(kiosk)).map(({ id }) => id);
+  return remaining.filter((kiosk) => !isOnline(kiosk) && !isMember(kiosk) && isOlder(kiosk)).map(({ id }) => id);
 }
 
 /** Reports whether kiosk `id` might be selling offline, because it is unreachable and has an open reserve. */
