@@ -195,8 +195,10 @@ it('an import says what has become of the old shift, also if the data are damage
       imports: [{ path: '/stick/kiosk-3', name: 'kiosk-3', drive: 'stick', at: null, isEncrypted: false }],
       execute,
     });
+    const scroll = vi.spyOn(Element.prototype, 'scrollIntoView').mockClear();
     await tap(/kiosk-3/);
-    expect(textOf()).toMatch(/The shift that kiosk 3 .* shift 7; .* close it before that kiosk sells/);
+    expect(textOf()).toMatch(/The shift that kiosk 3 .* shift 7; .* close it now, before that kiosk sells or reconnects/);
+    expect(scroll.mock.contexts.map((element) => (element as Element).textContent)).toContainEqual(expect.stringContaining('shift 7'));
     await act(async () => unmount());
   }
 });
@@ -227,6 +229,17 @@ it('a recovery starts with a quarter of what is left, and holds that back', asyn
   expect(numbers()).toEqual(['25']);
   await save();
   expect(kiosk.calls('execute')).toEqual([{ op: 'recover', site: 'campus', unseen: [{ event: 'match', n: 25 }] }]);
+});
+
+it('a kiosk that hears unknown machines sell recovers only if the manager says that they have not replaced the others', async () => {
+  await render(<Host show={() => <RecoverFlow />} />, {
+    view: makeView({ connection: 'cut_off', warnings: [localized('strangers_sell')] }),
+  });
+  await save();
+  expect([numbers(), textOf()]).toEqual([[], expect.stringContaining('Start over')]);
+  await tap(messages.flows.recover.notReplaced);
+  await save();
+  expect(numbers()).toEqual(['25']);
 });
 
 it('a permission whose tick is removed is taken away', async () => {

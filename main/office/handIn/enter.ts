@@ -8,7 +8,7 @@ import { compareStates, describeUncertain, writeDifferences } from './difference
 import type { HandIn } from './handIn';
 import { isOfSite } from './ledgers';
 import { findOwnLog, planHandIn, type Receiver } from './plan';
-import { describeMoneyWithoutShift, describeOpenShifts } from './shifts';
+import { describeMoneyWithoutShift, describeOpenShifts, describeRefundsAfterClosing } from './shifts';
 import { type EnteredCommand, submitStages } from './stages';
 import { countUncertain, type HandInSummary, summarize } from './summary';
 import { traceNumbers } from './uncertain';
@@ -41,10 +41,13 @@ export async function enterHandIn(
   });
   if (refusal !== undefined) return refusal;
   const numbers = traceNumbers(engine.tickets, plan.uncertain);
-  const withoutShift = describeMoneyWithoutShift(engine.tickets, plan.shifts);
-  const shiftNotes = [...withoutShift, ...describeOpenShifts(engine.tickets, plan.shifts)];
+  const inNoReport = [
+    ...describeMoneyWithoutShift(engine.tickets, plan.shifts),
+    ...describeRefundsAfterClosing(engine.tickets, plan.refundsAfterClosing),
+  ];
+  const shiftNotes = [...inNoReport, ...describeOpenShifts(engine.tickets, plan.shifts)];
   const lines = [
-    ...[...warnings, ...withoutShift].map((warning) => toEnglish(warning)),
+    ...[...warnings, ...inNoReport].map((warning) => toEnglish(warning)),
     ...plan.uncertain.flatMap(({ sale, history, isNew }) => describeUncertain(engine.tickets, sale, history, isNew)),
     ...(numbers.length === 0 ? [] : formatUncertain({ ...uncertain, numbers }, engine.tickets.venueSettings!).split('\n')),
     ...offSale.map(formatOffSale),

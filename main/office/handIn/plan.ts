@@ -16,7 +16,7 @@ import {
 import { type HandedInLedger, type HandedInLog, type HandedInSale, type HandIn, visitAll } from './handIn';
 import { awaitsEvent, type LedgerPlan, listLostEvents, type PlannedCommand, type PlannedImport, planLedgers } from './ledgers';
 import { toHandedInSale } from './read';
-import { isOfKnownLog, type LateShift, listLateShifts } from './shifts';
+import { isOfKnownLog, type LateRefund, type LateShift, listLateRefunds, listLateShifts } from './shifts';
 
 /** The site that a hand-in is compared with. */
 interface Site {
@@ -37,6 +37,8 @@ export interface Plan extends LedgerPlan {
   readonly uncertain: readonly UncertainSale[];
   /** The price of each ticket that both logs have refunded, in cents. The books can take only one of the two refunds. */
   readonly refundedTwice: readonly number[];
+  /** The refunds among the commands whose shift is already closed here. */
+  readonly refundsAfterClosing: readonly LateRefund[];
 }
 
 /** A sale with the refunds and admissions that may have happened. If `isNew` is set, the sale itself is uncertain too. */
@@ -62,6 +64,7 @@ class Planner {
   private readonly newSales: PlannedImport[] = [];
   private readonly lost: PlannedImport[] = [];
   private readonly refundedTwice: number[] = [];
+  private readonly refundsAfterClosing: LateRefund[] = [];
   private readonly notEntered: string[] = [];
   private readonly warnings: LocalizedMessage[];
 
@@ -82,7 +85,7 @@ class Planner {
   }
 
   async plan(): Promise<Plan> {
-    const { handIn, log, knownSales, newSales, lost, refundedTwice, notEntered, warnings } = this;
+    const { handIn, log, knownSales, newSales, lost, refundedTwice, refundsAfterClosing, notEntered, warnings } = this;
     const thefts = this.planThefts();
     await visitAll(log?.sales ?? [], (sale) => this.addLoggedSale(sale));
     await visitAll(log?.admissions ?? [], (admission) => {
@@ -107,7 +110,7 @@ class Planner {
     const keys = hasImports ? handIn.keys.filter(({ enrolment }) => tickets.roster.findByKey(enrolment) === undefined) : [];
     const uncertain = this.listUncertain(stages.flat());
     const shifts = [...offline.shifts, ...this.listLostShifts()];
-    return { stages, keys, lost, shifts, uncertain, refundedTwice, notEntered, warnings };
+    return { stages, keys, lost, shifts, uncertain, refundedTwice, refundsAfterClosing, notEntered, warnings };
   }
 
   /** A snapshot may replace the state while the plan is made. */
@@ -135,6 +138,11 @@ class Planner {
       sale: this.withOwnShift(sale),
       history: { ...news, reversals: news.reversals.map((reversal) => this.withOwnShift(reversal)) },
     };
+    for (const refund of listLateRefunds({ sale, history })) {
+      const ticketIndexes = refund.ticketIndexes.filter((index) => !own?.returned[index]);
+      if (ticketIndexes.length > 0 && this.commonShifts.has(refund.shift) && !tickets.shifts.isOpen(refund.shift))
+        this.refundsAfterClosing.push({ ...refund, ticketIndexes });
+    }
     if (own === null) {
       const list = listLostEvents(tickets, sale).length > 0 ? this.lost : this.newSales;
       if (!history.reversals.some(({ status }) => status === 'cancelled')) list.push(command);
@@ -196,12 +204,7 @@ class Planner {
     const offline = this.handIn.ledgers.flatMap(({ records }) => records.filter((record) => record.t === 'sale'));
     const paid = (this.log?.sales ?? []).filter(({ history }) => history.reversals.every(({ status }) => status === 'void'));
     const sales = [...paid, ...offline].map(({ sale }) => sale);
-    const refunds = paid.flatMap(({ sale, history: { reversals } }) =>
-      reversals.flatMap(({ kiosk, shift, ticketIndexes }, index) => {
-        if (shift === null || this.commonShifts.has(shift)) return [];
-        return { kiosk, sale, ticketIndexes, earlierIndexes: reversals.slice(0, index).flatMap((earlier) => earlier.ticketIndexes) };
-      }),
-    );
+    const refunds = paid.flatMap(listLateRefunds).filter(({ shift }) => !this.commonShifts.has(shift));
     const records = sales.flatMap((sale) => (this.withOwnShift(sale).shift === sale.shift ? [] : { t: 'sale' as const, sale }));
     return listLateShifts(records, refunds);
   }

@@ -100,7 +100,9 @@ it.each([0, 1, 2, 3])('late sales stay out of every later shift, if a hand-in is
 it('a hand-in that opens the old shift says to close it, until that is done', async () => {
   const { log, records } = sellOffline();
   await enterLedgers(log, [records], 2);
-  expect(await enterLedgers(log, [records])).toEqual([expect.stringMatching(/open as shift 1; .* close it before that kiosk sells/)]);
+  expect(await enterLedgers(log, [records])).toEqual([
+    expect.stringMatching(/open as shift 1; .* close it now, before that kiosk sells or reconnects/),
+  ]);
   closeShift(log, 1);
   expect(await enterLedgers(log, [records])).toEqual([]);
   expect(listExpected(log)).toEqual([11_000]);
@@ -191,3 +193,24 @@ it("the sales of an unknown log go into a shift only if that log comes along, an
   await site.enter(handIn);
   expect([bare, restored, site].map(listExpected)).toEqual([[1_000], [1_000], [3_400]]);
 });
+
+it.each([true, false])(
+  'a late refund is in the Z report of its shift, or else a message names it (closed before: %s)',
+  async (isClosed) => {
+    const site = new TestLog();
+    site.execute(openShift(5_000));
+    const [known, counted] = [site.sell(2, { shift: 1 })!, site.sell(1, { shift: 1 })!];
+    site.execute({ op: 'void', sale: counted, shift: 1 });
+    const other = site.fork();
+    site.apply(recovery());
+    other.sell(5, { shift: 1 });
+    const sales = [known, other.sell(1, { shift: 1 })!, other.sell(4, { shift: 1, payment: { kind: 'card' } })!];
+    for (const sale of sales) expect(other.execute({ op: 'void', sale, shift: 1 })).toMatchObject({ ok: true });
+    if (isClosed) closeShift(site, 1);
+    const report = await site.enter(await other.handIn());
+    expect(report.ok && report.shiftNotes?.map(toEnglish)).toEqual(
+      isClosed ? [expect.stringMatching(/shift 1 .* refunds of \$84.00 .* \$36.00 in cash/)] : undefined,
+    );
+    expect(listExpected(site)).toEqual([isClosed ? 7_400 : 11_000]);
+  },
+);

@@ -7,6 +7,7 @@ import { type LocalizedMessage, localized } from '../../../shared/i18n/messages'
 import type { LedgerRecord } from '../../core/formats/ledger';
 import { findOpenedShift, type Tickets, toRefund, toTransaction } from '../../core/tickets';
 import { sum } from './differences';
+import type { HandedInSale } from './handIn';
 
 /** A shift that a kiosk has opened offline, or else all its shifts that had a number, with the sales that come late. */
 export interface LateShift {
@@ -20,6 +21,8 @@ export interface LateShift {
 /** A refund that a drawer of `kiosk` has paid in another log. The sale may be of any shift. */
 export interface LateRefund {
   readonly kiosk: KioskId;
+  /** The number of that drawer's shift in the other log. */
+  readonly shift: number;
   readonly sale: ReserveSale;
   readonly ticketIndexes: readonly number[];
   /** The sale's tickets that were refunded before. They decide how this refund was paid. */
@@ -44,6 +47,15 @@ export function findOwnShift(tickets: Tickets, sale: ReserveSale, opening: Reque
 export function isOfKnownLog({ logTags }: Tickets, sale: string): boolean {
   const { tag } = splitId(sale);
   return tag === undefined || logTags.all.some((log) => log.tag === tag);
+}
+
+/** Returns the refunds of a sale from another log that a drawer has paid. A cancelled sale has none. */
+export function listLateRefunds({ sale, history: { reversals } }: Pick<HandedInSale, 'sale' | 'history'>): LateRefund[] {
+  if (reversals.some(({ status }) => status === 'cancelled')) return [];
+  return reversals.flatMap(({ kiosk, shift, ticketIndexes }, index) => {
+    const earlierIndexes = reversals.slice(0, index).flatMap((earlier) => earlier.ticketIndexes);
+    return shift === null ? [] : { kiosk, shift, sale, ticketIndexes, earlierIndexes };
+  });
 }
 
 /** Groups late work by shift. Of two ledgers that are copies of each other, each sale counts once. */
@@ -83,6 +95,16 @@ export function describeMoneyWithoutShift(tickets: Tickets, shifts: readonly Lat
     // The ledger may no longer hand in the opening, but the log remembers what it has refused.
     const [, { float = 0 }] = JSON.parse(stored.fingerprint) as ['shift', { float?: number }];
     return localized('late_shift_refused', kiosk, money(cash + card), money(cash), money(float));
+  });
+}
+
+/** Names the refunds that were entered after their shift was closed. Unlike late sales, they do not correct its Z report. */
+export function describeRefundsAfterClosing(tickets: Tickets, refunds: readonly LateRefund[]): LocalizedMessage[] {
+  const money = (cents: number) => formatMoney(Math.abs(cents), tickets.venueSettings!);
+  return [...new Set(refunds.map(({ shift }) => shift))].flatMap((shift) => {
+    const takings = refunds.flatMap((refund) => (refund.shift === shift ? toNegativeTakings(tickets, refund) : []));
+    const [cash, card] = [sum(takings.map(({ cash }) => cash)), sum(takings.map(({ card }) => card))];
+    return cash + card === 0 ? [] : localized('late_refunds', shift, money(cash + card), money(cash));
   });
 }
 

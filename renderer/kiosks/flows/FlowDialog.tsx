@@ -113,9 +113,13 @@ export function StrandedWarning({ kiosk }: { kiosk: number }) {
   return names.length === 0 ? null : <Warning text={messages.flows.retire.switchOnFirst(names.join(', '))} />;
 }
 
+export function findStrangersWarning({ warnings }: KioskView) {
+  return warnings.find(({ code }) => code === 'strangers_sell');
+}
+
 /** Repeats the warning that unknown machines are selling, because it says when to start over. */
 export function StrangersWarning() {
-  const rumour = useFlow().view.warnings.find(({ code }) => code === 'strangers_sell');
+  const rumour = findStrangersWarning(useFlow().view);
   return rumour && <Warning text={`${capitalize(messages.formatMessage(rumour))}.`} />;
 }
 

@@ -31,13 +31,20 @@ export function ImportButtons({ onImported }: { onImported: (report: ReactNode) 
   const { writeOff, handIn } = messages.flows;
   const sources = useDeviceRoute('imports').data ?? [];
   const [code, setCode] = useState<string | null>(null);
+  // Each report scrolls into view once, because a long list of backups may lie above it.
+  const report = (parts: ReactNode) =>
+    onImported(
+      <div className="flow-report" ref={(element) => void element?.scrollIntoView({ block: 'start' })}>
+        {parts}
+      </div>,
+    );
   const run = async ({ path, isEncrypted }: FoundBackup) => {
     const response = await action.run({ op: 'import', file: path, ...(isEncrypted && code ? { code } : {}) }, approval);
     if (needsCode(response)) setCode(code ?? '');
     // Of damaged data, the intact part is entered.
     if (response?.ok === false && response.reason === 'not_allowed') {
       action.setError(null);
-      onImported(
+      report(
         <>
           <p className="dialog-warning" role="alert">
             <ErrorText error={refusalError(response)} />
@@ -55,7 +62,7 @@ export function ImportButtons({ onImported }: { onImported: (report: ReactNode) 
       describeRefundedTwice(refundedTwice, view.site.currency),
       differences && writeOff.differences(differences),
     ];
-    onImported(
+    report(
       <>
         <ShiftNotes notes={response.shiftNotes} />
         <UncertainAdvice uncertain={uncertain} />

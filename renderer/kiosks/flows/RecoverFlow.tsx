@@ -7,9 +7,10 @@ import { isMember, isOnline } from '../../../shared/readiness/members';
 import { send } from '../../api/call';
 import { toUnseenField, useEventFields } from '../../features/event-forms/useEventFields';
 import { messages } from '../../messages';
+import { Button } from '../../ui/Button';
 import { refusalError } from '../../ui/errors';
 import { Checkbox } from '../../ui/fields';
-import { BlockedStep, FlowDialog, StrangersWarning, Success, useCheckedKiosks, useFlow, Warning } from './FlowDialog';
+import { BlockedStep, FlowDialog, findStrangersWarning, StrangersWarning, Success, useCheckedKiosks, useFlow, Warning } from './FlowDialog';
 import { describeKiosk, findKioskWithLongerLog } from './flow';
 
 function toRecoverForm({ events }: KioskView) {
@@ -25,9 +26,10 @@ function toRecoverRequest({ site }: KioskView, unseen: Unseen): RecoverRequest {
  * off, and say how many tickets of each event may have been sold unseen.
  */
 export function RecoverFlow() {
-  const { view, approval } = useFlow();
+  const { view, approval, onFlowChange } = useFlow();
   const texts = messages.flows.recover;
   const [checkedIds, checkbox] = useCheckedKiosks();
+  const [areNotReplaced, setAreNotReplaced] = useState(false);
   const [hasContinued, setHasContinued] = useState(false);
   const { fields, numbers } = useEventFields(toRecoverForm(view));
   const { mutate, data: response, isPending } = useMutation({ mutationFn: (request: RecoverRequest) => send(request, approval) });
@@ -39,11 +41,14 @@ export function RecoverFlow() {
 
   // Don't ask the manager to confirm that stolen kiosks are switched off. They are out of reach, and already locked out.
   const missing = view.kiosks.filter((kiosk) => isMember(kiosk) && !isOnline(kiosk) && kiosk.stolen === null);
-  const areAllOff = missing.every(({ id }) => checkedIds.includes(id));
-  if (!hasContinued || !areAllOff)
+  // Replaced kiosks are off too. But anybody can claim to be selling, so that must not block a recovery.
+  const hearsStrangers = findStrangersWarning(view) !== undefined;
+  const isConfirmed = missing.every(({ id }) => checkedIds.includes(id)) && (areNotReplaced || !hearsStrangers);
+  if (!hasContinued || !isConfirmed)
     return (
-      <FlowDialog action={{ label: messages.common.continue, run: () => setHasContinued(true), disabled: !areAllOff }}>
+      <FlowDialog action={{ label: messages.common.continue, run: () => setHasContinued(true), disabled: !isConfirmed }}>
         <StrangersWarning />
+        {hearsStrangers && <Button onClick={() => onFlowChange({ kind: 'startOver' })}>{messages.flows.startOver.open}</Button>}
         <p>{texts.text}</p>
         <Warning text={texts.onlyOne} />
         <p>{texts.progress(view.applied)}</p>
@@ -51,6 +56,7 @@ export function RecoverFlow() {
         {missing.map((kiosk) => (
           <Checkbox key={kiosk.id} label={texts.isOff(describeKiosk(kiosk))} {...checkbox(kiosk.id)} />
         ))}
+        {hearsStrangers && <Checkbox label={texts.notReplaced} checked={areNotReplaced} onChecked={setAreNotReplaced} />}
       </FlowDialog>
     );
 

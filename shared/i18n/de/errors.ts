@@ -193,11 +193,13 @@ export const errors: Catalogue['errors'] = {
   old_ledger_unread: (file) =>
     `${file} ist kein lesbares Vorratsbuch dieses Standorts, daher werden seine Verkäufe nicht gemeldet; prüfen Sie die Tickets, bevor Sie abschreiben`,
   late_shift_refused: (kiosk, total, cash, float) =>
-    `eine Schicht, die Kiosk ${kiosk} offline geöffnet hat, steht in keinem Z-Bericht, weil dort eine andere offen war; die Offline-Verkäufe über ${total} zählen ohne Schicht. Legen Sie dieses Bargeld in keine andere Kasse: ${float} Anfangsbestand und ${cash} aus Verkäufen`,
+    `eine Schicht, die Kiosk ${kiosk} offline geöffnet hat, steht in keinem Z-Bericht, weil dort eine andere offen war; die Offline-Verkäufe über ${total} zählen ohne Schicht. Ihre Kasse hatte ${float} Anfangsbestand und ${cash} aus Verkäufen. Das gehört in keine andere Kasse, außer es wurde dort als Anfangsbestand gezählt`,
   late_shift_unknown: (kiosk, total, cash) =>
-    `Verkäufe über ${total} (nach Erstattungen) an Kiosk ${kiosk} stehen in keinem Z-Bericht, weil diesem Standort ihre Schicht fehlt; sie zählen ohne Schicht. Davon sind ${cash} Bargeld, das in keine andere Kasse gehört`,
+    `Verkäufe über ${total} (nach Erstattungen) an Kiosk ${kiosk} stehen in keinem Z-Bericht, weil diesem Standort ihre Schicht fehlt; sie zählen ohne Schicht. Davon sind ${cash} Bargeld. Das gehört in keine andere Kasse, außer es wurde dort als Anfangsbestand gezählt`,
   late_shift_open: (kiosk, shift) =>
-    `die Schicht, die Kiosk ${kiosk} offline geöffnet hat, ist jetzt als Schicht ${shift} offen; zählen Sie ihr Bargeld und schließen Sie sie, bevor jener Kiosk verkauft, sonst kommen neue Verkäufe hinein`,
+    `die Schicht, die Kiosk ${kiosk} offline geöffnet hat, ist jetzt als Schicht ${shift} offen; zählen Sie ihr Bargeld und schließen Sie sie jetzt, bevor jener Kiosk verkauft oder sich wieder verbindet, sonst kommen andere Verkäufe hinein`,
+  late_refunds: (shift, total, cash) =>
+    `Schicht ${shift} wurde abgeschlossen, bevor ihre Erstattungen über ${total} ankamen, daher fehlen sie im Z-Bericht. Ihre Kasse hat dafür ${cash} bar ausgezahlt, und so viel scheint dort zu fehlen`,
   note_sold_twice: (number, event, sale, other) =>
     `Ticket ${number} für ${event} wurde zweimal verkauft, in den Verkäufen ${other} und ${sale}; erstatten Sie einen davon`,
   note_repeated: (sale, other) =>

@@ -120,7 +120,7 @@ export const flows: Catalogue['flows'] = {
     handedIn: 'Die Verkäufe wurden übergeben, und keiner enthält diese Tickets. Mit 0 kommen also alle wieder in den Verkauf.',
     copies:
       'Waren die Daten eines Geräts eine alte Kopie, oder hat es einen Klon, wurde vielleicht mehr verkauft. Geben Sie dann die zuletzt verkaufte Nummer ein.',
-    entered: 'Übergebene und importierte Verkäufe sind nicht fraglich. Gab es keine anderen, geben Sie 0 ein.',
+    entered: 'Übergebene und importierte Verkäufe sind nicht fraglich. Geben Sie 0 nur ein, wenn Sie wissen, dass es keine anderen gab.',
     ownText: 'Dieser Kiosk weiß nicht sicher, welche dieser Tickets er verkauft hat, daher sind sie nicht im Verkauf.',
     signInToImport: 'Um vorher Verkäufe von einem USB-Stick zu importieren, muss die Schichtleitung angemeldet sein.',
     ledger:
@@ -192,7 +192,8 @@ export const flows: Catalogue['flows'] = {
     title: 'Standort wiederherstellen',
     text: 'Dieser Kiosk macht allein weiter, ohne die Verkäufe, die nur die fehlenden Kioske kennen. Versuchen Sie zuerst, diese zurückzuholen: Es genügt, eine Festplatte in einen anderen Rechner zu setzen.',
     splitBrainWarning:
-      'Ein Kiosk, der nur abgeschnitten ist, verkauft vielleicht gerade. Tickets würden dann doppelt verkauft. Sehen Sie nach.',
+      'Ein Kiosk, der nur abgeschnitten ist, verkauft vielleicht gerade. Tickets würden dann doppelt verkauft. Sehen Sie nach. Wurden diese Rechner durch andere ersetzt, lassen Sie diesen Kiosk stattdessen neu anfangen.',
+    notReplaced: 'Die fehlenden Kioske wurden nicht durch andere Rechner ersetzt',
     onlyOne: 'Stellen Sie nur an einem Kiosk wieder her. Zwei würden dieselben Tickets verkaufen, gleich welche Anzahl Sie angeben.',
     isOff: (kiosk) => `${kiosk} ist ausgeschaltet oder zerstört`,
     progress: (n) =>
@@ -279,7 +280,7 @@ export const flows: Catalogue['flows'] = {
     offSale: (seats) =>
       `Diese erstatteten Plätze bleiben gesperrt, weil die andere Seite sie neu verkauft haben kann: ${seats}. Wenn alle ihre Geräte übergeben haben, erhöhen Sie unter „Programm“ die Zahl der Tickets um so viele.`,
     acceptText:
-      'Wenn Sie annehmen, gilt das am Eingang, für Erstattungen und in den Berichten. Nehmen Sie nur an, wenn Sie dem Rechner trauen.',
+      'Wenn Sie annehmen, gelten die Verkäufe am Eingang, für Erstattungen und in den Berichten. Nehmen Sie nur an, wenn Sie dem Rechner trauen.',
     declineText:
       'Wenn Sie ablehnen, fängt er ohne diese Daten neu an, und seine Tickets bleiben hier unbekannt. Die Daten bleiben auf seiner Festplatte.',
     acceptList: 'Wenn Sie annehmen, wird diese Liste gespeichert. Er fängt in jedem Fall neu an.',

@@ -215,11 +215,13 @@ export const errors = {
   old_ledger_unread: (file: string) =>
     `${file} is not a readable ledger of this site, so its offline sales are not reported; check the tickets before you write off`,
   late_shift_refused: (kiosk: number, total: string, cash: string, float: string) =>
-    `a shift that kiosk ${kiosk} opened offline is in no Z report, because that kiosk had another one open; the offline sales of ${total} count without a shift. Keep this cash out of other drawers: ${float} starting cash, and ${cash} from sales`,
+    `a shift that kiosk ${kiosk} opened offline is in no Z report, because that kiosk had another one open; the offline sales of ${total} count without a shift. Its drawer had ${float} starting cash, and ${cash} from sales. Keep that out of other drawers, unless it was counted there as starting cash`,
   late_shift_unknown: (kiosk: number, total: string, cash: string) =>
-    `sales of ${total} (after refunds) at kiosk ${kiosk} are in no Z report, because this site lacks their shift; they count without one. Of that sum, ${cash} is cash, which belongs in no other drawer`,
+    `sales of ${total} (after refunds) at kiosk ${kiosk} are in no Z report, because this site lacks their shift; they count without one. Of that sum, ${cash} is cash. Keep that out of other drawers, unless it was counted there as starting cash`,
   late_shift_open: (kiosk: number, shift: number) =>
-    `the shift that kiosk ${kiosk} opened offline is now open as shift ${shift}; count its cash and close it before that kiosk sells, or new sales will go into it`,
+    `the shift that kiosk ${kiosk} opened offline is now open as shift ${shift}; count its cash and close it now, before that kiosk sells or reconnects, or other sales will go into it`,
+  late_refunds: (shift: number, total: string, cash: string) =>
+    `shift ${shift} was closed before its refunds of ${total} came in, so its Z report lacks them. Its drawer has paid ${cash} in cash for them, and seems short by that much`,
   note_sold_twice: (number: number, event: string, sale: string, other: string) =>
     `ticket ${number} of ${event} was sold twice, in sales ${formatId(other)} and ${formatId(sale)}; refund one of them`,
   note_repeated: (sale: string, other: string) =>
@@ -506,7 +508,7 @@ export const errors = {
     'this kiosk was retired or marked as stolen, so it would sell tickets again that others have sold since; recover at another kiosk, or restore a backup. But if none of your managers did that, first mark the kiosks that say so as stolen',
   recover_while_fetching: () => 'this kiosk is still receiving sales from another one; try again when that is done',
   recover_asks: (site: string, events: readonly { readonly id: string; readonly n: number }[], absentIds: readonly number[]) =>
-    `nothing was changed: tickets that others have sold without this kiosk would be sold again; say how many that may be, and if in doubt, a quarter of those left: recover ${site} ${events.map(({ id, n }) => `${id}=${n}`).join(' ')}. Not reached from here: kiosk ${absentIds.join(', ')}. If one of them is still running, it may be selling now: stop it first. Recover at one kiosk only: two would both sell the same tickets, whatever count you give`,
+    `nothing was changed: tickets that others have sold without this kiosk would be sold again; say how many that may be, and if in doubt, a quarter of those left: recover ${site} ${events.map(({ id, n }) => `${id}=${n}`).join(' ')}. Not reached from here: kiosk ${absentIds.join(', ')}. If one of them is still running, it may be selling now: stop it first. If other machines have replaced them, let this kiosk start over instead. Recover at one kiosk only: two would both sell the same tickets, whatever count you give`,
   nothing_to_recover: () => 'a majority is connected, so nothing has to be recovered; to remove kiosks, use change remove',
   vote_awaits_voters: (kiosk: number, voters: readonly number[]) =>
     `kiosk ${kiosk} sells, and gets its vote once kiosk ${voters.join(', ')} is switched on or retired`,

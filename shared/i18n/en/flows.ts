@@ -119,7 +119,7 @@ export const flows = {
       `Only kiosk ${id} knows which of these tickets it has sold. If it has not handed in its sales and can be started, let it start over first.`,
     handedIn: 'The sales were handed in, and none of them has these tickets. So 0 puts them all back on sale.',
     copies: 'If a machine’s data were an old copy, or it has a clone, more may have been sold. Then enter the last number sold instead.',
-    entered: 'Sales that were handed in or imported are not in question. If there were no others, enter 0.',
+    entered: 'Sales that were handed in or imported are not in question. Enter 0 only if you know that there were no others.',
     ownText: 'This kiosk can’t be sure which of these tickets it has sold, so they are out of sale.',
     signInToImport: 'To import sales from a USB stick first, sign in as a manager.',
     ledger:
@@ -188,7 +188,9 @@ export const flows = {
     offer: 'Kiosks lost for good? Recover',
     title: 'Recover the site',
     text: 'This kiosk goes on alone, without the sales that only the missing kiosks know. First try to bring them back: it is enough to put a disk into another machine.',
-    splitBrainWarning: 'A kiosk that is only cut off may be selling right now. Tickets would then be sold twice. Go and look.',
+    splitBrainWarning:
+      'A kiosk that is only cut off may be selling right now. Tickets would then be sold twice. Go and look. If other machines have replaced these, let this kiosk start over instead.',
+    notReplaced: 'No other machines have replaced the missing kiosks',
     onlyOne: 'Recover at one kiosk only. Two that recover both sell the same tickets, whatever count you give.',
     isOff: (kiosk: string) => `${kiosk} is switched off or destroyed`,
     progress: (n: number) =>
@@ -266,7 +268,7 @@ export const flows = {
     differences: (file: string) => `What could not be entered, such as shifts and events, is listed in ${file}`,
     offSale: (seats: string) =>
       `These refunded seats stay off sale, because the other side may have sold them again: ${seats}. Once all its machines have handed in, raise the total under Events by as many to sell them.`,
-    acceptText: 'If you accept, these count at the gate, for refunds and in the reports. Accept only if you trust the machine.',
+    acceptText: 'If you accept, the sales count at the gate, for refunds and in the reports. Accept only if you trust the machine.',
     declineText: 'If you decline, it starts over without them, and its tickets stay unknown here. Its data stay on its disk.',
     acceptList: 'If you accept, that list is saved. It starts over either way.',
     accept: 'Accept',
