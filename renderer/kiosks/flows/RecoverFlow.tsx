@@ -49,6 +49,7 @@ export function RecoverFlow() {
       <FlowDialog action={{ label: messages.common.continue, run: () => setHasContinued(true), disabled: !isConfirmed }}>
         <StrangersWarning />
         {hearsStrangers && <Button onClick={() => onFlowChange({ kind: 'startOver' })}>{messages.flows.startOver.open}</Button>}
+        {hearsStrangers && <Checkbox label={texts.notReplaced} checked={areNotReplaced} onChecked={setAreNotReplaced} />}
         <p>{texts.text}</p>
         <Warning text={texts.onlyOne} />
         <p>{texts.progress(view.applied)}</p>
@@ -56,7 +57,6 @@ export function RecoverFlow() {
         {missing.map((kiosk) => (
           <Checkbox key={kiosk.id} label={texts.isOff(describeKiosk(kiosk))} {...checkbox(kiosk.id)} />
         ))}
-        {hearsStrangers && <Checkbox label={texts.notReplaced} checked={areNotReplaced} onChecked={setAreNotReplaced} />}
       </FlowDialog>
     );
 

@@ -80,7 +80,7 @@ export const exit: Catalogue['exit'] = {
   noClerks: 'Der Kiosk wird beendet. Da noch keine Mitarbeiter angelegt sind, ist keine PIN nötig.',
   closes: 'Der Kiosk wird beendet. Offene Warenkörbe gehen verloren.',
   openShifts: (kiosks: string) =>
-    `Eine Schicht ist noch offen an: ${kiosks}. Wenn Sie hier beenden, fehlt die Mehrheit, und keine Schicht lässt sich abschließen. Schließen Sie zuerst alle Kassen ab.`,
+    `Ohne diesen Kiosk fehlt die Mehrheit, und keine Schicht lässt sich abschließen. Eine Schicht ist noch offen an: ${kiosks}. Schließen Sie zuerst alle Kassen ab.`,
   anyway: 'Trotzdem beenden',
   busy: 'Kiosk wird beendet …',
   failed: (why: string) => `Dieser Kiosk ließ sich nicht beenden: ${why}`,

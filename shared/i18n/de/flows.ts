@@ -190,7 +190,7 @@ export const flows: Catalogue['flows'] = {
   recover: {
     offer: 'Kioske für immer verloren? Wiederherstellen',
     title: 'Standort wiederherstellen',
-    text: 'Dieser Kiosk macht allein weiter, ohne die Verkäufe, die nur die fehlenden Kioske kennen. Versuchen Sie zuerst, diese zurückzuholen: Es genügt, eine Festplatte in einen anderen Rechner zu setzen.',
+    text: 'Wenn Sie wiederherstellen, macht dieser Kiosk allein weiter, ohne die Verkäufe, die nur die fehlenden Kioske kennen. Versuchen Sie zuerst, diese zurückzuholen: Es genügt, eine Festplatte in einen anderen Rechner zu setzen.',
     splitBrainWarning:
       'Ein Kiosk, der nur abgeschnitten ist, verkauft vielleicht gerade. Tickets würden dann doppelt verkauft. Sehen Sie nach. Wurden diese Rechner durch andere ersetzt, lassen Sie diesen Kiosk stattdessen neu anfangen.',
     notReplaced: 'Die fehlenden Kioske wurden nicht durch andere Rechner ersetzt',

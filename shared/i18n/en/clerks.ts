@@ -79,7 +79,7 @@ export const exit = {
   noClerks: 'The kiosk closes. This site has no clerks yet, so no PIN is needed.',
   closes: 'The kiosk closes. Unsold carts are lost.',
   openShifts: (kiosks: string) =>
-    `A shift is still open at: ${kiosks}. If you exit here, there is no majority, and no shift can be closed. Close all drawers first.`,
+    `Without this kiosk there is no majority, and no shift can be closed. A shift is still open at: ${kiosks}. Close all drawers first.`,
   anyway: 'Exit anyway',
   busy: 'Closing this kiosk …',
   failed: (why: string) => `This kiosk could not be closed: ${why}`,

@@ -187,7 +187,7 @@ export const flows = {
   recover: {
     offer: 'Kiosks lost for good? Recover',
     title: 'Recover the site',
-    text: 'This kiosk goes on alone, without the sales that only the missing kiosks know. First try to bring them back: it is enough to put a disk into another machine.',
+    text: 'If you recover, this kiosk goes on alone, without the sales that only the missing kiosks know. First try to bring them back: it is enough to put a disk into another machine.',
     splitBrainWarning:
       'A kiosk that is only cut off may be selling right now. Tickets would then be sold twice. Go and look. If other machines have replaced these, let this kiosk start over instead.',
     notReplaced: 'No other machines have replaced the missing kiosks',
