@@ -199,7 +199,7 @@ export const errors: Catalogue['errors'] = {
   late_shift_open: (kiosk, shift) =>
     `die Schicht, die Kiosk ${kiosk} offline geöffnet hat, ist jetzt als Schicht ${shift} offen; zählen Sie ihr Bargeld und schließen Sie sie jetzt, bevor jener Kiosk verkauft oder sich wieder verbindet, sonst kommen andere Verkäufe hinein`,
   late_refunds: (shift, total, cash) =>
-    `Schicht ${shift} wurde abgeschlossen, bevor ihre Erstattungen über ${total} ankamen, daher fehlen sie im Z-Bericht. Ihre Kasse hat dafür ${cash} bar ausgezahlt, und so viel scheint dort zu fehlen`,
+    `Schicht ${shift} wurde abgeschlossen, bevor ihre Erstattungen über ${total} ankamen, daher fehlen sie im Z-Bericht. Ihre Kasse hat dafür ${cash} bar ausgezahlt, und so viel scheint dort zu fehlen; vermerken Sie das auf dem Z-Bericht`,
   note_sold_twice: (number, event, sale, other) =>
     `Ticket ${number} für ${event} wurde zweimal verkauft, in den Verkäufen ${other} und ${sale}; erstatten Sie einen davon`,
   note_repeated: (sale, other) =>

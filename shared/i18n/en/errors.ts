@@ -221,7 +221,7 @@ export const errors = {
   late_shift_open: (kiosk: number, shift: number) =>
     `the shift that kiosk ${kiosk} opened offline is now open as shift ${shift}; count its cash and close it now, before that kiosk sells or reconnects, or other sales will go into it`,
   late_refunds: (shift: number, total: string, cash: string) =>
-    `shift ${shift} was closed before its refunds of ${total} came in, so its Z report lacks them. Its drawer has paid ${cash} in cash for them, and seems short by that much`,
+    `shift ${shift} was closed before its refunds of ${total} came in, so its Z report lacks them. Its drawer has paid ${cash} in cash for them, and seems short by that much; note that on the Z report`,
   note_sold_twice: (number: number, event: string, sale: string, other: string) =>
     `ticket ${number} of ${event} was sold twice, in sales ${formatId(other)} and ${formatId(sale)}; refund one of them`,
   note_repeated: (sale: string, other: string) =>
