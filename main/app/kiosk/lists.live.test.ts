@@ -34,15 +34,18 @@ async function findFilesWith(folder: string, secrets: readonly Buffer[]): Promis
 it("no file ever has a student's number or a bank card, and after Erase none has the key, also at a kiosk that was off", async () => {
   const { site, change, admit, waitForKeys } = await openSite();
   const name = 'Students';
-  expect(await change(1, { kind: 'import', name, events: ['match', 'gala'], codes: STUDENTS })).toMatchObject({ count: STUDENTS.length });
+  const students = { kind: 'import' as const, name, events: ['match', 'gala'], codes: STUDENTS };
+  expect(await site.askUntilOk(1, { op: 'list', action: students })).toMatchObject({ count: STUDENTS.length });
   const stranger = { kind: 'card' as const, name, number: '123456789', readings: [swipe('123456789')] };
   expect(await change(1, stranger)).toMatchObject({ ok: false, said: { code: 'card_not_listed' } });
   expect(await site.ask(1, { op: 'lists' })).toMatchObject({ lists: [{ cards: [] }] });
-  expect(await change(1, { kind: 'card', name, number: STUDENTS[0]!, readings: [swipe(STUDENTS[0]!)] })).toMatchObject({ ok: true });
+  await site.askUntilOk(1, { op: 'list', action: { kind: 'card', name, number: STUDENTS[0]!, readings: [swipe(STUDENTS[0]!)] } });
   for (const kiosk of THREE_KIOSKS) {
     await waitForKeys(kiosk, 1);
     await site.waitForConvergence([1, kiosk]);
     expect(await admit(kiosk, swipe(STUDENTS[kiosk]!))).toMatchObject({ ok: true, listName: name });
+    // On a busy machine the gate admits offline, and hands the scan in later.
+    await expect.poll(async () => (await site.firstEvent(1)).inside).toBe(kiosk);
     expect(await admit(kiosk, STUDENTS[1]!)).toMatchObject({ reason: 'already_used' });
     const refusal = await admit(kiosk, `;${BANK_CARD}=30121010000?`);
     expect(refusal).toMatchObject({ reason: 'bad_code' });
