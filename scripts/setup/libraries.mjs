@@ -44,6 +44,8 @@ const PACKAGES = {
   // Node for Windows comes as a zip file. The wine package pulls in wine64.
   'Node for Windows': [
     { name: 'wine', program: 'wine' },
+    // Without it, one start in some thousands fails, because Linux has put the heap at an address that Windows programs need.
+    { name: 'wine64-preloader', file: '/usr/lib/wine/wine64-preloader' },
     { name: 'unzip', program: 'unzip' },
   ],
   // A Wayland compositor, which can run without a screen, and a window manager for X with the tools to command and ask it.
