@@ -295,6 +295,20 @@ describe('the count of tests', () => {
     expect(total).toMatchObject({ passed: 3, failed: { length: 5 }, skipped: { length: 4 } });
   });
 
+  it('reports a hook that failed as a failure of its file, and not as skipped tests', () => {
+    const assertionResults = [{ status: 'skipped', fullName: 'a' }];
+    const counts = countVitest({ testResults: [{ status: 'failed', name: 'a.test.ts', message: 'Wine did not start', assertionResults }] });
+    expect(counts).toMatchObject({ failed: [{ name: 'a.test.ts', reason: 'Wine did not start', file: 'a.test.ts' }], skipped: [] });
+  });
+
+  it('reports each skipped test of a run and its retry once', () => {
+    const [a, b] = [
+      { name: 'a', reason: 'not root' },
+      { name: 'b', reason: 'no tc' },
+    ];
+    expect(mergeRetry({ ...createCounts(timeoutFailure), skipped: [a] }, { ...createCounts(), skipped: [a, b] }).skipped).toEqual([a, b]);
+  });
+
   const createCounts = (...failed: TestOutcome[]) => ({ passed: 9, failed, skipped: [] });
   const timeoutFailure = { name: 'links again', reason: 'not within 20 s', file: 'a.test.ts' };
 

@@ -32,15 +32,15 @@ function addTime({ seconds }, file, ms = 0) {
 export function countVitest(report) {
   const counts = sumCounts([]);
   for (const file of report.testResults) {
-    // A file that could not be loaded has no tests, so count the file itself as a failure.
-    if (file.status === 'failed' && file.assertionResults.length === 0)
-      counts.failed.push({ name: file.name, reason: firstLine(file.message), file: file.name });
+    // If a file could not be loaded, or its beforeAll or afterAll has failed, no test fails. So count the file itself as a failure.
+    const isBroken = file.status === 'failed' && file.assertionResults.every(({ status }) => status !== 'failed');
+    if (isBroken) counts.failed.push({ name: file.name, reason: firstLine(file.message), file: file.name });
     for (const test of file.assertionResults) {
       addTime(counts, path.relative(ROOT, file.name), test.duration);
       if (test.status === 'passed') counts.passed += 1;
       else if (test.status === 'failed')
         counts.failed.push({ name: test.fullName, reason: firstLine(test.failureMessages?.[0]), file: file.name });
-      else counts.skipped.push({ name: test.fullName, reason: test.meta?.skipReason ?? NO_REASON });
+      else if (!isBroken) counts.skipped.push({ name: test.fullName, reason: test.meta?.skipReason ?? NO_REASON });
     }
   }
   return counts;
@@ -117,7 +117,8 @@ export function canRetry({ failed }) {
 export function mergeRetry(first, second) {
   const failedAgain = new Set(second.failed.map(({ name }) => name));
   const flaky = first.failed.filter(({ name }) => !failedAgain.has(name));
-  return { ...first, failed: second.failed, flaky };
+  const newSkips = second.skipped.filter(({ name }) => !first.skipped.some((test) => test.name === name));
+  return { ...first, failed: second.failed, flaky, skipped: [...first.skipped, ...newSkips] };
 }
 
 /**
