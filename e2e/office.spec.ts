@@ -169,7 +169,7 @@ test(PRINTED_REPORT_TITLE, onlyInElectron('it prints the page of its window'), a
   const pdf = await exportReport(page, 'PDF', /Saved as (.+\.pdf)$/);
   const text = await readText(pdf);
   for (const part of ['Sales report', 'match', 'Adult', '$24.00', 'Maria', 'Cash', 'Kiosk 1', 'Attendance']) expect(text).toContain(part);
-  expect(text.trimStart()).toMatch(/^.+ · Sales report/);
+  expect(text.trimStart()).toMatch(/^.+ · .+ \d{4}\s+Sales report.+Statement.+Shift 1, Kiosk 1, still open: -\$24\.00/s);
   expect(text.match(/\$24\.00/g)!.length).toBeGreaterThanOrEqual(5);
   // The PDF keeps its light colours in the dark and high-contrast themes, whose colours would not be readable on paper.
   const lightColours = await readColours(pdf);
@@ -186,11 +186,17 @@ test(PRINTED_REPORT_TITLE, onlyInElectron('it prints the page of its window'), a
   await goToScreen(page, 'Shift');
   await expect(page.getByTestId('shift-report')).toContainText('Pizza');
   expect(await readText(await exportReport(page, 'PDF', /Saved as (.+x-report.+\.pdf)$/))).toMatch(/Pizza.*Pay out.*Maria/s);
-  // A closed shift adds Drawers, although another tab is open.
+  // A closed shift adds its tables, although another tab is open. One of them is longer than a page.
+  for (let count = 0; count < 60; count += 1) await execute(page, { op: 'shift', action: { kind: 'in', cents: 100, reason: 'Coins' } });
   await execute(page, { op: 'shift', action: { kind: 'close', counted: 0 } });
   await goToScreen(page, 'Reports');
-  await expect(page.getByTestId('drawers')).toContainText('Drawers by clerk');
-  expect(await readText(await exportReport(page, 'PDF', /Saved as (?!.*x-report)(.+\.pdf)$/))).toMatch(/Drawers by clerk.*Maria/s);
+  const pages = (await readText(await exportReport(page, 'PDF', /Saved as (?!.*x-report)(.+\.pdf)$/))).split('\f').slice(0, -1);
+  expect(pages.join()).toMatch(/Drawers by clerk.*Maria/s);
+  for (const [index, pageText] of pages.entries()) {
+    const lines = pageText.trim().split(/\s*\n\s*/);
+    expect([lines[0], lines.at(-1)]).toEqual([text.trim().split('\n')[0], `${index + 1} of ${pages.length}`]);
+  }
+  for (const pageText of pages.slice(0, 2)) expect(pageText).toMatch(/Pay-ins and pay-outs +Paid in +Paid out\s+(Pizza|Coins)/);
 });
 
 test('a Z report never changes; later cancellations are listed below it', async ({ soloSite }) => {

@@ -1,4 +1,4 @@
-import { escapeXml } from '../../main/io/printing/svg';
+import { escapeXml } from '../../main/lib/xml';
 
 /**
  * One measured figure. If it has a reference, the bound (`atMost` or `atLeast`) applies to the median ratio of its samples to the

@@ -50,7 +50,7 @@ export function DemoBar({ screen, change }: { screen: Screen; change: ChangeCont
     run();
   };
   return (
-    <aside className="demo-bar strip not-printed" aria-label={demo.title} data-closes-dialogs>
+    <aside className="demo-bar strip" aria-label={demo.title} data-closes-dialogs>
       <p className="demo-label bold">{demo.label}</p>
       <Step icon={Ticket} {...demo.sell} onClick={runOn('sell', buy)} />
       <Step icon={ArrowRightLeft} {...demo.protocol} current={screen === 'protocol'} onClick={() => onNavigate('protocol')} />

@@ -36,7 +36,7 @@ import '../log/log.css';
 import '../protocol/protocol.css';
 import '../console/console.css';
 import './compact.css';
-import './print.css';
+import '../ui/paper.css';
 
 /** If the kiosk has not responded after this time, for example because it is reading a long log, the page shows a notice. */
 const LOADING_NOTICE_DELAY_MS = 400;

@@ -1,3 +1,4 @@
+import { use } from 'react';
 import type { ReportQuery } from '../../shared/api/reports';
 import type { Attendance } from '../../shared/domain/attendance';
 import { sortByDate } from '../../shared/domain/eventTimes';
@@ -5,6 +6,7 @@ import { AttendanceTables, formatCount, summarizeKinds } from '../features/atten
 import { CsvButton } from '../features/files/ExportButton';
 import { messages } from '../messages';
 import { describeEventDate, formatDate, formatNumber } from '../ui/format';
+import { IsPaper } from '../ui/paper';
 import { Noted, Table } from '../ui/Table';
 
 /** A report with guests at more events than this shows only a line for each. */
@@ -19,6 +21,7 @@ interface AttendanceReportProps {
 /** The part of a report that says who came. */
 export function AttendanceReport({ attendance, query, timeZone }: AttendanceReportProps) {
   const { reports, attendance: texts } = messages;
+  const isPaper = use(IsPaper);
   const days = sortByDate(attendance, 0);
   const played = days.filter(({ admitted }) => admitted > 0);
   const isDetailed = new Set(played.map(({ event }) => event)).size <= DETAILED_EVENTS_MAX;
@@ -60,9 +63,9 @@ export function AttendanceReport({ attendance, query, timeZone }: AttendanceRepo
       {played.length > 0 && (
         <div className="attendance-notes cluster">
           <p className="note">
-            {texts.hint} {!isDetailed && <span className="not-printed">{texts.chooseEvent}</span>}
+            {texts.hint} {!isDetailed && !isPaper && texts.chooseEvent}
           </p>
-          <CsvButton label={texts.exportScans} query={{ what: 'scans', query }} />
+          {!isPaper && <CsvButton label={texts.exportScans} query={{ what: 'scans', query }} />}
         </div>
       )}
     </>

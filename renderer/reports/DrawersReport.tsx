@@ -1,121 +1,308 @@
-import type { ReactNode } from 'react';
-import { findName } from '../../shared/api/orderText';
-import type { DrawerFigures, DrawersReport as Report } from '../../shared/api/reports';
+import { type ReactNode, use } from 'react';
+import {
+  type ClosedDrawer,
+  type DrawerFigures,
+  type PeriodMovements,
+  REDUCTION_KINDS,
+  type ReductionSums,
+  type DrawersReport as Report,
+} from '../../shared/api/drawers';
+import type { ReportQuery } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
+import { groupBy } from '../../shared/domain/groupBy';
+import { sumSinceClosing } from '../../shared/domain/shifts';
 import { formatZNumber } from '../../shared/i18n/ticketText';
 import { messages } from '../messages';
-import { formatDateTime, formatMoney, formatNumber } from '../ui/format';
-import { Noted, Phrases, Table, Tiles } from '../ui/Table';
+import { formatNumber } from '../ui/format';
+import { IsPaper } from '../ui/paper';
+import { Noted, Phrases, Sum, Table } from '../ui/Table';
+import { createDrawerText, type DrawerText, NONE } from './drawerText';
+import { Statement } from './Statement';
 
-/** Stands for zero, so that the other amounts catch the eye. */
-const NONE = '–';
-const TONES = { short: 'bad', over: 'warn' } as const;
+interface DrawersProps {
+  readonly report: Report;
+  /** Undefined while they are being loaded. */
+  readonly paid: PeriodMovements | undefined;
+  readonly query: ReportQuery;
+  readonly view: KioskView;
+}
 
-/** Shows which drawers were off in a period, who undid and refunded how much, and what left the drawers between shifts. */
-export function DrawersReport({ report: { totals, shifts, clerks, openings }, view }: { report: Report; view: KioskView }) {
-  const [texts, { shift: labels }] = [messages.reports.drawerFigures, messages];
-  const money = (cents: number) => formatMoney(cents, view.site.currency);
-  const moneyOrNone = (cents: number) => (cents === 0 ? NONE : money(cents));
-  const day = (at: number) => formatDateTime(at, 'dayAndMonth', view.site.timeZone);
-  const nameClerk = (clerk: string) => findName(view.session.clerks, clerk);
-  const nameShift = (kiosk: number, at: number, ...notes: string[]) => (
-    <Noted notes={notes}>
-      <Phrases phrases={[day(at), view.kiosks.find(({ id }) => id === kiosk)?.name ?? messages.common.kiosk(kiosk)]} />
-    </Noted>
-  );
-  const total = <strong>{messages.common.total}</strong>;
-  const short = (cents: number) => (cents === 0 ? NONE : <strong className="text-bad">{money(-cents)}</strong>);
-  const over = (cents: number) => (cents === 0 ? NONE : <strong className="text-warn">{`+${money(cents)}`}</strong>);
-  const counted = (n: number, cents: number) => (n === 0 ? NONE : <Noted notes={[texts.times(formatNumber(n))]}>{money(cents)}</Noted>);
-  const columns = [texts.expected, labels.counted, texts.short, texts.over, labels.cashIn, labels.cashOut, labels.undos, labels.refunds];
-  const toRow = (name: ReactNode, figures: DrawerFigures, isRecounted = false) => [
-    name,
-    money(figures.expected),
-    <Noted key="counted" notes={[isRecounted && texts.recounted]}>
-      {money(figures.counted)}
-    </Noted>,
-    short(figures.short),
-    over(figures.over),
-    ...[figures.cashIn, figures.cashOut].map(moneyOrNone),
-    counted(figures.undos, figures.undoneCents),
-    counted(figures.refunds, figures.refundedCents),
-  ];
-  const withTotal = (rows: ReactNode[][], last: ReactNode[]) => (rows.length > 1 ? [...rows, last] : rows);
-  const listChanges = (rows: Report['openings']) =>
-    [1, -1].map((sign) => moneyOrNone(rows.reduce((sum, { lastCount, float }) => sum + Math.max(0, sign * (lastCount - float)), 0)));
+interface PartProps {
+  readonly report: Report;
+  readonly text: DrawerText;
+}
+
+/** Shows a period's statement, what to compare with the bank and the card terminals, who has lowered the expected cash, and each drawer. */
+export function DrawersReport({ report, paid, query, view }: DrawersProps) {
+  const text = createDrawerText(view, query);
+  const texts = messages.reports.reductions;
   return (
     <>
-      {shifts.length > 0 && (
-        <Tiles
-          tiles={[
-            ...(['short', 'over'] as const).map((side) => ({
-              label: texts[side],
-              value: money(totals[side]),
-              tone: totals[side] === 0 ? ('good' as const) : TONES[side],
-              note: texts.inShifts(shifts.filter((row) => row[side] > 0).length, shifts.length),
-            })),
-            { label: labels.undos, value: money(totals.undoneCents), note: texts.times(formatNumber(totals.undos)) },
-            { label: labels.refunds, value: money(totals.refundedCents), note: texts.times(formatNumber(totals.refunds)) },
-          ]}
+      <div className="tables statement-tables">
+        <Statement report={report} view={view} text={text} />
+        <Table
+          title={texts.title}
+          columns={[messages.shift.steps.in.amount]}
+          rows={REDUCTION_KINDS.map((kind) => {
+            const { count, cents } = report.totals.reductions[kind];
+            const name = (
+              <Noted key="name" notes={[count > 0 && texts.times(formatNumber(count))]}>
+                {texts.kinds[kind]}
+              </Noted>
+            );
+            return [name, count === 0 ? NONE : <strong key="amount">{text.money(cents)}</strong>];
+          })}
+          hint={texts.hint}
         />
+      </div>
+      <BetweenShifts report={report} text={text} />
+      {paid === undefined ? (
+        <p className="note">{`${messages.shift.movements}: ${messages.common.wait}`}</p>
+      ) : (
+        <Movements paid={paid} text={text} />
       )}
+      <Cards report={report} text={text} />
+      <Reductions report={report} text={text} />
+      <ClosedShifts report={report} text={text} />
+      <ChangesSinceClosing report={report} text={text} />
+    </>
+  );
+}
+
+function sum<T>(rows: readonly T[], getCents: (row: T) => number): number {
+  return rows.reduce((total, row) => total + getCents(row), 0);
+}
+
+/** Adds a row of sums, unless it would only repeat a single row. */
+function withSums(rows: ReactNode[][], sums: ReactNode[]): ReactNode[][] {
+  const cells = [messages.common.total, ...sums];
+  // biome-ignore lint/suspicious/noArrayIndexKey: the cells have no state, and two of them can be the same
+  return rows.length > 1 ? [...rows, cells.map((cell, index) => cell && <Sum key={index}>{cell}</Sum>)] : rows;
+}
+
+function BetweenShifts({ report: { openings }, text }: PartProps) {
+  const texts = messages.reports.drawerFigures;
+  const listChanges = (rows: Report['openings']) =>
+    [1, -1].map((sign) => text.moneyOrNone(sum(rows, ({ lastCount, float }) => Math.max(0, sign * (lastCount - float)))));
+  return (
+    <Table
+      title={texts.between}
+      wide
+      columns={[texts.lastCount, messages.shift.float, texts.less, texts.more]}
+      rows={withSums(
+        openings.map((row) => [
+          // No clerk is named, because the one who opened the shift has not taken the money.
+          <Noted
+            key="name"
+            notes={[
+              text.shift(row.shift),
+              texts.countedOn(text.day(row.countedAt)),
+              row.firstFloat !== row.float && texts.firstFloat(text.money(row.firstFloat)),
+            ]}
+          >
+            <Phrases phrases={[text.day(row.openedAt), text.kiosk(row.kiosk)]} />
+          </Noted>,
+          text.money(row.lastCount),
+          text.money(row.float),
+          ...listChanges([row]),
+        ]),
+        ['', '', ...listChanges(openings)],
+      )}
+      hint={texts.betweenHint}
+    />
+  );
+}
+
+function Movements({ paid: { movements, hasAllMovements }, text }: { paid: PeriodMovements; text: DrawerText }) {
+  const [texts, labels] = [messages.reports.drawerFigures, messages.shift];
+  const listAmounts = (rows: typeof movements) =>
+    (['in', 'out'] as const).map((side) => text.moneyOrNone(sum(rows, ({ kind, cents }) => (kind === side ? cents : 0))));
+  const renderTable = (title: string, rows: typeof movements, hint?: string) => (
+    <Table
+      title={title}
+      columns={[labels.cashIn, labels.cashOut]}
+      rows={withSums(
+        rows.map((row) => [
+          <Noted key="name" notes={[text.shift(row.shift), ...text.stamp(row)]}>
+            {row.reason}
+          </Noted>,
+          ...listAmounts([row]),
+        ]),
+        listAmounts(rows),
+      )}
+      hint={hint}
+    />
+  );
+  return (
+    <>
+      {renderTable(
+        labels.movements,
+        movements.filter(({ isCounted }) => isCounted),
+      )}
+      {renderTable(
+        texts.otherMovements,
+        movements.filter(({ isCounted }) => !isCounted),
+        texts.otherMovementsHint,
+      )}
+      {!hasAllMovements && <p className="dialog-warning">{texts.movementsMissing}</p>}
+    </>
+  );
+}
+
+function Cards({ report: { cards }, text }: PartProps) {
+  const texts = messages.reports.drawerFigures;
+  const total = (rows: typeof cards) => text.money(sum(rows, ({ cents }) => cents));
+  const rows = groupBy(cards, ({ day }) => day).flatMap((ofDay) =>
+    ofDay.map((row) => [
+      <Phrases key="name" phrases={[text.day(row.day), text.kiosk(row.kiosk), text.shift(row.shift)]} />,
+      text.money(row.cents),
+      row === ofDay.at(-1) ? total(ofDay) : '',
+    ]),
+  );
+  return (
+    <Table
+      title={texts.cards}
+      columns={[texts.cardsByShift, messages.reports.perDay]}
+      rows={withSums(rows, ['', total(cards)])}
+      hint={texts.cardsHint}
+    />
+  );
+}
+
+function Reductions({ report: { clerks, totals, corrections }, text }: PartProps) {
+  const texts = messages.reports.reductions;
+  const sumAll = (sums: ReductionSums, field: 'count' | 'cents') => sum(REDUCTION_KINDS, (kind) => sums[kind][field]);
+  const listCells = (sums: ReductionSums) =>
+    REDUCTION_KINDS.map((kind) =>
+      sums[kind].count === 0 ? (
+        NONE
+      ) : (
+        <Noted key={kind} notes={[texts.times(formatNumber(sums[kind].count))]}>
+          {text.money(sums[kind].cents)}
+        </Noted>
+      ),
+    );
+  const rows = clerks
+    .filter(({ reductions }) => sumAll(reductions, 'count') > 0)
+    .sort((a, b) => sumAll(b.reductions, 'cents') - sumAll(a.reductions, 'cents'))
+    .map(({ clerk, reductions }) => [text.clerk(clerk), ...listCells(reductions)]);
+  return (
+    <>
       <Table
         title={texts.perClerk}
         wide
-        columns={columns}
-        rows={clerks.map((row) => toRow(<Noted notes={[texts.shifts(row.shifts)]}>{nameClerk(row.clerk)}</Noted>, row))}
+        columns={REDUCTION_KINDS.map((kind) => texts.kinds[kind])}
+        rows={withSums(
+          rows,
+          REDUCTION_KINDS.map((kind) => text.moneyOrNone(totals.reductions[kind].cents)),
+        )}
         hint={texts.clerkHint}
       />
       <Table
-        title={texts.perShift}
-        wide
-        columns={columns}
-        rows={withTotal(
-          shifts.map((row) => {
-            const { kiosk, clerk, shift, closed } = row;
-            const name = nameShift(kiosk, closed.at, nameClerk(clerk), labels.numbered(shift), labels.z(formatZNumber(closed)));
-            return toRow(name, row, 'recounts' in closed);
-          }),
-          toRow(total, totals),
-        )}
-        hint={
-          <>
-            {texts.expectedHint(money(totals.float), money(totals.expected - totals.float - totals.cashIn + totals.cashOut))}{' '}
-            {texts.shiftHint} <span className="not-printed">{texts.detailsHint}</span>
-          </>
-        }
-      />
-      <Table
-        title={labels.recount.list}
-        columns={[texts.onZ, labels.recount.amount]}
-        rows={shifts.flatMap(({ shift, closed }) =>
-          (closed.recounts ?? []).map(({ reason, at, clerk, approver, counted: cents }) => [
-            <Noted key="name" notes={[day(at), nameClerk(clerk), approver !== null && labels.approvedBy(nameClerk(approver))]}>
-              {`${labels.numbered(shift)}: ${reason}`}
-            </Noted>,
-            money(closed.counted),
-            money(cents),
-          ]),
-        )}
-      />
-      <Table
-        title={texts.between}
-        intro={texts.betweenHint}
-        wide
-        columns={[texts.lastCount, labels.float, texts.less, texts.more]}
-        rows={withTotal(
-          openings.map((row) => [
-            // No clerk is named, because the one who opened the shift has not taken the money.
-            nameShift(row.kiosk, row.openedAt, labels.numbered(row.shift)),
-            <Noted key="count" notes={[day(row.countedAt)]}>
-              {money(row.lastCount)}
-            </Noted>,
-            money(row.float),
-            ...listChanges([row]),
-          ]),
-          [total, '', '', ...listChanges(openings)],
-        )}
+        title={texts.list}
+        columns={[messages.shift.steps.in.amount]}
+        rows={corrections.map((row) => [
+          <Noted key="name" notes={[row.sale !== null && messages.result.sale(row.sale), text.shift(row.shift), ...text.stamp(row)]}>
+            {texts.entries[row.kind]}
+          </Noted>,
+          text.money(row.cents),
+        ])}
+        hint={texts.listHint}
       />
     </>
   );
+}
+
+function ClosedShifts({ report: { shifts, clerks, totals }, text }: PartProps) {
+  const [texts, labels] = [messages.reports.drawerFigures, messages.shift];
+  const listDifferences = ({ short, over }: DrawerFigures) => [
+    short === 0 ? (
+      NONE
+    ) : (
+      <strong key="short" className="text-bad">
+        {text.money(-short)}
+      </strong>
+    ),
+    over === 0 ? NONE : <strong key="over" className="text-warn">{`+${text.money(over)}`}</strong>,
+  ];
+  const listFigures = (figures: DrawerFigures, closed?: ClosedDrawer['closed']) => {
+    const noted = (cents: number, note: string | false | undefined) => <Noted notes={[note ?? false]}>{text.money(cents)}</Noted>;
+    return [
+      text.money(figures.float),
+      noted(figures.expected, closed && sumSinceClosing(closed, 'cash') !== 0 && texts.changed),
+      noted(figures.counted, closed?.recounts && texts.recounted),
+      ...listDifferences(figures),
+      noted(figures.card, closed && sumSinceClosing(closed, 'card') !== 0 && texts.changed),
+    ];
+  };
+  const nameShift = ({ shift, kiosk, clerk, closed, reductions, spansRecovery }: ClosedDrawer) => {
+    const lowered = REDUCTION_KINDS.map(
+      (kind) => reductions[kind].cents > 0 && `${messages.reports.reductions.kinds[kind]} ${text.money(reductions[kind].cents)}`,
+    );
+    return (
+      <Noted notes={[text.clerk(clerk), labels.z(formatZNumber(closed)), ...lowered, spansRecovery && texts.mayLackEntries]}>
+        <Phrases phrases={[text.day(closed.at), text.kiosk(kiosk), text.shift(shift)]} />
+      </Noted>
+    );
+  };
+  const unsure = shifts.flatMap(({ clerk, spansRecovery }) => (spansRecovery ? clerk : []));
+  return (
+    <>
+      <Table
+        title={texts.perClerk}
+        wide
+        columns={[texts.expected, labels.counted, texts.short, texts.over]}
+        rows={clerks
+          .filter((row) => row.shifts > 0)
+          .map((row) => [
+            <Noted key="name" notes={[texts.shifts(row.shifts), unsure.includes(row.clerk) && texts.mayLackEntries]}>
+              {text.clerk(row.clerk)}
+            </Noted>,
+            text.money(row.expected),
+            text.money(row.counted),
+            ...listDifferences(row),
+          ])}
+        hint={texts.clerkHint}
+      />
+      <Table
+        className="notes-below"
+        title={texts.perShift}
+        wide
+        columns={[labels.float, texts.expected, labels.counted, texts.short, texts.over, messages.payment.kinds.card]}
+        rows={withSums(
+          shifts.map((row) => [nameShift(row), ...listFigures(row, row.closed)]),
+          listFigures(totals),
+        )}
+        hint={use(IsPaper) ? texts.shiftHint : `${texts.shiftHint} ${texts.detailsHint}`}
+      />
+    </>
+  );
+}
+
+/** Says why a figure differs from its Z report. */
+function ChangesSinceClosing({ report: { shifts }, text }: PartProps) {
+  const [texts, labels] = [messages.reports.drawerFigures, messages.shift];
+  const rows = shifts.flatMap(({ shift, closed, expected, card }) => {
+    const toRow = (figure: string, notes: (string | false)[], onZ: number, now: number) => [
+      <Noted key="name" notes={notes}>{`${text.shift(shift)}: ${figure}`}</Noted>,
+      text.money(onZ),
+      text.money(now),
+    ];
+    const explain = (kind: 'cash' | 'card', figure: string, now: number) => {
+      const [reported, cancelled] = [closed.reportedSince?.[kind].cents ?? 0, closed.cancelledSince?.[kind].cents ?? 0];
+      const notes = [
+        reported > 0 && texts.reportedSince(text.money(reported)),
+        cancelled > 0 && texts.cancelledSince(text.money(cancelled)),
+      ];
+      return reported === cancelled ? [] : [toRow(figure, notes, now - reported + cancelled, now)];
+    };
+    return [
+      ...explain('cash', texts.expected, expected),
+      ...explain('card', messages.payment.kinds.card, card),
+      ...(closed.recounts ?? []).map((recount) =>
+        toRow(labels.recount.amount, [recount.reason, ...text.stamp(recount)], closed.counted, recount.counted),
+      ),
+    ];
+  });
+  return <Table title={texts.changes} columns={[texts.onZ, texts.now]} rows={rows} />;
 }

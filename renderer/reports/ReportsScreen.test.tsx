@@ -1,16 +1,84 @@
 import { describe, expect, it, vi } from 'vitest';
+import { type DrawersReport as Drawers, type PeriodMovements, sumReductions } from '../../shared/api/drawers';
 import type { SalesReport } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import { DAY_MS } from '../../shared/constants';
 import type { Attendance } from '../../shared/domain/attendance';
+import { getLastMonth } from '../../shared/domain/day';
 import { makeAttendance, makeFigures, makeSalesReport } from '../../shared/testing/salesReport';
-import { fill, kiosk, makeView, render, texts } from '../testing';
+import { fill, kiosk, makeView, render, tap, texts } from '../testing';
 import { AttendanceReport } from './AttendanceReport';
 import { DrawersReport } from './DrawersReport';
 import { ReportsScreen } from './ReportsScreen';
 
 /** Returns the lines of a table, its heading first. A table with a single row is one line. */
 const readTable = (title: string) => texts(`[data-table="${title}"] tr, [data-table="${title}"] dl`);
+
+const figures = (n: number) => ({
+  shifts: n,
+  float: 30 * n,
+  expected: 100 * n,
+  counted: 200 * n,
+  short: 300 * n,
+  over: 400 * n,
+  cashIn: 500 * n,
+  cashOut: 600 * n,
+  card: 700 * n,
+  reductions: sumReductions((['undo', 'refund', 'refund', 'edit'] as const).map((kind, index) => ({ kind, cents: (11 + index) * n }))),
+});
+const HEADER = { shift: 3, kiosk: 9, clerk: 'ann', openedAt: DAY_MS };
+const STAMP = { at: 3 * DAY_MS, clerk: 'ann', approver: 'ben' };
+const CLOSING = { z: 5, at: 2 * DAY_MS, slot: 9, clerk: 'ben', counted: 2_000, difference: 1_960, cancelledSince: null };
+const sold = (cents: number) => ({ sales: 1, tickets: 1, cents });
+const SINCE = {
+  reportedSince: { cash: sold(60), card: sold(50), free: sold(0) },
+  recounts: [{ ...STAMP, shift: 3, counted: 200, reason: 'Mistyped' }],
+};
+const DRAWERS: Drawers = {
+  statement: {
+    lines: {
+      revenue: 84_900,
+      card: -26_000,
+      rounding: 0,
+      cash: 58_900,
+      countedElsewhere: -21_100,
+      takenElsewhere: 700,
+      noDrawer: -800,
+      cashIn: 900,
+      cashOut: -2_000,
+      short: -6_000,
+      over: 0,
+      unexplained: 0,
+      counted: 30_600,
+    },
+    refundedCents: 3_600,
+    countedElsewhere: [
+      { ...HEADER, closedAt: 2 * DAY_MS, cents: -21_000 },
+      { ...HEADER, shift: 4, closedAt: null, cents: -100 },
+    ],
+    takenElsewhere: [{ ...HEADER, closedAt: 2 * DAY_MS, cents: 700 }],
+    noDrawer: [
+      { kiosk: 9, areRefunds: false, clerks: ['ann', 'ben'], cents: -1_000 },
+      { kiosk: 9, areRefunds: true, clerks: ['ben'], cents: 200 },
+    ],
+  },
+  totals: { ...figures(10), over: 0 },
+  clerks: [{ clerk: 'ben', ...figures(2) }],
+  shifts: [
+    { ...HEADER, ...figures(1), over: 0, closed: { ...CLOSING, ...SINCE }, spansRecovery: false },
+    { ...HEADER, ...figures(0), shift: 4, closed: CLOSING, spansRecovery: true },
+  ],
+  corrections: [{ ...STAMP, kind: 'edit', cents: 4_800, shift: 3, sale: '4.1' }],
+  openings: [60_600, 15_000].map((lastCount, index) => ({ ...HEADER, float: 20_000, firstFloat: 20_000 + index, lastCount, countedAt: 0 })),
+  cards: [3, null].map((shift) => ({ day: 0, kiosk: 9, shift, cents: shift ? 25_000 : 1_000 })),
+};
+const PAID: PeriodMovements = {
+  movements: [
+    { ...STAMP, ...HEADER, kind: 'out', cents: 2_000, reason: 'Safe drop', isCounted: true },
+    { ...STAMP, ...HEADER, kind: 'in', cents: 500, reason: 'Change', approver: null, isCounted: false },
+  ],
+  hasAllMovements: true,
+};
 
 describe('the revenue', () => {
   /** Resolves to the texts that the chart has drawn. */
@@ -36,21 +104,39 @@ describe('the revenue', () => {
       'Free tickets 2 comps: 9',
     ]);
     expect(texts('.dialog-warning')).toEqual([expect.stringMatching(/^Gala is cancelled, and \$77.00 for 11 tickets is left to refund/)]);
-    expect(['By event', 'By price', 'By clerk', 'By kiosk', 'By hour', 'Packages'].flatMap(readTable)).toEqual([
+    expect(texts('.breakdown:not([data-table]) dl')).toEqual(['By price Adult By clerk Ann By kiosk Kiosk 1 (North)']);
+    expect(['By event', 'By hour', 'Packages'].flatMap(readTable)).toEqual([
       'By event Tickets Revenue',
       'Match No date · 83 left 34 $322.00',
       'Gala No date · 47 left · Cancelled · $77.00 left to refund 51 $483.00',
-      'By price Adult Tickets 68 Revenue $644.00',
-      'By clerk Ann Sold $950.00 100 tickets Refunded $145.00 15 tickets Net $805.00 85 tickets',
-      'By kiosk Kiosk 1 (North) Tickets 102 Revenue $966.00',
       'By hour Thu, Jan 1, 1970, 1 AM Tickets 119 Revenue $1,127.00',
       'Packages Family Sold 63 180 tickets Refunded 9 27 tickets Revenue $1,449.00',
     ]);
-    expect(texts('.breakdown.not-printed dt')).toEqual(['By price', 'By clerk', 'By kiosk']);
-    expect(texts('li:not(.tile)')).toEqual([
-      'Rosa Guest · Match · approved by Ben 4 tickets',
-      'Sam Guest · Match · approved by Ann 5 tickets',
-    ]);
+    expect(readTable('Comps').slice(1)).toEqual(['Rosa Guest · Match · approved by Ben 4', 'Sam Guest · Match · approved by Ann 5']);
+  });
+
+  it('is printed as plain tables, from figures that are fetched for the PDF', async () => {
+    await open();
+    const printed: string[] = [];
+    const exportPdf = () => {
+      printed.push(...texts('.paper tr'));
+      return 'report.pdf';
+    };
+    kiosk.answer({ drives: [], report: makeSalesReport({ drawers: DRAWERS, comps: [] }), movements: PAID, exportPdf });
+    await tap('PDF');
+    await vi.waitFor(() => expect(kiosk.calls('exportPdf')).toHaveLength(1));
+    expect(printed[0]).toBe('Statement Amount');
+    expect(printed).toEqual(
+      expect.arrayContaining([
+        'Net revenue after $29.00 refunded or undone · $483.00 of it for cancelled events $161.00',
+        'Adult 68 $644.00',
+        'Ann $950.00 100 tickets $145.00 15 tickets $805.00 85 tickets',
+        'Kiosk 1 (North) 102 $966.00',
+      ]),
+    );
+    expect(printed.join()).toMatch(/Safe drop(?!.*Rosa)/);
+    expect(kiosk.calls('exportPdf')[0]!.heading).toMatch(/^Harder Stadium · .* \d{4}$/);
+    expect(texts('.paper')).toEqual([]);
   });
 
   it('is by day if there are several, and says what is left to refund for each cancelled event', async () => {
@@ -72,6 +158,8 @@ describe('the revenue', () => {
     const [today, match] = kiosk.calls('report');
     expect(today).toEqual({ from: expect.any(Number), to: today!.from! + DAY_MS });
     expect(match).toEqual({ ...today, event: 'match' });
+    await tap('Last month');
+    expect(kiosk.calls('report').at(-1)).toEqual({ ...getLastMonth(today!.from!, makeView().site.timeZone), event: 'match' });
   });
 });
 
@@ -120,53 +208,74 @@ describe('the attendance', () => {
   });
 });
 
-it('the drawers have each figure in its place', async () => {
-  const figures = (n: number) => ({
-    shifts: n,
-    float: 30 * n,
-    expected: 100 * n,
-    counted: 200 * n,
-    short: 300 * n,
-    over: 400 * n,
-    cashIn: 500 * n,
-    cashOut: 600 * n,
-    undos: n,
-    undoneCents: 700 * n,
-    refunds: 2 * n,
-    refundedCents: 800 * n,
+describe('the drawers', () => {
+  const open = (report = DRAWERS, view = makeView()) =>
+    render(<DrawersReport report={report} paid={PAID} query={{ from: 0, to: 9 * DAY_MS }} view={view} />);
+  const read = (...titles: string[]) => titles.flatMap(readTable).map((line) => line.replace(/, 12:00 AM/g, ''));
+
+  it('begin with the statement', async () => {
+    await open();
+    expect(read('Statement').slice(1)).toEqual([
+      'Revenue, after $36.00 of undos and refunds $849.00',
+      'Paid by card: compare with the terminal -$260.00',
+      'Cash rounding –',
+      'Cash taken in this period $589.00',
+      'In drawers still open, or counted in another period Shift 3, Kiosk 9, closed Jan 3: -$210.00 Shift 4, Kiosk 9, still open: -$1.00 -$211.00',
+      'Taken in another period, and counted in this one Shift 3, Kiosk 9, opened Jan 2: $7.00 $7.00',
+      'In no drawer Kiosk 9, sold by Ann, Ben: -$10.00 Kiosk 9, refunded by Ben: $2.00 -$8.00',
+      'Paid in $9.00',
+      'Paid out -$20.00',
+      'Short, in 1 of 2 shifts -$60.00',
+      'Over –',
+      'Counted, less the starting cash $20.00 counted in 2 shifts, less $3.00 $306.00',
+    ]);
+    expect(texts('.statement > p')).toEqual([expect.stringMatching(/^Cash in no drawer .* Shift 4 was open across a recovery[^.]*\.$/)]);
   });
-  const header = { shift: 3, kiosk: 9, clerk: 'ann', openedAt: DAY_MS };
-  const closed = { z: 5, at: 2 * DAY_MS, slot: 9, clerk: 'ben', counted: 2_000, difference: 1_900, cancelledSince: null };
-  const recounts = [{ shift: 3, counted: 200, reason: 'Mistyped', at: 3 * DAY_MS, clerk: 'ann', approver: 'ben' }];
-  const report = {
-    totals: figures(10),
-    clerks: [{ clerk: 'ben', ...figures(2) }],
-    shifts: [
-      { ...header, ...figures(1), over: 0, closed: { ...closed, recounts } },
-      { ...header, ...figures(0), closed },
-    ],
-    openings: [60_600, 15_000].map((lastCount) => ({ ...header, float: 20_000, lastCount, countedAt: 0 })),
-  };
-  await render(<DrawersReport report={report} view={makeView()} />);
-  expect(texts('[data-table="Closed shifts"] > p')[0]).toContain('$3.00 starting cash and $17.00 cash sales');
-  expect(texts('.tile')).toEqual([
-    'Short $30.00 in 1 of 2 shifts',
-    'Over $40.00 in 0 of 2 shifts',
-    'Undos $70.00 10 times',
-    'Refunds $80.00 20 times',
-  ]);
-  expect(
-    ['Drawers by clerk', 'Closed shifts', 'Recounts', 'Between shifts'].flatMap(readTable).map((line) => line.replaceAll(', 1970', '')),
-  ).toEqual([
-    'Drawers by clerk Ben opened 2 shifts Expected $2.00 Counted $4.00 Short -$6.00 Over +$8.00 Paid in $10.00 Paid out $12.00 Undos $14.00 2 times Refunds $16.00 4 times',
-    'Closed shifts Expected Counted Short Over Paid in Paid out Undos Refunds',
-    'Jan 3 · Kiosk 9 Ann · Shift 3 · Z report 5 $1.00 $2.00 recounted -$3.00 – $5.00 $6.00 $7.00 once $8.00 2 times',
-    'Jan 3 · Kiosk 9 Ann · Shift 3 · Z report 5 $0.00 $0.00 – – – – – –',
-    'Total $10.00 $20.00 -$30.00 +$40.00 $50.00 $60.00 $70.00 10 times $80.00 20 times',
-    'Recounts Shift 3: Mistyped Jan 4 · Ann · approved by Ben On the Z report $20.00 Recounted $2.00',
-    'Between shifts Last count Starting cash Less More',
-    'Jan 2 · Kiosk 9 Shift 3 $606.00 Jan 1 $200.00 $406.00 –',
-    'Jan 2 · Kiosk 9 Shift 3 $150.00 Jan 1 $200.00 – $50.00',
-    'Total $406.00 $50.00',
-  ]);
+
+  it('show in red what is not explained, and say that a kiosk which is cut off may lack sales', async () => {
+    const { statement } = DRAWERS;
+    await open(
+      { ...DRAWERS, statement: { ...statement, lines: { ...statement.lines, unexplained: -1 } } },
+      makeView({ connection: 'cut_off' }),
+    );
+    expect(texts('.statement .text-bad')).toEqual(['-$60.00', 'Not explained', '-$0.01']);
+    expect(texts('.statement > p')[0]).toMatch(/^The sales and the Z reports disagree.*not connected to the others/);
+  });
+
+  it('have each figure in its place', async () => {
+    await open();
+    expect(
+      read(...[...document.querySelectorAll<HTMLElement>('[data-table]')].slice(1).map(({ dataset }) => dataset.table!)),
+    ).toMatchInlineSnapshot(`
+      [
+        "Lowered the expected cash Amount",
+        "Undos once $1.10",
+        "Refunds 2 times $2.50",
+        "Cancelled sales –",
+        "Payments edited to card once $1.40",
+        "Starting cash lowered –",
+        "Between shifts Last count Starting cash Less More",
+        "Jan 2 · Kiosk 9 Shift 3 · last count Jan 1 $606.00 $200.00 $406.00 –",
+        "Jan 2 · Kiosk 9 Shift 3 · last count Jan 1 · starting cash first entered as $200.01 $150.00 $200.00 – $50.00",
+        "Total $406.00 $50.00",
+        "Pay-ins and pay-outs Safe drop Shift 3 · Jan 4 · Ann · approved by Ben Paid in – Paid out $20.00",
+        "Pay-ins and pay-outs of other drawers Change Shift 3 · Jan 4 · Ann Paid in $5.00 Paid out –",
+        "Card takings By shift By day",
+        "Jan 1 · Kiosk 9 · Shift 3 $250.00",
+        "Jan 1 · Kiosk 9 · No shift $10.00 $260.00",
+        "Total $260.00",
+        "Lowered, by clerk Ben Undos $0.22 once Refunds $0.50 2 times Cancelled sales – Payments edited to card $0.28 once Starting cash lowered –",
+        "Edits and cancellations Payment edited to card Sale 4-1 · Shift 3 · Jan 4 · Ann · approved by Ben Amount $48.00",
+        "Drawers by clerk Ben opened 2 shifts Expected $2.00 Counted $4.00 Short -$6.00 Over +$8.00",
+        "Closed shifts Starting cash Expected Counted Short Over Card",
+        "Jan 3 · Kiosk 9 · Shift 3 Ann · Z report 5 · Undos $0.11 · Refunds $0.25 · Payments edited to card $0.14 $0.30 $1.00 changed $2.00 recounted -$3.00 – $7.00 changed",
+        "Jan 3 · Kiosk 9 · Shift 4 Ann · Z report 5 · entries may be missing $0.00 $0.00 $0.00 – – $0.00",
+        "Total $3.00 $10.00 $20.00 -$30.00 – $70.00",
+        "Changes since the Z report On the Z report Now",
+        "Shift 3: Expected $0.60 of offline sales came in after closing $0.40 $1.00",
+        "Shift 3: Card $0.50 of offline sales came in after closing $6.50 $7.00",
+        "Shift 3: Recounted Mistyped · Jan 4 · Ann · approved by Ben $20.00 $2.00",
+      ]
+    `);
+  });
 });

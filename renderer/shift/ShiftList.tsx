@@ -2,7 +2,7 @@ import type { ComponentProps } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
-import { type Closing, getLatestCount, type ShiftHeader, type ShiftView, sumCashSinceClosing } from '../../shared/domain/shifts';
+import { type Closing, getLatestCount, type ShiftHeader, type ShiftView, sumSinceClosing } from '../../shared/domain/shifts';
 import { formatZNumber } from '../../shared/i18n/ticketText';
 import { CsvButton } from '../features/files/ExportButton';
 import { Picker } from '../input/filters';
@@ -73,7 +73,7 @@ export function ShiftPicker({ shifts, selectedShiftNumber, view, onSelect }: Shi
   }));
   const isListed = shifts.some(({ shift }) => shift === selectedShiftNumber);
   return (
-    <div className="shift-picker not-printed">
+    <div className="shift-picker">
       <Picker
         label={messages.shift.shifts}
         value={isListed ? String(selectedShiftNumber) : ''}
@@ -86,7 +86,7 @@ export function ShiftPicker({ shifts, selectedShiftNumber, view, onSelect }: Shi
 
 export function ShiftList({ shifts, pager, selectedShiftNumber, view, onSelect }: ShiftListProps) {
   return (
-    <div className="shift-list stack not-printed">
+    <div className="shift-list stack">
       <Section title={messages.shift.shifts}>
         {shifts?.length === 0 && <p className="hint">{messages.shift.listEmpty}</p>}
         <LongList
@@ -131,7 +131,7 @@ function CashDifference({ closed, currency }: { readonly closed: Closing; readon
   return (
     <>
       {cents === 0 ? messages.shift.balanced : <span className="text-bad">{messages.shift[cents < 0 ? 'short' : 'over'](amount)}</span>}
-      {sumCashSinceClosing(closed) !== 0 && <span className="quiet">{messages.reserve.corrected}</span>}
+      {sumSinceClosing(closed, 'cash') !== 0 && <span className="quiet">{messages.reserve.corrected}</span>}
       {closed.recounts && <span className="quiet">{messages.reports.drawerFigures.recounted}</span>}
     </>
   );

@@ -17,10 +17,10 @@ import {
   listCashFlow,
   listChangesSinceClosing,
   listEntries,
-  listSalesRows,
   type ReportLine,
 } from '../../shared/i18n/shiftText';
 import { formatZNumber } from '../../shared/i18n/ticketText';
+import { getSiteTime } from '../api/clock';
 import { routeQuery, useCall, useQuery } from '../api/queries';
 import { toast } from '../features/feedback/Toast';
 import { PdfButton } from '../features/files/ExportButton';
@@ -28,11 +28,12 @@ import { PrintJobRow } from '../features/print-jobs/PrintJobRow';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { toDisplayError } from '../ui/errors';
-import { formatMoney, formatNumber, formatShortDateTime } from '../ui/format';
+import { formatDate, formatMoney, formatShortDateTime, joinFacts } from '../ui/format';
 import { List, ListRow } from '../ui/List';
 import { Section, StatusLine } from '../ui/layout';
 import { Table, Tiles } from '../ui/Table';
 import { RecountDialog } from './RecountDialog';
+import { SalesTable, ShiftPaper } from './ShiftPaper';
 
 interface ShiftReportProps {
   readonly shift: Report | BlindShiftReport;
@@ -51,6 +52,7 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
   const latestJob = queue?.jobs.findLast(({ report }) => report?.shift === shift.shift && report.z === z);
   const lists = listEntries(shift, messages, formatCash);
   const renderList = (name: keyof typeof lists) => <Entries list={lists[name]} shift={shift} view={view} />;
+  const warnings = useWarnings(shift, view);
   const [isRecounting, setRecounting] = useState(false);
   const waitsForUpdate = view.update.commandsVersion < RECOUNT_VERSION;
   const print = useCall('printShiftReport');
@@ -71,7 +73,7 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
             <p className="note">{messages.shift.workedBy(shift.clerks.map((id) => findName(view.session.clerks, id)).join(', '))}</p>
           )}
         </div>
-        <div className="page-actions cluster not-printed">
+        <div className="page-actions cluster">
           {onCorrectFloat !== undefined && (
             <Button icon={Pencil} onClick={onCorrectFloat}>
               {messages.shift.steps.float.title}
@@ -85,15 +87,23 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
           <Button icon={Printer} disabled={print.isPending || (latestJob !== undefined && isInProgress(latestJob))} onClick={printReport}>
             {messages.common.print}
           </Button>
-          <PdfButton subject={{ what: 'shift', shift: shift.shift, z }} />
+          <PdfButton
+            subject={{ what: 'shift', shift: shift.shift, z }}
+            heading={joinFacts(view.site.place || view.site.id, title, formatDate(shift.closed?.at ?? getSiteTime(), view.site.timeZone))}
+            layOut={() => <ShiftPaper shift={shift} view={view} title={title} warnings={warnings} />}
+          />
         </div>
       </header>
       {queue !== undefined && latestJob !== undefined && (
-        <List className="not-printed" aria-live="polite">
+        <List aria-live="polite">
           <PrintJobRow key={latestJob.id} jobs={[latestJob]} view={view} queue={queue} />
         </List>
       )}
-      {shift.closed === null && <UnreportedSalesWarning shift={shift} view={view} />}
+      {warnings.map((warning) => (
+        <p key={warning} className="dialog-warning">
+          {warning}
+        </p>
+      ))}
       {floatNote !== null && <p className="note">{floatNote}</p>}
       {shift.totals === null ? (
         <>
@@ -108,6 +118,7 @@ export function ShiftReport({ shift, view, onCorrectFloat }: ShiftReportProps & 
       {!shift.hasAllMovements && <p className="dialog-warning">{messages.shift.movementsMissing}</p>}
       {renderList('undos')}
       {renderList('refunds')}
+      {renderList('cancellations')}
       {isRecounting && shift.closed !== null && (
         <RecountDialog shift={{ ...shift, closed: shift.closed }} view={view} onClose={() => setRecounting(false)} />
       )}
@@ -136,13 +147,7 @@ function ShiftFigures({ shift, currency, recounts }: { shift: Report; currency: 
           columns={[texts.steps.in.amount]}
           rows={listCashFlow(shift, messages).map((line) => [line.label, formatLineAmount(line, messages, formatCash)])}
         />
-        <Table
-          title={messages.reports.sales}
-          columns={[texts.sold, messages.reports.refunded, messages.sales.net]}
-          rows={listSalesRows(shift, messages, formatCash, formatNumber).map(({ label, values, isTotal }) =>
-            [label, ...values].map((text) => (isTotal ? <strong key={text}>{text}</strong> : text)),
-          )}
-        />
+        <SalesTable shift={shift} currency={currency} />
       </div>
       <List>{listCancelledCardSales(shift, messages).map(toRow)}</List>
     </>
@@ -182,13 +187,14 @@ function Entries({ list: { title, entries, result }, shift, view: { site, sessio
   );
 }
 
-/** Shows a warning if an open shift's report may be missing offline sales that are not in the log yet. */
-function UnreportedSalesWarning({ shift, view }: ShiftReportProps) {
-  const queries = useQueries({ queries: (view.reserve?.unreported ?? []).map((id) => routeQuery('sale', id)) });
+/** Says what a report may lack: offline sales that are not in the log yet, or entries that a recovery has lost. */
+function useWarnings(shift: Report | BlindShiftReport, view: KioskView): string[] {
+  const unreported = shift.closed === null ? (view.reserve?.unreported ?? []) : [];
+  const queries = useQueries({ queries: unreported.map((id) => routeQuery('sale', id)) });
   // Show no amount until all sales are loaded, because a partial sum would be wrong.
   const sales = queries.every(({ isSuccess }) => isSuccess) ? queries.flatMap(({ data }) => data ?? []) : [];
   const warning = formatUnreportedSalesWarning(shift, view, sales, messages, (cents) => formatMoney(cents, view.site.currency));
-  return warning !== null && <p className="dialog-warning">{warning}</p>;
+  return [...(warning === null ? [] : [warning]), ...(shift.spansRecovery ? [messages.shift.spansRecovery] : [])];
 }
 
 /** Shows each amount on a tile. A difference is green when it is zero, and red otherwise. */

@@ -216,7 +216,7 @@ describe('the report', () => {
 
   it('has the recounts below the first count, and the undos apart from the refunds', async () => {
     const stamp = { shift: 3, at: 0, clerk: 'ann', approver: 'ben', reason: 'Why' };
-    const refunds = [false, true].map((isUndo) => ({ ...stamp, isUndo, sale: '4.1', cents: isUndo ? 43_600 : 1_800, card: 0 }));
+    const refunds = [false, true].map((isUndo) => ({ ...stamp, isUndo, sale: '4.1', cents: isUndo ? 43_600 : 1_800, cash: 0, card: 0 }));
     const closed = { ...CLOSING, counted: 160_000, difference: 143_900, recounts: [{ ...stamp, counted: 16_000 }] };
     const shift = makeShift({ closed, refunds });
     await open(shift, [shift]);

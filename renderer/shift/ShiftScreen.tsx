@@ -97,13 +97,12 @@ export function ShiftScreen({ view }: { view: KioskView }) {
       <ErrorLine error={error ?? reportError} />
       {showsList && <ShiftPicker {...listProps} />}
       <div className="shift-columns">
-        <div className="shift-shown stack-wide printable">
+        <div className="shift-shown stack-wide">
           {shown !== null && (
             <List>
               <ShiftSummary shift={shown} view={view} />
               {mayTakeOver && (
                 <ListRow
-                  className="not-printed"
                   tone="quiet"
                   title={messages.shift.takeOverHint(findName(session.clerks, session.shift.clerk))}
                   action={{ label: messages.shift.takeOver, onClick: () => startCount(shownNumber, 'takeOver') }}

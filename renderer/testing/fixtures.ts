@@ -187,6 +187,8 @@ export function makeShift(fields: Partial<ShiftReport> = {}): ShiftReport {
     closed: null,
     corrections: [],
     refunds: [],
+    cancellations: [],
+    spansRecovery: false,
     cancelledCardSales: { sales: 0, cents: 0 },
     movements: [],
     hasAllMovements: true,

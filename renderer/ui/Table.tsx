@@ -1,35 +1,33 @@
-import { Fragment, type ReactNode } from 'react';
+import { Fragment, type ReactNode, use } from 'react';
+import { IsPaper } from './paper';
 
 export interface TableProps {
   readonly title: string;
   readonly columns: readonly string[];
   /** Each row begins with its name, which is followed by a value for each of the `columns`. */
   readonly rows: readonly (readonly ReactNode[])[];
-  /** What must be known before the figures are read. */
-  readonly intro?: string;
   readonly hint?: ReactNode;
   /** Set if the columns need a wide page. On a narrower one, each row has its labelled figures below its name. */
   readonly wide?: true;
+  readonly className?: string;
 }
 
-/** A table of figures. It is not shown if it has no rows, and a single row is shown as a line of labelled figures. */
-export function Table({ title, columns, rows, intro, hint, wide }: TableProps) {
+/** A table of figures. It is not shown if it has no rows. On screen, a single row is shown as a line of labelled figures. */
+export function Table({ title, columns, rows, hint, wide, className = '' }: TableProps) {
   if (rows.length === 0) return null;
-  const lead = intro !== undefined && <p className="note breakdown-intro">{intro}</p>;
-  const note = hint !== undefined && <p className="note">{hint}</p>;
-  if (rows.length === 1)
+  const isPaper = use(IsPaper);
+  const note = hint && <p className="note">{hint}</p>;
+  if (rows.length === 1 && !isPaper)
     return (
-      <div className="card breakdown" data-table={title}>
-        {lead}
+      <div className={`card breakdown ${className}`} data-table={title}>
         <Facts facts={[title, ...columns].map((label, at) => [label, rows[0]![at]])} />
         {note}
       </div>
     );
   return (
-    <section className="card breakdown" data-table={title} data-wide={wide}>
-      {lead}
-      <table className="figures numeric">
-        <caption className="visually-hidden">{title}</caption>
+    <section className={isPaper ? className : `card breakdown ${className}`} data-table={title} data-wide={wide}>
+      <table className={isPaper ? undefined : 'figures numeric'}>
+        {!isPaper && <caption className="visually-hidden">{title}</caption>}
         <thead>
           <tr>
             {[title, ...columns].map((column) => (
@@ -72,7 +70,7 @@ export function Facts({ facts }: { facts: readonly (readonly [label: string, val
   );
 }
 
-interface Tile {
+export interface Tile {
   readonly label: string;
   readonly value: string;
   readonly tone?: 'good' | 'warn' | 'bad' | undefined;
@@ -95,6 +93,11 @@ export function Tiles({ tiles }: { tiles: readonly Tile[] }) {
       ))}
     </ul>
   );
+}
+
+/** The name or a figure of a row that adds up others. */
+export function Sum({ children }: { children: ReactNode }) {
+  return <strong className="sum">{children}</strong>;
 }
 
 /** A cell's content, with a line of notes below it. */

@@ -14,7 +14,7 @@ interface PageProps extends Omit<ComponentProps<'div'>, 'title'> {
 export function Page({ title, filters, actions, className = '', children, ...props }: PageProps) {
   return (
     <div className={`page ${className}`} {...props}>
-      <div className="page-head not-printed">
+      <div className="page-head">
         <h2>{title}</h2>
         <HidesLabels.Provider value>
           {filters && <div className="page-filters cluster">{filters}</div>}

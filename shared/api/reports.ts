@@ -3,8 +3,8 @@ import { type KioskId, kioskIdSchema, type Slot } from '../ballot';
 import type { Attendance, ReportedEvent } from '../domain/attendance';
 import { PAYMENT_KINDS } from '../domain/money';
 import type { Comp } from '../domain/sales';
-import type { Closing, ShiftHeader } from '../domain/shifts';
 import { nameIdSchema } from '../domain/site';
+import type { DrawersReport } from './drawers';
 import type { SaleView } from './service';
 
 export const SEARCH_SALES_MAX = 200;
@@ -91,35 +91,6 @@ export interface EventFigures extends SalesFigures, ReportedEvent {
 export interface PackageFigures extends Omit<SalesFigures, 'freeTickets' | 'cash' | 'card' | 'rounding'> {
   readonly package: string;
   readonly name: string;
-}
-
-/** The figures of one or more closed shifts, by their latest counts. Amounts are in cents, and none is negative. */
-export interface DrawerFigures {
-  readonly shifts: number;
-  readonly float: number;
-  /** With the sales that were reported or cancelled after closing. */
-  readonly expected: number;
-  readonly counted: number;
-  /** They are added up apart, so that they can't cancel out. */
-  readonly short: number;
-  readonly over: number;
-  readonly cashIn: number;
-  readonly cashOut: number;
-  readonly undos: number;
-  readonly undoneCents: number;
-  /** Without the undos. Both include what went back to cards. */
-  readonly refunds: number;
-  readonly refundedCents: number;
-}
-
-export interface DrawersReport {
-  readonly totals: DrawerFigures;
-  /** The shifts that were closed in the period, in the order of their Z reports. */
-  readonly shifts: readonly (DrawerFigures & ShiftHeader & { readonly closed: Closing })[];
-  /** A drawer counts for the clerk who opened its shift, and an undo or a refund for the clerk who made it. The largest shortage is first. */
-  readonly clerks: readonly (DrawerFigures & { readonly clerk: string })[];
-  /** The shifts that were opened in the period with other cash than the latest count of their kiosk's previous shift, oldest first. */
-  readonly openings: readonly (ShiftHeader & { readonly float: number; readonly lastCount: number; readonly countedAt: number })[];
 }
 
 /** A sales report, computed from the part of the log that this kiosk has applied. */

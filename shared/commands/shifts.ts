@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { SHIFT_NUMBER_MAX, shiftNumberSchema } from '../domain/ids';
-import { type CashMovement, type Correction, getLatestCount, type ShiftReport, sumCashSinceClosing } from '../domain/shifts';
+import { type CashMovement, type Correction, getLatestCount, type ShiftReport, sumSinceClosing } from '../domain/shifts';
 import { formatClockTime, formatMoney, type SiteFormat } from '../i18n/formatters';
 import { formatId, formatZNumber } from '../i18n/ticketText';
 import type { CommandDefinition } from './definition';
@@ -47,6 +47,9 @@ function formatReport(report: ShiftReport, site: SiteFormat): string[] {
     corrections,
     // Kiosks before 0.8.0 send none.
     refunds = [],
+    // Nor do kiosks before 0.9.0 send these.
+    cancellations = [],
+    spansRecovery = false,
     movements,
     hasAllMovements,
     cancelledCardSales: cancelled,
@@ -58,7 +61,7 @@ function formatReport(report: ShiftReport, site: SiteFormat): string[] {
   const formatCorrection = ({ sale, from, to }: Correction) =>
     sale === null ? `the float from ${formatAmount(from)} to ${formatAmount(to)}` : `sale ${formatId(sale)} from ${from} to ${to}`;
   const count = closed === null ? '' : `, ${formatAmount(closed.counted)} counted, difference ${formatAmount(closed.difference)}`;
-  const cashSince = closed === null ? 0 : sumCashSinceClosing(closed);
+  const cashSince = closed === null ? 0 : sumSinceClosing(closed, 'cash');
   return [
     `shift ${shift}, ${clerk} at kiosk ${kiosk}, ${closed === null ? 'open' : `Z report ${formatZNumber(closed)}`}: ${formatAmount(expected)} expected${count}`,
     `  ${formatAmount(float)} at the start, ${formatAmount(totals.sold.cash.cents + totals.rounding)} sold in cash, ${formatAmount(totals.back.cash.cents)} refunded in cash, ${formatAmount(totals.cashIn)} paid in, ${formatAmount(totals.cashOut)} paid out`,
@@ -75,6 +78,10 @@ function formatReport(report: ShiftReport, site: SiteFormat): string[] {
       ({ isUndo, sale, cents, card, reason, ...entry }) =>
         `  ${formatTime(entry.at)} ${isUndo ? 'undo' : 'refund'} of sale ${formatId(sale)}, ${formatAmount(cents)}${card > 0 ? ` (${formatAmount(card)} to the card)` : ''} ${formatAuthor(entry)}${reason === null ? '' : `: ${JSON.stringify(reason)}`}`,
     ),
+    ...cancellations.map(
+      (entry) =>
+        `  ${formatTime(entry.at)} cancelled sale ${formatId(entry.sale)}, ${formatAmount(entry.cash)} in cash ${formatAuthor(entry)}`,
+    ),
     ...(cashSince === 0
       ? []
       : [
@@ -84,6 +91,7 @@ function formatReport(report: ShiftReport, site: SiteFormat): string[] {
       (entry) =>
         `  ${formatTime(entry.at)} recounted ${formatAmount(entry.counted)}, difference ${formatAmount(entry.counted - getLatestCount(closed!).expected)}, ${formatAuthor(entry)}: ${JSON.stringify(entry.reason)}`,
     ),
+    ...(spansRecovery ? ['  it was open across a recovery or a restore, so entries may be missing'] : []),
     ...(hasAllMovements ? [] : ['  some pay-ins or pay-outs are not listed: this kiosk is still fetching that part of the log']),
   ];
 }

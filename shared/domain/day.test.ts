@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { findNextTimeOfDay, fromDateTimeInput, getDayRange, parseDayRange, toDateInput, toDateTimeInput } from './day';
+import { findNextTimeOfDay, fromDateTimeInput, getDayRange, getLastMonth, parseDayRange, toDateInput, toDateTimeInput } from './day';
 import { isTimeZone } from './region';
 
 const ZONE = 'America/Los_Angeles';
@@ -80,4 +80,11 @@ it('checks each time zone only once, however its name is spelled', () => {
   expect(['ASIA/tokyo', 'cet', 'Asia/Tokyo'].map(isTimeZone)).toEqual([true, true, true]);
   expect(['+01:00', '-0100', ''].map(isTimeZone)).toEqual([false, false, false]);
   expect(create).not.toHaveBeenCalled();
+});
+
+it.each([
+  ['2027-01-01T00:30:00-08:00', '2026-12-01T00:00:00-08:00', '2027-01-01T00:00:00-08:00'],
+  ['2026-12-31T23:30:00-08:00', '2026-11-01T00:00:00-07:00', '2026-12-01T00:00:00-08:00'],
+])('the last month at %s is that of the site, also if its clocks have changed', (now, from, to) => {
+  expect(getLastMonth(Date.parse(now), 'America/Los_Angeles')).toEqual({ from: Date.parse(from), to: Date.parse(to) });
 });

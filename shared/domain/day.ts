@@ -46,6 +46,13 @@ export function getDayRange(now: number, timeZone: string, daysAgo: number): Day
   return toDayRange(Math.floor(toWallClock(now, timeZone) / DAY_MS) * DAY_MS - daysAgo * DAY_MS, timeZone);
 }
 
+/** Returns the whole days of the calendar month before that of `now`, in the given time zone. */
+export function getLastMonth(now: number, timeZone: string): DayRange {
+  const today = new Date(toWallClock(now, timeZone));
+  const getStart = (monthsAgo: number) => fromWallClock(Date.UTC(today.getUTCFullYear(), today.getUTCMonth() - monthsAgo), timeZone);
+  return { from: getStart(1), to: getStart(0) };
+}
+
 /** Parses the value of a date input, such as `2026-11-28`. Returns null if the date is incomplete. */
 export function parseDayRange(date: string, timeZone: string): DayRange | null {
   const midnight = /^\d{4}-\d{2}-\d{2}$/.test(date) ? Date.parse(`${date}T00:00:00Z`) : Number.NaN;

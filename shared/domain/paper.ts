@@ -35,6 +35,13 @@ export const SHEET_SIZES: Readonly<Record<SheetFormat, PageSize>> = {
   letter: { widthMm: 215.9, heightMm: 279.4 },
 };
 
+/** What the pages of a report's PDF have in common. `heading` stands at the top of each, and `pageOf` is the word in "2 of 5". */
+export interface ReportPages {
+  readonly sheet: SheetFormat;
+  readonly heading: string;
+  readonly pageOf: string;
+}
+
 /** The countries that use US Letter, according to Unicode's CLDR. */
 const LETTER_COUNTRIES = ['BZ', 'CA', 'CL', 'CO', 'CR', 'GT', 'MX', 'NI', 'PA', 'PH', 'PR', 'SV', 'US', 'VE'];
 

@@ -97,14 +97,14 @@ export interface Recount extends Pick<CashMovement, 'reason' | 'at' | 'clerk' | 
   readonly counted: number;
 }
 
-/** Returns the correction to a closed shift's expected cash, in cents: cash sales reported since closing, minus those cancelled since. */
-export function sumCashSinceClosing({ reportedSince, cancelledSince }: Closing): number {
-  return (reportedSince?.cash.cents ?? 0) - (cancelledSince?.cash.cents ?? 0);
+/** Returns the correction to a closed shift's cash or card takings, in cents: the sales reported since closing, minus those cancelled since. */
+export function sumSinceClosing({ reportedSince, cancelledSince }: Closing, kind: 'cash' | 'card'): number {
+  return (reportedSince?.[kind].cents ?? 0) - (cancelledSince?.[kind].cents ?? 0);
 }
 
 /** Returns a closed drawer's figures as they stand now: with the sales that were reported or cancelled since, and the latest recount. */
 export function getLatestCount(closed: Closing): DrawerCount {
-  const expected = closed.counted - closed.difference + sumCashSinceClosing(closed);
+  const expected = closed.counted - closed.difference + sumSinceClosing(closed, 'cash');
   const { counted } = closed.recounts?.at(-1) ?? closed;
   return { z: closed.z, ...(closed.tag !== undefined && { tag: closed.tag }), expected, counted, difference: counted - expected };
 }
@@ -113,17 +113,21 @@ export function getLatestCount(closed: Closing): DrawerCount {
 export interface ShiftRefund extends Pick<CashMovement, 'at' | 'clerk' | 'approver'> {
   readonly isUndo: boolean;
   readonly sale: string;
-  /** The price of its tickets, before cash rounding. `card` is the part that went back to the card. */
+  /** The price of its tickets, before cash rounding. `cash` has left the drawer, and `card` went back to the card. */
   readonly cents: number;
+  readonly cash: number;
   readonly card: number;
   readonly reason: string | null;
 }
 
-/** Counts and adds up the undos, and apart from them the other refunds. */
-export function sumRefunds(all: readonly ShiftRefund[]) {
-  const [undos, refunds] = [all.filter(({ isUndo }) => isUndo), all.filter(({ isUndo }) => !isUndo)];
-  const sum = (some: readonly ShiftRefund[]) => some.reduce((total, { cents }) => total + cents, 0);
-  return { undos: undos.length, undoneCents: sum(undos), refunds: refunds.length, refundedCents: sum(refunds) };
+/** A sale that was cancelled before its customer got a ticket. The time and the names are those of the cancellation. */
+export interface Cancellation extends Pick<CashMovement, 'at' | 'clerk' | 'approver'> {
+  readonly sale: string;
+  readonly shift: number | null;
+  readonly payment: PaymentKind;
+  /** What was to be paid in each way, in cents. */
+  readonly cash: number;
+  readonly card: number;
 }
 
 /** The fields that identify a shift. They include no amounts. */
@@ -142,21 +146,25 @@ export interface CashMovement {
   readonly approver: string | null;
 }
 
-/** An X or Z report: a shift with its corrections, undos, refunds, pay-ins and pay-outs, oldest first. */
+/** An X or Z report: a shift with its corrections, undos, refunds, cancellations, pay-ins and pay-outs, oldest first. */
 export interface ShiftReport extends ShiftView {
   readonly corrections: readonly Correction[];
   readonly refunds: readonly ShiftRefund[];
+  /** The sales with cash that were cancelled while the shift was open. They are in no total. */
+  readonly cancellations: readonly Cancellation[];
   /** The card sales that were cancelled while the shift was open, and the cents that their cards were to pay. They are in no total. */
   readonly cancelledCardSales: Pick<PaymentTotals, 'sales' | 'cents'>;
   readonly movements: readonly CashMovement[];
   /** False if `movements` is incomplete because this kiosk is still fetching the history. The totals are always complete. */
   readonly hasAllMovements: boolean;
+  /** True if the shift was open across a recovery or a restore, which may have lost some of its entries. */
+  readonly spansRecovery: boolean;
 }
 
 /** An open shift as a clerk without the `reports` permission sees it. It omits everything that would reveal the expected cash. */
 export interface BlindShiftReport
   extends ShiftHeader,
-    Pick<ShiftReport, 'float' | 'lastCount' | 'corrections' | 'movements' | 'hasAllMovements'> {
+    Pick<ShiftReport, 'float' | 'lastCount' | 'corrections' | 'movements' | 'hasAllMovements' | 'spansRecovery'> {
   readonly totals: null;
   readonly expected: null;
   readonly closed: null;
@@ -167,7 +175,7 @@ export function toShiftHeader({ shift, kiosk, clerk, openedAt }: ShiftHeader): S
 }
 
 export function toBlindReport(report: ShiftReport): BlindShiftReport {
-  const { float, lastCount, corrections, movements, hasAllMovements } = report;
+  const { float, lastCount, corrections, movements, hasAllMovements, spansRecovery } = report;
   return {
     ...toShiftHeader(report),
     float,
@@ -175,6 +183,7 @@ export function toBlindReport(report: ShiftReport): BlindShiftReport {
     corrections,
     movements,
     hasAllMovements,
+    spansRecovery,
     totals: null,
     expected: null,
     closed: null,

@@ -9,7 +9,7 @@ import {
   SHIFT_PAYMENT_KINDS,
   type ShiftReport,
   type ShiftView,
-  sumCashSinceClosing,
+  sumSinceClosing,
   type TotalsByPaymentKind,
 } from '../domain/shifts';
 import { computeTakings } from '../domain/takings';
@@ -61,7 +61,7 @@ export interface EntryList {
   readonly result?: ReportLine;
 }
 
-/** Lists a shift's recounts, corrections, pay-ins and pay-outs, undos and refunds. A list may be empty. */
+/** Lists a shift's recounts, corrections, pay-ins and pay-outs, undos, refunds and cancellations. A list may be empty. */
 export function listEntries(report: ShiftReport | BlindShiftReport, catalogue: Catalogue, formatCash: FormatCash) {
   const { shift: texts, payment, result, common } = catalogue;
   const { closed, corrections, movements } = report;
@@ -96,6 +96,15 @@ export function listEntries(report: ShiftReport | BlindShiftReport, catalogue: C
     },
     undos: listRefunds(texts.undos, true),
     refunds: listRefunds(texts.refunds, false),
+    cancellations: {
+      title: texts.cancellations,
+      entries: (report.totals === null ? [] : report.cancellations).map(({ sale, cash, ...entry }) => ({
+        ...entry,
+        text: result.sale(sale),
+        kind: payment.kinds.cash,
+        cents: cash,
+      })),
+    },
   } satisfies Record<string, EntryList>;
 }
 
@@ -161,7 +170,7 @@ export function listChangesSinceClosing({ expected, closed }: ShiftView, { shift
     ...(cancelled ? listSums(cancelled, shift.cancelledSince, -1) : []),
     ...(reported ? listSums(reported, reserve.reportedSince, 1) : []),
   ];
-  const adjustment = sumCashSinceClosing(closed);
+  const adjustment = sumSinceClosing(closed, 'cash');
   if (adjustment === 0) return changes;
   return [
     ...changes,

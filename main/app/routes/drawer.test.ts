@@ -131,9 +131,11 @@ it('names all files of reports alike', async () => {
   for (const query of [{}, { event: 'match', from: 0, to: 1e8 }]) {
     const subject = { what: 'report', query } as const;
     const { file } = await routes.exportCsv.handle({ query: subject, drive });
-    expect(await routes.exportPdf.handle({ subject, drive })).toBe(file.replace(/csv$/, 'pdf'));
+    expect(await routes.exportPdf.handle({ subject, heading: '', drive })).toBe(file.replace(/csv$/, 'pdf'));
   }
-  expect(await routes.exportPdf.handle({ subject: { what: 'shift', shift: 2, z: '1' }, drive })).toMatch(/ucsb-z-report-1\.pdf$/);
+  expect(await routes.exportPdf.handle({ subject: { what: 'shift', shift: 2, z: '1' }, heading: '', drive })).toMatch(
+    /ucsb-z-report-1-1970-01-01\.pdf$/,
+  );
 });
 
 it('tells a seller whether a shift is closed', async () => {

@@ -21,10 +21,11 @@ import { CODE_HEAD_LENGTH } from '../../../shared/domain/codes';
 import type { Hold } from '../../../shared/domain/events';
 import { requestIdSchema, saleIdSchema } from '../../../shared/domain/ids';
 import { seenMarksSchema } from '../../../shared/domain/incidents';
-import { chooseSheetSize, PAPER_TYPES, type SheetFormat } from '../../../shared/domain/paper';
+import { chooseSheetSize, PAPER_TYPES, type ReportPages } from '../../../shared/domain/paper';
 import { type ShiftView, toBlindReport } from '../../../shared/domain/shifts';
 import { describeIssue, nameIdSchema } from '../../../shared/domain/site';
 import { pageChoicesSchema } from '../../../shared/domain/updates';
+import { CATALOGUES } from '../../../shared/i18n';
 import { LANGUAGES, type Language } from '../../../shared/i18n/languages';
 import { AppError, appError, describeError, localized } from '../../../shared/i18n/messages';
 import { formatZNumber } from '../../../shared/i18n/ticketText';
@@ -61,7 +62,7 @@ import type { SettingsFile } from './settings';
 
 /** What the routes need from Electron. */
 export interface Desktop {
-  printWindowToPdf(sheet: SheetFormat): Promise<Uint8Array>;
+  printWindowToPdf(pages: ReportPages): Promise<Uint8Array>;
   /** Starts the hidden print page in advance, to speed up the next print. */
   preloadPrintPage(): void;
   /** Resolves with the text sizes that the window has room for, in per cent, from 100 upwards. */
@@ -407,6 +408,7 @@ export function createRunningRoutes(deps: RouteDeps) {
     codeLength: route(['admit'], z.string().length(CODE_HEAD_LENGTH), (head) => service.codeLength(head)),
     refunds: route(SALES_ACCESS, noArgument, () => service.handle({ op: 'refunds' }, { kind: 'operator' })),
     report: route(['reports'], reportQuerySchema, (query) => reports.report(query)),
+    movements: route(['reports'], reportQuerySchema, (query) => reports.movements(query)),
     /** What would have to be refunded if an event were called off now, in cents. */
     refundable: route(['events'], nameIdSchema, async (event) => {
       const { totals } = await reports.report({ event });
@@ -432,12 +434,15 @@ export function createRunningRoutes(deps: RouteDeps) {
       const { name, text, rows } = await reports.exportCsv(query, getPrintDeps().language, service.view());
       return { file: await saveExport(drive, name, text), rows };
     }),
-    /** Saves the report that is on screen as a PDF, and returns the file's path. */
+    /** Saves the report that the page has laid out for paper as a PDF, and returns the file's path. `heading` tops each of its pages. */
     exportPdf: route(
       ['sell', 'reports'],
-      z.strictObject({ subject: pdfSubjectSchema, drive: exportDriveSchema }),
-      async ({ subject, drive }) =>
-        saveExport(drive, `${reports.nameExport(subject)}.pdf`, await desktop.printWindowToPdf(chooseSheetSize(getPrintDeps().site))),
+      z.strictObject({ subject: pdfSubjectSchema, heading: z.string().max(1_000), drive: exportDriveSchema }),
+      async ({ subject, heading, drive }) => {
+        const { site, language } = getPrintDeps();
+        const pdf = await desktop.printWindowToPdf({ sheet: chooseSheetSize(site), heading, pageOf: CATALOGUES[language].exports.pageOf });
+        return saveExport(drive, `${reports.nameExport(subject)}.pdf`, pdf);
+      },
     ),
     openFile: route(
       (file) => {

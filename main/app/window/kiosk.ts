@@ -1,7 +1,7 @@
 import type { Worker } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
 import type { WindowMode } from '../../../shared/api/ipc';
-import type { SheetFormat } from '../../../shared/domain/paper';
+import type { ReportPages } from '../../../shared/domain/paper';
 import { matchLanguage } from '../../../shared/i18n/languages';
 import { appError } from '../../../shared/i18n/messages';
 import type { Spooler } from '../../io/printing';
@@ -225,7 +225,7 @@ function createDesktopFunctions({ window, zoom }: KioskWindow) {
     renderBitmap: createBitmapRenderer(printPage),
     warmUpBitmapRenderer: () => warmUpBitmapRenderer(printPage),
     encodeBand,
-    printWindowToPdf: (sheet: SheetFormat) => printWindowToPdf(window, sheet),
+    printWindowToPdf: (pages: ReportPages) => printWindowToPdf(window, pages),
     preloadPrintPage: () => printPage.warmUp(),
     printers: spooler.printers.bind(spooler),
     submit: spooler.submit.bind(spooler),

@@ -216,7 +216,7 @@ function setupServices(
       openPath: main.openPath,
       listTextSizes: main.listTextSizes,
       preloadPrintPage: main.preloadPrintPage,
-      printWindowToPdf: (sheet) => main.printWindowToPdf(sheet).catch(throwPdfFailed),
+      printWindowToPdf: (pages) => main.printWindowToPdf(pages).catch(throwPdfFailed),
     },
     lifecycle: { isInstalled: installation !== null, getStartup: main.getStartup, setStartup: main.setStartup, startOver: main.startOver },
     getPrintDeps: () => createPageDeps(printingDeps),

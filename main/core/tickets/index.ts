@@ -1,4 +1,4 @@
-export { type Booking, bookRefund, bookSale } from './bookings';
+export { type Booking, bookRefund, bookSale, sumTakings } from './bookings';
 export { digestCode } from './codeDigests';
 export { findVisit, hasUnknownSecret, identifySoldTicket, listUnreportedAdmissions, type Scan } from './commands/admit';
 export { resolvePayment } from './commands/buy';
@@ -28,7 +28,16 @@ export {
   toTicketSaleId,
 } from './sales';
 export { encodeTicketId, listArrivals, type RecordedScan, type TicketId } from './scans';
-export { createRefundShiftFinder, type FindRefundShift, isUndo, listPaidRefunds, toShiftRefund } from './shiftRefunds';
+export {
+  createRefundShiftFinder,
+  type FindRefundShift,
+  isUndo,
+  listCancellations,
+  listPaidRefunds,
+  spansRecovery,
+  toCancellation,
+  toShiftRefund,
+} from './shiftRefunds';
 export { toRefund, toShiftView, toTransaction } from './shifts';
 export { checkSigner, findHeldBackReserve, findSignerStanding, toSignerStanding } from './signers';
 export { commandFingerprint, EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, Tickets } from './tickets';

@@ -48,6 +48,12 @@ export class RowIndex<Event> {
       if (overlaps(this.blocks[Math.floor(next / BLOCK_ROWS)], filter)) return next;
     }
   }
+
+  /** Yields the rows of an event that may match. The caller must check their times. */
+  *listRows(filter: RowFilter<Event> & { readonly event: Event }): Iterable<number> {
+    if (!this.mayHave(filter)) return;
+    for (const row of this.events.get(filter.event)!.rows) if (overlaps(this.blocks[Math.floor(row / BLOCK_ROWS)], filter)) yield row;
+  }
 }
 
 function widen<S extends Span>(span: S, at: number): S {

@@ -170,13 +170,15 @@ function hasTicket(view: DataView, itemsOffset: number, event: number | undefine
   return false;
 }
 
-/** Adds a sale's row to an index, with its time and the indexes of its events. It decodes nothing else. */
-export function indexSaleRow(index: RowIndex<number>, row: number, { view, start }: Row): void {
+/** Adds a sale's row to the indexes, with its time, the indexes of its events, and its shift. It decodes nothing else. */
+export function indexSaleRow(byEvent: RowIndex<number>, byShift: RowIndex<number>, row: number, { view, start }: Row): void {
   const at = view.getFloat64(start + ROW_OFFSETS.at);
+  const shift = view.getUint32(start + ROW_OFFSETS.shift);
+  if (shift !== 0) byShift.add(row, at, shift);
   const itemsOffset = findLineItemsOffset(view, start + ROW_OFFSETS.id + 1 + view.getUint8(start + ROW_OFFSETS.id));
   let offset = itemsOffset + 1;
   for (let line = view.getUint8(itemsOffset); line > 0; line -= 1) {
-    index.add(row, at, view.getUint16(offset));
+    byEvent.add(row, at, view.getUint16(offset));
     offset += LINE_ITEM_BYTES + view.getUint16(offset + LINE_ITEM_BYTES - 2) * RANGE_BYTES;
     offset += NAME_HEAD_BYTES + view.getUint16(offset + 1);
   }
@@ -187,6 +189,7 @@ export interface SaleReportFields {
   readonly kiosk: KioskId;
   readonly clerk: string;
   readonly at: number;
+  readonly shift: number | null;
   readonly payment: Pick<PaymentDetails, 'kind' | 'given'>;
   readonly hasComps: boolean;
   readonly hasPackages: boolean;
@@ -226,5 +229,5 @@ export function readSaleReportFields({ view, start }: Row): SaleReportFields | n
   const hasComps = (view.getUint16(start + ROW_OFFSETS.index) & EXTRAS.comp.flag) !== 0;
   const hasPackages = (view.getUint16(start + ROW_OFFSETS.index) & EXTRAS.packages.flag) !== 0;
   const [kiosk, at] = [view.getUint8(start + ROW_OFFSETS.kiosk), view.getFloat64(start + ROW_OFFSETS.at)];
-  return { kiosk, clerk, at, payment, hasComps, hasPackages, lines };
+  return { kiosk, clerk, at, shift: view.getUint32(start + ROW_OFFSETS.shift) || null, payment, hasComps, hasPackages, lines };
 }

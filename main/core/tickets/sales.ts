@@ -124,6 +124,8 @@ export class Sales {
   private readonly index: RequestIndex;
   /** The sales by their time, and by the indexes of their events in `Inventory.pools`. */
   readonly rowIndex = new RowIndex<number>();
+  /** Like `rowIndex`, but with the number of each sale's shift in place of its events. */
+  readonly shiftIndex = new RowIndex<number>();
   /** The row numbers of offline sales, by sale id. */
   private readonly offlineById = new Map<string, number>();
   /** The row numbers of offline sales, by request id. An offline sale takes precedence over an online one with the same request id. */
@@ -146,7 +148,7 @@ export class Sales {
     for (const replacement of replacements) this.addReplacement(replacement);
     this.index = new RequestIndex(rows.count);
     rows.forEach((row, view, start) => {
-      indexSaleRow(this.rowIndex, row, { view, start });
+      indexSaleRow(this.rowIndex, this.shiftIndex, row, { view, start });
       this.index.addBytes(view, start + ROW_OFFSETS.id + 1, view.getUint8(start + ROW_OFFSETS.id), row);
       if (view.getUint16(start + ROW_OFFSETS.index) & OFFLINE_FLAG) this.indexOfflineSale(this.read(row));
     });
@@ -369,7 +371,7 @@ export class Sales {
   private write(sale: NewSale, status: RowStatus): void {
     const row = this.encodeToFit(sale, status).addTo(this.rows);
     this.index.add(sale.requestId, row);
-    indexSaleRow(this.rowIndex, row, this.rows.read(row));
+    indexSaleRow(this.rowIndex, this.shiftIndex, row, this.rows.read(row));
     for (const { pool, tickets, price } of sale.items) pool.addPaid(tickets.length, price);
   }
 

@@ -1,11 +1,17 @@
-/** Works out which drawer has paid a refund, and whether it was an undo. The row of a refund stores neither. */
+/** Works out what the rows don't store: which drawer has paid a refund, whether it was an undo, and which sales a shift has lost. */
 import { usesDrawer } from '../../../shared/domain/clerks';
-import { type PaymentTotals, SHIFT_PAYMENT_KINDS, type ShiftRefund, type ShiftView } from '../../../shared/domain/shifts';
+import {
+  type Cancellation,
+  type PaymentTotals,
+  SHIFT_PAYMENT_KINDS,
+  type ShiftRefund,
+  type ShiftView,
+} from '../../../shared/domain/shifts';
 import type { State } from './commands/handler';
 import { mayUndo } from './commands/reversal';
 import type { Reversal } from './reversals';
 import { formatSaleId, type Sale } from './sales';
-import { toRefund } from './shifts';
+import { toRefund, toTransaction } from './shifts';
 
 type Stamp = Pick<Reversal, 'slot' | 'at' | 'kiosk' | 'clerk'>;
 
@@ -58,22 +64,42 @@ export function toShiftRefund({ sales, reversals, venueSettings }: State, refund
   const earlier = order.slice(0, order.indexOf(ticketIndexes[0]!));
   const returned = sale.returned.map((_, index) => earlier.includes(index));
   const { cash, card, rounding } = toRefund({ ...sale, returned }, ticketIndexes, clerk, venueSettings!.currency).takings;
-  return { isUndo: isUndo(sale, refund), sale: formatSaleId(sale), cents: cash - rounding + card, card, reason, at, clerk, approver };
+  return { isUndo: isUndo(sale, refund), sale: formatSaleId(sale), cents: cash - rounding + card, cash, card, reason, at, clerk, approver };
 }
 
-/** A cancellation is taken out of the sale's own shift. A refund is paid from the drawer of its kiosk. It knows only the shifts that exist now. */
+/** Returns a cancellation as reports list it. It is null for a refund, and for an abandoned attempt, which no clerk has cancelled. */
+export function toCancellation({ sales, venueSettings }: State, { sale: row, status, at, clerk, approver }: Reversal): Cancellation | null {
+  const sale = status === 'cancelled' ? sales.read(row) : null;
+  // An abandoned attempt has lost its request id to the sale from the reserve that replaced it.
+  if (sale === null || sales.findByRequest(sale.requestId)?.row !== row) return null;
+  const { cash, card } = toTransaction(sale, venueSettings!.currency).takings;
+  return { sale: formatSaleId(sale), shift: sale.shift, payment: sale.payment.kind, cash, card, at, clerk, approver };
+}
+
+/** Returns the sales of a shift that were cancelled while it was open, oldest first. */
+export function listCancellations(state: State, { shift, openedSlot, closed }: ShiftView): Cancellation[] {
+  return [...state.reversals.listBetween(openedSlot, closed?.slot ?? Number.POSITIVE_INFINITY)]
+    .flatMap((reversal) => (reversal.afterClose ? [] : (toCancellation(state, reversal) ?? [])))
+    .filter((cancellation) => cancellation.shift === shift);
+}
+
+/** See `ShiftReport.spansRecovery`. */
+export function spansRecovery({ logTags }: State, { openedSlot, closed }: ShiftView): boolean {
+  return logTags.all.some(({ slot }) => openedSlot < slot && slot < (closed?.slot ?? Number.POSITIVE_INFINITY));
+}
+
+/** A cancellation is taken out of the sale's own shift. A refund is paid from the drawer of its kiosk. */
 export function createRefundShiftFinder(state: State): FindRefundShift {
   const toKey = ({ slot, at, clerk }: Stamp) => `${slot} ${at} ${clerk}`;
-  const shifts = state.shifts.list(null, Number.POSITIVE_INFINITY);
-  const paid = new Map<ShiftView, ReadonlySet<string>>();
+  const paid = new Map<number, ReadonlySet<string>>();
   let reversalCount = state.reversals.count;
   return (sale, reversal) => {
     if (sale.status === 'cancelled') return sale.shift;
-    const shift = shifts.find(({ kiosk, openedSlot }) => kiosk === reversal.kiosk && openedSlot < reversal.slot);
-    if (shift === undefined) return null;
+    const shift = state.shifts.findOpenedBefore(reversal.kiosk, reversal.slot);
+    if (shift === null) return null;
     if (reversalCount !== state.reversals.count) paid.clear();
     reversalCount = state.reversals.count;
-    if (!paid.has(shift)) paid.set(shift, new Set(listPaidRefunds(state, state.shifts.view(shift.shift)!).map(toKey)));
-    return paid.get(shift)!.has(toKey(reversal)) ? shift.shift : null;
+    if (!paid.has(shift)) paid.set(shift, new Set(listPaidRefunds(state, state.shifts.view(shift)!).map(toKey)));
+    return paid.get(shift)!.has(toKey(reversal)) ? shift : null;
   };
 }

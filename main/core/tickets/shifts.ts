@@ -66,6 +66,9 @@ function sumBookings(bookings: readonly Booking[], kind: PaymentKind, clerk: str
 /** A closed shift as it is stored. It does not include cancellations that were made after it closed. */
 type StoredShift = Omit<ShiftView, 'closed'> & { readonly closed: Omit<Closing, 'cancelledSince'> };
 
+/** Where and when a shift was open. */
+type ShiftSpan = Pick<ShiftView, 'shift' | 'kiosk' | 'openedAt' | 'openedSlot'> & { readonly closedAt: number | null };
+
 /**
  * Tracks the shifts and their cash drawers. A kiosk has one drawer, so at most one open shift. An open shift's totals are updated as sales are
  * applied. A closed shift never changes: later sales are refused, and later cancellations and recounts are listed separately. Closing a shift produces a
@@ -76,12 +79,14 @@ type StoredShift = Omit<ShiftView, 'closed'> & { readonly closed: Omit<Closing, 
 export class Shifts {
   private readonly open: Map<number | null, OpenShift>;
   /** For each closed shift, its row and what it is looked up by. */
-  private readonly closedRows = new Map<number, { row: number; kiosk: KioskId; openedAt: number; closedAt: number }>();
+  private readonly closedRows = new Map<number, ShiftSpan & { row: number }>();
   /** For each closed shift, the totals of its sales that were cancelled after it closed. */
   private readonly cancelledSince = new Map<number, TotalsByPaymentKind>();
   /** All corrections, oldest first. They are rare, so they are kept here rather than in rows. */
   readonly corrections: Correction[] = [];
   private readonly correctionsBySale = new Map<string, readonly PaymentCorrection[]>();
+  /** Grows whenever a shift is closed, or the sales of a closed one change. It is in no snapshot. A report that sees it grow starts again. */
+  closedRevision = 0;
 
   constructor(
     open: readonly OpenShift[],
@@ -132,24 +137,29 @@ export class Shifts {
 
   /** Returns the cash at the end of a kiosk's last closed shift, by its latest count, or null if it has closed none. */
   findLastCount(kiosk: KioskId): number | null {
-    const last = this.findPrevious(kiosk, this.lastShift + 1);
-    return last && getLatestCount(last.closed).counted;
-  }
-
-  /** Returns a kiosk's last closed shift whose number is less than `before`. */
-  findPrevious(kiosk: KioskId, before: number): ClosedShift | null {
-    for (let shift = before - 1; shift >= 1; shift -= 1) {
+    for (let shift = this.lastShift; shift >= 1; shift -= 1) {
       const entry = this.closedRows.get(shift);
-      if (entry?.kiosk === kiosk) return this.readClosedShift(entry.row);
+      if (entry?.kiosk === kiosk) return getLatestCount(this.readClosedShift(entry.row).closed).counted;
     }
     return null;
   }
 
-  /** Returns the numbers of the shifts that were opened or closed at a wanted time, in rising order. It reads no rows. */
-  listOpenedOrClosed(isWanted: (at: number) => boolean): number[] {
-    const shifts = this.openShifts.flatMap(({ shift, openedAt }) => (isWanted(openedAt) ? shift : []));
-    for (const [shift, { openedAt, closedAt }] of this.closedRows) if (isWanted(openedAt) || isWanted(closedAt)) shifts.push(shift);
-    return shifts.sort((a, b) => a - b);
+  /** Returns the number of the last shift that a kiosk had opened before a slot, or null. It reads no rows. */
+  findOpenedBefore(kiosk: KioskId, slot: Slot): number | null {
+    const get = (shift: number) => (this.closedRows.get(shift) ?? this.open.get(shift))!;
+    let shift = 0;
+    for (let last = this.lastShift; shift < last; ) {
+      const middle = (shift + last + 1) >>> 1;
+      if (get(middle).openedSlot < slot) shift = middle;
+      else last = middle - 1;
+    }
+    while (shift >= 1 && get(shift).kiosk !== kiosk) shift -= 1;
+    return shift || null;
+  }
+
+  /** Lists the closed shifts in the order of their Z reports, and then the open ones. It reads no rows. */
+  listSpans(): ShiftSpan[] {
+    return [...this.closedRows.values(), ...this.openShifts.map((shift) => ({ ...shift, closedAt: null }))];
   }
 
   /** Returns the corrections of a sale's payment, oldest first. */
@@ -188,13 +198,19 @@ export class Shifts {
   /** Adds a sale to a shift. An offline sale may be reported after its shift was closed, and is then listed as an adjustment instead. */
   addSale(shift: number | null, sale: Transaction): void {
     if (this.open.has(shift)) this.addToTotals(shift, 'sold', sale, 1);
-    else if (shift !== null) addAdjustment(this.reportedSince, shift, sale);
+    else if (shift !== null) this.addAdjustment(this.reportedSince, shift, sale);
   }
 
   /** Subtracts a cancelled sale from a shift's totals. A closed shift's totals are final, so it gets an adjustment instead. */
   subtractSale(shift: number | null, sale: Transaction): void {
     if (this.open.has(shift)) this.addToTotals(shift, 'sold', sale, -1);
-    else if (shift !== null) addAdjustment(this.cancelledSince, shift, sale);
+    else if (shift !== null) this.addAdjustment(this.cancelledSince, shift, sale);
+  }
+
+  /** Adds a sale to the adjustments of a shift's closing report. Adjustments do not list cash rounding separately. */
+  private addAdjustment(sums: Map<number, TotalsByPaymentKind>, shift: number, sale: Transaction): void {
+    sums.set(shift, addToSums(sums.get(shift) ?? ZERO_SUMS_BY_KIND, { ...sale, takings: { ...sale.takings, rounding: 0 } }, 1));
+    this.closedRevision += 1;
   }
 
   addRefund(shift: number | null, refund: Transaction): void {
@@ -281,8 +297,9 @@ export class Shifts {
   }
 
   private indexClosedShift(row: number): void {
-    const { shift, kiosk, openedAt, closed } = this.readClosedShift(row);
-    this.closedRows.set(shift, { row, kiosk, openedAt, closedAt: closed.at });
+    const { shift, kiosk, openedAt, openedSlot, closed } = this.readClosedShift(row);
+    this.closedRows.set(shift, { row, shift, kiosk, openedAt, openedSlot, closedAt: closed.at });
+    this.closedRevision += 1;
   }
 
   private readClosedShift(row: number): ClosedShift {
@@ -293,11 +310,6 @@ export class Shifts {
     const since = { cancelledSince, ...(reportedSince && { reportedSince }), ...(recounts.length > 0 && { recounts }) };
     return { ...stored, closed: { ...stored.closed, ...since } };
   }
-}
-
-/** Adds a sale to the adjustments of a shift's closing report. Adjustments do not list cash rounding separately. */
-function addAdjustment(sums: Map<number, TotalsByPaymentKind>, shift: number, sale: Transaction): void {
-  sums.set(shift, addToSums(sums.get(shift) ?? ZERO_SUMS_BY_KIND, { ...sale, takings: { ...sale.takings, rounding: 0 } }, 1));
 }
 
 function addToSums(sums: TotalsByPaymentKind, { kind, tickets, freeTickets, takings }: Transaction, sign: 1 | -1): TotalsByPaymentKind {

@@ -20,12 +20,13 @@ const OFFLINE_SALE: SaleView = { ...makeSale([1, 2]), shift: 3, payment: { kind:
 const CLOSING = { z: 9, at: OPEN.openedAt, slot: 9, clerk: 'mia', counted: 17_000, difference: -400, cancelledSince: null };
 
 const STAMP = { at: OPEN.openedAt, clerk: 'mia', approver: null };
-const UNDO = { ...STAMP, isUndo: true, sale: '4.1', cents: 40_000, card: 0, reason: null };
+const UNDO = { ...STAMP, isUndo: true, sale: '4.1', cents: 40_000, cash: 40_000, card: 0, reason: null };
 const REFUNDS = [
   UNDO,
-  { ...UNDO, isUndo: false, sale: '5.1', cents: 1_800, card: 800, reason: 'Ill' },
-  { ...UNDO, sale: '6.1', cents: 3_600, card: 3_600 },
+  { ...UNDO, isUndo: false, sale: '5.1', cents: 1_800, cash: 1_000, card: 800, reason: 'Ill' },
+  { ...UNDO, sale: '6.1', cents: 3_600, cash: 0, card: 3_600 },
 ];
+const CANCELLATION = { ...STAMP, sale: '7.1', shift: 3, payment: 'split', cash: 1_000, card: 800 } as const;
 
 const layOut = (report: ShiftReport | BlindShiftReport, unreportedSales: readonly SaleView[] = [], context = CONTEXT) => {
   const view = {
@@ -66,10 +67,15 @@ it('undos and refunds are listed apart, and the recounts stand below an unchange
 });
 
 it('a blind X report has no amounts but the starting cash and the pay-outs', () => {
-  expect(readSlip(layOut(toBlindReport({ ...OPEN, refunds: REFUNDS }), [OFFLINE_SALE])).match(/\$[\d.]+/g)).toEqual(['$150.00', '$12.00']);
+  expect(
+    readSlip(layOut(toBlindReport({ ...OPEN, refunds: REFUNDS, cancellations: [CANCELLATION] }), [OFFLINE_SALE])).match(/\$[\d.]+/g),
+  ).toEqual(['$150.00', '$12.00']);
 });
 
 it('a report says what it lacks, and what has changed since the closing', () => {
+  expect(readSlip(layOut({ ...OPEN, spansRecovery: true, cancellations: [CANCELLATION] }))).toMatch(
+    /open across a recovery.*CANCELLED SALES, IN NO TOTAL Sale 7-1 \$10.00 Cash/,
+  );
   expect(readSlip(layOut({ ...OPEN, hasAllMovements: false }, [OFFLINE_SALE]))).toMatch(
     /not yet reported 1 sale.*\$24.00 more.*Some are not listed yet/,
   );

@@ -84,7 +84,7 @@ export function layOutShiftReport(
       : [];
 
   const { shift, closed, hasAllMovements } = report;
-  const { corrections, movements, undos, refunds, recounts } = listEntries(report, catalogue, money);
+  const { corrections, movements, undos, refunds, cancellations, recounts } = listEntries(report, catalogue, money);
   const floatNote = compareWithLastCount(report, catalogue, money);
   const warning = formatUnreportedSalesWarning(report, view, unreportedSales, catalogue, money);
   const title = formatReportTitle(shift, closed && formatZNumber(closed), catalogue);
@@ -97,6 +97,7 @@ export function layOutShiftReport(
       paragraph(time(report.openedAt)),
       ...(closed === null ? [] : [gap(9), paragraph(paper.closedBy(findClerkName(closed.clerk, context))), paragraph(time(closed.at))]),
       ...section(warning === null ? [] : [paragraph(warning, BOLD)]),
+      ...section(report.spansRecovery ? [paragraph(texts.spansRecovery, BOLD)] : []),
       ...(report.totals === null
         ? section([row(texts.float, money(report.float)), paragraph(texts.blindCountHint)])
         : layOutFigures(report)),
@@ -104,7 +105,7 @@ export function layOutShiftReport(
       ...layOutList(corrections),
       ...layOutList(movements, movements.entries.length > 0 || !hasAllMovements),
       ...(hasAllMovements ? [] : [paragraph(texts.movementsMissing, BOLD)]),
-      ...[undos, refunds, recounts].flatMap((list) => layOutList(list)),
+      ...[undos, refunds, cancellations, recounts].flatMap((list) => layOutList(list)),
       ...section([paragraph(paper.asOf(time(printedAt)))]),
     ],
   };

@@ -1,4 +1,5 @@
-import { box, escapeXml, INK_COLOR, LINE_HEIGHT, line, measureText, PAPER_COLOR, type TextStyle, text, wrapText } from './svg';
+import { escapeXml } from '../../lib/xml';
+import { box, INK_COLOR, LINE_HEIGHT, line, measureText, PAPER_COLOR, type TextStyle, text, wrapText } from './svg';
 
 /**
  * The layout of a ticket, receipt or report: a single column of blocks, with no fixed length. The same layout is used for all printers.

@@ -1,4 +1,5 @@
 import { encode } from 'uqr';
+import { escapeXml } from '../../lib/xml';
 
 /** Pages use only black and white, because thermal printers have no grey. Lengths are in printer dots; see `Slip`. */
 export const INK_COLOR = '#000000';
@@ -117,9 +118,4 @@ function breakLines(words: readonly string[], width: number): string[] {
     } else lines[lines.length - 1] = `${lastLine} ${word}`;
   }
   return lines;
-}
-
-export function escapeXml(content: string): string {
-  const printableText = [...content].filter((character) => character >= ' ' || character === '\t').join('');
-  return printableText.replace(/[<>&"']/g, (character) => `&#${character.charCodeAt(0)};`);
 }

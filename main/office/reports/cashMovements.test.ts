@@ -7,8 +7,8 @@ it('finds a pay-in in the only slot to read, once the history has that slot', as
   const entries: unknown[] = [];
   const cashMovements = new CashMovements({ range: async () => entries as LogEntryView[] });
   const shift = { shift: 1, openedSlot: 5, totals: { cashIn: 900, cashOut: 0 } } as ShiftView;
-  expect(await cashMovements.toReport(shift, 5)).toMatchObject({ movements: [], hasAllMovements: false });
+  expect(await cashMovements.list(shift, 5)).toMatchObject({ movements: [], hasAllMovements: false });
   const action = { kind: 'in', shift: 1, cents: 900, reason: 'Safe' };
   entries.push({ commands: [{ op: 'shift', result: { ok: true }, action: { action } }] });
-  expect(await cashMovements.toReport(shift, 5)).toMatchObject({ movements: [{ cents: 900 }], hasAllMovements: true });
+  expect(await cashMovements.list(shift, 5)).toMatchObject({ movements: [{ cents: 900 }], hasAllMovements: true });
 });

@@ -15,8 +15,8 @@ export class CashMovements {
 
   constructor(private readonly history: Pick<History, 'range'>) {}
 
-  /** Builds a shift's report, including its cash movements. `applied` is the last slot that `view` includes. */
-  async toReport(view: ShiftView, applied: Slot): Promise<Omit<ShiftReport, 'corrections' | 'refunds' | 'cancelledCardSales'>> {
+  /** Lists a shift's cash movements. `applied` is the last slot that `view` includes. */
+  async list(view: ShiftView, applied: Slot): Promise<Pick<ShiftReport, 'movements' | 'hasAllMovements'>> {
     const { shift, totals } = view;
     const lastSlot = view.closed?.slot ?? applied;
     let { next, movements } = this.found.get(shift) ?? { next: view.openedSlot, movements: [] };
@@ -31,7 +31,7 @@ export class CashMovements {
       next = to + 1;
       if (!hasGap) this.found.set(shift, { next, movements });
     }
-    return { ...view, movements, hasAllMovements: hasAll() };
+    return { movements, hasAllMovements: hasAll() };
   }
 }
 

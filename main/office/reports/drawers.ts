@@ -1,83 +1,213 @@
 import { setImmediate } from 'node:timers/promises';
-import type { DrawerFigures, DrawersReport, ReportQuery } from '../../../shared/api/reports';
-import { getLatestCount, type ShiftRefund, type ShiftView, sumRefunds } from '../../../shared/domain/shifts';
-import { listPaidRefunds, type Tickets, toShiftRefund } from '../../core/tickets';
+import {
+  type ClosedDrawer,
+  type DrawerFigures,
+  type DrawersReport,
+  type Opening,
+  type Reduction,
+  sumReductions,
+} from '../../../shared/api/drawers';
+import type { ReportQuery, SalesFigures } from '../../../shared/api/reports';
+import { groupBy } from '../../../shared/domain/groupBy';
+import {
+  type Cancellation,
+  type ClosedShift,
+  type Correction,
+  getLatestCount,
+  type ShiftRefund,
+  type ShiftView,
+  sumSinceClosing,
+  toShiftHeader,
+} from '../../../shared/domain/shifts';
+import {
+  listCancellations,
+  listPaidRefunds,
+  type Reversal,
+  spansRecovery,
+  type Tickets,
+  toShiftRefund,
+  toTransaction,
+} from '../../core/tickets';
+import type { PeriodMoney } from './periodTakings';
+import { buildStatement, listCardTakings, type PlacedTakings } from './statement';
 
-/** After so many shifts or refunds, other work gets a turn. */
+/** After so many shifts, sales or refunds, other work gets a turn. */
 const ROWS_PER_TURN = 100;
 
-const NO_FIGURES: DrawerFigures = {
-  shifts: 0,
-  float: 0,
-  expected: 0,
-  counted: 0,
-  short: 0,
-  over: 0,
-  cashIn: 0,
-  cashOut: 0,
-  ...sumRefunds([]),
-};
+const NO_FIGURES: DrawerFigures = { shifts: 0, float: 0, expected: 0, counted: 0, short: 0, over: 0, cashIn: 0, cashOut: 0, card: 0 };
 
-function addFigures(sum: DrawerFigures, part: Partial<DrawerFigures>): DrawerFigures {
-  const result = { ...sum };
-  for (const field of Object.keys(NO_FIGURES) as (keyof DrawerFigures)[]) result[field] += part[field] ?? 0;
-  return result;
+function sumFigures(parts: readonly DrawerFigures[]): DrawerFigures {
+  const sum = { ...NO_FIGURES };
+  for (const field of Object.keys(sum) as (keyof DrawerFigures)[]) for (const part of parts) sum[field] += part[field];
+  return sum;
 }
 
-/** Lists the refunds of shifts, and sums up the drawers of a period. */
+/** The refunds that a shift's drawer has paid, and the sales of that shift that were cancelled while it was open. */
+interface ShiftReversals {
+  /** Oldest first, by the result of `identify`. */
+  readonly refunds: ReadonlyMap<string, ShiftRefund>;
+  readonly cancellations: readonly Cancellation[];
+}
+
+/** A ticket is refunded only once. */
+function identify({ sale, ticketIndexes }: Reversal): string {
+  return `${sale} ${ticketIndexes[0]}`;
+}
+
+export function isInPeriod(at: number | null, { from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery): boolean {
+  return at !== null && at >= from && at < to;
+}
+
+/** Lists the reversals of shifts, and sums up the drawers of a period. It reads only the rows of that period and of its shifts. */
 export class Drawers {
-  /** The refunds of the closed shifts that were asked for, by shift number. They never change. */
-  private readonly closedRefunds = new WeakMap<Tickets, Map<number, readonly ShiftRefund[]>>();
+  /** Those of the closed shifts that were asked for, by shift number. They never change. */
+  private readonly closedReversals = new WeakMap<Tickets, Map<number, ShiftReversals>>();
   private rowCount = 0;
 
-  /** Returns the undos and refunds that a shift's drawer has paid, oldest first. */
-  async listRefunds(tickets: Tickets, shift: ShiftView): Promise<readonly ShiftRefund[]> {
-    const known = this.closedRefunds.get(tickets) ?? new Map<number, readonly ShiftRefund[]>();
-    if (known.has(shift.shift)) return known.get(shift.shift)!;
-    const refunds = [];
-    for (const refund of listPaidRefunds(tickets, shift)) {
-      refunds.push(toShiftRefund(tickets, refund));
+  async listReversals(tickets: Tickets, shift: number, view?: ShiftView): Promise<ShiftReversals> {
+    const known = this.closedReversals.get(tickets) ?? new Map<number, ShiftReversals>();
+    if (known.has(shift)) return known.get(shift)!;
+    view ??= tickets.shifts.view(shift)!;
+    const reversals = { refunds: new Map<string, ShiftRefund>(), cancellations: listCancellations(tickets, view) };
+    for (const refund of listPaidRefunds(tickets, view)) {
+      reversals.refunds.set(identify(refund), toShiftRefund(tickets, refund));
       await this.yieldNowAndThen();
     }
-    if (shift.closed !== null) this.closedRefunds.set(tickets, known.set(shift.shift, refunds));
-    return refunds;
+    if (view.closed !== null) this.closedReversals.set(tickets, known.set(shift, reversals));
+    return reversals;
   }
 
-  async report(tickets: Tickets, { from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery): Promise<DrawersReport> {
-    const isInPeriod = (at: number) => at >= from && at < to;
-    const shifts: DrawersReport['shifts'][number][] = [];
-    const openings: DrawersReport['openings'][number][] = [];
-    const clerks = new Map<string, DrawerFigures>();
-    const addToClerk = (clerk: string, part: Partial<DrawerFigures>) =>
-      clerks.set(clerk, addFigures(clerks.get(clerk) ?? NO_FIGURES, part));
-    for (const shift of tickets.shifts.listOpenedOrClosed(isInPeriod)) {
+  /** `totals` and `money` are those of the period. The statement adds up only if no closed shift has changed since they were taken. */
+  async report(tickets: Tickets, query: ReportQuery, totals: SalesFigures, money: PeriodMoney): Promise<DrawersReport> {
+    const correctionsByShift = new Map(groupBy(tickets.shifts.corrections, ({ shift }) => shift).map((all) => [all[0]!.shift, all]));
+    const shifts: ClosedDrawer[] = [];
+    const cashOutside = new Map<number, number>();
+    for (const { shift } of tickets.shifts.listSpans().filter(({ closedAt }) => isInPeriod(closedAt, query))) {
       await this.yieldNowAndThen();
-      const view = tickets.shifts.view(shift)!;
-      const { kiosk, clerk, openedAt, float, totals, closed } = view;
-      const header = { shift, kiosk, clerk, openedAt };
-      const previous = isInPeriod(openedAt) ? tickets.shifts.findPrevious(kiosk, shift) : null;
-      const last = previous && { lastCount: getLatestCount(previous.closed).counted, countedAt: previous.closed.at };
-      if (last !== null && last.lastCount !== float) openings.push({ ...header, float, ...last });
-      if (closed === null || !isInPeriod(closed.at)) continue;
-
-      const { expected, counted, difference } = getLatestCount(closed);
-      const [short, over] = [Math.max(0, -difference), Math.max(0, difference)];
-      const cash = { shifts: 1, float, expected, counted, short, over, cashIn: totals.cashIn, cashOut: totals.cashOut };
-      const refunds = await this.listRefunds(tickets, view);
-      shifts.push({ ...header, closed, ...cash, ...sumRefunds(refunds) });
-      addToClerk(clerk, cash);
-      for (const refund of refunds) addToClerk(refund.clerk, sumRefunds([refund]));
+      const view = tickets.shifts.view(shift) as ClosedShift;
+      const reversals = await this.listReversals(tickets, shift, view);
+      shifts.push(toClosedDrawer(tickets, view, reversals, correctionsByShift.get(shift) ?? []));
+      cashOutside.set(shift, await this.sumCashOutside(tickets, shift, reversals, query));
     }
+    const takings = [...money.sales.map((sales) => ({ ...sales, isRefund: false })), ...(await this.placeRefunds(tickets, money))];
+    const periodCorrections = tickets.shifts.corrections.filter(({ at }) => isInPeriod(at, query));
+    const corrections = [...money.cancellations, ...periodCorrections.flatMap(toReduction)].sort((a, b) => a.at - b.at);
+    const reductions = [...money.refunds, ...corrections];
+    const figures = sumFigures(shifts);
     return {
-      totals: shifts.reduce(addFigures, NO_FIGURES),
-      shifts: shifts.sort((a, b) => a.closed.z - b.closed.z),
-      clerks: [...clerks].map(([clerk, figures]) => ({ clerk, ...figures })).sort((a, b) => b.short - a.short || b.undos - a.undos),
-      openings,
+      statement: buildStatement(tickets, totals, takings, figures, cashOutside),
+      totals: { ...figures, reductions: sumReductions(reductions) },
+      shifts,
+      clerks: groupBy([...shifts, ...reductions], ({ clerk }) => clerk)
+        .map((rows) => ({
+          clerk: rows[0]!.clerk,
+          ...sumFigures(rows.filter((row) => 'closed' in row)),
+          reductions: sumReductions(rows.filter((row) => 'kind' in row)),
+        }))
+        .sort((a, b) => b.short - a.short),
+      corrections,
+      openings: await this.listOpenings(tickets, query, correctionsByShift),
+      cards: listCardTakings(takings),
     };
+  }
+
+  /** Gives each refund the shift whose drawer has paid it, if any. */
+  private async placeRefunds(tickets: Tickets, { refunds }: PeriodMoney): Promise<PlacedTakings[]> {
+    const paid = new Map<number | null, ShiftReversals>();
+    const placed: PlacedTakings[] = [];
+    for (const { reversal, day, kiosk, clerk, cash, card } of refunds) {
+      await this.yieldNowAndThen();
+      const shift = tickets.shifts.findOpenedBefore(kiosk, reversal.slot);
+      if (shift !== null && !paid.has(shift)) paid.set(shift, await this.listReversals(tickets, shift));
+      placed.push({
+        day,
+        kiosk,
+        clerk,
+        cash,
+        card,
+        isRefund: true,
+        shift: paid.get(shift)?.refunds.has(identify(reversal)) ? shift : null,
+      });
+    }
+    return placed;
+  }
+
+  /** Adds up the cash of a shift's sales and refunds that were made before or after the period. */
+  private async sumCashOutside(tickets: Tickets, shift: number, { refunds }: ShiftReversals, query: ReportQuery): Promise<number> {
+    const { sales, venueSettings } = tickets;
+    let cents = 0;
+    for (const { at, cash } of refunds.values()) if (!isInPeriod(at, query)) cents -= cash;
+    for (const outside of [{ to: query.from ?? 0 }, { from: query.to ?? Number.POSITIVE_INFINITY }])
+      for (const row of sales.shiftIndex.listRows({ event: shift, ...outside })) {
+        await this.yieldNowAndThen();
+        const sale = sales.read(row);
+        if (sale.status !== 'cancelled' && isInPeriod(sale.at, outside)) cents += toTransaction(sale, venueSettings!.currency).takings.cash;
+      }
+    return cents;
+  }
+
+  /** Shifts follow each other by the time of their opening. Their numbers may not, because an offline shift gets its number later. */
+  private async listOpenings(
+    tickets: Tickets,
+    query: ReportQuery,
+    corrections: ReadonlyMap<number | null, readonly Correction[]>,
+  ): Promise<Opening[]> {
+    const lastShifts = new Map<number, number>();
+    const openings: Opening[] = [];
+    for (const { shift, kiosk, openedAt } of tickets.shifts.listSpans().sort((a, b) => a.openedAt - b.openedAt || a.shift - b.shift)) {
+      const previous = lastShifts.get(kiosk);
+      lastShifts.set(kiosk, shift);
+      if (previous === undefined || !isInPeriod(openedAt, query)) continue;
+      await this.yieldNowAndThen();
+      const [view, { closed }] = [tickets.shifts.view(shift)!, tickets.shifts.view(previous)!];
+      if (closed === null || getLatestCount(closed).counted === view.float) continue;
+      const firstFloat = corrections.get(shift)?.find((correction) => correction.sale === null)?.from ?? view.float;
+      const last = { lastCount: getLatestCount(closed).counted, countedAt: closed.at };
+      openings.push({ ...toShiftHeader(view), float: view.float, firstFloat, ...last });
+    }
+    return openings;
   }
 
   private async yieldNowAndThen(): Promise<void> {
     this.rowCount += 1;
     if (this.rowCount % ROWS_PER_TURN === 0) await setImmediate();
   }
+}
+
+/** A correction that raises the expected cash is left out, so that it can't hide one that lowers it. */
+function toReduction({ cents, shift, sale, at, clerk, approver }: Correction): Reduction[] {
+  return cents < 0 ? [{ kind: sale === null ? 'float' : 'edit', cents: -cents, shift, sale, at, clerk, approver }] : [];
+}
+
+/** Adds up what has lowered the expected cash of one shift. */
+export function sumShiftReductions(
+  refunds: Iterable<ShiftRefund>,
+  cancellations: readonly Cancellation[],
+  corrections: readonly Correction[],
+) {
+  return sumReductions([
+    ...[...refunds].map(({ isUndo, cents }) => ({ kind: isUndo ? ('undo' as const) : ('refund' as const), cents })),
+    ...cancellations.flatMap(({ cash }) => (cash === 0 ? [] : { kind: 'cancellation' as const, cents: cash })),
+    ...corrections.flatMap(toReduction),
+  ]);
+}
+
+function toClosedDrawer(tickets: Tickets, view: ClosedShift, reversals: ShiftReversals, corrections: readonly Correction[]): ClosedDrawer {
+  const { float, totals, closed } = view;
+  const { expected, counted, difference } = getLatestCount(closed);
+  return {
+    ...toShiftHeader(view),
+    shifts: 1,
+    float,
+    expected,
+    counted,
+    short: Math.max(0, -difference),
+    over: Math.max(0, difference),
+    cashIn: totals.cashIn,
+    cashOut: totals.cashOut,
+    card: totals.sold.card.cents - totals.back.card.cents + sumSinceClosing(closed, 'card'),
+    closed,
+    reductions: sumShiftReductions(reversals.refunds.values(), reversals.cancellations, corrections),
+    spansRecovery: spansRecovery(tickets, view),
+  };
 }

@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
 import { describeLoggedCommand, listNewSales } from '../../../shared/api/commandText';
+import { type DrawersReport, REDUCTION_KINDS } from '../../../shared/api/drawers';
 import type { ReportQuery, SalesFigures } from '../../../shared/api/reports';
 import { HOUR_MS, QUARTER_HOUR_MS } from '../../../shared/constants';
 import type { Attendance, GuestKind } from '../../../shared/domain/attendance';
-import { toDateInput } from '../../../shared/domain/day';
-import { SHIFT_PAYMENT_KINDS, sumCashSinceClosing, type TotalsByPaymentKind } from '../../../shared/domain/shifts';
+import { getDayRange, toDateInput } from '../../../shared/domain/day';
+import { SHIFT_PAYMENT_KINDS, sumSinceClosing, type TotalsByPaymentKind } from '../../../shared/domain/shifts';
 import { CATALOGUES } from '../../../shared/i18n';
 import { formatId } from '../../../shared/i18n/ticketText';
 import { DEPTH } from '../../../shared/testing/depth';
@@ -13,7 +14,7 @@ import { toLogEntryView } from '../../io/history/logEntryView';
 import { Random } from '../../simulator/random';
 import { HistoryVerifier } from '../operator/historyVerifier';
 import { Reports, type ReportsDeps } from './reports';
-import { type Deed, type Drawer, EVENTS, Evening, FIRST_DAY, isValid, sum, TIME_ZONE } from './testing/evening';
+import { type Deed, type Drawer, EVENTS, Evening, FIRST_DAY, isValid, sum, THIEF, TIME_ZONE } from './testing/evening';
 
 /** `npm test` has time for one evening, so it takes the one in which the most kinds of things happen. */
 const SEEDS = DEPTH === 'quick' ? [3] : Array.from({ length: DEPTH === 'nightly' ? 30 : 10 }, (_, seed) => seed);
@@ -290,7 +291,7 @@ function listRefunds({ sales }: Evening, drawers: readonly Drawer[]) {
 
 const getCount = ({ counts }: Drawer) => counts.at(-1)!.cents;
 
-function tallyDrawers(drawers: readonly Drawer[], refunds: ReturnType<typeof listRefunds>) {
+function tallyDrawers(evening: Evening, drawers: readonly Drawer[]) {
   return {
     shifts: drawers.length,
     float: sum(drawers, ({ float }) => float),
@@ -300,67 +301,152 @@ function tallyDrawers(drawers: readonly Drawer[], refunds: ReturnType<typeof lis
     over: sum(drawers, (drawer) => Math.max(0, getCount(drawer) - drawer.cash)),
     cashIn: sum(drawers, ({ paid }) => paid.in),
     cashOut: sum(drawers, ({ paid }) => paid.out),
-    undos: sum(refunds, ({ isUndo }) => Number(isUndo)),
-    undoneCents: sum(refunds, ({ isUndo, price }) => (isUndo ? price : 0)),
-    refunds: sum(refunds, ({ isUndo }) => Number(!isUndo)),
-    refundedCents: sum(refunds, ({ isUndo, price }) => (isUndo ? 0 : price)),
+    card: sum(listLines(evening), ({ drawer, card }) => (drawers.includes(drawer) ? card : 0)),
   };
 }
 
-function readRefundCells(row: Record<string, string>) {
-  const [undoneCents, refundedCents] = [row['amount of undos'], row['amount of refunds without undos']].map(toCents);
-  return { undos: Number(row.undos), undoneCents, refunds: Number(row['refunds without undos']), refundedCents };
+function listReductions({ sales, corrections }: Evening) {
+  const refunds = sales.flatMap((sale) => sale.refunds);
+  return [...refunds.map((refund) => ({ ...refund, kind: refund.isUndo ? 'undo' : 'refund', cents: refund.price })), ...corrections];
+}
+
+/** The Z report lacks what the operator has cancelled after closing. */
+function listShiftReductions(evening: Evening, drawer: Drawer) {
+  return listReductions(evening).filter((reduction) => reduction.drawer === drawer && reduction.clerk !== 'operator');
+}
+
+/** The cents of each kind, and then the numbers of undos and refunds. */
+function tallyReductions(reductions: ReturnType<typeof listReductions>): number[] {
+  const byKind = REDUCTION_KINDS.map((kind) => reductions.filter((reduction) => reduction.kind === kind));
+  return [...byKind.map((some) => sum(some, ({ cents }) => cents)), byKind[0]!.length, byKind[1]!.length];
+}
+
+function readReductionCells(row: Record<string, string>): number[] {
+  const amounts = [
+    'amount of undos',
+    'amount of refunds without undos',
+    'cash of cancelled sales',
+    'cash edited to card',
+    'starting cash lowered by',
+  ];
+  return [...amounts.map((column) => toCents(row[column])), Number(row.undos), Number(row['refunds without undos'])];
+}
+
+function toPeriodTest({ from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery) {
+  return (deed?: { at: number }) => deed !== undefined && deed.at >= from && deed.at < to;
+}
+
+/** Compares each line of the statement with the tally, and checks that the report shows all that the thief has taken. */
+async function checkStatement(evening: Evening, reports: Reports, query: ReportQuery) {
+  const isInPeriod = toPeriodTest(query);
+  const { statement, cards, clerks } = (await reports.report(query)).drawers!;
+  const { movements } = await reports.movements(query);
+  const lines = listLines(evening);
+  const drawers = evening.drawers.filter(({ counts }) => isInPeriod(counts[0]));
+  const { cashIn, cashOut, short, over, counted, float } = tallyDrawers(evening, drawers);
+  const [, , revenue, cash, card] = tally(lines.filter(isInPeriod)) as [number, number, number, number, number];
+  const sumCash = (isWanted: (line: Line) => boolean) => sum(lines.filter(isWanted), (line) => line.cash);
+  const expected = {
+    revenue,
+    card: 0 - card,
+    rounding: cash + card - revenue,
+    cash,
+    countedElsewhere: 0 - sumCash((line) => isInPeriod(line) && line.drawer.number > 0 && !drawers.includes(line.drawer)),
+    takenElsewhere: sumCash((line) => !isInPeriod(line) && drawers.includes(line.drawer)),
+    noDrawer: 0 - sumCash((line) => isInPeriod(line) && line.drawer.number === 0),
+    cashIn,
+    cashOut: 0 - cashOut,
+    short: 0 - short,
+    over,
+    unexplained: 0,
+    counted: counted - float,
+  };
+  expect(statement.lines, JSON.stringify(query)).toEqual(expected);
+  for (const { shift, cents } of statement.countedElsewhere)
+    expect(cents).toBe(-sumCash((line) => isInPeriod(line) && line.drawer.number === shift));
+  expect(sum(movements, ({ isCounted, kind, cents }) => (isCounted ? (kind === 'in' ? cents : -cents) : 0))).toBe(cashIn - cashOut);
+  expect(sum(cards, ({ cents }) => cents)).toBe(card);
+  for (const { day, kiosk, shift, cents } of cards) {
+    const isOfRow = (line: Line) => toDate(line.at) === toDate(day) && line.kiosk === kiosk && line.drawer.number === (shift ?? 0);
+    expect(cents).toBe(
+      sum(
+        lines.filter((line) => line.card !== 0 && isOfRow(line)),
+        (line) => line.card,
+      ),
+    );
+  }
+
+  const shown = clerks.find(({ clerk }) => clerk === THIEF)?.reductions;
+  const paidOut = sum(movements, ({ clerk, kind, cents }) => (clerk === THIEF && kind === 'out' ? cents : 0));
+  for (const way of [...REDUCTION_KINDS, 'payOut'] as const) {
+    // An undo or a refund is shown with its price. Its rounding is in the statement's line.
+    const stolen = sum(evening.thefts, (theft) => (theft.way === way && isInPeriod(theft) ? theft.cents - theft.rounding : 0));
+    expect(way === 'payOut' ? paidOut : (shown?.[way].cents ?? 0), way).toBeGreaterThanOrEqual(stolen);
+  }
+  return expected;
 }
 
 async function checkDrawers(evening: Evening, reports: Reports, query: ReportQuery): Promise<void> {
-  const isInPeriod = (deed?: { at: number }) => deed !== undefined && deed.at >= (query.from ?? 0) && deed.at < (query.to ?? Infinity);
+  const isInPeriod = toPeriodTest(query);
   const report = (await reports.report(query)).drawers!;
   const csv = parseCsv(await reports.exportCsv({ what: 'report', query }, 'en'));
   const readTable = (table: string) => csv.filter((row) => row.table === table);
+  expect(Object.fromEntries(readTable('statement').map(({ id, amount }) => [id, toCents(amount)]))).toEqual(
+    await checkStatement(evening, reports, query),
+  );
   const drawers = evening.drawers.filter(({ counts }) => isInPeriod(counts[0]));
-  const refunds = listRefunds(evening, drawers);
-  const compare = <Row>(table: string, key: keyof Row & string, rows: readonly Row[], tallies: readonly (readonly [unknown, object])[]) => {
+  const reductions = listReductions(evening).filter(isInPeriod);
+  type Tally = readonly [key: unknown, drawers: readonly Drawer[], reductions: typeof reductions];
+  const compare = <Row extends DrawersReport['totals']>(
+    table: string,
+    key: keyof Row & string,
+    rows: readonly Row[],
+    tallies: readonly Tally[],
+  ) => {
+    const expected = Object.fromEntries(
+      tallies.map(([id, some, lowered]) => [id, { ...tallyDrawers(evening, some), lowered: tallyReductions(lowered) }]),
+    );
+    const toLowered = ({ reductions: sums }: Row) => [
+      ...REDUCTION_KINDS.map((kind) => sums[kind].cents),
+      sums.undo.count,
+      sums.refund.count,
+    ];
     expect(rows, table).toHaveLength(tallies.length);
-    expect(Object.fromEntries(rows.map((row) => [row[key], row])), table).toMatchObject(Object.fromEntries(tallies));
+    expect(Object.fromEntries(rows.map((row) => [row[key], { ...row, lowered: toLowered(row) }])), table).toMatchObject(expected);
     const exported = readTable(table).map((row) => {
-      const [expected, counted, short, over, cashIn, cashOut] = ['expected', 'counted', 'short', 'over', 'cash in', 'cash out'].map(
-        (name) => toCents(row[name]),
-      );
-      return [
-        row[key],
-        {
-          shifts: Number(row.shifts),
-          float: toCents(row['starting cash']),
-          expected,
-          counted,
-          short,
-          over,
-          cashIn,
-          cashOut,
-          ...readRefundCells(row),
-        },
+      const columns = { float: 'starting cash', cashIn: 'cash in', cashOut: 'cash out' };
+      const amounts = [
+        ...Object.entries(columns),
+        ...['expected', 'counted', 'short', 'over', 'card'].map((name) => [name, name] as const),
       ];
+      const figures = Object.fromEntries(amounts.map(([name, column]) => [name, toCents(row[column])]));
+      return [row[key], { shifts: Number(row.shifts), ...figures, lowered: readReductionCells(row) }];
     });
-    expect(Object.fromEntries(exported), `export of ${table}`).toEqual(Object.fromEntries(tallies));
+    expect(Object.fromEntries(exported), `export of ${table}`).toEqual(expected);
   };
-  if (drawers.length > 0) compare('all drawers', 'shifts', [report.totals], [[drawers.length, tallyDrawers(drawers, refunds)]]);
+  if (drawers.length > 0) compare('all drawers', 'shifts', [report.totals], [[drawers.length, drawers, reductions]]);
   compare(
     'drawer',
     'shift',
     report.shifts,
-    drawers.map((drawer) => [drawer.number, tallyDrawers([drawer], listRefunds(evening, [drawer]))]),
+    drawers.map((drawer) => [drawer.number, [drawer], listShiftReductions(evening, drawer)]),
   );
-  const clerks = new Set([...drawers.map(({ opened }) => opened), ...refunds].map(({ clerk }) => clerk));
-  const tallyClerk = (id: string) =>
-    tallyDrawers(
-      drawers.filter(({ opened }) => opened.clerk === id),
-      refunds.filter(({ clerk }) => clerk === id),
-    );
+  const clerks = new Set([...drawers.map(({ opened }) => opened), ...reductions].map(({ clerk }) => clerk));
   compare(
     'drawers by clerk',
     'clerk',
     report.clerks,
-    [...clerks].map((id) => [id, tallyClerk(id)]),
+    [...clerks].map((id) => [id, drawers.filter(({ opened }) => opened.clerk === id), reductions.filter(({ clerk }) => clerk === id)]),
+  );
+  expect(
+    readTable('edit or cancellation')
+      .map(({ clerk, amount }) => [clerk, toCents(amount)])
+      .sort(),
+  ).toEqual(
+    evening.corrections
+      .filter(isInPeriod)
+      .map(({ clerk, cents }) => [clerk, cents])
+      .sort(),
   );
   expect(
     readTable('recount')
@@ -398,8 +484,11 @@ async function checkShifts(evening: Evening, reports: Reports): Promise<void> {
       refunds.map(({ at, sale, clerk, approver, cents, card, isUndo }) => [at, sale, clerk, approver, cents, card, isUndo]).sort(),
     ).toEqual(paid.map(({ at, sale, clerk, approver, price, card, isUndo }) => [at, sale, clerk, approver, price, card, isUndo]).sort());
     const net = (getValue: (sums: TotalsByPaymentKind) => number) =>
-      getValue(totals.sold) - getValue(totals.back) + (closed?.reportedSince ? getValue(closed.reportedSince) : 0);
-    const lateCash = closed === null ? 0 : sumCashSinceClosing(closed);
+      getValue(totals.sold) -
+      getValue(totals.back) +
+      (closed?.reportedSince ? getValue(closed.reportedSince) : 0) -
+      (closed?.cancelledSince ? getValue(closed.cancelledSince) : 0);
+    const lateCash = closed === null ? 0 : sumSinceClosing(closed, 'cash');
     const [tickets, free, , cash, card] = tally(listLines(evening).filter((line) => line.drawer === drawer));
     expect({
       tickets: net((sums) => sum(SHIFT_PAYMENT_KINDS, (kind) => sums[kind].tickets)),
@@ -416,13 +505,14 @@ async function checkShifts(evening: Evening, reports: Reports): Promise<void> {
     expect([row.counted, row.recounted, row['difference after the recount']].filter(Boolean).map(toCents)).toEqual(
       closed ? [first, ...latest] : [],
     );
-    expect(tallyDrawers([], paid)).toMatchObject(readRefundCells(row));
-    if (!closed?.reportedSince) expect(Number(row['tickets sold']) - Number(row['tickets refunded'])).toBe(tickets);
+    expect(readReductionCells(row)).toEqual(tallyReductions(listShiftReductions(evening, drawer)));
+    if (!closed?.reportedSince && !closed?.cancelledSince)
+      expect(Number(row['tickets sold']) - Number(row['tickets refunded'])).toBe(tickets);
     const add = (...columns: string[]) => sum(columns, (column) => toCents(row[column]));
     expect([
-      add('cash sales', 'rounding', 'cash reported since') - add('cash refunded'),
-      add('card sales', 'card reported since') - add('card refunded'),
-      add('expected', 'cash reported since'),
+      add('cash sales', 'rounding', 'cash reported since') - add('cash refunded', 'cash cancelled since'),
+      add('card sales', 'card reported since') - add('card refunded', 'card cancelled since'),
+      add('expected', 'cash reported since') - add('cash cancelled since'),
       sum(movements, ({ shift, amount }) => (shift === row.shift ? toCents(amount) : 0)),
     ]).toEqual([cash, card, drawer.cash, drawer.cash - drawer.float - cash!]);
   }
@@ -482,6 +572,7 @@ it.each(SEEDS)('reports, exports, Z reports and the audit agree with a tally of 
     if (step % 10 !== 0) continue;
     evening.reportSales();
     await checkReport(evening, reports, {});
+    await checkStatement(evening, reports, QUERIES[0]!);
   }
   evening.crowd.reconnect();
   await checkAttendance(evening, reports);
@@ -490,8 +581,15 @@ it.each(SEEDS)('reports, exports, Z reports and the audit agree with a tally of 
     await checkAttendanceExports(evening, reports, query);
   }
   await checkDrawers(evening, reports, QUERIES[0]!);
-  for (let day = 0; day < LATER_DAY_COUNT; day += 1) evening.workLaterDay();
-  evening.reportSales();
+  const random = new Random(seed);
+  for (let day = 0; day < LATER_DAY_COUNT; day += 1) {
+    evening.workLaterDay();
+    evening.reportSales();
+    const [first, last] = [random.int(0, 30), random.int(0, 3)]
+      .sort((a, b) => b - a)
+      .map((daysAgo) => getDayRange(evening.now, TIME_ZONE, daysAgo));
+    await checkStatement(evening, reports, { from: first!.from, to: last!.to });
+  }
   for (const query of [{}, ...MONTHS.slice(1).map((to, index) => ({ from: MONTHS[index]!, to }))])
     await checkDrawers(evening, reports, query);
   await checkShifts(evening, reports);
@@ -510,6 +608,8 @@ slowIt('the evenings have everything that moves money or tickets', () => {
     entry, exit, undo, offline entry, offline exit, offline undo, copy, invalid entry, unreported guest, late report of an earlier day,
     package renamed, package refunded, package refunded in part, package cancelled,
     prices edited, prices edited during an outage, price added again, recount, second recount, refund by the operator,
+    sale by the operator, cancellation after closing,
+    theft: undo, theft: refund, theft: cancellation, theft: edit, theft: float, theft: payOut,
     taken back: undo, taken back: late, taken back: by a colleague, taken back: elsewhere, taken back: with a reason`;
   expect(expected.split(/,\s+/).filter((happening) => !happenings.includes(happening))).toEqual([]);
 });

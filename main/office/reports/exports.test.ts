@@ -14,7 +14,7 @@ type Source = Parameters<typeof buildExport>[3];
 
 /** Returns a function that reads the columns with some titles, as a line for each row in which they are not all empty. */
 async function exportTable(query: ExportQuery, source: Partial<Source>) {
-  const table = await buildExport(query, CATALOGUES.en.csv, VENUE_SETTINGS, source as Source, () => false);
+  const table = await buildExport(query, CATALOGUES.en, VENUE_SETTINGS, source as Source, () => false);
   const [header, ...rows] = table
     .toText()
     .trim()
@@ -159,6 +159,8 @@ it('a shift and its pay-ins and pay-outs have each figure in its column', async 
       { ...stamp, sale: null, from: 1_500, to: 10_000, cents: 8_500 },
     ],
     refunds: [],
+    cancellations: [],
+    spansRecovery: false,
     cancelledCardSales: { sales: 0, cents: 0 },
     movements: [
       { ...stamp, kind: 'in', cents: 1_200, reason: 'Safe' },

@@ -1,7 +1,15 @@
 import { setImmediate } from 'node:timers/promises';
+import {
+  type DrawerFigures,
+  type DrawersReport,
+  type PeriodMovements,
+  REDUCTION_KINDS,
+  type ReductionKind,
+  type ReductionSums,
+  STATEMENT_LINES,
+  type StatementLine,
+} from '../../../shared/api/drawers';
 import type {
-  DrawerFigures,
-  DrawersReport,
   ExportQuery,
   PackageFigures,
   ReportQuery,
@@ -17,12 +25,13 @@ import { toDateInput } from '../../../shared/domain/day';
 import { findPackageName } from '../../../shared/domain/packages';
 import { findReplacements } from '../../../shared/domain/sales';
 import {
+  type CashMovement,
+  type Closing,
   getLatestCount,
   SHIFT_PAYMENT_KINDS,
   type ShiftHeader,
   type ShiftReport,
   type ShiftView,
-  sumRefunds,
   type TotalsByPaymentKind,
 } from '../../../shared/domain/shifts';
 import type { VenueSettings } from '../../../shared/domain/site';
@@ -32,6 +41,7 @@ import { formatId, formatTicketRanges, formatZNumber } from '../../../shared/i18
 import { type FindRefundShift, isUndo } from '../../core/tickets';
 import type { AnonymousScan, AttendanceTotals } from './attendanceTotals';
 import { type CsvCell, CsvTable } from './csv';
+import { sumShiftReductions } from './drawers';
 
 type CsvTexts = Catalogue['csv'];
 
@@ -40,6 +50,8 @@ type Column = keyof CsvTexts['columns'];
 type Row = { readonly [Name in Column]?: CsvCell | undefined };
 
 const REFUND_COLUMNS = ['undos', 'undoneAmount', 'refunds', 'otherRefundsAmount'] as const;
+const CORRECTION_COLUMNS = ['cancelledCash', 'editedAwayCash', 'loweredFloat'] as const;
+const SINCE_CLOSING_COLUMNS = ['cashCancelled', 'cardCancelled', 'cashReported', 'cardReported'] as const;
 
 const COLUMNS: Readonly<Record<ExportQuery['what'], readonly Column[]>> = {
   sales: [
@@ -97,6 +109,9 @@ const COLUMNS: Readonly<Record<ExportQuery['what'], readonly Column[]>> = {
     ] as const),
     ...REFUND_COLUMNS,
     ...(['reason', 'lastCountAt', 'lastCount', 'float', 'belowLastCount', 'aboveLastCount'] as const),
+    ...(['amount', 'sale', 'firstFloat', 'firstExpected'] as const),
+    ...CORRECTION_COLUMNS,
+    ...SINCE_CLOSING_COLUMNS,
   ],
   scans: [
     'time',
@@ -118,9 +133,11 @@ const COLUMNS: Readonly<Record<ExportQuery['what'], readonly Column[]>> = {
     ...(['grossTickets', 'refundedTickets', 'freeTickets', 'float', 'cashSales', 'cardSales'] as const),
     ...(['cashRefunded', 'cardRefunded', 'rounding', 'cashIn', 'cashOut', 'expected', 'counted', 'difference'] as const),
     ...(['firstFloat', 'floatCorrectedBy', 'editedSales', 'editedCash'] as const),
-    ...(['cashCancelled', 'cardCancelled', 'cashReported', 'cardReported'] as const),
+    ...SINCE_CLOSING_COLUMNS,
     ...REFUND_COLUMNS,
     ...(['recounted', 'recountDifference', 'recountedAt', 'recountedBy', 'recountApprovedBy', 'recountReason'] as const),
+    ...CORRECTION_COLUMNS,
+    'status',
   ],
   'pay-ins-and-outs': ['shift', 'z', 'kiosk', 'time', 'amount', 'reason', 'clerk', 'approvedBy'],
 };
@@ -133,6 +150,7 @@ const SHIFTS_MAX = 100_000;
 interface ExportSource {
   search(query: SearchQuery): Promise<SearchPage>;
   report(query: ReportQuery): Promise<SalesReport>;
+  movements(query: ReportQuery): Promise<PeriodMovements>;
   shifts(before: number | null, limit: number): readonly ShiftView[];
   shiftReport(shift: ShiftView): Promise<ShiftReport>;
   createRefundShiftFinder(): FindRefundShift;
@@ -143,6 +161,8 @@ interface ExportSource {
 
 interface RowContext extends VenueSettings {
   readonly texts: CsvTexts;
+  /** The words of the Reports screen. */
+  readonly labels: Catalogue['reports'];
   /** Returns a clerk's name, or an empty text for nobody. */
   readonly nameOf: (clerk: string | null | undefined) => string;
   readonly lacksGate: (day: Attendance) => boolean;
@@ -150,14 +170,21 @@ interface RowContext extends VenueSettings {
 
 export async function buildExport(
   query: ExportQuery,
-  texts: CsvTexts,
+  catalogue: Catalogue,
   venueSettings: VenueSettings,
   source: ExportSource,
   lacksGate: RowContext['lacksGate'],
 ): Promise<CsvTable> {
+  const { csv: texts } = catalogue;
   const header = COLUMNS[query.what].map((column) => texts.columns[column]);
   const table = new CsvTable(header, venueSettings);
-  const context: RowContext = { ...venueSettings, texts, lacksGate, nameOf: (clerk) => (clerk == null ? '' : source.clerkName(clerk)) };
+  const context: RowContext = {
+    ...venueSettings,
+    texts,
+    labels: catalogue.reports,
+    lacksGate,
+    nameOf: (clerk) => (clerk == null ? '' : source.clerkName(clerk)),
+  };
   const add = (rows: readonly Row[]) => table.add(rows.map((row) => COLUMNS[query.what].map((column) => row[column] ?? '')));
   switch (query.what) {
     case 'sales': {
@@ -171,8 +198,14 @@ export async function buildExport(
       }
       return table;
     }
-    case 'report':
-      return add(toReportRows(await source.report(query.query), query.query, context));
+    case 'report': {
+      const report = await source.report(query.query);
+      const row = createRowBuilder(query.query, context);
+      add(toReportRows(report, query.query, row, context));
+      if (report.drawers === null) return table;
+      add(toStatementRows(report.drawers, await source.movements(query.query), row, context));
+      return add(toDrawerRows(report.drawers, row, context));
+    }
     case 'scans':
       for await (const scans of source.attendance.listScans(query.query))
         add(scans.map((scan) => toScanRow(scan, source.kioskName(scan.kiosk), context)));
@@ -277,11 +310,16 @@ export function listPeriodDates({ from, to }: ReportQuery, timeZone: string): re
   return [from === undefined ? '' : toDateInput(from, timeZone), to === undefined ? '' : toDateInput(Math.max(0, to - 1), timeZone)];
 }
 
-/** Returns the tables of the Reports screen, in its order. Each row begins with the period and the name of its table. */
-function toReportRows(report: SalesReport, query: ReportQuery, { timeZone, texts, nameOf, lacksGate }: RowContext): Row[] {
+type RowBuilder = (table: keyof CsvTexts['groups'], ...cells: Row[]) => Row;
+
+/** Each row of a report begins with the period and the name of its table. */
+function createRowBuilder(query: ReportQuery, { timeZone, texts }: RowContext): RowBuilder {
   const [from, to] = listPeriodDates(query, timeZone);
-  const row = (table: keyof CsvTexts['groups'], ...cells: Row[]): Row =>
-    Object.assign({ from: { date: from }, to: { date: to }, by: texts.groups[table] }, ...cells);
+  return (table, ...cells) => Object.assign({ from: { date: from }, to: { date: to }, by: texts.groups[table] }, ...cells);
+}
+
+/** Returns the tables of the revenue and the attendance. */
+function toReportRows(report: SalesReport, query: ReportQuery, row: RowBuilder, { timeZone, texts, nameOf, lacksGate }: RowContext): Row[] {
   const identify = (event: ReportedEvent): Row => ({
     of: { id: event.event },
     eventName: event.name,
@@ -366,34 +404,66 @@ function toReportRows(report: SalesReport, query: ReportQuery, { timeZone, texts
     ...report.kiosks.map((kiosk) => row('kiosk', { of: kiosk.kiosk, name: kiosk.name }, amounts(kiosk))),
     ...report.days.map((day) => row('day', { name: toDate(day.from) }, amounts(day))),
     ...report.hours.map((hour) => row('hour', { name: { at: hour.from } }, amounts(hour))),
-    ...(report.drawers === null ? [] : toDrawerRows(report.drawers, row, nameOf)),
   ];
 }
 
-function toDrawerRows(
-  { totals, shifts, clerks, openings }: DrawersReport,
-  row: (table: keyof CsvTexts['groups'], ...cells: Row[]) => Row,
-  nameOf: RowContext['nameOf'],
-): Row[] {
-  const amounts = ({ float, expected, counted, short, over, cashIn, cashOut, ...counts }: DrawerFigures): Row => ({
-    shifts: counts.shifts,
-    ...toAmounts({ float, expected, counted, short, over, cashIn, cashOut }),
-    ...toRefundCells(counts),
-  });
+/** Returns the statement, the parts of its lines, and what a treasurer compares with the bank and the card terminal. */
+function toStatementRows({ statement, cards }: DrawersReport, paid: PeriodMovements, row: RowBuilder, context: RowContext): Row[] {
+  const { texts, labels, timeZone, nameOf } = context;
+  const toLine = (line: StatementLine, cents: number): Row => ({ of: { id: line }, name: labels.statement.lines[line], amount: { cents } });
+  return [
+    ...STATEMENT_LINES.map((line) => row('statement', toLine(line, statement.lines[line]))),
+    ...(['countedElsewhere', 'takenElsewhere'] as const).flatMap((line) =>
+      statement[line].map(({ shift, kiosk, clerk, closedAt, cents }) =>
+        row('statementPart', toLine(line, cents), { shift, kiosk, clerk: nameOf(clerk), time: closedAt === null ? '' : { at: closedAt } }),
+      ),
+    ),
+    ...statement.noDrawer.map(({ kiosk, clerks, cents }) =>
+      row('statementPart', toLine('noDrawer', cents), { kiosk, clerk: listNames(clerks, context) }),
+    ),
+    ...paid.movements.map(({ shift, kiosk, isCounted, ...movement }) =>
+      row('movement', { shift, kiosk, status: isCounted ? '' : texts.notCounted }, toMovementCells(movement, context)),
+    ),
+    ...(paid.hasAllMovements ? [] : [row('movement', { reason: texts.notListed })]),
+    ...cards.map(({ day, kiosk, shift, cents }) =>
+      row('cardTakings', { name: { date: toDateInput(day, timeZone) }, kiosk, shift: shift ?? '', card: { cents } }),
+    ),
+  ];
+}
+
+function toDrawerRows({ totals, shifts, clerks, corrections, openings }: DrawersReport, row: RowBuilder, context: RowContext): Row[] {
+  const { texts, labels, nameOf } = context;
+  const amounts = (figures: DrawerFigures & { readonly reductions: ReductionSums }): Row => {
+    const { float, expected, counted, short, over, cashIn, cashOut, card, reductions } = figures;
+    return {
+      shifts: figures.shifts,
+      ...toAmounts({ float, expected, counted, short, over, cashIn, cashOut, card }),
+      ...toReductionCells(reductions),
+    };
+  };
   const identify = ({ shift, kiosk, clerk }: ShiftHeader, at: number): Row => ({ shift, kiosk, clerk: nameOf(clerk), time: { at } });
   return [
-    ...(shifts.length === 0 ? [] : [row('drawersTotal', amounts(totals))]),
+    ...(clerks.length === 0 ? [] : [row('drawersTotal', amounts(totals))]),
     ...clerks.map((figures) => row('drawersByClerk', { of: { id: figures.clerk }, clerk: nameOf(figures.clerk) }, amounts(figures))),
+    ...corrections.map(({ kind, cents, shift, sale, at, clerk, approver }) =>
+      row(
+        'correction',
+        { name: labels.reductions.entries[kind], amount: { cents }, shift: shift ?? '', sale: { id: formatId(sale ?? '') } },
+        { time: { at }, clerk: nameOf(clerk), approvedBy: nameOf(approver) },
+      ),
+    ),
     ...shifts.flatMap(({ closed, ...shift }) => {
       const zReport = { z: formatZNumber(closed), firstCount: { cents: closed.counted } };
       const recounts = closed.recounts?.map(({ counted, reason, at, clerk, approver }) =>
         row('recount', identify({ ...shift, clerk }, at), zReport, toAmounts({ counted }), { reason, approvedBy: nameOf(approver) }),
       );
-      return [row('drawer', identify(shift, closed.at), zReport, amounts(shift)), ...(recounts ?? [])];
+      const why = { firstExpected: { cents: closed.counted - closed.difference }, ...toSinceClosingCells(closed) };
+      const status = shift.spansRecovery ? texts.spansRecovery : '';
+      return [row('drawer', identify(shift, closed.at), zReport, amounts(shift), why, { status }), ...(recounts ?? [])];
     }),
-    ...openings.map(({ float, lastCount, countedAt, ...shift }) => {
+    ...openings.map(({ float, firstFloat, lastCount, countedAt, ...shift }) => {
       const [belowLastCount, aboveLastCount] = [Math.max(0, lastCount - float), Math.max(0, float - lastCount)];
-      const cells = toAmounts({ float, lastCount, belowLastCount, aboveLastCount });
+      const cells = toAmounts({ float, firstFloat, lastCount, belowLastCount, aboveLastCount });
       return row('betweenShifts', identify(shift, shift.openedAt), { lastCountAt: { at: countedAt } }, cells);
     }),
   ];
@@ -404,8 +474,30 @@ function toAmounts(amounts: { readonly [Name in Column]?: number }): Row {
   return Object.fromEntries(Object.entries(amounts).map(([column, cents]) => [column, { cents }]));
 }
 
-function toRefundCells({ undos, undoneCents, refunds, refundedCents }: ReturnType<typeof sumRefunds>): Row {
-  return { undos, refunds, ...toAmounts({ undoneAmount: undoneCents, otherRefundsAmount: refundedCents }) };
+const REDUCTION_COLUMNS: Readonly<Record<ReductionKind, Column>> = {
+  undo: 'undoneAmount',
+  refund: 'otherRefundsAmount',
+  cancellation: 'cancelledCash',
+  edit: 'editedAwayCash',
+  float: 'loweredFloat',
+};
+
+function toReductionCells(sums: ReductionSums): Row {
+  const amounts = REDUCTION_KINDS.map((kind) => [REDUCTION_COLUMNS[kind], { cents: sums[kind].cents }]);
+  return { undos: sums.undo.count, refunds: sums.refund.count, ...Object.fromEntries(amounts) };
+}
+
+function toSinceClosingCells({ cancelledSince, reportedSince }: Closing): Row {
+  return toAmounts({
+    cashCancelled: cancelledSince?.cash.cents ?? 0,
+    cardCancelled: cancelledSince?.card.cents ?? 0,
+    cashReported: reportedSince?.cash.cents ?? 0,
+    cardReported: reportedSince?.card.cents ?? 0,
+  });
+}
+
+function toMovementCells({ at, kind, cents, reason, clerk, approver }: CashMovement, { nameOf }: RowContext): Row {
+  return { time: { at }, amount: { cents: kind === 'in' ? cents : -cents }, reason, clerk: nameOf(clerk), approvedBy: nameOf(approver) };
 }
 
 function nameKind(guest: GuestKind): string {
@@ -460,6 +552,8 @@ function toShiftRows({ totals, closed, corrections, ...shift }: ShiftReport, con
     ),
     editedSales: { id: [...new Set(edits.map(({ sale }) => formatId(sale)))].join(', ') },
     editedCash: { cents: edits.reduce((sum, { cents }) => sum + cents, 0) },
+    ...toReductionCells(sumShiftReductions(shift.refunds, shift.cancellations, corrections)),
+    status: shift.spansRecovery ? context.texts.spansRecovery : '',
   };
   const closing: Row | null = closed && {
     z: formatZNumber(closed),
@@ -467,10 +561,7 @@ function toShiftRows({ totals, closed, corrections, ...shift }: ShiftReport, con
     closedBy: context.nameOf(closed.clerk),
     counted: { cents: closed.counted },
     difference: { cents: closed.difference },
-    cashCancelled: { cents: closed.cancelledSince?.cash.cents ?? 0 },
-    cardCancelled: { cents: closed.cancelledSince?.card.cents ?? 0 },
-    cashReported: { cents: closed.reportedSince?.cash.cents ?? 0 },
-    cardReported: { cents: closed.reportedSince?.card.cents ?? 0 },
+    ...toSinceClosingCells(closed),
   };
   const recount = closed?.recounts?.at(-1);
   const recounting: Row | undefined = recount && {
@@ -480,20 +571,16 @@ function toShiftRows({ totals, closed, corrections, ...shift }: ShiftReport, con
     recountApprovedBy: context.nameOf(recount.approver),
     recountReason: recount.reason,
   };
-  return [{ ...row, ...closing, ...toRefundCells(sumRefunds(shift.refunds)), ...recounting }];
+  return [{ ...row, ...closing, ...recounting }];
 }
 
 /**
  * Returns a row for each pay-in (positive) and pay-out (negative). If this kiosk's history lacks some of them, a final row shows their net
  * amount.
  */
-function toMovementRows({ shift, closed, kiosk, totals, movements, hasAllMovements }: ShiftReport, { texts, nameOf }: RowContext): Row[] {
+function toMovementRows({ shift, closed, kiosk, totals, movements, hasAllMovements }: ShiftReport, context: RowContext): Row[] {
   const start = { shift, z: closed === null ? undefined : formatZNumber(closed), kiosk };
-  let balance = totals.cashIn - totals.cashOut;
-  const rows = movements.map(({ at, kind, cents, reason, clerk, approver }): Row => {
-    const signedCents = kind === 'in' ? cents : -cents;
-    balance -= signedCents;
-    return { ...start, time: { at }, amount: { cents: signedCents }, reason, clerk: nameOf(clerk), approvedBy: nameOf(approver) };
-  });
-  return hasAllMovements ? rows : [...rows, { ...start, amount: { cents: balance }, reason: texts.notListed }];
+  const rows = movements.map((movement) => ({ ...start, ...toMovementCells(movement, context) }));
+  const rest = movements.reduce((sum, { kind, cents }) => sum - (kind === 'in' ? cents : -cents), totals.cashIn - totals.cashOut);
+  return hasAllMovements ? rows : [...rows, { ...start, amount: { cents: rest }, reason: context.texts.notListed }];
 }

@@ -413,7 +413,7 @@ describe('reports', () => {
     const reports = createReports(tickets);
     expect(reports.lastCount(1)).toBe(11_800);
     expect((await reports.exportCsv({ what: 'shifts' }, 'en')).text.split('\r\n')[1]).toBe(
-      '1,1,1,1970-01-01 00:00:01,ann,1970-01-01 00:00:06,ann,ann,4,2,0,100.00,24.00,24.00,0.00,24.00,0.00,0.00,5.00,119.00,118.00,-1.00,,,,0.00,24.00,0.00,0.00,0.00,0,0.00,1,24.00,,,,,,',
+      '1,1,1,1970-01-01 00:00:01,ann,1970-01-01 00:00:06,ann,ann,4,2,0,100.00,24.00,24.00,0.00,24.00,0.00,0.00,5.00,119.00,118.00,-1.00,,,,0.00,24.00,0.00,0.00,0.00,0,0.00,1,24.00,,,,,,,0.00,0.00,0.00,',
     );
     expect((await reports.exportCsv({ what: 'sales', query: {} }, 'en')).text.split('\r\n')[1]).toBe(
       `\t4-1,1970-01-01 00:00:03,1,ann,1,refunded,card,Event match,,Adult,12.00,\t3-4,0,0.00,0.00,0.00,2,24.00,,0.00,24.00,0.00,24.00,1,1970-01-01 00:00:04,ann,eve,"'=late, ""rain""",,,,,,match,r4,,`,
@@ -457,8 +457,13 @@ describe('reports', () => {
       '\t2-1,1970-01-01 00:00:00,1,ann,,sold,card,Event match,,Child,5.00,\t1,1,5.00,0.00,5.00,0,0.00,,0.00,5.00,0.00,0.00,,,,,,,,,,,match,r2,,',
     );
     const report = await reports.exportCsv({ what: 'report', query: {} }, 'en');
-    // The last 23 columns are for the drawers.
-    expect(report.text.split(/,{23}\r\n|\r\n/).slice(1)).toEqual([
+    // The last 34 columns and the rows from the statement on are for the drawers.
+    expect(
+      report.text
+        .split(',,statement,')[0]!
+        .split(/,{34}\r\n|\r\n/)
+        .slice(1),
+    ).toEqual([
       ',,total,,,,,1,3,0,29.00,0.00,29.00,0.00,29.00,3,58.00,6,,,,,,,,,,,2,1',
       ',,attendance,Event match,,,,,,,,,,,,,,,1,0,0,,,match,0,0,,,,',
       ',,attendance by price or list,Event match,,,Child,,,,,,,,,,,,1,0,0,,,match,,,,,,',
@@ -493,7 +498,7 @@ describe('reports', () => {
     const germanReport = await reports.exportCsv({ what: 'report', query: { from: 0, to: 31 * 24 * HOUR_MS } }, 'de');
     expect(germanReport.name).toBe('ucsb-report-1970-01-01-1970-01-31.csv');
     expect(germanReport.text).toContain(
-      `\r\n1970-01-01;1970-01-31;Summe;;;;;1;3;0;29,00;0,00;29,00;0,00;29,00;3;58,00;6;;;;;;;;;;;2;1${';'.repeat(23)}\r\n`,
+      `\r\n1970-01-01;1970-01-31;Summe;;;;;1;3;0;29,00;0,00;29,00;0,00;29,00;3;58,00;6;;;;;;;;;;;2;1${';'.repeat(34)}\r\n`,
     );
     expect((await reports.exportCsv({ what: 'shifts' }, 'de')).text).toMatch(/^\uFEFFSchicht;Z-Bericht;Kiosk;.*;Differenz;.*\r\n$/);
   });

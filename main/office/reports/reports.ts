@@ -1,3 +1,4 @@
+import type { PeriodMovements } from '../../../shared/api/drawers';
 import type { LoggedCommand } from '../../../shared/api/log';
 import type {
   CsvFile,
@@ -20,13 +21,13 @@ import { CATALOGUES } from '../../../shared/i18n';
 import type { Language } from '../../../shared/i18n/languages';
 import { nameShiftReport } from '../../../shared/i18n/ticketText';
 import { listMissingGates } from '../../../shared/readiness/missingGates';
-import { createRefundShiftFinder, type FindRefundShift, toTransaction } from '../../core/tickets';
+import { createRefundShiftFinder, type FindRefundShift, spansRecovery } from '../../core/tickets';
 import type { History } from '../../io/history/history';
 import { toClientKind } from '../../io/history/logEntryView';
 import type { MembershipEntry } from '../../paxos';
 import { type AttendanceDeps, AttendanceTotals } from './attendanceTotals';
 import { CashMovements } from './cashMovements';
-import { Drawers } from './drawers';
+import { Drawers, isInPeriod } from './drawers';
 import { buildExport, listPeriodDates } from './exports';
 import { SalesTotals, type TotalsDeps } from './salesTotals';
 import { type SearchDeps, searchSales } from './search';
@@ -59,10 +60,34 @@ export class Reports {
   }
 
   async report(query: ReportQuery): Promise<SalesReport> {
-    const sales = await this.salesTotals.report(query);
-    const eventsWithSales = sales.events.map(({ event }) => event);
-    const drawers = query.event === undefined ? await this.drawers.report(this.deps.tickets(), query) : null;
-    return { ...sales, drawers, attendance: await this.attendance.ofPeriod(query, eventsWithSales) };
+    for (;;) {
+      const tickets = this.deps.tickets();
+      const { closedRevision } = tickets.shifts;
+      const { money, ...sales } = await this.salesTotals.report(query);
+      if (tickets !== this.deps.tickets()) continue;
+      const drawers = query.event === undefined ? await this.drawers.report(tickets, query, sales.totals, money) : null;
+      // The log goes on meanwhile. A drawer that has sales which the totals lack would leave them unexplained.
+      if (drawers !== null && closedRevision !== tickets.shifts.closedRevision) continue;
+      const eventsWithSales = sales.events.map(({ event }) => event);
+      return { ...sales, drawers, attendance: await this.attendance.ofPeriod(query, eventsWithSales) };
+    }
+  }
+
+  /** Lists a period's pay-ins and pay-outs. They are not in `report`, because they are read from the history, which is slow. */
+  async movements(query: ReportQuery): Promise<PeriodMovements> {
+    const tickets = this.deps.tickets();
+    const { from = 0, to = Number.POSITIVE_INFINITY } = query;
+    const movements: PeriodMovements['movements'][number][] = [];
+    let hasAllMovements = true;
+    for (const { shift, kiosk, openedAt, closedAt } of tickets.shifts.listSpans()) {
+      const isCounted = isInPeriod(closedAt, query);
+      if (!isCounted && (openedAt >= to || (closedAt ?? from) < from)) continue;
+      const found = await this.cashMovements.list(tickets.shifts.view(shift)!, tickets.applied);
+      hasAllMovements &&= found.hasAllMovements;
+      for (const movement of found.movements)
+        if (isCounted || isInPeriod(movement.at, query)) movements.push({ ...movement, shift, kiosk, isCounted });
+    }
+    return { movements: movements.sort((a, b) => a.at - b.at), hasAllMovements };
   }
 
   /**
@@ -72,14 +97,17 @@ export class Reports {
   async exportCsv(query: ExportQuery, language: Language, view?: KioskView): Promise<CsvFile> {
     const venueSettings = this.deps.venueSettings();
     const lacksGate = (day: Attendance) => view !== undefined && listMissingGates(view, [day], this.deps.now()).length > 0;
-    const table = await buildExport(query, CATALOGUES[language].csv, venueSettings, this, lacksGate);
+    const table = await buildExport(query, CATALOGUES[language], venueSettings, this, lacksGate);
     return { name: `${this.nameExport(query)}.csv`, text: table.toText(), rows: table.rowCount };
   }
 
-  /** Returns the name of an exported file, without its extension: the site, what is in it, and its event and period. */
+  /** Returns the name of an exported file, without its extension: the site, what is in it, and its event and dates. */
   nameExport(subject: ExportQuery | PdfSubject): string {
-    if (subject.what === 'shift') return `${this.deps.site}-${nameShiftReport(subject)}`;
     const { timeZone } = this.deps.venueSettings();
+    if (subject.what === 'shift') {
+      const at = this.deps.tickets().shifts.view(subject.shift)?.closed?.at ?? this.deps.now();
+      return `${this.deps.site}-${nameShiftReport(subject)}-${toDateInput(at, timeZone)}`;
+    }
     const filter: ReportQuery = 'query' in subject ? subject.query : {};
     const [from, to] = listPeriodDates(filter, timeZone);
     const scope = [filter.event, from, to || `until-${toDateInput(this.deps.now(), timeZone)}`];
@@ -99,31 +127,26 @@ export class Reports {
     return this.deps.tickets().shifts.list(before, limit);
   }
 
-  /** Returns the X or Z report of a shift, with each correction, undo, refund, pay-in and pay-out. */
+  /** Returns the X or Z report of a shift, with each correction, undo, refund, cancellation, pay-in and pay-out. */
   async shiftReport(view: ShiftView): Promise<ShiftReport> {
-    const { shifts, applied } = this.deps.tickets();
+    const tickets = this.deps.tickets();
+    const { shifts, applied } = tickets;
     const corrections = shifts.corrections.filter(({ shift }) => shift === view.shift);
-    const cancelledCardSales = this.sumCancelledCardSales(view);
-    const refunds = await this.drawers.listRefunds(this.deps.tickets(), view);
-    return { ...(await this.cashMovements.toReport(view, applied)), corrections, refunds, cancelledCardSales };
+    const { refunds, cancellations } = await this.drawers.listReversals(tickets, view.shift, view);
+    const byCard = cancellations.filter(({ payment: kind }) => usesCard({ kind }));
+    return {
+      ...view,
+      ...(await this.cashMovements.list(view, applied)),
+      corrections,
+      refunds: [...refunds.values()],
+      cancellations: cancellations.filter(({ cash }) => cash > 0),
+      cancelledCardSales: { sales: byCard.length, cents: byCard.reduce((sum, { card }) => sum + card, 0) },
+      spansRecovery: spansRecovery(tickets, view),
+    };
   }
 
   createRefundShiftFinder(): FindRefundShift {
     return createRefundShiftFinder(this.deps.tickets());
-  }
-
-  private sumCancelledCardSales({ shift, openedSlot, closed }: ShiftView): ShiftReport['cancelledCardSales'] {
-    const { reversals, sales } = this.deps.tickets();
-    const sum = { sales: 0, cents: 0 };
-    for (const { sale: row, status, afterClose } of reversals.listBetween(openedSlot, closed?.slot ?? Number.POSITIVE_INFINITY)) {
-      if (status !== 'cancelled' || afterClose) continue;
-      const sale = sales.read(row);
-      // An abandoned attempt has lost its request id to the sale from the reserve that replaced it. No clerk has cancelled it.
-      if (sale.shift !== shift || !usesCard(sale.payment) || sales.findByRequest(sale.requestId)?.row !== row) continue;
-      sum.sales += 1;
-      sum.cents += toTransaction(sale, this.deps.venueSettings().currency).takings.card;
-    }
-    return sum;
   }
 
   /** Returns the cash that was counted at the end of a kiosk's last shift, or null if it has not closed any. */

@@ -8,6 +8,7 @@ import { type Booking, bookRefund, bookSale, type Reversal, type SaleReportField
 import { toReportedEvent } from './attendanceTotals';
 import { CategoryNames } from './categoryNames';
 import { PackageTotals } from './packageTotals';
+import { type PeriodMoney, PeriodTakings } from './periodTakings';
 
 /** How many rows are processed before yielding to the event loop. A batch of this size takes a few milliseconds at most. */
 const ROWS_PER_YIELD = 500;
@@ -44,11 +45,11 @@ export class SalesTotals {
 
   constructor(private readonly deps: TotalsDeps) {}
 
-  /** Builds a report. It covers every hour that begins within the requested period. */
-  async report(query: ReportQuery): Promise<Omit<SalesReport, 'attendance' | 'drawers'>> {
+  /** Builds a report, and says where its money went. It covers every hour that begins within the requested period. */
+  async report(query: ReportQuery): Promise<Omit<SalesReport, 'attendance' | 'drawers'> & { readonly money: PeriodMoney }> {
     for (let tally = this.findTally(query); ; await setImmediate()) {
       if (!tally.isOf(this.deps.tickets(), this.deps.venueSettings())) tally = this.findTally(query);
-      if (tally.countSome()) return { ...tally.toReport(this.deps.kioskName), comps: await tally.listComps() };
+      if (tally.countSome()) return { ...tally.toReport(this.deps.kioskName), money: tally.takings.list(), comps: await tally.listComps() };
     }
   }
 
@@ -77,6 +78,7 @@ export class SalesTotals {
 /** The running sums of one query, grouped in each of the ways that a report shows. */
 class Tally {
   readonly totals = zeroFigures();
+  readonly takings = new PeriodTakings();
   private readonly events = new Map<number, MutableFigures>();
   /** By the index of the event, and the name under which the tickets were sold. */
   private readonly categories = new Map<string, MutableFigures>();
@@ -121,26 +123,30 @@ class Tally {
     for (let rowsLeft = ROWS_PER_YIELD; rowsLeft > 0; rowsLeft -= 1) {
       this.nextSale = sales.rowIndex.findNext(this.nextSale, end.sales, filter);
       this.nextReversal = reversals.rowIndex.findNext(this.nextReversal, end.reversals, filter);
-      if (this.nextSale < end.sales) this.countSale(this.nextSale++, 1);
+      if (this.nextSale < end.sales) this.countSale(this.nextSale++);
       else if (this.nextReversal < end.reversals) this.countReversal(reversals.read(this.nextReversal++));
       else return true;
     }
     return false;
   }
 
-  /** Adds the sale in a row, or subtracts it if `sign` is -1. */
-  private countSale(row: number, sign: 1 | -1): void {
+  /** Adds the sale in a row, or subtracts it if its cancellation is given. */
+  private countSale(row: number, cancellation?: Reversal): void {
+    const sign = cancellation === undefined ? 1 : -1;
     const sale = this.tickets.sales.readReportFields(row);
     const hour = sale && this.findHour(sale.at);
     if (sale === null || hour === null) return;
     if (sale.hasComps && sign === 1) this.compRows.push(row);
     if (sale.hasPackages) this.packages.addSale(this.tickets.sales.read(row), sign);
-    this.add(hour, sale, sign, bookSale(sale, this.venueSettings.currency));
+    const bookings = bookSale(sale, this.venueSettings.currency);
+    this.add(hour, sale, sign, bookings);
+    this.takings.addSale(this.findDay(hour), sale, bookings, sign);
+    if (cancellation !== undefined) this.takings.addCancellation(this.tickets, cancellation);
   }
 
   private countReversal(reversal: Reversal): void {
     // Unlike a refund, a cancellation means that the customer never got the tickets, so subtract the sale as if it had never been made.
-    if (reversal.status === 'cancelled') this.countSale(reversal.sale, -1);
+    if (reversal.status === 'cancelled') this.countSale(reversal.sale, reversal);
     else this.countRefund(reversal);
   }
 
@@ -150,7 +156,9 @@ class Tally {
     const sale = hour === null ? null : sales.readReportFields(refund.sale);
     if (sale === null || hour === null) return;
     const earlierIndexes = listEarlierIndexes(refund, reversals.findBySale(refund.sale));
-    this.add(hour, refund, 'refund', bookRefund(sale, refund.ticketIndexes, earlierIndexes, this.venueSettings.currency));
+    const bookings = bookRefund(sale, refund.ticketIndexes, earlierIndexes, this.venueSettings.currency);
+    this.add(hour, refund, 'refund', bookings);
+    this.takings.addRefund(this.findDay(hour), sale, refund, bookings);
     if (sale.hasPackages) this.packages.addRefund(sales.read(refund.sale), refund.ticketIndexes, earlierIndexes);
   }
 
@@ -159,7 +167,7 @@ class Tally {
    * @param effect 1 to add a sale, -1 to subtract a sale, or 'refund' to add a refund
    */
   private add(hour: number, { kiosk, clerk }: Pick<Reversal, 'kiosk' | 'clerk'>, effect: Effect, allLines: readonly BookedLine[]): void {
-    const day = getOrCreate(this.dayStarts, hour, () => getDayRange(hour, this.venueSettings.timeZone, 0).from);
+    const day = this.findDay(hour);
     const lines = allLines.filter(({ event }) => event === (this.onlyEvent ?? event));
     for (const line of lines) {
       this.categoryNames.add(line);
@@ -174,6 +182,10 @@ class Tally {
       addToGroup(this.events, line.event, toFigures(line, ofEvent, effect));
       addToGroup(this.categories, `${line.event} ${line.categoryName}`, toFigures(line, ofCategory, effect));
     }
+  }
+
+  private findDay(hour: number): number {
+    return getOrCreate(this.dayStarts, hour, () => getDayRange(hour, this.venueSettings.timeZone, 0).from);
   }
 
   /** Rounds `at` down to the start of the hour in the site's time zone. Returns null unless that is in the period. */

@@ -55,7 +55,7 @@ export function Toast() {
   useGoodNews(isSuccess && !stays ? message : null, hideToast, file === undefined ? GOOD_NEWS_MS : SAVED_FILE_MS);
   return (
     <div aria-live="polite">
-      <div ref={popover} className="toast not-printed" popover="manual">
+      <div ref={popover} className="toast" popover="manual">
         <p className={`job ${isSuccess ? 'job-good' : 'job-bad'}`}>
           <span data-testid="toast">{isSuccess ? content : <ErrorText error={content as DisplayError} />}</span>
           {file !== undefined && <OpenButton file={file} onError={(error) => toast(toDisplayError(error))} />}

@@ -1,6 +1,5 @@
 import { FileDown, FileSpreadsheet, Hourglass, type LucideIcon, Monitor, Usb } from 'lucide-react';
-import { useState } from 'react';
-import { flushSync } from 'react-dom';
+import { type ReactNode, useState } from 'react';
 import type { Drive } from '../../../shared/api/backups';
 import type { ExportQuery, PdfSubject } from '../../../shared/api/reports';
 import { call } from '../../api/call';
@@ -10,6 +9,7 @@ import { Button } from '../../ui/Button';
 import { Dialog, DialogActions } from '../../ui/Dialog';
 import { toDisplayError } from '../../ui/errors';
 import { List, ListRow } from '../../ui/List';
+import { withPaper } from '../../ui/paper';
 import { toast } from '../feedback/Toast';
 
 export function CsvButton({ query, label = messages.exports.csv }: { query: ExportQuery; label?: string }) {
@@ -20,9 +20,17 @@ export function CsvButton({ query, label = messages.exports.csv }: { query: Expo
   return <ExportButton icon={FileSpreadsheet} label={label} save={save} />;
 }
 
-export function PdfButton({ subject }: { subject: PdfSubject }) {
+interface PdfButtonProps {
+  readonly subject: PdfSubject;
+  /** Stands at the top of each page. It must name the site and the year. */
+  readonly heading: string;
+  /** Returns what is printed; see `withPaper`. */
+  readonly layOut: () => ReactNode | Promise<ReactNode>;
+}
+
+export function PdfButton({ subject, heading, layOut }: PdfButtonProps) {
   const save = async (drive: string | null) => {
-    const file = await call('exportPdf', { subject, drive });
+    const file = await withPaper(await layOut(), () => call('exportPdf', { subject, heading, drive }));
     toast(messages.exports.saved(file), { file });
   };
   return <ExportButton icon={FileDown} label={messages.exports.pdf} save={save} />;
@@ -44,14 +52,13 @@ function ExportButton({ icon, label, save }: ExportButtonProps) {
     work.catch((error: unknown) => toast(toDisplayError(error))).finally(() => setBusy(false));
   };
   const saveTo = (drive: string | null) => {
-    // Close the dialog first, or it would be in the PDF.
-    flushSync(() => setDrives([]));
+    setDrives([]);
     waitFor(save(drive));
   };
   const start = () => waitFor(call('drives').then((found) => (found.length === 0 ? save(null) : setDrives(found))));
   return (
     <>
-      <Button icon={isBusy ? Hourglass : icon} className="not-printed" aria-busy={isBusy} onClick={start}>
+      <Button icon={isBusy ? Hourglass : icon} aria-busy={isBusy} onClick={start}>
         {label}
       </Button>
       {drives.length > 0 && (

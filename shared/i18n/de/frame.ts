@@ -175,6 +175,7 @@ export const exports: Catalogue['exports'] = {
   where: 'Wo soll die Datei gespeichert werden?',
   stick: (name) => `USB-Stick ${name}`,
   here: 'Dieser Computer',
+  pageOf: 'von',
   saved: (file) => `Gespeichert als ${file}`,
   savedRows: (file, rows) => `${rows} ${rows === 1 ? 'Zeile' : 'Zeilen'} gespeichert als ${file}`,
 };

@@ -10,7 +10,7 @@ export const sales: Catalogue['sales'] = {
   searchLabel: 'Ticket-, Verkaufsnummer oder Name',
   searchHint: 'Nummer oder Name',
   period: 'Zeitraum',
-  periods: { today: 'Heute', yesterday: 'Gestern', dates: 'Von–bis', all: 'Alle' },
+  periods: { today: 'Heute', yesterday: 'Gestern', lastMonth: 'Vormonat', dates: 'Von–bis', all: 'Alle' },
   dates: { first: 'Von', last: 'Bis' },
   event: 'Veranstaltung',
   clerk: 'Mitarbeiter',

@@ -176,6 +176,8 @@ export const exports = {
   where: 'Where should the file be saved?',
   stick: (name: string) => `USB stick ${name}`,
   here: 'This computer',
+  /** As in "2 of 5". */
+  pageOf: 'of',
   saved: (file: string) => `Saved as ${file}`,
   savedRows: (file: string, rows: number) => `${rows} ${rows === 1 ? 'row' : 'rows'} saved as ${file}`,
 };

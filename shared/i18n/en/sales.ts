@@ -9,7 +9,7 @@ export const sales = {
   searchLabel: 'Ticket or sale number, or name',
   searchHint: 'Number or name',
   period: 'Period',
-  periods: { today: 'Today', yesterday: 'Yesterday', dates: 'Dates', all: 'All' },
+  periods: { today: 'Today', yesterday: 'Yesterday', lastMonth: 'Last month', dates: 'Dates', all: 'All' },
   dates: { first: 'From', last: 'To' },
   event: 'Event',
   clerk: 'Clerk',

@@ -71,6 +71,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   gateTickets: { roles: 'manual', validArgument: { ticket: { number: 1 }, action: 'in', gate: 'match' }, optional: ['gate'] },
   refunds: { roles: SALES_ROLES, validArgument: undefined },
   report: { roles: 'reports', validArgument: { event: 'match', from: 0, to: 1 }, optional: ['event', 'from', 'to'] },
+  movements: { roles: 'reports', validArgument: { event: 'match', from: 0, to: 1 }, optional: ['event', 'from', 'to'] },
   refundable: { roles: 'events', validArgument: 'match' },
   attendance: { roles: 'admit', validArgument: 'match' },
   isShiftClosed: { roles: SALES_ROLES, validArgument: 3 },
@@ -79,7 +80,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   printShiftReport: { roles: 'sell reports', validArgument: 3 },
   shiftReport: { roles: 'sell reports', validArgument: 3 },
   exportCsv: { roles: 'reports', validArgument: { query: { what: 'sales', query: { event: 'match' } }, drive: null } },
-  exportPdf: { roles: 'sell reports', validArgument: { subject: { what: 'shift', shift: 1, z: null }, drive: null } },
+  exportPdf: { roles: 'sell reports', validArgument: { subject: { what: 'shift', shift: 1, z: null }, heading: 'Hall', drive: null } },
   openFile: { roles: PRINT_ROLES, validArgument: '/data/tickets/sale.pdf', anyText: true },
   tickets: { roles: PRINT_ROLES, validArgument: '2.1' },
   print: {

@@ -72,7 +72,7 @@ it('gives up after two pages that hang, and prints the job that waited behind th
 it("gives up on a PDF of the visible page, and restores the window's colour", async () => {
   vi.useFakeTimers();
   const window = { getBackgroundColor: () => 'green', setBackgroundColor: vi.fn(), webContents: { printToPDF: hang } };
-  const result = printWindowToPdf(window as never, 'a4').catch((error: unknown) => error);
+  const result = printWindowToPdf(window as never, { sheet: 'a4', heading: 'Hall', pageOf: 'of' }).catch((error: unknown) => error);
   await vi.advanceTimersByTimeAsync(15_000);
   expect(await result).toMatchObject({ said: { code: 'pdf_failed' } });
   expect(window.setBackgroundColor).toHaveBeenLastCalledWith('green');

@@ -1,8 +1,9 @@
 import type { BrowserWindow, WebContents } from 'electron';
-import type { SheetFormat } from '../../../../shared/domain/paper';
+import type { ReportPages } from '../../../../shared/domain/paper';
 import { appError } from '../../../../shared/i18n/messages';
 import type { DocumentRenderer } from '../../../io/printing';
 import { withTimeout } from '../../../lib/timeout';
+import { escapeXml } from '../../../lib/xml';
 import { log } from '../../kiosk/failStop';
 import { attachDevTools, type HiddenPage } from './hiddenPage';
 import { buildDocumentHtml, buildPagesHtml } from './pageHtml';
@@ -11,6 +12,8 @@ const MM_PER_INCH = 25.4;
 const BASE_TIMEOUT_MS = 5_000;
 const TIMEOUT_PER_PAGE_MS = 200;
 const WINDOW_PDF_TIMEOUT_MS = 15_000;
+/** The left one leaves room for a hole punch, and the top one for a heading of two lines. */
+const REPORT_MARGINS_INCHES = { top: 0.8, bottom: 0.7, left: 0.8, right: 0.5 };
 const SHEET_NAMES = { a4: 'A4', letter: 'Letter' } as const;
 
 /** Returns a function that renders pages as a PDF in a hidden page. It rejects with an AppError if two attempts fail or time out. */
@@ -29,20 +32,30 @@ export function createPdfRenderer(page: HiddenPage): DocumentRenderer {
 }
 
 /**
- * Makes a PDF of what a window shows. The page's print style decides what is printed.
+ * Makes a PDF of a window's page, with a heading and a number on each sheet. The page's print style decides what is printed.
  * @throws AppError if that fails or times out
  */
-export async function printWindowToPdf(window: BrowserWindow, sheet: SheetFormat): Promise<Uint8Array> {
+export async function printWindowToPdf(window: BrowserWindow, { sheet, heading, pageOf }: ReportPages): Promise<Uint8Array> {
   // Make the background white for the print, because the window's own colour would fill the PDF's margins.
   const colour = window.getBackgroundColor();
   window.setBackgroundColor('#ffffff');
-  return withTimeout(
-    window.webContents.printToPDF({ pageSize: SHEET_NAMES[sheet], printBackground: true }),
-    WINDOW_PDF_TIMEOUT_MS,
-    'the page',
-  )
+  const pageNumber = `<span class="pageNumber"></span> ${pageOf} <span class="totalPages"></span>`;
+  const pdf = window.webContents.printToPDF({
+    pageSize: SHEET_NAMES[sheet],
+    margins: REPORT_MARGINS_INCHES,
+    displayHeaderFooter: true,
+    headerTemplate: toMarginHtml(escapeXml(heading), 'left'),
+    footerTemplate: toMarginHtml(pageNumber, 'right'),
+  });
+  return withTimeout(pdf, WINDOW_PDF_TIMEOUT_MS, 'the page')
     .catch(throwPdfFailed)
     .finally(() => window.setBackgroundColor(colour));
+}
+
+/** The margins can't use the page's styles or fonts. Their size of type is that of `renderer/ui/paper.css`. */
+function toMarginHtml(html: string, side: 'left' | 'right'): string {
+  const { left, right } = REPORT_MARGINS_INCHES;
+  return `<div style="flex:1;margin:0.15in ${right}in 0.15in ${left}in;font:9pt Arial,sans-serif;text-align:${side}">${html}</div>`;
 }
 
 function throwPdfFailed(error: Error): never {

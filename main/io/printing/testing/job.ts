@@ -62,6 +62,8 @@ export function makeReport(): ShiftReport {
     clerks: ['ann'],
     corrections: [],
     refunds: [],
+    cancellations: [],
+    spansRecovery: false,
     cancelledCardSales: { sales: 2, cents: 3600 },
     openedAt: at,
     openedSlot: 2,

@@ -1,10 +1,12 @@
+import { type ReductionKind, WAYS_TO_LOWER_CASH } from '../../../../shared/api/drawers';
 import { commandSchema } from '../../../../shared/commands';
 import type { BuyCommand } from '../../../../shared/commands/buy';
 import type { ShiftCommand } from '../../../../shared/commands/shift';
 import { HOUR_MS, MINUTE_MS } from '../../../../shared/constants';
+import { getLatestCount } from '../../../../shared/domain/shifts';
 import type { CategorySpec, EventSpec } from '../../../../shared/domain/site';
 import type { AppliedEntry } from '../../../core/formats/appliedEntry';
-import type { Value } from '../../../core/formats/values';
+import { commandsIn, type Value } from '../../../core/formats/values';
 import { Ledger, Tickets } from '../../../core/tickets';
 import { batch, bootstrap } from '../../../core/tickets/fixtures';
 import { ballot } from '../../../paxos/fixtures';
@@ -56,6 +58,8 @@ const PACKAGES = [
   },
 ];
 const CLERKS = ['ann', 'ben', 'mia'];
+/** A clerk who does nothing but sell, and steal. */
+export const THIEF = 'tom';
 const INCARNATION = 'incarnation1';
 const SECRET = 7;
 
@@ -113,6 +117,13 @@ export interface Money {
   readonly card: number;
 }
 
+/** Cash that the thief has taken, in cents, and how he has covered it. `rounding` is the part that is not in the tickets' price. */
+export interface Theft extends Deed {
+  readonly way: ReductionKind | 'payOut';
+  readonly cents: number;
+  readonly rounding: number;
+}
+
 /**
  * Works a random evening, which runs past midnight, at two kiosks. Beside the log it keeps its own record of what the clerks did. That
  * record takes only ids and numbers from the log's results, and computes every amount itself.
@@ -122,6 +133,9 @@ export class Evening {
   readonly entries: AppliedEntry[] = [];
   sales: Sale[] = [];
   readonly drawers: Drawer[] = [];
+  readonly thefts: Theft[] = [];
+  /** What clerks have done, other than undos and refunds, that lowered the cash of a drawer. A cancellation has the time of its sale. */
+  readonly corrections: (Deed & { readonly kind: ReductionKind; readonly cents: number })[] = [];
   /** The names of the things that have happened. */
   readonly happenings = new Set<string>();
   readonly crowd: Crowd;
@@ -180,7 +194,8 @@ export class Evening {
     this.reportSales();
     this.now += dice.int(24, 120) * HOUR_MS;
     const actions = [this.sell, this.takeBack, this.takeBack, this.refund, this.refundByOperator, this.moveCash, this.count, this.recount];
-    for (let count = 0; count < 4; count += 1) {
+    actions.push(this.sellByOperator, this.cancelAfterClosing, this.steal, this.steal);
+    for (let count = 0; count < 5; count += 1) {
       this.now += dice.int(2, 15) * MINUTE_MS;
       dice.pick(actions).call(this, this.drawDeed(dice.int(1, 2)));
     }
@@ -210,10 +225,45 @@ export class Evening {
     this.refund(deed, this.sales.at(-1), way === 'undo' ? { undo: true } : way === 'with a reason' ? { reason: 'Wrong tickets' } : {});
   }
 
-  /** The operator pays from the safe, although the kiosk has an open shift. */
   private refundByOperator(deed: Deed): void {
     this.happenings.add('refund by the operator');
-    this.refund({ ...deed, clerk: 'operator', drawer: { ...deed.drawer, number: 0, cash: Number.POSITIVE_INFINITY } });
+    this.refund(byOperator(deed));
+  }
+
+  private sellByOperator(deed: Deed): void {
+    this.happenings.add('sale by the operator');
+    this.sell(byOperator(deed));
+  }
+
+  private cancelAfterClosing(deed: Deed): void {
+    const sale = this.pickSale((other) => other.drawer.miscount !== null && other.drawer.number > 0 && isCancellable(other));
+    if (sale === undefined || !this.cancel({ ...deed, clerk: 'operator', drawer: sale.drawer }, sale)) return;
+    this.happenings.add('cancellation after closing');
+    sale.drawer.miscount! += sale.paid.cash;
+  }
+
+  /** The thief sells, takes cash, and enters something after which the drawer balances. Sometimes he hides it behind its opposite. */
+  private steal(honest: Deed): void {
+    const deed = { ...honest, clerk: THIEF };
+    const { drawer } = deed;
+    this.sell(deed, true);
+    const [sale, cash, float] = [this.sales.at(-1)!, drawer.cash, drawer.float];
+    const covers: Record<Theft['way'], () => void> = {
+      undo: () => this.refund(deed, sale, { undo: true }),
+      refund: () => this.refund(deed, sale, { reason: 'Ill' }),
+      cancellation: () => this.cancel(deed, sale),
+      edit: () => this.correctPayment(deed, sale, { payment: { kind: 'card' } }),
+      float: () => this.moveCash(deed, 'float', Math.max(0, float - 1_000)),
+      payOut: () => this.moveCash(deed, 'out', 500),
+    };
+    const way = this.dice.pick(Object.values(WAYS_TO_LOWER_CASH).flat());
+    covers[way]();
+    const cents = cash - drawer.cash;
+    if (cents === 0) return;
+    this.happenings.add(`theft: ${way}`);
+    this.thefts.push({ ...deed, way, cents, rounding: cents - (sale.refunds[0]?.price ?? cents) });
+    if (way === 'edit' && this.dice.chance(0.5)) this.correctPayment(deed, sale, { payment: { kind: 'cash', given: 1_000_000 } });
+    if (way === 'float' && this.dice.chance(0.5)) this.moveCash(deed, 'float', float);
   }
 
   private recount(deed: Deed): void {
@@ -251,11 +301,11 @@ export class Evening {
     this.run('rain', { op: 'event', action: { kind: 'revalidate', event } }, deed);
   }
 
-  private sell(deed: Deed): void {
-    const { order, ordered } = this.drawOrder(this.dice.chance(0.3) ? this.dice.int(1, 2) : 0);
+  private sell(deed: Deed, isCash = false): void {
+    const { order, ordered } = this.drawOrder(this.dice.chance(0.3) ? this.dice.int(1, 2) : 0, isCash);
     const action = { kind: 'make', event: ordered[0]!.event, n: this.dice.int(1, 3), for: 'Smith', until: '2027-05-01T00:00:00Z' };
     const held = this.dice.chance(0.2) ? this.run('hold', { op: 'hold', action }, deed) : null;
-    const result = this.run('sale', { ...order, shift: deed.drawer.number, ...(held?.op === 'hold' && { hold: held.hold }) }, deed);
+    const result = this.run('sale', { ...order, ...toShiftField(deed), ...(held?.op === 'hold' && { hold: held.hold }) }, deed);
     if (result.op === 'buy') this.recordSale(deed, order, ordered, result, `r${this.requestCount}`);
     if (order.packages !== undefined && this.dice.chance(0.2)) this.renamePackage(order.packages[0]!.package, deed);
   }
@@ -266,7 +316,7 @@ export class Evening {
     this.packageNames.set(id, name);
   }
 
-  private drawOrder(packageLineCount: number) {
+  private drawOrder(packageLineCount: number, isCash = false) {
     const { dice } = this;
     const ordered: OrderedTicket[] = [];
     const packages = Array.from({ length: packageLineCount }, () => {
@@ -285,13 +335,14 @@ export class Evening {
       ordered.push(...Array(n).fill({ event, category, price: this.findCategory({ event, category }).price }));
     const guest = items.some((item) => this.findCategory(item).comp) ? `Guest ${this.requestCount}` : undefined;
     const fields = { ...(packages.length > 0 && { packages }), ...(guest && { guest, approver: 'mia' }) };
-    return { order: { op: 'buy', items, secret: SECRET, ...this.drawPayment(sumPrices(ordered)), ...fields } as const, ordered };
+    return { order: { op: 'buy', items, secret: SECRET, ...this.drawPayment(sumPrices(ordered), isCash), ...fields } as const, ordered };
   }
 
-  private drawPayment(total: number) {
+  private drawPayment(total: number, isCash = false) {
     const cash = this.dice.int(1, 4) * 500;
     const split = cash < total ? [{ kind: 'split', cash } as const] : [];
-    return { payment: this.dice.pick([{ kind: 'cash', given: total + 2_000 } as const, { kind: 'card' } as const, ...split]) };
+    const payments = [{ kind: 'cash', given: total + 2_000 } as const, { kind: 'card' } as const, ...split];
+    return { payment: isCash ? payments[0]! : this.dice.pick(payments) };
   }
 
   private pay({ payment }: ReturnType<Evening['drawPayment']>, total: number): Money {
@@ -348,11 +399,7 @@ export class Evening {
     if (cash > deed.drawer.cash) return;
     const named = tickets.map(({ event, number }) => ({ event, number }));
     const happening = sale.drawer === deed.drawer ? 'refund' : 'refund in another shift';
-    this.run(
-      happening,
-      { op: 'void', sale: sale.id, tickets: named, manager: true, ...(deed.drawer.number > 0 && { shift: deed.drawer.number }), ...fields },
-      deed,
-    );
+    this.run(happening, { op: 'void', sale: sale.id, tickets: named, manager: true, ...toShiftField(deed), ...fields }, deed);
     if (sale.at < FIRST_DAY + 24 * HOUR_MS && deed.at >= FIRST_DAY + 24 * HOUR_MS) this.happenings.add('refund on another day');
     for (const ticket of tickets) Object.assign(ticket, { refund: deed, isValid: false });
     for (const { package: refunded } of tickets)
@@ -364,36 +411,44 @@ export class Evening {
     sale.refunds.push({ ...deed, cash, card, price, isUndo: fields.undo === true, approver: fields.approver ?? null });
   }
 
-  private correctPayment(deed: Deed): void {
-    const sale = this.pickUntouchedSale(deed);
+  private correctPayment(deed: Deed, sale = this.pickUntouchedSale(deed), chosen?: ReturnType<Evening['drawPayment']>): void {
     if (sale === undefined) return;
-    const payment = this.drawPayment(sumPrices(sale.tickets));
+    const payment = chosen ?? this.drawPayment(sumPrices(sale.tickets));
     this.run('payment corrected', { op: 'payment', sale: sale.id, ...payment }, deed);
     const paid = this.pay(payment, sumPrices(sale.tickets));
-    deed.drawer.cash += paid.cash - sale.paid.cash;
+    this.correctCash(deed, 'edit', paid.cash - sale.paid.cash);
     sale.paid = paid;
   }
 
-  private cancel(deed: Deed): void {
-    const sale = this.pickUntouchedSale(deed);
-    if (sale === undefined || sale.tickets.some((ticket) => this.crowd.wasScanned(ticket))) return;
-    this.run('cancellation', { op: 'cancel', target: sale.requestId, incarnation: INCARNATION }, deed);
-    if (sale.tickets[0]!.package) this.happenings.add('package cancelled');
-    deed.drawer.cash -= sale.paid.cash;
-    for (const ticket of sale.tickets) ticket.isValid = false;
-    this.sales = this.sales.filter((other) => other !== sale);
+  private correctCash(deed: Deed, kind: ReductionKind, cents: number): void {
+    deed.drawer.cash += cents;
+    if (cents < 0) this.corrections.push({ ...deed, kind, cents: -cents });
   }
 
-  private moveCash(deed: Deed): void {
+  /** Returns whether it has cancelled a sale. */
+  private cancel(deed: Deed, sale = this.pickUntouchedSale(deed)): boolean {
+    if (sale === undefined || sale.tickets.some((ticket) => this.crowd.wasScanned(ticket))) return false;
+    this.run('cancellation', { op: 'cancel', target: sale.requestId, incarnation: INCARNATION }, deed);
+    if (sale.tickets[0]!.package) this.happenings.add('package cancelled');
+    this.correctCash({ ...deed, at: sale.at }, 'cancellation', -sale.paid.cash);
+    for (const ticket of sale.tickets) ticket.isValid = false;
+    this.sales = this.sales.filter((other) => other !== sale);
+    return true;
+  }
+
+  private moveCash(deed: Deed, kind = this.dice.pick(['in', 'out', 'float'] as const), cents = this.dice.int(1, 10) * 500): void {
     const { drawer } = deed;
-    const [kind, cents] = [this.dice.pick(['in', 'out', 'float'] as const), this.dice.int(1, 10) * 500];
     const change = { in: cents, out: -cents, float: cents - drawer.float }[kind];
     if (drawer.cash + change < 0) return;
     const fields = kind === 'float' ? { float: cents } : { cents, reason: 'bank' };
     this.run(`shift ${kind}`, { op: 'shift', action: { kind, shift: drawer.number, ...fields } }, deed);
-    drawer.cash += change;
-    if (kind === 'float') drawer.float = cents;
-    else drawer.paid[kind] += cents;
+    if (kind === 'float') {
+      this.correctCash(deed, 'float', change);
+      drawer.float = cents;
+    } else {
+      drawer.cash += change;
+      drawer.paid[kind] += cents;
+    }
   }
 
   /** Counts a drawer and closes its shift. Often the clerk takes over at once, with the counted cash. */
@@ -449,7 +504,7 @@ export class Evening {
     for (let count = dice.int(1, 4); count > 0; count -= 1) {
       this.now += dice.int(0, 15) * MINUTE_MS;
       const [deed, { order, ordered }] = [{ at: this.now, kiosk: 1, clerk: dice.pick(CLERKS), drawer }, this.drawOrder(0)];
-      const command = this.toCommand({ ...order, ...(drawer.number > 0 && { shift: drawer.number }) }, deed) as BuyCommand;
+      const command = this.toCommand({ ...order, ...toShiftField(deed) }, deed) as BuyCommand;
       const record = unlessRefused(ledger.planSale(command, reserve, this.now));
       ledger.add(record);
       if (order.guest !== undefined) this.happenings.add('offline comp');
@@ -492,7 +547,7 @@ export class Evening {
 
   /** Picks a sale of this shift that has no refunds, and whose cash is still in the drawer. */
   private pickUntouchedSale({ drawer }: Deed): Sale | undefined {
-    return this.pickSale((sale) => sale.drawer === drawer && sale.refunds.length === 0 && sale.paid.cash <= drawer.cash);
+    return this.pickSale((sale) => sale.drawer === drawer && isCancellable(sale));
   }
 
   private toCommand(fields: object, { kiosk, clerk }: Pick<Deed, 'kiosk' | 'clerk'>) {
@@ -510,10 +565,35 @@ export class Evening {
 
   private apply(value: Value) {
     const slot = this.tickets.applied + 1;
+    const before = this.listExpected();
     const results = this.tickets.apply(slot, value);
+    const [command] = commandsIn(value);
+    if (command !== undefined && this.listExpected().some((cents, index) => cents < before[index]!)) {
+      const name = command.op === 'shift' ? (`shift ${command.action.kind}` as const) : command.op;
+      if (WAYS_TO_LOWER_CASH[name].length === 0) throw new Error(`${name} has lowered the expected cash, in a way that no report shows`);
+    }
     this.entries.push({ slot, ballot: ballot(1), value, results, hash: this.tickets.hash });
     return results[0];
   }
+
+  /** Oldest shift first. */
+  private listExpected(): number[] {
+    const shifts = this.tickets.shifts.list(null, Number.POSITIVE_INFINITY).toReversed();
+    return shifts.map(({ expected, closed }) => (closed === null ? expected : getLatestCount(closed).expected));
+  }
+}
+
+/** The operator has no drawer, although the kiosk has an open shift, and pays from the safe. */
+function byOperator(deed: Deed): Deed {
+  return { ...deed, clerk: 'operator', drawer: { ...deed.drawer, number: 0, cash: Number.POSITIVE_INFINITY } };
+}
+
+function toShiftField({ drawer }: Deed) {
+  return drawer.number > 0 ? { shift: drawer.number } : {};
+}
+
+function isCancellable({ refunds, paid, drawer }: Sale): boolean {
+  return refunds.length === 0 && paid.cash <= drawer.cash;
 }
 
 function unlessRefused<Plan extends object>(plan: Plan) {

@@ -1,0 +1,58 @@
+import type { Reduction } from '../../../shared/api/drawers';
+import type { KioskId } from '../../../shared/ballot';
+import { type Booking, isUndo, type Reversal, type SaleReportFields, sumTakings, type Tickets, toCancellation } from '../../core/tickets';
+
+/** Money that a clerk has taken or paid back on one day, in cents. `day` is its start, in ms since 1970. */
+export interface Takings {
+  readonly day: number;
+  readonly kiosk: KioskId;
+  readonly clerk: string;
+  /** Both are negative for a refund. `cash` includes the rounding. */
+  readonly cash: number;
+  readonly card: number;
+}
+
+export interface PeriodRefund extends Takings, Pick<Reduction, 'kind' | 'cents'> {
+  readonly reversal: Reversal;
+}
+
+/** The money of a period's sales and refunds, at one moment. */
+export interface PeriodMoney {
+  readonly sales: readonly (Takings & { readonly shift: number | null })[];
+  /** One by one, because a refund's row does not name its shift. */
+  readonly refunds: readonly PeriodRefund[];
+  /** Those of the period's sales that had cash. */
+  readonly cancellations: readonly Reduction[];
+}
+
+/** Keeps track of where a period's money went, while its sales and refunds are being added up. */
+export class PeriodTakings {
+  private readonly sales = new Map<string, PeriodMoney['sales'][number]>();
+  private readonly refunds: PeriodRefund[] = [];
+  private readonly cancellations: Reduction[] = [];
+
+  /** Adds a sale, or subtracts it if `sign` is -1. */
+  addSale(day: number, { kiosk, clerk, shift }: SaleReportFields, bookings: readonly Booking[], sign: 1 | -1): void {
+    const key = `${day} ${kiosk} ${shift} ${clerk}`;
+    const [{ cash, card }, sum = { cash: 0, card: 0 }] = [sumTakings(bookings), this.sales.get(key)];
+    this.sales.set(key, { day, kiosk, clerk, shift, cash: sum.cash + sign * cash, card: sum.card + sign * card });
+  }
+
+  addRefund(day: number, sale: SaleReportFields, reversal: Reversal, bookings: readonly Booking[]): void {
+    const { cash, card, rounding } = sumTakings(bookings);
+    const { kiosk, clerk } = reversal;
+    const kind = isUndo(sale, reversal) ? 'undo' : 'refund';
+    this.refunds.push({ day, kiosk, clerk, cash: -cash, card: -card, kind, cents: cash - rounding + card, reversal });
+  }
+
+  addCancellation(tickets: Tickets, reversal: Reversal): void {
+    const cancellation = toCancellation(tickets, reversal);
+    if (cancellation === null || cancellation.cash === 0) return;
+    const { cash: cents, shift, sale, at, clerk, approver } = cancellation;
+    this.cancellations.push({ kind: 'cancellation', cents, shift, sale, at, clerk, approver });
+  }
+
+  list(): PeriodMoney {
+    return { sales: [...this.sales.values()], refunds: [...this.refunds], cancellations: [...this.cancellations] };
+  }
+}

@@ -1,0 +1,183 @@
+// The statement and the drawers of a period. Amounts are in cents, and times in ms since 1970. The page loads this file, so it has no schemas.
+import type { KioskId } from '../ballot';
+import type { Command } from '../commands';
+import type { ShiftAction } from '../commands/shift';
+import type { CashMovement, Closing, ShiftHeader } from '../domain/shifts';
+
+/** What lowers a drawer's expected cash, apart from a pay-out. Each can cover a theft, because the drawer still balances. */
+export const REDUCTION_KINDS = ['undo', 'refund', 'cancellation', 'edit', 'float'] as const;
+export type ReductionKind = (typeof REDUCTION_KINDS)[number];
+
+/**
+ * The ways in which each command can lower a drawer's expected cash. Reports show all of them, with the clerk. The compiler asks for the
+ * row of a new command, and the generated months check the table against the state machine.
+ */
+export const WAYS_TO_LOWER_CASH = {
+  admit: [],
+  buy: [],
+  cancel: ['cancellation'],
+  change: [],
+  clerk: [],
+  confirm: [],
+  enrol: [],
+  event: [],
+  hold: [],
+  import: ['undo', 'refund', 'cancellation'],
+  lend: [],
+  list: [],
+  package: [],
+  payment: ['edit'],
+  print: [],
+  // It changes the count, and is listed beside the Z report.
+  recount: [],
+  replace: [],
+  'reset-code': [],
+  // It may cancel an abandoned attempt, but only to record the same order in its place.
+  settle: [],
+  'shift close': [],
+  'shift float': ['float'],
+  'shift in': [],
+  // Less starting cash than the last count is in `DrawersReport.openings`.
+  'shift open': [],
+  'shift out': ['payOut'],
+  site: [],
+  stolen: [],
+  update: [],
+  void: ['undo', 'refund'],
+  'write-off': [],
+} as const satisfies Record<Exclude<Command['op'], 'shift'> | `shift ${ShiftAction['kind']}`, readonly (ReductionKind | 'payOut')[]>;
+
+export interface Reduction extends Pick<CashMovement, 'at' | 'clerk' | 'approver'> {
+  readonly kind: ReductionKind;
+  /** Never negative. An undo or a refund has the price of its tickets, also if they were paid by card. The others have only cash. */
+  readonly cents: number;
+  /** Null if no drawer was involved. */
+  readonly shift: number | null;
+  /** Null for the starting cash. */
+  readonly sale: string | null;
+}
+
+export type ReductionSums = Readonly<Record<ReductionKind, { readonly count: number; readonly cents: number }>>;
+
+export function sumReductions(reductions: readonly Pick<Reduction, 'kind' | 'cents'>[]): ReductionSums {
+  const sums = Object.fromEntries(REDUCTION_KINDS.map((kind) => [kind, { count: 0, cents: 0 }]));
+  for (const { kind, cents } of reductions) {
+    sums[kind]!.count += 1;
+    sums[kind]!.cents += cents;
+  }
+  return sums as ReductionSums;
+}
+
+/** The lines of a statement, in their order. `cash` and `counted` are sums of the lines above them. */
+export const STATEMENT_LINES = [
+  'revenue',
+  'card',
+  'rounding',
+  'cash',
+  'countedElsewhere',
+  'takenElsewhere',
+  'noDrawer',
+  'cashIn',
+  'cashOut',
+  'short',
+  'over',
+  'unexplained',
+  'counted',
+] as const;
+export type StatementLine = (typeof STATEMENT_LINES)[number];
+
+/** A drawer's part of a line. */
+export interface DrawerPart extends ShiftHeader {
+  readonly closedAt: number | null;
+  readonly cents: number;
+}
+
+/** A kiosk's sales, or its refunds, whose cash is in no drawer. */
+export interface NoDrawerPart {
+  readonly kiosk: KioskId;
+  readonly areRefunds: boolean;
+  readonly clerks: readonly string[];
+  readonly cents: number;
+}
+
+/** Leads from a period's revenue to the cash that was counted in it. An amount is negative if it is subtracted on that way. */
+export interface Statement {
+  /** Each is added up from its own sales, refunds or shifts. Only `unexplained` is a difference, and it should be 0. */
+  readonly lines: Readonly<Record<StatementLine, number>>;
+  /** The undos and refunds that the revenue is already less. */
+  readonly refundedCents: number;
+  /** The period's cash in drawers that are open, or were counted in another period. */
+  readonly countedElsewhere: readonly DrawerPart[];
+  /** The cash of other periods in the drawers that were counted in this one. */
+  readonly takenElsewhere: readonly DrawerPart[];
+  readonly noDrawer: readonly NoDrawerPart[];
+}
+
+/** The figures of one or more closed shifts, by their latest counts. */
+export interface DrawerFigures {
+  readonly shifts: number;
+  readonly float: number;
+  /** With the sales that were reported or cancelled after closing. */
+  readonly expected: number;
+  readonly counted: number;
+  /** They are added up apart, so that they can't cancel out. Neither is negative. */
+  readonly short: number;
+  readonly over: number;
+  readonly cashIn: number;
+  readonly cashOut: number;
+  /** After refunds, and with the sales that were reported or cancelled after closing. */
+  readonly card: number;
+}
+
+export interface ClosedDrawer extends DrawerFigures, ShiftHeader {
+  readonly closed: Closing;
+  /** All that its Z report lists, whatever the day. */
+  readonly reductions: ReductionSums;
+  /** See `ShiftReport.spansRecovery`. */
+  readonly spansRecovery: boolean;
+}
+
+/** A shift that began with other cash than the latest count of the shift that its kiosk had opened before. */
+export interface Opening extends ShiftHeader {
+  readonly float: number;
+  /** The starting cash as it was first entered. */
+  readonly firstFloat: number;
+  readonly lastCount: number;
+  readonly countedAt: number;
+}
+
+/** What a kiosk has taken by card on one day and in one shift, after refunds. */
+export interface CardTakings {
+  /** The start of the day in the site's time zone. */
+  readonly day: number;
+  readonly kiosk: KioskId;
+  readonly shift: number | null;
+  readonly cents: number;
+}
+
+/**
+ * A drawer belongs to the period in which it was closed. A reduction belongs to the period in which it was made, as a refund does in the
+ * revenue, so that it shows even while its shift is open. A cancellation belongs to the period of its sale.
+ */
+export interface DrawersReport {
+  readonly statement: Statement;
+  readonly totals: DrawerFigures & { readonly reductions: ReductionSums };
+  /** In the order of their Z reports. */
+  readonly shifts: readonly ClosedDrawer[];
+  /** A drawer counts for the clerk who opened its shift, and a reduction for the clerk who made it. The largest shortage is first. */
+  readonly clerks: readonly (DrawerFigures & { readonly clerk: string; readonly reductions: ReductionSums })[];
+  /** The reductions other than undos and refunds, oldest first. */
+  readonly corrections: readonly Reduction[];
+  /** Of the shifts that were opened in the period, oldest first. */
+  readonly openings: readonly Opening[];
+  /** By day, kiosk and shift. They add up to the statement's line. */
+  readonly cards: readonly CardTakings[];
+}
+
+/** The pay-ins and pay-outs that were made in a period, or belong to a drawer that was counted in it. */
+export interface PeriodMovements {
+  /** Oldest first. Those with `isCounted` add up to the statement's lines. */
+  readonly movements: readonly (CashMovement & Pick<ShiftHeader, 'shift' | 'kiosk'> & { readonly isCounted: boolean })[];
+  /** False if this kiosk is still fetching the history that has some of them. */
+  readonly hasAllMovements: boolean;
+}
