@@ -2,6 +2,7 @@ import { act } from '@testing-library/react/pure';
 import type { ReactNode } from 'react';
 import { describe, expect, it, vi } from 'vitest';
 import type { KioskView } from '../../shared/api/service';
+import { handInSummarySchema } from '../../shared/commands/invite';
 import { localized } from '../../shared/i18n/messages';
 import { useWholeView } from '../api/queries';
 import { ClerksScreen } from '../clerks/ClerksScreen';
@@ -201,6 +202,20 @@ it('an import says what has become of the old shift, also if the data are damage
     expect(scroll.mock.contexts.map((element) => (element as Element).textContent)).toContainEqual(expect.stringContaining('shift 7'));
     await act(async () => unmount());
   }
+});
+
+it.each(['starting_over', 'used'] as const)('a hand-in names the entries to repeat, in the state %s', async (state) => {
+  const shiftNotes = [localized('lost_repeatable'), localized('lost_pay_out', 1, 3, '$15.00', '$0.00')];
+  const nothing = { sales: 0, cents: 0, refunded: 0, used: 0, printed: 0, stolen: [], lost: { sales: 0, cents: 0, events: [] } };
+  const asking = { ...handInSummarySchema.parse(nothing), shiftNotes };
+  const { unmount } = await render(<Host show={() => <AddFlow />} />, {
+    execute: { ok: true, op: 'invite', code: 'AAAA-BBBB', addresses: [], expiresAt: 0 },
+    invitation: { state, kiosk: 3, name: 'Gate', asking, startedOver: { kiosk: 3, handIn: 'accepted', shiftNotes } },
+    cancelInvitation: () => {},
+  });
+  await tap(new RegExp(messages.flows.add.alwaysOn.title));
+  expect(textOf()).toMatch(/move no cash. Use Pay in, .*Shift 1, kiosk 3: paid out \$15.00 there, and \$0.00 here/);
+  await act(async () => unmount());
 });
 
 const numbers = () => findAll('input[inputmode=numeric]').map((field) => (field as HTMLInputElement).value);

@@ -5,6 +5,11 @@ import { capitalize } from './format';
 /** Says what has become of the shifts of work that was entered late. */
 export function ShiftNotes({ notes = [] }: { notes: readonly LocalizedMessage[] | undefined }) {
   return notes.length === 0 ? null : (
-    <p className="dialog-warning">{notes.map((note) => `${capitalize(messages.formatMessage(note))}.`).join(' ')}</p>
+    <div className="dialog-warning stack">
+      {notes.map((note, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: two notes can be equal
+        <p key={index}>{`${capitalize(messages.formatMessage(note))}.`}</p>
+      ))}
+    </div>
   );
 }

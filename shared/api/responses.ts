@@ -74,7 +74,7 @@ export interface Refusal extends RefusalDetails {
   readonly cause?: string;
   /** For an `import` of damaged data, whose intact part is entered: what may have happened. */
   readonly uncertain?: UncertainReport;
-  /** For such an `import`: what has become of the shifts of its offline work. */
+  /** For such an `import`: what has become of the shifts of its offline work, and the entries to repeat. */
   readonly shiftNotes?: readonly LocalizedMessage[];
   /** For a buy whose event is sold out: the soonest event that has enough tickets, and the line that buys them. */
   readonly next?: { readonly name: string; readonly command: string };

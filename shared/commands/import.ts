@@ -49,7 +49,7 @@ export interface HandInOutcome {
   readonly uncertain?: UncertainReport;
   /** The tickets that were refunded both there and here. It is absent if there are none. */
   readonly refundedTwice?: HandInSummary['refundedTwice'];
-  /** Names the money that is in no shift, and the old shifts that are open now. It is absent if there is nothing to say. */
+  /** Names the money that is in no shift, the old shifts that are open now, and the entries to repeat. It is absent if there are none. */
   readonly shiftNotes?: readonly LocalizedMessage[];
   /** The path of the file that lists what else differs, or null if nothing does. */
   readonly differences: string | null;

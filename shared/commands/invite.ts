@@ -75,6 +75,9 @@ export const handInSummarySchema = z.object({
 });
 export type HandInSummary = z.infer<typeof handInSummarySchema>;
 
+/** What the manager is asked. `shiftNotes` names the entries that would have to be repeated. It is not sent to the machine. */
+export type HandInQuestion = HandInSummary & { readonly shiftNotes?: readonly LocalizedMessage[] };
+
 /** What may have happened. Once the rest is entered, `numbers` says what has become of those sales' tickets, such as "Match 3-5". */
 export type UncertainReport = HandInSummary['uncertain'] & {
   readonly numbers?: readonly { readonly state: 'on sale' | 'sold again' | 'not on sale'; readonly tickets: string }[];
@@ -90,7 +93,7 @@ export interface StartedOver {
   /** What may have happened, and was not entered. */
   readonly uncertain?: UncertainReport;
   readonly refundedTwice?: HandInSummary['refundedTwice'];
-  /** Names the money that is in no shift, and the old shifts that are open now. */
+  /** Names the money that is in no shift, the old shifts that are open now, and the entries to repeat. */
   readonly shiftNotes?: readonly LocalizedMessage[];
   /** Set if the site has taken only its ledgers, although its log has more. It counts the sales among that, and their sum in cents. */
   readonly distrusted?: { readonly sales: number; readonly cents: number };
@@ -111,7 +114,7 @@ export interface StartedOver {
  */
 export type InvitationView =
   | ({ readonly state: 'open' } & OpenInvitation)
-  | { readonly state: 'starting_over'; readonly kiosk: KioskId; readonly name: string | null; readonly asking: HandInSummary | null }
+  | { readonly state: 'starting_over'; readonly kiosk: KioskId; readonly name: string | null; readonly asking: HandInQuestion | null }
   | { readonly state: 'used'; readonly kiosk: KioskId; readonly name: string; readonly startedOver?: StartedOver }
   | { readonly state: 'none' | 'expired' | 'failed' };
 
@@ -184,7 +187,7 @@ function formatInvitation(view: InvitationView, site: MoneyFormat): string {
     case 'starting_over': {
       const { kiosk, asking } = view;
       if (asking === null) return `kiosk ${kiosk} is starting over`;
-      const { exits, undone, shifts, uncertain, refundedTwice } = asking;
+      const { exits, undone, shifts, uncertain, refundedTwice, shiftNotes = [] } = asking;
       return [
         `kiosk ${kiosk} starts over, and hands in what this site lacks:`,
         `sales: ${asking.sales}, for ${formatMoney(asking.cents, site)}; refunded tickets: ${asking.refunded}; used tickets: ${asking.used}; printed tickets: ${asking.printed}`,
@@ -199,6 +202,7 @@ function formatInvitation(view: InvitationView, site: MoneyFormat): string {
           ? []
           : [`${formatLost(asking.lost, site)}; create these events before you accept, or their sales are not entered`]),
         'invite accept enters them; invite decline lets it start over without them, and its tickets stay unknown here',
+        ...shiftNotes.map(toEnglish),
       ].join('\n');
     }
     case 'used': {

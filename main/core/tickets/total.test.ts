@@ -47,7 +47,13 @@ async function runLog(seed: number): Promise<string[]> {
   show(tickets, entries);
   await report(tickets, entries);
   const handIn = handInSchema.parse(await toHandIn('uid', tickets));
-  await summarizeHandIn(handIn, { self: { id: 1 }, engine: { tickets, config: { dataFolder: '' } }, files: { site: { uid: 'uid' } } });
+  const reports = { shiftReport: async () => ({ movements: [], hasAllMovements: true }) };
+  await summarizeHandIn(handIn, {
+    reports,
+    self: { id: 1 },
+    engine: { tickets, config: { dataFolder: '' } },
+    files: { site: { uid: 'uid' } },
+  });
   return entries.flatMap(({ results }) => results.flatMap(({ ok, op }) => (ok ? op : [])));
 }
 

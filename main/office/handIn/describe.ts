@@ -70,6 +70,37 @@ export function describeState(state: Tickets): Map<string, string> {
   return texts;
 }
 
+const TIME = String.raw`(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d) UTC`;
+const AMOUNT = String.raw`(-?\d{1,12}(?:\.\d{1,3})?)`;
+const SHIFT_TEXT = new RegExp(
+  `^opened at kiosk (\\d{1,9}) by .* ${TIME}, float ${AMOUNT}, cash in ${AMOUNT}, cash out ${AMOUNT}, (?:open|closed .*, counted ${AMOUNT})$`,
+);
+const PAYMENT_TEXT = new RegExp(`^corrected to (cash|card|split) by .* ${TIME}$`);
+
+const parseTime = (text = '') => Date.parse(`${text.replace(' ', 'T')}Z`);
+const parseCents = (text = '') => Number(text.replace('.', ''));
+
+export type ParsedShift = NonNullable<ReturnType<typeof parseShift>>;
+export type ParsedPayment = NonNullable<ReturnType<typeof parsePayment>>;
+
+/** Reads what `describeState` has written about a shift. Returns null for any other text. */
+export function parseShift(name: string, text: string) {
+  const [, shift] = /^shift (\d{1,9})$/.exec(name) ?? [];
+  const [, kiosk, opened, float, cashIn, cashOut, counted] = (shift && SHIFT_TEXT.exec(text)) || [];
+  const openedAt = parseTime(opened);
+  if (Number.isNaN(openedAt)) return null;
+  const amounts = { float: parseCents(float), cashIn: parseCents(cashIn), cashOut: parseCents(cashOut) };
+  return { shift: Number(shift), kiosk: Number(kiosk), openedAt, ...amounts, counted: counted === undefined ? null : parseCents(counted) };
+}
+
+/** Reads what `describeState` has written about a corrected payment. Returns null for any other text. */
+export function parsePayment(name: string, text: string) {
+  const [, sale] = /^payment of sale (.+)$/.exec(name) ?? [];
+  const [, to, time] = (sale && PAYMENT_TEXT.exec(text)) || [];
+  const at = parseTime(time);
+  return Number.isNaN(at) ? null : { sale: sale!, to: to as 'cash' | 'card' | 'split', at };
+}
+
 /** The name of a scan's description is this, and its request id. */
 export const SCAN_PREFIX = 'scan ';
 

@@ -5,6 +5,7 @@ import { formatOffSale, formatUncertain } from '../../../shared/commands/invite'
 import type { OfflineSalesReport } from '../../../shared/commands/settle';
 import { toEnglish } from '../../../shared/i18n/messages';
 import { compareStates, describeUncertain, writeDifferences } from './differences';
+import { describeDrawers } from './drawers';
 import type { HandIn } from './handIn';
 import { isOfSite } from './ledgers';
 import { findOwnLog, planHandIn, type Receiver } from './plan';
@@ -15,9 +16,11 @@ import { traceNumbers } from './uncertain';
 
 export type HandInReport = { readonly ok: true } & OfflineSalesReport & HandInOutcome & Pick<HandInSummary, 'warnings' | 'lost'>;
 
-/** Says what `enterHandIn` would enter, and changes nothing. */
+/** Says what `enterHandIn` would enter, and what a manager would have to repeat. It changes nothing. */
 export async function summarizeHandIn(handIn: HandIn, receiver: Receiver): Promise<HandInSummary> {
-  return summarize(await planHandIn(handIn, receiver), receiver.engine.tickets);
+  const summary = summarize(await planHandIn(handIn, receiver), receiver.engine.tickets);
+  const shiftNotes = await describeDrawers(receiver.engine.tickets, findOwnLog(handIn, receiver), receiver.reports);
+  return { ...summary, ...(shiftNotes.length > 0 && { shiftNotes }) };
 }
 
 /**
@@ -45,14 +48,16 @@ export async function enterHandIn(
     ...describeMoneyWithoutShift(engine.tickets, plan.shifts),
     ...describeRefundsAfterClosing(engine.tickets, plan.refundsAfterClosing),
   ];
-  const shiftNotes = [...inNoReport, ...describeOpenShifts(engine.tickets, plan.shifts)];
+  const log = findOwnLog(handIn, receiver);
+  const drawerNotes = await describeDrawers(engine.tickets, log, receiver.reports);
+  const shiftNotes = [...inNoReport, ...describeOpenShifts(engine.tickets, plan.shifts), ...drawerNotes];
   const lines = [
     ...[...warnings, ...inNoReport].map((warning) => toEnglish(warning)),
     ...plan.uncertain.flatMap(({ sale, history, isNew }) => describeUncertain(engine.tickets, sale, history, isNew)),
     ...(numbers.length === 0 ? [] : formatUncertain({ ...uncertain, numbers }, engine.tickets.venueSettings!).split('\n')),
     ...offSale.map(formatOffSale),
     ...plan.notEntered,
-    ...compareStates(engine.tickets, findOwnLog(handIn, receiver)),
+    ...compareStates(engine.tickets, log),
   ];
   return {
     ok: true,

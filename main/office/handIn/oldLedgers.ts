@@ -15,7 +15,7 @@ import { readHandedInLedger } from './read';
 import { describeMoneyWithoutShift } from './shifts';
 import { type EnteredCommand, submitStages } from './stages';
 
-interface Deps extends Receiver {
+interface Deps extends Omit<Receiver, 'reports'> {
   readonly engine: Receiver['engine'] & { readonly isOnline: boolean };
   log(line: string): void;
 }

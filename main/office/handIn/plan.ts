@@ -13,6 +13,7 @@ import {
   nameTickets,
   UNCERTAIN_PREFIX,
 } from './differences';
+import type { MovementReader } from './drawers';
 import { type HandedInLedger, type HandedInLog, type HandedInSale, type HandIn, visitAll } from './handIn';
 import { awaitsEvent, type LedgerPlan, listLostEvents, type PlannedCommand, type PlannedImport, planLedgers } from './ledgers';
 import { toHandedInSale } from './read';
@@ -28,6 +29,7 @@ interface Site {
 export interface Receiver extends Site {
   readonly self: { readonly id: KioskId };
   readonly engine: Site['engine'] & { readonly config: { readonly dataFolder: string } };
+  readonly reports: MovementReader;
 }
 
 export interface Plan extends LedgerPlan {

@@ -20,7 +20,7 @@ it('a hand-in is booked to the shifts that both logs have, and not to one that o
   for (const log of [site, other]) open(log, 3);
   const sales = [1, 2, 3].map((kiosk) => other.sell(3, { kiosk, shift: kiosk })!);
   for (const kiosk of [2, 3]) expect(other.refund(sales[0]!, kiosk, { kiosk, shift: kiosk })).toMatchObject({ ok: true });
-  const shiftNotes = [{ code: 'late_shift_unknown', values: [3, '$24.00', '$24.00'] }];
+  const shiftNotes = [{ code: 'late_shift_unknown', values: [3, '$24.00', '$24.00'] }, { code: 'lost_final' }, { code: 'lost_shift' }];
   expect(await site.enter(await other.handIn())).toMatchObject({ shiftNotes });
   expect(sales.map((sale) => site.tickets.sale(sale)?.shift)).toEqual([1, 2, null]);
   expect([1, 2, 3].map((shift) => site.tickets.shifts.view(shift)?.expected)).toEqual([8_600, 7_400, 5_000]);
@@ -155,7 +155,7 @@ it('the money of a lost shift is what its drawer has kept', async () => {
   const sell = (count: number, kind: string) => other.sell(count, { shift: 1, payment: { kind } })!;
   const findValues = async () => {
     const report = await site.enter(await other.handIn());
-    return report.ok && report.shiftNotes?.map(({ values }) => values);
+    return report.ok && report.shiftNotes?.filter(({ code }) => code === 'late_shift_unknown').map(({ values }) => values);
   };
   other.execute({ op: 'void', sale: sell(3, 'cash'), shift: 1 });
   const kept = sell(1, 'cash');

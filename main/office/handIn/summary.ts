@@ -1,4 +1,4 @@
-import type { HandInSummary as Counts } from '../../../shared/commands/invite';
+import type { HandInQuestion as Counts } from '../../../shared/commands/invite';
 import { groupBy } from '../../../shared/domain/groupBy';
 import type { SaleHistory } from '../../../shared/domain/handIn';
 import { advanceKey, listKiosksIn, mergeKeys } from '../../../shared/domain/keys';
@@ -15,8 +15,8 @@ export interface HandInSummary extends Readonly<Counts>, Pick<Plan, 'warnings'> 
 
 /** Returns how many things a hand-in has that the log lacks. If it is 0, entering the hand-in submits no command. */
 export function countNews(counts: Counts): number {
-  const { sales, refunded, used, printed, exits, undone, shifts, stolen, lost, uncertain, refundedTwice } = counts;
-  const notEntered = lost.sales + countUncertain(uncertain) + refundedTwice.tickets;
+  const { sales, refunded, used, printed, exits, undone, shifts, stolen, lost, uncertain, refundedTwice, shiftNotes = [] } = counts;
+  const notEntered = lost.sales + countUncertain(uncertain) + refundedTwice.tickets + shiftNotes.length;
   return sales + refunded + used + printed + exits + undone + shifts.count + stolen.length + notEntered;
 }
 

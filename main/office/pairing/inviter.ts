@@ -1,5 +1,11 @@
 import type { TLSSocket } from 'node:tls';
-import type { HandInSummary, InvitationView, OpenInvitation, StartedOver } from '../../../shared/commands/invite';
+import {
+  type HandInQuestion,
+  handInSummarySchema,
+  type InvitationView,
+  type OpenInvitation,
+  type StartedOver,
+} from '../../../shared/commands/invite';
 import { PROTOCOL_VERSION } from '../../../shared/constants';
 import { hostSchema } from '../../../shared/domain/site';
 import { peerAddress } from '../../io/mesh/connectionLimiter';
@@ -34,7 +40,7 @@ export interface FormerKiosk extends NonNullable<JoinRequest['old']> {
   /** Asks for its data. Resolves with null if they do not arrive. Call it at most once. */
   fetchHandIn(scope: HandInScope): Promise<HandIn | null>;
   /** Asks a manager whether to accept the hand-in. Resolves with null if the machine hangs up, or the invitation or the time ends first. */
-  ask(summary: HandInSummary): Promise<boolean | null>;
+  ask(summary: HandInQuestion): Promise<boolean | null>;
 }
 
 /** A machine that wants to join and has proved that it knows the pairing code. `address` is the IP address that it connected from. */
@@ -204,7 +210,7 @@ export class Inviter {
     old: NonNullable<JoinRequest['old']>,
     { name, supports }: JoinRequest,
   ): FormerKiosk {
-    const show = (asking: HandInSummary | null) => {
+    const show = (asking: HandInQuestion | null) => {
       invitation.view = { state: 'starting_over', kiosk: old.kiosk, name, asking };
     };
     show(null);
@@ -235,5 +241,5 @@ export class Inviter {
 }
 
 function sendProgress(channel: Channel, view: InvitationView): void {
-  channel.send({ asking: view.state === 'starting_over' ? view.asking : null });
+  channel.send({ asking: view.state === 'starting_over' && view.asking !== null ? handInSummarySchema.parse(view.asking) : null });
 }

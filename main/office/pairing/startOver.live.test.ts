@@ -119,9 +119,13 @@ it.each([false, true])('held-back tickets count as unsold only if no voter has l
   }));
   await site.startAll([1, 2, 3]);
   await site.sellWithRetry(1);
+  await site.askUntilOk(1, { op: 'shift', action: { kind: 'open', float: 5_000 }, id: 'open' });
   await site.waitForConvergence([1, 2, 3]);
   await site.killKiosks([1], 'SIGTERM');
   await site.sellWithRetry(2);
+  const payOut = (kiosk: number, cents: number) =>
+    site.askUntilOk(kiosk, { op: 'shift', action: { kind: 'out', shift: 1, cents, reason: 'Ice' }, id: `out-${cents}` });
+  await payOut(2, 1_500);
   await site.killKiosks([2, 3], 'SIGTERM');
   await site.start(1);
   if (losesData) {
@@ -131,7 +135,10 @@ it.each([false, true])('held-back tickets count as unsold only if no voter has l
     await site.killKiosks([2, 3], 'SIGTERM');
   }
   await site.askUntilOk(1, { op: 'recover', site: 'test', unseen: [{ event: 'match', n: 10 }] });
-  for (const kiosk of [2, 3]) await site.startOver(kiosk, 1);
+  await payOut(1, 2_000);
+  await site.startOver(2, 1);
+  expect((await site.runTextCommand(1, 'invite show')).includes('paid out $15.00 there, and $20.00 here')).toBe(!losesData);
+  await site.startOver(3, 1);
   expect(await site.firstEvent(1)).toMatchObject({ sold: losesData ? 1 : 2 });
   expect((await site.status(1)).heldBack!.map(({ isHandedIn }) => isHandedIn === true)).toEqual([!losesData]);
 });

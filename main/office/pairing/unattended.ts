@@ -133,7 +133,7 @@ async function buildStartOverOptions(
   const onAsking = ({ sales }: HandInSummary) =>
     writeLines(
       process.stderr,
-      `The site lacks data of this machine (sales: ${sales}). Answer at the kiosk that gave the code: in "Add kiosk", or with invite show.`,
+      `The site lacks data of this machine${sales === 0 ? '' : ` (sales: ${sales})`}. Answer at the kiosk that gave the code: in "Add kiosk", or with invite show.`,
     );
   return { ok: true, value: { code: text.value.split('\n')[0]!, address, name, expectedSite, data: startOver?.data ?? null, onAsking } };
 }

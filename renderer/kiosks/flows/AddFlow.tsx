@@ -211,6 +211,7 @@ function StartingOver({ invitation: { kiosk, name, asking } }: { invitation: Ext
       {leftBehind.length > 0 && <Warning text={texts.leftBehind(leftBehind.join(', '))} />}
       <Warning text={describeRefundedTwice(asking.refundedTwice, currency)} />
       <Warning text={describeUncertain(asking.uncertain, currency)} />
+      <ShiftNotes notes={asking.shiftNotes} />
       {news === '' && <p>{texts.acceptList}</p>}
       <div className="cluster">
         <Button onClick={() => answer('decline')}>{texts.decline}</Button>

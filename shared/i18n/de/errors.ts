@@ -200,6 +200,21 @@ export const errors: Catalogue['errors'] = {
     `die Schicht, die Kiosk ${kiosk} offline geöffnet hat, ist jetzt als Schicht ${shift} offen; zählen Sie ihr Bargeld und schließen Sie sie jetzt, bevor jener Kiosk verkauft oder sich wieder verbindet, sonst kommen andere Verkäufe hinein`,
   late_refunds: (shift, total, cash) =>
     `Schicht ${shift} wurde abgeschlossen, bevor ihre Erstattungen über ${total} ankamen, daher fehlen sie im Z-Bericht. Ihre Kasse hat dafür ${cash} bar ausgezahlt, und so viel scheint dort zu fehlen; vermerken Sie das auf dem Z-Bericht`,
+  lost_repeatable: () =>
+    'Folgendes wird nicht übernommen. Sobald der Rest übernommen ist, und solange die Schicht offen ist: Wiederholen Sie nur, was in ihrem X-Bericht fehlt, ohne Bargeld zu bewegen. Das geht mit „Einlage“, „Entnahme“, „Anfangsbestand korrigieren“ oder „Zahlung korrigieren“, für die Kasse eines anderen Kiosks in der Konsole',
+  lost_final: () =>
+    'Folgendes wird nicht übernommen und lässt sich nicht wiederholen: Die Schicht ist hier abgeschlossen oder unbekannt, oder der Verkauf hat eine Erstattung. Notieren Sie es für die Buchhaltung, und buchen Sie es in keiner anderen Schicht',
+  lost_pay_in: (shift, kiosk, there, here) => `Schicht ${shift}, Kiosk ${kiosk}: Einlagen dort ${there}, hier ${here}`,
+  lost_pay_out: (shift, kiosk, there, here) => `Schicht ${shift}, Kiosk ${kiosk}: Entnahmen dort ${there}, hier ${here}`,
+  lost_float: (shift, kiosk, there, here) => `Schicht ${shift}, Kiosk ${kiosk}: Anfangsbestand dort ${there}, hier ${here}`,
+  lost_closing: (shift, kiosk, counted) =>
+    `Schicht ${shift}, Kiosk ${kiosk}: dort abgeschlossen, mit ${counted} gezählt; schließen Sie sie hier nach allem anderen ab`,
+  lost_shift: (kiosk, opened, float, paidIn, paidOut) =>
+    `die Schicht, die Kiosk ${kiosk} dort am ${opened} geöffnet hat: Anfangsbestand ${float}, Einlagen ${paidIn}, Entnahmen ${paidOut}`,
+  lost_payment: (sale, total, to) =>
+    `Verkauf ${sale}, ${total}: Zahlung dort korrigiert auf ${to === 'split' ? 'Bar und Karte' : to === 'card' ? 'Karte' : 'Bar'}`,
+  lost_perhaps: (note) => `vielleicht geschehen, daher erst an der Kasse nachfragen: ${formatMessage(note)}`,
+  lost_more: (n) => `und ${n} mehr; siehe die Datei mit den Unterschieden`,
   note_sold_twice: (number, event, sale, other) =>
     `Ticket ${number} für ${event} wurde zweimal verkauft, in den Verkäufen ${other} und ${sale}; erstatten Sie einen davon`,
   note_repeated: (sale, other) =>

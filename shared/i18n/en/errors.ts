@@ -222,6 +222,24 @@ export const errors = {
     `the shift that kiosk ${kiosk} opened offline is now open as shift ${shift}; count its cash and close it now, before that kiosk sells or reconnects, or other sales will go into it`,
   late_refunds: (shift: number, total: string, cash: string) =>
     `shift ${shift} was closed before its refunds of ${total} came in, so its Z report lacks them. Its drawer has paid ${cash} in cash for them, and seems short by that much; note that on the Z report`,
+  lost_repeatable: () =>
+    'the following is not entered automatically; once the rest is entered, and while the shift is open, repeat only what its X report lacks, and move no cash. Use: shift in|out|float <money> --shift N, or payment <sale> cash|card',
+  lost_final: () =>
+    "the following is not entered, and can't be repeated: its shift is closed or unknown here, or its sale has a refund. Note it for the treasurer, and book it in no other shift",
+  lost_pay_in: (shift: number, kiosk: number, there: string, here: string) =>
+    `shift ${shift}, kiosk ${kiosk}: paid in ${there} there, and ${here} here`,
+  lost_pay_out: (shift: number, kiosk: number, there: string, here: string) =>
+    `shift ${shift}, kiosk ${kiosk}: paid out ${there} there, and ${here} here`,
+  lost_float: (shift: number, kiosk: number, there: string, here: string) =>
+    `shift ${shift}, kiosk ${kiosk}: starting cash of ${there} there, and ${here} here`,
+  lost_closing: (shift: number, kiosk: number, counted: string) =>
+    `shift ${shift}, kiosk ${kiosk}: closed there, with ${counted} counted; close it here after everything else`,
+  lost_shift: (kiosk: number, opened: string, float: string, paidIn: string, paidOut: string) =>
+    `the shift that kiosk ${kiosk} opened there on ${opened}: starting cash of ${float}, paid in ${paidIn}, paid out ${paidOut}`,
+  lost_payment: (sale: string, total: string, to: string) =>
+    `sale ${formatId(sale)}, ${total}: payment changed there to ${to === 'split' ? 'cash and card' : to === 'card' ? 'card' : 'cash'}`,
+  lost_perhaps: (note: LocalizedMessage): string => `may have happened, so ask the clerk first: ${formatMessage(note)}`,
+  lost_more: (n: number) => `and ${n} more; see the file that lists the differences`,
   note_sold_twice: (number: number, event: string, sale: string, other: string) =>
     `ticket ${number} of ${event} was sold twice, in sales ${formatId(other)} and ${formatId(sale)}; refund one of them`,
   note_repeated: (sale: string, other: string) =>

@@ -1,5 +1,6 @@
 import type { Response } from '../../../../shared/api/responses';
 import { type Command, commandSchema } from '../../../../shared/commands';
+import type { ShiftView } from '../../../../shared/domain/shifts';
 import { tempPath } from '../../../../shared/testing/folder';
 import type { AppliedEntry } from '../../../core/formats/appliedEntry';
 import type { Value } from '../../../core/formats/values';
@@ -21,6 +22,19 @@ export class TestLog implements Receiver {
   readonly engine = this;
   readonly config = { dataFolder: tempPath('receiver') };
   readonly files = { site: { uid: UID } };
+  readonly reports = {
+    shiftReport: async ({ shift }: ShiftView) => {
+      const commands = this.entries.flatMap(({ value, results }) =>
+        value.kind === 'batch' ? value.commands.filter((_, index) => results[index]!.ok) : [],
+      );
+      const movements = commands.flatMap((command) =>
+        command.op === 'shift' && 'cents' in command.action && command.action.shift === shift
+          ? { ...command, ...command.action, approver: null }
+          : [],
+      );
+      return { movements, hasAllMovements: true };
+    },
+  };
 
   constructor(values: readonly Value[] = [bootstrap(event('match', 100))]) {
     for (const value of values) this.apply(value);

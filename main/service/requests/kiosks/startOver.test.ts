@@ -152,6 +152,19 @@ it('a hand-in marks a revoked key as stolen, and never a known one', async () =>
   expect(site.tickets.roster.keys.map(({ state }) => state)).toEqual(['known', 'left_behind', 'left_behind', 'stolen']);
 });
 
+it('the manager is asked about a lost pay-out, and told of it afterwards, even if nothing else is new', async () => {
+  const { site, other, startOver } = fork();
+  site.execute({ op: 'shift', action: { kind: 'open', float: 5_000 } });
+  other.apply(site.entries.at(-1)!.value);
+  site.apply(recovery());
+  const payOut = (log: TestLog) => log.execute({ op: 'shift', action: { kind: 'out', shift: 1, cents: 1_500, reason: 'Ice' } });
+  payOut(other);
+  const shiftNotes = [{ code: 'lost_repeatable' }, { code: 'lost_pay_out', values: [1, 1, '$15.00', '$0.00'] }];
+  expect(await startOver()).toMatchObject({ asked: { sales: 0, shiftNotes }, outcome: { shiftNotes } });
+  payOut(site);
+  expect(await startOver()).toMatchObject({ asked: undefined, outcome: { handIn: 'none' } });
+});
+
 it('the manager is told of damaged data, even if there is nothing to ask', async () => {
   const { other, startOver } = fork();
   const fetchHandIn = async () => ({ ...(await other.handIn()), unread: ['ledger.db'] });

@@ -114,7 +114,9 @@ async function takeHandIn(
   // The machine's own key is retired in the next step.
   const ownKey = handIn.keys.find(({ enrolment }) => enrolment.signing === old.key?.signing);
   const leftBehind = summary.leftBehind.filter((other) => other !== old.kiosk || ownKey?.enrolment.kiosk !== other);
-  const isAccepted = !isNew || (await old.ask(handInSummarySchema.parse({ ...summary, leftBehind })));
+  const { shiftNotes } = summary;
+  const question = { ...handInSummarySchema.parse({ ...summary, leftBehind }), ...(shiftNotes && { shiftNotes }) };
+  const isAccepted = !isNew || (await old.ask(question));
   if (isAccepted === null) return null;
   if (!isAccepted) {
     deps.log(`a manager has declined the data of kiosk ${old.kiosk}; sales in them that the log lacks: ${summary.sales}`);

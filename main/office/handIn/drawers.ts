@@ -1,0 +1,134 @@
+/** Finds the entries that change a drawer's expected cash, and that a hand-in does not enter. A manager has to repeat them. */
+import { SECOND_MS } from '../../../shared/constants';
+import type { ShiftReport, ShiftView } from '../../../shared/domain/shifts';
+import { formatClockTime, formatMoney } from '../../../shared/i18n/formatters';
+import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
+import { formatId } from '../../../shared/i18n/ticketText';
+import { formatSaleId, type Tickets } from '../../core/tickets';
+import { formatTime, type ParsedPayment, type ParsedShift, parsePayment, parseShift } from './describe';
+import { listValidPrices, sum } from './differences';
+import type { HandedInLog, HandedInSale } from './handIn';
+
+/** The file of differences has the rest. */
+export const DRAWER_LINES_MAX = 12;
+
+export interface MovementReader {
+  shiftReport(view: ShiftView): Promise<Pick<ShiftReport, 'movements' | 'hasAllMovements'>>;
+}
+
+interface Line {
+  readonly note: LocalizedMessage;
+  readonly isRepeatable: boolean;
+}
+
+/**
+ * Says which of the `shift` and `payment` lines of `compareStates` this log lacks, and what to do. It leaves out those that differ only
+ * because the other log is behind, because the hand-in brings them, or because they have been repeated. No text of the other log is quoted.
+ */
+export async function describeDrawers(tickets: Tickets, log: HandedInLog | null, reader: MovementReader): Promise<LocalizedMessage[]> {
+  if (log === null) return [];
+  const comparison = new Comparison(tickets, log, reader);
+  const [certain, uncertain] = [new Map(log.descriptions), new Map(log.uncertain?.descriptions)];
+  const lines: Line[] = [];
+  for (const name of new Set([...certain.keys(), ...uncertain.keys()])) {
+    const sure = await comparison.compare(name, certain.get(name), true);
+    const unsure = await comparison.compare(name, uncertain.get(name), false);
+    const isNew = ({ note }: Line) => !sure.some((line) => JSON.stringify(line.note) === JSON.stringify(note));
+    lines.push(...sure, ...unsure.filter(isNew).map((line) => ({ ...line, note: localized('lost_perhaps', line.note) })));
+  }
+  const list = (heading: LocalizedMessage, isRepeatable: boolean) => {
+    const notes = lines.flatMap((line) => (line.isRepeatable === isRepeatable ? line.note : []));
+    const rest = notes.splice(DRAWER_LINES_MAX).length;
+    return notes.length === 0 ? [] : [heading, ...notes, ...(rest === 0 ? [] : [localized('lost_more', rest)])];
+  };
+  return [...list(localized('lost_repeatable'), true), ...list(localized('lost_final'), false)];
+}
+
+class Comparison {
+  /** This log's shifts, by their kiosk and the time of their opening. A number may stand for different shifts in the two logs. */
+  private readonly ownShifts: ReadonlyMap<string, ShiftView>;
+  /** When each shift of the other log was opened, to the millisecond. */
+  private readonly openings: ReadonlyMap<number, number>;
+  private readonly sales: ReadonlyMap<string, HandedInSale>;
+
+  constructor(
+    private readonly tickets: Tickets,
+    log: HandedInLog,
+    private readonly reader: MovementReader,
+  ) {
+    const keys = ({ kiosk, openedAt }: ShiftView) => [`${kiosk} ${openedAt}`, `${kiosk} ${formatTime(openedAt)}`];
+    this.ownShifts = new Map(tickets.shifts.list(null, Infinity).flatMap((shift) => keys(shift).map((key) => [key, shift])));
+    this.openings = new Map(log.shifts.map(({ shift, openedAt }) => [shift, openedAt]));
+    // Of two sales with one id, the first has kept it.
+    this.sales = new Map(log.sales.toReversed().map((item) => [formatId(item.sale.sale), item]));
+  }
+
+  async compare(name: string, text: string | undefined, isCertain: boolean): Promise<Line[]> {
+    if (text === undefined) return [];
+    const [shift, payment] = [parseShift(name, text), parsePayment(name, text)];
+    if (shift !== null) return this.compareShift(shift);
+    return payment === null ? [] : this.comparePayment(payment, isCertain);
+  }
+
+  private money(cents: number): string {
+    return formatMoney(cents, this.tickets.venueSettings!);
+  }
+
+  private async compareShift(there: ParsedShift): Promise<Line[]> {
+    const { kiosk, float, cashIn, cashOut, counted } = there;
+    const own = this.ownShifts.get(`${kiosk} ${this.openings.get(there.shift) ?? formatTime(there.openedAt)}`);
+    if (own === undefined) {
+      const opened = formatClockTime(there.openedAt, this.tickets.venueSettings!);
+      const note = localized('lost_shift', kiosk, opened, this.money(float), this.money(cashIn), this.money(cashOut));
+      return [{ note, isRepeatable: false }];
+    }
+    const { shift, totals, closed } = own;
+    const notes: LocalizedMessage[] = [];
+    const add = (code: 'lost_float' | 'lost_pay_in' | 'lost_pay_out', theirs: number, ours: number) =>
+      notes.push(localized(code, shift, kiosk, this.money(theirs), this.money(ours)));
+    const hadFloat = own.float === float || this.tickets.shifts.corrections.some((one) => one.shift === shift && one.from === float);
+    if (!hadFloat) add('lost_float', float, own.float);
+    if (!(await this.hasMovements(own, 'in', cashIn, totals.cashIn))) add('lost_pay_in', cashIn, totals.cashIn);
+    if (!(await this.hasMovements(own, 'out', cashOut, totals.cashOut))) add('lost_pay_out', cashOut, totals.cashOut);
+    if (counted !== null && closed === null) notes.push(localized('lost_closing', shift, kiosk, this.money(counted)));
+    return notes.map((note) => ({ note, isRepeatable: closed === null }));
+  }
+
+  /**
+   * Reports whether a shift's pay-ins or pay-outs account for the other log's sum. A larger sum here does not tell, because new ones may
+   * hide a lost one. So the sum must be that of the first few, which both logs have, and of a later run, which has repeated the rest.
+   */
+  private async hasMovements(shift: ShiftView, kind: 'in' | 'out', theirs: number, ours: number): Promise<boolean> {
+    if (theirs === 0 || theirs >= ours) return theirs <= ours;
+    const { movements, hasAllMovements } = await this.reader.shiftReport(shift);
+    // Without the history, the manager could not tell either.
+    if (!hasAllMovements) return true;
+    const sums = new Set([0]);
+    let end = 0;
+    for (const { cents } of movements.filter((movement) => movement.kind === kind)) {
+      end += cents;
+      sums.add(end);
+      if (end >= theirs && [...sums].some((start) => sums.has(theirs - (end - start)))) return true;
+    }
+    return false;
+  }
+
+  private comparePayment({ sale: id, to, at }: ParsedPayment, isCertain: boolean): Line[] {
+    const { sales, shifts } = this.tickets;
+    // A sale that only may have happened is listed with its payment.
+    const { sale, history } = this.sales.get(id) ?? {};
+    if (sale === undefined || history === undefined) return [];
+    const own = sales.findReported(sale);
+    // A new sale is entered with the payment that it has there.
+    const { payment, shift } = own ?? sale;
+    const isSame = to === payment.kind && (to !== 'split' || !isCertain || sale.payment.given === payment.given);
+    const corrections = own === null ? [] : shifts.findCorrections(formatSaleId(own));
+    // This log has the same correction, or a later one. `at` is rounded down to a second.
+    const isOutdated = corrections.some((one) => one.at >= at + (one.to === to ? 0 : SECOND_MS));
+    const isCancelled = own?.status === 'cancelled' || history.reversals.some(({ status }) => status === 'cancelled');
+    if (isSame || isOutdated || isCancelled) return [];
+    const isRefunded = history.reversals.length > 0 || own?.returned.includes(true) === true;
+    const note = localized('lost_payment', own === null ? sale.sale : formatSaleId(own), this.money(sum(listValidPrices({ sale }))), to);
+    return [{ note, isRepeatable: !isRefunded && (shift === null || !shifts.view(shift)?.closed) }];
+  }
+}
