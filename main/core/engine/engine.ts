@@ -197,10 +197,9 @@ export class Engine {
     return this.statuses.clusterTime.now;
   }
 
-  /** Whether `siteTime` goes back to a majority's clocks. If not, it may be no more than this machine's clock, or a clerk's word. */
-  get isTimeConfirmed(): boolean {
-    const { confirmedTime, isChosenByClerk } = this.statuses.clusterTime;
-    return confirmedTime !== undefined && !isChosenByClerk;
+  /** Whether `siteTime` may be wrong; see `ClusterTime.isInDoubt`. */
+  get isTimeInDoubt(): boolean {
+    return this.statuses.clusterTime.isInDoubt;
   }
 
   /** Whether this kiosk can reach a leader that accepts commands. This is a cheaper equivalent of `view().canPropose`. */

@@ -27,7 +27,7 @@ async function setUp(confirm = () => Promise.reject<boolean>(new Error('unexpect
   for (const [target, permissions] of Object.entries({ mia: PERMISSIONS, ann: ['sell', 'void'] }))
     apply({ op: 'clerk', action: { kind: 'add', target, name: target, permissions, pin: hashTestPin('4711') } });
   apply({ op: 'shift', action: { kind: 'open', float: 9_000 } });
-  const engine = { tickets, siteTime: Date.parse(ENDS) - 1, isTimeConfirmed: true, findOpenShift: () => tickets.shifts.findOpen(1) };
+  const engine = { tickets, siteTime: Date.parse(ENDS) - 1, isTimeInDoubt: false, findOpenShift: () => tickets.shifts.findOpen(1) };
   const session = createSession(tickets, { engine, driver: { confirm } });
   await session.signIn('ann', '4711');
   const endEventsInLog = () => setTime(tickets, Date.parse(ENDS));
@@ -69,17 +69,19 @@ it('a clock that is behind the log does not spare a refund its manager', async (
   expect(await session.authorize(request, null)).toMatchObject({ needs: 'clerks' });
 });
 
-it('a kiosk whose time no majority has confirmed catches up with the log before it judges a refund', async () => {
+it('a kiosk whose time is in doubt asks the others before it judges a refund, and needs a manager if the doubt remains', async () => {
   const confirm = vi.fn(async () => false);
-  const { engine, session, endEventsInLog } = await setUp(confirm);
-  engine.isTimeConfirmed = false;
+  const { engine, session } = await setUp(confirm);
+  engine.isTimeInDoubt = true;
   expect(await session.authorize(request, null)).toMatchObject({ reason: 'no_majority' });
   expect(await session.authorize({ ...request, undo: true }, null)).toHaveProperty('request');
-  confirm.mockResolvedValueOnce(true);
-  expect(await session.authorize(request, null)).toHaveProperty('request');
+  confirm.mockResolvedValue(true);
+  expect(await session.authorize(request, null)).toMatchObject({ needs: 'clerks', said: { code: 'refund_in_doubt' } });
+  expect(await session.authorize(request, { clerk: 'ann', pin: '4711' })).toMatchObject({ reason: 'not_permitted' });
+  expect(await session.authorize(request, { clerk: 'mia', pin: '4711' })).toMatchObject({ approver: 'mia' });
   confirm.mockImplementationOnce(async () => {
-    endEventsInLog();
+    engine.isTimeInDoubt = false;
     return true;
   });
-  expect(await session.authorize(request, null)).toMatchObject({ needs: 'clerks' });
+  expect(await session.authorize(request, null)).toHaveProperty('request');
 });

@@ -28,7 +28,7 @@ const OVERDRAFT_ATTEMPTS_MAX = 2;
 export interface ClerkSessionDeps {
   readonly kiosk: KioskId;
   readonly isDemo: boolean;
-  readonly engine: Pick<Engine, 'tickets' | 'findOpenShift' | 'siteTime' | 'isTimeConfirmed'>;
+  readonly engine: Pick<Engine, 'tickets' | 'findOpenShift' | 'siteTime' | 'isTimeInDoubt'>;
   readonly driver: Pick<Driver, 'confirm'>;
   readonly pins: Pick<PinGuard, 'check'>;
   readonly pinReset: Pick<PinReset, 'findPendingPin'>;
@@ -154,9 +154,12 @@ export class ClerkSession {
     if (isCardAnswer && clerk.permissions.includes('sell')) return { request: clerkRequest };
     // A slow clock could hide that a game is over, and the refund would be sent as soon as the other kiosks are heard.
     const dependsOnTime = op === 'void' && request.undo !== true && !clerk.permissions.includes('clerks');
-    if (dependsOnTime && !this.deps.engine.isTimeConfirmed && !(await this.deps.driver.confirm()))
+    if (dependsOnTime && this.deps.engine.isTimeInDoubt && !(await this.deps.driver.confirm()))
       return refusal(request, 'no_majority', messageFields('only_selling', 'undone'));
-    const permission = this.isProbingDrawer(request, clerk) ? 'reports' : this.findRequiredPermission(request, clerk.id);
+    const usualPermission = this.isProbingDrawer(request, clerk) ? 'reports' : this.findRequiredPermission(request, clerk.id);
+    // The doubt remains if the other kiosks were heard, and their clocks differ.
+    const isInDoubt = dependsOnTime && usualPermission === 'void' && this.deps.engine.isTimeInDoubt;
+    const permission = isInDoubt ? 'clerks' : usualPermission;
     if (permission === 'operator')
       return refusal(request, 'not_allowed', op === 'cancel' ? messageFields('not_open') : messageFields('operator_only'));
     if (setsPinOf(request, clerk.id)) {
@@ -176,6 +179,8 @@ export class ClerkSession {
     // closed in the meantime.
     const earlyRefusal = op === 'void' ? this.checkDrawer(request) : null;
     if (earlyRefusal !== null) return earlyRefusal;
+    if (isInDoubt && approval === null)
+      return { ...refusal(request, 'not_permitted', messageFields('refund_in_doubt')), needs: permission };
     const approvalResult = await this.checkApproval(clerkRequest, permission, approval);
     return 'ok' in approvalResult ? approvalResult : (this.checkDrawer(request) ?? approvalResult);
   }

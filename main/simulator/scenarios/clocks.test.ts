@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../shared/commands';
+import { PERMISSIONS } from '../../../shared/constants';
 import { sample } from '../../../shared/testing/depth';
+import { createSession, hashTestPin } from '../../service/signIn/testing/session';
 import { EPOCH_MS } from '../kiosk';
 import { awaitConvergence, awaitResult, execute, leaderFirst, openSite, SEEDS, sell, waitUntil } from './harness';
 import { reconnect, sellThree } from './offline';
@@ -78,6 +80,50 @@ describe.each(sample([-70 * YEAR_MS, -10 * YEAR_MS, -YEAR_MS, -13 * HOUR_MS, 13 
     });
   },
 );
+
+it.each([1, 2])('a refund needs a manager while kiosk %i is a week slow, and only one other kiosk runs', async (slow) => {
+  const site = openSite(1);
+  const inDays = (days: number) => fromNow(site, days * 24 * HOUR_MS);
+  execute(site, 1, { op: 'event', action: { kind: 'change', event: 'demo', starts: inDays(8), ends: inDays(9) } });
+  for (const [target, permissions] of [
+    ['mia', PERMISSIONS],
+    ['ann', ['sell', 'void']],
+  ] as const)
+    execute(site, 1, {
+      op: 'clerk',
+      action: { kind: 'add', target, name: target, permissions: [...permissions], pin: hashTestPin('4711') },
+    });
+  for (const id of [1, 2]) execute(site, id, { op: 'shift', action: { kind: 'open', float: 9_000 } });
+  const { sale } = sell(site, 1);
+  awaitConvergence(site);
+  for (const id of [1, 2, 3]) site.crash(id);
+  for (const id of [1, 2, 3]) site.kiosk(id).wallClockErrorMs = (id === slow ? 3 : 10) * 24 * HOUR_MS;
+  for (const id of [1, 2]) site.start(id);
+  site.awaitLeader();
+  site.run(2_000);
+  for (const id of [1, 2]) {
+    const { tickets, engine } = site.kiosk(id);
+    const session = createSession(tickets, { engine: engine! });
+    await session.signIn('ann', '4711');
+    expect(await session.authorize({ op: 'void', sale }, null)).toMatchObject({ needs: 'clerks', said: { code: 'refund_in_doubt' } });
+  }
+  site.start(3);
+  waitUntil(site, () => [1, 2, 3].every((id) => !site.kiosk(id).engine!.isTimeInDoubt), 3_000);
+});
+
+it.each([1, 3, 5])('a start leaves no doubt about the time at %i members and a kiosk without a vote', (initialMembers) => {
+  const site = openSite(initialMembers, { initialMembers, kiosks: initialMembers + 1 });
+  const ids = [...site.kiosks.keys()];
+  site.run(2_000);
+  for (const restarted of [ids, [1], ids.slice(-1)]) {
+    for (const id of restarted) site.crash(id);
+    for (const id of restarted) site.start(id);
+    const reads = restarted.map((id) => site.read(id));
+    waitUntil(site, () => reads.every(({ confirmed }) => confirmed));
+    // A read may overtake the first heartbeat, but no clerk can.
+    waitUntil(site, () => ids.every((id) => !site.kiosk(id).engine!.isTimeInDoubt), 300);
+  }
+});
 
 it('four seconds of a wrong clock at every kiosk change nothing', () => {
   expect(jumpAndReturn(1, { keep: 10 }, 3, YEAR_MS, 4_000)).toBe(false);

@@ -1,5 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import type { MutatingRequest } from '../../../shared/api/requests';
+import { localized } from '../../../shared/i18n/messages';
 import {
   ANN,
   BEN,
@@ -16,7 +17,9 @@ import {
   tap,
   texts,
 } from '../../testing';
+import { Button } from '../../ui/Button';
 import { ApprovalDialog } from './ApprovalDialog';
+import { useAction } from './useAction';
 
 const CLERKS = [ANN, BEN, { ...ANN, id: 'mia', name: 'Mia' }, { ...ANN, id: 'old', name: 'Old', active: false }];
 const REFUND = { op: 'void', id: 'w1-1', sale: '4.1' } as const;
@@ -61,6 +64,18 @@ it('sends the request with the chosen manager’s PIN, and asks again after a wr
   await tap(...'1234', 'Approve', ...'4711', 'Approve');
   expect(kiosk.calls('approve')).toEqual(['1234', '4711'].map((pin) => ({ request: REFUND, approval: { clerk: 'mia', pin } })));
   expect(onEnd.mock.calls).toEqual([[makeRefund(500, 0)]]);
+});
+
+function Refund() {
+  const { run, dialog } = useAction();
+  return dialog || <Button onClick={() => void run(REFUND)}>Refund</Button>;
+}
+
+it('says so if a refund needs a manager only because of the clocks', async () => {
+  const execute = makeRefusal('void', 'not_permitted', { needs: 'clerks', said: localized('refund_in_doubt') });
+  await render(<Refund />, { view: makeView({ session: makeSession({ clerk: BEN, clerks: CLERKS }) }), execute });
+  await tap('Refund');
+  expect(texts('dialog p').join()).toContain('so the event may be over; ask a manager');
 });
 
 it('sends nothing if it is cancelled', async () => {

@@ -6,6 +6,7 @@ import type { Response } from '../../../shared/api/responses';
 import type { KioskView } from '../../../shared/api/service';
 import type { Approval, RequiredApproval } from '../../../shared/api/session';
 import { hasTakenPlace } from '../../../shared/domain/eventTimes';
+import type { LocalizedMessage } from '../../../shared/i18n/messages';
 import { call, send } from '../../api/call';
 import { getSiteTime } from '../../api/clock';
 import { routeQuery, useQuery, useRoute } from '../../api/queries';
@@ -15,7 +16,7 @@ import { messages } from '../../messages';
 import { Dialog, DialogActions, DialogForm } from '../../ui/Dialog';
 import { useEffect } from '../../ui/effects';
 import { type DisplayError, ErrorLine, refusalError, toDisplayError } from '../../ui/errors';
-import { formatMoney, joinFacts } from '../../ui/format';
+import { capitalize, formatMoney, joinFacts } from '../../ui/format';
 import { Kept } from '../../ui/Kept';
 
 interface PinDialogProps {
@@ -33,12 +34,14 @@ interface PinDialogProps {
 
 interface ApprovalDialogProps extends Pick<PinDialogProps, 'requiredPermission' | 'texts'> {
   readonly request: PageRequest;
+  /** The message with which the kiosk has asked for approval. */
+  readonly why?: LocalizedMessage | undefined;
   /** Receives the response, or null if nobody approved the request. */
   readonly onEnd: (response: Response | null) => void;
 }
 
 /** Asks somebody with the required permission to approve a single request with their PIN. This does not sign them in. */
-export function ApprovalDialog({ request, onEnd, ...props }: ApprovalDialogProps) {
+export function ApprovalDialog({ request, why, onEnd, ...props }: ApprovalDialogProps) {
   /** Closing the dialog can't cancel a request in flight, so `onEnd` is then deferred until the response arrives. */
   const state = useRef({ isSending: false, wasClosed: false }).current;
   const close = () => {
@@ -54,7 +57,11 @@ export function ApprovalDialog({ request, onEnd, ...props }: ApprovalDialogProps
     onEnd(response);
     return null;
   };
-  return <PinDialog {...props} subject={<Subject request={request} />} onSubmit={submit} onClose={close} />;
+  // The other messages say no more than the dialog does.
+  const inDoubt = why?.code === 'refund_in_doubt' && {
+    texts: { ...messages.approval, text: `${capitalize(messages.formatMessage(why))}.` },
+  };
+  return <PinDialog {...props} {...inDoubt} subject={<Subject request={request} />} onSubmit={submit} onClose={close} />;
 }
 
 /** Says what a request does and how much money it moves, because the dialog covers the screen that said so. */

@@ -4,6 +4,7 @@ import { type ActionView, DELAY_THRESHOLD_MS } from '../../../shared/api/actions
 import type { MutatingRequest, PageRequest } from '../../../shared/api/requests';
 import type { Refusal, Response, Success } from '../../../shared/api/responses';
 import type { Approval, RequiredApproval } from '../../../shared/api/session';
+import type { LocalizedMessage } from '../../../shared/i18n/messages';
 import { call, send } from '../../api/call';
 import { getCached, queryClient, useRoute } from '../../api/queries';
 import { messages } from '../../messages';
@@ -128,6 +129,7 @@ export function useAction(onDetach?: () => void): Action {
   const [approvalPrompt, setApprovalPrompt] = useState<{
     request: PageRequest & { id: string };
     requiredPermission: RequiredApproval;
+    why: LocalizedMessage | undefined;
     onEnd: (response: Response | null) => void;
   } | null>(null);
   const isOwn = (watch: Watch) => watch.owner === owner;
@@ -166,11 +168,11 @@ export function useAction(onDetach?: () => void): Action {
     inFlightIds.set(fingerprint, request.id);
     const firstResponse = await send(request, earlierApproval);
     inFlightIds.delete(fingerprint);
-    const requiredPermission = firstResponse.ok ? undefined : firstResponse.needs;
+    const { needs: requiredPermission, said: why }: Partial<Refusal> = firstResponse.ok ? {} : firstResponse;
     const response =
       requiredPermission === undefined
         ? firstResponse
-        : await new Promise<Response | null>((onEnd) => setApprovalPrompt({ request, requiredPermission, onEnd }));
+        : await new Promise<Response | null>((onEnd) => setApprovalPrompt({ request, requiredPermission, why, onEnd }));
     setApprovalPrompt((old) => (old?.request === request ? null : old));
     if (response === null) updateWatches((other) => other === watch);
     if (paused.delete(watch) && response !== null) {

@@ -255,6 +255,8 @@ export const errors: Catalogue['errors'] = {
   sold_out: (name) => `${name} ist ausverkauft; eine andere Veranstaltung wählen oder die Leitung um mehr Tickets bitten`,
   not_enough: (name, remaining, requested) => `nur noch ${remaining} für ${name} übrig, angefragt: ${requested}; die Anzahl verringern`,
   comp_needs_guest: (category) => `Tickets „${category}“ sind Ehrenkarten; den Namen des Gastes angeben`,
+  refund_in_doubt: () =>
+    'die Uhren der Kioske sind sich nicht einig, daher kann die Veranstaltung vorbei sein; die Erstattung von der Leitung genehmigen lassen',
   comp_needs_manager: () => 'Ehrenkarten brauchen eine Genehmigung; von der Leitung per PIN genehmigen lassen',
   category_sold_out: (category, name) => `keine Tickets „${category}“ mehr für ${name}; einen anderen Preis wählen`,
   category_not_enough: (category, name, remaining, requested) =>

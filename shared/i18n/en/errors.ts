@@ -285,6 +285,7 @@ export const errors = {
   not_enough: (name: string, remaining: number, requested: number) =>
     `only ${remaining} of ${name} left, but ${requested} requested; choose fewer`,
   comp_needs_guest: (category: string) => `${category} tickets are comps; give the name of the guest`,
+  refund_in_doubt: () => "the kiosks' clocks don't agree on the time, so the event may be over; ask a manager to approve the refund",
   comp_needs_manager: () => 'comps need the approval of a manager; ask one for a PIN',
   category_sold_out: (category: string, name: string) => `no ${category} tickets left for ${name}; choose another price`,
   category_not_enough: (category: string, name: string, remaining: number, requested: number) =>

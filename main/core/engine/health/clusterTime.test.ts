@@ -171,6 +171,20 @@ it('names a clock that a majority outvotes', () => {
   expect(clocks.nodes.map(({ dispute }) => dispute?.wrong)).toEqual([[2], [2], [2]]);
 });
 
+it('is in doubt while no majority has confirmed it, or two clocks differ, but not if a majority outvotes one', () => {
+  const clocks = new Clocks([0, -7 * DAY, 0]);
+  const listDoubts = () => clocks.nodes.map(({ isInDoubt }) => isInDoubt);
+  expect(listDoubts()).toEqual([true, true, true]);
+  clocks.run();
+  expect(listDoubts()).toEqual([false, false, false]);
+  clocks.disconnect(2);
+  clocks.run();
+  expect(listDoubts()).toEqual([true, true, false]);
+  clocks.errors[2] = -7 * DAY;
+  clocks.nodes[2]!.onChosen('machine');
+  expect(listDoubts()[2]).toBe(true);
+});
+
 it('follows four months of break at once, after a restart and after sleep', () => {
   const clocks = startCorrect(1);
   clocks.errors[0] = 120 * DAY;

@@ -124,6 +124,16 @@ export class ClusterTime {
     return this.clerkOffset !== null;
   }
 
+  /**
+   * Whether the cluster time may be wrong: no majority has confirmed it, as far as this node and its peers remember, or the clocks differ
+   * and it is not clear which is right. A clock that a majority outvotes raises no doubt.
+   */
+  get isInDoubt(): boolean {
+    const { majority, confirmed, chosen } = this.getChoice();
+    const isConfirmed = chosen !== null && !this.isChosenByClerk && (chosen === majority || agreesWithAny(chosen, confirmed));
+    return !isConfirmed || this.dispute?.wrong.length === 0;
+  }
+
   /** The confirmed time that this node reports to its peers, in milliseconds since 1970, or undefined if it knows none. */
   get confirmedTime(): number | undefined {
     const offset = this.findConfirmedOffset(this.getChoice().localOffset);

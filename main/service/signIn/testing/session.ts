@@ -26,7 +26,7 @@ export function createSession(tickets: Tickets, overrides: Partial<ClerkSessionD
   return new ClerkSession({
     kiosk: 1,
     isDemo: false,
-    engine: { tickets, siteTime: tickets.now, isTimeConfirmed: true, findOpenShift: () => tickets.shifts.findOpen(1) },
+    engine: { tickets, siteTime: tickets.now, isTimeInDoubt: false, findOpenShift: () => tickets.shifts.findOpen(1) },
     getRequests: () => ({ handle: () => Promise.reject(new Error('unexpected request')), findPendingCommand: () => null }),
     driver: { confirm: async () => true },
     pins: createPinGuard(() => 0),
