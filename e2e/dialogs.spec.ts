@@ -71,6 +71,11 @@ test('every dialog, and the screens before sign-in, pass axe, with large enough 
   await openShift(page, 10_000);
   await press(page, 'Pay in');
   await checkLayout('cash-in');
+  await typeAmount(page, 'Amount', 500_000);
+  await dialog.getByLabel('Reason').fill('change');
+  await button(dialog, 'Pay in $5,000.00').dblclick();
+  await checkLayout('cash-in-large');
+  await button(dialog, 'Back').click();
   await closeWith('Cancel');
   await press(page, 'Pay out');
   await typeAmount(page, 'Amount', 90_000);

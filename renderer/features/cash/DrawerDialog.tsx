@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import type { KioskView } from '../../../shared/api/service';
 import { REASON_LENGTH_MAX } from '../../../shared/constants';
 import { compareWithLastCount } from '../../../shared/i18n/shiftText';
@@ -6,6 +6,7 @@ import { routeQuery, useQuery, useRoute } from '../../api/queries';
 import { AmountPad } from '../../input/AmountPad';
 import { messages } from '../../messages';
 import { ToggleButton } from '../../ui/Button';
+import { Dialog, DialogActions } from '../../ui/Dialog';
 import { TextField } from '../../ui/fields';
 import { formatMoney } from '../../ui/format';
 import { type Draft, FormDialog, useForm } from '../actions/FormDialog';
@@ -43,16 +44,40 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
   // The shift may be closed, and another one opened, while this form waits behind the lock.
   const [correctedShift] = useState(step === 'float' ? shift?.shift : undefined);
   const report = useQuery({ ...routeQuery('shiftReport', correctedShift ?? 0), enabled: step === 'float' }).data;
+  const float = useQuery({ ...routeQuery('shiftReport', shift?.shift ?? 0), enabled: step === 'in' && shift !== null }).data?.float;
+  const [isAsking, setAsking] = useState(false);
+  const confirmedCents = useRef<number>(null);
   const texts = messages.shift.steps[step];
   const floatNote = cents ? compareWithLastCount({ float: cents, lastCount }, messages, money) : null;
   const maxPlausibleCents = getMaxPlausibleCents(view.site.currency, isCashMovement ? 0 : (lastCount ?? 0));
   const form = useForm({
     toRequest: () => toDrawerRequest(step, cents, reason, correctedShift),
-    overwrite: { saved: report ? { float: report.float } : null, edits: { float: cents ?? 0 }, labels: { float: [texts.amount, money] } },
+    overwrite: {
+      saved: step === 'float' && report ? { float: report.float } : null,
+      edits: { float: cents ?? 0 },
+      labels: { float: [texts.amount, money] },
+    },
+    // A large pay-in may lack its decimal point. Comparing it with the expected cash would give that away.
+    warn() {
+      const isDoubtful = step === 'in' && cents !== confirmedCents.current && (float === undefined || (cents ?? 0) > float);
+      setAsking(isDoubtful);
+      return isDoubtful;
+    },
     onSaved: () => step !== 'open' && toast(messages.shift.moved[step](money(cents ?? 0))),
     onDone,
     onClose,
   });
+  const confirmPayIn = () => {
+    confirmedCents.current = cents;
+    form.submit();
+  };
+  const { largePayIn } = messages.shift;
+  const question = isAsking && (
+    <Dialog title={largePayIn.title(money(cents ?? 0))} onClose={() => setAsking(false)}>
+      <p>{float === undefined ? largePayIn.check : `${largePayIn.aboveFloat(money(float))} ${largePayIn.check}`}</p>
+      <DialogActions focusClose danger close={messages.common.back} confirm={largePayIn.confirm} onConfirm={confirmPayIn} />
+    </Dialog>
+  );
   const intro = (
     <>
       <p>{step !== 'open' && shift ? messages.shift.owner(view.kiosk.name, correctedShift ?? shift.shift) : messages.shift.floatHint}</p>
@@ -62,7 +87,7 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
   );
   return (
     <FormDialog
-      form={form}
+      form={{ ...form, dialog: question || form.dialog }}
       onlineOnly={step !== 'open'}
       title={texts.title}
       intro={intro}

@@ -99,6 +99,12 @@ export const shift: Catalogue['shift'] = {
   floatNow: (amount) => `Eingegeben wurden ${amount}.`,
   fromTo: (from, to) => `von ${from} auf ${to}`,
   floatHint: 'Das Geld zählen, das jetzt in der Kasse ist.',
+  largePayIn: {
+    title: (amount) => `${amount} einlegen?`,
+    aboveFloat: (float) => `Das ist mehr als der Anfangsbestand von ${float}.`,
+    check: 'Den Betrag und sein Komma prüfen. Eine Einlage bleibt in den Büchern.',
+    confirm: 'Ja, einlegen',
+  },
   reasons: { in: { change: 'Wechselgeld', safe: 'Aus dem Tresor' }, out: { safe: 'In den Tresor', supplies: 'Einkauf' } },
   steps: {
     open: { title: 'Schicht öffnen', amount: 'Anfangsbestand', done: (_amount) => 'Öffnen' },

@@ -98,6 +98,12 @@ export const shift = {
   floatNow: (amount: string) => `It was entered as ${amount}.`,
   fromTo: (from: string, to: string) => `from ${from} to ${to}`,
   floatHint: 'Count the cash that is in the drawer now.',
+  largePayIn: {
+    title: (amount: string) => `Pay in ${amount}?`,
+    aboveFloat: (float: string) => `That is more than the starting cash of ${float}.`,
+    check: 'Check the amount and its decimal point. A pay-in stays in the books.',
+    confirm: 'Yes, pay in',
+  },
   reasons: { in: { change: 'Change from the bank', safe: 'From the safe' }, out: { safe: 'Safe drop', supplies: 'Supplies' } },
   steps: {
     open: { title: 'Open a shift', amount: 'Starting cash', done: (_amount: string) => 'Open' },
