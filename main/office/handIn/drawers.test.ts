@@ -55,17 +55,14 @@ it('names the lost entries until they are repeated, and the drawer is then as it
   expect(site.tickets.shifts.view(1)!.expected).toBe(other.tickets.shifts.view(1)!.expected);
 });
 
-it('a new pay-out neither hides a lost one, nor that it was repeated', async () => {
+it('new pay-outs do not hide a lost one, even if they have its amount', async () => {
   const { site, other } = fork();
-  move(other, 'out', 1_500);
-  move(site, 'out', 2_000);
-  expect(await listNotes(site, await other.handIn())).toEqual(['lost_repeatable', PAID_OUT.replace('$10', '$30')]);
-  for (const cents of [1_500, 300]) move(site, 'out', cents);
-  expect(await listNotes(site, await other.handIn())).toEqual([]);
+  for (const log of [other, site, site]) move(log, 'out', 1_500);
+  expect(await listNotes(site, await other.handIn())).toEqual(['lost_repeatable', PAID_OUT.replace('$10', '$40')]);
 });
 
 it('says nothing about a log that is only behind, at any point', async () => {
-  const { site } = fork();
+  const { other: site } = fork();
   const handIns: HandIn[] = [];
   for (const step of [
     () => edit(site, '3.1'),

@@ -13,7 +13,7 @@ import type { HandedInLog, HandedInSale } from './handIn';
 export const DRAWER_LINES_MAX = 12;
 
 export interface MovementReader {
-  shiftReport(view: ShiftView): Promise<Pick<ShiftReport, 'movements' | 'hasAllMovements'>>;
+  shiftReport(view: ShiftView): Promise<Pick<ShiftReport, 'movements' | 'spansRecovery'>>;
 }
 
 interface Line {
@@ -95,22 +95,14 @@ class Comparison {
   }
 
   /**
-   * Reports whether a shift's pay-ins or pay-outs account for the other log's sum. A larger sum here does not tell, because new ones may
-   * hide a lost one. So the sum must be that of the first few, which both logs have, and of a later run, which has repeated the rest.
+   * Reports whether the other log's sum of pay-ins or pay-outs is the same as here, or only behind. Across a recovery a larger sum here
+   * proves nothing, because new ones may hide a lost one. Only a person can tell then.
    */
   private async hasMovements(shift: ShiftView, kind: 'in' | 'out', theirs: number, ours: number): Promise<boolean> {
-    if (theirs === 0 || theirs >= ours) return theirs <= ours;
-    const { movements, hasAllMovements } = await this.reader.shiftReport(shift);
-    // Without the history, the manager could not tell either.
-    if (!hasAllMovements) return true;
-    const sums = new Set([0]);
-    let end = 0;
-    for (const { cents } of movements.filter((movement) => movement.kind === kind)) {
-      end += cents;
-      sums.add(end);
-      if (end >= theirs && [...sums].some((start) => sums.has(theirs - (end - start)))) return true;
-    }
-    return false;
+    if (theirs === 0 || theirs === ours) return true;
+    const { movements, spansRecovery } = await this.reader.shiftReport(shift);
+    const amounts = movements.flatMap((movement) => (movement.kind === kind ? movement.cents : []));
+    return !spansRecovery && amounts.some((_, index) => sum(amounts.slice(0, index + 1)) === theirs);
   }
 
   private comparePayment({ sale: id, to, at }: ParsedPayment, isCertain: boolean): Line[] {

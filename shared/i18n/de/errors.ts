@@ -203,7 +203,7 @@ export const errors: Catalogue['errors'] = {
   lost_repeatable: () =>
     'Folgendes wird nicht übernommen. Sobald der Rest übernommen ist, und solange die Schicht offen ist: Wiederholen Sie nur, was in ihrem X-Bericht fehlt, ohne Bargeld zu bewegen. Das geht mit „Einlage“, „Entnahme“, „Anfangsbestand korrigieren“ oder „Zahlung korrigieren“, für die Kasse eines anderen Kiosks in der Konsole',
   lost_final: () =>
-    'Folgendes wird nicht übernommen und lässt sich nicht wiederholen: Die Schicht ist hier abgeschlossen oder unbekannt, oder der Verkauf hat eine Erstattung. Notieren Sie es für die Buchhaltung, und buchen Sie es in keiner anderen Schicht',
+    'Folgendes weicht ab und lässt sich nicht wiederholen: Die Schicht ist hier abgeschlossen oder unbekannt, oder der Verkauf hat eine Erstattung. Notieren Sie es für die Buchhaltung, und buchen Sie es in keiner anderen Schicht',
   lost_pay_in: (shift, kiosk, there, here) => `Schicht ${shift}, Kiosk ${kiosk}: Einlagen dort ${there}, hier ${here}`,
   lost_pay_out: (shift, kiosk, there, here) => `Schicht ${shift}, Kiosk ${kiosk}: Entnahmen dort ${there}, hier ${here}`,
   lost_float: (shift, kiosk, there, here) => `Schicht ${shift}, Kiosk ${kiosk}: Anfangsbestand dort ${there}, hier ${here}`,

@@ -225,7 +225,7 @@ export const errors = {
   lost_repeatable: () =>
     'the following is not entered automatically; once the rest is entered, and while the shift is open, repeat only what its X report lacks, and move no cash. Use: shift in|out|float <money> --shift N, or payment <sale> cash|card',
   lost_final: () =>
-    "the following is not entered, and can't be repeated: its shift is closed or unknown here, or its sale has a refund. Note it for the treasurer, and book it in no other shift",
+    "the following differs, and can't be repeated: its shift is closed or unknown here, or its sale has a refund. Note it for the treasurer, and book it in no other shift",
   lost_pay_in: (shift: number, kiosk: number, there: string, here: string) =>
     `shift ${shift}, kiosk ${kiosk}: paid in ${there} there, and ${here} here`,
   lost_pay_out: (shift: number, kiosk: number, there: string, here: string) =>

@@ -4,7 +4,7 @@ import type { ShiftView } from '../../../../shared/domain/shifts';
 import { tempPath } from '../../../../shared/testing/folder';
 import type { AppliedEntry } from '../../../core/formats/appliedEntry';
 import type { Value } from '../../../core/formats/values';
-import { Tickets } from '../../../core/tickets';
+import { spansRecovery, Tickets } from '../../../core/tickets';
 import { batch, bootstrap, event, type PartialCommand } from '../../../core/tickets/fixtures';
 import { ballot } from '../../../paxos/fixtures';
 import { enterHandIn, type HandIn, handInSchema, type Receiver, toHandIn } from '..';
@@ -23,16 +23,16 @@ export class TestLog implements Receiver {
   readonly config = { dataFolder: tempPath('receiver') };
   readonly files = { site: { uid: UID } };
   readonly reports = {
-    shiftReport: async ({ shift }: ShiftView) => {
+    shiftReport: async (view: ShiftView) => {
       const commands = this.entries.flatMap(({ value, results }) =>
         value.kind === 'batch' ? value.commands.filter((_, index) => results[index]!.ok) : [],
       );
       const movements = commands.flatMap((command) =>
-        command.op === 'shift' && 'cents' in command.action && command.action.shift === shift
+        command.op === 'shift' && 'cents' in command.action && command.action.shift === view.shift
           ? { ...command, ...command.action, approver: null }
           : [],
       );
-      return { movements, hasAllMovements: true };
+      return { movements, spansRecovery: spansRecovery(this.tickets, view) };
     },
   };
 
