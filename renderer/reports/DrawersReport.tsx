@@ -42,7 +42,7 @@ export function DrawersReport({ report, paid, query, view }: DrawersProps) {
         <Statement report={report} view={view} text={text} />
         <Table
           title={texts.title}
-          columns={[messages.shift.steps.in.amount]}
+          columns={[messages.reports.amount]}
           rows={REDUCTION_KINDS.map((kind) => {
             const { count, cents } = report.totals.reductions[kind];
             const name = (
@@ -200,9 +200,17 @@ function Reductions({ report: { clerks, totals, corrections }, text }: PartProps
       />
       <Table
         title={texts.list}
-        columns={[messages.shift.steps.in.amount]}
+        columns={[messages.reports.amount]}
         rows={corrections.map((row) => [
-          <Noted key="name" notes={[row.sale !== null && messages.result.sale(row.sale), text.shift(row.shift), ...text.stamp(row)]}>
+          <Noted
+            key="name"
+            notes={[
+              row.sale !== null && messages.result.sale(row.sale),
+              text.shift(row.shift),
+              ...text.stamp(row),
+              row.isTakenBack && texts.takenBack,
+            ]}
+          >
             {texts.entries[row.kind]}
           </Noted>,
           text.money(row.cents),
@@ -232,7 +240,6 @@ function ClosedShifts({ report: { shifts, clerks, totals }, text }: PartProps) {
       noted(figures.expected, closed && sumSinceClosing(closed, 'cash') !== 0 && texts.changed),
       noted(figures.counted, closed?.recounts && texts.recounted),
       ...listDifferences(figures),
-      noted(figures.card, closed && sumSinceClosing(closed, 'card') !== 0 && texts.changed),
     ];
   };
   const nameShift = ({ shift, kiosk, clerk, closed, reductions, spansRecovery }: ClosedDrawer) => {
@@ -268,7 +275,7 @@ function ClosedShifts({ report: { shifts, clerks, totals }, text }: PartProps) {
         className="notes-below"
         title={texts.perShift}
         wide
-        columns={[labels.float, texts.expected, labels.counted, texts.short, texts.over, messages.payment.kinds.card]}
+        columns={[labels.float, texts.expected, labels.counted, texts.short, texts.over]}
         rows={withSums(
           shifts.map((row) => [nameShift(row), ...listFigures(row, row.closed)]),
           listFigures(totals),

@@ -116,7 +116,9 @@ export function ReportsScreen({ view }: { view: KioskView }) {
           {tab === 'drawers' && (
             <div className="stack-wide" data-testid="drawers">
               {report.drawers === null ? (
-                renderEmpty(texts.drawerFigures.notByEvent, '')
+                <EmptyState title={texts.drawerFigures.notByEvent} hint={texts.drawerFigures.notByEventHint}>
+                  <Button onClick={() => setEvent(ALL)}>{texts.allEvents}</Button>
+                </EmptyState>
               ) : (
                 <DrawersReport report={report.drawers} paid={paid.data} query={query} view={view} />
               )}
@@ -158,10 +160,14 @@ function ReportPaper({ report, paid, query, view }: ReportPaperProps) {
   const [now, { timeZone }] = [getSiteTime(), view.site];
   return (
     <>
-      <h2>{texts.heading}</h2>
+      <h2>{joinFacts(texts.heading, query.event && findName(view.events, query.event))}</h2>
       <p>{texts.asOf(formatFullDate(new Date(now).toISOString(), timeZone))}</p>
       <Warnings view={view} />
-      {report.drawers !== null && <DrawersReport report={report.drawers} paid={paid} query={query} view={view} />}
+      {report.drawers === null ? (
+        <p>{`${texts.drawerFigures.notByEvent}.`}</p>
+      ) : (
+        <DrawersReport report={report.drawers} paid={paid} query={query} view={view} />
+      )}
       <RevenueReport report={report} view={view} />
       <AttendanceReport attendance={report.attendance} query={query} timeZone={timeZone} />
       <MissingGates gates={listMissingGates(view, report.attendance, now)} />

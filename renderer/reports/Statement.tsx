@@ -3,21 +3,21 @@ import type { KioskView } from '../../shared/api/service';
 import { mayBeSellingOffline } from '../../shared/readiness/members';
 import { messages } from '../messages';
 import { Sum, Table } from '../ui/Table';
-import type { DrawerText } from './drawerText';
+import { type DrawerText, NONE } from './drawerText';
 
 const SUMS: readonly StatementLine[] = ['revenue', 'cash', 'counted'];
 const TONES: Partial<Record<StatementLine, string>> = {
-  noDrawer: 'text-warn',
-  short: 'text-bad',
-  over: 'text-warn',
-  unexplained: 'text-bad',
+  noDrawer: 'text-warn semibold',
+  short: 'text-bad semibold',
+  over: 'text-warn semibold',
+  unexplained: 'text-bad semibold',
 };
 
 /** Leads from a period's revenue to the cash that was counted, and says what these figures may lack. */
 export function Statement({ report, view, text }: { report: DrawersReport; view: KioskView; text: DrawerText }) {
   const { statement, shifts, totals } = report;
   const texts = messages.reports.statement;
-  const { money, moneyOrNone, time, clerk, kiosk, shift } = text;
+  const { money, day, time, clerk, kiosk, shift } = text;
   const { lines, refundedCents } = statement;
   const inShifts = (side: 'short' | 'over') =>
     totals[side] > 0 && texts.inShifts(shifts.filter((row) => row[side] > 0).length, shifts.length);
@@ -27,6 +27,9 @@ export function Statement({ report, view, text }: { report: DrawersReport; view:
     over: inShifts('over'),
   };
   const describe = (cents: number, ...phrases: string[]) => `${phrases.join(', ')}: ${money(cents)}`;
+  const recounts = shifts.flatMap(({ shift: number, counted, closed }) =>
+    counted === closed.counted ? [] : describe(counted - closed.counted, shift(number), texts.recounted),
+  );
   const parts: Partial<Record<StatementLine, readonly string[]>> = {
     countedElsewhere: statement.countedElsewhere.map((part) =>
       describe(
@@ -40,46 +43,51 @@ export function Statement({ report, view, text }: { report: DrawersReport; view:
       describe(part.cents, shift(part.shift), kiosk(part.kiosk), texts.opened(time(part.openedAt))),
     ),
     noDrawer: statement.noDrawer.map((part) =>
-      describe(part.cents, kiosk(part.kiosk), texts[part.areRefunds ? 'refundedBy' : 'soldBy'](part.clerks.map(clerk).join(', '))),
+      describe(
+        part.cents,
+        kiosk(part.kiosk),
+        [...new Set(part.days.map(day))].join(' – '),
+        texts[part.areRefunds ? 'refundedBy' : 'soldBy'](part.clerks.map(clerk).join(', ')),
+      ),
     ),
-    counted: shifts.length === 0 ? [] : [texts.counted(money(totals.counted), shifts.length, money(totals.float))],
+    counted: shifts.length === 0 ? [] : [texts.counted(money(totals.counted), shifts.length, money(totals.float)), ...recounts],
   };
   const toRow = (line: StatementLine) => {
-    const isSum = SUMS.includes(line);
-    const tone = lines[line] === 0 ? undefined : TONES[line];
     const label = [texts.lines[line], additions[line]].filter(Boolean).join(', ');
+    const details = parts[line]?.map((part) => (
+      <span key={part} className="statement-step note">
+        {part}
+      </span>
+    ));
+    const cents = lines[line];
+    if (SUMS.includes(line))
+      return [
+        <span key="name">
+          <Sum>{label}</Sum>
+          {details}
+        </span>,
+        <Sum key="amount">{money(cents)}</Sum>,
+      ];
     return [
-      <span key="name" className={isSum ? undefined : 'statement-step'}>
-        {isSum ? <Sum>{label}</Sum> : <span className={line === 'unexplained' ? tone : undefined}>{label}</span>}
-        {parts[line]?.map((part) => (
-          <span key={part} className="statement-step note">
-            {part}
-          </span>
-        ))}
+      <span key="name" className="statement-step" data-empty={cents === 0 && !details?.length}>
+        <span className={line === 'unexplained' ? 'text-bad' : undefined}>{label}</span>
+        {details}
       </span>,
-      isSum ? (
-        <Sum key="amount">{money(lines[line])}</Sum>
-      ) : tone ? (
-        <strong key="amount" className={tone}>
-          {money(lines[line])}
-        </strong>
-      ) : (
-        moneyOrNone(lines[line])
-      ),
+      cents === 0 ? NONE : <span key="amount" className={TONES[line]}>{`${cents > 0 ? '+' : ''}${money(cents)}`}</span>,
     ];
   };
   const unreachable = view.kiosks.filter(({ id }) => id !== view.kiosk.id && mayBeSellingOffline(view, id));
   const hints = [
     lines.unexplained !== 0 && texts.unexplainedHint,
     statement.noDrawer.length > 0 && texts.noDrawerHint,
-    ...shifts.map((row) => row.spansRecovery && texts.spansRecovery(row.shift)),
+    ...[...shifts, ...statement.countedElsewhere].map((row) => row.spansRecovery && texts.spansRecovery(row.shift)),
     ...(view.connection === 'selling' ? unreachable.map(({ id }) => messages.reserve.holderUnreachable(id)) : [texts.cutOff]),
   ];
   return (
     <Table
       className="statement"
       title={texts.title}
-      columns={[messages.shift.steps.in.amount]}
+      columns={[messages.reports.amount]}
       rows={STATEMENT_LINES.filter((line) => line !== 'unexplained' || lines[line] !== 0).map(toRow)}
       hint={hints.filter(Boolean).join(' ')}
     />

@@ -14,7 +14,7 @@ import {
 } from '../../shared/i18n/shiftText';
 import { getSiteTime } from '../api/clock';
 import { messages } from '../messages';
-import { formatDateTime, formatMoney, formatNumber, formatShortDateTime, joinFacts } from '../ui/format';
+import { formatDateTime, formatMoney, formatNumber, joinFacts } from '../ui/format';
 import { Noted, Sum, Table } from '../ui/Table';
 import { formatKiosk } from './ShiftList';
 
@@ -36,25 +36,17 @@ export function ShiftPaper({ shift, view, title, warnings }: ShiftPaperProps) {
   const toRow = (line: ReportLine) =>
     [line.label, formatLineAmount(line, messages, money)].map((text) => (line.isTotal ? <Sum key={text}>{text}</Sum> : text));
   const renderLines = (heading: string, lines: readonly ReportLine[], hint?: string | null) => (
-    <Table title={heading} columns={[texts.steps.in.amount]} rows={lines.map(toRow)} hint={hint} />
+    <Table title={heading} columns={[messages.reports.amount]} rows={lines.map(toRow)} hint={hint} />
   );
   const renderList = ({ title: heading, entries, result }: EntryList) => {
     const rows = entries.map(({ text, kind, cents, at, clerk, approver }) => [
-      <Noted
-        key="name"
-        notes={[
-          kind ?? false,
-          formatShortDateTime(at, timeZone, shift.openedAt),
-          name(clerk),
-          approver !== null && texts.approvedBy(name(approver)),
-        ]}
-      >
+      <Noted key="name" notes={[kind ?? false, time(at), name(clerk), approver !== null && texts.approvedBy(name(approver))]}>
         {text}
       </Noted>,
       money(cents),
     ]);
     const sum = result && rows.length > 0 ? [toRow({ ...result, isTotal: true })] : [];
-    return <Table title={heading} columns={[texts.steps.in.amount]} rows={[...rows, ...sum]} />;
+    return <Table title={heading} columns={[messages.reports.amount]} rows={[...rows, ...sum]} />;
   };
   const lists = listEntries(shift, messages, money);
   const count: readonly ReportLine[] =

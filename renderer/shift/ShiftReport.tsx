@@ -144,7 +144,7 @@ function ShiftFigures({ shift, currency, recounts }: { shift: Report; currency: 
       <div className="tables">
         <Table
           title={texts.drawer}
-          columns={[texts.steps.in.amount]}
+          columns={[messages.reports.amount]}
           rows={listCashFlow(shift, messages).map((line) => [line.label, formatLineAmount(line, messages, formatCash)])}
         />
         <SalesTable shift={shift} currency={currency} />

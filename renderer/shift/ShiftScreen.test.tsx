@@ -1,5 +1,5 @@
 import { act } from '@testing-library/react/pure';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import { type BlindShiftReport, type ShiftReport, toBlindReport } from '../../shared/domain/shifts';
 import { DrawerDialog } from '../features/cash/DrawerDialog';
@@ -224,6 +224,19 @@ describe('the report', () => {
     expect(texts('[data-testid=shift-report]')[0]).toMatch(
       /\$1,439.00 over Recounts Why .*Ann, approved by Ben \$160.00 Difference after the recount \$1.00 short .* Undos Sale 4-1.*\$436.00 Refunds Sale 4-1: Why Cash .*Ben \$18.00$/,
     );
+  });
+
+  it('says that a recovery may have lost entries, and lists cancelled sales, on screen and in a PDF that has the year', async () => {
+    const cancellation = { sale: '4.1', shift: 3, payment: 'cash', cash: 3_600, card: 0, at: 0, clerk: 'ann', approver: null } as const;
+    await open(makeShift({ closed: { ...CLOSING, counted: 0, difference: 0 }, spansRecovery: true, cancellations: [cancellation] }));
+    const printed: string[] = [];
+    kiosk.answer({ drives: [], exportPdf: () => String(printed.push(...texts('.paper'))) });
+    await tap('PDF');
+    await vi.waitFor(() => expect(printed).toHaveLength(1));
+    for (const text of [printed[0], texts('[data-testid=shift-report]')[0]])
+      expect(text).toMatch(/across a recovery.*Cancelled sales.*Sale 4-1 Cash .*Ann \$36.00$/);
+    expect(printed[0]).toMatch(/^Z report 1 .*Closed by .*1970/);
+    expect(kiosk.calls('exportPdf')[0]!.heading).toMatch(/^Harder Stadium · Z report 1 · .*1970$/);
   });
 
   it('takes a recount with an amount and a reason', async () => {

@@ -10,7 +10,7 @@ export type ReductionKind = (typeof REDUCTION_KINDS)[number];
 
 /**
  * The ways in which each command can lower a drawer's expected cash. Reports show all of them, with the clerk. The compiler asks for the
- * row of a new command, and the generated months check the table against the state machine.
+ * row of a new command, and the generated months fail if a command with an empty row lowers the cash.
  */
 export const WAYS_TO_LOWER_CASH = {
   admit: [],
@@ -47,10 +47,17 @@ export const WAYS_TO_LOWER_CASH = {
   'write-off': [],
 } as const satisfies Record<Exclude<Command['op'], 'shift'> | `shift ${ShiftAction['kind']}`, readonly (ReductionKind | 'payOut')[]>;
 
-export interface Reduction extends Pick<CashMovement, 'at' | 'clerk' | 'approver'> {
+export interface Reduction {
   readonly kind: ReductionKind;
   /** Never negative. An undo or a refund has the price of its tickets, also if they were paid by card. The others have only cash. */
   readonly cents: number;
+}
+
+/** A reduction that a report lists by itself. Undos and refunds are too many for that. */
+export interface ListedReduction extends Reduction, Pick<CashMovement, 'at' | 'clerk' | 'approver'> {
+  readonly kind: Exclude<ReductionKind, 'undo' | 'refund'>;
+  /** True if the next correction of the same payment or starting cash has raised the expected cash by as much. */
+  readonly isTakenBack: boolean;
   /** Null if no drawer was involved. */
   readonly shift: number | null;
   /** Null for the starting cash. */
@@ -59,7 +66,7 @@ export interface Reduction extends Pick<CashMovement, 'at' | 'clerk' | 'approver
 
 export type ReductionSums = Readonly<Record<ReductionKind, { readonly count: number; readonly cents: number }>>;
 
-export function sumReductions(reductions: readonly Pick<Reduction, 'kind' | 'cents'>[]): ReductionSums {
+export function sumReductions(reductions: readonly Reduction[]): ReductionSums {
   const sums = Object.fromEntries(REDUCTION_KINDS.map((kind) => [kind, { count: 0, cents: 0 }]));
   for (const { kind, cents } of reductions) {
     sums[kind]!.count += 1;
@@ -68,7 +75,7 @@ export function sumReductions(reductions: readonly Pick<Reduction, 'kind' | 'cen
   return sums as ReductionSums;
 }
 
-/** The lines of a statement, in their order. `cash` and `counted` are sums of the lines above them. */
+/** The lines of a statement, in their order. `cash` and `counted` should equal the sums of the lines above them. */
 export const STATEMENT_LINES = [
   'revenue',
   'card',
@@ -89,6 +96,8 @@ export type StatementLine = (typeof STATEMENT_LINES)[number];
 /** A drawer's part of a line. */
 export interface DrawerPart extends ShiftHeader {
   readonly closedAt: number | null;
+  /** See `ShiftReport.spansRecovery`. */
+  readonly spansRecovery: boolean;
   readonly cents: number;
 }
 
@@ -97,6 +106,8 @@ export interface NoDrawerPart {
   readonly kiosk: KioskId;
   readonly areRefunds: boolean;
   readonly clerks: readonly string[];
+  /** The starts of the first and the last day on which they were made. */
+  readonly days: readonly [number, number];
   readonly cents: number;
 }
 
@@ -157,7 +168,7 @@ export interface CardTakings {
 
 /**
  * A drawer belongs to the period in which it was closed. A reduction belongs to the period in which it was made, as a refund does in the
- * revenue, so that it shows even while its shift is open. A cancellation belongs to the period of its sale.
+ * revenue, so that it shows even while its shift is open. A cancellation belongs to the period of its sale, and an edit to both.
  */
 export interface DrawersReport {
   readonly statement: Statement;
@@ -166,8 +177,8 @@ export interface DrawersReport {
   readonly shifts: readonly ClosedDrawer[];
   /** A drawer counts for the clerk who opened its shift, and a reduction for the clerk who made it. The largest shortage is first. */
   readonly clerks: readonly (DrawerFigures & { readonly clerk: string; readonly reductions: ReductionSums })[];
-  /** The reductions other than undos and refunds, oldest first. */
-  readonly corrections: readonly Reduction[];
+  /** Oldest first. */
+  readonly corrections: readonly ListedReduction[];
   /** Of the shifts that were opened in the period, oldest first. */
   readonly openings: readonly Opening[];
   /** By day, kiosk and shift. They add up to the statement's line. */

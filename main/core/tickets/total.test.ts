@@ -47,7 +47,7 @@ async function runLog(seed: number): Promise<string[]> {
   show(tickets, entries);
   await report(tickets, entries);
   const handIn = handInSchema.parse(await toHandIn('uid', tickets));
-  const reports = { shiftReport: async () => ({ movements: [], spansRecovery: false }) };
+  const reports = { shiftReport: async () => ({ movements: [] }) };
   await summarizeHandIn(handIn, {
     reports,
     self: { id: 1 },

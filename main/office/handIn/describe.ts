@@ -13,7 +13,7 @@ export const formatTime = (at: number) => `${toDate(at).toISOString().slice(0, 1
  * Describes the parts of a state that a hand-in does not enter: events, holds, packages, clerks, shifts, recounts, corrected payments,
  * replacements and the guests of lists.
  * @returns a text for each of them, by its name, such as "shift 3". Two logs agree on a part if they give it the same text. Two machines
- * compare these texts, so they follow no region
+ * compare these texts, so they follow no region, and their wording is frozen: `parseShift` and `parsePayment` read those of older releases
  */
 export function describeState(state: Tickets): Map<string, string> {
   const { inventory, packages, clerks, shifts, sales, lists, venueSettings } = state;

@@ -35,7 +35,7 @@ async function listNotes(site: TestLog, handIn: HandIn): Promise<string[]> {
 }
 
 const PAID_OUT = 'shift 1, kiosk 1: paid out $25.00 there, and $10.00 here';
-const EDITED = 'sale 3-1, $36.00: payment changed there to card';
+const EDITED = 'sale 3-1, $36.00: payment edited there to card';
 
 it('names the lost entries until they are repeated, and the drawer is then as it was', async () => {
   const { site, other } = fork();
@@ -55,7 +55,7 @@ it('names the lost entries until they are repeated, and the drawer is then as it
   expect(site.tickets.shifts.view(1)!.expected).toBe(other.tickets.shifts.view(1)!.expected);
 });
 
-it('new pay-outs do not hide a lost one, even if they have its amount', async () => {
+it('a larger sum of new pay-outs does not hide a lost one', async () => {
   const { site, other } = fork();
   for (const log of [other, site, site]) move(log, 'out', 1_500);
   expect(await listNotes(site, await other.handIn())).toEqual(['lost_repeatable', PAID_OUT.replace('$10', '$40')]);
@@ -113,7 +113,7 @@ it('marks what only may have happened', async () => {
     'lost_repeatable',
     PAID_OUT,
     expect.stringMatching(/^may have happened, .* paid in \$5.00 there/),
-    expect.stringMatching(/^may have happened, .* \$12.00: payment changed there to card/),
+    expect.stringMatching(/^may have happened, .* \$12.00: payment edited there to card/),
   ]);
 });
 

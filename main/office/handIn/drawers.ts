@@ -4,7 +4,7 @@ import type { ShiftReport, ShiftView } from '../../../shared/domain/shifts';
 import { formatClockTime, formatMoney } from '../../../shared/i18n/formatters';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import { formatId } from '../../../shared/i18n/ticketText';
-import { formatSaleId, type Tickets } from '../../core/tickets';
+import { formatSaleId, spansRecovery, type Tickets } from '../../core/tickets';
 import { formatTime, type ParsedPayment, type ParsedShift, parsePayment, parseShift } from './describe';
 import { listValidPrices, sum } from './differences';
 import type { HandedInLog, HandedInSale } from './handIn';
@@ -13,7 +13,7 @@ import type { HandedInLog, HandedInSale } from './handIn';
 export const DRAWER_LINES_MAX = 12;
 
 export interface MovementReader {
-  shiftReport(view: ShiftView): Promise<Pick<ShiftReport, 'movements' | 'spansRecovery'>>;
+  shiftReport(view: ShiftView): Promise<Pick<ShiftReport, 'movements'>>;
 }
 
 interface Line {
@@ -86,8 +86,8 @@ class Comparison {
     const notes: LocalizedMessage[] = [];
     const add = (code: 'lost_float' | 'lost_pay_in' | 'lost_pay_out', theirs: number, ours: number) =>
       notes.push(localized(code, shift, kiosk, this.money(theirs), this.money(ours)));
-    const hadFloat = own.float === float || this.tickets.shifts.corrections.some((one) => one.shift === shift && one.from === float);
-    if (!hadFloat) add('lost_float', float, own.float);
+    const hadFloat = this.tickets.shifts.corrections.some((one) => one.shift === shift && one.from === float);
+    if (own.float !== float && (!hadFloat || spansRecovery(this.tickets, own))) add('lost_float', float, own.float);
     if (!(await this.hasMovements(own, 'in', cashIn, totals.cashIn))) add('lost_pay_in', cashIn, totals.cashIn);
     if (!(await this.hasMovements(own, 'out', cashOut, totals.cashOut))) add('lost_pay_out', cashOut, totals.cashOut);
     if (counted !== null && closed === null) notes.push(localized('lost_closing', shift, kiosk, this.money(counted)));
@@ -100,9 +100,10 @@ class Comparison {
    */
   private async hasMovements(shift: ShiftView, kind: 'in' | 'out', theirs: number, ours: number): Promise<boolean> {
     if (theirs === 0 || theirs === ours) return true;
-    const { movements, spansRecovery } = await this.reader.shiftReport(shift);
+    if (spansRecovery(this.tickets, shift)) return false;
+    const { movements } = await this.reader.shiftReport(shift);
     const amounts = movements.flatMap((movement) => (movement.kind === kind ? movement.cents : []));
-    return !spansRecovery && amounts.some((_, index) => sum(amounts.slice(0, index + 1)) === theirs);
+    return amounts.some((_, index) => sum(amounts.slice(0, index + 1)) === theirs);
   }
 
   private comparePayment({ sale: id, to, at }: ParsedPayment, isCertain: boolean): Line[] {

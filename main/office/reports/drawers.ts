@@ -3,8 +3,8 @@ import {
   type ClosedDrawer,
   type DrawerFigures,
   type DrawersReport,
+  type ListedReduction,
   type Opening,
-  type Reduction,
   sumReductions,
 } from '../../../shared/api/drawers';
 import type { ReportQuery, SalesFigures } from '../../../shared/api/reports';
@@ -49,6 +49,8 @@ interface ShiftReversals {
   readonly cancellations: readonly Cancellation[];
 }
 
+type CorrectionsByShift = ReadonlyMap<number | null, readonly Correction[]>;
+
 /** A ticket is refunded only once. */
 function identify({ sale, ticketIndexes }: Reversal): string {
   return `${sale} ${ticketIndexes[0]}`;
@@ -90,8 +92,9 @@ export class Drawers {
       cashOutside.set(shift, await this.sumCashOutside(tickets, shift, reversals, query));
     }
     const takings = [...money.sales.map((sales) => ({ ...sales, isRefund: false })), ...(await this.placeRefunds(tickets, money))];
-    const periodCorrections = tickets.shifts.corrections.filter(({ at }) => isInPeriod(at, query));
-    const corrections = [...money.cancellations, ...periodCorrections.flatMap(toReduction)].sort((a, b) => a.at - b.at);
+    const corrections = [...money.cancellations, ...listLoweringCorrections(tickets, query, correctionsByShift)].sort(
+      (a, b) => a.at - b.at,
+    );
     const reductions = [...money.refunds, ...corrections];
     const figures = sumFigures(shifts);
     return {
@@ -147,11 +150,7 @@ export class Drawers {
   }
 
   /** Shifts follow each other by the time of their opening. Their numbers may not, because an offline shift gets its number later. */
-  private async listOpenings(
-    tickets: Tickets,
-    query: ReportQuery,
-    corrections: ReadonlyMap<number | null, readonly Correction[]>,
-  ): Promise<Opening[]> {
+  private async listOpenings(tickets: Tickets, query: ReportQuery, corrections: CorrectionsByShift): Promise<Opening[]> {
     const lastShifts = new Map<number, number>();
     const openings: Opening[] = [];
     for (const { shift, kiosk, openedAt } of tickets.shifts.listSpans().sort((a, b) => a.openedAt - b.openedAt || a.shift - b.shift)) {
@@ -174,9 +173,28 @@ export class Drawers {
   }
 }
 
-/** A correction that raises the expected cash is left out, so that it can't hide one that lowers it. */
-function toReduction({ cents, shift, sale, at, clerk, approver }: Correction): Reduction[] {
-  return cents < 0 ? [{ kind: sale === null ? 'float' : 'edit', cents: -cents, shift, sale, at, clerk, approver }] : [];
+/** A correction that raises the expected cash is not added up, so that it can't hide one that lowers it. */
+function isLowering({ cents }: Correction): boolean {
+  return cents < 0;
+}
+
+function toReduction({ sale, cents }: Correction) {
+  return { kind: sale === null ? 'float' : 'edit', cents: -cents } as const;
+}
+
+/** Lists those that were made in the period, and the later edits of its sales, because these have changed its card takings. */
+function listLoweringCorrections({ shifts, sales }: Tickets, query: ReportQuery, byShift: CorrectionsByShift): ListedReduction[] {
+  const isOfPeriod = ({ at, sale }: Correction) =>
+    isInPeriod(at, query) || (at >= (query.from ?? 0) && sale !== null && isInPeriod(sales.find(sale)?.at ?? null, query));
+  return shifts.corrections
+    .filter((correction) => isLowering(correction) && isOfPeriod(correction))
+    .map((correction) => {
+      const { shift, sale, at, clerk, approver } = correction;
+      const ofShift = byShift.get(shift)!;
+      const fromThen = ofShift.slice(ofShift.indexOf(correction)).filter((other) => other.sale === sale);
+      const isTakenBack = fromThen[1] !== undefined && fromThen[1].cents >= -correction.cents;
+      return { ...toReduction(correction), shift, sale, at, clerk, approver, isTakenBack };
+    });
 }
 
 /** Adds up what has lowered the expected cash of one shift. */
@@ -188,7 +206,7 @@ export function sumShiftReductions(
   return sumReductions([
     ...[...refunds].map(({ isUndo, cents }) => ({ kind: isUndo ? ('undo' as const) : ('refund' as const), cents })),
     ...cancellations.flatMap(({ cash }) => (cash === 0 ? [] : { kind: 'cancellation' as const, cents: cash })),
-    ...corrections.flatMap(toReduction),
+    ...corrections.filter(isLowering).map(toReduction),
   ]);
 }
 

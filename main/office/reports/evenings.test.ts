@@ -395,7 +395,8 @@ async function checkDrawers(evening: Evening, reports: Reports, query: ReportQue
     await checkStatement(evening, reports, query),
   );
   const drawers = evening.drawers.filter(({ counts }) => isInPeriod(counts[0]));
-  const reductions = listReductions(evening).filter(isInPeriod);
+  const isShown = ({ at, soldAt = at }: { at: number; soldAt?: number }) => isInPeriod({ at }) || isInPeriod({ at: soldAt });
+  const reductions = listReductions(evening).filter(isShown);
   type Tally = readonly [key: unknown, drawers: readonly Drawer[], reductions: typeof reductions];
   const compare = <Row extends DrawersReport['totals']>(
     table: string,
@@ -444,7 +445,7 @@ async function checkDrawers(evening: Evening, reports: Reports, query: ReportQue
       .sort(),
   ).toEqual(
     evening.corrections
-      .filter(isInPeriod)
+      .filter(isShown)
       .map(({ clerk, cents }) => [clerk, cents])
       .sort(),
   );

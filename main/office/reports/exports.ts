@@ -414,8 +414,14 @@ function toStatementRows({ statement, cards }: DrawersReport, paid: PeriodMoveme
   return [
     ...STATEMENT_LINES.map((line) => row('statement', toLine(line, statement.lines[line]))),
     ...(['countedElsewhere', 'takenElsewhere'] as const).flatMap((line) =>
-      statement[line].map(({ shift, kiosk, clerk, closedAt, cents }) =>
-        row('statementPart', toLine(line, cents), { shift, kiosk, clerk: nameOf(clerk), time: closedAt === null ? '' : { at: closedAt } }),
+      statement[line].map(({ shift, kiosk, clerk, closedAt, spansRecovery, cents }) =>
+        row('statementPart', toLine(line, cents), {
+          shift,
+          kiosk,
+          clerk: nameOf(clerk),
+          time: closedAt === null ? '' : { at: closedAt },
+          status: spansRecovery ? texts.spansRecovery : '',
+        }),
       ),
     ),
     ...statement.noDrawer.map(({ kiosk, clerks, cents }) =>
@@ -445,11 +451,11 @@ function toDrawerRows({ totals, shifts, clerks, corrections, openings }: Drawers
   return [
     ...(clerks.length === 0 ? [] : [row('drawersTotal', amounts(totals))]),
     ...clerks.map((figures) => row('drawersByClerk', { of: { id: figures.clerk }, clerk: nameOf(figures.clerk) }, amounts(figures))),
-    ...corrections.map(({ kind, cents, shift, sale, at, clerk, approver }) =>
+    ...corrections.map(({ kind, cents, shift, sale, at, clerk, approver, isTakenBack }) =>
       row(
         'correction',
         { name: labels.reductions.entries[kind], amount: { cents }, shift: shift ?? '', sale: { id: formatId(sale ?? '') } },
-        { time: { at }, clerk: nameOf(clerk), approvedBy: nameOf(approver) },
+        { time: { at }, clerk: nameOf(clerk), approvedBy: nameOf(approver), status: isTakenBack ? labels.reductions.takenBack : '' },
       ),
     ),
     ...shifts.flatMap(({ closed, ...shift }) => {

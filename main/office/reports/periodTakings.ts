@@ -1,4 +1,4 @@
-import type { Reduction } from '../../../shared/api/drawers';
+import type { ListedReduction, Reduction } from '../../../shared/api/drawers';
 import type { KioskId } from '../../../shared/ballot';
 import { type Booking, isUndo, type Reversal, type SaleReportFields, sumTakings, type Tickets, toCancellation } from '../../core/tickets';
 
@@ -12,7 +12,7 @@ export interface Takings {
   readonly card: number;
 }
 
-export interface PeriodRefund extends Takings, Pick<Reduction, 'kind' | 'cents'> {
+export interface PeriodRefund extends Takings, Reduction {
   readonly reversal: Reversal;
 }
 
@@ -22,14 +22,14 @@ export interface PeriodMoney {
   /** One by one, because a refund's row does not name its shift. */
   readonly refunds: readonly PeriodRefund[];
   /** Those of the period's sales that had cash. */
-  readonly cancellations: readonly Reduction[];
+  readonly cancellations: readonly ListedReduction[];
 }
 
 /** Keeps track of where a period's money went, while its sales and refunds are being added up. */
 export class PeriodTakings {
   private readonly sales = new Map<string, PeriodMoney['sales'][number]>();
   private readonly refunds: PeriodRefund[] = [];
-  private readonly cancellations: Reduction[] = [];
+  private readonly cancellations: ListedReduction[] = [];
 
   /** Adds a sale, or subtracts it if `sign` is -1. */
   addSale(day: number, { kiosk, clerk, shift }: SaleReportFields, bookings: readonly Booking[], sign: 1 | -1): void {
@@ -49,7 +49,7 @@ export class PeriodTakings {
     const cancellation = toCancellation(tickets, reversal);
     if (cancellation === null || cancellation.cash === 0) return;
     const { cash: cents, shift, sale, at, clerk, approver } = cancellation;
-    this.cancellations.push({ kind: 'cancellation', cents, shift, sale, at, clerk, approver });
+    this.cancellations.push({ kind: 'cancellation', cents, shift, sale, at, clerk, approver, isTakenBack: false });
   }
 
   list(): PeriodMoney {

@@ -64,6 +64,15 @@ it("shows payments that were edited to card under the editor's name, while the s
   expect((await site.read()).clerks).toMatchObject([{ clerk: 'ann', short: 0 }, shown]);
 });
 
+it("shows an edit after midnight also in its sale's day, and says if it was taken back", async () => {
+  const site = new Site();
+  site.open(0);
+  const sale = site.sell(1);
+  site.now = DAY_MS;
+  for (const kind of ['card', 'cash', 'card'] as const) site.run({ op: 'payment', sale, payment: { kind } });
+  for (const day of [0, 1]) expect((await site.read(day)).corrections.map(({ isTakenBack }) => isTakenBack)).toEqual([true, false]);
+});
+
 it('names a drawer that was closed after midnight in the statements of both days', async () => {
   const site = new Site();
   site.open(10_000);
@@ -94,6 +103,7 @@ it.each([
   const refund = { kiosk: 1, clerk: 'ben', at: DAY_MS, ticketIndexes: [0], status: 'void', shift, approver: null, reason: null };
   site.importSale(shift, HOUR_MS, [refund]);
   expect((await site.read(0)).statement.lines).toMatchObject({ ...lines, cash: 7_200, unexplained: 0, counted: 1_200 });
+  expect((await site.read(1)).clerks).toMatchObject([{ clerk: 'ben', reductions: { refund: { cents: 1_200 } } }]);
   expect((await site.read(1)).statement).toMatchObject({
     lines: { cash: -1_200, noDrawer: 1_200, unexplained: 0 },
     noDrawer: [{ kiosk: 1, areRefunds: true, clerks: ['ben'] }],
@@ -150,9 +160,14 @@ it('marks only a shift that was open across a recovery', async () => {
   for (const isRecovered of [false, true, false]) {
     site.open(0);
     if (isRecovered) site.tickets.apply(site.tickets.applied + 1, recovery());
+    site.sell(1);
+    expect((await site.read()).statement.countedElsewhere).toMatchObject([{ spansRecovery: isRecovered }]);
+    expect(await site.reports.shiftReport(site.tickets.shifts.view(site.shift)!)).toMatchObject({ spansRecovery: isRecovered });
     site.close(0);
   }
   expect((await site.read()).shifts.map(({ spansRecovery }) => spansRecovery)).toEqual([false, true, false]);
+  for (const query of [{ what: 'shifts' }, { what: 'report', query: {} }] as const)
+    expect((await site.reports.exportCsv(query, 'en')).text.match(/across a recovery/g)).toHaveLength(1);
 });
 
 slowIt("reads about as few rows for today's statement after many days as after two", async () => {

@@ -2,7 +2,7 @@ import type { CardTakings, DrawerFigures, DrawerPart, NoDrawerPart, Statement } 
 import type { SalesFigures } from '../../../shared/api/reports';
 import { groupBy } from '../../../shared/domain/groupBy';
 import { toShiftHeader } from '../../../shared/domain/shifts';
-import type { Tickets } from '../../core/tickets';
+import { spansRecovery, type Tickets } from '../../core/tickets';
 import type { Takings } from './periodTakings';
 
 /** Sales or a refund of the period, with the shift whose drawer has their cash. */
@@ -22,15 +22,17 @@ function sum<Field extends string>(rows: readonly Readonly<Record<Field, number>
  * @param cashOutside for each of those shifts, its cash from before or after the period
  */
 export function buildStatement(
-  { shifts }: Tickets,
+  tickets: Tickets,
   totals: SalesFigures,
   takings: readonly PlacedTakings[],
   drawers: DrawerFigures,
   cashOutside: ReadonlyMap<number, number>,
 ): Statement {
   const toPart = (shift: number, cents: number): DrawerPart[] => {
-    const view = cents === 0 ? null : shifts.view(shift)!;
-    return view === null ? [] : [{ ...toShiftHeader(view), closedAt: view.closed?.at ?? null, cents }];
+    const view = cents === 0 ? null : tickets.shifts.view(shift)!;
+    return view === null
+      ? []
+      : [{ ...toShiftHeader(view), closedAt: view.closed?.at ?? null, spansRecovery: spansRecovery(tickets, view), cents }];
   };
   const inOtherDrawers = takings.filter(({ shift }) => shift !== null && !cashOutside.has(shift));
   const countedElsewhere = groupBy(inOtherDrawers, ({ shift }) => shift)
@@ -38,10 +40,12 @@ export function buildStatement(
     .sort((a, b) => a.shift - b.shift);
   const takenElsewhere = [...cashOutside].flatMap(([shift, cents]) => toPart(shift, cents));
   const inNoDrawer = takings.filter(({ shift, cash }) => shift === null && cash !== 0);
+  inNoDrawer.sort((a, b) => a.day - b.day);
   const noDrawer = groupBy(inNoDrawer, ({ kiosk, isRefund }) => `${kiosk} ${isRefund}`)
     .map((rows): NoDrawerPart => {
-      const { kiosk, isRefund } = rows[0]!;
-      return { kiosk, areRefunds: isRefund, clerks: [...new Set(rows.map(({ clerk }) => clerk))], cents: -sum(rows, 'cash') };
+      const { kiosk, isRefund, day } = rows[0]!;
+      const clerks = [...new Set(rows.map(({ clerk }) => clerk))];
+      return { kiosk, areRefunds: isRefund, clerks, days: [day, rows.at(-1)!.day], cents: -sum(rows, 'cash') };
     })
     .sort((a, b) => a.kiosk - b.kiosk);
   const steps = {

@@ -201,9 +201,9 @@ export const errors: Catalogue['errors'] = {
   late_refunds: (shift, total, cash) =>
     `Schicht ${shift} wurde abgeschlossen, bevor ihre Erstattungen über ${total} ankamen, daher fehlen sie im Z-Bericht. Ihre Kasse hat dafür ${cash} bar ausgezahlt, und so viel scheint dort zu fehlen; vermerken Sie das auf dem Z-Bericht`,
   lost_repeatable: () =>
-    'Folgendes wird nicht übernommen. Sobald der Rest übernommen ist, und solange die Schicht offen ist: Wiederholen Sie nur, was in ihrem X-Bericht fehlt, ohne Bargeld zu bewegen. Das geht mit „Einlage“, „Entnahme“, „Anfangsbestand korrigieren“ oder „Zahlung korrigieren“, für die Kasse eines anderen Kiosks in der Konsole',
+    'Folgendes weicht zwischen den übergebenen Daten („dort“) und diesem Standort („hier“) ab, der spätere Buchungen haben kann. Es wird nicht übernommen. Sobald der Rest übernommen ist, und solange die Schicht offen ist: Wiederholen Sie nur, was in ihrem X-Bericht fehlt, ohne Bargeld zu bewegen. Das geht mit „Einlage“, „Entnahme“, „Anfangsbestand korrigieren“ oder „Zahlung korrigieren“, für die Kasse eines anderen Kiosks in der Konsole',
   lost_final: () =>
-    'Folgendes weicht ab und lässt sich nicht wiederholen: Die Schicht ist hier abgeschlossen oder unbekannt, oder der Verkauf hat eine Erstattung. Notieren Sie es für die Buchhaltung, und buchen Sie es in keiner anderen Schicht',
+    'Folgendes weicht zwischen den übergebenen Daten („dort“) und diesem Standort („hier“) ab und lässt sich nicht wiederholen: Die Schicht ist hier abgeschlossen oder unbekannt, oder der Verkauf hat eine Erstattung. Notieren Sie es für die Buchhaltung, und buchen Sie es in keiner anderen Schicht',
   lost_pay_in: (shift, kiosk, there, here) => `Schicht ${shift}, Kiosk ${kiosk}: Einlagen dort ${there}, hier ${here}`,
   lost_pay_out: (shift, kiosk, there, here) => `Schicht ${shift}, Kiosk ${kiosk}: Entnahmen dort ${there}, hier ${here}`,
   lost_float: (shift, kiosk, there, here) => `Schicht ${shift}, Kiosk ${kiosk}: Anfangsbestand dort ${there}, hier ${here}`,
@@ -214,7 +214,7 @@ export const errors: Catalogue['errors'] = {
   lost_payment: (sale, total, to) =>
     `Verkauf ${sale}, ${total}: Zahlung dort korrigiert auf ${to === 'split' ? 'Bar und Karte' : to === 'card' ? 'Karte' : 'Bar'}`,
   lost_perhaps: (note) => `vielleicht geschehen, daher erst an der Kasse nachfragen: ${formatMessage(note)}`,
-  lost_more: (n) => `und ${n} mehr; siehe die Datei mit den Unterschieden`,
+  lost_more: (n) => `und ${n} mehr; nach der Übernahme stehen sie in der Datei mit den Unterschieden`,
   note_sold_twice: (number, event, sale, other) =>
     `Ticket ${number} für ${event} wurde zweimal verkauft, in den Verkäufen ${other} und ${sale}; erstatten Sie einen davon`,
   note_repeated: (sale, other) =>
@@ -256,7 +256,7 @@ export const errors: Catalogue['errors'] = {
   not_enough: (name, remaining, requested) => `nur noch ${remaining} für ${name} übrig, angefragt: ${requested}; die Anzahl verringern`,
   comp_needs_guest: (category) => `Tickets „${category}“ sind Ehrenkarten; den Namen des Gastes angeben`,
   refund_in_doubt: () =>
-    'die Uhren der Kioske sind sich nicht einig, daher kann die Veranstaltung vorbei sein; die Erstattung von der Leitung genehmigen lassen',
+    'es ist nicht sicher, dass die Uhren der Kioske stimmen, daher kann die Veranstaltung vorbei sein; die Erstattung von der Leitung genehmigen lassen',
   comp_needs_manager: () => 'Ehrenkarten brauchen eine Genehmigung; von der Leitung per PIN genehmigen lassen',
   category_sold_out: (category, name) => `keine Tickets „${category}“ mehr für ${name}; einen anderen Preis wählen`,
   category_not_enough: (category, name, remaining, requested) =>

@@ -116,6 +116,7 @@ export const shift: Catalogue['shift'] = {
 
 export const reports: Catalogue['reports'] = {
   revenue: 'Umsatz',
+  amount: 'Betrag',
   tickets: 'Tickets',
   sales: 'Verkäufe',
   inSales: (n) => (n === '1' ? 'in 1 Verkauf' : `in ${n} Verkäufen`),
@@ -181,8 +182,9 @@ export const reports: Catalogue['reports'] = {
     soldBy: (names) => `verkauft von ${names}`,
     refundedBy: (names) => `erstattet von ${names}`,
     counted: (counted, shifts, float) => `${counted} in ${pluralize(shifts, 'Schicht', 'Schichten')} gezählt, abzüglich ${float}`,
+    recounted: 'durch Nachzählung geändert',
     noDrawerHint:
-      'Bargeld in keiner Kasse wurde ohne Schicht eingenommen oder erstattet, daher hat es keine Zählung geprüft. Bei den Genannten nachfragen.',
+      'Bargeld in keiner Kasse steht in keinem Z-Bericht, daher hat es keine Zählung geprüft. Es wurde ohne Schicht gebucht, oder nachdem seine Schicht verloren oder geschlossen war. Der Export unter Verkäufe hat jeden Verkauf. „Operator“ ist die Kommandozeile.',
     unexplainedHint:
       'Die Verkäufe und die Z-Berichte weichen um den ungeklärten Betrag voneinander ab. Jeden Z-Bericht mit seinen Verkäufen vergleichen.',
     spansRecovery: (shift) => `Schicht ${shift} war während einer Wiederherstellung offen, daher können Einträge fehlen.`,
@@ -198,19 +200,19 @@ export const reports: Catalogue['reports'] = {
       float: 'Anfangsbestand gesenkt',
     },
     entries: {
-      undo: 'Storno',
-      refund: 'Erstattung',
       cancellation: 'Verkauf abgebrochen',
       edit: 'Zahlungsart auf Karte geändert',
       float: 'Anfangsbestand gesenkt',
     },
+    takenBack: 'später zurückgenommen',
     times: (n) => `${n}-mal`,
-    hint: 'Eine Kasse stimmt auch dann, wenn jemand einen Diebstahl damit oder mit einer Entnahme verdeckt.',
+    hint: 'Eine Kasse stimmt auch dann, wenn jemand einen Diebstahl damit, mit einer Entnahme oder einer Nachzählung verdeckt. Stornos und Erstattungen enthalten auch die auf Karte und ohne Kasse.',
     perClerk: 'Gesenkt, nach Mitarbeiter',
     clerkHint:
-      'Jede Buchung zählt an ihrem Tag und für die Person, die sie gebucht hat. Storno heißt: den eigenen Verkauf binnen einer Minute zurückgenommen, ohne Grund oder Genehmigung. Bei Stornos und Erstattungen zählen Kartenzahlungen mit.',
+      'Jede Buchung zählt für die Person, die sie gebucht hat. Storno heißt: den eigenen Verkauf binnen einer Minute zurückgenommen, ohne Grund oder Genehmigung. Ein abgebrochener Verkauf wurde vor dem Druck zurückgenommen, sein Bargeld sollte also zurückgegeben worden sein; er zählt am Tag des Verkaufs.',
     list: 'Änderungen und Abbrüche',
-    listHint: 'Zu jeder Änderung auf Karte sollte das Terminal eine Zahlung haben. Stornos und Erstattungen stehen in den Z-Berichten.',
+    listHint:
+      'Zu jeder Änderung auf Karte, die nicht zurückgenommen wurde, sollte das Terminal eine Zahlung haben. Stornos und Erstattungen stehen in den Z-Berichten.',
   },
   drawerFigures: {
     expected: 'Sollbestand',
@@ -223,14 +225,13 @@ export const reports: Catalogue['reports'] = {
     mayLackEntries: 'Einträge können fehlen',
     changes: 'Änderungen seit dem Z-Bericht',
     onZ: 'Im Z-Bericht',
-    now: 'Jetzt',
+    now: 'Geändert auf',
     reportedSince: (amount) => `Offline-Verkäufe über ${amount} nach dem Abschluss gemeldet`,
     cancelledSince: (amount) => `Verkäufe über ${amount} nach dem Abschluss abgebrochen`,
     perClerk: 'Kassen nach Mitarbeiter',
     clerkHint: 'Eine Kasse zählt für die Person, die ihre Schicht geöffnet hat. Auch andere können darin gearbeitet haben.',
     perShift: 'Geschlossene Schichten',
-    shiftHint:
-      'Eine Schicht zählt am Tag ihres Abschlusses. Ihre Kartenzahlungen können Tage außerhalb des Zeitraums enthalten, anders als die der Abrechnung.',
+    shiftHint: 'Eine Schicht zählt am Tag ihres Abschlusses.',
     detailsHint: 'Ihr Z-Bericht unter Schicht hat die Einzelheiten und die Nachzählung.',
     between: 'Zwischen den Schichten',
     lastCount: 'Letzte Zählung',
@@ -239,7 +240,7 @@ export const reports: Catalogue['reports'] = {
     less: 'Weniger',
     more: 'Mehr',
     betweenHint:
-      '„Weniger“ ist normalerweise das, was zur Bank gebracht wurde: mit den Einzahlungen vergleichen. Die letzte Zählung eines Kiosks im Zeitraum erscheint erst, wenn seine nächste Schicht geöffnet wird.',
+      '„Weniger“ ist normalerweise das, was zur Bank gebracht wurde: mit den Einzahlungen vergleichen. Die letzte Zählung eines Kiosks im Zeitraum erscheint erst, wenn seine nächste Schicht geöffnet wird. Daher weicht diese Summe vom Gezählten um das ab, was zu Beginn und am Ende des Zeitraums in den Kassen lag.',
     otherMovements: 'Einlagen und Entnahmen anderer Kassen',
     otherMovementsHint:
       'Sie wurden in diesem Zeitraum gebucht, stehen aber in der Abrechnung des Zeitraums, in dem ihre Kasse gezählt wird.',
@@ -247,7 +248,8 @@ export const reports: Catalogue['reports'] = {
     cards: 'Kartenzahlungen',
     cardsByShift: 'Nach Schicht',
     cardsHint: 'Nach Erstattungen. Mit dem Kassenschnitt des jeweiligen Terminals vergleichen.',
-    notByEvent: 'Kassen gibt es nur für alle Veranstaltungen zusammen',
+    notByEvent: 'Für eine einzelne Veranstaltung gibt es keine Abrechnung',
+    notByEventHint: 'In einer Kasse liegt das Geld aller Veranstaltungen. Abrechnung und Kassen stehen unter „Alle Veranstaltungen“.',
   },
   perHour: 'Nach Stunde',
   perKiosk: 'Nach Kiosk',

@@ -223,9 +223,9 @@ export const errors = {
   late_refunds: (shift: number, total: string, cash: string) =>
     `shift ${shift} was closed before its refunds of ${total} came in, so its Z report lacks them. Its drawer has paid ${cash} in cash for them, and seems short by that much; note that on the Z report`,
   lost_repeatable: () =>
-    'the following is not entered automatically; once the rest is entered, and while the shift is open, repeat only what its X report lacks, and move no cash. Use: shift in|out|float <money> --shift N, or payment <sale> cash|card',
+    `the following differs between the handed-in data ("there") and this site ("here"), which may have later entries. It is not entered automatically; once the rest is entered, and while the shift is open, repeat only what its X report lacks, and move no cash. Use shift in|out <money> --shift N --reason TEXT, shift float|close <money> --shift N, or payment <sale> cash|card|cash=MONEY,card`,
   lost_final: () =>
-    "the following differs, and can't be repeated: its shift is closed or unknown here, or its sale has a refund. Note it for the treasurer, and book it in no other shift",
+    'the following differs between the handed-in data ("there") and this site ("here"), and can\'t be repeated: its shift is closed or unknown here, or its sale has a refund. Note it for the treasurer, and book it in no other shift',
   lost_pay_in: (shift: number, kiosk: number, there: string, here: string) =>
     `shift ${shift}, kiosk ${kiosk}: paid in ${there} there, and ${here} here`,
   lost_pay_out: (shift: number, kiosk: number, there: string, here: string) =>
@@ -237,9 +237,9 @@ export const errors = {
   lost_shift: (kiosk: number, opened: string, float: string, paidIn: string, paidOut: string) =>
     `the shift that kiosk ${kiosk} opened there on ${opened}: starting cash of ${float}, paid in ${paidIn}, paid out ${paidOut}`,
   lost_payment: (sale: string, total: string, to: string) =>
-    `sale ${formatId(sale)}, ${total}: payment changed there to ${to === 'split' ? 'cash and card' : to === 'card' ? 'card' : 'cash'}`,
+    `sale ${formatId(sale)}, ${total}: payment edited there to ${to === 'split' ? 'cash and card' : to === 'card' ? 'card' : 'cash'}`,
   lost_perhaps: (note: LocalizedMessage): string => `may have happened, so ask the clerk first: ${formatMessage(note)}`,
-  lost_more: (n: number) => `and ${n} more; see the file that lists the differences`,
+  lost_more: (n: number) => `and ${n} more; once the data are entered, the file of differences lists them`,
   note_sold_twice: (number: number, event: string, sale: string, other: string) =>
     `ticket ${number} of ${event} was sold twice, in sales ${formatId(other)} and ${formatId(sale)}; refund one of them`,
   note_repeated: (sale: string, other: string) =>
@@ -285,7 +285,8 @@ export const errors = {
   not_enough: (name: string, remaining: number, requested: number) =>
     `only ${remaining} of ${name} left, but ${requested} requested; choose fewer`,
   comp_needs_guest: (category: string) => `${category} tickets are comps; give the name of the guest`,
-  refund_in_doubt: () => "the kiosks' clocks don't agree on the time, so the event may be over; ask a manager to approve the refund",
+  refund_in_doubt: () =>
+    "it is not certain that the kiosks' clocks are right, so the event may be over; ask a manager to approve the refund",
   comp_needs_manager: () => 'comps need the approval of a manager; ask one for a PIN',
   category_sold_out: (category: string, name: string) => `no ${category} tickets left for ${name}; choose another price`,
   category_not_enough: (category: string, name: string, remaining: number, requested: number) =>

@@ -15,7 +15,7 @@ type MessageFormatters = { readonly [C in MessageCode]: (...values: Parameters<(
 export const errors: MessageFormatters = {
   ...clientErrors,
   lost_repeatable: () =>
-    "the following is not entered automatically; once the rest is entered, and while the shift is open, repeat only what its X report lacks, and move no cash. Use Pay in, Pay out, Correct the starting cash or Edit payment, or the Console for another kiosk's drawer",
+    `the following differs between the handed-in data ("there") and this site ("here"), which may have later entries. It is not entered automatically; once the rest is entered, and while the shift is open, repeat only what its X report lacks, and move no cash. Use Pay in, Pay out, Correct the starting cash or Edit payment, or the Console for another kiosk's drawer`,
   no_reserve_here: (name) =>
     `this kiosk can't reach the others and has no reserve for ${name}; sell at another kiosk, or wait for the network`,
   unknown_reserve: (reserve) => `there is no open reserve ${reserve}; the reserves are listed under Kiosks`,

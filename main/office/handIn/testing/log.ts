@@ -4,7 +4,7 @@ import type { ShiftView } from '../../../../shared/domain/shifts';
 import { tempPath } from '../../../../shared/testing/folder';
 import type { AppliedEntry } from '../../../core/formats/appliedEntry';
 import type { Value } from '../../../core/formats/values';
-import { spansRecovery, Tickets } from '../../../core/tickets';
+import { Tickets } from '../../../core/tickets';
 import { batch, bootstrap, event, type PartialCommand } from '../../../core/tickets/fixtures';
 import { ballot } from '../../../paxos/fixtures';
 import { enterHandIn, type HandIn, handInSchema, type Receiver, toHandIn } from '..';
@@ -32,7 +32,7 @@ export class TestLog implements Receiver {
           ? { ...command, ...command.action, approver: null }
           : [],
       );
-      return { movements, spansRecovery: spansRecovery(this.tickets, view) };
+      return { movements };
     },
   };
 

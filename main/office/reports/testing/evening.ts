@@ -135,7 +135,7 @@ export class Evening {
   readonly drawers: Drawer[] = [];
   readonly thefts: Theft[] = [];
   /** What clerks have done, other than undos and refunds, that lowered the cash of a drawer. A cancellation has the time of its sale. */
-  readonly corrections: (Deed & { readonly kind: ReductionKind; readonly cents: number })[] = [];
+  readonly corrections: (Deed & { readonly kind: ReductionKind; readonly cents: number; readonly soldAt?: number })[] = [];
   /** The names of the things that have happened. */
   readonly happenings = new Set<string>();
   readonly crowd: Crowd;
@@ -416,11 +416,11 @@ export class Evening {
     const payment = chosen ?? this.drawPayment(sumPrices(sale.tickets));
     this.run('payment corrected', { op: 'payment', sale: sale.id, ...payment }, deed);
     const paid = this.pay(payment, sumPrices(sale.tickets));
-    this.correctCash(deed, 'edit', paid.cash - sale.paid.cash);
+    this.correctCash({ ...deed, soldAt: sale.at }, 'edit', paid.cash - sale.paid.cash);
     sale.paid = paid;
   }
 
-  private correctCash(deed: Deed, kind: ReductionKind, cents: number): void {
+  private correctCash(deed: Deed & { soldAt?: number }, kind: ReductionKind, cents: number): void {
     deed.drawer.cash += cents;
     if (cents < 0) this.corrections.push({ ...deed, kind, cents: -cents });
   }
