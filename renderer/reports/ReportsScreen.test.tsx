@@ -6,6 +6,7 @@ import { DAY_MS } from '../../shared/constants';
 import type { Attendance } from '../../shared/domain/attendance';
 import { getLastMonth } from '../../shared/domain/day';
 import { makeAttendance, makeFigures, makeSalesReport } from '../../shared/testing/salesReport';
+import { Toast } from '../features/feedback/Toast';
 import { fill, kiosk, makeView, render, tap, texts } from '../testing';
 import { AttendanceReport } from './AttendanceReport';
 import { DrawersReport } from './DrawersReport';
@@ -88,7 +89,13 @@ describe('the revenue', () => {
     const canvas = new Proxy({}, { get: (_, name) => (name === 'fillText' ? (text: string) => drawn.push(text) : () => ({ width: 0 })) });
     vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(canvas as never);
     vi.stubGlobal('Path2D', new Proxy(Object, { construct: () => canvas }));
-    await render(<ReportsScreen view={view} />, { report: makeSalesReport({ attendance: [], ...fields }) });
+    await render(
+      <>
+        <ReportsScreen view={view} />
+        <Toast />
+      </>,
+      { report: makeSalesReport({ attendance: [], ...fields }) },
+    );
     return drawn;
   }
 
@@ -137,6 +144,16 @@ describe('the revenue', () => {
     expect(printed.join()).toMatch(/Safe drop(?!.*Rosa)/);
     expect(kiosk.calls('exportPdf')[0]!.heading).toMatch(/^Harder Stadium · .* \d{4}$/);
     expect(texts('.paper')).toEqual([]);
+  });
+
+  it('is not saved for a period that lacks a date, nor as a PDF that would block the page', async () => {
+    await open();
+    kiosk.answer({ drives: [], movements: { ...PAID, movements: Array(2_500).fill(PAID.movements[0]) } });
+    await tap('PDF');
+    await vi.waitFor(() => expect(texts('[data-testid=toast]', document.body).join()).toContain('too long for a PDF'));
+    await tap('Dates');
+    await fill('To', '');
+    expect(texts('.reports-tabs button, .empty').slice(3)).toEqual(['Enter the first and the last day.']);
   });
 
   it('is by day if there are several, and says what is left to refund for each cancelled event', async () => {

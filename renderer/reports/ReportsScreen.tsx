@@ -4,6 +4,7 @@ import type { PeriodMovements } from '../../shared/api/drawers';
 import { findName } from '../../shared/api/orderText';
 import type { ReportQuery, SalesReport } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
+import { appError } from '../../shared/i18n/messages';
 import { listMissingGates } from '../../shared/readiness/missingGates';
 import { call } from '../api/call';
 import { getSiteTime, useNow } from '../api/clock';
@@ -25,6 +26,8 @@ import { RevenueReport } from './RevenueReport';
 
 const TABS = ['revenue', 'drawers', 'attendance'] as const;
 const CLOCK_INTERVAL_MS = 30_000;
+/** These are about 60 pages. Laying out several times as many blocks the page for so long that its watchdog ends it. */
+const PDF_ROWS_MAX = 2_500;
 /** The chosen period stays in the cache under this key, until somebody else signs in. */
 const PERIOD_KEY = ['reportPeriod'];
 queryClient.setQueryDefaults(PERIOD_KEY, { gcTime: Infinity });
@@ -47,6 +50,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
   const now = useNow(CLOCK_INTERVAL_MS);
   const days = query.from === undefined || !query.to ? [] : [query.from, query.to - 1];
   const dates = [...new Set(days.map((at) => formatDate(at, timeZone)))].join(' – ');
+  const lacksDate = query.to === 0;
   const eventName = event !== ALL && findName(view.events, event);
   const heading = joinFacts(view.site.place || view.site.id, eventName, dates || texts.allTime(formatDate(now, timeZone)));
   const isFiltered = period.kind !== 'all' || event !== ALL;
@@ -62,6 +66,7 @@ export function ReportsScreen({ view }: { view: KioskView }) {
   // The screen may still show the figures of the last period, so the PDF asks for its own.
   const layOutPaper = async () => {
     const [fresh, freshPaid] = await Promise.all([call('report', query), event === ALL ? call('movements', query) : undefined]);
+    if (countRows(fresh, freshPaid) > PDF_ROWS_MAX) throw appError('pdf_too_long');
     return <ReportPaper report={fresh} paid={freshPaid} query={query} view={view} />;
   };
   return (
@@ -98,13 +103,14 @@ export function ReportsScreen({ view }: { view: KioskView }) {
           />
         </HidesLabels.Provider>
         <div className="cluster">
-          <CsvButton query={{ what: 'report', query }} />
-          <PdfButton subject={{ what: 'report', query }} heading={heading} layOut={layOutPaper} />
+          {!lacksDate && <CsvButton query={{ what: 'report', query }} />}
+          {!lacksDate && <PdfButton subject={{ what: 'report', query }} heading={heading} layOut={layOutPaper} />}
         </div>
       </div>
       <ErrorLine error={error ?? paid.error} />
       {report === null && error === null && <p className="empty">{messages.common.wait}</p>}
-      {report !== null && (
+      {lacksDate && <p className="empty">{texts.enterDates}</p>}
+      {report !== null && !lacksDate && (
         <ScrollRegion className="reports-body stack-wide" aria-label={messages.nav.reports} data-testid="report">
           <Warnings view={view} />
           {tab === 'revenue' && (
@@ -135,6 +141,12 @@ export function ReportsScreen({ view }: { view: KioskView }) {
       )}
     </Page>
   );
+}
+
+/** Counts the rows of the tables that grow with the period. */
+function countRows({ drawers, comps, days, events }: SalesReport, paid: PeriodMovements | undefined): number {
+  const tables = [comps, days, events, paid?.movements, drawers?.shifts, drawers?.openings, drawers?.cards, drawers?.corrections];
+  return tables.reduce((count, rows = []) => count + rows.length, 0);
 }
 
 function Warnings({ view }: { view: KioskView }) {

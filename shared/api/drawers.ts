@@ -168,7 +168,8 @@ export interface CardTakings {
 
 /**
  * A drawer belongs to the period in which it was closed. A reduction belongs to the period in which it was made, as a refund does in the
- * revenue, so that it shows even while its shift is open. A cancellation belongs to the period of its sale, and an edit to both.
+ * revenue, so that it shows even while its shift is open. A cancellation belongs to the period of its sale, and an edit to both. One
+ * that a wrong clock has dated outside its shift also belongs to the period of its drawer.
  */
 export interface DrawersReport {
   readonly statement: Statement;

@@ -124,7 +124,7 @@ describe.each(LANGUAGES.filter((language) => language !== 'en'))('messages in %s
       [localized('unable', 'let_in', null, 2), []],
       [localized('unable', 'sold', { kind: 'stalled', faults: [{ kiosk: 3, kind: 'disk' }] }, 2), ['3']],
       [localized('fault', 3, 'link'), ['3']],
-      [localized('lost_perhaps', localized('lost_payment', '4.1', '$36.00', 'card')), ['4-1', '$36.00', 'Karte']],
+      [localized('lost_perhaps', localized('lost_payment', '4.1', '$36.00', 'card', '?', 'ann')), ['4-1', '$36.00', 'Karte']],
       [localized('unable', 'undone', { kind: 'problem', said: localized('too_old', 9) }, 2), ['9']],
       [localized('majority_away', [2, 3], 'stadium'), ['2, 3']],
       [localized('recover_asks', 'stadium', [{ id: 'gala', n: 25 }], [2, 3]), []],

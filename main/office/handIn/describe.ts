@@ -75,7 +75,7 @@ const AMOUNT = String.raw`(-?\d{1,12}(?:\.\d{1,3})?)`;
 const SHIFT_TEXT = new RegExp(
   `^opened at kiosk (\\d{1,9}) by .* ${TIME}, float ${AMOUNT}, cash in ${AMOUNT}, cash out ${AMOUNT}, (?:open|closed .*, counted ${AMOUNT})$`,
 );
-const PAYMENT_TEXT = new RegExp(`^corrected to (cash|card|split) by .* ${TIME}$`);
+const PAYMENT_TEXT = new RegExp(`^corrected to (cash|card|split) by (.*) ${TIME}$`);
 
 const parseTime = (text = '') => Date.parse(`${text.replace(' ', 'T')}Z`);
 const parseCents = (text = '') => Number(text.replace('.', ''));
@@ -96,9 +96,9 @@ export function parseShift(name: string, text: string) {
 /** Reads what `describeState` has written about a corrected payment. Returns null for any other text. */
 export function parsePayment(name: string, text: string) {
   const [, sale] = /^payment of sale (.+)$/.exec(name) ?? [];
-  const [, to, time] = (sale && PAYMENT_TEXT.exec(text)) || [];
+  const [, to, clerk = '', time] = (sale && PAYMENT_TEXT.exec(text)) || [];
   const at = parseTime(time);
-  return Number.isNaN(at) ? null : { sale: sale!, to: to as 'cash' | 'card' | 'split', at };
+  return Number.isNaN(at) ? null : { sale: sale!, to: to as 'cash' | 'card' | 'split', clerk, at };
 }
 
 /** The name of a scan's description is this, and its request id. */

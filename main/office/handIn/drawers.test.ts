@@ -35,7 +35,7 @@ async function listNotes(site: TestLog, handIn: HandIn): Promise<string[]> {
 }
 
 const PAID_OUT = 'shift 1, kiosk 1: paid out $25.00 there, and $10.00 here';
-const EDITED = 'sale 3-1, $36.00: payment edited there to card';
+const EDITED = 'sale 3-1, $36.00: payment edited there by ann, to card';
 
 it('names the lost entries until they are repeated, and the drawer is then as it was', async () => {
   const { site, other } = fork();
@@ -80,7 +80,16 @@ it('says nothing about a log that is only behind, at any point', async () => {
 });
 
 it.each<[string, (site: TestLog, other: TestLog) => unknown, unknown[]]>([
-  ['a new sale, which comes with its payment', (_, other) => edit(other, other.sell(2, { shift: 1 })!), []],
+  [
+    'a new sale, which comes with its payment',
+    (_, other) => edit(other, other.sell(2, { shift: 1 })!),
+    ['lost_edits', expect.stringContaining('by ann, to card')],
+  ],
+  [
+    'a split payment',
+    (_, other) => other.execute({ op: 'payment', sale: '3.1', payment: { kind: 'split', cash: 2_000 } }),
+    ['lost_repeatable', expect.stringContaining('to $20.00 in cash')],
+  ],
   ['a payment that is as it was', (_, other) => [edit(other, '3.1'), edit(other, '3.1', 'cash')], []],
   ['a closing', (_, other) => close(other), ['lost_repeatable', expect.stringContaining('closed there, with $70.00 counted')]],
   ['a closing that was repeated', (site, other) => [close(other), close(site)], []],
@@ -113,7 +122,7 @@ it('marks what only may have happened', async () => {
     'lost_repeatable',
     PAID_OUT,
     expect.stringMatching(/^may have happened, .* paid in \$5.00 there/),
-    expect.stringMatching(/^may have happened, .* \$12.00: payment edited there to card/),
+    expect.stringMatching(/^may have happened, .* \$12.00: payment edited there by ann, to card/),
   ]);
 });
 

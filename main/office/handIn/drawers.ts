@@ -1,6 +1,7 @@
 /** Finds the entries that change a drawer's expected cash, and that a hand-in does not enter. A manager has to repeat them. */
 import { SECOND_MS } from '../../../shared/constants';
 import type { ShiftReport, ShiftView } from '../../../shared/domain/shifts';
+import { nameIdSchema } from '../../../shared/domain/site';
 import { formatClockTime, formatMoney } from '../../../shared/i18n/formatters';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import { formatId } from '../../../shared/i18n/ticketText';
@@ -16,14 +17,17 @@ export interface MovementReader {
   shiftReport(view: ShiftView): Promise<Pick<ShiftReport, 'movements'>>;
 }
 
+/** What a manager is told to do about the lines below each. */
+const HEADINGS = ['lost_repeatable', 'lost_final', 'lost_edits'] as const;
+
 interface Line {
   readonly note: LocalizedMessage;
-  readonly isRepeatable: boolean;
+  readonly heading: (typeof HEADINGS)[number];
 }
 
 /**
  * Says which of the `shift` and `payment` lines of `compareStates` this log lacks, and what to do. It leaves out those that differ only
- * because the other log is behind, because the hand-in brings them, or because they have been repeated. No text of the other log is quoted.
+ * because the other log is behind, or because they have been repeated. Of the other log's texts, it quotes only ids.
  */
 export async function describeDrawers(tickets: Tickets, log: HandedInLog | null, reader: MovementReader): Promise<LocalizedMessage[]> {
   if (log === null) return [];
@@ -36,12 +40,11 @@ export async function describeDrawers(tickets: Tickets, log: HandedInLog | null,
     const isNew = ({ note }: Line) => !sure.some((line) => JSON.stringify(line.note) === JSON.stringify(note));
     lines.push(...sure, ...unsure.filter(isNew).map((line) => ({ ...line, note: localized('lost_perhaps', line.note) })));
   }
-  const list = (heading: LocalizedMessage, isRepeatable: boolean) => {
-    const notes = lines.flatMap((line) => (line.isRepeatable === isRepeatable ? line.note : []));
+  return HEADINGS.flatMap((heading) => {
+    const notes = lines.flatMap((line) => (line.heading === heading ? line.note : []));
     const rest = notes.splice(DRAWER_LINES_MAX).length;
-    return notes.length === 0 ? [] : [heading, ...notes, ...(rest === 0 ? [] : [localized('lost_more', rest)])];
-  };
-  return [...list(localized('lost_repeatable'), true), ...list(localized('lost_final'), false)];
+    return notes.length === 0 ? [] : [localized(heading), ...notes, ...(rest === 0 ? [] : [localized('lost_more', rest)])];
+  });
 }
 
 class Comparison {
@@ -80,7 +83,7 @@ class Comparison {
     if (own === undefined) {
       const opened = formatClockTime(there.openedAt, this.tickets.venueSettings!);
       const note = localized('lost_shift', kiosk, opened, this.money(float), this.money(cashIn), this.money(cashOut));
-      return [{ note, isRepeatable: false }];
+      return [{ note, heading: 'lost_final' }];
     }
     const { shift, totals, closed } = own;
     const notes: LocalizedMessage[] = [];
@@ -91,7 +94,7 @@ class Comparison {
     if (!(await this.hasMovements(own, 'in', cashIn, totals.cashIn))) add('lost_pay_in', cashIn, totals.cashIn);
     if (!(await this.hasMovements(own, 'out', cashOut, totals.cashOut))) add('lost_pay_out', cashOut, totals.cashOut);
     if (counted !== null && closed === null) notes.push(localized('lost_closing', shift, kiosk, this.money(counted)));
-    return notes.map((note) => ({ note, isRepeatable: closed === null }));
+    return notes.map((note) => ({ note, heading: closed === null ? 'lost_repeatable' : 'lost_final' }));
   }
 
   /**
@@ -106,7 +109,7 @@ class Comparison {
     return amounts.some((_, index) => sum(amounts.slice(0, index + 1)) === theirs);
   }
 
-  private comparePayment({ sale: id, to, at }: ParsedPayment, isCertain: boolean): Line[] {
+  private comparePayment({ sale: id, to, clerk, at }: ParsedPayment, isCertain: boolean): Line[] {
     const { sales, shifts } = this.tickets;
     // A sale that only may have happened is listed with its payment.
     const { sale, history } = this.sales.get(id) ?? {};
@@ -119,9 +122,22 @@ class Comparison {
     // This log has the same correction, or a later one. `at` is rounded down to a second.
     const isOutdated = corrections.some((one) => one.at >= at + (one.to === to ? 0 : SECOND_MS));
     const isCancelled = own?.status === 'cancelled' || history.reversals.some(({ status }) => status === 'cancelled');
-    if (isSame || isOutdated || isCancelled) return [];
+    if (isOutdated || isCancelled) return [];
+    const [total, cash] = [this.money(sum(listValidPrices({ sale }))), this.money(sale.payment.given)];
+    const editor = nameIdSchema.safeParse(clerk).success ? clerk : '?';
+    const note = localized(
+      'lost_payment',
+      own === null ? sale.sale : formatSaleId(own),
+      total,
+      to,
+      to === 'split' && isCertain ? cash : '?',
+      editor,
+    );
+    // The drawer is right then, but the report can't show who has lowered its cash.
+    if (isSame)
+      return isCertain && to !== 'cash' && corrections.length === 0 && own?.isHandedIn !== false ? [{ note, heading: 'lost_edits' }] : [];
     const isRefunded = history.reversals.length > 0 || own?.returned.includes(true) === true;
-    const note = localized('lost_payment', own === null ? sale.sale : formatSaleId(own), this.money(sum(listValidPrices({ sale }))), to);
-    return [{ note, isRepeatable: !isRefunded && (shift === null || !shifts.view(shift)?.closed) }];
+    const isClosed = shift !== null && Boolean(shifts.view(shift)?.closed);
+    return [{ note, heading: isRefunded || isClosed ? 'lost_final' : 'lost_repeatable' }];
   }
 }

@@ -3,8 +3,8 @@ import {
   type ClosedDrawer,
   type DrawerFigures,
   type DrawersReport,
-  type ListedReduction,
   type Opening,
+  type Reduction,
   sumReductions,
 } from '../../../shared/api/drawers';
 import type { ReportQuery, SalesFigures } from '../../../shared/api/reports';
@@ -29,6 +29,7 @@ import {
   toTransaction,
 } from '../../core/tickets';
 import type { PeriodMoney } from './periodTakings';
+import { fromCancellation, fromCorrection, fromRefund, isLowering, sumShiftReductions } from './reductions';
 import { buildStatement, listCardTakings, type PlacedTakings } from './statement';
 
 /** After so many shifts, sales or refunds, other work gets a turn. */
@@ -84,18 +85,27 @@ export class Drawers {
     const correctionsByShift = new Map(groupBy(tickets.shifts.corrections, ({ shift }) => shift).map((all) => [all[0]!.shift, all]));
     const shifts: ClosedDrawer[] = [];
     const cashOutside = new Map<number, number>();
+    const refunds: (Reduction & { readonly clerk: string })[] = [...money.refunds];
+    const cancellations = new Map(money.cancellations.map((cancellation) => [cancellation.sale, cancellation]));
+    const misdatedCorrections = new Set<Correction>();
     for (const { shift } of tickets.shifts.listSpans().filter(({ closedAt }) => isInPeriod(closedAt, query))) {
       await this.yieldNowAndThen();
       const view = tickets.shifts.view(shift) as ClosedShift;
-      const reversals = await this.listReversals(tickets, shift, view);
-      shifts.push(toClosedDrawer(tickets, view, reversals, correctionsByShift.get(shift) ?? []));
+      const [reversals, ownCorrections] = [await this.listReversals(tickets, shift, view), correctionsByShift.get(shift) ?? []];
+      shifts.push(toClosedDrawer(tickets, view, reversals, ownCorrections));
       cashOutside.set(shift, await this.sumCashOutside(tickets, shift, reversals, query));
+      // Setting the clock back must not move a reduction to a period that nobody looks at.
+      const isMisdated = ({ at }: { at: number }) => !isInPeriod(at, query) && (at < view.openedAt || at > view.closed.at);
+      refunds.push(...[...reversals.refunds.values()].filter(isMisdated).map(fromRefund));
+      for (const one of reversals.cancellations.filter(isMisdated).flatMap(fromCancellation)) cancellations.set(one.sale, one);
+      for (const correction of ownCorrections.filter(isMisdated)) misdatedCorrections.add(correction);
     }
     const takings = [...money.sales.map((sales) => ({ ...sales, isRefund: false })), ...(await this.placeRefunds(tickets, money))];
-    const corrections = [...money.cancellations, ...listLoweringCorrections(tickets, query, correctionsByShift)].sort(
-      (a, b) => a.at - b.at,
-    );
-    const reductions = [...money.refunds, ...corrections];
+    const lowering = tickets.shifts.corrections
+      .filter((one) => isLowering(one) && (misdatedCorrections.has(one) || isOfPeriod(tickets, one, query)))
+      .map((one) => fromCorrection(one, correctionsByShift.get(one.shift)!));
+    const corrections = [...cancellations.values(), ...lowering].sort((a, b) => a.at - b.at);
+    const reductions = [...refunds, ...corrections];
     const figures = sumFigures(shifts);
     return {
       statement: buildStatement(tickets, totals, takings, figures, cashOutside),
@@ -173,41 +183,9 @@ export class Drawers {
   }
 }
 
-/** A correction that raises the expected cash is not added up, so that it can't hide one that lowers it. */
-function isLowering({ cents }: Correction): boolean {
-  return cents < 0;
-}
-
-function toReduction({ sale, cents }: Correction) {
-  return { kind: sale === null ? 'float' : 'edit', cents: -cents } as const;
-}
-
-/** Lists those that were made in the period, and the later edits of its sales, because these have changed its card takings. */
-function listLoweringCorrections({ shifts, sales }: Tickets, query: ReportQuery, byShift: CorrectionsByShift): ListedReduction[] {
-  const isOfPeriod = ({ at, sale }: Correction) =>
-    isInPeriod(at, query) || (at >= (query.from ?? 0) && sale !== null && isInPeriod(sales.find(sale)?.at ?? null, query));
-  return shifts.corrections
-    .filter((correction) => isLowering(correction) && isOfPeriod(correction))
-    .map((correction) => {
-      const { shift, sale, at, clerk, approver } = correction;
-      const ofShift = byShift.get(shift)!;
-      const fromThen = ofShift.slice(ofShift.indexOf(correction)).filter((other) => other.sale === sale);
-      const isTakenBack = fromThen[1] !== undefined && fromThen[1].cents >= -correction.cents;
-      return { ...toReduction(correction), shift, sale, at, clerk, approver, isTakenBack };
-    });
-}
-
-/** Adds up what has lowered the expected cash of one shift. */
-export function sumShiftReductions(
-  refunds: Iterable<ShiftRefund>,
-  cancellations: readonly Cancellation[],
-  corrections: readonly Correction[],
-) {
-  return sumReductions([
-    ...[...refunds].map(({ isUndo, cents }) => ({ kind: isUndo ? ('undo' as const) : ('refund' as const), cents })),
-    ...cancellations.flatMap(({ cash }) => (cash === 0 ? [] : { kind: 'cancellation' as const, cents: cash })),
-    ...corrections.filter(isLowering).map(toReduction),
-  ]);
+/** An edit also belongs to the earlier period of its sale, because it has changed that period's card takings. */
+function isOfPeriod({ sales }: Tickets, { at, sale }: Correction, query: ReportQuery): boolean {
+  return isInPeriod(at, query) || (at >= (query.from ?? 0) && sale !== null && isInPeriod(sales.find(sale)?.at ?? null, query));
 }
 
 function toClosedDrawer(tickets: Tickets, view: ClosedShift, reversals: ShiftReversals, corrections: readonly Correction[]): ClosedDrawer {

@@ -41,7 +41,7 @@ import { formatId, formatTicketRanges, formatZNumber } from '../../../shared/i18
 import { type FindRefundShift, isUndo } from '../../core/tickets';
 import type { AnonymousScan, AttendanceTotals } from './attendanceTotals';
 import { type CsvCell, CsvTable } from './csv';
-import { sumShiftReductions } from './drawers';
+import { sumShiftReductions } from './reductions';
 
 type CsvTexts = Catalogue['csv'];
 

@@ -1,6 +1,7 @@
 import type { ListedReduction, Reduction } from '../../../shared/api/drawers';
 import type { KioskId } from '../../../shared/ballot';
 import { type Booking, isUndo, type Reversal, type SaleReportFields, sumTakings, type Tickets, toCancellation } from '../../core/tickets';
+import { fromCancellation } from './reductions';
 
 /** Money that a clerk has taken or paid back on one day, in cents. `day` is its start, in ms since 1970. */
 export interface Takings {
@@ -47,9 +48,7 @@ export class PeriodTakings {
 
   addCancellation(tickets: Tickets, reversal: Reversal): void {
     const cancellation = toCancellation(tickets, reversal);
-    if (cancellation === null || cancellation.cash === 0) return;
-    const { cash: cents, shift, sale, at, clerk, approver } = cancellation;
-    this.cancellations.push({ kind: 'cancellation', cents, shift, sale, at, clerk, approver, isTakenBack: false });
+    if (cancellation !== null) this.cancellations.push(...fromCancellation(cancellation));
   }
 
   list(): PeriodMoney {

@@ -3,7 +3,7 @@ import { DAY_MS, HOUR_MS } from '../../../shared/constants';
 import { slowIt } from '../../../shared/testing/slow';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 import { toTransaction } from '../../core/tickets';
-import { applyOne, bootstrapSite, buy, event, offlineSale, type PartialCommand, recovery } from '../../core/tickets/fixtures';
+import { applyOne, bootstrapSite, buy, event, offlineSale, type PartialCommand, recovery, setTime } from '../../core/tickets/fixtures';
 import { Rows } from '../../core/tickets/rows';
 import { Reports, type ReportsDeps } from './reports';
 
@@ -71,6 +71,27 @@ it("shows an edit after midnight also in its sale's day, and says if it was take
   site.now = DAY_MS;
   for (const kind of ['card', 'cash', 'card'] as const) site.run({ op: 'payment', sale, payment: { kind } });
   for (const day of [0, 1]) expect((await site.read(day)).corrections.map(({ isTakenBack }) => isTakenBack)).toEqual([true, false]);
+});
+
+it('shows what was entered with the clock set back in the period of its drawer', async () => {
+  const site = new Site();
+  site.now = 400 * DAY_MS;
+  site.open(10_000);
+  const [edited, refunded] = [site.sell(4), site.sell(3)];
+  site.now = 0;
+  setTime(site.tickets, site.now);
+  site.sell(2);
+  site.run({ op: 'cancel', target: `r${site.tickets.applied}`, clerk: 'tom' });
+  site.run({ op: 'payment', sale: edited, payment: { kind: 'card' }, clerk: 'tom' });
+  site.run({ op: 'void', sale: refunded, shift: 1, clerk: 'tom' });
+  site.run({ op: 'shift', action: { kind: 'float', shift: 1, float: 9_000 }, clerk: 'tom' });
+  site.now = 400 * DAY_MS;
+  site.close(9_000);
+  const reductions = { edit: { cents: 4_800 }, refund: { cents: 3_600 }, cancellation: { cents: 2_400 }, float: { cents: 1_000 } };
+  expect(await site.read(400)).toMatchObject({
+    statement: { lines: { unexplained: 0 } },
+    clerks: [{ short: 0 }, { clerk: 'tom', reductions }],
+  });
 });
 
 it('names a drawer that was closed after midnight in the statements of both days', async () => {

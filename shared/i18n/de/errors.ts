@@ -208,11 +208,13 @@ export const errors: Catalogue['errors'] = {
   lost_pay_out: (shift, kiosk, there, here) => `Schicht ${shift}, Kiosk ${kiosk}: Entnahmen dort ${there}, hier ${here}`,
   lost_float: (shift, kiosk, there, here) => `Schicht ${shift}, Kiosk ${kiosk}: Anfangsbestand dort ${there}, hier ${here}`,
   lost_closing: (shift, kiosk, counted) =>
-    `Schicht ${shift}, Kiosk ${kiosk}: dort abgeschlossen, mit ${counted} gezählt; schließen Sie sie hier nach allem anderen ab`,
+    `Schicht ${shift}, Kiosk ${kiosk}: dort abgeschlossen, mit ${counted} gezählt; falls niemand mehr darin arbeitet, hier zuletzt abschließen, mit dem Betrag, der wirklich in der Kasse war`,
   lost_shift: (kiosk, opened, float, paidIn, paidOut) =>
     `die Schicht, die Kiosk ${kiosk} dort am ${opened} geöffnet hat: Anfangsbestand ${float}, Einlagen ${paidIn}, Entnahmen ${paidOut}`,
-  lost_payment: (sale, total, to) =>
-    `Verkauf ${sale}, ${total}: Zahlung dort korrigiert auf ${to === 'split' ? 'Bar und Karte' : to === 'card' ? 'Karte' : 'Bar'}`,
+  lost_edits: () =>
+    'Folgende Verkäufe werden mit ihrer korrigierten Zahlung übernommen, aber die Berichte können diese Korrekturen nicht zeigen; nichts wiederholen, und sie für die Buchhaltung notieren',
+  lost_payment: (sale, total, to, cash, clerk) =>
+    `Verkauf ${sale}, ${total}: Zahlung dort von ${clerk} korrigiert auf ${to === 'split' ? `${cash} bar und den Rest mit Karte` : to === 'card' ? 'Karte' : 'Bar'}`,
   lost_perhaps: (note) => `vielleicht geschehen, daher erst an der Kasse nachfragen: ${formatMessage(note)}`,
   lost_more: (n) => `und ${n} mehr; nach der Übernahme stehen sie in der Datei mit den Unterschieden`,
   note_sold_twice: (number, event, sale, other) =>
@@ -604,6 +606,7 @@ export const errors: Catalogue['errors'] = {
   queue_unwritable: (folder, code) =>
     `die Druckwarteschlange in ${folder} lässt sich nicht schreiben (${code}); Speicherplatz freigeben und erneut drucken`,
   spooler_silent: (detail) => `der Druckdienst antwortet nicht; ${systemMessage(detail)}`,
+  pdf_too_long: () => 'dieser Bericht ist zu lang für ein PDF; einen kürzeren Zeitraum wählen, oder ihn als CSV-Datei speichern',
   pdf_failed: () => 'das PDF ließ sich nicht erstellen; erneut versuchen',
   print_page_crashed: () => 'der Prozess, der die Seiten vorbereitet, ist abgestürzt; erneut drucken',
   page_not_ready: (name) => `die Seite ${name} ließ sich nicht vorbereiten; erneut drucken`,

@@ -142,6 +142,7 @@ export const reports: Catalogue['reports'] = {
   madeValidAgain: 'Tickets wieder gültig gemacht',
   none: 'Keine Verkäufe in diesem Zeitraum',
   noneHint: 'Oben einen anderen Zeitraum oder eine andere Veranstaltung wählen.',
+  enterDates: 'Den ersten und den letzten Tag eingeben.',
   noneYet: 'Die Zahlen erscheinen mit dem ersten Verkauf.',
   perEvent: 'Nach Veranstaltung',
   perCategory: 'Nach Preis',

@@ -233,11 +233,13 @@ export const errors = {
   lost_float: (shift: number, kiosk: number, there: string, here: string) =>
     `shift ${shift}, kiosk ${kiosk}: starting cash of ${there} there, and ${here} here`,
   lost_closing: (shift: number, kiosk: number, counted: string) =>
-    `shift ${shift}, kiosk ${kiosk}: closed there, with ${counted} counted; close it here after everything else`,
+    `shift ${shift}, kiosk ${kiosk}: closed there, with ${counted} counted; if no clerk works in it now, close it here last, with the cash that its drawer really had`,
   lost_shift: (kiosk: number, opened: string, float: string, paidIn: string, paidOut: string) =>
     `the shift that kiosk ${kiosk} opened there on ${opened}: starting cash of ${float}, paid in ${paidIn}, paid out ${paidOut}`,
-  lost_payment: (sale: string, total: string, to: string) =>
-    `sale ${formatId(sale)}, ${total}: payment edited there to ${to === 'split' ? 'cash and card' : to === 'card' ? 'card' : 'cash'}`,
+  lost_edits: () =>
+    "the following sales are entered with their edited payments, but the reports can't show those edits; repeat nothing, and note them for the treasurer",
+  lost_payment: (sale: string, total: string, to: string, cash: string, clerk: string) =>
+    `sale ${formatId(sale)}, ${total}: payment edited there by ${clerk}, to ${to === 'split' ? `${cash} in cash and the rest by card` : to === 'card' ? 'card' : 'cash'}`,
   lost_perhaps: (note: LocalizedMessage): string => `may have happened, so ask the clerk first: ${formatMessage(note)}`,
   lost_more: (n: number) => `and ${n} more; once the data are entered, the file of differences lists them`,
   note_sold_twice: (number: number, event: string, sale: string, other: string) =>
@@ -607,6 +609,7 @@ export const errors = {
   queue_unwritable: (folder: string, code: string) =>
     `the print queue can't be saved in ${folder} (${code}); free some space and print again`,
   spooler_silent: (detail: string) => `the print spooler does not answer (${detail}); make sure that it is running, or print to the folder`,
+  pdf_too_long: () => 'this report is too long for a PDF; choose a shorter period, or save it as a CSV file',
   pdf_failed: () => 'the PDF could not be made; try again',
   print_page_crashed: () => 'the process that prepares pages has crashed; print again',
   page_not_ready: (name: string) => `the page ${name} could not be prepared; print again`,

@@ -141,6 +141,7 @@ export const reports = {
   madeValidAgain: 'Tickets made valid again',
   none: 'No sales in this period',
   noneHint: 'Choose another period or event above.',
+  enterDates: 'Enter the first and the last day.',
   noneYet: 'The figures appear with the first sale.',
   perEvent: 'By event',
   perCategory: 'By price',
