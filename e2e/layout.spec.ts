@@ -82,6 +82,11 @@ async function* visitScreens(page: Page): AsyncGenerator<string> {
     if (screen === 'Reports') await expect(page.getByTestId('report')).toBeVisible();
     if (screen === 'Protocol') await expect(page.getByTestId('protocol-sentence')).toBeVisible();
     yield screen.toLowerCase();
+    if (screen === 'Reports') {
+      await page.locator('.reports-tabs > button').nth(1).click();
+      await page.getByTestId('drawers').getByText('Safe drop').waitFor();
+      yield 'drawers';
+    }
     if (screen === 'Holds') {
       await page.locator('.hold > .button').first().click();
       await selectedPrice(page).click();

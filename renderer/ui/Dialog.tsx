@@ -62,7 +62,7 @@ export function Dialog({ title, className = '', isDismissible = false, hasEntrie
     for (const other of stack) other.showModal();
     // If the form or a list is scrollable, Chromium focuses it when the dialog opens. Focus the first field or button instead.
     if (document.activeElement?.matches('form, section:not([tabindex])'))
-      dialog.querySelector<HTMLElement>('input, select, button')?.focus();
+      dialog.querySelector<HTMLElement>('input, select, button')?.focus({ preventScroll: true });
     return () => {
       openDialogs.delete(dialog);
       dialog.close();

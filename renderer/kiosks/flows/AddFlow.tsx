@@ -191,7 +191,7 @@ function StartingOver({ invitation: { kiosk, name, asking } }: { invitation: Ext
     setAnswered(response.ok);
   };
   return (
-    <FlowDialog action={{ label: texts.accept, run: () => answer('accept') }} error={error}>
+    <FlowDialog focusClose action={{ label: texts.accept, run: () => answer('accept') }} error={error}>
       <StatusLine>
         <strong>{title}</strong>
       </StatusLine>
