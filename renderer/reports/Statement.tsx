@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { type DrawersReport, STATEMENT_LINES, type StatementLine } from '../../shared/api/drawers';
 import type { KioskView } from '../../shared/api/service';
 import { mayBeSellingOffline } from '../../shared/readiness/members';
@@ -26,11 +27,15 @@ export function Statement({ report, view, text }: { report: DrawersReport; view:
     short: inShifts('short'),
     over: inShifts('over'),
   };
-  const describe = (cents: number, ...phrases: string[]) => `${phrases.join(', ')}: ${money(cents)}`;
+  const describe = (cents: number, ...phrases: string[]) => (
+    <>
+      {phrases.join(', ')}: <span className="phrase">{money(cents)}</span>
+    </>
+  );
   const recounts = shifts.flatMap(({ shift: number, counted, closed }) =>
     counted === closed.counted ? [] : describe(counted - closed.counted, shift(number), texts.recounted),
   );
-  const parts: Partial<Record<StatementLine, readonly string[]>> = {
+  const parts: Partial<Record<StatementLine, readonly ReactNode[]>> = {
     countedElsewhere: statement.countedElsewhere.map((part) =>
       describe(
         part.cents,
@@ -54,8 +59,9 @@ export function Statement({ report, view, text }: { report: DrawersReport; view:
   };
   const toRow = (line: StatementLine) => {
     const label = [texts.lines[line], additions[line]].filter(Boolean).join(', ');
-    const details = parts[line]?.map((part) => (
-      <span key={part} className="statement-step note">
+    const details = parts[line]?.map((part, index) => (
+      // biome-ignore lint/suspicious/noArrayIndexKey: the parts have no state
+      <span key={index} className="statement-step note">
         {part}
       </span>
     ));
