@@ -200,6 +200,8 @@ export const HUMAN_PACE = { delay: 50 };
 /** Types an amount of a currency that has two decimal places. */
 export async function typeAmount(page: Page, label: string, cents: number): Promise<void> {
   await page.getByRole('spinbutton', { name: label }).focus();
+  // A test may get here within 300 ms of its last amount. Without another key in between, the digits of several would look like a scan.
+  await page.keyboard.press('End');
   await page.keyboard.type(String(cents / 100), HUMAN_PACE);
 }
 
