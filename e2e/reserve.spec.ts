@@ -185,6 +185,7 @@ test('the screens say what an outage hides, and list the conflicts of an offline
     await auditSizes('no reserve');
     const offlineSale = await sellAndPrint(page, cashOrder(1));
     await goToScreen(page, 'Reports');
+    await press(page, 'Attendance');
     await expect(page.locator('.dialog-warning')).toContainText([
       'This kiosk has not yet reported 1 sale.',
       'Missing from these figures: Kiosk 2, Kiosk 3.',
