@@ -301,7 +301,9 @@ function tallyDrawers(evening: Evening, drawers: readonly Drawer[]) {
     over: sum(drawers, (drawer) => Math.max(0, getCount(drawer) - drawer.cash)),
     cashIn: sum(drawers, ({ paid }) => paid.in),
     cashOut: sum(drawers, ({ paid }) => paid.out),
-    card: sum(listLines(evening), ({ drawer, card }) => (drawers.includes(drawer) ? card : 0)),
+    card:
+      sum(evening.sales, ({ drawer, paid }) => (drawers.includes(drawer) ? paid.card : 0)) -
+      sum(listRefunds(evening, drawers), ({ card }) => card),
   };
 }
 
@@ -367,7 +369,7 @@ async function checkStatement(evening: Evening, reports: Reports, query: ReportQ
   expect(sum(movements, ({ isCounted, kind, cents }) => (isCounted ? (kind === 'in' ? cents : -cents) : 0))).toBe(cashIn - cashOut);
   expect(sum(cards, ({ cents }) => cents)).toBe(card);
   for (const { day, kiosk, shift, cents } of cards) {
-    const isOfRow = (line: Line) => toDate(line.at) === toDate(day) && line.kiosk === kiosk && line.drawer.number === (shift ?? 0);
+    const isOfRow = (line: Line) => line.at >= day && line.at < day + DAY_MS && line.kiosk === kiosk && line.drawer.number === (shift ?? 0);
     expect(cents).toBe(
       sum(
         lines.filter((line) => line.card !== 0 && isOfRow(line)),

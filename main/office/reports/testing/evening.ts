@@ -3,11 +3,10 @@ import { commandSchema } from '../../../../shared/commands';
 import type { BuyCommand } from '../../../../shared/commands/buy';
 import type { ShiftCommand } from '../../../../shared/commands/shift';
 import { HOUR_MS, MINUTE_MS } from '../../../../shared/constants';
-import { getLatestCount } from '../../../../shared/domain/shifts';
 import type { CategorySpec, EventSpec } from '../../../../shared/domain/site';
 import type { AppliedEntry } from '../../../core/formats/appliedEntry';
 import { commandsIn, type Value } from '../../../core/formats/values';
-import { Ledger, Tickets } from '../../../core/tickets';
+import { Ledger, Tickets, toShiftView } from '../../../core/tickets';
 import { batch, bootstrap } from '../../../core/tickets/fixtures';
 import { ballot } from '../../../paxos/fixtures';
 import { Crowd, type Dice, type Pass } from './crowd';
@@ -568,7 +567,7 @@ export class Evening {
     const before = this.listExpected();
     const results = this.tickets.apply(slot, value);
     const [command] = commandsIn(value);
-    if (command !== undefined && this.listExpected().some((cents, index) => cents < before[index]!)) {
+    if (command !== undefined && [...this.listExpected()].some(([shift, cents]) => cents < (before.get(shift) ?? 0))) {
       const name = command.op === 'shift' ? (`shift ${command.action.kind}` as const) : command.op;
       if (WAYS_TO_LOWER_CASH[name].length === 0) throw new Error(`${name} has lowered the expected cash, in a way that no report shows`);
     }
@@ -576,10 +575,9 @@ export class Evening {
     return results[0];
   }
 
-  /** Oldest shift first. */
-  private listExpected(): number[] {
-    const shifts = this.tickets.shifts.list(null, Number.POSITIVE_INFINITY).toReversed();
-    return shifts.map(({ expected, closed }) => (closed === null ? expected : getLatestCount(closed).expected));
+  /** Returns the expected cash of each open shift, by its number. */
+  private listExpected(): Map<number, number> {
+    return new Map(this.tickets.shifts.openShifts.map((shift) => [shift.shift, toShiftView(shift).expected]));
   }
 }
 
