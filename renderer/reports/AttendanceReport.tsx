@@ -45,7 +45,7 @@ export function AttendanceReport({ attendance, query, timeZone }: AttendanceRepo
       />
       {isDetailed &&
         played.map((day) => (
-          <div key={`${day.event} ${day.earlierDay}`} className="attendance-day stack">
+          <div key={`${day.event} ${day.earlierDay}`} className="stack">
             <h3>
               <Noted
                 notes={[

@@ -67,10 +67,10 @@ export class Drawers {
   private readonly closedReversals = new WeakMap<Tickets, Map<number, ShiftReversals>>();
   private rowCount = 0;
 
-  async listReversals(tickets: Tickets, shift: number, view?: ShiftView): Promise<ShiftReversals> {
+  async listReversals(tickets: Tickets, view: ShiftView): Promise<ShiftReversals> {
+    const { shift } = view;
     const known = this.closedReversals.get(tickets) ?? new Map<number, ShiftReversals>();
     if (known.has(shift)) return known.get(shift)!;
-    view ??= tickets.shifts.view(shift)!;
     const reversals = { refunds: new Map<string, ShiftRefund>(), cancellations: listCancellations(tickets, view) };
     for (const refund of listPaidRefunds(tickets, view)) {
       reversals.refunds.set(identify(refund), toShiftRefund(tickets, refund));
@@ -91,7 +91,7 @@ export class Drawers {
     for (const { shift } of tickets.shifts.listSpans().filter(({ closedAt }) => isInPeriod(closedAt, query))) {
       await this.yieldNowAndThen();
       const view = tickets.shifts.view(shift) as ClosedShift;
-      const [reversals, ownCorrections] = [await this.listReversals(tickets, shift, view), correctionsByShift.get(shift) ?? []];
+      const [reversals, ownCorrections] = [await this.listReversals(tickets, view), correctionsByShift.get(shift) ?? []];
       shifts.push(toClosedDrawer(tickets, view, reversals, ownCorrections));
       cashOutside.set(shift, await this.sumCashOutside(tickets, shift, reversals, query));
       // Setting the clock back must not move a reduction to a period that nobody looks at.
@@ -131,7 +131,7 @@ export class Drawers {
     for (const { reversal, day, kiosk, clerk, cash, card } of refunds) {
       await this.yieldNowAndThen();
       const shift = tickets.shifts.findOpenedBefore(kiosk, reversal.slot);
-      if (shift !== null && !paid.has(shift)) paid.set(shift, await this.listReversals(tickets, shift));
+      if (shift !== null && !paid.has(shift)) paid.set(shift, await this.listReversals(tickets, tickets.shifts.view(shift)!));
       placed.push({
         day,
         kiosk,

@@ -13,7 +13,7 @@ export interface Takings {
   readonly card: number;
 }
 
-export interface PeriodRefund extends Takings, Reduction {
+interface PeriodRefund extends Takings, Reduction {
   readonly reversal: Reversal;
 }
 

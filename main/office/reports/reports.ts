@@ -132,7 +132,7 @@ export class Reports {
     const tickets = this.deps.tickets();
     const { shifts, applied } = tickets;
     const corrections = shifts.corrections.filter(({ shift }) => shift === view.shift);
-    const { refunds, cancellations } = await this.drawers.listReversals(tickets, view.shift, view);
+    const { refunds, cancellations } = await this.drawers.listReversals(tickets, view);
     const byCard = cancellations.filter(({ payment: kind }) => usesCard({ kind }));
     return {
       ...view,
