@@ -5,7 +5,15 @@ import { EventDialog } from './EventDialog';
 
 const [ADULT, CHILD] = makeEvent().categories;
 const dialog = (isNewDate = false) => (
-  <EventDialog event={makeEvent()} view={makeView()} isNewDate={isNewDate} onAsk={() => {}} onNewPrices={() => {}} onClose={() => {}} />
+  <EventDialog
+    event={makeEvent()}
+    view={makeView()}
+    isNewDate={isNewDate}
+    onAsk={() => {}}
+    onCreated={() => {}}
+    onNewPrices={() => {}}
+    onClose={() => {}}
+  />
 );
 const open = () => render(dialog(), { execute: { ...APPLIED, op: 'event', event: 'match' } });
 const sent = () => kiosk.calls('execute').map((request) => request.op === 'event' && request.action);

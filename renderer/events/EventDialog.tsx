@@ -27,6 +27,7 @@ import { inputError } from '../ui/errors';
 import { Checkbox, NameField } from '../ui/fields';
 import { formatFullDate, formatTimeZone } from '../ui/format';
 import { useOnChange } from '../ui/Kept';
+import type { NewEvents } from './ListsDialog';
 import { listPricedEvents, type PriceChange } from './PricesDialog';
 import { createNewEventForm, TicketFields } from './TicketFields';
 
@@ -54,6 +55,8 @@ interface EventDialogProps {
   readonly onAsk: (kind: ConfirmedAction, event: EventState) => void;
   /** Called after saving new amounts that other coming events could get too. The toast with `savedText` is left to the caller. */
   readonly onNewPrices: (change: PriceChange, savedText: string) => void;
+  /** Called after creating an event. The toast with `savedText` is left to the caller. */
+  readonly onCreated: (created: NewEvents) => void;
   readonly onClose: () => void;
 }
 
@@ -79,7 +82,7 @@ function toPriceChange(event: EventState, entries: EventForm, view: KioskView): 
 }
 
 /** Edits an event. All changes are saved as one log entry. */
-export function EventDialog({ event, model, isNewDate, view, onAsk, onNewPrices, onClose }: EventDialogProps) {
+export function EventDialog({ event, model, isNewDate, view, onAsk, onNewPrices, onCreated, onClose }: EventDialogProps) {
   const { timeZone, currency } = view.site;
   /** The fields that the manager has edited. All other fields keep showing the latest values from the log. */
   const [edits, setEdits] = useState<Partial<EventForm>>({});
@@ -109,13 +112,14 @@ export function EventDialog({ event, model, isNewDate, view, onAsk, onNewPrices,
       setWarning({ field, text: `${isFarAway ? texts.farAway(formatStart(start)) : texts.timePassed} ${texts.saveAgain}` });
       return true;
     },
-    onSaved() {
+    onSaved(response) {
       const hasNewDay = isMoved && (event?.postponed || day !== savedForm.starts.slice(0, 10));
       if (hasNewDay && event?.inside !== undefined && !event.cancelled) onAsk('revalidate', event);
       const [saved, start] = [messages.common.saved(entries.name.trim()), getNewStart()];
       const savedText = start === null ? saved : `${saved} ${texts.startsAt(formatStart(start))}`;
-      const change = event && toPriceChange(event, entries, view);
-      if (change && listPricedEvents(change, view.events).some(({ changed }) => changed.length > 0)) onNewPrices(change, savedText);
+      if (event === null) return onCreated({ ids: [response.event], savedText });
+      const change = toPriceChange(event, entries, view);
+      if (listPricedEvents(change, view.events).some(({ changed }) => changed.length > 0)) onNewPrices(change, savedText);
       else toast(savedText);
     },
     onClose,

@@ -6,6 +6,7 @@ import type { EventAction } from '../../shared/commands/event';
 import { MINUTE_MS } from '../../shared/constants';
 import type { EventState } from '../../shared/domain/events';
 import { isOver, sortByDate } from '../../shared/domain/eventTimes';
+import { isSeasonList } from '../../shared/domain/listEvents';
 import { useNow } from '../api/clock';
 import { routeQuery, useQuery, useView } from '../api/queries';
 import { useAction } from '../features/actions/useAction';
@@ -22,6 +23,7 @@ import { EmptyState, Page } from '../ui/layout';
 import { type ConfirmedAction, EventDialog } from './EventDialog';
 import { EventRow } from './EventRow';
 import { ImportDialog } from './ImportDialog';
+import { ListsDialog, type NewEvents } from './ListsDialog';
 import { type PriceChange, PricesDialog } from './PricesDialog';
 
 /** The search field is shown only if there are more events than this. */
@@ -32,6 +34,7 @@ export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate
   const [prompt, setPrompt] = useState<ConfirmPrompt | null>(null);
   /** The toast for the edited event waits until this offer is closed, because it would cover the buttons. */
   const [priceOffer, setPriceOffer] = useState<{ change: PriceChange; savedText: string } | null>(null);
+  const [created, setCreated] = useState<NewEvents | null>(null);
   const [isImporting, setIsImporting] = useState(false);
   const [query, setQuery] = useState('');
   const eventAction = useAction();
@@ -60,6 +63,11 @@ export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate
       onReopen={() => void run({ kind: 'open', event: event.id }, texts.opened(event.name))}
     />
   );
+  const hasSeasonLists = view.lists.some(isSeasonList);
+  const endImport = (ids: readonly string[]) => {
+    setIsImporting(false);
+    if (hasSeasonLists && ids.length > 0) setCreated({ ids, savedText: texts.lists.imported(ids.length) });
+  };
   const createButton = (
     <Button kind="primary" icon={CalendarPlus} onClick={() => setEdited({ event: null, isNewDate: false })}>
       {texts.create}
@@ -100,7 +108,8 @@ export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate
       )}
       <List>{upcomingEvents.map(renderRow)}</List>
       <FoldedList title={texts.past(pastEvents.length)} items={pastEvents} renderRow={renderRow} />
-      {isImporting && <ImportDialog view={view} onClose={() => setIsImporting(false)} />}
+      {isImporting && <ImportDialog view={view} onClose={endImport} />}
+      {created !== null && <ListsDialog {...created} view={view} onClose={() => setCreated(null)} />}
       {edited !== null && (
         <EventDialog
           event={edited.event && latestVersion(edited.event)}
@@ -112,6 +121,7 @@ export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate
             setPrompt({ kind, event });
           }}
           onNewPrices={(change, savedText) => setPriceOffer({ change, savedText })}
+          onCreated={(newEvent) => (hasSeasonLists ? setCreated(newEvent) : toast(newEvent.savedText))}
           onClose={() => setEdited(null)}
         />
       )}

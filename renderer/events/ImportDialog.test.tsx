@@ -11,7 +11,15 @@ const ANSWERS = { execute: { ...APPLIED, op: 'event', event: 'e' } } as const;
 
 function dialog(days: number[], events = [toEvent(10)], name = game(10).name) {
   const entries = days.map((day) => ({ ...game(day), name, place: 'Harder Stadium' }));
-  return <ImportSteps calendar={{ entries, unreadable: [] }} fileName="a.ics" view={makeView({ events })} onClose={() => {}} />;
+  return (
+    <ImportSteps
+      calendar={{ entries, unreadable: [] }}
+      fileName="a.ics"
+      view={makeView({ events })}
+      onCreated={() => {}}
+      onClose={() => {}}
+    />
+  );
 }
 
 it('selects no game that resembles an event which has left the file', async () => {

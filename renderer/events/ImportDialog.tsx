@@ -1,5 +1,5 @@
 import { CircleCheck } from 'lucide-react';
-import { useMemo, useState } from 'react';
+import { useMemo, useReducer, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import { CALENDAR_TIMEOUT_MS, type Calendar } from '../../shared/calendar/entry';
 import { countOccurrences } from '../../shared/calendar/games';
@@ -39,12 +39,14 @@ import { GameRow } from './GameRow';
 import { createNewEventForm, TicketFields } from './TicketFields';
 
 /** Imports events from a calendar: choose a file, select the games, and enter the capacity and prices once. */
-export function ImportDialog({ view, onClose }: { view: KioskView; onClose: () => void }) {
+export function ImportDialog({ view, onClose }: { view: KioskView; onClose: (createdIds: readonly string[]) => void }) {
   const { timeZone } = view.site;
   const [source, setSource] = useState<CalendarSource | null>(null);
-  if (source !== null) return <ImportSteps {...source} view={view} onClose={onClose} />;
+  const [createdIds, addCreated] = useReducer((ids: readonly string[], id: string) => [...ids, id], []);
+  const close = () => onClose(createdIds);
+  if (source !== null) return <ImportSteps {...source} view={view} onCreated={addCreated} onClose={close} />;
   return (
-    <Dialog title={messages.calendar.title} onClose={onClose}>
+    <Dialog title={messages.calendar.title} onClose={close}>
       <FileChooser
         kind="calendar"
         texts={messages.calendar}
@@ -82,11 +84,17 @@ interface ImportProgress {
   readonly imported: readonly Game[];
 }
 
+interface ImportStepsProps extends CalendarSource {
+  readonly view: KioskView;
+  readonly onCreated: (event: string) => void;
+  readonly onClose: () => void;
+}
+
 /**
  * The steps of an import: select, confirm, and show the progress. Each step is a separate dialog, so that a double tap can't press the next
  * step's button (see input/touch.ts).
  */
-export function ImportSteps({ calendar, fileName, view, onClose }: CalendarSource & { view: KioskView; onClose: () => void }) {
+export function ImportSteps({ calendar, fileName, view, onCreated, onClose }: ImportStepsProps) {
   const { events, site } = view;
   const texts = messages.calendar;
   const [moves, setMoves] = useState<ReadonlyMap<string, string>>(new Map());
@@ -135,6 +143,7 @@ export function ImportSteps({ calendar, fileName, view, onClose }: CalendarSourc
       if (response === null || !(response.ok || isAlreadyImported(response))) return;
       setError(null);
       if (response.ok) imported = [...imported, game];
+      if (response.ok && game.status === 'new') onCreated(response.event);
     }
     setProgress({ games: chosen, position: chosen.length, imported: chosen.filter((game) => imported.includes(game)) });
   };

@@ -79,8 +79,17 @@ const commandSchema = z.strictObject({ op: opSchema, action: buildActionSchema(e
 export type EventAction = z.infer<typeof eventActionSchema>;
 export type EventRequest = z.infer<typeof requestSchema>;
 export type EventCommand = z.infer<typeof commandSchema>;
-export interface EventResult extends AppliedResult<'event'> {
+export interface EventResult extends AppliedResult<'event'>, ListsLacking {
   readonly event: string;
+}
+
+export interface ListsLacking {
+  /** The names of the season's guest lists that don't admit to a new event, if any. Only the response to a typed command has them. */
+  readonly notOnLists?: readonly string[] | undefined;
+}
+
+export function formatListsLacking({ notOnLists = [] }: ListsLacking): string[] {
+  return notOnLists.map((name) => `the gate will refuse the guests of the list ${name}; to admit them, add what is new with: list change`);
 }
 
 export const event = {
@@ -126,7 +135,7 @@ export const event = {
     const action = hasDetails ? parseEventDetails(kind, id, options, site) : { kind, event: id };
     return { op: 'event', action, ...parseRequestOptions(options) };
   },
-  formatResponse: ({ event: id }: ResponseTo<EventResult>) => `event ${id}: done`,
+  formatResponse: (response: ResponseTo<EventResult>) => [`event ${response.event}: done`, ...formatListsLacking(response)].join('\n'),
   logView: defineLogView({
     command: ({ op, action }: EventCommand) => ({
       event: action.kind === 'create' ? action.event.id : action.event,

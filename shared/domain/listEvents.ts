@@ -1,11 +1,16 @@
 // The page loads this file at start-up, so it must not import schemas.
 
 import type { EventState } from './events';
-import type { GuestList } from './lists';
+import type { GuestList, ListView } from './lists';
 
 /** Returns the ids of the events that a list admits to. */
 export function listEventIds({ events }: Pick<GuestList, 'events'>): string[] {
   return events.flatMap(({ event, removed }) => (removed ? [] : event));
+}
+
+/** Reports whether a list is one like a season's students: in use, only counted, and for several events. A new event may belong on it. */
+export function isSeasonList(list: ListView): boolean {
+  return !list.takesPlaces && !list.isExpired && listEventIds(list).length > 1;
 }
 
 /** Returns how many of an event's places its guest lists have taken. */

@@ -18,8 +18,11 @@ import { isCaughtUp, isKnown, isMember, isNonVoter, isOnline } from './members';
 export type ReadinessTexts = Pick<Catalogue, 'ready' | 'print' | 'notSelling'>;
 
 /** The parts of a kiosk's view that the checks need. */
-export type SiteFacts = Pick<KioskView, 'kiosk' | 'kiosks' | 'notSellingCause' | 'reserves' | 'pending' | 'lists' | 'leftovers'> & {
-  readonly site: Pick<KioskView['site'], 'region'>;
+export type SiteFacts = Pick<
+  KioskView,
+  'kiosk' | 'kiosks' | 'notSellingCause' | 'reserves' | 'pending' | 'lists' | 'events' | 'leftovers'
+> & {
+  readonly site: Pick<KioskView['site'], 'region' | 'timeZone'>;
   readonly session: Pick<KioskView['session'], 'clerks' | 'hasResetCode' | 'demo'>;
 };
 

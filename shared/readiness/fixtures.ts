@@ -39,7 +39,7 @@ export function createSite(kiosks: readonly Differences[], site: Partial<SiteFac
   });
   const session = { clerks: [], recentClerks: [], hasResetCode: false, demo: false };
   return {
-    site: { region: 'US' },
+    site: { region: 'US', timeZone: 'UTC' },
     session,
     kiosk: { id: 1, name: 'Gate 1' },
     kiosks: summaries,
@@ -47,6 +47,7 @@ export function createSite(kiosks: readonly Differences[], site: Partial<SiteFac
     reserves: [],
     pending: [],
     lists: [],
+    events: [],
     leftovers: [],
     ...site,
   };

@@ -185,5 +185,5 @@ it('says which kiosk lacks the key of a guest list, and which lists are empty or
     'erasing, warning: The last event was over 30 days ago: Old',
     '2 lists, bad: Can’t check Presale',
   ]);
-  expect(assess(kiosks, { lists }).kiosks[1]!.checks).toContainEqual(expect.objectContaining({ what: 'Can check Presale, Students' }));
+  expect(assess(kiosks, { lists }).kiosks[1]!.checks).toContainEqual(expect.objectContaining({ what: 'Has the key of Presale, Students' }));
 });

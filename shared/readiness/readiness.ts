@@ -12,6 +12,7 @@ import {
   type SiteFacts,
 } from './checks';
 import { describeLeftover } from './leftovers';
+import { checkTodaysLists } from './lists';
 import { isMember, isOnline } from './members';
 import { assessSwitchOff, type SwitchOffVerdict } from './switchOff';
 
@@ -33,7 +34,7 @@ export interface Readiness {
   /** The worst state of all checks. */
   readonly state: Finding['state'];
   readonly faultCount: number;
-  readonly site: readonly Check<'sales' | 'backups' | 'managers' | 'imports' | 'erasing' | Leftover['kind']>[];
+  readonly site: readonly Check<'sales' | 'backups' | 'managers' | 'admits' | 'imports' | 'erasing' | Leftover['kind']>[];
   /** The voters, and the other kiosks that are switched on. Those with the worst faults come first. */
   readonly kiosks: readonly KioskReadiness[];
 }
@@ -47,7 +48,7 @@ export function assessReadiness(site: SiteFacts, now: number, texts: ReadinessTe
     { name: 'sales', ...checkCanSell(site, texts) },
     ...(isRemoved ? [] : [{ name: 'backups', ...checkSiteBackup(site, now, texts) } as const]),
     ...(managers === null ? [] : [{ name: 'managers', ...managers } as const]),
-    ...(isRemoved ? [] : checkLists(site, texts)),
+    ...(isRemoved ? [] : [...checkTodaysLists(site, now, texts), ...checkLists(site, texts)]),
     ...site.leftovers.map((leftover) => ({ name: leftover.kind, state: 'warning', ...describeLeftover(leftover, site, texts) }) as const),
   ];
   const kiosks = site.kiosks

@@ -16,6 +16,7 @@ import {
   toImportAction,
 } from '../../../shared/calendar/plan';
 import { readCalendar } from '../../../shared/calendar/read';
+import { formatListsLacking, type ListsLacking } from '../../../shared/commands/event';
 import { ParseError, parseRequestOptions } from '../../../shared/commands/parsing';
 import type { Line } from '../../../shared/commands/words';
 import type { EventState } from '../../../shared/domain/events';
@@ -51,7 +52,7 @@ interface GameReport extends CalendarEntry {
   outcome: 'imported' | 'chosen' | 'skipped';
 }
 
-interface ImportReport {
+interface ImportReport extends ListsLacking {
   readonly op: 'event';
   readonly dryRun: boolean;
   /** The calendar entries that match the import's filters. */
@@ -96,12 +97,14 @@ async function runImport({ file, options }: ImportArguments, execute: Execute): 
   if (dryRun) return { ok: true, ...report };
   if (template === null && chosen.some(({ status }) => status === 'new'))
     throw new ParseError('say how many tickets the new events have, and what they cost: --capacity N --price CATEGORY=MONEY,...');
+  let lacking: ListsLacking = {};
   for (const game of orderForImport(chosen)) {
     const response = await execute({ op: 'event', action: toImportAction(game, template), ...requestOptions });
-    if (!response.ok && !isAlreadyImported(response)) return { ...response, ...report };
+    if (!response.ok && !isAlreadyImported(response)) return { ...response, ...report, ...lacking };
+    if ('notOnLists' in response) lacking = { notOnLists: response.notOnLists };
     Object.assign(reports.get(game)!, response.ok ? { outcome: 'imported' } : { outcome: 'skipped', status: 'unchanged' });
   }
-  return { ok: true, ...report };
+  return { ok: true, ...report, ...lacking };
 }
 
 /** Returns the settings for newly created events, or null if `--capacity` or `--price` is missing. @throws ParseError */
@@ -166,6 +169,7 @@ export function formatImport(response: ImportResponse, site: SiteFormat): string
     ...(missing.length === 0 ? [] : [`imported earlier, but not in this file: ${missing.join(', ')}`]),
     `${dryRun ? 'dry run, nothing was changed: ' : ''}${done('new')} new, ${done('moved')} moved, ${postponedText}${done('typed')} linked, ` +
       `${count(({ status }) => status === 'unchanged')} unchanged, ${skipped} skipped, ${count(({ status }) => status === 'past')} past`,
+    ...formatListsLacking(response),
     ...error,
   ].join('\n');
 }

@@ -13,6 +13,7 @@ import { getVenueSettings } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
 import { DRAWER_DEADLINE_MS, needsCashDrawer } from './cashDrawer';
 import { addListsAsOf, addMissingGates } from './gate/doubts';
+import { findListsLacking } from './gate/lists';
 import type { CommandHandler, HandlerDeps, LocalHandler, SendOptions } from './handler';
 import { addCause } from './noMajority';
 import { toAttempt } from './submitter';
@@ -51,6 +52,9 @@ export class Requests {
     const isSaved = clerk !== undefined && isMutating(request);
     const prepared = await (isSaved ? this.runInOutbox(request, actor, clerk) : this.prepare(request, actor, 'none'));
     const response = 'ok' in prepared ? prepared : (await prepared.send(onProgress)).response;
+    // The window asks about the lists in a dialog.
+    if (response.ok && request.op === 'event' && request.action.kind === 'create' && (actor.kind === 'operator' || actor.isConsole))
+      return { ...response, ...findListsLacking(request.action.event.id, deps) };
     // The window finds the missing gates in its view, so its scans need not wait for another one to be built.
     if (response.ok) return actor.kind === 'operator' ? addMissingGates(response, deps) : response;
     if (response.reason !== 'no_majority') return addListsAsOf(response, deps);

@@ -94,6 +94,13 @@ export const events: Catalogue['events'] = {
   categoryHint: 'Erwachsene, Kinder …',
   removeCategory: (n) => `Preis ${n} entfernen`,
   addCategory: 'Preis hinzufügen',
+  lists: {
+    title: (n) => `Welche Gästelisten gelten für die ${n === 1 ? 'neue Veranstaltung' : 'neuen Veranstaltungen'}?`,
+    imported: (n) => (n === 1 ? '1 neue Veranstaltung wurde importiert.' : `${n} neue Veranstaltungen wurden importiert.`),
+    hint: 'Die Gäste einer Liste ohne Haken werden am Einlass abgewiesen.',
+    decline: 'Keine davon',
+    saved: (names, n) => `Die Gäste von ${names} haben Zutritt ${n === 1 ? 'zur neuen Veranstaltung' : 'zu den neuen Veranstaltungen'}.`,
+  },
   otherPrices: {
     title: 'Weitere Veranstaltungen ändern?',
     intro: (prices) => `Wählen, wo ebenfalls ${prices} gelten soll. Verkaufte Tickets behalten ihren Preis.`,

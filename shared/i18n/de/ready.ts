@@ -41,7 +41,8 @@ export const ready: Catalogue['ready'] = {
     printer: 'Drucker',
     reserve: 'Vorrat',
     backup: 'Sicherung',
-    lists: 'Gästelisten',
+    lists: 'Listenschlüssel',
+    admits: 'Heutige Gästelisten',
     imports: 'Importe',
     erasing: 'Alte Listen',
     shift: 'Schicht',
@@ -158,7 +159,12 @@ export const ready: Catalogue['ready'] = {
     siteRemedy: 'Stecken Sie einen USB-Stick in einen Kiosk und wählen Sie ihn dort unter „Kioske“ für die Sicherungen.',
   },
   lists: {
-    has: (names) => `Kann ${names} prüfen`,
+    admits: (event, names) => `${event}: ${names}`,
+    none: 'keine',
+    refuses: (admitted, names) => `${admitted}. Alle Gäste von ${names} werden abgewiesen`,
+    refusesRemedy:
+      'Wenn sie Zutritt haben, ergänzen Sie diese Veranstaltung in der Liste, unter „Veranstaltungen“, „Gästelisten“, „Ändern“.',
+    has: (names) => `Hat den Schlüssel von ${names}`,
     lacks: (names) => `Kann ${names} nicht prüfen`,
     lacksRemedy:
       'Verbinden Sie ihn mit einem Kiosk, der es kann; er erhält den Schlüssel dann von selbst. Kann es keiner, etwa nach einer Wiederherstellung, löschen Sie die Liste und importieren Sie die Datei als neue.',

@@ -93,6 +93,13 @@ export const events = {
   categoryHint: 'Adult, Child …',
   removeCategory: (n: number) => `Remove price ${n}`,
   addCategory: 'Add a price',
+  lists: {
+    title: (n: number) => `Which guest lists admit to the new ${n === 1 ? 'event' : 'events'}?`,
+    imported: (n: number) => (n === 1 ? '1 new event was imported.' : `${n} new events were imported.`),
+    hint: 'The gate refuses the guests of a list that you don’t tick.',
+    decline: 'None of them',
+    saved: (names: string, n: number) => `The guests of ${names} are admitted to the new ${n === 1 ? 'event' : 'events'}.`,
+  },
   otherPrices: {
     title: 'Change other events too?',
     intro: (prices: string) => `Select the events that also get ${prices}. Sold tickets keep their prices.`,

@@ -38,7 +38,8 @@ export const ready = {
     printer: 'Printer',
     reserve: 'Reserve',
     backup: 'Backup',
-    lists: 'Guest lists',
+    lists: 'Keys of guest lists',
+    admits: 'Today’s guest lists',
     imports: 'Imports',
     erasing: 'Old lists',
     shift: 'Shift',
@@ -148,7 +149,11 @@ export const ready = {
     siteRemedy: 'Plug a USB stick into one kiosk, and choose it for backups on the Kiosks screen there.',
   },
   lists: {
-    has: (names: string) => `Can check ${names}`,
+    admits: (event: string, names: string) => `${event}: ${names}`,
+    none: 'none',
+    refuses: (admitted: string, names: string) => `${admitted}. The gate will refuse everybody on ${names}`,
+    refusesRemedy: 'If they may come in, add this event to the list under Events, Guest lists, Edit.',
+    has: (names: string) => `Has the key of ${names}`,
     lacks: (names: string) => `Can’t check ${names}`,
     lacksRemedy:
       'Connect it to a kiosk that can; it then gets the key by itself. If none can, as after a restore, erase the list and import the file as a new one.',

@@ -8,6 +8,7 @@ import type { CodeCheckResult } from '../../../../shared/domain/codes';
 import { getDayRange } from '../../../../shared/domain/day';
 import type { GateScope } from '../../../../shared/domain/eventTimes';
 import { joinId, splitId } from '../../../../shared/domain/ids';
+import { isSeasonList } from '../../../../shared/domain/listEvents';
 import { formatClockTime, formatNumericDate } from '../../../../shared/i18n/formatters';
 import { type LocalizedMessage, type MessageFields, messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import {
@@ -19,7 +20,7 @@ import {
   type Scan,
 } from '../../../core/tickets';
 import { refusedHere } from '../../outbox/attempt';
-import { getVenueSettings } from '../../status/status';
+import { getVenueSettings, listGuestLists } from '../../status/status';
 import type { Handler, HandlerDeps } from '../handler';
 import { toAttempt } from '../submitter';
 import { readCode } from './codes';
@@ -186,6 +187,10 @@ export function addRefusalDetails(plainRefusal: Refusal, { sale, list, event, nu
       return { ...refusal, message };
     }
     case 'wrong_event': {
+      if (listGuestLists(deps).some((other) => other.id === list && isSeasonList(other))) {
+        const remedy = 'if it should, add the event with: list change';
+        return { ...refusal, message: `the list ${listName} does not admit to what this gate lets in now; ${remedy}` };
+      }
       const { starts, allDay } = tickets.events().find(({ id }) => id === event) ?? {};
       if (starts === undefined) return refusal;
       const start = allDay ? `${formatNumericDate(starts, site)} (time TBA)` : formatTime(Date.parse(starts));
