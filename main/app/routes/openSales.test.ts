@@ -23,7 +23,7 @@ function openKiosk(items: object[] = ITEMS) {
     outbox: { on() {} },
     cards,
     service: { view: () => view, sale, subscribe },
-    unprintedSales: { list: () => ['own', 'other'].map(sale) },
+    unprintedSales: { list: () => ['own', 'other'].map(sale), areOver: (events: string[]) => events.includes('past') },
   };
   const openSales = new OpenSales(
     kiosk as never,
@@ -49,6 +49,13 @@ it.each([false, true])('lists a checked-in sale, offline or with a failed print,
   view.reserve.unreported.push('first');
   jobs[0] = { kind: 'tickets', sale: 'own', state: 'failed', tickets: [TICKET] };
   expect(listedAfter()).toEqual(reentry ? ['own', 'first'] : []);
+});
+
+it('leaves out a sale for a past event, even if it is offline or its print has failed', () => {
+  const { view, jobs, listedAfter } = openKiosk([{ ...ITEMS[0], event: 'past' }]);
+  view.reserve.unreported.push('first');
+  jobs[0] = { kind: 'tickets', sale: 'own', state: 'failed', tickets: [{ event: 'past', number: 1 }] };
+  expect(listedAfter()).toEqual([]);
 });
 
 it('leaves out a card sale until it is paid', () => {

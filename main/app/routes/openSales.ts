@@ -67,7 +67,7 @@ export class OpenSales {
   /** Reports whether a sale has a ticket that needs paper, and either awaits a clerk's decision or is neither printed nor queued. */
   private isOpen(id: string): boolean {
     const sale = this.kiosk.service.sale(id);
-    if (sale?.status !== 'live') return false;
+    if (sale?.status !== 'live' || this.kiosk.unprintedSales.areOver(sale.items.map(({ event }) => event))) return false;
     const jobs = this.queue.forSale(id).filter(({ kind }) => kind === 'tickets');
     const needsPaper = ({ event, number }: TicketRef) =>
       !sale.items.some((item) => item.event === event && isUsedUp(item, item.tickets.indexOf(number)));

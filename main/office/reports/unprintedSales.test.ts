@@ -9,7 +9,7 @@ import { UnprintedSales } from './unprintedSales';
 
 function openSite() {
   const ledger: Ledger = new Ledger(() => engine.tickets, []);
-  const engine = { tickets: bootstrapSite(event('match', 100_000), event('gala', 10)), escrow: { ledger } };
+  const engine = { tickets: bootstrapSite(event('match', 100_000), event('gala', 10)), escrow: { ledger }, siteTime: 0 };
   const index = new UnprintedSales(engine);
   /** Applies a command in a slot of its own, and returns the id that a sale has there. */
   const apply = (fields: object) => {
@@ -63,6 +63,24 @@ describe('unprinted sales', () => {
     expect([scan('in', 1), scan('in', 2), scan('undo', 1), scan('in', 1)]).toEqual([true, false, true, false]);
     expect([true, false].map((reentry) => change({ kind: 'change', reentry }))).toEqual([true, false]);
     if (where === 'in the log') expect(change({ kind: 'revalidate' })).toBe(true);
+  });
+
+  it('are left out while all their events are over', () => {
+    const { engine, apply, sell, listSales } = openSite();
+    const change = (action: object) => apply({ op: 'event', action: { event: 'match', ...action } });
+    change({ kind: 'change', starts: '1970-01-02T18:00:00Z' });
+    const [single, mixed] = [sell(1), sell(1, '1 gala + 1 match')];
+    const listAt = (time: string) => {
+      engine.siteTime = Date.parse(time);
+      return listSales();
+    };
+    expect(listAt('1970-01-02T20:59:00Z')).toEqual([mixed, single]);
+    expect(listAt('1970-01-02T21:00:00Z')).toEqual([mixed]);
+    change({ kind: 'postpone' });
+    expect(listSales()).toEqual([mixed, single]);
+    change({ kind: 'change', starts: '1970-01-09T18:00:00Z' });
+    apply({ op: 'event', action: { kind: 'cancel', event: 'gala' } });
+    expect([listSales(), listAt('1970-02-01T00:00:00Z')]).toEqual([[mixed, single], []]);
   });
 
   it('are found in a snapshot', () => {

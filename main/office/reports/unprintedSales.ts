@@ -1,6 +1,7 @@
 import type { SaleRef } from '../../../shared/api/service';
 import type { KioskId } from '../../../shared/ballot';
 import { MAX_LISTED_UNPRINTED_SALES } from '../../../shared/constants';
+import { isOver } from '../../../shared/domain/eventTimes';
 import type { Engine } from '../../core/engine';
 import { formatSaleId, needsPrinting, type Tickets } from '../../core/tickets';
 
@@ -9,7 +10,8 @@ const INITIAL_SCAN_SALES_MAX = 20_000;
 
 /**
  * An index of the sales in the log that have unprinted tickets. It is derived from the replicated state, so the sales can be offered for
- * printing after a restart. Other kiosks can offer them too, if the selling kiosk stays offline.
+ * printing after a restart. Other kiosks can offer them too, if the selling kiosk stays offline. A sale whose events are all over is left
+ * out.
  */
 export class UnprintedSales {
   /** Maps each kiosk to the row numbers of its sales that were unprinted when last checked, oldest first. */
@@ -18,13 +20,15 @@ export class UnprintedSales {
   private readonly checkedIn = new Map<string, { readonly kiosk: KioskId; readonly row: number }>();
   /** Names the events whose used tickets admit again, or have been made valid again. */
   private entryRules = '';
+  /** The ids of the events that are over or cancelled. */
+  private pastEvents = new Set<string>();
   private nextScan = 0;
   private ledgerLength = 0;
   private indexedState: Tickets | null = null;
   private nextRow = 0;
   private nextReplacement = 0;
 
-  constructor(private readonly engine: Pick<Engine, 'tickets'> & { readonly escrow: Pick<Engine['escrow'], 'ledger'> }) {}
+  constructor(private readonly engine: Pick<Engine, 'tickets' | 'siteTime'> & { readonly escrow: Pick<Engine['escrow'], 'ledger'> }) {}
 
   /** Returns the newest unprinted sales of each kiosk, newest first. The call is cheap, because it reads only indexed and new sales. */
   list(): readonly SaleRef[] {
@@ -37,6 +41,11 @@ export class UnprintedSales {
       .map((sale) => ({ sale: formatSaleId(sale), requestId: sale.requestId, kiosk: (sale.replacements.at(-1) ?? sale).kiosk }));
   }
 
+  /** Reports whether these events, given by their ids, were all over or cancelled at the last `list`. */
+  areOver(events: readonly string[]): boolean {
+    return events.every((event) => this.pastEvents.has(event));
+  }
+
   /**
    * Returns the newest unprinted sales in `rows`, and removes any sales it finds there that no longer need printing. `catchUp` adds a sale
    * back if one of its tickets is replaced later.
@@ -46,6 +55,7 @@ export class UnprintedSales {
     const sales = [];
     while (rows.length > 0 && sales.length < MAX_LISTED_UNPRINTED_SALES) {
       const sale = this.engine.tickets.sales.read(rows.pop()!);
+      if (this.areOver(sale.items.map(({ pool }) => pool.spec.id))) continue;
       const marked = { ...sale, ...ledger.findPrintState(formatSaleId(sale)) };
       if (needsPrinting(marked, (ticketIndex) => ledger.findEntry(sale, ticketIndex) !== null)) sales.push(sale);
       else if (needsPrinting(marked, () => false)) this.checkedIn.set(formatSaleId(sale), { kiosk, row: sale.row });
@@ -55,10 +65,16 @@ export class UnprintedSales {
   }
 
   private catchUp(): void {
-    const { tickets } = this.engine;
-    const { sales } = tickets;
-    // Rebuild the index if the state is a new object, as it is after a snapshot from another kiosk has been installed.
-    if (tickets !== this.indexedState) {
+    const { tickets, siteTime } = this.engine;
+    const { sales, inventory } = tickets;
+    const before = this.pastEvents;
+    const pastPools = inventory.pools.filter(
+      ({ spec, isCancelled, isPostponed }) => isCancelled || (!isPostponed && isOver(spec, siteTime)),
+    );
+    this.pastEvents = new Set(pastPools.map(({ spec }) => spec.id));
+    // Rebuild the index if the state is a new object, as it is after a snapshot from another kiosk has been installed, and if a past event
+    // has been postponed or has got a new date.
+    if (tickets !== this.indexedState || !this.areOver([...before])) {
       this.indexedState = tickets;
       this.rows.clear();
       this.checkedIn.clear();
