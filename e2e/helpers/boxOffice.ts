@@ -196,8 +196,7 @@ export async function dismissOutcomes(page: Page): Promise<void> {
   await expect(async () => {
     if (await strip.isVisible()) {
       const messages = await openMessages(page);
-      for (const row of await messages.getByTestId('delayed-action').all())
-        await row.getByRole('button', { name: 'OK' }).click({ timeout: 1_000 });
+      for (const ok of (await messages.getByRole('button', { name: /^OK/ }).all()).reverse()) await ok.click({ timeout: 2_000 });
       await messages.getByRole('button', { name: 'Close' }).click();
     }
     await expect(strip).toBeHidden({ timeout: 1_000 });

@@ -120,3 +120,30 @@ it('offers neither change nor tickets for a sale that has been refunded since', 
   expect(textOf()).not.toContain('$26.00');
   expect(offers()).toEqual(['OK']);
 });
+
+it('clears all that only inform with one tap, and leaves what names money or is unknown', async () => {
+  const forgotten = makeRefusal('buy', 'expired', { said: { code: 'outcome_forgotten', values: [] } });
+  const outcomes: [string, ActionState, CommandView, Response | null][] = [
+    ['entry', 'done', ADMIT, makeAdmission()],
+    ['refund', 'done', VOID, makeRefund(500, 0)],
+    ['refusal', 'refused', VOID, makeRefusal('void', 'already_void')],
+    ['change', 'done', BUY, SOLD],
+    ['exact', 'done', BUY, { ...SOLD, payment: { ...payment, given: 2_400, change: 0 } } as Response],
+    ['forgotten', 'refused', BUY, forgotten],
+    ['open', 'checking', ADMIT, null],
+  ];
+  const actions = outcomes.map(([requestId, state, command, response]) => ({
+    state,
+    command: { ...command, requestId },
+    response,
+    progress: null,
+  }));
+  const dismiss = vi.fn();
+  const report: Notice = { id: 'reported', kind: 'note', title: '4 sales reported', action: { label: 'OK', run: dismiss } };
+  const items = { actions, jobs: [], unprinted: [], remoteSales: [] };
+  kiosk.answer({ sale: makeSale() });
+  await render(<MessagesDialog notices={[report]} unfinishedItems={items} view={makeView()} onPrint={run} onClose={run} />);
+  expect(offers()).toEqual(['OK', 'OK', 'OK']);
+  await tap('OK to these 4');
+  expect([kiosk.calls('acknowledge'), dismiss.mock.calls.length]).toEqual([['entry', 'refusal', 'exact'], 1]);
+});

@@ -10,6 +10,7 @@ import type { VoidResponse } from '../../shared/commands/void';
 import { usesCard } from '../../shared/domain/takings';
 import { getSiteTime } from '../api/clock';
 import { routeQuery, usePrintQueue, useQuery, useSaleView } from '../api/queries';
+import { ClearAll } from '../features/actions/ClearAll';
 import { acknowledge, getCheckingText, isUnableToSubmit, useAction, useDelayedActions } from '../features/actions/useAction';
 import { describeRefund } from '../features/cash/LargeAmount';
 import { OpenDrawer } from '../features/cash/OpenDrawer';
@@ -28,7 +29,7 @@ import { formatMoney, formatShortDateTime } from '../ui/format';
 import { List, ListRow, RowButton } from '../ui/List';
 import { ScrollRegion, Section, StatusLine } from '../ui/layout';
 import { NoticeRows } from './NoticeRows';
-import type { Notice } from './notices';
+import { isPlainReport, type Notice } from './notices';
 import type { UnfinishedItems } from './useUnfinishedItems';
 
 const NO_UNFINISHED_ITEMS: UnfinishedItems = { actions: [], jobs: [], unprinted: [], remoteSales: [] };
@@ -61,17 +62,37 @@ export function MessagesDialog({ notices, unfinishedItems, view, onPrint, onClos
       </Section>
     );
   const toSaleRow = ({ sale }: { readonly sale: string }) => <UnprintedRow key={sale} id={sale} view={view} onPrint={onPrint} />;
-  const toActionRow = (action: ActionView) => <ActionRow key={action.command.requestId} action={action} view={view} onPrint={onPrint} />;
+  // Several messages that only inform share one OK. Their own would slide under the finger, one after the other.
+  const informing = [...actions.filter(onlyInforms), ...notices.filter(isPlainReport)];
+  const shared = informing.length > 1 ? informing : [];
+  const [sharedActions, sharedNotices] = [actions.filter((one) => shared.includes(one)), notices.filter((one) => shared.includes(one))];
+  const otherActions = actions.filter((action) => !shared.includes(action));
+  const clearShared = () => {
+    for (const { command } of sharedActions) void acknowledge(command.requestId);
+    for (const { action } of sharedNotices) action?.run();
+  };
+  const toActionRow = (action: ActionView) => (
+    <ActionRow key={action.command.requestId} action={action} view={view} hasOk={!shared.includes(action)} onPrint={onPrint} />
+  );
   const renderSales = (title: string, list: readonly { readonly sale: string }[]) => renderRows(title, list.length, list.map(toSaleRow));
   const renderNotices = (title: string, isToDo: boolean) => {
-    const list = notices.filter((notice) => mayAct(notice) === isToDo);
+    const list = notices.filter((notice) => mayAct(notice) === isToDo && !shared.includes(notice));
     return renderRows(title, list.length, <NoticeRows notices={list} onDone={onClose} />);
   };
   return (
     <Dialog className="messages" title={texts.title} onClose={onClose}>
       <ScrollRegion className="stack-wide scroll guards-taps" aria-label={texts.title}>
         {queue && renderRows(messages.nav.printing, jobs.length, <PrintJobRows jobs={jobs} view={view} queue={queue} />)}
-        {renderRows(messages.actions.title, actions.length, actions.map(toActionRow))}
+        {renderRows(messages.actions.title, otherActions.length, otherActions.map(toActionRow))}
+        {shared.length > 0 && (
+          <Section title={texts.answers}>
+            <ClearAll ids={shared.map((one) => ('command' in one ? one.command.requestId : one.title))} onClear={clearShared} />
+            <List>
+              {sharedActions.map(toActionRow)}
+              <NoticeRows notices={sharedNotices.map((notice) => ({ ...notice, action: undefined }))} onDone={onClose} />
+            </List>
+          </Section>
+        )}
         {renderNotices(texts.toDo, true)}
         {renderSales(texts.unprintedTitle, listUnprinted(true))}
         {renderNotices(texts.toKnow, false)}
@@ -88,19 +109,34 @@ export function MessagesDialog({ notices, unfinishedItems, view, onPrint, onClos
   );
 }
 
-function ActionRow({ action, view, onPrint }: { action: ActionView; view: KioskView; onPrint: (sale: string) => void }) {
+const isForgotten = ({ state, response }: ActionView) =>
+  state === 'refused' && response?.ok === false && response.said?.code === 'outcome_forgotten';
+
+/** Whether an action's outcome is known, and names no money that the clerk has to hand over. */
+function onlyInforms(action: ActionView): boolean {
+  const { state, response } = action;
+  if (response?.ok !== true) return state === 'refused' && !isForgotten(action);
+  const hasChange = (response.op === 'buy' || response.op === 'payment') && response.payment.change > 0;
+  return state === 'done' && response.op !== 'void' && !hasChange;
+}
+
+function ActionRow({
+  action,
+  view,
+  hasOk,
+  onPrint,
+}: Pick<MessagesDialogProps, 'view' | 'onPrint'> & { action: ActionView; hasOk: boolean }) {
   const { command, response, quote } = action;
   const [cancelAction, queue] = [useAction(), usePrintQueue()];
   const [isAsking, setAsking] = useState(false);
   const sale = useSaleView(response?.ok && (response.op === 'buy' || response.op === 'payment') ? response.sale : null);
   const { currency } = view.site;
-  const state =
-    action.state === 'refused' && response?.ok === false && response.said?.code === 'outcome_forgotten' ? 'unknown' : action.state;
+  const state = isForgotten(action) ? 'unknown' : action.state;
   const { isOpen, isUnpaid } = ACTION_STATES[action.state];
   const isUnprinted =
     sale === null || sale.items.some(({ printed, states }) => states.some((ticket, index) => ticket !== 'void' && printed[index] === 0));
   // An unpaid sale would be offered for printing once its message is gone, so the message stays while it has an unprinted ticket.
-  const mayDismiss = !isOpen && !(isUnpaid && isUnprinted);
+  const mayDismiss = hasOk && !isOpen && !(isUnpaid && isUnprinted);
   const { clerks } = view.session;
   const site = { ...view.site, events: view.events, packages: view.packages, clerks, messages };
   const cancel = state === 'checking' && command.op === 'buy' && { label: messages.result.cancelSale, onClick: () => setAsking(true) };

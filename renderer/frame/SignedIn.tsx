@@ -2,10 +2,9 @@ import { lazy, Suspense, useState } from 'react';
 import { usePrintQueue, useView } from '../api/queries';
 import { useResumedChoice } from '../api/useResumedChoice';
 import { useConsole } from '../console/useConsole';
-import { playSound } from '../features/feedback/sound';
-import { Toast, toast } from '../features/feedback/Toast';
+import { Toast } from '../features/feedback/Toast';
+import { IgnoredScans } from '../gate/IgnoredScans';
 import { IncidentsDialog } from '../incidents/IncidentsDialog';
-import { useIgnoredScan } from '../input/useScan';
 import { useMembershipChange } from '../kiosks/useMembershipChange';
 import { messages } from '../messages';
 import { PrintDialog } from '../printing/PrintDialog';
@@ -16,7 +15,6 @@ import { SellScreen } from '../sell/SellScreen';
 import { findLastSaleId } from '../sell/saleState';
 import { ExitButton } from '../sign-in/ExitButton';
 import { useEffect } from '../ui/effects';
-import { inputError } from '../ui/errors';
 import { DemoBar } from './DemoBar';
 import { Header } from './Header';
 import { ClerkNotices, Messages } from './Messages';
@@ -38,10 +36,6 @@ export function SignedIn({ reports, onSetUp }: { readonly reports: readonly Noti
   const [screens, screen] = [listAllowedScreens(session), page && getScreenOf(page)];
   const change = useMembershipChange(screen === 'kiosks');
   const consoleState = useConsole(screen === 'console');
-  useIgnoredScan((reason) => {
-    playSound('refused');
-    toast(inputError(() => messages.gate[reason]));
-  });
   // Preload the other screens in idle time, once the kiosk is able to sell.
   useEffect(() => {
     if (!isSelling) return undefined;
@@ -71,6 +65,7 @@ export function SignedIn({ reports, onSetUp }: { readonly reports: readonly Noti
       {showsIncidents && <IncidentsDialog onClose={() => show({ showsIncidents: false })} />}
       <Printing />
       <SaleDialogs />
+      <IgnoredScans isOnSell={page === 'sell'} />
       {screens.includes('sell') && <ResumedEvent />}
     </div>
   );

@@ -45,7 +45,7 @@ export interface Notice {
   /** The error code, which the user can give to support. */
   readonly code?: string;
   /** `needsManager` is set if the action asks for a manager's PIN. */
-  readonly action?: { readonly label: string; readonly run: () => void; readonly needsManager?: true };
+  readonly action?: { readonly label: string; readonly run: () => void; readonly needsManager?: true } | undefined;
 }
 
 function toFlowAction(flow: Flow, onFlowChange: (flow: Flow) => void): NonNullable<Notice['action']> {
@@ -257,8 +257,13 @@ export function describeOfflineState(view: KioskView, screen?: Page, event?: Eve
  */
 export function sortByUrgency(notices: readonly Notice[]): readonly Notice[] {
   const rank = ({ kind }: Notice) => NOTICE_KINDS.indexOf(kind);
-  const isLast = ({ id, kind }: Notice) => id === 'offline' || (id === 'reported' && kind === 'note');
+  const isLast = (notice: Notice) => notice.id === 'offline' || isPlainReport(notice);
   return notices.toSorted((a, b) => rank(a) - rank(b) || Number(isLast(a)) - Number(isLast(b)));
+}
+
+/** Whether a notice only says that offline sales were reported. Its action dismisses it. */
+export function isPlainReport({ id, kind }: Notice): boolean {
+  return id === 'reported' && kind === 'note';
 }
 
 /** Clerks who don't look after the kiosks read what to do instead. */

@@ -15,7 +15,7 @@ import { findTicket, isUndoable } from './Verdict';
 
 /** The buttons for the last scan, and for what an offline gate got wrong. */
 export function GateActions({ view, gate }: { view: KioskView; gate: Gate }) {
-  const { lastScan, mode, waiting, action, mayType, scan, undo, resetInput } = gate;
+  const { lastScan, mode, waiting, action, mayType, choose, undo, resetInput } = gate;
   const refusedEvent = lastScan?.response.ok === false ? lastScan.response.event : undefined;
   const waitingEvent = mode === 'in' ? waiting.find(({ id }) => id === refusedEvent) : undefined;
   const lastManualSale = lastScan?.ticket.ticket?.sale;
@@ -26,12 +26,12 @@ export function GateActions({ view, gate }: { view: KioskView; gate: Gate }) {
           icon={DoorOpen}
           className="gate-undo gate-override"
           disabled={action.busy}
-          onClick={ignoreDoubleTap(() => scan(lastScan.ticket, 'in', { gate: waitingEvent.id }))}
+          onClick={ignoreDoubleTap(() => choose(lastScan.ticket, 'in', { gate: waitingEvent.id }))}
         >
           {messages.gate.admitAnyway}
         </Button>
       ) : (
-        <UndoButton scan={lastScan} view={view} busy={action.busy} onUndo={undo} />
+        <UndoButton scan={lastScan} wasTapped={gate.wasTapped} view={view} busy={action.busy} onUndo={undo} />
       )}
       {lastManualSale !== undefined && mayType && (
         <Button icon={Users} onClick={ignoreDoubleTap(() => resetInput(lastManualSale))}>
@@ -45,6 +45,8 @@ export function GateActions({ view, gate }: { view: KioskView; gate: Gate }) {
 
 interface UndoButtonProps {
   readonly scan: Scan | undefined;
+  /** Whether a button has made the scan. This one may now be in its place. */
+  readonly wasTapped: boolean;
   readonly view: KioskView;
   readonly busy: boolean;
   readonly onUndo: (scan: Scan) => void;
@@ -52,14 +54,15 @@ interface UndoButtonProps {
 
 /**
  * A button that undoes the last scan. If that scan was refused because the ticket was already used, the button asks for confirmation and
- * undoes the earlier check-in instead.
+ * undoes the earlier check-in instead. It also asks after a tap on *Check in*, so that a second tap can't undo that.
  */
-function UndoButton({ scan, view, busy, onUndo }: UndoButtonProps) {
+function UndoButton({ scan, wasTapped, view, busy, onUndo }: UndoButtonProps) {
   const [scanToConfirm, setScanToConfirm] = useState<Scan | null>(null);
   const checkIn = scan?.response.ok === false ? scan.response.first : undefined;
   const ticket = scan && findTicket(scan.response);
   const earlierLabel = ticket?.sale === undefined ? messages.gate.lists.undoEarlier : messages.gate.undoEarlier(ticket.number);
   const label = checkIn === undefined ? messages.gate.undo : earlierLabel;
+  const asks = checkIn !== undefined || (wasTapped && scan?.response.ok && scan.response.op === 'admit' && scan.response.action === 'in');
   const close = () => setScanToConfirm(null);
   return (
     <>
@@ -67,19 +70,20 @@ function UndoButton({ scan, view, busy, onUndo }: UndoButtonProps) {
         icon={checkIn === undefined ? Undo2 : TriangleAlert}
         className={checkIn === undefined ? 'gate-undo' : 'gate-undo gate-override'}
         disabled={busy || scan === undefined || !isUndoable(scan.response)}
-        // This button appears where the "Check in" button just was. Ignore a double tap, which would undo the admission.
-        onClick={ignoreDoubleTap(() => scan && (checkIn === undefined ? onUndo(scan) : setScanToConfirm(scan)))}
+        onClick={ignoreDoubleTap(() => scan && (asks ? setScanToConfirm(scan) : onUndo(scan)))}
       >
-        {checkIn === undefined ? label : `${label}\u00a0…`}
+        {asks ? `${label}\u00a0…` : label}
       </Button>
-      {checkIn !== undefined && scanToConfirm === scan && (
+      {scanToConfirm === scan && (
         <Dialog title={label} onClose={close}>
           <p>
-            {messages.gate.undoEarlierText(
-              formatTimestamp(checkIn.at, view.site.timeZone),
-              checkIn.kiosk,
-              findName(view.session.clerks, checkIn.clerk),
-            )}
+            {checkIn &&
+              messages.gate.undoEarlierText(
+                formatTimestamp(checkIn.at, view.site.timeZone),
+                checkIn.kiosk,
+                findName(view.session.clerks, checkIn.clerk),
+              )}{' '}
+            {messages.gate.undoText}
           </p>
           <DialogActions
             focusClose

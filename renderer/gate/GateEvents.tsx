@@ -18,8 +18,11 @@ interface GateSchedule {
 }
 
 /** `gateEventId` is the id of the event that the clerk has chosen, or null for the events that are on. */
-export function useGateEvents({ events, site }: KioskView, gateEventId: string | null): GateSchedule {
-  const now = useNow(CLOCK_INTERVAL_MS);
+export function useGateEvents(view: KioskView, gateEventId: string | null): GateSchedule {
+  return getGateSchedule(view, gateEventId, useNow(CLOCK_INTERVAL_MS));
+}
+
+export function getGateSchedule({ events, site }: KioskView, gateEventId: string | null, now: number): GateSchedule {
   if (gateEventId !== null) return { events: events.filter(({ id }) => id === gateEventId), waiting: [] };
   const today = getDayRange(now, site.timeZone, 0);
   const schedule = events.filter((event) => !event.cancelled && !event.postponed && isOnDay(event, today, now));

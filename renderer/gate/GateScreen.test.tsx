@@ -88,7 +88,7 @@ describe('the verdict', () => {
     ['refuses', /^No longer on the list Do not admit Students/, refusal('unlisted', { ticket: LISTED })],
     ['refuses', /^Code not recognised Do not admit/, refusal('bad_code')],
     ['refuses', /^Code not recognised Do not admit/, refusal('unknown_sale')],
-    ['refuses', /^Entry refused .*not_yet/, refusal('no_majority', { said: localized('not_yet') })],
+    ['refuses', /^Entry refused This needs the newest program/, refusal('no_majority', { said: localized('not_yet') })],
     ['refuses', /^Entry refused .*still_checking/, refusal('faulty', { said: localized('still_checking') })],
   ])('%s with %s', async (signal, text, response) => {
     await open();
@@ -98,7 +98,7 @@ describe('the verdict', () => {
     expect({ colour, sounds: takeSounds(), row: findAll('.gate-row')[0]!.dataset.tone }).toEqual(SIGNALS[signal]);
     if (signal !== 'refuses') expect(verdict()).not.toContain('Do not admit');
     // Only a technical error has a code, and the number of a list's code means nothing to people.
-    expect(findAll('.fault-code')).toHaveLength(text.source.includes('Entry refused') ? 1 : 0);
+    expect(findAll('.fault-code')).toHaveLength(text.source.includes('still_checking') ? 1 : 0);
     expect(textOf()).not.toContain('791');
   });
 
@@ -210,6 +210,17 @@ describe('undoing', () => {
     await scan(response);
     await tap(...taps);
     expect(sent().slice(2)).toEqual([{ op: 'admit', code: CODE, ...request }]);
+  });
+
+  it('asks first after a tap on Check in, which may have been in its place', async () => {
+    await open();
+    kiosk.answer({ gateTickets: [{ ...TICKET, category: 'Adult', refusal: null }], execute: makeAdmission() });
+    await tap('By number', '7');
+    await tap(findAll('.gate-tickets .button')[0]!);
+    await tap(/^Undo scan/);
+    expect([sent().length, textOf()]).toEqual([1, expect.stringContaining('only if nobody went in')]);
+    await tap('Undo scan');
+    expect(sent()[1]).toMatchObject({ action: 'undo' });
   });
 
   it('is not offered where nobody has passed', async () => {

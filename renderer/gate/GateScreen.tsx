@@ -22,12 +22,12 @@ import { findTicket, isWait, ResponseVerdict, Verdict } from './Verdict';
 /** The Gate screen. It admits one person per ticket and shows the result in large type, including when and where a ticket was used. */
 export function GateScreen({ view }: { view: KioskView }) {
   const gate = useGate(view);
-  const { isManual, text, setText, mode, chosenEvent, events, recentScans, scan, action } = gate;
+  const { isManual, text, setText, mode, chosenEvent, events, recentScans, choose, action } = gate;
   return (
     <div className="page gate">
       <GateForm view={view} gate={gate} />
       {isManual ? (
-        <ManualEntry text={text} onTextChange={setText} mode={mode} gateEventId={chosenEvent} view={view} onChoose={scan} />
+        <ManualEntry text={text} onTextChange={setText} mode={mode} gateEventId={chosenEvent} view={view} onChoose={choose} />
       ) : (
         <div className="gate-columns">
           <section className="gate-last" aria-live="assertive" aria-label={messages.gate.last}>
@@ -140,7 +140,7 @@ function LastResult({ view, gate }: PartProps) {
       <ResponseVerdict
         response={result.response}
         view={view}
-        hasEvents={events.length > 0}
+        events={events}
         isEntry={result.isEntry}
         isRepeat={result.isRepeat}
         category={category ?? undefined}

@@ -1,5 +1,6 @@
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
+import { ClearAll } from '../features/actions/ClearAll';
 import { acknowledge, useUnwatchedActions } from '../features/actions/useAction';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
@@ -44,12 +45,17 @@ export function DelayedScans({ view }: { view: KioskView }) {
   const scans = useUnwatchedActions().flatMap(({ command, response }) => (command.op === 'admit' ? [{ command, response }] : []));
   if (scans.length === 0) return null;
   const lists = view.events.flatMap((event) => event.lists ?? []);
+  const answered = scans.flatMap(({ command, response }) => (response === null ? [] : command.requestId));
+  const clear = () => {
+    for (const id of answered) void acknowledge(id);
+  };
+  const ok = answered.length === 1 ? { label: messages.common.ok, onClick: ignoreDoubleTap(clear) } : undefined;
   return (
     <Section title={messages.gate.delayed}>
+      {answered.length > 1 && <ClearAll ids={answered} onClear={clear} />}
       <List data-testid="delayed-scans">
         {scans.map(({ command: { requestId, number, list }, response }) => {
           const outcome = response === null ? messages.actions.checking : formatVerdictTitle(response);
-          const ok = { label: messages.common.ok, onClick: ignoreDoubleTap(() => void acknowledge(requestId)) };
           return (
             <ListRow
               key={requestId}

@@ -3,6 +3,8 @@ import type { ReactNode } from 'react';
 import { findName } from '../../shared/api/orderText';
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
+import type { EventState } from '../../shared/domain/events';
+import { isSeasonList } from '../../shared/domain/listEvents';
 import { getSiteTime } from '../api/clock';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
@@ -22,6 +24,7 @@ const LOOKS = {
   verify: { colour: 'info', Icon: Eye },
   out: { colour: 'info', Icon: LogOut },
 } as const;
+export const SOUNDS = { good: 'good', warn: 'refused', bad: 'wrongTicket' } as const;
 type Look = (typeof LOOKS)[keyof typeof LOOKS];
 
 interface VerdictProps {
@@ -131,8 +134,8 @@ export function isUndoable(response: Response): boolean {
 interface ResponseVerdictProps {
   readonly response: Response;
   readonly view: KioskView;
-  /** False if the gate follows the clock and there is no event today. The gate then refuses every ticket. */
-  readonly hasEvents: boolean;
+  /** The events that the gate admits to. There are none if it follows the clock and there is no event today. */
+  readonly events: readonly EventState[];
   /** False if the clerk was checking a guest out or undoing a scan. */
   readonly isEntry: boolean;
   /** True if the scanner has read the code again, right after this response. */
@@ -144,7 +147,7 @@ interface ResponseVerdictProps {
 }
 
 /** Shows the result of a scan. From top to bottom: the verdict, an instruction for the clerk, the ticket number, and the details. */
-export function ResponseVerdict({ response, view, hasEvents, isEntry, isRepeat, category, onNoId }: ResponseVerdictProps) {
+export function ResponseVerdict({ response, view, events, isEntry, isRepeat, category, onNoId }: ResponseVerdictProps) {
   const title = isRepeat ? messages.gate.repeated[isEntry ? 'in' : 'out'] : formatVerdictTitle(response);
   const idPrompt = findIdPrompt(response);
   const ticket = findTicket(response);
@@ -159,7 +162,7 @@ export function ResponseVerdict({ response, view, hasEvents, isEntry, isRepeat, 
           {idPrompt === null ? category !== undefined && ` · ${category}` : ` · ${title}`}
         </p>
       )}
-      {response.ok ? <AdmissionDetails response={response} view={view} /> : <RefusalDetails {...{ response, view, hasEvents }} />}
+      {response.ok ? <AdmissionDetails response={response} view={view} /> : <RefusalDetails {...{ response, view, events }} />}
       {!response.ok && response.listsAsOf !== undefined && (
         <p className="verdict-detail verdict-as-of semibold">
           {messages.gate.lists.asOf(formatShortDateTime(response.listsAsOf, view.site.timeZone, getSiteTime()))}
@@ -191,8 +194,17 @@ function AdmissionDetails({ response, view }: Pick<ResponseVerdictProps, 'respon
   );
 }
 
-function RefusalDetails({ response, view, hasEvents }: { readonly response: Refusal } & Pick<ResponseVerdictProps, 'view' | 'hasEvents'>) {
+/** Returns the remedy if a code was refused because its season's list lacks the gate's events, or null. */
+export function findListRemedy({ reason, ticket }: Refusal, { lists }: KioskView, events: readonly EventState[]): string | null {
+  const list = lists.find(({ id }) => id === ticket?.list);
+  if (reason !== 'wrong_event' || list === undefined || !isSeasonList(list) || events.length === 0) return null;
+  return messages.gate.lists.otherEvent(list.name, events.map(({ name }) => name).join(', '));
+}
+
+function RefusalDetails({ response, view, events }: { readonly response: Refusal } & Pick<ResponseVerdictProps, 'view' | 'events'>) {
   const { timeZone } = view.site;
+  const remedy = findListRemedy(response, view, events);
+  if (remedy !== null) return <p>{remedy}</p>;
   const otherEvent = view.events.find(({ id }) => id === response.event);
   if (otherEvent !== undefined)
     return (
@@ -200,7 +212,7 @@ function RefusalDetails({ response, view, hasEvents }: { readonly response: Refu
         <p>
           <EventLine event={otherEvent} timeZone={timeZone} />
         </p>
-        <p className="verdict-detail">{hasEvents ? messages.gate.notUsedUp : messages.gate.chooseEvent}</p>
+        <p className="verdict-detail">{events.length > 0 ? messages.gate.notUsedUp : messages.gate.chooseEvent}</p>
       </>
     );
   const stamp = response.first ?? response.undone ?? response.replaced;

@@ -1,4 +1,5 @@
 import type { KioskView } from '../../shared/api/service';
+import type { Settings } from '../../shared/api/settings';
 import type { EventState } from '../../shared/domain/events';
 import { getGateChoiceEnd } from '../../shared/domain/eventTimes';
 import { getSiteTime, useNow } from '../api/clock';
@@ -11,11 +12,15 @@ export function listChoosableEvents({ events }: KioskView): readonly EventState[
   return events.filter(({ cancelled, postponed }) => !cancelled && !postponed);
 }
 
-/** Returns the id of the event that is chosen under "Entry for", and a function that chooses one. Null stands for the events that are on. */
-export function useChosenEvent(view: KioskView): readonly [string | null, (event: string | null) => void] {
-  const [{ gate }, setSettings] = useSettings();
-  const now = useNow(CLOCK_INTERVAL_MS);
+/** Returns the id of the event that is chosen under "Entry for" at `now`, in ms since 1970. Null stands for the events that are on. */
+export function findChosenEvent(view: KioskView, { gate }: Settings, now: number): string | null {
   const event = listChoosableEvents(view).find(({ id }) => id === gate?.event);
-  const isInForce = gate !== null && event !== undefined && now < getGateChoiceEnd(event, gate.chosenAt);
-  return [isInForce ? gate.event : null, (id) => setSettings({ gate: id === null ? null : { event: id, chosenAt: getSiteTime() } })];
+  return gate !== null && event !== undefined && now < getGateChoiceEnd(event, gate.chosenAt) ? gate.event : null;
+}
+
+/** Returns the result of `findChosenEvent`, and a function that chooses an event. */
+export function useChosenEvent(view: KioskView): readonly [string | null, (event: string | null) => void] {
+  const [settings, setSettings] = useSettings();
+  const chosen = findChosenEvent(view, settings, useNow(CLOCK_INTERVAL_MS));
+  return [chosen, (id) => setSettings({ gate: id === null ? null : { event: id, chosenAt: getSiteTime() } })];
 }

@@ -64,6 +64,7 @@ export function useGate(view: KioskView) {
   const { mode, chosenEvent } = settings;
   const { field, isManual, resetInput } = input;
   const [lastTyped, setLastTyped] = useState<{ response: Response | null; code: string }>();
+  const [tappedTicket, setTappedTicket] = useState<TicketInput>();
   const mayType = hasAccess(view.session, ['manual']);
   const gateField = chosenEvent === null ? {} : { gate: chosenEvent };
 
@@ -82,6 +83,11 @@ export function useGate(view: KioskView) {
     void showOutcome(ticket, scanMode !== 'out', outcome);
     // What was typed at *By number* and not found can be corrected there.
     if (isManual && ticket.manual && ticket.code) void outcome.then((response) => setLastTyped({ response, code: ticket.code! }));
+  };
+  /** Like `scan`, for a button. */
+  const choose: typeof scan = (ticket, ...rest) => {
+    setTappedTicket(ticket);
+    scan(ticket, ...rest);
   };
   /** Whether a number that is as long as a code is meant for *By number*: it has tickets, and is a sale's or was typed there. */
   const isForKeypad = async (ticket: ManualTicketRef) => {
@@ -126,5 +132,20 @@ export function useGate(view: KioskView) {
   const { result, lastScan, recentScans, isReading } = outcomes;
   const isMistyped = result?.response.ok === false && result.response.reason === 'bad_code' && result.response === lastTyped?.response;
   const mistyped = isMistyped ? lastTyped.code : '';
-  return { ...settings, ...input, mistyped, result, lastScan, recentScans, isReading, action, mayType, scan, enterTyped, undo };
+  const wasTapped = lastScan?.ticket === tappedTicket;
+  return {
+    ...settings,
+    ...input,
+    mistyped,
+    result,
+    lastScan,
+    wasTapped,
+    recentScans,
+    isReading,
+    action,
+    mayType,
+    choose,
+    enterTyped,
+    undo,
+  };
 }

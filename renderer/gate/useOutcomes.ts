@@ -8,9 +8,8 @@ import { useEffect } from '../ui/effects';
 import type { TicketInput } from './ManualEntry';
 import { listReadings, useRepeats } from './useRepeats';
 import { dropCode, useScanHistory } from './useScanHistory';
-import { findTicket, getVerdictTone, isUnmatchedExit } from './Verdict';
+import { findTicket, getVerdictTone, isUnmatchedExit, SOUNDS } from './Verdict';
 
-const SOUNDS = { good: 'good', warn: 'refused', bad: 'wrongTicket' } as const;
 /** How long a result is shown. A result that needs the clerk's attention, such as a refusal or an ID check, stays longer. */
 const RESULT_DISPLAY_MS = { plain: 5_000, other: 10_000 };
 const MISREAD_SWIPE: Response = { ok: false, op: 'admit', reason: 'bad_code', ...messageFields('card_misread') };

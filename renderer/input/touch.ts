@@ -53,6 +53,8 @@ export function recognizeTaps(): void {
         lastTap !== undefined &&
         startedAt - lastTap.endedAt <= DOUBLE_TAP.ms &&
         Math.hypot(start.clientX - lastTap.start.clientX, start.clientY - lastTap.start.clientY) <= DOUBLE_TAP.px;
+      // A tap that did nothing is not the first of a double tap.
+      if (!isRepeated && target.matches(':disabled')) return;
       lastTap = { start, endedAt: event.timeStamp, count: isRepeated ? lastTap!.count + 1 : 1 };
       click(target, end, lastTap.count);
     };
@@ -66,10 +68,10 @@ export function recognizeTaps(): void {
   document.addEventListener('touchend', onEnd, true);
 }
 
-/** Returns the control that an element belongs to. A dismissible dialog counts, because it passes on the taps beside it. */
+/** Returns the control that an element belongs to. A dialog counts, because it may pass on the taps beside it. */
 function findTappable(element: Element): HTMLElement | null {
   if (element.matches('input, select')) return element.closest('label') ?? (element as HTMLElement);
-  return element.matches('dialog[data-dismissible="true"]') ? (element as HTMLElement) : element.closest('button, label, summary');
+  return element.matches('dialog') ? (element as HTMLElement) : element.closest('button, label, summary');
 }
 
 function endsInside(target: HTMLElement, start: Touch, end: Touch): boolean {
@@ -92,8 +94,11 @@ function click(target: HTMLElement, { clientX, clientY }: Touch, detail: number)
   if (control instanceof HTMLSelectElement && navigator.userActivation.isActive) control.showPicker();
 }
 
+/** How many of the latest quick taps came first, and met a button that did not take them yet. The next one is then no repeat. */
+let earlyTapCount = 0;
+
 export function isRepeatedTap({ detail }: { readonly detail: number }): boolean {
-  return detail > 1;
+  return detail > earlyTapCount + 1;
 }
 
 /**
@@ -125,15 +130,21 @@ const REACTION_MS = 500;
 /** The buttons that destroy something, and those in a place whose buttons come and go. One that changes its meaning needs a new `key`. */
 const GUARDED_BUTTONS = '.button-danger, .guards-taps :is(.button, .choice)';
 
-/** Marks each guarded button as `aria-disabled` while it is new. Its look does not change. */
+const guardTimers = new WeakMap<Element, ReturnType<typeof setTimeout>>();
+
+/** Makes a button ignore taps for a moment. Until it takes them, it looks disabled (see ui/base.css). */
+function guard(button: Element): void {
+  clearTimeout(guardTimers.get(button));
+  button.setAttribute('aria-disabled', 'true');
+  const timer = setTimeout(() => button.removeAttribute('aria-disabled'), REACTION_MS);
+  guardTimers.set(button, timer);
+}
+
 function guardNewButtons(): MutationObserver {
   let known = new Set<Element>();
   const observer = new MutationObserver(() => {
     const buttons = [...document.querySelectorAll(GUARDED_BUTTONS)];
-    for (const button of buttons.filter((other) => !known.has(other))) {
-      button.setAttribute('aria-disabled', 'true');
-      setTimeout(() => button.removeAttribute('aria-disabled'), REACTION_MS);
-    }
+    for (const button of buttons) if (!known.has(button)) guard(button);
     known = new Set(buttons);
   });
   observer.observe(document.body, { childList: true, subtree: true });
@@ -164,10 +175,16 @@ export function useTouchInput(): void {
     let previousDialog: Element | undefined;
     const onClick = (event: MouseEvent) => {
       const dialog = [...document.querySelectorAll('dialog[open]')].at(-1);
-      const isEarly = event.detail > 0 && (event.target as Element).closest('button[aria-disabled="true"]') !== null;
-      if (isEarly || (isRepeatedTap(event) && dialog !== previousDialog)) {
+      const button = (event.target as Element).closest('button');
+      const isEarly = event.detail > 0 && button?.getAttribute('aria-disabled') === 'true';
+      if (event.detail <= 1) earlyTapCount = 0;
+      const isRepeated = isRepeatedTap(event);
+      if (isEarly || (isRepeated && dialog !== previousDialog)) {
         event.preventDefault();
         event.stopPropagation();
+        // The next of these quick taps would be ignored too, and the button must show that.
+        if (isRepeated && button !== null) guard(button);
+        if (!isRepeated) earlyTapCount += 1;
       } else previousDialog = dialog;
     };
     const listeners = new AbortController();
@@ -176,10 +193,10 @@ export function useTouchInput(): void {
     document.addEventListener('pointerdown', () => setPointing(true), options);
     document.addEventListener('mousedown', onMouseDown, options);
     document.addEventListener('keydown', onKeyDown, options);
-    const guard = guardNewButtons();
+    const observer = guardNewButtons();
     return () => {
       listeners.abort();
-      guard.disconnect();
+      observer.disconnect();
     };
   }, []);
 }

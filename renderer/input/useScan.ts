@@ -27,8 +27,10 @@ interface Receiver {
 
 const receivers: Record<'screen' | 'dialog', Receiver | null> = { screen: null, dialog: null };
 /** Why a scan was ignored: a dialog covers the screen that takes scans, the screen takes none, or it takes only tickets. */
-type IgnoredReason = 'dialogOpen' | 'otherScreen' | 'noTicket';
-let ignoredHandler: ((reason: IgnoredReason) => void) | null = null;
+export type IgnoredReason = 'dialogOpen' | 'otherScreen' | 'noTicket';
+/** `scan` is set if it is complete. It may be a bank card, so it must not be shown or kept. */
+type IgnoredHandler = (reason: IgnoredReason, scan?: ScannedCode) => void;
+let ignoredHandler: IgnoredHandler | null = null;
 let markScreen: (() => () => void) | null = null;
 
 function useReceiver(place: keyof typeof receivers, receiver: Receiver): void {
@@ -73,7 +75,7 @@ export function useCardScan(onCard: CardHandler): void {
 }
 
 /** Calls `onIgnored` for each scan that neither the screen nor a dialog takes, so that the clerk can be told. */
-export function useIgnoredScan(onIgnored: (reason: IgnoredReason) => void): void {
+export function useIgnoredScan(onIgnored: IgnoredHandler): void {
   useEffect(() => {
     ignoredHandler = onIgnored;
     return () => {
@@ -193,9 +195,10 @@ async function takeHead(head: string): Promise<number | null> {
 
 async function dispatchScan(scan: Scan): Promise<void> {
   const { kind, usLayout, localLayout } = scan;
-  const ignore = () => ignoredHandler?.(isDialogOpen() && receivers.screen !== null ? 'dialogOpen' : 'otherScreen');
+  const code = kind === 'incomplete' ? null : toScannedCode(scan);
+  const ignore = () => ignoredHandler?.(isDialogOpen() && receivers.screen !== null ? 'dialogOpen' : 'otherScreen', code ?? undefined);
   const { onCard, onCode } = findReceiver() ?? {};
-  if (onCard !== undefined) return onCard(kind === 'incomplete' ? null : toScannedCode(scan));
+  if (onCard !== undefined) return onCard(code);
   if (onCode === undefined) return ignore();
   if (kind !== 'ticket') return ignoredHandler?.('noTicket');
   // If the two keyboard layouts yield different ticket codes, check the signature to find out which one is right.

@@ -116,7 +116,14 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
   const paperOptions = listPaperOptions();
 
   return (
-    <Dialog className="print-dialog" title={texts.title} isDismissible={print.main === 'done'} hasEntries={hasEntries} onClose={onClose}>
+    <Dialog
+      className="print-dialog"
+      title={texts.title}
+      isDismissible={print.main === 'done'}
+      usableButtons={['.result-check-in']}
+      hasEntries={hasEntries}
+      onClose={onClose}
+    >
       <div className="print-sale flex-row">
         <p className="fill quiet numeric">
           {tickets ? texts.sale(sale, tickets.length, saleView ? countRefundedTickets(saleView) : 0) : messages.result.sale(sale)}
@@ -200,7 +207,7 @@ function Answers({ main, jobs, tickets, selection, ref, isBusy, onSubmit, onErro
   return main === 'print' ? (
     <>
       <Button onClick={onClose}>{messages.common.later}</Button>
-      <Button kind="primary" icon={Printer} ref={ref} disabled={selection.length === 0} onClick={onPrint}>
+      <Button kind="primary" icon={Printer} ref={ref} disabled={selection.length === 0 || isBusy} onClick={onPrint}>
         {!tickets || selection.length === tickets.length ? messages.common.print : messages.print.printNumber(selection.length)}
       </Button>
     </>

@@ -4,7 +4,7 @@ import type { Response } from '../../shared/api/responses';
 import type { TicketState } from '../../shared/api/service';
 import type { AdmitRequest } from '../../shared/commands/admit';
 import { Toast } from '../features/feedback/Toast';
-import { ANN, BEN, control, fill, kiosk, makeEvent, makeSale, makeSaleItem, render, tap, texts } from '../testing';
+import { ANN, BEN, control, fill, isDisabled, kiosk, makeEvent, makeSale, makeSaleItem, render, tap, texts } from '../testing';
 import { CheckIn } from './CheckIn';
 import { startCheckout } from './checkout/store';
 import { toCompletedSale } from './saleState';
@@ -53,8 +53,10 @@ it('leaves out a refunded ticket, names a refused one, and undoes only its own e
   expect([states.join(), ...read()]).toEqual([
     'used,used,used,void',
     'No. 2 not checked in: Already used · for TIME',
-    'Undo check-in · for TIME',
+    'Undo check-in',
+    'Check in · for TIME',
   ]);
+  expect(isDisabled(/^Check in/)).toBe(true);
   await tap(/^Undo/);
   expect(states.join()).toBe('good,used,good,void');
 });

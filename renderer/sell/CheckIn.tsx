@@ -81,14 +81,24 @@ function EventCheckIn({ sale, event, tag }: { readonly sale: SaleView; readonly 
   };
   const entries = used.length > 0 && joinFacts(gate.done.in, formatNumbers(used, messages));
   const outcome = isBusy ? messages.actions.checking : describeRefused(refused, messages) || entries;
-  const isDone = action === 'in' && used.length === tickets.length;
+  const isDone = action === 'undo' || used.length === tickets.length;
   const subject = <p className="approval-subject">{joinFacts(gate.wholeSale.undo, formatNumbers(own, messages))}</p>;
   return (
     <>
       {idPrices.size > 0 && action === 'in' && <p className="result-note text-warn">{label(gate.checkId([...idPrices].join(', ')))}</p>}
-      {outcome && <p className={refused.length > 0 ? 'result-note text-bad' : 'result-note'}>{label(outcome)}</p>}
-      <Button key={action} className="result-check-in" ref={button} disabled={isBusy || isDone} onClick={ignoreDoubleTap(run)}>
-        <span>{label(gate.wholeSale[action])}</span>
+      {outcome && (
+        <div className="result-entries flex-row">
+          <p className={refused.length > 0 ? 'result-note text-bad' : 'result-note'}>{label(outcome)}</p>
+          {action === 'undo' && (
+            <Button disabled={isBusy} onClick={ignoreDoubleTap(run)}>
+              {gate.wholeSale.undo}
+            </Button>
+          )}
+        </div>
+      )}
+      {/* It keeps its place when it is done, so that a second tap can't hit the undo. */}
+      <Button className="result-check-in" ref={button} disabled={isBusy || isDone} onClick={ignoreDoubleTap(run)}>
+        <span>{label(gate.wholeSale.in)}</span>
       </Button>
       {needsPin && <PinDialog requiredPermission="clerks" subject={subject} onSubmit={run} onClose={() => setNeedsPin(false)} />}
     </>

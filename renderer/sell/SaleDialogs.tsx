@@ -77,15 +77,16 @@ function ChargeDialog({ sale, clerk }: { readonly sale: CardSale; readonly clerk
   const [keypadOpen, setKeypadOpen] = useState(false);
   const [error, setError] = useState<DisplayError | null>(null);
   /** The state in which an answer was given that has no response yet. */
-  const sendingIn = useRef<ActionState>(null);
-  if (sendingIn.current !== state) sendingIn.current = null;
+  const [sendingIn, setSendingIn] = useState<ActionState | null>(null);
+  const isSending = sendingIn === state;
+  if (sendingIn !== null && !isSending) setSendingIn(null);
   /** Gives an answer, unless another one is being saved. A change to cash has no response until the network is back. */
   const answer = async (give: () => Promise<DisplayError | null>) => {
-    if (sendingIn.current === state) return;
-    sendingIn.current = state;
+    if (isSending) return;
+    setSendingIn(state);
     setError(null);
     setError(await give());
-    if (sendingIn.current === state) sendingIn.current = null;
+    setSendingIn((old) => (old === state ? null : old));
     setWantsCash(false);
   };
   const due = { total: response.total, currency };
@@ -142,12 +143,16 @@ function ChargeDialog({ sale, clerk }: { readonly sale: CardSale; readonly clerk
       {step === 'card' && card.isChanged && !mayPayCash && <p className="note">{texts.noCashNow}</p>}
       {isTaking && sale.quote.hasHold && <p className="note">{texts.holdNotRestored}</p>}
       {isTaking && logged?.unreported && <p className="note">{texts.notBackInReserve}</p>}
-      {step === 'tender' && <CashButtons given={undefined} {...due} onTenderChange={payCash} onKeypad={() => setKeypadOpen(true)} />}
+      {step === 'tender' && (
+        <fieldset disabled={isSending}>
+          <CashButtons given={undefined} {...due} onTenderChange={payCash} onKeypad={() => setKeypadOpen(true)} />
+        </fieldset>
+      )}
       {step === 'tender' && keypadOpen && (
         <CashDialog kind="cash" {...due} hint={tenderHint} onConfirm={payCash} onClose={() => setKeypadOpen(false)} />
       )}
       <ErrorLine error={error ?? (step === 'card' && answerRefusal ? refusalError(answerRefusal) : null)} />
-      <div className="dialog-actions" key={`${step} ${owed.cash} ${owed.card}`}>
+      <fieldset className="dialog-actions" key={`${step} ${owed.cash} ${owed.card}`} disabled={isSending}>
         {isTaking && (
           <Button className="charge-cancel" onClick={ignoreDoubleTap(() => setWantsCancel(true))}>
             {texts.cancel}
@@ -161,7 +166,7 @@ function ChargeDialog({ sale, clerk }: { readonly sale: CardSale; readonly clerk
             {{ card: texts.approved, cash: texts.cashTaken, refunded: messages.common.ok }[step]}
           </Button>
         )}
-      </div>
+      </fieldset>
       {isTaking && wantsCancel && (
         <CancelDialog total={owed.cash + owed.card} onCancel={() => void answer(answers.cancel)} onClose={() => setWantsCancel(false)} />
       )}

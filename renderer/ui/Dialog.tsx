@@ -22,6 +22,8 @@ interface DialogProps {
   readonly className?: string;
   /** Set this when the dialog needs no more input. A tap outside the dialog then closes it, and is passed on to any button underneath. */
   readonly isDismissible?: boolean;
+  /** Selectors for buttons beside the dialog that stay usable. A tap on one closes the dialog, and presses it. */
+  readonly usableButtons?: readonly string[];
   /** Set this if closing would lose entries that are not in the dialog's form, such as those of an earlier step. */
   readonly hasEntries?: boolean;
   /** Null for a question that only an answer may close. */
@@ -45,7 +47,8 @@ function listOpenDialogs(fromRank = 0): HTMLDialogElement[] {
  * entered in its form. From then on, only its buttons do. While Escape would close it, so does a tap on a button inside an element with
  * `data-closes-dialogs`, and that button is pressed.
  */
-export function Dialog({ title, className = '', isDismissible = false, hasEntries = false, onClose, children }: DialogProps) {
+export function Dialog({ title, className = '', isDismissible = false, hasEntries = false, ...props }: DialogProps) {
+  const { usableButtons = [], onClose, children } = props;
   const ref = useRef<HTMLDialogElement>(null);
   const headingId = useId();
   const formId = useId();
@@ -88,7 +91,8 @@ export function Dialog({ title, className = '', isDismissible = false, hasEntrie
       return x >= left && x < right && y >= top && y < bottom;
     };
     if (onClose === null || target !== currentTarget || isHit(currentTarget) || mustStay(currentTarget)) return;
-    if (!isDismissible && ![...document.querySelectorAll('[data-closes-dialogs] button:enabled')].some(isHit)) return;
+    const buttons = [...document.querySelectorAll(['[data-closes-dialogs] button', ...usableButtons].join())];
+    if (!isDismissible && !buttons.some((button) => isHit(button) && button.matches(':enabled:not([aria-disabled])'))) return;
     flushSync(onClose);
     document.elementFromPoint(x, y)?.closest<HTMLElement>('button:not([aria-disabled])')?.click();
   };
@@ -96,6 +100,7 @@ export function Dialog({ title, className = '', isDismissible = false, hasEntrie
     // biome-ignore lint/a11y/useKeyWithClickEvents: keyboard users close the dialog with Escape
     <dialog
       data-dismissible={isDismissible}
+      data-has-entries={hasEntries}
       onClick={handleClick}
       onClickCapture={noteUse}
       onKeyDownCapture={noteUse}

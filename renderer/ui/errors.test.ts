@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { categorySchema, describeIssue } from '../../shared/domain/site';
-import { appError } from '../../shared/i18n/messages';
+import { appError, messageFields } from '../../shared/i18n/messages';
 import { messages } from '../messages';
-import { toDisplayError } from './errors';
+import { refusalError, toDisplayError } from './errors';
 
 it.each([
   [{ price: 1e9 }, 'price: must be at most 10000000'],
@@ -14,4 +14,20 @@ it.each([
   expect(error.issues.map(describeIssue)).toEqual([inConsole]);
   for (const failure of [error, appError('misunderstood', inConsole)])
     expect(toDisplayError(failure).format()).toBe(messages.common.invalidEntry);
+});
+
+it('shows a code only for a fault of the program or the machine', () => {
+  const everyday = [
+    refusalError({ reason: 'no_majority', ...messageFields('only_selling', 'undone') }),
+    refusalError({ reason: 'bad_request', ...messageFields('list_duplicates', 2) }),
+    toDisplayError(appError('stick_missing')),
+    toDisplayError(appError('needs_pin')),
+  ];
+  const faults = [
+    refusalError({ reason: 'faulty', ...messageFields('stopped') }),
+    refusalError({ reason: 'bad_request', ...messageFields('misunderstood', 'n') }),
+    toDisplayError(appError('action_unsaved', 'EIO')),
+    toDisplayError(new TypeError('a bug')),
+  ];
+  expect([...everyday, ...faults].filter(({ isEveryday }) => !isEveryday)).toEqual(faults);
 });

@@ -1,6 +1,6 @@
 import { createContext, useContext, useState } from 'react';
 import type { Refusal, RefusalReason } from '../../shared/api/responses';
-import { describeError, type LocalizedMessage } from '../../shared/i18n/messages';
+import { describeError, type LocalizedMessage, type MessageCode } from '../../shared/i18n/messages';
 import { messages } from '../messages';
 import { capitalize } from './format';
 
@@ -17,16 +17,39 @@ export interface DisplayError {
 /** The codes of errors that are caused by a typo. These codes are not displayed, because the user has no need to contact support. */
 const TYPO_ERROR_CODES: readonly string[] = ['join_code_wrong', 'join_code_malformed', 'backup_code_wrong'];
 
-/** The refusals that point to a fault. All others are everyday ones. */
-const FAULT_REASONS: readonly RefusalReason[] = ['bad_request', 'faulty', 'unreachable', 'no_majority', 'timeout', 'id_reused', 'expired'];
-/** The everyday refusals that the page or a route makes, and which therefore have no reason. */
-const EVERYDAY_CODE = /^(wrong_pin|pin_wait|no_permission|already_void|ticket_refunded|refund_changed|change_waits|card_.*|.*_under_way)$/;
+/** The reasons and the codes that point to a fault of the program or the machine. All other refusals are part of the day's work. */
+const FAULT_REASONS: readonly RefusalReason[] = ['faulty', 'unreachable', 'id_reused', 'expired'];
+const FAULT_CODES: readonly MessageCode[] = [
+  'unexpected',
+  'stopped',
+  'command_too_large',
+  'foreign_page',
+  'page_not_ready',
+  'action_unsaved',
+  'file_failed',
+  'keyring_not_saved',
+  'write_stalled',
+  'disk_silent',
+  'export_unwritable',
+  'pdf_failed',
+  'print_page_crashed',
+  'print_unreleased',
+  'queue_unwritable',
+  'spooler_silent',
+  'backup_crashed',
+  'backup_failed',
+  'backup_not_verified',
+  'backup_read_back_wrong',
+  'restore_failed',
+  'setup_damaged',
+  'setup_unwritable',
+];
 
 export function messageError(message: LocalizedMessage): DisplayError {
   // Its detail names the fields of a request, which mean nothing to a clerk.
   if (message.code === 'misunderstood') return { code: message.code, format: () => messages.common.invalidEntry };
   const code = TYPO_ERROR_CODES.includes(message.code) ? null : message.code;
-  return { code, isEveryday: EVERYDAY_CODE.test(message.code), format: () => messages.formatMessage(message) };
+  return { code, isEveryday: !FAULT_CODES.includes(message.code), format: () => messages.formatMessage(message) };
 }
 
 export function toDisplayError(error: unknown): DisplayError {
@@ -41,9 +64,8 @@ export function describeTypo(error: Error | null): string | null {
 
 /** Converts a refusal to a `DisplayError`. A refusal without a message code can't be translated, so it is shown in English. */
 export function refusalError({ said, message, reason = 'faulty' }: Pick<Refusal, 'message'> & Partial<Refusal>): DisplayError {
-  return said === undefined
-    ? { code: null, format: () => message }
-    : { ...messageError(said), isEveryday: !FAULT_REASONS.includes(reason) };
+  if (said === undefined) return { code: null, format: () => message };
+  return { ...messageError(said), ...(FAULT_REASONS.includes(reason) && { isEveryday: false }) };
 }
 
 export function inputError(format: () => string): DisplayError {

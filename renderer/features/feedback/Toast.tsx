@@ -17,6 +17,8 @@ interface ToastMessage {
   readonly content: string | ReactElement | DisplayError;
   /** The path of a saved file, for which the toast gets an Open button. */
   readonly file?: string;
+  /** A button beside the text. */
+  readonly action?: RowAction | undefined;
   /** Set if something is still to be done, such as paying out a refund. */
   readonly stays?: boolean;
 }
@@ -50,14 +52,15 @@ export function Toast() {
       showToast = null;
     };
   }, [message]);
-  const { content = '', file, stays } = message ?? {};
+  const { content = '', file, action, stays } = message ?? {};
   const isSuccess = typeof content === 'string' || isValidElement(content);
   useGoodNews(isSuccess && !stays ? message : null, hideToast, file === undefined ? GOOD_NEWS_MS : SAVED_FILE_MS);
   return (
     <div aria-live="polite">
-      <div ref={popover} className="toast" popover="manual">
+      <div ref={popover} className={action ? 'toast guards-taps' : 'toast'} popover="manual">
         <p className={`job ${isSuccess ? 'job-good' : 'job-bad'}`}>
           <span data-testid="toast">{isSuccess ? content : <ErrorText error={content as DisplayError} />}</span>
+          {action && <RowButton {...action} />}
           {file !== undefined && <OpenButton file={file} onError={(error) => toast(toDisplayError(error))} />}
         </p>
       </div>

@@ -157,6 +157,8 @@ export const openSales: Catalogue['openSales'] = {
   unprintedTitle: 'Verkauft und noch nicht gedruckt',
   toDo: 'Zu erledigen',
   toKnow: 'Zur Information',
+  answers: 'Antworten',
+  clearAll: (n) => `OK für diese ${n}`,
   othersTitle: 'Von anderen verkauft und noch nicht gedruckt',
   cancellingText: 'Der Abbruch läuft automatisch weiter. Bis die anderen Kioske antworten, kann der Verkauf noch zählen.',
   voidedText: (id) => `Als Verkauf ${formatId(id)} gebucht und später erstattet. Die Tickets sind wieder im Verkauf.`,

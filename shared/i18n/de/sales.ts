@@ -130,6 +130,8 @@ export const gate: Catalogue['gate'] = {
   noId: 'Kein Ausweis: Ticket zurückgeben',
   dialogOpen: 'Dieser Scan wurde nicht geprüft. Den Dialog schließen und das Ticket erneut scannen.',
   otherScreen: 'Dieser Scan wurde nicht geprüft. Um den Gast einzulassen, das Ticket unter „Eingang“ scannen.',
+  whyAtGate: 'Näheres zeigt ein Scan unter „Eingang“.',
+  notYetIn: 'Noch nicht eingelassen',
   noTicket: 'Dieser Scan wurde nicht geprüft: Er ist kein Ticket dieses Standorts oder unvollständig.',
   notChecked: 'Ticket nicht geprüft',
   signedOut: 'Die PIN eingeben und das Ticket erneut scannen.',
@@ -155,6 +157,8 @@ export const gate: Catalogue['gate'] = {
     incomplete: 'Unvollständig, erneut scannen',
     cannotCheck: 'Hier nicht prüfbar',
     unmatched: 'Es ist kein Einlass bekannt. Der Auslass ist trotzdem erfasst.',
+    otherEvent: (list, events) =>
+      `Die Liste ${list} gilt nicht für ${events}. Falls sie gelten soll, ergänzt die Leitung das unter „Veranstaltungen“, „Gästelisten“, „Ändern“.`,
     undoEarlier: 'Früheren Einlass zurücknehmen',
     label: 'Ticket-, Verkaufs- oder Gastnummer',
     letters: 'Buchstaben',
@@ -173,8 +177,8 @@ export const gate: Catalogue['gate'] = {
   forEvent: (timeOrName) => `für ${timeOrName}`,
   notDone: { in: 'nicht eingelassen', undo: 'nicht zurückgenommen' },
   undoEarlier: (number) => `Einlass von Nr.\u00a0${number} zurücknehmen`,
-  undoEarlierText: (at, kiosk, clerk) =>
-    `Dieses Ticket wurde am ${at} an Kiosk ${kiosk} von ${clerk} entwertet. Nehmen Sie das nur zurück, wenn niemand eingelassen wurde, denn das Ticket wird wieder gültig.`,
+  undoEarlierText: (at, kiosk, clerk) => `Dieses Ticket wurde am ${at} an Kiosk ${kiosk} von ${clerk} entwertet.`,
+  undoText: 'Nehmen Sie den Einlass nur zurück, wenn niemand hineingegangen ist, denn das Ticket wird wieder gültig.',
   markManual: (text, isManual = false) => (isManual ? `${text} (manuell)` : text),
   valid: 'Ticket gültig',
   signatureOnly: 'Ticket echt',

@@ -157,6 +157,8 @@ export const openSales = {
   unprintedTitle: 'Sold, not printed yet',
   toDo: 'To do',
   toKnow: 'Good to know',
+  answers: 'Answers',
+  clearAll: (n: number) => `OK to these ${n}`,
   othersTitle: 'Sold by others, not printed yet',
   cancellingText: 'This continues automatically. Until the other kiosks have answered, the sale may still count.',
   voidedText: (id: string) => `It was sold as sale ${formatId(id)} and refunded later. Its tickets are on sale again.`,

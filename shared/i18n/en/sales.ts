@@ -129,6 +129,8 @@ export const gate = {
   noId: 'No ID: give the ticket back',
   dialogOpen: 'This scan was not checked. Close the dialog, and scan the ticket again.',
   otherScreen: 'This scan was not checked. To let the guest in, scan the ticket under Gate.',
+  whyAtGate: 'For the details, scan it under Gate.',
+  notYetIn: 'Not checked in yet',
   noTicket: 'This scan was not checked: it is not one of your tickets, or was cut short.',
   notChecked: 'Ticket not checked',
   signedOut: 'Enter your PIN, and scan the ticket again.',
@@ -154,6 +156,8 @@ export const gate = {
     cannotCheck: 'Can’t check here',
     unmatched: 'No entry is known. The exit is recorded all the same.',
     asOf: (time: string) => `This gate is cut off: its guest lists are as of ${time}. Try another gate.`,
+    otherEvent: (list: string, events: string) =>
+      `The list ${list} does not admit to ${events}. If it should, a manager adds that under Events, Guest lists, Edit.`,
     undoEarlier: 'Undo earlier check-in',
     label: 'Ticket, sale or guest’s number',
     letters: 'Letters',
@@ -171,8 +175,8 @@ export const gate = {
   forEvent: (timeOrName: string) => `for ${timeOrName}`,
   notDone: { in: 'not checked in', undo: 'not undone' },
   undoEarlier: (number: number) => `Undo check-in of No.\u00a0${number}`,
-  undoEarlierText: (at: string, kiosk: number, clerk: string) =>
-    `This ticket was checked in ${at} at kiosk ${kiosk} by ${clerk}. Undo that only if nobody went in, because the ticket becomes valid again.`,
+  undoEarlierText: (at: string, kiosk: number, clerk: string) => `This ticket was checked in ${at} at kiosk ${kiosk} by ${clerk}.`,
+  undoText: 'Undo the check-in only if nobody went in, because the ticket becomes valid again.',
   /** Appends "(manual)" if the ticket was admitted by typing its number instead of scanning it. */
   markManual: (text: string, isManual = false) => (isManual ? `${text} (manual)` : text),
   valid: 'Valid ticket',
