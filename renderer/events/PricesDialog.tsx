@@ -44,7 +44,7 @@ export function PricesDialog({ change, view, onClose }: { change: PriceChange; v
   const differing = rows.filter(({ changed }) => changed.length > 0);
   const chosen = differing.filter(({ event }) => ticked.includes(event.id));
   const tickedCount = rows.filter(({ event }) => ticked.includes(event.id)).length;
-  const ticks = bindTickedRows(ticked, (ids) => busy || setTicked(ids));
+  const ticks = bindTickedRows(ticked, setTicked);
   const describe = (prices: readonly CategorySpec[] = []) => prices.map(({ name, price }) => `${name} ${formatMoney(price, currency)}`);
   const describeStart = (event: EventState) => (event.postponed ? messages.events.phases.postponed : formatEventStart(event, timeZone));
   const save = async () => {
@@ -75,7 +75,11 @@ export function PricesDialog({ change, view, onClose }: { change: PriceChange; v
       }
       close={doneCount === 0 ? texts.decline : messages.common.close}
       aboveButtons={!busy && doneCount > 0 && chosen.length > 0 && <p role="status">{texts.stopped(doneCount, tickedCount)}</p>}
-      betweenButtons={<AllButton ticks={ticks} rows={differing.map(({ event }) => event.id)} />}
+      betweenButtons={
+        <fieldset disabled={busy}>
+          <AllButton ticks={ticks} rows={differing.map(({ event }) => event.id)} />
+        </fieldset>
+      }
     >
       <List>
         {rows.map(({ event, present, changed }) => {
@@ -88,7 +92,7 @@ export function PricesDialog({ change, view, onClose }: { change: PriceChange; v
               value={describe(present).map((text) => <span key={text}>{text}</span>)}
               tone={changed.length === 0 ? 'quiet' : undefined}
               checked={checked || changed.length === 0}
-              disabled={changed.length === 0}
+              disabled={busy || changed.length === 0}
               onOpen={() => onChecked(!checked)}
             />
           );

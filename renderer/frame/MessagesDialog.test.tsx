@@ -9,6 +9,8 @@ import {
   findAll,
   kiosk,
   makeAdmission,
+  makePrintJob,
+  makePrintQueue,
   makeRefund,
   makeRefusal,
   makeSale,
@@ -146,4 +148,15 @@ it('clears all that only inform with one tap, and leaves what names money or is 
   expect(offers()).toEqual(['OK', 'OK', 'OK']);
   await tap('OK to these 4');
   expect([kiosk.calls('acknowledge'), dismiss.mock.calls.length]).toEqual([['entry', 'refusal', 'exact'], 1]);
+});
+
+it.each([
+  ['nothing is open', [], [], true],
+  ['a ticket waits for the printer', [makePrintJob({ state: 'printing' })], [], false],
+  ['Sell waits for a sale', [], [{ state: 'checking', command: BUY, response: null, progress: null } as const], false],
+])('says that all is clear only if it is: %s', async (_, jobs, actions, isClear) => {
+  kiosk.answer({ printQueue: makePrintQueue({ jobs }), actions: { version: 1, actions } });
+  const items = { actions: [], jobs: [], unprinted: [], remoteSales: [] };
+  await render(<MessagesDialog notices={[]} unfinishedItems={items} view={makeView()} onPrint={run} onClose={run} />);
+  expect(textOf().includes('No sale is pending')).toBe(isClear);
 });

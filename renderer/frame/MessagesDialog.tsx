@@ -4,6 +4,7 @@ import { hasAccess } from '../../shared/api/access';
 import { ACTION_STATES, type ActionView } from '../../shared/api/actions';
 import { describeCommand, describeCount, describeOrder, describeSale } from '../../shared/api/commandText';
 import { findName, formatSale } from '../../shared/api/orderText';
+import { isInProgress } from '../../shared/api/printing';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import type { EventAction } from '../../shared/commands/event';
 import type { VoidResponse } from '../../shared/commands/void';
@@ -50,6 +51,10 @@ export function MessagesDialog({ notices, unfinishedItems, view, onPrint, onClos
   const { actions, jobs, unprinted, remoteSales } = unfinishedItems ?? NO_UNFINISHED_ITEMS;
   const unreachableSales = remoteSales.filter((other) => other.isKioskUnreachable);
   const sales = useQuery({ ...routeQuery('openSaleDetails'), enabled: unprinted.length > 0 }).data ?? [];
+  // The lists leave out what another screen shows, and a clerk who may not print knows nothing of the tickets.
+  const isQueueIdle = queue !== null && !queue.jobs.some((job) => job.kind === 'tickets' && isInProgress(job));
+  const openCount = useDelayedActions().length + jobs.length + unprinted.length + unreachableSales.length;
+  const isAllClear = unfinishedItems !== null && !isOffline(view) && isQueueIdle && openCount === 0;
   const listUnprinted = (isOwn: boolean) =>
     unprinted.filter(({ sale: id }) => sales.some(({ sale, clerk }) => sale === id && (clerk === view.session.clerk?.id) === isOwn));
   // A problem without a button has its remedy in its text.
@@ -98,11 +103,7 @@ export function MessagesDialog({ notices, unfinishedItems, view, onPrint, onClos
         {renderNotices(texts.toKnow, false)}
         {renderSales(texts.othersTitle, listUnprinted(false))}
         {renderSales(texts.elsewhereTitle, unreachableSales)}
-        {unfinishedItems !== null &&
-          !isOffline(view) &&
-          actions.length + jobs.length + unprinted.length + unreachableSales.length === 0 && (
-            <StatusLine icon={CircleCheck} text={texts.none} />
-          )}
+        {isAllClear && <StatusLine icon={CircleCheck} text={texts.none} />}
       </ScrollRegion>
       <DialogActions close={messages.common.close} focusClose />
     </Dialog>

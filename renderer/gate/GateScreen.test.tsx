@@ -237,7 +237,7 @@ describe('entry by number', () => {
 
   it.each([
     ['Check in', ['7'], { number: 7 }, 'Check in', { op: 'admit', action: 'in', ticket: OTHER }],
-    ['Check out', [...'5-12', 'Delete'], { sale: '5.1' }, 'Check out', { op: 'admit', action: 'out', ticket: OTHER }],
+    ['Check out', [...'5-2', 'Delete', '1'], { sale: '5.1' }, 'Check out', { op: 'admit', action: 'out', ticket: OTHER }],
     ['Check in', ['7'], { number: 7 }, 'Details', { op: 'verify', ticket: TICKET }],
   ])('under “%s”, the keys %j look for %j, and “%s” sends its own row', async (mode, keys, ticket, button, request) => {
     await open();
