@@ -9,10 +9,10 @@ import {
   type Game,
   isAlreadyImported,
   isListedElsewhere,
-  isSelectedByDefault,
   matchesFilter,
   orderForImport,
   planImport,
+  selectByDefault,
   toImportAction,
 } from '../../shared/calendar/plan';
 import type { readCalendar } from '../../shared/calendar/read';
@@ -117,8 +117,8 @@ export function ImportSteps({ calendar, fileName, view, onCreated, onClose }: Im
     .sort((a, b) => getSortRank(a) - getSortRank(b));
   // A colleague may call an event off after it was chosen as moved. That must not create it anew.
   const isStale = ({ status, entry }: Game) => status === 'new' && moves.has(entry.uid);
-  const isChosen = (game: Game) =>
-    canImport(game) && !isStale(game) && (selections.get(game.entry.uid) ?? isSelectedByDefault(game, filter));
+  const selected = selectByDefault(plan.games.filter(passesFilter), filter);
+  const isChosen = (game: Game) => canImport(game) && !isStale(game) && (selections.get(game.entry.uid) ?? selected.has(game));
   const chosen = listed.filter(isChosen);
   const hasNew = chosen.some(({ status }) => status === 'new');
   const select = (games: readonly Game[], checked: boolean) =>

@@ -33,6 +33,53 @@ it('understands feeds that name the visitor first', () => {
   );
 });
 
+type Style = (visitor: string, host: string, sport: string) => string;
+const ownFirst =
+  (style: (separator: string, opponent: string, sport: string) => string): Style =>
+  (visitor, host, sport) =>
+    host.includes('Otters') ? style('vs', visitor, sport) : style('at', host, sport);
+
+it.each<Style>([
+  (a, b, sport) => `${a} at ${b} ${sport}`,
+  (a, b, sport) => `${a} ${sport} at ${b} ${sport}`,
+  (a, b, sport) => `${sport}: ${a} at ${b}`,
+  (a, b, sport) => `${sport} ${a} @ ${b}`,
+  (a, b, sport) => `Otters ${sport} - ${a}@${b}`,
+  (a, b, sport) => `(${sport}) #12 ${a} at No. 3 ${b} (DH)`,
+  (a, b, sport) => `${a} at ${b} ${sport} at 7 pm - Cats vs Cancer`,
+  (a, b, sport) => `${a} State University at ${b} State University, ${sport}`,
+  (a, b, sport) => `University at ${a} at University at ${b} ${sport}`,
+  (a, b, sport) => `${b} - ${a} ${sport}`,
+  (a, b, sport) => `${a} vs ${b} ${sport} (${b.includes('Otters') ? 'Home' : 'Away'})`,
+  (a, b, sport) => `Otters ${sport} vs ${a.includes('Otters') ? `${b}|Away` : `${a}|Home`}`,
+  ownFirst((separator, opponent, sport) => `${sport} ${separator} ${opponent}`),
+  ownFirst((separator, opponent, sport) => `[W] University of the Otters at Bay ${sport} ${separator} ${opponent}`),
+])('tells home from away in style %#, whatever the sports', (style) => {
+  const games = [
+    ['Elk', 'Otters'],
+    ['Otters', 'Ram'],
+    ['Ram', 'Lady Otters'],
+    ['Fox', 'Otters'],
+    ['Otters', 'Owl'],
+  ] as const;
+  for (const sports of [['Volleyball'], ['Volleyball', 'Soccer'], ["Men's Water Polo", "Women's Water Polo", 'Fencing'], ['Fencing']])
+    for (const some of [games, games.filter(([, host]) => host.includes('Otters'))]) {
+      const names = some.map(([visitor, host], index) => style(visitor, host, sports[index % sports.length]!));
+      const venues = listVenues('Box office', ...names);
+      // Without an away game, some styles give no evidence. But a home game is never called away.
+      if (some === games) expect(venues, names.join('\n')).toBe('home away home home away');
+      else expect(venues, names.join('\n')).not.toContain('away');
+    }
+});
+
+it('asks the location if the names leave a doubt', () => {
+  expect(listVenues('Field', 'Ram at Otters Soccer|Field')).toBe('home');
+  expect(listVenues('', 'A at Us|Gym', 'B at Us|Field', 'Us vs C|Field', 'Us vs D|Boston')).toBe('home home home elsewhere');
+  expect(listVenues('Field', 'A at Us|Field', 'B at Us', 'C at Us|Gym')).toBe('home home elsewhere');
+  expect(listVenues('', 'Boston University at Boston College', 'Boston College at Elk', 'Ram at Boston College')).toBe('home away home');
+  expect(listVenues('', 'Otters vs Elk Soccer', 'Otters at Ram Soccer', 'Otters vs Fox Soccer')).toBe('home away home');
+});
+
 it('understands "Home - Away", but not a dash before a subtitle', () => {
   expect(listVenues('', 'Us - A', 'B - Us', 'Us – C - Senior Night', 'D - Us')).toBe('home away home away');
   expect(listVenues('', 'Choir - Bach|Reno', 'Choir - Verdi|Reno', 'Choir - Orff|Elko')).toBe('home home elsewhere');

@@ -13,6 +13,16 @@ export interface Matchup {
 /** Event names up to this length always fit on the smallest tile of the Sell screen. */
 const SHORT_NAME_LENGTH_MAX = 32;
 const SCHOOL_WORDS = ['university', 'univ', 'college', 'of', 'the', 'st', 'saint'];
+/** Words that many teams have in their names. */
+const COMMON_WORDS = [...SCHOOL_WORDS, 'state', 'high', 'school', 'hs', 'academy', 'community', 'fc', 'lady'];
+/** Matches the words that say what is played, and not by whom. A sport that is missing here is mostly told by its place in the names. */
+const SPORT_WORD =
+  /^(\d+|(wo)?mens?|boys|girls|varsity|jv|[mw]|[mw]?(bb|vb|soc|lax)|\w+ball|soccer|hockey|ice|field|lacrosse|rugby|tennis|golf|water|polo|beach|wrestling|gymnastics|swimming|diving|track|cross|country|rowing|and|game|dh)$/;
+const HEADING = /\s[-–|]\s|:/;
+const REMARK = /\s[-–|]\s|[:,]/;
+const SEPARATOR = /(?:^|\s)(?:(?:vs?\.?|versus|gegen)\s|(at\s))|(@)/i;
+/** The same, but not for the "at" in "University at Albany" or "University of Texas at Austin". */
+const SURE_SEPARATOR = new RegExp(`(?!(?<=(?:College|University(?: of(?: \\w+){1,2})?)) at )(?:${SEPARATOR.source})`, 'i');
 
 /** Splits a text into lower-case words, and removes accents and apostrophes. */
 export function toWords(text: string): string[] {
@@ -41,10 +51,40 @@ export function mayBeSameTeam(a: string, b: string): boolean {
  */
 function splitTeams(name: string): { readonly first: string; readonly second: string; readonly isAt: boolean } | null {
   const plain = name.replace(/\(.*?\)|(#|No\. ?)\d+/g, ' ');
-  const match = /(?:^|\s)(?:(?:vs?\.?|versus|gegen)\s|(at\s|@))/i.exec(plain);
+  const match = SURE_SEPARATOR.exec(plain) ?? SEPARATOR.exec(plain);
   if (match === null) return null;
-  const second = plain.slice(match.index + match[0].length).split(/\s[-–|@]\s|\sat\s|[:,]/)[0]!;
-  return { first: plain.slice(0, match.index).trim(), second: second.trim(), isAt: match[1] !== undefined };
+  const rest = plain.slice(match.index + match[0].length).split(REMARK)[0]!;
+  const second = rest.slice(0, SURE_SEPARATOR.exec(rest)?.index);
+  return { first: plain.slice(0, match.index).trim(), second: second.trim(), isAt: (match[1] ?? match[2]) !== undefined };
+}
+
+/**
+ * Returns for each pair of teams which of them is the site's own: 0 or 1, or null if that is not clear. The own team is the word that most
+ * games have, whatever stands around it. Of several such words, one that changes sides is the likelier, because a sport never does.
+ */
+function findOwnSides(pairs: readonly (readonly string[])[]): (0 | 1 | null)[] {
+  const games = pairs.map((pair) => pair.map((team) => toWords(team).filter((word) => !SPORT_WORD.test(word))));
+  const named = games.filter(([first]) => first?.length);
+  const counts = countOccurrences(named.flatMap((sides) => [...new Set(sides.flat())]));
+  const most = counts.find(([word]) => !COMMON_WORDS.includes(word))?.[1] ?? 0;
+  const ranks = new Map(
+    counts
+      .filter(([, count]) => count >= most && 2 * most > named.length)
+      .map(([word]) => {
+        const changesSides = [0, 1].every((side) => named.some((sides) => sides[side]!.includes(word) && !sides[1 - side]!.includes(word)));
+        return [word, COMMON_WORDS.includes(word) ? 1 : changesSides ? 3 : 2];
+      }),
+  );
+  const rank = (side: string[], other: string[]) => Math.max(0, ...side.map((word) => (other.includes(word) ? 0 : (ranks.get(word) ?? 0))));
+  // In "Fencing Elk at Otters", the side with the opponent has a word that the other games lack.
+  const hasRareWord = (side: string[]) => Number(side.some((word) => !ranks.has(word) && !COMMON_WORDS.includes(word)));
+  const compareTied = (first: string[], second: string[]) => (rank(first, second) > 0 ? hasRareWord(second) - hasRareWord(first) : 0);
+  return games.map(([first, second]) => {
+    if (first === undefined || second === undefined) return null;
+    // "Soccer at B" leaves the own team out.
+    const lead = first.length === 0 ? 1 : rank(first, second) - rank(second, first) || compareTied(first, second);
+    return lead === 0 ? null : lead > 0 ? 0 : 1;
+  });
 }
 
 /**
@@ -52,48 +92,53 @@ function splitTeams(name: string): { readonly first: string; readonly second: st
  * Otherwise it may just set off a subtitle.
  */
 function rewriteDashes(names: readonly string[]): readonly string[] {
-  const pairs = names.map((name) => (splitTeams(name) === null ? name.split(/\s[-–—]\s/).slice(0, 2) : []));
-  const games = pairs.filter((pair) => pair.length === 2);
-  const ownTeam = findMostFrequent(games.flat());
-  const sides = games.map((pair) => pair.indexOf(ownTeam ?? '')).filter((side) => side !== -1);
+  const pairs = names
+    .map((name) => (splitTeams(name) === null ? name.split(/\s[-–—]\s/).slice(0, 2) : []))
+    .map((pair) => (pair.length === 2 ? pair : []));
+  const sides = findOwnSides(pairs).filter((side) => side !== null);
   if (new Set(sides).size < 2 || sides.length <= Math.max(2, names.length / 2)) return names;
   return pairs.map(([home, away], index) => (away === undefined ? names[index]! : `${away} at ${home}`));
 }
 
 /**
  * Guesses the venue and the opponent of each game.
- * - "A at B" is an away game, unless B is the site's own team or `sitePlace`.
+ * - "Home" or "Away", in brackets or as the location, decides.
+ * - "A at B" is an away game, unless B is the site's own team or `sitePlace`. If it is not clear whose team A is, the location may be
+ *   `sitePlace` too.
  * - "A vs B" is also used for games on neutral ground, so it counts as a home game only if its location matches `sitePlace`. If no entry's
- *   location matches, the town that occurs most often is assumed to be home.
+ *   location matches, home is where the own team is the host, or else the town that occurs most often.
  * - A game without a location counts as a home game only if the calendar marks other games as away.
  *
  * The site's own team may be named first or second, because some feeds, such as PrestoSports, list the visitor first even in "A vs B".
  */
 export function guessMatchups(entries: readonly Pick<CalendarEntry, 'name' | 'place'>[], sitePlace: string): Matchup[] {
-  const teams = rewriteDashes(entries.map(({ name }) => name)).map(splitTeams);
-  const ownTeam = findMostFrequent(teams.flatMap((pair) => (pair === null ? [] : [pair.first, pair.second])));
-  const ownGames = teams.filter((pair) => pair?.first === ownTeam || pair?.second === ownTeam);
-  const hasOwnTeam = ownGames.length > Math.max(2, teams.length / 2);
-  const isOwnSecond = teams.map((pair) => hasOwnTeam && pair?.second === ownTeam);
-  const isHost = teams.map((pair, index) => pair?.isAt === true && isOwnSecond[index]!);
+  // A heading, as in "Otters Soccer: A at B", is no part of the first team.
+  const teams = rewriteDashes(entries.map(({ name }) => name))
+    .map(splitTeams)
+    .map((pair) => pair && { ...pair, first: pair.first.split(HEADING).at(-1)!.trim() });
+  const ownSides = findOwnSides(teams.map((pair) => (pair === null ? [] : [pair.first, pair.second])));
   const mentionsSite = (text: string) => toWords(sitePlace).length > 0 && matchesWords(text, sitePlace);
-  const isAway = entries.map(({ name }, index) => {
-    const pair = teams[index];
-    return /[[(]away[\])]/i.test(name) || (pair?.isAt === true && !isHost[index] && !mentionsSite(pair.second));
-  });
-  const isAtSite = entries.map(({ place }, index) => !isAway[index] && mentionsSite(place));
-  const towns = entries.map(({ place }) => toWords(place.split(/[,/]/)[0]!).join(' '));
-  const usualTown = findMostFrequent(towns.filter((_, index) => !isAway[index]));
-  const homeTown = usualTown === '' && !isAway.includes(true) ? null : usualTown;
-  const isHome = [isAtSite, isHost].find((flags) => flags.includes(true)) ?? towns.map((town) => town === homeTown);
-  return entries.map(({ name }, index) => {
-    const pair = teams[index];
-    const isVisitorFirst = isOwnSecond[index] || (pair?.isAt && !isAway[index]);
+  const games = entries.map(({ name, place }, index) => {
+    const [pair, ownSide] = [teams[index], ownSides[index]];
+    const mark = (/[[(](home|away)[\])]/i.exec(name)?.[1] ?? /^(home|away)$/i.exec(place)?.[1])?.toLowerCase();
+    const isVisited = pair?.isAt === true && (ownSide === 1 || mentionsSite(pair.second) || (ownSide === null && mentionsSite(place)));
+    const isAway = mark === undefined ? pair?.isAt === true && !isVisited : mark === 'away';
     return {
-      venue: isAway[index] ? 'away' : isHome[index] ? 'home' : 'elsewhere',
-      opponent: (isVisitorFirst ? pair?.first : pair?.second) || name,
+      isAway,
+      isHost: !isAway && (isVisited || mark === 'home'),
+      isAtSite: !isAway && mentionsSite(place),
+      town: mark === place.toLowerCase() ? '' : toWords(place.split(/[,/]/)[0]!).join(' '),
+      opponent: (ownSide === 1 || isVisited ? pair?.first : pair?.second) || name,
     };
   });
+  const hostTowns = new Set(games.filter(({ isHost }) => isHost).map(({ town }) => town));
+  const usualTown = findMostFrequent(games.filter(({ isAway }) => !isAway).map(({ town }) => town));
+  const [hasSite, hasAway] = [games.some(({ isAtSite }) => isAtSite), games.some(({ isAway }) => isAway)];
+  const isHome = ({ isAtSite, isHost, town }: (typeof games)[number]) => {
+    if (hasSite) return isAtSite || (isHost && town === '');
+    return hostTowns.size > 0 ? isHost || (town !== '' && hostTowns.has(town)) : town === usualTown && (town !== '' || hasAway);
+  };
+  return games.map((game) => ({ venue: game.isAway ? 'away' : isHome(game) ? 'home' : 'elsewhere', opponent: game.opponent }));
 }
 
 /**
@@ -118,7 +163,7 @@ export function countOccurrences(texts: readonly string[]): [text: string, count
 }
 
 /** Returns the most frequent string, or null if the list is empty or there is a tie. */
-function findMostFrequent(texts: readonly string[]): string | null {
+export function findMostFrequent(texts: readonly string[]): string | null {
   const [first, second] = countOccurrences(texts);
   return first === undefined || first[1] === second?.[1] ? null : first[0];
 }

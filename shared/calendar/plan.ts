@@ -6,7 +6,7 @@ import type { EventSpec, VenueSettings } from '../domain/site';
 import { makeSlug } from '../domain/slug';
 import { type LocalizedMessage, localized } from '../i18n/messages';
 import type { CalendarEntry } from './entry';
-import { guessMatchups, type Matchup, matchesWords, mayBeSameTeam, toWords } from './games';
+import { findMostFrequent, guessMatchups, type Matchup, matchesWords, mayBeSameTeam, toWords } from './games';
 import {
   getDay,
   getEntryUid,
@@ -229,12 +229,23 @@ export function isListedElsewhere(game: Game): boolean {
   return game.venue === 'away' || (game.venue === 'elsewhere' && game.entry.place !== '');
 }
 
-/** Reports whether a game is selected for import by default. Games on neutral ground are selected only if the user filters by place. */
-export function isSelectedByDefault(game: Game, { place }: GameFilter): boolean {
-  if (game.status === 'typed') return true;
-  if (game.status === 'postponed') return canImport(game) && !isLaterHere(game.entry, game.event!);
-  if (game.status === 'moved') return game.event.postponed === true && !isLaterHere(game.entry, game.event) && !isListedElsewhere(game);
-  return game.status === 'new' && game.similar.length === 0 && (game.venue === 'home' || (game.venue === 'elsewhere' && place !== ''));
+/**
+ * Returns the games that are imported unless the user says otherwise. The user's filter wins over the guess of the venue: a place takes all
+ * of its games. Words say nothing of a place, so they take the home games that they find, and those at the usual place of what they find.
+ * @param games those that pass `filter`
+ */
+export function selectByDefault(games: readonly Game[], { text, place }: GameFilter): Set<Game> {
+  const places = games.flatMap(({ venue, entry }) => (venue === 'away' ? [] : entry.place));
+  const usualPlace = (toWords(text).length > 0 && findMostFrequent(places)) || null;
+  const isSelected = (game: Game) => {
+    const isChosen = place !== '' || (game.venue !== 'away' && game.entry.place === usualPlace);
+    if (game.status === 'typed') return true;
+    if (game.status === 'postponed') return canImport(game) && !isLaterHere(game.entry, game.event!);
+    if (game.status === 'moved')
+      return game.event.postponed === true && !isLaterHere(game.entry, game.event) && (isChosen || !isListedElsewhere(game));
+    return game.status === 'new' && game.similar.length === 0 && (isChosen || game.venue === 'home');
+  };
+  return new Set(games.filter(isSelected));
 }
 
 /** Returns an error message if adding the new games would exceed the maximum number of events, and null otherwise. */

@@ -115,6 +115,20 @@ describe('a first import', () => {
     expect(listIds()).toEqual(['gala', 'babson-01-10', 'mit-01-11']);
   });
 
+  it('lets the user’s filter win over the guess of the venue', async () => {
+    const games = [
+      'Volleyball vs Elk|Gym',
+      'Volleyball vs Fox|Gym',
+      'Volleyball vs Owl|Gym',
+      'Soccer vs Ram|Field',
+      'Soccer at Yak|Park',
+    ].map((game, day) => buildGame(`g${day}`, game.split('|')[0]!, `:2027011${day}T190000`, `LOCATION:${game.split('|')[1]}`));
+    expect(formatImport(await importGames('--match Soccer', ...games))).toContain('looks like an away game; --place or --all takes it');
+    expect(listIds()).toEqual(['ram-01-13']);
+    expect(formatImport(await importGames('--match Soccer --place Park', ...games))).toContain('taken as you asked');
+    expect(listIds()).toEqual(['ram-01-13', 'yak-01-14']);
+  });
+
   it('changes nothing if the site has no room for all, or the file is bad', async () => {
     const series = buildGame('a', 'Show', ':20270109T190000', HOME, `RRULE:FREQ=DAILY;COUNT=${MAX_EVENTS}`);
     expect(await importGames('', series)).toMatchObject({ said: { code: 'calendar_no_room' } });

@@ -9,10 +9,10 @@ import {
   type Game,
   isAlreadyImported,
   isListedElsewhere,
-  isSelectedByDefault,
   matchesFilter,
   orderForImport,
   planImport,
+  selectByDefault,
   toImportAction,
 } from '../../../shared/calendar/plan';
 import { readCalendar } from '../../../shared/calendar/read';
@@ -88,7 +88,8 @@ async function runImport({ file, options }: ImportArguments, execute: Execute): 
   const games = plan.games.filter((game) => matchesFilter(game, filter));
   const isAskedFor = ({ status, similar }: Game) =>
     (status === 'new' && similar.length === 0 && options.has('all')) || (status === 'moved' && options.has('moves'));
-  const chosen = games.filter((game) => isSelectedByDefault(game, filter) || isAskedFor(game));
+  const selected = selectByDefault(games, filter);
+  const chosen = games.filter((game) => selected.has(game) || isAskedFor(game));
   const reports = new Map(games.map((game) => [game, toGameReport(game, chosen.includes(game))]));
   const dryRun = options.has('dry-run');
   const report = { op: 'event', dryRun, games: [...reports.values()], missing: plan.missing.map(({ id }) => id), unreadable } as const;
@@ -190,8 +191,9 @@ function describeGameStatus(
   if (status === 'cancelled_here') return `${event} is cancelled for good; see event create`;
   if (status === 'postponed_here') return `${event} is postponed, but the calendar has no new date; see event open`;
   if (status === 'postponed' && event !== undefined) return `${event}${outcome === 'skipped' ? ' was left as it is' : ''}${soldText}`;
+  if (status === 'new' && outcome !== 'skipped' && venue === 'away') return `${event}; taken as you asked, but it looks like an away game`;
   if (status !== 'new' || outcome !== 'skipped') return event ?? '';
   if (similar !== undefined) return `may be ${similar}${soldText}; choose Moved or New in the window, or use event change or event create`;
-  const where = venue === 'away' ? 'away' : place === '' ? 'may be home or away' : 'not at the usual place';
-  return `${where}; --all takes it`;
+  const where = venue === 'away' ? 'looks like an away game' : place === '' ? 'may be home or away' : 'not at the usual place';
+  return `${where}; ${place === '' ? '' : '--place or '}--all takes it`;
 }
