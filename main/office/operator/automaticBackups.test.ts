@@ -166,6 +166,14 @@ describe('an automatic backup', () => {
     expect(await listStick()).toEqual([...foreignFiles, ...ownFiles].sort());
   });
 
+  it('fails soon after its stick is unplugged, although none is due', async () => {
+    const backups = await startOnStick();
+    await rename(tempPath('stick'), tempPath('pocket'));
+    vi.advanceTimersByTime(MINUTE_MS);
+    backups.tick();
+    await expect.poll(() => backups.state.error?.code).toBe('backup_target_missing');
+  });
+
   it('does not go to the mount point of an unplugged stick, and follows when the stick returns', async () => {
     const backups = await startOnStick();
     const { lastGoodAt } = backups.state;

@@ -26,6 +26,8 @@ const INTERACTIVE_TIMEOUT_MS = 20_000;
  */
 const RETRY_MS = 15 * MINUTE_MS;
 const RETRY_MS_BY_CODE: Partial<Record<MessageCode, number>> = { backup_target_missing: MINUTE_MS, backup_target_silent: 60 * MINUTE_MS };
+/** How often a kiosk looks for its drive between backups. */
+const LOOK_INTERVAL_MS = MINUTE_MS;
 /** The maximum number of backups in the `BackupRecord`. Older ones are forgotten, as they are probably on USB sticks no longer in use. */
 const RECORDED_BACKUPS_MAX = 2_000;
 
@@ -73,6 +75,8 @@ export class AutomaticBackups {
   private activeBackup: { readonly controller: AbortController; readonly done: Promise<void> } | null = null;
   /** The earliest time of the next attempt, by the monotonic clock. */
   private notBefore = performance.now() + START_DELAY_MS;
+  private nextLookAt = 0;
+  private activeLook: AbortController | null = null;
   private readonly saveQueue = new SerialQueue();
 
   constructor(private readonly deps: AutomaticBackupsDeps) {
@@ -95,6 +99,20 @@ export class AutomaticBackups {
     const isOld = Math.abs(Date.now() - (this.state.lastGoodAt ?? 0)) >= DAY_MS;
     const lacksNews = this.record.milestones === null ? this.deps.isOnline() : milestones !== this.record.milestones;
     if (isOld || lacksNews || this.deps.countThefts() !== this.record.thefts || this.error !== null) void this.backUp();
+    else void this.lookForDrive();
+  }
+
+  /** Starts a backup if the drive seems to be gone. It fails and says why, so nobody relies on a drive that was unplugged hours ago. */
+  private async lookForDrive(): Promise<void> {
+    const { target } = this.record;
+    if (target === null || this.activeBackup !== null || this.activeLook !== null || performance.now() < this.nextLookAt) return;
+    this.activeLook = new AbortController();
+    const { signal } = this.activeLook;
+    await this.deps
+      .runJob('probe', { target, onlyLooks: true }, PROBE_TIMEOUT_MS, signal)
+      .catch(() => (signal.aborted ? undefined : this.backUp()));
+    this.activeLook = null;
+    this.nextLookAt = performance.now() + LOOK_INTERVAL_MS;
   }
 
   /** Lists the mounted drives. @throws AppError if the job crashes or hangs */
@@ -153,6 +171,7 @@ export class AutomaticBackups {
 
   /** Aborts the running backup, if any, and resolves once it has ended. An aborted backup does not count as failed. */
   async abort(): Promise<void> {
+    this.activeLook?.abort();
     this.activeBackup?.controller.abort();
     await this.activeBackup?.done;
   }
@@ -177,6 +196,7 @@ export class AutomaticBackups {
       this.savedMilestones = ownMilestones;
       this.error = null;
       this.notBefore = 0;
+      this.nextLookAt = performance.now() + LOOK_INTERVAL_MS;
       log(`made and verified the backup ${made.value.file}`);
     } catch (error) {
       if (signal.aborted) return;

@@ -1,4 +1,4 @@
-import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
+import { access, constants, mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { Drive } from '../../../shared/api/backups';
 import type { KioskId } from '../../../shared/ballot';
@@ -58,9 +58,13 @@ async function prepareTarget({ target, data }: Pick<BackupParams, 'target' | 'da
   }
 }
 
-/** Checks that the backups folder in `target` is writable. A full drive passes, because `backUp` deletes old backups to make room. */
-async function probeTarget({ target }: Pick<BackupParams, 'target'>): Promise<Result<null>> {
-  const problem = await writeProbe(path.join(target, BACKUPS_FOLDER)).then(() => null, describeTargetError);
+/**
+ * Checks that the backups folder in `target` is writable. A full drive passes, because `backUp` deletes old backups to make room. With
+ * `onlyLooks` it writes nothing, so that frequent checks don't wear the drive.
+ */
+async function probeTarget({ target, onlyLooks }: { readonly target: string; readonly onlyLooks?: true }): Promise<Result<null>> {
+  const folder = path.join(target, BACKUPS_FOLDER);
+  const problem = await (onlyLooks ? access(folder, constants.W_OK) : writeProbe(folder)).then(() => null, describeTargetError);
   return problem === null || problem.code === 'backup_target_full' ? { ok: true, value: null } : toFailure(problem);
 }
 
