@@ -276,3 +276,8 @@ it('offers to correct a typed code that is on no list, but never a scanned one',
   await scan(refusal('bad_code'));
   expect(textOf()).not.toContain('Correct it');
 });
+
+it.each([true, false])('is ready to scan without a majority, unless it is barred (%s)', async (isGateBarred) => {
+  await open({ isGateBarred, connection: 'cut_off', notSellingCause: { kind: 'no_majority', reached: 1, members: 3 } });
+  expect(verdict()).toContain(isGateBarred ? messages.gate.stopped : messages.gate.ready);
+});

@@ -8,6 +8,7 @@ import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { SearchBox, SegmentedControl, toOptions } from '../ui/fields';
+import { capitalize } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { listChoosableEvents } from './chosenEvent';
 import { DemoCode } from './DemoCode';
@@ -146,6 +147,13 @@ function LastResult({ view, gate }: PartProps) {
         category={category ?? undefined}
         onNoId={() => undo(result)}
       />
+    );
+  const cause = view.notSellingCause;
+  if (view.isGateBarred && cause !== null)
+    return (
+      <Verdict tone="warn" title={messages.gate.stopped}>
+        <p>{capitalize(messages.notSelling(cause, view.kiosk.id))}.</p>
+      </Verdict>
     );
   const [idleTitle, idleText] = describeIdleState(isReading, action.busy, mayType);
   return (

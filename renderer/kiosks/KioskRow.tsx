@@ -3,7 +3,7 @@ import { needsAttention, type PrinterSummary } from '../../shared/api/printing';
 import type { KioskSummary, KioskView } from '../../shared/api/service';
 import { MEMBERS_MAX, SECOND_MS } from '../../shared/constants';
 import { isFailure } from '../../shared/domain/faults';
-import { isKnown, isMember, isNonVoter, isOnline } from '../../shared/readiness/members';
+import { isKnown, isLinkSlow, isMember, isNonVoter, isOnline } from '../../shared/readiness/members';
 import { assessSwitchOff } from '../../shared/readiness/switchOff';
 import { notify } from '../api/call';
 import { startKiosks } from '../features/cluster/startKiosks';
@@ -115,6 +115,9 @@ function KioskDetails({ view, kiosk }: Pick<KioskRowProps, 'view' | 'kiosk'>) {
       )}
       {(kiosk.fault === 'disk' || kiosk.fault === 'link' || kiosk.fault === 'processor') && (
         <Fact icon={Snail} text={messages.ready.slow[kiosk.fault].what} isWarning />
+      )}
+      {online && isNonVoter(kiosk) && view.kiosks.some((other) => other.isSelf && isLinkSlow(kiosk, other)) && (
+        <Fact icon={Snail} text={messages.ready.slow.link.what} isWarning />
       )}
       {isFailure(kiosk.fault) && <Fact icon={OctagonAlert} text={messages.ready.failed[kiosk.fault].what} isWarning />}
       <PrinterStatus kiosk={kiosk} />

@@ -50,6 +50,7 @@ export function makeView(fields: Partial<KioskView> = {}): KioskView {
     clockOffMs: 0,
     clockJumpMs: null,
     isLogOutdated: false,
+    isGateBarred: false,
     pending: [],
     hasLostData: false,
     isJoining: false,

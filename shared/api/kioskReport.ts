@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { EVENT_NAME_LENGTH_MAX, MAX_LISTS } from '../constants';
+import { kioskIdSchema } from '../ballot';
+import { EVENT_NAME_LENGTH_MAX, KIOSK_ID_MAX, MAX_LISTS } from '../constants';
 import { FAILURES } from '../domain/faults';
 import { incidentReportSchema } from '../domain/incidents';
 import { listIdSchema } from '../domain/lists';
@@ -57,6 +58,10 @@ export const kioskReportSchema = z.object({
       isOnOwnDisk: z.boolean(),
     })
     .nullable(),
+  /** The voters whose answers come late at this kiosk. 0.8.0 omits it. */
+  slowLinks: z.array(kioskIdSchema).max(KIOSK_ID_MAX).readonly().optional(),
+  /** The codes of the kiosk's warnings, each once. A newer kiosk may send unknown ones. 0.8.0 omits it. */
+  warnings: z.array(z.string().max(80)).max(200).readonly().optional(),
   /** Only for managers, so the view leaves it out of each kiosk's report, and has `incidents` instead. */
   incidents: incidentReportSchema.optional(),
 });

@@ -133,6 +133,8 @@ export interface KioskView {
   readonly clockJumpMs: number | null;
   /** True while the gate decides no entry, because this kiosk has just started or is loading the log. */
   readonly isLogOutdated: boolean;
+  /** True if the gate can decide no entry, neither with the others nor by itself. `notSellingCause` says why. */
+  readonly isGateBarred: boolean;
   /** The requests sent by this kiosk that are still awaiting a response. */
   readonly pending: readonly PendingRequestView[];
   /** True if this kiosk has lost its data. It may still sell, and gets its vote back once it has loaded the log. */

@@ -13,14 +13,26 @@ import { isOlderVersion } from '../domain/versions';
 import { formatAge } from '../i18n/age';
 import type { Catalogue } from '../i18n/catalogue';
 import { formatClockTime, formatNumber } from '../i18n/formatters';
-import { isCaughtUp, isKnown, isMember, isNonVoter, isOnline } from './members';
+import { isCaughtUp, isKnown, isLinkSlow, isMember, isNonVoter, isOnline } from './members';
 
-export type ReadinessTexts = Pick<Catalogue, 'ready' | 'print' | 'notSelling'>;
+export type ReadinessTexts = Pick<Catalogue, 'ready' | 'print' | 'notSelling' | 'formatMessage' | 'incidents'>;
 
 /** The parts of a kiosk's view that the checks need. */
 export type SiteFacts = Pick<
   KioskView,
-  'kiosk' | 'kiosks' | 'notSellingCause' | 'reserves' | 'pending' | 'lists' | 'events' | 'leftovers'
+  | 'kiosk'
+  | 'kiosks'
+  | 'notSellingCause'
+  | 'reserves'
+  | 'pending'
+  | 'lists'
+  | 'leftovers'
+  | 'events'
+  | 'warnings'
+  | 'incidents'
+  | 'heldBack'
+  | 'isLogOutdated'
+  | 'clockJumpMs'
 > & {
   readonly site: Pick<KioskView['site'], 'region' | 'timeZone'>;
   readonly session: Pick<KioskView['session'], 'clerks' | 'hasResetCode' | 'demo'>;
@@ -41,9 +53,10 @@ const MB_PER_GB = 1_000;
 const SKEW_WARNING_MS = 5_000;
 export const SKEW_CRITICAL_MS = 300_000;
 
-/** The checks for each kiosk, in display order. A check returns null if the kiosk has not reported the necessary data. */
+/** The checks for each kiosk, in display order. A check returns null if it has nothing to say, or if `report` says why it can't. */
 export const KIOSK_CHECKS = {
   links: checkLinks,
+  report: checkReport,
   version: withReport(checkVersion),
   clock: withReport(({ clockOffMs, isClockInDoubt }, { site }, texts) => {
     const { clock } = texts.ready;
@@ -52,8 +65,8 @@ export const KIOSK_CHECKS = {
   }),
   timeZone: withReport(checkTimeZoneRules),
   disk: withReport(({ disk }, { kiosk, site }, texts) => {
-    const finding = disk === null ? null : checkDisk(disk, site.site.region, texts);
-    return kiosk.fault === 'disk' && finding?.state !== 'bad' ? { state: 'warning', ...texts.ready.slow.disk } : finding;
+    const finding = checkDisk(disk, site.site.region, texts);
+    return kiosk.fault === 'disk' && finding.state !== 'bad' ? { state: 'warning', ...texts.ready.slow.disk } : finding;
   }),
   printer: withReport(({ printer }, _facts, texts) => checkPrinter(printer, texts)),
   reserve: withReport(checkReserve),
@@ -82,8 +95,9 @@ function checkTimeZoneRules(
   return warningFinding(timeZone.differs(event, format(program), format(system)), timeZone.remedy);
 }
 
-/** Checks a kiosk's free disk space, in MB. `silent` means that the disk does not respond. */
-function checkDisk(freeMb: number | 'silent', region: string, { ready: { disk } }: ReadinessTexts): Finding {
+/** Checks a kiosk's free disk space, in MB. `silent` means that the disk does not respond, and null that it is not measured yet. */
+function checkDisk(freeMb: KioskReport['disk'], region: string, { ready: { disk } }: ReadinessTexts): Finding {
+  if (freeMb === null) return warningFinding(disk.unknown, disk.unknownRemedy);
   if (freeMb === 'silent') return badFinding(disk.unresponsive, disk.unresponsiveRemedy);
   const what = disk.free(freeMb < MB_PER_GB ? `${freeMb} MB` : `${formatNumber(freeMb / MB_PER_GB, region)} GB`);
   if (freeMb >= FREE_SPACE_WARNING_MB) return goodFinding(what);
@@ -169,7 +183,9 @@ function getBackupAgeMs({ backup, clockOffMs }: KioskReport, now: number): numbe
 function checkLinks({ site, kiosk }: KioskFacts, { ready: { links, slow, failed } }: ReadinessTexts): Finding {
   if (kiosk.stolen !== null && isMember(kiosk)) return badFinding(links.stolen, links.stolenRemedy);
   if (kiosk.membership === 'removed') return notApplicableFinding(links.removed);
-  if (!isOnline(kiosk) && isFailure(kiosk.fault)) return { state: 'bad', ...failed[kiosk.fault] };
+  const fault = kiosk.fault ?? kiosk.report?.failure ?? null;
+  if (isFailure(fault)) return { state: 'bad', ...failed[fault] };
+  if (!isOnline(kiosk) && !isMember(kiosk)) return warningFinding(links.missing(`${site.kiosk.id}`), links.missingRemedy);
   if (!isOnline(kiosk))
     return badFinding(
       kiosk.msSinceHeard === null ? links.neverSeen : links.unreachable(formatDuration(kiosk.msSinceHeard)),
@@ -178,16 +194,31 @@ function checkLinks({ site, kiosk }: KioskFacts, { ready: { links, slow, failed 
   if (kiosk.membership === 'lost') return badFinding(links.lost, links.lostRemedy);
   // Only the links to voters matter.
   const others = site.kiosks.filter((other) => other !== kiosk && isMember(other));
-  if (others.length === 0) return goodFinding(site.kiosks.some(isNonVoter) ? links.onlyVoter : links.onlyKiosk);
   // Check only the links to running kiosks. A kiosk that is switched off is reported once, not as a missing link at every other kiosk.
   const running = others.filter(({ id }) => site.kiosks.some((other) => other.reachablePeers?.includes(id)));
   const missing = running.filter(({ id }) => kiosk.reachablePeers?.includes(id) === false);
   if (missing.length > 0) return warningFinding(links.missing(formatIds(missing)), links.missingRemedy);
-  if (running.length === 0) return badFinding(links.none, links.missingRemedy);
-  if (!isCaughtUp(kiosk)) return warningFinding(links.behind, links.behindRemedy);
+  if (running.length === 0 && others.length > 0) return badFinding(links.none, links.missingRemedy);
+  if (!isCaughtUp(kiosk) || fault === 'behind') return warningFinding(links.behind, links.behindRemedy);
   if (kiosk.report?.isSelling === false && site.notSellingCause === null) return badFinding(links.notSelling, links.notSellingRemedy);
-  if (kiosk.fault === 'link' || kiosk.fault === 'processor') return { state: 'warning', ...slow[kiosk.fault] };
+  if (fault !== null && fault !== 'disk') return { state: 'warning', ...slow[fault === 'silent' ? 'link' : fault] };
+  const slowOnes = others.filter((other) => isLinkSlow(kiosk, other));
+  if (slowOnes.length > 0) return warningFinding(links.slow(formatIds(slowOnes)), slow.link.remedy);
+  if (others.length === 0) return goodFinding(site.kiosks.some(isNonVoter) ? links.onlyVoter : links.onlyKiosk);
   return goodFinding(links.good(formatIds(running)));
+}
+
+/** Warns if a running kiosk has sent no report, or has a kind of warning that this kiosk lacks. Returns null otherwise. */
+function checkReport({ site, kiosk }: KioskFacts, { ready: { report: texts, links } }: ReadinessTexts): Finding | null {
+  if (!isOnline(kiosk)) return null;
+  if (kiosk.report === null) return warningFinding(texts.none, texts.noneRemedy);
+  const isNews = (code: string) => findTwinCheck(code) === null && !site.warnings.some((own) => own.code === code);
+  return !kiosk.isSelf && kiosk.report.warnings?.some(isNews) ? warningFinding(texts.warns, links.notSellingRemedy) : null;
+}
+
+/** Returns the check that reports the same as a warning with this code, or null if there is none. */
+export function findTwinCheck(code: string): 'clock' | 'links' | null {
+  return code.startsWith('clock') ? 'clock' : code === 'link_missing' ? 'links' : null;
 }
 
 function checkVersion({ version, awaitsRestart, oldPackage }: KioskReport, { site }: KioskFacts, { ready }: ReadinessTexts): Finding {
@@ -233,30 +264,30 @@ function withReport(check: (report: KioskReport, facts: KioskFacts, texts: Readi
   return (facts: KioskFacts, texts: ReadinessTexts) => (facts.kiosk.report === null ? null : check(facts.kiosk.report, facts, texts));
 }
 
-function formatIds(kiosks: readonly KioskSummary[]): string {
+export function formatIds(kiosks: readonly KioskSummary[]): string {
   return kiosks.map(({ id }) => id).join(', ');
 }
 
-function formatNames(lists: SiteFacts['lists']): string {
-  return lists.map(({ name }) => name).join(', ');
+export function formatNames(named: readonly { readonly name: string }[]): string {
+  return named.map(({ name }) => name).join(', ');
 }
 
 function formatDuration(ms: number): string {
   return formatAge(Math.round(Math.abs(ms) / SECOND_MS));
 }
 
-function goodFinding(what: string): Finding {
+export function goodFinding(what: string): Finding {
   return { state: 'good', what, remedy: null };
 }
 
-function notApplicableFinding(what: string): Finding {
+export function notApplicableFinding(what: string): Finding {
   return { ...goodFinding(what), isNotApplicable: true };
 }
 
-function warningFinding(what: string, remedy: string): Finding {
+export function warningFinding(what: string, remedy: string): Finding {
   return { state: 'warning', what, remedy };
 }
 
-function badFinding(what: string, remedy: string): Finding {
+export function badFinding(what: string, remedy: string): Finding {
   return { state: 'bad', what, remedy };
 }

@@ -47,8 +47,13 @@ export function createSite(kiosks: readonly Differences[], site: Partial<SiteFac
     reserves: [],
     pending: [],
     lists: [],
-    events: [],
     leftovers: [],
+    events: [],
+    warnings: [],
+    incidents: [],
+    heldBack: [],
+    isLogOutdated: false,
+    clockJumpMs: null,
     ...site,
   };
 }

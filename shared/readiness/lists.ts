@@ -4,8 +4,8 @@ import type { EventState } from '../domain/events';
 import { isOnDay, isOver, sortByDate } from '../domain/eventTimes';
 import type { Check } from '../domain/findings';
 import { isSeasonList, listEventIds } from '../domain/listEvents';
-import type { ListView } from '../domain/lists';
 import type { Catalogue } from '../i18n/catalogue';
+import { formatNames } from './checks';
 
 /**
  * Returns a check for each of today's games, which names the guest lists that admit to it. It warns of a list that was probably forgotten.
@@ -19,7 +19,6 @@ export function checkTodaysLists(
   const today = getDayRange(now, site.timeZone, 0);
   const schedule = events.filter(({ cancelled, postponed }) => !cancelled && !postponed);
   const todays = schedule.filter((event) => isOnDay(event, today, now));
-  const formatNames = (some: readonly ListView[]) => some.map(({ name }) => name).join(', ');
   return sortByDate(todays, now).flatMap((game) => {
     if (isOver(game, now)) return [];
     const admitting = lists.filter((list) => list.count > 0 && listEventIds(list).includes(game.id));

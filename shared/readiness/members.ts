@@ -41,6 +41,11 @@ export function isCaughtUp({ lag }: KioskSummary): boolean {
   return lag !== null && lag <= LAG_MAX_SLOTS;
 }
 
+/** Reports whether `kiosk` finds its link with the voter `other` slow. A kiosk of 0.8.0 does not tell the others. */
+export function isLinkSlow(kiosk: KioskSummary, other: KioskSummary): boolean {
+  return kiosk.isSelf ? other.fault === 'link' : kiosk.report?.slowLinks?.includes(other.id) === true;
+}
+
 /**
  * Returns the absent kiosks that were enrolled before every voter that remains once `retired` has left. They may know none of those keys,
  * and could then link with nobody. A voter that is off does not count, because it may be broken and be retired next. Numbers are given in

@@ -87,6 +87,11 @@ it.each<[string, Differences]>([
   ['links, warning: No link with kiosk 3', { reachablePeers: [1] }],
   ['links, warning: Catching up with the others', { lag: 500 }],
   ['links, warning: No link with kiosk 3', { membership: 'learner', reachablePeers: [1] }],
+  ['links, warning: Slow link with kiosk 3', { report: { slowLinks: [3] } }],
+  ['links, bad: Stopped: disk error', { ...AWAY, membership: 'none', report: { failure: 'disk_error' } }],
+  ['report, warning: It has not reported yet, so nothing else is checked', { report: null }],
+  ['report, warning: It has a warning of its own', { report: { warnings: ['keyring_not_saved'] } }],
+  ['disk, warning: Its free space is not known yet', { report: { disk: null } }],
   ['version, warning: 1.8.10; an update is installed and waits for a restart', { report: { version: '1.8.10', awaitsRestart: true } }],
   ['version, warning: 1.8.10, but another kiosk has 1.9.0', { report: { version: '1.8.10' } }],
   ['clock, warning: 2 min behind the others', { report: { clockOffMs: -120_000 } }],
@@ -109,6 +114,39 @@ it.each<[string, Differences]>([
   ['backup, warning: None yet', { report: { backup: { lastGoodAt: null, hasFailed: false, isOnOwnDisk: false } } }],
 ])('blames only the kiosk that has the fault: %s', (fault, kiosk) => {
   expect(listFaults([BACKED_UP, kiosk, {}])).toEqual([`2 ${fault}`]);
+});
+
+it('names a kiosk without a vote that it can’t check, and warns if that one runs', () => {
+  const gate = { ...AWAY, membership: 'none' } as const;
+  expect(assess([BACKED_UP, {}, gate]).site.at(-1)).toMatchObject({ name: 'unchecked', isNotApplicable: true });
+  expect(listFaults([BACKED_UP, { reachablePeers: [1, 3] }, gate])).toEqual(['3 links, warning: No link with kiosk 1']);
+});
+
+it.each<[object, boolean]>([
+  [{}, true],
+  [{ open: false }, false],
+  [{ categories: [] }, false],
+  [{ salesEnd: new Date(NOW).toISOString() }, false],
+  [{ open: false, remaining: 0 }, true],
+  [{ open: false, cancelled: true }, true],
+  [{ open: false, starts: new Date(NOW).toISOString() }, true],
+  [{ open: false, starts: new Date(NOW + 48 * HOUR_MS).toISOString() }, true],
+])('checks that tonight’s game is on sale: %j', (differences, isGood) => {
+  const game = {
+    id: 'cup',
+    name: 'Cup',
+    starts: new Date(NOW + 19 * HOUR_MS).toISOString(),
+    capacity: 9,
+    sold: 0,
+    remaining: 9,
+    open: true,
+  };
+  const events = [{ ...game, categories: [{ id: 'adult', name: 'Adult', price: 1 }], ...differences }];
+  expect(listFaults([BACKED_UP], { events })).toEqual(isGood ? [] : ['today, warning: Not on sale: Cup']);
+});
+
+it.each([{ isLogOutdated: true }, { clockJumpMs: HOUR_MS }])('is not ready while its gate waits: %j', (facts) => {
+  expect(listFaults([BACKED_UP], facts)).toEqual(['gate, bad: This kiosk checks no tickets now']);
 });
 
 it('counts a fault of the only backup once, although both the site and the kiosk show it', () => {

@@ -7,14 +7,17 @@ import {
   checkLists,
   checkManagers,
   checkSiteBackup,
+  formatIds,
   KIOSK_CHECKS,
+  notApplicableFinding,
   type ReadinessTexts,
   type SiteFacts,
 } from './checks';
 import { describeLeftover } from './leftovers';
 import { checkTodaysLists } from './lists';
-import { isMember, isOnline } from './members';
+import { isMember, isNonVoter, isOnline } from './members';
 import { assessSwitchOff, type SwitchOffVerdict } from './switchOff';
+import { checkToday, listTroubles, type TroubleName } from './troubles';
 
 const STATES_WORST_FIRST = ['bad', 'warning', 'good'] as const;
 
@@ -34,8 +37,10 @@ export interface Readiness {
   /** The worst state of all checks. */
   readonly state: Finding['state'];
   readonly faultCount: number;
-  readonly site: readonly Check<'sales' | 'backups' | 'managers' | 'admits' | 'imports' | 'erasing' | Leftover['kind']>[];
-  /** The voters, and the other kiosks that are switched on. Those with the worst faults come first. */
+  readonly site: readonly Check<
+    'sales' | 'today' | 'admits' | 'unchecked' | TroubleName | 'backups' | 'managers' | 'imports' | 'erasing' | Leftover['kind']
+  >[];
+  /** The voters, and the other kiosks that are switched on or have failed. Those with the worst faults come first. */
   readonly kiosks: readonly KioskReadiness[];
 }
 
@@ -44,33 +49,62 @@ export function assessReadiness(site: SiteFacts, now: number, texts: ReadinessTe
   // The members refuse a kiosk that was removed, so it can't judge them or their backups.
   const isRemoved = site.kiosks.some(({ membership }) => membership === 'removed');
   const managers = isRemoved ? null : checkManagers(site, texts);
-  const siteChecks: Readiness['site'] = [
-    { name: 'sales', ...checkCanSell(site, texts) },
-    ...(isRemoved ? [] : [{ name: 'backups', ...checkSiteBackup(site, now, texts) } as const]),
-    ...(managers === null ? [] : [{ name: 'managers', ...managers } as const]),
-    ...(isRemoved ? [] : [...checkTodaysLists(site, now, texts), ...checkLists(site, texts)]),
-    ...site.leftovers.map((leftover) => ({ name: leftover.kind, state: 'warning', ...describeLeftover(leftover, site, texts) }) as const),
-  ];
+  const isVoter = site.kiosks.some((kiosk) => kiosk.isSelf && isMember(kiosk));
+  // A kiosk without a vote may be off. It is not if it has failed, or if it reaches another voter but not this one.
+  const isCutOff = ({ id, report }: KioskSummary) =>
+    report?.failure != null || (isVoter && site.kiosks.some(({ reachablePeers }) => reachablePeers?.includes(id)));
+  const isChecked = (kiosk: KioskSummary) => isMember(kiosk) || isOnline(kiosk) || (isNonVoter(kiosk) && isCutOff(kiosk));
   const kiosks = site.kiosks
-    .filter((kiosk) => (isRemoved ? kiosk.isSelf : isMember(kiosk) || isOnline(kiosk)))
+    .filter((kiosk) => (isRemoved ? kiosk.isSelf : isChecked(kiosk)))
     .map((kiosk) => assessKiosk(site, kiosk, now, texts));
   kiosks.sort(
     (a, b) =>
       STATES_WORST_FIRST.indexOf(a.state) - STATES_WORST_FIRST.indexOf(b.state) || Number(isOnline(a.kiosk)) - Number(isOnline(b.kiosk)),
   );
   const kioskChecks = kiosks.flatMap(({ checks }) => checks.filter(({ isLastKnown }) => !isLastKnown));
+  const shown = kioskChecks.flatMap(({ name, state }) => (state === 'good' ? [] : name));
+  const unchecked = isRemoved ? [] : site.kiosks.filter((kiosk) => isNonVoter(kiosk) && !isChecked(kiosk));
+  const siteChecks: Readiness['site'] = [
+    { name: 'sales', ...checkCanSell(site, texts) },
+    ...(isRemoved ? [] : [{ name: 'today', ...checkToday(site, now, texts) } as const, ...checkTodaysLists(site, now, texts)]),
+    ...(isRemoved ? [] : [{ name: 'backups', ...checkSiteBackup(site, now, texts) } as const]),
+    ...(managers === null ? [] : [{ name: 'managers', ...managers } as const]),
+    ...(isRemoved ? [] : checkLists(site, texts)),
+    ...site.leftovers.map((leftover) => ({ name: leftover.kind, state: 'warning', ...describeLeftover(leftover, site, texts) }) as const),
+    ...(isRemoved ? [] : listTroubles(site, now, shown, texts)),
+    ...(unchecked.length === 0
+      ? []
+      : [{ name: 'unchecked', ...notApplicableFinding(texts.ready.unchecked(formatIds(unchecked))) } as const]),
+  ];
   // The site-wide backup check and a kiosk's own backup check can report the same fault. Count it only once.
-  const distinct = siteChecks.filter(({ remedy }) => !kioskChecks.some((check) => check.name === 'backup' && check.remedy === remedy));
+  const distinct = siteChecks.filter(
+    ({ name, remedy }) => name !== 'backups' || !kioskChecks.some((check) => check.name === 'backup' && check.remedy === remedy),
+  );
   const faults = [...distinct, ...kioskChecks].filter(({ state }) => state !== 'good');
   return { state: findWorstState(faults), faultCount: faults.length, site: siteChecks, kiosks };
 }
 
-/** Returns the check results for this kiosk and for the site as a whole in one list, for the `doctor` command. */
+/**
+ * Returns all checks of this kiosk and of the site, and the faults of the other kiosks, in one list for the `doctor` command. Those are named
+ * `kiosk N`, and are at most warnings, because they say nothing against this kiosk.
+ */
 export function listLocalChecks(facts: SiteFacts, now: number, texts: ReadinessTexts): readonly Check[] {
   const { site, kiosks } = assessReadiness(facts, now, texts);
   const { checks, switchOff } = kiosks.find(({ kiosk }) => kiosk.isSelf)!;
   return [
     ...checks.map(({ name, state, what, remedy }) => ({ name, state, what, remedy })),
+    ...kiosks.flatMap(({ kiosk, checks: theirs }) =>
+      theirs
+        .filter(({ state, isLastKnown }) => !kiosk.isSelf && state !== 'good' && !isLastKnown)
+        .map(
+          ({ name, what, remedy }): Check => ({
+            name: `kiosk ${kiosk.id}`,
+            state: 'warning',
+            what: `${texts.ready.names[name]}: ${what}`,
+            remedy,
+          }),
+        ),
+    ),
     ...site,
     { name: 'switching off', state: 'good', what: `${switchOff.advice}. ${switchOff.text}`, remedy: null },
   ];

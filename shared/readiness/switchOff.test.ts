@@ -67,6 +67,8 @@ it.each([3, 4, 5])('says yes exactly if one of the others can still lead, for al
 
 it.each<[string, readonly Differences[], object]>([
   ['a site of one', [{}], { kind: 'onlyKiosk' }],
+  ['a slow disk at one of the others', [{}, { fault: 'disk' }, {}], { kind: 'majority', blockingKiosks: [2] }],
+  ['a slow link between the others', [{}, { report: { slowLinks: [3] } }, {}], { kind: 'weakLinks' }],
   ['a site of two, with a third that is no member yet', [{}, {}, { membership: 'learner' }], { kind: 'twoKiosks' }],
   ['four members, one of them off', [{}, {}, {}, AWAY], { kind: 'majority', blockingKiosks: [4] }],
   [

@@ -1,7 +1,7 @@
 import type { KioskSummary, KioskView } from '../api/service';
 import type { KioskId } from '../ballot';
 import { type SiteFacts, SKEW_CRITICAL_MS } from './checks';
-import { findVoteObstacle, isCaughtUp, isKnown, isMember, isOnline } from './members';
+import { findVoteObstacle, isCaughtUp, isKnown, isLinkSlow, isMember, isOnline } from './members';
 
 /** A disk with less free space than this may fill up while another kiosk is off. */
 const DISK_NEARLY_FULL_MB = 20;
@@ -23,7 +23,7 @@ export type SwitchOffVerdict =
  */
 export function assessSwitchOff({ kiosks, pending }: Pick<SiteFacts, 'kiosks' | 'pending'>, kiosk: KioskSummary): SwitchOffVerdict {
   // An unreachable kiosk may still be running and selling from its reserve, so it is not known to be safe to switch off.
-  if (!isOnline(kiosk)) return { kind: 'unreachable' };
+  if (!isOnline(kiosk) || (kiosk.report === null && !kiosk.isSelf)) return { kind: 'unreachable' };
   const ownWork = { kind: (kiosk.report?.unreported ?? 0) > 0 ? 'unreported' : 'yes' } as const;
   // The voters need nothing from a kiosk without a vote.
   if (!isMember(kiosk)) return hasPendingMembershipChange(kiosks, kiosk) ? { kind: 'changing' } : ownWork;
@@ -68,7 +68,7 @@ export function listDependentKiosks(
 /** Reports whether a member can be relied on to vote. An idle kiosk with a full disk still looks healthy, but fails at the next sale. */
 function canVote(kiosk: KioskSummary): boolean {
   const { membership, report } = kiosk;
-  if (membership === 'lost' || !isOnline(kiosk) || !isCaughtUp(kiosk) || !report?.isSelling) return false;
+  if (membership === 'lost' || kiosk.fault === 'disk' || !isOnline(kiosk) || !isCaughtUp(kiosk) || !report?.isSelling) return false;
   return report.disk === null || (report.disk !== 'silent' && report.disk >= DISK_NEARLY_FULL_MB);
 }
 
@@ -85,7 +85,8 @@ function hasWrongClock({ report }: KioskSummary): boolean {
 }
 
 function areLinked(a: KioskSummary, b: KioskSummary): boolean {
-  return a.reachablePeers?.includes(b.id) === true && b.reachablePeers?.includes(a.id) === true;
+  const reaches = (from: KioskSummary, to: KioskSummary) => from.reachablePeers?.includes(to.id) === true && !isLinkSlow(from, to);
+  return reaches(a, b) && reaches(b, a);
 }
 
 /**

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { KioskReport } from '../../../shared/api/kioskReport';
 import type { PrinterSummary } from '../../../shared/api/printing';
 import type { KioskView } from '../../../shared/api/service';
 import type { KioskId, Slot } from '../../../shared/ballot';
@@ -77,6 +78,8 @@ interface RequestsStatus {
 
 /** Builds the view for this kiosk's screens and the report for the other kiosks, and writes new warnings to the log file. */
 export class Status {
+  /** What the others are told of this kiosk's warnings, as of the last tick. */
+  private troubles: Pick<KioskReport, 'slowLinks' | 'warnings'> = {};
   private loggedWarnings: readonly string[] = [];
   /** When each fault was last present, by its text. */
   private readonly faultSeenAt = new Map<string, number>();
@@ -167,6 +170,7 @@ export class Status {
         ledger.unreportedCommands().filter(({ op }) => op === 'admit').length,
       lists: links.listKeys.ids,
       backup: target === null ? null : { lastGoodAt, hasFailed: error !== null, isOnOwnDisk },
+      ...this.troubles,
       incidents: this.deps.incidents.report(),
     });
   }
@@ -178,18 +182,22 @@ export class Status {
     this.faultFilter.observe(faults, linked, now);
     this.unlinkedSince = new Map(this.listUnlinkedKiosks().map((id) => [id, this.unlinkedSince.get(id) ?? now]));
     void this.loadRecoveryTime();
-    this.logWarnings(now);
+    const [worthWarning, warnings] = [this.listFaults(), this.listWarnings()];
+    this.troubles = {
+      slowLinks: worthWarning.flatMap(({ kiosk, kind }) => (kind === 'link' ? kiosk : [])),
+      warnings: [...new Set(warnings.map(({ code }) => code))],
+    };
+    this.logWarnings(worthWarning, warnings, now);
     this.deps.feed.scheduleUpdate();
   }
 
-  private logWarnings(now: number): void {
+  private logWarnings(allFaults: readonly Fault[], warnings: readonly LocalizedMessage[], now: number): void {
     // Silent kiosks are left out: one that is switched off is no news, and every start would log one.
-    const faults = this.listFaults().filter(({ kind }) => kind !== 'silent');
+    const faults = allFaults.filter(({ kind }) => kind !== 'silent');
     for (const text of faults.map((fault) => toEnglish(describeFault(fault)))) {
       if (now - (this.faultSeenAt.get(text) ?? Number.NEGATIVE_INFINITY) >= FAULT_REPEAT_MS) this.deps.log(`warning: ${text}`);
       this.faultSeenAt.set(text, now);
     }
-    const warnings = this.listWarnings();
     // A warning about clocks shows times, which change every minute. So its code identifies it, or it would be logged each time.
     const identify = (warning: LocalizedMessage) => (warning.code.startsWith('clock') ? warning.code : toEnglish(warning));
     for (const warning of warnings) if (!this.loggedWarnings.includes(identify(warning))) this.deps.log(`warning: ${toEnglish(warning)}`);
@@ -226,6 +234,10 @@ export class Status {
       site: { id: files.site.site, ...getVenueSettings(this.deps) },
       clockJumpMs: clockJumpMs && Math.round(clockJumpMs / MINUTE_MS) * MINUTE_MS,
       isLogOutdated: engine.isLogOutdated,
+      isGateBarred:
+        cluster.role === 'faulty' ||
+        cluster.role === 'removed' ||
+        (!engine.isOnline && (!engine.guard.mayWorkOffline || cluster.applied === 0)),
       events: engine.tickets.events(),
       packages: [...engine.tickets.packages.values()],
       lists: listGuestLists(this.deps),

@@ -30,6 +30,14 @@ export const ready: Catalogue['ready'] = {
   },
   lastKnown: 'Zuletzt bekannt',
   names: {
+    report: 'Zustand',
+    today: 'Heute',
+    unchecked: 'Nicht geprüft',
+    warnings: 'Warnung',
+    incidents: 'Vorfälle',
+    heldBack: 'Gesperrt',
+    votes: 'Stimmen',
+    gate: 'Eingang',
     sales: 'Verkauf',
     backups: 'Sicherungen',
     managers: 'Leitung',
@@ -49,6 +57,26 @@ export const ready: Catalogue['ready'] = {
     refunds: 'Erstattung',
     postponed: 'Termin',
     reopened: 'Termin',
+  },
+  unchecked: (kiosks) => `Aus oder nicht verbunden, und ohne Stimme: Kiosk ${kiosks}`,
+  today: {
+    none: 'Keine weitere Veranstaltung hat das heutige Datum',
+    stopped: (events) => `Nicht im Verkauf: ${events}`,
+    stoppedRemedy: 'Prüfen Sie unter „Programm“, ob der Verkauf geöffnet ist und wann er endet.',
+  },
+  troubles: {
+    more: (warning, n) => `${warning} (und ${n} mehr)`,
+    incidentsRemedy: 'Öffnen Sie sie über die Meldung oben im Fenster, und markieren Sie sie als gesehen.',
+    heldBack: (events) => `Tickets werden vom Verkauf zurückgehalten: ${events}`,
+    awaitsVote: (kiosks) => `Kiosk ${kiosks} wartet auf seine Stimme`,
+    awaitsVoteRemedy: 'Unter „Kioske“ steht, welche Kioske eingeschaltet oder stillgelegt werden müssen.',
+    gateWaits: 'Dieser Kiosk prüft gerade keine Tickets',
+    clockJumpRemedy: 'Seine Uhr ist gesprungen. Wählen Sie unter „Eingang“ das richtige Datum.',
+  },
+  report: {
+    none: 'Er hat sich noch nicht gemeldet, daher ist sonst nichts geprüft',
+    noneRemedy: 'Warten Sie einige Sekunden. Bleibt es dabei, starten Sie diesen Kiosk neu.',
+    warns: 'Er zeigt eine eigene Warnung',
   },
   sales: {
     good: (running, voters, others) =>
@@ -72,6 +100,7 @@ export const ready: Catalogue['ready'] = {
       'Schalten Sie ihn ein, starten Sie Quorum Kiosk und prüfen Sie sein Netzwerkkabel. Ist er defekt, wählen Sie unter „Kioske“ „Mehr“, dann „Ersetzen“.',
     none: 'Mit keinem anderen Kiosk verbunden',
     missing: (kiosks) => `Keine Verbindung mit Kiosk ${kiosks}`,
+    slow: (kiosks) => `Langsame Verbindung mit Kiosk ${kiosks}`,
     missingRemedy: 'Prüfen Sie, ob alle Kioske laufen und mit demselben Netzwerk verbunden sind.',
     stolen: 'Als gestohlen eingetragen, hat aber noch eine Stimme',
     stolenRemedy: 'Lassen Sie die anderen Kioske eingeschaltet. Sie nehmen ihm die Stimme, sobald eine Mehrheit verbunden ist.',
@@ -124,6 +153,8 @@ export const ready: Catalogue['ready'] = {
   disk: {
     free: (space) => `${space} frei`,
     fullRemedy: 'Löschen Sie auf diesem Gerät andere Dateien und leeren Sie den Papierkorb. Mit voller Festplatte verkauft es nicht mehr.',
+    unknown: 'Der freie Platz ist noch nicht bekannt',
+    unknownRemedy: 'Warten Sie einige Sekunden. Bleibt es dabei, starten Sie dieses Gerät neu.',
     unresponsive: 'Antwortet nicht',
     unresponsiveRemedy: 'Starten Sie dieses Gerät neu. Geschieht es wieder, ersetzen Sie den Kiosk.',
   },

@@ -116,6 +116,7 @@ export const gate: Catalogue['gate'] = {
   last: 'Letzter Scan',
   delayed: 'Verzögerte Scans',
   ready: 'Bereit zum Scannen',
+  stopped: 'Keine Prüfung möglich',
   readyText: 'Den Code auf dem Ticket scannen. Ist er beschädigt, „Per Nummer“ wählen.',
   scanOnlyText: 'Den Code auf dem Ticket scannen. Ist er beschädigt, die Leitung rufen.',
   reading: 'Wird gelesen …',

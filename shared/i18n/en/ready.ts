@@ -27,6 +27,14 @@ export const ready = {
   },
   lastKnown: 'Last known',
   names: {
+    report: 'Status',
+    today: 'Today',
+    unchecked: 'Not checked',
+    warnings: 'Warning',
+    incidents: 'Incidents',
+    heldBack: 'Recovery',
+    votes: 'Votes',
+    gate: 'Gate',
     sales: 'Sales',
     backups: 'Backups',
     managers: 'Managers',
@@ -46,6 +54,26 @@ export const ready = {
     refunds: 'Refunds',
     postponed: 'Event',
     reopened: 'Event',
+  },
+  unchecked: (kiosks: string) => `Off or not linked, and without a vote: kiosk ${kiosks}`,
+  today: {
+    none: 'No further event has today’s date',
+    stopped: (events: string) => `Not on sale: ${events}`,
+    stoppedRemedy: 'Under Events, check that its sales are open, and when they end.',
+  },
+  troubles: {
+    more: (warning: string, n: number) => `${warning} (and ${n} more)`,
+    incidentsRemedy: 'Open them from the message at the top of the window, and mark them as seen.',
+    heldBack: (events: string) => `Tickets are held back from sale: ${events}`,
+    awaitsVote: (kiosks: string) => `Kiosk ${kiosks} waits for its vote`,
+    awaitsVoteRemedy: 'The Kiosks screen says which voters have to be switched on or retired.',
+    gateWaits: 'This kiosk checks no tickets now',
+    clockJumpRemedy: 'Its clock has jumped. Open Gate, and choose the right date.',
+  },
+  report: {
+    none: 'It has not reported yet, so nothing else is checked',
+    noneRemedy: 'Wait a few seconds. If this stays, restart that kiosk.',
+    warns: 'It has a warning of its own',
   },
   sales: {
     good: (running: number, voters: number, others: number) =>
@@ -69,6 +97,7 @@ export const ready = {
       'Switch it on, start Quorum Kiosk and check its network cable. If it is broken, choose More, then Replace, on the Kiosks screen.',
     none: 'Linked with no other kiosk',
     missing: (kiosks: string) => `No link with kiosk ${kiosks}`,
+    slow: (kiosks: string) => `Slow link with kiosk ${kiosks}`,
     missingRemedy: 'Check that all kiosks are running, and connected to the same network.',
     stolen: 'Marked as stolen, but still a voter',
     stolenRemedy: 'Leave the other kiosks on. They take its vote as soon as more than half of the voters are linked.',
@@ -115,6 +144,8 @@ export const ready = {
   disk: {
     free: (space: string) => `${space} free`,
     fullRemedy: 'Delete other files from that computer, and empty its trash. A kiosk with a full disk stops selling.',
+    unknown: 'Its free space is not known yet',
+    unknownRemedy: 'Wait a few seconds. If this stays, restart that computer.',
     unresponsive: 'Does not respond',
     unresponsiveRemedy: 'Restart that computer. If it happens again, replace the kiosk.',
   },

@@ -115,6 +115,7 @@ export const gate = {
   last: 'Last scan',
   delayed: 'Delayed scans',
   ready: 'Ready to scan',
+  stopped: 'Can’t check tickets',
   readyText: 'Scan the code on the ticket. If it is torn, tap “By number”.',
   scanOnlyText: 'Scan the code on the ticket. If it is torn, call a manager.',
   reading: 'Reading …',

@@ -58,7 +58,7 @@ export async function checkDataFolder(data: string, uid: string, kiosk: number):
   const userRemedy = 'run the kiosk and the doctor as the user whose folder it is';
   const stats = await lstat(data).catch((error: NodeJS.ErrnoException) => error);
   if (stats instanceof Error) {
-    if (stats.code === 'ENOENT') return goodCheck(name, `${data} will be made at the first start`);
+    if (stats.code === 'ENOENT') return goodCheck(name, `${data} does not exist, and will be made at the next start`);
     return badCheck(name, `${data} can't be accessed (${stats.code})`, userRemedy);
   }
   const accessError = await access(data, constants.R_OK | constants.W_OK | constants.X_OK).then(

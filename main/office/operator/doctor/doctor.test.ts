@@ -142,7 +142,10 @@ describe('the doctor', () => {
       role: 'candidate',
       connected: [],
       notSelling: 'kiosk 2 continued the site as generation 2; start over on each',
-      checks: [{ name: 'clock', state: 'bad', what: 'It is ahead', remedy: 'Set it' }],
+      checks: [
+        { name: 'clock', state: 'bad', what: 'It is ahead', remedy: 'Set it' },
+        { name: 'kiosk 2', state: 'warning', what: 'Answers slowly', remedy: 'Check it' },
+      ],
     };
     const endpoint = await startEndpoint(data, { handle: () => Promise.resolve(status as unknown as Response) } as unknown as KioskService);
     closers.push(() => endpoint.close());
@@ -155,6 +158,11 @@ describe('the doctor', () => {
       kiosk: check('bad', 'is not selling', 'start over on each'),
       clock: check('bad', 'It is ahead', 'Set it'),
     });
+    // A call that happens to succeed does not contradict the kiosk.
+    await startPeer(2);
+    expect((await runChecks(1, siteFilePath(folder), data)).filter(({ name }) => name === 'kiosk 2')).toMatchObject([{ state: 'warning' }]);
+    Object.assign(status, { ok: false, message: 'the kiosk does not answer' });
+    expect(await examine()).toMatchObject({ kiosk: check('bad', 'it runs, but gives no status') });
   });
 
   it('finds hosts in the site file that lead to the wrong machine', async (context) => {

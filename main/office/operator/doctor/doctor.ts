@@ -24,9 +24,13 @@ export async function runChecks(kiosk: number, siteFile: string, dataPath: strin
   checks.push(keys.ok ? await checkKeys(folder, kiosk, keys.value.keyring) : badCheck('keys', keys.message));
   const data = dataPath ?? dataFolder(site.value.site, kiosk);
   checks.push(...(await checkStorage(data, site.value.uid, kiosk)));
-  const status = await fetchStatus(data);
-  checks.push(checkStatus(status, kiosk, siteFile));
-  checks.push(await checkPort(site.value, self.value, keys.ok ? keys.value : null, status !== null));
+  const answer = await fetchStatus(data);
+  checks.push(checkStatus(answer, kiosk, siteFile));
+  const status = answer?.ok ? answer : null;
+  // A kiosk that hangs holds its port, and would be taken for another program.
+  if (answer?.ok !== false) checks.push(await checkPort(site.value, self.value, keys.ok ? keys.value : null, status !== null));
+  // `checkStatus` has already said whether the kiosk sells, and why not.
+  const ownChecks = (status?.checks ?? []).filter(({ name }) => name !== 'sales');
   const linkedKiosks = status?.connected ?? [];
   const addressCheck = await checkAddress(site.value, self.value);
   // A wrong address is downgraded to a warning if the kiosk is nevertheless connected to other kiosks.
@@ -34,14 +38,15 @@ export async function runChecks(kiosk: number, siteFile: string, dataPath: strin
   if (keys.ok) {
     const checkLink = async (peer: KioskSpec) => {
       const check = await checkPeer(site.value, peer, keys.value);
+      const isLinked = linkedKiosks.includes(peer.id);
+      // One call proves little. What the kiosk has found over time takes its place.
+      if ((isLinked || check.state === 'good') && ownChecks.some(({ name }) => name === check.name)) return [];
       // A failed connection attempt is harmless if the peer is linked anyway, because a link needs only one of the two kiosks to dial.
-      const isLinked = check.state !== 'good' && linkedKiosks.includes(peer.id);
-      return isLinked ? goodCheck(check.name, 'linked, though it cannot be called from here') : check;
+      return isLinked && check.state !== 'good' ? goodCheck(check.name, 'linked, though a new call from here is slow or fails') : check;
     };
-    checks.push(...(await Promise.all(site.value.kiosks.filter(({ id }) => id !== kiosk).map(checkLink))));
+    checks.push(...(await Promise.all(site.value.kiosks.filter(({ id }) => id !== kiosk).map(checkLink))).flat());
   }
-  // `checkStatus` has already said whether the kiosk sells, and why not.
-  return [...checks, ...(status?.checks ?? []).filter(({ name }) => name !== 'sales')];
+  return [...checks, ...ownChecks];
 }
 
 const DISK_TIMEOUT_MS = 20_000;

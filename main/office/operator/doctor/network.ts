@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import https from 'node:https';
 import os from 'node:os';
+import type { Refusal } from '../../../../shared/api/responses';
 import type { StatusResponse } from '../../../../shared/commands/status';
 import type { Check } from '../../../../shared/domain/findings';
 import type { KioskSpec, SiteFile } from '../../../../shared/domain/site';
@@ -18,31 +19,32 @@ import { badCheck, goodCheck, warningCheck } from './checks';
 
 const LOCAL_HOST = '127.0.0.1';
 const PEER_TIMEOUT_MS = 3_000;
+/** A packet that is lost while connecting is sent again after this time. */
+const PEER_SLOW_MS = 1_000;
 
 type Keys = Pick<LoadedSiteFiles, 'keys' | 'keyring'>;
 
-/** Returns the status of the kiosk that uses this data folder, or null if it is not running. */
-export async function fetchStatus(data: string): Promise<StatusResponse | null> {
-  try {
-    const connection = await Connection.open(await findEndpoint(data));
-    const response = await connection.execute({ op: 'status', checks: true });
-    connection.close();
-    return response.ok && response.op === 'status' ? response : null;
-  } catch {
-    return null;
-  }
+/** Returns the answer to `status` of the kiosk that uses this data folder, or null if it is not running. */
+export async function fetchStatus(data: string): Promise<StatusResponse | Refusal | null> {
+  const connection = await findEndpoint(data)
+    .then(Connection.open)
+    .catch(() => null);
+  const response = await connection?.execute({ op: 'status', checks: true });
+  connection?.close();
+  return (response as StatusResponse | Refusal | undefined) ?? null;
 }
 
 /** Checks that the kiosk is running and can sell. `status` is the result of `fetchStatus`. */
-export function checkStatus(status: StatusResponse | null, kiosk: number, siteFile: string): Check {
+export function checkStatus(status: StatusResponse | Refusal | null, kiosk: number, siteFile: string): Check {
   if (status === null)
     return warningCheck(
       'kiosk',
-      'it does not run, or was started by another user',
+      'it does not run, or was started by another user, so its links, clock, free space, printer and backups are not checked',
       isInstalled() ? 'start Quorum Kiosk from the menu' : `start it: ${toolCommand('kiosk')} ${kiosk} --site ${siteFile}`,
     );
+  if (!status.ok) return badCheck('kiosk', `it runs, but gives no status (${status.message})`, 'end it, and start it again');
   if (status.notSelling !== null) return badCheck('kiosk', 'it runs, but is not selling with the others', status.notSelling);
-  return goodCheck('kiosk', `it runs (${status.role}, version ${status.version}) and reaches a majority`);
+  return goodCheck('kiosk', `it runs (${status.role}, version ${status.version}) and sells`);
 }
 
 /** Checks that the port is free or, if the kiosk is running, that the kiosk itself is listening on it. */
@@ -120,7 +122,8 @@ export async function checkPeer(site: SiteFile, peer: KioskSpec, keys: Keys): Pr
   if (result.kind === 'error') return explainProbeError(peer, result.code);
   if (result.kind === 'wrong-peer')
     return badCheck(name, `at ${address}: ${result.why}`, `if the address is wrong, correct it: change address ${peer.id} HOST:PORT`);
-  return goodCheck(name, `answers at ${address} in ${elapsedMs} ms`);
+  const what = `answers at ${address} in ${elapsedMs} ms`;
+  return elapsedMs < PEER_SLOW_MS ? goodCheck(name, what) : warningCheck(name, `${what}, which is slow`, 'check the cables or the Wi-Fi');
 }
 
 function explainProbeError({ id, host, port }: KioskSpec, code: string): Check {

@@ -1,0 +1,59 @@
+// The checks that keep "Ready for tonight?" and `doctor` from an all-clear while `status` or the gate reports trouble.
+
+import { getDayRange } from '../domain/day';
+import { getEventPhase, getSalesEndTime, isOnDay, isOver } from '../domain/eventTimes';
+import type { Check, Finding } from '../domain/findings';
+import { groupBy } from '../domain/groupBy';
+import {
+  badFinding,
+  findTwinCheck,
+  formatIds,
+  formatNames,
+  goodFinding,
+  notApplicableFinding,
+  type ReadinessTexts,
+  type SiteFacts,
+  warningFinding,
+} from './checks';
+
+export type TroubleName = 'warnings' | 'incidents' | 'heldBack' | 'votes' | 'gate';
+
+/**
+ * Returns a check for each kind of warning that this kiosk has, and for whatever else it waits for. `now` is in ms since 1970.
+ * @param shown the names of the checks that have found a fault. A warning is left out only if one of them says the same
+ */
+export function listTroubles(site: SiteFacts, now: number, shown: readonly string[], texts: ReadinessTexts): Check<TroubleName>[] {
+  const { troubles } = texts.ready;
+  const warnings = site.warnings.filter(({ code }) => !shown.includes(findTwinCheck(code) ?? ''));
+  const incidentCount = site.incidents.filter(({ needsAttention }) => needsAttention).length;
+  const heldBack = site.events.filter(
+    (event) => !event.cancelled && !isOver(event, now) && site.heldBack.some(({ items }) => items.some((item) => item.event === event.id)),
+  );
+  const newcomers = site.kiosks.filter(({ isJoining, awaitedVoters }) => isJoining && awaitedVoters.length > 0);
+  const when = (isSo: boolean, name: TroubleName, finding: Finding) => (isSo ? [{ name, ...finding }] : []);
+  return [
+    // There may be a thousand of one kind. Each says what to do.
+    ...groupBy(warnings, ({ code }) => code).map((kind): Check<TroubleName> => {
+      const what = texts.formatMessage(kind.at(-1)!).replace(/^./, (letter) => letter.toUpperCase());
+      return { name: 'warnings', state: 'warning', what: kind.length > 1 ? troubles.more(what, kind.length - 1) : what, remedy: null };
+    }),
+    ...when(incidentCount > 0, 'incidents', warningFinding(texts.incidents.notice(incidentCount), troubles.incidentsRemedy)),
+    ...when(heldBack.length > 0, 'heldBack', warningFinding(troubles.heldBack(formatNames(heldBack)), texts.ready.reserve.lostRemedy)),
+    ...when(newcomers.length > 0, 'votes', warningFinding(troubles.awaitsVote(formatIds(newcomers)), troubles.awaitsVoteRemedy)),
+    ...when(site.isLogOutdated, 'gate', badFinding(troubles.gateWaits, texts.ready.links.behindRemedy)),
+    ...when(site.clockJumpMs !== null, 'gate', badFinding(troubles.gateWaits, troubles.clockJumpRemedy)),
+  ];
+}
+
+/** Checks that today's events are on sale. Once an event has started or is sold out, its sales may be stopped. */
+export function checkToday({ events, site }: SiteFacts, now: number, { ready: { today: texts } }: ReadinessTexts): Finding {
+  const day = getDayRange(now, site.timeZone, 0);
+  const today = events.filter(
+    (event) => event.starts !== undefined && !event.cancelled && !event.postponed && !isOver(event, now) && isOnDay(event, day, now),
+  );
+  // The log ends the sales only with its next entry.
+  const onSale = today.filter((event) => event.open && event.categories.length > 0 && now < getSalesEndTime(event)!);
+  const stopped = today.filter((event) => !onSale.includes(event) && event.remaining > 0 && getEventPhase(event, now) !== 'started');
+  if (stopped.length > 0) return warningFinding(texts.stopped(formatNames(stopped)), texts.stoppedRemedy);
+  return today.length === 0 ? notApplicableFinding(texts.none) : goodFinding(formatNames(today));
+}
