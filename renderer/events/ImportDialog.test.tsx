@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { APPLIED, findAll, isDisabled, kiosk, makeEvent, makeView, render, tap, texts } from '../testing';
+import { APPLIED, fill, findAll, isDisabled, kiosk, makeEvent, makeView, render, tap, texts } from '../testing';
 import { ImportSteps } from './ImportDialog';
 
 const game = (day: number) => ({ uid: `209803${day}-Riverton`, name: 'Us vs Riverton', starts: `2098-03-${day}T19:00:00Z` });
@@ -91,4 +91,11 @@ it('does not create a moved game whose event a colleague has called off meanwhil
   await tap('Moved', 'Continue');
   rerender(dialog([13], [{ ...toEvent(10), cancelled: true }]));
   expect(isDisabled('Import')).toBe(true);
+});
+
+it('selects a game that looks like an away game once its place is chosen', async () => {
+  await render(dialog([13], [], 'Soccer at Riverton'));
+  expect(isDisabled('Continue')).toBe(true);
+  await fill('Place', 'Harder Stadium');
+  expect(isDisabled('Continue')).toBe(false);
 });
