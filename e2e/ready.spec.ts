@@ -5,7 +5,7 @@ import { compileZones, ZIC_OBSTACLE } from '../shared/testing/zoneFiles';
 import { FakeClock, findClockLibrary } from './harness/clock';
 import { expect, test } from './harness/cluster';
 import { Namespace } from './harness/namespace';
-import { executeOk, saveSettings } from './helpers/api';
+import { call, executeOk, saveSettings } from './helpers/api';
 import { button, goToScreen, lockScreen, openMessages, openSoloKiosk, press, resize, setUpManager, signIn } from './helpers/clerk';
 import { auditScreen, expectCleanLayout } from './helpers/looks';
 
@@ -44,6 +44,9 @@ test('"Ready for tonight?" shows the faults of every kiosk with their remedies, 
     await cups.kill();
     await expect(check(2, 'clock')).toContainText(/60 min ahead of the others.*automatic date and time/);
     await expect(check(2, 'timeZone')).toContainText(/:00.* in Quorum Kiosk, but .*:00.* by the computer’s rules.*Update Quorum Kiosk/);
+    await expect
+      .poll(async () => (await call(page, 'view')).kiosks.find(({ id }) => id === 2)?.report)
+      .toMatchObject({ slowLinks: [], warnings: ['clock_ahead'] });
     await expect(check(3, 'disk')).toContainText(/MB free.*Delete other files/);
     await expect(check(2, 'reserve')).toContainText('6 tickets');
     await expect(site).toContainText(/Not ready yet.*No kiosk has reported a backup/);
@@ -64,6 +67,7 @@ test('"Ready for tonight?" shows the faults of every kiosk with their remedies, 
     await expect(kiosk(1)).toContainText(/Keep it on.*back to work: kiosk 3/);
     await expect(site).toContainText('2 of 3 kiosks running');
     const { stdout } = await cluster.runProgram('doctor', cluster.kioskArgs(1));
+    expect(stdout).toMatch(/\[WARN\] kiosk 2: Clock: 60 min ahead/);
     expect(stdout).toMatch(
       /\[WARN\] backups: .*at kiosk 2\n.*own disk.*\n.*managers: Only Maria.*\n.*second person.*\n(.*\n)*.*switching off: Keep it on.*kiosk 3/,
     );

@@ -2,6 +2,7 @@ import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
 import type { IncidentView } from '../../shared/domain/incidents';
 import { describeIncident } from '../../shared/i18n/incidentText';
+import { isMember, isNonVoter, isOnline } from '../../shared/readiness/members';
 import { useCall, useWholeView } from '../api/queries';
 import { messages } from '../messages';
 import { Dialog, DialogActions } from '../ui/Dialog';
@@ -21,7 +22,9 @@ export function IncidentsDialog({ onClose }: { onClose: () => void }) {
     const marks = incidents.flatMap((incident) => incident.marks).sort((a, b) => a.serial - b.serial);
     mutate({ marks: [...new Map(marks.map((mark) => [mark.at, mark])).values()] });
   };
-  const unreachable = view.kiosks.filter(({ membership, isConnected, isSelf }) => membership === 'member' && !isConnected && !isSelf);
+  const unreachable = view.kiosks.filter(
+    (kiosk) => !isOnline(kiosk) && (isMember(kiosk) || (isNonVoter(kiosk) && kiosk.msSinceHeard !== null)),
+  );
   return (
     <Dialog title={texts.title} onClose={onClose}>
       {unreachable.length > 0 && <p className="dialog-warning">{texts.unreachable(unreachable.map(({ name }) => name).join(', '))}</p>}

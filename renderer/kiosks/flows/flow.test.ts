@@ -117,13 +117,13 @@ it('follows a new kiosk until it sells', () => {
     kiosk(1),
     kiosk(4, { membership: 'learner', commitIndex: 5 }),
     kiosk(4, { membership: 'learner', report: GOOD_REPORT }),
-    kiosk(4),
+    kiosk(4, { commitIndex: null }),
   ];
   expect(stages.map((stage) => findJoinProgress(view({ kiosks: [stage] }), 4))).toEqual([
     { progress: 'contacting', percent: 0 },
     { progress: 'catching_up', percent: 50 },
     null,
-    null,
+    { progress: 'contacting', percent: 0 },
   ]);
 });
 

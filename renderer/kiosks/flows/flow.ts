@@ -93,7 +93,6 @@ export function findInheritedName({ name }: KioskSummary): string | undefined {
 /** Returns an invited kiosk's progress towards selling, or null once it sells. */
 export function findJoinProgress({ applied, kiosks }: KioskView, id: KioskId): JoinProgress | null {
   const kiosk = kiosks.find((other) => other.id === id);
-  if (kiosk?.membership === 'member') return null;
   if (kiosk === undefined || kiosk.commitIndex === null) return { progress: 'contacting', percent: 0 };
   if (kiosk.report?.isSelling) return null;
   return { progress: 'catching_up', percent: Math.min(100, Math.floor((100 * kiosk.commitIndex) / applied)) };

@@ -47,7 +47,7 @@ export const assistant: Catalogue['assistant'] = {
   tomorrow: 'Morgen',
   category: 'Normalpreis',
   create: 'Standort anlegen',
-  siteReady: 'Der Standort ist bereit',
+  siteCreated: 'Der Standort ist angelegt',
   sheetHint:
     'Sie brauchen dieses Blatt, um eine Sicherung zu öffnen oder wenn die Leitung die PIN vergisst. Drucken Sie es jetzt, und schließen Sie es ein.',
 

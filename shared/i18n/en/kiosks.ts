@@ -39,7 +39,7 @@ export const assistant = {
   tomorrow: 'Tomorrow',
   category: 'Standard ticket',
   create: 'Create the site',
-  siteReady: 'The site is ready',
+  siteCreated: 'The site is created',
   sheetHint: 'You need this sheet to open a backup, or if a manager forgets the PIN. Print it now, and lock it away.',
 
   joinTitle: 'The code of your site',
