@@ -180,7 +180,10 @@ it('shows what was last known of an unreachable member first, and leaves out a r
 it('does not claim after a restart that the site has no backups while a member has not been heard from', () => {
   const { site, kiosks } = assess([{}, {}, { ...AWAY, msSinceHeard: null, report: null }]);
   expect(kiosks[0]!.checks.map(({ name }) => name)).toEqual(['links']);
-  expect(site[1]).toMatchObject({ state: 'warning', what: 'No backup is known here, but kiosk 3 has not been heard from' });
+  expect(site.find(({ name }) => name === 'backups')).toMatchObject({
+    state: 'warning',
+    what: 'No backup is known here, but kiosk 3 has not been heard from',
+  });
 });
 
 it('says that a kiosk without a majority does not sell', () => {
