@@ -30,6 +30,7 @@ export const PRINT_REASONS = [
   'no_proof',
   /** The job was cancelled at the spooler or by a clerk. */
   'cancelled',
+  /** The job had an error at the spooler, or was stuck there. */
   'aborted',
   /** The kiosk stopped before the page was sent. */
   'restarted',
@@ -42,10 +43,10 @@ export type PrintReason = (typeof PRINT_REASONS)[number];
 
 /**
  * The states of a printer. The less obvious ones are:
- * - untold: the printer does not report its state.
+ * - untold: the printer does not report its state, or not in a way that we know.
  * - untested: a receipt printer whose test page neither it nor a person has confirmed.
  * - taken: a receipt printer that another kiosk uses.
- * - faulty: it has an error, such as a jammed cutter.
+ * - faulty: it has an error, such as a jammed cutter, or its last page has failed.
  * - no_access: the operating system denies access to its device.
  * - none: the printer does not exist.
  */

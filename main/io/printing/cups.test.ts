@@ -1,6 +1,7 @@
 import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { skipAllBecause } from '../../../shared/testing/skip';
 import { CupsSpooler } from './cups';
+import * as ipp from './ipp';
 import type { SpooledState } from './spooler';
 import { cupsSkipReason, TestCupsServer } from './testing/cups';
 
@@ -63,6 +64,38 @@ describe('a real CUPS', () => {
     await waitForJobState(name, { state: 'printing' });
     await spooler.cancel('front', name);
     await waitForJobState(name, { state: 'failed', reason: 'cancelled', detail: null });
+  });
+
+  it.each([
+    ['media-jam-error', 'faulty'],
+    ['toner-empty', 'faulty'],
+    ['cups-missing-filter-warning', 'faulty'],
+    ['cups-remote-stopped', 'stopped'],
+    ['hold-new-jobs', 'stopped'],
+    ['fuser-over-temp-warning', 'untold'],
+    ['media-low-report,toner-low-warning,cups-waiting-for-job-completed', 'paper_low'],
+  ] as const)('calls a printer with the reason %s %s', async (reason, state) => {
+    await cups.setMode(`state ${reason}`);
+    const name = await submit();
+    await vi.waitFor(async () => expect((await findPrinter('front'))?.state).toBe(state), WAIT);
+    await cups.setMode('ok');
+    await waitForJobState(name, { state: 'done' });
+  });
+
+  it('does not call a stopped job failed if it has ended just before it is cancelled', async () => {
+    await cups.setMode('filter');
+    const name = await submit();
+    await vi.waitFor(async () => expect(await cups.admin('lpstat', '-l', '-o')).toContain('job-completed-with-errors'), WAIT);
+    await cups.setMode('ok');
+    const { sendRequest } = ipp;
+    vi.spyOn(ipp, 'sendRequest').mockImplementation(async (operation, target, attributes) => {
+      if (operation === 'Cancel-Job') {
+        await cups.admin('lp', '-i', String(attributes['job-id']), '-H', 'restart');
+        await vi.waitFor(async () => expect(await cups.admin('lpstat', '-o')).toBe(''), WAIT);
+      }
+      return sendRequest(operation, target, attributes);
+    });
+    for (const state of ['submitted', 'done']) expect((await spooler.find('front', [name]))?.get(name)).toEqual({ state });
   });
 
   it('does not answer when it is dead, and may have forgotten a job after a restart', async () => {

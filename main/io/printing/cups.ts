@@ -1,4 +1,4 @@
-import type { Group } from '@sealsystems/ipp';
+import type { Group, Response } from '@sealsystems/ipp';
 import type { PrinterState, PrinterView } from '../../../shared/api/printing';
 import { type PageSize, SHEET_FORMATS, SHEET_SIZES, type SheetFormat } from '../../../shared/domain/paper';
 import { localized } from '../../../shared/i18n/messages';
@@ -9,7 +9,7 @@ import type { SpooledState, Spooler, Submission, SubmitResult } from './spooler'
 const JOBS_MAX = 500;
 const SHEET_MEDIA: Readonly<Record<SheetFormat, string>> = { a4: 'iso_a4_210x297mm', letter: 'na_letter_8.5x11in' };
 
-const JOB_ATTRIBUTES = ['job-id', 'job-name', 'job-state', 'job-state-reasons', 'job-printer-state-message'];
+const JOB_ATTRIBUTES = ['job-id', 'job-name', 'job-state', 'job-state-reasons', 'job-printer-state-message', 'job-printer-state-reasons'];
 const PRINTER_ATTRIBUTES = [
   'printer-name',
   'printer-info',
@@ -20,18 +20,21 @@ const PRINTER_ATTRIBUTES = [
 ];
 
 /**
- * Maps IPP's job states (RFC 8011, 5.3.7) to our own. `completed` does not prove that the page came out: with most backends, CUPS reports
- * it as soon as the printer has taken the bytes.
+ * Maps a printer's reasons (RFC 8011, 5.4.12) to its state. The first match counts, and a reason without one is `untold`.
  */
-const JOB_STATES: Readonly<Record<string, 'submitted' | 'printing' | 'done' | 'cancelled' | 'aborted'>> = {
-  pending: 'submitted',
-  'pending-held': 'submitted',
-  processing: 'printing',
-  'processing-stopped': 'printing',
-  canceled: 'cancelled',
-  aborted: 'aborted',
-  completed: 'done',
-};
+const PRINTER_REASONS: readonly (readonly [RegExp, PrinterState])[] = [
+  [/^(cover|door|interlock)-open/, 'cover_open'],
+  [/^media-(empty|needed)/, 'out_of_paper'],
+  [/^(offline|connecting-to-device|timed-out|shutdown)/, 'unreachable'],
+  [/^(paused|moving-to-paused|hold-new-jobs|cups-remote-(stopped|pending-held))/, 'stopped'],
+  [/-error$|-(jam|empty|missing|area-full)$|^media-jam|^cups-(missing|insecure)-filter/, 'faulty'],
+  [/^media-low/, 'paper_low'],
+  [/^(none$|cups-|com\.)|-(low|almost-\w+)(-warning)?$|-report$/, 'ready'],
+];
+/** If a printer has several reasons, it is in the first of their states. */
+const STATE_ORDER: readonly PrinterState[] = ['cover_open', 'out_of_paper', 'unreachable', 'stopped', 'faulty', 'paper_low', 'untold'];
+/** A job that CUPS will try again keeps waiting if its printer was in one of these states. */
+const WAITING_STATES: readonly PrinterState[] = ['cover_open', 'out_of_paper', 'unreachable'];
 
 /** Prints through CUPS (Linux and macOS), using IPP over its local socket. Jobs are identified by their names. */
 export class CupsSpooler implements Spooler {
@@ -66,15 +69,18 @@ export class CupsSpooler implements Spooler {
     }
   }
 
+  /** Also cancels each of these jobs that is stuck, because CUPS could resume it at any time. */
   async find(printer: string, names: readonly string[]): Promise<ReadonlyMap<string, SpooledState> | null> {
     const jobsByName = await this.findJobs(printer, names);
-    return jobsByName === null ? null : new Map([...jobsByName].map(([name, group]) => [name, parseJobState(group)]));
+    if (jobsByName === null) return null;
+    const states = new Map<string, SpooledState>();
+    for (const [name, job] of jobsByName) states.set(name, parseJobState(job) ?? (await cancelStuckJob(printer, job)));
+    return states;
   }
 
   async cancel(printer: string, name: string): Promise<void> {
-    const id = (await this.findJobs(printer, [name]))?.get(name)?.['job-id'];
-    if (typeof id !== 'number') return;
-    await sendRequest('Cancel-Job', printerPath(printer), { 'job-id': id }).catch(nullIfNoResponse);
+    const job = (await this.findJobs(printer, [name]))?.get(name);
+    if (job !== undefined) await cancelJob(printer, job);
   }
 
   /** Looks up jobs by name. Active jobs are queried first, because there are few of them and they usually contain every match. */
@@ -113,36 +119,65 @@ function printerPath(printer: string): string {
   return `/printers/${encodeURIComponent(printer)}`;
 }
 
-function parseJobState(group: Group): SpooledState {
-  const state = JOB_STATES[String(group['job-state'])] ?? 'submitted';
-  if (state !== 'cancelled' && state !== 'aborted') return { state };
-  return { state: 'failed', reason: state, detail: parseText(group['job-printer-state-message']) };
+function cancelJob(printer: string, job: Group): Promise<Response | null> {
+  return sendRequest('Cancel-Job', printerPath(printer), { 'job-id': Number(job['job-id']) }).catch(nullIfNoResponse);
+}
+
+/** Cancels a job, and returns its state. It has failed only once CUPS confirms that, because until then it may still come out. */
+async function cancelStuckJob(printer: string, job: Group): Promise<SpooledState> {
+  const response = await cancelJob(printer, job);
+  // The job has ended in the meantime, and the next poll tells how.
+  if (response?.statusCode === 'client-error-not-possible') return { state: 'submitted' };
+  const detail = parseText(job['job-printer-state-message']) ?? String(job['job-state-reasons']);
+  return { state: response !== null && isSuccessful(response) ? 'failed' : 'unknown', reason: 'aborted', detail };
+}
+
+/**
+ * Maps a job's state (RFC 8011, 5.3.7) to our own, or to null if the job is stuck. `completed` does not prove that the page came out: with
+ * most backends, CUPS reports it as soon as the printer has taken the bytes.
+ */
+function parseJobState(job: Group): SpooledState | null {
+  const detail = parseText(job['job-printer-state-message']);
+  switch (job['job-state']) {
+    case 'pending':
+      return { state: 'submitted' };
+    case 'pending-held': {
+      const isRetried = job['job-state-reasons'] === 'resources-are-not-ready';
+      return isRetried && WAITING_STATES.includes(parseReasons(job['job-printer-state-reasons'])) ? { state: 'submitted' } : null;
+    }
+    case 'processing':
+      return { state: 'printing' };
+    case 'completed':
+      return { state: 'done' };
+    case 'canceled':
+      // Only a job that had an error has a message.
+      return { state: 'failed', reason: detail === null ? 'cancelled' : 'aborted', detail };
+    case 'aborted':
+      return { state: 'failed', reason: 'aborted', detail };
+    default:
+      return null;
+  }
 }
 
 function parsePrinter(group: Group, defaultName: unknown): PrinterView | null {
   const name = group['printer-name'];
   if (typeof name !== 'string') return null;
+  const reasons = group['printer-state-reasons'];
+  const isStopped = group['printer-state'] === 'stopped' || group['printer-is-accepting-jobs'] === false;
+  const state = parseReasons(reasons, ...(isStopped ? ['paused'] : []));
   return {
     name,
     label: parseText(group['printer-info']) ?? name.replaceAll('_', ' '),
     isDefault: name === defaultName,
-    state: parsePrinterState(group),
-    detail: parseText(group['printer-state-message']),
+    state,
+    detail: parseText(group['printer-state-message']) ?? (state === 'faulty' ? String(reasons) : null),
   };
 }
 
-/**
- * Derives a printer's state from its IPP attributes. The severity suffix of a reason (RFC 8011, 5.4.12) is ignored, so `media-empty-error`
- * is treated as `media-empty`.
- */
-function parsePrinterState(group: Group): PrinterState {
-  const value = group['printer-state-reasons'];
-  const reasons = (Array.isArray(value) ? value : [value]).map((reason) => String(reason).replace(/-(error|warning|report)$/, ''));
-  if (reasons.includes('cover-open') || reasons.includes('door-open')) return 'cover_open';
-  if (reasons.includes('media-empty') || reasons.includes('media-needed')) return 'out_of_paper';
-  if (reasons.some((reason) => ['offline', 'connecting-to-device', 'timed-out', 'shutdown'].includes(reason))) return 'unreachable';
-  if (group['printer-state'] === 'stopped' || group['printer-is-accepting-jobs'] === false) return 'stopped';
-  return reasons.includes('media-low') ? 'paper_low' : 'ready';
+/** Returns the state that a printer's reasons stand for. Each argument is a reason or a list of them. */
+function parseReasons(...values: readonly (Group[string] | undefined)[]): PrinterState {
+  const states = values.flat().map((reason) => PRINTER_REASONS.find(([pattern]) => pattern.test(String(reason)))?.[1] ?? 'untold');
+  return STATE_ORDER.find((state) => states.includes(state)) ?? 'ready';
 }
 
 function parseText(value: Group[string] | undefined): string | null {

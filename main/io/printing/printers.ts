@@ -1,4 +1,12 @@
-import { isPrinterUsable, type PrintChoice, type PrinterState, type PrinterView, type PrintJob } from '../../../shared/api/printing';
+import {
+  isAwaitingDecision,
+  isPrinterUsable,
+  type PrintChoice,
+  type PrinterState,
+  type PrinterView,
+  type PrintJob,
+  type PrintReason,
+} from '../../../shared/api/printing';
 import { isReceiptPrinter } from '../../../shared/api/receiptPrinter';
 import type { QueueDeps } from './deps';
 import type { Jobs } from './jobs';
@@ -24,10 +32,24 @@ const IN_FLIGHT_MAX: Readonly<Record<PrinterState, number>> = {
   none: 0,
 };
 
+/** A system printer that reports no fault is in this state while a job with this reason is unanswered, and no later page has succeeded. */
+const STATES_AFTER_FAILURE = new Map<PrintReason | null, PrinterState>([
+  ['aborted', 'faulty'],
+  ['not_taken', 'faulty'],
+  ['cancelled', 'untold'],
+  ['vanished', 'untold'],
+]);
+/** A system printer that reports no fault is `faulty` once a page has taken this long. CUPS may try a job for ever, and call it printing. */
+export const PAGE_TIME_MAX_MS = 30_000;
+
 /** The printers of this machine as the spoolers last reported them, plus "PDF to a folder". */
 export class Printers {
   private readonly reported = new Map<Spooler, readonly PrinterView[]>();
   private readonly unresponsiveSpoolers = new Set<Spooler>();
+  /** For each printer, the ids of the failed jobs after which a page has succeeded. */
+  private readonly pastFailures = new Map<string | null, ReadonlySet<string>>();
+  /** For each usable printer, its oldest page in flight, and the `performance.now` time since which that is so. */
+  private readonly currentPages = new Map<string | null, { readonly id: string; readonly since: number }>();
 
   constructor(
     private readonly deps: Pick<QueueDeps, 'spooler' | 'receiptSpooler'>,
@@ -49,6 +71,17 @@ export class Printers {
       this.unresponsiveSpoolers.delete(spooler);
       this.reported.set(spooler, printers);
     }
+    for (const { name, state } of this.reported.get(spooler) ?? []) {
+      const [job] = printers !== null && isPrinterUsable(state) ? this.listInFlight(name) : [];
+      if (job === undefined) this.currentPages.delete(name);
+      else if (this.currentPages.get(name)?.id !== job.id) this.currentPages.set(name, { id: job.id, since: performance.now() });
+    }
+  }
+
+  /** Call this when a printer has finished a page. Its earlier failures then no longer count against it. */
+  noteSuccess(printer: string | null): void {
+    this.currentPages.delete(printer);
+    this.pastFailures.set(printer, new Set(this.listFailures(printer).map(({ id }) => id)));
   }
 
   /** Reports whether this is the name of a receipt printer that a manager has removed. */
@@ -85,7 +118,7 @@ export class Printers {
   /** Returns all printers to choose from. A printer that has disappeared is still listed if it is selected or has jobs. */
   list(choice: PrintChoice): readonly PrinterView[] {
     const printers = this.all.map((printer) =>
-      this.isSpoolerResponding(printer.name!) ? printer : { ...printer, state: 'unreachable' as const, detail: null },
+      this.isSpoolerResponding(printer.name!) ? this.withJobFaults(printer) : { ...printer, state: 'unreachable' as const, detail: null },
     );
     const hasJobs = (name: string | null) =>
       this.jobs.getIndex(`open at ${JSON.stringify(name)}`, (job) => job.printer === name && job.state !== 'done').size > 0;
@@ -95,6 +128,26 @@ export class Printers {
     }
     printers.push({ name: null, label: '', isDefault: this.defaultChoice().printer === null, state: 'ready', detail: null });
     return printers;
+  }
+
+  /** Corrects a system printer's state by what became of its jobs. CUPS calls a printer idle even if every job fails. */
+  private withJobFaults(printer: PrinterView): PrinterView {
+    const { name, state, detail } = printer;
+    if (isReceiptPrinter(name) || !isPrinterUsable(state)) return printer;
+    const page = this.currentPages.get(name);
+    if (page !== undefined && performance.now() - page.since > PAGE_TIME_MAX_MS) return { ...printer, state: 'faulty' };
+    const job = this.listFailures(name).findLast(({ id }) => !this.pastFailures.get(name)?.has(id));
+    if (job === undefined) return printer;
+    return {
+      ...printer,
+      state: STATES_AFTER_FAILURE.get(job.reason)!,
+      detail: detail ?? (typeof job.detail === 'string' ? job.detail : null),
+    };
+  }
+
+  private listFailures(printer: string | null): readonly PrintJob[] {
+    const isFailure = (job: PrintJob) => job.printer === printer && isAwaitingDecision(job) && STATES_AFTER_FAILURE.has(job.reason);
+    return this.jobs.getIndex(`failed at ${JSON.stringify(printer)}`, isFailure).list();
   }
 
   private listInFlight(printer: string | null): readonly PrintJob[] {

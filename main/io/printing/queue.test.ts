@@ -6,8 +6,10 @@ import type { PrinterState, PrintJob } from '../../../shared/api/printing';
 import { tempPath } from '../../../shared/testing/folder';
 import { expectMode } from '../../../shared/testing/platform';
 import { skipAllBecause } from '../../../shared/testing/skip';
+import { Budget } from '../../lib/budget';
 import { CupsSpooler } from './cups';
 import type { QueueDeps } from './deps';
+import { PAGE_TIME_MAX_MS } from './printers';
 import type { PrintQueue } from './queue';
 import type { Spooler, SubmitResult } from './spooler';
 import { PrintQueueStore } from './store';
@@ -483,7 +485,7 @@ describe('the print queue with a real CUPS', () => {
     vi.stubEnv('CUPS_SERVER', cups.socket);
     log = new FakeLog(3);
     await cups.setMode('ok');
-    await cups.enablePrinter('front');
+    await cups.admin('lpadmin', '-p', 'front', '-E', '-o', 'printer-error-policy=stop-printer', '-o', 'printer-op-policy=default');
     for (const page of await cups.printedPages()) await rm(page);
   });
 
@@ -573,6 +575,113 @@ describe('the print queue with a real CUPS', () => {
     expect(cancelledJob.detail).toBeNull();
     await queue.executeDecision(cancelledJob.id, 'printed');
     await vi.waitFor(() => expect(log.item.confirmed).toEqual([true, true, false]), WAIT);
+  });
+
+  /** CUPS keeps the filter's message or its own, whichever comes last. */
+  const FILTER_ERROR = expect.stringMatching(/^(Filter failed|the driver is broken)$/);
+  const listCupsJobs = () => cups.admin('lpstat', '-o');
+  const frontState = () => queue.view().printers.find(({ name }) => name === 'front')?.state;
+
+  it('a driver that fails during a sale: its jobs are cancelled, and the printer is faulty until a page succeeds', async () => {
+    log = new FakeLog(7);
+    await orderFirstTicket('ok');
+    await waitForStates('done');
+    await cups.setMode('filter');
+    await add('front', [2, 3, 4, 5, 6]);
+    await waitForStates('done', ...Array<'failed'>(5).fill('failed'));
+    expect(jobs()[1]).toMatchObject({ reason: 'aborted', detail: FILTER_ERROR });
+    expect([frontState(), await listCupsJobs()]).toEqual(['faulty', '']);
+    await queue.stop();
+    await open();
+    await waitForPrinter('front', 'faulty', { detail: FILTER_ERROR });
+    await cups.setMode('ok');
+    await add('front', [7]);
+    await waitForPrinter('front', 'ready');
+    await queue.executeDecision(jobs().find(({ state }) => state === 'failed')!.id, 'copy');
+    await vi.waitFor(async () => expect(await printedTexts()).toEqual(['ticket 1 copy 0', 'ticket 2 copy 1', 'ticket 7 copy 0']), WAIT);
+  });
+
+  it.each([
+    ['exit 1', 'retry-job', 'faulty'],
+    ['exit 1', 'abort-job', 'faulty'],
+    ['exit 2', 'stop-printer', 'faulty'],
+    ['exit 3', 'stop-printer', 'faulty'],
+    ['exit 5', 'stop-printer', 'faulty'],
+    ['exit 6', 'stop-printer', 'faulty'],
+    ['cancel', 'stop-printer', 'untold'],
+  ] as const)('%s under %s: the job leaves CUPS, and the printer is %s until it is answered', async (mode, policy, state) => {
+    await cups.setOptions('front', `printer-error-policy=${policy}`);
+    await orderFirstTicket(mode);
+    await waitForStates('failed');
+    expect([jobs()[0]!.detail, frontState(), await listCupsJobs()]).toEqual([mode === 'cancel' ? null : 'the backend gave up', state, '']);
+    await queue.executeDecision(jobs()[0]!.id, 'printed');
+    expect(frontState()).toBe('ready');
+    await cups.setOptions('front', 'auth-info-required=none');
+  });
+
+  it('a receipt and a report that have stopped while the kiosk and CUPS were down fail too', async () => {
+    await cups.setMode('paper');
+    await open(async ({ kind }) => toPrintout(kind));
+    await add('front', [1]);
+    await queue.add({ sale: log.sale, clerk: 'ann', receipt: true, printer: 'front', paper: 'roll80' });
+    await waitForPrinter('front', 'out_of_paper');
+    await queue.addReport({ shift: 3, z: '1' }, { label: '', header: [], body: [] }, 'ann');
+    await queue.stop();
+    await cups.setMode('filter');
+    await vi.waitFor(async () => expect(await cups.admin('lpstat', '-l', '-o')).toContain('job-completed-with-errors'), WAIT);
+    await cups.kill();
+    await cups.run();
+    await open(async ({ kind }) => toPrintout(kind));
+    await waitForStates('done', 'failed', 'failed');
+    await queue.addReport({ shift: 3, z: '1' }, { label: '', header: [], body: [] }, 'ann');
+    await vi.waitFor(() => expect(jobs().map(({ detail }) => detail)).toEqual([null, FILTER_ERROR, FILTER_ERROR]), WAIT);
+    expect([frontState(), await listCupsJobs()]).toEqual(['faulty', '']);
+  });
+
+  it('a stopped job that CUPS refuses to cancel is unknown and holds up nothing, until CUPS confirms', async () => {
+    await cups.setOptions('front', 'printer-op-policy=no-cancel');
+    await orderFirstTicket('filter');
+    await waitForStates('unknown');
+    expect([jobs()[0]!.detail, frontState()]).toEqual([FILTER_ERROR, 'faulty']);
+    await cups.setMode('ok');
+    await add('front', [2]);
+    await waitForStates('unknown', 'done');
+    await cups.setOptions('front', 'printer-op-policy=default');
+    queue.wake();
+    await waitForStates('failed', 'done');
+    expect(await listCupsJobs()).toBe('');
+  });
+
+  it('a job that CUPS tries again for lack of paper keeps waiting, and is then the original', async () => {
+    await orderFirstTicket('retry');
+    await vi.waitFor(async () => expect(await cups.admin('lpstat', '-l', '-o')).toContain('resources-are-not-ready'), WAIT);
+    await queue.stop();
+    await open();
+    await waitForPrinter('front', 'out_of_paper');
+    await waitForStates('submitted');
+    await cups.setMode('ok');
+    // CUPS looks at its held jobs only every ten seconds.
+    await cups.admin('lp', '-i', (await listCupsJobs()).split(' ')[0]!, '-H', 'resume');
+    await waitForStates('done');
+    expect(await printedTexts()).toEqual(['ticket 1 copy 0']);
+  });
+
+  it('a printer is faulty while CUPS tries a page for ever, but not after a long wait for paper', async () => {
+    const now = performance.now.bind(performance);
+    let skippedMs = 0;
+    // The budget for parsing outlives the test, so it must not see this clock.
+    for (const method of ['balance', 'spend'] as const) vi.spyOn(Budget.prototype, method).mockReturnValue(0);
+    vi.spyOn(performance, 'now').mockImplementation(() => now() + skippedMs);
+    await orderFirstTicket('paper');
+    await waitForPrinter('front', 'out_of_paper');
+    skippedMs += PAGE_TIME_MAX_MS;
+    await cups.setMode('exit 7');
+    await waitForPrinter('front', 'ready');
+    skippedMs += PAGE_TIME_MAX_MS;
+    await waitForPrinter('front', 'faulty');
+    await cups.setMode('ok');
+    await waitForStates('done');
+    expect([frontState(), await printedTexts()]).toEqual(['ready', ['ticket 1 copy 0']]);
   });
 
   it('a printer that fails half-way prints the whole page once when it is back', async () => {

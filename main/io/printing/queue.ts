@@ -304,10 +304,11 @@ export class PrintQueue {
         if (spooled === undefined) {
           const reason = printer === null || this.printers.findSpooler(printer).tracksJobs ? 'vanished' : 'not_told';
           if (job.state !== 'unknown') await this.jobs.update(job, { state: 'unknown', reason, detail: null });
-        } else if (spooled.state === 'done') await this.confirmations.finish(job, spooled);
-        else if (spooled.state === 'failed') await this.jobs.update(job, spooled);
-        else if (spooled.state !== job.state)
-          await this.jobs.update(job, { ...spooled, reason: spooled.state === 'unknown' ? 'no_proof' : null, detail: null });
+        } else if (spooled.state === 'done') {
+          this.printers.noteSuccess(printer);
+          await this.confirmations.finish(job, spooled);
+        } else if (spooled.state !== job.state)
+          await this.jobs.update(job, { reason: spooled.state === 'unknown' ? 'no_proof' : null, detail: null, ...spooled });
       }
     }
   }

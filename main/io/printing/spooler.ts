@@ -7,7 +7,8 @@ export type SpooledState =
   | { readonly state: 'submitted' | 'printing' | 'unknown' }
   /** `isProven` is set only if the printer itself has confirmed the page. */
   | { readonly state: 'done'; readonly isProven?: true }
-  | { readonly state: 'failed'; readonly reason: 'cancelled' | 'aborted' | 'not_sent'; readonly detail: string | null };
+  /** `unknown` means that the job is stuck, and that the spooler has not confirmed its cancellation. */
+  | { readonly state: 'failed' | 'unknown'; readonly reason: 'cancelled' | 'aborted' | 'not_sent'; readonly detail: string | null };
 
 export type SubmitResult =
   | { readonly kind: 'accepted' }

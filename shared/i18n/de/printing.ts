@@ -101,7 +101,7 @@ export const print: Catalogue['print'] = {
     taken: 'Jeder Kiosk braucht einen eigenen Bondrucker. Einen anderen wählen oder diesen am anderen Kiosk entfernen.',
     out_of_paper: 'Papier einlegen. Dann geht es weiter.',
     cover_open: 'Deckel schließen. Dann geht es weiter.',
-    faulty: 'Papier, Deckel, Schneidwerk und Kabel prüfen.',
+    faulty: 'Papier, Deckel, Schneidwerk und Kabel prüfen. Hat der Drucker einen Treiber, auch diesen prüfen.',
     no_access: 'Dieser Benutzer darf den USB-Drucker nicht öffnen. Den Benutzer in die Gruppe „lp“ aufnehmen und den Rechner neu starten.',
     stopped: 'Drucker prüfen und Warteschlange fortsetzen oder einen anderen Drucker wählen.',
     unreachable: 'Prüfen, ob der Drucker eingeschaltet und verbunden ist, oder einen anderen wählen.',

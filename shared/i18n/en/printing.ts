@@ -99,7 +99,7 @@ export const print = {
     taken: 'Each kiosk needs its own receipt printer. Choose another, or remove this one from the other kiosk.',
     out_of_paper: 'Add paper. Printing then resumes.',
     cover_open: 'Close the cover. Printing then resumes.',
-    faulty: 'Check the paper, the cover, the cutter and the cable.',
+    faulty: 'Check the paper, the cover, the cutter and the cable. If the printer has a driver, check that too.',
     no_access: 'This user may not open the USB printer. Add the user to the group “lp”, and restart the machine.',
     stopped: 'Check the printer and resume its queue, or choose another printer.',
     unreachable: 'Check that it is on and connected, or choose another printer.',

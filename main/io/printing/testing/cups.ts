@@ -18,9 +18,10 @@ const TOOLS = [CUPSD, CUPSENABLE, LPADMIN, '/usr/bin/pdftotext', '/usr/bin/pdfto
 
 /**
  * What the simulated printer does with the next page: print it, wait without paper, fail, stop the queue, cancel the job, or die after
- * half of the page.
+ * half of the page. With `filter` its driver fails, and with `exit N` its backend ends with that status. With `state R` it reports the
+ * reason R, and waits as it does without paper. With `retry` it has no paper, and asks CUPS to try again later.
  */
-export type PrinterMode = 'ok' | 'paper' | 'fail' | 'stop' | 'cancel' | 'half';
+export type PrinterMode = 'ok' | 'paper' | 'fail' | 'stop' | 'cancel' | 'half' | 'filter' | 'retry' | `exit ${number}` | `state ${string}`;
 
 /** Returns why the tests that need CUPS must be skipped on this machine, or null if they can run. */
 export function cupsSkipReason(): string | null {
@@ -111,12 +112,30 @@ export class TestCupsServer {
     return names.sort().map((name) => path.join(outputFolder, name));
   }
 
+  /** Runs one of CUPS's own programs, such as `lpadmin`, against this server. Resolves with its output. */
+  async admin(program: string, ...args: readonly string[]): Promise<string> {
+    const env = { ...process.env, PATH: '/usr/sbin:/usr/bin', CUPS_SERVER: this.socket };
+    return (await execFileAsync(program, args, { env })).stdout;
+  }
+
   async enablePrinter(printer: string): Promise<void> {
-    await execFileAsync(CUPSENABLE, [printer], { env: { ...process.env, CUPS_SERVER: this.socket } });
+    await this.admin(CUPSENABLE, printer);
+  }
+
+  /** Sets options of a printer, such as `printer-error-policy=retry-job`. With `printer-op-policy=no-cancel`, no job can be cancelled. */
+  async setOptions(printer: string, ...options: readonly string[]): Promise<void> {
+    await this.admin(LPADMIN, '-p', printer, ...options.flatMap((option) => ['-o', option]));
   }
 
   async removePrinter(printer: string): Promise<void> {
-    await execFileAsync(LPADMIN, ['-x', printer], { env: { ...process.env, CUPS_SERVER: this.socket } });
+    await this.admin(LPADMIN, '-x', printer);
+  }
+
+  /** Adds or replaces a printer. `paper` is the name and the size in points that its driver has for its default paper, or null for no driver. */
+  async addPrinter(printer: string, paper: PpdPaper | null): Promise<void> {
+    const file = path.join(this.folder, 'new.ppd');
+    if (paper !== null) await writeFile(file, buildPpd(paper));
+    await this.admin(LPADMIN, '-p', printer, '-E', '-v', `kiosktest:/${printer}`, ...(paper === null ? [] : ['-P', file]));
   }
 
   log(): Promise<string> {
@@ -133,8 +152,9 @@ export class TestCupsServer {
     await writeFile(resolvePath('cups-files.conf'), this.filesConf());
     await writeFile(resolvePath('cupsd.conf'), daemonConf(this.socket));
     await writeFile(resolvePath('bin/backend/kiosktest'), backendScript(this.folder), { mode: 0o755 });
+    await writeFile(resolvePath('bin/filter/kiosktest'), filterScript(this.folder), { mode: 0o755 });
     await writeFile(resolvePath('etc/printers.conf'), printers.map((name, index) => printerConf(name, index === 0)).join(''));
-    for (const name of printers) await writeFile(resolvePath('etc/ppd', `${name}.ppd`), PPD);
+    for (const name of printers) await writeFile(resolvePath('etc/ppd', `${name}.ppd`), buildPpd(['Roll80', 227, 842]));
     await this.setMode('ok');
     await this.chownFolders();
   }
@@ -190,6 +210,17 @@ DefaultAuthType None
     Allow all
   </Limit>
 </Policy>
+<Policy no-cancel>
+  JobPrivateAccess all
+  JobPrivateValues none
+  <Limit Cancel-Job>
+    Require user nobody
+  </Limit>
+  <Limit All>
+    Order allow,deny
+    Allow all
+  </Limit>
+</Policy>
 `;
 }
 
@@ -215,15 +246,22 @@ mode() { cat ${folder}/mode; }
 whole() { cat "$page" > "${folder}/out/.part" && mv "${folder}/out/.part" "${folder}/out/$(date +%s%N)-$1.pdf"; rm -f "$page"; }
 page=${folder}/tmp/page-$$
 cat "\${6:--}" > "$page"
-case $(mode) in
-  paper)
-    trap 'echo "STATE: -media-empty-error" >&2; exit 1' TERM
-    echo "STATE: +media-empty-error" >&2
-    while [ "$(mode)" = paper ]; do sleep 0.05; done
-    echo "STATE: -media-empty-error" >&2 ;;
+# The filter has failed. Like a real backend, this one then sends nothing, and reports no error.
+[ -s "$page" ] || exit 0
+first=$(mode)
+case $first in
+  paper | state*)
+    [ "$first" = paper ] && reason=media-empty-error || reason=\${first#state }
+    trap 'echo "STATE: -$reason" >&2; exit 1' TERM
+    echo "STATE: +$reason" >&2
+    while [ "$(mode)" = "$first" ]; do sleep 0.05; done
+    echo "STATE: -$reason" >&2 ;;
+  retry) echo "STATE: +media-empty-error" >&2; exit 6 ;;
+  *) echo "STATE: -media-empty-error" >&2 ;;
 esac
 case $(mode) in
-  ok) whole "$3"; exit 0 ;;
+  exit*) echo "ERROR: the backend gave up" >&2; $(mode) ;;
+  ok | filter) whole "$3"; exit 0 ;;
   fail) echo "ERROR: the printer is on fire" >&2; exit 1 ;;
   stop) echo "ERROR: the cover is open" >&2; exit 4 ;;
   cancel) exit 5 ;;
@@ -232,7 +270,17 @@ esac
 `;
 }
 
-const PPD = `*PPD-Adobe: "4.3"
+/** Returns a CUPS filter script that passes each page on unchanged, unless the mode is `filter`. */
+function filterScript(folder: string): string {
+  return `#!/bin/sh
+[ "$(cat ${folder}/mode)" = filter ] && { echo "ERROR: the driver is broken" >&2; exit 1; }
+exec cat "\${6:--}"
+`;
+}
+
+type PpdPaper = readonly [name: string, width: number, height: number];
+
+const buildPpd = ([name, width, height]: PpdPaper) => `*PPD-Adobe: "4.3"
 *FormatVersion: "4.3"
 *FileVersion: "1.0"
 *LanguageVersion: English
@@ -245,21 +293,21 @@ const PPD = `*PPD-Adobe: "4.3"
 *NickName: "Kiosk simulated printer"
 *PSVersion: "(3010.000) 0"
 *LanguageLevel: "3"
-*cupsFilter2: "application/pdf application/pdf 0 -"
+*cupsFilter2: "application/pdf application/pdf 0 kiosktest"
 *OpenUI *PageSize: PickOne
 *OrderDependency: 10 AnySetup *PageSize
-*DefaultPageSize: A4
-*PageSize A4/A4: "<</PageSize[595 842]>>setpagedevice"
+*DefaultPageSize: ${name}
+*PageSize ${name}/${name}: "<</PageSize[${width} ${height}]>>setpagedevice"
 *CloseUI: *PageSize
 *OpenUI *PageRegion: PickOne
 *OrderDependency: 10 AnySetup *PageRegion
-*DefaultPageRegion: A4
-*PageRegion A4/A4: "<</PageSize[595 842]>>setpagedevice"
+*DefaultPageRegion: ${name}
+*PageRegion ${name}/${name}: "<</PageSize[${width} ${height}]>>setpagedevice"
 *CloseUI: *PageRegion
-*DefaultImageableArea: A4
-*ImageableArea A4/A4: "0 0 595 842"
-*DefaultPaperDimension: A4
-*PaperDimension A4/A4: "595 842"
+*DefaultImageableArea: ${name}
+*ImageableArea ${name}/${name}: "0 0 ${width} ${height}"
+*DefaultPaperDimension: ${name}
+*PaperDimension ${name}/${name}: "${width} ${height}"
 *CustomPageSize True: "pop pop pop <</PageSize[5 -2 roll]/ImagingBBox null>>setpagedevice"
 *ParamCustomPageSize Width: 1 points 36 1000
 *ParamCustomPageSize Height: 2 points 36 1000
