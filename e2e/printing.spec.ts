@@ -150,11 +150,11 @@ test('the Printing screen lists questions first, then printers, jobs in progress
         row.getAttribute('data-testid') === 'printer' ? 'printer' : (/Tickets? ([\d–-]+)/.exec(row.textContent ?? '')?.[1] ?? ''),
       ),
     );
-  // Each page with an unknown outcome has its own row, and the other pages of an order share one. Finished orders are listed newest first.
-  await expect.poll(readRows).toEqual(['4', '5', '6', 'printer', 'printer', '7-10', '2-3', '1']);
+  // The pages of an order share a row, so the clerk is asked once. Finished orders are listed newest first.
+  await expect.poll(readRows).toEqual(['4-6', 'printer', 'printer', '7-10', '2-3', '1']);
   await cups.setMode('ok');
-  // Only the three pages with an unknown outcome remain.
-  await expect(page.locator('[data-testid=print-row]:not([data-state=done])')).toHaveCount(3);
+  // Only the pages with an unknown outcome remain.
+  await expect(page.locator('[data-testid=print-row]:not([data-state=done])')).toHaveCount(1);
   expect(await readPrinted(cups)).toEqual(['1', '10', '2', '3', '7', '8', '9']);
 });
 

@@ -21,6 +21,8 @@ interface PrintingScreenProps {
 /** Shows this kiosk's printers, print jobs and unprinted sales, and after them the unprinted sales of other kiosks. */
 export function PrintingScreen({ view, queue, unprinted, remoteSales, onPrint }: PrintingScreenProps) {
   const blockedJobs = queue.jobs.filter(isAwaitingDecision);
+  // The list is cut between sales, because one answer is for the whole sale.
+  const askedSales = new Set(blockedJobs.slice(0, MAX_LISTED_JOBS).map(({ sale }) => sale));
   /** The unprinted sales, except those whose tickets are already listed in `blockedJobs`. */
   const otherUnprintedSales = unprinted.filter(({ sale }) => !blockedJobs.some((job) => job.sale === sale && job.kind === 'tickets'));
   const activeJobs = queue.jobs.filter(isInProgress);
@@ -35,7 +37,10 @@ export function PrintingScreen({ view, queue, unprinted, remoteSales, onPrint }:
     <Page title={messages.nav.printing} className="printing-screen" actions={<AddPrinter choice={queue.choice} session={view.session} />}>
       {blockedJobs.length > 0 && (
         <Group title={messages.print.needsAttention}>
-          {renderRows(blockedJobs.slice(0, MAX_LISTED_JOBS), queue.awaitingDecisionCount)}
+          {renderRows(
+            blockedJobs.filter(({ sale }) => askedSales.has(sale)),
+            queue.awaitingDecisionCount,
+          )}
         </Group>
       )}
       <Printers queue={queue} session={view.session} />

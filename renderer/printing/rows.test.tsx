@@ -31,6 +31,17 @@ it('says what has become of each job, and decides the one that is tapped', async
   expect(kiosk.calls('print')).toEqual([{ sale: '4.1', printer: null, paper: 'roll80', tickets: [{ event: 'match', number: 3 }] }]);
 });
 
+it('asks once about the pages of a sale that may have come out', async () => {
+  await open([
+    makeJob(1, 'failed', { reason: 'aborted' }),
+    makeJob(2, 'failed', { reason: 'aborted' }),
+    makeJob(3, 'unknown', { reason: 'vanished' }),
+  ]);
+  expect(texts('[data-testid=print-row] .row-text strong')).toEqual(['Tickets 1-3 · Printed or not?']);
+  await tap(messages.print.printCopy);
+  expect(kiosk.calls('printDecision').map(({ id }) => id)).toEqual(['1', '2', '3']);
+});
+
 it('prints the sale, and selects the printer, of the row that is tapped', async () => {
   const onPrint = await open([makeJob(1, 'done')]);
   expect(texts('[data-testid=unprinted-sale] .row-amount')).toEqual(['$24.00', '$7.00']);

@@ -81,12 +81,13 @@ export function describeJobs(jobs: readonly PrintJob[]): string {
 const findCopyNumber = (job: PrintJob) => Math.max(job.copy ?? 0, ...job.tickets.map((ticket) => ticket.copy ?? 0));
 
 /**
- * Groups print jobs into rows. Jobs share a row if they have the same sale, kind, printer and outcome. A shift report gets its own row, and
- * so does a job that may or may not have been printed.
+ * Groups print jobs into rows. Jobs share a row if they have the same sale, kind, printer and outcome. So a sale's pages that may or may
+ * not have been printed are one question. A shift report gets its own row.
  */
 function groupJobs(jobs: readonly PrintJob[]): readonly (readonly PrintJob[])[] {
   return groupBy(jobs, (job) => {
-    if (mayHavePrinted(job) || job.kind === 'report') return job.id;
+    if (job.kind === 'report') return job.id;
+    if (mayHavePrinted(job)) return JSON.stringify([job.sale, job.kind]);
     const outcome = isInProgress(job) ? [] : [job.reason, job.isProven, job.file, findCopyNumber(job)];
     return JSON.stringify([job.sale, job.kind, job.printer, outcome]);
   });

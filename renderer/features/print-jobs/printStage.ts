@@ -23,11 +23,10 @@ export type PrintStage = 'ready' | 'in_progress' | 'unconfirmed' | 'finished' | 
  */
 export function findPrintStage(jobs: readonly PrintJob[], jobCount: number): PrintStage {
   if (jobCount === 0) return 'ready';
-  const blockedJobs = jobs.filter(isAwaitingDecision);
-  // An unconfirmed job does not block the other jobs, so don't ask the clerk about it until they have finished.
-  if (blockedJobs.some(({ reason }) => reason !== 'not_told' && reason !== 'no_proof')) return 'needs_clerk';
+  // A failed job does not block the others. The clerk is asked once, when all have ended.
   if (jobs.some(isInProgress)) return 'in_progress';
-  if (blockedJobs.some(({ reason }) => reason === 'no_proof')) return 'needs_clerk';
+  const blockedJobs = jobs.filter(isAwaitingDecision);
+  if (blockedJobs.some(({ reason }) => reason !== 'not_told')) return 'needs_clerk';
   return blockedJobs.length > 0 ? 'unconfirmed' : 'finished';
 }
 
