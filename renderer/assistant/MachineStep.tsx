@@ -25,12 +25,13 @@ export function toMachineForm(template: SiteTemplate | null, printers: readonly 
   return { kioskMode, printsAtOnce, startAtLogin, language, printer, paper: 'roll80' };
 }
 
-/** A receipt printer brings its own paper. If it has been removed, the printer of `first` is used. */
+/** A printer brings its own paper, which only a system printer lets the user change. If a receipt printer has been removed, the printer of `first` is used. */
 export function toMachineChoices(first: MachineChoices, edits: Partial<MachineChoices>, printers: readonly PrinterView[]): MachineChoices {
   const choices = { ...first, ...edits };
-  const { receipt } = printers.find(({ name }) => name === choices.printer) ?? {};
-  const isRemoved = isReceiptPrinter(choices.printer) && receipt === undefined;
-  return { ...choices, printer: isRemoved ? first.printer : choices.printer, paper: receipt?.paper ?? choices.paper };
+  const isRemoved = isReceiptPrinter(choices.printer) && !printers.some(({ name }) => name === choices.printer);
+  const printer = isRemoved ? first.printer : choices.printer;
+  const { receipt, paper = first.paper } = printers.find(({ name }) => name === printer) ?? {};
+  return { ...choices, printer, paper: receipt?.paper ?? edits.paper ?? paper };
 }
 
 /**
@@ -96,7 +97,7 @@ export function MachineStep({ machine, error, ...step }: Omit<StepProps, 'title'
               <SegmentedControl
                 label={messages.print.paper}
                 value={choices.paper}
-                options={listPaperOptions(sheet)}
+                options={listPaperOptions(selected?.sheet ?? sheet)}
                 onChange={(paper) => update({ paper })}
               />
               <Button disabled={testPrint.isPending} onClick={() => testPrint.mutate({ ...choices, sheet })}>

@@ -200,4 +200,6 @@ it('a machine starts with the default printer, and a receipt printer brings its 
   expect(first).toEqual({ ...COUNTER, language: 'de', printer: 'laser', paper: 'roll80' });
   expect(toMachineChoices(first, { printer: PRINTER.name }, printers)).toEqual({ ...first, printer: PRINTER.name, paper: 'roll58' });
   expect(toMachineChoices(first, { printer: PRINTER.name }, [laser])).toEqual(first);
+  const withSheets = [{ ...laser, paper: 'sheet' as const }];
+  expect([{}, { paper: 'roll58' as const }].map((edits) => toMachineChoices(first, edits, withSheets).paper)).toEqual(['sheet', 'roll58']);
 });

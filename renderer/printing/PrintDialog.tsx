@@ -3,6 +3,7 @@ import { Check, CircleAlert, CircleCheckBig, CircleHelp, Hourglass, type LucideI
 import { type ComponentProps, type CSSProperties, type ReactNode, useContext, useMemo, useRef, useState } from 'react';
 import type { TicketPreview } from '../../shared/api/ipc';
 import {
+  choosePrinter,
   isInProgress,
   isPrinterUsable,
   type PrintChoice,
@@ -113,7 +114,7 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
     (ticket) => print.selection.includes(ticket),
     (some, checked) => setTicks({ ...ticks, ...Object.fromEntries(some.map((ticket) => [ticketKey(ticket), checked])) }),
   );
-  const paperOptions = listPaperOptions();
+  const paperOptions = listPaperOptions(printerView?.sheet);
 
   return (
     <Dialog
@@ -146,7 +147,14 @@ export function PrintDialog({ sale, queue, isBesideResult, onClose }: PrintDialo
               label={texts.printer}
               value={printer ?? PDF_FOLDER_OPTION}
               options={queue.printers.map(toPrinterOption)}
-              onChange={(name) => setChoice({ printer: name === PDF_FOLDER_OPTION ? null : name, paper })}
+              onChange={(name) =>
+                setChoice(
+                  choosePrinter(
+                    queue.printers.find((other) => other.name === name),
+                    queue.choice,
+                  ),
+                )
+              }
             />
             {printerView?.receipt === undefined && (
               <SelectField label={texts.paper} value={paper} options={paperOptions} onChange={(paper) => setChoice({ printer, paper })} />

@@ -1,7 +1,14 @@
 import { Check, FileText, Plus, Printer, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
-import { isPrinterUsable, needsAttention, type PrintChoice, type PrinterView, type PrintQueueView } from '../../shared/api/printing';
+import {
+  choosePrinter,
+  isPrinterUsable,
+  needsAttention,
+  type PrintChoice,
+  type PrinterView,
+  type PrintQueueView,
+} from '../../shared/api/printing';
 import { isUsbAddress, type ReceiptPrinterSettings, type UsbPrinter } from '../../shared/api/receiptPrinter';
 import type { SessionView } from '../../shared/api/session';
 import { useCall } from '../api/queries';
@@ -119,12 +126,12 @@ function PrinterRow({ printer, choice, onChoose, onEdit, mayOpenDrawer }: Printe
   /** Whether the test that was last started is the one that this printer needs before it can be used. */
   const [isFirstTest, setFirstTest] = useState(false);
   const language = useLanguage();
-  const paperOptions = listPaperOptions();
+  const paperOptions = listPaperOptions(printer.sheet);
   const texts = messages.receiptPrinter;
   const isSelected = name === choice.printer;
   const isUsable = isPrinterUsable(state);
   const mayTest = isUsable || state === 'untested';
-  const select = () => onChoose({ printer: name, paper: choice.paper });
+  const select = () => onChoose(choosePrinter(printer, choice));
   const printTestPage = (settings: ReceiptPrinterSettings) => {
     setFirstTest(settings.proof === null);
     test.mutate({ name: settings.name, language });

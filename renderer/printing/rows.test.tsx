@@ -8,7 +8,7 @@ import { LASER, makeJob } from './testing/fixtures';
 async function open(jobs: PrintJob[]) {
   const onPrint = vi.fn();
   const sales = [makeSale({ sale: '8.1' }), makeSale({ sale: '9.1', total: 700 })];
-  const queue = makePrintQueue({ jobs, printers: [...makePrintQueue().printers, LASER] });
+  const queue = makePrintQueue({ jobs, printers: [...makePrintQueue().printers, { ...LASER, paper: 'sheet' }] });
   const answers = { openSaleDetails: sales, printDecision: [] };
   await render(<PrintingScreen view={makeView()} queue={queue} unprinted={sales} remoteSales={[]} onPrint={onPrint} />, answers);
   return onPrint;
@@ -48,5 +48,5 @@ it('prints the sale, and selects the printer, of the row that is tapped', async 
   await tap(messages.openSales.printSale('9.1'), messages.result.reprint);
   expect(onPrint.mock.calls).toEqual([['9.1'], ['4.1']]);
   await tap(control(messages.print.select, findAll('[data-testid=printer]')[1]));
-  expect(kiosk.calls('printChoice')).toEqual([{ printer: 'laser', paper: 'roll80' }]);
+  expect(kiosk.calls('printChoice')).toEqual([{ printer: 'laser', paper: 'sheet' }]);
 });

@@ -1,4 +1,4 @@
-import type { Paper } from '../domain/paper';
+import type { Paper, SheetFormat } from '../domain/paper';
 import { type AppError, appError, type LocalizedMessage } from '../i18n/messages';
 import { isUsbAddress, type ReceiptPrinterSettings, type UsbPrinter } from './receiptPrinter';
 
@@ -88,6 +88,10 @@ export interface PrinterView {
   readonly state: PrinterState;
   /** The spooler's status message, or null if there is none. */
   readonly detail: string | null;
+  /** A system printer's default paper, if the spooler tells it and we can print on it. */
+  readonly paper?: Paper;
+  /** The size of that paper, if it is a sheet. */
+  readonly sheet?: SheetFormat | undefined;
   /** Set for a receipt printer, which the kiosk drives itself. */
   readonly receipt?: ReceiptPrinterSettings;
   /**
@@ -152,6 +156,12 @@ export interface PrintJob {
 export interface PrintChoice {
   readonly printer: string | null;
   readonly paper: Paper;
+}
+
+/** Returns the choice once a person has picked a printer. The printer of `current` keeps its paper, and another brings its own, if known. */
+export function choosePrinter(printer: PrinterView | undefined, current: PrintChoice): PrintChoice {
+  const name = printer?.name ?? null;
+  return { printer: name, paper: name === current.printer ? current.paper : (printer?.paper ?? current.paper) };
 }
 
 /** The maximum number of jobs in a list on the screen. Lists are capped because thousands of jobs can pile up while a printer is off. */

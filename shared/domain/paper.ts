@@ -1,11 +1,12 @@
 /**
  * The kinds of printer paper. On a roll (80 or 58 mm), each ticket is a separate print job. A sheet (A4 or US Letter, depending on the
- * site) holds four tickets.
+ * printer or else on the site) holds four tickets.
  */
 export const PAPER_TYPES = ['roll80', 'roll58', 'sheet'] as const;
 export type Paper = (typeof PAPER_TYPES)[number];
 export type RollPaper = Exclude<Paper, 'sheet'>;
 
+export const MM_PER_INCH = 25.4;
 /** The resolution of most receipt printers, which is usually given as 203 dpi. */
 export const DOTS_PER_MM = 8;
 /** The printable width of each roll. A page on a roll is exactly this wide, so it fits whether a driver centres it or aligns it left. */

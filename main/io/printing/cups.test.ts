@@ -45,9 +45,24 @@ describe('a real CUPS', () => {
 
   it('lists printers by name, with the default one', async () => {
     expect(await spooler.printers()).toEqual([
-      { name: 'back', label: 'The back printer', isDefault: false, state: 'ready', detail: null },
-      { name: 'front', label: 'The front printer', isDefault: true, state: 'ready', detail: null },
+      { name: 'back', label: 'The back printer', isDefault: false, state: 'ready', detail: null, paper: 'roll80' },
+      { name: 'front', label: 'The front printer', isDefault: true, state: 'ready', detail: null, paper: 'roll80' },
     ]);
+  });
+
+  it.each([
+    [['Letter', 612, 792], 'sheet', 'letter'],
+    [['A4', 595, 842], 'sheet', 'a4'],
+    [['RP72x297', 204, 842], 'roll80', undefined],
+    [['X58MM', 164, 842], 'roll58', undefined],
+    [['X48MMY210MM', 136, 595], 'roll58', undefined],
+    [['w288h432', 288, 432], undefined, undefined],
+    [null, undefined, undefined],
+  ] as const)('takes the default paper %j for %s', async (ppdPaper, paper, sheet) => {
+    await cups.addPrinter('new', ppdPaper);
+    const printer = await findPrinter('new');
+    await cups.removePrinter('new');
+    expect([printer!.paper, printer!.sheet]).toEqual([paper, sheet]);
   });
 
   it('refuses a job for an unknown printer, with a reason', async () => {

@@ -1,6 +1,6 @@
 import type { Group, Response } from '@sealsystems/ipp';
 import type { PrinterState, PrinterView } from '../../../shared/api/printing';
-import { type PageSize, SHEET_FORMATS, SHEET_SIZES, type SheetFormat } from '../../../shared/domain/paper';
+import { MM_PER_INCH, type PageSize, SHEET_FORMATS, SHEET_SIZES, type SheetFormat } from '../../../shared/domain/paper';
 import { localized } from '../../../shared/i18n/messages';
 import { isSuccessful, NoResponseError, sendRequest, toGroups } from './ipp';
 import type { SpooledState, Spooler, Submission, SubmitResult } from './spooler';
@@ -17,6 +17,7 @@ const PRINTER_ATTRIBUTES = [
   'printer-state-reasons',
   'printer-state-message',
   'printer-is-accepting-jobs',
+  'media-default',
 ];
 
 /**
@@ -115,6 +116,16 @@ function formatMedia({ widthMm, heightMm }: PageSize): string {
   return sheet === undefined ? `custom_roll_${widthMm}x${heightMm}mm` : SHEET_MEDIA[sheet];
 }
 
+/** Returns the paper that an IPP media name stands for, by its width. A roll's driver gives either the whole or the printable width. */
+function parseMedia(media: Group[string] | undefined): Pick<PrinterView, 'paper' | 'sheet'> {
+  const [, width, unit] = /_([\d.]+)x[\d.]+(mm|in)$/.exec(String(media)) ?? [];
+  const widthMm = Number(width) * (unit === 'in' ? MM_PER_INCH : 1);
+  const sheet = SHEET_FORMATS.find((name) => Math.abs(SHEET_SIZES[name].widthMm - widthMm) < 2);
+  if (sheet !== undefined) return { paper: 'sheet', sheet };
+  if (widthMm > 46 && widthMm < 62) return { paper: 'roll58' };
+  return widthMm > 70 && widthMm < 84 ? { paper: 'roll80' } : {};
+}
+
 function printerPath(printer: string): string {
   return `/printers/${encodeURIComponent(printer)}`;
 }
@@ -171,6 +182,7 @@ function parsePrinter(group: Group, defaultName: unknown): PrinterView | null {
     isDefault: name === defaultName,
     state,
     detail: parseText(group['printer-state-message']) ?? (state === 'faulty' ? String(reasons) : null),
+    ...parseMedia(group['media-default']),
   };
 }
 

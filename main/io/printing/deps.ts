@@ -3,7 +3,7 @@ import type { Response } from '../../../shared/api/responses';
 import type { SaleView } from '../../../shared/api/service';
 import type { ConfirmRequest } from '../../../shared/commands/confirm';
 import type { PrintRequest } from '../../../shared/commands/print';
-import type { Paper } from '../../../shared/domain/paper';
+import type { Paper, SheetFormat } from '../../../shared/domain/paper';
 import type { TicketRef } from './jobs';
 import type { Slip } from './slip';
 import type { Printout, Spooler } from './spooler';
@@ -11,6 +11,8 @@ import type { SavedQueue } from './store';
 
 export interface QueueDeps {
   readonly kiosk: number;
+  /** The demo starts with the PDF folder, even if the system has a default printer. */
+  readonly isDemo?: boolean | undefined;
   readonly savedQueue: SavedQueue;
   /** The output folder of the "PDF to a folder" printer. */
   readonly ticketFolder: string;
@@ -28,8 +30,9 @@ export interface QueueDeps {
   /**
    * Renders a job in the format that its printer's spooler needs, or as a PDF if it goes to the PDF folder. On failure, it rejects with a
    * message for the clerk.
+   * @param sheet the size of the printer's sheets, if it is known
    */
-  readonly render: (job: PrintJob, subject: SaleView | Slip) => Promise<Printout>;
+  readonly render: (job: PrintJob, subject: SaleView | Slip, sheet?: SheetFormat) => Promise<Printout>;
   readonly log: (line: string) => void;
   /** The delay before printers and saved jobs are first polled, which lets the kiosk finish starting. */
   readonly firstPollMs?: number;

@@ -32,11 +32,15 @@ export function findDriver({ system, receipt }: Drivers, printer: string): Drive
 export async function printPage(drivers: Drivers, printer: string, page: Slip, format: PageFormat): Promise<void> {
   const { spooler, render } = findDriver(drivers, printer);
   // Refuse a receipt printer that has a fault. The page would wait until the fault is cleared, and there would be no way to cancel it.
-  const view = (await drivers.receipt.spooler.printers()).find(({ name }) => name === printer);
+  const view = (await spooler.printers())?.find(({ name }) => name === printer);
   if (view?.state === 'untested') throw appError('printer_untested', view.label);
-  if (view !== undefined && !isPrinterUsable(view.state)) throw createNotReadyError(view.state, view.label);
+  if (view?.receipt !== undefined && !isPrinterUsable(view.state)) throw createNotReadyError(view.state, view.label);
   const name = `quorum-kiosk-page-${process.pid}-${Date.now()}`;
-  const result = await spooler.submit({ name, printer, ...(await renderSlips([page], format, render)) });
+  const result = await spooler.submit({
+    name,
+    printer,
+    ...(await renderSlips([page], { ...format, sheet: view?.sheet ?? format.sheet }, render)),
+  });
   if (result.kind !== 'accepted') throw appError('page_not_taken', printer, result.kind === 'refused' ? result.detail : '');
 }
 

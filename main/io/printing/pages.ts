@@ -75,14 +75,20 @@ export function renderTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwn
  * Renders a job as a document. On failure, it rejects with a message for the clerk.
  * @param subject the sale to print or, for a shift report, the slip that is already laid out
  */
-export function renderJob(job: PrintJob, subject: SaleView | Slip, deps: PageDeps, render: DocumentRenderer): Promise<Printout> {
+export function renderJob(
+  job: PrintJob,
+  subject: SaleView | Slip,
+  deps: PageDeps,
+  render: DocumentRenderer,
+  sheet = chooseSheetSize(deps.site),
+): Promise<Printout> {
   const slips =
     'body' in subject
       ? [subject]
       : job.kind === 'receipt'
         ? [layOutReceipt(subject, requireCopyNumber(job), deps)]
         : job.tickets.map((ticket) => layOutClaimedTicket(ticket, subject, deps));
-  return renderSlips(slips, { paper: job.paper, sheet: chooseSheetSize(deps.site), language: deps.language }, render);
+  return renderSlips(slips, { paper: job.paper, sheet, language: deps.language }, render);
 }
 
 /** Makes a printable document. On a roll, each slip is one page. A sheet holds four tickets, or a long slip in two columns. */

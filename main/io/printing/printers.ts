@@ -1,4 +1,5 @@
 import {
+  choosePrinter,
   isAwaitingDecision,
   isPrinterUsable,
   type PrintChoice,
@@ -8,6 +9,7 @@ import {
   type PrintReason,
 } from '../../../shared/api/printing';
 import { isReceiptPrinter } from '../../../shared/api/receiptPrinter';
+import type { SheetFormat } from '../../../shared/domain/paper';
 import type { QueueDeps } from './deps';
 import type { Jobs } from './jobs';
 import type { Spooler } from './spooler';
@@ -44,6 +46,8 @@ export const PAGE_TIME_MAX_MS = 30_000;
 
 /** The printers of this machine as the spoolers last reported them, plus "PDF to a folder". */
 export class Printers {
+  /** The printer for which somebody chose sheets under 0.8.0 or before. That meant the site's size, whatever the printer has. */
+  printerWithSiteSheet: string | null = null;
   private readonly reported = new Map<Spooler, readonly PrinterView[]>();
   private readonly unresponsiveSpoolers = new Set<Spooler>();
   /** For each printer, the ids of the failed jobs after which a page has succeeded. */
@@ -52,7 +56,7 @@ export class Printers {
   private readonly currentPages = new Map<string | null, { readonly id: string; readonly since: number }>();
 
   constructor(
-    private readonly deps: Pick<QueueDeps, 'spooler' | 'receiptSpooler'>,
+    private readonly deps: Pick<QueueDeps, 'spooler' | 'receiptSpooler' | 'isDemo'>,
     private readonly jobs: Jobs,
   ) {}
 
@@ -111,14 +115,23 @@ export class Printers {
     return { printer, paper: this.find(printer)?.receipt?.paper ?? paper };
   }
 
+  /** Returns the size of a printer's sheets, or undefined if it is the site's usual size. */
+  findSheet(printer: string | null): SheetFormat | undefined {
+    return printer === this.printerWithSiteSheet ? undefined : this.find(printer)?.sheet;
+  }
+
+  /** Returns the system's default printer with its own paper. The demo prints to the PDF folder. */
   defaultChoice(): PrintChoice {
-    return { printer: this.all.find(({ isDefault }) => isDefault)?.name ?? null, paper: 'roll80' };
+    const printer = this.deps.isDemo ? undefined : this.all.find(({ isDefault }) => isDefault);
+    return choosePrinter(printer, { printer: null, paper: 'roll80' });
   }
 
   /** Returns all printers to choose from. A printer that has disappeared is still listed if it is selected or has jobs. */
   list(choice: PrintChoice): readonly PrinterView[] {
-    const printers = this.all.map((printer) =>
-      this.isSpoolerResponding(printer.name!) ? this.withJobFaults(printer) : { ...printer, state: 'unreachable' as const, detail: null },
+    const printers: PrinterView[] = this.all.map((printer) =>
+      this.isSpoolerResponding(printer.name!)
+        ? { ...this.withJobFaults(printer), sheet: this.findSheet(printer.name) }
+        : { ...printer, state: 'unreachable', detail: null },
     );
     const hasJobs = (name: string | null) =>
       this.jobs.getIndex(`open at ${JSON.stringify(name)}`, (job) => job.printer === name && job.state !== 'done').size > 0;

@@ -3,6 +3,7 @@ import { cp, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/prom
 import path from 'node:path';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { PrinterState, PrintJob } from '../../../shared/api/printing';
+import type { Paper } from '../../../shared/domain/paper';
 import { tempPath } from '../../../shared/testing/folder';
 import { expectMode } from '../../../shared/testing/platform';
 import { skipAllBecause } from '../../../shared/testing/skip';
@@ -787,6 +788,31 @@ describe('the print queue with a real CUPS', () => {
     log.change({ confirmed: [true, false, false] });
     queue.wake();
     await waitForStates();
+  });
+
+  it("starts with the default printer's own paper, but the demo with PDF, and keeps what a person has chosen", async () => {
+    await cups.addPrinter('office', ['Letter', 612, 792]);
+    await cups.admin('lpadmin', '-d', 'office');
+    onTestFinished(() => cups.admin('lpadmin', '-d', 'front').then(() => cups.removePrinter('office')));
+    const render = vi.fn<QueueDeps['render']>(async ({ kind }) => toPrintout(kind));
+    /** Starts the queue again, and returns its choice and the size of sheet that a receipt gets. */
+    const restart = async (deps: Partial<QueueDeps> = {}) => {
+      await queue.stop();
+      await openQueue({ spooler: new CupsSpooler(), render, ...deps });
+      await waitForPrinter('office', 'ready');
+      await queue.add({ sale: log.sale, clerk: 'ann', receipt: true, ...queue.choice });
+      await waitForStates('done');
+      return [queue.choice.printer, queue.choice.paper, render.mock.lastCall![2]];
+    };
+    await open();
+    expect(await restart()).toEqual(['office', 'sheet', 'letter']);
+    expect(await restart({ isDemo: true })).toEqual([null, 'roll80', undefined]);
+    await queue.setChoice({ printer: 'office', paper: 'sheet' });
+    expect(await restart({ isDemo: true })).toEqual(['office', 'sheet', 'letter']);
+    // As 0.8.0 saves them. Its sheet has the site's size.
+    const saveOld = (paper: Paper) => ({ savedQueue: { ...makeSavedQueue([]), choice: { printer: 'office', paper } } });
+    expect(await restart(saveOld('sheet'))).toEqual(['office', 'sheet', undefined]);
+    expect((await restart(saveOld('roll80')))[1]).toBe('roll80');
   });
 
   it('waits for pages on their way when the kiosk is stopped', async () => {

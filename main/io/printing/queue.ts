@@ -80,6 +80,7 @@ export class PrintQueue {
     this.sender = new Sender(deps, this.jobs, this.printers, this.claims, this.confirmations);
     this.reportLoop = new Loop(() => this.report(), deps.firstPollMs ?? 0);
     this.savedChoice = choice;
+    if (choice?.paper === 'sheet' && !choice.usesPrinterSheet) this.printers.printerWithSiteSheet = choice.printer;
     void this.printers.refresh(deps.receiptSpooler);
     const createLane = (name: string, spooler: Spooler, handlesPrinter: Lane['handlesPrinter']) => {
       const lane: Lane = { name, spooler, handlesPrinter, loop: new Loop(() => this.runRound(lane), deps.firstPollMs ?? 0) };
@@ -206,6 +207,7 @@ export class PrintQueue {
   async setChoice(choice: PrintChoice): Promise<void> {
     await this.deps.savedQueue.store.saveChoice(choice);
     this.savedChoice = choice;
+    this.printers.printerWithSiteSheet = null;
     this.publish();
   }
 

@@ -61,7 +61,7 @@ export class Sender {
       if (subject === null) return false;
       const content = { ...job, ...this.printers.withLoadedPaper(job) };
       try {
-        this.pages.set(printer, { job: content, printout: await this.deps.render(content, subject) });
+        this.pages.set(printer, { job: content, printout: await this.deps.render(content, subject, this.printers.findSheet(printer)) });
       } catch (error) {
         await this.jobs.update(job, { state: 'failed', reason: 'not_rendered', detail: describeError(error) });
         return true;

@@ -44,7 +44,7 @@ export const jobSchema = z.object({
   file: z.string().nullable(),
   at: z.number(),
 });
-export const choiceSchema = z.object({ printer: z.string().nullable(), paper: paperSchema });
+export const choiceSchema = z.object({ printer: z.string().nullable(), paper: paperSchema, usesPrinterSheet: z.literal(true).optional() });
 
 export const receiptPrinterNameSchema = z.string().max(40).startsWith(RECEIPT_PRINTER_PREFIX);
 export const receiptPrinterFormSchema = z.strictObject({
@@ -65,18 +65,21 @@ export const receiptPrintersSchema = z
   )
   .readonly();
 
+/** `usesPrinterSheet` is missing if 0.8.0 or an earlier version has saved the choice. */
+type SavedChoice = z.infer<typeof choiceSchema>;
+
 /** The print queue as loaded from disk. The jobs are sorted oldest first. */
 export interface SavedQueue {
   readonly store: PrintQueueStore;
   readonly jobs: readonly PrintJob[];
-  readonly choice: PrintChoice | null;
+  readonly choice: SavedChoice | null;
   readonly receiptPrinters: readonly ReceiptPrinterSettings[];
 }
 
 /** The print jobs and the printers on disk. A change resolves once it is durable, or rejects with a message for the clerk. */
 export class PrintQueueStore {
   private readonly jobs: Collection<PrintJob>;
-  private readonly choice: Collection<PrintChoice>;
+  private readonly choice: Collection<SavedChoice>;
   private readonly receiptPrinters: Collection<{ readonly printers: readonly ReceiptPrinterSettings[] }>;
 
   constructor(
@@ -114,7 +117,7 @@ export class PrintQueueStore {
   }
 
   saveChoice(choice: PrintChoice): Promise<void> {
-    return this.choice.set('choice', choice).catch(this.throwUnwritable);
+    return this.choice.set('choice', { ...choice, usesPrinterSheet: true }).catch(this.throwUnwritable);
   }
 
   saveReceiptPrinters(printers: readonly ReceiptPrinterSettings[]): Promise<void> {

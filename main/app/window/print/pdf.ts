@@ -1,5 +1,5 @@
 import type { BrowserWindow, WebContents } from 'electron';
-import type { ReportPages } from '../../../../shared/domain/paper';
+import { MM_PER_INCH, type ReportPages } from '../../../../shared/domain/paper';
 import { appError } from '../../../../shared/i18n/messages';
 import type { DocumentRenderer } from '../../../io/printing';
 import { withTimeout } from '../../../lib/timeout';
@@ -8,7 +8,6 @@ import { log } from '../../kiosk/failStop';
 import { attachDevTools, type HiddenPage } from './hiddenPage';
 import { buildDocumentHtml, buildPagesHtml } from './pageHtml';
 
-const MM_PER_INCH = 25.4;
 const BASE_TIMEOUT_MS = 5_000;
 const TIMEOUT_PER_PAGE_MS = 200;
 const WINDOW_PDF_TIMEOUT_MS = 15_000;

@@ -4,7 +4,7 @@ import { makeSavedQueue } from '../../../io/printing/testing/queue';
 import { type PrintingDeps, setupPrinting } from './printing';
 
 it('jobs that wait for a printer cost the kiosk no views, and follow it offline', async () => {
-  const onlineView = { kiosk: { id: 1 }, kiosks: [], connection: 'selling', reserve: null } as unknown as KioskView;
+  const onlineView = { kiosk: { id: 1 }, kiosks: [], session: {}, connection: 'selling', reserve: null } as unknown as KioskView;
   const view = vi.fn(() => onlineView);
   const subscribe = vi.fn<(listener: (view: KioskView) => void) => void>();
   const printers = vi.fn(async () => []);

@@ -59,6 +59,7 @@ export function setupPrinting(deps: PrintingDeps): PrintQueue {
   let latestView = service.view();
   const queue = new PrintQueue({
     kiosk: latestView.kiosk.id,
+    isDemo: latestView.session.demo,
     savedQueue: deps.savedQueue,
     ticketFolder: deps.ticketFolder,
     spooler: system.spooler,
@@ -69,8 +70,8 @@ export function setupPrinting(deps: PrintingDeps): PrintQueue {
     canPrintOffline: (sale) => deps.kiosk.canPrintOffline(sale),
     // Attribute each print claim to the clerk who is signed in now, because that clerk hands the ticket out.
     execute: (request) => service.handle({ ...request, clerk: service.view().session.clerk?.id }, { kind: 'operator' }),
-    render: (job, subject) =>
-      renderJob(job, subject, createPageDeps(deps), job.printer === null ? renderPdf : findDriver(deps.drivers, job.printer).render),
+    render: (job, subject, sheet) =>
+      renderJob(job, subject, createPageDeps(deps), job.printer === null ? renderPdf : findDriver(deps.drivers, job.printer).render, sheet),
     log: deps.log,
     firstPollMs: FIRST_POLL_MS,
   });
