@@ -1,7 +1,7 @@
 import { Plus, Printer } from 'lucide-react';
 import { useState } from 'react';
 import type { MachineChoices, SiteTemplate } from '../../shared/api/assistant';
-import { needsAttention, type PrinterView } from '../../shared/api/printing';
+import type { PrinterView } from '../../shared/api/printing';
 import { isReceiptPrinter, type ReceiptPrinterSettings } from '../../shared/api/receiptPrinter';
 import { chooseSheetSize } from '../../shared/domain/paper';
 import type { Language } from '../../shared/i18n/languages';
@@ -83,7 +83,7 @@ export function MachineStep({ machine, error, ...step }: Omit<StepProps, 'title'
         {options.length === 1 && <p className="hint">{texts.noPrinter}</p>}
         {selected?.receipt !== undefined && (
           <div className="form-pair">
-            <StatusLine tone={needsAttention(selected.state) ? 'waits' : 'good'} icon={Printer}>
+            <StatusLine tone={selected.state === 'ready' ? 'good' : 'waits'} icon={Printer}>
               <span>
                 {messages.print.printerStates[selected.state]} · {messages.print.papers[selected.receipt.paper]}
               </span>

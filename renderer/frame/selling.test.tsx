@@ -573,7 +573,7 @@ describe('No sale', () => {
   }
 
   it.each([
-    ['ready', /^The drawer opens/],
+    ['ready', /^Opening the drawer/],
     ['unreachable', /need the key/],
   ] as const)('opens the drawer of a printer that is %s, also offline', async (state, text) => {
     await openMenu({ state }, OFFLINE);

@@ -155,7 +155,7 @@ function PrinterRow({ printer, choice, onChoose, onEdit, mayOpenDrawer }: Printe
       lead={<Icon />}
       tone={needsAttention(state) ? 'waits' : undefined}
       title={<span className="path">{formatPrinterName(printer)}</span>}
-      detail={messages.print.printerStates[state]}
+      detail={name === null ? undefined : messages.print.printerStates[state]}
       value={isSelected && needsTest ? messages.print.selected : undefined}
       action={
         needsTest

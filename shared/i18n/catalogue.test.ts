@@ -379,6 +379,7 @@ describe('main', () => {
       'core/engine/proposals/door.ts: misunderstood',
       'io/printing/cups.ts: spooler_silent',
       'io/printing/drivers.ts: page_not_taken',
+      'io/printing/drivers.ts: page_not_taken',
       'io/storage/errors.ts: data_impossible',
       // Errors that only prevent a start are for the operator, and are written in English where they occur.
       'io/storage/errors.ts: unexpected',

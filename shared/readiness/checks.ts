@@ -110,8 +110,8 @@ function checkPrinter(printer: PrinterSummary | null, { ready, print }: Readines
   const { label, state } = printer;
   if (label === null) return warningFinding(ready.printer.folder, ready.printer.folderRemedy);
   const what = `${label}: ${print.printerStates[state]}`;
-  if (state === 'paper_low') return warningFinding(what, print.remedies[state]);
-  return isPrinterUsable(state) ? goodFinding(what) : badFinding(what, print.remedies[state]);
+  if (state === 'ready') return goodFinding(what);
+  return (isPrinterUsable(state) ? warningFinding : badFinding)(what, print.remedies[state]);
 }
 
 /** Checks that this kiosk can sell as part of a majority. */

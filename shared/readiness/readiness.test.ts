@@ -105,6 +105,7 @@ it.each<[string, Differences]>([
   ['disk, bad: Does not respond', { report: { disk: 'silent' } }],
   ['printer, bad: Office: Out of paper', { report: { printer: { label: 'Office', state: 'out_of_paper' } } }],
   ['printer, warning: Office: Paper is low', { report: { printer: { label: 'Office', state: 'paper_low' } } }],
+  ['printer, warning: Office: Status unknown', { report: { printer: { label: 'Office', state: 'untold' } } }],
   ['printer, warning: No printer: tickets are saved as PDF files', { report: { printer: { label: null, state: 'ready' } } }],
   ['reserve, warning: None yet, so it can’t sell if it is cut off', { report: { expectsReserve: true } }],
   ['reserve, warning: Offline sales and scans that the others don’t have yet: 4', { report: { unreported: 4 } }],

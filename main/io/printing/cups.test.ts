@@ -1,7 +1,11 @@
 import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { skipAllBecause } from '../../../shared/testing/skip';
+import { Budget } from '../../lib/budget';
 import { CupsSpooler } from './cups';
+import { type Drivers, printPage } from './drivers';
 import * as ipp from './ipp';
+import { PAGE_TIME_MAX_MS } from './printers';
+import { layOutTestPage } from './singlePages';
 import type { SpooledState } from './spooler';
 import { cupsSkipReason, TestCupsServer } from './testing/cups';
 
@@ -111,6 +115,24 @@ describe('a real CUPS', () => {
       return sendRequest(operation, target, attributes);
     });
     for (const state of ['submitted', 'done']) expect((await spooler.find('front', [name]))?.get(name)).toEqual({ state });
+  });
+
+  it('reports a page outside the queue, such as the test page, only once it is finished, and leaves none behind', async () => {
+    const drivers = { system: { spooler, render: async () => PAGE.document } } as unknown as Drivers;
+    const print = () => printPage(drivers, 'front', layOutTestPage('en'), { paper: 'roll80', sheet: 'a4', language: 'en' });
+    await print();
+    await cups.setMode('filter');
+    await expect(print()).rejects.toThrow(/refused the page: (Filter failed|the driver is broken)/);
+    await cups.setMode('paper');
+    const waiting = print();
+    await vi.waitFor(async () => expect((await findPrinter('front'))?.state).toBe('out_of_paper'), WAIT);
+    // The budget for parsing outlives the test, so it must not see this clock.
+    for (const method of ['balance', 'spend'] as const) vi.spyOn(Budget.prototype, method).mockReturnValue(0);
+    vi.spyOn(performance, 'now').mockReturnValue(performance.now() + PAGE_TIME_MAX_MS);
+    await expect(waiting).rejects.toThrow('is not ready');
+    await cups.admin('cupsdisable', 'front');
+    await expect(print()).rejects.toThrow('is not ready');
+    await vi.waitFor(async () => expect(await cups.admin('lpstat', '-o')).toBe(''), WAIT);
   });
 
   it('does not answer when it is dead, and may have forgotten a job after a restart', async () => {

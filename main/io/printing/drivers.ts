@@ -1,12 +1,16 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { createNotReadyError, isPrinterUsable } from '../../../shared/api/printing';
 import { type AckKind, isReceiptPrinter } from '../../../shared/api/receiptPrinter';
 import type { Language } from '../../../shared/i18n/languages';
 import { appError } from '../../../shared/i18n/messages';
 import type { ReceiptSpooler } from './escpos/spooler';
 import { type DocumentRenderer, type PageFormat, renderOnRoll, renderSlips } from './pages';
+import { PAGE_TIME_MAX_MS } from './printers';
 import { layOutTestPage } from './singlePages';
 import type { Slip } from './slip';
 import type { Spooler } from './spooler';
+
+const POLL_MS = 100;
 
 export interface Driver<S extends Spooler = Spooler> {
   readonly spooler: S;
@@ -27,7 +31,8 @@ export function findDriver({ system, receipt }: Drivers, printer: string): Drive
 
 /**
  * Sends one page straight to a printer. It bypasses the print queue, so that nothing about the page is saved on disk.
- * @throws AppError if the printer does not accept it
+ * It resolves once the spooler has finished the page, as far as it tells. A page that does not finish in time is cancelled.
+ * @throws AppError if the printer does not accept the page, or does not finish it
  */
 export async function printPage(drivers: Drivers, printer: string, page: Slip, format: PageFormat): Promise<void> {
   const { spooler, render } = findDriver(drivers, printer);
@@ -35,6 +40,8 @@ export async function printPage(drivers: Drivers, printer: string, page: Slip, f
   const view = (await spooler.printers())?.find(({ name }) => name === printer);
   if (view?.state === 'untested') throw appError('printer_untested', view.label);
   if (view?.receipt !== undefined && !isPrinterUsable(view.state)) throw createNotReadyError(view.state, view.label);
+  const label = view?.label ?? printer;
+  if (view?.state === 'stopped') throw appError('printer_not_ready', label);
   const name = `quorum-kiosk-page-${process.pid}-${Date.now()}`;
   const result = await spooler.submit({
     name,
@@ -42,6 +49,16 @@ export async function printPage(drivers: Drivers, printer: string, page: Slip, f
     ...(await renderSlips([page], { ...format, sheet: view?.sheet ?? format.sheet }, render)),
   });
   if (result.kind !== 'accepted') throw appError('page_not_taken', printer, result.kind === 'refused' ? result.detail : '');
+  for (const deadline = performance.now() + PAGE_TIME_MAX_MS; performance.now() < deadline; await sleep(POLL_MS)) {
+    const states = await spooler.find(printer, [name]);
+    if (states === null) continue;
+    const spooled = states.get(name);
+    if (spooled === undefined || spooled.state === 'done') return;
+    if ('detail' in spooled) throw appError('page_not_taken', printer, spooled.detail ?? '');
+    if (spooled.state === 'unknown') break;
+  }
+  await spooler.cancel(printer, name);
+  throw appError('printer_not_ready', label);
 }
 
 /**

@@ -43,7 +43,7 @@ export const clerkMenu: Catalogue['clerkMenu'] = {
   shift: (n) => `Schicht ${n} offen`,
   noSale: 'Lade öffnen',
   noSaleHint: 'Ohne Verkauf, zum Beispiel um einen Schein zu wechseln.',
-  drawerOpens: 'Die Lade öffnet sich.',
+  drawerOpens: 'Die Lade wird geöffnet. Bleibt sie zu, den Schlüssel verwenden.',
   lock: 'Bildschirm sperren',
   lockHint: 'Der Warenkorb bleibt. Entsperren mit PIN.',
   signOut: 'Abmelden',

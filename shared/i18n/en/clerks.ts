@@ -42,7 +42,7 @@ export const clerkMenu = {
   shift: (n: number) => `Shift ${n} open`,
   noSale: 'No sale',
   noSaleHint: 'Opens the cash drawer, for example to change a banknote.',
-  drawerOpens: 'The drawer opens.',
+  drawerOpens: 'Opening the drawer. If it stays shut, use its key.',
   lock: 'Lock the screen',
   lockHint: 'The cart stays. Unlock with your PIN.',
   signOut: 'Sign out',
