@@ -136,9 +136,10 @@ test('the Printing screen lists questions first, then printers, jobs in progress
   };
   await sellAndPrint(1);
   await sellAndPrint(2);
-  await cups.setMode('cancel');
+  await cups.setMode('filter');
   await sellAndPrint(3, 'needs_clerk');
   await waitForFailedJobs(page, 3);
+  await expect(page.getByText('Printer fault: The front printer')).toBeVisible();
   await cups.setMode('paper');
   await sellAndPrint(4, 'in_progress');
   await goToScreen(page, 'Printing');

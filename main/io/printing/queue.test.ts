@@ -620,6 +620,24 @@ describe('the print queue with a real CUPS', () => {
     await cups.setOptions('front', 'auth-info-required=none');
   });
 
+  it.each([
+    ['cancel JOB', 'failed', 'untold'],
+    ['lp -i JOB -H hold', 'failed', 'faulty'],
+    ['cupsreject extra', 'printing', 'stopped'],
+    ['cupsdisable extra', 'submitted', 'stopped'],
+    ['lpadmin -x extra', 'unknown', 'none'],
+  ] as const)('after "%s", a page at the printer is %s, and the printer is %s', async (command, jobState, printerState) => {
+    await cups.addPrinter('extra', null);
+    await orderFirstTicket('state cups-waiting-for-job-completed', 'extra');
+    await waitForStates('printing');
+    const [program, ...args] = command.replace('JOB', (await listCupsJobs()).split(' ')[0]!).split(' ');
+    await cups.admin(program!, ...args);
+    await waitForStates(jobState);
+    queue.wake();
+    await waitForPrinter('extra', printerState);
+    if (printerState !== 'none') await cups.removePrinter('extra');
+  });
+
   it('a receipt and a report that have stopped while the kiosk and CUPS were down fail too', async () => {
     await cups.setMode('paper');
     await open(async ({ kind }) => toPrintout(kind));
