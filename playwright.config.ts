@@ -39,7 +39,12 @@ export default defineConfig({
   projects: [
     // These tests all build in release/, so only one of them can run at a time.
     { name: 'packages', testMatch: 'packages/*.spec.ts', workers: 1, fullyParallel: false },
-    { name: 'electron', testIgnore: 'packages/**', ...(chromium === null ? {} : { grep: /@electron|exploits/ }) },
+    // An Electron that is current needs no stand-in, so it leaves out currentChromium.spec.ts.
+    {
+      name: 'electron',
+      testIgnore: ['packages/**', 'currentChromium.spec.ts'],
+      ...(chromium === null ? {} : { grep: /@electron|exploits/ }),
+    },
     ...(chromium === null
       ? []
       : [

@@ -1,7 +1,8 @@
 import type { WebContents } from 'electron';
 import { BITMAP_WIDTH_MAX, toBitmapSize } from '../../../../shared/domain/paper';
 import type { DocumentRenderer } from '../../../io/printing';
-import { attachDevTools, type HiddenPage } from './hiddenPage';
+import { attachDevTools } from './devTools';
+import type { HiddenPage } from './hiddenPage';
 
 const TIMEOUT_MS = 5_000;
 
@@ -35,7 +36,7 @@ interface EvaluateResponse {
  * Returns a function that renders pages for a receipt printer as a single bitmap, with one bit per dot and the pages stacked vertically.
  * That function rejects if a page fails or times out twice.
  */
-export function createBitmapRenderer(page: HiddenPage): DocumentRenderer {
+export function createBitmapRenderer(page: Pick<HiddenPage, 'runWithRetry'>): DocumentRenderer {
   return async (svgs, size) => {
     const { width, height } = toBitmapSize(size);
     const bitmaps: Buffer[] = [];

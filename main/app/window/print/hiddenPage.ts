@@ -5,6 +5,7 @@ import { withTimeout } from '../../../lib/timeout';
 import { BrowserWindow } from '../electron';
 import { killPage } from '../pageWatchdog';
 import { PAGE_PREFERENCES } from '../security';
+import { loadBlank } from './devTools';
 
 const WARM_UP_TIMEOUT_MS = 5_000;
 /** A second attempt gets this many times the timeout of the first, in case the machine is merely slow. */
@@ -74,18 +75,4 @@ export class HiddenPage {
     }
     this.window = null;
   }
-}
-
-/** Loads `about:blank`, unless a page is already loaded. Electron fails a load that starts while the previous one is finishing. */
-async function loadBlank(contents: WebContents): Promise<void> {
-  if (contents.getURL() === '') await contents.loadURL('about:blank');
-}
-
-/** Returns the page's DevTools protocol connection, opening it on first use. */
-export async function attachDevTools(contents: WebContents): Promise<WebContents['debugger']> {
-  if (!contents.debugger.isAttached()) {
-    await loadBlank(contents);
-    contents.debugger.attach();
-  }
-  return contents.debugger;
 }

@@ -5,7 +5,8 @@ import type { DocumentRenderer } from '../../../io/printing';
 import { withTimeout } from '../../../lib/timeout';
 import { escapeXml } from '../../../lib/xml';
 import { log } from '../../kiosk/failStop';
-import { attachDevTools, type HiddenPage } from './hiddenPage';
+import { attachDevTools } from './devTools';
+import type { HiddenPage } from './hiddenPage';
 import { buildDocumentHtml, buildPagesHtml } from './pageHtml';
 
 const BASE_TIMEOUT_MS = 5_000;
@@ -16,7 +17,7 @@ const REPORT_MARGINS_INCHES = { top: 0.8, bottom: 0.7, left: 0.8, right: 0.5 };
 const SHEET_NAMES = { a4: 'A4', letter: 'Letter' } as const;
 
 /** Returns a function that renders pages as a PDF in a hidden page. It rejects with an AppError if two attempts fail or time out. */
-export function createPdfRenderer(page: HiddenPage): DocumentRenderer {
+export function createPdfRenderer(page: Pick<HiddenPage, 'runWithRetry'>): DocumentRenderer {
   return (pages, size) => {
     const render = async (contents: WebContents) => {
       await setDocument(contents, buildDocumentHtml(buildPagesHtml(pages, size)));

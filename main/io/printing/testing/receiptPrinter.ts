@@ -433,7 +433,7 @@ function findRealTimeCommands(before: string, bytes: Buffer): { command: string;
 }
 
 /** Draws a piece as a PNG, with the 4 mm on either side that the print head can't reach. */
-export function drawPiece({ rows }: Piece): Buffer {
+export function drawPiece({ rows }: Pick<Piece, 'rows'>): Buffer {
   const margin = 32;
   const [width, height] = [rows[0]!.length * 8 + 2 * margin, rows.length];
   const data = Buffer.alloc(width * height, 255);
@@ -444,7 +444,7 @@ export function drawPiece({ rows }: Piece): Buffer {
 }
 
 /** Returns the texts of the QR codes on a piece. Needs `zbarimg`. */
-export function readCodes(piece: Piece): string[] {
+export function readCodes(piece: Pick<Piece, 'rows'>): string[] {
   const args = ['--quiet', '--raw', '--nodbus', '-Sdisable', '-Sqrcode.enable', 'png:-'];
   try {
     return execFileSync('zbarimg', args, { input: drawPiece(piece), encoding: 'utf8' })
