@@ -55,7 +55,7 @@ function formatJobDetail({ reason, detail }: PrintJob): string {
 export function findJobError(job: PrintJob, printers: readonly PrinterView[]): DisplayError | null {
   const { reason } = job;
   // Only a fault that the system has reported needs a code. The clerk settles the others alone.
-  const code = job.detail === null || reason === 'no_majority' ? null : reason;
+  const code = job.detail === null || reason === 'no_majority' || reason === 'refused' ? null : reason;
   if (reason !== null) return { code, format: () => messages.print.reasons[reason](formatJobDetail(job)) };
   const printer = findBlockingPrinter(job, printers);
   return printer === undefined ? null : toPrinterError(printer);
