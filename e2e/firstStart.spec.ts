@@ -13,10 +13,11 @@ import { Store } from '../main/io/storage';
 import { BACKUP_EXTENSION } from '../main/office/operator/backupFile';
 import { ballot } from '../main/paxos/fixtures';
 import { findFreePorts } from '../scripts/ports.mjs';
+import { startDisplay } from '../scripts/start/display.mjs';
 import { DATA_FORMAT } from '../shared/constants';
 import { localized } from '../shared/i18n/messages';
 import { resolveTestPage } from './harness/chromium';
-import { Cluster, expect, killApp, onlyInElectron, START_TIMEOUT_MS } from './harness/cluster';
+import { Cluster, expect, killApp, NIGHTLY, onlyInElectron, START_TIMEOUT_MS } from './harness/cluster';
 import { buildAppCommand, launchApp } from './harness/launch';
 import { describeProcess, execOutput, ROOT, runProgram } from './harness/process';
 import { UserSystemd, whyNoUserSystemd } from './harness/userManager';
@@ -69,7 +70,7 @@ class Machine {
     return path.join(this.home, 'quorum');
   }
 
-  private get environment(): Readonly<Record<string, string>> {
+  get environment(): Readonly<Record<string, string>> {
     return {
       TMPDIR: this.cluster.folder,
       HOME: this.home,
@@ -637,7 +638,13 @@ test(
     const systemd = await UserSystemd.start(path.join(machine.home, 'run'));
     try {
       // This unit stands in for a kiosk that always fails at startup.
-      await systemd.run('wrong.service', buildUnitFile(['/bin/sh', '-c', 'sleep 0.5; exit 70'], '/', {}));
+      await systemd.run(
+        'wrong.service',
+        buildUnitFile(['/bin/sh', '-c', 'sleep 0.5; exit 70'], '/', {
+          DISPLAY: process.env.DISPLAY,
+          XAUTHORITY: process.env.XAUTHORITY ?? '',
+        }),
+      );
       const [port] = await findFreePorts(1);
       await machine.install();
       const args = ['--metrics', String(port)];
@@ -669,6 +676,46 @@ test(
     }
   },
 );
+
+test('under the unit of 0.8.0, a kiosk returns after any quit that nobody has asked for, until its display is gone', {
+  ...onlyInElectron('it ends the program'),
+  tag: ['@electron', NIGHTLY.tag],
+}, async ({ machine }) => {
+  const reason = whyNoUserSystemd();
+  test.skip(reason !== null, reason ?? '');
+  const systemd = await UserSystemd.start(path.join(machine.home, 'run'));
+  const display = await startDisplay();
+  const read = (name: string) => systemd.readProperty(SYSTEMD_UNIT, name);
+  const readLog = () => readFile(path.join(machine.quorumHome, 'e2e/kiosk-1/logs/kiosk.log'), 'utf8').catch(() => '');
+  const waitForStart = async (count: number) => {
+    await expect.poll(async () => (await readLog()).match(/ runs: /g)?.length, { timeout: START_TIMEOUT_MS }).toBe(count);
+    return Number(await read('MainPID'));
+  };
+  try {
+    await machine.install();
+    // Current Electron ends like this when it loses its display or D-Bus.
+    const hook = path.join(machine.home, 'hook.cjs');
+    await writeFile(hook, "process.on('SIGUSR2', () => require('electron').app.exit(0));");
+    const command = buildAppCommand(['--installed']);
+    command.splice(1, 0, '-r', hook);
+    const unit = buildUnitFile(command, '/', { ...machine.environment, XDG_RUNTIME_DIR: systemd.folder, DISPLAY: display.name });
+    await systemd.run(SYSTEMD_UNIT, unit.replace(/^ExecCondition=.*\n/m, ''));
+    // On SIGHUP, Electron calls `app.quit`.
+    for (const [index, signal] of ['SIGUSR2', 'SIGHUP'].entries()) {
+      process.kill(await waitForStart(index + 1), signal);
+      await expect.poll(() => read('SubState'), { intervals: [100] }).toBe('auto-restart');
+      expect(await read('ExecMainStatus')).toBe('1');
+      expect((await readLog()).match(/quits without Exit/g)).toHaveLength(index + 1);
+    }
+    await waitForStart(3);
+    await display.stop();
+    await expect.poll(() => read('ActiveState'), { timeout: START_TIMEOUT_MS }).toBe('inactive');
+    expect(await read('ExecCondition')).toContain('status=1');
+  } finally {
+    await systemd.stop();
+    await display.stop();
+  }
+});
 
 test('an impossible set-up ends with one message', onlyInElectron('it opens no window'), async ({ machine }) => {
   const codeFile = path.join(machine.home, 'code');

@@ -2,13 +2,13 @@ import path from 'node:path';
 import { SHARE_ENV, Worker } from 'node:worker_threads';
 import { appHomeFolder } from '../../io/site/folders';
 import { isInstalled } from '../../io/site/remedies';
-import { armShutdownWatchdog, installFailStop, log } from '../kiosk/failStop';
+import { installFailStop, log } from '../kiosk/failStop';
 import { findToolArguments } from './commandLine';
 import { app } from './electron';
-import { exitApp, exitWithError, registerKioskThread } from './exit';
+import { exitApp, exitWithError, registerKioskThread, watchQuitting } from './exit';
 import { registerScheme, resolveBuildPath } from './protocol';
 import { disableChromiumNetwork } from './security';
-import { describeIgnoredFlags } from './setup/supervisor';
+import { describeIgnoredFlags, isSupervised, upgradeUnit } from './setup/supervisor';
 import { openWindow } from './window';
 import { peekWindowSpec } from './windowSpec';
 
@@ -43,6 +43,7 @@ async function runKiosk(argv: readonly string[]): Promise<void> {
 
   for (const line of describeIgnoredFlags(argv)) log(line);
   const worker = startWorker();
+  if (isSupervised()) upgradeUnit().catch((error: Error) => log(`the systemd unit could not be checked: ${error.message}`));
 
   // Usually the window can open now, before any more code is loaded.
   const spec = peekWindowSpec(argv, isInstalled());
@@ -70,8 +71,7 @@ function setupApp(): void {
   app.disableHardwareAcceleration();
   registerScheme();
   disableChromiumNetwork();
-  app.on('before-quit', () => armShutdownWatchdog());
-  app.on('quit', (_event, status) => armShutdownWatchdog(status));
+  watchQuitting();
 }
 
 async function runCommandLineTool(argv: readonly string[]): Promise<void> {

@@ -11,17 +11,17 @@ import { writeLines } from '../../lib/terminal';
 import { LogFile } from '../../service/status/logFile';
 import { findJoinedKiosk, parseKioskArguments, withUsage } from '../cli/kioskArguments';
 import type { KioskArguments } from '../kiosk';
-import { armShutdownWatchdog, attachLogFile, HEALING, log } from '../kiosk/failStop';
+import { attachLogFile, HEALING, log } from '../kiosk/failStop';
 import { findReplacement } from './debianPackage';
 import { app, openPath, powerMonitor } from './electron';
-import { exitApp, exitWithError } from './exit';
+import { beginExit, exitApp, exitWithError, noteStopRequest, quitOnRequest } from './exit';
 import { keepDisplayAwake } from './kioskMode';
 import { setupMenu } from './menu';
 import { createBitmapRenderer, encodeBand, warmUpBitmapRenderer } from './print/bitmap';
 import { HiddenPage } from './print/hiddenPage';
 import { createPdfRenderer, printWindowToPdf } from './print/pdf';
 import { SystemSpooler } from './print/systemSpooler';
-import { clearStartFailure, relaunchAfterFailure, showStartFailure } from './startFailure';
+import { clearStartFailure, showStartFailure } from './startFailure';
 import { watchKioskThread } from './threadWatchdog';
 import { type KioskWindow, openWindow, relaunch } from './window';
 import type { KioskThread, MainThread } from './worker';
@@ -98,8 +98,7 @@ export async function startKioskInWorker(
   const stop = () => {
     isStopping = true;
     kioskWindow.mayClose = true;
-    armShutdownWatchdog();
-    void kiosk.stop();
+    void kiosk.stop(beginExit());
   };
   const functions: MainThread = {
     ...createDesktopFunctions(kioskWindow),
@@ -133,9 +132,13 @@ export async function startKioskInWorker(
     },
     onMenuTexts(texts) {
       // In `counter` mode, the window has no menu.
-      if (mode !== 'counter') setupMenu(texts, () => kioskWindow.stop());
+      if (mode !== 'counter') setupMenu(texts, quitOnRequest);
     },
-    onStopping: armShutdownWatchdog,
+    onStopping() {
+      // Unless this thread has begun it, the stop comes from *Exit* or the command `stop`.
+      if (!isStopping) noteStopRequest();
+      beginExit();
+    },
     onStopped(ending) {
       if (ending === HEALING && !isStopping) return void heal();
       kioskWindow.mayClose = true;
@@ -165,13 +168,13 @@ export async function startKioskInWorker(
       await showStartFailure(kioskWindow, startResult, installation !== null);
       // A kiosk that does not run needs no turn, and the other package may be the remedy.
       if ((await findReplacement()) !== null) {
-        relaunchAfterFailure(kioskWindow);
+        relaunch();
         return null;
       }
       startResult = await start();
     }
     kioskWindow.stop = stop;
-    unwatch = watchKioskThread(worker, kiosk.ping);
+    unwatch = watchKioskThread(kiosk.ping);
     ipc.serve(kiosk.call);
     clearStartFailure(kioskWindow);
     return startResult.value;
@@ -184,7 +187,7 @@ export async function startKioskInWorker(
     // The page's calls wait until the new thread serves their routes.
     ipc.serve(kiosk.call, []);
     worker = startWorker().on('message', onMessage);
-    await oldWorker.off('message', onMessage).terminate();
+    await oldWorker.off('message', onMessage).removeAllListeners('exit').terminate();
     window.webContents.reload();
     await run();
   };
@@ -193,10 +196,6 @@ export async function startKioskInWorker(
 
   // In the demo, stdout is a pipe to `npm start`. If that script is killed, the broken pipe must not crash the kiosk.
   if (mode === 'demo') process.stdout.on('error', (error) => log(`npm start does not listen any more: ${error.message}`));
-  app.on('before-quit', (event) => {
-    event.preventDefault();
-    kioskWindow.stop();
-  });
   if (installation !== null) keepDisplayAwake();
   watchSuspendAndResume(() => void kiosk.onSuspendOrResume());
   writeLines(process.stdout, `ready ${JSON.stringify(readyInfo)}`);

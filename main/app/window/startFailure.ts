@@ -1,7 +1,7 @@
 import type { Failure } from '../../io/site/load';
 import { LogFile } from '../../service/status/logFile';
 import { attachLogFile, log } from '../kiosk/failStop';
-import { exitApp } from './exit';
+import { quitOnRequest } from './exit';
 import { type KioskWindow, relaunch } from './window';
 
 const RETRY_MS = 5_000;
@@ -13,13 +13,14 @@ export async function showStartFailure(kioskWindow: KioskWindow, { message, said
     attachLogFile(new LogFile(folder));
     log(`the kiosk can't start; trying again every ${RETRY_MS / 1_000} s: ${message}`);
   }
-  if (isInstalled) ipc.serve((await import('./setup/failureRoutes')).createFailureRouter(reason, () => relaunchAfterFailure(kioskWindow)));
+  if (isInstalled) ipc.serve((await import('./setup/failureRoutes')).createFailureRouter(reason, relaunch));
   else ipc.serve(async () => ({ ok: false, error: reason }));
   if (kioskWindow.failure === null) {
     // The page may already be showing the kiosk's screen, so reload it to show the error.
     window.webContents.reload();
+    // *Close* is this screen's *Exit*: there is no other way out of full screen.
     window.once('closed', () => {
-      if (kioskWindow.failure !== null) exitApp(0);
+      if (kioskWindow.failure !== null) quitOnRequest();
     });
   }
   kioskWindow.failure = message;
@@ -33,11 +34,4 @@ export function clearStartFailure(kioskWindow: KioskWindow): void {
   kioskWindow.failure = null;
   kioskWindow.mayClose = false;
   kioskWindow.window.webContents.reload();
-}
-
-/** Restarts the program from a window that shows an error. */
-export function relaunchAfterFailure(kioskWindow: KioskWindow): void {
-  // Clear the failure first. While it is set, closing the window exits with status 0, and systemd would not restart the program.
-  kioskWindow.failure = null;
-  relaunch();
 }

@@ -1,17 +1,10 @@
-import { EventEmitter } from 'node:events';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { watchKioskThread, watchMainThread } from './threadWatchdog';
 
 beforeEach(() => void vi.useFakeTimers());
 
-test('a thread that exits is a fatal error', () => {
-  const worker = new EventEmitter();
-  watchKioskThread(worker, async () => {});
-  expect(() => worker.emit('exit', 0)).toThrow('exited with status 0');
-});
-
 test('a thread may be slow, but 30 s without a response are a fatal error', async () => {
-  watchKioskThread(new EventEmitter(), async () => {});
+  watchKioskThread(async () => {});
   // The synchronous `advanceTimersByTime` simulates missed pings, because responses are delivered only while the test awaits.
   vi.advanceTimersByTime(29_000);
   await vi.advanceTimersByTimeAsync(60_000);

@@ -1,5 +1,3 @@
-import type { EventEmitter } from 'node:events';
-
 const PING_INTERVAL_MS = 1_000;
 /**
  * A thread counts as hung after this many missed pings. The limit is far higher than the page's, because killing a kiosk that is merely
@@ -8,16 +6,12 @@ const PING_INTERVAL_MS = 1_000;
 const MISSED_PINGS_MAX = 30;
 
 /**
- * Watches the kiosk's thread. If the thread exits or stops responding, this throws an uncaught error to end the process, so that the window
+ * Watches the kiosk's thread. If the thread stops responding, this throws an uncaught error to end the process, so that the window
  * does not keep showing stale data. Pings are counted rather than timed, so suspending the process or the machine is not mistaken for a
  * hang.
  * @returns a function that ends the watch
  */
-export function watchKioskThread(worker: EventEmitter, ping: () => Promise<unknown>): () => void {
-  const onExit = (status: number) => {
-    throw new Error(`the kiosk's thread exited with status ${status}`);
-  };
-  worker.once('exit', onExit);
+export function watchKioskThread(ping: () => Promise<unknown>): () => void {
   let missedPings = 0;
   const onResponse = () => {
     missedPings = 0;
@@ -27,10 +21,7 @@ export function watchKioskThread(worker: EventEmitter, ping: () => Promise<unkno
     if (missedPings > MISSED_PINGS_MAX) throw new Error("the kiosk's thread does not respond");
     void ping().then(onResponse);
   }, PING_INTERVAL_MS);
-  return () => {
-    clearInterval(timer);
-    worker.off('exit', onExit);
-  };
+  return () => clearInterval(timer);
 }
 
 /**

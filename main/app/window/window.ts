@@ -47,7 +47,7 @@ export interface KioskWindow extends AppWindow {
   readonly ipc: IpcServer;
   /** Whether the window may close normally, because the kiosk has failed to start or is shutting down. */
   mayClose: boolean;
-  /** Handles SIGTERM and SIGINT. */
+  /** Ends the kiosk when Electron wants to quit. */
   stop: () => void;
   /** Why the last attempt to start the kiosk failed, or null. */
   failure: string | null;
@@ -55,14 +55,12 @@ export interface KioskWindow extends AppWindow {
 
 /** Ends this process and starts the program again. */
 export function relaunch(): void {
-  // Under systemd, exit with a failure status so that systemd restarts the program.
-  if (isSupervised()) {
-    exitApp(1);
-    return;
+  // Under systemd, `exitApp` ends with a failure status, and systemd restarts the program.
+  if (!isSupervised()) {
+    // Electron relaunches through the running executable, which an update has deleted.
+    if (isDebianPackage()) startAfterExit([process.execPath, ...listRestartArguments()]);
+    else app.relaunch({ execPath: process.env.APPIMAGE ?? process.execPath, args: listRestartArguments() });
   }
-  // Electron relaunches through the running executable, which an update has deleted.
-  if (isDebianPackage()) startAfterExit([process.execPath, ...listRestartArguments()]);
-  else app.relaunch({ execPath: process.env.APPIMAGE ?? process.execPath, args: listRestartArguments() });
   exitApp(0);
 }
 
@@ -109,7 +107,10 @@ export async function openWindow({ folder: dataFolder, title, kioskMode }: Windo
     stop: () => exitApp(0),
     failure: null,
   };
-  for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, () => kioskWindow.stop());
+  app.on('before-quit', (event) => {
+    event.preventDefault();
+    kioskWindow.stop();
+  });
   // If the user launches the same kiosk a second time, bring this window to the front.
   app.on('second-instance', () => {
     if (window.isDestroyed()) return;

@@ -47,7 +47,8 @@ export interface KioskThread {
   ping(): void;
   /** Tells the kiosk that the machine is going to sleep or has woken up. */
   onSuspendOrResume(): void;
-  stop(): void;
+  /** @param status the exit status that the process is going to end with */
+  stop(status: number): void;
 }
 
 /** The functions that the kiosk's thread can call in the main thread (`kiosk.ts`). The `Spooler` methods are used only on Windows. */
@@ -101,7 +102,10 @@ const kioskThread: KioskThread = {
   // Kill a kiosk with a hung main thread only if systemd will restart it. Otherwise it is better left running, because it still votes.
   ping: isSupervised() ? watchMainThread() : () => undefined,
   onSuspendOrResume: () => runningKiosk?.onSleepOrWake(),
-  stop: () => void runningKiosk?.stop(),
+  stop(status) {
+    armShutdownWatchdog(status);
+    void runningKiosk?.stop();
+  },
 };
 const main = createBirpc<MainThread, KioskThread>(kioskThread, {
   post: (message) => parentPort!.postMessage(message),

@@ -16,7 +16,7 @@ import type { ArgumentsWithoutId } from '../../cli/kioskArguments';
 import type { KioskArguments } from '../../kiosk';
 import { log } from '../../kiosk/failStop';
 import { exitApp, exitWithError } from '../exit';
-import { relaunchAfterFailure, showStartFailure } from '../startFailure';
+import { showStartFailure } from '../startFailure';
 import { openWindow, relaunch } from '../window';
 import { formatWindowTitle, type WindowSpec } from '../windowSpec';
 import { setStartAtLogin } from './startAtLogin';
@@ -104,7 +104,7 @@ async function waitForRepair(firstResult: Result<Installation | null>): Promise<
   const kioskWindow = await openWindow({ folder, title: 'Quorum Kiosk', kioskMode: false });
   if (kioskWindow === null) return;
   for (let result = firstResult; !result.ok; result = await findInstallation()) await showStartFailure(kioskWindow, result, true);
-  relaunchAfterFailure(kioskWindow);
+  relaunch();
 }
 
 /** Reads this machine's installation. The result's value is null if the machine has to be set up first. */

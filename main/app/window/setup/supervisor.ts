@@ -1,4 +1,4 @@
-import { mkdir } from 'node:fs/promises';
+import { mkdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { isInstalled } from '../../../io/site/remedies';
 import { writeDurably } from '../../../io/storage/files';
@@ -41,6 +41,19 @@ function quoteUnitValue(text: string): string {
   return JSON.stringify(text).replaceAll('%', '%%');
 }
 
+/**
+ * Returns the line of a unit that skips the start once the display is gone, as after signing out. It asks for a listening socket, because a
+ * killed server leaves its file behind. Under X, xprop decides where it is installed: the login screen may have taken the display's number.
+ */
+function buildDisplayCondition({ DISPLAY, WAYLAND_DISPLAY, XDG_SESSION_TYPE, XDG_RUNTIME_DIR = '' }: NodeJS.ProcessEnv): string {
+  const isListening = 'grep -qwF "$0" /proc/net/unix';
+  const check =
+    WAYLAND_DISPLAY && (XDG_SESSION_TYPE === 'wayland' || !DISPLAY)
+      ? [isListening, path.posix.resolve(XDG_RUNTIME_DIR, WAYLAND_DISPLAY)]
+      : [`xprop -root WM_NAME >/dev/null || { test $? = 127 && ${isListening}; }`, `/tmp/.X11-unix/X${/:(\d+)/.exec(DISPLAY ?? '')?.[1]}`];
+  return `ExecCondition=:/bin/sh -c ${check.map(quoteUnitValue).join(' ')}`;
+}
+
 /** Returns the systemd unit that runs this command and restarts it after a crash. */
 export function buildUnitFile(command: readonly string[], folder: string, environment: NodeJS.ProcessEnv): string {
   const variables = Object.entries({ ...environment, [SUPERVISED_VARIABLE]: '1' }).filter(([name]) => /^[A-Za-z_]\w*$/.test(name));
@@ -51,6 +64,7 @@ StartLimitIntervalSec=0
 
 [Service]
 Type=exec
+${buildDisplayCondition(environment)}
 ExecStart=:${command.map(quoteUnitValue).join(' ')}
 WorkingDirectory=-${folder.replaceAll('%', '%%')}
 ${variables.map(([name, value]) => `Environment=${quoteUnitValue(`${name}=${value}`)}`).join('\n')}
@@ -84,6 +98,26 @@ export function listRestartArguments(): string[] {
   return [...withoutSetupArguments(process.argv.slice(1))];
 }
 
+function unitPath(): string {
+  return path.join(process.env.XDG_RUNTIME_DIR ?? '/', 'systemd', 'user', SYSTEMD_UNIT);
+}
+
+async function installUnit(text: string): Promise<void> {
+  await mkdir(path.dirname(unitPath()), { recursive: true });
+  await writeDurably(unitPath(), text);
+  await runCommand('systemctl', ['--user', 'daemon-reload'], SYSTEMCTL_TIMEOUT_MS);
+}
+
+/**
+ * Adds the display's condition to a unit that 0.8.0 has written. That unit runs the updated program until the next login, and would
+ * restart it forever after signing out.
+ * @throws the system's error
+ */
+export async function upgradeUnit(): Promise<void> {
+  const text = await readFile(unitPath(), 'utf8');
+  if (!/^ExecCondition=/m.test(text)) await installUnit(`${text}${buildDisplayCondition(process.env)}\n`);
+}
+
 /**
  * Starts this program as a systemd user service, so that it is restarted after a crash. On success, the caller should exit.
  * @returns null if the service has started, and otherwise an error message
@@ -93,14 +127,12 @@ export async function handOverToSystemd(): Promise<string | null> {
   if (process.platform !== 'linux' || !XDG_RUNTIME_DIR) return 'this user has no systemd';
   // Without a display, as in an ssh session, the kiosk would fail to start, and systemd would restart it forever.
   if (!DISPLAY && !WAYLAND_DISPLAY) return 'there is no display';
-  const folder = path.join(XDG_RUNTIME_DIR, 'systemd', 'user');
   try {
-    await mkdir(folder, { recursive: true });
-    const text = buildUnitFile([APPIMAGE ?? process.execPath, ...listRestartArguments()], process.cwd(), process.env);
-    await writeDurably(path.join(folder, SYSTEMD_UNIT), text);
-    await runCommand('systemctl', ['--user', 'daemon-reload'], SYSTEMCTL_TIMEOUT_MS);
+    await installUnit(buildUnitFile([APPIMAGE ?? process.execPath, ...listRestartArguments()], process.cwd(), process.env));
     await runCommand('systemctl', ['--user', 'start', SYSTEMD_UNIT], SYSTEMCTL_TIMEOUT_MS + FATAL_RESTART_DELAY_S * 1_000);
-    return null;
+    // A start that the unit's condition has skipped counts as a success.
+    const state = await runCommand('systemctl', ['--user', 'show', '--property=ActiveState', SYSTEMD_UNIT], SYSTEMCTL_TIMEOUT_MS);
+    return state.includes('=inactive') ? 'systemd does not find the display' : null;
   } catch (error) {
     return (error as Error).message.trim();
   }
