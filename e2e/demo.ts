@@ -1,7 +1,9 @@
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { isRunning } from '../scripts/setup/processes.mjs';
 import { log } from '../scripts/setup/report.mjs';
-import { Cluster, expect, killApp, SEASON_ARGS } from './harness/cluster';
+import { Cluster, expect, type KioskWindow, killApp, SEASON_ARGS } from './harness/cluster';
+import { describeProcess } from './harness/process';
 import { goToScreen, press, print, printDialog, putInCart } from './helpers/clerk';
 import { openMoreSettings } from './helpers/manage';
 
@@ -15,6 +17,8 @@ const CLICK_PAUSE_MS = 900;
 
 export class Demo extends Cluster {
   picturesTaken = 0;
+  /** Why one of the first three windows has not opened. */
+  startFailure: string | null = null;
   private step = 0;
 
   /** Pictures are saved in `pictureFolder`. With `isFast`, the pauses are skipped. `onStep` is called after each step. */
@@ -30,16 +34,19 @@ export class Demo extends Cluster {
     await this.createFiles({ name: 'demo', kiosks: NEW_KIOSK, args: SEASON_ARGS });
     // With this flag, the windows start with a signed-in clerk and an open shift.
     await this.editSite((site) => ({ ...site, demo: true }));
-    await Promise.all(KIOSKS.map((id) => this.openTiled(id)));
+    await Promise.all(KIOSKS.map((id) => this.openTiled(id).catch((error: Error) => this.failToOpen(id, error))));
     await this.show('Three kiosks of one site. They sell from one pool, without a server.', ...KIOSKS);
 
     const firstTickets = await this.sell(1, 2);
     await this.show(`Kiosk 1 sells: ${firstTickets}. The screen only says so after a majority of the kiosks has saved the sale.`, 1);
     await this.print(1);
+    await this.waitForConvergence(KIOSKS);
     await this.show('The tickets are printed, and the other kiosks show fewer tickets left.', 2, 3);
 
     const concurrentTickets = await Promise.all([this.sell(2, 3), this.sell(3, 1)]);
     await Promise.all([this.print(2), this.print(3)]);
+    const numbers = [firstTickets, ...concurrentTickets].flatMap((text) => text?.match(/\d+/g) ?? []);
+    expect(numbers).toEqual([...new Set(numbers)]);
     await this.show(`Two clerks sell at the same moment: ${concurrentTickets.join(' and ')}. No number is sold twice.`, 2, 3);
 
     await this.setUpReserves();
@@ -68,6 +75,7 @@ export class Demo extends Cluster {
     );
 
     await Promise.all([this.openTiled(leader), this.openTiled(third), page.getByText('1 sale reported').waitFor()]);
+    await this.waitForConvergence(KIOSKS);
     const returnCaption = `Kiosks ${leader} and ${third} are back and have caught up. Kiosk ${survivor} has reported the sale that it made alone.`;
     await this.show(returnCaption, survivor, leader);
 
@@ -82,6 +90,7 @@ export class Demo extends Cluster {
 
     await goToScreen(this.page(third), 'Log');
     await expect(this.page(third).locator('.log-list')).toBeVisible();
+    await this.waitForConvergence([...KIOSKS, NEW_KIOSK]);
     await this.show('Every kiosk has the same log of all sales.', third);
   }
 
@@ -91,6 +100,15 @@ export class Demo extends Cluster {
     page.setDefaultTimeout(0);
     await page.locator('[data-testid=majority-bar][data-connection=selling]').waitFor();
     await page.getByRole('button', { name: /^Demo clerk/ }).waitFor();
+  }
+
+  /** Notes why a window has not opened, and throws the error again. */
+  private async failToOpen(id: number, error: Error): Promise<never> {
+    const window: KioskWindow | undefined = this.kiosk(id);
+    const [pageError] = (await window?.page.pageErrors().catch(() => undefined)) ?? [];
+    const ending = window === undefined || isRunning(window.child) ? null : describeProcess(window.child);
+    this.startFailure ??= `kiosk ${id} could not be opened: ${pageError ?? ending ?? /uncaught: .*/.exec(error.message) ?? 'it showed no screen'}`;
+    throw error;
   }
 
   private pause(ms: number): Promise<void> {

@@ -16,7 +16,7 @@ test(TITLE, onlyInElectron('it is about the start of Electron'), async ({ cluste
   const env = { ...process.env, QUORUM_HOME: longFolder, TMPDIR: longFolder, ELECTRON_RUN_AS_NODE: '1' };
   const npm = new TestProcess(['unshare', '--user', 'npm', 'start'], { cwd: ROOT, env });
   try {
-    await expect.poll(() => npm.stderr, { timeout: START_TIMEOUT_MS }).toMatch(/Three kiosks of one site are open|could not be opened/);
+    await expect.poll(() => npm.stderr, { timeout: START_TIMEOUT_MS }).toMatch(/Three kiosks of one site are open|plays as text/);
     expect(npm.stderr.match(/.*sandbox.*/g)).toEqual([expect.stringMatching(/^Running without Chromium's sandbox.*user namespaces/)]);
   } finally {
     await npm.end('SIGTERM');

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { parseOptions } from './setup/options.mjs';
 import { ROOT, resolveFromInitCwd } from './setup/paths.mjs';
+import { runHere, STOP_SIGNALS } from './setup/processes.mjs';
 import { exitWithError, log, SetupError } from './setup/report.mjs';
 import { setup } from './setup.mjs';
 import { startDisplay, whyNoDisplay, windowEnvironment } from './start/display.mjs';
@@ -41,10 +42,11 @@ async function main() {
     shutdown ??= demo.remove().then(() => display?.stop());
     return shutdown;
   };
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => void stopAll().then(() => process.exit(1)));
+  const abort = () => void stopAll().then(() => process.exit(1));
+  for (const signal of STOP_SIGNALS) process.on(signal, abort);
   const timer = setTimeout(() => {
     log(`A step took longer than ${STEP_MAX_MS / 60_000} minutes, so the demo was stopped.`);
-    void stopAll().then(() => process.exit(1));
+    abort();
   }, STEP_MAX_MS);
   const startedAt = performance.now();
   try {
@@ -52,10 +54,15 @@ async function main() {
   } catch (error) {
     // An error is expected during a shutdown, because the demo's windows have been closed.
     if (shutdown !== null) return shutdown;
-    throw error;
+    if (demo.startFailure === null) throw error;
   } finally {
     clearTimeout(timer);
     await stopAll();
+  }
+  if (demo.startFailure !== null) {
+    for (const signal of STOP_SIGNALS) process.off(signal, abort);
+    log(`The story plays as text, without windows, because ${demo.startFailure}`);
+    return runHere('story', []);
   }
   log(`
 The demo is over after ${Math.round((performance.now() - startedAt) / 1_000)} s. All kiosks have stopped, and their site is deleted.

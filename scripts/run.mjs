@@ -1,16 +1,17 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { builtProgramPath, readJson, resolveFromInitCwd } from './setup/paths.mjs';
-import { runHere } from './setup/processes.mjs';
+import { killProcess, runHere } from './setup/processes.mjs';
 import { exitWithError, log } from './setup/report.mjs';
 import { setup, whyNoWindow } from './setup.mjs';
 import { appHomeFolder, demoFolder, describeOldDemo, makeDemoSite } from './start/demo.mjs';
 import { windowEnvironment } from './start/display.mjs';
-import { electronCommand, forwardErrors } from './start/electron.mjs';
+import { electronCommand, forwardErrors, REPORTER_ARGS, watchStart } from './start/electron.mjs';
 
 /** `npm run <program> -- ...`: installs what is missing, then runs the program. */
 const [program = '', ...args] = process.argv.slice(2);
@@ -19,24 +20,40 @@ const [program = '', ...args] = process.argv.slice(2);
 const DEVELOPER_PROGRAMS = ['simulate', 'bench', 'nemesis', 'fuzz', 'counter'];
 
 /** @param {NonNullable<ReturnType<typeof findKiosk>>} kiosk */
-function runWithWindow({ id, siteFile, paths }) {
+async function runWithWindow({ id, siteFile, paths, isJoining }) {
   const { command, args: electronArgs } = electronCommand();
   // A restarted kiosk of the demo site gets its old window position beside the others.
   const tileArgs = path.dirname(siteFile) === demoFolder() ? [`--window-tile=${id}`] : [];
   // Electron can't read a terminal on Windows, so the prompt runs here, and the kiosk's output passes through it.
   /** @type {typeof import('../main/app/cli/prompt')} */
   const { print, printError, runKioskPrompt } = createRequire(import.meta.url)(builtProgramPath('prompt'));
-  const child = spawn(command, [...tileArgs, ...electronArgs, ...args], {
+  const child = spawn(command, [...tileArgs, ...REPORTER_ARGS, ...electronArgs, ...args], {
     stdio: ['ignore', 'pipe', 'pipe'],
     env: windowEnvironment(null),
   });
   forwardErrors(child, printError);
-  createInterface({ input: child.stdout }).on('line', (line) => {
-    print(line);
-    if (line.startsWith('ready {')) void runKioskPrompt(JSON.parse(line.slice('ready '.length)).kiosk, paths, () => child.kill('SIGKILL'));
-  });
-  for (const signal of ['SIGTERM', 'SIGINT']) process.on(signal, () => child.kill('SIGTERM'));
-  child.on('close', (code, signal) => process.exit(code ?? (signal === 'SIGKILL' ? 137 : 1)));
+  // A kiosk that joins a site waits for other people.
+  const { opened, failed } = watchStart(child, { name: 'The kiosk', onLine: print, mayWait: isJoining });
+  let isStopping = false;
+  for (const signal of ['SIGTERM', 'SIGINT'])
+    process.on(signal, () => {
+      isStopping = true;
+      child.kill('SIGTERM');
+    });
+  const closed = once(child, 'close');
+  const outcome = await Promise.race([opened, failed]);
+  if (typeof outcome === 'string' && !isStopping) {
+    killProcess(child);
+    await Promise.race([closed, sleep(1_000)]);
+    printError(`The kiosk could not be opened: it ${outcome}\nWith --headless, it runs without a window.`);
+    process.exit(child.exitCode || 1);
+  }
+  if (typeof outcome === 'object' && outcome !== null) {
+    print(`ready ${JSON.stringify(outcome)}`);
+    void runKioskPrompt(outcome.kiosk, paths, () => child.kill('SIGKILL'));
+  }
+  const [code, signal] = await closed;
+  process.exit(code ?? (signal === 'SIGKILL' ? 137 : 1));
 }
 
 /** Returns the kiosk that the arguments name. It returns null for `--help` and wrong arguments, which cli.js handles. */
@@ -55,13 +72,14 @@ function findKiosk() {
     // A kiosk that starts over leaves its number and its site file behind.
     if (values['start-over']) delete paths.site;
     const [id] = values['start-over'] ? [] : positionals;
+    const isJoining = join !== undefined;
     const joinedFile = path.join(appHomeFolder(), 'joined.json');
     const joinedId = existsSync(joinedFile) ? String(readJson(joinedFile).kiosk) : null;
     // A kiosk that joins a site has no id and no site file yet, and a site's only kiosk needs no id.
     if (id === undefined)
-      return (join ?? site ?? joinedId) === null ? null : { id: 'joined', siteFile: joinedFile, paths, headless, isDemo: false };
+      return (join ?? site ?? joinedId) === null ? null : { id: 'joined', siteFile: joinedFile, paths, headless, isJoining, isDemo: false };
     const isDemo = site === undefined && id !== joinedId && /^\d+$/.test(id);
-    return { id, siteFile: paths.site ?? path.join(demoFolder(), 'site.json'), paths, headless, isDemo };
+    return { id, siteFile: paths.site ?? path.join(demoFolder(), 'site.json'), paths, headless, isJoining, isDemo };
   } catch {
     return null;
   }

@@ -1,10 +1,9 @@
 import { spawn } from 'node:child_process';
 import { existsSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import { createInterface as readLines } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseOptions } from './setup/options.mjs';
-import { isRunning, runHere, wasKilled } from './setup/processes.mjs';
+import { isRunning, killProcess, runHere, STOP_SIGNALS, wasKilled } from './setup/processes.mjs';
 import { confirm, exitWithError, log, SetupError } from './setup/report.mjs';
 import { isFallbackRuntime, runtimeVersion } from './setup/runtime.mjs';
 import { setup, whyNoWindow } from './setup.mjs';
@@ -25,7 +24,7 @@ import {
   setDemoAside,
 } from './start/demo.mjs';
 import { windowEnvironment } from './start/display.mjs';
-import { electronCommand, forwardErrors } from './start/electron.mjs';
+import { electronCommand, forwardErrors, REPORTER_ARGS, watchStart } from './start/electron.mjs';
 
 const HELP = `npm start                     open three kiosks of a demo site, side by side; Ctrl-C stops them and keeps their data
 npm start -- --headless       play the story as text, on a site of its own; so does npm start where no window can open
@@ -50,8 +49,6 @@ npm run bench                 measure the product
 npm run dist                  make installers
 `;
 
-/** A slow start is no failure. After this time, the script only says what it is waiting for. */
-const SLOW_START_MS = 60_000;
 /** A kiosk ends within 10 s of being told to stop, even if its disk hangs. */
 const STOP_TIMEOUT_MS = 10_000;
 /** How long the welcome waits for the season, which still comes if it takes longer. */
@@ -60,7 +57,6 @@ const WELCOME_DELAY_MAX_MS = 20_000;
 /**
  * @typedef {ReturnType<typeof launch>} Kiosk
  * @typedef {{ code: number | null, signal: string | null }} Exit
- * @typedef {{ kiosk: number, pid: number }} Ready
  */
 
 async function confirmReset() {
@@ -74,11 +70,12 @@ async function confirmReset() {
  * @param {number} id
  * @param {string} site
  * @param {readonly string[]} devArgs
+ * @param {(line: string) => void} onLine
  */
-function launch(id, site, devArgs) {
+function launch(id, site, devArgs, onLine) {
   const { command, args } = electronCommand();
   // Each kiosk gets its own process group, so that Ctrl-C only reaches this script, which then shuts down the kiosks.
-  const child = spawn(command, ['--demo', `--window-tile=${id}`, ...devArgs, ...args, String(id), '--site', site], {
+  const child = spawn(command, ['--demo', `--window-tile=${id}`, ...REPORTER_ARGS, ...devArgs, ...args, String(id), '--site', site], {
     env: windowEnvironment(null),
     stdio: ['ignore', 'pipe', 'pipe'],
     detached: process.platform !== 'win32',
@@ -87,33 +84,21 @@ function launch(id, site, devArgs) {
   return {
     id,
     child,
-    ready: waitForReady(id, child),
+    ...watchStart(child, { name: `Kiosk ${id}`, onLine }),
     /** @type {Promise<Exit>} */
     exited: new Promise((resolve) => child.once('exit', (code, signal) => resolve({ code, signal }))),
   };
 }
 
-/**
- * @param {number} id
- * @param {import('node:events').EventEmitter & { stdout: import('node:stream').Readable }} child
- * @returns {Promise<Ready>}
- */
-function waitForReady(id, child) {
-  return new Promise((resolve, reject) => {
-    let stdout = '';
-    const timer = setTimeout(() => log(`Kiosk ${id} is still starting. Ctrl-C gives up.`), SLOW_START_MS);
-    child.stdout.on('data', (data) => {
-      stdout += data;
-      const line = /^ready (\{.*\})$/m.exec(stdout)?.[1];
-      if (line === undefined) return;
-      clearTimeout(timer);
-      resolve(JSON.parse(line));
-    });
-    child.once('close', () => {
-      clearTimeout(timer);
-      reject(new SetupError(`kiosk ${id} could not be opened; see the messages above`));
-    });
-  });
+/** Kills a kiosk with all its processes, which may hang too. @param {Kiosk} kiosk */
+async function killKiosk({ child, exited }) {
+  try {
+    if (process.platform === 'win32') killProcess(child);
+    else process.kill(-Number(child.pid), 'SIGKILL');
+  } catch {
+    // They have all ended.
+  }
+  await exited;
 }
 
 /** @param {Kiosk[]} kiosks */
@@ -136,9 +121,7 @@ function describeExit(id, { code, signal }) {
 /** @param {Kiosk[]} kiosks */
 async function stopKiosks(kiosks) {
   for (const { child } of filterRunning(kiosks)) child.kill('SIGTERM');
-  const killTimer = setTimeout(() => {
-    for (const { child } of filterRunning(kiosks)) child.kill('SIGKILL');
-  }, STOP_TIMEOUT_MS);
+  const killTimer = setTimeout(() => filterRunning(kiosks).map(killKiosk), STOP_TIMEOUT_MS);
   await Promise.all(kiosks.map(({ exited }) => exited));
   clearTimeout(killTimer);
 }
@@ -167,16 +150,18 @@ function describeQuorum(members) {
 }
 
 /**
- * @param {Ready[]} readyMessages
+ * @param {Kiosk[]} open those of the first three that still run
  * @param {readonly number[]} members
+ * @param {boolean} hasMajority
  */
-function printWelcome(readyMessages, members) {
+function printWelcome(open, members, hasMajority) {
   const afterCrash =
     majoritySize(members) < DEMO_KIOSKS.length ? 'the other two continue to sell' : `${majoritySize(members)} must be running to sell`;
-  const pids = readyMessages.map(({ kiosk, pid }) => `kiosk ${kiosk}: process ${pid}`).join(', ');
+  const pids = open.map(({ id, child }) => `kiosk ${id}: process ${child.pid}`).join(', ');
+  const count = ['One kiosk of the site is', 'Two kiosks of one site are', 'Three kiosks of one site are'][open.length - 1];
   log(`
-Three kiosks of one site are open (${pids}).
-${describeQuorum(members)}
+${count} open (${pids}).
+${hasMajority ? '' : 'No majority has answered yet, so they may not be selling. Their windows say why.\n'}${describeQuorum(members)}
 
 Follow the guide in the window of kiosk 2, or try the buttons at the bottom of each window:
 
@@ -225,17 +210,23 @@ async function main() {
     log('The demo begins afresh: its site is deleted.');
   }
   await setup();
-  const reason = options.headless ? 'you gave --headless' : await whyNoWindow({ mayAsk: true });
-  if (reason === null) return openWindows(options.dev === true);
+  const reason = options.headless
+    ? 'you gave --headless'
+    : ((await whyNoWindow({ mayAsk: true })) ?? (await openWindows(options.dev === true)));
   log(`The story plays as text, without windows, because ${reason}`);
   return runHere('story', []);
 }
 
-/** @param {boolean} isDev */
+/**
+ * Opens the demo, and ends this process with it.
+ * @param {boolean} isDev
+ * @returns {Promise<string>} only if one of the first three kiosks fails before all are open: what has happened. None of them runs then.
+ */
 async function openWindows(isDev) {
   if (isDemoOfOtherVersion())
     await withStoppedDemo(() => log(`Another version made the demo site, and this one can't read it. It was moved to ${setDemoAside()}.`));
-  process.on('exit', lockDemo());
+  const releaseLock = lockDemo();
+  process.on('exit', releaseLock);
   const site = await makeDemoSite();
   await assertPortsFree(site);
   endSlowMotion();
@@ -244,30 +235,21 @@ async function openWindows(isDev) {
   const devArgs = isDev ? await (await import('./start/pageServer.mjs')).startPageServer() : [];
   /** @type {Kiosk[]} */
   const kiosks = [];
-  /** @type {Promise<void> | null} */
+  /** @type {Promise<never> | null} */
   let shutdown = null;
+  let isStarting = true;
   /** @param {number} id */
   const open = (id) => {
     if (shutdown !== null || filterRunning(kiosks).some((other) => other.id === id)) return;
-    const kiosk = launch(id, site, devArgs);
-    kiosks.push(kiosk);
     // A window asks for another kiosk with the line "start 4".
-    readLines({ input: kiosk.child.stdout }).on('line', (line) => {
-      const requestedId = ALL_KIOSKS.find((other) => line === `start ${other}`);
-      if (requestedId !== undefined) open(requestedId);
+    const kiosk = launch(id, site, devArgs, (line) => ALL_KIOSKS.filter((other) => line === `start ${other}`).map(open));
+    kiosks.push(kiosk);
+    void Promise.race([kiosk.opened.then(() => null), kiosk.failed]).then(async (failure) => {
+      if (failure !== null) await killKiosk(kiosk);
+      const exit = await kiosk.exited;
+      if (shutdown === null && !isStarting)
+        log(failure === null ? describeExit(id, exit) : `\nKiosk ${id} could not be opened: it ${failure}`);
     });
-    kiosk.ready.then(
-      async () => {
-        const exit = await kiosk.exited;
-        if (shutdown === null) log(describeExit(id, exit));
-      },
-      (error) => {
-        kiosk.child.kill('SIGKILL');
-        // Log the error only if more than the first three kiosks have been opened. If one of those three fails, the script exits with its
-        // error.
-        if (shutdown === null && kiosks.length > DEMO_KIOSKS.length) log(error.message);
-      },
-    );
   };
   for (const id of DEMO_KIOSKS) open(id);
   const stopAll = () => {
@@ -283,26 +265,38 @@ async function openWindows(isDev) {
     })();
     return shutdown;
   };
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => void stopAll());
-  try {
-    const readyMessages = await Promise.all(kiosks.map((kiosk) => kiosk.ready));
-    const renewal = renewSeason(site).then((isRenewed) => {
-      if (isRenewed) log('The last season is over. Its sales are kept, and a new season is on sale.');
-      return putLeaderInSight(site);
-    });
-    // The welcome does not wait for this.
-    void renewal.then(() => addGuestList(site));
-    await Promise.race([renewal, sleep(WELCOME_DELAY_MAX_MS)]);
-    const members = await fetchMembers(site);
-    // A kiosk whose port is in use runs in another terminal.
-    for (const id of listAddedKiosks(members)) if ((await findBusyPorts(site, [id])).length === 0) open(id);
-    if (shutdown === null) printWelcome(readyMessages, members);
-  } catch (error) {
-    if (shutdown === null) {
-      await stopKiosks(kiosks);
-      throw error;
-    }
+  for (const signal of STOP_SIGNALS) process.on(signal, stopAll);
+  const ended = await Promise.race([
+    Promise.all(kiosks.map(({ opened }) => opened)).then(() => null),
+    ...kiosks.map(async ({ id, failed }) => ({ id, failure: await failed })),
+  ]);
+  if (shutdown !== null) return shutdown;
+  if (ended?.failure === null) {
+    log(`\nKiosk ${ended.id} was closed before all three were open.`);
+    return stopAll();
   }
+  if (ended !== null) {
+    await Promise.all(kiosks.map(killKiosk));
+    if (shutdown !== null) return shutdown;
+    for (const signal of STOP_SIGNALS) process.off(signal, stopAll);
+    process.off('exit', releaseLock);
+    releaseLock();
+    log(`\nThe demo could not be opened on Electron ${runtimeVersion()}, and its kiosks were ended.`);
+    return `kiosk ${ended.id} ${ended.failure}`;
+  }
+  isStarting = false;
+  const renewal = renewSeason(site).then((isRenewed) => {
+    if (isRenewed) log('The last season is over. Its sales are kept, and a new season is on sale.');
+    return putLeaderInSight(site);
+  });
+  // The welcome does not wait for this.
+  void renewal.then(() => addGuestList(site));
+  const hasMajority = await Promise.race([renewal.then(() => true), sleep(WELCOME_DELAY_MAX_MS, false)]);
+  const members = await fetchMembers(site);
+  // A kiosk whose port is in use runs in another terminal.
+  for (const id of listAddedKiosks(members)) if ((await findBusyPorts(site, [id])).length === 0) open(id);
+  const stillOpen = filterRunning(kiosks.slice(0, DEMO_KIOSKS.length));
+  if (shutdown === null && stillOpen.length > 0) printWelcome(stillOpen, members, hasMajority);
   // Wait until all kiosks have exited, including any that are added to the list during this loop.
   for (const { exited } of kiosks) await exited;
   if (shutdown !== null) return shutdown;

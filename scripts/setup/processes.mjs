@@ -4,6 +4,8 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { builtProgramPath, PLAYWRIGHT, ROOT } from './paths.mjs';
 
+/** The signals with which a user or a closed terminal ends a script. */
+export const STOP_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 const SETPRIV = '/usr/bin/setpriv';
 
 /**
