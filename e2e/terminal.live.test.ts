@@ -142,7 +142,9 @@ it('without a display, npm start resets the demo, plays the story, and leaves it
   if (process.platform !== 'linux') skipBecause(context, 'needs script from util-linux');
   await mkdir(tempPath('demo'));
   await mkdir(tempPath('tmp'));
-  const terminal = new Terminal([], { QUORUM_HOME: tempPath(), TMPDIR: tempPath('tmp'), DISPLAY: ':9999', WAYLAND_DISPLAY: '' });
+  // From Node 22 on, npm would leave its compile cache in the temporary folder.
+  const env = { QUORUM_HOME: tempPath(), TMPDIR: tempPath('tmp'), NODE_DISABLE_COMPILE_CACHE: '1' };
+  const terminal = new Terminal([], { ...env, DISPLAY: ':9999', WAYLAND_DISPLAY: '' });
   context.onTestFinished(() => terminal.close());
   const enter = async (line: string) => (await terminal.enter(line)).join('\n');
   expect(await enter('npm start -- --reset --yes')).toMatch(/begins afresh.*display :9999 does not answer.*the same log.*site is yours/s);
