@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { stripVTControlCharacters } from 'node:util';
 import { isRunning } from '../scripts/setup/processes.mjs';
 import { log } from '../scripts/setup/report.mjs';
 import { Cluster, expect, type KioskWindow, killApp, SEASON_ARGS } from './harness/cluster';
@@ -107,7 +108,7 @@ export class Demo extends Cluster {
     const window: KioskWindow | undefined = this.kiosk(id);
     const [pageError] = (await window?.page.pageErrors().catch(() => undefined)) ?? [];
     const ending = window === undefined || isRunning(window.child) ? null : describeProcess(window.child);
-    this.startFailure ??= `kiosk ${id} could not be opened: ${pageError ?? ending ?? /uncaught: .*/.exec(error.message) ?? 'it showed no screen'}`;
+    this.startFailure ??= `kiosk ${id} could not be opened: ${pageError ?? ending ?? /uncaught: .*/.exec(stripVTControlCharacters(error.message)) ?? 'it showed no screen'}`;
     throw error;
   }
 

@@ -45,7 +45,7 @@ async function runWithWindow({ id, siteFile, paths, isJoining }) {
   if (typeof outcome === 'string' && !isStopping) {
     killProcess(child);
     await Promise.race([closed, sleep(1_000)]);
-    printError(`The kiosk could not be opened: it ${outcome}\nWith --headless, it runs without a window.`);
+    printError(`The kiosk could not be opened: it ${outcome}\nTo try it without a window, add --headless.`);
     process.exit(child.exitCode || 1);
   }
   if (typeof outcome === 'object' && outcome !== null) {

@@ -78,5 +78,5 @@ export async function runNodeQuietly(args, env = process.env, file = path.join(R
  */
 export async function runHere(name, args) {
   process.argv = [process.execPath, builtProgramPath(name), ...args];
-  await import(pathToFileURL(builtProgramPath(name)).href);
+  await import(/* @vite-ignore */ pathToFileURL(builtProgramPath(name)).href);
 }
