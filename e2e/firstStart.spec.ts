@@ -709,8 +709,8 @@ test('under the unit of 0.8.0, a kiosk returns after any quit that nobody has as
     }
     await waitForStart(3);
     await display.stop();
+    await expect.poll(() => read('SubState'), { intervals: [100] }).toBe('auto-restart');
     await expect.poll(() => read('ActiveState'), { timeout: START_TIMEOUT_MS }).toBe('inactive');
-    expect(await read('ExecCondition')).toContain('status=1');
   } finally {
     await systemd.stop();
     await display.stop();
