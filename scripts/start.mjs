@@ -92,9 +92,9 @@ function launch(id, site, devArgs, onLine) {
 
 /** Kills a kiosk with all its processes, which may hang too. @param {Kiosk} kiosk */
 async function killKiosk({ child, exited }) {
+  if (isRunning(child)) killProcess(child);
   try {
-    if (process.platform === 'win32') killProcess(child);
-    else process.kill(-Number(child.pid), 'SIGKILL');
+    if (process.platform !== 'win32') process.kill(-Number(child.pid), 'SIGKILL');
   } catch {
     // They have all ended.
   }

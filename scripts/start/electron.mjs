@@ -72,7 +72,7 @@ export function watchStart(child, { name, onLine, mayWait = false }) {
 /**
  * Forwards a kiosk's stderr, leaving out Chromium's harmless messages. If the kiosk dies without a message of its own, Chromium's
  * messages are shown after all, because they may give the reason, such as an unreachable display.
- * @param {import('node:events').EventEmitter & { stderr: import('node:stream').Readable }} child
+ * @param {import('node:events').EventEmitter & { stderr: import('node:stream').Readable, killed: boolean }} child
  */
 export function forwardErrors(child, print = log) {
   /** @type {string[]} */
@@ -86,8 +86,8 @@ export function forwardErrors(child, print = log) {
       print(line);
     }
   });
-  child.once('close', (code, signal) => {
-    if (code === 0 || signal === 'SIGKILL' || hasOwnOutput) return;
+  child.once('close', (code) => {
+    if (code === 0 || child.killed || hasOwnOutput) return;
     for (const line of noise) if (!/\bd?bus\b/i.test(line)) print(line);
   });
 }
