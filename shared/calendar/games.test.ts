@@ -80,6 +80,17 @@ it('asks the location if the names leave a doubt', () => {
   expect(listVenues('', 'Otters vs Elk Soccer', 'Otters at Ram Soccer', 'Otters vs Fox Soccer')).toBe('home away home');
 });
 
+it('keeps the usual town at home beside a game that names the host', () => {
+  const games = ['Otters Volleyball vs Elk|Gym', 'Otters Volleyball vs Fox|Gym', 'Otters Volleyball at Yak|Hall'];
+  for (const host of ['Ram at Otters Soccer|Field', 'Otters vs Owl (Home)'])
+    expect(listVenues('', ...games, host)).toBe('home home away home');
+});
+
+it('tells the own team from an opponent whose name contains it', () => {
+  const games = ['Michigan State at Michigan', 'Western Michigan at Michigan', 'Michigan at Eastern Michigan', 'Michigan at Ohio'];
+  expect(listVenues('', ...games)).toBe('home home away away');
+});
+
 it('understands "Home - Away", but not a dash before a subtitle', () => {
   expect(listVenues('', 'Us - A', 'B - Us', 'Us – C - Senior Night', 'D - Us')).toBe('home away home away');
   expect(listVenues('', 'Choir - Bach|Reno', 'Choir - Verdi|Reno', 'Choir - Orff|Elko')).toBe('home home elsewhere');

@@ -78,7 +78,11 @@ function findOwnSides(pairs: readonly (readonly string[])[]): (0 | 1 | null)[] {
   const rank = (side: string[], other: string[]) => Math.max(0, ...side.map((word) => (other.includes(word) ? 0 : (ranks.get(word) ?? 0))));
   // In "Fencing Elk at Otters", the side with the opponent has a word that the other games lack.
   const hasRareWord = (side: string[]) => Number(side.some((word) => !ranks.has(word) && !COMMON_WORDS.includes(word)));
-  const compareTied = (first: string[], second: string[]) => (rank(first, second) > 0 ? hasRareWord(second) - hasRareWord(first) : 0);
+  const compareTied = (first: string[], second: string[]) => {
+    if (rank(first, second) > 0) return hasRareWord(second) - hasRareWord(first);
+    // In "Western Michigan at Michigan", both have the own team's word, and the opponent has more.
+    return first.some((word) => ranks.has(word) && second.includes(word)) ? second.length - first.length : 0;
+  };
   return games.map(([first, second]) => {
     if (first === undefined || second === undefined) return null;
     // "Soccer at B" leaves the own team out.
@@ -106,7 +110,7 @@ function rewriteDashes(names: readonly string[]): readonly string[] {
  * - "A at B" is an away game, unless B is the site's own team or `sitePlace`. If it is not clear whose team A is, the location may be
  *   `sitePlace` too.
  * - "A vs B" is also used for games on neutral ground, so it counts as a home game only if its location matches `sitePlace`. If no entry's
- *   location matches, home is where the own team is the host, or else the town that occurs most often.
+ *   location matches, home is where the own team is the host, and the town that occurs most often.
  * - A game without a location counts as a home game only if the calendar marks other games as away.
  *
  * The site's own team may be named first or second, because some feeds, such as PrestoSports, list the visitor first even in "A vs B".
@@ -136,7 +140,7 @@ export function guessMatchups(entries: readonly Pick<CalendarEntry, 'name' | 'pl
   const [hasSite, hasAway] = [games.some(({ isAtSite }) => isAtSite), games.some(({ isAway }) => isAway)];
   const isHome = ({ isAtSite, isHost, town }: (typeof games)[number]) => {
     if (hasSite) return isAtSite || (isHost && town === '');
-    return hostTowns.size > 0 ? isHost || (town !== '' && hostTowns.has(town)) : town === usualTown && (town !== '' || hasAway);
+    return isHost || (town === '' ? usualTown === '' && hasAway : town === usualTown || hostTowns.has(town));
   };
   return games.map((game) => ({ venue: game.isAway ? 'away' : isHome(game) ? 'home' : 'elsewhere', opponent: game.opponent }));
 }
