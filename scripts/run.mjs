@@ -3,10 +3,9 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { builtProgramPath, readJson, resolveFromInitCwd } from './setup/paths.mjs';
-import { killProcess, runHere } from './setup/processes.mjs';
+import { runHere } from './setup/processes.mjs';
 import { exitWithError, log } from './setup/report.mjs';
 import { setup, whyNoWindow } from './setup.mjs';
 import { appHomeFolder, demoFolder, describeOldDemo, makeDemoSite } from './start/demo.mjs';
@@ -41,18 +40,16 @@ async function runWithWindow({ id, siteFile, paths, isJoining }) {
       child.kill('SIGTERM');
     });
   const closed = once(child, 'close');
-  const outcome = await Promise.race([opened, failed]);
-  if (typeof outcome === 'string' && !isStopping) {
-    killProcess(child);
-    await Promise.race([closed, sleep(1_000)]);
-    printError(`The kiosk could not be opened: it ${outcome}\nTo try it without a window, add --headless.`);
-    process.exit(child.exitCode || 1);
-  }
-  if (typeof outcome === 'object' && outcome !== null) {
-    print(`ready ${JSON.stringify(outcome)}`);
-    void runKioskPrompt(outcome.kiosk, paths, () => child.kill('SIGKILL'));
-  }
-  const [code, signal] = await closed;
+  // A kiosk that still runs is left alone, because it may be trying again, as it does while its disk is full.
+  const reported = Promise.race([opened, failed]).then((outcome) => {
+    if (typeof outcome === 'string' && !isStopping)
+      printError(`The kiosk is not open: it ${outcome}\nIf its window is at fault, try --headless.`);
+  });
+  void opened.then((ready) => {
+    print(`ready ${JSON.stringify(ready)}`);
+    return runKioskPrompt(ready.kiosk, paths, () => child.kill('SIGKILL'));
+  });
+  const [[code, signal]] = await Promise.all([closed, reported]);
   process.exit(code ?? (signal === 'SIGKILL' ? 137 : 1));
 }
 

@@ -217,10 +217,22 @@ async function main() {
   return runHere('story', []);
 }
 
+/** Sends the open kiosks their first commands. Resolves with what the welcome says of them. @param {string} site */
+async function prepareSite(site) {
+  const renewal = renewSeason(site).then((isRenewed) => {
+    if (isRenewed) log('The last season is over. Its sales are kept, and a new season is on sale.');
+    return putLeaderInSight(site);
+  });
+  // The welcome does not wait for this.
+  void renewal.then(() => addGuestList(site));
+  const hasMajority = await Promise.race([renewal.then(() => true), sleep(WELCOME_DELAY_MAX_MS, false)]);
+  return { hasMajority, members: await fetchMembers(site) };
+}
+
 /**
  * Opens the demo, and ends this process with it.
  * @param {boolean} isDev
- * @returns {Promise<string>} only if one of the first three kiosks fails before all are open: what has happened. None of them runs then.
+ * @returns {Promise<string>} only if one of the first three kiosks fails before the welcome: what has happened. None of them runs then.
  */
 async function openWindows(isDev) {
   if (isDemoOfOtherVersion())
@@ -266,33 +278,30 @@ async function openWindows(isDev) {
     return shutdown;
   };
   for (const signal of STOP_SIGNALS) process.on(signal, stopAll);
-  const ended = await Promise.race([
-    Promise.all(kiosks.map(({ opened }) => opened)).then(() => null),
-    ...kiosks.map(async ({ id, failed }) => ({ id, failure: await failed })),
-  ]);
+  const failures = kiosks.map(async ({ id, failed }) => ({ id, failure: await failed }));
+  const early = await Promise.race([Promise.all(kiosks.map(({ opened }) => opened)).then(() => null), ...failures]);
   if (shutdown !== null) return shutdown;
-  if (ended?.failure === null) {
-    log(`\nKiosk ${ended.id} was closed before all three were open.`);
+  if (early?.failure === null) {
+    log(`\nKiosk ${early.id} was closed before all three were open.`);
     return stopAll();
   }
-  if (ended !== null) {
+  // The first commands may still bring a fault to light. From now on, closing a window is the crash test, and no failure.
+  const faults = failures.map((ending) =>
+    ending.then((end) => (end.failure === null ? /** @type {Promise<never>} */ (new Promise(() => {})) : end)),
+  );
+  const outcome = early ?? (await Promise.race([prepareSite(site), ...faults]));
+  if (shutdown !== null) return shutdown;
+  if ('failure' in outcome) {
     await Promise.all(kiosks.map(killKiosk));
     if (shutdown !== null) return shutdown;
     for (const signal of STOP_SIGNALS) process.off(signal, stopAll);
     process.off('exit', releaseLock);
     releaseLock();
     log(`\nThe demo could not be opened on Electron ${runtimeVersion()}, and its kiosks were ended.`);
-    return `kiosk ${ended.id} ${ended.failure}`;
+    return `kiosk ${outcome.id} ${outcome.failure}`;
   }
   isStarting = false;
-  const renewal = renewSeason(site).then((isRenewed) => {
-    if (isRenewed) log('The last season is over. Its sales are kept, and a new season is on sale.');
-    return putLeaderInSight(site);
-  });
-  // The welcome does not wait for this.
-  void renewal.then(() => addGuestList(site));
-  const hasMajority = await Promise.race([renewal.then(() => true), sleep(WELCOME_DELAY_MAX_MS, false)]);
-  const members = await fetchMembers(site);
+  const { members, hasMajority } = outcome;
   // A kiosk whose port is in use runs in another terminal.
   for (const id of listAddedKiosks(members)) if ((await findBusyPorts(site, [id])).length === 0) open(id);
   const stillOpen = filterRunning(kiosks.slice(0, DEMO_KIOSKS.length));

@@ -1,9 +1,8 @@
 import { spawn } from 'node:child_process';
-import { resolveCommand } from './processes.mjs';
+import { resolveCommand, STOP_SIGNALS } from './processes.mjs';
 import { SetupError } from './report.mjs';
 
 const TAIL_LINES = 15;
-const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 const INTERRUPTED_STATUS = 130;
 
 /**
@@ -22,7 +21,7 @@ export function run(command, args, { cwd, env, timeoutMs } = {}) {
       child.kill(command === 'npm' ? 'SIGKILL' : 'SIGINT');
     };
     // Install the handlers before the command starts, so that a signal never ends this process and leaves the command running.
-    for (const signal of SIGNALS) process.once(signal, interrupt);
+    for (const signal of STOP_SIGNALS) process.once(signal, interrupt);
     const child = spawn(...resolveCommand(command, args), {
       cwd,
       env: env ?? process.env,
@@ -42,7 +41,7 @@ export function run(command, args, { cwd, env, timeoutMs } = {}) {
     });
     child.on('error', (error) => reject(new SetupError(`${command} can't be run: ${error.message}`)));
     child.on('close', (code, signal) => {
-      for (const name of SIGNALS) process.off(name, interrupt);
+      for (const name of STOP_SIGNALS) process.off(name, interrupt);
       if (code === 0) resolve(stdout);
       else
         reject(

@@ -63,7 +63,7 @@ app.once('browser-window-created', async (_event, window) => {
     const ask = async () => !contents.isCrashed() && contents.mainFrame.executeJavaScript(READ_PAGE);
     const answer = await Promise.race([ask().catch(() => null), sleep(50 * POLL_MS)]);
     if (typeof answer === 'string') fail(`shows "${answer.trim()}"${lastError}`);
-    if (answer === true) return send({ hasAnswered: true });
+    if (answer === true && window.isVisible()) return send({ hasAnswered: true });
     await sleep(POLL_MS);
   }
 });
