@@ -6,17 +6,19 @@ vi.mock('../../lib/childProcess');
 vi.mock('./electron', () => ({ app: new EventEmitter() }));
 
 /** Loads the module afresh, as in a new process under systemd. */
-async function startProcess() {
+async function startProcess(ready = Promise.resolve()) {
   vi.resetModules();
   vi.stubEnv('QUORUM_KIOSK_SUPERVISED', '1');
   const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   const killSelfAfter = vi.mocked((await import('../../lib/childProcess')).killSelfAfter).mockClear();
   const events: EventEmitter = (await import('./electron')).app.removeAllListeners();
-  const app = Object.assign(events, { whenReady: () => new Promise(() => {}), exit: vi.fn(), quit: () => events.emit('before-quit') });
+  const app = Object.assign(events, { whenReady: () => ready, exit: vi.fn(), quit: () => events.emit('before-quit') });
   const exit = await import('./exit');
   const worker = Object.assign(new EventEmitter(), { terminate: async () => 1 });
   exit.registerKioskThread(worker as unknown as Worker);
+  vi.spyOn(process, 'on').mockReturnValue(process);
   exit.watchQuitting();
+  await Promise.resolve();
   return { ...exit, app, worker, stderr, listWatchdogs: () => killSelfAfter.mock.calls.map(([, signal]) => signal) };
 }
 
@@ -33,9 +35,10 @@ it.each(['before-quit', 'quit', 'exitApp'])(
   },
 );
 
-it('an end on request is a success even if it hangs', async () => {
-  const { app, exitApp, quitOnRequest, stderr, listWatchdogs } = await startProcess();
-  quitOnRequest();
+it.each([false, true])('an end on request is a success even if it hangs (a signal before Electron is ready: %s)', async (isEarly) => {
+  const { app, exitApp, quitOnRequest, stderr, listWatchdogs } = await startProcess(isEarly ? new Promise(() => {}) : undefined);
+  if (isEarly) app.quit();
+  else quitOnRequest();
   exitApp(0);
   app.emit('quit', {}, 0);
   await expect.poll(() => app.exit.mock.calls).toEqual([[0]]);

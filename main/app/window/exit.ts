@@ -44,8 +44,10 @@ export function beginExit(status = 0): number {
 
 /** Sends every way in which Electron can quit through `beginExit`. */
 export function watchQuitting(): void {
-  // Before it is ready, Electron would replace these handlers with its own.
+  // Before it is ready, Electron would replace these handlers with its own. Until then, nothing but a signal makes it emit `before-quit`.
+  app.on('before-quit', noteStopRequest);
   void app.whenReady().then(() => {
+    app.off('before-quit', noteStopRequest);
     for (const signal of ['SIGTERM', 'SIGINT'] as const) process.on(signal, quitOnRequest);
   });
   app.on('before-quit', () => beginExit());
