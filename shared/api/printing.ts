@@ -143,6 +143,8 @@ export interface PrintJob {
   readonly state: PrintState;
   /** Set if the printer or a clerk has confirmed that the job was printed. Otherwise, `done` means only that it was sent or saved. */
   readonly isProven?: true | undefined;
+  /** Set for a failed job once its printer has finished a later page. The job then no longer counts against the printer. */
+  readonly hasPrinterRecovered?: true | undefined;
   readonly reason: PrintReason | null;
   /** Details on `reason`: a translatable message from the kiosk, raw text from the spooler or the operating system, or null. */
   readonly detail: LocalizedMessage | string | null;

@@ -50,8 +50,6 @@ export class Printers {
   printerWithSiteSheet: string | null = null;
   private readonly reported = new Map<Spooler, readonly PrinterView[]>();
   private readonly unresponsiveSpoolers = new Set<Spooler>();
-  /** For each printer, the ids of the failed jobs after which a page has succeeded. */
-  private readonly pastFailures = new Map<string | null, ReadonlySet<string>>();
   /** For each usable printer, its oldest page in flight, and the `performance.now` time since which that is so. */
   private readonly currentPages = new Map<string | null, { readonly id: string; readonly since: number }>();
 
@@ -83,9 +81,9 @@ export class Printers {
   }
 
   /** Call this when a printer has finished a page. Its earlier failures then no longer count against it. */
-  noteSuccess(printer: string | null): void {
+  async noteSuccess(printer: string | null): Promise<void> {
     this.currentPages.delete(printer);
-    this.pastFailures.set(printer, new Set(this.listFailures(printer).map(({ id }) => id)));
+    for (const job of this.listFailures(printer)) await this.jobs.update(job, { hasPrinterRecovered: true });
   }
 
   /** Reports whether this is the name of a receipt printer that a manager has removed. */
@@ -149,7 +147,7 @@ export class Printers {
     if (isReceiptPrinter(name) || !isPrinterUsable(state)) return printer;
     const page = this.currentPages.get(name);
     if (page !== undefined && performance.now() - page.since > PAGE_TIME_MAX_MS) return { ...printer, state: 'faulty' };
-    const job = this.listFailures(name).findLast(({ id }) => !this.pastFailures.get(name)?.has(id));
+    const job = this.listFailures(name).at(-1);
     if (job === undefined) return printer;
     return {
       ...printer,
@@ -159,7 +157,8 @@ export class Printers {
   }
 
   private listFailures(printer: string | null): readonly PrintJob[] {
-    const isFailure = (job: PrintJob) => job.printer === printer && isAwaitingDecision(job) && STATES_AFTER_FAILURE.has(job.reason);
+    const isFailure = (job: PrintJob) =>
+      job.printer === printer && isAwaitingDecision(job) && STATES_AFTER_FAILURE.has(job.reason) && !job.hasPrinterRecovered;
     return this.jobs.getIndex(`failed at ${JSON.stringify(printer)}`, isFailure).list();
   }
 

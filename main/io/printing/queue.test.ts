@@ -598,6 +598,9 @@ describe('the print queue with a real CUPS', () => {
     await cups.setMode('ok');
     await add('front', [7]);
     await waitForPrinter('front', 'ready');
+    await queue.stop();
+    await open();
+    await waitForPrinter('front', 'ready');
     await queue.executeDecision(jobs().find(({ state }) => state === 'failed')!.id, 'copy');
     await vi.waitFor(async () => expect(await printedTexts()).toEqual(['ticket 1 copy 0', 'ticket 2 copy 1', 'ticket 7 copy 0']), WAIT);
   });

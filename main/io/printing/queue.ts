@@ -307,8 +307,8 @@ export class PrintQueue {
           const reason = printer === null || this.printers.findSpooler(printer).tracksJobs ? 'vanished' : 'not_told';
           if (job.state !== 'unknown') await this.jobs.update(job, { state: 'unknown', reason, detail: null });
         } else if (spooled.state === 'done') {
-          this.printers.noteSuccess(printer);
           await this.confirmations.finish(job, spooled);
+          await this.printers.noteSuccess(printer);
         } else if (spooled.state !== job.state)
           await this.jobs.update(job, { reason: spooled.state === 'unknown' ? 'no_proof' : null, detail: null, ...spooled });
       }

@@ -39,6 +39,7 @@ export const jobSchema = z.object({
   paper: paperSchema,
   state: z.enum(PRINT_STATES),
   isProven: z.literal(true).optional(),
+  hasPrinterRecovered: z.literal(true).optional(),
   reason: z.enum(PRINT_REASONS).nullable(),
   detail: z.union([z.string(), localizedMessageSchema]).nullable().catch(null),
   file: z.string().nullable(),
