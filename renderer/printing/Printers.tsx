@@ -171,7 +171,7 @@ function PrinterRow({ printer, choice, onChoose, onEdit, mayOpenDrawer }: Printe
         <>
           {needsAttention(state) && (
             <p className="dialog-warning">
-              {describeRemedy(printer)} {detail !== null && messages.print.systemMessage(detail)}
+              {describeRemedy(printer)} {detail !== null && `(${messages.print.systemMessage(detail)})`}
             </p>
           )}
           {receipt !== undefined && candidates !== undefined && <Candidates name={receipt.name} candidates={candidates} />}
