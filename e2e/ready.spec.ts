@@ -69,7 +69,7 @@ test('"Ready for tonight?" shows the faults of every kiosk with their remedies, 
     const { stdout } = await cluster.runProgram('doctor', cluster.kioskArgs(1));
     expect(stdout).toMatch(/\[WARN\] kiosk 2: Clock: 60 min ahead/);
     expect(stdout).toMatch(
-      /\[WARN\] backups: .*at kiosk 2\n.*own disk.*\n.*managers: Only Maria.*\n.*second person.*\n(.*\n)*.*switching off: Keep it on.*kiosk 3/,
+      /\[WARN\] backups: .*at kiosk 2\n.*own disk.*\n.*managers: Only Maria.*\n.*second person.*\n.*switching off: Keep it on.*kiosk 3/,
     );
 
     await saveSettings(page, { language: 'de', theme: 'dark' });

@@ -106,8 +106,26 @@ test('a table adds a game for its students, and checks in buyers, tickets and ca
       await expect(toast).toContainText('Checked in');
       await expect.poll(countInside).toBe(3 + index);
     }
-    await scanBarcode(page, ticket!.code);
-    await expect(toast).toContainText(/Already used.*Do not admit/);
+    await scanBarcode(page, '7100002');
+    await expect(toast).toContainText(/Code not recognised.*Do not admit/);
     await expect(page.locator('.checkout-amount')).toHaveText('$36.00');
+  });
+
+  await test.step('the buttons keep their places in a sale for two games', async () => {
+    await createGame(page, 'second', inMs(40 * MINUTE_MS));
+    await sell(page, 2, 'second');
+    await expect(printDialog(page)).toBeVisible();
+    const buttons = result.locator('.result-check-in');
+    await expect(buttons).toHaveCount(2);
+    const readPlaces = async () => Promise.all((await buttons.all()).map((one) => one.boundingBox()));
+    const places = await readPlaces();
+    for (const one of await buttons.all()) {
+      await touchWhenReady(one);
+      await expect(one).toBeDisabled();
+    }
+    await expect.poll(countInside).toBe(7);
+    await expect(button(result, 'Undo check-in')).toBeEnabled();
+    expect(await readPlaces()).toEqual(places);
+    await auditScreen(page, 'two games');
   });
 });

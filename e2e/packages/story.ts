@@ -190,7 +190,7 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
     await expect(office.getByTestId('sheet-resetCode')).toBeVisible();
     await tapButtons(office.getByRole('dialog', { name: 'Emergency sheet' }), 'Close');
     await tapButtons(office.getByRole('dialog', { name: 'Backups' }), 'Close');
-    await expectReady(4, 'things? needs? attention');
+    await expectReady(4, '1 thing needs attention');
     await expect(office.getByTestId('ready-site')).toContainText('is still open at kiosk 4, which is out of service');
   });
 

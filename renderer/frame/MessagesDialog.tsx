@@ -8,6 +8,7 @@ import { isInProgress } from '../../shared/api/printing';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import type { EventAction } from '../../shared/commands/event';
 import type { VoidResponse } from '../../shared/commands/void';
+import { nameListsLacking } from '../../shared/domain/listEvents';
 import { usesCard } from '../../shared/domain/takings';
 import { getSiteTime } from '../api/clock';
 import { routeQuery, usePrintQueue, useQuery, useSaleView } from '../api/queries';
@@ -145,6 +146,9 @@ function ActionRow({
   const openSales = useQuery({ ...routeQuery('openSales'), enabled: queue !== null }).data?.unprinted;
   const toPrint = openSales?.find(({ sale: id }) => id === sale?.sale && !isUnpaid && listAskedJobs(queue, id).length === 0);
   const dismiss = mayDismiss && { label: messages.common.ok, onClick: ignoreDoubleTap(() => void acknowledge(command.requestId)) };
+  // The dialog that offers a new event to the guest lists was closed before the event was saved.
+  const newEvent = response?.ok && command.op === 'event' && command.action.action.kind === 'create' ? command.event : null;
+  const lackingLists = newEvent === null ? [] : nameListsLacking(view.lists, newEvent);
   const sold = response?.ok && response.op === 'buy' && response;
   const order = command.op === 'buy' && (sold ? describeSale(sold, command.guest, site) : describeOrder(command, site));
   const saleLabels = order && { done: messages.sales.statuses[sale?.status ?? 'live'], refused: messages.result.refused };
@@ -168,6 +172,7 @@ function ActionRow({
               ? messages.openSales.voidedText(sale.sale)
               : describeOutcome(action, currency)}
           </span>
+          {lackingLists.length > 0 && <span className="text-warn">{messages.events.lists.lacking(lackingLists.join(', '))}</span>}
           {action.card && isUnpaid && <ExcessWarning excess={action.card.excess} currency={currency} />}
           {action.answerRefusal && (sale?.status ?? 'live') === 'live' && <ErrorText error={refusalError(action.answerRefusal)} />}
           {sale && <OpenDrawer sale={sale.sale} />}

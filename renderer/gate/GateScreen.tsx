@@ -145,7 +145,8 @@ function LastResult({ view, gate }: PartProps) {
         isEntry={result.isEntry}
         isRepeat={result.isRepeat}
         category={category ?? undefined}
-        onNoId={() => undo(result)}
+        // It could be where Check in was tapped. Undo scan is there for that case, and asks first.
+        onNoId={gate.wasTapped ? undefined : () => undo(result)}
       />
     );
   const cause = view.notSellingCause;

@@ -11,15 +11,30 @@ import { getCached } from '../api/queries';
 import { currentSettings } from '../api/useSettings';
 import { useAction } from '../features/actions/useAction';
 import { playSound } from '../features/feedback/sound';
-import { toast } from '../features/feedback/Toast';
+import { hasOpenOffer, hideToast, toast } from '../features/feedback/Toast';
 import { type IgnoredReason, type ScannedCode, useIgnoredScan } from '../input/useScan';
 import { messages } from '../messages';
 import { isDialogOpen } from '../ui/Dialog';
 import { inputError } from '../ui/errors';
 import { joinFacts } from '../ui/format';
+import type { RowAction } from '../ui/List';
 import { findChosenEvent } from './chosenEvent';
 import { getGateSchedule } from './GateEvents';
+import { REPEAT_WINDOW_MS } from './useRepeats';
 import { findIdPrompt, findListRemedy, findTicket, formatTicket, formatVerdictTitle, getVerdictTone, SOUNDS } from './Verdict';
+
+/** The check-in of a code. It is kept until a moment after its response, because a scanner may read the code again. */
+interface CheckIn {
+  readonly subject: string;
+  isDone: boolean;
+}
+
+/** Every message has this button at least, so that a tap which was meant for Check in does not dismiss a refusal. */
+const getIdleButton = () => ({ label: messages.gate.wholeSale.in, disabled: true });
+
+function showOpen(text: string, action: RowAction = getIdleButton()): void {
+  toast(<span className="text-warn">{text}</span>, { action, stays: true });
+}
 
 /**
  * Answers the scans that no screen takes. On Sell, while doors are open, it checks the code as the gate would, and offers *Check in*. The
@@ -27,56 +42,68 @@ import { findIdPrompt, findListRemedy, findTicket, formatTicket, formatVerdictTi
  */
 export function IgnoredScans({ isOnSell }: { readonly isOnSell: boolean }): ReactNode {
   const { run, detach } = useAction();
-  const scanCount = useRef(0);
+  const checkIns = useRef(new Map<string, CheckIn>()).current;
+  const offeredCode = useRef('');
+  /** Stands for the latest scan. */
+  const latest = useRef<object>(null);
 
   const offer = async (scan: ScannedCode, view: KioskView, openEvents: readonly EventState[]) => {
-    const count = scanCount.current;
-    const isLatest = () => count === scanCount.current;
+    const thisScan = latest.current;
     const gate = findChosenEvent(view, currentSettings(), getSiteTime());
     const request = { ...scan, ...(gate !== null && { gate }) };
     const verdict = await send({ op: 'verify', ...request });
     const ticket = findTicket(verdict);
     const subject = joinFacts(formatTicket(ticket), verdict.ok && findName(view.events, ticket!.event));
-    // The button stays, so that a second tap does not reach the keys under the message.
-    const usedButton = { label: messages.gate.wholeSale.in, disabled: true };
-    const show = (response: Response, action?: typeof usedButton) => {
-      const tone = getVerdictTone(response);
+    const show = (response: Response) => {
+      const [tone, action] = [getVerdictTone(response), getIdleButton()];
       if (tone !== 'wait') playSound(SOUNDS[tone]);
       const text = joinFacts(formatVerdictTitle(response), subject);
-      if (response.ok) return toast(<span>{text}</span>, { action });
+      if (response.ok) return toast(text, { action });
       const remedy = findListRemedy(response, view, getGateSchedule(view, gate, getSiteTime()).events);
       const advice = tone === 'bad' ? `${messages.gate.doNotAdmit}. ${remedy ?? messages.gate.whyAtGate}` : messages.gate.otherScreen;
-      toast(
-        inputError(() => `${text}. ${advice}`),
-        { action },
-      );
+      const error = inputError(() => `${text}. ${advice}`);
+      toast(error, { action });
     };
-    const checkIn = async () => {
-      toast(<span className="text-warn">{joinFacts(messages.actions.checking, subject)}</span>, { action: usedButton, stays: true });
+    const onClick = async () => {
+      const checkIn = { subject, isDone: false };
+      checkIns.set(scan.code, checkIn);
+      latest.current = checkIn;
+      showOpen(joinFacts(messages.actions.checking, subject));
       const response = await run({ op: 'admit', ...request });
-      // Good news must not hide the next guest's offer.
-      if (response !== null && (isLatest() || !response.ok)) show(response, usedButton);
+      checkIn.isDone = true;
+      if (response?.ok) setTimeout(() => checkIns.delete(scan.code), REPEAT_WINDOW_MS);
+      else checkIns.delete(scan.code);
+      // Without a response, Messages has the outcome. Good news must not hide the next guest's offer.
+      if (response === null) return latest.current === checkIn && hideToast();
+      if (latest.current === checkIn || !response.ok) show(response);
     };
-    if (!isLatest()) return;
+    if (latest.current !== thisScan) return;
     if (!verdict.ok) return show(verdict);
-    if (!openEvents.some(({ id }) => id === ticket!.event)) return explain('otherScreen');
-    const text = joinFacts(messages.gate.notYetIn, subject, findIdPrompt(verdict));
-    toast(<span className="text-warn">{text}</span>, { action: { label: usedButton.label, onClick: checkIn }, stays: true });
+    if (!openEvents.some(({ id }) => id === ticket!.event)) return explain('otherScreen', getIdleButton());
+    const isSkipping = hasOpenOffer() && offeredCode.current !== scan.code;
+    offeredCode.current = scan.code;
+    const text = joinFacts(messages.gate.notYetIn, subject, findIdPrompt(verdict), isSkipping && messages.gate.skipped);
+    showOpen(text, { label: messages.gate.wholeSale.in, onClick });
   };
   useIgnoredScan((reason, scan) => {
-    scanCount.current += 1;
-    detach();
-    const view = getCached('view')!;
+    const [view, { gate, actions }] = [getCached('view')!, messages];
+    const earlier = scan && checkIns.get(scan.code);
+    latest.current = earlier ?? {};
+    if (earlier === undefined) detach();
     const openEvents = view.events.filter((event) => hasOpenDoors(event, getSiteTime()));
-    if (!isOnSell || openEvents.length === 0 || !hasAccess(view.session, ['admit'])) explain(reason);
+    if (!hasAccess(view.session, ['admit'])) explain(reason === 'otherScreen' ? 'notSteward' : reason);
+    else if (!isOnSell || openEvents.length === 0) explain(reason);
     else if (isDialogOpen()) explain('dialogOpen');
-    else if (scan === undefined) explain('noTicket');
+    else if (scan === undefined) explain('noTicket', getIdleButton());
+    else if (earlier?.isDone) toast(joinFacts(gate.repeated.in, earlier.subject, gate.oneGuest), { action: getIdleButton() });
+    else if (earlier !== undefined) showOpen(joinFacts(actions.checking, earlier.subject));
     else void offer(scan, view, openEvents);
   });
   return null;
 }
 
-function explain(reason: IgnoredReason): void {
+function explain(reason: IgnoredReason | 'notSteward', action?: RowAction): void {
   playSound('refused');
-  toast(inputError(() => messages.gate[reason]));
+  const error = inputError(() => messages.gate[reason]);
+  toast(error, { action });
 }

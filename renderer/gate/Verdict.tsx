@@ -142,8 +142,8 @@ interface ResponseVerdictProps {
   readonly isRepeat?: boolean | undefined;
   /** The name of the ticket's category, if it is known. */
   readonly category?: string | undefined;
-  /** Undoes the entry, because the guest has no ID. */
-  readonly onNoId?: () => void;
+  /** Undoes the entry, because the guest has no ID. Without it, there is no such button. */
+  readonly onNoId?: (() => void) | undefined;
 }
 
 /** Shows the result of a scan. From top to bottom: the verdict, an instruction for the clerk, the ticket number, and the details. */
@@ -168,8 +168,8 @@ export function ResponseVerdict({ response, view, events, isEntry, isRepeat, cat
           {messages.gate.lists.asOf(formatShortDateTime(response.listsAsOf, view.site.timeZone, getSiteTime()))}
         </p>
       )}
-      {idPrompt !== null && response.op === 'admit' && (
-        <Button icon={Undo2} onClick={ignoreDoubleTap(() => onNoId?.())}>
+      {idPrompt !== null && response.op === 'admit' && onNoId && (
+        <Button icon={Undo2} onClick={ignoreDoubleTap(onNoId)}>
           {messages.gate.noId}
         </Button>
       )}

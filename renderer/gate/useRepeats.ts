@@ -5,7 +5,7 @@ import { useOnReturn } from '../ui/Kept';
 import type { GateMode, TicketInput } from './ManualEntry';
 
 /** A scanner may read a code twice. If it begins the same code within this time after a check-in or check-out, that is not sent again. */
-const REPEAT_WINDOW_MS = 3_000;
+export const REPEAT_WINDOW_MS = 3_000;
 /** Each repeat extends the window. Their number is limited, so that a ticket can't be handed back again and again. */
 const REPEATS_MAX = 3;
 

@@ -96,6 +96,8 @@ function click(target: HTMLElement, { clientX, clientY }: Touch, detail: number)
 
 /** How many of the latest quick taps came first, and met a button that did not take them yet. The next one is then no repeat. */
 let earlyTapCount = 0;
+/** The button that has taken the first of the latest quick taps. */
+let firstButton: Element | null = null;
 
 export function isRepeatedTap({ detail }: { readonly detail: number }): boolean {
   return detail > earlyTapCount + 1;
@@ -103,10 +105,12 @@ export function isRepeatedTap({ detail }: { readonly detail: number }): boolean 
 
 /**
  * Returns a click handler that ignores the second tap of a double tap. Use it where the first tap may move another button under the finger.
+ * Such a button looks disabled until the quick taps are over.
  */
-export function ignoreDoubleTap(onTap: () => void): (click: { readonly detail: number }) => void {
+export function ignoreDoubleTap(onTap: () => void): (click: SyntheticEvent & { readonly detail: number }) => void {
   return (click) => {
     if (!isRepeatedTap(click)) onTap();
+    else if (click.currentTarget !== firstButton) guard(click.currentTarget);
   };
 }
 
@@ -122,7 +126,9 @@ export function ignoreSlidButtons(click: SyntheticEvent<Element, MouseEvent>): v
   const isRepeated = isRepeatedTap(click.nativeEvent) || (gone && x >= gone.left && x <= gone.right && y >= gone.top && y <= gone.bottom);
   if (!isRepeated && button !== null) tapped = { button, box: button.getBoundingClientRect(), at };
   if (tapped !== undefined) tapped.at = at;
-  if (button !== tapped?.button) click.stopPropagation();
+  if (button === tapped?.button) return;
+  click.stopPropagation();
+  if (button !== null) guard(button);
 }
 
 /** A tap that comes this soon after a button has appeared was aimed at what was there before. */
@@ -179,6 +185,7 @@ export function useTouchInput(): void {
       const isEarly = event.detail > 0 && button?.getAttribute('aria-disabled') === 'true';
       if (event.detail <= 1) earlyTapCount = 0;
       const isRepeated = isRepeatedTap(event);
+      if (!isRepeated) firstButton = button;
       if (isEarly || (isRepeated && dialog !== previousDialog)) {
         event.preventDefault();
         event.stopPropagation();

@@ -36,12 +36,28 @@ export const CheckIn = memo(({ sold }: { readonly sold: CompletedSale }) => {
   const sale = useSaleView(events.length > 0 ? sold.sale : null);
   // A name is long, so the time tells the events apart where it can.
   const tag = new Set(events.map(({ time }) => time)).size === events.length ? 'time' : 'name';
-  return sale && events.map((event) => <EventCheckIn key={event.id} sale={sale} event={event.id} tag={event[tag]} />);
+  const ids = events.map(({ id }) => id);
+  return (
+    sale &&
+    events.map((event, index) => (
+      <EventCheckIn key={event.id} sale={sale} event={event.id} tag={event[tag]} laterEvents={ids.slice(index + 1)} />
+    ))
+  );
 });
 
-function EventCheckIn({ sale, event, tag }: { readonly sale: SaleView; readonly event: string; readonly tag: string }) {
+interface EventCheckInProps {
+  readonly sale: SaleView;
+  readonly event: string;
+  readonly tag: string;
+  /** The ids of the events whose buttons follow. */
+  readonly laterEvents: readonly string[];
+}
+
+function EventCheckIn({ sale, event, tag, laterEvents }: EventCheckInProps) {
   const [key, { gate }] = [`${sale.requestId} ${event}`, messages];
   const { admitted = [], refused = [], isBusy } = useCheckIns((all) => all[key]) ?? {};
+  // There is room for one undo. It is that of the sale's last event whose guests were checked in here.
+  const showsUndo = useCheckIns((all) => laterEvents.every((later) => !all[`${sale.requestId} ${later}`]?.admitted?.length));
   const [needsPin, setNeedsPin] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
   const tickets = listValidTickets(sale).filter((ticket) => ticket.event === event);
@@ -89,7 +105,7 @@ function EventCheckIn({ sale, event, tag }: { readonly sale: SaleView; readonly 
       {outcome && (
         <div className="result-entries flex-row">
           <p className={refused.length > 0 ? 'result-note text-bad' : 'result-note'}>{label(outcome)}</p>
-          {action === 'undo' && (
+          {action === 'undo' && showsUndo && (
             <Button disabled={isBusy} onClick={ignoreDoubleTap(run)}>
               {gate.wholeSale.undo}
             </Button>

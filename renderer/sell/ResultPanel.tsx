@@ -263,7 +263,9 @@ function SoldActions({ sold, printed, needsPaper, isPrintStarting, onPrint }: So
     const state = { ticketCount: sold.tickets.length, isIssued: printed, isPrinting: isPrintStarting || jobs.some(isInProgress) };
     return { progress: findPrintProgress(jobs, printers, state), queuedCount: countJobTickets(jobs.filter(isInProgress)) };
   };
-  const { progress, queuedCount } = useQuery({ ...routeQuery('printQueue'), select }).data ?? select({ jobs: [], printers: [] });
+  const { progress: found, queuedCount } = useQuery({ ...routeQuery('printQueue'), select }).data ?? select({ jobs: [], printers: [] });
+  // Once the guests are inside, it does not matter whether a failed page came out.
+  const progress = found === 'unknown' && !needsPaper ? 'notPrinted' : found;
   const { progressLabels, printerStates } = messages.print;
   // If the printer has a fault, `progress` is a printer state. Hide the Print button in that case: the job resumes once the fault is fixed,
   // so printing again would only produce duplicates.

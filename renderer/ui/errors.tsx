@@ -41,6 +41,7 @@ const FAULT_CODES: readonly MessageCode[] = [
   'backup_not_verified',
   'backup_read_back_wrong',
   'restore_failed',
+  'recovery_not_saved',
   'setup_damaged',
   'setup_unwritable',
 ];

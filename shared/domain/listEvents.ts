@@ -13,6 +13,11 @@ export function isSeasonList(list: ListView): boolean {
   return !list.takesPlaces && !list.isExpired && listEventIds(list).length > 1;
 }
 
+/** Returns the names of the season's lists that don't admit to an event. */
+export function nameListsLacking(lists: readonly ListView[], event: string): string[] {
+  return lists.flatMap((list) => (isSeasonList(list) && !listEventIds(list).includes(event) ? list.name : []));
+}
+
 /** Returns how many of an event's places its guest lists have taken. */
 export function countListPlaces({ lists = [] }: Pick<EventState, 'lists'>): number {
   return lists.reduce((sum, { places }) => sum + places, 0);

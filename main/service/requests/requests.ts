@@ -3,17 +3,17 @@ import type { ProgressListener, Response } from '../../../shared/api/responses';
 import type { Actor } from '../../../shared/api/service';
 import type { Command } from '../../../shared/commands';
 import { OPERATOR } from '../../../shared/domain/clerks';
+import { nameListsLacking } from '../../../shared/domain/listEvents';
 import { createClientRefusal } from '../../io/client/connection';
 import { type Attempt, refusedHere } from '../outbox/attempt';
 import type { CardRole } from '../outbox/cardSales';
 import type { Submission } from '../outbox/outbox';
 import { type ClerkSession, setsPinOf } from '../signIn/session';
 import { MetricsCollector } from '../status/metricsCollector';
-import { getVenueSettings } from '../status/status';
+import { getVenueSettings, listGuestLists } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
 import { DRAWER_DEADLINE_MS, needsCashDrawer } from './cashDrawer';
 import { addListsAsOf, addMissingGates } from './gate/doubts';
-import { findListsLacking } from './gate/lists';
 import type { CommandHandler, HandlerDeps, LocalHandler, SendOptions } from './handler';
 import { addCause } from './noMajority';
 import { toAttempt } from './submitter';
@@ -53,8 +53,10 @@ export class Requests {
     const prepared = await (isSaved ? this.runInOutbox(request, actor, clerk) : this.prepare(request, actor, 'none'));
     const response = 'ok' in prepared ? prepared : (await prepared.send(onProgress)).response;
     // The window asks about the lists in a dialog.
-    if (response.ok && request.op === 'event' && request.action.kind === 'create' && (actor.kind === 'operator' || actor.isConsole))
-      return { ...response, ...findListsLacking(request.action.event.id, deps) };
+    if (response.ok && request.op === 'event' && request.action.kind === 'create' && (actor.kind === 'operator' || actor.isConsole)) {
+      const notOnLists = nameListsLacking(listGuestLists(deps), request.action.event.id);
+      if (notOnLists.length > 0) return { ...response, notOnLists } as Response;
+    }
     // The window finds the missing gates in its view, so its scans need not wait for another one to be built.
     if (response.ok) return actor.kind === 'operator' ? addMissingGates(response, deps) : response;
     if (response.reason !== 'no_majority') return addListsAsOf(response, deps);

@@ -1,9 +1,10 @@
-import { ExternalLink } from 'lucide-react';
+import { ExternalLink, X } from 'lucide-react';
 import { isValidElement, type ReactElement, useRef, useState } from 'react';
 import { call } from '../../api/call';
 import { windowMode } from '../../api/queries';
 import { isRepeatedTap } from '../../input/touch';
 import { messages } from '../../messages';
+import { IconButton } from '../../ui/Button';
 import { useLayoutEffect } from '../../ui/effects';
 import { type DisplayError, ErrorText, toDisplayError } from '../../ui/errors';
 import { useOnReturn } from '../../ui/Kept';
@@ -17,17 +18,24 @@ interface ToastMessage {
   readonly content: string | ReactElement | DisplayError;
   /** The path of a saved file, for which the toast gets an Open button. */
   readonly file?: string;
-  /** A button beside the text. */
+  /** A button beside the text. No tap passes through such a toast. While the button is enabled, the toast stays until it is closed. */
   readonly action?: RowAction | undefined;
   /** Set if something is still to be done, such as paying out a refund. */
   readonly stays?: boolean;
 }
 
+/** Gives each message a new button, which is guarded anew. */
+let toastCount = 0;
 let showToast: ((message: ToastMessage | null) => void) | null = null;
 
 /** Shows the outcome of an action until the next tap. Unless it is an error or `stays`, it also goes away by itself. */
 export function toast(content: ToastMessage['content'], options?: Omit<ToastMessage, 'content'>): void {
+  toastCount += 1;
   showToast?.({ content, ...options });
+}
+
+export function hasOpenOffer(): boolean {
+  return document.querySelector('.toast-offer') !== null;
 }
 
 export function hideToast(): void {
@@ -38,29 +46,35 @@ export function hideToast(): void {
 export function Toast() {
   const [message, setMessage] = useState<ToastMessage | null>(null);
   const popover = useRef<HTMLDivElement>(null);
+  const isOffer = message?.action !== undefined && !message.action.disabled;
   useOnReturn(() => setMessage(null));
   useLayoutEffect(() => {
     showToast = setMessage;
     popover.current?.togglePopover(message !== null);
     const hide = (click: MouseEvent) => {
       // Ignore the second tap of a double tap, which would hide the toast before anybody has read it.
-      if (!isRepeatedTap(click) && !popover.current?.contains(click.target as Node)) setMessage(null);
+      if (!isRepeatedTap(click) && !isOffer && !(click.target as Element).closest('.toast button')) setMessage(null);
     };
     document.addEventListener('click', hide, true);
     return () => {
       document.removeEventListener('click', hide, true);
       showToast = null;
     };
-  }, [message]);
+  }, [message, isOffer]);
   const { content = '', file, action, stays } = message ?? {};
   const isSuccess = typeof content === 'string' || isValidElement(content);
   useGoodNews(isSuccess && !stays ? message : null, hideToast, file === undefined ? GOOD_NEWS_MS : SAVED_FILE_MS);
   return (
     <div aria-live="polite">
-      <div ref={popover} className={action ? 'toast guards-taps' : 'toast'} popover="manual">
+      <div
+        ref={popover}
+        className={['toast', action && 'guards-taps', isOffer && 'toast-offer'].filter(Boolean).join(' ')}
+        popover="manual"
+      >
         <p className={`job ${isSuccess ? 'job-good' : 'job-bad'}`}>
           <span data-testid="toast">{isSuccess ? content : <ErrorText error={content as DisplayError} />}</span>
-          {action && <RowButton {...action} />}
+          {isOffer && <IconButton icon={X} label={messages.common.close} kind="quiet" onClick={hideToast} />}
+          {action && <RowButton key={toastCount} {...action} />}
           {file !== undefined && <OpenButton file={file} onError={(error) => toast(toDisplayError(error))} />}
         </p>
       </div>

@@ -96,8 +96,13 @@ export const events: Catalogue['events'] = {
   addCategory: 'Preis hinzufügen',
   lists: {
     title: (n) => `Welche Gästelisten gelten für die ${n === 1 ? 'neue Veranstaltung' : 'neuen Veranstaltungen'}?`,
-    imported: (n) => (n === 1 ? '1 neue Veranstaltung wurde importiert.' : `${n} neue Veranstaltungen wurden importiert.`),
+    imported: (n) =>
+      n === 1
+        ? '1 neue Veranstaltung wurde importiert.'
+        : `${n} neue Veranstaltungen wurden importiert. Ein Haken gilt für alle; um einzelne zu wählen, ändern Sie stattdessen die Liste.`,
     hint: 'Die Gäste einer Liste ohne Haken werden am Einlass abgewiesen.',
+    lacking: (names) =>
+      `Die Gäste von ${names} werden abgewiesen. Wenn sie Zutritt haben, ergänzen Sie die Veranstaltung unter „Veranstaltungen“, „Gästelisten“, „Ändern“.`,
     decline: 'Keine davon',
     saved: (names, n) => `Die Gäste von ${names} haben Zutritt ${n === 1 ? 'zur neuen Veranstaltung' : 'zu den neuen Veranstaltungen'}.`,
   },

@@ -95,8 +95,12 @@ export const events = {
   addCategory: 'Add a price',
   lists: {
     title: (n: number) => `Which guest lists admit to the new ${n === 1 ? 'event' : 'events'}?`,
-    imported: (n: number) => (n === 1 ? '1 new event was imported.' : `${n} new events were imported.`),
+    imported: (n: number) =>
+      n === 1
+        ? '1 new event was imported.'
+        : `${n} new events were imported. A tick counts for all of them; to choose some, edit the list instead.`,
     hint: 'The gate refuses the guests of a list that you don’t tick.',
+    lacking: (names: string) => `The gate refuses the guests of ${names}. To admit them, add the event under Events, Guest lists, Edit.`,
     decline: 'None of them',
     saved: (names: string, n: number) => `The guests of ${names} are admitted to the new ${n === 1 ? 'event' : 'events'}.`,
   },

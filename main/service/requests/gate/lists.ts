@@ -2,7 +2,6 @@ import { setImmediate } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { type Refusal, refusalFactory } from '../../../../shared/api/responses';
 import type { CommandBase } from '../../../../shared/commands';
-import type { ListsLacking } from '../../../../shared/commands/event';
 import {
   DIGESTS_PER_COMMAND,
   type ListCommand,
@@ -12,12 +11,10 @@ import {
 } from '../../../../shared/commands/list';
 import { DEMO_REQUEST_PREFIX, LIST_CARD_RULES_MAX } from '../../../../shared/constants';
 import { foldCode, learnCardRules, listCases, normalizeCode, readsBankCards } from '../../../../shared/domain/listCodes';
-import { isSeasonList } from '../../../../shared/domain/listEvents';
 import type { GuestList } from '../../../../shared/domain/lists';
 import { messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import { checkListPlan, listEventIds, listUsedNumbers } from '../../../core/tickets';
 import { type Attempt, tryAgain } from '../../outbox/attempt';
-import { listGuestLists } from '../../status/status';
 import type { HandlerDeps, SendOptions } from '../handler';
 import { toAttempt } from '../submitter';
 
@@ -81,12 +78,6 @@ export async function sendList(command: ListCommand, { submitter, links }: Handl
   if (!attempt.response.ok || command.action.kind !== 'erase') return attempt;
   const error = await links.listKeys.deleteErased().catch((cause: NodeJS.ErrnoException) => cause.code ?? cause.message);
   return error === undefined ? attempt : tryAgain(command, messageFields('list_key_not_deleted', error));
-}
-
-/** Names the season's lists that don't admit to an event. */
-export function findListsLacking(event: string, deps: HandlerDeps): ListsLacking {
-  const lacking = listGuestLists(deps).filter((list) => isSeasonList(list) && !listEventIds(list).includes(event));
-  return lacking.length === 0 ? {} : { notOnLists: lacking.map(({ name }) => name) };
 }
 
 function resolveSettings({ events, takesPlaces }: Pick<Import, 'events' | 'takesPlaces'>, current: GuestList | undefined) {
