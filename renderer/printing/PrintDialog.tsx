@@ -203,17 +203,12 @@ function Answers({ main, jobs, tickets, selection, ref, isBusy, onSubmit, onErro
   if (job !== undefined) {
     // After a fault only the clerk knows what came out, so Enter answers nothing.
     const usual = print.stage === 'unconfirmed' ? 'printed' : mayHavePrinted(job) ? undefined : 'copy';
-    const later = (
-      <Button ref={usual ? undefined : ref} onClick={onClose}>
-        {messages.common.later}
-      </Button>
-    );
-    // Nor does a second tap on Print, whose place is the last.
     return (
       <>
-        {usual && later}
+        <Button ref={usual ? undefined : ref} onClick={onClose}>
+          {messages.common.later}
+        </Button>
         <JobAnswers job={job} main={usual} ref={ref} disabled={print.answered.length === 0} onDecide={(how) => onSubmit(job.kind, how)} />
-        {!usual && later}
       </>
     );
   }

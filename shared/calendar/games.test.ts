@@ -86,6 +86,11 @@ it('keeps the usual town at home beside a game that names the host', () => {
     expect(listVenues('', ...games, host)).toBe('home home away home');
 });
 
+it('takes a tournament for neutral ground if the sport’s home games name the host', () => {
+  const games = [...['Elk', 'Fox', 'Owl'].map((team) => `Otters vs ${team}|Las Vegas`), 'Ram at Otters|Otterton', 'Yak at Otters|Otterton'];
+  expect(listVenues('', ...games)).toBe('elsewhere elsewhere elsewhere home home');
+});
+
 it('tells the own team from an opponent whose name contains it', () => {
   const games = ['Michigan State at Michigan', 'Western Michigan at Michigan', 'Michigan at Eastern Michigan', 'Michigan at Ohio'];
   expect(listVenues('', ...games)).toBe('home home away away');

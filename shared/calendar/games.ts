@@ -6,6 +6,8 @@ export type Venue = 'home' | 'away' | 'elsewhere';
 /** Where and against whom a game is played. */
 export interface Matchup {
   readonly venue: Venue;
+  /** Whether the game's location names the site's own place. Otherwise `home` is only a guess. */
+  readonly isAtSite: boolean;
   /** The opposing team. If the entry is not a game, this is the entry's full name. */
   readonly opponent: string;
 }
@@ -132,17 +134,28 @@ export function guessMatchups(entries: readonly Pick<CalendarEntry, 'name' | 'pl
       isHost: !isAway && (isVisited || mark === 'home'),
       isAtSite: !isAway && mentionsSite(place),
       town: mark === place.toLowerCase() ? '' : toWords(place.split(/[,/]/)[0]!).join(' '),
+      sport: toWords(name)
+        .filter((word) => SPORT_WORD.test(word) && !/\d/.test(word))
+        .join(),
+      isVisited,
       opponent: (ownSide === 1 || isVisited ? pair?.first : pair?.second) || name,
     };
   });
   const hostTowns = new Set(games.filter(({ isHost }) => isHost).map(({ town }) => town));
   const usualTown = findMostFrequent(games.filter(({ isAway }) => !isAway).map(({ town }) => town));
   const [hasSite, hasAway] = [games.some(({ isAtSite }) => isAtSite), games.some(({ isAway }) => isAway)];
-  const isHome = ({ isAtSite, isHost, town }: (typeof games)[number]) => {
+  // A sport whose home games are written "A at Us" keeps "vs" for neutral ground.
+  const visitedSports = new Set(games.flatMap(({ isVisited, sport }) => (isVisited ? sport : [])));
+  const isHome = ({ isAtSite, isHost, town, sport }: (typeof games)[number]) => {
     if (hasSite) return isAtSite || (isHost && town === '');
-    return isHost || (town === '' ? usualTown === '' && hasAway : town === usualTown || hostTowns.has(town));
+    const isUsual = town === usualTown && (town !== '' || hasAway) && !visitedSports.has(sport);
+    return isHost || isUsual || (town !== '' && hostTowns.has(town));
   };
-  return games.map((game) => ({ venue: game.isAway ? 'away' : isHome(game) ? 'home' : 'elsewhere', opponent: game.opponent }));
+  return games.map((game) => ({
+    venue: game.isAway ? 'away' : isHome(game) ? 'home' : 'elsewhere',
+    isAtSite: game.isAtSite,
+    opponent: game.opponent,
+  }));
 }
 
 /**

@@ -231,13 +231,13 @@ export function isListedElsewhere(game: Game): boolean {
 
 /**
  * Returns the games that are imported unless the user says otherwise. The user's filter wins over the guess of the venue: a place takes all
- * of its games. Words say nothing of a place, so they take the home games that they find. If they find none, they take the games at
- * the usual place of what they find.
+ * of its games. Words say nothing of a place, so they take the home games that they find. If none is at the site's own place, they
+ * also take those at the usual place of what they find.
  * @param games those that pass `filter`
  */
 export function selectByDefault(games: readonly Game[], { text, place }: GameFilter): Set<Game> {
   const places = games.flatMap(({ venue, entry }) => (venue === 'away' ? [] : entry.place));
-  const usualPlace = (toWords(text).length > 0 && games.every(({ venue }) => venue !== 'home') && findMostFrequent(places)) || null;
+  const usualPlace = (toWords(text).length > 0 && !games.some(({ isAtSite }) => isAtSite) && findMostFrequent(places)) || null;
   const isSelected = (game: Game) => {
     const isChosen = place !== '' || (game.venue !== 'away' && game.entry.place === usualPlace);
     if (game.status === 'typed') return true;
