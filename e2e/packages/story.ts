@@ -173,7 +173,7 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
     await sellTicket(2, 6);
   });
 
-  await test.step('a closed shift is backed up, the reset code is renewed, and only the stolen shift is left over', async () => {
+  await test.step('a closed shift is backed up, the reset code is renewed, and only the theft and its shift are left over', async () => {
     const backupCount = (await listBackups()).length;
     const page = await kiosk(2);
     await goToScreen(page, 'Shift', tap);
@@ -190,8 +190,8 @@ export async function playStory(venue: Venue, printer: TestCupsServer, whileFive
     await expect(office.getByTestId('sheet-resetCode')).toBeVisible();
     await tapButtons(office.getByRole('dialog', { name: 'Emergency sheet' }), 'Close');
     await tapButtons(office.getByRole('dialog', { name: 'Backups' }), 'Close');
-    await expectReady(4, '1 thing needs attention');
-    await expect(office.getByTestId('ready-site')).toContainText('is still open at kiosk 4, which is out of service');
+    await expectReady(4, '2 things need attention');
+    await expect(office.getByTestId('ready-site')).toContainText(/is still open at kiosk 4, which is out of service.*New incident/);
   });
 
   await test.step('the leader dies, and the others sell on', async () => {

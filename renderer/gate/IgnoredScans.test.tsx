@@ -52,7 +52,7 @@ it('keeps its offer while the clerk taps elsewhere, and gives the next guest a n
   await tap('Adult');
   expect(read()).toBe('Not checked in yet · No. 1 · Match');
   await scan(2);
-  expect([read(), control('Check in') === first]).toEqual([expect.stringMatching(/No. 2 .* The guest before is not checked in/), false]);
+  expect([read(), control('Check in') === first]).toEqual([expect.stringMatching(/No. 2 .* before this one was not checked in/), false]);
   await tap('Close');
   expect([read(), countAdmits()]).toEqual(['', 0]);
 });

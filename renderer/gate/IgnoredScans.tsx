@@ -32,6 +32,17 @@ interface CheckIn {
 /** Every message has this button at least, so that a tap which was meant for Check in does not dismiss a refusal. */
 const getIdleButton = () => ({ label: messages.gate.wholeSale.in, disabled: true });
 
+/** Returns what a new message must add if it replaces the offer for another guest, or null. */
+function describeSkipped(): string | null {
+  return hasOpenOffer() ? messages.gate.skipped : null;
+}
+
+function showError(text: string, action?: RowAction): void {
+  const whole = [text, describeSkipped()].filter(Boolean).join(' ');
+  const error = inputError(() => whole);
+  toast(error, { action });
+}
+
 function showOpen(text: string, action: RowAction = getIdleButton()): void {
   toast(<span className="text-warn">{text}</span>, { action, stays: true });
 }
@@ -61,8 +72,7 @@ export function IgnoredScans({ isOnSell }: { readonly isOnSell: boolean }): Reac
       if (response.ok) return toast(text, { action });
       const remedy = findListRemedy(response, view, getGateSchedule(view, gate, getSiteTime()).events);
       const advice = tone === 'bad' ? `${messages.gate.doNotAdmit}. ${remedy ?? messages.gate.whyAtGate}` : messages.gate.otherScreen;
-      const error = inputError(() => `${text}. ${advice}`);
-      toast(error, { action });
+      showError(`${text}. ${advice}`, action);
     };
     const onClick = async () => {
       const checkIn = { subject, isDone: false };
@@ -80,9 +90,8 @@ export function IgnoredScans({ isOnSell }: { readonly isOnSell: boolean }): Reac
     if (latest.current !== thisScan) return;
     if (!verdict.ok) return show(verdict);
     if (!openEvents.some(({ id }) => id === ticket!.event)) return explain('otherScreen', getIdleButton());
-    const isSkipping = hasOpenOffer() && offeredCode.current !== scan.code;
+    const text = joinFacts(messages.gate.notYetIn, subject, findIdPrompt(verdict), offeredCode.current !== scan.code && describeSkipped());
     offeredCode.current = scan.code;
-    const text = joinFacts(messages.gate.notYetIn, subject, findIdPrompt(verdict), isSkipping && messages.gate.skipped);
     showOpen(text, { label: messages.gate.wholeSale.in, onClick });
   };
   useIgnoredScan((reason, scan) => {
@@ -104,6 +113,5 @@ export function IgnoredScans({ isOnSell }: { readonly isOnSell: boolean }): Reac
 
 function explain(reason: IgnoredReason | 'notSteward', action?: RowAction): void {
   playSound('refused');
-  const error = inputError(() => messages.gate[reason]);
-  toast(error, { action });
+  showError(messages.gate[reason], action);
 }

@@ -133,6 +133,8 @@ export function ignoreSlidButtons(click: SyntheticEvent<Element, MouseEvent>): v
 
 /** A tap that comes this soon after a button has appeared was aimed at what was there before. */
 const REACTION_MS = 500;
+/** An impatient clerk may tap again for this long. A button with the class `guarded-longer` would do harm if it took that tap. */
+const REPEAT_TAP_MS = 1_500;
 /** The buttons that destroy something, and those in a place whose buttons come and go. One that changes its meaning needs a new `key`. */
 const GUARDED_BUTTONS = '.button-danger, .guards-taps :is(.button, .choice)';
 
@@ -142,7 +144,7 @@ const guardTimers = new WeakMap<Element, ReturnType<typeof setTimeout>>();
 function guard(button: Element): void {
   clearTimeout(guardTimers.get(button));
   button.setAttribute('aria-disabled', 'true');
-  const timer = setTimeout(() => button.removeAttribute('aria-disabled'), REACTION_MS);
+  const timer = setTimeout(() => button.removeAttribute('aria-disabled'), button.matches('.guarded-longer') ? REPEAT_TAP_MS : REACTION_MS);
   guardTimers.set(button, timer);
 }
 

@@ -106,7 +106,7 @@ function EventCheckIn({ sale, event, tag, laterEvents }: EventCheckInProps) {
         <div className="result-entries flex-row">
           <p className={refused.length > 0 ? 'result-note text-bad' : 'result-note'}>{label(outcome)}</p>
           {action === 'undo' && showsUndo && (
-            <Button disabled={isBusy} onClick={ignoreDoubleTap(run)}>
+            <Button className="guarded-longer" disabled={isBusy} onClick={ignoreDoubleTap(run)}>
               {gate.wholeSale.undo}
             </Button>
           )}

@@ -20,8 +20,13 @@ interface JobAnswersProps {
 export function JobAnswers({ job, main, ref, disabled, onDecide }: JobAnswersProps) {
   const [isRefunding, setRefunding] = useState(false);
   const [sale, view, texts] = [useSaleView(isRefunding ? job.sale : null), useWholeView(), messages.print];
+  // A job can fail at once, and Already printed may then be where Print was.
   const offer = (decision: PrintDecision, label: string) => (
-    <Button {...(decision === main && { ref, kind: 'primary' })} disabled={disabled} onClick={ignoreDoubleTap(() => onDecide(decision))}>
+    <Button
+      {...(decision === main ? { ref, kind: 'primary' } : decision === 'printed' && { className: 'guarded-longer' })}
+      disabled={disabled}
+      onClick={ignoreDoubleTap(() => onDecide(decision))}
+    >
       {label}
     </Button>
   );

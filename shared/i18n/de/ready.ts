@@ -50,7 +50,7 @@ export const ready: Catalogue['ready'] = {
     reserve: 'Vorrat',
     backup: 'Sicherung',
     lists: 'Listenschlüssel',
-    admits: 'Heutige Gästelisten',
+    admits: 'Gästelisten am Eingang',
     imports: 'Importe',
     erasing: 'Alte Listen',
     shift: 'Schicht',

@@ -132,7 +132,7 @@ export const gate: Catalogue['gate'] = {
   dialogOpen: 'Dieser Scan wurde nicht geprüft. Den Dialog schließen und das Ticket erneut scannen.',
   otherScreen: 'Dieser Scan wurde nicht geprüft. Um den Gast einzulassen, das Ticket unter „Eingang“ scannen.',
   notSteward: 'Dieser Scan wurde nicht geprüft, weil Sie keine Gäste einlassen dürfen. Den Gast zu einem Eingang schicken.',
-  skipped: 'Auch der Gast davor ist nicht eingelassen',
+  skipped: 'Zum Scan davor wurde niemand eingelassen.',
   whyAtGate: 'Näheres zeigt ein Scan unter „Eingang“.',
   notYetIn: 'Noch nicht eingelassen',
   noTicket: 'Dieser Scan wurde nicht geprüft: Er ist kein Ticket dieses Standorts oder unvollständig.',

@@ -47,7 +47,7 @@ export const ready = {
     reserve: 'Reserve',
     backup: 'Backup',
     lists: 'Keys of guest lists',
-    admits: 'Today’s guest lists',
+    admits: 'Guest lists at the gate',
     imports: 'Imports',
     erasing: 'Old lists',
     shift: 'Shift',

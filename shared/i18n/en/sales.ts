@@ -131,7 +131,7 @@ export const gate = {
   dialogOpen: 'This scan was not checked. Close the dialog, and scan the ticket again.',
   otherScreen: 'This scan was not checked. To let the guest in, scan the ticket under Gate.',
   notSteward: 'This scan was not checked, because you may not admit guests. Send the guest to a gate.',
-  skipped: 'The guest before is not checked in either',
+  skipped: 'The scan before this one was not checked in.',
   whyAtGate: 'For the details, scan it under Gate.',
   notYetIn: 'Not checked in yet',
   noTicket: 'This scan was not checked: it is not one of your tickets, or was cut short.',
