@@ -124,6 +124,8 @@ export class Demo extends Cluster {
     for (const id of ids) {
       this.picturesTaken += 1;
       const name = `${String(this.picturesTaken).padStart(2, '0')}-step-${this.step}-kiosk-${id}.png`;
+      // A new button looks disabled for a moment.
+      await this.page(id).locator('[aria-disabled=true]').first().waitFor({ state: 'detached' });
       await this.page(id).screenshot({ path: path.join(this.pictureFolder, name) });
     }
     await this.pause(READING_PAUSE_MS);

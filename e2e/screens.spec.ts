@@ -132,7 +132,11 @@ officeTest('axe finds nothing on any screen of an office, in three themes', asyn
   const codes = await fillWithSales(office, page, campus);
   for await (const name of visitScreens(page)) await auditScreen(page, name, THEMES);
   if (!IS_TAKING_PICTURES) return;
-  for await (const name of visitScenes(page, campus, codes)) await page.screenshot({ path: info.outputPath(`${name}.png`) });
+  for await (const name of visitScenes(page, campus, codes)) {
+    // A new button looks disabled for a moment.
+    await expect(page.locator('[aria-disabled=true]')).toHaveCount(0);
+    await page.screenshot({ path: info.outputPath(`${name}.png`) });
+  }
 });
 
 test.describe(() => {
