@@ -9,11 +9,20 @@ import { ROOT, TestProcess } from './harness/process';
 const DETAILS = { ...onlyInElectron('it is about the start of Electron'), tag: ['@electron', NIGHTLY.tag] };
 const THROW = 'throw new Error("broken");';
 const PAGE_SCRIPT = /^renderer\/assets\/index-.*\.js$/;
+const THROW_AT_COMMAND = `require("node:net").Socket.prototype.emit = function (name, data, ...rest) {
+  if (name === "data" && String(data).startsWith('{"seq"')) ${THROW}
+  return require("node:events").prototype.emit.call(this, name, data, ...rest);
+};`;
 const CLOSE = 'require("electron").app.on("browser-window-created", (_, window) => setImmediate(() => window.close()));';
 
 /** The file, the code that goes before its own or null to delete it, and what the user reads. */
 const FAULTS: Record<string, [RegExp, string | null, RegExp]> = {
   'a broken worker': [/^main\/worker\.js$/, THROW, /as text.* kiosk \d threw Error: broken/],
+  'a worker that fails at its first command': [
+    /^main\/worker\.js$/,
+    THROW_AT_COMMAND,
+    /as text.* kiosk \d (threw Error: broken|ended with status 70)/,
+  ],
   'a broken page': [PAGE_SCRIPT, THROW, /as text.* kiosk \d has an error in its page: Uncaught Error: broken/],
   'a missing screen': [/^renderer\/assets\/OtherScreen-.*\.js$/, null, /as text.* lacks the file .*OtherScreen/],
   'a broken preload script': [/^preload\/index\.cjs$/, THROW, /as text.* preload script: Error: broken/],

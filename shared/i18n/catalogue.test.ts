@@ -345,7 +345,7 @@ describe('main', () => {
     'main/app/window/(ipc|print|setup)',
   ];
   /** The files whose messages never reach a window, because they are for the operator, a developer or the command-line client. */
-  const operatorFilePattern = /^(admit|doubts|index|failStop|kioskMode|links|startAtLogin|metrics|pages|(page|thread)Watchdog)\.ts$/;
+  const operatorFilePattern = /^(admit|doubts|exit|index|failStop|kioskMode|links|startAtLogin|metrics|pages|(page|thread)Watchdog)\.ts$/;
   const files = [...folders.map((folder) => `${folder}/[^/]+`), 'main/io/site/ticketCode.ts']
     .flatMap(listAlternatives)
     .flatMap((pattern) => findSources(new RegExp(`^${pattern}$`)))
