@@ -67,7 +67,8 @@ test('"Ready for tonight?" shows the faults of every kiosk with their remedies, 
     await expect(kiosk(1)).toContainText(/Keep it on.*back to work: kiosk 3/);
     await expect(site).toContainText('2 of 3 kiosks running');
     const { stdout } = await cluster.runProgram('doctor', cluster.kioskArgs(1));
-    expect(stdout).toMatch(/\[WARN\] kiosk 2: Clock: 60 min ahead/);
+    // With kiosk 3 gone, kiosk 1 soon can't tell which of the two clocks is wrong.
+    expect(stdout).toMatch(/\[WARN\] kiosk 2: Clock: (60 min ahead|The clocks disagree)/);
     expect(stdout).toMatch(
       /\[WARN\] backups: .*at kiosk 2\n.*own disk.*\n.*managers: Only Maria.*\n.*second person.*\n.*switching off: Keep it on.*kiosk 3/,
     );

@@ -29,8 +29,8 @@ export async function runChecks(kiosk: number, siteFile: string, dataPath: strin
   const status = answer?.ok ? answer : null;
   // A kiosk that hangs holds its port, and would be taken for another program.
   if (answer?.ok !== false) checks.push(await checkPort(site.value, self.value, keys.ok ? keys.value : null, status !== null));
-  // `checkStatus` has already said whether the kiosk sells, and why not.
-  const ownChecks = (status?.checks ?? []).filter(({ name }) => name !== 'sales');
+  // `checkStatus` has already said whether the kiosk sells, and why not. The kiosks that it could not check are called below.
+  const ownChecks = (status?.checks ?? []).filter(({ name }) => name !== 'sales' && name !== 'unchecked');
   const linkedKiosks = status?.connected ?? [];
   const addressCheck = await checkAddress(site.value, self.value);
   // A wrong address is downgraded to a warning if the kiosk is nevertheless connected to other kiosks.
