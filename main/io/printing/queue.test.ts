@@ -642,12 +642,14 @@ describe('the print queue with a real CUPS', () => {
   });
 
   it('a receipt and a report that have stopped while the kiosk and CUPS were down fail too', async () => {
-    await cups.setMode('paper');
+    // The first page keeps the printer busy without a fault, so that the others reach CUPS too.
+    await cups.setMode('state cups-waiting-for-job-completed');
     await open(async ({ kind }) => toPrintout(kind));
     await add('front', [1]);
+    await waitForStates('printing');
     await queue.add({ sale: log.sale, clerk: 'ann', receipt: true, printer: 'front', paper: 'roll80' });
-    await waitForPrinter('front', 'out_of_paper');
     await queue.addReport({ shift: 3, z: '1' }, { label: '', header: [], body: [] }, 'ann');
+    await vi.waitFor(async () => expect((await listCupsJobs()).trim().split('\n')).toHaveLength(3), WAIT);
     await queue.stop();
     await cups.setMode('filter');
     await vi.waitFor(async () => expect(await cups.admin('lpstat', '-l', '-o')).toContain('job-completed-with-errors'), WAIT);
@@ -655,7 +657,6 @@ describe('the print queue with a real CUPS', () => {
     await cups.run();
     await open(async ({ kind }) => toPrintout(kind));
     await waitForStates('done', 'failed', 'failed');
-    await queue.addReport({ shift: 3, z: '1' }, { label: '', header: [], body: [] }, 'ann');
     await vi.waitFor(() => expect(jobs().map(({ detail }) => detail)).toEqual([null, FILTER_ERROR, FILTER_ERROR]), WAIT);
     expect([frontState(), await listCupsJobs()]).toEqual(['faulty', '']);
   });

@@ -259,8 +259,9 @@ case $first in
   retry) echo "STATE: +media-empty-error" >&2; exit 6 ;;
   *) echo "STATE: -media-empty-error" >&2 ;;
 esac
-case $(mode) in
-  exit*) echo "ERROR: the backend gave up" >&2; $(mode) ;;
+last=$(mode)
+case $last in
+  exit*) echo "ERROR: the backend gave up" >&2; $last ;;
   ok | filter) whole "$3"; exit 0 ;;
   fail) echo "ERROR: the printer is on fire" >&2; exit 1 ;;
   stop) echo "ERROR: the cover is open" >&2; exit 4 ;;
