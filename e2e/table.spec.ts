@@ -5,6 +5,7 @@ import type { BuyResponse } from '../shared/commands/buy';
 import { DAY_MS, MINUTE_MS } from '../shared/constants';
 import { expect, test } from './harness/cluster';
 import { call, execute, executeOk } from './helpers/api';
+import { runClientCommand } from './helpers/books';
 import {
   button,
   goToScreen,
@@ -60,6 +61,8 @@ test('a table adds a game for its students, and checks in buyers, tickets and ca
 
   await test.step('a list that lacks tonight’s game is a warning, and the gate names the remedy', async () => {
     await createGame(page, 'playoff', inMs(20 * MINUTE_MS));
+    const typed = await runClientCommand(soloSite, 1, 'event create gala --capacity 9 --price adult=1');
+    expect(typed).toMatchObject({ notOnLists: ['Students'] });
     await goToScreen(page, 'Kiosks');
     await press(page, /^Ready for tonight/);
     await expect(page.locator('[data-check=admits][data-state=warning]')).toContainText('refuse everybody on Students');

@@ -123,6 +123,21 @@ it('offers neither change nor tickets for a sale that has been refunded since', 
   expect(offers()).toEqual(['OK']);
 });
 
+it('names the season’s lists that lack an event whose save was delayed', async () => {
+  const events = ['a', 'b'].map((event) => ({ event, count: 9, places: 0 }));
+  const list = { id: 'a', name: 'Students', events, takesPlaces: false, count: 9, cards: [], hasKey: true, isExpired: false };
+  const command: CommandView = {
+    ...STAMP,
+    op: 'event',
+    event: 'match',
+    action: { op: 'event', action: { kind: 'create', event: NEW_EVENT } },
+  };
+  const actions: ActionView[] = [{ state: 'done', command, response: { ...APPLIED, op: 'event', event: 'match' }, progress: null }];
+  const items = { actions, jobs: [], unprinted: [], remoteSales: [] };
+  await render(<MessagesDialog notices={[]} unfinishedItems={items} view={makeView({ lists: [list] })} onPrint={run} onClose={run} />);
+  expect(textOf()).toContain('The gate refuses the guests of Students');
+});
+
 it('clears all that only inform with one tap, and leaves what names money or is unknown', async () => {
   const forgotten = makeRefusal('buy', 'expired', { said: { code: 'outcome_forgotten', values: [] } });
   const outcomes: [string, ActionState, CommandView, Response | null][] = [
