@@ -78,14 +78,17 @@ export function listAttacks({ self, members, commitIndex, round, epochs }: Situa
     version: 1,
   };
   const hash = '0'.repeat(64);
+  const otherLogs = [{ appliedHash: { slot: commitIndex, hash } }, { hash: { slot: 1, hash } }];
   const bytes = 100_000;
   const page = { commitIndex: slot };
   return {
-    ping: [...statuses, { status: leads, shop: { ...shop, version: 1_000 } }].map((status) => ({
-      t: 'ping',
-      heartbeatRound: 1,
-      ...status,
-    })),
+    ping: [...statuses, ...[{ version: 1_000 }, ...otherLogs].map((lie) => ({ status: leads, shop: { ...shop, ...lie } }))].map(
+      (status) => ({
+        t: 'ping',
+        heartbeatRound: 1,
+        ...status,
+      }),
+    ),
     pong: statuses.map((status) => ({ t: 'pong', heartbeatRound: 1, ...status })),
     prepare: [ballot, lastBallot].map((attempt) => ({ t: 'prepare', ballot: attempt, fromSlot: 1 })),
     promise: [{ t: 'promise', ballot, fromSlot: 1, commitIndex: commitIndex + 100_000, entries }],

@@ -82,6 +82,10 @@ export class Checker {
       .map(({ slot, from }) => ({ slot, from, members: this.chosen[slot - 1]!.members }));
   }
 
+  findHash(slot: number): string | null {
+    return this.chosen[slot - 1]?.hash ?? null;
+  }
+
   /** Whether the log has revoked a kiosk's key. */
   isRevoked(id: number): boolean {
     return (this.model.keyStates.get(id) ?? 'known') !== 'known';

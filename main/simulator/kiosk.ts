@@ -34,6 +34,7 @@ export interface World {
     onSnapshot(kiosk: SimulatedKiosk, slot: Slot): void;
     onSnapshotInstalled(kiosk: SimulatedKiosk, snapshot: Snapshot): void;
     onStopped(kiosk: SimulatedKiosk): void;
+    findHash(slot: Slot): string | null;
   };
   syncMs(kiosk: SimulatedKiosk): number;
   canFetchHistory(kiosk: SimulatedKiosk): boolean;
@@ -364,7 +365,11 @@ export class SimulatedKiosk {
       case 'save-keyring':
         this.saveKeyring();
         return;
+      case 'read-hash':
+        this.readHash(effect.slot);
+        return;
       case 'refused-message':
+      case 'logs-differ':
         this.site.log(this.id, `does not believe kiosk ${effect.kiosk}`);
         this.site.onAlarm(this.id, effect.kiosk);
         return;
@@ -388,6 +393,13 @@ export class SimulatedKiosk {
     this.writeKeyring();
   }
 
+  private readHash(slot: Slot): void {
+    this.later(this.site.syncMs(this), () => {
+      const hash = slot < this.disk.firstSlot || this.isExposed ? null : this.site.checker.findHash(slot);
+      this.input({ type: 'hash-read', slot, hash });
+    });
+  }
+
   private saveKeyring(): void {
     this.later(this.site.syncMs(this) + this.keyringDelayMs, () => this.writeKeyring());
   }
@@ -399,8 +411,8 @@ export class SimulatedKiosk {
   }
 
   private stop(why: StopReason): void {
-    if (why.kind === 'divergence') throw new Error(why.why);
-    this.stopped = why.kind === 'amnesia' ? toEnglish(why.why) : why.kind === 'deceived' ? 'it was deceived' : 'update this kiosk';
+    if (why.kind === 'divergence' && !this.isExposed) throw new Error(toEnglish(why.why));
+    this.stopped = 'why' in why ? toEnglish(why.why) : why.kind === 'deceived' ? 'it was deceived' : 'update this kiosk';
     this.site.crash(this.id, `stops: ${this.stopped}`);
     if (!this.isExposed) this.site.checker.onStopped(this);
   }
@@ -521,6 +533,7 @@ export class SimulatedKiosk {
 function crashPointBefore(effect: Effect): CrashPoint | null {
   if (effect.type === 'stop' || effect.type === 'log' || effect.type === 'save-fences') return null;
   if (effect.type === 'save-keyring' || effect.type === 'refused-message') return null;
+  if (effect.type === 'read-hash' || effect.type === 'logs-differ') return null;
   if (effect.type === 'read-response') return 'response';
   const isFromLedger = effect.type === 'response' && effect.outcome.kind === 'applied' && effect.outcome.fromLedger;
   return isFromLedger ? 'ledger response' : effect.type;

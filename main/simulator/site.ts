@@ -712,8 +712,8 @@ function serialize(message: Message, needsSize: boolean): { readonly deserialize
 }
 
 function withOtherHash(message: Message): Message {
-  if ((message.t !== 'ping' && message.t !== 'pong') || message.shop?.hash === undefined) return message;
-  return { ...message, shop: { ...message.shop, hash: { ...message.shop.hash, hash: 'other' } } };
+  if ((message.t !== 'ping' && message.t !== 'pong') || message.shop?.appliedHash === undefined) return message;
+  return { ...message, shop: { ...message.shop, appliedHash: { ...message.shop.appliedHash, hash: 'other' } } };
 }
 
 function nameMachine(id: KioskId): string {

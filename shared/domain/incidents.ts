@@ -33,19 +33,21 @@ export type MessageReason = (typeof MESSAGE_REASONS)[number];
  */
 export type MeshIncident =
   | { readonly kind: 'refused-link'; readonly reason: LinkReason; readonly kiosk?: KioskId | undefined; readonly address: string }
-  | { readonly kind: 'refused-message'; readonly reason: MessageReason; readonly kiosk: KioskId };
+  | { readonly kind: 'refused-message'; readonly reason: MessageReason; readonly kiosk: KioskId; readonly logsDiffer?: true };
 
 const INCIDENT_KINDS = ['lost-data', 'wrong-pin', 'refused-link', 'refused-message'] as const;
 
 /** How many clerks or machines a kiosk lists by name for one kind and reason. */
 export const SOURCES_MAX: Readonly<Record<(typeof INCIDENT_KINDS)[number], number>> = {
-  'lost-data': 1,
+  'lost-data': 5,
   'wrong-pin': 50,
   'refused-link': 5,
   'refused-message': 5,
 };
 /** More rows than `SOURCES_MAX` allows for all kinds and reasons together. */
 const ROWS_MAX = 300;
+/** The longest path that `import` takes. */
+export const FOLDER_CHARS_MAX = 1_000;
 
 const incidentSchema = z.object({
   kind: z.enum(INCIDENT_KINDS),
@@ -54,6 +56,10 @@ const incidentSchema = z.object({
   address: z.string().max(64).optional(),
   /** The clerk whose PIN was wrong. */
   clerk: z.string().max(64).optional(),
+  /** Set if the kiosk's log was found to contradict that of others. 0.8.0 drops this field and the next. */
+  logsDiffer: z.literal(true).optional(),
+  /** The path of the data that the kiosk has set aside, if they may have sales that the site lacks. */
+  folder: z.string().max(FOLDER_CHARS_MAX).optional(),
 });
 export type Incident = Readonly<z.infer<typeof incidentSchema>>;
 
@@ -91,4 +97,6 @@ export interface IncidentView extends Omit<IncidentRow, 'serial'> {
   readonly marks: readonly SeenMark[];
   /** True if managers get a notice for it. */
   readonly needsAttention: boolean;
+  /** Set if the kiosk that has `folder` no longer belongs to the site. It can't import, and starting over moves the folder. */
+  readonly hasLeft?: true;
 }

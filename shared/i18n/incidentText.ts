@@ -3,7 +3,7 @@ import type { Catalogue } from './catalogue';
 
 /** Says what happened and who did it and, if there is anything to add, why or what to do. `findClerkName` turns a clerk's id into a name. */
 export function describeIncident(
-  { kind, reason, kiosk, address, clerk, needsAttention }: IncidentView,
+  { kind, reason, kiosk, address, clerk, logsDiffer, folder, hasLeft, needsAttention }: IncidentView,
   texts: Catalogue['incidents'],
   findClerkName: (id: string) => string,
 ): { readonly title: string; readonly detail: string | null } {
@@ -14,6 +14,12 @@ export function describeIncident(
     };
   const withAddress = address === undefined ? '' : ` (${address})`;
   const source = kiosk === undefined ? (address ?? texts.otherMachines) : `${texts.kiosk(kiosk)}${withAddress}`;
-  if (kind === 'lost-data') return { title: texts.kinds[kind](source), detail: texts.healed };
-  return { title: texts.kinds[kind](source), detail: reason === undefined ? null : texts.reasons[reason] };
+  const title = logsDiffer ? texts.logsDiffer(source) : texts.kinds[kind](source);
+  if (folder !== undefined) {
+    const remedy = hasLeft ? texts.importFormer(folder.split(/[/\\]/).slice(-2).join('/')) : texts.importFolder(source, folder);
+    return { title, detail: `${logsDiffer ? texts.outvoted : texts.diskForgot} ${remedy}` };
+  }
+  if (logsDiffer) return { title, detail: texts.otherLog };
+  if (kind === 'lost-data') return { title, detail: texts.healed };
+  return { title, detail: reason === undefined ? null : texts.reasons[reason] };
 }

@@ -32,9 +32,7 @@ type Standing = Pick<KioskView, 'connection' | 'problem' | 'role' | 'reachableMe
 /** Returns what could get a kiosk selling again. It is null if the kiosk sells, or if no guided flow can help. */
 export function findRemedy(view: Standing & Pick<KioskView, 'notSellingCause'>): Remedy | null {
   const cause = view.notSellingCause;
-  // Once the kiosk with the other state has been stopped, only the fence is left, and this one has to go on without it.
-  const isLeftAlone = cause?.kind === 'linkError' && cause.said.code === 'states_differ';
-  const remedy = cause === null || isLeftAlone ? undefined : REMEDIES['said' in cause ? cause.said.code : cause.kind];
+  const remedy = cause === null ? undefined : REMEDIES['said' in cause ? cause.said.code : cause.kind];
   // Until new members are in force, the old ones decide, so counting the new ones is not enough.
   const mayBeStranded = cause?.kind === 'linkError' && cause.said.code === 'may_be_stranded';
   const isToldSo = (cause?.kind === 'no_majority' || mayBeStranded) && view.connection !== 'starting';

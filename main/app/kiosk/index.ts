@@ -23,6 +23,7 @@ import { noteDataFolder } from '../../io/site/localKiosks';
 import { isInstalled } from '../../io/site/remedies';
 import { type LoadedSiteFiles, readSiteFiles, SiteFiles } from '../../io/site/siteFiles';
 import { isMissingFile, readFences, StorageError, type Store } from '../../io/storage';
+import { findNextQuarantineFolder } from '../../io/storage/quarantine';
 import { openStateFile } from '../../io/storage/stateFile';
 import { TimeoutError, withTimeout } from '../../lib/timeout';
 import { APP_VERSION } from '../../lib/version';
@@ -221,6 +222,7 @@ class Kiosk implements DriverListener {
       now,
       siteTime: () => engine.siteTime,
       listReports: () => this.links.reports.listIncidents(listKiosksIn(files.keyring.keys, 'known')),
+      isKnown: (kiosk) => files.keyring.stateOf(kiosk) === 'known',
     });
     this.incidents = incidents;
     this.pins = new PinGuard({
@@ -412,6 +414,9 @@ class Kiosk implements DriverListener {
       case 'refused-message':
         this.links.onRefusedMessage(effect.kiosk);
         return;
+      case 'logs-differ':
+        this.incidents.onMeshIncident({ kind: 'refused-message', reason: 'not-allowed', kiosk: effect.kiosk, logsDiffer: true });
+        return;
       case 'log':
         this.options.log(effect.line);
         return;
@@ -449,6 +454,11 @@ class Kiosk implements DriverListener {
     switch (stop.kind) {
       case 'amnesia':
       case 'divergence':
+        // The incident is saved first, so that no crash can set sales aside without a word.
+        await findNextQuarantineFolder(path.resolve(this.dataFolder)).then(
+          (folder) => this.incidents.onLostData({ folder, ...(stop.kind === 'divergence' && { logsDiffer: true }) }),
+          ({ message }: Error) => this.options.log(message),
+        );
         return driver.fail(new StorageError('damaged', stop.why));
       case 'deceived':
         return driver.fail(appError('deceived'));

@@ -166,7 +166,7 @@ describe('nothing is sold twice', () => {
     const site = await LiveSite.create({ kiosks: 2 });
     await writeDivergentLogs(site, ['ann', 'ben']);
     await site.startAll([1, 2]);
-    await site.expectStatus(1, { problem: expect.stringContaining('different sales'), remedy: 'start_over' });
+    await site.expectStatus(1, { problem: expect.stringContaining('differs from that of kiosk 2'), remedy: 'start_over' });
     await site.kill(1, 'SIGTERM');
     await site.expectStatus(2, { remedy: 'recover' });
     await site.askUntilOk(2, { op: 'recover', site: 'test', nothingSince: true });
@@ -178,7 +178,7 @@ describe('nothing is sold twice', () => {
     const site = await LiveSite.create({ kiosks: 3 });
     await writeDivergentLogs(site, ['ann', 'ben', 'ben']);
     await site.startAll(THREE_KIOSKS);
-    await expect.poll(() => site.stderr(1)).toMatch(/a majority of the members holds another state at slot 64.*The data were set aside/);
+    await expect.poll(() => site.stderr(1)).toMatch(/differs from the majority's by slot 64.*The data were set aside/);
     await site.regainVote(2, 1);
     await site.sellWithRetry(1);
     for (const kiosk of THREE_KIOSKS) await site.waitUntilArchived(kiosk);

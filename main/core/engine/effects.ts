@@ -50,6 +50,8 @@ export type Event =
   | { readonly type: 'message'; readonly from: Identity; readonly message: Message }
   /** The kiosk's archive now starts at `firstSlot`. */
   | { readonly type: 'history'; readonly firstSlot: Slot }
+  /** The result of a `read-hash` effect. It is null if the archive lacks that slot. */
+  | { readonly type: 'hash-read'; readonly slot: Slot; readonly hash: string | null }
   | RequestEvent
   | ReadEvent
   /** The journal write requested by the last `append` effect is durable. */
@@ -86,6 +88,8 @@ export type Effect =
   | { readonly type: 'save-snapshot'; readonly snapshot: Snapshot }
   /** Overwrite the fence file once all earlier writes to it have finished, and report `fences-saved` when it is durable. */
   | { readonly type: 'save-fences'; readonly fences: FencesByKind }
+  /** Read the state hash of an applied slot from the archive, and report it with `hash-read`. */
+  | { readonly type: 'read-hash'; readonly slot: Slot }
   | { readonly type: 'send'; readonly to: KioskId; readonly message: Message }
   | { readonly type: 'applied'; readonly entry: AppliedEntry }
   /** The application's state was replaced by a snapshot from another kiosk. */
@@ -95,8 +99,10 @@ export type Effect =
   | { readonly type: 'read-response'; readonly id: RequestId; readonly confirmed: boolean }
   /** The log's keys were copied into the keyring. Save it if it has changed, and then update its `savedCount`. */
   | { readonly type: 'save-keyring' }
-  /** A peer has forwarded a command that it had no right to, or has a log that contradicts this kiosk's. */
+  /** A peer has forwarded a command that it had no right to. */
   | { readonly type: 'refused-message'; readonly kiosk: KioskId }
+  /** A peer has turned out to have a log that contradicts this kiosk's. */
+  | { readonly type: 'logs-differ'; readonly kiosk: KioskId }
   | { readonly type: 'log'; readonly line: string }
   /** The engine has stopped itself and will send nothing more. Waiting clients get their responses when the `halt` event arrives. */
   | { readonly type: 'stop'; readonly why: StopReason };
@@ -126,9 +132,9 @@ export type Outcome =
 export type StopReason =
   /** The disk has lost some of this kiosk's Paxos votes or its ledger, so the kiosk must not vote again. */
   | { readonly kind: 'amnesia'; readonly why: LocalizedMessage }
-  /** This kiosk's application state differs from the majority's, so its data must not be used again. */
-  | { readonly kind: 'divergence'; readonly why: string }
-  /** A stolen or retired kiosk has given this one false entries. Its keyring may be false too, so it has to start over. */
+  /** This kiosk's log or state differs from the majority's, so its data must not be used again. */
+  | { readonly kind: 'divergence'; readonly why: LocalizedMessage }
+  /** A stolen or retired kiosk may have given this one false entries. Its keyring may be false too, so it has to start over. */
   | { readonly kind: 'deceived' }
   /** The log contains commands that require a newer version of the app. */
   | { readonly kind: 'too_old'; readonly version: number };

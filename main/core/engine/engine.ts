@@ -37,7 +37,6 @@ import { checkAtDoor } from './proposals/door';
 import { Forwarder } from './proposals/forwarder';
 import { PendingRequests } from './proposals/pendingRequests';
 import { Reads } from './proposals/reads';
-import { HASH_INTERVAL_SLOTS } from './trust/divergence';
 import { Fences } from './trust/fences';
 import { Keys } from './trust/keys';
 import { Peers } from './trust/peers';
@@ -105,7 +104,7 @@ export class Engine {
     );
     this.replica = replica;
     const readers = { config, replica, tickets: () => this.application, now: () => this.now };
-    this.statuses = new ShopStatuses(readers);
+    this.statuses = new ShopStatuses(readers, (slot) => this.effects.push({ type: 'read-hash', slot }));
     this.progress = new ProgressMonitor(replica, this.statuses);
     const logDeps: Omit<EngineDeps, 'forwarder'> = {
       ...readers,
@@ -316,6 +315,9 @@ export class Engine {
       case 'history':
         this.statuses.firstSlot = event.firstSlot;
         return;
+      case 'hash-read':
+        this.statuses.divergence.onArchivedHash(event.slot, event.hash);
+        return;
       case 'snapshot-saved':
         this.onSnapshotSaved();
         return;
@@ -391,7 +393,7 @@ export class Engine {
     });
     for (const input of replicaInputs) this.statuses.onInput(input);
     const { divergence, clusterTime } = this.statuses;
-    divergence.update();
+    divergence.update((kiosk) => this.peers.isHashHeeded(kiosk));
     // A leader with a wrong clock would stamp batches with a time that it only knows from the others.
     const condition = { isSuspended: divergence.disputedBy.length > 0, isReluctant: clusterTime.isLocalClockWrong };
     this.stepReplica([{ type: 'condition', ...condition }, ...replicaInputs]);
@@ -528,12 +530,9 @@ export class Engine {
   }
 
   private stopOnFault({ amnesia }: Ready<Shop>): void {
-    const { divergence } = this.statuses;
-    if (divergence.isOutvoted) {
-      const { slot, hash } = divergence.latestHash!;
-      const why = `kiosk ${this.config.self.node} stops: a majority of the members holds another state at slot ${slot} (state hash ${hash})`;
-      this.stop({ kind: 'divergence', why });
-    } else if (amnesia !== null) {
+    const { outvotedAt } = this.statuses.divergence;
+    if (outvotedAt !== null) this.stop({ kind: 'divergence', why: localized('log_outvoted', this.config.self.node, outvotedAt) });
+    else if (amnesia !== null) {
       const { peer, observed, stored } = amnesia;
       const why = localized('disk_forgot', peer, observed.ballot.round, observed.slot, stored.ballot.round, stored.slot);
       this.stop({ kind: 'amnesia', why });
@@ -551,7 +550,7 @@ export class Engine {
   }
 
   private send(envelopes: readonly Envelope<Shop>[]): void {
-    for (const { to, message } of envelopes) this.effects.push({ type: 'send', to, message: this.statuses.addTo(message) });
+    for (const { to, message } of envelopes) this.effects.push({ type: 'send', to, message: this.statuses.addTo(message, to) });
   }
 
   /** Applies a committed entry. If the entry needs a newer version of the app, this stops the engine and returns false instead. */
@@ -567,7 +566,7 @@ export class Engine {
     this.effects.push({ type: 'applied', entry });
     for (const [index, command] of commandsIn(value).entries()) this.escrow.onApplied(command, results[index]!);
     this.requests.onEntry(entry);
-    if (slot % HASH_INTERVAL_SLOTS === 0) this.statuses.divergence.onApplied(slot, entry.hash);
+    this.statuses.divergence.onApplied(slot);
     return true;
   }
 

@@ -16,6 +16,8 @@ export const HISTORY_ENTRIES_MAX = 1_024;
 const paxosMessageSchema = createMessageSchema(SHOP_SCHEMAS, PAGE_BYTES);
 const PAXOS_TYPES: ReadonlySet<string> = new Set(paxosMessageSchema.options.map((option) => option.shape.t.value));
 
+const stateHashSchema = z.strictObject({ slot: slotSchema, hash: z.string().max(64) });
+
 /** What the shop tells its peers. It travels with each heartbeat that has the replica's status. */
 const shopStatusSchema = z.object({
   applied: slotSchema,
@@ -33,8 +35,10 @@ const shopStatusSchema = z.object({
   voteMs: z.int().min(0).optional(),
   /** The peers that the kiosk reaches. */
   reaches: z.array(kioskIdSchema).max(KIOSK_ID_MAX),
-  /** The kiosk's latest state hash; see `DivergenceCheck`. */
-  hash: z.strictObject({ slot: slotSchema, hash: z.string().max(64) }).optional(),
+  /** The kiosk's state hash at its last multiple of 64 slots; see `DivergenceCheck`. */
+  hash: stateHashSchema.optional(),
+  /** Its state hash at its applied slot or, if the receiver is behind and differs, at the receiver's. 0.8.0 omits it. */
+  appliedHash: stateHashSchema.optional(),
 });
 export type ShopStatus = z.infer<typeof shopStatusSchema>;
 

@@ -26,12 +26,21 @@ interface PendingEntry {
   hash: string;
 }
 
+/** How many of the latest state hashes stay in memory. That is more slots than a kiosk serves from its log instead of a snapshot. */
+const HASHES_KEPT = 8_192;
+
 /** Computes the state hash of each applied slot lazily, so that hashing does not delay the response to a sale. */
 export class HashChain {
   private pending: PendingEntry[] = [];
+  private readonly hashes = new Map<Slot, string>();
 
-  /** @param newestHash the state hash of the last applied slot, from which the chain continues */
-  constructor(private newestHash: string) {}
+  /** @param newestHash the state hash of `slot`, from which the chain continues */
+  constructor(
+    slot: Slot,
+    private newestHash: string,
+  ) {
+    this.hashes.set(slot, newestHash);
+  }
 
   add(slot: Slot, value: Value, results: readonly CommandResult[]): void {
     this.pending.push({ slot, value, results, hash: '' });
@@ -48,10 +57,18 @@ export class HashChain {
     };
   }
 
+  /** Returns the state hash of a recent slot, or null if that is too old or not applied yet. */
+  find(slot: Slot): string | null {
+    const entry = this.pending[slot - (this.pending[0]?.slot ?? 0)];
+    if (entry !== undefined) this.computeHashesUpTo(entry);
+    return this.hashes.get(slot) ?? null;
+  }
+
   private computeHashesUpTo(last: PendingEntry): void {
     for (const entry of this.pending.splice(0, this.pending.indexOf(last) + 1)) {
       this.newestHash = chainHash(this.newestHash, entry.slot, entry.value, entry.results);
       entry.hash = this.newestHash;
+      this.hashes.set(entry.slot, entry.hash).delete(entry.slot - HASHES_KEPT);
     }
   }
 }

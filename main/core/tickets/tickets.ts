@@ -197,7 +197,7 @@ export class Tickets implements State {
     this.tables = mapTables(restoreRows);
     this.slot = header.slot;
     this.time = header.time;
-    this.chain = new HashChain(header.hash);
+    this.chain = new HashChain(header.slot, header.hash);
     this.version = header.version;
     this.venueSettings = header.locality;
     this.membership = [...header.membership];
@@ -333,6 +333,11 @@ export class Tickets implements State {
   /** The state hash after the last applied slot. */
   get hash(): string {
     return this.lazyHash()();
+  }
+
+  /** Returns the state hash after a recent slot, or null if that is too old or not applied yet. */
+  findHash(slot: Slot): string | null {
+    return this.chain.find(slot);
   }
 
   /** Returns a function that computes the state hash of the current slot, even if it is called after more slots are applied. */

@@ -20,7 +20,7 @@ const ENROLMENTS = [1, 2].map((kiosk) => fakeKey(kiosk).enrolment);
 const noop = async () => {};
 const STORE = { append: noop, checkpoint: noop, appendToLedger: noop, saveSnapshot: noop };
 const LINKS = { send: () => {}, trace: { onDurable: () => {} } };
-const HISTORY = { flush: noop };
+const HISTORY = { readHash: async () => null, flush: noop };
 const TIMEOUT_MS = 5_000;
 
 let driver: Driver | null = null;

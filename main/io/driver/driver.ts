@@ -20,7 +20,10 @@ const BATCH_GROWTH_MIN = 2;
 const BATCH_MAX = 256;
 
 /** The effects that the driver does not execute itself, but passes to its listener. */
-export type KioskEffect = Extract<Effect, { type: 'applied' | 'installed' | 'save-keyring' | 'refused-message' | 'log' | 'stop' }>;
+export type KioskEffect = Extract<
+  Effect,
+  { type: 'applied' | 'installed' | 'save-keyring' | 'refused-message' | 'logs-differ' | 'log' | 'stop' }
+>;
 
 export interface DriverListener {
   readonly links: { send(to: KioskId, message: Message): void; readonly trace: Pick<Trace, 'onDurable'> };
@@ -58,7 +61,7 @@ export class Driver {
   constructor(
     readonly engine: Engine,
     private readonly store: Pick<Store, 'append' | 'checkpoint' | 'appendToLedger' | 'saveSnapshot'>,
-    private readonly history: Pick<History, 'flush'>,
+    private readonly history: Pick<History, 'flush' | 'readHash'>,
     private readonly listener: DriverListener,
     private readonly slowMotion?: Pick<SlowMotion, 'now' | 'isOn'>,
   ) {
@@ -239,6 +242,9 @@ export class Driver {
       case 'save-snapshot':
         // Flush the history to the archive first, because the journal entries that a snapshot covers will be deleted.
         void this.write(() => this.history.flush().then(() => store.saveSnapshot(effect.snapshot)), 'snapshot-saved');
+        return;
+      case 'read-hash':
+        void this.history.readHash(effect.slot).then((hash) => this.dispatch({ type: 'hash-read', slot: effect.slot, hash }));
         return;
       case 'save-fences':
         this.saveFences(effect.fences);

@@ -206,11 +206,7 @@ export class Links {
   }
 
   onRefusedMessage(kiosk: KioskId): void {
-    this.mesh?.logRefusal(
-      this.deps.engine.peers.standing(kiosk) === 'diverged'
-        ? `kiosk ${kiosk} has a log that contradicts this one, and is ignored: a stolen or retired kiosk has deceived one of the two`
-        : `ignored commands from kiosk ${kiosk}: they name another kiosk`,
-    );
+    this.mesh?.logRefusal(`ignored commands from kiosk ${kiosk}: they name another kiosk`);
     this.deps.onIncident({ kind: 'refused-message', reason: 'not-allowed', kiosk });
   }
 

@@ -93,6 +93,12 @@ export class History {
     return entry?.value.kind === 'recovery' ? entry.value.at : null;
   }
 
+  /** Returns the state hash after a slot, or null if the archive lacks that slot or can't be read. It never rejects. */
+  async readHash(slot: Slot): Promise<string | null> {
+    const [entry] = await this.archive.read(slot, 1).catch(() => []);
+    return entry?.slot === slot ? entry.hash : null;
+  }
+
   /** The newest missing slot, or null. */
   get lastMissingSlot(): Slot | null {
     return this.firstSlot <= 1 ? null : this.firstSlot - 1;

@@ -31,6 +31,14 @@ export async function listQuarantinedFolders(dataFolder: string): Promise<string
   return names.sort((a, b) => a.localeCompare(b, 'en', { numeric: true })).map((name) => path.join(root, name));
 }
 
+/** Returns the path to which `quarantine` will move a data folder's data. @throws the system's error */
+export async function findNextQuarantineFolder(dataFolder: string): Promise<string> {
+  const toPath = (number: number) => path.join(dataFolder, QUARANTINE_FOLDER, String(number));
+  let number = (await listQuarantinedFolders(dataFolder)).length + 1;
+  while (await exists(toPath(number))) number += 1;
+  return toPath(number);
+}
+
 /** Durably marks a folder's data as unusable. If the folder is already marked, the first reason is kept. @throws the system's error */
 export async function condemn(folder: string, reason: string): Promise<void> {
   if (await readCondemnation(folder)) return;
@@ -55,12 +63,8 @@ export async function quarantine(folder: string): Promise<string> {
   const names = [...(await readdir(folder)), ...printFiles.map((name) => path.join(PRINT_FOLDER, name))].filter(
     (name) => name !== CONDEMNED_FILE && !NEVER_QUARANTINED.has(name) && !name.endsWith('.sock'),
   );
-  const quarantineRoot = path.join(folder, QUARANTINE_FOLDER);
-  await mkdir(quarantineRoot, { recursive: true, mode: FOLDER_MODE });
-  let number = (await readdir(quarantineRoot)).length + 1;
-  while (await exists(path.join(quarantineRoot, String(number)))) number += 1;
-  const targetFolder = path.join(quarantineRoot, String(number));
-  await mkdir(targetFolder, { mode: FOLDER_MODE });
+  const targetFolder = await findNextQuarantineFolder(folder);
+  await mkdir(targetFolder, { recursive: true, mode: FOLDER_MODE });
   if (printFiles.length > 0) await mkdir(path.join(targetFolder, PRINT_FOLDER), { mode: FOLDER_MODE });
   for (const name of names) await rename(path.join(folder, name), path.join(targetFolder, name));
   if (printFiles.length > 0) for (const parent of [targetFolder, folder]) await syncFolder(path.join(parent, PRINT_FOLDER));

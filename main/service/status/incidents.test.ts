@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
 import { type IncidentReport, incidentReportSchema, LINK_REASONS, MESSAGE_REASONS } from '../../../shared/domain/incidents';
+import { incidents as texts } from '../../../shared/i18n/en/incidents';
+import { describeIncident } from '../../../shared/i18n/incidentText';
 import { tempPath } from '../../../shared/testing/folder';
 import { type IncidentFile, Incidents, openIncidentFile } from './incidents';
 
@@ -13,7 +15,15 @@ function createKiosk(self: number, file?: IncidentFile) {
     state.writes += 1;
   };
   const now = () => state.now;
-  const incidents = new Incidents({ self, file: file ?? { saved: null, save }, now, siteTime: now, listReports: () => state.reports });
+  const isKnown = (kiosk: number) => kiosk === self || state.reports.has(kiosk);
+  const incidents = new Incidents({
+    self,
+    file: file ?? { saved: null, save },
+    now,
+    siteTime: now,
+    listReports: () => state.reports,
+    isKnown,
+  });
   return Object.assign(state, {
     incidents,
     hear(other: { readonly incidents: Incidents; readonly self: number }) {
@@ -145,4 +155,19 @@ it.each(EXPECTED)('does not count a kiosk that is %s, and gives no notice if ver
   expect(incidents.report().rows).toEqual([]);
   reports.set(2, { rows: [{ ...call, count: 128, unseen: 128, firstAt: 0, lastAt: 0, serial: 1 }], marks: [] });
   expect(incidents.view()).toMatchObject([{ needsAttention: false }]);
+});
+
+it('names each folder that was set aside, and another remedy once its kiosk has left the site', async () => {
+  const [one, two] = [createKiosk(1), createKiosk(2)];
+  await one.incidents.onLostData({ folder: '/data/aside/1', logsDiffer: true });
+  await one.incidents.onLostData();
+  await one.incidents.onLostData({ folder: '/data/aside/2' });
+  const describeAll = () => two.incidents.view().map((incident) => describeIncident(incident, texts, String).detail);
+  two.hear(one);
+  expect(describeAll()).toEqual([
+    expect.stringMatching(/sold twice.*: import \/data\/aside\/1$/),
+    expect.stringMatching(/may differ.*aside\/2$/),
+  ]);
+  two.reports.clear();
+  expect(describeAll()).toEqual([1, 2].map((number) => expect.stringContaining(`folder aside/${number} of its old data`)));
 });

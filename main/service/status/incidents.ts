@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { type KioskId, kioskIdSchema } from '../../../shared/ballot';
 import {
+  FOLDER_CHARS_MAX,
   type Incident,
   type IncidentReport,
   type IncidentRow,
@@ -47,6 +48,8 @@ export interface IncidentsDeps {
   readonly siteTime: () => number;
   /** Returns what the other members last reported. */
   readonly listReports: () => ReadonlyMap<KioskId, IncidentReport>;
+  /** Reports whether a kiosk's key is known, and not revoked. */
+  readonly isKnown: (kiosk: KioskId) => boolean;
 }
 
 /**
@@ -82,12 +85,20 @@ export class Incidents {
     return this.flush();
   }
 
-  /** Counts that this kiosk has lost its data and is loading the log again. Resolves once that is saved. */
-  onLostData(): Promise<void> {
+  /**
+   * Counts that this kiosk has lost its data and is loading the log again. Resolves once that is saved.
+   * @param setAside where its data go, if other kiosks have contradicted them. The loss itself is then no further news
+   */
+  async onLostData(setAside?: { readonly folder: string; readonly logsDiffer?: true }): Promise<void> {
+    if (setAside === undefined && this.rows.some(({ folder, unseen }) => folder !== undefined && unseen > 0)) return;
     // The serial number may be lost too, and an old mark at another kiosk must not hide the news.
     this.serial = Math.max(this.serial, Math.round(this.deps.siteTime()));
-    this.add({ kind: 'lost-data', kiosk: this.deps.self });
-    return this.flush();
+    this.add({
+      kind: 'lost-data',
+      kiosk: this.deps.self,
+      ...(setAside && { ...setAside, folder: setAside.folder.slice(0, FOLDER_CHARS_MAX) }),
+    });
+    await this.flush();
   }
 
   /** Marks each kiosk's incidents as seen, up to the given serial number. */
@@ -125,7 +136,12 @@ export class Incidents {
         const key = [row.kind, row.reason, identifySource(row), row.kind === 'wrong-pin' ? at : ''].join();
         groups.set(key, [...(groups.get(key) ?? []), { ...row, at, unseen: isMarked(row, at, marks) ? 0 : row.unseen }]);
       }
-    return [...groups.values()].map(fold).sort((a, b) => rank(b) - rank(a) || b.lastAt - a.lastAt);
+    const addHasLeft = (view: IncidentView): IncidentView =>
+      view.folder === undefined || this.deps.isKnown(view.at[0]!) ? view : { ...view, hasLeft: true };
+    return [...groups.values()]
+      .map(fold)
+      .map(addHasLeft)
+      .sort((a, b) => rank(b) - rank(a) || b.lastAt - a.lastAt);
   }
 
   private get rows(): readonly IncidentRow[] {
@@ -224,9 +240,9 @@ function isSameSource(a: Incident, b: Incident): boolean {
   return identifySource(a) === identifySource(b);
 }
 
-/** A kiosk is one source, however many addresses it has. */
-function identifySource({ kiosk, address, clerk }: Incident): KioskId | string | undefined {
-  return kiosk ?? address ?? clerk;
+/** A kiosk is one source, however many addresses it has. A differing log and a folder to import each need a remedy of their own. */
+function identifySource({ kiosk, address, clerk, logsDiffer, folder }: Incident): string {
+  return JSON.stringify([kiosk ?? address ?? clerk, logsDiffer, folder]);
 }
 
 function isMarked({ serial }: IncidentRow, at: KioskId, marks: readonly SeenMark[]): boolean {

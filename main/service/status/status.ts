@@ -226,6 +226,7 @@ export class Status {
       keys: engine.keys,
       linkError: links.linkError,
       hearsStrangers: engine.guard.hearsStrangers,
+      dissenters: engine.peers.dissenters,
       problem: engine.problem,
       otherLog: this.describeOtherLog(),
     });
@@ -338,6 +339,7 @@ export class Status {
   private listWarnings(): readonly LocalizedMessage[] {
     const { files, engine, driver } = this.deps;
     const { lostReserve } = engine.escrow;
+    const { dissenters } = engine.peers;
     const { timeZone } = getVenueSettings(this.deps);
     const stalledFile = findStalledWrite(WRITE_STALLED_MS);
     const reserves = listReserves(driver);
@@ -345,6 +347,7 @@ export class Status {
     const awaitsWriteOff = reserves.some(({ kiosk, state }) => kiosk === this.deps.self.id && state === 'lost');
     return (
       [
+        dissenters.length === 0 ? null : localized('logs_differ', dissenters),
         ...listReserveAlarms(engine.tickets, reserves),
         ...(awaitsWriteOff ? this.requests.oldLedgers.warnings : []),
         ...listMissingReserveWarnings(engine.tickets),

@@ -127,6 +127,7 @@ describe('the list of kiosks', () => {
       isReplaced: false,
       linkError: null,
       hearsStrangers: false,
+      dissenters: [],
       ...overrides,
     });
   }
@@ -145,6 +146,24 @@ describe('the list of kiosks', () => {
     expect(view({}, withoutLog)).toMatchObject({ ...lost, isJoining: false });
     expect(view({ isStarting: true }, withoutLog)).toMatchObject({ notSellingCause: { kind: 'connecting' } });
     expect(view({ isPaired }).isJoining).toBe(false);
+  });
+
+  it('names a fork instead of the network, also at a kiosk that only hears of it', () => {
+    const stuck = { canPropose: false, reachesMajority: false };
+    const hear = (isSelling: boolean) => ({ reports: { get: () => ({ ...GOOD_REPORT, isSelling, warnings: ['logs_differ'] }) } });
+    const fence = { linkError: localized('states_differ', 1, [2]) };
+    const explain = (sources: Partial<ViewSources>) => {
+      const cause = view(sources, stuck).notSellingCause!;
+      return 'said' in cause ? cause.said.code : cause.kind;
+    };
+    expect([{ dissenters: [2] }, { dissenters: [2], ...fence }, fence, hear(false), hear(true)].map(explain)).toEqual([
+      'logs_differ_here',
+      'logs_differ_here',
+      'logs_differed',
+      'logs_differ_elsewhere',
+      'no_majority',
+    ]);
+    expect(view(fence, stuck).remedy).toBe('recover');
   });
 
   it('says who enrolled a kiosk, and whether it is joining or stolen', () => {

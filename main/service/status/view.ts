@@ -44,6 +44,8 @@ export interface ViewSources {
   readonly linkError: LocalizedMessage | null;
   /** Whether this kiosk is cut off while an unknown or revoked key says that it sells. Anybody can, so the remedy stays the same. */
   readonly hearsStrangers: boolean;
+  /** The linked kiosks whose logs contradict this one's. */
+  readonly dissenters: readonly KioskId[];
 }
 
 /** Builds the part of a kiosk's view that describes the cluster and this kiosk's place in it. It only reads its sources. */
@@ -149,7 +151,8 @@ function explainNotSelling(sources: ViewSources, reached: readonly number[]): No
   const thefts = listKiosksIn(keyring.keys, 'stolen').filter((kiosk) => !roster.isStolen(kiosk));
   if (thefts.length > 0 && isCutOff && replica.applied > 0)
     return { kind: 'linkError', said: localized('stolen_only_here', thefts.join(', ')) };
-  if (linkError !== null && isCutOff) return { kind: 'linkError', said: linkError };
+  const said = (isCutOff && linkError?.code !== 'states_differ' ? linkError : null) ?? findFork(sources, isCutOff);
+  if (said !== null) return { kind: 'linkError', said };
   if (replica.bootstrap !== null) return replica.bootstrap;
   if (replica.catchUpProgress !== null) return { kind: 'fetching', have: replica.catchUpProgress.done, of: replica.catchUpProgress.total };
   const { faults, canPropose, reachesMajority, isStalled } = replica;
@@ -161,6 +164,16 @@ function explainNotSelling(sources: ViewSources, reached: readonly number[]): No
   if (!reachesMajority && sources.hearsStrangers)
     return { kind: 'linkError', said: localized('may_be_stranded', reached.length, replica.members.length) };
   return { kind: reachesMajority ? 'electing' : 'no_majority', reached: reached.length, members: replica.members.length };
+}
+
+/** Says so if this kiosk's log differs from a peer's, or if no peer sells and one reports such a fork. The network is then not to blame. */
+function findFork({ dissenters, replica, reports, linkError }: ViewSources, isCutOff: boolean): LocalizedMessage | null {
+  if (dissenters.length > 0) return localized('logs_differ_here', dissenters);
+  // Once the other side has been switched off, only the fence is left, and this side has to go on without it.
+  if (isCutOff && linkError?.code === 'states_differ') return localized('logs_differed', linkError.values[1] as KioskId[]);
+  const linked = replica.peers.flatMap(({ node }) => reports.get(node) ?? []);
+  const isReported = linked.some(({ warnings }) => warnings?.includes('logs_differ'));
+  return isReported && !linked.some(({ isSelling }) => isSelling) ? localized('logs_differ_elsewhere') : null;
 }
 
 function listKiosks(sources: ViewSources): readonly KioskSummary[] {

@@ -583,6 +583,31 @@ const KEY_VARIANTS: readonly RedVariant[] = [
   },
 ];
 
+const PEERS = 'main/core/engine/trust/peers.ts';
+const DIVERGENCE = 'main/core/engine/trust/divergence.ts';
+const FORK = { voters: 3, forked: [1], off: [2] };
+
+const FORK_VARIANTS: readonly RedVariant[] = [
+  {
+    name: 'compares states only at every 64th slot',
+    patches: [patch(DIVERGENCE, "this.compare(log, 'appliedHash');", '')],
+    scenario: ({ meetFork }) => meetFork(1, { ...FORK, length: 'shorter' }),
+    caughtBy: /must neither grow nor be replaced/,
+  },
+  {
+    name: 'serves a snapshot before it has compared the logs',
+    patches: [patch(DIVERGENCE, 'this.deps.readHash(slot);', 'log.isChecked = true;')],
+    scenario: ({ meetFork }) => meetFork(1, { ...FORK, length: 'behind a snapshot' }),
+    caughtBy: /must neither grow nor be replaced/,
+  },
+  {
+    name: 'is stopped by the hash of a kiosk that is behind',
+    patches: [patch(PEERS, "this.links.get(kiosk)!.relation.kind !== 'behind'", 'true')],
+    scenario: ({ meetForkFromBehind }) => meetForkFromBehind(1),
+    caughtBy: /it only warns/,
+  },
+];
+
 export const RED_VARIANTS: readonly RedVariant[] = [
   ...PAXOS_VARIANTS,
   ...ENGINE_VARIANTS,
@@ -591,4 +616,5 @@ export const RED_VARIANTS: readonly RedVariant[] = [
   ...CLOCK_VARIANTS,
   ...[...RESERVE_VARIANTS, ...OFFLINE_VARIANTS].map((variant) => ({ ...variant, reserves: true })),
   ...KEY_VARIANTS,
+  ...FORK_VARIANTS,
 ];

@@ -136,8 +136,13 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     const status = { ...pong.status, promised: ZERO_BALLOT, commitIndex: 1 };
     leader.input({ type: 'connected', peer: { ...kiosk.member, observedVote: null }, epochs });
     expect(peers.standing(ABSENT)).toBe('behind');
-    const shop = { ...pong.shop!, hash: { slot: 1, hash: 'false' }, version: 1_000 };
-    expect(peers.receive(kiosk.identity, { ...pong, status, shop })).toMatchObject({ shop: { hash: undefined, version: 0 } });
+    const lie = { slot: 1, hash: 'false' };
+    for (const hashes of [{}, { hash: lie }, { appliedHash: lie }]) {
+      const shop = { ...pong.shop!, ...hashes, version: 1_000 };
+      expect(peers.receive(kiosk.identity, { ...pong, status, shop })).toMatchObject({ shop: { version: 0 } });
+      expect(peers.isHashHeeded(ABSENT)).toBe(false);
+    }
+    expect(peers.dissenters).toEqual([ABSENT]);
   });
 
   it('refuses a snapshot that would stop it at every start', () => {

@@ -1,10 +1,10 @@
-import { HASH_INTERVAL_SLOTS } from '../../core/engine/trust/divergence';
-import { awaitResult, openSite } from './harness';
+import { awaitResult, openSite, waitUntil } from './harness';
 
 /** Makes the states of a site's two members differ, so that neither has a majority. Then tries to buy at kiosk 1, which has a reserve. */
 export function sellDuringDispute(seed: number) {
   const site = openSite(seed, { initialMembers: 2, keep: 10 });
-  while (site.checker.length <= HASH_INTERVAL_SLOTS) awaitResult(site, site.buy(1));
+  waitUntil(site, () => site.kiosk(1).tickets.reserves.open.length === 2);
+  awaitResult(site, site.buy(1));
   site.diverged = 2;
   site.run(3_000);
   const sale = site.buy(1);

@@ -17,6 +17,13 @@ function adviseRevoked(by: number | undefined): string {
   return `${by ? `, meldet Kiosk ${by}` : ''}: war es niemand von Ihrer Leitung, ${otherwise}. Sonst neu anfangen, um diesen Rechner wieder zu benutzen`;
 }
 
+function describeFork(others: readonly number[]): string {
+  return `das Protokoll dieses Kiosks weicht von dem an Kiosk ${others.join(' und ')} ab, darum können Tickets doppelt verkauft sein`;
+}
+
+const FORK_REMEDY =
+  'fehlt ein Rechner, ihn zuerst als gestohlen eintragen. Alle anderen Kioske einschalten. Verkaufen dann einige, machen sie weiter, und jeder, der dies weiter anzeigt, muss neu anfangen. Verkauft keiner, einen Kiosk wählen, alle ausschalten, deren Protokoll von seinem abweicht, und tun, was er dann sagt';
+
 function describeSide({ kiosks, hasMajority, recovery }: OwnSide): string {
   const start =
     recovery === null ? 'der Eröffnung des Standorts' : `einer Wiederherstellung${recovery.time === null ? '' : ` (${recovery.time})`}`;
@@ -674,9 +681,17 @@ export const errors: Catalogue['errors'] = {
         : 'behalten Sie die Seite mit mehr Kiosken, bei Gleichstand das ältere Protokoll, und lassen Sie jedes Gerät der anderen Seite neu anfangen'
     }. Ein Kiosk, der auf der behaltenen Seite als gestohlen eingetragen ist, übergibt nichts. Die übrigen übergeben ihre Verkäufe; andere Änderungen werden aufgelistet und sind von Hand zu wiederholen`,
   kiosk_left_behind: (kiosk) => `Kiosk ${kiosk} wurde bei einer Wiederherstellung zurückgelassen: auf diesem Gerät neu anfangen`,
-  states_differ: (self, others) =>
-    `Kiosk ${self} hat nicht dieselben Verkäufe wie Kiosk ${others.join(' und ')}, und es sind zu wenige andere da, um zu sagen, was stimmt, darum wird nichts verkauft: alle anderen Kioske starten; gibt es keine, den falschen anhalten, am anderen den Standort wiederherstellen und dann am falschen neu anfangen`,
+  states_differ: (self, others) => `${describeFork(others)}, und Kiosk ${self} verkauft nichts: ${FORK_REMEDY}`,
+  logs_differ_here: (others) => `${describeFork(others)}: ${FORK_REMEDY}`,
+  logs_differed: (others) =>
+    `${describeFork(others)}: ist jene Seite ausgeschaltet und verkauft kein Kiosk, an einem Kiosk dieser Seite den Standort wiederherstellen. Dann an allen anderen Rechnern neu anfangen, damit ihre Verkäufe in die Bücher kommen. Sonst diesen Kiosk wieder mit ihnen verbinden`,
+  logs_differ_elsewhere: () =>
+    `die Protokolle anderer Kioske weichen voneinander ab, darum können Tickets doppelt verkauft sein: ${FORK_REMEDY}`,
+  log_outvoted: (self, slot) =>
+    `das Protokoll von Kiosk ${self} weicht spätestens in Slot ${slot} von dem der Mehrheit ab, darum können Tickets doppelt verkauft sein: den Ordner importieren, den er beiseitelegt`,
 
+  logs_differ: (others) =>
+    `${describeFork(others)}: fehlt ein Rechner, ihn zuerst als gestohlen eintragen. Dann tun, was die Kioske sagen, die nicht verkaufen`,
   gate_loading: () => 'dieser Eingang lädt die neuesten Scans und Verkäufe; nichts wurde entwertet. Bitte warten und erneut scannen',
   clock_jumped: (machineTime, siteTime) =>
     `die Uhr dieses Rechners ist auf ${machineTime} gesprungen, für den Standort gilt hier aber noch ${siteTime}; nichts wurde entwertet. Bitte angeben, was stimmt`,
@@ -711,7 +726,8 @@ export const errors: Catalogue['errors'] = {
     'Rechner, die dieser Kiosk nicht kennt oder ausgesperrt hat, melden, dass sie verkaufen; das kann jeder behaupten. Wurden die anderen Rechner Ihres Standorts ersetzt, hier neu anfangen. Keinem beitreten, der nicht immer in Ihrer Hand war',
   may_be_stranded: (reached, members) =>
     `zu wenige Kioske antworten (${reached} von ${members} verbunden): wurden die anderen Rechner ersetzt, hier neu anfangen. Sonst das Netzwerkkabel prüfen und sie einschalten`,
-  deceived: () => 'ein gestohlener oder stillgelegter Kiosk hat diesem falsche Einträge gegeben: hier neu anfangen',
+  deceived: () =>
+    'das Protokoll dieses Kiosks weicht von dem der anderen ab, darum können Tickets doppelt verkauft sein. Ein Datenträger hat Daten verloren, oder ein gestohlener oder stillgelegter Kiosk hat diesem falsche Einträge gegeben: fehlt ein Rechner, ihn zuerst als gestohlen eintragen. Dann hier neu anfangen und tun, was der aufnehmende Kiosk sagt',
   fences_unreadable: (file) =>
     `${file} ist beschädigt, darum weiß dieser Kiosk nicht, ob er ohne Netz verkaufen darf: ihn mit den anderen Kiosken verbinden`,
   runs_twice: (kiosk) =>

@@ -23,6 +23,16 @@ export const incidents: Catalogue['incidents'] = {
     'refused-message': (source) => `Nachricht verworfen: ${source}`,
   },
   healed: 'Er hat die Verkäufe von selbst von den anderen geladen. Geschieht es wieder, ersetzen Sie ihn.',
+  logsDiffer: (source) => `Protokolle weichen ab: ${source}`,
+  otherLog:
+    'Die beiden Kioske hatten verschiedene Protokolle, darum können Tickets doppelt verkauft sein. Fehlt ein Rechner, tragen Sie ihn zuerst als gestohlen ein. Die Verkäufe des einen fehlen in den Büchern, bis er neu angefangen hat oder sein beiseitegelegter Ordner importiert ist. Ist beides nicht geschehen, schalten Sie beide ein und tun Sie, was sie sagen.',
+  outvoted: 'Sein Protokoll widersprach dem der Mehrheit, darum können Tickets doppelt verkauft sein. Er hat seine Daten beiseitegelegt.',
+  diskForgot:
+    'Sein Datenträger hat Daten verloren, darum können die Protokolle abweichen. Er hat seine Daten beiseitegelegt. Lassen Sie den Datenträger ersetzen.',
+  importFolder: (source, folder) =>
+    `Fehlt ein Rechner, tragen Sie ihn zuerst als gestohlen ein. Kann kein Dieb ${source} erreicht haben, geben Sie dies in seiner Konsole ein, sobald er wieder verkauft, damit seine Verkäufe in die Bücher kommen: import ${folder}`,
+  importFormer: (folder) =>
+    `Er gehört nicht mehr zum Standort und übergibt seine Verkäufe, wenn er neu anfängt. Fehlt dann noch einer, importieren Sie den Ordner ${folder} seiner alten Daten, die jener Rechner unter „_former“ oder „former“ aufbewahrt.`,
   guessing: 'Waren das keine Tippfehler, dann rät jemand. Klären Sie, wer am Bildschirm war.',
   reasons: {
     'no-key': 'Das ist kein Kiosk, vielleicht ein Netzwerkscanner.',

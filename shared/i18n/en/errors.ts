@@ -50,6 +50,13 @@ export interface OwnSide {
   readonly recovery: { readonly time: string | null } | null;
 }
 
+function describeFork(others: readonly number[]): string {
+  return `this kiosk's log differs from that of kiosk ${others.join(' and ')}, so tickets may have been sold twice`;
+}
+
+const FORK_REMEDY =
+  'if a machine is missing, mark it as stolen first. Switch on all the other kiosks. If some then sell, they go on, and each that keeps showing this must start over. If none sells, choose one kiosk, switch off those whose logs differ from its own, and do what it says then';
+
 function describeSide({ kiosks, hasMajority, recovery }: OwnSide): string {
   const start =
     recovery === null ? 'when the site was opened' : `with a recovery or a restore${recovery.time === null ? '' : ` (${recovery.time})`}`;
@@ -672,10 +679,17 @@ export const errors = {
         : 'keep the side with more kiosks or, if they are equal, the older log, and let each machine of the other side start over'
     }. A kiosk that the kept side has marked as stolen hands in nothing. The others hand in their sales; other changes are listed, to be repeated by hand`,
   kiosk_left_behind: (kiosk: number) => `kiosk ${kiosk} was left behind by a recovery or a restore: start over on that machine`,
-  states_differ: (self: number, others: readonly number[]) =>
-    `kiosk ${self} has different sales from kiosk ${others.join(' and ')}, and too few kiosks are running to decide which is right, so nothing is sold: start all other kiosks. If there are none, stop the wrong one, recover the site at the other, and then start over on the wrong one`,
+  states_differ: (self: number, others: readonly number[]) => `${describeFork(others)}, and kiosk ${self} sells nothing; ${FORK_REMEDY}`,
+  logs_differ_here: (others: readonly number[]) => `${describeFork(others)}; ${FORK_REMEDY}`,
+  logs_differed: (others: readonly number[]) =>
+    `${describeFork(others)}; if that side is switched off and no kiosk sells, recover at one kiosk of this side. Then let all other machines start over, which puts their sales into the books. Otherwise connect this kiosk to them again`,
+  logs_differ_elsewhere: () => `the logs of other kiosks differ, so tickets may have been sold twice; ${FORK_REMEDY}`,
+  log_outvoted: (self: number, slot: number) =>
+    `the log of kiosk ${self} differs from the majority's by slot ${slot}, so tickets may have been sold twice; import the folder that it sets aside`,
 
   // Warnings.
+  logs_differ: (others: readonly number[]) =>
+    `${describeFork(others)}; if a machine is missing, mark it as stolen first. Then do what the kiosks say that don't sell`,
   gate_loading: () => 'this gate is loading the latest scans and sales; nothing was used up. Wait, and scan again',
   clock_jumped: (machineTime: string, siteTime: string) =>
     `this machine's clock has jumped to ${machineTime}, but the site's time is still ${siteTime} here; nothing was used up. Say which is right`,
@@ -710,7 +724,8 @@ export const errors = {
     'machines that this kiosk does not know, or has locked out, say that they are selling; anybody can say so. If the other machines of your site were replaced, let this kiosk start over. Join none that has been out of your hands',
   may_be_stranded: (reached: number, members: number) =>
     `this kiosk reaches ${reached} of ${members} members, but needs a majority to sell; if the other machines were replaced, let it start over. Otherwise switch them on, or check the network`,
-  deceived: () => 'a stolen or retired kiosk has given this one false entries; let it start over',
+  deceived: () =>
+    "this kiosk's log differs from the others', so tickets may have been sold twice. A disk has lost data, or a stolen or retired kiosk has given this one false entries; if a machine is missing, mark it as stolen first. Then let this one start over, and do what the kiosk says that takes it in",
   fences_unreadable: (file: string) =>
     `${file} is damaged, so this kiosk does not know whether it may sell offline; connect it to the other kiosks`,
   runs_twice: (kiosk: number) =>

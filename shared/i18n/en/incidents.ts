@@ -23,6 +23,15 @@ export const incidents = {
     'refused-message': (source: string) => `Message ignored: ${source}`,
   },
   healed: 'It has loaded the sales from the others by itself. If this happens again, replace it.',
+  logsDiffer: (source: string) => `Logs differ: ${source}`,
+  otherLog:
+    'The two kiosks had different logs, so tickets may have been sold twice. If a machine is missing, mark it as stolen first. The books lack the sales of one until it has started over, or the folder that it has set aside is imported. If neither has happened, switch both on, and do what they say.',
+  outvoted: 'Its log contradicted the majority’s, so tickets may have been sold twice. It has set its data aside.',
+  diskForgot: 'Its disk has lost data, so the logs may differ. It has set its data aside. Have that disk replaced.',
+  importFolder: (source: string, folder: string) =>
+    `If a machine is missing, mark it as stolen first. Unless a thief may have reached ${source}, enter this in its Console once it sells again, to put its sales into the books: import ${folder}`,
+  importFormer: (folder: string) =>
+    `It no longer belongs to the site, and hands in its sales when it starts over. If one is still missing then, import the folder ${folder} of its old data, which that machine keeps under “_former” or “former”.`,
   guessing: 'If these were not typos, somebody is guessing. Find out who was at the screen.',
   reasons: {
     'no-key': 'It is not a kiosk. It may be a network scanner.',

@@ -16,9 +16,13 @@ export class ShopStatuses {
   responseCount = 0;
   private readonly received = new Map<KioskId, ShopStatus>();
 
-  constructor(private readonly deps: EngineState) {
+  /** @param readHash has a state hash read from the archive */
+  constructor(
+    private readonly deps: EngineState,
+    readHash: (slot: Slot) => void,
+  ) {
     this.clusterTime = new ClusterTime(deps);
-    this.divergence = new DivergenceCheck(deps);
+    this.divergence = new DivergenceCheck({ ...deps, firstSlot: () => this.firstSlot, readHash });
   }
 
   /** Returns a linked peer's latest status, or undefined if it has sent none on this link. */
@@ -35,7 +39,7 @@ export class ShopStatuses {
   }
 
   /** Returns the message with this kiosk's status, if it is a heartbeat with the replica's. */
-  addTo(message: Message): Message {
+  addTo(message: Message, to: KioskId): Message {
     if ((message.t !== 'ping' && message.t !== 'pong') || message.status === undefined) return message;
     const { config, replica, tickets } = this.deps;
     const shop: ShopStatus = {
@@ -47,7 +51,7 @@ export class ShopStatuses {
       confirmedTime: this.clusterTime.confirmedTime,
       voteMs: Math.round(this.leaderVoteMs) || undefined,
       reaches: replica.peers.reachableNeighbours().map(({ peer }) => peer.node),
-      hash: this.divergence.latestHash,
+      ...this.divergence.getHashesFor(to),
     };
     return { ...message, shop };
   }
@@ -59,7 +63,6 @@ export class ShopStatuses {
     else if (input.type === 'disconnected') {
       this.received.delete(input.node);
       this.clusterTime.onDisconnected(input.node);
-      this.divergence.onDisconnected(input.node);
     } else if (input.type === 'message') this.onMessage(input.from, input.message);
   }
 
@@ -69,7 +72,6 @@ export class ShopStatuses {
     if (peers.findLinkedNeighbour(from) === undefined) return;
     const { shop } = message;
     if (shop.applied >= (this.get(from.node)?.applied ?? 0)) this.received.set(from.node, shop);
-    if (shop.hash !== undefined) this.divergence.onHash(from, shop.hash);
     // Any other heartbeat may have waited for minutes, while this kiosk was paused.
     if (message.t !== 'pong' || !peers.isNewResponse(from, message.heartbeatRound)) return;
     this.responseCount += 1;

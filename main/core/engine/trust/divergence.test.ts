@@ -1,23 +1,30 @@
 import { expect, it } from 'vitest';
 import { member } from '../../../paxos/fixtures';
+import type { ShopStatus } from '../../formats/messages';
 import { DivergenceCheck } from './divergence';
 
-/** The check of kiosk 1, among three members. Kiosk 4 has no vote. */
-function startCheck() {
+/** The check of kiosk 1, among three members. Kiosk 4 has no vote. Its hashes are `mine`, and those of slots 64 to 128 are in memory. */
+function startCheck({ firstSlot = 1, isHeeded = (_: number): boolean => true } = {}) {
   let now = 0;
+  const reads: number[] = [];
   const check = new DivergenceCheck({
     config: { self: member(1) },
     replica: { voters: [1, 2, 3].map((id) => member(id)) },
+    tickets: () => ({ applied: 128, hash: 'mine', findHash: (slot: number) => (slot >= 64 && slot <= 128 ? 'mine' : null) }),
     now: () => now,
+    firstSlot: () => firstSlot,
+    readHash: (slot: number) => reads.push(slot),
   } as never);
-  for (const slot of [64, 128]) check.onApplied(slot, 'mine');
+  check.onApplied(128);
   const judge = (afterMs: number) => {
-    check.update();
+    check.update(isHeeded);
     now += afterMs;
-    check.update();
-    return check.isOutvoted ? 'outvoted' : check.disputedBy.join();
+    check.update(isHeeded);
+    return check.outvotedAt === null ? check.disputedBy.join() : 'outvoted';
   };
-  return { check, judge };
+  const hear = (kiosk: number, slot: number, hash: string, field = 'appliedHash') =>
+    check.onStatus(member(kiosk), { applied: slot, firstSlot: 1, [field]: { slot, hash } } as unknown as ShopStatus);
+  return { check, judge, hear, reads };
 }
 
 it.each([
@@ -28,16 +35,64 @@ it.each([
   ['all three differ', { 2: [128, 'other'], 3: [128, 'third'] }, '2,3'],
   ['only a kiosk without a vote takes sides', { 2: [128, 'other'], 4: [128, 'other'] }, '2'],
   ['only a kiosk without a vote differs', { 4: [128, 'other'] }, ''],
+  ['the others are ahead', { 2: [192, 'other'], 3: [192, 'other'] }, ''],
 ] as const)('%s', (_, hashes, verdict) => {
-  const { check, judge } = startCheck();
-  for (const [id, [slot, hash]] of Object.entries(hashes)) check.onHash(member(Number(id)), { slot, hash });
-  expect(judge(1_000)).toBe(verdict);
+  // Release 0.8.0 sends only `hash`.
+  for (const fields of [{}, { 2: 'hash' }, { 2: 'hash', 3: 'hash' }] as Record<string, string>[]) {
+    const { judge, hear } = startCheck();
+    for (const [id, [slot, hash]] of Object.entries(hashes)) hear(Number(id), slot, hash, fields[id]);
+    expect(judge(1_000)).toBe(verdict);
+  }
 });
 
 it('a dispute begins after a few heartbeats, and ends with the link', () => {
-  const { check, judge } = startCheck();
-  check.onHash(member(2), { slot: 64, hash: 'other' });
+  const { check, judge, hear } = startCheck();
+  hear(2, 64, 'other');
   expect([judge(100), judge(1_000)]).toEqual(['', '2']);
   check.onDisconnected(2);
   expect(judge(0)).toBe('');
+});
+
+it('an agreement holds while the dissenter reports later slots', () => {
+  const { judge, hear } = startCheck();
+  hear(2, 100, 'other');
+  hear(3, 100, 'mine');
+  hear(2, 128, 'other');
+  expect(judge(1_000)).toBe('');
+});
+
+it('kiosks that are not heeded differ, but stop nothing', () => {
+  const { check, judge, hear } = startCheck({ isHeeded: () => false });
+  for (const kiosk of [2, 3]) hear(kiosk, 128, 'other');
+  expect([check.differs(2), judge(1_000)]).toEqual([true, '']);
+});
+
+it('only a peer that differs is sent the hashes at its own slots', () => {
+  const { check, hear } = startCheck();
+  hear(2, 64, 'other', 'hash');
+  hear(3, 64, 'mine', 'hash');
+  const at = (slot: number) => ({ hash: { slot, hash: 'mine' }, appliedHash: { slot, hash: 'mine' } });
+  expect([check.getHashesFor(2), check.getHashesFor(3)]).toEqual([at(64), at(128)]);
+});
+
+it.each([
+  ['mine', false],
+  ['another', true],
+  [null, false],
+])('an old slot is checked once the archive has responded with %s, and a flood causes one read', (archived, differs) => {
+  const { check, hear, reads } = startCheck();
+  for (const slot of [10, 11, 12, 10]) hear(2, slot, 'mine');
+  expect([reads, check.isChecked(2)]).toEqual([[10], false]);
+  check.onArchivedHash(10, archived);
+  expect([reads, check.isChecked(2), check.differs(2)]).toEqual([[10], true, differs]);
+});
+
+it('a slot that the archive lacks is left to a kiosk that has it, if there is one', () => {
+  const { check, hear } = startCheck({ firstSlot: 64 });
+  hear(3, 128, 'mine');
+  hear(2, 10, 'other');
+  expect(check.isChecked(2)).toBe(false);
+  check.onDisconnected(3);
+  hear(2, 10, 'other');
+  expect(check.isChecked(2)).toBe(true);
 });

@@ -3,72 +3,171 @@ import { HEARTBEAT_MS, type Identity, isMember, type Millis } from '../../../pax
 import type { ShopStatus } from '../../formats/messages';
 import type { EngineState } from '../config';
 
-/** Kiosks compare their state hashes at every slot that is a multiple of this. */
+/** A heartbeat's `hash` is that of the last slot that is a multiple of this. Release 0.8.0 compares nothing else. */
 export const HASH_INTERVAL_SLOTS = 64;
-/** How many of its own recent state hashes a kiosk keeps. A peer's hash for an older slot is ignored. */
-const HASHES_KEPT = 256;
 /** A kiosk waits this long before it suspends itself, because the remaining members may be about to give one side a majority. */
 const DISPUTE_WAIT_MS: Millis = 3 * HEARTBEAT_MS;
 
-type StateHash = NonNullable<ShopStatus['hash']>;
+type HashField = 'hash' | 'appliedHash';
+type StateHash = NonNullable<ShopStatus[HashField]>;
 
-interface PeerHash extends StateHash {
+/** What is known of a linked peer's log. */
+interface PeerLog {
   readonly peer: Identity;
-  readonly matchesOwn: boolean;
+  status: ShopStatus;
+  /** Whether its hash has been compared, or can't be. */
+  isChecked: boolean;
+  /** The highest slot at which its hash has matched this kiosk's. */
+  matchesUpTo: Slot;
+  /** The lowest slot at which its hash has differed, or null. The hashes form a chain, so they differ in all later slots too. */
+  differsFrom: Slot | null;
+  /** Its latest hashes that differ, by the heartbeat's field. */
+  mismatches: Partial<Record<HashField, StateHash>>;
+  /** This kiosk's hash at the peer's slot, from the archive. It is undefined while it is being read, and null if the archive lacks it. */
+  archived: { readonly slot: Slot; hash?: string | null } | null;
+}
+
+interface DivergenceDeps extends EngineState {
+  /** Returns the oldest slot in this kiosk's archive. */
+  firstSlot(): Slot;
+  /** Has a hash read from the archive. The result goes to `onArchivedHash`. */
+  readHash(slot: Slot): void;
 }
 
 /**
- * Detects kiosks whose states have diverged, like etcd's corruption check. Paxos guarantees equal logs, but a bug or bad memory can still
- * make the states differ. Each kiosk therefore records its state hash every HASH_INTERVAL_SLOTS slots, and sends the latest one in its
- * heartbeats.
+ * Detects kiosks whose logs or states differ, like the checksums of TigerBeetle's prepares and etcd's corruption check. Paxos guarantees
+ * equal logs only if no disk loses what it has synced, and a bug or bad memory can still make the states differ. So every heartbeat has its
+ * sender's applied slot and state hash. Whoever is ahead compares that with its own history and, if it differs, responds with its own hash
+ * at that slot.
  */
 export class DivergenceCheck {
-  latestHash: StateHash | undefined;
-  /** Whether a majority agrees on another state. This kiosk must then stop, and discard its data. */
-  isOutvoted = false;
+  /** The slot at which a majority agrees on another state, or null. This kiosk must then stop, and set its data aside. */
+  outvotedAt: Slot | null = null;
   /** The members with another state, while neither state has a majority. This kiosk is suspended meanwhile. */
   disputedBy: readonly KioskId[] = [];
-  private readonly localHashes = new Map<Slot, string>();
-  private readonly peerHashes = new Map<KioskId, PeerHash>();
+  /** The hash at the last applied multiple of HASH_INTERVAL_SLOTS. */
+  private intervalHash: StateHash | undefined;
+  private readonly logs = new Map<KioskId, PeerLog>();
   private mismatchSince: Millis | null = null;
 
-  constructor(private readonly deps: EngineState) {}
+  constructor(private readonly deps: DivergenceDeps) {}
 
-  onApplied(slot: Slot, hash: string): void {
-    this.localHashes.set(slot, hash);
-    this.latestHash = { slot, hash };
-    if (this.localHashes.size > HASHES_KEPT) this.localHashes.delete(this.localHashes.keys().next().value!);
+  differs(kiosk: KioskId): boolean {
+    return (this.logs.get(kiosk)?.differsFrom ?? null) !== null;
   }
 
-  onHash(peer: Identity, { slot, hash }: StateHash): void {
-    const localHash = this.localHashes.get(slot);
-    if (localHash !== undefined) this.peerHashes.set(peer.node, { peer, slot, hash, matchesOwn: localHash === hash });
+  /** Reports whether a peer's log has been compared on this link, as far as that is possible. */
+  isChecked(kiosk: KioskId): boolean {
+    return this.logs.get(kiosk)?.isChecked ?? false;
+  }
+
+  /** Returns the hashes for a heartbeat to a peer. One that differs gets them at its own slots if possible, so that it finds out too. */
+  getHashesFor(kiosk: KioskId): Pick<ShopStatus, HashField> {
+    const { applied, hash } = this.deps.tickets();
+    const latest = { hash: this.intervalHash, appliedHash: { slot: applied, hash } };
+    const log = this.logs.get(kiosk);
+    if (log === undefined || log.differsFrom === null) return latest;
+    const findAt = (slot = -1) => {
+      const own = this.findOwnHash(log, slot);
+      return own === null ? undefined : { slot, hash: own };
+    };
+    return { hash: findAt(log.status.hash?.slot) ?? latest.hash, appliedHash: findAt(log.status.applied) ?? latest.appliedHash };
+  }
+
+  onApplied(slot: Slot): void {
+    if (slot % HASH_INTERVAL_SLOTS === 0) this.intervalHash = { slot, hash: this.deps.tickets().hash };
+  }
+
+  onStatus(peer: Identity, status: ShopStatus): void {
+    const log = this.logs.get(peer.node) ?? {
+      peer,
+      status,
+      isChecked: false,
+      matchesUpTo: 0,
+      differsFrom: null,
+      mismatches: {},
+      archived: null,
+    };
+    log.status = status;
+    this.logs.set(peer.node, log);
+    this.check(log);
+  }
+
+  onArchivedHash(slot: Slot, hash: string | null): void {
+    for (const log of this.logs.values()) {
+      if (log.archived?.slot !== slot) continue;
+      log.archived.hash = hash;
+      this.check(log);
+    }
   }
 
   onDisconnected(kiosk: KioskId): void {
-    this.peerHashes.delete(kiosk);
+    this.logs.delete(kiosk);
   }
 
-  /** Updates `isOutvoted` and `disputedBy`. It runs before every step of the replica. */
-  update(): void {
+  /**
+   * Updates `outvotedAt` and `disputedBy`. It runs before every step of the replica.
+   * @param isHeeded says whose hashes may stop this kiosk
+   */
+  update(isHeeded: (kiosk: KioskId) => boolean): void {
     const { config, replica, now } = this.deps;
-    const mismatches = [...this.peerHashes.values()].filter(({ matchesOwn }) => !matchesOwn);
-    this.disputedBy = [];
-    if (mismatches.length === 0) {
-      this.mismatchSince = null;
+    const { voters } = replica;
+    const isCounted = ({ peer }: PeerLog) => isMember(voters, peer) && isHeeded(peer.node);
+    const logs = [...this.logs.values()];
+    const dissenters = logs.filter((log) => log.differsFrom !== null && isCounted(log));
+    const isMajority = (count: number) => 2 * count > voters.length;
+    const isHeldBy = ({ slot, hash }: StateHash, { mismatches }: PeerLog) =>
+      Object.values(mismatches).some((other) => other.slot === slot && other.hash === hash);
+    const majorityHash = dissenters
+      .flatMap(({ mismatches }) => Object.values(mismatches))
+      .find((hash) => isMajority(dissenters.filter((log) => isHeldBy(hash, log)).length));
+    this.outvotedAt ??= majorityHash?.slot ?? null;
+    // A match at a slot before the first mismatch proves nothing, because the states may not have diverged yet.
+    const firstSlot = Math.min(...dissenters.map(({ differsFrom }) => differsFrom!));
+    const agreeing = logs.filter((log) => log.differsFrom === null && log.matchesUpTo >= firstSlot && isCounted(log));
+    const isDisputed = dissenters.length > 0 && isMember(voters, config.self) && !isMajority(1 + agreeing.length);
+    this.mismatchSince = isDisputed ? (this.mismatchSince ?? now()) : null;
+    const isOverdue = now() - (this.mismatchSince ?? now()) >= DISPUTE_WAIT_MS;
+    this.disputedBy = isOverdue ? dissenters.map(({ peer }) => peer.node).sort((a, b) => a - b) : [];
+  }
+
+  private check(log: PeerLog): void {
+    const { hash, appliedHash } = log.status;
+    this.compare(log, 'hash');
+    this.compare(log, 'appliedHash');
+    const slot = (appliedHash ?? hash)?.slot ?? 0;
+    const isPastMemory = slot > 0 && slot < this.deps.tickets().applied && this.findOwnHash(log, slot) === null;
+    if (!isPastMemory) log.isChecked = true;
+    // While this kiosk fetches its history, the peer has to wait, or to turn to a kiosk that can compare.
+    else if (slot < this.deps.firstSlot())
+      log.isChecked ||= ![...this.logs.values()].some((other) => other !== log && hasSlot(other, slot));
+    // One read is in flight for each peer, however many heartbeats it sends.
+    else if (log.archived === null || (log.archived.hash !== undefined && log.archived.slot !== slot)) {
+      log.archived = { slot };
+      this.deps.readHash(slot);
+    } else log.isChecked ||= log.archived.hash === null;
+  }
+
+  private compare(log: PeerLog, field: HashField): void {
+    const theirs = log.status[field];
+    const own = theirs === undefined ? null : this.findOwnHash(log, theirs.slot);
+    if (theirs === undefined || own === null) return;
+    if (own !== theirs.hash) {
+      log.differsFrom = Math.min(log.differsFrom ?? theirs.slot, theirs.slot);
+      log.mismatches[field] = theirs;
       return;
     }
-    const { voters } = replica;
-    const countVoters = (side: readonly PeerHash[]) => side.filter(({ peer }) => isMember(voters, peer)).length;
-    const hasMajority = ({ slot, hash }: StateHash) =>
-      2 * countVoters(mismatches.filter((other) => other.slot === slot && other.hash === hash)) > voters.length;
-    this.isOutvoted ||= mismatches.some(hasMajority);
-    // A match at a slot before the first mismatch proves nothing, because the states may not have diverged yet.
-    const firstSlot = Math.min(...mismatches.map(({ slot }) => slot));
-    const agreeing = [...this.peerHashes.values()].filter(({ slot, matchesOwn }) => matchesOwn && slot >= firstSlot);
-    const dissenters = voters.filter((member) => mismatches.some(({ peer }) => isMember([member], peer))).map(({ node }) => node);
-    if (!isMember(voters, config.self) || 2 * (1 + countVoters(agreeing)) > voters.length || dissenters.length === 0) return;
-    this.mismatchSince ??= now();
-    if (now() - this.mismatchSince >= DISPUTE_WAIT_MS) this.disputedBy = dissenters;
+    log.matchesUpTo = Math.max(log.matchesUpTo, theirs.slot);
+    // Release 0.8.0 serves its snapshot without comparing, so one of the two may have replaced its state.
+    if (theirs.slot >= (log.differsFrom ?? Number.POSITIVE_INFINITY)) Object.assign(log, { differsFrom: null, mismatches: {} });
   }
+
+  private findOwnHash({ archived }: PeerLog, slot: Slot): string | null {
+    return this.deps.tickets().findHash(slot) ?? (archived?.slot === slot ? (archived.hash ?? null) : null);
+  }
+}
+
+/** Reports whether a peer has a slot of this kiosk's log in its archive. */
+function hasSlot({ differsFrom, status: { firstSlot, applied } }: PeerLog, slot: Slot): boolean {
+  return differsFrom === null && firstSlot <= slot && slot < applied;
 }

@@ -26,6 +26,9 @@ const ROUNDS_PER_UNLOGGED_THEFT = ROUNDS_PER_EPOCH / (KIOSK_ID_MAX + 1);
 /** A kiosk does not vote further than this beyond its applied slot, because a leader needs seconds to fill such a gap with no-ops. */
 const VOTE_AHEAD_SLOTS_MAX = 2 ** 14;
 
+/** A fork is reported only once it has lasted this long. A kiosk that is outvoted sooner reports it itself, with a better remedy. */
+const FORK_REPORT_DELAY_MS: Millis = 1_500;
+
 /** How much the replica hears of a peer, from least to most. */
 const HEARING = ['nothing', 'progress', 'everything'] as const;
 type Hearing = (typeof HEARING)[number];
@@ -38,6 +41,8 @@ interface Link {
   /** What the peer has said with its last epochs. */
   hasLeader: boolean;
   askedAt: Millis;
+  /** When the `logs-differ` effect is due. It is null until the logs are found to differ, and infinite once it has been emitted. */
+  reportAt: Millis | null;
 }
 
 /**
@@ -64,6 +69,17 @@ export class Peers {
     return [...this.links.values()].some(({ relation, hasLeader }) => relation.kind === 'diverged' && hasLeader);
   }
 
+  /** The linked peers whose logs contradict this one, in ascending order. */
+  get dissenters(): readonly KioskId[] {
+    return [...this.links.keys()].filter((kiosk) => this.isDissenter(kiosk)).sort((a, b) => a - b);
+  }
+
+  /** Reports whether a peer's state hash may stop this kiosk. The state of one that is behind or diverged may be a thief's work. */
+  isHashHeeded(kiosk: KioskId): boolean {
+    const standing = this.standing(kiosk);
+    return standing === 'known' || (standing === 'forked' && this.links.get(kiosk)!.relation.kind !== 'behind');
+  }
+
   /** @param epochs what the peer has said in a hello. If they are omitted, the peer is judged by its link */
   standing(kiosk: KioskId, epochs?: EpochList): Standing {
     const { keyring, self } = this.deps.config;
@@ -74,6 +90,7 @@ export class Peers {
     if (state === 'stolen' || state === 'left_behind') return 'revoked';
     if (state === 'retired' || keyring.stateOf(self.node) !== 'known')
       return link === undefined || relation === 'diverged' ? 'revoked' : 'leaving';
+    if (link !== undefined && relation !== 'diverged' && this.deps.statuses.divergence.differs(kiosk)) return 'forked';
     return relation === 'behind' || relation === 'diverged' ? relation : 'known';
   }
 
@@ -116,7 +133,15 @@ export class Peers {
   onConnected(peer: Peer, epochs: EpochList): void {
     const { node: kiosk } = peer;
     const relation = compareEpochs(this.epochs, epochs);
-    const link: Link = { peer: { ...peer, observedVote: null }, epochs, relation, hearing: 'nothing', hasLeader: false, askedAt: 0 };
+    const link: Link = {
+      peer: { ...peer, observedVote: null },
+      epochs,
+      relation,
+      hearing: 'nothing',
+      hasLeader: false,
+      askedAt: 0,
+      reportAt: null,
+    };
     this.onDisconnected(kiosk);
     // The key may have been revoked since the mesh checked it.
     if (!this.believes(kiosk, 'hello', epochs)) return;
@@ -124,12 +149,12 @@ export class Peers {
     link.hearing = this.findHearing(kiosk);
     if (link.hearing !== 'nothing')
       this.deps.enqueueInput({ type: 'connected', peer: this.believes(kiosk, 'remembered-votes') ? peer : link.peer });
-    if (relation.kind === 'diverged') this.deps.emit({ type: 'refused-message', kiosk });
     // A hello says nothing about the keys on disk, and this kiosk may have applied an entry since it made its own.
     this.ask(link);
   }
 
   onDisconnected(kiosk: KioskId): void {
+    this.deps.statuses.divergence.onDisconnected(kiosk);
     if (this.links.delete(kiosk)) this.deps.enqueueInput({ type: 'disconnected', node: kiosk });
   }
 
@@ -137,6 +162,7 @@ export class Peers {
   receive({ node: kiosk, incarnation }: Identity, message: Message): Message | null {
     const link = this.links.get(kiosk);
     if (link?.peer.incarnation !== incarnation || !this.believes(kiosk, message.t)) return null;
+    const { divergence } = this.deps.statuses;
     switch (message.t) {
       case 'epochs':
         if (message.applied >= link.epochs.applied) this.setEpochs(link, message);
@@ -147,10 +173,14 @@ export class Peers {
       case 'ping':
       case 'pong': {
         if (message.status === undefined) return message;
-        if (link.hearing !== 'everything') return { ...message, ...this.reduceStatus(message.status, message.shop) };
+        if (message.shop !== undefined) divergence.onStatus(link.peer, message.shop);
+        if (this.standing(kiosk) === 'leaving') return { ...message, ...this.reduceStatus(message.status, message.shop, ZERO_BALLOT) };
         const status = this.checkStatus(link, message.status);
-        // The state of a peer that is behind may be a thief's work. Another hash or a newer version would stop this kiosk's sales.
-        const shop = message.shop && link.relation.kind === 'behind' ? { ...message.shop, hash: undefined, version: 0 } : message.shop;
+        // A forked peer's promise is kept, because its pong would otherwise confirm the reads of a leader that it has deposed.
+        if (status !== null && divergence.differs(kiosk))
+          return { ...message, ...this.reduceStatus(status, message.shop, status.promised) };
+        // The state of a peer that is behind may be a thief's work. A newer version would stop this kiosk's sales.
+        const shop = message.shop && link.relation.kind === 'behind' ? { ...message.shop, version: 0 } : message.shop;
         if (status !== null) return { ...message, status, shop };
         // The peer still gets its response, from which it learns that it is behind.
         return message.t === 'ping' ? { t: 'ping', heartbeatRound: message.heartbeatRound } : null;
@@ -166,9 +196,15 @@ export class Peers {
         // Vote only within a window of the first epoch that this kiosk lacks. `isOutvoted` relies on that.
         const lastSlot = Math.min(link.relation.slot + ALPHA, this.deps.tickets().applied + VOTE_AHEAD_SLOTS_MAX);
         if (!this.isRoundAllowed(message.ballot)) return null;
+        // An accept may arrive before the link's first heartbeat. If it contradicted an applied entry, the acceptor would throw.
+        if (!divergence.isChecked(kiosk) && message.entries.some(({ slot }) => slot <= this.deps.tickets().applied)) return null;
         const isProposal = (value: Value) => value.kind !== 'bootstrap' && value.kind !== 'recovery' && this.canApply(value);
         return message.entries.every(({ slot, value }) => slot <= lastSlot && isProposal(value)) ? message : null;
       }
+      case 'log-request':
+      case 'snapshot-request':
+        // If the peer's log differs, a page would be appended to it, and a snapshot would erase its sales without a trace.
+        return divergence.isChecked(kiosk) ? message : null;
       case 'log-page': {
         const isBelieved = (value: Value) => this.canApply(value) && !(value.kind === 'recovery' && this.isFalseRecovery(value.generation));
         return message.entries.every(({ value }) => isBelieved(value)) ? message : null;
@@ -229,6 +265,7 @@ export class Peers {
       if (hearsLess) enqueueInput({ type: 'disconnected', node: kiosk });
       if (hearing !== 'nothing' && (hearsLess || link.hearing === 'nothing')) enqueueInput({ type: 'connected', peer: link.peer });
       link.hearing = hearing;
+      this.reportDissent(link);
     }
     return !keys.isKeyringFalse && !(hasNewEpoch && this.holdsFalseProposal) && !this.isOutvoted;
   }
@@ -264,15 +301,28 @@ export class Peers {
     });
   }
 
+  private reportDissent(link: Link): void {
+    const { node: kiosk } = link.peer;
+    const now = this.deps.now();
+    if (!this.isDissenter(kiosk)) return;
+    link.reportAt ??= link.relation.kind === 'diverged' ? now : now + FORK_REPORT_DELAY_MS;
+    if (now < link.reportAt) return;
+    link.reportAt = Number.POSITIVE_INFINITY;
+    this.deps.emit({ type: 'logs-differ', kiosk });
+  }
+
+  private isDissenter(kiosk: KioskId): boolean {
+    const standing = this.standing(kiosk);
+    return standing === 'forked' || standing === 'diverged';
+  }
+
   private findHearing(kiosk: KioskId): Hearing {
     return this.believes(kiosk, 'accepted') ? 'everything' : this.believes(kiosk, 'ping') ? 'progress' : 'nothing';
   }
 
   private setEpochs(link: Link, { applied, epochs }: EpochList): void {
-    const wasDiverged = link.relation.kind === 'diverged';
     link.epochs = { applied, epochs };
     link.relation = compareEpochs(this.epochs, link.epochs);
-    if (link.relation.kind === 'diverged' && !wasDiverged) this.deps.emit({ type: 'refused-message', kiosk: link.peer.node });
   }
 
   /** Makes `finishStep` send this kiosk's epochs to the peer, and ask for the peer's. */
@@ -301,12 +351,12 @@ export class Peers {
     return promised.round <= round ? status : { ...status, promised: { ...promised, round }, claims: false, serves: false };
   }
 
-  /** Returns the status of a peer that is leaving, without everything that could sway this kiosk. */
-  private reduceStatus({ commitIndex, quietMs }: PeerStatus, shop: ShopStatus | undefined) {
+  /** Returns the status of a peer that is leaving or forked, without everything that could sway this kiosk. */
+  private reduceStatus({ commitIndex, quietMs }: PeerStatus, shop: ShopStatus | undefined, promised: Ballot) {
     const limit = this.deps.tickets().applied;
     const { applied = 0, clock = 0, reaches = [] } = shop ?? {};
     return {
-      status: { ...NO_CLAIMS, commitIndex: Math.min(commitIndex, limit), quietMs },
+      status: { ...NO_CLAIMS, promised, commitIndex: Math.min(commitIndex, limit), quietMs },
       shop: { applied: Math.min(applied, limit), clock, reaches, version: 0, supports: 1, firstSlot: 0 },
     };
   }
@@ -350,7 +400,6 @@ export class Peers {
 }
 
 const NO_CLAIMS = {
-  promised: ZERO_BALLOT,
   claims: false,
   serves: false,
   reachesMajority: false,

@@ -163,7 +163,7 @@ export class Evening {
       appendToLedger: store?.appendToLedger.bind(store) ?? succeed,
       saveSnapshot: store?.saveSnapshot.bind(store) ?? succeed,
     };
-    return new Driver(engine, disk, history ?? { flush: succeed }, {
+    return new Driver(engine, disk, history ?? { flush: succeed, readHash: async () => null }, {
       links: {
         send: (to, message) => {
           if (this.offline.has(kiosk) || this.offline.has(to)) return;

@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest';
+import { LiveSite } from '../../../e2e/harness/liveSite';
+import { startLying } from '../../../e2e/harness/lyingDisk';
+
+/** The disk of this kiosk loses sales that it has voted for. `fork.test.ts` of the simulator and the walks have more cases. */
+const LIAR = 2;
+
+/** Kiosk 1 sells tickets 4 to 6 with the liar. The liar forgets that, and sells 4 to 7 with kiosk 3. Kiosk 1 is then off. */
+async function fork(): Promise<LiveSite> {
+  const site = await LiveSite.open({ kiosks: 3 });
+  await site.killKiosks([LIAR, 3], 'SIGTERM');
+  const forget = await startLying(site.dataFolder(LIAR));
+  await site.start(LIAR);
+  // Only a leader sees votes, so kiosk 1 can't tell later that the liar has forgotten some.
+  await expect.poll(async () => (await site.changeMembership(1, 'leader', LIAR)).ok && (await site.status(1)).leader).toBe(LIAR);
+  for (let sale = 0; sale < 3; sale += 1) await site.sellWithRetry(1);
+  await site.waitUntilArchived(1);
+  await site.killKiosks([1, LIAR]);
+  await forget();
+  await site.startAll([LIAR, 3]);
+  for (let sale = 0; sale < 4; sale += 1) await site.sellWithRetry(3);
+  await site.waitUntilArchived(3);
+  return site;
+}
+
+async function expectEverySale(site: LiveSite, kiosk: number): Promise<void> {
+  await site.sellWithRetry(kiosk);
+  const log = JSON.stringify(await site.log(kiosk));
+  expect([...site.sold.keys()].filter((id) => !log.includes(`"${id}"`))).toEqual([]);
+  const { warnings } = await site.status(kiosk);
+  expect(warnings.flatMap((warning) => /^ticket (\d+) of match was sold twice/.exec(warning)?.[1] ?? [])).toEqual(['4', '5', '6']);
+}
+
+it('two logs without a majority both stop and say why; after a recovery and a start over, the books have every sale', async () => {
+  const site = await fork();
+  await site.kill(LIAR);
+  await site.start(1);
+  for (const kiosk of [1, 3]) {
+    await site.expectStatus(kiosk, {
+      problem: expect.stringContaining(`differs from that of kiosk ${4 - kiosk}, so tickets may have been sold twice`),
+    });
+    expect(await site.buy(kiosk)).toMatchObject({ ok: false });
+    const text = await site.runTextCommand(kiosk, 'status');
+    expect(text).not.toMatch(/network|nobody/);
+  }
+  await site.kill(1, 'SIGTERM');
+  await site.expectStatus(3, { remedy: 'recover', notSelling: expect.stringContaining('recover at one kiosk of this side') });
+  await site.askUntilOk(3, { op: 'recover', site: 'test', nothingSince: true });
+  await site.startOver(1, 3);
+  await expectEverySale(site, 3);
+});
+
+it('a log that the majority contradicts is set aside, and the incident names the import that puts its sales into the books', async () => {
+  const site = await fork();
+  await site.start(1);
+  const findIncident = async () => (await site.status(3)).incidents?.find(({ folder }) => folder !== undefined);
+  await expect.poll(findIncident).toMatchObject({ kiosk: 1, needsAttention: true, text: expect.stringContaining('sold twice') });
+  await site.regainVote(3, 1);
+  const [command] = /import \/.*$/.exec((await findIncident())!.text)!;
+  expect(await site.runJsonCommand(1, command)).toMatchObject({ ok: true });
+  await expectEverySale(site, 1);
+});

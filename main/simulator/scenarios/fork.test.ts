@@ -1,0 +1,42 @@
+import { describe, expect, it } from 'vitest';
+import { type Fork, LENGTHS, meetFork, meetForkFromBehind } from './fork';
+import { awaitResult, SEEDS, sell } from './harness';
+
+describe.each(SEEDS)('a forked log, seed %i', (seed) => {
+  describe.each(Object.keys(LENGTHS) as Fork['length'][])('that is %s', (length) => {
+    it.each([
+      { voters: 3, forked: [1], off: [] },
+      { voters: 3, forked: [4], off: [3] },
+      { voters: 5, forked: [1, 2], off: [] },
+      { voters: 5, forked: [1], off: [2] },
+    ])('is outvoted, and the others sell on: %j', (fork) => {
+      const { site, running, sales } = meetFork(seed, { ...fork, length });
+      for (const id of fork.forked) expect(site.kiosk(id).stopped).toContain('sold twice');
+      for (const sale of sales) expect(awaitResult(site, sale)).toMatchObject({ ok: true });
+      for (const id of running) expect(site.kiosk(id).engine!.fences.isFenced).toBe(false);
+    });
+
+    it.each([
+      { voters: 3, forked: [1], off: [2] },
+      { voters: 5, forked: [1, 2], off: [3] },
+      { voters: 5, forked: [1], off: [2, 3] },
+    ])('stops both sides while neither has a majority, until one has: %j', (fork) => {
+      const { site, running, sales } = meetFork(seed, { ...fork, length });
+      const voters = [...fork.forked, ...running].filter((id) => id <= fork.voters);
+      for (const id of voters) expect(site.kiosk(id).engine!.problem?.code, `the problem of kiosk ${id}`).toBe('states_differ');
+      expect(sales.map(({ result }) => result)).toEqual(sales.map(() => null));
+      for (const id of fork.off) site.start(id);
+      sell(site, fork.off[0]!);
+      site.run(1_000);
+      for (const id of fork.forked) expect(site.kiosk(id).stopped).toContain('sold twice');
+    });
+
+    it('stops nobody else if it lacks an epoch', () => {
+      const { site, sales } = meetFork(seed, { voters: 3, forked: [1], off: [], length, hasEpoch: true });
+      expect(site.kiosk(1).stopped).toMatch(/sold twice|deceived/);
+      for (const sale of sales) expect(awaitResult(site, sale)).toMatchObject({ ok: true });
+    });
+  });
+
+  it('only warns if it is behind', () => meetForkFromBehind(seed));
+});

@@ -1,0 +1,84 @@
+import { expect } from 'vitest';
+import { batch, buy } from '../../core/tickets/fixtures';
+import type { Site } from '../site';
+import { awaitConvergence, execute, openSite, sell } from './harness';
+
+/** A fork must be noticed within this time after the links are up. */
+const NOTICE_MS = 3_000;
+
+/** How many slots the forked kiosks and the others have after their last common one. A snapshot is taken every 20 slots. */
+export const LENGTHS = {
+  'as long': { forked: 3, others: 3 },
+  longer: { forked: 9, others: 3 },
+  shorter: { forked: 3, others: 9 },
+  'behind a snapshot': { forked: 3, others: 50 },
+} as const;
+
+export interface Fork {
+  readonly voters: number;
+  /** The kiosks that have committed sales which the others lack. */
+  readonly forked: readonly number[];
+  /** The other kiosks that are off when the forked ones return. */
+  readonly off: readonly number[];
+  readonly length: keyof typeof LENGTHS;
+  /** Whether the others have given a kiosk a vote meanwhile, so that the forked ones are behind or diverged. */
+  readonly hasEpoch?: boolean;
+}
+
+/** Gives a stopped kiosk committed sales that only it has, as if the other disks of their majority had lost them. */
+function forkLog(site: Site, id: number, count: number): void {
+  const kiosk = site.kiosk(id);
+  const { applied } = kiosk.tickets;
+  const ballot = { round: 1, priority: 0, ...site.kiosk(1).identity };
+  kiosk.isExposed = true;
+  for (let slot = applied + 1; slot <= applied + count; slot += 1)
+    kiosk.disk.records.push({ t: 'learn', slot, ballot, value: batch(buy(`lost-${slot}`, 'demo:adult:1', { issued: applied })) });
+}
+
+/** Lets forked kiosks meet the others, which have restarted, and are asked to sell. Returns the state hashes that the forked ones had. */
+export function meetFork(seed: number, { voters, forked, off, length, hasEpoch = false }: Fork) {
+  const site = openSite(seed, { initialMembers: voters, kiosks: voters + 1, snapshotEvery: 20, keptSlots: 2 });
+  const others = [...site.kiosks.keys()].filter((id) => !forked.includes(id));
+  sell(site, 1);
+  awaitConvergence(site);
+  site.run(500);
+  for (const id of forked) site.crash(id);
+  for (const id of forked) forkLog(site, id, LENGTHS[length].forked);
+  for (let sale = 0; sale < LENGTHS[length].others; sale += 1) sell(site, others[0]!);
+  if (hasEpoch) execute(site, others[0]!, { op: 'change', change: { kind: 'add', kiosk: voters + 1 } });
+  site.run(1_000);
+  for (const id of others) site.crash(id);
+  for (const id of [...others.filter((other) => !off.includes(other)), ...forked]) site.start(id);
+  const running = others.filter((id) => !off.includes(id));
+  const alarms = new Set<string>();
+  site.onAlarm = (at, blamed) => alarms.add(`${at} ${blamed}`);
+  for (const id of forked) site.kiosk(id).input({ type: 'tick' });
+  const hashes = forked.map((id) => site.kiosk(id).tickets.hash);
+  const sales = running.map((id) => site.buy(id));
+  site.run(NOTICE_MS);
+  expect(
+    forked.map((id) => site.kiosk(id).tickets.hash),
+    'the forked logs, which must neither grow nor be replaced',
+  ).toEqual(hashes);
+  for (const alarm of alarms) {
+    const [at, blamed] = alarm.split(' ').map(Number) as [number, number];
+    expect(forked.includes(at), `kiosk ${at} blames kiosk ${blamed}, and one of them is forked`).not.toBe(forked.includes(blamed));
+  }
+  for (const id of forked)
+    expect(
+      running.some((other) => alarms.has(`${id} ${other}`) || alarms.has(`${other} ${id}`)) || site.kiosk(id).stopped !== null,
+      `the fork of kiosk ${id} is noticed`,
+    ).toBe(true);
+  return { site, running, sales };
+}
+
+/** A kiosk that has missed an epoch shows false hashes to the only other running voter, as one might that a thief has deceived. */
+export function meetForkFromBehind(seed: number): void {
+  const { site } = meetFork(seed, { voters: 3, forked: [1], off: [3, 4], length: 'shorter', hasEpoch: true });
+  const { problem, fences, peers } = site.kiosk(2).engine!;
+  expect({ problem, isFenced: fences.isFenced, dissenters: peers.dissenters }, 'it only warns').toEqual({
+    problem: null,
+    isFenced: false,
+    dissenters: [1],
+  });
+}
