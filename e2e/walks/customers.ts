@@ -11,14 +11,21 @@ import { demand, EVENT, type Kiosk, type Venue } from './venue';
 export async function serveCustomers(venue: Venue, random: Random, round: number | 'theft'): Promise<void> {
   const { running } = venue;
   if (running.length === 0) return;
-  const sales = await Promise.all(running.map((kiosk) => sell(venue, kiosk, `sale-${round}-${kiosk.machine}`, random.int(1, 2))));
-  // The order of the responses must not change which customers come back.
-  for (const sale of sales) if (sale !== null) addSale(venue, sale);
-  const all = listSales(venue);
+  await sellEverywhere(venue, random, round);
+  const all = listSales(venue).filter(({ isForked }) => !isForked);
   if (all.length === 0) return;
   const pickSale = () => random.pick(random.chance(0.5) ? all : all.slice(-running.length));
   if (random.chance(0.7)) await admit(venue, random.pick(running), `scan-${round}`, pickSale());
   if (random.chance(0.7)) await refund(venue, random.pick(running), `refund-${round}`, pickSale());
+}
+
+/** Sells at every running kiosk, and returns the sales. See `Sale` for `isForked`. */
+export async function sellEverywhere(venue: Venue, random: Random, round: number | string, isForked = false): Promise<Sale[]> {
+  const sellAt = (kiosk: Kiosk) => sell(venue, kiosk, `sale-${round}-${kiosk.machine}`, random.int(1, 2), isForked);
+  const sales = (await Promise.all(venue.running.map(sellAt))).filter((sale) => sale !== null);
+  // The order of the responses must not change which customers come back.
+  for (const sale of sales) addSale(venue, sale);
+  return sales;
 }
 
 export function listSales({ receipts }: Venue): Sale[] {
@@ -27,13 +34,13 @@ export function listSales({ receipts }: Venue): Sale[] {
 
 function addSale(venue: Venue, sale: Sale): void {
   expect(
-    listSales(venue).map(({ id }) => id),
+    listSales(venue).flatMap(({ id, isForked }) => (isForked ? [] : id)),
     'the ids of earlier sales',
   ).not.toContain(sale.id);
   venue.receipts.push(sale);
 }
 
-async function sell(venue: Venue, kiosk: Kiosk, requestId: string, n: number): Promise<Sale | null> {
+async function sell(venue: Venue, kiosk: Kiosk, requestId: string, n: number, isForked: boolean): Promise<Sale | null> {
   const response = await venue.ask(kiosk, { op: 'buy', items: [{ n }], id: requestId });
   if (!response.ok || response.op !== 'buy') {
     venue.note(`  ${requestId} at ${kiosk}: ${response.ok || response.message}`);
@@ -47,7 +54,7 @@ async function sell(venue: Venue, kiosk: Kiosk, requestId: string, n: number): P
   const { site, keys } = unwrap(await readSiteFiles(kiosk.siteFile, kiosk.id));
   const signer = { uid: site.uid, kiosk: kiosk.id, key: keys.signing };
   const tickets = numbers.map((number) => ({ number, code: signTicketCode({ event: EVENT, number, sale: id, secret }, signer) }));
-  const sale: Sale = { kind: 'sale', requestId, marks, id, seller: kiosk, log: kiosk.log.name, tickets };
+  const sale: Sale = { kind: 'sale', requestId, marks, id, seller: kiosk, log: kiosk.log.name, tickets, isForked };
   if (!unreported) kiosk.log.owed.add(sale);
   venue.note(`  ${requestId} at ${kiosk}: ${id} has tickets ${numbers.join(' ')}${unreported ? ', offline' : ''}`);
   return sale;

@@ -29,6 +29,8 @@ export interface Sale extends Request {
   /** The name of the log in which it was made. */
   readonly log: string;
   readonly tickets: readonly Ticket[];
+  /** Set if a lying disk has forked its log. Another sale may have the same id, so its customers come back only for the verdict. */
+  readonly isForked: boolean;
 }
 
 export type Receipt =

@@ -8,19 +8,24 @@ import { byDepth } from '../../shared/testing/depth';
 import { slowDescribe } from '../../shared/testing/slow';
 import { openHosts } from '../harness/liveSite';
 import { serveCustomers } from './customers';
+import { forkLog } from './fork';
 import { Manager } from './manager';
 import { openSite, stealMajority, takeStep } from './steps';
 import { MACHINES, Venue } from './venue';
 import { Verdict } from './verdict';
 
+const listSeeds = (first: number, length: number) => Array.from({ length }, (_, index) => first + index);
+
 const STEP_COUNT = 10;
 const WALK_TIMEOUT_MS = 600_000;
 /** From this seed on, a walk begins with the theft of three of five voters. It then takes no step, the next seed one, and so on. */
 const FIRST_THEFT_SEED = 31;
+/** From this seed on, a disk lies first: among three voters and five, with the liar on and off. Each next four take two more steps. */
+const FIRST_FORK_SEED = 100;
 /** `.ci/run` takes one walk. Together, 2, 13 and 14 take most kinds of steps, and sell numbers twice. */
 const SEEDS =
   process.env.SEED?.split(',').map(Number) ??
-  byDepth({ quick: [], all: [13], nightly: Array.from({ length: 33 }, (_, index) => index + 1) });
+  byDepth({ quick: [], all: [13], nightly: [...listSeeds(1, 33), ...listSeeds(FIRST_FORK_SEED, 8)] });
 
 slowDescribe('after a random walk, the remedies lead to one site that honours its tickets', () => {
   it.for(SEEDS)('seed %i', { timeout: WALK_TIMEOUT_MS }, async (seed, context) => {
@@ -31,12 +36,15 @@ slowDescribe('after a random walk, the remedies lead to one site that honours it
     const seeds = new Random(seed);
     const newRandom = () => new Random(seeds.int(0, 2 ** 32));
 
-    const hasTheft = seed >= FIRST_THEFT_SEED;
-    const stepCount = hasTheft ? (seed - FIRST_THEFT_SEED) % STEP_COUNT : STEP_COUNT;
-    await openSite(venue, hasTheft ? 5 : 3);
+    const hasFork = seed >= FIRST_FORK_SEED;
+    const hasTheft = seed >= FIRST_THEFT_SEED && !hasFork;
+    const laterSteps = hasFork ? 2 * Math.floor((seed - FIRST_FORK_SEED) / 4) : seed - FIRST_THEFT_SEED;
+    const stepCount = hasFork || hasTheft ? laterSteps % STEP_COUNT : STEP_COUNT;
+    await openSite(venue, hasTheft || (hasFork && seed % 2 === 1) ? 5 : 3);
     await serveCustomers(venue, newRandom(), 0);
     await venue.backUp(venue.running[0]!);
     if (hasTheft) await stealMajority(venue, newRandom());
+    if (hasFork) await forkLog(venue, newRandom(), seed % 4 < 2);
     for (let round = 1; round <= stepCount; round += 1) {
       await takeStep(venue, newRandom());
       await serveCustomers(venue, newRandom(), round);
