@@ -187,10 +187,14 @@ it('an import of damaged data names what may have happened, and stays on offer w
   expect(textOf()).toMatch(/Refused as not_allowed.*\$36\.00.*Still on sale: Match 3-5.*If a customer has paid.*kiosk-3/);
 });
 
-it('an import says what has become of the old shift, also if the data are damaged', async () => {
+const reserveNotes = [localized('lost_reserves'), localized('lost_reserve_to_keep', '6.1', 3, 'match', '35-44', '5.1', 44, 'highest')];
+const RESERVE_NOTE =
+  /reserves that this site lacks.*Reserve 6-1 of kiosk 3: match 35-44; .* enter 44 or higher when you write off reserve 5-1/;
+
+it('an import names missing reserves, and says what has become of the old shift, also if the data are damaged', async () => {
   const shiftNotes = [localized('late_shift_open', 3, 7)];
-  const imported = { ok: true, op: 'import', requestId: 'a', slot: 9, sales: [], notes: [], shiftNotes } as const;
-  for (const execute of [imported, makeRefusal('import', 'not_allowed', { shiftNotes })]) {
+  const imported = { ok: true, op: 'import', requestId: 'a', slot: 9, sales: [], notes: [], shiftNotes, reserveNotes } as const;
+  for (const execute of [imported, makeRefusal('import', 'not_allowed', { shiftNotes, reserveNotes })]) {
     const { unmount } = await render(<Host show={() => <WriteOffFlow id="5.1" />} />, {
       view: makeView({ heldBack: [{ id: '5.1', since: 0, state: 'open', items: [] }] }),
       imports: [{ path: '/stick/kiosk-3', name: 'kiosk-3', drive: 'stick', at: null, isEncrypted: false }],
@@ -199,24 +203,29 @@ it('an import says what has become of the old shift, also if the data are damage
     const scroll = vi.spyOn(Element.prototype, 'scrollIntoView').mockClear();
     await tap(/kiosk-3/);
     expect(textOf()).toMatch(/The shift that kiosk 3 .* shift 7; .* close it now, before that kiosk sells or reconnects/);
+    expect(textOf()).toMatch(RESERVE_NOTE);
     expect(scroll.mock.contexts.map((element) => (element as Element).textContent)).toContainEqual(expect.stringContaining('shift 7'));
     await act(async () => unmount());
   }
 });
 
-it.each(['starting_over', 'used'] as const)('a hand-in names the entries to repeat, in the state %s', async (state) => {
-  const shiftNotes = [localized('lost_repeatable'), localized('lost_pay_out', 1, 3, '$15.00', '$0.00')];
-  const nothing = { sales: 0, cents: 0, refunded: 0, used: 0, printed: 0, stolen: [], lost: { sales: 0, cents: 0, events: [] } };
-  const asking = { ...handInSummarySchema.parse(nothing), shiftNotes };
-  const { unmount } = await render(<Host show={() => <AddFlow />} />, {
-    execute: { ok: true, op: 'invite', code: 'AAAA-BBBB', addresses: [], expiresAt: 0 },
-    invitation: { state, kiosk: 3, name: 'Gate', asking, startedOver: { kiosk: 3, handIn: 'accepted', shiftNotes } },
-    cancelInvitation: () => {},
-  });
-  await tap(new RegExp(messages.flows.add.alwaysOn.title));
-  expect(textOf()).toMatch(/move no cash. Use Pay in, .*Shift 1, kiosk 3: paid out \$15.00 there, and \$0.00 here/);
-  await act(async () => unmount());
-});
+it.each(['starting_over', 'used'] as const)(
+  'a hand-in names missing reserves and the entries to repeat, in the state %s',
+  async (state) => {
+    const shiftNotes = [localized('lost_repeatable'), localized('lost_pay_out', 1, 3, '$15.00', '$0.00')];
+    const nothing = { sales: 0, cents: 0, refunded: 0, used: 0, printed: 0, stolen: [], lost: { sales: 0, cents: 0, events: [] } };
+    const asking = { ...handInSummarySchema.parse(nothing), shiftNotes, reserveNotes };
+    const { unmount } = await render(<Host show={() => <AddFlow />} />, {
+      execute: { ok: true, op: 'invite', code: 'AAAA-BBBB', addresses: [], expiresAt: 0 },
+      invitation: { state, kiosk: 3, name: 'Gate', asking, startedOver: { kiosk: 3, handIn: 'accepted', shiftNotes, reserveNotes } },
+      cancelInvitation: () => {},
+    });
+    await tap(new RegExp(messages.flows.add.alwaysOn.title));
+    expect(textOf()).toMatch(/move no cash. Use Pay in, .*Shift 1, kiosk 3: paid out \$15.00 there, and \$0.00 here/);
+    expect(textOf()).toMatch(RESERVE_NOTE);
+    await act(async () => unmount());
+  },
+);
 
 const numbers = () => findAll('input[inputmode=numeric]').map((field) => (field as HTMLInputElement).value);
 

@@ -76,6 +76,8 @@ export interface Refusal extends RefusalDetails {
   readonly uncertain?: UncertainReport;
   /** For such an `import`: what has become of the shifts of its offline work, and the entries to repeat. */
   readonly shiftNotes?: readonly LocalizedMessage[];
+  /** For such an `import`: the reserves that its data have, and the site lacks. */
+  readonly reserveNotes?: readonly LocalizedMessage[];
   /** For a buy whose event is sold out: the soonest event that has enough tickets, and the line that buys them. */
   readonly next?: { readonly name: string; readonly command: string };
 }

@@ -51,6 +51,8 @@ export interface HandInOutcome {
   readonly refundedTwice?: HandInSummary['refundedTwice'];
   /** Names the money that is in no shift, the old shifts that are open now, and the entries to repeat. It is absent if there are none. */
   readonly shiftNotes?: readonly LocalizedMessage[];
+  /** Names the reserves that the data have and the site lacks, and what to enter at a write-off. It is absent if there are none. */
+  readonly reserveNotes?: readonly LocalizedMessage[];
   /** The path of the file that lists what else differs, or null if nothing does. */
   readonly differences: string | null;
 }
@@ -65,7 +67,7 @@ function formatResponse(response: ResponseTo<ImportResult> & Partial<HandInOutco
   return [
     `imported: ${Math.max(sales.length, notes.length) > LISTED_SALES_MAX ? summary : formatSalesReport({ sales, notes })}`,
     ...(refunded + used === 0 ? [] : [`tickets refunded there: ${refunded}; used there: ${used}`]),
-    ...shiftNotes.map(toEnglish),
+    ...[...(response.reserveNotes ?? []), ...shiftNotes].map(toEnglish),
     ...leftBehind.map(formatLeftBehind),
     ...(uncertain ? [formatUncertain(uncertain, site)] : []),
     ...(refundedTwice ? [formatRefundedTwice(refundedTwice, site)] : []),

@@ -75,8 +75,8 @@ export const handInSummarySchema = z.object({
 });
 export type HandInSummary = z.infer<typeof handInSummarySchema>;
 
-/** What the manager is asked. `shiftNotes` names the entries that would have to be repeated. It is not sent to the machine. */
-export type HandInQuestion = HandInSummary & { readonly shiftNotes?: readonly LocalizedMessage[] };
+/** What the manager is asked. `shiftNotes` names the entries that would have to be repeated. The notes are not sent to the machine. */
+export type HandInQuestion = HandInSummary & Pick<StartedOver, 'shiftNotes' | 'reserveNotes'>;
 
 /** What may have happened. Once the rest is entered, `numbers` says what has become of those sales' tickets, such as "Match 3-5". */
 export type UncertainReport = HandInSummary['uncertain'] & {
@@ -95,6 +95,8 @@ export interface StartedOver {
   readonly refundedTwice?: HandInSummary['refundedTwice'];
   /** Names the money that is in no shift, the old shifts that are open now, and the entries to repeat. */
   readonly shiftNotes?: readonly LocalizedMessage[];
+  /** Names the reserves that its log has and the site lacks, even if that log was not entered, and what to enter at a write-off. */
+  readonly reserveNotes?: readonly LocalizedMessage[];
   /** Set if the site has taken only its ledgers, although its log has more. It counts the sales among that, and their sum in cents. */
   readonly distrusted?: { readonly sales: number; readonly cents: number };
   /** Set if a part of its data is damaged, forged or of another site. `differences` names it. */
@@ -187,7 +189,7 @@ function formatInvitation(view: InvitationView, site: MoneyFormat): string {
     case 'starting_over': {
       const { kiosk, asking } = view;
       if (asking === null) return `kiosk ${kiosk} is starting over`;
-      const { exits, undone, shifts, uncertain, refundedTwice, shiftNotes = [] } = asking;
+      const { exits, undone, shifts, uncertain, refundedTwice, shiftNotes = [], reserveNotes = [] } = asking;
       return [
         `kiosk ${kiosk} starts over, and hands in what this site lacks:`,
         `sales: ${asking.sales}, for ${formatMoney(asking.cents, site)}; refunded tickets: ${asking.refunded}; used tickets: ${asking.used}; printed tickets: ${asking.printed}`,
@@ -202,7 +204,7 @@ function formatInvitation(view: InvitationView, site: MoneyFormat): string {
           ? []
           : [`${formatLost(asking.lost, site)}; create these events before you accept, or their sales are not entered`]),
         'invite accept enters them; invite decline lets it start over without them, and its tickets stay unknown here',
-        ...shiftNotes.map(toEnglish),
+        ...[...reserveNotes, ...shiftNotes].map(toEnglish),
       ].join('\n');
     }
     case 'used': {
@@ -221,7 +223,7 @@ function formatInvitation(view: InvitationView, site: MoneyFormat): string {
             ]),
         ...(uncertain === undefined ? [] : [formatUncertain(uncertain, site)]),
         ...(refundedTwice === undefined ? [] : [formatRefundedTwice(refundedTwice, site)]),
-        ...shiftNotes.map(toEnglish),
+        ...[...(startedOver.reserveNotes ?? []), ...shiftNotes].map(toEnglish),
         ...(startedOver.isDamaged ? ['its data are damaged or were changed, so sales may be missing'] : []),
         ...(differences === undefined ? [] : [`what was not entered is listed in ${differences}`]),
         ...(startedOver.stranded === undefined ? [] : [formatStranded(startedOver.stranded)]),

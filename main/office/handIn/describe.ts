@@ -1,10 +1,14 @@
+import type { KioskId } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
 import type { CommandResult } from '../../../shared/commands/results';
+import { MAX_RESERVE_TOTAL } from '../../../shared/constants';
+import { reserveIdSchema } from '../../../shared/domain/ids';
 import { formatPlainAmount } from '../../../shared/domain/money';
+import { nameIdSchema } from '../../../shared/domain/site';
 import { toDate } from '../../../shared/i18n/formatters';
 import { pluralize } from '../../../shared/i18n/pluralize';
-import { formatId } from '../../../shared/i18n/ticketText';
-import { formatSaleId, listUsedNumbers, selectTickets, type Tickets, toSoldItems } from '../../core/tickets';
+import { formatId, formatTicketRanges, parseId } from '../../../shared/i18n/ticketText';
+import { formatSaleId, listReserveNumbers, listUsedNumbers, selectTickets, type Tickets, toSoldItems } from '../../core/tickets';
 import { TEXT_LENGTH_MAX } from './handIn';
 
 export const formatTime = (at: number) => `${toDate(at).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
@@ -68,6 +72,46 @@ export function describeState(state: Tickets): Map<string, string> {
       if (length > 0) add(`guest list ${name} at ${event}`, `${pluralize(length, 'guest')} admitted`);
     }
   return texts;
+}
+
+/** The name of a reserve's description begins with this. */
+export const RESERVE_PREFIX = 'reserve ';
+
+/**
+ * Describes the numbers that are left in each reserve. They travel as descriptions, because 0.8.0 refuses a hand-in with a new field. It
+ * describes no reserves itself. The wording is frozen, like that of `describeState`.
+ */
+export function describeReserves({ reserves }: Tickets): Map<string, string> {
+  return new Map(
+    reserves.all.flatMap((reserve) =>
+      listReserveNumbers(reserve).map(({ event, tickets }) => [
+        `${RESERVE_PREFIX}${formatId(reserve.id)} for ${event}`,
+        `kiosk ${reserve.kiosk} holds ${formatTicketRanges(tickets)}`,
+      ]),
+    ),
+  );
+}
+
+export interface ParsedReserve {
+  readonly id: string;
+  readonly kiosk: KioskId;
+  readonly event: string;
+  /** In ascending order. */
+  readonly numbers: readonly number[];
+}
+
+/** Reads what `describeReserves` has written. Returns null for any other text. */
+export function parseReserve(name: string, text: string): ParsedReserve | null {
+  const [, typedId = '', event = ''] = new RegExp(`^${RESERVE_PREFIX}(\\S+) for (\\S+)$`).exec(name) ?? [];
+  const [, kiosk, ranges] = /^kiosk (\d{1,9}) holds ((?:\d{1,7}(?:-\d{1,7})?(?:, |$))+)$/.exec(text) ?? [];
+  const id = parseId(typedId);
+  if (ranges === undefined || !reserveIdSchema.safeParse(id).success || !nameIdSchema.safeParse(event).success) return null;
+  const numbers: number[] = [];
+  for (const [first = 0, last = first] of ranges.split(', ').map((range) => range.split('-').map(Number))) {
+    if (first <= (numbers.at(-1) ?? 0) || numbers.length + last - first >= MAX_RESERVE_TOTAL) return null;
+    for (let number = first; number <= last; number += 1) numbers.push(number);
+  }
+  return { id, kiosk: Number(kiosk), event, numbers };
 }
 
 const TIME = String.raw`(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d) UTC`;

@@ -1,14 +1,14 @@
 /** The file that lists what a hand-in has, and the log does not take. */
 import path from 'node:path';
 import type { SaleHistory } from '../../../shared/domain/handIn';
-import type { ReserveSale } from '../../../shared/domain/reserves';
+import type { ReserveSale, TicketNumbers } from '../../../shared/domain/reserves';
 import { formatMoney } from '../../../shared/i18n/formatters';
 import { formatId, formatTicketRanges } from '../../../shared/i18n/ticketText';
 import { findVisit, type Sale, type Tickets } from '../../core/tickets';
 import { FOLDER_MODE, makeFolder, writeDurably } from '../../io/storage/files';
 import { sha256 } from '../../lib/hash';
 import { escapeControls } from '../../lib/terminal';
-import { describeState, formatTime, SCAN_PREFIX } from './describe';
+import { describeState, formatTime, RESERVE_PREFIX, SCAN_PREFIX } from './describe';
 import type { HandedInLog } from './handIn';
 
 export const UNCERTAIN_PREFIX = 'may have happened: ';
@@ -29,8 +29,14 @@ export function sum(numbers: readonly number[]): number {
 }
 
 /** Returns the name of each ticket of a sale, such as "match 12". */
-export function nameTickets({ items }: ReserveSale): string[] {
+export function nameTickets({ items }: { readonly items: readonly TicketNumbers[] }): string[] {
   return items.flatMap(({ event, tickets }) => tickets.map((number) => `${event} ${number}`));
+}
+
+/** Reports whether a number is free, or in the reserve of a kiosk that can sell it. */
+export function isOnSale(tickets: Tickets, event: string, number: number): boolean {
+  const reserve = tickets.reserves.findByTicket(event, number);
+  return tickets.inventory.get(event)?.isFree(number) || (reserve?.state === 'open' && tickets.isMember(reserve.incarnation));
 }
 
 function nameSale({ sale, kiosk, clerk, at }: ReserveSale): string {
@@ -93,12 +99,14 @@ export function describeConflicts(tickets: Tickets, own: Sale, sale: ReserveSale
   return lines.map((line) => `${nameSale(sale)}: ${line}`);
 }
 
-/** Lists how the rest of the other log's state differs, such as its events and clerks. */
+/** Lists how the rest of the other log's state differs, such as its events and clerks. `findMissingReserves` compares the reserves. */
 export function compareStates(tickets: Tickets, log: HandedInLog | null): string[] {
   const own = describeState(tickets);
   const compare = (descriptions: HandedInLog['descriptions'] = [], prefix = '') =>
     descriptions.flatMap(([name, text]) =>
-      own.get(name) === text ? [] : [prefix + name, `  there: ${text}`, `  here:  ${own.get(name) ?? 'none'}`],
+      own.get(name) === text || name.startsWith(RESERVE_PREFIX)
+        ? []
+        : [prefix + name, `  there: ${text}`, `  here:  ${own.get(name) ?? 'none'}`],
     );
   const isKnownScan = (name: string) => name.startsWith(SCAN_PREFIX) && tickets.findStoredResult(name.slice(SCAN_PREFIX.length)) !== null;
   const uncertain = log?.uncertain?.descriptions.filter(([name]) => !isKnownScan(name));

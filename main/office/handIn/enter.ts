@@ -9,6 +9,7 @@ import { describeDrawers } from './drawers';
 import type { HandIn } from './handIn';
 import { isOfSite } from './ledgers';
 import { findOwnLog, planHandIn, type Receiver } from './plan';
+import { describeMissingReserves, findMissingReserves } from './reserves';
 import { describeMoneyWithoutShift, describeOpenShifts, describeRefundsAfterClosing } from './shifts';
 import { type EnteredCommand, submitStages } from './stages';
 import { countUncertain, type HandInSummary, summarize } from './summary';
@@ -51,8 +52,9 @@ export async function enterHandIn(
   const log = findOwnLog(handIn, receiver);
   const drawerNotes = await describeDrawers(engine.tickets, log, receiver.reports);
   const shiftNotes = [...inNoReport, ...describeOpenShifts(engine.tickets, plan.shifts), ...drawerNotes];
+  const reserveNotes = describeMissingReserves(await findMissingReserves(engine.tickets, log));
   const lines = [
-    ...[...warnings, ...inNoReport].map((warning) => toEnglish(warning)),
+    ...[...warnings, ...reserveNotes, ...inNoReport].map((warning) => toEnglish(warning)),
     ...plan.uncertain.flatMap(({ sale, history, isNew }) => describeUncertain(engine.tickets, sale, history, isNew)),
     ...(numbers.length === 0 ? [] : formatUncertain({ ...uncertain, numbers }, engine.tickets.venueSettings!).split('\n')),
     ...offSale.map(formatOffSale),
@@ -71,6 +73,7 @@ export async function enterHandIn(
     ...(countUncertain(uncertain) > 0 && { uncertain: { ...uncertain, numbers } }),
     ...(refundedTwice.tickets > 0 && { refundedTwice }),
     ...(shiftNotes.length > 0 && { shiftNotes }),
+    ...(reserveNotes.length > 0 && { reserveNotes }),
   };
 }
 

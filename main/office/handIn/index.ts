@@ -4,8 +4,9 @@ export { enterHandIn, type HandInReport, hasDataOfSite, summarizeHandIn } from '
 export { type HandedInLedger, type HandIn, handedInLedgerSchema, handInSchema } from './handIn';
 export { isOfSite, type LedgerPlan, listImportedSales, planLedgers } from './ledgers';
 export { OldLedgers } from './oldLedgers';
-export type { Receiver } from './plan';
+export { findOwnLog, type Receiver } from './plan';
 export { NOTHING_UNLOGGED, readHandIn, readLedgerHandIn, toHandedInLedger, toHandIn, toLedgers, type Unlogged } from './read';
+export { describeMissingReserves, findMissingReserves, type MissingReserve, wouldFreeMissing } from './reserves';
 export { describeMoneyWithoutShift } from './shifts';
 export { buildEntries } from './stages';
 export { countNews, type HandInSummary } from './summary';

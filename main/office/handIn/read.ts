@@ -25,7 +25,7 @@ import { impossibleDataError, isNewerData } from '../../io/storage/errors';
 import { readOwner } from '../../io/storage/format';
 import { LEDGER_FILE } from '../../io/storage/ledgerFile';
 import { listLedgers, readStoredLog, requireReadableFormat, UNDECIDED_SLOTS_MAX } from './dataFolder';
-import { describeOtherScan, describeState } from './describe';
+import { describeOtherScan, describeReserves, describeState } from './describe';
 import {
   type HandedInLedger,
   type HandedInLog,
@@ -119,9 +119,13 @@ async function addUncertain(log: HandedInLog, state: Tickets, undecided: Unlogge
     if (row >= state.sales.count || item.history.reversals.length + item.history.admissions.length > 0) sales.push(item);
   });
   const { shape } = handedInLogSchema;
-  const certain = describeState(state);
+  const [certain, certainReserves] = [describeState(state), describeReserves(state)];
   const uncertain = {
-    descriptions: [...[...describeState(tickets)].filter(([name, text]) => certain.get(name) !== text), ...otherScans],
+    descriptions: [
+      ...[...describeState(tickets)].filter(([name, text]) => certain.get(name) !== text),
+      ...[...describeReserves(tickets)].filter(([name]) => !certainReserves.has(name)),
+      ...otherScans,
+    ],
     sales: sales.filter((item) => shape.sales.element.safeParse(item).success),
     admissions: listAdmissionsByNumber(tickets, applied).filter((item) => shape.admissions.element.safeParse(item).success),
   };
@@ -205,7 +209,7 @@ async function toLog(uid: string, tickets: Tickets): Promise<HandedInLog> {
     sales,
     admissions: listAdmissionsByNumber(tickets),
     shifts: shifts.map(({ shift, kiosk, openedAt }) => ({ shift, kiosk, openedAt })),
-    descriptions: [...describeState(tickets)],
+    descriptions: [...describeState(tickets), ...describeReserves(tickets)],
   };
 }
 

@@ -4,7 +4,7 @@ import { groupBy } from '../../../shared/domain/groupBy';
 import { formatTicketRanges } from '../../../shared/i18n/ticketText';
 import { findTicketIndex, SaleMatcher, type Tickets } from '../../core/tickets';
 import { SCAN_PREFIX } from './describe';
-import { describeUncertain, listValidPrices, sum, UNCERTAIN_PREFIX } from './differences';
+import { describeUncertain, isOnSale, listValidPrices, sum, UNCERTAIN_PREFIX } from './differences';
 import type { HandIn } from './handIn';
 import { planHandIn, type UncertainSale } from './plan';
 import { addUnlogged, type Unlogged } from './read';
@@ -41,10 +41,9 @@ export async function findUncertain(uid: string, tickets: Tickets, unlogged: Unl
 
 /** Says what has become of the numbers of the sales that may have happened. A hand-in takes none of them off sale. */
 export function traceNumbers(tickets: Tickets, uncertain: readonly UncertainSale[]): NonNullable<UncertainReport['numbers']> {
-  const { inventory, reserves, sales } = tickets;
+  const { inventory, sales } = tickets;
   const findState = (event: string, number: number) => {
-    const reserve = reserves.findByTicket(event, number);
-    if (inventory.get(event)?.isFree(number) || (reserve?.state === 'open' && tickets.isMember(reserve.incarnation))) return 'on sale';
+    if (isOnSale(tickets, event, number)) return 'on sale';
     const rows = sales.listMatchingRows(new SaleMatcher({ event: tickets.eventIndex(event) ?? -1, ticket: number }));
     const holders = Array.from(rows, (row) => sales.read(row));
     return holders.some((sale) => sale.returned[findTicketIndex(sale, event, number)] === false) ? 'sold again' : 'not on sale';

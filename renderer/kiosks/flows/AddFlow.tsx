@@ -211,6 +211,7 @@ function StartingOver({ invitation: { kiosk, name, asking } }: { invitation: Ext
       {leftBehind.length > 0 && <Warning text={texts.leftBehind(leftBehind.join(', '))} />}
       <Warning text={describeRefundedTwice(asking.refundedTwice, currency)} />
       <Warning text={describeUncertain(asking.uncertain, currency)} />
+      <ShiftNotes notes={asking.reserveNotes} />
       <ShiftNotes notes={asking.shiftNotes} />
       {news === '' && <p>{texts.acceptList}</p>}
       <div className="cluster">
@@ -263,6 +264,7 @@ function JoiningKiosk({ id, name, old, startedOver, onNewCode }: JoiningKioskPro
       {lost && <Warning text={handIn.lost(describeSales(lost, view.site.currency), lost.events.join(', '))} />}
       {distrusted && <Warning text={handIn.distrusted(distrusted.sales === 0 ? null : describeSales(distrusted, view.site.currency))} />}
       <Warning text={describeRefundedTwice(startedOver?.refundedTwice, view.site.currency)} />
+      <ShiftNotes notes={startedOver?.reserveNotes} />
       <ShiftNotes notes={startedOver?.shiftNotes} />
       <UncertainAdvice uncertain={startedOver?.uncertain} />
       {startedOver?.isDamaged && <Warning text={handIn.damaged} />}

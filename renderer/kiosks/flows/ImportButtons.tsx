@@ -49,6 +49,7 @@ export function ImportButtons({ onImported }: { onImported: (report: ReactNode) 
           <p className="dialog-warning" role="alert">
             <ErrorText error={refusalError(response)} />
           </p>
+          <ShiftNotes notes={response.reserveNotes} />
           <ShiftNotes notes={response.shiftNotes} />
           <UncertainAdvice uncertain={response.uncertain} />
         </>,
@@ -64,6 +65,7 @@ export function ImportButtons({ onImported }: { onImported: (report: ReactNode) 
     ];
     report(
       <>
+        <ShiftNotes notes={response.reserveNotes} />
         <ShiftNotes notes={response.shiftNotes} />
         <UncertainAdvice uncertain={uncertain} />
         <Success text={sentences.filter(Boolean).join(' ')} />

@@ -249,6 +249,20 @@ export const errors = {
     `sale ${formatId(sale)}, ${total}: payment edited there by ${clerk}, to ${to === 'split' ? `${cash} in cash and the rest by card` : to === 'card' ? 'card' : 'cash'}`,
   lost_perhaps: (note: LocalizedMessage): string => `may have happened, so ask the clerk first: ${formatMessage(note)}`,
   lost_more: (n: number) => `and ${n} more; once the data are entered, the file of differences lists them`,
+  lost_reserves: () =>
+    "the handed-in data have reserves that this site lacks, so the following tickets may have been sold offline; count them as sold, unless that kiosk's own latest data have been entered. If several lines give a number for one event and reserve, enter one that fits them all",
+  lost_reserve_to_keep: (
+    reserve: string,
+    kiosk: number,
+    event: string,
+    tickets: string,
+    writeOff: string,
+    upTo: number,
+    end: 'highest' | 'lowest',
+  ) =>
+    `reserve ${formatId(reserve)} of kiosk ${kiosk}: ${event} ${tickets}; to keep them out of sale, enter ${upTo} or ${end === 'lowest' ? 'lower, but not 0,' : 'higher'} when you write off reserve ${formatId(writeOff)}`,
+  lost_reserve: (reserve: string, kiosk: number, event: string, tickets: string, state: 'on sale' | 'sold again' | 'not on sale') =>
+    `reserve ${formatId(reserve)} of kiosk ${kiosk}: ${event} ${tickets}; ${state === 'on sale' ? 'they are on sale here, so they may be sold twice' : state === 'sold again' ? 'this site has sold them, so they may have been sold twice' : 'they are not on sale here'}`,
   note_sold_twice: (number: number, event: string, sale: string, other: string) =>
     `ticket ${number} of ${event} was sold twice, in sales ${formatId(other)} and ${formatId(sale)}; refund one of them`,
   note_repeated: (sale: string, other: string) =>

@@ -2,13 +2,14 @@ import { mkdir, truncate, utimes, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { Readable } from 'node:stream';
 import { expect, it } from 'vitest';
-import type { ImportRequest } from '../../../../shared/commands/import';
+import { type ImportRequest, importLedger } from '../../../../shared/commands/import';
 import { DATA_FORMAT } from '../../../../shared/constants';
 import { tempPath } from '../../../../shared/testing/folder';
-import type { PartialCommand } from '../../../core/tickets/fixtures';
+import { type PartialCommand, recovery } from '../../../core/tickets/fixtures';
 import { LEDGER_FILE, readLedger } from '../../../io/storage/ledgerFile';
 import { encodeLines } from '../../../io/storage/line';
 import { TestLog } from '../../../office/handIn/testing/log';
+import { lend } from '../../../office/handIn/testing/reserves';
 import { writeBackupFile } from '../../../office/operator/backupFile';
 import { UID, useCheapKeyDerivation, writeDataFolder, writeOfflineFolder } from '../../../office/operator/testing/sold';
 import type { HandlerDeps } from '../handler';
@@ -52,6 +53,25 @@ it.each([
   expect(await runImport(site, { file })).toMatchObject({ sales: [{ sale: '2.1001' }, { sale: '2.1002' }, { sale: '2.1003' }] });
   expect(site.tickets.sale('2.1003')).toMatchObject({ items: [{ confirmed: [true] }] });
   expect(await runImport(site, { file })).toMatchObject({ ok: true, sales: [] });
+});
+
+it.each(['a data folder', 'a damaged data folder', 'a backup'])('names a reserve that %s has, and the site lacks', async (source) => {
+  const [site, other, file] = [new TestLog(), new TestLog(), tempPath('source')];
+  other.execute({ op: 'event', action: { kind: 'change', event: 'match', keep: 10 } });
+  lend(other, 1);
+  site.apply(recovery([{ event: 'match', n: 20 }]));
+  const header = { site: 'one', uid: UID, kiosk: 1, version: '1', at: 0, keys: [] };
+  if (source === 'a backup') await writeBackupFile(file, header, Readable.from(other.entries), null, null);
+  else {
+    await writeDataFolder(file, other.entries);
+    const begun = encodeLines([JSON.stringify({ _id: 1, version: DATA_FORMAT, record: { t: 'begun', uid: UID } })]);
+    if (source === 'a data folder') await writeFile(path.join(file, LEDGER_FILE), begun);
+  }
+  const response = await runImport(site, { file });
+  const reserveNotes = [{ code: 'lost_reserves' }, { values: ['3.1', 1, 'match', '1-10', '2.1.k3f', 10, 'highest'] }];
+  expect(response).toMatchObject({ ok: source !== 'a damaged data folder', reserveNotes });
+  const text = response.ok ? importLedger.formatResponse(response as never, site.tickets.venueSettings!) : response.message;
+  expect(text).toContain('reserve 3-1 of kiosk 1: match 1-10; to keep them out of sale, enter 10 or higher');
 });
 
 it("imports a whole backup of this site, with the site's code or its own", async () => {

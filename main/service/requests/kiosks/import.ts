@@ -44,13 +44,19 @@ export async function handleImport(request: ImportRequest, base: CommandBase, de
   const { warnings, lost: _, ...outcome } = report;
   if (warnings[0] === undefined) return { ...outcome, op, requestId, slot: deps.engine.tickets.applied };
   const refusal = refuse('not_allowed', toMessageFields(warnings[0]));
-  const { sales, differences, uncertain, shiftNotes } = outcome;
+  const { sales, differences, uncertain, shiftNotes, reserveNotes } = outcome;
   const lines = [
     `${refusal.message}. New sales: ${sales.length}; see ${differences}`,
-    ...(shiftNotes?.map(toEnglish) ?? []),
+    ...[...(reserveNotes ?? []), ...(shiftNotes ?? [])].map(toEnglish),
     ...(uncertain ? [formatUncertain(uncertain, deps.engine.tickets.venueSettings!)] : []),
   ];
-  return { ...refusal, message: lines.join('\n'), ...(uncertain && { uncertain }), ...(shiftNotes && { shiftNotes }) };
+  return {
+    ...refusal,
+    message: lines.join('\n'),
+    ...(uncertain && { uncertain }),
+    ...(shiftNotes && { shiftNotes }),
+    ...(reserveNotes && { reserveNotes }),
+  };
 }
 
 /**

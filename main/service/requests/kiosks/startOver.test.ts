@@ -1,8 +1,10 @@
 import { expect, it, vi } from 'vitest';
+import { type InvitationView, invite, type StartedOver } from '../../../../shared/commands/invite';
 import { markLog } from '../../../core/formats/epochs';
 import { bootstrap, change, event, fakeKey, type PartialCommand, recovery } from '../../../core/tickets/fixtures';
 import { Keyring } from '../../../io/site/keyring';
 import { TestLog, UID } from '../../../office/handIn/testing/log';
+import { lend, settle } from '../../../office/handIn/testing/reserves';
 import type { FormerKiosk } from '../../../office/pairing/inviter';
 import { ALPHA } from '../../../paxos';
 import { member } from '../../../paxos/fixtures';
@@ -14,7 +16,7 @@ import { closeFormerKiosk } from './startOver';
 function fork() {
   const kiosks = [1, 2, 3, 4];
   const enrolments = kiosks.map((kiosk) => fakeKey(kiosk).enrolment);
-  const site = new TestLog([{ ...bootstrap(event('match', 100)), members: [member(1), member(2)], enrolments }]);
+  const site = new TestLog([{ ...bootstrap({ ...event('match', 100), keep: 10 }), members: [member(1), member(2)], enrolments }]);
   site.sell(1);
   const other = site.fork();
   /** Returns the outcome, and what the manager was asked. */
@@ -164,6 +166,51 @@ it('the manager is asked about a lost pay-out, and told of it afterwards, even i
   payOut(site);
   expect(await startOver()).toMatchObject({ asked: undefined, outcome: { handIn: 'none' } });
 });
+
+it.each<[string, (site: TestLog) => unknown, boolean]>([
+  ['accepted', () => undefined, true],
+  ['declined', () => undefined, false],
+  ['left out after a theft', (site) => steal(site, 4), true],
+])('the manager is told of a reserve that the site lacks, if the log is %s', async (_what, prepare, isAccepted) => {
+  const { site, other, startOver } = fork();
+  other.sell(1);
+  lend(other, 2);
+  site.apply(recovery([{ event: 'match', n: 20 }]));
+  prepare(site);
+  const { outcome, asked } = await startOver(isAccepted);
+  const views: InvitationView[] = [{ state: 'used', kiosk: 5, name: 'Gate', startedOver: outcome as StartedOver }];
+  if (asked !== undefined) views.push({ state: 'starting_over', kiosk: 3, name: null, asking: asked });
+  for (const invitation of views)
+    expect(invite.formatResponse({ ok: true, op: 'invite', invitation }, site.tickets.venueSettings!)).toContain(
+      'reserve 4-1 of kiosk 2: match 3-12; to keep them out of sale, enter 12 or higher when you write off reserve 3-1-k3f',
+    );
+});
+
+it.each([
+  ['nobody', null, undefined, true],
+  ['another kiosk', 1, undefined, false],
+  ['another kiosk, and are held back', 1, [{ event: 'match', n: 5 }], true],
+])(
+  "a reserve counts as unsold only if that frees no other kiosk's tickets: its numbers went to %s",
+  async (_what, heir, unseen, counts) => {
+    const { site, other, startOver } = fork();
+    const { id } = lend(site, 2);
+    other.apply(site.entries.at(-1)!.value);
+    settle(other, 2, id);
+    if (heir !== null) lend(other, heir);
+    site.apply(recovery(unseen));
+    site.tickets.roster.add([fakeKey(2, 'retired')], 4);
+    const ledgers = [{ file: 'ledger.db', records: [{ t: 'begun' as const, uid: UID }], missingRecords: [], missingSales: [] }];
+    const fetchHandIn = async () => ({ ...(await other.handIn()), ledgers });
+    const { outcome } = await startOver(true, {
+      kiosk: 2,
+      key: { ...fakeKey(2).enrolment, proof: '' },
+      incarnation: 'incarnation2',
+      fetchHandIn,
+    });
+    expect('lastSold' in (outcome as object)).toBe(counts);
+  },
+);
 
 it('the manager is told of damaged data, even if there is nothing to ask', async () => {
   const { other, startOver } = fork();

@@ -4,7 +4,17 @@ import { handInSummarySchema, type StartedOver } from '../../../../shared/comman
 import { findKey, toKnownKey } from '../../../../shared/domain/keys';
 import { isMember, isOnline, listStranded } from '../../../../shared/readiness/members';
 import { deriveReserveId, type Tickets } from '../../../core/tickets';
-import { countNews, type HandIn, type HandInSummary, summarizeHandIn } from '../../../office/handIn';
+import {
+  countNews,
+  describeMissingReserves,
+  findMissingReserves,
+  findOwnLog,
+  type HandIn,
+  type HandInSummary,
+  type MissingReserve,
+  summarizeHandIn,
+  wouldFreeMissing,
+} from '../../../office/handIn';
 import type { FormerKiosk, RefusalReason } from '../../../office/pairing/inviter';
 import { findVotingIncarnation, isFromLostData } from '../../status/reserveViews';
 import type { Author, HandlerDeps } from '../handler';
@@ -13,8 +23,8 @@ import { acceptHandIn } from './import';
 interface Fetched extends Pick<StartedOver, 'distrusted'> {
   readonly handIn: HandIn;
   readonly summary: HandInSummary;
-  /** All keys that the machine knows, even if its log is left out. */
-  readonly keys: HandIn['keys'];
+  /** All that the machine has sent, even if its log is left out of `handIn`. */
+  readonly whole: HandIn;
 }
 
 /**
@@ -85,7 +95,7 @@ async function fetchHandIn(old: FormerKiosk, deps: HandlerDeps): Promise<Fetched
   if (sent === null) return null;
   const whole = { ...sent, kiosk: old.kiosk };
   const all = await summarizeHandIn(whole, deps);
-  if (!mayBeDeceived(old, deps)) return { handIn: whole, summary: all, keys: whole.keys };
+  if (!mayBeDeceived(old, deps)) return { handIn: whole, summary: all, whole };
   // The first hand-in has left out of the ledgers what its log claims to have.
   const ledgers = await old.fetchHandIn('ledgers');
   if (ledgers === null) return null;
@@ -94,7 +104,7 @@ async function fetchHandIn(old: FormerKiosk, deps: HandlerDeps): Promise<Fetched
   const countLeftOut = (field: 'sales' | 'cents') => Math.max(0, all[field] + all.lost[field] - summary[field] - summary.lost[field]);
   const distrusted = { sales: countLeftOut('sales'), cents: countLeftOut('cents') };
   const hasMore = countNews(all) > countNews(summary) || whole.unread.length > ledgers.unread.length;
-  return { handIn, summary, keys: whole.keys, ...(hasMore && { distrusted }) };
+  return { handIn, summary, whole, ...(hasMore && { distrusted }) };
 }
 
 /**
@@ -109,22 +119,26 @@ async function takeHandIn(
 ): Promise<Omit<StartedOver, 'kiosk'> | null> {
   const fetched = await fetchHandIn(old, deps);
   if (fetched === null) return null;
-  const { handIn, summary, keys, ...leftOut } = fetched;
+  const { handIn, summary, whole, ...leftOut } = fetched;
+  // A log that is declined, or may be false, is believed about its reserves, because that can only keep tickets out of sale.
+  const findMissing = () => findMissingReserves(deps.engine.tickets, findOwnLog(whole, deps));
+  const notes = toReserveNotes(await findMissing());
   const isNew = countNews(summary) > 0;
   // The machine's own key is retired in the next step.
   const ownKey = handIn.keys.find(({ enrolment }) => enrolment.signing === old.key?.signing);
   const leftBehind = summary.leftBehind.filter((other) => other !== old.kiosk || ownKey?.enrolment.kiosk !== other);
   const { shiftNotes } = summary;
-  const question = { ...handInSummarySchema.parse({ ...summary, leftBehind }), ...(shiftNotes && { shiftNotes }) };
+  const question = { ...handInSummarySchema.parse({ ...summary, leftBehind }), ...(shiftNotes && { shiftNotes }), ...notes };
   const isAccepted = !isNew || (await old.ask(question));
   if (isAccepted === null) return null;
   if (!isAccepted) {
     deps.log(`a manager has declined the data of kiosk ${old.kiosk}; sales in them that the log lacks: ${summary.sales}`);
-    return { handIn: 'declined', ...leftOut };
+    return { handIn: 'declined', ...leftOut, ...notes };
   }
   const report = await acceptHandIn(handIn, author, deps);
   deps.log(`the data of kiosk ${old.kiosk}: ${report.ok ? `new sales: ${report.sales.length}` : report.message}`);
   if (!report.ok) return null;
+  const missing = await findMissing();
   // What was lost, could not be read, or may have happened, may hold later sales.
   const { reserves } = deps.engine.tickets;
   const needsLedger = handIn.log === null || reserves.all.some((reserve) => reserve.kiosk === kiosk);
@@ -133,8 +147,9 @@ async function takeHandIn(
     (voted === undefined || voted === old.incarnation) &&
     report.warnings.length === 0 &&
     !report.uncertain?.sales &&
-    (reserves.heldBack.view().length === 0 || accountsForHeldBack(old, keys, deps.engine.tickets)) &&
+    (reserves.heldBack.view().length === 0 || accountsForHeldBack(old, whole.keys, deps.engine.tickets)) &&
     leftOut.distrusted === undefined &&
+    !wouldFreeMissing(deps.engine.tickets, old.kiosk, missing) &&
     (handIn.ledgers.length > 0 || !needsLedger);
   return {
     handIn: isNew ? 'accepted' : 'none',
@@ -144,9 +159,14 @@ async function takeHandIn(
     ...(report.uncertain && { uncertain: report.uncertain }),
     ...(report.refundedTwice && { refundedTwice: report.refundedTwice }),
     ...(report.shiftNotes && { shiftNotes: report.shiftNotes }),
+    ...toReserveNotes(missing),
     ...(report.differences !== null && { differences: report.differences }),
     ...(isWhole && kiosk !== undefined && { lastSold: listLastSold(handIn, kiosk, deps.engine.tickets) }),
   };
+}
+
+function toReserveNotes(missing: readonly MissingReserve[]): Pick<StartedOver, 'reserveNotes'> {
+  return missing.length === 0 ? {} : { reserveNotes: describeMissingReserves(missing) };
 }
 
 /**

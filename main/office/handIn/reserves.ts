@@ -1,0 +1,104 @@
+/** Finds the reserves that a handed-in log has, and this log lacks. Their kiosks may have sold tickets that no disk at hand knows of. */
+import type { KioskId } from '../../../shared/ballot';
+import { groupBy } from '../../../shared/domain/groupBy';
+import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
+import { formatTicketRanges } from '../../../shared/i18n/ticketText';
+import {
+  deriveReserveId,
+  formatSaleId,
+  listEventNumbers,
+  parseSaleSlot,
+  type Tickets,
+  toSoldItems,
+  toTicketSaleId,
+} from '../../core/tickets';
+import { type ParsedReserve, parseReserve } from './describe';
+import { isOnSale, nameTickets } from './differences';
+import { type HandedInLog, visitAll } from './handIn';
+
+/** It bounds the work for a forged log. A site has far fewer pairs of a reserve and an event. */
+const RESERVES_MAX = 5_000;
+
+/** Numbers of such a reserve that have fared alike in this log. */
+export interface MissingReserve extends ParsedReserve {
+  readonly state: 'on sale' | 'sold again' | 'not on sale';
+  /** The reserve of this log whose write-off would free them, and the last number to enter so that it does not. */
+  readonly writeOff?: { readonly reserve: string; readonly upTo: number; readonly downward: boolean };
+}
+
+/** Leaves out the numbers whose sales have been entered. A reserve that only may have been lent counts too. */
+export async function findMissingReserves(tickets: Tickets, log: HandedInLog | null): Promise<MissingReserve[]> {
+  const reserves: ParsedReserve[] = [];
+  await visitAll([...(log?.descriptions ?? []), ...(log?.uncertain?.descriptions ?? [])], ([name, text]) => {
+    const reserve = reserves.length < RESERVES_MAX ? parseReserve(name, text) : null;
+    const numbers = reserve === null ? [] : listUnknownNumbers(tickets, reserve);
+    if (numbers.length > 0) reserves.push({ ...reserve!, numbers });
+  });
+  const sales = await findSales(tickets, reserves);
+  return reserves.flatMap((reserve) => {
+    const { id, event } = reserve;
+    const traced = reserve.numbers.flatMap((number) => {
+      const all = sales.get(`${event} ${number}`)!;
+      const isEntered = all.some(({ sale, isValid }) => deriveReserveId(sale) === id || (isValid && tickets.logTags.isOfOtherLog(sale)));
+      if (isEntered) return [];
+      return { number, ...(all.some(({ isValid }) => isValid) ? { state: 'sold again' as const } : traceUnsold(tickets, event, number)) };
+    });
+    return groupBy(traced, ({ state, writeOff }) => `${state} ${writeOff?.reserve}`).map((group) => {
+      const { number: _, ...fate } = group[0]!.writeOff?.downward ? group[0]! : group.at(-1)!;
+      return { ...reserve, numbers: group.map(({ number }) => number), ...fate };
+    });
+  });
+}
+
+/** Returns a line for each, below one that says what they mean. */
+export function describeMissingReserves(reserves: readonly MissingReserve[]): LocalizedMessage[] {
+  const notes = reserves.map(({ id, kiosk, event, numbers, state, writeOff }) => {
+    const values = [id, kiosk, event, formatTicketRanges(numbers)] as const;
+    return writeOff === undefined
+      ? localized('lost_reserve', ...values, state)
+      : localized('lost_reserve_to_keep', ...values, writeOff.reserve, writeOff.upTo, writeOff.downward ? 'lowest' : 'highest');
+  });
+  return notes.length === 0 ? [] : [localized('lost_reserves'), ...notes];
+}
+
+/** Reports whether writing off one of this kiosk's reserves would free a number that another kiosk may have sold. */
+export function wouldFreeMissing({ reserves }: Tickets, kiosk: KioskId, missing: readonly MissingReserve[]): boolean {
+  return missing.some(({ kiosk: holder, writeOff }) => holder !== kiosk && reserves.get(writeOff?.reserve ?? '')?.kiosk === kiosk);
+}
+
+function listUnknownNumbers({ reserves, logTags }: Tickets, { id, kiosk, event, numbers }: ParsedReserve): readonly number[] {
+  const own = reserves.get(id);
+  // A recovery may drop or lack earlier commands, so the same `lend` can have lent other numbers here.
+  if (own?.kiosk === kiosk) return own.state === 'written_off' ? [] : numbers.filter((n) => !listEventNumbers(own, event).includes(n));
+  const isSettled = !logTags.isOfOtherLog(id) && parseSaleSlot(id) <= parseSaleSlot(reserves.findNewestId(kiosk) ?? '0');
+  return isSettled ? [] : numbers;
+}
+
+/** Returns this log's sales of each of these numbers, with the ids that are on their tickets. */
+async function findSales({ sales }: Tickets, reserves: readonly ParsedReserve[]) {
+  const found = new Map<string, { sale: string; isValid: boolean }[]>();
+  await visitAll(reserves, ({ event, numbers }) => {
+    for (const number of numbers) found.set(`${event} ${number}`, []);
+  });
+  await visitAll(Array(found.size === 0 ? 0 : sales.count).keys(), (row) => {
+    const sale = sales.read(row);
+    for (const [index, name] of nameTickets({ items: toSoldItems(sale) }).entries())
+      found.get(name)?.push({ sale: toTicketSaleId(formatSaleId(sale), sale.secret), isValid: !sale.returned[index] });
+  });
+  return found;
+}
+
+function traceUnsold(tickets: Tickets, event: string, number: number): Pick<MissingReserve, 'state' | 'writeOff'> {
+  if (isOnSale(tickets, event, number)) return { state: 'on sale' };
+  const state = 'not on sale';
+  // A lent number that a recovery's reserve reaches passes to that one, whatever its own write-off says.
+  const heldBack = tickets.reserves.findHeldBack(event, number);
+  if (heldBack !== undefined) {
+    const { first, downward } = heldBack.items.find((item) => item.event === event)!;
+    return { state, writeOff: { reserve: heldBack.id, upTo: Math.max(number, first), downward } };
+  }
+  const lent = tickets.reserves.findByTicket(event, number);
+  return lent === undefined || lent.state === 'stolen'
+    ? { state }
+    : { state, writeOff: { reserve: lent.id, upTo: number, downward: false } };
+}
