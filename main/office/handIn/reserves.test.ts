@@ -5,7 +5,7 @@ import { formatTicketRanges } from '../../../shared/i18n/ticketText';
 import { bootstrap, event, recovery } from '../../core/tickets/fixtures';
 import { TestBoxOffice } from '../../core/tickets/testing/office';
 import { member } from '../../paxos/fixtures';
-import { findMissingReserves, type HandIn, type HandInReport, NOTHING_UNLOGGED, toHandIn } from '.';
+import { findMissingReserves, findUncertain, type HandIn, type HandInReport, NOTHING_UNLOGGED, toHandIn } from '.';
 import { TestLog, UID } from './testing/log';
 import { lend, settle } from './testing/reserves';
 
@@ -30,6 +30,14 @@ function importSale(site: TestLog, sale: string, number: number): void {
   site.execute({ op: 'import', sale: { ...new TestBoxOffice().sellOffline(sale, '1 match'), sale, kiosk: 3, items } });
 }
 
+/** Returns what a disk has beside its chosen entries, if it does not know that this log's last one is chosen. */
+function withLastUndecided({ entries }: TestLog) {
+  return {
+    ...NOTHING_UNLOGGED,
+    undecided: entries.slice(-1).flatMap(({ slot, value }) => (value.kind === 'batch' ? { slot, value } : [])),
+  };
+}
+
 const CASES = [false, true].flatMap((downward) =>
   [null, 0, 30].flatMap((unseen) =>
     [4, 15].flatMap((soldUnseen) =>
@@ -50,8 +58,7 @@ it.each(CASES)('whoever obeys the notes sells a number of a lost reserve again o
   if (reusesNumbers) settle(other, 2, known.id);
   const committed = other.fork();
   const lost = lend(other, 3, 14);
-  const undecided = other.entries.slice(-1).flatMap(({ slot, value }) => (value.kind === 'batch' ? { slot, value } : []));
-  const handIn = isCertain ? await other.handIn() : await toHandIn(UID, committed.tickets, [], { ...NOTHING_UNLOGGED, undecided });
+  const handIn = isCertain ? await other.handIn() : await toHandIn(UID, committed.tickets, [], withLastUndecided(other));
   site.apply({ ...recovery(unseen === null ? undefined : [{ event: 'match', n: unseen }]), generation: 3 });
 
   const { lines, differences } = await enter(site, handIn);
@@ -111,6 +118,16 @@ it('leaves out the numbers whose sales are entered, and names those that the sit
     'reserve 3-1 of kiosk 3: match 3-8; they are on sale here, so they may be sold twice',
     'reserve 3-1 of kiosk 3: match 9-10; this site has sold them, so they may have been sold twice',
   ]);
+});
+
+it('a restore lists a reserve that may have been lent, and none that is certain', async () => {
+  const site = openSite();
+  lend(site, 2);
+  const other = site.fork();
+  lend(other, 3);
+  expect(await findUncertain(UID, site.tickets, withLastUndecided(other))).toMatchObject({
+    lines: ['may have happened: reserve 3-1 for match: kiosk 3 holds 11-20'],
+  });
 });
 
 it.each([
