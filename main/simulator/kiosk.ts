@@ -12,6 +12,7 @@ import type { Member } from '../core/formats/values';
 import { Tickets } from '../core/tickets';
 import { EMPTY_KEYRING, Keyring, type SavedKeyring } from '../io/site/keyring';
 import type { Identity } from '../paxos';
+import { PendingPairs } from './pendingPairs';
 import type { Random } from './random';
 import type { Scheduler } from './schedule';
 import { formatForTrace } from './trace';
@@ -119,6 +120,7 @@ export class SimulatedKiosk {
   private mayBootstrap = true;
   private pendingJournalRecords: readonly JournalRecord[] = [];
   private pendingLedgerRecords: readonly LedgerRecord[] = [];
+  private pendingPairs: PendingPairs | null = null;
   private isDiskFailing = false;
   /** Counts starts and crashes, so that a task that was scheduled before a crash can be dropped. */
   private epoch = 0;
@@ -217,6 +219,7 @@ export class SimulatedKiosk {
       { snapshot: disk.snapshot, promised: disk.promised, records: [...disk.records], ledger: disk.ledger, fences: disk.fences },
     );
     this.applied = disk.snapshot?.slot ?? 0;
+    this.pendingPairs = new PendingPairs(this.identity, this.engine.paxos);
     this.site.checker.onRestart(this);
     this.input({ type: 'history', firstSlot: disk.firstSlot });
     if (disk.firstSlot > 1) this.fetchHistory();
@@ -314,7 +317,9 @@ export class SimulatedKiosk {
       if (event.type !== 'tick') this.queuedEvents.push(event);
       return;
     }
-    for (const effect of this.engine.step(this.clock(), event)) {
+    const effects = this.engine.step(this.clock(), event);
+    this.pendingPairs?.onStep(this.disk.written);
+    for (const effect of effects) {
       const point = crashPointBefore(effect);
       if (point !== null && this.site.crashPoint(this, point)) return;
       this.execute(effect);
@@ -524,8 +529,11 @@ export class SimulatedKiosk {
     if (records.length === 0) return;
     // Pass the records through JSON and the real journal's schema, as writing and reading them would.
     const parsedRecords = records.map((record) => compiledRecordSchema.parse(JSON.parse(JSON.stringify(record))));
-    this.disk.records.push(...parsedRecords);
-    this.disk.written += parsedRecords.length;
+    for (const record of parsedRecords) {
+      this.pendingPairs?.onRecord(record, this.disk.records, this.disk.written);
+      this.disk.records.push(record);
+      this.disk.written += 1;
+    }
     this.site.checker.onDurable(this, parsedRecords, isTorn);
   }
 }

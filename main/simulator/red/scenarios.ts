@@ -34,7 +34,7 @@ export { scanWhileLoading } from '../scenarios/loading';
 export { loseCounter } from '../scenarios/lostCounter';
 export { addMalformedKiosk } from '../scenarios/misuse';
 export { printAroundPowerCut, printAroundRefund, scanTwiceAtOnce } from '../scenarios/offline';
-export { addLeftBehindKiosk, meetOtherLog, startOldMinority } from '../scenarios/recovery';
+export { addLeftBehindKiosk, meetOtherLog, sellThroughCheckpoints, startOldMinority } from '../scenarios/recovery';
 export { removeWithHalfTheHistory } from '../scenarios/roster';
 export { jumpAndReturn, YEAR_MS } from '../scenarios/wrongClocks';
 

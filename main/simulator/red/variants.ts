@@ -122,6 +122,30 @@ const ENGINE_VARIANTS: readonly RedVariant[] = [
     caughtBy: /recovery keeps confirmed sales/,
   },
   {
+    name: 'journals a forwarded buy twice in a row',
+    patches: [
+      patch(
+        'main/core/engine/proposals/pendingRequests.ts',
+        "request.journal = 'writing';",
+        "$& this.deps.enqueueInput({ type: 'write', record: { t: 'pending', command }, isDeferred });",
+      ),
+    ],
+    scenario: (code) => code.sellThroughCheckpoints(1),
+    caughtBy: /pending pair:/,
+  },
+  {
+    name: 'repeats the pending records of a checkpoint before the observed votes',
+    patches: [
+      patch(
+        ENGINE,
+        "this.enqueueInput({ type: 'snapshot', snapshot });\n    this.requests.onCheckpoint();",
+        "this.requests.onCheckpoint(); this.enqueueInput({ type: 'snapshot', snapshot });",
+      ),
+    ],
+    scenario: (code) => code.sellThroughCheckpoints(1),
+    caughtBy: /pending pair:/,
+  },
+  {
     name: 'drops what it has only accepted in a recovery',
     patches: [patch('main/paxos/recovery.ts', 'replacements?.get(slot) ?? value', 'NO_OP')],
     caughtBy: /recovery keeps confirmed sales/,

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { OTHER_LOG_TTL_MS } from '../../core/engine/trust/splitBrainGuard';
 import type { Site, SiteOptions } from '../site';
-import { awaitConvergence, awaitResult, execute, openSite, sell } from './harness';
+import { awaitConvergence, awaitResult, execute, openSite, restartOffline, sell } from './harness';
 
 /** Opens a site, loses all kiosks but kiosk 1, and recovers that one. */
 export function openRecoveredSite(seed: number, options: Partial<SiteOptions> = {}): Site {
@@ -48,4 +48,26 @@ export function addLeftBehindKiosk(seed: number): void {
     });
   }
   expect(site.kiosk(4).tickets.applied).toBe(0);
+}
+
+/** Sells through outages, restarts and frequent checkpoints. Returns how many commands any journal has had twice in a row. */
+export function sellThroughCheckpoints(seed: number): number {
+  const site = openSite(seed, { snapshotEvery: 2 });
+  const { random } = site;
+  const doubled = new Set<string>();
+  for (let round = 0; round < 60; round += 1) {
+    const id = random.int(1, 3);
+    if (random.chance(0.4)) site.isolate(id);
+    const request = site.buy(id);
+    if (random.chance(0.5)) site.withdraw(id, request);
+    site.run(random.pick([1, 5, 20, 2_000]));
+    if (random.chance(0.2)) restartOffline(site, id);
+    site.heal();
+    if (random.chance(0.3)) site.retry(id, request);
+    for (const { disk } of site.kiosks.values()) {
+      const ids = disk.records.map((record) => (record.t === 'pending' ? record.command.requestId : null));
+      for (const [index, requestId] of ids.entries()) if (requestId !== null && requestId === ids[index + 1]) doubled.add(requestId);
+    }
+  }
+  return doubled.size;
 }

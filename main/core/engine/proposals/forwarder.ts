@@ -234,6 +234,7 @@ export class Forwarder {
  * So only `onLeadershipLost` may write a pair. `PendingRequests.journal` writes once until the command is committed, and a checkpoint
  * repeats the record behind the votes that this kiosk has observed. If it has observed none, a checkpoint may write a pair too. But then
  * it has never led another voter: it has either no `accept` of its own ballot, or is the only voter, which needs no recovery.
+ * Every simulated run checks this (`simulator/pendingPairs.ts`).
  */
 function listAbandoned(journal: readonly JournalRecord[], self: Identity): readonly Command[] {
   const tail = journal.slice(journal.findLastIndex(({ t }) => t === 'promise' || t === 'accept' || t === 'learn') + 1);
