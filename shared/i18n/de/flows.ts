@@ -132,7 +132,7 @@ export const flows: Catalogue['flows'] = {
       'Prüfen Sie gedruckte Tickets, Drucker und Kasse. Nummern über der höchsten verkauften kommen wieder in den Verkauf, geben Sie im Zweifel also eine höhere ein.',
     number: (event, tickets) => `${event}: höchste verkaufte Nummer, oder 0 für keine (fraglich: ${tickets})`,
     heldBackText:
-      'Die Kioske von vor der Wiederherstellung, auch gestohlene, können diese Tickets verkauft haben. Der Eingang nimmt jedes einmal an.',
+      'Die Kioske von vor der Wiederherstellung, auch gestohlene, können diese Tickets verkauft haben. Der Eingang nimmt jedes einmal an, weist aber die ab, die ein als gestohlen eingetragener Kiosk gedruckt hat.',
     lowestNumbers:
       'Prüfen Sie gedruckte Tickets, Drucker und Kasse. Nummern unter der niedrigsten verkauften kommen wieder in den Verkauf, geben Sie im Zweifel also eine niedrigere ein, aber nicht 0, denn das gibt alle frei.',
     onlyFrees: 'Eine Korrektur kann nur weitere Tickets wieder in den Verkauf geben.',
@@ -211,7 +211,8 @@ export const flows: Catalogue['flows'] = {
       'Sobald Sie wissen, was verkauft wurde, schreiben Sie unter „Kioske“ die Vorräte der anderen Kioske und die gesperrten Tickets ab.',
     others:
       'Taucht einer der anderen Kioske wieder auf, wählen Sie dort „Neu anfangen“. Er übergibt dann seine Verkäufe, außer er ist als gestohlen eingetragen.',
-    gates: 'Der Eingang nimmt die Tickets verlorener Verkäufe an, wenn ihre Nummern gesperrt sind.',
+    gates:
+      'Der Eingang nimmt die Tickets verlorener Verkäufe an, wenn ihre Nummern gesperrt sind, weist aber die ab, die ein als gestohlen eingetragener Kiosk gedruckt hat.',
   },
 
   restore: {

@@ -130,7 +130,8 @@ export const flows = {
     numbers:
       'Check printed tickets, printers and cash. Numbers above the highest one sold go back on sale, so if in doubt, enter a higher one.',
     number: (event: string, tickets: string) => `${event}: highest number sold, or 0 for none (in question: ${tickets})`,
-    heldBackText: 'The kiosks from before the recovery, also stolen ones, may have sold these tickets. The gates admit each of them once.',
+    heldBackText:
+      'The kiosks from before the recovery, also stolen ones, may have sold these tickets. The gates admit each of them once, but refuse those printed by a kiosk that is marked as stolen.',
     lowestNumbers:
       'Check printed tickets, printers and cash. Numbers below the lowest one sold go back on sale, so if in doubt, enter a lower one, but not 0, which frees all.',
     onlyFrees: 'A correction can only put more back on sale.',
@@ -205,7 +206,8 @@ export const flows = {
     quotas: (events: string) => `Lower the quotas of ${events} under Events, because nobody knows how many of the lost sales they include.`,
     reserves: 'Once you know what was sold, write off the other kiosks’ reserves and the held-back tickets under Kiosks.',
     others: 'If one of the other kiosks turns up, choose Start over there. It then hands in its sales, unless it is marked as stolen.',
-    gates: 'The gates admit the tickets of lost sales, if their numbers are held back.',
+    gates:
+      'The gates admit the tickets of lost sales if their numbers are held back, but refuse those printed by a kiosk that is marked as stolen.',
   },
 
   restore: {

@@ -6,6 +6,7 @@ import type { AdmitCommand, AdmitRequest } from '../../../../shared/commands/adm
 import type { PrintCommand } from '../../../../shared/commands/print';
 import { CODE_HEAD_LENGTH, type TicketCode } from '../../../../shared/domain/codes';
 import type { KeyRecord, KeyState } from '../../../../shared/domain/keys';
+import { CATALOGUES } from '../../../../shared/i18n';
 import { digestCode, Ledger, Tickets } from '../../../core/tickets';
 import { batch, buy, fakeEnrolment, recovery } from '../../../core/tickets/fixtures';
 import { RESERVE_ID, TestBoxOffice } from '../../../core/tickets/testing/office';
@@ -262,6 +263,23 @@ describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
     expect(results).toEqual(['admitted', 'used_before', 'used_before', 'used_before', 'admitted']);
     // An id without the tag is not newer than this log, whatever its slot.
     for (const signer of [1, 2]) expect(await gate.scan(sign({ ...ticket, number: 90 }, signer))).toBe('sale_lost');
+  });
+
+  it('does with a held-back ticket of a stolen kiosk what the window says', async () => {
+    const site = runSite((office) => {
+      office.apply({ ...recovery([{ event: 'match', n: 1 }]), members: [member(2)] });
+      office.execute({ op: 'stolen', kiosk: 2, kiosks: [1] });
+    });
+    const code = sign({ ...site.tickets['its own sale'], sale: '9000.1', number: 26 }, 1);
+    expect(await openGate(site, mode, [toKey(1, 'stolen')]).scan(code)).toBe('ticket_of_thief');
+    const refusals = { en: /refuse .* marked as stolen/, de: /weist .* ab, .* als gestohlen/ } satisfies Record<
+      keyof typeof CATALOGUES,
+      RegExp
+    >;
+    for (const [language, refusal] of Object.entries(refusals)) {
+      const { writeOff, recover } = CATALOGUES[language as keyof typeof refusals].flows;
+      for (const text of [writeOff.heldBackText, recover.gates]) expect(text).toMatch(refusal);
+    }
   });
 
   it('acts on a theft, a retirement or a restore that only its keyring knows of', async () => {
