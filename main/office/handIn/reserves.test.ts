@@ -57,7 +57,8 @@ it.each(CASES)('whoever obeys the notes sells a number of a lost reserve again o
   other.sell(soldUnseen);
   if (reusesNumbers) settle(other, 2, known.id);
   const committed = other.fork();
-  const lost = lend(other, 3, 14);
+  // The smaller one fits into the settled reserve.
+  const lost = lend(other, 3, soldUnseen);
   const handIn = isCertain ? await other.handIn() : await toHandIn(UID, committed.tickets, [], withLastUndecided(other));
   site.apply({ ...recovery(unseen === null ? undefined : [{ event: 'match', n: unseen }]), generation: 3 });
 
@@ -69,7 +70,9 @@ it.each(CASES)('whoever obeys the notes sells a number of a lost reserve again o
 
   const { reserves, inventory } = site.tickets;
   const advice = lines.flatMap((line) => [...line.matchAll(/enter (\d+) or (higher|lower).* write off reserve (\S+)/g)]);
-  for (const { id } of [known, ...reserves.heldBack.view()]) {
+  const toWriteOff = [known, ...reserves.heldBack.view()];
+  // Either order must do.
+  for (const { id } of isCertain ? toWriteOff : toWriteOff.toReversed()) {
     const [, upTo = 0, end] = advice.find((match) => match[3] === id.replaceAll('.', '-')) ?? [];
     if (end !== undefined) expect(end).toBe(downward && id !== known.id ? 'lower' : 'higher');
     writeOff(site, id, Number(upTo));
