@@ -5,6 +5,9 @@ import { nullIfMissing } from '../../main/io/storage/files';
 import { MARKER_FILE } from '../../main/io/storage/format';
 import { markPaths } from '../../main/io/storage/highWaterMark';
 
+/** Matches every message about a forked log. Kiosks whose disks are honest never say this. */
+export const FORK_PATTERN = /so tickets may have been sold twice/;
+
 /**
  * Makes the disk of a stopped kiosk lie from now on. Call the result once the kiosk is stopped again: the disk then loses all that was
  * written since, also to the marks outside the data folder. The files keep their inodes, so the kiosk can't tell.

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { withTimeout } from '../../main/lib/timeout';
 import type { KioskId } from '../../shared/ballot';
 import type { FakeClock } from '../harness/clock';
+import { FORK_PATTERN } from '../harness/lyingDisk';
 import { READY_PATTERN, type TestProcess } from '../harness/process';
 import type { Site } from '../harness/site';
 import type { SlowDisk } from '../harness/slowDisk';
@@ -13,8 +14,8 @@ const TAIL_CHARS = 2_000;
 
 /** Kills, pauses and restarts the kiosks of a site, and notices if one ends by itself. */
 export class Kiosks {
-  /** A message for each process that ended although no fault killed it. */
-  readonly unexpectedExits: string[] = [];
+  /** A message for each process that ended although no fault killed it, or that reported a forked log although no disk has lied. */
+  readonly problems: string[] = [];
   private readonly running = new Map<KioskId, TestProcess>();
 
   /** `clocks` and `disks` are empty if this machine can't fake them. */
@@ -36,11 +37,14 @@ export class Kiosks {
       env: this.clocks.get(kiosk)?.environment ?? {},
     });
     this.running.set(kiosk, child);
+    void child.waitForLine(FORK_PATTERN).then((line) => {
+      if (line !== null) this.problems.push(`kiosk ${kiosk} raised a false alarm: ${line}`);
+    });
     void child.ended.then((status) => {
       appendFileSync(path.join(this.site.folder, `kiosk-${kiosk}.log`), child.stderr);
       if (this.running.get(kiosk) !== child) return;
       this.running.delete(kiosk);
-      this.unexpectedExits.push(`kiosk ${kiosk} ended by itself (${status}): ${child.stderr.slice(-TAIL_CHARS).trim()}`);
+      this.problems.push(`kiosk ${kiosk} ended by itself (${status}): ${child.stderr.slice(-TAIL_CHARS).trim()}`);
     });
     await withTimeout(child.waitForLine(READY_PATTERN), START_TIMEOUT_MS, `the start of kiosk ${kiosk}`);
   }

@@ -105,7 +105,7 @@ export async function run(options: RunOptions): Promise<RunResult> {
     const { problems, figures } = await waitUntilSelling(site)
       .then(() => scenario.run(site))
       .catch((error: Error) => ({ problems: [error.message], figures: null }));
-    const report = [...problems, ...nemesis.problems, ...requester.problems, ...kiosks.unexpectedExits].join('\n');
+    const report = [...problems, ...nemesis.problems, ...requester.problems, ...kiosks.problems].join('\n');
     return { seed, ok: report === '', report, missing, faults: Object.fromEntries(nemesis.faultCounts), figures };
   } finally {
     connections.close();

@@ -2,7 +2,7 @@
 import { expect } from 'vitest';
 import type { Random } from '../../main/simulator/random';
 import type { StatusResponse } from '../../shared/commands/status';
-import { startLying } from '../harness/lyingDisk';
+import { FORK_PATTERN, startLying } from '../harness/lyingDisk';
 import { listSales, sellEverywhere } from './customers';
 import { listRecorded, type Sale } from './receipts';
 import { guessUnseen, hasLeader } from './steps';
@@ -10,7 +10,6 @@ import { demand, type Kiosk, type Venue, waitFor } from './venue';
 
 /** How long a manager watches kiosks that don't sell, before doing something about it. */
 const WATCH_MS = 5_000;
-const FORK = /so tickets may have been sold twice/;
 
 /**
  * Half of the other voters sell with a liar, which then forgets that, and sells with the other half. The first half returns, and the manager
@@ -30,7 +29,7 @@ export async function forkLog(venue: Venue, random: Random, isLiarOn: boolean): 
   const sales = listSales(venue);
   await Promise.all([...first, ...second, ...(isLiarOn ? [liar] : [])].map((kiosk) => venue.switchOn(kiosk)));
   await demand('the fork is named', async () =>
-    [...(await venue.survey()).values()].some(({ notSelling, incidents }) => FORK.test(JSON.stringify([notSelling, incidents]))),
+    [...(await venue.survey()).values()].some(({ notSelling, incidents }) => FORK_PATTERN.test(JSON.stringify([notSelling, incidents]))),
   );
   const office = await obey(venue, random);
   for (const sale of sales) office.log.owed.add(sale);
@@ -71,7 +70,7 @@ async function keepOneSide(venue: Venue, random: Random, findSeller: () => Promi
   const statuses = [...(await venue.survey())];
   for (const [kiosk, { notSelling }] of statuses) {
     venue.note(`${kiosk} says: ${notSelling}`);
-    expect(notSelling, `the message of ${kiosk}`).toMatch(FORK);
+    expect(notSelling, `the message of ${kiosk}`).toMatch(FORK_PATTERN);
   }
   const listDissenters = ({ notSelling }: StatusResponse) =>
     /(?<=that of kiosk )[\d and]+(?=,)/.exec(notSelling!)?.[0].split(' and ').map(Number);

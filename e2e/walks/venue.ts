@@ -139,6 +139,11 @@ export class Venue {
     this.story.push(`${((performance.now() - this.startedAt) / 1_000).toFixed(1).padStart(6)} s  ${line}`);
   }
 
+  /** All lines that any machine has printed. */
+  get messages(): string[] {
+    return this.launches.flatMap(({ process }) => process.lines);
+  }
+
   /** Returns the story so far, and the last messages of each machine. */
   report(): string {
     const messages = MACHINES.flatMap((machine) => {

@@ -2,11 +2,12 @@
  * Random walks through all that a manager and fate can do to real paired kiosks, with customers in between. Afterwards the remedies must
  * lead to one site that sells, and that honours every ticket that was handed in. To repeat walks: SEED=7,8 npx vitest run e2e/walks
  */
-import { it } from 'vitest';
+import { expect, it } from 'vitest';
 import { Random } from '../../main/simulator/random';
 import { byDepth } from '../../shared/testing/depth';
 import { slowDescribe } from '../../shared/testing/slow';
 import { openHosts } from '../harness/liveSite';
+import { FORK_PATTERN } from '../harness/lyingDisk';
 import { serveCustomers } from './customers';
 import { forkLog } from './fork';
 import { Manager } from './manager';
@@ -50,6 +51,7 @@ slowDescribe('after a random walk, the remedies lead to one site that honours it
       await serveCustomers(venue, newRandom(), round);
     }
     await new Verdict(venue, await new Manager(venue, newRandom()).putInOrder()).check();
+    if (!hasFork) expect(venue.messages.filter((line) => FORK_PATTERN.test(line))).toEqual([]);
     if (process.env.SEED) console.log(`SEED=${seed} ${venue.report()}`);
   });
 });

@@ -5,6 +5,7 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeEach, describe, expect, it, type TestContext } from 'vitest';
 import { removeAfterTest } from '../../../e2e/harness/liveSite';
+import { FORK_PATTERN } from '../../../e2e/harness/lyingDisk';
 import { BUILD_FOLDER } from '../../../e2e/harness/process';
 import { Site } from '../../../e2e/harness/site';
 import type { Request } from '../../../shared/api/requests';
@@ -218,6 +219,7 @@ describe('the last release', () => {
     await expect.poll(() => clerk.sold).toBeGreaterThan(soldAfterUpgrade + 3);
     await clerk.stop();
     expect(clerk.refusals).toEqual([]);
+    for (const kiosk of KIOSKS) expect(site.stderr(kiosk)).not.toMatch(FORK_PATTERN);
     const finalShow = await site.waitForConvergence(KIOSKS);
     expect(soldCount(finalShow)).toBeGreaterThanOrEqual(soldBefore + clerk.sold);
     expect(soldCount(finalShow)).toBeLessThanOrEqual(soldBefore + clerk.sold + 1);
