@@ -2,6 +2,7 @@ import type { ConnectionState, KioskView } from '../../shared/api/service';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import type { EventState } from '../../shared/domain/events';
 import { roundToCoins } from '../../shared/domain/money';
+import { isStoppedByFork } from '../../shared/readiness/remedies';
 import { countUnreachableTickets, isOffline, lacksReserve } from '../features/stock/offline';
 import { canBeSold, getStockLevel } from '../features/stock/stock';
 import { messages } from '../messages';
@@ -23,7 +24,7 @@ export type SellingStatus = ConnectionState | 'offline' | 'removed' | 'faulty';
 export function sellingStatus(view: Pick<KioskView, 'role' | 'connection' | 'notSellingCause' | 'reserve'>): SellingStatus {
   if (view.role === 'removed') return view.role;
   if (view.role === 'faulty' || view.notSellingCause?.kind === 'problem') return 'faulty';
-  return isOffline(view) ? 'offline' : view.connection;
+  return isOffline(view) ? 'offline' : isStoppedByFork(view) ? 'faulty' : view.connection;
 }
 
 export type DisabledReason =

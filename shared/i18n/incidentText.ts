@@ -14,12 +14,12 @@ export function describeIncident(
     };
   const withAddress = address === undefined ? '' : ` (${address})`;
   const source = kiosk === undefined ? (address ?? texts.otherMachines) : `${texts.kiosk(kiosk)}${withAddress}`;
-  const title = logsDiffer ? texts.logsDiffer(source) : texts.kinds[kind](source);
+  const title = logsDiffer ? `${texts.logsDiffer}: ${source}` : texts.kinds[kind](source);
   if (folder !== undefined) {
     const remedy = hasLeft ? texts.importFormer(folder.split(/[/\\]/).slice(-2).join('/')) : texts.importFolder(source, folder);
     return { title, detail: `${logsDiffer ? texts.outvoted : texts.diskForgot} ${remedy}` };
   }
-  if (logsDiffer) return { title, detail: texts.otherLog };
+  if (logsDiffer) return { title: texts.logsDiffer, detail: texts.otherLog };
   if (kind === 'lost-data') return { title, detail: texts.healed };
   return { title, detail: reason === undefined ? null : texts.reasons[reason] };
 }

@@ -27,6 +27,13 @@ export const REMEDIES: Partial<Record<MessageCode | NotSelling['kind'], Remedy>>
   own_reserve_lost: 'write_off',
 };
 
+const FORK_CODES: readonly MessageCode[] = ['states_differ', 'logs_differ_here', 'logs_differed', 'logs_differ_elsewhere'];
+
+/** Reports whether a kiosk does not sell because logs differ. Nothing may then blame the network. */
+export function isStoppedByFork({ notSellingCause: cause }: Pick<KioskView, 'notSellingCause'>): boolean {
+  return cause !== null && 'said' in cause && FORK_CODES.includes(cause.said.code);
+}
+
 type Standing = Pick<KioskView, 'connection' | 'problem' | 'role' | 'reachableMemberCount' | 'memberCount'>;
 
 /** Returns what could get a kiosk selling again. It is null if the kiosk sells, or if no guided flow can help. */

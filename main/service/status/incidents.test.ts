@@ -171,3 +171,14 @@ it('names each folder that was set aside, and another remedy once its kiosk has 
   two.reports.clear();
   expect(describeAll()).toEqual([1, 2].map((number) => expect.stringContaining(`folder aside/${number} of its old data`)));
 });
+
+it('shows a fork as one incident at all kiosks of both sides, and one mark covers it', async () => {
+  const [one, two] = [createKiosk(1), createKiosk(2)];
+  for (const { incidents } of [one, two])
+    for (const kiosk of [3, 4]) incidents.onMeshIncident({ kind: 'refused-message', reason: 'not-allowed', kiosk, logsDiffer: true });
+  one.hear(two);
+  expect(one.incidents.view()).toMatchObject([{ at: [1, 2, 3, 4], logsDiffer: true, needsAttention: true }]);
+  await one.markAllSeen();
+  two.hear(one);
+  expect([one.countNew(), two.countNew()]).toEqual([0, 0]);
+});

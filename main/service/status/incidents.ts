@@ -133,7 +133,7 @@ export class Incidents {
     const groups = new Map<string, KioskRow[]>();
     for (const [at, { rows }] of reports)
       for (const row of rows) {
-        const key = [row.kind, row.reason, identifySource(row), row.kind === 'wrong-pin' ? at : ''].join();
+        const key = isForkSighting(row) ? 'fork' : [row.kind, row.reason, identifySource(row), row.kind === 'wrong-pin' ? at : ''].join();
         groups.set(key, [...(groups.get(key) ?? []), { ...row, at, unseen: isMarked(row, at, marks) ? 0 : row.unseen }]);
       }
     const addHasLeft = (view: IncidentView): IncidentView =>
@@ -221,7 +221,7 @@ function fold(rows: readonly KioskRow[]): IncidentView {
   const unseen = rows.reduce((sum, row) => sum + row.unseen, 0);
   return {
     ...newest,
-    at: rows.map(({ at }) => at).sort((a, b) => a - b),
+    at: [...new Set(rows.flatMap((row) => (isForkSighting(row) ? [row.at, row.kiosk ?? row.at] : row.at)))].sort((a, b) => a - b),
     marks: rows.map(({ at, serial }) => ({ at, serial })),
     count: rows.reduce((sum, { count }) => sum + count, 0),
     unseen,
@@ -234,6 +234,11 @@ function fold(rows: readonly KioskRow[]): IncidentView {
 function rank({ kind, kiosk, needsAttention, unseen }: IncidentView): number {
   if (!needsAttention) return unseen > 0 ? 1 : 0;
   return kind === 'refused-link' && kiosk === undefined ? 2 : 3;
+}
+
+/** Every kiosk of one side reports every kiosk of the other. Managers see that as one incident, at all of these kiosks. */
+function isForkSighting({ logsDiffer, folder }: Incident): boolean {
+  return logsDiffer === true && folder === undefined;
 }
 
 function isSameSource(a: Incident, b: Incident): boolean {

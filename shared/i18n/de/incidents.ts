@@ -23,9 +23,9 @@ export const incidents: Catalogue['incidents'] = {
     'refused-message': (source) => `Nachricht verworfen: ${source}`,
   },
   healed: 'Er hat die Verkäufe von selbst von den anderen geladen. Geschieht es wieder, ersetzen Sie ihn.',
-  logsDiffer: (source) => `Protokolle weichen ab: ${source}`,
+  logsDiffer: 'Protokolle weichen ab',
   otherLog:
-    'Die beiden Kioske hatten verschiedene Protokolle, darum können Tickets doppelt verkauft sein. Fehlt ein Rechner, tragen Sie ihn zuerst als gestohlen ein. Die Verkäufe des einen fehlen in den Büchern, bis er neu angefangen hat oder sein beiseitegelegter Ordner importiert ist. Ist beides nicht geschehen, schalten Sie beide ein und tun Sie, was sie sagen.',
+    'Kioske hatten verschiedene Protokolle, darum können Tickets doppelt verkauft sein. Fehlt ein Rechner, tragen Sie ihn zuerst als gestohlen ein. Die Verkäufe einer Seite fehlen in den Büchern, bis ihre Rechner neu angefangen haben oder deren beiseitegelegte Ordner importiert sind. Ist beides nicht geschehen, schalten Sie alle Kioske ein und tun Sie, was sie sagen.',
   outvoted: 'Sein Protokoll widersprach dem der Mehrheit, darum können Tickets doppelt verkauft sein. Er hat seine Daten beiseitegelegt.',
   diskForgot:
     'Sein Datenträger hat Daten verloren, darum können die Protokolle abweichen. Er hat seine Daten beiseitegelegt. Lassen Sie den Datenträger ersetzen.',

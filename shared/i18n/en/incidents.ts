@@ -23,9 +23,9 @@ export const incidents = {
     'refused-message': (source: string) => `Message ignored: ${source}`,
   },
   healed: 'It has loaded the sales from the others by itself. If this happens again, replace it.',
-  logsDiffer: (source: string) => `Logs differ: ${source}`,
+  logsDiffer: 'Logs differ',
   otherLog:
-    'The two kiosks had different logs, so tickets may have been sold twice. If a machine is missing, mark it as stolen first. The books lack the sales of one until it has started over, or the folder that it has set aside is imported. If neither has happened, switch both on, and do what they say.',
+    'Kiosks had different logs, so tickets may have been sold twice. If a machine is missing, mark it as stolen first. The books lack the sales of one side until its machines have started over, or the folders that they have set aside are imported. If neither has happened, switch all kiosks on, and do what they say.',
   outvoted: 'Its log contradicted the majority’s, so tickets may have been sold twice. It has set its data aside.',
   diskForgot: 'Its disk has lost data, so the logs may differ. It has set its data aside. Have that disk replaced.',
   importFolder: (source: string, folder: string) =>

@@ -4,19 +4,11 @@ import type { TraceResponse } from '../../../../shared/commands/trace';
 import { pickVenueSettings } from '../../../../shared/domain/site';
 import * as texts from '../../../../shared/i18n/en';
 import { describeIncident } from '../../../../shared/i18n/incidentText';
-import type { MessageCode } from '../../../../shared/i18n/messages';
 import { toEnglish } from '../../../../shared/i18n/messages';
 import { listLocalChecks } from '../../../../shared/readiness/readiness';
+import { isStoppedByFork } from '../../../../shared/readiness/remedies';
 import { describeFault, getVenueSettings } from '../../status/status';
 import type { HandlerDeps } from '../handler';
-
-const OWN_ADVICE: readonly MessageCode[] = [
-  'stolen_only_here',
-  'may_be_stranded',
-  'logs_differ_here',
-  'logs_differed',
-  'logs_differ_elsewhere',
-];
 
 /** Returns this kiosk's local view of its status. It contacts no other kiosk, so it also works without a majority. */
 export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusResponse {
@@ -29,13 +21,12 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
   });
   // A kiosk that has failed, was removed, has locked out a thief, may be stranded or has met a fork has its own advice about the others.
   const cause = view.notSellingCause;
-  const hasOwnAdvice = cause?.kind === 'linkError' && OWN_ADVICE.includes(cause.said.code);
+  const hasOwnAdvice =
+    isStoppedByFork(view) || (cause?.kind === 'linkError' && ['stolen_only_here', 'may_be_stranded'].includes(cause.said.code));
   const faults =
     role === 'faulty' || role === 'removed' || hasOwnAdvice
       ? []
       : kiosks.flatMap(({ id, fault }) => (fault === null ? [] : { kiosk: id, kind: fault }));
-  // A kiosk that has failed closes its links. One in a dispute keeps them, and the network must not look guilty.
-  const isDisputed = deps.engine.problem?.code === 'states_differ';
   const awaitingVote = kiosks.flatMap(({ id, isJoining, awaitedVoters: awaited }) =>
     isJoining && awaited.length > 0 ? { kiosk: id, awaited } : [],
   );
@@ -51,7 +42,7 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
     applied: deps.engine.tickets.applied,
     committed: replica.commitIndex,
     members: replica.members.map(({ node }) => node),
-    connected: role !== 'faulty' || isDisputed ? [...replica.connectedPeers].sort((a, b) => a - b) : [],
+    connected: role !== 'faulty' || isStoppedByFork(view) ? [...replica.connectedPeers].sort((a, b) => a - b) : [],
     majority: role !== 'faulty' && replica.reachesMajority && !replica.isStalled,
     pid: process.pid,
     runtime: view.runtime,
