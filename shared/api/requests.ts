@@ -16,3 +16,7 @@ export type PageRequest = Exclude<Request, MutatingRequest> | (MutatingRequest &
 export function isMutating(request: Request): request is MutatingRequest {
   return changesState(request.op);
 }
+
+export function getRequestId(request: Request): string | undefined {
+  return isMutating(request) ? request.id : undefined;
+}

@@ -78,6 +78,8 @@ export interface Refusal extends RefusalDetails {
   readonly shiftNotes?: readonly LocalizedMessage[];
   /** For such an `import`: the reserves that its data have, and the site lacks. */
   readonly reserveNotes?: readonly LocalizedMessage[];
+  /** Set if an earlier attempt with this request id may have succeeded. The refusal is then only about this attempt. */
+  readonly mayBeRepeat?: true;
   /** For a buy whose event is sold out: the soonest event that has enough tickets, and the line that buys them. */
   readonly next?: { readonly name: string; readonly command: string };
 }

@@ -7,7 +7,7 @@ import { CommandError, printError, UsageError } from './command';
 import { createDataOption, createSiteOption, KIOSK_ID_HELP, parseKioskId, requireOnlyKiosk } from './options';
 import { type ClientFlags, createClient, runClientPrompt } from './prompt';
 
-/** The exit status after an internal error. It must differ from 1, which says that a request was refused and had no effect. */
+/** The exit status after an internal error. It must differ from 1, which says that this attempt was refused and had no effect. */
 const FATAL_STATUS = 70;
 /** What a shell reports after Ctrl-C. */
 const INTERRUPTED_STATUS = 130;
@@ -27,7 +27,10 @@ export function defineSubcommand(command: Command, installedSite?: string): void
     .allowUnknownOption()
     // Print the help to standard error, because standard output is reserved for responses.
     .configureOutput({ writeOut: (text) => printError(text.trimEnd()) })
-    .addHelpText('after', `\nExit status: 0 ok, 1 refused, 2 wrong arguments, 3 kiosk not running, 4 outcome unknown.\n\n${HELP_TEXT}`)
+    .addHelpText(
+      'after',
+      `\nExit status: 0 ok, 1 this attempt refused, 2 wrong arguments, 3 kiosk not running, 4 outcome unknown.\n\n${HELP_TEXT}`,
+    )
     .action(async (_id, _words, options: ClientFlags) => {
       const words = [...command.args];
       // No command begins with a digit.

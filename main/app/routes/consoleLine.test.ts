@@ -80,6 +80,22 @@ describe('a console line', () => {
     expect(await run('trace --watch')).toContain('Protocol screen');
   });
 
+  it.each([
+    [{ reason: 'no_majority' }, true],
+    [{ reason: 'faulty' }, true],
+    [{ reason: 'loading' }, true],
+    [{ reason: 'clock_jumped' }, true],
+    [{ reason: 'no_shift', mayBeRepeat: true }, true],
+    [{ reason: 'no_shift' }, false],
+    [{ reason: 'sold_out' }, false],
+    [{ reason: 'timeout' }, false],
+  ] as const)('says after %o whether an earlier attempt with a typed id may have succeeded: %s', async (fields, isSaid) => {
+    const run = async (line: string) =>
+      (await runConsoleLine(async ({ op }) => ({ ok: false, op, message: 'no', ...fields }), line, SITE)).text;
+    expect((await run('shift close 10 --id x')).includes('an earlier attempt with --id x may have succeeded')).toBe(isSaid);
+    expect(await run('shift close 10')).toBe('no');
+  });
+
   it('shows the same part of the log as the client, and says what it leaves out of a long one', async () => {
     expect(await outputLines('show', 40)).toHaveLength(42);
     expect((await outputLines('show', 40)).at(-1)).toMatch(/^40 /);

@@ -1,11 +1,11 @@
 import { parseLine } from '../../../shared/api/commandLine';
 import type { ConsoleOutput } from '../../../shared/api/ipc';
-import type { Request } from '../../../shared/api/requests';
+import { getRequestId, type Request } from '../../../shared/api/requests';
 import type { Response, ShowResponse } from '../../../shared/api/responses';
 import type { KioskService } from '../../../shared/api/service';
 import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../shared/commands/show';
 import { localized, toEnglish } from '../../../shared/i18n/messages';
-import { formatResponse } from '../../io/client/format';
+import { addEarlierAttempt, formatResponse } from '../../io/client/format';
 import { collectShowResponse } from '../../io/client/show';
 import { ShowText } from '../../io/client/showText';
 
@@ -32,7 +32,7 @@ export async function runConsoleLine(
     const lines = [...details, ...show.formatEntries(response.log), ...show.finish(), ...describeOmissions(request, response)];
     return { summary, text: lines.join('\n'), ok: true };
   }
-  const responses = [response];
+  const responses = [addEarlierAttempt(response, getRequestId(request))];
   for (const next of parsed.further ?? []) if (responses.at(-1)!.ok) responses.push(await execute(next));
   const toText = (each: Response) =>
     request.op === 'trace' && request.json ? JSON.stringify(each) : formatResponse(each, format, (id) => site.nameEvent(id));

@@ -136,6 +136,14 @@ describe('a single command', () => {
     expect(parseResponses(result)).toEqual([{ ...response, line: 1 }]);
   });
 
+  it('adds to a refusal that an earlier attempt may have succeeded, but only if its id was typed', async () => {
+    await serve(new FakeService(({ op }) => ({ ok: false, op, reason: 'no_majority', message: 'nothing was sold' })));
+    const typed = await run('buy', '2', '--id', 'x');
+    expect(typed).toMatchObject({ status: 1, stdout: expect.stringMatching(/^nothing was sold\nan earlier attempt with --id x may have/) });
+    expect(parseResponses(await run('--json', 'buy', '2', '--id', 'x'))).toMatchObject([{ reason: 'no_majority', mayBeRepeat: true }]);
+    expect((await run('buy', '2')).stdout).toBe('nothing was sold\n');
+  });
+
   it('says its id if Ctrl-C interrupts it', async (context) => {
     if (process.platform === 'win32') skipBecause(context, 'Windows has no signals');
     const received: Request[] = [];

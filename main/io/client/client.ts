@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import type { Writable } from 'node:stream';
 import { type ParsedLine, parseLine, respondToHelp } from '../../../shared/api/commandLine';
-import { isMutating, type Request } from '../../../shared/api/requests';
+import { getRequestId, isMutating, type Request } from '../../../shared/api/requests';
 import { getExitStatus, type Refusal, type Response } from '../../../shared/api/responses';
 import type { KioskId } from '../../../shared/ballot';
 import { changesState } from '../../../shared/commands';
@@ -16,7 +16,7 @@ import { writeLines } from '../../lib/terminal';
 import { type Result, toFailure } from '../site/load';
 import { findEndpoint } from './address';
 import { Connection, createClientRefusal } from './connection';
-import { formatProgress, formatResponse, formatSilence, formatUnlinked } from './format';
+import { addEarlierAttempt, formatProgress, formatResponse, formatSilence, formatUnlinked } from './format';
 import type { Execute } from './importArguments';
 import { collectShowResponse, startShow } from './show';
 import { ShowText } from './showText';
@@ -86,7 +86,7 @@ export class Client {
     const requests = [request, ...(parsed.further ?? [])];
     for (const next of requests) {
       const response = await this.executeWithProgress(connection, line, this.withRequestId(next));
-      await this.printResponse(line, response, connection);
+      await this.printResponse(line, addEarlierAttempt(response, getRequestId(parsed.request)), connection);
       if (response.ok) continue;
       if (next !== requests.at(-1) && !this.options.json) await this.print('the rest of the line was not run');
       return;

@@ -1,4 +1,4 @@
-import type { ProgressResponse, Refusal, Response } from '../../../shared/api/responses';
+import { isFinal, type ProgressResponse, type Refusal, type Response } from '../../../shared/api/responses';
 import { findDefinition } from '../../../shared/commands';
 import type { NameEvent } from '../../../shared/commands/definition';
 import { breakLine } from '../../../shared/commands/typedText';
@@ -8,6 +8,23 @@ import type { SiteFormat } from '../../../shared/i18n/formatters';
 export function formatResponse(response: Response, site: SiteFormat, nameEvent: NameEvent = (id) => id): string {
   if (response.ok && response.op === 'trace') return findDefinition('trace').formatResponse(response as never, site, nameEvent);
   return breakLines(response.ok ? findDefinition(response.op).formatResponse(response as never, site, nameEvent) : formatRefusal(response));
+}
+
+/**
+ * Adds to a refusal that an earlier attempt may have succeeded, unless the kiosk has ruled that out. Only a request whose id the user has
+ * typed can have had one.
+ */
+export function addEarlierAttempt(response: Response, typedId: string | undefined): Response {
+  if (response.ok) return response;
+  const { mayBeRepeat, ...refusal } = response;
+  const isUndecided = !isFinal(refusal);
+  if (typedId === undefined || refusal.reason === 'timeout' || !(isUndecided || mayBeRepeat)) return refusal;
+  const advice = isUndecided ? '; to find out, repeat it at a kiosk that has a majority' : '';
+  return {
+    ...refusal,
+    message: `${refusal.message}\nan earlier attempt with --id ${typedId} may have succeeded${advice}`,
+    mayBeRepeat: true,
+  };
 }
 
 function formatRefusal({ message, next, reason, requestId, cause }: Refusal): string {
