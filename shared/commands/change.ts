@@ -60,6 +60,8 @@ export interface ChangeResponse {
   readonly members: readonly KioskId[];
   /** The slot at which the new member list takes effect. Omitted if the membership did not need to change. */
   readonly inForce?: Slot;
+  /** Set for a repeated `change leader` if that kiosk does not lead now. */
+  readonly notLeading?: true;
   /** The absent kiosks that may know none of the voters that remain after a retirement; see `listStranded`. */
   readonly stranded?: readonly KioskId[];
 }
@@ -123,12 +125,12 @@ function parseAdditions(command: string, words: readonly string[]) {
   return groups.map((group) => ({ ...parseKioskAndAddress(command, group), ...parseRequestOptions(options) }));
 }
 
-function describeOutcome({ change, kiosk, members, inForce }: ChangeResponse): string {
+function describeOutcome({ change, kiosk, members, inForce, notLeading }: ChangeResponse): string {
   if (change === 'retire') return 'is retired';
   const isNew = inForce !== undefined;
   // The response to a repeated request has the members of today.
   if (!members.includes(kiosk)) return isNew ? 'is no longer a member' : 'is not a member';
-  if (change === 'leader') return 'is the leader';
+  if (change === 'leader') return notLeading ? 'was handed the leadership, but does not lead now' : 'is the leader';
   if (change === 'address') return isNew ? 'has the new address' : 'already has this address';
   return isNew ? 'is now a member' : 'is already a member';
 }

@@ -1,4 +1,4 @@
-import type { Refusal } from '../../../shared/api/responses';
+import type { Refusal, Response } from '../../../shared/api/responses';
 import { LIST_SETTINGS_OPTIONS, type ListPreview, listPreview, parseListSettings } from '../../../shared/commands/list';
 import { ParseError, parseRequestOptions, REQUEST_OPTIONS } from '../../../shared/commands/parsing';
 import type { Line } from '../../../shared/commands/words';
@@ -21,7 +21,7 @@ import { appError } from '../../../shared/i18n/messages';
 import { pluralize } from '../../../shared/i18n/pluralize';
 import { resolveUserPath } from '../site/folders';
 import { readImportFile } from '../storage/importFile';
-import { formatResponse } from './format';
+import { addEarlierAttempt, formatResponse } from './format';
 import { type Execute, type ImportArguments, parseImportArguments, toImportRefusal } from './importArguments';
 import { CHOICE_FLAGS, CHOICE_OPTIONS, chooseGuests, chooseValues, Question, toTyped } from './listChoices';
 
@@ -43,7 +43,8 @@ const SAMPLE_COUNT = 3;
 interface ListImportReport {
   readonly op: 'list';
   readonly dryRun: boolean;
-  readonly file: Omit<Selection, 'codes'> & {
+  /** This and `preview` are missing from a repeat that the list, as it is now, would refuse. */
+  readonly file?: Omit<Selection, 'codes'> & {
     readonly shop: Shop | null;
     /** The name of the column of codes, in the first sheet that is read. */
     readonly column: string;
@@ -53,7 +54,7 @@ interface ListImportReport {
     /** How many `disagreements` there are. */
     readonly contradicted: number;
   };
-  readonly preview: ListPreview;
+  readonly preview?: ListPreview;
 }
 
 /** The result of `list import`. Unless it is a dry run, it also has the fields of the response to `list`. A `question` has lines for people. */
@@ -77,28 +78,37 @@ async function runImport({ file: path, options }: ImportArguments, execute: Exec
   if (path === '' || name === undefined)
     throw new ParseError(`say which file, and which list in at most ${LIST_NAME_LENGTH_MAX} characters: list import <file> --name NAME`);
   const requestOptions = parseRequestOptions(options);
+  const toRefusal = (response: Response) => ({ ...(addEarlierAttempt(response, requestOptions.id) as Refusal), op: 'list' }) as const;
   const settings = parseListSettings(options);
   const bytes = await readImportFile('guests', resolveUserPath(path));
   const site = await execute({ op: 'status' });
-  if (!site.ok || site.op !== 'status') return { ...(site as Refusal), op: 'list' };
+  if (!site.ok || site.op !== 'status') return toRefusal(site);
   const sheets = await readSheets(bytes);
   const guests = chooseGuests(sheets, options);
   const events = findDateColumn(guests) === undefined ? [] : await fetchEvents(name, settings.events, execute);
-  if ('ok' in events) return { ...events, op: 'list' };
+  if ('ok' in events) return toRefusal(events);
   const filters = listFilters(guests, events, site);
   const { codes, ...selection } = selectCodes(guests, filters, chooseValues(filters, options));
   const { shop, tables } = guests;
   const fields = { name, ...settings, codes, isPresale: shop !== null };
   const preview = await execute({ op: 'list-preview', ...fields });
-  if (!preview.ok || preview.op !== 'list-preview') return { ...(preview as Refusal), op: 'list' };
+  const dryRun = options.has('dry-run');
+  const send = () => execute({ op: 'list', action: { kind: 'import', ...fields, confirmed: options.has('yes') }, ...requestOptions });
+  if (!preview.ok || preview.op !== 'list-preview') {
+    // The preview does not know of an earlier attempt. If there was none, the import is refused for the same reason.
+    const response = dryRun || requestOptions.id === undefined ? preview : await send();
+    return response.ok ? { ...response, op: 'list', dryRun } : toRefusal(response);
+  }
   const column = tables[0]!.names[tables[0]!.column!]!;
   const sheetsLeftOut = sheets.filter((sheet) => tables.every((table) => table.sheet !== sheet)).map((sheet) => sheet.name);
   const contradicted = selection.disagreements.length;
   const file = { shop, column, ...selection, contradicted, sample: codes.slice(0, SAMPLE_COUNT), sheetsLeftOut };
-  const report = { op: 'list', dryRun: options.has('dry-run'), file, preview } as const;
-  if (report.dryRun) return { ok: true, ...report };
-  const response = await execute({ op: 'list', action: { kind: 'import', ...fields, confirmed: options.has('yes') }, ...requestOptions });
-  return { ...response, ...report };
+  const report = { op: 'list', dryRun, file, preview } as const;
+  if (dryRun) return { ok: true, ...report };
+  const response = await send();
+  if (!response.ok || response.op !== 'list') return { ...toRefusal(response), ...report };
+  // A repeat reports what its first attempt has changed.
+  return { ...response, ...report, preview: { ...preview, added: response.added, removed: response.removed } };
 }
 
 /** Returns the given events, or else those that the list has. */

@@ -9,6 +9,7 @@ import type { Attempt } from '../outbox/attempt';
 import type { CardSales } from '../outbox/cardSales';
 import type { Outbox } from '../outbox/outbox';
 import type { StatusDeps } from '../status/status';
+import type { Earlier } from './repeats';
 import type { Reprinter } from './sales/reprint';
 import type { Submitter } from './submitter';
 
@@ -41,9 +42,14 @@ interface HandlerTraits {
 }
 
 /** What the kiosk does with a request that has an id. Most need only `build`. */
-export interface CommandHandler<R = MutatingRequest, C = Command> extends HandlerTraits {
-  /** Turns a request into its command. A request that is refused here, or has no single command, gets its response instead. */
-  build(request: R, base: CommandBase, deps: HandlerDeps): C | Response | Promise<C | Response>;
+export interface CommandHandler<R extends MutatingRequest = MutatingRequest, C = Command> extends HandlerTraits {
+  /** Refuses a request that must not take effect now. It is skipped once the log has decided the request, so that a repeat gets its result. */
+  check?(request: R, base: CommandBase, deps: HandlerDeps): Refusal | null;
+  /**
+   * Turns a request into its command. A request that is refused here, or has no single command, gets its response instead.
+   * @param earlier a repeat must get the same fingerprint. So what the request leaves open comes from here, and only otherwise from the state
+   */
+  build(request: R, base: CommandBase, deps: HandlerDeps, earlier?: Earlier<R['op']>): C | Response | Promise<C | Response>;
   /** Makes one attempt. By default, it submits the command and responds with the log's result. */
   send?(command: C, deps: HandlerDeps, options: SendOptions): Promise<Attempt>;
   /** Makes another attempt for the outbox. By default, that is `Submitter.check` and `send`. */

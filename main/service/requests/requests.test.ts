@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Request } from '../../../shared/api/requests';
+import type { Command } from '../../../shared/commands';
+import { applyOne, bootstrapSite } from '../../core/tickets/fixtures';
 import type { ClerkSession } from '../signIn/session';
 import type { HandlerDeps } from './handler';
 import { Requests } from './requests';
@@ -18,3 +20,28 @@ it.each(['attendance', 'import', 'list', 'list-preview', 'refunds', 'shifts', 's
     expect(response).toMatchObject({ ok: false, reason: 'unreachable' });
   },
 );
+
+it.each([
+  ['has no shift', [1]],
+  ['has a shift of its own', [1, 2]],
+])('a repeated `shift close` gets its first response at a kiosk that is behind, and %s', async (_, kiosksWithShift) => {
+  const tickets = bootstrapSite();
+  for (const kiosk of kiosksWithShift) applyOne(tickets, { op: 'shift', kiosk, action: { kind: 'open', float: 0 } });
+  let first: object | undefined;
+  const catchUp = async () => {
+    first ??= applyOne(tickets, { op: 'shift', requestId: 'x', kiosk: 1, action: { kind: 'close', shift: 1, counted: 10 } });
+    return true;
+  };
+  const submitter = {
+    buildBaseFields: () => ({ requestId: 'x', kiosk: 2, clerk: 'operator', issued: 0, at: 0 }),
+    check: async () => null,
+    send: (command: Command) => catchUp().then(() => ({ kind: 'applied', result: applyOne(tickets, command) })),
+  };
+  const engine = { tickets, requests: new Map(), isOnline: true };
+  const deps = { engine, submitter, self: { id: 2 }, driver: { confirm: catchUp }, cards: { enter: () => null }, outbox: { on: () => {} } };
+  const response = await new Requests(deps as unknown as HandlerDeps, {} as ClerkSession).handle(
+    { op: 'shift', action: { kind: 'close', counted: 10 }, id: 'x' },
+    { kind: 'operator', caller: { hasLeft: () => false, waitForTurn: async () => {} } },
+  );
+  expect(response).toEqual({ ...first, ok: true, shift: 1, requestId: 'x' });
+});

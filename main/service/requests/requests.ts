@@ -1,9 +1,10 @@
 import { isMutating, type MutatingRequest, type Request } from '../../../shared/api/requests';
-import type { ProgressListener, Response } from '../../../shared/api/responses';
+import { isFinal, type ProgressListener, type Response } from '../../../shared/api/responses';
 import type { Actor } from '../../../shared/api/service';
 import type { Command } from '../../../shared/commands';
 import { OPERATOR } from '../../../shared/domain/clerks';
 import { nameListsLacking } from '../../../shared/domain/listEvents';
+import { NO_MAJORITY_MS } from '../../core/engine';
 import { createClientRefusal } from '../../io/client/connection';
 import { type Attempt, refusedHere } from '../outbox/attempt';
 import type { CardRole } from '../outbox/cardSales';
@@ -16,15 +17,19 @@ import { DRAWER_DEADLINE_MS, needsCashDrawer } from './cashDrawer';
 import { addListsAsOf, addMissingGates } from './gate/doubts';
 import type { CommandHandler, HandlerDeps, LocalHandler, SendOptions } from './handler';
 import { addCause } from './noMajority';
+import { findEarlier, isDecided } from './repeats';
 import { toAttempt } from './submitter';
 import { HANDLERS } from './table';
 
-const DEFAULTS: Required<Pick<CommandHandler, 'send' | 'explain'>> = {
+type Built = Command | Response;
+
+const DEFAULTS: Required<Pick<CommandHandler, 'check' | 'send' | 'explain'>> = {
+  check: () => null,
   send: async (command, { submitter }, { timeoutMs }) => toAttempt(command, await submitter.send(command, timeoutMs)),
   explain: (refusal) => refusal,
 };
 
-/** Takes every request through the same steps: authorize, build, save, send, explain. `HANDLERS` has each one's own part. */
+/** Takes every request through the same steps: authorize, check, build, save, send, explain. `HANDLERS` has each one's own part. */
 export class Requests {
   readonly metrics = new MetricsCollector(Date.now());
   /** Opens the cash drawer, whenever the clerk takes in or pays out cash. It does nothing if the kiosk runs without a window. */
@@ -86,7 +91,14 @@ export class Requests {
     }
 
     const handler: Pick<CommandHandler, 'build'> & typeof DEFAULTS = { ...DEFAULTS, ...HANDLERS[request.op] };
-    const command = await handler.build(request, deps.submitter.buildBaseFields(request, approver), deps);
+    const build = () => {
+      const base = deps.submitter.buildBaseFields(request, approver);
+      const refusal = isDecided(base.requestId, deps.engine) ? null : handler.check(request, base, deps);
+      return refusal ?? handler.build(request, base, deps, findEarlier(request.op, base.requestId, deps.engine));
+    };
+    const wasDecided = request.id !== undefined && isDecided(request.id, deps.engine);
+    const isTyped = caller !== undefined || (actor.kind === 'clerk' && actor.isConsole === true);
+    const command = await (isTyped && request.id !== undefined ? this.buildTyped(request.id, wasDecided, build) : build());
     if ('ok' in command) return measure(command);
     const explain = (response: Response) => (response.ok ? response : handler.explain(response, command, deps));
     const tooLittle = deps.cards.enter(command, role);
@@ -96,10 +108,24 @@ export class Requests {
     if (refusal !== null) return measure(explain(refusal));
 
     const send = async (onProgress?: ProgressListener) => {
-      const { kind, response } = await handler.send(command, deps, { timeoutMs: request.timeoutMs, onProgress });
+      const options = { timeoutMs: request.timeoutMs, onProgress };
+      const attempt = await handler.send(command, deps, options);
+      // An attempt that this kiosk did not know of may have come first, with other defaults. Now it knows them.
+      const again = !wasDecided && !attempt.response.ok && attempt.response.reason === 'id_reused' ? await build() : null;
+      const { kind, response } = again === null || 'ok' in again ? attempt : await handler.send(again, deps, options);
       return { kind, response: measure(explain(response)) };
     };
     return { command, send, explain };
+  }
+
+  /** A typed request may repeat one that was made at another kiosk. So this kiosk catches up before it refuses one by its own state. */
+  private async buildTyped(id: string, wasDecided: boolean, build: () => Built | Promise<Built>): Promise<Built> {
+    const { engine, driver } = this.deps;
+    const built = await build();
+    if (!('ok' in built) || built.ok || !isFinal(built)) return built;
+    const isConfirmed = !wasDecided && engine.isOnline && (await driver.confirm(NO_MAJORITY_MS));
+    if (!wasDecided && isDecided(id, engine)) return this.buildTyped(id, true, build);
+    return isConfirmed && engine.requests.get(id) === undefined ? built : { ...built, mayBeRepeat: true };
   }
 
   /** Lets the outbox save a clerk's command and send it until the response is final. Then opens the drawer, if cash changes hands. */

@@ -7,6 +7,7 @@ import { DEFAULT_SHIFT_LIMIT, type ShiftsRequest } from '../../../shared/command
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
 import { hashPin } from '../signIn/pins';
 import type { Handler, HandlerDeps } from './handler';
+import { type Earlier, isDecided } from './repeats';
 
 /** Adds or changes a clerk. The PIN is hashed first, so that it never enters the log. */
 export async function buildClerk({ action }: ClerkRequest, base: CommandBase): Promise<ClerkCommand> {
@@ -18,13 +19,14 @@ export async function buildClerk({ action }: ClerkRequest, base: CommandBase): P
 
 /** Opens, closes or updates a shift. If the request names no shift, it applies to this kiosk's open shift. */
 export const shift: Handler<'shift'> = {
-  build({ action }, base, deps) {
+  build({ action }, base, deps, [earlier]: Earlier<'shift'> = []) {
     if (action.kind === 'open') return { op: 'shift', ...base, action };
     const refuse = refusalFactory('shift', base.requestId);
     const ownShift = deps.engine.tickets.shifts.findOpen(deps.self.id)?.shift;
-    const shift = action.shift ?? ownShift;
+    const shift = action.shift ?? (earlier?.kind === action.kind ? earlier.shift : ownShift);
     if (shift === undefined) return refuse('no_shift', messageFields('no_open_shift'));
-    if (action.kind === 'close' && shift === ownShift && deps.cards.hasOpenSale) return refuse('not_allowed', messageFields('card_open'));
+    const isHeldUp = action.kind === 'close' && shift === ownShift && deps.cards.hasOpenSale;
+    if (isHeldUp && !isDecided(base.requestId, deps.engine)) return refuse('not_allowed', messageFields('card_open'));
     return { op: 'shift', ...base, action: { ...action, shift } };
   },
   explain: (refusal, { action }) => (action.kind === 'float' || action.kind === 'close' ? explainCorrection(refusal) : refusal),

@@ -11,7 +11,7 @@ import { handleImport } from './kiosks/import';
 import { handleInvite } from './kiosks/invite';
 import { changeMembers } from './kiosks/membership';
 import { handleRecover } from './kiosks/recover';
-import { buildWriteOff, lockOutStolen, sendStolen } from './kiosks/roster';
+import { checkWriteOff, lockOutStolen, sendStolen } from './kiosks/roster';
 import { buildUpdate } from './kiosks/update';
 import { handleAttendance, handleRefunds } from './reads/reports';
 import { handleShow } from './reads/show';
@@ -65,7 +65,7 @@ export const HANDLERS: { readonly [Op in Operation]: Handler<Op> } = {
   retire: changeMembers('retire'),
   change: changeMembers('change'),
   stolen: { build: lockOutStolen, send: sendStolen },
-  'write-off': { build: buildWriteOff },
+  'write-off': { check: checkWriteOff, build: copyFields },
   import: { build: handleImport, isLong: true },
   recover: { answer: handleRecover },
   update: { build: buildUpdate },

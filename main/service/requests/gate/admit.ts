@@ -19,9 +19,11 @@ import {
   parseSaleSlot,
   type Scan,
 } from '../../../core/tickets';
+import { verifyCode } from '../../../io/site/ticketCode';
 import { refusedHere } from '../../outbox/attempt';
 import { getVenueSettings, listGuestLists } from '../../status/status';
 import type { Handler, HandlerDeps } from '../handler';
+import { type Earlier, isDecided } from '../repeats';
 import { toAttempt } from '../submitter';
 import { readCode } from './codes';
 import { checkGateReady, excuseWhileLoading } from './doubts';
@@ -31,11 +33,11 @@ import { findByNumber, resolveTicketNumber } from './ticketNumbers';
 type ScanRequest = AdmitRequest | VerifyRequest;
 
 export const admit: Handler<'admit'> = {
-  async build(request, { requestId, approver }, deps) {
+  async build(request, { requestId, approver }, deps, earlier) {
     const wait = await checkGateReady(request, deps);
     if (wait !== null) return wait;
     // The site's time and the log may have moved on while the gate was waiting.
-    const built = await buildAdmit(request, deps.submitter.buildBaseFields({ ...request, id: requestId }, approver), deps);
+    const built = await buildAdmit(request, deps.submitter.buildBaseFields({ ...request, id: requestId }, approver), deps, earlier);
     return 'ok' in built ? (excuseWhileLoading(built, deps) ?? built) : built;
   },
   async send(command, deps, { timeoutMs }) {
@@ -51,18 +53,45 @@ export const verify: Handler<'verify'> = {
 };
 
 /** Reads the ticket of a guest. The log then decides whether it was already used. An offline kiosk checks its own ledger instead. */
-export async function buildAdmit(request: AdmitRequest, base: CommandBase, deps: HandlerDeps): Promise<AdmitCommand | Refusal> {
+export async function buildAdmit(
+  request: AdmitRequest,
+  base: CommandBase,
+  deps: HandlerDeps,
+  earlier: Earlier<'admit'> = [],
+): Promise<AdmitCommand | Refusal> {
   const { action = 'in', manager } = request;
   const flags = { ...(manager && { manager }), ...((request.ticket ?? request.manual) && { manual: true as const }) };
   const scan = { op: 'admit', ...base, gate: resolveGate(request, deps), action, ...flags } as const;
   const commands = findListTickets(listReadings(request), request.manual === true, scan, deps).map(
     (ticket): AdmitCommand => ({ ...scan, ...ticket }),
   );
+  const first = earlier.length > 0 && isDecided(base.requestId, deps.engine) ? findFirstTicket(request, earlier, commands, deps) : null;
+  if (first !== null && isRetry({ ...scan, ...first }, deps)) return { ...scan, ...first };
   if (commands.length > 0) return commands.find((command) => isRetry(command, deps)) ?? chooseListScan(commands, deps);
   const code = await readTicket(request, deps);
   if (!code.ok) return refusalFactory('admit', base.requestId)(...explainNotFound(request, code.why, deps));
   const { ok: _, ...ticket } = code;
   return { ...scan, ...ticket };
+}
+
+/**
+ * Returns the ticket that a decided request means. Since then its list may have got other events, its number may have been sold again, and
+ * its signer may have been stolen. The result is not checked, so it must only be used to look up the first response.
+ */
+function findFirstTicket(
+  { code, ticket }: AdmitRequest,
+  [, owner = '', event = '', number = 0]: Earlier<'admit'>,
+  listScans: readonly AdmitCommand[],
+  { engine, files }: HandlerDeps,
+): Pick<AdmitCommand, 'sale' | 'list' | 'event' | 'number' | 'secret'> | null {
+  if (listScans.some((scan) => scan.list === owner && scan.number === number)) return { list: owner, event, number };
+  if (ticket === undefined) {
+    const read = verifyCode(code!, files.keyring);
+    return read.ok ? read.ticket : null;
+  }
+  const named = { sale: ticket.sale ?? owner, event: ticket.event ?? event, number: ticket.number ?? number };
+  const secret = engine.tickets.ticketSecrets(named)[ticket.replacement ?? 0];
+  return secret === undefined ? null : { ...named, secret };
 }
 
 /** Reports whether an earlier attempt with this request id was for the same ticket. */

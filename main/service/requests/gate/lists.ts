@@ -1,4 +1,4 @@
-import { setImmediate } from 'node:timers/promises';
+import { setImmediate, setTimeout } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { type Refusal, refusalFactory } from '../../../../shared/api/responses';
 import type { CommandBase } from '../../../../shared/commands';
@@ -14,8 +14,10 @@ import { foldCode, learnCardRules, listCases, normalizeCode, readsBankCards } fr
 import type { GuestList } from '../../../../shared/domain/lists';
 import { messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import { checkListPlan, listEventIds, listUsedNumbers } from '../../../core/tickets';
+import { sha256 } from '../../../lib/hash';
 import { type Attempt, tryAgain } from '../../outbox/attempt';
 import type { HandlerDeps, SendOptions } from '../handler';
+import { type Earlier, findEarlier, isDecided } from '../repeats';
 import { toAttempt } from '../submitter';
 
 /** How many codes are hashed before the kiosk attends to other work. That takes a few milliseconds. */
@@ -26,31 +28,39 @@ const LARGE_REMOVAL_SHARE = 0.1;
 const SHORT_LIST_COUNT = 4;
 /** So many codes are enough to tell whether a file is that of another list. */
 const SAMPLE_COUNT = 200;
+const STEP_HASH_LENGTH = 24;
+const KEY_WAIT_MS = 5_000;
+const KEY_POLL_MS = 50;
 
 type Import = Omit<ListPreviewRequest, 'op'> & { readonly confirmed?: boolean | undefined };
 
 /** Turns a request into the command that changes a list. For an import, it first sends the commands that come before that one. */
-export async function buildList({ action, timeoutMs }: ListRequest, base: CommandBase, deps: HandlerDeps): Promise<ListCommand | Refusal> {
+export async function buildList(
+  { action, timeoutMs }: ListRequest,
+  base: CommandBase,
+  deps: HandlerDeps,
+  earlier: Earlier<'list'> = [],
+): Promise<ListCommand | Refusal> {
   const { engine, submitter } = deps;
   const { requestId } = base;
   const refuse = refusalFactory('list', requestId);
   const notReady = await submitter.checkReady('list', requestId);
   if (notReady !== null) return notReady;
   const { lists } = engine.tickets;
-  // A repeated request must get its result again, even if the list was erased by it.
-  const earlier = engine.tickets.findStoredResult(requestId)?.result;
-  const current = earlier?.ok && earlier.op === 'list' ? lists.get(earlier.list) : lists.findByName(action.name);
-  if (action.kind === 'import' && (earlier === undefined || current === undefined)) return stageImport(action, base, deps, timeoutMs);
-  if (current === undefined) return refuse('unknown_list', messageFields('unknown_list', action.name));
-  const isOtherFile = async (codes: readonly string[]) =>
-    codes.length !== current.count || (await findListed(current, codes, deps))?.size !== codes.length;
-  if (action.kind === 'import' && earlier?.ok && (await isOtherFile(action.codes)))
+  const [earlierId, , ...earlierSettings] = earlier;
+  const isRepeat = isDecided(requestId, engine);
+  // The list of a repeated request may have been erased, and its name may be another list's.
+  const earlierList = isRepeat ? lists.all.find(({ id }) => id === earlierId) : undefined;
+  const current = earlierList?.name.toLowerCase() === action.name.toLowerCase() ? earlierList : lists.findByName(action.name);
+  if (action.kind === 'import' && !isRepeat) return stageImport(action, base, deps, timeoutMs);
+  if (action.kind === 'import' && (current === undefined || (await isOtherFile(action.codes, current, requestId, deps))))
     return refuse('id_reused', messageFields('id_reused', requestId));
+  if (current === undefined) return refuse('unknown_list', messageFields('unknown_list', action.name));
   const fields = { op: 'list', ...base, list: current.id, name: current.name } as const;
   switch (action.kind) {
     case 'import':
     case 'change':
-      return { ...fields, action: { kind: 'change', ...resolveSettings(action, current) } };
+      return { ...fields, action: { kind: 'change', ...resolveSettings(action, current, ...earlierSettings) } };
     case 'erase':
       return { ...fields, action: { kind: 'erase' } };
     case 'forget-cards':
@@ -59,12 +69,12 @@ export async function buildList({ action, timeoutMs }: ListRequest, base: Comman
       const learned = learnCardRules(action.readings, action.number);
       if (learned === null) return refuse('bad_request', messageFields('card_lacks_number'));
       if (learned.some(readsBankCards)) return refuse('not_allowed', messageFields('card_like_bank_card'));
-      // Only a number that the list has shows that the rule reads the right digits. A repeated request has been checked already.
-      if (earlier === undefined) {
-        const listed = await findListed(current, [action.number], deps);
-        if (listed === null) return refuse('cannot_check', messageFields('list_key_missing', current.name));
-        if (listed.size === 0) return refuse('not_allowed', messageFields('card_not_listed', current.name));
-      }
+      // This only fetches the first result, and the rules are no part of the fingerprint.
+      if (isRepeat) return { ...fields, action: { kind: 'cards', rules: [...learned] } };
+      // Only a number that the list has shows that the rule reads the right digits.
+      const listed = await findListed(current, [action.number], deps);
+      if (listed === null) return refuse('cannot_check', messageFields('list_key_missing', current.name));
+      if (listed.size === 0) return refuse('not_allowed', messageFields('card_not_listed', current.name));
       const rules = [...current.cards, ...learned.filter((rule) => !current.cards.some((other) => isDeepStrictEqual(rule, other)))];
       if (rules.length > LIST_CARD_RULES_MAX) return refuse('not_allowed', messageFields('card_rules_full', current.name));
       return { ...fields, action: { kind: 'cards', rules } };
@@ -80,49 +90,86 @@ export async function sendList(command: ListCommand, { submitter, links }: Handl
   return error === undefined ? attempt : tryAgain(command, messageFields('list_key_not_deleted', error));
 }
 
-function resolveSettings({ events, takesPlaces }: Pick<Import, 'events' | 'takesPlaces'>, current: GuestList | undefined) {
-  return {
-    events: events ?? (current === undefined ? [] : listEventIds(current)),
-    takesPlaces: takesPlaces ?? current?.takesPlaces ?? false,
-  };
+function resolveSettings(
+  { events, takesPlaces }: Pick<Import, 'events' | 'takesPlaces'>,
+  current: GuestList | undefined,
+  defaultEvents = current === undefined ? [] : listEventIds(current),
+  defaultTakesPlaces = current?.takesPlaces ?? false,
+) {
+  return { events: events ?? defaultEvents, takesPlaces: takesPlaces ?? defaultTakesPlaces };
+}
+
+/** Reports whether a successful import was of other codes. Its fingerprint does not say. Without the list's key, only their number does. */
+async function isOtherFile(codes: readonly string[], list: GuestList, requestId: string, deps: HandlerDeps): Promise<boolean> {
+  const result = deps.engine.tickets.findStoredResult(requestId)?.result;
+  if (!result?.ok || result.op !== 'list') return false;
+  if (result.count !== codes.length) return true;
+  const draft = await makeDraft(codes, list.id, requestId, deps);
+  if (draft === null || isDecided(deriveStepId(requestId, `${draft.id} 0`), deps.engine)) return false;
+  // Up to 0.8.0, the ids of the steps were random.
+  return (await findListed(list, codes, deps))?.size !== codes.length;
+}
+
+/** Every attempt of an import gives its steps the same ids. So each takes effect once, and no attempt interrupts another. */
+function deriveStepId(requestId: string, step: string): string {
+  // The steps of the demo's import are housekeeping too.
+  const prefix = requestId.startsWith(DEMO_REQUEST_PREFIX) ? DEMO_REQUEST_PREFIX : '';
+  return `${prefix}list-${sha256(`${requestId} ${step}`).slice(0, STEP_HASH_LENGTH)}`;
+}
+
+/** Returns the digests of the codes, and an id that depends on them and on the request. Returns null if this kiosk lacks the list's key. */
+async function makeDraft(codes: readonly string[], list: string, requestId: string, deps: HandlerDeps) {
+  const digest = findStableDigester(list, deps);
+  if (digest === null) return null;
+  // The order of the file might tell who is behind a digest.
+  const digests = (await mapCodes(codes, digest)).sort();
+  await setImmediate();
+  return { id: deriveStepId(requestId, digests.join('')), digests };
 }
 
 /** Makes the list if it is new, and sends the digests as a draft. Returns the command that puts the draft into effect. */
 async function stageImport(request: Import, base: CommandBase, deps: HandlerDeps, timeoutMs?: number): Promise<ListCommand | Refusal> {
   const { engine, links, driver, submitter } = deps;
-  const refuse = refusalFactory('list', base.requestId);
+  const { requestId } = base;
+  const refuse = refusalFactory('list', requestId);
   // A kiosk that is behind would show a wrong difference, or make a list that exists.
   if (!(await driver.confirm())) return refuse('no_majority', messageFields('list_needs_majority'));
+  const { lists } = engine.tickets;
+  const createId = deriveStepId(requestId, `create ${request.name.toLowerCase()}`);
+  const [earlierList] = findEarlier('list', createId, engine);
+  // If an earlier attempt has just made the list at another kiosk, its key is on the way.
+  const lacksKey = () => lists.current.some(({ id }) => id === earlierList && !links.listKeys.ids.includes(id));
+  for (const deadline = performance.now() + KEY_WAIT_MS; lacksKey() && performance.now() < deadline; ) await setTimeout(KEY_POLL_MS);
   const preview = await previewImport(request, deps);
   if (!preview.ok) return refuse(preview.reason, toMessageFields(preview.said!));
   const { name, count, removed, takesPlaces } = preview;
   if (preview.isLargeRemoval && request.confirmed !== true)
     return refuse('not_allowed', messageFields('list_large_removal', name, removed));
   const events = [...preview.events];
-  const existing = engine.tickets.lists.findByName(name);
-  const list = existing?.id ?? (await links.listKeys.create().catch((error: NodeJS.ErrnoException) => error));
+  const existing = lists.findByName(name);
+  const list = existing?.id ?? earlierList ?? (await links.listKeys.create().catch((error: NodeJS.ErrnoException) => error));
   if (typeof list !== 'string') return refuse('faulty', messageFields('action_unsaved', list.code ?? list.name));
-  const digest = findStableDigester(list, deps);
-  if (digest === null) return refuse('cannot_check', messageFields('list_key_missing', name));
-  // The order of the file might tell who is behind a digest.
-  const digests = (await mapCodes(request.codes, digest)).sort();
-  await setImmediate();
-  const draft = submitter.newRequestId();
-  const steps: ListCommand['action'][] = existing === undefined ? [{ kind: 'create', events, takesPlaces }] : [];
-  for (let start = 0; start < count; start += DIGESTS_PER_COMMAND)
-    steps.push({ kind: 'stage', draft, isFirst: start === 0, digests: digests.slice(start, start + DIGESTS_PER_COMMAND).join('') });
-  // The steps of the demo's import are housekeeping too.
-  const idPrefix = base.requestId.startsWith(DEMO_REQUEST_PREFIX) ? DEMO_REQUEST_PREFIX : '';
-  for (const action of steps) {
-    const id = `${idPrefix}${submitter.newRequestId()}`;
+  const submitStep = async (id: string, action: ListCommand['action']): Promise<Refusal | null> => {
     const fields = submitter.buildBaseFields({ id, clerk: base.clerk }, base.approver);
     const response = await submitter.submit({ op: 'list', ...fields, list, name, action }, timeoutMs);
-    if (response.ok) continue;
-    // Whatever becomes of this step, the import can't take effect without its last command.
+    if (response.ok) return null;
+    // Whatever becomes of this step, this attempt can't take effect without its last command.
     const isLost = response.reason === 'timeout' || response.reason === 'no_majority';
-    return isLost ? refuse('no_majority', messageFields('list_needs_majority')) : { ...response, requestId: base.requestId };
+    return isLost ? refuse('no_majority', messageFields('list_needs_majority')) : { ...response, requestId };
+  };
+  const notCreated = existing === undefined ? await submitStep(createId, { kind: 'create', events, takesPlaces }) : null;
+  // An attempt at another kiosk has made the list first.
+  if (notCreated?.reason === 'id_reused' && lists.findByName(name) !== undefined) return stageImport(request, base, deps, timeoutMs);
+  if (notCreated !== null) return notCreated;
+  const draft = await makeDraft(request.codes, list, requestId, deps);
+  if (draft === null) return refuse('cannot_check', messageFields('list_key_missing', name));
+  for (let start = 0; start < count; start += DIGESTS_PER_COMMAND) {
+    const digests = draft.digests.slice(start, start + DIGESTS_PER_COMMAND).join('');
+    const action = { kind: 'stage', draft: draft.id, isFirst: start === 0, digests } as const;
+    const refusal = await submitStep(deriveStepId(requestId, `${draft.id} ${start}`), action);
+    if (refusal !== null) return refusal;
   }
-  return { op: 'list', ...base, list, name, action: { kind: 'change', events, takesPlaces, draft: { id: draft, count } } };
+  return { op: 'list', ...base, list, name, action: { kind: 'change', events, takesPlaces, draft: { id: draft.id, count } } };
 }
 
 /** Returns what an import would change, or why it is refused. */

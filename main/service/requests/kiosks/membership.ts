@@ -13,23 +13,32 @@ import { explainNotSent } from '../submitter';
 import { findStep } from './changeStep';
 
 const PROGRESS_INTERVAL_MS = 100;
+const HANDOVER_WAIT_MS = 1_000;
 
 type Op = ChangeResponse['op'];
 
 /** Executes membership requests (add, remove, retire, change an address, transfer the leadership) and reports their progress. */
 export function changeMembers(op: Op): CommandHandler<RequestOf[Op], ChangeCommand> {
-  return { build, send: (...args) => send(op, ...args), resume };
+  return { check, build, send: (...args) => send(op, ...args), resume };
 }
 
-function build(request: RequestOf[Op], base: CommandBase, { engine, files, links }: HandlerDeps): ChangeCommand | Refusal {
+function toKind(request: RequestOf[Op]): MembershipChangeSpec['kind'] {
+  return request.op === 'change' ? request.change : request.op === 'add_kiosk' ? 'add' : request.op;
+}
+
+function check(request: RequestOf[Op], base: CommandBase, { engine, files }: HandlerDeps): Refusal | null {
+  const key = files.keyring.stateOf(request.kiosk);
+  // A kiosk with a problem says that instead.
+  if (key === 'known' || key === 'unknown' || takesVote({ kind: toKind(request) }) || engine.problem !== null) return null;
+  return refusalFactory(request.op, base.requestId)('not_allowed', messageFields(REVOCATION_MESSAGES[key], request.kiosk));
+}
+
+function build(request: RequestOf[Op], base: CommandBase, { engine, links }: HandlerDeps): ChangeCommand | Refusal {
   const { op, kiosk } = request;
   const { host, port }: Partial<Pick<RequestOf['change'], 'host' | 'port'>> = op === 'retire' ? {} : request;
   const refuse = refusalFactory(op, base.requestId);
   if (engine.problem !== null) return refuse('faulty', toMessageFields(engine.problem));
-  const kind = op === 'change' ? request.change : op === 'add_kiosk' ? 'add' : op;
-  const key = files.keyring.stateOf(kiosk);
-  if (key !== 'known' && key !== 'unknown' && !takesVote({ kind }))
-    return refuse('not_allowed', messageFields(REVOCATION_MESSAGES[key], kiosk));
+  const kind = toKind(request);
   let change: MembershipChangeSpec;
   if (kind === 'add') {
     const address = host === undefined ? links.addresses.get(kiosk) : { host, port };
@@ -70,8 +79,11 @@ async function send(op: Op, command: ChangeCommand, deps: HandlerDeps, options: 
   };
   const progressTimer = setInterval(reportProgress, PROGRESS_INTERVAL_MS);
   reportProgress();
-  const outcome = await deps.driver.request(command, options.timeoutMs ?? CHANGE_TIMEOUT_MS);
+  // The leadership is handed over only once, and may have moved on since. So a repeat must not wait long for its kiosk to lead.
+  const isRepeat = change.kind === 'leader' && deps.engine.tickets.findKnownResult(command)?.ok === true;
+  const outcome = await deps.driver.request(command, isRepeat ? HANDOVER_WAIT_MS : (options.timeoutMs ?? CHANGE_TIMEOUT_MS));
   clearInterval(progressTimer);
+  if (isRepeat) return final(await confirm(op, command, null, deps));
   if (outcome.kind === 'no_majority') return refusedHere(refuse('no_majority', explainNoMajority(deps)));
   if (outcome.kind === 'timeout' && change.kind === 'add') {
     const address = change.host === undefined ? null : `${change.host}:${change.port}`;
@@ -92,14 +104,15 @@ async function confirm(
   deps: HandlerDeps,
 ): Promise<ChangeResponse | Refusal> {
   const { kiosk } = change;
-  const { members, membersEffectiveFrom } = deps.driver.view();
+  const { members, membersEffectiveFrom, leader } = deps.driver.view();
   // The result may be that of an earlier request with this id.
   if (change.kind === 'remove' && members.some(({ node }) => node === kiosk))
     return refusalFactory(op, requestId)('id_reused', messageFields('id_reused', requestId));
   // An audit, a restore and a new incarnation go by the keyring, so it must have the retirement too.
   if (change.kind === 'retire') await deps.files.saveKeyring();
   const inForce = slot !== null && slot + ALPHA === membersEffectiveFrom ? { inForce: membersEffectiveFrom } : {};
-  return { ok: true, op, requestId, change: change.kind, kiosk, members: members.map(({ node }) => node), ...inForce };
+  const notLeading = change.kind === 'leader' && slot === null && leader !== kiosk && { notLeading: true as const };
+  return { ok: true, op, requestId, change: change.kind, kiosk, members: members.map(({ node }) => node), ...inForce, ...notLeading };
 }
 
 function measureProgress(op: Op, command: ChangeCommand, { driver, engine, history, self }: HandlerDeps): ProgressResponse {

@@ -166,7 +166,8 @@ it.each(['left_behind', 'retired', 'stolen'] as const)('a key that is %s can be 
   const { keyring, deps } = openKiosk();
   keyring.add([{ enrolment: keyring.get(4)!, state }]);
   const base = { requestId: 'a', kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
-  const build = (op: 'retire' | 'add_kiosk') => changeMembers(op).build({ op, kiosk: 4 }, base, deps);
+  const build = (op: 'retire' | 'add_kiosk') =>
+    changeMembers(op).check!({ op, kiosk: 4 }, base, deps) ?? changeMembers(op).build({ op, kiosk: 4 }, base, deps);
   expect(build('retire')).toEqual({ op: 'change', ...base, change: { kind: 'retire', kiosk: 4 } });
   expect(build('add_kiosk')).toMatchObject({ ok: false, op: 'add_kiosk', said: { code: `kiosk_${state}` } });
 });

@@ -94,10 +94,10 @@ export async function sendStolen(command: StolenCommand, deps: HandlerDeps, { ti
   return final({ ok: true, op, requestId, kiosks, reserves, slot, enrolled: listEnrolledBy(kiosks, files.keyring, self.id) });
 }
 
-/** Writes off a kiosk's offline ticket reserve. This is refused while that kiosk is reachable, unless it is reported stolen. */
-export function buildWriteOff({ op, reserve: id, soldUpTo }: RequestOf['write-off'], base: CommandBase, deps: HandlerDeps) {
+/** Refuses to write off a kiosk's reserve while that kiosk is reachable, unless it is reported stolen. */
+export function checkWriteOff({ op, reserve: id, soldUpTo }: RequestOf['write-off'], base: CommandBase, deps: HandlerDeps) {
   const reserve = deps.engine.tickets.reserves.get(id);
   if (soldUpTo !== 'stolen' && reserve !== undefined && deps.engine.escrow.recalls.isHolderReachable(reserve))
     return refusalFactory(op, base.requestId)('not_allowed', messageFields('holder_runs', reserve.kiosk));
-  return { op, ...base, reserve: id, soldUpTo };
+  return null;
 }

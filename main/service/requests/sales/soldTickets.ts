@@ -39,43 +39,44 @@ export const cancel: Handler<'cancel'> = {
 
 /** Voids a sale or some of its tickets. The refund is booked to this kiosk's open shift. */
 export const voidSale: Handler<'void'> = {
+  check: (request, base, deps) => checkSale(request, 'money', base, deps),
   build(request, base, deps) {
     const { tickets: _, ...fields } = copyFields(request, base);
-    const tickets = checkSale(request, 'money', base, deps) ?? resolveTickets(request, base, deps);
+    const tickets = resolveTickets(request, base, deps);
     return 'ok' in tickets ? tickets : { ...fields, ...deps.submitter.buildShiftField(base.clerk), ...tickets };
   },
 };
 
 export const payment: Handler<'payment'> = {
-  build: (request, base, deps) => checkSale(request, 'money', base, deps) ?? copyFields(request, base),
+  check: (request, base, deps) => checkSale(request, 'money', base, deps),
+  build: copyFields,
   explain: explainCorrection,
 };
 
 /** Claims tickets for printing. Nothing is printed without a claim, so no ticket is printed twice by accident. */
 export const print: Handler<'print'> = {
-  build(request, base, deps) {
+  check(request, base, deps) {
     const refusal = checkSale(request, request.receipt ? 'receipt' : 'tickets', base, deps);
     if (refusal !== null) return refusal;
     const { tickets, requests, escrow } = deps.engine;
-    const command = copyFields(request, base);
-    const sale = tickets.sale(command.sale);
+    const sale = tickets.sale(request.sale);
     // If the same request was also served offline from the reserve, the log will cancel this sale when the offline sale is reported.
     const isReplaced = escrow.ledger.unreportedSales().some(({ requestId }) => requestId === sale?.requestId);
     const isBeingCancelled = sale !== null && (isReplaced || requests.isBeingCancelled(sale.requestId));
-    // Refuse to print a sale that is about to be cancelled, unless this is a retry of a claim that is already in the log.
-    if (isBeingCancelled && tickets.findKnownResult(command) === null)
-      return refusalFactory('print', command.requestId)('cancelled', messageFields('being_cancelled', command.sale));
-    return addCodeDigests(command, deps.files, deps.engine);
+    return isBeingCancelled ? refusalFactory('print', base.requestId)('cancelled', messageFields('being_cancelled', request.sale)) : null;
   },
+  build: (request, base, deps) => addCodeDigests(copyFields(request, base), deps.files, deps.engine),
 };
 
+/** A reprint is no command, so the log can't answer its id, and its check must never be skipped. */
 export const reprint: Handler<'reprint'> = {
   build: (request, base, deps) => checkSale(request, 'tickets', base, deps) ?? deps.reprinter.reprint(request, base.requestId),
 };
 
 export const replace: Handler<'replace'> = {
+  check: (request, base, deps) => checkSale(request, 'tickets', base, deps),
   build(request, base, deps) {
-    const tickets = checkSale(request, 'tickets', base, deps) ?? resolveTickets(request, base, deps);
+    const tickets = resolveTickets(request, base, deps);
     return 'ok' in tickets
       ? tickets
       : { op: 'replace', sale: request.sale, ...base, ...tickets, seed: randomBytes(SEED_BYTES).toString('hex') };
