@@ -195,11 +195,16 @@ export class Sales {
     if (id !== formatSaleId(sale)) this.renamedById.set(id, [...(this.renamedById.get(id) ?? []), sale.row]);
   }
 
+  /** Returns the sales whose tickets have this sale id on them, oldest first. There are several only if two logs or disks have given it. */
+  findAll(id: string): Sale[] {
+    return [this.find(id) ?? [], (this.renamedById.get(id) ?? []).map((row) => this.read(row))].flat();
+  }
+
   /** Returns the oldest sale that has a ticket with this sale id, event and number on it, or null. */
   findTicket(id: string, event: string, number: number): { readonly sale: Sale; readonly ticketIndex: number } | null {
-    for (const sale of [this.find(id), ...(this.renamedById.get(id) ?? []).map((row) => this.read(row))]) {
-      const ticketIndex = sale === null ? -1 : findTicketIndex(sale, event, number);
-      if (sale !== null && ticketIndex !== -1) return { sale, ticketIndex };
+    for (const sale of this.findAll(id)) {
+      const ticketIndex = findTicketIndex(sale, event, number);
+      if (ticketIndex !== -1) return { sale, ticketIndex };
     }
     return null;
   }

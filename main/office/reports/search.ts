@@ -5,7 +5,7 @@ import type { CodeCheckResult } from '../../../shared/domain/codes';
 import { saleIdSchema } from '../../../shared/domain/ids';
 import { hasName } from '../../../shared/domain/sales';
 import { parseId } from '../../../shared/i18n/ticketText';
-import { SaleMatcher, type Tickets } from '../../core/tickets';
+import { formatSaleId, SaleMatcher, type Tickets } from '../../core/tickets';
 import { LastResultCache } from './lastResult';
 
 /** How many rows are searched before yielding to the event loop. A slice of this size takes a millisecond or two. */
@@ -43,10 +43,18 @@ export async function searchSales(
   const isNumber = TICKET_NUMBER_PATTERN.test(text);
   if (text !== '' && !isNumber) {
     const scanned = findScannedTicket(readCode(text), tickets);
-    const id = saleIdSchema.safeParse(parseId(text)).data ?? scanned?.sale;
-    const sale = (id === undefined ? null : tickets.sale(id)) ?? tickets.findSaleByRequest(text);
-    const page = toPage(sale !== null && matchesFilters(sale, query) ? [sale] : [], null);
-    if (sale !== null || !/\p{L}/u.test(text)) return scanned === null || page.sales.length === 0 ? page : { ...page, scanned };
+    const id = saleIdSchema.safeParse(parseId(text)).data;
+    // A typed id may be on the tickets of two sales. A scanned code tells them apart.
+    const byId =
+      id === undefined
+        ? [(scanned && tickets.sale(scanned.sale)) ?? []].flat()
+        : tickets.sales.findAll(id).map((sale) => tickets.view(sale));
+    const sales = byId.length > 0 ? byId.toReversed() : [tickets.findSaleByRequest(text) ?? []].flat();
+    const page = toPage(
+      sales.filter((sale) => matchesFilters(sale, query)),
+      null,
+    );
+    if (sales.length > 0 || !/\p{L}/u.test(text)) return scanned === null || page.sales.length === 0 ? page : { ...page, scanned };
   }
   const matcher = new SaleMatcher({
     ...filters,
@@ -79,9 +87,14 @@ export async function searchSales(
  */
 function findScannedTicket(code: CodeCheckResult, tickets: Tickets): ScannedTicket | null {
   if (!code.ok) return null;
-  const secrets = tickets.ticketSecrets(code);
-  const secretIndex = secrets.length === 0 ? 0 : secrets.lastIndexOf(code.secret);
-  return secretIndex === -1 ? null : { sale: code.sale, event: code.event, number: code.number, secretIndex };
+  const { event, number } = code;
+  const ids = tickets.sales.findAll(code.sale).map(formatSaleId);
+  for (const sale of ids) {
+    const secretIndex = tickets.ticketSecrets({ sale, event, number }).lastIndexOf(code.secret);
+    if (secretIndex !== -1) return { sale, event, number, secretIndex };
+  }
+  // The sale may be an offline one that is not in the log yet.
+  return ids.length === 0 ? { sale: code.sale, event, number, secretIndex: 0 } : null;
 }
 
 /** Reports whether a search text matches an offline sale. Such a sale is not in the log yet, so it can't be looked up in `Tickets`. */
