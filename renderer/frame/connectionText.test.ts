@@ -22,6 +22,7 @@ it.each([
 ])('the header says "%s"', (text, fields) => {
   const view = {
     connection: 'selling',
+    notSellingCause: null,
     reachableMemberCount: 3,
     memberCount: 3,
     leader: 2,

@@ -139,7 +139,7 @@ const describeListImport = createFormRule(() => {
   const newRequestId = () => `import-${tickets.applied}`;
   // The real handler, on a log that applies each command at once.
   const deps = {
-    engine: { tickets },
+    engine: { tickets, requests: new Map() },
     driver: { confirm: () => true },
     links: { listKeys: { findDigester: () => digest } },
     submitter: { submit, newRequestId, checkReady: () => null, buildBaseFields: () => ({}) },
