@@ -50,7 +50,7 @@ async function sellWith(venue: Venue, random: Random, kiosks: readonly Kiosk[], 
 async function obey(venue: Venue, random: Random): Promise<Kiosk> {
   const sells = (status: StatusResponse) => hasLeader(status) && status.notSelling === null;
   const findSeller = async () => [...(await venue.survey())].find(([, status]) => sells(status))?.[0];
-  // "Switch on all the other kiosks."
+  // "Then switch on all the other kiosks."
   await Promise.all(venue.off.map((kiosk) => venue.switchOn(kiosk)));
   const office = (await waitFor(findSeller, WATCH_MS)) ?? (await keepOneSide(venue, random, findSeller));
   await waitFor(async () => [...(await venue.survey()).values()].every(sells), WATCH_MS);
@@ -65,7 +65,7 @@ async function obey(venue: Venue, random: Random): Promise<Kiosk> {
   return office;
 }
 
-/** "Choose one kiosk, switch off those whose logs differ from its own, and do what it says then." */
+/** "If none sells, keep one side: to keep this one, switch off kiosk 1, and do what this kiosk says then." */
 async function keepOneSide(venue: Venue, random: Random, findSeller: () => Promise<Kiosk | undefined>): Promise<Kiosk> {
   const statuses = [...(await venue.survey())];
   for (const [kiosk, { notSelling }] of statuses) {
@@ -73,7 +73,7 @@ async function keepOneSide(venue: Venue, random: Random, findSeller: () => Promi
     expect(notSelling, `the message of ${kiosk}`).toMatch(FORK_PATTERN);
   }
   const listDissenters = ({ notSelling }: StatusResponse) =>
-    /(?<=that of kiosk )[\d and]+(?=,)/.exec(notSelling!)?.[0].split(' and ').map(Number);
+    /(?<=switch off kiosk )[\d and]+(?=,)/.exec(notSelling!)?.[0].split(' and ').map(Number);
   const [keeper, status] = random.pick(statuses.filter(([, its]) => listDissenters(its) !== undefined));
   for (const kiosk of venue.running) if (listDissenters(status)!.includes(kiosk.id)) await venue.switchOff(kiosk, 'SIGTERM');
   const seller = await waitFor(findSeller, WATCH_MS);

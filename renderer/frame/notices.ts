@@ -15,6 +15,7 @@ import { describeReconciliationNote } from '../../shared/i18n/reserveText';
 import { findNewestBackup } from '../../shared/readiness/checks';
 import { describeLeftover, isOwnShift } from '../../shared/readiness/leftovers';
 import { isKnown, isMember, isOnline } from '../../shared/readiness/members';
+import { isStoppedByFork } from '../../shared/readiness/remedies';
 import { assessRestart, listKiosksNotUpdated } from '../../shared/readiness/updates';
 import { showsProtocol } from '../features/cluster/AgreementDots';
 import { describeRemedy, mayHavePrinted } from '../features/print-jobs/printStage';
@@ -79,7 +80,10 @@ export function listStateNotices(
   if (view.problem !== null) {
     const said = view.notSellingCause?.kind === 'problem' ? view.notSellingCause.said : null;
     // Another log stops only the sales.
-    const words = said?.code === 'other_log_sells' ? splitMessage(said, isManager) : { title: messages.state.problem, text: reason };
+    const words =
+      said?.code === 'other_log_sells' || said?.code === 'states_differ'
+        ? splitMessage(said, isManager)
+        : { title: messages.state.problem, text: reason };
     return [{ id: 'problem', kind: 'problem', ...words, ...(said && { code: said.code }), ...remedy }];
   }
   if (view.notSellingCause?.kind === 'no_sales' && !view.isJoining)
@@ -100,6 +104,8 @@ export function listStateNotices(
     const title = messages.state[kind === 'stolen' || kind === 'problem' ? kind : 'removed'];
     return [{ id: 'removed', kind: 'problem', title, text: reason, ...remedy }];
   }
+  if (view.notSellingCause?.kind === 'linkError' && isStoppedByFork(view) && !isOffline(view))
+    return [{ id: 'problem', kind: 'problem', ...splitMessage(view.notSellingCause.said, isManager), ...remedy }];
   if (view.remedy === 'start_over' && !isOffline(view))
     return [{ id: 'problem', kind: 'problem', title: messages.state.problem, text: reason, ...remedy }];
   const notices: Notice[] = [];

@@ -46,8 +46,8 @@ export const SOURCES_MAX: Readonly<Record<(typeof INCIDENT_KINDS)[number], numbe
 };
 /** More rows than `SOURCES_MAX` allows for all kinds and reasons together. */
 const ROWS_MAX = 300;
-/** The longest path that `import` takes. */
-export const FOLDER_CHARS_MAX = 1_000;
+/** A longer path is cut, so that a report with ROWS_MAX of them fits into one message. */
+export const FOLDER_CHARS_MAX = 600;
 
 const incidentSchema = z.object({
   kind: z.enum(INCIDENT_KINDS),
@@ -56,10 +56,12 @@ const incidentSchema = z.object({
   address: z.string().max(64).optional(),
   /** The clerk whose PIN was wrong. */
   clerk: z.string().max(64).optional(),
-  /** Set if the kiosk's log was found to contradict that of others. 0.8.0 drops this field and the next. */
+  /** Set if the kiosk's log was found to contradict that of others. 0.8.0 drops this field and the next two. */
   logsDiffer: z.literal(true).optional(),
   /** The path of the data that the kiosk has set aside, if they may have sales that the site lacks. */
   folder: z.string().max(FOLDER_CHARS_MAX).optional(),
+  /** Set once that folder has been imported at its kiosk. */
+  isImported: z.literal(true).optional(),
 });
 export type Incident = Readonly<z.infer<typeof incidentSchema>>;
 

@@ -3,7 +3,7 @@ import type { Catalogue } from './catalogue';
 
 /** Says what happened and who did it and, if there is anything to add, why or what to do. `findClerkName` turns a clerk's id into a name. */
 export function describeIncident(
-  { kind, reason, kiosk, address, clerk, logsDiffer, folder, hasLeft, needsAttention }: IncidentView,
+  { kind, reason, kiosk, address, clerk, logsDiffer, folder, isImported, hasLeft, needsAttention }: IncidentView,
   texts: Catalogue['incidents'],
   findClerkName: (id: string) => string,
 ): { readonly title: string; readonly detail: string | null } {
@@ -16,7 +16,11 @@ export function describeIncident(
   const source = kiosk === undefined ? (address ?? texts.otherMachines) : `${texts.kiosk(kiosk)}${withAddress}`;
   const title = logsDiffer ? `${texts.logsDiffer}: ${source}` : texts.kinds[kind](source);
   if (folder !== undefined) {
-    const remedy = hasLeft ? texts.importFormer(folder.split(/[/\\]/).slice(-2).join('/')) : texts.importFolder(source, folder);
+    const remedy = isImported
+      ? texts.imported
+      : hasLeft
+        ? texts.importFormer(folder.split(/[/\\]/).slice(-2).join('/'))
+        : texts.importFolder(source, folder);
     return { title, detail: `${logsDiffer ? texts.outvoted : texts.diskForgot} ${remedy}` };
   }
   if (logsDiffer) return { title: texts.logsDiffer, detail: texts.otherLog };

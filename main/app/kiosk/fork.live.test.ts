@@ -57,6 +57,8 @@ it('a log that the majority contradicts is set aside, and the incident names the
   await expect.poll(findIncident).toMatchObject({ kiosk: 1, needsAttention: true, text: expect.stringContaining('sold twice') });
   await site.regainVote(3, 1);
   const [command] = /import \/.*$/.exec((await findIncident())!.text)!;
+  await site.expectStatus(1, { warnings: [expect.stringContaining('has set aside sales that the books may lack')] });
   expect(await site.runJsonCommand(1, command)).toMatchObject({ ok: true });
+  await site.expectStatus(1, { warnings: expect.not.arrayContaining([expect.stringContaining('set aside')]) });
   await expectEverySale(site, 1);
 });

@@ -278,7 +278,7 @@ class Kiosk implements DriverListener {
       recentClerksFile,
       getRequests: () => this.requests,
     });
-    const handlerDeps = { ...parts, reports, submitter, outbox, cards, inviter, reprinter, stop: () => void this.stop() };
+    const handlerDeps = { ...parts, incidents, reports, submitter, outbox, cards, inviter, reprinter, stop: () => void this.stop() };
     this.requests = new Requests(handlerDeps, this.session);
     this.service = createService(this.requests, this.actions, handlerDeps);
 

@@ -8,6 +8,7 @@ import type { Reports } from '../../office/reports/reports';
 import type { Attempt } from '../outbox/attempt';
 import type { CardSales } from '../outbox/cardSales';
 import type { Outbox } from '../outbox/outbox';
+import type { Incidents } from '../status/incidents';
 import type { StatusDeps } from '../status/status';
 import type { Earlier } from './repeats';
 import type { Reprinter } from './sales/reprint';
@@ -16,6 +17,7 @@ import type { Submitter } from './submitter';
 /** The parts of the kiosk that a handler may use. */
 export interface HandlerDeps extends Omit<StatusDeps, 'incidents'> {
   readonly backups: AutomaticBackups;
+  readonly incidents: Pick<Incidents, 'onImported'>;
   readonly reports: Reports;
   readonly inviter: Inviter;
   readonly submitter: Submitter;

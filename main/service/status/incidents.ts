@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
@@ -99,6 +100,21 @@ export class Incidents {
       ...(setAside && { ...setAside, folder: setAside.folder.slice(0, FOLDER_CHARS_MAX) }),
     });
     await this.flush();
+  }
+
+  /** The folders that this kiosk has set aside, and that are still there and not imported. Marking an incident as seen does not end that. */
+  listFoldersToImport(): readonly string[] {
+    return this.rows.flatMap(({ folder, isImported }) => (folder === undefined || isImported || !existsSync(folder) ? [] : folder));
+  }
+
+  /** Call it when `import` has entered all that it could of a path. Resolves once that is saved. */
+  onImported(file: string): Promise<void> {
+    const group = this.findGroup({ kind: 'lost-data' });
+    const index = group.findIndex(({ folder }) => folder === path.resolve(file));
+    if (index === -1) return Promise.resolve();
+    group[index] = { ...group[index]!, isImported: true };
+    this.isSaved = false;
+    return this.flush();
   }
 
   /** Marks each kiosk's incidents as seen, up to the given serial number. */
@@ -209,7 +225,9 @@ function makeRoom(group: IncidentRow[], incident: Incident): Incident {
   const others = reason === undefined ? { kind } : { kind, reason };
   const named = group.filter((row) => !isSameSource(row, others));
   if (named.length < SOURCES_MAX[kind] || named.some((row) => isSameSource(row, incident))) return incident;
-  const [oldest] = named.filter(({ unseen }) => unseen === 0).sort((a, b) => a.lastAt - b.lastAt);
+  const [oldest] = named
+    .filter(({ unseen, folder, isImported }) => unseen === 0 && (folder === undefined || isImported))
+    .sort((a, b) => a.lastAt - b.lastAt);
   if (oldest === undefined) return others;
   group.splice(group.indexOf(oldest), 1);
   return incident;

@@ -59,7 +59,7 @@ export interface StatusDeps {
   readonly driver: Driver;
   readonly links: Links;
   readonly backups: Pick<AutomaticBackups, 'state'>;
-  readonly incidents: Pick<Incidents, 'report' | 'view'>;
+  readonly incidents: Pick<Incidents, 'report' | 'view' | 'listFoldersToImport'>;
   readonly feed: ViewFeed;
   readonly log: (line: string) => void;
 }
@@ -92,6 +92,8 @@ export class Status {
   private joinGraceUntil = Number.POSITIVE_INFINITY;
   /** The time of the recovery in each slot, as far as it was read from the history. */
   private readonly recoveryTimes = new Map<Slot, number>();
+  /** The kiosks whose logs were last found to differ from this one's. They are forgotten once it is online without them. */
+  private lastDissenters: readonly KioskId[] = [];
   private printer: PrinterSummary | null = null;
   private failure: Failure | null = null;
   private readonly disk = new DiskSpace(() => readFreeSpace(this.deps.engine.config.dataFolder));
@@ -182,10 +184,12 @@ export class Status {
     this.faultFilter.observe(faults, linked, now);
     this.unlinkedSince = new Map(this.listUnlinkedKiosks().map((id) => [id, this.unlinkedSince.get(id) ?? now]));
     void this.loadRecoveryTime();
+    const { peers, isOnline } = this.deps.engine;
+    if (peers.dissenters.length > 0 || isOnline) this.lastDissenters = peers.dissenters;
     const [worthWarning, warnings] = [this.listFaults(), this.listWarnings()];
     this.troubles = {
       slowLinks: worthWarning.flatMap(({ kiosk, kind }) => (kind === 'link' ? kiosk : [])),
-      warnings: [...new Set(warnings.map(({ code }) => code))],
+      warnings: [...new Set([...warnings.map(({ code }) => code), ...(this.formerDissenters.length > 0 ? ['logs_differ'] : [])])],
     };
     this.logWarnings(worthWarning, warnings, now);
     this.deps.feed.scheduleUpdate();
@@ -227,6 +231,7 @@ export class Status {
       linkError: links.linkError,
       hearsStrangers: engine.guard.hearsStrangers,
       dissenters: engine.peers.dissenters,
+      formerDissenters: this.formerDissenters,
       problem: engine.problem,
       otherLog: this.describeOtherLog(),
     });
@@ -257,6 +262,14 @@ export class Status {
       isSlowMotion: links.isSlowMotion,
       update: this.requests.updater.view(),
     };
+  }
+
+  /** The kiosks whose logs have differed, while this one has not been online since. After a restart, only a fence tells. */
+  private get formerDissenters(): readonly KioskId[] {
+    const { engine, files } = this.deps;
+    const fenced = (engine.fences.reasonFor('states_differ')?.values[1] ?? []) as readonly KioskId[];
+    const kiosks = this.lastDissenters.length > 0 ? this.lastDissenters : fenced;
+    return engine.isOnline ? [] : kiosks.filter((kiosk) => files.keyring.stateOf(kiosk) === 'known');
   }
 
   /** Reads the time of the last recovery for `describeOtherLog`, which does without it until then, or if it can't be read. */
@@ -348,6 +361,8 @@ export class Status {
     return (
       [
         dissenters.length === 0 ? null : localized('logs_differ', dissenters),
+        // Until the kiosk sells, it may still have to start over instead.
+        ...(engine.isOnline ? this.deps.incidents.listFoldersToImport() : []).map((folder) => localized('folder_not_imported', folder)),
         ...listReserveAlarms(engine.tickets, reserves),
         ...(awaitsWriteOff ? this.requests.oldLedgers.warnings : []),
         ...listMissingReserveWarnings(engine.tickets),

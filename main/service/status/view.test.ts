@@ -128,6 +128,7 @@ describe('the list of kiosks', () => {
       linkError: null,
       hearsStrangers: false,
       dissenters: [],
+      formerDissenters: [],
       ...overrides,
     });
   }
@@ -151,7 +152,7 @@ describe('the list of kiosks', () => {
   it('names a fork instead of the network, also at a kiosk that only hears of it', () => {
     const stuck = { canPropose: false, reachesMajority: false };
     const hear = (isSelling: boolean) => ({ reports: { get: () => ({ ...GOOD_REPORT, isSelling, warnings: ['logs_differ'] }) } });
-    const fence = { linkError: localized('states_differ', 1, [2]) };
+    const fence = { linkError: localized('states_differ', 1, [2]), formerDissenters: [2] };
     const explain = (sources: Partial<ViewSources>) => {
       const cause = view(sources, stuck).notSellingCause!;
       return 'said' in cause ? cause.said.code : cause.kind;
@@ -164,6 +165,8 @@ describe('the list of kiosks', () => {
       'no_majority',
     ]);
     expect(view(fence, stuck).remedy).toBe('recover');
+    const listCompared = (sources: Partial<ViewSources>) => view(sources).kiosks.flatMap(({ id, lag }) => (lag === null ? [] : id));
+    expect([listCompared({}), listCompared({ dissenters: [2] })]).toEqual([[1, 2, 4], [4]]);
   });
 
   it('says who enrolled a kiosk, and whether it is joining or stolen', () => {

@@ -5,7 +5,7 @@ import type { Fault } from '../../../shared/domain/faults';
 import { listKiosksIn } from '../../../shared/domain/keys';
 import type { KioskSpec } from '../../../shared/domain/site';
 import { formatNotSelling, type LocalizedMessage, localized, toEnglish } from '../../../shared/i18n/messages';
-import { findRemedy } from '../../../shared/readiness/remedies';
+import { findRemedy, REMEDIES } from '../../../shared/readiness/remedies';
 import type { Engine, EngineView } from '../../core/engine';
 import type { Member } from '../../core/formats/values';
 import type { Tickets } from '../../core/tickets';
@@ -46,6 +46,8 @@ export interface ViewSources {
   readonly hearsStrangers: boolean;
   /** The linked kiosks whose logs contradict this one's. */
   readonly dissenters: readonly KioskId[];
+  /** Those whose logs have done so, while this kiosk has not been online since. */
+  readonly formerDissenters: readonly KioskId[];
 }
 
 /** Builds the part of a kiosk's view that describes the cluster and this kiosk's place in it. It only reads its sources. */
@@ -147,12 +149,14 @@ function explainNotSelling(sources: ViewSources, reached: readonly number[]): No
   const exclusion = findExclusion(sources);
   if (exclusion !== null) return exclusion;
   const isCutOff = !replica.reachesMajority && !replica.canPropose && replica.bootstrap?.kind !== 'disagreement';
+  const fork = findFork(sources, isCutOff);
+  if (fork !== null) return { kind: 'linkError', said: fork };
   // Until a majority knows of a theft, the usual advice to start the others may bring back a kiosk that the thief has reached.
   const thefts = listKiosksIn(keyring.keys, 'stolen').filter((kiosk) => !roster.isStolen(kiosk));
   if (thefts.length > 0 && isCutOff && replica.applied > 0)
     return { kind: 'linkError', said: localized('stolen_only_here', thefts.join(', ')) };
-  const said = (isCutOff && linkError?.code !== 'states_differ' ? linkError : null) ?? findFork(sources, isCutOff);
-  if (said !== null) return { kind: 'linkError', said };
+  // The fence outlasts a kiosk with another log that was retired or stolen, and then has no advice.
+  if (linkError !== null && linkError.code !== 'states_differ' && isCutOff) return { kind: 'linkError', said: linkError };
   if (replica.bootstrap !== null) return replica.bootstrap;
   if (replica.catchUpProgress !== null) return { kind: 'fetching', have: replica.catchUpProgress.done, of: replica.catchUpProgress.total };
   const { faults, canPropose, reachesMajority, isStalled } = replica;
@@ -167,17 +171,19 @@ function explainNotSelling(sources: ViewSources, reached: readonly number[]): No
 }
 
 /** Says so if this kiosk's log differs from a peer's, or if no peer sells and one reports such a fork. The network is then not to blame. */
-function findFork({ dissenters, replica, reports, linkError }: ViewSources, isCutOff: boolean): LocalizedMessage | null {
+function findFork({ dissenters, formerDissenters, replica, reports, linkError }: ViewSources, isCutOff: boolean): LocalizedMessage | null {
+  // A kiosk that is shut out, or runs twice, has to start over whatever its log has.
+  if (isCutOff && linkError !== null && linkError.code !== 'states_differ' && REMEDIES[linkError.code] !== undefined) return null;
   if (dissenters.length > 0) return localized('logs_differ_here', dissenters);
-  // Once the other side has been switched off, only the fence is left, and this side has to go on without it.
-  if (isCutOff && linkError?.code === 'states_differ') return localized('logs_differed', linkError.values[1] as KioskId[]);
-  const linked = replica.peers.flatMap(({ node }) => reports.get(node) ?? []);
-  const isReported = linked.some(({ warnings }) => warnings?.includes('logs_differ'));
-  return isReported && !linked.some(({ isSelling }) => isSelling) ? localized('logs_differ_elsewhere') : null;
+  if (formerDissenters.length > 0 && isCutOff) return localized('logs_differed', formerDissenters);
+  const linked = replica.peers.map(({ node }) => node).sort((a, b) => a - b);
+  const reporter = linked.find((kiosk) => reports.get(kiosk)?.warnings?.includes('logs_differ'));
+  const isAnySelling = linked.some((kiosk) => reports.get(kiosk)?.isSelling);
+  return reporter === undefined || isAnySelling ? null : localized('logs_differ_elsewhere', reporter);
 }
 
 function listKiosks(sources: ViewSources): readonly KioskSummary[] {
-  const { replica, faults, addresses, keyring, roster, reports, msSinceHeard, self } = sources;
+  const { replica, faults, addresses, keyring, roster, reports, msSinceHeard, self, dissenters } = sources;
   const highestCommitIndex = Math.max(replica.commitIndex, ...replica.peers.map(({ commitIndex }) => commitIndex));
   return addresses.all().map(({ kiosk, name, host, port }) => {
     const movedMember = replica.members.find((member) => member.node === kiosk && (member.host !== host || member.port !== port));
@@ -199,7 +205,10 @@ function listKiosks(sources: ViewSources): readonly KioskSummary[] {
       isSelf,
       isConnected: isSelf || peer !== undefined,
       commitIndex: isSelf ? replica.commitIndex : (reachedPeer?.commitIndex ?? null),
-      lag: kioskCommitIndex === undefined ? null : highestCommitIndex - kioskCommitIndex,
+      lag:
+        kioskCommitIndex === undefined || (isSelf ? dissenters.length > 0 : dissenters.includes(kiosk))
+          ? null
+          : highestCommitIndex - kioskCommitIndex,
       msSinceHeard: isSelf ? 0 : roundElapsedMs(peer === undefined ? msSinceHeard(kiosk) : peer.heardMs),
       reachablePeers: isSelf
         ? replica.peers.filter(({ isReachable }) => isReachable).map((other) => other.node)

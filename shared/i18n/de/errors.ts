@@ -21,8 +21,9 @@ function describeFork(others: readonly number[]): string {
   return `das Protokoll dieses Kiosks weicht von dem an Kiosk ${others.join(' und ')} ab, darum können Tickets doppelt verkauft sein`;
 }
 
-const FORK_REMEDY =
-  'fehlt ein Rechner, ihn zuerst als gestohlen eintragen. Alle anderen Kioske einschalten. Verkaufen dann einige, machen sie weiter, und jeder, der dies weiter anzeigt, muss neu anfangen. Verkauft keiner, einen Kiosk wählen, alle ausschalten, deren Protokoll von seinem abweicht, und tun, was er dann sagt';
+function adviseFork(others: readonly number[]): string {
+  return `fehlt ein Rechner, ihn zuerst als gestohlen eintragen. Dann alle anderen Kioske einschalten. Wenn einer davon verkauft und diese Meldung bleibt, hier neu anfangen. Wenn keiner verkauft, eine Seite behalten: um diese zu behalten, Kiosk ${others.join(' und ')} ausschalten und tun, was dieser Kiosk dann sagt`;
+}
 
 function describeSide({ kiosks, hasMajority, recovery }: OwnSide): string {
   const start =
@@ -683,19 +684,21 @@ export const errors: Catalogue['errors'] = {
   other_log_sells: (kiosk, side) =>
     `Kiosk ${kiosk} hat ein anderes Protokoll dieses Standorts, daher wird hier nichts verkauft; ${side === undefined ? 'siehe die Meldung auf jeder Seite' : describeSide(side)}. Behalten Sie nach einem Diebstahl die Seite, die immer in Ihrer Hand war und die der Dieb nicht erreichen konnte. Sonst ${
       side?.hasMajority === false
-        ? 'schalten Sie ihre anderen Kioske ein; gibt es keine, lassen Sie dieses Gerät neu anfangen'
+        ? 'schalten Sie ihre anderen Kioske ein; laufen sie schon oder gibt es keine, lassen Sie dieses Gerät neu anfangen'
         : 'behalten Sie die Seite mit mehr Kiosken, bei Gleichstand das ältere Protokoll, und lassen Sie jedes Gerät der anderen Seite neu anfangen'
     }. Ein Kiosk, der auf der behaltenen Seite als gestohlen eingetragen ist, übergibt nichts. Die übrigen übergeben ihre Verkäufe; andere Änderungen werden aufgelistet und sind von Hand zu wiederholen`,
   kiosk_left_behind: (kiosk) => `Kiosk ${kiosk} wurde bei einer Wiederherstellung zurückgelassen: auf diesem Gerät neu anfangen`,
-  states_differ: (self, others) => `${describeFork(others)}, und Kiosk ${self} verkauft nichts: ${FORK_REMEDY}`,
-  logs_differ_here: (others) => `${describeFork(others)}: ${FORK_REMEDY}`,
+  states_differ: (self, others) => `${describeFork(others)}; Kiosk ${self} verkauft vorerst nichts: ${adviseFork(others)}`,
+  logs_differ_here: (others) => `${describeFork(others)}: ${adviseFork(others)}`,
   logs_differed: (others) =>
-    `${describeFork(others)}: ist jene Seite ausgeschaltet und verkauft kein Kiosk, an einem Kiosk dieser Seite den Standort wiederherstellen. Dann an allen anderen Rechnern neu anfangen, damit ihre Verkäufe in die Bücher kommen. Sonst diesen Kiosk wieder mit ihnen verbinden`,
-  logs_differ_elsewhere: () =>
-    `die Protokolle anderer Kioske weichen voneinander ab, darum können Tickets doppelt verkauft sein: ${FORK_REMEDY}`,
+    `${describeFork(others)}: wenn kein Kiosk verkauft, jene Seite ausgeschaltet lassen und an einem Kiosk dieser Seite den Standort wiederherstellen, als wären die anderen verloren. Dann an allen anderen Rechnern neu anfangen, damit ihre Verkäufe in die Bücher kommen. Wenn ein anderer Kiosk verkauft, hier neu anfangen`,
+  logs_differ_elsewhere: (kiosk) =>
+    `die Protokolle anderer Kioske weichen voneinander ab, darum können Tickets doppelt verkauft sein: tun, was Kiosk ${kiosk} sagt`,
   log_outvoted: (self, slot) =>
     `das Protokoll von Kiosk ${self} weicht spätestens in Slot ${slot} von dem der Mehrheit ab, darum können Tickets doppelt verkauft sein: den Ordner importieren, den er beiseitelegt`,
 
+  folder_not_imported: (folder) =>
+    `dieser Kiosk hat Verkäufe beiseitegelegt, die in den Büchern fehlen können, und ihre Tickets können erneut verkauft werden: jetzt den Befehl aus seinem Vorfall in der Konsole eingeben. Kann ein Dieb diesen Kiosk erreicht haben, stattdessen den Ordner ${folder} löschen`,
   logs_differ: (others) =>
     `${describeFork(others)}: fehlt ein Rechner, ihn zuerst als gestohlen eintragen. Dann tun, was die Kioske sagen, die nicht verkaufen`,
   gate_loading: () => 'dieser Eingang lädt die neuesten Scans und Verkäufe; nichts wurde entwertet. Bitte warten und erneut scannen',

@@ -31,8 +31,9 @@ export const incidents: Catalogue['incidents'] = {
     'Sein Datenträger hat Daten verloren, darum können die Protokolle abweichen. Er hat seine Daten beiseitegelegt. Lassen Sie den Datenträger ersetzen.',
   importFolder: (source, folder) =>
     `Fehlt ein Rechner, tragen Sie ihn zuerst als gestohlen ein. Kann kein Dieb ${source} erreicht haben, geben Sie dies in seiner Konsole ein, sobald er wieder verkauft, damit seine Verkäufe in die Bücher kommen: import ${folder}`,
+  imported: 'Sein Ordner wurde importiert.',
   importFormer: (folder) =>
-    `Er gehört nicht mehr zum Standort und übergibt seine Verkäufe, wenn er neu anfängt. Fehlt dann noch einer, importieren Sie den Ordner ${folder} seiner alten Daten, die jener Rechner unter „_former“ oder „former“ aufbewahrt.`,
+    `Er gehört nicht mehr zum Standort und übergibt seine Verkäufe, wenn er neu anfängt. Fehlt dann noch ein Verkauf, importieren Sie den Ordner ${folder} seiner alten Daten, die jener Rechner unter „_former“ oder „former“ aufbewahrt.`,
   guessing: 'Waren das keine Tippfehler, dann rät jemand. Klären Sie, wer am Bildschirm war.',
   reasons: {
     'no-key': 'Das ist kein Kiosk, vielleicht ein Netzwerkscanner.',

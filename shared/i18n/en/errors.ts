@@ -54,8 +54,9 @@ function describeFork(others: readonly number[]): string {
   return `this kiosk's log differs from that of kiosk ${others.join(' and ')}, so tickets may have been sold twice`;
 }
 
-const FORK_REMEDY =
-  'if a machine is missing, mark it as stolen first. Switch on all the other kiosks. If some then sell, they go on, and each that keeps showing this must start over. If none sells, choose one kiosk, switch off those whose logs differ from its own, and do what it says then';
+function adviseFork(others: readonly number[]): string {
+  return `if a machine is missing, mark it as stolen first. Then switch on all the other kiosks. If one of them sells, and this message stays, let this kiosk start over. If none sells, keep one side: to keep this one, switch off kiosk ${others.join(' and ')}, and do what this kiosk says then`;
+}
 
 function describeSide({ kiosks, hasMajority, recovery }: OwnSide): string {
   const start =
@@ -689,19 +690,23 @@ export const errors = {
   other_log_sells: (kiosk: number, side?: OwnSide) =>
     `kiosk ${kiosk} has another log of this site, so nothing is sold here; ${side === undefined ? 'see the message at each side' : describeSide(side)}. After a theft, keep the side that never left your hands, and that the thief can't have reached. Otherwise ${
       side?.hasMajority === false
-        ? "switch this side's other kiosks on; if there are none, let this machine start over"
+        ? "switch this side's other kiosks on; if they are on, or there are none, let this machine start over"
         : 'keep the side with more kiosks or, if they are equal, the older log, and let each machine of the other side start over'
     }. A kiosk that the kept side has marked as stolen hands in nothing. The others hand in their sales; other changes are listed, to be repeated by hand`,
   kiosk_left_behind: (kiosk: number) => `kiosk ${kiosk} was left behind by a recovery or a restore: start over on that machine`,
-  states_differ: (self: number, others: readonly number[]) => `${describeFork(others)}, and kiosk ${self} sells nothing; ${FORK_REMEDY}`,
-  logs_differ_here: (others: readonly number[]) => `${describeFork(others)}; ${FORK_REMEDY}`,
+  states_differ: (self: number, others: readonly number[]) =>
+    `${describeFork(others)}; kiosk ${self} sells nothing for now: ${adviseFork(others)}`,
+  logs_differ_here: (others: readonly number[]) => `${describeFork(others)}; ${adviseFork(others)}`,
   logs_differed: (others: readonly number[]) =>
-    `${describeFork(others)}; if that side is switched off and no kiosk sells, recover at one kiosk of this side. Then let all other machines start over, which puts their sales into the books. Otherwise connect this kiosk to them again`,
-  logs_differ_elsewhere: () => `the logs of other kiosks differ, so tickets may have been sold twice; ${FORK_REMEDY}`,
+    `${describeFork(others)}; if no kiosk sells, leave that side off, and recover at one kiosk of this side, as if the others were lost. Then let all other machines start over, which puts their sales into the books. If another kiosk sells, let this one start over`,
+  logs_differ_elsewhere: (kiosk: number) =>
+    `the logs of other kiosks differ, so tickets may have been sold twice; do what kiosk ${kiosk} says`,
   log_outvoted: (self: number, slot: number) =>
     `the log of kiosk ${self} differs from the majority's by slot ${slot}, so tickets may have been sold twice; import the folder that it sets aside`,
 
   // Warnings.
+  folder_not_imported: (folder: string) =>
+    `this kiosk has set aside sales that the books may lack, and their tickets may be sold again; enter its incident's command in the Console now. If a thief may have reached this kiosk, delete the folder ${folder} instead`,
   logs_differ: (others: readonly number[]) =>
     `${describeFork(others)}; if a machine is missing, mark it as stolen first. Then do what the kiosks say that don't sell`,
   gate_loading: () => 'this gate is loading the latest scans and sales; nothing was used up. Wait, and scan again',

@@ -29,9 +29,10 @@ export const incidents = {
   outvoted: 'Its log contradicted the majority’s, so tickets may have been sold twice. It has set its data aside.',
   diskForgot: 'Its disk has lost data, so the logs may differ. It has set its data aside. Have that disk replaced.',
   importFolder: (source: string, folder: string) =>
-    `If a machine is missing, mark it as stolen first. Unless a thief may have reached ${source}, enter this in its Console once it sells again, to put its sales into the books: import ${folder}`,
+    `If a machine is missing, mark it as stolen first. Unless a thief may have reached ${source}, enter this in its Console as soon as it sells again, to put its sales into the books: import ${folder}`,
+  imported: 'Its folder has been imported.',
   importFormer: (folder: string) =>
-    `It no longer belongs to the site, and hands in its sales when it starts over. If one is still missing then, import the folder ${folder} of its old data, which that machine keeps under “_former” or “former”.`,
+    `It no longer belongs to the site, and hands in its sales when it starts over. If a sale is still missing then, import the folder ${folder} of its old data, which that machine keeps under “_former” or “former”.`,
   guessing: 'If these were not typos, somebody is guessing. Find out who was at the screen.',
   reasons: {
     'no-key': 'It is not a kiosk. It may be a network scanner.',

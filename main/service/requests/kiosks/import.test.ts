@@ -19,7 +19,8 @@ const SITE_CODE = 'THE-CODE-OF-THE-SITE';
 
 function runImport(site: TestLog, request: Omit<ImportRequest, 'op'>) {
   const submitter = { buildBaseFields: () => ({}), submit: async (command: PartialCommand) => site.execute(command) };
-  const deps = { ...site, submitter, files: { ...site.files, keys: { backupCode: SITE_CODE } } } as unknown as HandlerDeps;
+  const incidents = { onImported: async () => {} };
+  const deps = { ...site, submitter, incidents, files: { ...site.files, keys: { backupCode: SITE_CODE } } } as unknown as HandlerDeps;
   const base = { requestId: 'import', kiosk: 2, clerk: 'ann', issued: 0, at: 0 };
   return handleImport({ op: 'import', ...request }, base, deps);
 }
