@@ -65,7 +65,8 @@ export class Bootstrapper {
    */
   advance(): void {
     const { core } = this;
-    if (core.isBootstrapped || !this.isInitialMember) return;
+    // A snapshot that is being installed has slot 1 already, and the commit index must not move meanwhile.
+    if (core.isBootstrapped || core.installing || !this.isInitialMember) return;
     if (core.signedBootstrap === null) {
       const bootstrap = this.buildEntry();
       if (bootstrap === null) return;

@@ -11,8 +11,9 @@ export class ChunkSizer {
 
   constructor(private readonly maxBytes: number) {}
 
+  /** The size to request: a whole number of bytes, and never more than `maxBytes`. */
   get bytes(): number {
-    return this.size;
+    return Math.min(this.maxBytes, Math.ceil(this.size));
   }
 
   /** Adjusts the chunk size to the latest response, which took `ms`. */

@@ -73,7 +73,7 @@ export class Heartbeats {
   }
 
   onPing(neighbour: Neighbour, round: number, status: PeerStatus | undefined): void {
-    if (status !== undefined) this.updateStatus(neighbour, status);
+    if (status !== undefined && !seemsOlder(status, neighbour.status)) this.updateStatus(neighbour, status);
     this.core.out.send(neighbour.peer.node, { t: 'pong', heartbeatRound: round, status: this.status() });
   }
 
@@ -81,8 +81,10 @@ export class Heartbeats {
   onPong(neighbour: Neighbour, round: number, status: PeerStatus): boolean {
     const { detector } = this.core;
     if (!detector.isOpenRound(round)) return false;
-    const isLate = detector.isNewResponse(neighbour.peer, round) && detector.onResponse(neighbour, round, status.promised);
-    this.updateStatus(neighbour, status);
+    const isNew = detector.isNewResponse(neighbour.peer, round);
+    const isLate = isNew && detector.onResponse(neighbour, round, status.promised);
+    // A new response always counts, so a status from before the peer's restart is remembered only until the next round.
+    if (isNew || !seemsOlder(status, neighbour.status)) this.updateStatus(neighbour, status);
     // An unusually late response wakes an idle cluster, so that a link that has gone bad is measured before the next command comes.
     if (isLate && detector.isIdle) this.onActivity();
     return true;
@@ -120,10 +122,6 @@ export class Heartbeats {
   }
 
   private updateStatus(neighbour: Neighbour, status: PeerStatus): void {
-    // Ignore a status that arrives out of order. A peer's promised ballot and commit index never decrease, so a lower value means an older
-    // status.
-    const previous = neighbour.status;
-    if (previous !== null && (compareBallots(status.promised, previous.promised) < 0 || status.commitIndex < previous.commitIndex)) return;
     neighbour.status = status;
     neighbour.heardAt = this.core.now;
     // Subtract the time that the status spent in transit. Otherwise each heartbeat would make the last activity look a little more recent,
@@ -131,4 +129,12 @@ export class Heartbeats {
     this.onActivity(this.core.now - status.quietMs - neighbour.roundTrip.timeoutMs);
     this.core.observeBallot(status.promised);
   }
+}
+
+/**
+ * Guesses whether a status has arrived out of order. A node's promised ballot and commit index never decrease while it runs. A restart may
+ * lower both, because they are reported before they are on disk.
+ */
+function seemsOlder(status: PeerStatus, previous: PeerStatus | null): boolean {
+  return previous !== null && (compareBallots(status.promised, previous.promised) < 0 || status.commitIndex < previous.commitIndex);
 }

@@ -45,7 +45,7 @@ export type PeerStatus = z.infer<typeof statusSchema>;
 
 /**
  * Returns the schema of all messages. The replica trusts its inputs, so the transport must validate what it receives.
- * @param pageBytes the largest page of the log that a peer may request
+ * @param pageBytes the largest page of the log that a peer may request. No node's `ReplicaConfig.pageBytes` may be larger
  */
 export function createMessageSchema<A extends App>(app: AppSchemas<A>, pageBytes: number) {
   const { value } = app;

@@ -226,6 +226,16 @@ describe('the pace of a transfer', () => {
     expect(sizer.bytes).toBe(CHUNK_BYTES_MIN);
   });
 
+  it.each([1, 600, 40_001])('asks for whole bytes, and never for more than its limit of %i', (maxBytes) => {
+    const sizer = new ChunkSizer(maxBytes);
+    const sizes = [sizer.bytes];
+    for (const ms of [0, 0, 2 * CHUNK_TARGET_MS, 2 * CHUNK_TARGET_MS]) {
+      sizer.onArrival(ms, steadyLink(0));
+      sizes.push(sizer.bytes);
+    }
+    expect(sizes.filter((size) => !Number.isInteger(size) || size > maxBytes)).toEqual([]);
+  });
+
   it('grows on a fast network; after lost answers it starts small again and waits longer', () => {
     const sizer = new ChunkSizer(5 * CHUNK_BYTES_MIN);
     const sizes = [1, 2, 3].map(() => {

@@ -21,6 +21,8 @@ interface ReceivedPromise {
  * when it becomes the leader, because each slot needs promises from a majority of the members that decide that very slot.
  */
 export class Promises {
+  /** When phase 1 began, or last received a new page of a promise that has more. */
+  advancedAt: Millis;
   /** The highest slot for which a promise has reported a value. */
   private lastReportedSlot: Slot;
   /** The first slot that was not committed when the ballot started. */
@@ -42,6 +44,7 @@ export class Promises {
     readonly ballot: Ballot,
   ) {
     const { log } = core;
+    this.advancedAt = core.now;
     this.firstSlot = log.commitIndex + 1;
     this.lastReportedSlot = log.commitIndex;
     core.promise(ballot);
@@ -98,13 +101,20 @@ export class Promises {
   /** Collects one page of a promise, and requests the next page if there is one. */
   onPromise(from: Identity, message: MessageOf<'promise'>): void {
     if (!isSameBallot(message.ballot, this.ballot)) return;
+    // A restart may have lowered the acceptor's commit index, and then nobody may have the slots that its earlier promise has left out.
+    const known = this.received.get(voterKey(from));
+    if (known !== undefined && !this.counts(known) && message.commitIndex < known.commitIndex && message.fromSlot === this.firstSlot)
+      this.received.delete(voterKey(from));
     const previous = this.received.get(voterKey(from)) ?? { receivedBelow: this.firstSlot, commitIndex: 0 };
-    // Ignore a page that would leave a gap in the promise. This happens if `onDisconnected` has discarded the earlier pages.
+    // Ignore a page that would leave a gap in the promise. This happens if the earlier pages were discarded.
     if (message.fromSlot > previous.receivedBelow) return;
     const receivedBelow = Math.max(previous.receivedBelow, message.nextSlot ?? Number.POSITIVE_INFINITY);
     this.received.set(voterKey(from), { from, receivedBelow, commitIndex: Math.max(previous.commitIndex, message.commitIndex) });
     for (const entry of message.entries) this.report(entry);
-    if (receivedBelow !== Number.POSITIVE_INFINITY) this.sendPrepare(from);
+    // Only a new page is followed by a request. Otherwise each repeated message would start another chain of requests.
+    if (receivedBelow === previous.receivedBelow || receivedBelow === Number.POSITIVE_INFINITY) return;
+    this.advancedAt = this.core.now;
+    this.sendPrepare(from);
   }
 
   onConnected(peer: Identity): void {

@@ -3,8 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { BOOTSTRAP_RECORD, IDLE_STATUS, peer, sendInvalidVotes, TestReplica, WHOLE_SNAPSHOT_PAGE } from './cluster.fixtures';
 import { ballot, command, configuration, member } from './fixtures';
 import type { JournalRecord } from './journal';
+import { toSnapshotPage } from './snapshots';
 import { ALPHA } from './timing';
-import { NO_OP, type Value } from './values';
+import { type Bootstrap, NO_OP, type Value } from './values';
 
 /** Returns the entries of the Accepts that a node has sent to node 2. */
 function listProposals(node: TestReplica): readonly { readonly slot: number; readonly value: Value }[] {
@@ -43,6 +44,16 @@ describe('what a disk holds', () => {
     });
     node.receive(2, { t: 'commit', ballot: ballot(1, 2), commitIndex: 2 });
     expect(node.applied.map(({ slot }) => slot)).toEqual([1]);
+  });
+
+  it('does not get slot 1 from the signatures while a snapshot of that slot is being installed', () => {
+    const node = new TestReplica(1, [{ t: 'sign', bootstrap: BOOTSTRAP_RECORD.value as Bootstrap }]);
+    node.receive(3, { t: 'log-page', commitIndex: 1, entries: [], base: 1 });
+    node.receive(3, toSnapshotPage({ slot: 1, hash: '', parts: [{ kind: 'head', bytes: new Uint8Array(1) }] }, 0, 0, 1));
+    for (const id of [2, 3]) node.receive(id, { t: 'sign', bootstrap: BOOTSTRAP_RECORD.value as Bootstrap });
+    const memberships = [{ slot: 1, kind: 'bootstrap', members: [1, 2, 3].map((id) => member(id)), generation: 1 }] as const;
+    node.step({ type: 'installed', start: { slot: 1, memberships } });
+    expect([node.applied, node.view.commitIndex]).toEqual([[], 1]);
   });
 
   it('has no entry above a gap', () => {
@@ -280,6 +291,17 @@ describe('a candidate', () => {
     node.receive(2, { t: 'promise', ballot: myBallot, fromSlot: 2, commitIndex: 1, entries: entries.slice(0, 1), nextSlot: 3 });
     expect(listProposals(node)).toEqual([]);
     expect(node.sentMessages('prepare').at(-1)).toMatchObject({ fromSlot: 3 });
+    node.receive(2, { t: 'promise', ballot: myBallot, fromSlot: 3, commitIndex: 1, entries: entries.slice(1) });
+    expect(listProposals(node)).toEqual([2, 3].map((slot) => ({ slot, value: command(`s${slot}`) })));
+  });
+
+  it('takes a whole new promise in place of one that leaves out slots which its sender has forgotten to be chosen', () => {
+    const node = new TestReplica(1);
+    const myBallot = node.campaign();
+    const entries = [2, 3].map((slot) => ({ slot, ballot: ballot(1, 3), value: command(`s${slot}`) }));
+    node.receive(2, { t: 'promise', ballot: myBallot, fromSlot: 2, commitIndex: 3, entries: [] });
+    node.receive(2, { t: 'promise', ballot: myBallot, fromSlot: 2, commitIndex: 1, entries: entries.slice(0, 1), nextSlot: 3 });
+    expect(listProposals(node)).toEqual([]);
     node.receive(2, { t: 'promise', ballot: myBallot, fromSlot: 3, commitIndex: 1, entries: entries.slice(1) });
     expect(listProposals(node)).toEqual([2, 3].map((slot) => ({ slot, value: command(`s${slot}`) })));
   });

@@ -86,7 +86,7 @@ export const SLOW_LINK_MEMORY_MS: Millis = 10_000;
 export const BATCH_WAIT_MS: Millis = 50;
 /** A leader abandons a transfer of leadership if the target has not taken over within this time plus twice the usual response time. */
 export const HAND_OVER_TIMEOUT_MS: Millis = 300;
-/** A campaign fails if phase 1 does not complete within this time plus four times the usual response time. */
+/** A campaign fails if phase 1 makes no progress for this time plus four times the usual response time. */
 export const CAMPAIGN_TIMEOUT_MS: Millis = 1_500;
 /** The initial upper bound of the random backoff after a failed campaign. It doubles with each failure, up to `CAMPAIGN_BACKOFF_MAX_MS`. */
 export const CAMPAIGN_BACKOFF_MS: Millis = 250;

@@ -71,9 +71,10 @@ export class ShopStatuses {
     if ((message.t !== 'ping' && message.t !== 'pong') || message.shop === undefined) return;
     if (peers.findLinkedNeighbour(from) === undefined) return;
     const { shop } = message;
-    if (shop.applied >= (this.get(from.node)?.applied ?? 0)) this.received.set(from.node, shop);
-    // Any other heartbeat may have waited for minutes, while this kiosk was paused.
-    if (message.t !== 'pong' || !peers.isNewResponse(from, message.heartbeatRound)) return;
+    // Any other heartbeat may have waited for minutes while this kiosk was paused, or be from before a restart that has lowered `applied`.
+    const isNew = message.t === 'pong' && peers.isNewResponse(from, message.heartbeatRound);
+    if (isNew || shop.applied >= (this.get(from.node)?.applied ?? 0)) this.received.set(from.node, shop);
+    if (!isNew) return;
     this.responseCount += 1;
     this.clusterTime.onStatus(from, shop);
   }
