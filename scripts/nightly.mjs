@@ -21,8 +21,12 @@ const PARTS = {
   ],
   e2e: ['tests with windows, in every theme and size', [...MAIN, 'test', 'e2e']],
   long: ['the long tests with windows, and with packages', [...MAIN, 'test', 'long']],
-  simulation: ['30 minutes of random seeds', [SIMULATE, '--minutes', '30']],
-  reserves: ['the same with reserves', [SIMULATE, '--reserves', '--minutes', '30']],
+  simulation: [
+    '30 minutes of random seeds, for the kiosks and for Paxos alone',
+    [SIMULATE, '--minutes', '20'],
+    [SIMULATE, '--contract', '--minutes', '10'],
+  ],
+  reserves: ['30 minutes of random seeds with reserves', [SIMULATE, '--reserves', '--minutes', '30']],
   gray: ['the same with gray failures', [SIMULATE, '--gray', '--minutes', '30']],
   spec: ['the specifications in large bounds', [SIMULATE, '--spec']],
   nemesis: [

@@ -3,7 +3,11 @@ import type { Random } from './random';
 /** The faults of one run. Network probabilities are per message, and times are in simulated ms. */
 export interface Faults {
   readonly loss: number;
+  /** The probability that a message arrives several times, up to `copiesMax`. */
   readonly duplication: number;
+  readonly copiesMax: number;
+  /** The probability that each of some messages of earlier links and runs arrives on a new link; see `Transit`. */
+  readonly staleChance: number;
   readonly delayMin: number;
   readonly delayMax: number;
   /** The probability that a message is delayed by up to `lateMax`, which is long enough to span elections and restarts. */
@@ -32,6 +36,8 @@ export interface Faults {
 export const NO_FAULTS: Faults = {
   loss: 0,
   duplication: 0,
+  copiesMax: 2,
+  staleChance: 0,
   delayMin: 1,
   delayMax: 3,
   lateChance: 0,
@@ -60,7 +66,9 @@ export function randomFaults(random: Random): Faults {
   const syncMin = random.int(0, 5);
   return {
     loss: maybeUpTo(0.3),
-    duplication: maybeUpTo(0.2),
+    duplication: maybeUpTo(random.chance(0.2) ? 1 : 0.2),
+    copiesMax: random.scale(2, 8),
+    staleChance: maybeUpTo(1),
     delayMin,
     delayMax: delayMin + random.int(1, random.chance(0.3) ? 200 : 15),
     lateChance: maybeUpTo(0.02),

@@ -1,5 +1,6 @@
 import { createProgram, runProgram, UsageError } from '../app/cli/command';
 import { createIntegerParser } from '../app/cli/options';
+import { runContract } from './contract/run';
 import { CELLS, describeCell, pickCell, runGray } from './gray';
 import { runRandomSimulation } from './run';
 import { shrink } from './shrink';
@@ -16,6 +17,7 @@ interface Options {
   readonly minutes?: number;
   readonly reserves?: true;
   readonly gray?: true;
+  readonly contract?: true;
   readonly spec?: true;
   readonly trace?: true;
   readonly shrink?: true;
@@ -73,24 +75,41 @@ function simulate(options: Options): number {
   return 0;
 }
 
-/** Runs one cell after the other, by default each once. It goes on after a failure, in order to count the cells that fail. */
-function simulateGray({ seed: firstSeed, runs, minutes }: Options): number {
+/**
+ * Runs one seed after the other. It goes on after a failure, in order to count the runs that fail.
+ * @param flag the option that replays a seed
+ */
+function simulateAll(
+  flag: string,
+  run: (seed: number, trace?: (line: string) => void) => void,
+  defaultRuns: number,
+  options: Options,
+): number {
+  const { seed: firstSeed, runs, minutes } = options;
   const isSingleRun = firstSeed !== undefined && runs === undefined && minutes === undefined;
   const start = firstSeed ?? Math.floor(Math.random() * 2 ** 40);
-  const end = start + (isSingleRun ? 1 : (runs ?? (minutes === undefined ? CELLS.length : Number.POSITIVE_INFINITY)));
+  const end = start + (isSingleRun ? 1 : (runs ?? (minutes === undefined ? defaultRuns : Number.POSITIVE_INFINITY)));
   const deadline = performance.now() + (minutes ?? Number.POSITIVE_INFINITY) * 60_000;
   const print = (line: string) => process.stdout.write(`${line}\n`);
   let [seed, failureCount] = [start, 0];
   for (; seed < end && performance.now() < deadline; seed += 1) {
     try {
-      runGray(seed, pickCell(seed), isSingleRun ? print : undefined);
+      run(seed, isSingleRun || options.trace ? print : undefined);
     } catch (error) {
       failureCount += 1;
-      print(`${describeCell(pickCell(seed))}: ${(error as Error).message}\nreplay: npm run simulate -- --gray --seed ${seed}`);
+      print(`${(error as Error).message}\nreplay: npm run simulate -- ${flag} --seed ${seed}`);
     }
   }
-  print(`${seed - start} runs from seed ${start}, of ${CELLS.length} cells: ${failureCount} broke a rule`);
+  print(`${seed - start} runs from seed ${start}: ${failureCount} broke a rule`);
   return failureCount === 0 ? 0 : 1;
+}
+
+function runGrayCell(seed: number, trace?: (line: string) => void): void {
+  try {
+    runGray(seed, pickCell(seed), trace);
+  } catch (cause) {
+    throw new Error(`${describeCell(pickCell(seed))}: ${(cause as Error).message}`, { cause });
+  }
 }
 
 function pickSiteSize(seed: number): number {
@@ -115,12 +134,15 @@ const program = createProgram('npm run simulate --')
     '--gray',
     'combine faults that stay on, and check that healthy kiosks serve their customers meanwhile (default: every combination)',
   )
+  .option('--contract', 'run the Paxos library alone, with every parameter and message that its README allows')
   .option('--spec', `explore the specifications in large bounds instead, for at most --minutes (default: ${DEFAULT_SPEC_MINUTES})`)
   .option('--trace', 'print the trace of every run')
   .option('--shrink', "with a failing --seed: leave out each kind of fault that isn't needed to break the same rule, and print the rest")
   .action((options: Options) => {
     if (options.spec) process.exitCode = exploreLargeBounds(options.minutes ?? DEFAULT_SPEC_MINUTES);
-    else process.exitCode = options.gray ? simulateGray(options) : simulate(options);
+    else if (options.gray) process.exitCode = simulateAll('--gray', runGrayCell, CELLS.length, options);
+    else if (options.contract) process.exitCode = simulateAll('--contract', runContract, DEFAULT_RUNS, options);
+    else process.exitCode = simulate(options);
   });
 
 void runProgram(program);

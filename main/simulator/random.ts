@@ -28,6 +28,12 @@ export class Random {
     return min + Math.floor(this.next() * (max - min + 1));
   }
 
+  /** Returns an integer in [min, max]. All orders of magnitude are equally likely, and each end is drawn at least once in twelve times. */
+  scale(min: number, max: number): number {
+    const exponent = -0.1 + 1.2 * this.next();
+    return Math.min(max, min + Math.max(0, Math.round((max - min + 1) ** exponent) - 1));
+  }
+
   chance(probability: number): boolean {
     return this.next() < probability;
   }

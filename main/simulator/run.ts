@@ -69,10 +69,9 @@ export function runRandomSimulation(options: RunOptions): RunResult {
     capacity: random.pick([20, 200, 2_000]),
     faults,
     snapshotEvery: random.pick([5, 20, 60, 1_000_000]),
-    keptSlots: random.pick([0, 3, 20]),
-    // These sizes make a page hold one entry, a few entries, or all of them.
-    pageBytes: random.pick([1, 600, PAGE_BYTES]),
-    batchesInFlight: random.pick([2, ALPHA, ALPHA]),
+    keptSlots: random.scale(0, 100),
+    pageBytes: random.scale(1, PAGE_BYTES),
+    batchesInFlight: random.pick([random.int(1, ALPHA), ALPHA]),
     // In some runs all kiosks support a newer command version than the log starts with, and the update is finished.
     supports: new Map(random.chance(0.2) ? ids.map((id) => [id, COMMANDS_VERSION + 1]) : []),
     priorities: new Map(ids.map((id) => [id, random.chance(0.3) ? random.int(0, 3) : 0])),

@@ -19,6 +19,7 @@ import { Lines } from './lines';
 import { Random } from './random';
 import { Scheduler } from './schedule';
 import { formatForTrace } from './trace';
+import { Transit } from './transit';
 import { assertRule } from './violation';
 
 /** How long a kiosk takes to notice a new link or a closed socket. */
@@ -38,8 +39,6 @@ const COMMON_WEIGHT = 0.02;
 const RESPONSE_WEIGHT = 0.2;
 const DOWN_MS = { min: 50, max: 2_000 };
 const MAX_RECORDED_MESSAGES = 20_000;
-/** One message in this many is validated against the wire schema. The others are only copied. */
-const SCHEMA_CHECK_INTERVAL = 16;
 const isMessage = createQuickCheck(messageSchema);
 
 export interface SiteOptions {
@@ -109,6 +108,7 @@ export class Site implements World {
     [...CRASH_POINTS, ...LEDGER_CRASH_POINTS].map((name) => [name, { passed: 0, crashed: 0 }]),
   );
   readonly schedule = new Scheduler();
+  private readonly transit: Transit;
   /** Directed pairs of kiosks whose messages are dropped. */
   private readonly cuts = new Set<LinkKey>();
   /** Directed pairs of kiosks of which the first believes that it has a link with the second. */
@@ -134,6 +134,7 @@ export class Site implements World {
   constructor(private readonly options: SiteOptions) {
     this.random = new Random(options.seed);
     this.lines = new Lines(this.random);
+    this.transit = new Transit(this.random, this.schedule);
     this.faults = options.faults ?? NO_FAULTS;
     const kioskCount = options.kiosks ?? options.initialMembers;
     for (let id = 1; id <= kioskCount; id += 1) this.kiosks.set(id, this.createKiosk(id));
@@ -592,18 +593,18 @@ export class Site implements World {
     this.messageCounts.set(message.t, (this.messageCounts.get(message.t) ?? 0) + 1);
     // Without a link the message is dropped, not queued for later.
     if (!this.links.has(linkKey(from.id, to))) return;
-    const { faults, random } = this;
-    const copyCount = random.chance(faults.duplication) ? 2 : 1;
+    const { faults } = this;
     const { identity } = from;
-    for (let copy = 0; copy < copyCount; copy += 1) {
-      if (random.chance(faults.loss) || this.cuts.has(linkKey(from.id, to))) continue;
-      const extraDelayMs = random.chance(faults.lateChance) ? random.int(0, faults.lateMax) : 0;
-      const hasBadLine = this.lines.affects(from.id, to);
-      const { deserialize, bytes } = serialize(message, hasBadLine || faults.bandwidth > 0);
-      const delayMs = random.int(faults.delayMin, faults.delayMax) + extraDelayMs + this.transferMs(linkKey(from.id, to), bytes);
-      const arrivesAt = hasBadLine ? this.lines.transmit(from.id, to, bytes, this.now + delayMs) : this.now + delayMs;
+    const hasBadLine = this.lines.affects(from.id, to);
+    const { deserialize, bytes } = serialize(message, hasBadLine || faults.bandwidth > 0);
+    const deliver = () => this.deliver(from.id, to, identity, deserialize());
+    const delays = this.transit.send(from.id, to, faults, deliver);
+    for (const delayMs of delays) {
+      if (this.cuts.has(linkKey(from.id, to))) return;
+      const at = this.now + delayMs + this.transferMs(linkKey(from.id, to), bytes);
+      const arrivesAt = hasBadLine ? this.lines.transmit(from.id, to, bytes, at) : at;
       if (arrivesAt === null) this.block(from.id, to);
-      else this.schedule.after(arrivesAt - this.now, () => this.deliver(from.id, to, identity, deserialize()));
+      else this.schedule.after(arrivesAt - this.now, deliver);
     }
   }
 
@@ -623,11 +624,9 @@ export class Site implements World {
 
   private deliver(from: KioskId, to: KioskId, identity: Identity, json: Message): void {
     if (this.cuts.has(linkKey(from, to)) || !this.kiosk(to).isAlive) return;
-    this.counter += 1;
     if (this.redeliveries !== null && this.redeliveries.length < MAX_RECORDED_MESSAGES)
       this.redeliveries.push(() => this.deliver(from, to, identity, json));
-    if (this.counter % SCHEMA_CHECK_INTERVAL === 0 && !isMessage(json))
-      throw new Error(`invalid message: ${messageSchema.safeParse(json).error}`);
+    if (!isMessage(json)) throw new Error(`invalid message: ${messageSchema.safeParse(json).error}`);
     const message = this.diverged === from || this.diverged === to ? withOtherHash(json) : json;
     if (message.t !== 'ping' && message.t !== 'pong') this.log(to, () => `<- ${from}  ${formatForTrace(message)}`);
     this.kiosk(to).input({ type: 'message', from: identity, message });
@@ -658,6 +657,7 @@ export class Site implements World {
     if (!linked || !this.kiosk(self).isAlive) return;
     this.links.add(linkKey(self, other));
     this.kiosk(self).input({ type: 'connected', ...hello });
+    this.transit.onConnected(other, self, this.faults);
   }
 
   /** Stands in for the checks of the mesh and of `Links`. */

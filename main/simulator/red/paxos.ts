@@ -136,4 +136,22 @@ export const PAXOS_VARIANTS: readonly RedVariant[] = [
     scenario: (scenarios) => scenarios.leadDuringInstallation(),
     caughtBy: /the slots chosen during the installation/,
   },
+  {
+    name: "remembers a status from before a peer's restart for good",
+    patches: [patch('main/paxos/heartbeats.ts', 'isNew || !seemsOlder', '!seemsOlder')],
+    scenario: (scenarios) => scenarios.deliverLatePing(),
+    caughtBy: /the leader after a late ping/,
+  },
+  {
+    name: 'gives up a campaign that is making progress',
+    patches: [patch(PROMISES, 'this.advancedAt = this.core.now;', '')],
+    scenario: (scenarios) => scenarios.sendLongPromise(1),
+    caughtBy: /the role after a long promise/,
+  },
+  {
+    name: 'responds to each repeat of a page with a Prepare',
+    patches: [patch(PROMISES, 'receivedBelow === previous.receivedBelow ||', '')],
+    scenario: (scenarios) => scenarios.sendLongPromise(3),
+    caughtBy: /the Prepares after one page/,
+  },
 ];

@@ -17,6 +17,7 @@ import { checkIdle } from '../idle';
 import { ALL_SEEDS, awaitResult, execute, openSite, restartOffline, sell } from '../scenarios/harness';
 import { reconnect, sellThree, sellWithoutVote } from '../scenarios/offline';
 
+export { deliverLatePing, sendLongPromise } from '../contract/scenarios';
 export { runRandomSimulation } from '../run';
 export {
   Attack,
