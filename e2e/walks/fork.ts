@@ -65,7 +65,7 @@ async function obey(venue: Venue, random: Random): Promise<Kiosk> {
   return office;
 }
 
-/** "If none sells, keep one side: to keep this one, switch off kiosk 1, and do what this kiosk says then." */
+/** "If none sells, keep either side [...]. To keep this one, switch off kiosk 1, and follow the next message here." */
 async function keepOneSide(venue: Venue, random: Random, findSeller: () => Promise<Kiosk | undefined>): Promise<Kiosk> {
   const statuses = [...(await venue.survey())];
   for (const [kiosk, { notSelling }] of statuses) {

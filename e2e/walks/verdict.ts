@@ -53,7 +53,8 @@ export class Verdict {
       'the numbers that the site sells again',
     ).toEqual([]);
     for (const { sale, loggedId } of entries.filter((entry) => valid.includes(entry.sale.tickets[0]!))) {
-      const response = await this.ask({ op: 'void', sale: loggedId, manager: true, id: this.newId() });
+      const tickets = sale.tickets.map(({ number }) => ({ number }));
+      const response = await this.ask({ op: 'void', sale: loggedId, tickets, manager: true, id: this.newId() });
       expect(response, `the refund of ${sale.id}`).toMatchObject({ ok: true, tickets: sale.tickets.map(({ number }) => number) });
     }
     const refunded = [...entries.map(({ sale }) => sale.tickets.length), ...(await this.refundUntold())];
@@ -215,7 +216,8 @@ export class Verdict {
       const { tickets } = items[0]!;
       const key = identify(requestId, tickets);
       if (told.includes(key) || this.ownSales.has(key)) continue;
-      if ((await this.ask({ op: 'void', sale, manager: true, id: this.newId() })).ok) sizes.push(tickets.length);
+      const refund = await this.ask({ op: 'void', sale, tickets: tickets.map((number) => ({ number })), manager: true, id: this.newId() });
+      if (refund.ok) sizes.push(tickets.length);
     }
     return sizes;
   }

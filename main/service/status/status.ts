@@ -92,7 +92,7 @@ export class Status {
   private joinGraceUntil = Number.POSITIVE_INFINITY;
   /** The time of the recovery in each slot, as far as it was read from the history. */
   private readonly recoveryTimes = new Map<Slot, number>();
-  /** The kiosks whose logs were last found to differ from this one's. They are forgotten once it is online without them. */
+  /** The kiosks whose logs were found to differ from this one's. They are forgotten once it is online without them. */
   private lastDissenters: readonly KioskId[] = [];
   private printer: PrinterSummary | null = null;
   private failure: Failure | null = null;
@@ -185,7 +185,7 @@ export class Status {
     this.unlinkedSince = new Map(this.listUnlinkedKiosks().map((id) => [id, this.unlinkedSince.get(id) ?? now]));
     void this.loadRecoveryTime();
     const { peers, isOnline } = this.deps.engine;
-    if (peers.dissenters.length > 0 || isOnline) this.lastDissenters = peers.dissenters;
+    this.lastDissenters = [...new Set([...(isOnline ? [] : this.lastDissenters), ...peers.dissenters])].sort((a, b) => a - b);
     const [worthWarning, warnings] = [this.listFaults(), this.listWarnings()];
     this.troubles = {
       slowLinks: worthWarning.flatMap(({ kiosk, kind }) => (kind === 'link' ? kiosk : [])),
@@ -296,10 +296,12 @@ export class Status {
   }
 
   private measureFaults(): { faults: readonly Fault[]; linked: readonly KioskId[] } {
-    const { driver, links } = this.deps;
+    const { driver, links, engine } = this.deps;
     const replica = driver.view();
+    // Kiosks with another log refuse to link, so the network is not to blame for their silence.
+    const isExplained = ({ kiosk, kind }: Fault) => links.isUnpluggedFrom(kiosk) || (kind === 'silent' && engine.otherLog !== null);
     return {
-      faults: listFaults(replica, links.reports).filter(({ kiosk }) => !links.isUnpluggedFrom(kiosk)),
+      faults: listFaults(replica, links.reports).filter((fault) => !isExplained(fault)),
       linked: replica.peers.map(({ node }) => node),
     };
   }

@@ -22,7 +22,7 @@ function describeFork(others: readonly number[]): string {
 }
 
 function adviseFork(others: readonly number[]): string {
-  return `fehlt ein Rechner, ihn zuerst als gestohlen eintragen. Dann alle anderen Kioske einschalten. Wenn einer davon verkauft und diese Meldung bleibt, hier neu anfangen. Wenn keiner verkauft, eine Seite behalten: um diese zu behalten, Kiosk ${others.join(' und ')} ausschalten und tun, was dieser Kiosk dann sagt`;
+  return `fehlt ein Rechner an seinem Platz, ihn zuerst als gestohlen eintragen. Dann alle anderen Kioske einschalten. Wenn einer davon verkauft und diese Meldung bleibt, hier neu anfangen. Wenn keiner verkauft, eine beliebige Seite behalten; die Verkäufe beider kommen in die Bücher. Um diese zu behalten, Kiosk ${others.join(' und ')} ausschalten und der nächsten Meldung hier folgen`;
 }
 
 function describeSide({ kiosks, hasMajority, recovery }: OwnSide): string {
@@ -530,6 +530,8 @@ export const errors: Catalogue['errors'] = {
   unknown_here: (sale) => `den Verkauf ${sale} gibt es hier nicht; nach der Ticketnummer suchen`,
   no_tickets_left: (sale) => `der Verkauf ${sale} hat keine Tickets mehr; neu verkaufen`,
   not_all_of_sale: (sale) => `der Verkauf ${sale} hat nicht alle diese Tickets; den Verkauf erneut ansehen`,
+  which_sale: (sale, other) =>
+    `nichts wurde erstattet, weil die Tickets der Verkäufe ${formatId(sale)} und ${formatId(other)} alle ${formatId(sale)} zeigen; eines unter Verkäufe scannen, oder den Verkauf nennen und --ticket mit seinen Nummern anfügen`,
   which_ticket: (number, sale) =>
     `der Verkauf ${sale} hat mehrere Tickets ${number}: die Veranstaltung mit angeben, zum Beispiel match/${number}`,
   no_window: (sale) => `dieser Kiosk hat kein Fenster zum Drucken; ${sale} an einem Kiosk drucken, der eines hat`,
@@ -700,7 +702,7 @@ export const errors: Catalogue['errors'] = {
   folder_not_imported: (folder) =>
     `dieser Kiosk hat Verkäufe beiseitegelegt, die in den Büchern fehlen können, und ihre Tickets können erneut verkauft werden: jetzt den Befehl aus seinem Vorfall in der Konsole eingeben. Kann ein Dieb diesen Kiosk erreicht haben, stattdessen den Ordner ${folder} löschen`,
   logs_differ: (others) =>
-    `${describeFork(others)}: fehlt ein Rechner, ihn zuerst als gestohlen eintragen. Dann tun, was die Kioske sagen, die nicht verkaufen`,
+    `${describeFork(others)}: fehlt ein Rechner an seinem Platz, ihn zuerst als gestohlen eintragen. Dann der Meldung an einem Kiosk folgen, der nicht verkauft`,
   gate_loading: () => 'dieser Eingang lädt die neuesten Scans und Verkäufe; nichts wurde entwertet. Bitte warten und erneut scannen',
   clock_jumped: (machineTime, siteTime) =>
     `die Uhr dieses Rechners ist auf ${machineTime} gesprungen, für den Standort gilt hier aber noch ${siteTime}; nichts wurde entwertet. Bitte angeben, was stimmt`,
@@ -736,7 +738,7 @@ export const errors: Catalogue['errors'] = {
   may_be_stranded: (reached, members) =>
     `zu wenige Kioske antworten (${reached} von ${members} verbunden): wurden die anderen Rechner ersetzt, hier neu anfangen. Sonst das Netzwerkkabel prüfen und sie einschalten`,
   deceived: () =>
-    'das Protokoll dieses Kiosks weicht von dem der anderen ab, darum können Tickets doppelt verkauft sein. Ein Datenträger hat Daten verloren, oder ein gestohlener oder stillgelegter Kiosk hat diesem falsche Einträge gegeben: fehlt ein Rechner, ihn zuerst als gestohlen eintragen. Dann hier neu anfangen und tun, was der aufnehmende Kiosk sagt',
+    'das Protokoll dieses Kiosks weicht von dem der anderen ab, darum können Tickets doppelt verkauft sein. Ein Datenträger hat Daten verloren, oder ein gestohlener oder stillgelegter Kiosk hat diesem falsche Einträge gegeben: fehlt ein Rechner an seinem Platz, ihn zuerst als gestohlen eintragen. Dann hier neu anfangen und tun, was der aufnehmende Kiosk sagt',
   fences_unreadable: (file) =>
     `${file} ist beschädigt, darum weiß dieser Kiosk nicht, ob er ohne Netz verkaufen darf: ihn mit den anderen Kiosken verbinden`,
   runs_twice: (kiosk) =>

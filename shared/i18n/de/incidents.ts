@@ -25,12 +25,12 @@ export const incidents: Catalogue['incidents'] = {
   healed: 'Er hat die Verkäufe von selbst von den anderen geladen. Geschieht es wieder, ersetzen Sie ihn.',
   logsDiffer: 'Protokolle weichen ab',
   otherLog:
-    'Kioske hatten verschiedene Protokolle, darum können Tickets doppelt verkauft sein. Fehlt ein Rechner, tragen Sie ihn zuerst als gestohlen ein. Die Verkäufe einer Seite fehlen in den Büchern, bis ihre Rechner neu angefangen haben oder deren beiseitegelegte Ordner importiert sind. Ist beides nicht geschehen, schalten Sie alle Kioske ein und tun Sie, was sie sagen.',
+    'Kioske hatten verschiedene Protokolle, darum können Tickets doppelt verkauft sein. Fehlt ein Rechner an seinem Platz, tragen Sie ihn zuerst als gestohlen ein. Die Verkäufe einer Seite fehlen in den Büchern, bis ihre Rechner neu angefangen haben oder deren beiseitegelegte Ordner importiert sind. Ist beides nicht geschehen, schalten Sie alle Kioske ein und tun Sie, was sie sagen.',
   outvoted: 'Sein Protokoll widersprach dem der Mehrheit, darum können Tickets doppelt verkauft sein. Er hat seine Daten beiseitegelegt.',
   diskForgot:
     'Sein Datenträger hat Daten verloren, darum können die Protokolle abweichen. Er hat seine Daten beiseitegelegt. Lassen Sie den Datenträger ersetzen.',
   importFolder: (source, folder) =>
-    `Fehlt ein Rechner, tragen Sie ihn zuerst als gestohlen ein. Kann kein Dieb ${source} erreicht haben, geben Sie dies in seiner Konsole ein, sobald er wieder verkauft, damit seine Verkäufe in die Bücher kommen: import ${folder}`,
+    `Fehlt ein Rechner an seinem Platz, tragen Sie ihn zuerst als gestohlen ein. Kann kein Dieb ${source} erreicht haben, geben Sie dies in seiner Konsole ein, sobald er wieder verkauft, damit seine Verkäufe in die Bücher kommen: import ${folder}`,
   imported: 'Sein Ordner wurde importiert.',
   importFormer: (folder) =>
     `Er gehört nicht mehr zum Standort und übergibt seine Verkäufe, wenn er neu anfängt. Fehlt dann noch ein Verkauf, importieren Sie den Ordner ${folder} seiner alten Daten, die jener Rechner unter „_former“ oder „former“ aufbewahrt.`,

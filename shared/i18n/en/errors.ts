@@ -55,7 +55,7 @@ function describeFork(others: readonly number[]): string {
 }
 
 function adviseFork(others: readonly number[]): string {
-  return `if a machine is missing, mark it as stolen first. Then switch on all the other kiosks. If one of them sells, and this message stays, let this kiosk start over. If none sells, keep one side: to keep this one, switch off kiosk ${others.join(' and ')}, and do what this kiosk says then`;
+  return `if a machine is missing from its place, mark it as stolen first. Then switch on all the other kiosks. If one of them sells, and this message stays, let this kiosk start over. If none sells, keep either side; the sales of both get into the books. To keep this one, switch off kiosk ${others.join(' and ')}, and follow the next message here`;
 }
 
 function describeSide({ kiosks, hasMajority, recovery }: OwnSide): string {
@@ -542,6 +542,8 @@ export const errors = {
   unknown_here: (sale: string) => `there is no sale ${formatId(sale)} here; look it up by a ticket's number`,
   no_tickets_left: (sale: string) => `sale ${formatId(sale)} no longer has tickets; sell new ones`,
   not_all_of_sale: (sale: string) => `sale ${formatId(sale)} does not have all of these tickets; check the sale again`,
+  which_sale: (sale: string, other: string) =>
+    `nothing was refunded, because the tickets of sales ${formatId(sale)} and ${formatId(other)} all show ${formatId(sale)}; scan one under Sales, or name the sale and add --ticket with its numbers`,
   which_ticket: (number: number, sale: string) =>
     `sale ${formatId(sale)} has several tickets ${number}: add the event, for example match/${number}`,
   no_window: (sale: string) => `this kiosk has no window and can't print; use reprint ${formatId(sale)} at another kiosk`,
@@ -552,7 +554,7 @@ export const errors = {
     'this kiosk was retired or marked as stolen, so it would sell tickets again that others have sold since; recover at another kiosk, or restore a backup. But if none of your managers did that, first mark the kiosks that say so as stolen',
   recover_while_fetching: () => 'this kiosk is still receiving sales from another one; try again when that is done',
   recover_asks: (site: string, events: readonly { readonly id: string; readonly n: number }[], absentIds: readonly number[]) =>
-    `nothing was changed: tickets that others have sold without this kiosk would be sold again; say how many that may be, and if in doubt, a quarter of those left: recover ${site} ${events.map(({ id, n }) => `${id}=${n}`).join(' ')}. Not reached from here: kiosk ${absentIds.join(', ')}. If one of them is still running, it may be selling now: stop it first. If other machines have replaced them, let this kiosk start over instead. Recover at one kiosk only: two would both sell the same tickets, whatever count you give`,
+    `nothing was changed: tickets that others have sold without this kiosk would be sold again; say how many that may be, and if in doubt, a quarter of those left: recover ${site} ${events.map(({ id, n }) => `${id}=${n}`).join(' ')}. It would leave behind kiosk ${absentIds.join(', ')}. If one of them is still running, it may be selling now: stop it first. If other machines have replaced them, let this kiosk start over instead. Recover at one kiosk only: two would both sell the same tickets, whatever count you give`,
   nothing_to_recover: () => 'a majority is connected, so nothing has to be recovered; to remove kiosks, use change remove',
   vote_awaits_voters: (kiosk: number, voters: readonly number[]) =>
     `kiosk ${kiosk} sells, and gets its vote once kiosk ${voters.join(', ')} is switched on or retired`,
@@ -708,7 +710,7 @@ export const errors = {
   folder_not_imported: (folder: string) =>
     `this kiosk has set aside sales that the books may lack, and their tickets may be sold again; enter its incident's command in the Console now. If a thief may have reached this kiosk, delete the folder ${folder} instead`,
   logs_differ: (others: readonly number[]) =>
-    `${describeFork(others)}; if a machine is missing, mark it as stolen first. Then do what the kiosks say that don't sell`,
+    `${describeFork(others)}; if a machine is missing from its place, mark it as stolen first. Then follow the message at a kiosk that does not sell`,
   gate_loading: () => 'this gate is loading the latest scans and sales; nothing was used up. Wait, and scan again',
   clock_jumped: (machineTime: string, siteTime: string) =>
     `this machine's clock has jumped to ${machineTime}, but the site's time is still ${siteTime} here; nothing was used up. Say which is right`,
@@ -744,7 +746,7 @@ export const errors = {
   may_be_stranded: (reached: number, members: number) =>
     `this kiosk reaches ${reached} of ${members} members, but needs a majority to sell; if the other machines were replaced, let it start over. Otherwise switch them on, or check the network`,
   deceived: () =>
-    "this kiosk's log differs from the others', so tickets may have been sold twice. A disk has lost data, or a stolen or retired kiosk has given this one false entries; if a machine is missing, mark it as stolen first. Then let this one start over, and do what the kiosk says that takes it in",
+    "this kiosk's log differs from the others', so tickets may have been sold twice. A disk has lost data, or a stolen or retired kiosk has given this one false entries; if a machine is missing from its place, mark it as stolen first. Then let this one start over, and do what the kiosk says that takes it in",
   fences_unreadable: (file: string) =>
     `${file} is damaged, so this kiosk does not know whether it may sell offline; connect it to the other kiosks`,
   runs_twice: (kiosk: number) =>

@@ -67,7 +67,7 @@ it('recover asks how many tickets may be sold of each event that has some left, 
   const runRecover = (...unseen: { event: string; n: number }[]) => handleRecover({ op: 'recover', site: 'test', unseen }, deps);
   expect(await runRecover()).toMatchObject({
     reason: 'bad_request',
-    message: expect.stringMatching(/say how many .*recover test match=3 cup=3\. Not reached from here: kiosk 2/),
+    message: expect.stringMatching(/say how many .*recover test match=3 cup=3\. It would leave behind kiosk 2/),
   });
   expect(await runRecover({ event: 'match', n: 57 })).toMatchObject({
     reason: 'bad_request',

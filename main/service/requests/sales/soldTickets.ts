@@ -5,6 +5,7 @@ import { type Refusal, refusalFactory } from '../../../../shared/api/responses';
 import type { CommandBase } from '../../../../shared/commands';
 import type { ReplaceCommand } from '../../../../shared/commands/replace';
 import { messageFields, toMessageFields } from '../../../../shared/i18n/messages';
+import { formatSaleId } from '../../../core/tickets';
 import { refusedHere, tryAgain } from '../../outbox/attempt';
 import type { SaleUse } from '../../outbox/cardSales';
 import { addCodeDigests } from '../gate/codes';
@@ -39,7 +40,13 @@ export const cancel: Handler<'cancel'> = {
 
 /** Voids a sale or some of its tickets. The refund is booked to this kiosk's open shift. */
 export const voidSale: Handler<'void'> = {
-  check: (request, base, deps) => checkSale(request, 'money', base, deps),
+  check(request, base, deps) {
+    // Two logs may have printed one id. Unless the request says more, it might refund another customer's sale.
+    const [, other] = deps.engine.tickets.sales.findAll(request.sale);
+    if (other !== undefined && request.tickets === undefined && request.expects === undefined)
+      return refusalFactory('void', base.requestId)('bad_request', messageFields('which_sale', request.sale, formatSaleId(other)));
+    return checkSale(request, 'money', base, deps);
+  },
   build(request, base, deps) {
     const { tickets: _, ...fields } = copyFields(request, base);
     const tickets = resolveTickets(request, base, deps);
