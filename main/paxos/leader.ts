@@ -31,8 +31,9 @@ export class Leader {
   readonly kind = 'leader';
   readonly ballot: Ballot;
   readonly announcer: Announcer;
+  /** The slot of the next proposal. */
+  nextSlot: Slot;
   private readonly inFlight = new Map<Slot, InFlight>();
-  private nextSlot: Slot;
   private barrier: Barrier | null = null;
   private lastProposedAt: Millis = Number.NEGATIVE_INFINITY;
   /** Since when slots have been in flight without a commit, as a reading of `Health.runningMs`. */

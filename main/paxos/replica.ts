@@ -33,7 +33,7 @@ import { buildView, type ReplicaView } from './view';
 const ENTRIES_PER_READY_MAX = 1_000;
 
 /** What the application may know about this node's leadership, in order to decide what to propose. */
-export interface Leadership<A extends App = AnyApp> extends Pick<Leader, 'ballot' | 'isChangePending'> {
+export interface Leadership<A extends App = AnyApp> extends Readonly<Pick<Leader, 'ballot' | 'nextSlot' | 'isChangePending'>> {
   isAnyProposed(predicate: (value: Value<A>) => boolean): boolean;
   /** Returns why `nextProposal` must not return this value, or null. For a configuration, the answer may change with the links. */
   findProposalError(value: Value<A>): string | null;

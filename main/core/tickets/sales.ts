@@ -130,6 +130,8 @@ export class Sales {
   private readonly offlineById = new Map<string, number>();
   /** The row numbers of offline sales, by request id. An offline sale takes precedence over an online one with the same request id. */
   private readonly offlineByRequest = new Map<RequestId, number>();
+  /** The result of `toFirstId` for each key of `offlineById`. */
+  private readonly firstIdsOfOffline = new Set<string>();
   /** The row numbers of the offline sales that are recorded under another id than their tickets have, by the id on the tickets. */
   private readonly renamedById = new Map<string, readonly number[]>();
   /** All ticket replacements, oldest first. They are rare, so they are kept here rather than in the rows. */
@@ -189,10 +191,21 @@ export class Sales {
   private indexOfflineSale(sale: Sale): void {
     this.offlineById.set(formatSaleId(sale), sale.row);
     this.offlineByRequest.set(sale.requestId, sale.row);
+    this.firstIdsOfOffline.add(toFirstId(formatSaleId(sale)));
     if (!isPossibleSale({ items: toSoldItems(sale) }))
       for (const { pool, tickets } of sale.items) for (const number of tickets) pool.impossibleNumbers.add(number);
     const id = toTicketSaleId(formatSaleId(sale), sale.secret);
     if (id !== formatSaleId(sale)) this.renamedById.set(id, [...(this.renamedById.get(id) ?? []), sale.row]);
+  }
+
+  /** Reports whether an id is among those that this log gives out in a slot. */
+  isIdFrom(slot: Slot, id: string): boolean {
+    return toFirstId(id) === this.logTags.formatId(slot, 1);
+  }
+
+  /** Reports whether `isIdFrom` holds for any sale that was reported or imported. */
+  hasOfflineIdFrom(slot: Slot): boolean {
+    return this.firstIdsOfOffline.has(this.logTags.formatId(slot, 1));
   }
 
   /** Returns the sales whose tickets have this sale id on them, oldest first. There are several only if two logs or disks have given it. */
@@ -484,6 +497,11 @@ export function findCategory({ pool, categoryIndex }: SaleItem): Pick<CategorySp
 /** Returns the id of a sale. For an online sale this is its slot, its index and any tag of the log, for example 2.1. */
 export function formatSaleId(sale: NewSale): string {
   return sale.offlineId ?? joinId(sale);
+}
+
+/** Returns the first id of the same slot and log. */
+function toFirstId(id: string): string {
+  return joinId({ ...splitId(id), index: 1 });
 }
 
 /** Returns the ten digits that stand for a secret in a recorded id. */

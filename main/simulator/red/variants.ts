@@ -630,6 +630,12 @@ const FORK_VARIANTS: readonly RedVariant[] = [
     scenario: ({ meetForkFromBehind }) => meetForkFromBehind(1),
     caughtBy: /it only warns/,
   },
+  {
+    name: 'gives a new sale the id of an imported one',
+    patches: [patch('main/core/engine/proposals/batcher.ts', 'this.hasImportedId(leadership);', 'false;')],
+    scenario: ({ importLongerFork }) => importLongerFork(1),
+    caughtBy: /the sales with an id of their own/,
+  },
 ];
 
 export const RED_VARIANTS: readonly RedVariant[] = [

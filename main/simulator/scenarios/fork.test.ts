@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Fork, LENGTHS, meetFork, meetForkFromBehind } from './fork';
+import { type Fork, importLongerFork, LENGTHS, meetFork, meetForkFromBehind } from './fork';
 import { awaitResult, SEEDS, sell } from './harness';
 
 describe.each(SEEDS)('a forked log, seed %i', (seed) => {
@@ -40,3 +40,5 @@ describe.each(SEEDS)('a forked log, seed %i', (seed) => {
 
   it('only warns if it is behind', () => meetForkFromBehind(seed));
 });
+
+it.each([1, 4])('no sale gets the id of one that is imported from a longer fork, with %i slots in flight', importLongerFork);

@@ -1,5 +1,8 @@
 import { expect } from 'vitest';
-import { batch, buy } from '../../core/tickets/fixtures';
+import { Batcher } from '../../core/engine/proposals/batcher';
+import type { Value } from '../../core/formats/values';
+import { formatSaleId } from '../../core/tickets';
+import { batch, bootstrapSite, buy, event, offlineSale } from '../../core/tickets/fixtures';
 import type { Site } from '../site';
 import { awaitConvergence, execute, openSite, sell } from './harness';
 
@@ -81,4 +84,33 @@ export function meetForkFromBehind(seed: number): void {
     isFenced: false,
     dissenters: [1],
   });
+}
+
+/**
+ * A leader imports sales of a longer fork, whose ids are from slots that are still to come. Customers buy in every slot.
+ * @param inFlight how many slots it proposes before it applies them
+ */
+export function importLongerFork(inFlight: number): void {
+  const tickets = bootstrapSite(event('match', 100));
+  const proposed: Value[] = [];
+  const leadership = {
+    isAnyProposed: (predicate: (value: Value) => boolean) => proposed.some(predicate),
+    get nextSlot() {
+      return tickets.applied + proposed.length + 1;
+    },
+  };
+  const deps = { replica: { leadership }, tickets: () => tickets, statuses: { clusterTime: { now: 0 } } };
+  const batcher = new Batcher(deps as never, () => {});
+  const { items: _, ...fields } = buy('import', '1 match');
+  // The first is the id that a buy would get behind these four imports, in their own slot.
+  const imported = ['2.5', '4.1', '9.1', '10.1'];
+  for (const [index, id] of imported.entries())
+    batcher.enqueue({ ...fields, op: 'import', requestId: `import-${index}`, sale: offlineSale(id, [50 + index]) }, 0);
+  for (let round = 0; round < 12; round += 1) {
+    batcher.enqueue(buy(`buy-${round}`, '1 match'), 0);
+    proposed.push(batcher.nextProposal()!.value);
+    if (proposed.length === inFlight) for (const value of proposed.splice(0)) tickets.apply(tickets.applied + 1, value);
+  }
+  const ids = Array.from({ length: tickets.sales.count }, (_, row) => formatSaleId(tickets.sales.read(row)));
+  expect(new Set(ids).size, 'the sales with an id of their own').toBe(12 + imported.length);
 }

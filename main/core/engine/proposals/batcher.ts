@@ -111,8 +111,9 @@ export class Batcher {
     if (plan !== null) this.takeChange('kind' in plan ? plan.command : plan);
     if (plan !== null && 'kind' in plan) return plan;
     const commands: Command[] = plan === null ? [] : [plan];
+    const skipsSlot = this.commands.size > 0 && this.hasImportedId(leadership);
     let bytes = 0;
-    for (const [id, command] of this.commands) {
+    for (const [id, command] of skipsSlot ? [] : this.commands) {
       bytes += JSON.stringify(command).length;
       if (commands.length > 0 && (commands.length >= BATCH_COMMANDS_MAX || bytes > BATCH_BYTES_MAX)) break;
       this.commands.delete(id);
@@ -123,7 +124,24 @@ export class Batcher {
     const at = this.deps.statuses.clusterTime.now;
     const setsTimeBack = isClearlyAfter(tickets.now, at);
     const isTimeDue = () => (setsTimeBack || at >= (tickets.deadline ?? Number.POSITIVE_INFINITY)) && !isProposing('batch');
-    return commands.length > 0 || isTimeDue() ? { kind: 'batch', at, ...(setsTimeBack ? { setsTimeBack } : {}), commands } : null;
+    return commands.length > 0 || skipsSlot || isTimeDue()
+      ? { kind: 'batch', at, ...(setsTimeBack ? { setsTimeBack } : {}), commands }
+      : null;
+  }
+
+  /**
+   * Reports whether a sale that is imported, or about to be, has its id from the next slot. That happens if it comes from a longer fork of
+   * this log. The slot must then stay empty, because a new sale there would get the same id, and could never be found.
+   */
+  private hasImportedId(leadership: Leadership<Shop>): boolean {
+    const { nextSlot } = leadership;
+    const { sales } = this.deps.tickets();
+    const importsIt = (command: Command) => command.op === 'import' && sales.isIdFrom(nextSlot, command.sale.sale);
+    return (
+      sales.hasOfflineIdFrom(nextSlot) ||
+      [...this.commands.values()].some(importsIt) ||
+      leadership.isAnyProposed((value) => commandsIn(value).some(importsIt))
+    );
   }
 
   /** Returns the command version that a manager has allowed and all members support, or null if it is not newer than the log's. */
