@@ -1,6 +1,6 @@
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { PAGE_BYTES } from '../../../shared/constants';
 import { tempPath } from '../../../shared/testing/folder';
 import type { AppliedEntry } from '../../core/formats/appliedEntry';
@@ -238,4 +238,12 @@ describe('an entry that is too large for a message', () => {
       expect([3, 4].map((kiosk) => logs.get(kiosk)![slot - 1])).toContainEqual((await receiver.archive.read(slot, 1))[0]);
     expect(receiver.faults).toEqual([]);
   });
+});
+
+it("reads the hash of an archived slot, and none that it lacks or can't read", async () => {
+  const [kiosk, log] = [await TestKiosk.open('hashes'), makeLog(3)];
+  await kiosk.add(log);
+  expect([await kiosk.history.readHash(2), await kiosk.history.readHash(4)]).toEqual([log[1]!.hash, null]);
+  vi.spyOn(kiosk.archive, 'read').mockRejectedValue(new Error('EIO'));
+  expect(await kiosk.history.readHash(2)).toBeNull();
 });

@@ -2,6 +2,7 @@ import { type Ballot, compareBallots, type KioskId, type Slot, ZERO_BALLOT } fro
 import type { Command } from '../../../../shared/commands';
 import { KIOSK_ID_MAX } from '../../../../shared/constants';
 import { listKiosksIn } from '../../../../shared/domain/keys';
+import { canonicalJson } from '../../../lib/hash';
 import { ALPHA, getFirstGovernedSlot, type Identity, isMember, type Millis, type Peer, type PeerStatus } from '../../../paxos';
 import { compareEpochs, countCommonEpochs, type EpochList, type Relation } from '../../formats/epochs';
 import type { Message, ShopStatus } from '../../formats/messages';
@@ -196,8 +197,8 @@ export class Peers {
         // Vote only within a window of the first epoch that this kiosk lacks. `isOutvoted` relies on that.
         const lastSlot = Math.min(link.relation.slot + ALPHA, this.deps.tickets().applied + VOTE_AHEAD_SLOTS_MAX);
         if (!this.isRoundAllowed(message.ballot)) return null;
-        // An accept may arrive before the link's first heartbeat. If it contradicted an applied entry, the acceptor would throw.
-        if (!divergence.isChecked(kiosk) && message.entries.some(({ slot }) => slot <= this.deps.tickets().applied)) return null;
+        // A fork may show here first. The acceptor would throw, whereas the next heartbeats name it.
+        if (message.entries.some((entry) => this.contradictsLog(entry))) return null;
         const isProposal = (value: Value) => value.kind !== 'bootstrap' && value.kind !== 'recovery' && this.canApply(value);
         return message.entries.every(({ slot, value }) => slot <= lastSlot && isProposal(value)) ? message : null;
       }
@@ -359,6 +360,11 @@ export class Peers {
       status: { ...NO_CLAIMS, promised, commitIndex: Math.min(commitIndex, limit), quietMs },
       shop: { applied: Math.min(applied, limit), clock, reaches, version: 0, supports: 1, firstSlot: 0 },
     };
+  }
+
+  private contradictsLog({ slot, value }: { readonly slot: Slot; readonly value: Value }): boolean {
+    const { replica } = this.deps;
+    return slot <= replica.commitIndex && replica.listEntries(slot, slot).some((own) => canonicalJson(own.value) !== canonicalJson(value));
   }
 
   /** An entry that needs a newer program would stop this kiosk at every start. If it is real, the members' heartbeats say so too. */
