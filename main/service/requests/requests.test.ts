@@ -5,6 +5,7 @@ import { applyOne, bootstrapSite } from '../../core/tickets/fixtures';
 import type { ClerkSession } from '../signIn/session';
 import type { HandlerDeps } from './handler';
 import { Requests } from './requests';
+import { shift } from './staff';
 
 it.each(['attendance', 'import', 'list', 'list-preview', 'refunds', 'shifts', 'show', 'trace'])(
   '`%s` is dropped if its client leaves before its turn',
@@ -44,4 +45,14 @@ it.each([
     { kind: 'operator', caller: { hasLeft: () => false, waitForTurn: async () => {} } },
   );
   expect(response).toEqual({ ...first, ok: true, shift: 1, requestId: 'x' });
+});
+
+it('an undecided `shift close` of another drawer lends its shift only to a request with the same amount', () => {
+  const tickets = bootstrapSite();
+  for (const kiosk of [1, 2]) applyOne(tickets, { op: 'shift', kiosk, action: { kind: 'open', float: 0 } });
+  const deps = { engine: { tickets }, self: { id: 2 }, cards: {} } as unknown as HandlerDeps;
+  const base = { requestId: 'x', kiosk: 2, clerk: 'ann', issued: 0, at: 0 };
+  const close = (counted: number) =>
+    shift.build({ op: 'shift', action: { kind: 'close', counted } }, base, deps, [{ kind: 'close', shift: 1, counted: 50 }]);
+  expect([close(50), close(0)]).toMatchObject([{ action: { shift: 1 } }, { action: { shift: 2 } }]);
 });

@@ -5,6 +5,7 @@ import type { CommandBase } from '../../../shared/commands';
 import type { ClerkCommand, ClerkRequest } from '../../../shared/commands/clerk';
 import { DEFAULT_SHIFT_LIMIT, type ShiftsRequest } from '../../../shared/commands/shifts';
 import { messageFields, toMessageFields } from '../../../shared/i18n/messages';
+import { canonicalJson } from '../../lib/hash';
 import { hashPin } from '../signIn/pins';
 import type { Handler, HandlerDeps } from './handler';
 import { type Earlier, isDecided } from './repeats';
@@ -23,10 +24,14 @@ export const shift: Handler<'shift'> = {
     if (action.kind === 'open') return { op: 'shift', ...base, action };
     const refuse = refusalFactory('shift', base.requestId);
     const ownShift = deps.engine.tickets.shifts.findOpen(deps.self.id)?.shift;
-    const shift = action.shift ?? (earlier?.kind === action.kind ? earlier.shift : ownShift);
+    const isDone = isDecided(base.requestId, deps.engine);
+    // An undecided attempt may be for another drawer. Only the very same action was authorized for that.
+    const isRepeat =
+      earlier?.kind === action.kind && (isDone || canonicalJson({ ...action, shift: earlier.shift }) === canonicalJson(earlier));
+    const shift = action.shift ?? (isRepeat ? earlier.shift : ownShift);
     if (shift === undefined) return refuse('no_shift', messageFields('no_open_shift'));
     const isHeldUp = action.kind === 'close' && shift === ownShift && deps.cards.hasOpenSale;
-    if (isHeldUp && !isDecided(base.requestId, deps.engine)) return refuse('not_allowed', messageFields('card_open'));
+    if (isHeldUp && !isDone) return refuse('not_allowed', messageFields('card_open'));
     return { op: 'shift', ...base, action: { ...action, shift } };
   },
   explain: (refusal, { action }) => (action.kind === 'float' || action.kind === 'close' ? explainCorrection(refusal) : refusal),

@@ -107,7 +107,7 @@ export class Incidents {
     return this.rows.flatMap(({ folder, isImported }) => (folder === undefined || isImported || !existsSync(folder) ? [] : folder));
   }
 
-  /** Call it when `import` has entered all that it could of a path. Resolves once that is saved. */
+  /** Call it when `import` has read and entered all of a path. Resolves once that is saved. */
   onImported(file: string): Promise<void> {
     const group = this.findGroup({ kind: 'lost-data' });
     const index = group.findIndex(({ folder }) => folder === path.resolve(file));

@@ -41,9 +41,11 @@ export async function handleImport(request: ImportRequest, base: CommandBase, de
   if (!hasDataOfSite(handIn, deps)) return refuse('bad_request', messageFields('nothing_to_import', file));
   const report = await acceptHandIn(handIn, base, deps, timeoutMs);
   if (!report.ok) return { ...report, op, requestId };
-  await deps.incidents.onImported(file);
   const { warnings, lost: _, ...outcome } = report;
-  if (warnings[0] === undefined) return { ...outcome, op, requestId, slot: deps.engine.tickets.applied };
+  if (warnings[0] === undefined) {
+    await deps.incidents.onImported(file);
+    return { ...outcome, op, requestId, slot: deps.engine.tickets.applied };
+  }
   const refusal = refuse('not_allowed', toMessageFields(warnings[0]));
   const { sales, differences, uncertain, shiftNotes, reserveNotes } = outcome;
   const lines = [
