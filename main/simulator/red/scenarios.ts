@@ -226,6 +226,12 @@ export function scanAroundRestart(): void {
   scan(3);
 }
 
+export function cancelPrintedSale(): void {
+  const { site, print } = sellThree(1);
+  print(3);
+  awaitResult(site, site.cancel(3, 'sold'));
+}
+
 export function refundTwice(): void {
   const { site, sale } = sellThree(1);
   for (const kiosk of [1, 2]) awaitResult(site, site.void(kiosk, sale));

@@ -209,7 +209,7 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
   {
     name: 'cancels a sale after a print claim',
     patches: [patch(SALES, 'row === null ? null : this.read(row)', 'row === null ? null : { ...this.read(row), claims: [] }')],
-    faults: { otherRequestChance: 1 },
+    scenario: (scenarios) => scenarios.cancelPrintedSale(),
     caughtBy: /printed stays sold|cancel should be refused as printed/,
   },
   {
