@@ -8,7 +8,7 @@ import { findEndpoint } from '../../main/io/client/address';
 import { Connection } from '../../main/io/client/connection';
 import { BASE_PORT, writeKioskFiles } from '../../main/io/site/create';
 import { dataFolder, installedSiteFile } from '../../main/io/site/folders';
-import { FORMER_FOLDER } from '../../main/io/storage/quarantine';
+import { FORMER_FOLDER } from '../../main/io/storage/setAside';
 import { inspectBackup, restoreAsNewSite } from '../../main/office/operator/newSite';
 import type { Request } from '../../shared/api/requests';
 import type { Response } from '../../shared/api/responses';

@@ -293,7 +293,7 @@ export class SimulatedKiosk {
     return this.disk.ledger.slice(0, this.ledgerCounter ?? 0);
   }
 
-  /** Whether the disk lacks data that was written to it. A real kiosk then quarantines its data and begins a new incarnation. */
+  /** Whether the disk lacks data that was written to it. A real kiosk then sets its data aside and begins a new incarnation. */
   get hasLostData(): boolean {
     if (this.ledgerFault?.discards === 'folder') return true;
     return this.disk.written < this.highWaterMark;

@@ -23,7 +23,7 @@ import { noteDataFolder } from '../../io/site/localKiosks';
 import { isInstalled } from '../../io/site/remedies';
 import { type LoadedSiteFiles, readSiteFiles, SiteFiles } from '../../io/site/siteFiles';
 import { isMissingFile, readFences, StorageError, type Store } from '../../io/storage';
-import { findNextQuarantineFolder } from '../../io/storage/quarantine';
+import { findNextSetAsideFolder } from '../../io/storage/setAside';
 import { openStateFile } from '../../io/storage/stateFile';
 import { TimeoutError, withTimeout } from '../../lib/timeout';
 import { APP_VERSION } from '../../lib/version';
@@ -455,7 +455,7 @@ class Kiosk implements DriverListener {
       case 'amnesia':
       case 'divergence':
         // The incident is saved first, so that no crash can set sales aside without a word.
-        await findNextQuarantineFolder(path.resolve(this.dataFolder)).then(
+        await findNextSetAsideFolder(path.resolve(this.dataFolder)).then(
           (folder) => this.incidents.onLostData({ folder, ...(stop.kind === 'divergence' && { logsDiffer: true }) }),
           ({ message }: Error) => this.options.log(message),
         );

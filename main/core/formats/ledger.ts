@@ -87,7 +87,7 @@ export interface LedgerFault {
   /**
    * What the kiosk must give up:
    * - `reserve`: only its reserve. It appends a `gap` record to the ledger, and remains a voter.
-   * - `folder`: its whole data folder, which is quarantined.
+   * - `folder`: its whole data folder, which is set aside.
    */
   readonly discards: 'reserve' | 'folder';
 }

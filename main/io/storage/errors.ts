@@ -17,7 +17,7 @@ export class StorageError extends AppError {
   }
 }
 
-/** Returns the error for an intact file that a newer version wrote. The votes in such a file still count, so it must not be quarantined. */
+/** Returns the error for an intact file that a newer version wrote. The votes in such a file still count, so it must not be set aside. */
 export function newerFormatError(file: string): StorageError {
   return new StorageError('format', localized('data_newer', file));
 }

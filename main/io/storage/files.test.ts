@@ -67,7 +67,7 @@ const EXCEPTIONS = {
   'io/printing/escpos/link.ts': ['open'], // talks to a USB printer
   'io/site/installation.ts': ['rename'], // moves
   'io/storage/archive.ts': ['open', 'rename'], // appends and seals
-  'io/storage/quarantine.ts': ['rename'], // moves
+  'io/storage/setAside.ts': ['rename'], // moves
   'io/storage/collection.ts': ['truncate'], // undoes a failed write
   'io/storage/dataFile.ts': ['open'], // syncs what NeDB writes
   'io/storage/highWaterMark.ts': ['open'], // overwrites a number in place

@@ -7,7 +7,7 @@ import { openSource } from '../../office/operator/source';
 import { MARKER_FILE } from './format';
 import { readLedger } from './ledgerFile';
 import { encodeLines, scan } from './line';
-import { CONDEMNED_FILE } from './quarantine';
+import { CONDEMNED_FILE } from './setAside';
 import { Store } from './store';
 
 const JOURNAL = 'journal-000001.db';
@@ -45,7 +45,7 @@ describe.each([
     ['has a damaged journal', () => writeFile(file(JOURNAL), 'damage\n')],
     ['has lost its journal', () => rm(file(JOURNAL))],
     ['has a damaged marker', () => writeFile(file(MARKER_FILE), '{')],
-    ['was about to be quarantined', () => writeFile(file(CONDEMNED_FILE), 'it was damaged')],
+    ['was about to be set aside', () => writeFile(file(CONDEMNED_FILE), 'it was damaged')],
   ])('of a data folder that %s is refused, and nothing changes', async (_, spoil) => {
     await writeFolder(format, [JOURNAL, MARKER_FILE, LEDGER, MANIFEST]);
     await spoil();

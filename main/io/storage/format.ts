@@ -22,7 +22,7 @@ const markerSchema = z.object({ version: z.int().optional() });
 const firstLineSchema = z.object({ h: z.object({ version: z.int() }) });
 
 /**
- * Refuses a data folder that has another format. It only reads, and has to come before anything that repairs or quarantines. The journal's
+ * Refuses a data folder that has another format. It only reads, and has to come before anything that repairs or sets aside. The journal's
  * header decides, because it has a checksum. Without an intact one, the marker file does.
  * @throws StorageError, or the system's error
  */

@@ -352,7 +352,7 @@ describe('the archive', () => {
     expect([store.archive.firstSlot, store.archive.last]).toEqual([1, 12]);
   });
 
-  it('keeps the complete lines of a torn file, and quarantines a damaged file', async () => {
+  it('keeps the complete lines of a torn file, and sets a damaged file aside', async () => {
     let store = await reopen();
     await store.archive.append(entries(1, 10));
     await close();

@@ -8,7 +8,7 @@ import { backUpAndTruncate, exists, nullIfNoSuchPath, syncFolder, writeDurably }
 import { createMark, type MarkOptions, markPaths, readMark } from './highWaterMark';
 import type { JournalOwner } from './journal';
 import { decodeLine, encodeLines, salvage, scan } from './line';
-import { listQuarantinedFolders } from './quarantine';
+import { listSetAsideFolders } from './setAside';
 
 export const LEDGER_FILE = 'ledger.db';
 /** About how many lost records are listed. A forged file may number its last record in the billions. */
@@ -41,11 +41,11 @@ export async function readLedger(file: string) {
   return { records: parseRecords(file, documents), tail: misplaced === -1 ? tail : 'damaged', missing: missingIds, intactBytes, bytes };
 }
 
-/** Returns the paths of the ledgers that were quarantined in a data folder, oldest first. @throws the system's error */
-export async function listQuarantinedLedgers(dataFolder: string): Promise<readonly string[]> {
+/** Returns the paths of the ledgers that were set aside in a data folder, oldest first. @throws the system's error */
+export async function listSetAsideLedgers(dataFolder: string): Promise<readonly string[]> {
   const list = async (folder: string) => (await readdir(folder).catch(nullIfNoSuchPath)) ?? [];
   const files: string[] = [];
-  for (const folder of await listQuarantinedFolders(dataFolder)) {
+  for (const folder of await listSetAsideFolders(dataFolder)) {
     // A folder that can't be listed may have a ledger. Reading that ledger reports the error, without hiding the other ledgers.
     const names = await list(folder).catch(() => [LEDGER_FILE]);
     if (names.includes(LEDGER_FILE)) files.push(path.join(folder, LEDGER_FILE));

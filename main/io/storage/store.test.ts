@@ -14,7 +14,7 @@ import { HighWaterMark } from './highWaterMark';
 import { StorageError, Store, type StoreOptions } from './index';
 import { encodeLine, lineBytes, scan } from './line';
 import { lockAddress } from './lock';
-import { SETTINGS_FILES } from './quarantine';
+import { SETTINGS_FILES } from './setAside';
 import { spyOnSync } from './testing/sync';
 
 let options: StoreOptions;
@@ -47,14 +47,14 @@ async function reopen(overrides: Partial<StoreOptions> = {}) {
   return { records, snapshot, notes, incarnation, mayBootstrap };
 }
 
-/** Expects that the damaged data are quarantined, and that the kiosk joins as a new incarnation that may not bootstrap a site. */
+/** Expects that the damaged data are set aside, and that the kiosk joins as a new incarnation that may not bootstrap a site. */
 async function expectSetAside(oldIncarnation: string, reason: RegExp): Promise<void> {
   const store = await reopen();
   expect(store.notes.join()).toMatch(reason);
   expect(store).toMatchObject({ mayBootstrap: false, snapshot: null, records: [] });
   expect(store.incarnation).not.toBe(oldIncarnation);
-  const quarantineFolders = await readdir(path.join(options.folder, 'aside'));
-  expect(quarantineFolders.length).toBeGreaterThan(0);
+  const setAsideFolders = await readdir(path.join(options.folder, 'aside'));
+  expect(setAsideFolders.length).toBeGreaterThan(0);
   const reopened = await reopen();
   expect(reopened).toMatchObject({ incarnation: store.incarnation, records: [], notes: [] });
 }
@@ -314,7 +314,7 @@ describe('a damaged journal', () => {
   it.each([
     ['repeated', [0, 1, 2, 2]],
     ['swapped', [0, 2, 1]],
-  ])('with %s lines is quarantined before NeDB can tidy them up', async (_, order) => {
+  ])('with %s lines is set aside before NeDB can tidy them up', async (_, order) => {
     await writeJournal([[accept(1)], [accept(2)]]);
     const lines = (await readFile(journalFile(), 'utf8')).split(/^/m);
     const damagedText = order.map((index) => lines[index]).join('');
@@ -525,7 +525,7 @@ describe('a data folder', () => {
     expect(names).not.toContain(path.join('printing', 'jobs.db'));
   });
 
-  it('that must not vote again is quarantined at the next start', async () => {
+  it('that must not vote again is set aside at the next start', async () => {
     const store = await Store.open(options);
     await store.append([accept(1)]);
     await store.condemn('its disk has lost data');

@@ -31,7 +31,7 @@ import {
 } from './journal';
 import { LEDGER_FILE, LedgerFile } from './ledgerFile';
 import { type Lock, lockFolder, requireOwnFolder } from './lock';
-import { CONDEMNED_FILE, condemn, quarantine, readCondemnation } from './quarantine';
+import { CONDEMNED_FILE, condemn, readCondemnation, setAside } from './setAside';
 import { SnapshotFolder } from './snapshots';
 
 /** A new segment is started when either limit is reached. Segments must be small, because NeDB keeps the newest one in memory. */
@@ -222,7 +222,7 @@ export class Store {
     });
   }
 
-  /** Locks and opens a data folder, or creates it. Damaged data are quarantined. @throws StorageError */
+  /** Locks and opens a data folder, or creates it. Damaged data are set aside. @throws StorageError */
   static async open(options: StoreOptions): Promise<Store> {
     const { folder } = options;
     let lock: Lock | null = null;
@@ -251,7 +251,7 @@ async function createSegment(options: StoreOptions, number: number, documents: r
 async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
   const { folder } = options;
   const condemnation = await readCondemnation(folder);
-  if (condemnation !== null) return setAside(options, lock, condemnation);
+  if (condemnation !== null) return setAsideAndBegin(options, lock, condemnation);
   try {
     return await loadStore(options, lock);
   } catch (error) {
@@ -259,7 +259,7 @@ async function openLocked(options: StoreOptions, lock: Lock): Promise<Store> {
     if (!(error instanceof StorageError) || error.fault !== 'damaged') throw error;
     await requireKnownCommands(folder);
     await condemn(folder, error.message);
-    return setAside(options, lock, error.message);
+    return setAsideAndBegin(options, lock, error.message);
   }
 }
 
@@ -377,10 +377,10 @@ async function beginIncarnation(
 }
 
 /** Sets the data aside, and begins a new incarnation, which has to load the log from the others. */
-async function setAside(options: StoreOptions, lock: Lock, reason: string): Promise<Store> {
-  const quarantineFolder = await quarantine(options.folder);
+async function setAsideAndBegin(options: StoreOptions, lock: Lock, reason: string): Promise<Store> {
+  const setAsideFolder = await setAside(options.folder);
   const store = await beginIncarnation(options, lock, {
-    notes: [`${reason}. The data were set aside in ${quarantineFolder}; this kiosk loads the log from the others, as a new incarnation`],
+    notes: [`${reason}. The data were set aside in ${setAsideFolder}; this kiosk loads the log from the others, as a new incarnation`],
     mayBootstrap: false,
   });
   await rm(path.join(options.folder, CONDEMNED_FILE), { force: true });

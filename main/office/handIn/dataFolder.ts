@@ -15,8 +15,8 @@ import { type ArchiveEnd, listArchiveStarts, readArchive } from '../../io/storag
 import { exists, nullIfNoSuchPath } from '../../io/storage/files';
 import { readOwner, requireFolderFormat, requireKnownCommands } from '../../io/storage/format';
 import { type JournalContents, readJournal } from '../../io/storage/journal';
-import { LEDGER_FILE, listQuarantinedLedgers } from '../../io/storage/ledgerFile';
-import { listQuarantinedFolders } from '../../io/storage/quarantine';
+import { LEDGER_FILE, listSetAsideLedgers } from '../../io/storage/ledgerFile';
+import { listSetAsideFolders } from '../../io/storage/setAside';
 import { SnapshotFolder } from '../../io/storage/snapshots';
 
 /** The gaps between undecided entries are filled slot by slot, so a forged slot number must not count. */
@@ -63,7 +63,7 @@ export async function readStoredLog(dataFolder: string): Promise<StoredLog & { r
   await requireReadableFormat(dataFolder);
   const logs = [await readOneLog(dataFolder)];
   let longest = logs[0]!;
-  for (const folder of (await listQuarantinedFolders(dataFolder)).toReversed()) {
+  for (const folder of (await listSetAsideFolders(dataFolder)).toReversed()) {
     const log = await readOneLog(folder).catch((error: Error) => toUnreadableLog(folder, error));
     const { applied, epochs } = longest.tickets;
     // Damage may hide the later epochs.
@@ -95,7 +95,7 @@ export async function requireReadableFormat(dataFolder: string): Promise<void> {
 /** Returns the paths of a data folder's ledgers, oldest first. Those that were set aside count too. @throws the system's error */
 export async function listLedgers(dataFolder: string): Promise<readonly string[]> {
   const current = path.join(dataFolder, LEDGER_FILE);
-  return [...(await listQuarantinedLedgers(dataFolder)), ...((await exists(current)) ? [current] : [])];
+  return [...(await listSetAsideLedgers(dataFolder)), ...((await exists(current)) ? [current] : [])];
 }
 
 /**

@@ -7,7 +7,7 @@ import { describeReconciliationNote } from '../../../shared/i18n/reserveText';
 import { AUTO_ID_PREFIX } from '../../core/engine';
 import { deriveReserveId, findSignerStanding } from '../../core/tickets';
 import { isNewerData } from '../../io/storage/errors';
-import { listQuarantinedLedgers } from '../../io/storage/ledgerFile';
+import { listSetAsideLedgers } from '../../io/storage/ledgerFile';
 import type { HandedInLedger } from './handIn';
 import { awaitsEvent, type LedgerPlan, listImportedSales, listLostEvents, planLedgers } from './ledgers';
 import type { Receiver } from './plan';
@@ -58,7 +58,7 @@ export class OldLedgers {
       this.deps.log(`${file} can't be read: ${error.message}`);
       return null;
     };
-    for (const file of (await listQuarantinedLedgers(dataFolder).catch(logError(dataFolder))) ?? []) {
+    for (const file of (await listSetAsideLedgers(dataFolder).catch(logError(dataFolder))) ?? []) {
       const ledger = await readHandedInLedger(file, engine.tickets).catch((error: Error) =>
         isNewerData(error) ? error : logError(file)(error),
       );

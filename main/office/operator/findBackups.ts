@@ -5,7 +5,7 @@ import { isPossibleTime } from '../../../shared/clocks';
 import { DAY_MS } from '../../../shared/constants';
 import { appHomeFolder } from '../../io/site/folders';
 import { readOwner } from '../../io/storage/format';
-import { QUARANTINE_FOLDER } from '../../io/storage/quarantine';
+import { SET_ASIDE_FOLDER } from '../../io/storage/setAside';
 import { peekAtLog } from '../handIn';
 import { BACKUP_EXTENSION, BACKUPS_FOLDER, parseFileTime, readPlainHeader } from './backupFile';
 import { formatDriveName, listFolder, listMountPoints, mediaFolders, withDriveTimeout } from './drives';
@@ -70,12 +70,10 @@ async function describeFile(file: string, drive: string): Promise<readonly Found
 
 /** Finds the data folders at most `depth` levels below `folder`. Data that a kiosk has set aside are included. */
 async function findDataFolders(folder: string, depth: number, drive: string | null): Promise<readonly FoundBackup[]> {
-  const quarantine = path.join(folder, QUARANTINE_FOLDER);
-  const candidates = [folder, ...(await listFolder(quarantine)).map((name) => path.join(quarantine, name))];
+  const setAsideFolder = path.join(folder, SET_ASIDE_FOLDER);
+  const candidates = [folder, ...(await listFolder(setAsideFolder)).map((name) => path.join(setAsideFolder, name))];
   const names = depth === 0 || (await readOwner(folder)) !== null ? [] : await listFolder(folder);
-  const below = names
-    .filter((name) => name !== QUARANTINE_FOLDER)
-    .map((name) => findDataFolders(path.join(folder, name), depth - 1, drive));
+  const below = names.filter((name) => name !== SET_ASIDE_FOLDER).map((name) => findDataFolders(path.join(folder, name), depth - 1, drive));
   return (await Promise.all([...candidates.map((candidate) => describeDataFolder(candidate, drive)), ...below])).flat();
 }
 

@@ -14,7 +14,7 @@ import { enrolRoot, formatFingerprint, generateKeys } from '../../io/site/keys';
 import { loadSite, locateKiosk, siteFilePath } from '../../io/site/load';
 import { signTicketCode, verifyCode } from '../../io/site/ticketCode';
 import { readArchive } from '../../io/storage/archive';
-import { quarantine } from '../../io/storage/quarantine';
+import { setAside } from '../../io/storage/setAside';
 import { writeBackup } from './backup';
 import { writeBackupFile } from './backupFile';
 import { findBackups, findBackupsIn } from './findBackups';
@@ -133,7 +133,7 @@ describe('a site whose keys are lost', () => {
     'is restored from data that were set aside for a damaged %s',
     async (file) => {
       await writeFile(tempPath('old/one/kiosk-1', file), 'damage\n'.repeat(2));
-      const aside = await quarantine(tempPath('old/one/kiosk-1'));
+      const aside = await setAside(tempPath('old/one/kiosk-1'));
       expect(await findBackups(tempPath('old'), [])).toMatchObject([{ path: aside, name: path.join('one', 'kiosk-1', 'aside', '1') }]);
       expect(await restoreIn('a', aside, null)).toMatchObject({ site: { site: 'one' }, kiosk: 3 });
     },

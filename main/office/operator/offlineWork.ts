@@ -4,12 +4,12 @@ import { Ledger, Tickets } from '../../core/tickets';
 import { type Result, toFailure } from '../../io/site/load';
 import { nullIfNoSuchPath } from '../../io/storage/files';
 import { LEDGER_FILE, readLedger } from '../../io/storage/ledgerFile';
-import { isSetAside, QUARANTINE_FOLDER } from '../../io/storage/quarantine';
+import { isSetAside, SET_ASIDE_FOLDER } from '../../io/storage/setAside';
 import { type HandedInLedger, isOfSite, listImportedSales, listLedgers, planLedgers, toHandedInLedger, type Unlogged } from '../handIn';
 
 /**
- * Reads the offline work in a data folder that a log lacks. The intact parts of quarantined ledgers are included. The kiosk may be running.
- * @returns it, with the quarantined ledgers that are damaged, whether there is a ledger at all, and the one in use.
+ * Reads the offline work in a data folder that a log lacks. The intact parts of set-aside ledgers are included. The kiosk may be running.
+ * @returns it, with the set-aside ledgers that are damaged, whether there is a ledger at all, and the one in use.
  * Or an error if the current ledger is damaged or any ledger can't be read or is beyond the bounds
  */
 export async function readOfflineWork(
@@ -33,7 +33,7 @@ export async function readOfflineWork(
       const { records, tail } = contents;
       if (tail === 'damaged' && file === path.join(data, LEDGER_FILE) && !isSetAside(data))
         return toFailure(
-          `${file} is damaged, so offline sales may be missing: stop the kiosk and move that file into a new folder under ${path.join(data, QUARANTINE_FOLDER)}, where its intact part still counts`,
+          `${file} is damaged, so offline sales may be missing: stop the kiosk and move that file into a new folder under ${path.join(data, SET_ASIDE_FOLDER)}, where its intact part still counts`,
         );
       if (tail === 'damaged') damaged.push(file);
       ledgers.push(toHandedInLedger(file, contents, tickets));

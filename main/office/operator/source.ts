@@ -4,7 +4,7 @@ import { type Result, toFailure } from '../../io/site/load';
 import { StorageError } from '../../io/storage/errors';
 import { exists } from '../../io/storage/files';
 import { readOwner } from '../../io/storage/format';
-import { isSetAside, QUARANTINE_FOLDER } from '../../io/storage/quarantine';
+import { isSetAside, SET_ASIDE_FOLDER } from '../../io/storage/setAside';
 import { readHistory, readStoredLog, type StoredHistory, type Unlogged } from '../handIn';
 import { type BackupHeader, createOpenFailure, type HistoryEnd, openBackupFile } from './backupFile';
 import { readOfflineWork } from './offlineWork';
@@ -13,7 +13,7 @@ import { readOfflineWork } from './offlineWork';
 export const RESTORE_MARKER_FILE = 'journal.restoring';
 
 const OTHER_SOURCE = "Otherwise use another kiosk's data or a backup. If you restore from those, import this folder afterwards";
-const DAMAGE_REMEDY = `Use another kiosk's data or a backup. If you restore from those, import this folder afterwards. If it is the only copy, put it into a folder named ${QUARANTINE_FOLDER}, where its intact part counts`;
+const DAMAGE_REMEDY = `Use another kiosk's data or a backup. If you restore from those, import this folder afterwards. If it is the only copy, put it into a folder named ${SET_ASIDE_FOLDER}, where its intact part counts`;
 
 /** A history to verify, read from either a backup or a kiosk's data folder. The folder may belong to a running kiosk. */
 export interface HistorySource {
@@ -109,7 +109,7 @@ export async function openSourceWithSiteCode(name: string, code: string | null, 
 
 /**
  * Returns the folder in which to look for the site file of a backup or a data folder. This is normally the parent of `source`. If `source`
- * is quarantined inside a kiosk's data folder, the parent of that data folder is returned.
+ * is set aside inside a kiosk's data folder, the parent of that data folder is returned.
  */
 export function findSiteFolder(source: string): string {
   const parent = path.dirname(source);

@@ -10,7 +10,7 @@ import type { PrivateKeys } from '../../io/site/keys';
 import { loadSite, siteFilePath } from '../../io/site/load';
 import { exists, FOLDER_MODE, makeFolder, nullIfMissing, retryWhileBusy, syncFolder, writeDurably } from '../../io/storage/files';
 import { readOwner } from '../../io/storage/format';
-import { FORMER_FOLDER, SETTINGS_FILES } from '../../io/storage/quarantine';
+import { FORMER_FOLDER, SETTINGS_FILES } from '../../io/storage/setAside';
 import { type HandIn, handInSchema, readHandIn, readIncarnation } from '../handIn';
 import { type BackupRecord, backupRecordFile, readBackupRecord } from '../operator/backupRecord';
 import type { HandInScope } from './protocol';
@@ -71,7 +71,7 @@ export function findKeptName({ site, kiosk }: OldKiosk): string | null {
 
 /**
  * Moves all but the settings from a data folder to `former/N/kiosk-K` in it. `former/N` looks like a site's folder without private keys, so
- * `import` and `restore` can read it. The quarantine would not do, because a kiosk reports the ledgers in there by itself.
+ * `import` and `restore` can read it. Setting it aside would not do, because a kiosk reports such ledgers by itself.
  * @throws the system's error
  */
 export async function setDataAside({ kiosk, data, site, keyring }: Pick<OldKiosk, 'kiosk' | 'data' | 'site' | 'keyring'>): Promise<void> {

@@ -9,7 +9,7 @@ import type { CancelCommand } from '../../../shared/commands/cancel';
 import type { PaymentCommand } from '../../../shared/commands/payment';
 import { tempPath } from '../../../shared/testing/folder';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
-import { quarantine } from '../../io/storage/quarantine';
+import { setAside } from '../../io/storage/setAside';
 import { Actions } from './actions';
 import { type Attempt, final, refusedHere } from './attempt';
 import { type CardRole, CardSales, type CardSalesDeps } from './cardSales';
@@ -138,14 +138,14 @@ it('warns if it cannot read what an earlier process has saved, until that is dea
   expect([outbox.warning, start().outbox.warning]).toEqual([null, null]);
 });
 
-it('warns of the actions that went into quarantine with the data folder, and does not send them', async () => {
+it('warns of the actions that were set aside with the data folder, and does not send them', async () => {
   await start().startInFlight(PAY_OUT);
-  await quarantine(path.dirname(file));
+  await setAside(path.dirname(file));
   const { outbox } = start();
   expect(outbox.warning).toMatchObject({ code: 'actions_lost' });
   expect(outbox.findPendingCommand('a')).toBeNull();
   writeFileSync(file, '[]');
-  await quarantine(path.dirname(file));
+  await setAside(path.dirname(file));
   expect(start().outbox.warning).toBeNull();
 });
 

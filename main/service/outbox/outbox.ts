@@ -11,7 +11,7 @@ import { appError, describeError, type LocalizedMessage, localized, messageField
 import { commandFingerprint } from '../../core/tickets';
 import { hasUnknownParts } from '../../io/storage/errors';
 import { writeDurably } from '../../io/storage/files';
-import { QUARANTINE_FOLDER } from '../../io/storage/quarantine';
+import { SET_ASIDE_FOLDER } from '../../io/storage/setAside';
 import { SerialQueue } from '../../lib/serialQueue';
 import { type Attempt, final, tryAgain } from './attempt';
 
@@ -246,7 +246,7 @@ export class Outbox extends EventEmitter<{ change: []; finish: [Action] }> {
     try {
       return notes.restore(() => commandSchema.array().parse(JSON.parse(readFileSync(file, 'utf8'))));
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === 'ENOENT' && !hasQuarantinedActions(file)) return [];
+      if ((error as NodeJS.ErrnoException).code === 'ENOENT' && !hasSetAsideActions(file)) return [];
       this.warning = error instanceof ZodError && hasUnknownParts(error) ? localized('data_newer', file) : localized('actions_lost');
       log(`${file} can't be read: ${(error as Error).message}`);
       return [];
@@ -275,14 +275,14 @@ export class Outbox extends EventEmitter<{ change: []; finish: [Action] }> {
 }
 
 /**
- * Reports whether the outbox held any actions when the data folder was last quarantined. Such actions are not resent, because the folder
+ * Reports whether the outbox held any actions when the data folder was last set aside. Such actions are not resent, because the folder
  * may have been an old copy. The clerk must still be warned that they may have taken effect.
  */
-function hasQuarantinedActions(file: string): boolean {
-  const quarantineFolder = path.join(path.dirname(file), QUARANTINE_FOLDER);
+function hasSetAsideActions(file: string): boolean {
+  const setAsideFolder = path.join(path.dirname(file), SET_ASIDE_FOLDER);
   try {
-    const newestNumber = Math.max(...readdirSync(quarantineFolder).map(Number).filter(Number.isInteger));
-    return readFileSync(path.join(quarantineFolder, String(newestNumber), path.basename(file)), 'utf8') !== '[]';
+    const newestNumber = Math.max(...readdirSync(setAsideFolder).map(Number).filter(Number.isInteger));
+    return readFileSync(path.join(setAsideFolder, String(newestNumber), path.basename(file)), 'utf8') !== '[]';
   } catch {
     return false;
   }

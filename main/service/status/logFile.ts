@@ -4,7 +4,7 @@ import path from 'node:path';
 import { FILE_MODE, FOLDER_MODE, fileSize, makeFolder, nullIfMissing } from '../../io/storage/files';
 import { writeLines } from '../../lib/terminal';
 
-/** The subfolder of the data folder that holds the log files. A quarantine leaves it in place. */
+/** The subfolder of the data folder that holds the log files. It stays in place when the data are set aside. */
 export const LOG_FOLDER = 'logs';
 const LOG_NAME = 'kiosk.log';
 /** The log file is rotated when it exceeds this size. */

@@ -17,7 +17,7 @@ import { highWaterMarkFolder } from '../../../io/site/folders';
 import { writeKeyring } from '../../../io/site/keyFiles';
 import { loadSite, siteFilePath } from '../../../io/site/load';
 import { Store } from '../../../io/storage';
-import { condemn } from '../../../io/storage/quarantine';
+import { condemn } from '../../../io/storage/setAside';
 
 /** Makes histories like those of a kiosk, without running one. */
 
