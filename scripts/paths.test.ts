@@ -17,13 +17,17 @@ const PATHS = [
   ),
 ];
 
+const TSCONFIG_GLOB = /(?<="(?:in|ex)clude": \[[^\]]*")[\w*][^"]*/g;
+
 const findAll = (file: string, pattern: RegExp) => readFileSync(path.join(ROOT, file), 'utf8').match(pattern) ?? [];
 const matchesNothing = (glob: string) => !PATHS.includes(glob) && !PATHS.some(createFilter(glob, null, { resolve: false }));
 
 it.each([
   ['vitest.config.ts', /(?<=')(?<!(?:from|import) ')[\w{*][^'\s]*\/[^'\s]+(?=')/g],
   ['biome.json', /(?<="includes": \[[^\]]*"!?)[\w{*][^"]*/g],
-  ['tsconfig.json', /(?<="(?:in|ex)clude": \[[^\]]*")[\w*][^"]*/g],
+  ['tsconfig.json', TSCONFIG_GLOB],
+  ['tsconfig.node.json', TSCONFIG_GLOB],
+  ['tsconfig.web.json', TSCONFIG_GLOB],
   ['.gitattributes', /^[^#\s]+/gm],
 ])('every glob in %s matches something', (file, pattern) => {
   const globs = findAll(file, pattern).flatMap(listAlternatives);

@@ -169,7 +169,7 @@ async function runLint() {
 
 const RUNNERS = {
   lint: runLint,
-  types: () => runCheck('types', [modulePath('typescript', 'bin', 'tsc'), '-p', '.']),
+  types: () => runCheck('types', [modulePath('typescript', 'bin', 'tsc'), '--build', '--force']),
   unit: () => runVitest('unit'),
   live: () => runVitest('live'),
   platforms: () => runVitest('platforms'),

@@ -3,7 +3,7 @@
 import { messages } from '../messages';
 import { Button } from './Button';
 
-interface Tick {
+export interface Tick {
   readonly checked: boolean;
   readonly onChecked: (checked: boolean) => void;
 }

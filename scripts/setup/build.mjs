@@ -21,6 +21,8 @@ export const SOURCES = [
   'package.json',
   'package-lock.json',
   'tsconfig.json',
+  'tsconfig.node.json',
+  'tsconfig.web.json',
 ];
 const OUT = path.join(ROOT, 'out');
 const STAMP_FILE = path.join(OUT, '.sources');

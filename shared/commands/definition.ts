@@ -69,7 +69,7 @@ export interface EntryDefinition {
  * Converts a command and its result to their public form, which is sent to the page and printed by `show --json`. Scripts may depend on
  * that output, so don't rename or remove its fields. Copy fields explicitly, so that PIN hashes and ticket secrets never leak.
  */
-interface LogView<Command, Result, PublicCommand, PublicResult> {
+export interface LogView<Command, Result, PublicCommand, PublicResult> {
   command(command: Command): PublicCommand;
   result(result: Result): PublicResult;
 }

@@ -17,9 +17,9 @@ export async function createCertificate(linkKey: KeyObject): Promise<string> {
       // RFC 5280, 4.1.2.5: this date means that the certificate does not expire.
       notAfter: new Date('9999-12-31T23:59:59Z'),
       signingAlgorithm: ALGORITHM,
-      keys: { privateKey, publicKey } as unknown as CryptoKeyPair,
+      keys: { privateKey, publicKey },
     },
-    webcrypto as unknown as Crypto,
+    webcrypto,
   );
   return `${certificate.toString('pem')}\n`;
 }

@@ -1,0 +1,2 @@
+// @ts-expect-error If this compiles, the types of some package have brought Node into tsconfig.web.json.
+export type NoNode = typeof process;
