@@ -18,7 +18,7 @@ const MAIN = ROWS.filter((name) => listFoldersOf(name).length === 0);
 const SHARED = ['domain', 'commands', 'api'];
 const RENDERER = ['ui', 'api', 'input', 'features'];
 
-/** `biome.json` also denies these wings the globals for clocks, timers and the process. */
+/** `biome.json` also denies these wings the globals for clocks, timers and the process, and `Math.random`. */
 const PURE = ['paxos', 'core'];
 
 const TEST_CODE = /\.test\.tsx?$|\/testing\/|[/.]fixtures\.ts$/;
