@@ -11,6 +11,12 @@ permissions:
   contents: read
 
 jobs:
+  debian:
+    uses: ./.github/workflows/debian.yml
+    with:
+      name: all
+      command: .ci/run
+
   test:
     strategy:
       fail-fast: false
@@ -80,9 +86,10 @@ jobs:
           path: test-results
 
   release:
-    # A system that fails does not hold back the others. If it passes when it is run again, its installers are added.
-    if: ${{ !cancelled() && github.event_name == 'push' && github.ref_type == 'tag' }}
-    needs: test
+    # Nothing is published unless .ci/run has passed. A system that fails in `test` does not hold back the others, and its installers
+    # are added if it passes when it is run again.
+    if: ${{ !cancelled() && needs.debian.result == 'success' && github.event_name == 'push' && github.ref_type == 'tag' }}
+    needs: [debian, test]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:

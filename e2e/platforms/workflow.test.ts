@@ -16,6 +16,12 @@ it('actionlint accepts the GitHub Actions workflows', (context) => {
   expect(result).toMatchObject({ status: 0, stdout: '', stderr: '' });
 });
 
+it('the schedule runs every part of the nightly run', () => {
+  const { stdout: help } = spawnSync(process.execPath, ['scripts/nightly.mjs', '--help'], { cwd: ROOT, encoding: 'utf8' });
+  const [, scheduled] = /part: \[(.*)\]/.exec(readFileSync(path.join(FOLDER, 'nightly.yml'), 'utf8'))!;
+  expect(scheduled!.split(', ')).toEqual(help.match(/(?<=^ {2})\S+/gm));
+});
+
 it('the inline script of the test workflow runs without an error', () => {
   const script = /node -e "(.*)"/.exec(readFileSync(path.join(FOLDER, 'test.yml'), 'utf8'))![1]!;
   expect(spawnSync(process.execPath, ['-e', script], { cwd: ROOT, encoding: 'utf8' }).stderr).toBe('');
