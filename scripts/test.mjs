@@ -9,6 +9,7 @@ import { isFallbackRuntime } from './setup/runtime.mjs';
 import { setup, whyNoWindow } from './setup.mjs';
 import { startDisplay, whyNoDisplay, windowEnvironment } from './start/display.mjs';
 import { canRetry, countNemesis, countPlaywright, countVitest, mergeRetry, sumCounts } from './test/counts.mjs';
+import { findRunner, findTestFiles } from './test/files.mjs';
 
 /** @typedef {import('./test/counts.mjs').Counts} Counts */
 
@@ -18,6 +19,7 @@ const HELP = `npm test                      the quick tests, which need only Nod
                               where a window can open
 npm test -- all               lint, types, unit, live, platforms, e2e and nemesis; as root on Debian, it installs their tools
 npm test -- lint types        only these, as deep as in all
+npm test -- pool.test.ts      a test file, by its name or path, or all tests in a folder
 
   unit      every folder, with the simulator
   story     what npm start plays as text: five real kiosks, a crash and a partition
@@ -111,8 +113,12 @@ const isQuick = process.argv.length === 2;
 if (isQuick) process.env.QK_DEPTH = 'quick';
 const runTool = isQuick ? runNodeQuietly : runNode;
 
-/** Runs the projects of vitest.config.ts whose names begin with `project`. @param {string} project */
-async function runVitest(project) {
+/**
+ * Runs the projects of vitest.config.ts whose names begin with `project`.
+ * @param {string} project
+ * @param {string[]} chosen the files to run, or none for all
+ */
+async function runVitest(project, chosen) {
   const file = path.join(RESULTS_FOLDER, `${project}.json`);
   const reporters = [
     `--reporter=${isQuick ? 'minimal' : 'default'}`,
@@ -121,7 +127,7 @@ async function runVitest(project) {
     `--outputFile.json=${file}`,
   ];
   const args = [modulePath('vitest', 'vitest.mjs'), 'run', '--project', `${project}*`, ...reporters];
-  return runWithRetry((files) => runWithReport([...args, ...files], file, countVitest));
+  return runWithRetry((files) => runWithReport([...args, ...(files.length === 0 ? chosen : files)], file, countVitest));
 }
 
 /**
@@ -167,15 +173,16 @@ async function runLint() {
   return runCheck('lint', [modulePath('@biomejs', 'biome', 'bin', 'biome'), 'check', '--error-on-warnings', '.']);
 }
 
+/** @satisfies {Record<string, (files: string[]) => Promise<Counts>>} */
 const RUNNERS = {
   lint: runLint,
   types: () => runCheck('types', [modulePath('typescript', 'bin', 'tsc'), '--build', '--force']),
-  unit: () => runVitest('unit'),
-  live: () => runVitest('live'),
-  platforms: () => runVitest('platforms'),
+  unit: (files) => runVitest('unit', files),
+  live: (files) => runVitest('live', files),
+  platforms: (files) => runVitest('platforms', files),
   story: () => runCheck('story', [builtProgramPath('story')]),
   selling: () => runPlaywright(1, 'selling.spec', '--grep', 'golden path'),
-  e2e: () => runPlaywright(WINDOW_WORKERS, '--grep-invert', '@nightly'),
+  e2e: (files) => runPlaywright(WINDOW_WORKERS, ...(files.length === 0 ? ['--grep-invert', '@nightly'] : files)),
   long: () => runPlaywright(WINDOW_WORKERS, '--grep', '@nightly'),
   nemesis: async () => {
     const results = [];
@@ -197,20 +204,36 @@ const NEEDS = {
   nemesis: ['faults'],
 };
 
+/**
+ * Returns the runners that the arguments ask for, each with its files. A runner without files runs all that it has.
+ * @param {string[]} args
+ */
+function chooseRunners(args) {
+  let words = args;
+  if (args.length === 0) words = QUICK_RUNNERS;
+  else if (args.length === 1 && args[0] === 'all') words = ALL_RUNNERS;
+  /** @type {Map<string, string[]>} */
+  const runners = new Map(words.filter((word) => Object.hasOwn(RUNNERS, word)).map((name) => [name, []]));
+  for (const word of words.filter((other) => !runners.has(other))) {
+    const files = findTestFiles(word, process.env.INIT_CWD ?? '.');
+    if (files.length === 0) exitWithUsage('npm test', `"${word}" is not a runner, a test file or a folder with tests`);
+    for (const file of files) {
+      const name = findRunner(file);
+      if (!words.includes(name)) runners.set(name, [...(runners.get(name) ?? []), file]);
+    }
+  }
+  return runners;
+}
+
 async function main() {
-  const args = parseOptions('npm test', HELP, { allowPositionals: true }).positionals;
-  let names = args;
-  if (args.length === 0) names = QUICK_RUNNERS;
-  else if (args.length === 1 && args[0] === 'all') names = ALL_RUNNERS;
-  const unknownName = names.find((word) => !Object.hasOwn(RUNNERS, word));
-  if (unknownName !== undefined) exitWithUsage('npm test', `there is no runner "${unknownName}"`);
-  await setup(isQuick ? [] : [...new Set(names.flatMap((name) => NEEDS[name] ?? []))]);
+  const runners = chooseRunners(parseOptions('npm test', HELP, { allowPositionals: true }).positionals);
+  await setup(isQuick ? [] : [...new Set([...runners.keys()].flatMap((name) => NEEDS[name] ?? []))]);
   mkdirSync(RESULTS_FOLDER, { recursive: true });
   const results = [];
-  for (const name of names) {
+  for (const [name, files] of runners) {
     log(isQuick ? `== ${name} ...` : `\n== ${name}`);
     const startedAt = performance.now();
-    const counts = await RUNNERS[/** @type {keyof typeof RUNNERS} */ (name)]();
+    const counts = await RUNNERS[/** @type {keyof typeof RUNNERS} */ (name)](files);
     log(
       `== ${name}: ${counts.passed} passed, ${counts.failed.length} failed, ${counts.skipped.length} skipped, ${((performance.now() - startedAt) / 1000).toFixed(0)} s`,
     );

@@ -30,7 +30,7 @@ async function waitForReady(kiosk: WindowsProcess): Promise<number> {
 it('npm start, npm test and npm run dist start in cmd.exe', async () => {
   const runs = ['start', 'test', 'dist'].map((script) => ({ script, run: npm('run', script, '--', '--help') }));
   // The exit status must get through cmd.exe, because the CI workflow depends on it.
-  expect(await npm('test', '--', 'fast').exited).toEqual({ status: 2, output: expect.stringContaining('there is no runner "fast"') });
+  expect(await npm('test', '--', 'fast').exited).toEqual({ status: 2, output: expect.stringContaining('"fast" is not a runner') });
   for (const { script, run } of runs)
     expect(await run.exited).toEqual({ status: 0, output: expect.stringMatching(new RegExp(`^npm (run )?${script} `, 'm')) });
 });
