@@ -379,8 +379,8 @@ describe('main', () => {
       [...source.matchAll(callPattern)].map(([, code]) => `${name.replace('main/', '')}: ${code}`),
     );
     expect(matches.sort()).toEqual([
-      'app/routes/routes.ts: misunderstood',
-      'app/routes/routes.ts: misunderstood',
+      'app/routes/router.ts: misunderstood',
+      'app/routes/router.ts: misunderstood',
       'core/engine/engine.ts: entry_failed',
       'core/engine/proposals/door.ts: misunderstood',
       'io/printing/cups.ts: spooler_silent',

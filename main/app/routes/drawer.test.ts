@@ -19,7 +19,8 @@ import { needsCashDrawer } from '../../service/requests/cashDrawer';
 import { resultToResponse } from '../../service/requests/submitter';
 import { createSession, hashTestPin } from '../../service/signIn/testing/session';
 import { unwrap } from '../cli/command';
-import { createRunningRoutes, type RouteDeps } from './routes';
+import type { RouteDeps } from './deps';
+import { createRunningRoutes } from './routes';
 
 const MIA: Approval = { clerk: 'mia', pin: '4711' };
 const payOut = (cents: number, reason = 'safe') => ({ op: 'shift', action: { kind: 'out', shift: 1, cents, reason } }) as const;

@@ -11,7 +11,10 @@ import { makeReport } from '../../io/printing/testing/job';
 import { readSlip } from '../../io/printing/testing/slip';
 import { Inviter } from '../../office/pairing/inviter';
 import { electron, electronState, resetElectronState } from '../window/testing/electron';
-import { createRouter, createRunningRoutes, createStartupRoutes, type KioskRoutes, type RouteDeps } from './routes';
+import { createStartupRoutes } from './areas/startup';
+import type { RouteDeps } from './deps';
+import { createRouter } from './router';
+import { createRunningRoutes, type KioskRoutes } from './routes';
 import type { SettingsFile } from './settings';
 import { hostileArguments, KIOSK_CASES } from './testing/routeCases';
 

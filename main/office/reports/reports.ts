@@ -40,7 +40,7 @@ export interface ReportsDeps extends SearchDeps, TotalsDeps, AttendanceDeps {
   readonly site: string;
 }
 
-/** Looks up sales, reports, attendance, shifts and membership changes. Permissions are not checked here but in `app/routes/routes.ts`. */
+/** Looks up sales, reports, attendance, shifts and membership changes. Permissions are not checked here but in `app/routes/areas`. */
 export class Reports {
   /** The commands that changed the membership, by slot. They are kept because reading the archive is slow. */
   private readonly changeCommands = new Map<Slot, readonly LoggedCommand[]>();

@@ -1,6 +1,6 @@
 import { compare } from 'fast-json-patch';
 import type { RouteUpdate } from '../../../../shared/api/ipc';
-import type { Router } from '../../routes/routes';
+import type { Router } from '../../routes/router';
 
 /** Pushes updates to the page as JSON patches. It works for routes that take no argument, such as `view`. */
 export class Publisher {

@@ -1,6 +1,6 @@
 import type { BrowserWindow, WebFrameMain } from 'electron';
 import { CALL_CHANNEL, type IpcReply, type RouteUpdate, UPDATE_CHANNEL } from '../../../../shared/api/ipc';
-import type { Router } from '../../routes/routes';
+import type { Router } from '../../routes/router';
 import { ipcMain } from '../electron';
 import { isAppUrl } from '../pages';
 

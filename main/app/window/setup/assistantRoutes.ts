@@ -23,7 +23,8 @@ import { type InspectedBackup, inspectBackup, restoreAsNewSite } from '../../../
 import { joinSite } from '../../../office/pairing/joiner';
 import { startInstalledKioskOver } from '../../../office/pairing/startOver';
 import { writeToFolder } from '../../../office/reports/exportFiles';
-import { createReceiptPrinterRoutes, route } from '../../routes/routes';
+import { createReceiptPrinterRoutes } from '../../routes/areas/receiptPrinters';
+import { route } from '../../routes/router';
 import { findOwnAddress, generateSiteFiles } from './newSite';
 
 export interface AssistantDeps {

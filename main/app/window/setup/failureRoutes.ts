@@ -5,7 +5,7 @@ import type { LocalizedMessage } from '../../../../shared/i18n/messages';
 import { locateInstalledKiosk, readInstallation, requestStartOver } from '../../../io/site/installation';
 import { readSiteFiles } from '../../../io/site/siteFiles';
 import { log } from '../../kiosk/failStop';
-import { createRouter, type Router, route } from '../../routes/routes';
+import { createRouter, type Router, route } from '../../routes/router';
 
 export type FailureRoutes = ReturnType<typeof createFailureRoutes>;
 

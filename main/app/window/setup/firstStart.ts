@@ -1,6 +1,6 @@
 import { ReceiptSpooler } from '../../../io/printing';
 import { assistantFolder } from '../../../io/site/folders';
-import { createRouter } from '../../routes/routes';
+import { createRouter } from '../../routes/router';
 import { app, dialog } from '../electron';
 import { IpcServer } from '../ipc/server';
 import { ASSISTANT_URL } from '../pages';

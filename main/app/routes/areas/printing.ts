@@ -1,0 +1,100 @@
+import { z } from 'zod';
+import { type Access, hasAccess, PRINT_ACCESS } from '../../../../shared/api/access';
+import type { RouteTable } from '../../../../shared/api/ipc';
+import { PRINT_DECISIONS } from '../../../../shared/api/printing';
+import { ticketsSchema } from '../../../../shared/commands/fields';
+import { saleIdSchema } from '../../../../shared/domain/ids';
+import { PAPER_TYPES } from '../../../../shared/domain/paper';
+import { AppError, appError } from '../../../../shared/i18n/messages';
+import { type PageDeps, renderTicketPreviews } from '../../../io/printing';
+import { includesTicket, type TicketRef } from '../../../io/printing/jobs';
+import type { RouteDeps } from '../deps';
+import { noArgument, route } from '../router';
+import { getClerkId, requireLog } from './access';
+import { createReceiptPrinterRoutes } from './receiptPrinters';
+import { printShiftReport } from './shifts';
+
+/** If `printer` is null, the pages are saved to a folder as a PDF instead of being printed. */
+const printChoiceSchema = z.strictObject({ printer: z.string().min(1).max(200).nullable(), paper: z.enum(PAPER_TYPES) });
+/** If `tickets` is omitted, all of the sale's tickets are printed. */
+const printRequestSchema = printChoiceSchema.extend({
+  sale: saleIdSchema,
+  tickets: ticketsSchema.optional(),
+  receipt: z.boolean().optional(),
+});
+
+/** The routes that preview and print tickets, and manage the print queue and the printers. */
+export function createPrintRoutes(deps: RouteDeps) {
+  const { kiosk, queue, openSales, desktop, getPrintDeps, drivers } = deps;
+  const { service, session } = kiosk;
+  const findPrintableSale = (id: string, isReceipt = false) => {
+    const sale = service.sale(id);
+    if (sale === null) throw appError('not_committed', id);
+    const obstacle = kiosk.cards.findObstacle(id, isReceipt ? 'receipt' : 'tickets');
+    if (obstacle !== null) throw new AppError(obstacle);
+    return sale;
+  };
+  /** Sellers may print originals, and one more receipt for each refund. A copy needs the `reprint` permission. */
+  const getPrintAccess = (id: string, tickets: readonly TicketRef[] | undefined, receipt = false): Access => {
+    const { items = [], receipts = 0, reversals = [] } = service.sale(id) ?? {};
+    const claimedTickets = items.flatMap(({ event, tickets: numbers, printed }) =>
+      numbers.filter((_, index) => printed[index]).map((number) => ({ event, number })),
+    );
+    const isCopy = receipt
+      ? receipts > reversals.length
+      : claimedTickets.some((ticket) => tickets === undefined || includesTicket(tickets, ticket));
+    return isCopy ? ['reprint'] : PRINT_ACCESS;
+  };
+
+  return {
+    tickets: route(PRINT_ACCESS, saleIdSchema, (id) => {
+      // A preview is usually followed by a print.
+      desktop.preloadPrintPage();
+      const printDeps = getPrintDeps();
+      const mayReprint = hasAccess(session.view(), ['reprint']);
+      // A preview with a valid code could be used as a copy, so already printed tickets get a dummy code unless the clerk may reprint.
+      const encodeTicket: PageDeps['encodeTicket'] = (ticket) =>
+        mayReprint || getPrintAccess(id, [ticket]) === PRINT_ACCESS ? printDeps.encodeTicket(ticket) : 'PREVIEW';
+      return renderTicketPreviews(findPrintableSale(id), { ...printDeps, encodeTicket }, kiosk.hasOtherOwner(id));
+    }),
+    /** Queues a sale's tickets or receipt for printing, and returns the ids of the new print jobs. */
+    print: route(
+      ({ sale, tickets, receipt }) => getPrintAccess(sale, tickets, receipt),
+      printRequestSchema,
+      (order) => queue.add({ ...order, sale: findPrintableSale(order.sale, order.receipt), clerk: getClerkId(session) }),
+    ),
+    printDecision: route(
+      ({ id, decision }) => {
+        const job = queue.find(id);
+        if (decision === 'copy' && job?.kind === 'report') return ['sell', 'reports'];
+        // Clerks may repeat their own failed print job without the `reprint` permission.
+        return decision === 'copy' && job !== undefined && job.clerk !== session.clerk?.id
+          ? getPrintAccess(job.sale, job.tickets, job.kind === 'receipt')
+          : PRINT_ACCESS;
+      },
+      z.strictObject({ id: z.string().max(60), decision: z.enum(PRINT_DECISIONS), choice: printChoiceSchema.optional() }),
+      async ({ id, decision, choice }) => {
+        // Regenerate a report instead of copying it, because the original may contain figures that this clerk is not allowed to see.
+        const report = decision === 'copy' ? queue.find(id)?.report : undefined;
+        return report === undefined ? queue.executeDecision(id, decision, choice) : [await printShiftReport(deps, report.shift)];
+      },
+    ),
+    printChoice: route(
+      () => requireLog(session, PRINT_ACCESS),
+      printChoiceSchema,
+      (choice) => queue.setChoice(choice),
+    ),
+    printQueue: route(PRINT_ACCESS, noArgument, () => queue.view()),
+    ...createReceiptPrinterRoutes(
+      drivers,
+      () => requireLog(session, ['kiosks']),
+      () => requireLog(session, ['sell', 'reprint', 'kiosks']),
+    ),
+    openSales: route(PRINT_ACCESS, noArgument, () => openSales.view()),
+    /** Returns the details of the sales that still have to be printed. The page requests them only while the list is visible. */
+    openSaleDetails: route(PRINT_ACCESS, noArgument, () => {
+      const { unprinted, remoteSales } = openSales.view();
+      return [...unprinted, ...remoteSales].flatMap(({ sale }) => service.sale(sale) ?? []);
+    }),
+  } satisfies RouteTable;
+}
