@@ -142,18 +142,18 @@ export class Learner {
     if (this.request?.node === node) this.request = null;
   }
 
-  /** If the commit index has not moved since the last tick, requests a page from the peer that is furthest ahead. */
+  /** If the commit index has not moved since the last tick, requests a page from the reachable peer that is furthest ahead. */
   tick(): void {
     const { core } = this;
     const stalled = core.log.commitIndex === this.commitIndexAtLastTick;
     this.commitIndexAtLastTick = core.log.commitIndex;
     if (!stalled) return;
     const peersAhead = this.core.detector
-      .allNeighbours()
+      .reachableNeighbours()
       .filter(({ status }) => status !== null && status.commitIndex > core.log.commitIndex)
       .sort((a, b) => b.status!.commitIndex - a.status!.commitIndex);
-    // Prefer a peer other than the one that has just failed to respond.
-    const source = peersAhead.find(({ peer }) => peer.node !== this.request?.node) ?? peersAhead[0];
+    // If a peer has failed to respond, the next one gets its turn.
+    const source = peersAhead[peersAhead.findIndex(({ peer }) => peer.node === this.request?.node) + 1] ?? peersAhead[0];
     if (source !== undefined) this.requestPage(source.peer.node);
   }
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../shared/ballot';
-import { IDLE_STATUS, peer, TestCluster, type TestReplica } from './cluster.fixtures';
+import { IDLE_STATUS, peer, TestCluster, TestReplica } from './cluster.fixtures';
 import { command, configuration, PAGE_BYTES } from './fixtures';
 import { HEARTBEAT_MS, IDLE_HEARTBEAT_MS } from './timing';
 
@@ -27,6 +27,19 @@ describe('a replica', () => {
     expect(cluster.leader()).toBe(leader);
     cluster.run(1_000);
     expect(cluster.leader()).toBe(follower);
+  });
+
+  it('asks the reachable peers that are ahead for a page, each in turn', () => {
+    const node = new TestReplica(1, undefined, undefined, [2, 3, 4, 5, 6]);
+    for (const id of [2, 3]) node.receive(id, { t: 'ping', heartbeatRound: 1, status: { ...IDLE_STATUS, commitIndex: 9 } });
+    const asked = [];
+    while (asked.length < 4) {
+      node.tick(200);
+      for (const { to, message } of node.network.queue.splice(0))
+        if (message.t === 'log-request') asked.push(to);
+        else if (message.t === 'ping' && to > 3) node.receive(to, { ...message, t: 'pong', status: { ...IDLE_STATUS, commitIndex: to } });
+    }
+    expect(asked).toEqual([6, 5, 4, 6]);
   });
 
   it('serves applied entries in a page of the log', () => {
@@ -135,7 +148,7 @@ describe('a replica', () => {
     cluster.run(60_500);
     const { tickMs } = leader.replica;
     leader.step({ type: 'condition', isSuspended: false, isReluctant: false });
-    leader.step({ type: 'snapshot', snapshot: { slot: 1, hash: '', parts: [] } });
+    leader.step({ type: 'snapshot', snapshot: { slot: 1, hash: '', parts: [{ kind: 'head', bytes: new Uint8Array(1) }] } });
     expect(leader.replica.tickMs).toBe(tickMs);
     leader.step({ type: 'activity' });
     expect(leader.replica.tickMs).toBeLessThan(tickMs);

@@ -70,7 +70,7 @@ describe('what a disk holds', () => {
     const node = new TestReplica(1);
     const myBallot = node.becomeLeader();
     node.records.splice(0);
-    node.step({ type: 'snapshot', snapshot: { slot: 1, hash: 'x', parts: [] } });
+    node.step({ type: 'snapshot', snapshot: { slot: 1, hash: 'x', parts: [{ kind: 'head', bytes: new Uint8Array(1) }] } });
     const { node: id, incarnation } = member(2);
     expect(node.records).toMatchObject([{ t: 'observed-vote', node: id, incarnation, ballot: myBallot, slot: 0 }]);
   });

@@ -85,3 +85,8 @@ it.each([
   fetchChunks(node, startSource(2, FIRST), 10);
   expect(node.installs).toEqual([FIRST]);
 });
+
+it.each([snapshot(30, 'x'.repeat(65), 'a'), snapshot(30, ''), snapshot(30, '', 'a', '')])(
+  'a snapshot whose pages the schema would refuse is not offered: %#',
+  (wrong) => expect(() => startSource(2, wrong)).toThrow('wrong size'),
+);

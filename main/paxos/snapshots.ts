@@ -1,4 +1,5 @@
 import type { NodeId, Slot } from '../../shared/ballot';
+import { invariant } from '../../shared/invariant';
 import { sha256 } from '../lib/hash';
 import { ChunkSizer } from './chunkSizer';
 import type { Core } from './core';
@@ -64,8 +65,14 @@ export class SnapshotExchange {
       : { done: this.download.parts.length, total: Math.max(1, this.download.partCount) };
   }
 
-  /** Sets the snapshot that is served to peers. */
+  /**
+   * Sets the snapshot that is served to peers.
+   * @throws InvariantError if their schema would refuse its pages
+   */
   offer(snapshot: Snapshot): void {
+    const { hash, parts } = snapshot;
+    const fits = ({ bytes }: SnapshotPart) => bytes.length > 0 && bytes.length <= SNAPSHOT_PART_BYTES;
+    invariant(hash.length <= 64 && parts.length > 0 && parts.every(fits), "a snapshot's hash or parts have a wrong size");
     this.newest = snapshot;
   }
 

@@ -82,7 +82,7 @@ export const NO_OP = { kind: 'no-op' } as const;
  */
 export interface Snapshot<Kind extends string = string> {
   readonly slot: Slot;
-  /** The application's state hash at that slot. */
+  /** The application's state hash at that slot, of at most 64 characters. */
   readonly hash: string;
   readonly parts: readonly SnapshotPart<Kind>[];
 }
