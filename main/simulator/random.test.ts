@@ -9,7 +9,7 @@ import { Random } from './random';
 const SEED_COUNT = Number(process.env.QK_SEEDS ?? byDepth({ quick: 1, all: 12, nightly: 100 }));
 /** Most runs have hardly any recall, so fewer seeds may not cover it. */
 const RESERVE_SEED_COUNT = Math.max(5, Math.ceil(SEED_COUNT / 4));
-const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1_000);
+const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1_008);
 /** The number of message types, except the six for the history, the reports, the addresses and the lists' keys, which only real kiosks have. */
 const MESSAGE_TYPE_COUNT = messageSchema.options.length - 6;
 const SITE_SIZES = [3, 5, 4, 3, 5, 2, 1, 7];

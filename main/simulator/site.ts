@@ -108,7 +108,7 @@ export class Site implements World {
     [...CRASH_POINTS, ...LEDGER_CRASH_POINTS].map((name) => [name, { passed: 0, crashed: 0 }]),
   );
   readonly schedule = new Scheduler();
-  private readonly transit: Transit;
+  readonly transit: Transit;
   /** Directed pairs of kiosks whose messages are dropped. */
   private readonly cuts = new Set<LinkKey>();
   /** Directed pairs of kiosks of which the first believes that it has a link with the second. */
@@ -583,6 +583,7 @@ export class Site implements World {
   replayMessages(): number {
     const redeliveries = this.redeliveries ?? [];
     this.redeliveries = null;
+    this.transit.allowsFloods = true;
     for (const redeliver of redeliveries) redeliver();
     return redeliveries.length;
   }

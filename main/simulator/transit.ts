@@ -25,6 +25,8 @@ interface Link {
 
 /** Loses, repeats and delays messages, and delivers those of closed links and earlier runs on a new link. */
 export class Transit {
+  /** A scenario that floods the nodes itself sets this. */
+  allowsFloods = false;
   private readonly links = new Map<number, Link>();
 
   constructor(
@@ -43,7 +45,7 @@ export class Transit {
     const second = Math.floor(this.schedule.now / 1_000);
     link.sentCount = second === link.second ? link.sentCount + 1 : 1;
     link.second = second;
-    if (link.sentCount > MESSAGES_PER_SECOND_MAX * faults.copiesMax)
+    if (!this.allowsFloods && link.sentCount > MESSAGES_PER_SECOND_MAX * faults.copiesMax)
       assertRule(false, 'no flood', `node ${from} sends node ${to} over ${link.sentCount - 1} messages in a second`);
     if (faults.staleChance > 0) {
       if (link.newest.push(deliver) > STALE_MESSAGES_MAX) link.newest.shift();

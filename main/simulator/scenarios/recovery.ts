@@ -55,12 +55,15 @@ export function sellThroughCheckpoints(seed: number): number {
   const site = openSite(seed, { snapshotEvery: 2 });
   const { random } = site;
   const doubled = new Set<string>();
-  for (let round = 0; round < 60; round += 1) {
-    const id = random.int(1, 3);
-    if (random.chance(0.4)) site.isolate(id);
+  for (let round = 0; round < 40; round += 1) {
+    const id = random.pick([site.leader() ?? 1, random.int(1, 3)]);
+    // The next command often comes while this one's snapshot is being saved.
+    const earlier = site.buy(id);
+    for (let ms = 0; ms < 2_000 && earlier.result === null; ms += 1) site.run(1);
+    if (random.chance(0.6)) site.isolate(id);
     const request = site.buy(id);
     if (random.chance(0.5)) site.withdraw(id, request);
-    site.run(random.pick([1, 5, 20, 2_000]));
+    site.run(random.pick([1, 20, 2_000]));
     if (random.chance(0.2)) restartOffline(site, id);
     site.heal();
     if (random.chance(0.3)) site.retry(id, request);

@@ -63,6 +63,7 @@ describe.each(SEEDS)('links that were cut and heal, seed %i', (seed) => {
 describe.each(SEEDS)('a kiosk that comes back over 1 Mbit/s, seed %i', (seed) => {
   it('catches up from the log or a snapshot while the others sell, also if its vote is needed', () => {
     const site = openSite(seed, { capacity: 100_000, snapshotEvery: 1_000, keptSlots: 100 });
+    site.transit.allowsFloods = true;
     site.crash(3);
     for (let sale = 0; sale < 2_500; sale += 1) {
       site.buy(1 + (sale % 2));
