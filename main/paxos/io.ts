@@ -68,8 +68,8 @@ export type Input<A extends App = AnyApp> =
    */
   | { readonly type: 'save-commit-index'; readonly slot: Slot }
   /**
-   * Says how far the application wants this node to take part. A suspended node ignores all messages but heartbeats, and does
-   * not lead. A reluctant one leads only if it is fitter than the others. Both are false at first.
+   * Says how far the application wants this node to take part. A suspended node ignores all messages but heartbeats and pages of
+   * the log, and does not lead. A reluctant one leads only if it is fitter than the others. Both are false at first.
    */
   | { readonly type: 'condition'; readonly isSuspended: boolean; readonly isReluctant: boolean }
   /** Forces a new generation with this node as its only member; see `forceRecovery`. The other fields go into the recovery entry. */

@@ -32,6 +32,9 @@ import { buildView, type ReplicaView } from './view';
 /** The maximum number of entries per `takeReady` call, so that replaying a long log does not block other work. */
 const ENTRIES_PER_READY_MAX = 1_000;
 
+/** A suspended node casts no vote. It still exchanges what is committed, because its application may need to catch up before it can resume. */
+const HEARD_WHILE_SUSPENDED: readonly Message['t'][] = ['ping', 'pong', 'log-request', 'log-page'];
+
 /** What the application may know about this node's leadership, in order to decide what to propose. */
 export interface Leadership<A extends App = AnyApp> extends Readonly<Pick<Leader, 'ballot' | 'nextSlot' | 'isChangePending'>> {
   isAnyProposed(predicate: (value: Value<A>) => boolean): boolean;
@@ -201,7 +204,7 @@ export class Replica<A extends App = AnyApp> {
     // Ignore late messages from a closed link or from an earlier incarnation.
     const neighbour = core.detector.findLinkedNeighbour(from);
     if (neighbour === undefined) return;
-    if (core.isSuspended && message.t !== 'ping' && message.t !== 'pong') return;
+    if (core.isSuspended && !HEARD_WHILE_SUSPENDED.includes(message.t)) return;
     const previousCommitIndex = core.log.commitIndex;
     switch (message.t) {
       case 'prepare':

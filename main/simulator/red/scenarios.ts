@@ -29,7 +29,7 @@ export {
 } from '../scenarios/adversary';
 export { sellDuringDispute } from '../scenarios/dispute';
 export { releaseLongHold, submitInvalidCommand } from '../scenarios/door';
-export { importLongerFork, meetFork, meetForkFromBehind } from '../scenarios/fork';
+export { importLongerFork, meetFork, meetForkFromBehind, settleForkFromBehind } from '../scenarios/fork';
 export { addKioskWithoutKeys, pairBehindVoter, retireNeededVoter, returnReplacedVoter, takeNeededVote } from '../scenarios/keys';
 export { scanWhileLoading } from '../scenarios/loading';
 export { loseCounter } from '../scenarios/lostCounter';

@@ -614,7 +614,7 @@ const FORK = { voters: 3, forked: [1], off: [2] };
 const FORK_VARIANTS: readonly RedVariant[] = [
   {
     name: 'compares states only at every 64th slot',
-    patches: [patch(DIVERGENCE, "this.compare(log, 'appliedHash');", '')],
+    patches: [patch(DIVERGENCE, 'const theirs = log.status[field];', "$& if (field === 'appliedHash') return;")],
     scenario: ({ meetFork }) => meetFork(1, { ...FORK, length: 'shorter' }),
     caughtBy: /must neither grow nor be replaced/,
   },
@@ -629,6 +629,12 @@ const FORK_VARIANTS: readonly RedVariant[] = [
     patches: [patch(PEERS, "this.links.get(kiosk)!.relation.kind !== 'behind'", 'true')],
     scenario: ({ meetForkFromBehind }) => meetForkFromBehind(1),
     caughtBy: /it only warns/,
+  },
+  {
+    name: 'exchanges no pages during a dispute',
+    patches: [patch('main/paxos/replica.ts', "'pong', 'log-request', 'log-page']", "'pong']")],
+    scenario: ({ settleForkFromBehind }) => settleForkFromBehind(1),
+    caughtBy: /the outvoted kiosk/,
   },
   {
     name: 'gives a new sale the id of an imported one',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Fork, importLongerFork, LENGTHS, meetFork, meetForkFromBehind } from './fork';
+import { type Fork, importLongerFork, LENGTHS, meetFork, meetForkFromBehind, settleForkFromBehind } from './fork';
 import { awaitResult, SEEDS, sell } from './harness';
 
 describe.each(SEEDS)('a forked log, seed %i', (seed) => {
@@ -37,6 +37,8 @@ describe.each(SEEDS)('a forked log, seed %i', (seed) => {
       for (const sale of sales) expect(awaitResult(site, sale)).toMatchObject({ ok: true });
     });
   });
+
+  it('is outvoted by a voter that must first catch up', () => settleForkFromBehind(seed));
 
   it('only warns if it is behind', () => meetForkFromBehind(seed));
 });

@@ -86,6 +86,27 @@ export function meetForkFromBehind(seed: number): void {
   });
 }
 
+/** Two logs have stopped each other. The third voter, which decides between them, returns without the last sale. */
+export function settleForkFromBehind(seed: number): void {
+  const site = openSite(seed, { initialMembers: 3 });
+  sell(site, 1);
+  awaitConvergence(site);
+  site.run(500);
+  site.crash(1);
+  forkLog(site, 1, LENGTHS.longer.forked);
+  for (let sale = 0; sale < LENGTHS.longer.others; sale += 1) sell(site, 2);
+  site.crash(3);
+  site.run(1_000);
+  site.crash(2);
+  for (const id of [1, 2]) site.start(id);
+  site.run(NOTICE_MS);
+  site.start(3);
+  expect(site.kiosk(3).tickets.applied).toBeLessThan(site.kiosk(2).tickets.applied);
+  site.run(NOTICE_MS);
+  expect(site.kiosk(1).stopped ?? 'runs', 'the outvoted kiosk').toContain('sold twice');
+  sell(site, 2);
+}
+
 /**
  * A leader imports sales of a longer fork, whose ids are from slots that are still to come. Customers buy in every slot.
  * @param inFlight how many slots it proposes before it applies them

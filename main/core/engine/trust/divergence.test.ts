@@ -7,10 +7,11 @@ import { DivergenceCheck } from './divergence';
 function startCheck({ firstSlot = 1, isHeeded = (_: number): boolean => true } = {}) {
   let now = 0;
   const reads: number[] = [];
+  const state = { applied: 128, hash: 'mine', findHash: (slot: number) => (slot >= 64 && slot <= state.applied ? 'mine' : null) };
   const check = new DivergenceCheck({
     config: { self: member(1) },
     replica: { voters: [1, 2, 3].map((id) => member(id)) },
-    tickets: () => ({ applied: 128, hash: 'mine', findHash: (slot: number) => (slot >= 64 && slot <= 128 ? 'mine' : null) }),
+    tickets: () => state,
     now: () => now,
     firstSlot: () => firstSlot,
     readHash: (slot: number) => reads.push(slot),
@@ -24,7 +25,7 @@ function startCheck({ firstSlot = 1, isHeeded = (_: number): boolean => true } =
   };
   const hear = (kiosk: number, slot: number, hash: string, field = 'appliedHash') =>
     check.onStatus(member(kiosk), { applied: slot, firstSlot: 1, [field]: { slot, hash } } as unknown as ShopStatus);
-  return { check, judge, hear, reads };
+  return { check, judge, hear, reads, state };
 }
 
 it.each([
@@ -43,6 +44,35 @@ it.each([
     for (const [id, [slot, hash]] of Object.entries(hashes)) hear(Number(id), slot, hash, fields[id]);
     expect(judge(1_000)).toBe(verdict);
   }
+});
+
+it('a member that runs 0.8.0 agrees as far as its last hash can tell, so one thief does not outweigh it', () => {
+  for (const [field, verdict] of Object.entries({ hash: '', appliedHash: '2' })) {
+    const { judge, hear } = startCheck();
+    hear(2, 100, 'other');
+    hear(3, 64, 'mine', field);
+    expect(judge(1_000)).toBe(verdict);
+  }
+});
+
+it('a thief causes no dispute by moving his mismatch ahead of an honest member', () => {
+  const { check, judge, hear } = startCheck();
+  for (let slot = 100; slot < 110; slot += 1) {
+    check.onDisconnected(2);
+    hear(2, slot, 'other');
+    hear(3, slot - 1, 'mine');
+    expect(judge(200)).toBe('');
+  }
+});
+
+it('a hash from ahead is compared once its slot is applied', () => {
+  const { check, judge, hear, state } = startCheck();
+  hear(2, 128, 'other');
+  hear(3, 129, 'mine');
+  expect(judge(1_000)).toBe('2');
+  state.applied = 129;
+  check.onApplied(129);
+  expect(judge(0)).toBe('');
 });
 
 it('a dispute begins after a few heartbeats, and ends with the link', () => {

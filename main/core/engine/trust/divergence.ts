@@ -48,7 +48,8 @@ export class DivergenceCheck {
   /** The hash at the last applied multiple of HASH_INTERVAL_SLOTS. */
   private intervalHash: StateHash | undefined;
   private readonly logs = new Map<KioskId, PeerLog>();
-  private mismatchSince: Millis | null = null;
+  /** The slot at which a member differs and no majority has agreed with this kiosk yet, and since when. */
+  private dispute: { readonly slot: Slot; readonly since: Millis } | null = null;
 
   constructor(private readonly deps: DivergenceDeps) {}
 
@@ -76,6 +77,8 @@ export class DivergenceCheck {
 
   onApplied(slot: Slot): void {
     if (slot % HASH_INTERVAL_SLOTS === 0) this.intervalHash = { slot, hash: this.deps.tickets().hash };
+    // Under load, the leader is always ahead, so its hash can be compared only later.
+    for (const log of this.logs.values()) if (log.status.appliedHash?.slot === slot) this.compare(log, 'appliedHash');
   }
 
   onStatus(peer: Identity, status: ShopStatus): void {
@@ -122,12 +125,12 @@ export class DivergenceCheck {
       .flatMap(({ mismatches }) => Object.values(mismatches))
       .find((hash) => isMajority(dissenters.filter((log) => isHeldBy(hash, log)).length));
     this.outvotedAt ??= majorityHash?.slot ?? null;
-    // A match at a slot before the first mismatch proves nothing, because the states may not have diverged yet.
-    const firstSlot = Math.min(...dissenters.map(({ differsFrom }) => differsFrom!));
-    const agreeing = logs.filter((log) => log.differsFrom === null && log.matchesUpTo >= firstSlot && isCounted(log));
+    // A dispute stays at its slot. Otherwise a thief could move his mismatch along with the log, ahead of every honest match.
+    const slot = Math.min(this.dispute?.slot ?? Number.POSITIVE_INFINITY, ...dissenters.map(({ differsFrom }) => differsFrom!));
+    const agreeing = logs.filter((log) => agreesAt(log, slot) && isCounted(log));
     const isDisputed = dissenters.length > 0 && isMember(voters, config.self) && !isMajority(1 + agreeing.length);
-    this.mismatchSince = isDisputed ? (this.mismatchSince ?? now()) : null;
-    const isOverdue = now() - (this.mismatchSince ?? now()) >= DISPUTE_WAIT_MS;
+    this.dispute = isDisputed ? { slot, since: this.dispute?.since ?? now() } : null;
+    const isOverdue = this.dispute !== null && now() - this.dispute.since >= DISPUTE_WAIT_MS;
     this.disputedBy = isOverdue ? dissenters.map(({ peer }) => peer.node).sort((a, b) => a - b) : [];
   }
 
@@ -165,6 +168,14 @@ export class DivergenceCheck {
   private findOwnHash({ archived }: PeerLog, slot: Slot): string | null {
     return this.deps.tickets().findHash(slot) ?? (archived?.slot === slot ? (archived.hash ?? null) : null);
   }
+}
+
+/**
+ * Reports whether a peer has this kiosk's state at a slot. A match at an earlier one proves nothing, because the states may not have diverged
+ * yet. But release 0.8.0 can do no better than its last `hash`, and would otherwise leave this kiosk alone with a thief.
+ */
+function agreesAt({ differsFrom, matchesUpTo, status }: PeerLog, slot: Slot): boolean {
+  return differsFrom === null && matchesUpTo >= (status.appliedHash === undefined ? slot - (slot % HASH_INTERVAL_SLOTS) : slot);
 }
 
 /** Reports whether a peer has a slot of this kiosk's log in its archive. */

@@ -175,11 +175,12 @@ export class Peers {
       case 'pong': {
         if (message.status === undefined) return message;
         if (message.shop !== undefined) divergence.onStatus(link.peer, message.shop);
-        if (this.standing(kiosk) === 'leaving') return { ...message, ...this.reduceStatus(message.status, message.shop, ZERO_BALLOT) };
+        const isForked = this.standing(kiosk) === 'forked';
+        if (!isForked && !this.believes(kiosk, 'accepted'))
+          return { ...message, ...this.reduceStatus(message.status, message.shop, ZERO_BALLOT) };
         const status = this.checkStatus(link, message.status);
         // A forked peer's promise is kept, because its pong would otherwise confirm the reads of a leader that it has deposed.
-        if (status !== null && divergence.differs(kiosk))
-          return { ...message, ...this.reduceStatus(status, message.shop, status.promised) };
+        if (status !== null && isForked) return { ...message, ...this.reduceStatus(status, message.shop, status.promised) };
         // The state of a peer that is behind may be a thief's work. A newer version would stop this kiosk's sales.
         const shop = message.shop && link.relation.kind === 'behind' ? { ...message.shop, version: 0 } : message.shop;
         if (status !== null) return { ...message, status, shop };
