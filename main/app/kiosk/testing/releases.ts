@@ -81,13 +81,18 @@ export async function findReleaseCommit(version: string): Promise<string | null>
   return commits.split('\n')[0] || null;
 }
 
-/** Builds the command-line program of a commit in `folder`, with the packages of that commit's lock file. Returns `folder`. */
-export async function buildCommit(commit: string, folder: string): Promise<string> {
+/** Puts the sources of a commit into `sources` in `folder`, with the packages of that commit's lock file. Returns their path. */
+export async function checkOutCommit(commit: string, folder: string): Promise<string> {
   const [sources, archive] = [path.join(folder, 'sources'), path.join(folder, 'sources.tar')];
   await mkdir(sources, { recursive: true });
   await execOutput('git', '-C', ROOT, 'archive', '--output', archive, commit);
   await execOutput('tar', '-xf', archive, '-C', sources);
   await execOutput('npm', 'ci', '--prefix', sources, '--omit=dev', '--ignore-scripts', '--prefer-offline', '--no-audit', '--no-fund');
-  await bundleCli(folder, [], sources);
+  return sources;
+}
+
+/** Builds the command-line program of a commit in `folder`. Returns `folder`. */
+export async function buildCommit(commit: string, folder: string): Promise<string> {
+  await bundleCli(folder, [], await checkOutCommit(commit, folder));
   return folder;
 }
