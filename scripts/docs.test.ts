@@ -10,14 +10,15 @@ function readSources(folder: string): string {
     .join('\n');
 }
 
-it("quotes messages in the operator's manual as the program says them", () => {
-  const manual = readFileSync(path.join(ROOT, 'docs', 'operator.md'), 'utf8');
-  const sourceText = ['shared', 'main'].map(readSources).join('\n');
+/** Ignores what the program changes as it shows a text, and the line breaks of a page. */
+const normalize = (text: string) => text.toLowerCase().replaceAll('’', "'").replace(/\s+/g, ' ');
+const sourceText = normalize(['shared', 'main'].map(readSources).join('\n'));
+
+it.each(['operator.md', 'routine.md'])('%s quotes messages and buttons as the program has them', (name) => {
+  const page = normalize(readFileSync(path.join(ROOT, 'docs', name), 'utf8')).replaceAll('**', '');
   // Placeholders for names and numbers are not compared.
-  const quotations = [...manual.matchAll(/"([^"]+)"/g)]
-    .filter(([, text]) => /^[a-z.]/.test(text!))
-    .flatMap(([, text]) => text!.split(/\.\.\.|\d+/));
-  const parts = quotations.map((part) => part.trim()).filter((part) => part.length > 5);
-  expect(parts.length).toBeGreaterThan(10);
-  expect(parts.filter((part) => !sourceText.includes(part))).toEqual([]);
+  const quotations = [...page.matchAll(/"([^"]+)"/g)].flatMap(([, text]) => text!.split(/\.\.\.|\d+/)).map((part) => part.trim());
+  const buttons = [...page.matchAll(/\*([^*]+)\*/g)].map(([, label]) => label!);
+  expect(Math.min(quotations.length, buttons.length)).toBeGreaterThan(5);
+  expect([...quotations, ...buttons].filter((part) => !sourceText.includes(part))).toEqual([]);
 });
