@@ -81,7 +81,9 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options, in
       `warning: this backup has ${pluralize(summary.sales, 'sale')}, and ends before ${later.path}, which has ${later.sales}: restore that one, unless you distrust it${inspected.offlineWork.stages.flat().length > 0 ? ', and then import this one for its offline work' : ''}`,
     );
   if (uncompared > 0)
-    printError(`note: ${uncompared} of the other backups need another code, are damaged or took too long, and may be newer`);
+    printError(
+      `note: ${uncompared} of the other backups need another code, are damaged, come from another side or took too long, and may be newer`,
+    );
   const data = options.data ?? dataFolder(summary.site, kiosk);
   if (nothingSince && summary.isDamaged)
     throw new CommandError(`${audit.notes.join('; ')}. Give --unseen for each event, instead of --nothing-since`);

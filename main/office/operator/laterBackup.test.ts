@@ -98,6 +98,16 @@ it('a later generation ends later, although it is shorter', async () => {
   expect((await compare(data)).later).toBeNull();
 });
 
+it('a later generation is not recommended if the chosen log has retired the kiosk that began it', async () => {
+  const early = unwrap(await inspectBackup(await backUp('stick/early.backup', HISTORY.slice(0, 5)), CODE));
+  const { kiosk } = unwrap(
+    await restoreAsNewSite(early, { self: { host: 'new', port: 7401 }, unseen: new Map(), data: tempPath('stick/restored') }),
+  );
+  const kept = unwrap(await inspectBackup(await backUp('stick/kept.backup', HISTORY), CODE));
+  const keys = [{ ...toKnownKey(enrolRoot(UID, kiosk, KEYS)), state: 'retired' as const }];
+  expect(await compareWithOtherBackups({ ...kept, metadata: { ...kept.metadata, keys } }, [])).toEqual({ later: null, uncompared: 1 });
+});
+
 it('another site is passed over, and what can’t be read in full or in time is counted', async () => {
   const chosen = await backUp('stick/chosen.backup', HISTORY.slice(0, 5));
   await backUp('stick/foreign.backup', HISTORY, { uid: 'uid11111' });

@@ -1,6 +1,7 @@
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { BackupComparison, FoundBackup } from '../../../shared/api/backups';
+import { findKey } from '../../../shared/domain/keys';
 import type { ReserveSale } from '../../../shared/domain/reserves';
 import type { AppliedEntry } from '../../core/formats/appliedEntry';
 import { withTimeout } from '../../lib/timeout';
@@ -64,8 +65,13 @@ async function sortLargestFirst(backups: readonly FoundBackup[]): Promise<readon
   return backups.toSorted((a, b) => sizes.get(b)! - sizes.get(a)!);
 }
 
-/** Reads a history without verifying it, which would take much longer. Returns null if it can't be read to its end by `deadline`. */
-async function readEnd(name: string, { code, summary }: InspectedBackup, deadline: number): Promise<End | 'other site' | null> {
+/**
+ * Reads a history without verifying it, which would take much longer. Returns null if it can't be read to its end by `deadline`, or if the
+ * chosen log has gone on without the kiosk that recovered it. Its later generation then proves nothing, because that side was probably given up.
+ */
+async function readEnd(name: string, chosen: InspectedBackup, deadline: number): Promise<End | 'other site' | null> {
+  const { code, summary, audit, metadata } = chosen;
+  const isRevoked = ({ node }: { readonly node: number }) => (findKey(metadata.keys, node)?.state ?? 'known') !== 'known';
   const source = await openSource(name, code);
   if (!source.ok) return null;
   const { uid, entries } = source.value;
@@ -74,6 +80,7 @@ async function readEnd(name: string, { code, summary }: InspectedBackup, deadlin
   for (; !next.done && uid === summary.uid && performance.now() < deadline; next = await entries.next()) {
     const { value } = next.value as AppliedEntry;
     if (value?.kind === 'recovery') generation = value.generation;
+    if (value?.kind === 'recovery' && generation === audit.totals.generation + 1 && value.members.some(isRevoked)) break;
     slots += 1;
   }
   await entries.return({ kind: 'broken', what: 'not read to its end' });

@@ -82,7 +82,7 @@ export const assistant: Catalogue['assistant'] = {
   },
   useLaterBackup: 'Die neueste verwenden',
   uncompared: (n) =>
-    `Andere Sicherungen, die nicht verglichen werden konnten: ${n}. Sie brauchen einen anderen Code, sind beschädigt oder dauerten zu lange. Vielleicht sind sie neuer.`,
+    `Andere Sicherungen, die nicht verglichen werden konnten: ${n}. Sie brauchen einen anderen Code, sind beschädigt, stammen von einer anderen Seite oder dauerten zu lange. Vielleicht sind sie neuer.`,
   signedBy: (kiosk) => `Signiert von ${kiosk}.`,
   enrolledThrough: (kiosks) => `Beigetreten über ${kiosks}.`,
   stolenHint:

@@ -73,7 +73,7 @@ export const assistant = {
   },
   useLaterBackup: 'Use the newest',
   uncompared: (n: string) =>
-    `Other backups that could not be compared: ${n}. They need another code, are damaged or took too long, and may be newer.`,
+    `Other backups that could not be compared: ${n}. They need another code, are damaged, come from another side or took too long, and may be newer.`,
   signedBy: (kiosk: string) => `Signed by ${kiosk}.`,
   enrolledThrough: (kiosks: string) => `It joined through ${kiosks}.`,
   stolenHint: 'Don’t use this backup if a kiosk named here was stolen or retired and a stranger could have written it.',
