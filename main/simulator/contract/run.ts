@@ -29,6 +29,7 @@ class ContractRun {
   private readonly ids: readonly NodeId[];
   private readonly cluster: Cluster;
   private readonly textLengthMax: number;
+  private readonly proposedMembers: (readonly Member[])[] = [];
   private commandCount = 0;
   /** Counts the phases, so that the end of an outage can be cancelled. */
   private phase = 0;
@@ -101,6 +102,7 @@ class ContractRun {
     if (happens(faults.diskRate)) node.input({ type: 'condition', isSuspended: random.chance(0.3), isReluctant: random.chance(0.5) });
     if (happens(faults.changeRate)) {
       const members = ids.filter((member) => member === id || random.chance(0.7)).map((member) => cluster.disks.get(member)!.self);
+      this.proposedMembers.push(members);
       this.propose({ kind: 'configuration', members });
     }
     if (happens(faults.crashRate * 2)) {
@@ -134,21 +136,11 @@ class ContractRun {
 
   /** Reports whether the other nodes know the members, and are a majority of every configuration that they may have to deal with. */
   private canSpare(off: readonly NodeId[]): boolean {
-    const { disks, nodes, memberships } = this.cluster;
+    const { disks, memberships } = this.cluster;
     const rest = [...disks.values()].filter(({ self }) => !off.includes(self.node));
-    const journals = [...disks.values()].flatMap(({ journal }) => journal);
-    const proposed = [
-      ...journals.flatMap((record) => (record.t === 'accept' ? record.value : [])),
-      ...[...nodes.values()].flatMap(({ replica, proposals }) => [
-        ...replica.listEntries(replica.commitIndex + 1).map(({ value }) => value),
-        ...proposals,
-      ]),
-    ];
-    const configurations = [...memberships, ...proposed.flatMap((value) => (value.kind === 'configuration' ? value : []))];
-    const isMajority = ({ members }: { members: readonly Member[] }) =>
-      2 * rest.filter(({ self }) => isMember(members, self)).length > members.length;
+    const isMajority = (members: readonly Member[]) => 2 * rest.filter(({ self }) => isMember(members, self)).length > members.length;
     const knowsMembers = rest.some(({ snapshot, journal }) => snapshot !== null || journal.some(({ t }) => t === 'learn'));
-    return knowsMembers && configurations.every(isMajority);
+    return knowsMembers && [...memberships.map(({ members }) => members), ...this.proposedMembers].every(isMajority);
   }
 
   /** Every running node must apply a new command, and get a read confirmed. */
