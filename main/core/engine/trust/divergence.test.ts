@@ -4,13 +4,13 @@ import type { ShopStatus } from '../../formats/messages';
 import { DivergenceCheck } from './divergence';
 
 /** The check of kiosk 1, among three members. Kiosk 4 has no vote. Its hashes are `mine`, and those of slots 64 to 128 are in memory. */
-function startCheck({ firstSlot = 1, isHeeded = (_: number): boolean => true } = {}) {
+function startCheck({ firstSlot = 1, isHeeded = (_: number): boolean => true, timeoutMs = 0 } = {}) {
   let now = 0;
   const reads: number[] = [];
   const state = { applied: 128, hash: 'mine', findHash: (slot: number) => (slot >= 64 && slot <= state.applied ? 'mine' : null) };
   const check = new DivergenceCheck({
     config: { self: member(1) },
-    replica: { voters: [1, 2, 3].map((id) => member(id)) },
+    replica: { voters: [1, 2, 3].map((id) => member(id)), peers: { estimateRoundTrip: () => ({ timeoutMs }) } },
     tickets: () => state,
     now: () => now,
     firstSlot: () => firstSlot,
@@ -63,6 +63,13 @@ it('a thief causes no dispute by moving his mismatch ahead of an honest member',
     hear(3, slot - 1, 'mine');
     expect(judge(200)).toBe('');
   }
+});
+
+it('a dispute waits for the response of a member on a slow link', () => {
+  const { judge, hear } = startCheck({ timeoutMs: 800 });
+  hear(2, 128, 'other');
+  hear(3, 127, 'mine');
+  expect([judge(2_000), judge(200)]).toEqual(['', '2']);
 });
 
 it('a hash from ahead is compared once its slot is applied', () => {

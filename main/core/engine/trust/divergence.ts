@@ -5,7 +5,7 @@ import type { EngineState } from '../config';
 
 /** A heartbeat's `hash` is that of the last slot that is a multiple of this. Release 0.8.0 compares nothing else. */
 export const HASH_INTERVAL_SLOTS = 64;
-/** A kiosk waits this long before it suspends itself, because the remaining members may be about to give one side a majority. */
+/** A kiosk waits this long and two round trips before it suspends itself, because the other members may be about to give one side a majority. */
 const DISPUTE_WAIT_MS: Millis = 3 * HEARTBEAT_MS;
 
 type HashField = 'hash' | 'appliedHash';
@@ -130,7 +130,10 @@ export class DivergenceCheck {
     const agreeing = logs.filter((log) => agreesAt(log, slot) && isCounted(log));
     const isDisputed = dissenters.length > 0 && isMember(voters, config.self) && !isMajority(1 + agreeing.length);
     this.dispute = isDisputed ? { slot, since: this.dispute?.since ?? now() } : null;
-    const isOverdue = this.dispute !== null && now() - this.dispute.since >= DISPUTE_WAIT_MS;
+    const roundTripsMs = logs.map(({ peer, differsFrom }) =>
+      differsFrom === null ? replica.peers.estimateRoundTrip(peer.node).timeoutMs : 0,
+    );
+    const isOverdue = this.dispute !== null && now() - this.dispute.since >= DISPUTE_WAIT_MS + 2 * Math.max(...roundTripsMs);
     this.disputedBy = isOverdue ? dissenters.map(({ peer }) => peer.node).sort((a, b) => a - b) : [];
   }
 
