@@ -388,3 +388,15 @@ it('a handed-in sale keeps its packages and their shares, although this log has 
   expect(read(site).packages).toHaveLength(2);
   expect(await readFile(report.ok ? report.differences! : '', 'utf8')).toContain('package season');
 });
+
+it('a hand-in warns of a sale that this log has with other numbers', async () => {
+  const site = new TestLog();
+  const other = site.fork();
+  other.skip(1);
+  site.sell(2);
+  other.sell(1);
+  site.apply(other.entries.at(-1)!.value);
+  expect(await site.enter(await other.handIn())).toMatchObject({
+    warnings: [{ code: 'sale_renumbered', values: ['3.1', 'match 1', 'match 3'] }],
+  });
+});

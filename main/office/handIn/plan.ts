@@ -3,7 +3,7 @@ import type { KioskId } from '../../../shared/ballot';
 import type { SaleHistory } from '../../../shared/domain/handIn';
 import { findKey, type KeyRecord } from '../../../shared/domain/keys';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
-import { findNewHistory, findTicketIndex, formatSaleId, type Sale, SaleMatcher, type Tickets } from '../../core/tickets';
+import { findNewHistory, findTicketIndex, formatSaleId, type Sale, SaleMatcher, type Tickets, toSoldItems } from '../../core/tickets';
 import {
   describeConflicts,
   describeLostSale,
@@ -150,6 +150,9 @@ class Planner {
       if (!history.reversals.some(({ status }) => status === 'cancelled')) list.push(command);
       return;
     }
+    // A kiosk of release 0.8.0 may have copied the command into this log, where it has got other numbers.
+    const [there, here] = [sale, { items: toSoldItems(own) }].map((its) => nameTickets(its).join(', ')) as [string, string];
+    if (there !== here) this.warnings.push(localized('sale_renumbered', sale.sale, there, here));
     this.notEntered.push(...describeConflicts(tickets, own, sale, history, news));
     for (const { ticketIndex } of listRefundedTwice(tickets, own, history))
       this.refundedTwice.push(listValidPrices({ sale })[ticketIndex] ?? 0);

@@ -194,6 +194,8 @@ export const errors: Catalogue['errors'] = {
   import_needs_code: (file) => `${file} ist verschlüsselt; geben Sie den Code an, mit dem die Sicherung erstellt wurde`,
   hand_in_unread: (file) =>
     `${file} ist beschädigt, wurde verändert oder gehört zu einem anderen Standort, daher fehlen vielleicht Verkäufe; prüfen Sie die Tickets, bevor Sie abschreiben`,
+  sale_renumbered: (sale, there, here) =>
+    `die Tickets des Verkaufs ${formatId(sale)} zeigen ${there}, aber in den Büchern steht ${here}, darum weist der Eingang sie ab; sie unter Verkäufe ersetzen`,
   hand_in_of_other_site: () =>
     'diese Daten gehören zu einem anderen Standort, daher werden ihre Verkäufe nicht übernommen; importieren Sie sie dort',
   ledger_in_part: (file, records, lost) =>

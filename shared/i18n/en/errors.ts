@@ -217,6 +217,8 @@ export const errors = {
   import_needs_code: (file: string) => `${file} is encrypted; give the code that it was made with`,
   hand_in_unread: (file: string) =>
     `${file} is damaged, was changed or belongs to another site, so some sales may be missing; check the tickets before you write off`,
+  sale_renumbered: (sale: string, there: string, here: string) =>
+    `the tickets of sale ${formatId(sale)} show ${there}, but the books have ${here}, so the gates refuse them; replace them under Sales`,
   hand_in_of_other_site: () => 'these data belong to another site, so their sales are not entered; import them at that site',
   ledger_in_part: (file: string, records: string, lost: string) =>
     `${file} is damaged, so only its intact sales are entered: record ${records} can't be read${lost && `, and sale ${formatId(lost)} is missing`}; check the tickets before you write off`,
