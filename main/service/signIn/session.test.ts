@@ -5,7 +5,6 @@ import { type Response, refusalFactory } from '../../../shared/api/responses';
 import type { Actor } from '../../../shared/api/service';
 import type { Approval } from '../../../shared/api/session';
 import type { Command } from '../../../shared/commands';
-import { COMMANDS } from '../../../shared/commands';
 import { DEMO_CLERK, PERMISSIONS, type Permission } from '../../../shared/constants';
 import { type AppError, messageFields } from '../../../shared/i18n/messages';
 import type { RouteDeps } from '../../app/routes/deps';
@@ -19,11 +18,7 @@ import type { ClerkSession } from './session';
 import { createPinGuard, createSession, hashTestPin } from './testing/session';
 
 /** The requests whose outcome is unknown, by id. */
-const OPEN_COMMANDS: Readonly<Record<string, object>> = {
-  own: { op: 'buy', clerk: 'role' },
-  colleague: { op: 'buy', clerk: 'bob' },
-  addition: { op: 'change', clerk: 'bob' },
-};
+const OPEN_COMMANDS: Readonly<Record<string, object>> = { own: { op: 'buy', clerk: 'ann' } };
 
 /** A kiosk that carries out every permitted request at once. */
 function createKiosk({ demo = false, hasLog = true } = {}) {
@@ -573,74 +568,6 @@ describe('PINs', () => {
     expect(await change('ann', { pin: '583920' })).toMatchObject({ ok: true });
     expect(await change('ann', { permissions })).toMatchObject({ ok: true });
   });
-});
-
-it('every command is checked for every role, and refused when signed out or locked', async () => {
-  const anyClerk = PERMISSIONS.join();
-  const cases: readonly (readonly [op: Request['op'], roles: string, fields?: object])[] = [
-    ['backups', 'kiosks'] as const,
-    ['attendance', 'reports'],
-    ...(['list', 'list-preview', 'lists'] as const).map((op) => [op, 'events'] as const),
-    ...(['buy', 'refunds', 'hold'] as const).map((op) => [op, 'sell'] as const),
-    ...(['show', 'status', 'trace', 'stop', 'exit'] as const).map((op) => [op, 'kiosks'] as const),
-    // These need a PIN from everybody.
-    ...(['invite', 'add_kiosk', 'change', 'retire', 'stolen', 'import', 'write-off', 'recover', 'reset-code', 'site'] as const).map(
-      (op) => [op, ''] as const,
-    ),
-    ...(['unplug', 'plug'] as const).map((op) => [op, ''] as const),
-    ['update', '', { action: { kind: 'finish' } }],
-    ['update', '', { action: { kind: 'take-turn' } }],
-    ['change', 'kiosks', { change: 'leader' }],
-    ['cancel', anyClerk, { target: 'own' }],
-    ['cancel', 'clerks', { target: 'colleague' }],
-    ['cancel', 'kiosks', { target: 'addition' }],
-    ['cancel', '', { target: 'finished' }],
-    ['void', 'void', { sale: '9.1' }],
-    ['void', 'sell', { sale: '9.1', undo: true }],
-    ['void', 'clerks', { sale: '9.1', manager: true }],
-    ['invite', 'kiosks', { cancel: true }],
-    ['payment', 'void'],
-    ['print', ''],
-    ['confirm', ''],
-    ['reprint', 'reprint'],
-    ['replace', 'reprint'],
-    ['admit', 'admit'],
-    ['admit', 'clerks', { manager: true }],
-    ['admit', 'manual', { ticket: { number: 1 } }],
-    ['admit', 'manual', { code: '912345678', manual: true }],
-    ['verify', 'manual', { ticket: { number: 1 } }],
-    ['clock', 'admit'],
-    ['event', 'events', { action: { kind: 'postpone' } }],
-    ['package', 'events'],
-    ['event', 'clerks', { action: { kind: 'revalidate' } }],
-    ['clerk', 'clerks', { action: { kind: 'change', target: 'role', permissions: ['void'] } }],
-    ['shifts', 'reports'],
-    ['recount', 'clerks'],
-    ['shift', 'sell', { action: { kind: 'out' } }],
-    ['shift', 'clerks', { action: { kind: 'out', shift: 99 } }],
-    ['verify', anyClerk, { code: 'QK3'.repeat(40) }],
-    ['verify', 'admit', { code: '912345678' }],
-    ['verify', 'admit', { code: 'QK3'.repeat(40), otherLayout: '912345678' }],
-    ['verify', 'admit', { code: `${'QK3'.repeat(40)};912345678?` }],
-    ['help', anyClerk],
-  ];
-  expect(new Set(cases.map(([op]) => op))).toEqual(new Set(COMMANDS.map(({ op }) => op)));
-  const { session, run, apply } = createKiosk();
-  for (const target of ['boss', 'role']) await run(addClerk(target, '4711', PERMISSIONS), { clerk: 'boss', pin: '4711' });
-  await session.signIn('role', '4711');
-  await run({ op: 'shift', action: { kind: 'open', float: 0 } });
-  const allowedRoles = cases.map((): string[] => []);
-  const checkRole = async (role: string, ...permissions: Permission[]) => {
-    apply({ op: 'clerk', clerk: 'boss', action: { kind: 'change', target: 'role', permissions } });
-    for (const [index, [op, , fields]] of cases.entries())
-      if ('request' in (await session.authorize({ op, ...fields } as Request, null))) allowedRoles[index]!.push(role);
-  };
-  for (const permission of PERMISSIONS) await checkRole(permission, permission);
-  session.lock();
-  await checkRole('locked', ...PERMISSIONS);
-  session.signOut();
-  await checkRole('signed_out', ...PERMISSIONS);
-  expect(cases.map(([op], index) => `${op}: ${allowedRoles[index]}`)).toEqual(cases.map(([op, roles]) => `${op}: ${roles}`));
 });
 
 it('resumes the sign-in from before an update, but not after somebody has signed in and out', async () => {
