@@ -50,6 +50,8 @@ interface AuthorizedRequest {
   readonly approver?: string;
 }
 
+type Verdict = AuthorizedRequest | Refusal;
+
 interface SignInState {
   readonly clerk: string;
   /** The clerk's PIN hash at sign-in. If the PIN changes, the session ends. */
@@ -135,54 +137,72 @@ export class ClerkSession {
 
   /**
    * Authorizes a request if the clerk has the required permission or a manager has approved it. Otherwise it returns a refusal.
-   * A clerk's own new PIN always needs their old one as `approval`, and nobody else's will do.
+   * The first rule that applies decides. `permissions.txt` shows what they add up to.
    * @param isCardAnswer whether the request answers the question of a card sale, which any seller may do
    */
-  async authorize(request: Request, approval: Approval | null, isCardAnswer = false): Promise<AuthorizedRequest | Refusal> {
+  async authorize(input: Request, approval: Approval | null, isCardAnswer = false): Promise<Verdict> {
     const { state, clerk } = this.view();
-    const { op } = request;
-    if (state === 'set_up') {
-      if (isCardAnswer || (await this.isAllowedWithoutClerks(request))) return { request: withClerk(request, OPERATOR) };
-      // Either the site has turned out to have clerks, or this kiosk can't tell yet because it is new or has been offline.
-      return refusal(request, 'signed_out', messageFields(this.clerks.length === 0 ? 'clerks_unknown' : 'signed_out'));
-    }
+    if (state === 'set_up') return this.authorizeWithoutClerks(input, isCardAnswer);
     // Anybody with the `kiosks` permission can stop the kiosk by entering their PIN, even if the screen is locked or nobody is signed in.
-    if (op === 'stop' && approval !== null) return this.checkApproval(request, 'kiosks', approval);
-    if (clerk === null) return refusal(request, 'signed_out', messageFields('signed_out'));
-    if (state === 'locked') return refusal(request, 'signed_out', messageFields('locked'));
-    const clerkRequest = withClerk(request, clerk.id);
-    if (isCardAnswer && clerk.permissions.includes('sell')) return { request: clerkRequest };
-    // A slow clock could hide that a game is over, and the refund would be sent as soon as the other kiosks are heard.
-    const dependsOnTime = op === 'void' && request.undo !== true && !clerk.permissions.includes('clerks');
-    if (dependsOnTime && this.deps.engine.isTimeInDoubt && !(await this.deps.driver.confirm()))
+    if (input.op === 'stop' && approval !== null) return this.checkApproval(input, 'kiosks', approval);
+    if (clerk === null || state === 'locked') return refusal(input, 'signed_out', messageFields(clerk === null ? 'signed_out' : 'locked'));
+
+    const request = withClerk(input, clerk.id);
+    if (isCardAnswer && clerk.permissions.includes('sell')) return { request };
+    if (this.isRefundInDoubt(request, clerk) && !(await this.deps.driver.confirm()))
       return refusal(request, 'no_majority', messageFields('only_selling', 'undone'));
-    const usualPermission = this.isProbingDrawer(request, clerk) ? 'reports' : this.findRequiredPermission(request, clerk.id);
-    // The doubt remains if the other kiosks were heard, and their clocks differ.
-    const isInDoubt = dependsOnTime && usualPermission === 'void' && this.deps.engine.isTimeInDoubt;
-    const permission = isInDoubt ? 'clerks' : usualPermission;
+    const permission = this.isProbingDrawer(request, clerk) ? 'reports' : this.findRequiredPermission(request, clerk.id);
     if (permission === 'operator')
-      return refusal(request, 'not_allowed', op === 'cancel' ? messageFields('not_open') : messageFields('operator_only'));
-    if (setsPinOf(request, clerk.id)) {
-      // A request has room for one PIN, so no manager can approve further changes along with it.
-      if (permission !== 'clerk' && !clerk.permissions.includes(permission))
-        return refusal(request, 'not_permitted', messageFields('not_permitted', permission));
-      if (approval?.clerk !== clerk.id) return { ...refusal(request, 'not_permitted', messageFields('needs_own_pin')), needs: 'own_pin' };
-      const result = await this.checkPin(clerk.id, approval.pin);
-      return result.ok ? { request: clerkRequest } : refusal(request, 'wrong_pin', result);
-    }
-    if (permission !== 'clerk' && needsFreshPin(request, permission, this.clerks) && !this.deps.isDemo) {
-      if (approval !== null) return this.checkApproval(clerkRequest, permission, approval);
-      return { ...refusal(request, 'not_permitted', messageFields('needs_pin')), needs: permission };
-    }
-    if (permission === 'clerk' || clerk.permissions.includes(permission)) return this.checkDrawer(request) ?? { request: clerkRequest };
+      return refusal(request, 'not_allowed', messageFields(request.op === 'cancel' ? 'not_open' : 'operator_only'));
+    if (setsPinOf(request, clerk.id)) return this.requireOwnPin(request, clerk, permission, approval);
+    if (permission === 'clerk') return { request };
+    if (needsFreshPin(request, permission, this.clerks) && !this.deps.isDemo)
+      return approval === null
+        ? askForPin(request, permission, messageFields('needs_pin'))
+        : this.checkApproval(request, permission, approval);
+    // The doubt remains if the other kiosks were heard, and their clocks differ.
+    if (permission === 'void' && this.isRefundInDoubt(request, clerk))
+      return this.requireApproval(request, 'clerks', approval, messageFields('refund_in_doubt'));
+    if (clerk.permissions.includes(permission)) return this.checkDrawer(request) ?? { request };
+    return this.requireApproval(request, permission, approval, describeMissingPermission(request, permission));
+  }
+
+  /** The rule for a kiosk whose list of clerks is empty. Whoever is at its screen acts as the operator. */
+  private async authorizeWithoutClerks(request: Request, isCardAnswer: boolean): Promise<Verdict> {
+    if (isCardAnswer || (await this.isAllowedWithoutClerks(request))) return { request: withClerk(request, OPERATOR) };
+    // Either the site has turned out to have clerks, or this kiosk can't tell yet because it is new or has been offline.
+    return refusal(request, 'signed_out', messageFields(this.clerks.length === 0 ? 'clerks_unknown' : 'signed_out'));
+  }
+
+  /** A slow clock could hide that a game is over, and the refund would be sent as soon as the other kiosks are heard. */
+  private isRefundInDoubt(request: Request, { permissions }: ClerkView): boolean {
+    return request.op === 'void' && request.undo !== true && !permissions.includes('clerks') && this.deps.engine.isTimeInDoubt;
+  }
+
+  /** The rule for a clerk's own new PIN. It always needs their old one as `approval`, and nobody else's will do. */
+  private async requireOwnPin(
+    request: Request,
+    clerk: ClerkView,
+    permission: Permission | 'clerk',
+    approval: Approval | null,
+  ): Promise<Verdict> {
+    // A request has room for one PIN, so no manager can approve further changes along with it.
+    if (permission !== 'clerk' && !clerk.permissions.includes(permission))
+      return refusal(request, 'not_permitted', messageFields('not_permitted', permission));
+    if (approval?.clerk !== clerk.id) return askForPin(request, 'own_pin', messageFields('needs_own_pin'));
+    const result = await this.checkPin(clerk.id, approval.pin);
+    return result.ok ? { request } : refusal(request, 'wrong_pin', result);
+  }
+
+  /** The rule for a clerk who lacks a permission. Somebody who has it can approve the request. `why` is said when asking for their PIN. */
+  private async requireApproval(request: Request, permission: Permission, approval: Approval | null, why: MessageFields): Promise<Verdict> {
     // Check that a shift is open before asking for a manager's PIN. Check again afterwards, because the shift may have been
     // closed in the meantime.
-    const earlyRefusal = op === 'void' ? this.checkDrawer(request) : null;
+    const earlyRefusal = request.op === 'void' ? this.checkDrawer(request) : null;
     if (earlyRefusal !== null) return earlyRefusal;
-    if (isInDoubt && approval === null)
-      return { ...refusal(request, 'not_permitted', messageFields('refund_in_doubt')), needs: permission };
-    const approvalResult = await this.checkApproval(clerkRequest, permission, approval);
-    return 'ok' in approvalResult ? approvalResult : (this.checkDrawer(request) ?? approvalResult);
+    if (approval === null) return askForPin(request, permission, why);
+    const verdict = await this.checkApproval(request, permission, approval);
+    return 'ok' in verdict ? verdict : (this.checkDrawer(request) ?? verdict);
   }
 
   /**
@@ -379,12 +399,7 @@ export class ClerkSession {
     return { ok: false, reason: 'wrong_pin', ...messageFields('wrong_pin') };
   }
 
-  private async checkApproval(request: Request, permission: Permission, approval: Approval | null): Promise<AuthorizedRequest | Refusal> {
-    if (approval === null) {
-      const isComp = request.op === 'buy' && request.guest !== undefined;
-      const message = isComp ? messageFields('comp_needs_manager') : messageFields('not_permitted', permission);
-      return { ...refusal(request, 'not_permitted', message), needs: permission };
-    }
+  private async checkApproval(request: Request, permission: Permission, approval: Approval): Promise<Verdict> {
     const result = await this.checkPin(approval.clerk, approval.pin);
     if (!result.ok) return refusal(request, 'wrong_pin', result);
     if (this.deps.engine.tickets.clerks.get(approval.clerk)?.permissions.includes(permission) !== true)
@@ -443,6 +458,17 @@ function withClerk(request: Request, clerk: string): Request {
 
 function toClerkView({ id, name, permissions, active }: Clerk): ClerkView {
   return { id, name, permissions, active };
+}
+
+function describeMissingPermission(request: Request, permission: Permission): MessageFields {
+  return request.op === 'buy' && request.guest !== undefined
+    ? messageFields('comp_needs_manager')
+    : messageFields('not_permitted', permission);
+}
+
+/** Returns the refusal that makes the page ask for a PIN, and send the request again with it. */
+function askForPin(request: Request, needs: Permission | 'own_pin', why: MessageFields): Refusal {
+  return { ...refusal(request, 'not_permitted', why), needs };
 }
 
 function refusal(request: Request, reason: Refusal['reason'], { message, said }: MessageFields): Refusal {
