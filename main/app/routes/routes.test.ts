@@ -28,6 +28,8 @@ const JOB = { sale: '2.1', kind: 'tickets', tickets: CLAIMED_TICKETS, file: TICK
 const JOBS = [
   { ...JOB, id: 'own', clerk: 'ann' },
   { ...JOB, id: 'other', clerk: 'bob', file: 'bob.pdf' },
+  { id: 'own-report', kind: 'report', clerk: 'ann', file: 'own-report.pdf' },
+  { id: 'report', kind: 'report', clerk: 'bob', file: 'report.pdf' },
 ];
 
 type Session = Pick<SessionView, 'state' | 'clerk'> & { readonly hasLog?: false };
@@ -96,9 +98,10 @@ function routerFor(session: Session, routes = routesFor(session)) {
   );
 }
 
-async function allowedRoles(name: string, argument: unknown): Promise<string> {
+async function allowedRoles(name: string, argument: unknown, shift: object | null = null): Promise<string> {
   const roles: string[] = [];
-  for (const [role, session] of Object.entries(ROLES)) {
+  for (const [role, who] of Object.entries(ROLES)) {
+    const session = { ...who, shift };
     const reply = await routerFor(session, { [name]: { ...routesFor(session)[name]!, handle: () => roles.push(role) } })(name, argument);
     if (!roles.includes(role)) expect(reply).toMatchObject({ ok: false, error: { code: session.state === role ? role : 'no_permission' } });
   }
@@ -170,13 +173,45 @@ it.each([
   ['print', order({}), 'reprint'],
   ['printDecision', { id: 'other', decision: 'copy' }, 'reprint'],
   ['printDecision', { id: 'other', decision: 'printed' }, 'sell reprint'],
+  ['printDecision', { id: 'report', decision: 'copy' }, 'sell reports'],
   ['openFile', 'bob.pdf', 'reprint'],
+  ['openFile', 'own-report.pdf', 'sell reports'],
+  ['openFile', 'report.pdf', 'reports'],
+  ['openFile', 'export.csv', 'sell reports'],
   ['setSetting', { language: 'de' }, 'anyone'],
+  ['setSetting', { theme: 'dark' }, 'anyone'],
+  ['setSetting', { textSize: DEFAULT_SETTINGS.textSize }, 'anyone'],
+  ['setSetting', { sound: DEFAULT_SETTINGS.sound }, 'clerk'],
   ['setSetting', { gate: { event: 'match', chosenAt: 0 } }, 'admit'],
   ['setSetting', { printsAtOnce: true }, 'sell reprint'],
   ['approve', { request: { op: 'stop' }, approval: { clerk: 'mia', pin: '4711' } }, 'anyone'],
 ])('%s %j is for: %s', async (name, argument, roles) => {
   expect(await allowedRoles(name, argument)).toBe(roles);
+});
+
+it.each(['openDrawer', 'openDrawerForSale'] as const)('%s is also for a seller while a shift is open', async (name) => {
+  expect(await allowedRoles(name, KIOSK_CASES[name].validArgument, { shift: 1 })).toBe('sell clerks');
+});
+
+it('each route that takes a manager’s PIN checks it first, and only a repair may go without one', async () => {
+  const checks: string[] = [];
+  for (const [name, { validArgument }] of Object.entries(KIOSK_CASES)) {
+    // These two pass the PIN on with their request.
+    if (name === 'approve' || name === 'console' || !Object.hasOwn(Object(validArgument), 'approval')) continue;
+    const requireManager = async (_: unknown, isRepair = false) => {
+      checks.push(isRepair ? `${name} (a repair)` : name);
+      throw new Error('wrong PIN');
+    };
+    const routes: RouteTable = createRunningRoutes({ kiosk: { session: { requireManager } } } as unknown as RouteDeps);
+    await expect(routes[name]!.handle(validArgument as never), name).rejects.toThrow('wrong PIN');
+  }
+  expect(checks.join(', ')).toBe(
+    'setStartup, restartForUpdate (a repair), startOver (a repair), chooseBackupTarget, emergencySheet, printEmergencySheet',
+  );
+});
+
+it('the table has a case for each route', () => {
+  expect(Object.keys(KIOSK_CASES).sort()).toEqual(Object.keys(routesFor(signedIn())).sort());
 });
 
 it('a kiosk without a log, at which everybody has all permissions, serves only the routes that are known to be harmless there', async () => {
