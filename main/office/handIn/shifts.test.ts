@@ -169,6 +169,34 @@ it('the money of a lost shift is what its drawer has kept', async () => {
   expect(await findValues()).toEqual([[1, '$24.00', '$12.00']]);
 });
 
+it('the money of a lost shift leaves out a sale that its kiosk has reported and then cancelled', async () => {
+  const evening = new OfflineEvening();
+  const { log, records, sales } = evening;
+  const site = log.fork();
+  site.apply(recovery());
+  log.execute(openShift(0));
+  evening.sell(1, 'cash');
+  evening.sell(4, 'card');
+  evening.reconnect(site);
+  expect(await enterLedgers(site, [records])).toEqual([expect.stringMatching(/sales of \$60.00 .* lacks their shift/)]);
+  const { requestId: target } = site.tickets.sale(sales.at(-1)!.sale)!;
+  expect(site.execute({ op: 'cancel', target, incarnation: 'incarnation1' })).toMatchObject({ ok: true });
+  expect(await enterLedgers(site, [records])).toEqual([expect.stringMatching(/sales of \$12.00 .* lacks their shift/)]);
+});
+
+it('a cancellation that comes after the Z report corrects it, and is no late refund', async () => {
+  const site = new TestLog();
+  site.execute(openShift(0));
+  site.sell(2, { shift: 1, requestId: 'unpaid' });
+  const other = site.fork();
+  site.apply(recovery());
+  closeShift(site, 1);
+  other.execute({ op: 'cancel', target: 'unpaid' });
+  const report = await site.enter(await other.handIn());
+  expect(report.ok && report.shiftNotes).toBeUndefined();
+  expect(site.tickets.shifts.view(1)?.closed).toMatchObject({ cancelledSince: { cash: { cents: 2_400 } } });
+});
+
 it("the sales of an unknown log go into a shift only if that log comes along, and shows that the shift is the site's", async () => {
   const other = new TestLog();
   other.execute(openShift(1_000));
