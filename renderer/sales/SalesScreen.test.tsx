@@ -136,6 +136,15 @@ it('lists what is due for a cancelled event, and refunds the sale that is tapped
   expect(kiosk.calls('execute')).toMatchObject([{ op: 'void', sale: '4.1' }]);
 });
 
+it('refunds only the event that is tapped, if a sale has two cancelled ones', async () => {
+  const sale = makeSale({ items: [makeSaleItem({ tickets: [1] }), makeSaleItem({ event: 'cup', price: 900, tickets: [7] })] });
+  const due = [{ sale: '4.1', event: 'cup', tickets: [7], used: false, total: 900, payment: 'cash' }] as const;
+  const view = makeView({ events: ['match', 'cup'].map((id) => makeEvent({ id, cancelled: true })) });
+  await open({ sale, refunds: { ok: true, op: 'refunds', due, sales: 1, tickets: 1, total: 900, cash: 900 } }, view);
+  await tap('Refund', messages.commands.refund('4.1'), voiding.confirmPartial(1));
+  expect(kiosk.calls('execute')).toMatchObject([{ tickets: [{ event: 'cup', number: 7 }], expects: { cash: 900, card: 0 } }]);
+});
+
 it('asks before it overwrites a payment that a colleague has corrected meanwhile', async () => {
   await open();
   await tap(/Sale.4-1/, 'Edit payment');

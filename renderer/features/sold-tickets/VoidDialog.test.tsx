@@ -90,6 +90,7 @@ it.each([
 });
 
 const scans = (secretIndex: number) => [{ sale: '4.1', event: 'match', number: 2, secretIndex }];
+const BOTH_CANCELLED = makeView({ events: ['match', 'cup'].map((id) => makeEvent({ id, cancelled: true })) });
 const REPLACED = { ...SALE, replacements: [{ event: 'match', number: 2, copy: 1, kiosk: 1, clerk: 'ann', at: 0, slot: 5 }] };
 
 it.each([
@@ -97,6 +98,8 @@ it.each([
   ['a sale of one', { sale: makeSale({ items: [ITEMS[1]!] }) }, ['No. 2 · Child'], /^$/],
   ['a cancelled event', { view: makeView({ events: [makeEvent({ id: 'cup', cancelled: true })] }) }, ['No. 1 · Senior'], /^$/],
   ['an event', { event: 'cup' }, ['No. 1 · Senior'], /^$/],
+  ['two cancelled events', { view: BOTH_CANCELLED }, ALL, /^$/],
+  ['one of two cancelled events', { view: BOTH_CANCELLED, event: 'cup' }, ['No. 1 · Senior'], /^$/],
   ['a scan', { scans: scans(0) }, ['No. 2 · Child'], /^$/],
   ['the scan of a replacement', { sale: REPLACED, scans: scans(1) }, ['No. 2 · Child'], /^$/],
   ['the scan of a replaced code', { sale: REPLACED, scans: scans(0) }, [], /no longer valid/],
