@@ -73,6 +73,7 @@ it('keeps the rules in every state', () => {
     const refunded = facts.sale?.reversals.reduce((cents, { total }) => cents + total, 0) ?? 0;
     rule('a sale is unpaid until the clerk ends its question', ACTION_STATES[state].isUnpaid === (buy === 'applied' || buy === 'waiting'));
     rule('only a cancellation in the log ends an unpaid sale', buy === 'cash taken' || !isOver || cancel === 'applied');
+    rule('a sale that may still be made is kept', buy !== 'waiting' || (!isOver && ['checking', 'cancelling'].includes(state)));
     rule('one answer at a time', answers.length === 0 || (cancel === 'none' && change !== 'unsaved'));
     rule('an open question has an answer', !state.startsWith('asking') || answers.length > 0 || [change, cancel].includes('unsaved'));
     rule('no change to cash that the log would refuse', !answers.includes('payment') || refunded === 0);
@@ -95,6 +96,8 @@ const PLAIN: Case = { order: 'card', buy: 'applied', change: 'none', cancel: 'no
 it.each<[Partial<Case>, string, object]>([
   [{}, 'asking', { owed: { cash: 0, card: 3_000 }, isChanged: false }],
   [{ order: 'split' }, 'asking', { owed: { cash: 500, card: 2_500 }, isChanged: false }],
+  [{ change: 'unsaved' }, 'asking', { owed: { cash: 0, card: 3_000 } }],
+  [{ cancel: 'waiting' }, 'cancelling', { owed: { cash: 0, card: 3_000 } }],
   [{ change: 'waiting' }, 'asking_cash', { owed: { cash: 3_000, card: 0 }, payment: { change: 2_000 }, isChanged: false }],
   [{ change: 'applied' }, 'asking_cash', { payment: { change: 2_000 }, isChanged: false }],
   [{ change: 'refused' }, 'asking', { owed: { card: 3_000 }, isChanged: true }],
@@ -109,4 +112,8 @@ it.each<[Partial<Case>, string, object]>([
   [{ buy: 'cash taken', change: 'refused', fate: 'edited to cash' }, 'done', {}],
 ])('%j is %s', (choice, state, card) => {
   expect(assessCardSale(toFacts({ ...PLAIN, ...choice }))).toMatchObject({ state, card });
+});
+
+it('takes no payment for a sale that this kiosk does not have', () => {
+  expect(assessCardSale({ ...toFacts(PLAIN), sale: null })).toMatchObject({ state: 'checking', answers: ['cancel'] });
 });

@@ -61,7 +61,7 @@ function start(...retryResponses: Response[]) {
     );
   };
   /** Resolves once the command is sent, with a function that responds to it and returns the outcome. */
-  const startInFlight = (command: Command) =>
+  const startInFlight = (command: Command, role?: CardRole) =>
     new Promise<(response: Response) => Promise<Response>>((onSent) => {
       const outcome = run(
         command,
@@ -72,6 +72,7 @@ function start(...retryResponses: Response[]) {
               return outcome;
             }),
           ),
+        role,
       );
     });
   return { outbox, actions, cards, resubmit, run, startInFlight };
@@ -81,8 +82,10 @@ it('saves a command before it is sent, and keeps it until its own clerk has seen
   const { actions, startInFlight } = start();
   const respond = await startInFlight(PAY_OUT);
   expect(readSaved()).toEqual([PAY_OUT]);
-  actions.acknowledge('a', allVisible);
+  for (const id of ['a', 'unknown']) expect(await actions.acknowledge(id, allVisible)).toBeNull();
+  expect(actions.hasOpenAction).toBe(true);
   await respond(SUCCESS);
+  expect(actions.hasOpenAction).toBe(false);
   actions.acknowledge('a', (clerk) => clerk === 'bob');
   expect(actions.view(allVisible).actions).toEqual([]);
   vi.advanceTimersByTime(DELAY_THRESHOLD_MS);
@@ -93,7 +96,7 @@ it('saves a command before it is sent, and keeps it until its own clerk has seen
   await expect.poll(readSaved).toEqual([]);
 });
 
-it.each([SUCCESS, refusal('no_shift')])(
+it.each([SUCCESS, refusal('no_shift'), refusal('expired')])(
   'after a timeout, retries the same command until the log responds with %j',
   async (finalResponse) => {
     const { resubmit, startInFlight } = start(refusal('no_majority'), refusal('faulty'), refusal('timeout'), finalResponse);
@@ -102,7 +105,7 @@ it.each([SUCCESS, refusal('no_shift')])(
     expect(resubmit).toHaveBeenCalledTimes(1);
     await vi.advanceTimersByTimeAsync(3 * RETRY_MS);
     expect(await outcome).toBe(finalResponse);
-    expect(resubmit.mock.calls.map(([command]) => command)).toEqual(Array(4).fill(PAY_OUT));
+    expect(resubmit.mock.calls).toMatchObject(Array(4).fill([PAY_OUT, { isRestored: false }]));
   },
 );
 
@@ -111,12 +114,13 @@ it('continues after a restart, even if the outcome was known but not seen', asyn
   const { actions, resubmit } = start(SUCCESS);
   await expect.poll(() => actions.view(allVisible).actions).toMatchObject([{ response: SUCCESS }]);
   expect(resubmit).toHaveBeenCalledExactlyOnceWith(PAY_OUT, { isRestored: true, onProgress: expect.anything() });
+  expect(actions.view((clerk) => clerk === 'ann').actions).toHaveLength(1);
 });
 
 it('does not say that nothing was done if the log has forgotten an action from before the restart', async () => {
   await start().run(PAY_OUT, () => SUCCESS);
-  const { actions } = start(refusal('expired'));
-  await expect.poll(() => actions.view(allVisible).actions).toMatchObject([{ response: { said: { code: 'outcome_forgotten' } } }]);
+  expect(await start(refusal('expired')).outbox.list()[0]!.outcome).toMatchObject({ said: { code: 'outcome_forgotten' } });
+  expect(await start(refusal('no_shift')).outbox.list()[0]!.outcome).toEqual(refusal('no_shift'));
 });
 
 it('says that nothing was done only when no restart can send the command', async () => {
@@ -127,6 +131,9 @@ it('says that nothing was done only when no restart can send the command', async
   rmSync(file);
   mkdirSync(file);
   expect(await respond(refusal('no_majority'))).toBe(SUCCESS);
+  rmSync(file, { recursive: true });
+  await run({ ...PAY_OUT, requestId: 'next' }, () => SUCCESS);
+  expect(readSaved()).toMatchObject([BUY, { requestId: 'next' }]);
 });
 
 it('warns if it cannot read what an earlier process has saved, until that is dealt with', async () => {
@@ -149,11 +156,15 @@ it('warns of the actions that were set aside with the data folder, and does not 
   expect(start().outbox.warning).toBeNull();
 });
 
-it('sends nothing that it cannot save', async () => {
+it('sends nothing that it cannot save, nor saves it later for a restart to send', async () => {
   mkdirSync(file);
+  const { run } = start();
   const send = vi.fn();
-  expect(await start().run(PAY_OUT, send)).toMatchObject({ reason: 'faulty', said: { code: 'action_unsaved' } });
+  expect(await run(PAY_OUT, send)).toMatchObject({ reason: 'faulty', said: { code: 'action_unsaved' } });
   expect(send).not.toHaveBeenCalled();
+  rmSync(file, { recursive: true });
+  await run(BUY, () => SUCCESS);
+  expect(readSaved()).toEqual([BUY]);
 });
 
 it('gives a repeated id the first outcome, and refuses an open action under a new id', async () => {
@@ -162,12 +173,23 @@ it('gives a repeated id the first outcome, and refuses an open action under a ne
   const send = vi.fn();
   const repeatedOutcome = run(PAY_OUT, send);
   expect(await run({ ...PAY_OUT, clerk: 'bob' }, send)).toMatchObject({ reason: 'id_reused' });
+  expect(await run({ ...BUY, requestId: 'a' }, send)).toMatchObject({ reason: 'id_reused' });
   expect(await run({ ...PAY_OUT, requestId: 'again' }, send)).toMatchObject({ said: { code: 'still_checking' } });
   await respond(SUCCESS);
   expect(await repeatedOutcome).toBe(SUCCESS);
   expect(send).not.toHaveBeenCalled();
   await startInFlight(BUY);
   expect(await run({ ...BUY, requestId: 'next-customer' }, () => SUCCESS)).toBe(SUCCESS);
+});
+
+it('takes a second pay-out for a repeat whatever its reason, but not a colleague’s, nor the refund of another sale', async () => {
+  const { run, startInFlight } = start();
+  const refund: Command = { ...BASE, op: 'void', requestId: 'v', sale: '8.1' };
+  for (const command of [PAY_OUT, refund]) await startInFlight(command);
+  const again: Command = { ...BASE, op: 'shift', requestId: 'again', action: { kind: 'out', cents: 5_000, reason: 'cubes', shift: 1 } };
+  expect(await run(again, () => SUCCESS)).toMatchObject({ said: { code: 'still_checking' } });
+  expect(await run({ ...PAY_OUT, requestId: 'bobs', clerk: 'bob' }, () => SUCCESS)).toBe(SUCCESS);
+  expect(await run({ ...refund, requestId: 'other', sale: '9.1' }, () => SUCCESS)).toBe(SUCCESS);
 });
 
 it.each([
@@ -194,6 +216,27 @@ it('shows a cancellation only once it is on disk', async () => {
   expect(actions.view(allVisible).actions).toMatchObject([{ state: 'checking' }]);
   await pendingSend;
   expect(actions.view(allVisible).actions).toMatchObject([{ state: 'cancelling' }]);
+});
+
+it('shows what a waiting sale was quoted at', async () => {
+  const { actions, startInFlight } = start();
+  await startInFlight(BUY);
+  await startInFlight({ ...BUY, requestId: 'held', payment: { kind: 'card' }, expects: 900, hold: '5.1' });
+  await startInFlight(PAY_OUT);
+  vi.advanceTimersByTime(DELAY_THRESHOLD_MS);
+  expect(actions.view(allVisible).actions.map(({ quote }) => quote)).toEqual([
+    { kind: 'cash', total: null, hasHold: false },
+    { kind: 'card', total: 900, hasHold: true },
+    undefined,
+  ]);
+});
+
+it('still sends a cancellation after the clerk has seen that its sale was refused', async () => {
+  const { actions, run, startInFlight } = start();
+  await run(BUY, () => refusal('sold_out'));
+  await startInFlight(CANCEL);
+  await actions.acknowledge('b', allVisible);
+  await expect.poll(readSaved).toEqual([CANCEL]);
 });
 
 it('refuses a request that throws before it is saved, and frees its id', async () => {
@@ -282,6 +325,14 @@ describe('a card sale', () => {
     await expect.poll(() => actions.view(allVisible).actions.map(({ state }) => state)).toEqual(['asking', 'done']);
   });
 
+  it('keeps its question across a restart, beside an action that has none', async () => {
+    const { run } = start();
+    await run(PAY_OUT, () => SUCCESS);
+    await run(CARD_BUY, () => SOLD);
+    const { actions } = start(SUCCESS, SOLD);
+    await expect.poll(() => findState(actions)).toBe('asking');
+  });
+
   it('is neither saved nor sent before its question is on disk', async () => {
     const { run } = start();
     mkdirSync(tempPath('questions.json'));
@@ -307,6 +358,115 @@ describe('a card sale', () => {
 
   const IN_CASH = { cash: 900, card: 0 };
   const listStates = (actions: Actions) => actions.view(allVisible).actions.map(({ command, state }) => `${command.op} ${state}`);
+
+  it('takes no cash that falls short, and asks again', async () => {
+    const { outbox, cards, actions, run } = start();
+    await run(CARD_BUY, () => SOLD);
+    const response = await run({ ...TO_CASH, payment: { kind: 'cash', given: 899 } }, () => expect.unreachable());
+    expect(response).toMatchObject({ reason: 'not_paid', op: 'payment', requestId: 'p' });
+    expect([listStates(actions), isAnswer(cards, TO_CASH), outbox.list().length]).toEqual([['buy asking'], true, 1]);
+  });
+
+  it('says what is owed and the change, before and after the cash is taken', async () => {
+    const { actions, run, startInFlight } = start();
+    await run(CARD_BUY, () => SOLD);
+    await startInFlight({ ...TO_CASH, payment: { kind: 'cash', given: 2_000 } });
+    const shown = [{ card: { owed: IN_CASH, payment: { given: 2_000, change: 1_100 }, mayBePaid: false } }];
+    expect(actions.view(allVisible).actions).toMatchObject(shown);
+    await expect(actions.acknowledge('b', allVisible, { cash: 899, card: 0 })).rejects.toThrow('has just changed');
+    await actions.acknowledge('b', allVisible, IN_CASH);
+    expect(actions.view(allVisible).actions).toMatchObject(shown);
+  });
+
+  it('holds back the receipt and the money, but not the tickets, until the log has its change to cash', async () => {
+    const { cards, actions, run, startInFlight } = start();
+    const listObstacles = (id = '8.1') => (['tickets', 'receipt', 'money'] as const).map((use) => cards.findObstacle(id, use)?.code);
+    const NONE = [undefined, undefined, undefined];
+    await startInFlight({ ...BASE, op: 'void', requestId: 'v', sale: '8.1' });
+    expect(listObstacles()).toEqual(NONE);
+    await run(CARD_BUY, () => SOLD);
+    expect(listObstacles()).toEqual(['card_unpaid', 'card_unpaid', undefined]);
+    const respond = await startInFlight(TO_CASH);
+    await actions.acknowledge('b', allVisible, IN_CASH);
+    expect([listObstacles(), listObstacles('9.1')]).toEqual([[undefined, 'change_waits', 'change_waits'], NONE]);
+    await respond(refusal('no_shift'));
+    expect(listObstacles()).toEqual(NONE);
+  });
+
+  it('is not mixed up with an edited payment, which asks for no cash', async () => {
+    const { actions, run } = start();
+    await run(TO_CASH, () => refusal('no_shift'), 'none');
+    vi.advanceTimersByTime(DELAY_THRESHOLD_MS);
+    expect(listStates(actions)).toEqual(['payment refused']);
+  });
+
+  it('takes no payment once it is being cancelled, even if that is refused', async () => {
+    const kiosk = start();
+    await STATES.not_cancelled![0](kiosk);
+    await expect(kiosk.actions.acknowledge('b', allVisible, { cash: 0, card: 900 })).rejects.toThrow('has just changed');
+    expect(findState(kiosk.actions)).toBe('not_cancelled');
+  });
+
+  it("does not take another sale's answers for its own", async () => {
+    const { cards, actions, run, startInFlight } = start();
+    await run(CARD_BUY, () => SOLD);
+    await startInFlight({ ...CANCEL, target: 'other' });
+    await startInFlight({ ...TO_CASH, sale: '9.1' }, 'none');
+    expect(cards.isUnpaid({ sale: '9.1', requestId: 'other' })).toBe(false);
+    expect(await actions.acknowledge('b', allVisible)).toEqual({ cash: 0, card: 900 });
+    expect(readSaved()).toMatchObject([{ requestId: 'c' }, { requestId: 'p' }]);
+  });
+
+  it('lets no seller cancel or edit another sale in the name of an answer, also while it is being checked', async () => {
+    const { cards, startInFlight } = start();
+    const listAnswers = () =>
+      [
+        { ...CANCEL, target: 'other' },
+        { ...TO_CASH, sale: '9.1' },
+      ].filter((request) => isAnswer(cards, request));
+    const respond = await startInFlight(CARD_BUY);
+    expect(listAnswers()).toEqual([]);
+    await respond(SOLD);
+    expect(listAnswers()).toEqual([]);
+  });
+
+  it('is cancelled when the network is back, whereas an edited payment is refused without one', async () => {
+    const { run } = start(SUCCESS);
+    expect(await run(TO_CASH, () => refusal('no_majority'), 'none')).toMatchObject({ reason: 'no_majority' });
+    await run(CARD_BUY, () => SOLD);
+    expect(await run(CANCEL, () => refusal('no_majority'))).toBe(SUCCESS);
+  });
+
+  it('stops sending its change to cash once it is cancelled', async () => {
+    const { run, startInFlight, resubmit } = start();
+    await run(CARD_BUY, () => SOLD);
+    const respond = await startInFlight(TO_CASH);
+    await run(CANCEL, () => SUCCESS);
+    expect(await respond(refusal('timeout'))).toMatchObject({ reason: 'timeout' });
+    expect(resubmit).not.toHaveBeenCalled();
+    await expect.poll(readSaved).toEqual([]);
+  });
+
+  it('is unpaid under its sale id too, which stays if a report gives it another request id', async () => {
+    const { cards, run } = start();
+    await run(CARD_BUY, () => SOLD);
+    sale = { ...sale, requestId: 'reported' };
+    expect(cards.isUnpaid(sale)).toBe(true);
+  });
+
+  it('is shown anew when the log advances, because a refund changes what it owes', async () => {
+    const { outbox, cards, run } = start();
+    await run(PAY_OUT, () => SUCCESS);
+    vi.advanceTimersByTime(DELAY_THRESHOLD_MS);
+    const isShownAnew = () => {
+      const { version } = outbox;
+      cards.onLogChange();
+      return outbox.version > version;
+    };
+    expect(isShownAnew()).toBe(false);
+    await run(CARD_BUY, () => SOLD);
+    expect(isShownAnew()).toBe(true);
+  });
 
   it('is forgotten together with its cancellation, and with a change to cash that still waits', async () => {
     const kiosk = start();
