@@ -46,6 +46,7 @@ const of = (...requests: Case['requests']): Case => ({ requests });
 
 const CASES: Readonly<Record<string, Case>> = {
   sell: of('buy 1', 'buy 1 --pay card'),
+  'sell, with the time in doubt and no majority': { ...of('buy 1'), isTimeInDoubt: true, isOffline: true },
   'sell a comp': of('buy 1 --guest Smith'),
   'sell, also a comp, without a shift': { ...of('buy 1', 'buy 1 --pay card', 'buy 1 --guest Smith'), shiftOf: null },
   'hold tickets, or release them': of('hold 1 --until 18:30 --for Smith', 'hold release 9-1'),
@@ -72,7 +73,7 @@ const CASES: Readonly<Record<string, Case>> = {
   'reprint or replace tickets': of(`reprint ${CASH_SALE}`, `replace ${CASH_SALE}`),
   'claim or confirm a print, as the queue does': of({ op: 'print', ...FIRST_TICKET }, { op: 'confirm', ...FIRST_TICKET }),
 
-  'open a shift': { ...of('shift open 100'), shiftOf: null },
+  'open a shift, or pay out without one': { ...of('shift open 100', PAY_OUT), shiftOf: null },
   'pay in, pay out or close at this kiosk': {
     ...of('shift in 1 --reason coins', PAY_OUT, 'shift close 0', 'shift close 0 --shift 1'),
     shiftOf: 'bob',
@@ -185,7 +186,7 @@ function createSite(permissions?: readonly Permission[]): Tickets {
     applyOne(tickets, buy('cash', '1 match')),
     applyOne(tickets, { ...buy('card', '1 match'), payment: { kind: 'card' } }),
     applyOne(tickets, buy('free', '1 gift')),
-    applyOne(tickets, buy('past', '1 past')),
+    applyOne(tickets, buy('past', '2 past')),
     applyOne(tickets, { op: 'shift', action: { kind: 'open', float: 10_000 } }),
     ...Object.entries(staff ?? {}).map(([target, may]) =>
       applyOne(tickets, { op: 'clerk', action: { kind: 'add', target, name: target, permissions: [...may], pin: PIN } }),

@@ -19,7 +19,7 @@ function createKiosk() {
   const pin = hashTestPin(OLD_PIN);
   tickets.apply(1, { ...bootstrap(event('match', 10)), manager: { id: 'mia', name: 'Mia', pin, resetCodeHash: hashResetCode(code) } });
   applyOne(tickets, { op: 'clerk', action: { kind: 'add', target: 'ann', name: 'Ann', permissions: ['sell'], pin } });
-  const fake = { hasMajority: true, submitted: [] as Command[] };
+  const fake = { hasMajority: true, submitted: [] as Command[], onSubmit: () => {} };
   const pinReset = new PinReset({
     engine: { tickets },
     driver: { confirm: async () => fake.hasMajority },
@@ -28,6 +28,7 @@ function createKiosk() {
       buildBaseFields: ({ clerk = '' }) => ({ requestId: `reset${fake.submitted.length}`, kiosk: 1, clerk, issued: 0, at: 0 }),
       async submit(command) {
         fake.submitted.push(command);
+        fake.onSubmit();
         if (fake.hasMajority) return resultToResponse('clerk', command.requestId, applyOne(tickets, command));
         return refusalFactory('clerk', command.requestId)('no_majority', messageFields('stopped'));
       },
@@ -41,9 +42,11 @@ function createKiosk() {
 
 it('sets a PIN once, however the code is typed, and the log never has the code', async () => {
   const { code, fake, session, reset, acceptsPin } = createKiosk();
+  expect(session.view().hasResetCode).toBe(true);
   expect(await reset({ code: code.toLowerCase().replaceAll('-', ' ').replaceAll('0', 'o') })).toBe('everywhere');
   expect([await acceptsPin(OLD_PIN), await acceptsPin(NEW_PIN)]).toEqual([false, true]);
   expect(session.view().hasResetCode).toBe(false);
+  expect(fake.submitted).toMatchObject([{ clerk: 'mia' }]);
   await expect(reset({ pin: '8316' })).rejects.toMatchObject(WRONG_CODE);
   expect(JSON.stringify(fake.submitted).replaceAll('-', '')).not.toContain(code.replaceAll('-', ''));
 });
@@ -90,4 +93,24 @@ it('a PIN that waits for the log ends when the kiosk learns that the code was us
   expect(session.view().state).toBe('signed_out');
   expect(await acceptsPin(NEW_PIN)).toBe(false);
   expect(applyOne(tickets, fake.submitted[0]!)).toMatchObject({ ok: false, ...WRONG_CODE });
+});
+
+it('says so if the code is replaced just before the log gets the new PIN', async () => {
+  const { tickets, fake, reset, acceptsPin } = createKiosk();
+  fake.onSubmit = () => void applyOne(tickets, { op: 'reset-code', hash: hashResetCode(generateResetCode()) });
+  await expect(reset()).rejects.toMatchObject(WRONG_CODE);
+  expect([await acceptsPin(OLD_PIN), await acceptsPin(NEW_PIN)]).toEqual([true, false]);
+});
+
+it('of two PINs that wait for the log, the later one is sent until it gets there, and stays valid meanwhile', async () => {
+  const { tickets, fake, reset, acceptsPin } = createKiosk();
+  fake.hasMajority = false;
+  await reset({ pin: '8316' });
+  await reset();
+  fake.submitted.length = 0;
+  await expect.poll(() => fake.submitted.length).toBeGreaterThan(0);
+  expect(await acceptsPin(NEW_PIN)).toBe(true);
+  fake.hasMajority = true;
+  await expect.poll(() => tickets.resetCodeHash).toBeNull();
+  expect(await acceptsPin(NEW_PIN)).toBe(true);
 });

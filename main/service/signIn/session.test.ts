@@ -111,7 +111,7 @@ const addClerk = (target: string, pin: string, permissions: readonly Permission[
   op: 'clerk',
   action: { kind: 'add', target, name: target, permissions: [...permissions], pin },
 });
-const buyRequest: Request = { op: 'buy', items: [{ n: 1 }] };
+const buyRequest = { op: 'buy', items: [{ n: 1 }] } satisfies Request;
 const openShift: Request = { op: 'shift', action: { kind: 'open', float: 0 } };
 
 const MIA: Approval = { clerk: 'mia', pin: '7294' };
@@ -232,6 +232,21 @@ describe('signing in', () => {
     expect(await session.signIn('ann', '2222')).toEqual({ ok: true });
   });
 
+  it("does not end a clerk's wait by trying another clerk's PIN", async () => {
+    const { session } = await createStaffedKiosk();
+    for (let guess = 0; guess < 4; guess += 1) await session.signIn('mia', '0000');
+    for (const pin of ['0000', ANN.pin]) await session.signIn('ann', pin);
+    expect(await session.signIn('mia', MIA.pin)).toMatchObject({ reason: 'wait' });
+  });
+
+  it('refuses a PIN that is changed while it is being checked', async () => {
+    const { session, apply } = await createStaffedKiosk();
+    const result = session.signIn('ann', ANN.pin);
+    apply({ op: 'clerk', kiosk: 2, action: { kind: 'change', target: 'ann', pin: hashTestPin('6037') } });
+    expect(await result).toMatchObject({ reason: 'wrong_pin' });
+    expect(session.view().state).toBe('signed_out');
+  });
+
   it('ends when the clerk is disabled', async () => {
     const { session, run, apply } = await createStaffedKiosk(ANN);
     apply({ op: 'clerk', kiosk: 2, action: { kind: 'change', target: 'ann', active: false } });
@@ -272,6 +287,17 @@ describe('a clerk', () => {
       expect(await run(request)).toMatchObject({ ok: false, reason: 'not_permitted' });
     expect(hasAccess(session.view(), ['sell'])).toBe(true);
     expect(hasAccess(session.view(), ['reports'])).toBe(false);
+  });
+
+  it.each<[Request, string]>([
+    [{ op: 'void', sale: '9.1' }, 'not_permitted'],
+    [{ ...buyRequest, guest: 'Smith' }, 'comp_needs_manager'],
+    [{ op: 'add_kiosk', kiosk: 4 }, 'needs_pin'],
+    [{ op: 'cancel', target: 'completed' }, 'not_open'],
+    [{ op: 'confirm', sale: '9.1', tickets: [] }, 'operator_only'],
+  ])('is told why %j is refused', async (request, code) => {
+    const { run } = await createStaffedKiosk(ANN);
+    expect(await run(request)).toMatchObject({ said: { code } });
   });
 
   it('can return cash only from the drawer of an open shift, which is checked before a manager has to come', async () => {
@@ -494,6 +520,25 @@ describe('a demo', () => {
     expect(session.view().state).toBe('signed_in');
     session.lock();
     expect(await session.signIn('demo', DEMO_CLERK.pin)).toEqual({ ok: true });
+  });
+
+  it.each([true, false])('signs its clerk in when the window opens, which a real site never does (a demo: %s)', async (demo) => {
+    const { session } = createKiosk({ demo });
+    session.open();
+    expect('isSigningIn' in session.view()).toBe(demo);
+    await expect.poll(() => 'isSigningIn' in session.view()).toBe(false);
+    expect(session.view().state).toBe(demo ? 'signed_in' : 'set_up');
+  });
+
+  it("waives a manager's PIN only while a manager is at the screen", async () => {
+    const { session, run } = createKiosk({ demo: true });
+    await session.trySignInDemoClerk();
+    await session.requireManager(null);
+    await run(addClerk('ann', ANN.pin));
+    session.lock();
+    await expect(session.requireManager(null)).rejects.toMatchObject({ said: { code: 'needs_pin' } });
+    await session.signIn('ann', ANN.pin);
+    await expect(session.requireManager(null)).rejects.toMatchObject({ said: { code: 'needs_pin' } });
   });
 
   it('asks for nothing that is in a part of the log that it has not applied yet', async () => {
