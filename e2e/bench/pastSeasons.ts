@@ -1,4 +1,4 @@
-import type { Tickets } from '../../main/core/tickets';
+import type { ShopState } from '../../main/core/tickets';
 import type { Command } from '../../shared/commands';
 import type { CommandResult } from '../../shared/commands/results';
 import { DAY_MS, HOUR_MS, MINUTE_MS, PERMISSIONS } from '../../shared/constants';
@@ -34,14 +34,14 @@ export function listComingGames(now: number): EventSpec[] {
  * sales are made in advance. Each ticket is printed, and then scanned or refunded. All its clerks have left.
  * @param now in ms since 1970
  */
-export function* tellSeasons(tickets: Tickets, seasonCount: number, pin: PinHash, now: number): Story {
+export function* tellSeasons(shop: ShopState, seasonCount: number, pin: PinHash, now: number): Story {
   let at = FIRST_GAME - DAY_MS;
   let clerk = MANAGER;
   /** Gives each command a slot of its own, as at a counter, and returns their results. */
   function* run(...commands: readonly object[]) {
     const results: CommandResult[] = [];
     for (const fields of commands) {
-      const command = { requestId: `past-${tickets.applied}`, kiosk: 1, clerk, at, issued: tickets.applied, ...fields } as Command;
+      const command = { requestId: `past-${shop.applied}`, kiosk: 1, clerk, at, issued: shop.applied, ...fields } as Command;
       const [result]: readonly CommandResult[] = yield { kind: 'batch' as const, at, commands: [command] };
       if (!result!.ok) throw new Error(`the seasons can't be told: ${result!.message}`);
       results.push(result!);
@@ -55,7 +55,7 @@ export function* tellSeasons(tickets: Tickets, seasonCount: number, pin: PinHash
   const create = (event: EventSpec) => ({ op: 'event', action: { kind: 'create', event } });
   function* openShift() {
     yield* run({ op: 'shift', action: { kind: 'open', float: 20_000 } });
-    return tickets.shifts.lastShiftNumber;
+    return shop.shifts.lastShiftNumber;
   }
   /** Sells and prints a ticket for each of the events. */
   function* sell(events: readonly string[], shift: number) {
@@ -91,7 +91,7 @@ export function* tellSeasons(tickets: Tickets, seasonCount: number, pin: PinHash
         const sold = yield* sell(events, shift);
         yield* run(...sold.splice(0, saleCount / SALES_PER_REFUND).map(({ sale }) => ({ op: 'void', sale, shift, reason: 'Ill' })));
         unused.push(...sold);
-        yield* run({ op: 'shift', action: { kind: 'close', shift, counted: tickets.shifts.view(shift)!.expected } });
+        yield* run({ op: 'shift', action: { kind: 'close', shift, counted: shop.shifts.view(shift)!.expected } });
       }
       const guests = unused.filter(({ event }) => event === id);
       yield* run(...guests.map((ticket) => ({ op: 'admit', action: 'in', ...ticket, secret: SECRET, gate: id })));

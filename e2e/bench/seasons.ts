@@ -60,7 +60,7 @@ async function createSite(folder: string, seasonCount: number): Promise<Site> {
   const site = await Site.create(folder, 1);
   const [pin, now] = [await hashPin(PIN), Date.now()];
   await site.files.editSite((file) => ({ ...file, events: listComingGames(now).slice(0, 1) }));
-  await writeLog(site.files, KIOSK, (tickets) => tellSeasons(tickets, seasonCount, pin, now));
+  await writeLog(site.files, KIOSK, (shop) => tellSeasons(shop, seasonCount, pin, now));
   await (await SettingsFile.open(site.files.dataFolder(KIOSK), console.error)).set({ ...DEFAULT_SETTINGS, printsAtOnce: true });
   return prepareSite(site);
 }

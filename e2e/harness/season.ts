@@ -1,7 +1,7 @@
 import path from 'node:path';
 import type { AppliedEntry } from '../../main/core/formats/appliedEntry';
 import type { Bootstrap, Value } from '../../main/core/formats/values';
-import { Tickets } from '../../main/core/tickets';
+import { ShopState } from '../../main/core/tickets';
 import { highWaterMarkFolder } from '../../main/io/site/folders';
 import { loadSite } from '../../main/io/site/load';
 import { Store } from '../../main/io/storage';
@@ -32,7 +32,7 @@ export type Story = Generator<Value, void, readonly CommandResult[]>;
  * Writes the data folder of a single kiosk, whose log has the entries of a story after its first. This uses the real state machine and
  * store, but skips the fsync for each slot, which would take most of the time.
  */
-export async function writeLog(files: Site, kiosk: KioskId, tell: (tickets: Tickets) => Story): Promise<void> {
+export async function writeLog(files: Site, kiosk: KioskId, tell: (shop: ShopState) => Story): Promise<void> {
   const site = await loadSite(files.siteFile);
   if (!site.ok) throw new Error(site.message);
   const { uid, events, kiosks } = site.value;
@@ -56,20 +56,20 @@ export async function writeLog(files: Site, kiosk: KioskId, tell: (tickets: Tick
       { t: 'learn', slot: 1, ballot: bootstrapBallot, value: bootstrap },
       { t: 'promise', ballot },
     ]);
-    const tickets = new Tickets();
+    const shop = new ShopState();
     let entries: AppliedEntry[] = [];
-    const story = tell(tickets);
+    const story = tell(shop);
     for (let value: Value | undefined = bootstrap; value; ) {
-      const slot = tickets.applied + 1;
-      const results = tickets.apply(slot, value);
-      entries.push({ slot, ballot: slot === 1 ? bootstrapBallot : ballot, value, results, hash: tickets.hash });
+      const slot = shop.applied + 1;
+      const results = shop.apply(slot, value);
+      entries.push({ slot, ballot: slot === 1 ? bootstrapBallot : ballot, value, results, hash: shop.hash });
       value = story.next(results).value ?? undefined;
       if (entries.length < ARCHIVE_BATCH_SIZE && value) continue;
       await store.archive.append(entries);
       entries = [];
     }
-    await store.saveSnapshot(tickets.snapshot());
-    await store.checkpoint([{ t: 'commit', commitIndex: tickets.applied }]);
+    await store.saveSnapshot(shop.snapshot());
+    await store.checkpoint([{ t: 'commit', commitIndex: shop.applied }]);
   } finally {
     await store.close();
   }

@@ -269,7 +269,7 @@ export class Verdict {
 async function readReport({ data }: Kiosk) {
   const verifier = new HistoryVerifier();
   for await (const entry of unwrap(await openSource(data)).entries) verifier.verify(entry);
-  const { tickets } = verifier;
-  const salesTotals = new SalesTotals({ tickets: () => tickets, venueSettings: () => tickets.venueSettings!, kioskName: String });
+  const { shop } = verifier;
+  const salesTotals = new SalesTotals({ shop: () => shop, venueSettings: () => shop.venueSettings!, kioskName: String });
   return (await salesTotals.report({})).totals;
 }

@@ -139,7 +139,7 @@ export class Checker {
     this.chosen.push({ entry: { slot, ballot: entry.ballot, value }, hash, members: 'members' in value ? value.members : [] });
     if (value.kind === 'configuration') this.checkVotersKnowEachOther(value.members);
     this.checkResults(entry, results);
-    if (kiosk.tickets.applied === slot) this.reserves.checkPools(kiosk.tickets);
+    if (kiosk.shop.applied === slot) this.reserves.checkPools(kiosk.shop);
   }
 
   /** Any majority must be able to link, even after all its kiosks have been off. */
@@ -211,7 +211,7 @@ export class Checker {
 
   /** Runs `recover`, which begins a new generation, and so is exempt from the specification. */
   runRecovery(kiosk: SimulatedKiosk, recover: () => void): void {
-    assertRule(kiosk.tickets.applied === this.length, 'recovery', `kiosk ${kiosk.id} does not have everything that was chosen`);
+    assertRule(kiosk.shop.applied === this.length, 'recovery', `kiosk ${kiosk.id} does not have everything that was chosen`);
     this.recoveringKiosk = kiosk;
     recover();
     this.recoveringKiosk = null;
@@ -302,7 +302,7 @@ export class Checker {
     assertRule(
       kiosk.applied >= floor,
       'confirmed read',
-      `kiosk ${kiosk.id} confirms a read at slot ${kiosk.tickets.applied}, but slot ${floor} was answered before the read began`,
+      `kiosk ${kiosk.id} confirms a read at slot ${kiosk.shop.applied}, but slot ${floor} was answered before the read began`,
     );
   }
 

@@ -9,7 +9,7 @@ import { findLedgerFault, type LedgerFault, type LedgerRecord, ledgerRecordSchem
 import type { Message } from '../core/formats/messages';
 import type { Snapshot } from '../core/formats/snapshot';
 import type { Member } from '../core/formats/values';
-import { Tickets } from '../core/tickets';
+import { ShopState } from '../core/tickets';
 import { EMPTY_KEYRING, Keyring, type SavedKeyring } from '../io/site/keyring';
 import type { Identity } from '../paxos';
 import { PendingPairs } from './pendingPairs';
@@ -115,7 +115,7 @@ export class SimulatedKiosk {
   applied: Slot = 0;
   /** When the kiosk last began to write to its disk, in simulated ms. */
   wroteAt = 0;
-  private application = new Tickets();
+  private application = new ShopState();
   /** False once the kiosk knows that it has lost its data folder. Such a kiosk must not bootstrap a site. */
   private mayBootstrap = true;
   private pendingJournalRecords: readonly JournalRecord[] = [];
@@ -155,8 +155,8 @@ export class SimulatedKiosk {
   }
 
   /** The state of the application. While the kiosk is down, it is the state at the time of the crash. */
-  get tickets(): Tickets {
-    if (this.engine !== null) this.application = this.engine.tickets;
+  get shop(): ShopState {
+    if (this.engine !== null) this.application = this.engine.shop;
     return this.application;
   }
 
@@ -230,7 +230,7 @@ export class SimulatedKiosk {
     this.store(this.pendingJournalRecords.slice(0, this.random.int(0, this.pendingJournalRecords.length)), true);
     if (this.pendingLedgerRecords.length > 0)
       this.storeInLedger(this.pendingLedgerRecords.slice(0, this.random.int(0, this.pendingLedgerRecords.length)));
-    this.application = this.tickets;
+    this.application = this.shop;
     this.engine = null;
     this.epoch += 1;
     this.pendingJournalRecords = [];
@@ -470,7 +470,7 @@ export class SimulatedKiosk {
   }
 
   private save(snapshot: Snapshot): void {
-    assertRule(this.tickets.matchesEpochs, 'epochs', `the kiosks have changed at kiosk ${this.id} without a new epoch`);
+    assertRule(this.shop.matchesEpochs, 'epochs', `the kiosks have changed at kiosk ${this.id} without a new epoch`);
     this.later(2 * this.site.syncMs(this), () => {
       if (this.crashIfDiskFailing()) return;
       this.disk.snapshot = snapshot;

@@ -38,7 +38,7 @@ export function checkRecoveries(site: Site, random: Random, faults: Faults): Rec
   const kiosks = [...site.kiosks.values()].filter(({ id, isAlive }) => isAlive && !site.checker.isRevoked(id));
   const ids = kiosks.map(({ id }) => id);
   createEvent(site, random.pick(ids), EVENT, 1_000, 0);
-  site.runUntil(() => kiosks.every(({ tickets }) => tickets.eventIndex(EVENT) !== undefined), ELECTION_MS);
+  site.runUntil(() => kiosks.every(({ shop }) => shop.eventIndex(EVENT) !== undefined), ELECTION_MS);
   site.faults = { ...faults, crashPointChance: 0 };
   for (let round = 0; round < ROUNDS; round += 1) {
     site.heal();
@@ -107,7 +107,7 @@ function tryRecovery(site: Site, kiosk: SimulatedKiosk, counts: RecoveryCounts):
     const entry = recovered.find((candidate) => candidate.slot === slot);
     const isKept =
       entry === undefined || entry.hash === sale.hash
-        ? engine.tickets.findSaleByRequest(requestId) !== null
+        ? engine.shop.findSaleByRequest(requestId) !== null
         : commandsIn(entry.value).some((command) => command.requestId === requestId);
     assertRule(isKept, 'recovery keeps confirmed sales', `kiosk ${id} has ${requestId} in slot ${slot} on its disk, and loses it`);
   }

@@ -34,7 +34,7 @@ export function randomRequest(site: Site, random: Random, ids: readonly number[]
   if (random.chance(0.2))
     return site.submit(kiosk, random.chance(0.6) ? randomShiftAction(random, shift) : randomManagerAction(random, site.now));
   if (random.chance(0.1)) return site.submit(kiosk, randomHoldAction(random, site.now, requests));
-  const known = site.kiosk(kiosk).engine?.tickets;
+  const known = site.kiosk(kiosk).engine?.shop;
   if (known !== undefined && random.chance(0.15))
     return site.submit(kiosk, drawListCommand(random, known, ['demo', 'demo', 'demo', SHORT_LIVED_EVENT.id], LIST_CODE_COUNT));
   const earlierRequest = random.pick(requests.slice(-SALE_LOOKBACK));

@@ -7,7 +7,7 @@ import type { OfflineSalesReport } from '../../shared/commands/settle';
 import type { ReserveSale } from '../../shared/domain/reserves';
 import type { Message } from '../core/formats/messages';
 import { commandsIn } from '../core/formats/values';
-import type { Tickets } from '../core/tickets';
+import type { ShopState } from '../core/tickets';
 import type { Model } from '../core/tickets/testing/model';
 import type { SimulatedKiosk } from './kiosk';
 import { ReservesConformance, ticketNames } from './spec/reservesConformance';
@@ -109,7 +109,7 @@ export class ReserveChecker {
   }
 
   /** Checks that free, lent, sold and held-back numbers are disjoint and add up to the capacity, and that gate conflicts raise alarms. */
-  checkPools({ inventory, reserves }: Tickets): void {
+  checkPools({ inventory, reserves }: ShopState): void {
     const alarmCount = reserves.alarms.filter(({ note }) => 'scan' in note).length;
     assertRule(
       alarmCount === this.model.conflicts.length,
@@ -155,9 +155,9 @@ export class ReserveChecker {
     this.spec.onSold(sale, result.items);
   }
 
-  private lacksOwner({ id, tickets }: SimulatedKiosk, saleId: string): boolean {
-    const sale = tickets.sales.find(saleId);
-    return sale?.kiosk === id && tickets.findOwner(sale) === null;
+  private lacksOwner({ id, shop }: SimulatedKiosk, saleId: string): boolean {
+    const sale = shop.sales.find(saleId);
+    return sale?.kiosk === id && shop.findOwner(sale) === null;
   }
 
   private onPrinted({ requestId, sale, tickets, kiosk }: PrintCommand, { copies }: PrintResult, isUnprotected: boolean): void {

@@ -113,10 +113,10 @@ function restoreCopyLater(site: Site, random: Random, id: number, ms: number, ma
 
 /** Acts as the operator: writes off the reserves of kiosks that lost their data folders, and imports some of their offline sales. */
 function writeOffLost(site: Site, random: Random, operatorKiosk: number): void {
-  for (const { id, kiosk, incarnation, items } of site.kiosk(operatorKiosk).tickets.reserves.all) {
+  for (const { id, kiosk, incarnation, items } of site.kiosk(operatorKiosk).shop.reserves.all) {
     const holder = site.kiosk(kiosk);
     if (holder.member.incarnation === incarnation) continue;
-    const sales = new Ledger(() => site.kiosk(operatorKiosk).tickets, holder.ledgers.get(incarnation)!).unreportedSales();
+    const sales = new Ledger(() => site.kiosk(operatorKiosk).shop, holder.ledgers.get(incarnation)!).unreportedSales();
     for (const sale of sales) if (random.chance(0.3)) site.submit(operatorKiosk, { op: 'import', sale });
     const soldItems = sales.flatMap((sale) => sale.items);
     const soldUpTo = items.map(({ event }) => ({
@@ -160,7 +160,7 @@ export function checkReserves(site: Site, random: Random, runningIds: readonly n
   awaitResults(site, [site.submit(kioskId, { op: 'event', action: { kind: 'open', event: 'demo' } })], LIVENESS_MS);
   checkIdle(site);
 
-  const listLostReserves = () => site.kiosk(kioskId).tickets.reserves.open.filter(({ incarnation }) => !liveIncarnations.has(incarnation));
+  const listLostReserves = () => site.kiosk(kioskId).shop.reserves.open.filter(({ incarnation }) => !liveIncarnations.has(incarnation));
   const countUnreachable = () => listLostReserves().flatMap((reserve) => listEventNumbers(reserve, 'demo')).length;
   // Peers report only the ids that they reach. A buyer that has no direct link to a lost kiosk's replacement therefore mistakes it for the
   // holder of the reserve, and waits for it.
@@ -222,5 +222,5 @@ function awaitResults(site: Site, requests: readonly ClientRequest[], withinMs: 
 }
 
 function ticketsLeft(site: Site, id: number): number {
-  return site.kiosk(id).tickets.inventory.get('demo')?.remaining ?? 0;
+  return site.kiosk(id).shop.inventory.get('demo')?.remaining ?? 0;
 }

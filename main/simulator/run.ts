@@ -185,7 +185,7 @@ function findLostMember(site: Site) {
 function mayLoseData(site: Site, ids: readonly number[]): boolean {
   const { members, inForce } = site.checker;
   // Wait until every kiosk has applied the bootstrap entry. Losing a data folder before then would force the site to start over.
-  return findLostMember(site) === undefined && members.length >= 3 && inForce && ids.every((id) => site.kiosk(id).tickets.applied > 0);
+  return findLostMember(site) === undefined && members.length >= 3 && inForce && ids.every((id) => site.kiosk(id).shop.applied > 0);
 }
 
 /** Ends all faults, except perhaps one dead kiosk or cut link. Returns the surviving kiosks once they have converged and can sell. */

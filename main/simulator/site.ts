@@ -390,7 +390,7 @@ export class Site implements World {
   }
 
   submit(kiosk: KioskId, body: CommandBody, requestId = this.newId('o')): ClientRequest {
-    const issued = this.kiosk(kiosk).tickets.applied;
+    const issued = this.kiosk(kiosk).shop.applied;
     return this.sendRequest(kiosk, { ...body, requestId, kiosk, clerk: 'ann', issued, at: Math.round(this.now) });
   }
 
@@ -413,12 +413,12 @@ export class Site implements World {
   /** True if all running kiosks have applied the same slots, except those that may no longer read the log. */
   hasConverged(): boolean {
     const runningKiosks = [...this.kiosks.values()].filter((kiosk) => kiosk.isAlive && !this.checker.isRevoked(kiosk.id));
-    return runningKiosks.every((kiosk) => kiosk.tickets.applied === this.checker.length);
+    return runningKiosks.every((kiosk) => kiosk.shop.applied === this.checker.length);
   }
 
   /** Returns the number of sold tickets of the first event, in this kiosk's state. */
   soldCount(id: KioskId): number {
-    return this.kiosk(id).tickets.events()[0]?.sold ?? 0;
+    return this.kiosk(id).shop.events()[0]?.sold ?? 0;
   }
 
   /** Calls `run` after `ms`, unless `cancelScheduled` is called first. */
@@ -537,7 +537,7 @@ export class Site implements World {
   /** Reports whether a kiosk has a link to one that has the whole history. */
   canFetchHistory({ id }: SimulatedKiosk): boolean {
     const linkedKiosks = [...this.kiosks.values()].filter((other) => other.isAlive && this.links.has(linkKey(id, other.id)));
-    return linkedKiosks.some(({ disk, tickets }) => disk.firstSlot === 1 && tickets.applied > 0);
+    return linkedKiosks.some(({ disk, shop }) => disk.firstSlot === 1 && shop.applied > 0);
   }
 
   /** Crashes a kiosk with some probability, and restarts it a little later. Returns whether it crashed. */

@@ -103,11 +103,11 @@ function importCalendar(view: KioskView, starts: Partial<Record<string, string>>
 }
 
 const describeCalendarForm = createFormRule(() => {
-  const tickets = bootstrapSite({ ...event('derby', 100), uid: 'derby', starts: march(10) });
+  const shop = bootstrapSite({ ...event('derby', 100), uid: 'derby', starts: march(10) });
   const apply = (requests: ReturnType<typeof toImportRequests>) => {
-    for (const request of 'mistake' in requests ? [] : requests) applyOne(tickets, requestSchema.parse(request) as PartialCommand);
+    for (const request of 'mistake' in requests ? [] : requests) applyOne(shop, requestSchema.parse(request) as PartialCommand);
   };
-  return { read: () => makeView({ events: tickets.events() }), apply };
+  return { read: () => makeView({ events: shop.events() }), apply };
 }, RUNS);
 
 describeCalendarForm('a calendar’s games', {
@@ -130,16 +130,16 @@ it('new games get the next event’s tickets unless others are entered, and only
 const CODES = ['1000001', '1000002', '1000003'];
 
 const describeListImport = createFormRule(() => {
-  const tickets = bootstrapSite(event('match', 100), event('gala', 100));
-  const { lists } = tickets;
+  const shop = bootstrapSite(event('match', 100), event('gala', 100));
+  const { lists } = shop;
   const staff = fakeList('a', 'Staff');
-  applyOne(tickets, { ...staff, action: { kind: 'create', events: ['gala'], takesPlaces: false } });
+  applyOne(shop, { ...staff, action: { kind: 'create', events: ['gala'], takesPlaces: false } });
   const digest = (code: string) => fakeDigests([Number(code)]);
-  const submit = (command: PartialCommand) => applyOne(tickets, command);
-  const newRequestId = () => `import-${tickets.applied}`;
+  const submit = (command: PartialCommand) => applyOne(shop, command);
+  const newRequestId = () => `import-${shop.applied}`;
   // The real handler, on a log that applies each command at once.
   const deps = {
-    engine: { tickets, requests: new Map() },
+    engine: { shop, requests: new Map() },
     driver: { confirm: () => true },
     links: { listKeys: { findDigester: () => digest } },
     submitter: { submit, newRequestId, checkReady: () => null, buildBaseFields: () => ({}) },

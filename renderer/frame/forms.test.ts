@@ -1,7 +1,7 @@
 /** What the forms start with, and what their requests do to the real state machine. */
 
 import { expect, it } from 'vitest';
-import type { Tickets } from '../../main/core/tickets';
+import type { ShopState } from '../../main/core/tickets';
 import { applyOne, bootstrapSite, event, type PartialCommand, PIN } from '../../main/core/tickets/fixtures';
 import { fakeList } from '../../main/core/tickets/testing/lists';
 import { requestSchema } from '../../shared/api/requests';
@@ -27,8 +27,8 @@ const LIST = fakeList('a');
 const NO_PIN = { pin: '', confirmation: '' };
 
 /** A site with one of everything. Of the match's 100 tickets, 2 are sold and 4 are held. */
-function createSite(): Tickets {
-  const tickets = bootstrapSite(event('match', 100), event('gala', 100));
+function createSite(): ShopState {
+  const shop = bootstrapSite(event('match', 100), event('gala', 100));
   const commands: PartialCommand[] = [
     { op: 'shift', action: { kind: 'open', float: 5_000 } },
     { op: 'buy', items: [{ event: 'match', category: 'adult', n: 2 }], shift: 1, payment: { kind: 'card' } },
@@ -40,32 +40,32 @@ function createSite(): Tickets {
     { op: 'package', action: { kind: 'create', id: 'duo', name: 'Duo', price: 2_000, tickets: [{ category: 'adult', n: 2 }] } },
     { ...LIST, action: { kind: 'create', events: ['gala'], takesPlaces: true } },
   ];
-  for (const command of commands) expect(applyOne(tickets, command)).toMatchObject({ ok: true });
-  return tickets;
+  for (const command of commands) expect(applyOne(shop, command)).toMatchObject({ ok: true });
+  return shop;
 }
 
-function readSaved(tickets: Tickets) {
-  const view = makeView({ events: tickets.events(), site: { id: 'campus', ...tickets.venueSettings! } });
+function readSaved(shop: ShopState) {
+  const view = makeView({ events: shop.events(), site: { id: 'campus', ...shop.venueSettings! } });
   return {
     view,
     match: view.events[0]!,
     hold: view.events[0]!.holds![0]!,
-    clerk: tickets.clerks.get('ben')!,
-    spec: tickets.packages.get('duo')!,
-    list: { ...tickets.lists.current[0]!, hasKey: true, isExpired: false },
-    sale: tickets.sale('3.1')!,
-    shift: tickets.shifts.view(1)!,
+    clerk: shop.clerks.get('ben')!,
+    spec: shop.packages.get('duo')!,
+    list: { ...shop.lists.current[0]!, hasKey: true, isExpired: false },
+    sale: shop.sale('3.1')!,
+    shift: shop.shifts.view(1)!,
   };
 }
 
 const describeForm = createFormRule(() => {
-  const tickets = createSite();
+  const shop = createSite();
   const apply = (draft: Draft<string, unknown>) => {
     // A request names a list, and its command also has the list's id. The other commands are their requests.
     if (typeof draft === 'object' && 'op' in draft)
-      applyOne(tickets, { ...(draft.op === 'list' && LIST), ...requestSchema.parse(draft) } as PartialCommand);
+      applyOne(shop, { ...(draft.op === 'list' && LIST), ...requestSchema.parse(draft) } as PartialCommand);
   };
-  return { read: () => readSaved(tickets), apply };
+  return { read: () => readSaved(shop), apply };
 });
 
 const NAMES = ['Lee', ' Zoë Ng ', 'Max', ' '];

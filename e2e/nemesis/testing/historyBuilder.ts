@@ -1,5 +1,5 @@
 import type { Value } from '../../../main/core/formats/values';
-import { Tickets } from '../../../main/core/tickets';
+import { ShopState } from '../../../main/core/tickets';
 import { batch, bootstrap, change, event } from '../../../main/core/tickets/fixtures';
 import { toLogEntryView } from '../../../main/io/history/logEntryView';
 import { ALPHA } from '../../../main/paxos';
@@ -26,7 +26,7 @@ export class HistoryBuilder {
   private readonly events = [event('match', 12), event('final', 3)];
   private readonly entries: LogEntryView[] = [];
   private readonly states: Omit<ShownState, 'confirmed' | 'log'>[] = [];
-  private readonly tickets = new Tickets();
+  private readonly shop = new ShopState();
   private now = 0;
 
   constructor() {
@@ -37,7 +37,7 @@ export class HistoryBuilder {
     const command = toCommand(call, kiosk);
     let response: object = { ok: false, reason: fate === 'not-sent' ? 'no_majority' : 'timeout' };
     if (fate === 'answered' || fate === 'response-lost') {
-      const result = (throughLog ? null : this.tickets.findKnownResult(command)) ?? this.append(batch(command))[0]!;
+      const result = (throughLog ? null : this.shop.findKnownResult(command)) ?? this.append(batch(command))[0]!;
       const tickets = 'items' in result && { tickets: result.items.flatMap((item) => item.tickets) };
       if (fate === 'answered') response = { ...result, ...tickets, requestId: call.requestId };
     }
@@ -77,10 +77,10 @@ export class HistoryBuilder {
 
   private append(value: Value): readonly CommandResult[] {
     const slot = this.entries.length + 1;
-    const results = this.tickets.apply(slot, value);
-    const { hash } = this.tickets;
+    const results = this.shop.apply(slot, value);
+    const { hash } = this.shop;
     this.entries.push(toLogEntryView({ slot, ballot: ZERO_BALLOT, value, results, hash }));
-    this.states.push({ applied: slot, hash, events: this.tickets.events().map((state) => ({ ...state, lent: 0 })) });
+    this.states.push({ applied: slot, hash, events: this.shop.events().map((state) => ({ ...state, lent: 0 })) });
     return results;
   }
 

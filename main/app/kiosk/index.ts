@@ -207,7 +207,7 @@ class Kiosk implements DriverListener {
       siteFile: options.sitePath,
       kiosk: self.id,
       dataFolder,
-      countMilestones: () => (engine.tickets.applied === 0 ? null : engine.tickets.shifts.closedCount + engine.tickets.epochs.length),
+      countMilestones: () => (engine.shop.applied === 0 ? null : engine.shop.shifts.closedCount + engine.shop.epochs.length),
       countThefts: () => listKiosksIn(files.keyring.keys, 'stolen').length,
       isOnline: () => engine.isOnline,
       flush: () => history.flush(),
@@ -295,7 +295,7 @@ class Kiosk implements DriverListener {
 
   /** Builds the emergency sheet. @throws AppError if a `resetCode` is given that is not the site's, because it must not be printed */
   buildEmergencySheet(resetCode: string | null) {
-    if (resetCode !== null && hashResetCode(resetCode) !== this.engine.tickets.resetCodeHash) throw appError('reset_code_wrong');
+    if (resetCode !== null && hashResetCode(resetCode) !== this.engine.shop.resetCodeHash) throw appError('reset_code_wrong');
     const { site, keyring, keys } = this.files;
     return buildEmergencySheet({ site: { ...site, ...this.site }, keyring, keys }, this.options.kiosk, resetCode);
   }
@@ -344,9 +344,9 @@ class Kiosk implements DriverListener {
 
   /** Reports whether a sale belongs to another kiosk, or to an earlier incarnation of this one. This kiosk then prints only copies. */
   hasOtherOwner(id: string): boolean {
-    const { tickets, config } = this.engine;
-    const sale = tickets.sales.find(id);
-    const owner = sale === null ? null : tickets.findOwner(sale);
+    const { shop, config } = this.engine;
+    const sale = shop.sales.find(id);
+    const owner = sale === null ? null : shop.findOwner(sale);
     return owner !== null && owner !== config.self.incarnation;
   }
 
@@ -428,7 +428,7 @@ class Kiosk implements DriverListener {
 
   onStep(): void {
     if (this.session.areClerksUnknown && this.engine.isOnline) this.session.checkForClerks();
-    if (this.engine.tickets.applied > 0) this.incarnationNoted ??= this.noteIncarnation();
+    if (this.engine.shop.applied > 0) this.incarnationNoted ??= this.noteIncarnation();
     this.status.onStep();
     this.links.onStep();
   }
@@ -578,12 +578,12 @@ class Kiosk implements DriverListener {
 
 function createReports(files: SiteFiles, history: History, engine: Engine, links: Links): Reports {
   return new Reports({
-    tickets: () => engine.tickets,
+    shop: () => engine.shop,
     now: () => engine.siteTime,
     listUnreportedSales: () => engine.escrow.ledger.unreportedSales().flatMap(({ sale }) => engine.findSale(sale) ?? []),
     history,
     kioskName: (id) => links.addresses.get(id)?.name ?? `Kiosk ${id}`,
-    readCode: (text) => readCode(text, files.keyring, engine.tickets),
+    readCode: (text) => readCode(text, files.keyring, engine.shop),
     site: files.site.site,
     venueSettings: () => getVenueSettings({ engine, files }),
   });

@@ -6,7 +6,7 @@ import { tempPath } from '../../../shared/testing/folder';
 import { AUTO_ID_PREFIX } from '../../core/engine';
 import type { AppliedEntry } from '../../core/formats/appliedEntry';
 import { commandsIn } from '../../core/formats/values';
-import { Tickets } from '../../core/tickets';
+import { ShopState } from '../../core/tickets';
 import { readKeys } from '../../io/site/keyFiles';
 import { readArchive } from '../../io/storage/archive';
 import { SnapshotFolder } from '../../io/storage/snapshots';
@@ -42,17 +42,17 @@ async function expectToContinue(sample: string): Promise<void> {
   const { sales, taken, givenBack } = backup.audit.totals;
   expect(unwrap(await inspectBackup(restored, null)).audit).toMatchObject({ totals: { sales, taken, givenBack }, offline: 0 });
 
-  const tickets = new Tickets(await new SnapshotFolder(data).read());
-  expect(tickets.applied).toBeGreaterThan(slot / 2);
-  const snapshotSlot = tickets.applied;
+  const shop = new ShopState(await new SnapshotFolder(data).read());
+  expect(shop.applied).toBeGreaterThan(slot / 2);
+  const snapshotSlot = shop.applied;
   const [loggedOps, repeatedOps] = [new Set<string>(), new Set<string>()];
   for await (const entry of readArchive(data) as AsyncGenerator<AppliedEntry>) {
-    if (entry.slot > tickets.applied) tickets.apply(entry.slot, entry.value);
+    if (entry.slot > shop.applied) shop.apply(entry.slot, entry.value);
     // A request may be repeated across the update. The snapshot has the release's fingerprints, and today's must match them.
     for (const [index, command] of commandsIn(entry.value).entries()) {
       loggedOps.add(command.op);
       if (command.requestId.startsWith(AUTO_ID_PREFIX)) continue;
-      const [first, again] = [entry.results[index]!, tickets.findKnownResult(command)];
+      const [first, again] = [entry.results[index]!, shop.findKnownResult(command)];
       // A sale may have been cancelled since.
       if (again?.ok !== false || again.reason !== 'cancelled')
         expect(again, command.requestId).toMatchObject(first.ok ? { ok: true } : { reason: first.reason });
@@ -61,7 +61,7 @@ async function expectToContinue(sample: string): Promise<void> {
   }
   // Kiosks make these two by themselves, with a new id each time.
   expect([...loggedOps].filter((op) => !repeatedOps.has(op))).toEqual(['lend', 'settle']);
-  expect(tickets).toMatchObject({ applied: slot, hash });
+  expect(shop).toMatchObject({ applied: slot, hash });
 
   await site.start(SAMPLE_KIOSK);
   expect(await readResponses(site)).toMatchObject({ events: responses.events, queries: responses.queries });

@@ -20,7 +20,7 @@ export function createService(requests: Requests, actions: Actions, deps: Handle
     get slowdown() {
       return links.slowdown;
     },
-    nameEvent: (id: string) => engine.tickets.inventory.get(id)?.spec.name ?? id,
+    nameEvent: (id: string) => engine.shop.inventory.get(id)?.spec.name ?? id,
     view: () => feed.view,
     subscribe: feed.subscribe.bind(feed),
     sale(id: string): SaleView | null {

@@ -8,7 +8,7 @@ import { localized } from '../../../shared/i18n/messages';
 import { AWAY, createSite } from '../../../shared/readiness/fixtures';
 import { slowIt } from '../../../shared/testing/slow';
 import type { Value } from '../../core/formats/values';
-import { readUpdates, Tickets } from '../../core/tickets';
+import { readUpdates, ShopState } from '../../core/tickets';
 import { applyOne, batch, bootstrap, change } from '../../core/tickets/fixtures';
 import { Model } from '../../core/tickets/testing/model';
 import { Random } from '../../simulator/random';
@@ -26,17 +26,17 @@ function listMembers(count: number) {
 async function playRound(seed: number): Promise<string> {
   const random = new Random(seed);
   const members = listMembers(random.pick([1, 2, 3, 3, 4, 5, 7]));
-  const engine = { tickets: new Tickets(), siteTime: 0 };
+  const engine = { shop: new ShopState(), siteTime: 0 };
   const model = new Model();
   const inFlight: (() => void)[] = [];
   const errors: unknown[] = [];
   let hasEnded = false;
 
   function apply(value: Value) {
-    const slot = engine.tickets.applied + 1;
-    const results = engine.tickets.apply(slot, value);
+    const slot = engine.shop.applied + 1;
+    const results = engine.shop.apply(slot, value);
     model.check(slot, value, results);
-    if (random.chance(0.1)) engine.tickets = new Tickets(engine.tickets.snapshot());
+    if (random.chance(0.1)) engine.shop = new ShopState(engine.shop.snapshot());
     return results[0];
   }
   function start(self: number): Updater {
@@ -99,21 +99,21 @@ slowIt('idle kiosks restart one at a time, while the rest are a majority, until 
 });
 
 it('retiring the kiosk that has not returned frees the turn, but only for another package and for a member', () => {
-  const tickets = new Tickets();
-  const take = (kiosk: number, name: string) => applyOne(tickets, { op: 'update', kiosk, action: { kind: 'take-turn', package: name } }).ok;
-  tickets.apply(1, { ...bootstrap(), members: listMembers(4) });
+  const shop = new ShopState();
+  const take = (kiosk: number, name: string) => applyOne(shop, { op: 'update', kiosk, action: { kind: 'take-turn', package: name } }).ok;
+  shop.apply(1, { ...bootstrap(), members: listMembers(4) });
   expect([take(4, '2.0.0'), take(1, '1.0.0')]).toEqual([true, false]);
-  tickets.apply(4, { kind: 'configuration', members: listMembers(3), command: change('c', 'remove', 4) });
+  shop.apply(4, { kind: 'configuration', members: listMembers(3), command: change('c', 'remove', 4) });
   expect([take(1, '2.0.0'), take(4, '1.0.0'), take(1, '1.0.0')]).toEqual([false, false, true]);
-  expect(readUpdates(tickets)).toMatchObject({ turn: { kiosk: 1 }, failedPackage: '2.0.0' });
+  expect(readUpdates(shop)).toMatchObject({ turn: { kiosk: 1 }, failedPackage: '2.0.0' });
 });
 
 /** Three healthy kiosks, whose commands reach the log at once. */
 function openSite() {
-  const engine = { tickets: new Tickets(), siteTime: 0 };
-  engine.tickets.apply(1, { ...bootstrap(), members: listMembers(3) });
+  const engine = { shop: new ShopState(), siteTime: 0 };
+  engine.shop.apply(1, { ...bootstrap(), members: listMembers(3) });
   const link: { -readonly [K in 'connection' | 'notSellingCause']: KioskView[K] } = { connection: 'selling', notSellingCause: null };
-  const send = (kiosk: number, action: UpdateCommand['action']) => applyOne(engine.tickets, { op: 'update', kiosk, action });
+  const send = (kiosk: number, action: UpdateCommand['action']) => applyOne(engine.shop, { op: 'update', kiosk, action });
   const updaters = [1, 2, 3].map((self) => {
     const view = () => ({ ...createSite([1, 2, 3].map((id) => ({ isSelf: id === self }))), ...link, update: updater.view() });
     const handle = async (request: unknown) => send(self, (request as UpdateCommand).action) as Response;
@@ -140,7 +140,7 @@ it.each(['at once', 'at the sign-in'])('a kiosk whose new page breaks %s goes ba
   link.connection = 'starting';
   if (when === 'at the sign-in') await updaters[1]!.step({ isIdle: false, choices: {} });
   link.connection = 'selling';
-  engine.siteTime = engine.tickets.now + 2 * TURN_MS;
+  engine.siteTime = engine.shop.now + 2 * TURN_MS;
   expect(await putBack()).toEqual([2]);
 });
 
@@ -166,14 +166,14 @@ it('a kiosk without a vote restarts without a turn, once a voter has come back w
   send(2, { kind: 'take-turn', package: '2.0.0-1' });
   report.version = '2.0.0';
   expect(await restarts()).toBe(false);
-  send(2, { kind: 'end-turn', turn: engine.tickets.applied });
+  send(2, { kind: 'end-turn', turn: engine.shop.applied });
   expect(await restarts()).toBe(true);
 });
 
 it('a turn is overdue once the time has been set back to long before it', () => {
   const { engine, send, updaters } = openSite();
   send(2, { kind: 'take-turn', package: '2.0.0' });
-  engine.siteTime = engine.tickets.now - 2 * TURN_MS;
+  engine.siteTime = engine.shop.now - 2 * TURN_MS;
   expect(updaters[0]!.view().turn).toEqual({ kiosk: 2, isOverdue: true });
 });
 
@@ -183,8 +183,8 @@ it.each([
 ])('a kiosk %s', async (_, version, expected) => {
   const { engine, updaters } = openSite();
   const [updater, restarts] = [updaters[0]!, [] as number[]];
-  engine.tickets = new Tickets();
-  engine.tickets.apply(1, { ...bootstrap(), members: listMembers(3), version });
+  engine.shop = new ShopState();
+  engine.shop.apply(1, { ...bootstrap(), members: listMembers(3), version });
   updater.setInstalled('0.4.0-1', { isBusy: () => false, restart: () => restarts.push(1) });
   for (let step = 0; step < 3; step += 1) await updater.step({ isIdle: true, choices: {} });
   expect({ restarts: [...new Set(restarts)], oldPackage: updater.oldPackage }).toEqual(expected);

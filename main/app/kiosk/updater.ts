@@ -18,7 +18,7 @@ export const SILENT_TICKS_MAX = 30;
 
 interface UpdaterDeps {
   readonly self: KioskId;
-  readonly engine: Pick<Engine, 'tickets' | 'siteTime'>;
+  readonly engine: Pick<Engine, 'shop' | 'siteTime'>;
   readonly requests: Pick<KioskService, 'handle'> & {
     view(): Pick<KioskView, 'kiosks' | 'pending' | 'connection' | 'update' | 'notSellingCause'>;
   };
@@ -54,7 +54,7 @@ export class Updater {
 
   /** The oldest release that can run the site's log. */
   get neededVersion(): string {
-    return FIRST_RELEASES[this.deps.engine.tickets.commandsVersion - 1] ?? APP_VERSION;
+    return FIRST_RELEASES[this.deps.engine.shop.commandsVersion - 1] ?? APP_VERSION;
   }
 
   /** The version that is installed, if it is too old for the site's log. The kiosk goes on with the program that is running. */
@@ -69,8 +69,8 @@ export class Updater {
   }
 
   view(): UpdateView {
-    const { tickets, siteTime } = this.deps.engine;
-    const { turn, failedPackage } = readUpdates(tickets);
+    const { shop, siteTime } = this.deps.engine;
+    const { turn, failedPackage } = readUpdates(shop);
     const installed = this.installed?.version ?? null;
     return {
       installed,
@@ -78,8 +78,8 @@ export class Updater {
       turn: turn === undefined ? null : { kiosk: turn.kiosk, isOverdue: isOverdue(turn, siteTime) },
       isRestarting: this.isRestarting,
       resumedChoices: this.resumedChoices,
-      isUnfinished: tickets.applied > 0 && tickets.commandsVersion < COMMANDS_VERSION,
-      commandsVersion: tickets.commandsVersion,
+      isUnfinished: shop.applied > 0 && shop.commandsVersion < COMMANDS_VERSION,
+      commandsVersion: shop.commandsVersion,
     };
   }
 
@@ -109,7 +109,7 @@ export class Updater {
     const { installed } = this;
     const view = this.deps.requests.view();
     if (installed !== null && isTooOld(view)) return this.restart();
-    const { turn } = readUpdates(this.deps.engine.tickets);
+    const { turn } = readUpdates(this.deps.engine.shop);
     const isFree = installed !== null && isIdle && !this.hasCart && view.pending.length === 0 && !installed.machine.isBusy();
     const isReady = isFree && assessRestart(view) === 'yes';
     const self = view.kiosks.find(({ isSelf }) => isSelf)!;

@@ -20,7 +20,7 @@ import { nightlyIt } from '../../../shared/testing/slow';
 import { checkAtDoor } from '../../core/engine';
 import type { AppliedEntry } from '../../core/formats/appliedEntry';
 import { commandsIn } from '../../core/formats/values';
-import { Tickets } from '../../core/tickets';
+import { ShopState } from '../../core/tickets';
 import { event, offlineSale } from '../../core/tickets/fixtures';
 import { LogGenerator } from '../../core/tickets/testing/generate';
 import { readArchive } from '../../io/storage/archive';
@@ -343,7 +343,7 @@ describe('release 0.4.0', () => {
   it('gives generated commands the same results, and fails at none that an updated kiosk makes before the update is finished', async (context) => {
     const sources = path.join(await buildRelease('0.4.0', context), 'sources');
     // This is the folder in 0.4.0, so it must not follow a move.
-    const { Tickets: OldTickets }: { Tickets: typeof Tickets } = await import(path.join(sources, 'main/tickets/index.ts'));
+    const { Tickets: OldShopState }: { Tickets: typeof ShopState } = await import(path.join(sources, 'main/tickets/index.ts'));
     /** The generator also makes what the bounds of requests and imports keep out. An import's own id is random. */
     const isWithinBounds = (command: Command) =>
       !/[^"]{1000}/.test(JSON.stringify(command)) &&
@@ -351,25 +351,25 @@ describe('release 0.4.0', () => {
     /** Such a command is never sent before the update is finished. If its id is known, it passes the door, but is answered at once. */
     const isNewer = (command: Command) => (findLoggedDefinition(command.op).getMinVersion?.(command as never) ?? 1) > 1;
     for (let seed = 1; seed <= byDepth({ quick: 1, all: 6, nightly: 20 }); seed += 1) {
-      const [tickets, old] = [new Tickets(), new OldTickets()];
-      const generator = new LogGenerator(new Random(seed), tickets);
+      const [shop, old] = [new ShopState(), new OldShopState()];
+      const generator = new LogGenerator(new Random(seed), shop);
       const recent: Command[] = [];
       for (let slot = 1; slot <= 80; slot += 1) {
         let value = generator.next();
         while (commandsIn(value).some(isNewer)) value = generator.next();
-        const isMade = commandsIn(value).every((command) => isWithinBounds(command) && checkAtDoor(command, tickets) === null);
-        generator.learn(value, tickets.apply(slot, value));
+        const isMade = commandsIn(value).every((command) => isWithinBounds(command) && checkAtDoor(command, shop) === null);
+        generator.learn(value, shop.apply(slot, value));
         try {
           old.apply(slot, value);
         } catch (cause) {
           if (isMade) throw new Error(`seed ${seed}: 0.4.0 fails in slot ${slot}`, { cause });
           break;
         }
-        expect(tickets.hash, `seed ${seed}: the hash of slot ${slot}`).toBe(old.hash);
+        expect(shop.hash, `seed ${seed}: the hash of slot ${slot}`).toBe(old.hash);
         recent.push(...commandsIn(value));
         if (slot % 20 !== 0) continue;
         // The old program's rows, with its fingerprints, must answer a request that is repeated after the update.
-        const updated = new Tickets(old.snapshot());
+        const updated = new ShopState(old.snapshot());
         for (const command of recent.splice(0))
           expect(updated.findKnownResult(command)?.ok, `seed ${seed}: ${command.requestId} again`).toBe(old.findKnownResult(command)?.ok);
       }

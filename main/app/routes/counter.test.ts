@@ -27,15 +27,15 @@ const SALE = '7.1';
 
 /** A kiosk at which Ann is signed in, with an open shift. */
 async function createCounter() {
-  const tickets = bootstrapSite(event('match', 9));
+  const shop = bootstrapSite(event('match', 9));
   for (const [target, permissions] of Object.entries(STAFF))
-    applyOne(tickets, { op: 'clerk', action: { kind: 'add', target, name: target, permissions, pin: PIN } });
-  applyOne(tickets, { op: 'shift', action: { kind: 'open', float: 0 } });
+    applyOne(shop, { op: 'clerk', action: { kind: 'add', target, name: target, permissions, pin: PIN } });
+  applyOne(shop, { op: 'shift', action: { kind: 'open', float: 0 } });
 
   const log = () => {};
-  const findSale = (id: string) => tickets.sale(id);
+  const findSale = (id: string) => shop.sale(id);
   const engine = {
-    tickets,
+    shop,
     findSale,
     siteTime: 0,
     problem: null,
@@ -44,7 +44,7 @@ async function createCounter() {
     requests: { get: () => undefined, findJournaled: () => null, findIssuedSlot: () => null, isBeingCancelled: () => false },
     escrow: { ledger: { findByRequest: () => undefined, unreportedSales: () => [] } },
   };
-  const request = vi.fn(async (command: Command) => ({ kind: 'applied', own: true, result: applyOne(tickets, command as never) }));
+  const request = vi.fn(async (command: Command) => ({ kind: 'applied', own: true, result: applyOne(shop, command as never) }));
   const driver = { request, saveCommitIndex: async () => true };
   const parts = { self: { id: 1 }, engine, driver, feed: { scheduleUrgentUpdate() {}, subscribe() {} }, log } as unknown as HandlerDeps;
   const questions = new Questions(tempPath('questions.json'));
@@ -53,7 +53,7 @@ async function createCounter() {
   onTestFinished(() => outbox.forgetDurably([]));
   const cards = new CardSales(outbox, questions, { findSale, getFormat: () => VENUE_SETTINGS, getSignIn: () => session.signInCount });
   const actions = new Actions(outbox, cards);
-  const session = createSession(tickets, { pins: { check: async () => ({ isRight: true, waitMs: 0 }) }, getRequests: () => requests });
+  const session = createSession(shop, { pins: { check: async () => ({ isRight: true, waitMs: 0 }) }, getRequests: () => requests });
   const reprinter = new Reprinter(parts);
   reprinter.enqueue = async () => {};
   const deps = { ...parts, submitter: new Submitter(parts), outbox, cards, reprinter };
@@ -74,7 +74,7 @@ async function createCounter() {
   const sell = (payment: object) => execute({ op: 'buy', items: [{ n: 1 }], payment });
   const signIn = (clerk: string) => session.signIn(clerk, '4711');
   await signIn('ann');
-  return { tickets, session, service, cards, request, openDrawer, call, execute, sell, signIn };
+  return { shop, session, service, cards, request, openDrawer, call, execute, sell, signIn };
 }
 
 describe('an unpaid card sale', () => {
@@ -116,18 +116,18 @@ describe('an unpaid card sale', () => {
     ['Cash instead', { op: 'payment', sale: SALE, payment: { kind: 'cash' } }, { status: 'live', payment: { kind: 'cash' } }],
     ['Cancel the sale', { op: 'cancel', target: 'w1' }, { status: 'cancelled' }],
   ])('takes the answer "%s" from the next seller, but not from a clerk who may only admit', async (_, request, answered) => {
-    const { tickets, cards, call, execute, sell, signIn } = await createCounter();
+    const { shop, cards, call, execute, sell, signIn } = await createCounter();
     await sell({ kind: 'card' });
-    const sale = tickets.sale(SALE)!;
+    const sale = shop.sale(SALE)!;
     const answerAs = async (clerk: string) => {
       await signIn(clerk);
       if (request !== null) await execute(request);
       await call('acknowledge', { id: 'w1', taken: request === null ? { cash: 0, card: 1_200 } : { cash: 1_200, card: 0 } });
     };
     await answerAs('sam');
-    expect([tickets.sale(SALE), cards.isUnpaid(sale)]).toEqual([sale, true]);
+    expect([shop.sale(SALE), cards.isUnpaid(sale)]).toEqual([sale, true]);
     await answerAs('bob');
-    expect([tickets.sale(SALE), cards.isUnpaid(sale)]).toMatchObject([answered, false]);
+    expect([shop.sale(SALE), cards.isUnpaid(sale)]).toMatchObject([answered, false]);
   });
 
   it('takes no answer from a seller once it is approved', async () => {
@@ -170,8 +170,8 @@ describe('the cash drawer', () => {
   });
 
   it('does not open for a sale that has been refunded meanwhile', async () => {
-    const { tickets, openDrawer, call } = await sellWhileLocked();
-    applyOne(tickets, { op: 'void', sale: SALE, kiosk: 2 });
+    const { shop, openDrawer, call } = await sellWhileLocked();
+    applyOne(shop, { op: 'void', sale: SALE, kiosk: 2 });
     await call('openDrawerForSale', SALE);
     expect(openDrawer).not.toHaveBeenCalled();
   });

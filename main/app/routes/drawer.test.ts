@@ -10,7 +10,7 @@ import type { Permission } from '../../../shared/constants';
 import { tempPath } from '../../../shared/testing/folder';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 import type { AppliedEntry } from '../../core/formats/appliedEntry';
-import { Tickets } from '../../core/tickets';
+import { ShopState } from '../../core/tickets';
 import { batch, bootstrapSite, event } from '../../core/tickets/fixtures';
 import { toLogEntryView } from '../../io/history/logEntryView';
 import { BACKUP_JOBS } from '../../office/operator/backupJobs';
@@ -27,13 +27,13 @@ const payOut = (cents: number, reason = 'safe') => ({ op: 'shift', action: { kin
 
 /** A kiosk at which Ann, who may not see reports, has opened shift 1 with 100.00 and has sold for 36.00 in cash. Mia may see reports. */
 async function createKiosk(drives: readonly Drive[] = []) {
-  const state = { tickets: bootstrapSite(event('match', 100)), firstSlot: 1 };
+  const state = { shop: bootstrapSite(event('match', 100)), firstSlot: 1 };
   const entries: LogEntryView[] = [];
   const apply = (fields: object) => {
-    const slot = state.tickets.applied + 1;
+    const slot = state.shop.applied + 1;
     const command = { requestId: `r${slot}`, kiosk: 1, clerk: 'ann', issued: 0, at: slot * 1_000, ...fields } as ShiftCommand;
     const value = batch(command);
-    const results = state.tickets.apply(slot, value);
+    const results = state.shop.apply(slot, value);
     entries.push(toLogEntryView({ slot, ballot: { round: 1, node: 1 }, value, results } as unknown as AppliedEntry));
     return resultToResponse(command.op, command.requestId, results[0]!);
   };
@@ -49,7 +49,7 @@ async function createKiosk(drives: readonly Drive[] = []) {
   );
   const venueSettings = () => ({ currency: 'USD', timeZone: 'UTC', region: 'US' });
   const reports = new Reports({
-    tickets: () => state.tickets,
+    shop: () => state.shop,
     history: { range },
     site: 'ucsb',
     venueSettings,
@@ -65,7 +65,7 @@ async function createKiosk(drives: readonly Drive[] = []) {
       approver: permit.approver,
     });
   };
-  const session = createSession(state.tickets);
+  const session = createSession(state.shop);
   const actions = { view: () => ({ actions: [{ response: apply(payOut(100)) }] }) };
   const log = vi.fn();
   const backups = {
@@ -89,7 +89,7 @@ async function createKiosk(drives: readonly Drive[] = []) {
   } as unknown as RouteDeps);
   await session.signIn('ann', MIA.pin);
   const execute = (request: object) => routes.execute.handle(request as never);
-  return { log, state, apply, range, reports, session, routes, execute, report: () => reports.shiftReport(state.tickets.shifts.view(1)!) };
+  return { log, state, apply, range, reports, session, routes, execute, report: () => reports.shiftReport(state.shop.shifts.view(1)!) };
 }
 
 describe('the cash drawer', () => {
@@ -157,7 +157,7 @@ describe('a shift’s report', () => {
     apply({ op: 'shift', clerk: 'bob', action: { kind: 'in', shift: 2, cents: 700, reason: 'coins' } });
     apply({ op: 'shift', clerk: 'mia', action: { kind: 'in', shift: 1, cents: 2_000, reason: 'bank' } });
     apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 10_600 } });
-    state.tickets = new Tickets(state.tickets.snapshot());
+    state.shop = new ShopState(state.shop.snapshot());
     expect(shifts.formatResponse({ ok: true, op: 'shifts', shifts: [await report()] }, VENUE_SETTINGS).split('\n')).toEqual([
       'shift 1, ann at kiosk 1, Z report 1: $106.00 expected, $106.00 counted, difference $0.00',
       '  $100.00 at the start, $36.00 sold in cash, $0.00 refunded in cash, $20.00 paid in, $50.00 paid out',
@@ -212,17 +212,17 @@ describe('a shift’s report', () => {
     apply({ op: 'shift', action: { kind: 'float', shift: 1, float: 15_000 } });
     for (const _ of [1, 2]) apply({ op: 'payment', sale: '6.1', payment: { kind: 'card' }, clerk: 'bob', approver: 'mia' });
     apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 14_900 } });
-    state.tickets = new Tickets(state.tickets.snapshot());
+    state.shop = new ShopState(state.shop.snapshot());
     expect(shifts.formatResponse({ ok: true, op: 'shifts', shifts: [await report()] }, VENUE_SETTINGS).split('\n')).toEqual([
       'shift 1, ann at kiosk 1, Z report 1: $150.00 expected, $149.00 counted, difference -$1.00',
       '  $150.00 at the start, $0.00 sold in cash, $0.00 refunded in cash, $0.00 paid in, $0.00 paid out',
       '  12/31/1969, 4:00 PM corrected the float from $100.00 to $150.00 by ann',
       '  12/31/1969, 4:00 PM corrected sale 6-1 from cash to card by bob, approved by mia',
     ]);
-    expect(state.tickets.sale('6.1')?.corrections).toMatchObject([{ from: 'cash', to: 'card', cents: -3_600 }]);
+    expect(state.shop.sale('6.1')?.corrections).toMatchObject([{ from: 'cash', to: 'card', cents: -3_600 }]);
     expect((await reports.exportCsv({ what: 'shifts' }, 'en')).text).toContain(',150.00,149.00,-1.00,100.00,ann,\t6-1,-36.00,');
     for (const kiosk of [1, 2]) apply({ op: 'shift', kiosk, action: { kind: 'open', float: 0 } });
-    expect(state.tickets.shifts.list(null, 9).map(({ lastCount }) => lastCount)).toEqual([null, 14_900, null]);
+    expect(state.shop.shifts.list(null, 9).map(({ lastCount }) => lastCount)).toEqual([null, 14_900, null]);
   });
 
   it.each([
@@ -242,7 +242,7 @@ describe('a shift’s report', () => {
     const { state, apply, reports, report } = await createKiosk();
     apply(payOut(100, 'first'));
     apply(payOut(200, 'second'));
-    state.firstSlot = state.tickets.applied;
+    state.firstSlot = state.shop.applied;
     expect(await report()).toMatchObject({ movements: [{ reason: 'second' }], hasAllMovements: false });
     expect((await reports.exportCsv({ what: 'pay-ins-and-outs' }, 'en')).text).toContain(',-1.00,not yet known at this kiosk,');
     state.firstSlot = 1;

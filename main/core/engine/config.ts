@@ -5,7 +5,7 @@ import type { EventSpec, FirstManager, VenueSettings } from '../../../shared/dom
 import type { Millis, Replica, ReplicaConfig } from '../../paxos';
 import type { LogMark } from '../formats/epochs';
 import type { Shop } from '../formats/values';
-import type { Tickets } from '../tickets';
+import type { ShopState } from '../tickets';
 
 export interface EngineConfig
   extends Pick<ReplicaConfig, 'self' | 'initialMembers' | 'firstRound' | 'random'>,
@@ -46,6 +46,6 @@ export interface EngineState {
   readonly config: EngineConfig;
   readonly replica: Omit<Replica<Shop>, 'step' | 'takeReady'>;
   /** Returns the ticket state machine. Do not cache the result, because installing a snapshot replaces the object. */
-  readonly tickets: () => Tickets;
+  readonly shop: () => ShopState;
   readonly now: () => Millis;
 }

@@ -25,7 +25,7 @@ import type { PersistedState } from '../formats/journal';
 import { isPaxosMessage, type Message } from '../formats/messages';
 import type { Snapshot } from '../formats/snapshot';
 import { commandsIn, type Shop, type Value } from '../formats/values';
-import { Tickets, toShiftView } from '../tickets';
+import { ShopState, toShiftView } from '../tickets';
 import type { EngineConfig } from './config';
 import type { Effect, EngineDeps, Event, LogInput, RequestEvent, StopReason } from './effects';
 import { buildEngineView, type EngineView } from './health/consensus';
@@ -65,7 +65,7 @@ export class Engine {
   private readonly batcher: Batcher;
   private readonly progress: ProgressMonitor;
   private readonly inputs: LogInput[] = [];
-  private application: Tickets;
+  private application: ShopState;
   private effects: Effect[] = [];
   private started = false;
   /** Once this is set, the replica and the escrow get no more events. */
@@ -87,7 +87,7 @@ export class Engine {
     readonly config: EngineConfig,
     persisted: PersistedState & { readonly fences?: FencesByKind },
   ) {
-    this.application = new Tickets(persisted.snapshot);
+    this.application = new ShopState(persisted.snapshot);
     if (this.application.commandsVersion > config.supports) throw appError('too_old', this.application.commandsVersion);
     this.snapshotSlot = persisted.snapshot?.slot ?? 0;
     const replica = new Replica<Shop>(
@@ -103,7 +103,7 @@ export class Engine {
       this.application.memberships,
     );
     this.replica = replica;
-    const readers = { config, replica, tickets: () => this.application, now: () => this.now };
+    const readers = { config, replica, shop: () => this.application, now: () => this.now };
     this.statuses = new ShopStatuses(readers, (slot) => this.effects.push({ type: 'read-hash', slot }));
     this.progress = new ProgressMonitor(replica, this.statuses);
     const logDeps: Omit<EngineDeps, 'forwarder'> = {
@@ -136,7 +136,7 @@ export class Engine {
   }
 
   /** The ticket state machine. Installing a snapshot replaces this object. */
-  get tickets(): Tickets {
+  get shop(): ShopState {
     return this.application;
   }
 
@@ -226,7 +226,7 @@ export class Engine {
    * the time of its last entry.
    */
   get logAsOf(): number {
-    return Math.max(this.onlineAt, this.tickets.now);
+    return Math.max(this.onlineAt, this.shop.now);
   }
 
   /** Whether a gate must wait for the log instead of deciding by its own copy; see `ProgressMonitor`. */
@@ -273,7 +273,7 @@ export class Engine {
   rehearseRecovery(): void {
     const entries = this.replica.listEntries(this.application.applied + 1);
     if (entries.length === 0) return;
-    const copy = new Tickets(this.application.snapshot());
+    const copy = new ShopState(this.application.snapshot());
     for (const { slot, value } of entries) {
       while (copy.applied < slot - 1) copy.apply(copy.applied + 1, NO_OP);
       applyOrExplain(copy, slot, value);
@@ -475,7 +475,7 @@ export class Engine {
   /** Parses a snapshot from another kiosk. This must succeed before it is saved, because saving it deletes the previous one. */
   private canRestore(snapshot: Snapshot, from: KioskId): boolean {
     try {
-      return this.peers.acceptsSnapshot(new Tickets(snapshot), from);
+      return this.peers.acceptsSnapshot(new ShopState(snapshot), from);
     } catch (error) {
       this.effects.push({ type: 'log', line: `another kiosk's snapshot of slot ${snapshot.slot} is ignored: ${(error as Error).message}` });
       return false;
@@ -483,7 +483,7 @@ export class Engine {
   }
 
   private install(snapshot: Snapshot): Input<Shop> {
-    this.application = new Tickets(snapshot);
+    this.application = new ShopState(snapshot);
     this.commandsSinceSnapshot = 0;
     this.effects.push({ type: 'installed', snapshot });
     this.escrow.onSnapshotInstalled();
@@ -591,9 +591,9 @@ export class Engine {
 }
 
 /** Applies an entry. @throws AppError if that fails. It names the slot and the remedies, and its `cause` is the original error */
-function applyOrExplain(tickets: Tickets, slot: Slot, value: Value): readonly CommandResult[] {
+function applyOrExplain(shop: ShopState, slot: Slot, value: Value): readonly CommandResult[] {
   try {
-    return tickets.apply(slot, value);
+    return shop.apply(slot, value);
   } catch (cause) {
     throw Object.assign(appError('entry_failed', slot, (cause as Error).message), { cause });
   }

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { EventAction } from '../../../shared/commands/event';
 import { applyOne, bootstrapSite, buy, event, recovery, setTime } from './fixtures';
-import { Tickets } from './tickets';
+import { ShopState } from './shopState';
 
 const MATCH = { ...event('match', 100), starts: '2026-12-18T19:00:00-08:00' };
 const NEXT_EVENT = { ...event('next', 100), starts: '2026-12-30T19:00:00-08:00' };
@@ -9,34 +9,34 @@ const toTime = (time: string) => Date.parse(`2026-12-${time}-08:00`);
 const DURING_MATCH = toTime('18T21:59:59');
 const MATCH_END = toTime('18T22:00:00');
 
-let tickets: Tickets;
+let shop: ShopState;
 beforeEach(() => {
-  tickets = bootstrapSite(NEXT_EVENT, MATCH, event('parking', 100));
+  shop = bootstrapSite(NEXT_EVENT, MATCH, event('parking', 100));
 });
 
-const change = (at: number, action: EventAction) => applyOne(tickets, { op: 'event', at, action });
-const sell = (at: number, items: string, fields = {}) => applyOne(tickets, { ...buy(`r${tickets.applied + 1}`, items, { at }), ...fields });
+const change = (at: number, action: EventAction) => applyOne(shop, { op: 'event', at, action });
+const sell = (at: number, items: string, fields = {}) => applyOne(shop, { ...buy(`r${shop.applied + 1}`, items, { at }), ...fields });
 const canSell = (at: number, id = 'match') => sell(at, `1 ${id}`).ok;
 
 describe('sales end by themselves', () => {
   it('when the event is over', () => {
     expect(canSell(DURING_MATCH)).toBe(true);
     expect(sell(MATCH_END, '1 match')).toMatchObject({ ok: false, reason: 'closed' });
-    expect(tickets.events()[1]).toMatchObject({ open: false, ended: true, sold: 1 });
+    expect(shop.events()[1]).toMatchObject({ open: false, ended: true, sold: 1 });
     expect(canSell(MATCH_END, 'parking')).toBe(true);
   });
 
   it('without a sale, by an entry that only tells the time', () => {
-    expect(tickets.deadline).toBe(MATCH_END);
-    setTime(tickets, MATCH_END);
-    expect(tickets.events()[1]).toMatchObject({ open: false, ended: true });
-    expect(tickets.deadline).toBe(toTime('30T22:00:00'));
-    const copy = new Tickets(tickets.snapshot());
-    expect([copy.hash, copy.now, copy.deadline, copy.events()]).toEqual([tickets.hash, MATCH_END, tickets.deadline, tickets.events()]);
+    expect(shop.deadline).toBe(MATCH_END);
+    setTime(shop, MATCH_END);
+    expect(shop.events()[1]).toMatchObject({ open: false, ended: true });
+    expect(shop.deadline).toBe(toTime('30T22:00:00'));
+    const copy = new ShopState(shop.snapshot());
+    expect([copy.hash, copy.now, copy.deadline, copy.events()]).toEqual([shop.hash, MATCH_END, shop.deadline, shop.events()]);
   });
 
   it('not again after a manager has reopened them', () => {
-    setTime(tickets, MATCH_END);
+    setTime(shop, MATCH_END);
     expect(change(MATCH_END + 1, { kind: 'open', event: 'match' })).toMatchObject({ ok: true });
     expect(canSell(toTime('19T12:00:00'))).toBe(true);
     change(toTime('19T12:00:00'), { kind: 'change', event: 'match', ends: '2026-12-18T23:00:00-08:00' });
@@ -62,7 +62,7 @@ describe('sales end by themselves', () => {
   });
 
   it('later if the event is moved', () => {
-    setTime(tickets, MATCH_END);
+    setTime(shop, MATCH_END);
     change(MATCH_END, { kind: 'change', event: 'match', starts: '2026-12-20T19:00:00-08:00' });
     expect(canSell(MATCH_END)).toBe(true);
     expect(canSell(toTime('20T22:00:00'))).toBe(false);
@@ -73,8 +73,8 @@ describe('held tickets', () => {
   const UNTIL = '2026-12-18T18:30:00-08:00';
   const sellHeld = (time: string, items: string) => sell(toTime(`18T${time}:00`), items, { hold: '2.1' });
   beforeEach(() => {
-    tickets = bootstrapSite({ ...MATCH, capacity: 10 });
-    applyOne(tickets, {
+    shop = bootstrapSite({ ...MATCH, capacity: 10 });
+    applyOne(shop, {
       op: 'hold',
       at: toTime('18T17:00:00'),
       action: { kind: 'make', event: 'match', n: 4, for: 'Smith', until: UNTIL },
@@ -83,17 +83,17 @@ describe('held tickets', () => {
 
   it('return to the pool by themselves, except those that were sold', () => {
     expect(sellHeld('18:29', '1 match')).toMatchObject({ ok: true });
-    expect(tickets.events()[0]).toMatchObject({ sold: 1, remaining: 6, holds: [{ id: '2.1', n: 3, for: 'Smith', until: UNTIL }] });
-    expect(tickets.deadline).toBe(Date.parse(UNTIL));
-    setTime(tickets, Date.parse(UNTIL));
-    expect(tickets.events()[0]).toMatchObject({ sold: 1, remaining: 9 });
-    expect(tickets.deadline).toBe(MATCH_END);
+    expect(shop.events()[0]).toMatchObject({ sold: 1, remaining: 6, holds: [{ id: '2.1', n: 3, for: 'Smith', until: UNTIL }] });
+    expect(shop.deadline).toBe(Date.parse(UNTIL));
+    setTime(shop, Date.parse(UNTIL));
+    expect(shop.events()[0]).toMatchObject({ sold: 1, remaining: 9 });
+    expect(shop.deadline).toBe(MATCH_END);
     expect(sellHeld('18:31', '1 match')).toMatchObject({ reason: 'unknown_hold' });
   });
 
   it('are the first to be missing after a recovery', () => {
-    tickets.apply(3, { ...recovery([{ event: 'match', n: 7 }]), at: toTime('18T17:01:00') });
-    expect(tickets.events()[0]).toMatchObject({ remaining: 0 });
+    shop.apply(3, { ...recovery([{ event: 'match', n: 7 }]), at: toTime('18T17:01:00') });
+    expect(shop.events()[0]).toMatchObject({ remaining: 0 });
     expect(sellHeld('17:02', '4 match')).toMatchObject({ reason: 'not_enough', remaining: 3 });
     expect(sellHeld('17:02', '3 match')).toMatchObject({ ok: true, remaining: 0 });
   });
@@ -102,7 +102,7 @@ describe('held tickets', () => {
 describe('after a clock was a year ahead', () => {
   const [NOW, WRONG] = [toTime('18T17:00:00'), toTime('18T17:00:00') + 365 * 86_400_000];
   const hold = (n: number, name: string) =>
-    applyOne(tickets, {
+    applyOne(shop, {
       op: 'hold',
       at: NOW,
       action: { kind: 'make', event: 'parking', n, for: name, until: '2026-12-18T18:30:00-08:00' },
@@ -112,21 +112,21 @@ describe('after a clock was a year ahead', () => {
     change(NOW, { kind: 'close', event: 'parking' });
     change(WRONG, { kind: 'create', event: { ...NEXT_EVENT, id: 'new' } });
     change(WRONG, { kind: 'cancel', event: 'next' });
-    expect(tickets.events().map(({ open }) => open)).toEqual([false, false, false, false]);
-    setTime(tickets, NOW);
+    expect(shop.events().map(({ open }) => open)).toEqual([false, false, false, false]);
+    setTime(shop, NOW);
     expect(['next', 'match', 'parking', 'new'].map((id) => canSell(NOW, id))).toEqual([false, true, false, true]);
-    expect(tickets.deadline).toBe(MATCH_END);
+    expect(shop.deadline).toBe(MATCH_END);
   });
 
   it('an event that a manager reopened meanwhile still ends on time', () => {
     change(WRONG, { kind: 'open', event: 'match' });
-    setTime(tickets, NOW);
-    expect([tickets.deadline, canSell(DURING_MATCH), canSell(MATCH_END)]).toEqual([MATCH_END, true, false]);
+    setTime(shop, NOW);
+    expect([shop.deadline, canSell(DURING_MATCH), canSell(MATCH_END)]).toEqual([MATCH_END, true, false]);
   });
 
   it('such an event also ends if the time is corrected only after its end', () => {
     change(WRONG, { kind: 'open', event: 'match' });
-    setTime(tickets, MATCH_END + 1);
+    setTime(shop, MATCH_END + 1);
     expect(canSell(MATCH_END + 1)).toBe(false);
   });
 
@@ -139,31 +139,31 @@ describe('after a clock was a year ahead', () => {
     ] as const)
       hold(n, name);
     expect(sell(WRONG, '35 parking')).toMatchObject({ ok: true });
-    setTime(tickets, NOW);
+    setTime(shop, NOW);
     const holds = [{ for: 'Smith' }, { for: 'Brown' }];
-    expect(tickets.events()[2]).toMatchObject({ remaining: 5, holds, lostHolds: [{ for: 'Jones' }, { for: 'Miller' }] });
+    expect(shop.events()[2]).toMatchObject({ remaining: 5, holds, lostHolds: [{ for: 'Jones' }, { for: 'Miller' }] });
     expect(sell(NOW, '1 parking', { hold: '3.1' })).toMatchObject({ reason: 'unknown_hold' });
-    expect(applyOne(tickets, { op: 'hold', at: NOW, action: { kind: 'release', hold: '3.1' } })).toMatchObject({ ok: true, remaining: 5 });
-    expect(tickets.events()[2]).toMatchObject({ holds, lostHolds: [{ for: 'Miller' }] });
-    setTime(tickets, tickets.deadline!);
-    expect(tickets.events()[2]).not.toHaveProperty('lostHolds');
+    expect(applyOne(shop, { op: 'hold', at: NOW, action: { kind: 'release', hold: '3.1' } })).toMatchObject({ ok: true, remaining: 5 });
+    expect(shop.events()[2]).toMatchObject({ holds, lostHolds: [{ for: 'Miller' }] });
+    setTime(shop, shop.deadline!);
+    expect(shop.events()[2]).not.toHaveProperty('lostHolds');
   });
 
   it("a sale from that time can't be undone without a manager", () => {
     sell(WRONG, '1 parking');
-    setTime(tickets, NOW);
-    expect(applyOne(tickets, { op: 'void', at: NOW, clerk: 'operator', sale: '2.1', undo: true })).toMatchObject({ reason: 'too_late' });
+    setTime(shop, NOW);
+    expect(applyOne(shop, { op: 'void', at: NOW, clerk: 'operator', sale: '2.1', undo: true })).toMatchObject({ reason: 'too_late' });
   });
 });
 
 it("the log's time goes back only if a leader sets it back, and a sale gets that time instead of its kiosk's", () => {
-  setTime(tickets, DURING_MATCH);
+  setTime(shop, DURING_MATCH);
   sell(DURING_MATCH - 60_000, '1 match');
-  expect(tickets.sale('3.1')?.at).toBe(DURING_MATCH);
+  expect(shop.sale('3.1')?.at).toBe(DURING_MATCH);
 });
 
 it('sells the next event by default, even if it is sold out', () => {
-  const resolveDefault = (now: number) => tickets.resolveItems([{ n: 1 }], now);
+  const resolveDefault = (now: number) => shop.resolveItems([{ n: 1 }], now);
   expect(resolveDefault(DURING_MATCH)).toMatchObject({ items: [{ event: 'match' }] });
   expect(resolveDefault(MATCH_END)).toMatchObject({ items: [{ event: 'next' }] });
   sell(DURING_MATCH, '100 match');

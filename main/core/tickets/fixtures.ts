@@ -7,7 +7,7 @@ import type { ReserveSale } from '../../../shared/domain/reserves';
 import type { EventSpec } from '../../../shared/domain/site';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 import type { Bootstrap, Recovery, Value } from '../formats/values';
-import { Tickets } from './tickets';
+import { ShopState } from './shopState';
 
 /** A dummy PIN hash, for tests that never verify a PIN. */
 export const PIN = { cost: 14, salt: '0'.repeat(32), key: '0'.repeat(64) };
@@ -39,10 +39,10 @@ export function bootstrap(...events: EventSpec[]): Bootstrap {
 }
 
 /** Returns the state of a new site with these events. */
-export function bootstrapSite(...events: EventSpec[]): Tickets {
-  const tickets = new Tickets();
-  tickets.apply(1, bootstrap(...events));
-  return tickets;
+export function bootstrapSite(...events: EventSpec[]): ShopState {
+  const shop = new ShopState();
+  shop.apply(1, bootstrap(...events));
+  return shop;
 }
 
 /** Builds the recovery of kiosk 1 that begins the second generation. */
@@ -104,17 +104,17 @@ export function batch(...commands: Command[]): Value {
 }
 
 /** Sets the log's time, forward or back, with an empty batch in the next slot. */
-export function setTime(tickets: Tickets, at: number): void {
-  tickets.apply(tickets.applied + 1, { kind: 'batch', at, ...(at < tickets.now ? { setsTimeBack: true } : {}), commands: [] });
+export function setTime(shop: ShopState, at: number): void {
+  shop.apply(shop.applied + 1, { kind: 'batch', at, ...(at < shop.now ? { setsTimeBack: true } : {}), commands: [] });
 }
 
 /** A command in which the fields that all commands have are optional. */
 export type PartialCommand<C = Command> = C extends unknown ? Omit<C, keyof Origin | 'requestId'> & Origin & { requestId?: string } : never;
 
 /** Applies a command in the next slot. By default, Ann issues it at kiosk 1 at time 0, and in slot 5 its request id is `r5`. */
-export function applyOne(tickets: Tickets, command: PartialCommand) {
-  const slot = tickets.applied + 1;
-  return tickets.apply(slot, batch({ requestId: `r${slot}`, kiosk: 1, clerk: 'ann', issued: 0, at: 0, ...command }))[0]!;
+export function applyOne(shop: ShopState, command: PartialCommand) {
+  const slot = shop.applied + 1;
+  return shop.apply(slot, batch({ requestId: `r${slot}`, kiosk: 1, clerk: 'ann', issued: 0, at: 0, ...command }))[0]!;
 }
 
 /** Returns the fields of an `enrol` command. The state machine checks no signature, so the keys are made up from the machine's name. */

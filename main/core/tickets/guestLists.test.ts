@@ -20,7 +20,7 @@ function importCodes(codes: readonly number[], settings: object = {}) {
   return commit(codes.length, settings);
 }
 function scan(code: number, fields: object = {}) {
-  const number = office.tickets.lists.findNumber(LIST.list, fakeDigests([code]));
+  const number = office.shop.lists.findNumber(LIST.list, fakeDigests([code]));
   return office.execute({ op: 'admit', action: 'in', list: LIST.list, event: 'match', number, gate: 'match', ...fields });
 }
 
@@ -70,16 +70,16 @@ describe('a list that takes places', () => {
     expect(importCodes([1, 2, 3], { events })).toMatchObject({ reason: 'not_enough' });
     office.apply({ kind: 'batch', at: 2 * DAY_MS, commands: [] });
     expect(importCodes([1, 2, 3], { events })).toMatchObject({ ok: true });
-    expect(office.tickets.events()).toMatchObject([{ lists: [{ count: 3, places: 3 }] }, { lists: [{ count: 2, places: 2 }] }]);
+    expect(office.shop.events()).toMatchObject([{ lists: [{ count: 3, places: 3 }] }, { lists: [{ count: 2, places: 2 }] }]);
 
     const move = (day: number) => office.changeEvent({ event: 'opener', starts: new Date(day * DAY_MS).toISOString() });
     move(9);
-    expect(office.tickets.events()[1]).toMatchObject({ lists: [{ count: 3, places: 3 }] });
-    expect(office.tickets.inventory.describeOverbooking()).toMatchObject([{ values: ['Event opener', 1] }]);
+    expect(office.shop.events()[1]).toMatchObject({ lists: [{ count: 3, places: 3 }] });
+    expect(office.shop.inventory.describeOverbooking()).toMatchObject([{ values: ['Event opener', 1] }]);
     move(1);
 
     run({ kind: 'change', events: ['opener'], takesPlaces: true });
-    const { lists, inventory } = office.tickets;
+    const { lists, inventory } = office.shop;
     expect([30, 32].map((days) => isListExpired(lists.all[0]!, inventory, days * DAY_MS))).toEqual([false, true]);
   });
 });
@@ -105,23 +105,23 @@ it('a code goes through the ledger as a ticket does, and a conflict raises an al
   expect(plan('second')).toMatchObject({ reason: 'already_used' });
   scan(1);
   expect(office.execute(record.command)).toMatchObject({ reason: 'already_used' });
-  expect(office.tickets.reserves.alarms).toMatchObject([{ note: { kind: 'admitted_twice', list: LIST.list } }]);
+  expect(office.shop.reserves.alarms).toMatchObject([{ note: { kind: 'admitted_twice', list: LIST.list } }]);
   expect(office.matchEvent.inside).toBe(2);
 });
 
 it('a list for twenty games takes about the room of one', () => {
   const games = range(1, 20).map((game) => event(`game${game}`, 30_000));
   const measure = (gameCount: number) => {
-    const tickets = bootstrapSite(...games);
+    const shop = bootstrapSite(...games);
     const settings = { events: games.slice(0, gameCount).map(({ id }) => id), takesPlaces: true };
-    applyOne(tickets, { ...LIST, action: { kind: 'create', ...settings } });
+    applyOne(shop, { ...LIST, action: { kind: 'create', ...settings } });
     for (const first of [1, DIGESTS_PER_COMMAND + 1]) {
       const digests = fakeDigests(range(first, first + DIGESTS_PER_COMMAND - 1));
-      applyOne(tickets, { ...LIST, action: { kind: 'stage', draft: 'one', isFirst: first === 1, digests } });
+      applyOne(shop, { ...LIST, action: { kind: 'stage', draft: 'one', isFirst: first === 1, digests } });
     }
     const draft = { id: 'one', count: 2 * DIGESTS_PER_COMMAND };
-    expect(applyOne(tickets, { ...LIST, action: { kind: 'change', ...settings, draft } })).toMatchObject({ ok: true });
-    return tickets.snapshot().parts.reduce((sum, { bytes }) => sum + bytes.length, 0);
+    expect(applyOne(shop, { ...LIST, action: { kind: 'change', ...settings, draft } })).toMatchObject({ ok: true });
+    return shop.snapshot().parts.reduce((sum, { bytes }) => sum + bytes.length, 0);
   };
   expect(measure(20) / measure(1)).toBeLessThan(1.05);
 });

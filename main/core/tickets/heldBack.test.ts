@@ -2,55 +2,55 @@ import { describe, expect, it } from 'vitest';
 import type { BuyResponse } from '../../../shared/commands/buy';
 import { member } from '../../paxos/fixtures';
 import { applyOne, batch, bootstrapSite, buy, event, recovery } from './fixtures';
+import { ShopState } from './shopState';
 import { RESERVE_ID, TestBoxOffice } from './testing/office';
-import { Tickets } from './tickets';
 
 /** Returns a state with two sales of five tickets each, the first of which was cancelled. */
-function makeSales(): Tickets {
-  const tickets = bootstrapSite(event('a', 20), event('b', 20));
-  tickets.apply(2, batch(buy('one', '5 a'), buy('two', '5 a')));
-  applyOne(tickets, { op: 'cancel', target: 'one' });
-  return tickets;
+function makeSales(): ShopState {
+  const shop = bootstrapSite(event('a', 20), event('b', 20));
+  shop.apply(2, batch(buy('one', '5 a'), buy('two', '5 a')));
+  applyOne(shop, { op: 'cancel', target: 'one' });
+  return shop;
 }
 
-function take(tickets: Tickets, n: number): readonly number[] {
-  const result = applyOne(tickets, buy(`buy${tickets.applied}`, `${n} a`));
+function take(shop: ShopState, n: number): readonly number[] {
+  const result = applyOne(shop, buy(`buy${shop.applied}`, `${n} a`));
   return result.ok ? (result as BuyResponse).items.flatMap((item) => item.tickets) : [];
 }
 
 describe('tickets that a lost part of the log may have sold', () => {
   it('are the next free numbers, returned or never sold', () => {
-    const tickets = makeSales();
-    tickets.apply(4, recovery([{ event: 'a', n: 3 }]));
-    expect(tickets.events()[0]).toMatchObject({ sold: 5, remaining: 12, heldBack: 3 });
-    expect(tickets.events()[1]).not.toHaveProperty('heldBack');
-    expect(take(tickets, 4)).toEqual([17, 18, 19, 20]);
+    const shop = makeSales();
+    shop.apply(4, recovery([{ event: 'a', n: 3 }]));
+    expect(shop.events()[0]).toMatchObject({ sold: 5, remaining: 12, heldBack: 3 });
+    expect(shop.events()[1]).not.toHaveProperty('heldBack');
+    expect(take(shop, 4)).toEqual([17, 18, 19, 20]);
   });
 
   it('skip the numbers that are sold', () => {
-    const tickets = makeSales();
+    const shop = makeSales();
     const unseen = [
       { event: 'a', n: 8 },
       { event: 'gone', n: 5 },
     ];
-    tickets.apply(4, recovery(unseen));
-    expect(tickets.events()[0]).toMatchObject({ sold: 5, remaining: 7, heldBack: 8 });
-    expect(take(tickets, 2)).toEqual([19, 20]);
-    expect(take(tickets, 6)).toEqual([]);
+    shop.apply(4, recovery(unseen));
+    expect(shop.events()[0]).toMatchObject({ sold: 5, remaining: 7, heldBack: 8 });
+    expect(take(shop, 2)).toEqual([19, 20]);
+    expect(take(shop, 6)).toEqual([]);
   });
 
   it('are part of the state, in snapshots and in the hash', () => {
-    const tickets = makeSales();
-    tickets.apply(4, recovery([{ event: 'a', n: 99 }]));
-    expect(tickets.events()[0]).toMatchObject({ sold: 5, remaining: 0, heldBack: 15 });
-    const restored = new Tickets(tickets.snapshot());
-    expect(restored.events()).toEqual(tickets.events());
+    const shop = makeSales();
+    shop.apply(4, recovery([{ event: 'a', n: 99 }]));
+    expect(shop.events()[0]).toMatchObject({ sold: 5, remaining: 0, heldBack: 15 });
+    const restored = new ShopState(shop.snapshot());
+    expect(restored.events()).toEqual(shop.events());
     // An earlier sale can still be voided, and its numbers are sold again.
     expect(applyOne(restored, { op: 'void', sale: '2.2' })).toMatchObject({ ok: true });
     expect(take(restored, 5)).toEqual([6, 7, 8, 9, 10]);
     const withoutHeldBack = makeSales();
     withoutHeldBack.apply(4, recovery());
-    expect(withoutHeldBack.hash).not.toBe(tickets.hash);
+    expect(withoutHeldBack.hash).not.toBe(shop.hash);
   });
 
   it('come last: tickets are now sold from the other end, to collide as late as possible with a majority that still sells', () => {
@@ -63,16 +63,16 @@ describe('tickets that a lost part of the log may have sold', () => {
   });
 
   it('are never sold again, and cost no other ticket, however often the site is recovered', () => {
-    let tickets = bootstrapSite(event('a', 100));
+    let shop = bootstrapSite(event('a', 100));
     const sold: number[] = [];
     for (const [index, tag] of ['k3f', 'x7b', 'm2m'].entries()) {
-      sold.push(...take(tickets, 4));
-      const survivor = new Tickets(tickets.snapshot());
-      sold.push(...take(tickets, 3));
+      sold.push(...take(shop, 4));
+      const survivor = new ShopState(shop.snapshot());
+      sold.push(...take(shop, 3));
       survivor.apply(survivor.applied + 1, { ...recovery([{ event: 'a', n: 3 }]), generation: index + 2, tag });
-      tickets = survivor;
+      shop = survivor;
     }
-    sold.push(...take(tickets, tickets.events()[0]!.remaining));
+    sold.push(...take(shop, shop.events()[0]!.remaining));
     expect(sold.toSorted((a, b) => a - b)).toEqual(Array.from({ length: 100 }, (_, index) => index + 1));
   });
 });
@@ -100,7 +100,7 @@ describe('the reserve of a recovery', () => {
     expect(office.admit('9.1', number)).toMatchObject({ ok: true, unreported: true });
     expect(office.admit('9.2', number)).toMatchObject({ reason: 'already_used' });
     expect(handIn(office, '9.1', number)).toMatchObject({ sales: [{ sale: '9.1' }], notes: [] });
-    expect(office.tickets.sale('9.1')!.items[0]!.states).toEqual(['used']);
+    expect(office.shop.sale('9.1')!.items[0]!.states).toEqual(['used']);
     expect(office.admit('9.1', number)).toMatchObject({ reason: 'already_used' });
     expect(office.admit('9.2', number)).toMatchObject({ reason: 'unknown_sale' });
     expect(office.matchEvent).toMatchObject({ sold: 1, inside: 1 });
@@ -117,7 +117,7 @@ describe('the reserve of a recovery', () => {
 
   it('is written off after the last number sold or admitted, as often as needed', () => {
     const office = recoverOffice();
-    expect(office.tickets.reserves.heldBack.view()).toMatchObject([{ id: ID, state: 'open', items: [{ n: 25, first: 11, last: 35 }] }]);
+    expect(office.shop.reserves.heldBack.view()).toMatchObject([{ id: ID, state: 'open', items: [{ n: 25, first: 11, last: 35 }] }]);
     // A count is no ticket number.
     expect(writeOff(office, 5)).toMatchObject({ said: { code: 'write_off_asks', values: ['match', 11, 35, 'highest'] } });
     expect(writeOff(office, 20)).toMatchObject({ counts: { freed: 15, heldBack: 10 } });
@@ -127,7 +127,7 @@ describe('the reserve of a recovery', () => {
     expect(office.admit('9.1', 13)).toMatchObject({ ok: true });
     handIn(office, '8.1', 11);
     expect(writeOff(office, 0)).toMatchObject({ counts: { freed: 7, heldBack: 2 } });
-    expect(office.tickets.reserves.heldBack.view()).toMatchObject([{ state: 'written_off', items: [{ n: 2, first: 12, last: 13 }] }]);
+    expect(office.shop.reserves.heldBack.view()).toMatchObject([{ state: 'written_off', items: [{ n: 2, first: 12, last: 13 }] }]);
     expect(office.matchEvent).toMatchObject({ sold: 1, heldBack: 2, lent: 10, remaining: 97 });
   });
 
@@ -139,7 +139,7 @@ describe('the reserve of a recovery', () => {
     expect(writeOff(office, 94, '5.1.x7b')).toMatchObject({ said: { code: 'write_off_only_frees' } });
     office.admit('9.1.k3f', 98);
     expect(writeOff(office, 0, '5.1.x7b')).toMatchObject({ counts: { freed: 3, heldBack: 3 } });
-    expect(office.tickets.reserves.heldBack.view()).toMatchObject([{ items: [{ n: 25 }] }, { items: [{ first: 98, last: 100 }] }]);
+    expect(office.shop.reserves.heldBack.view()).toMatchObject([{ items: [{ n: 25 }] }, { items: [{ first: 98, last: 100 }] }]);
   });
 
   it.each([
@@ -148,19 +148,19 @@ describe('the reserve of a recovery', () => {
   ])('shares the numbers of a lent reserve, which are on sale again once both %s and %s are written off', (first, second) => {
     const office = recoverOffice();
     writeOff(office, 0, first);
-    expect(office.tickets.inventory.get('match')!.state().free[0]![0]).toBeGreaterThan(10);
+    expect(office.shop.inventory.get('match')!.state().free[0]![0]).toBeGreaterThan(10);
     writeOff(office, 0, second);
-    expect(office.tickets.inventory.get('match')!.state().free).toEqual([[1, 100]]);
+    expect(office.shop.inventory.get('match')!.state().free).toEqual([[1, 100]]);
     expect(office.matchEvent).toMatchObject({ sold: 0, remaining: 100 });
-    expect(office.tickets.reserves.heldBack.view()).toEqual([]);
+    expect(office.shop.reserves.heldBack.view()).toEqual([]);
     for (const id of [first, second]) expect(writeOff(office, 3, id)).toMatchObject({ said: { code: 'write_off_only_frees' } });
   });
 
   it('takes no more room for a million numbers than for a few', () => {
-    const tickets = bootstrapSite(event('a', 1_000_000));
-    tickets.apply(2, recovery([{ event: 'a', n: 999_999 }]));
-    const result = applyOne(tickets, { op: 'write-off', reserve: '2.1.k3f', soldUpTo: [{ event: 'a', upTo: 500_000 }] });
+    const shop = bootstrapSite(event('a', 1_000_000));
+    shop.apply(2, recovery([{ event: 'a', n: 999_999 }]));
+    const result = applyOne(shop, { op: 'write-off', reserve: '2.1.k3f', soldUpTo: [{ event: 'a', upTo: 500_000 }] });
     expect(result).toMatchObject({ counts: { freed: 499_999, heldBack: 500_000 } });
-    expect(JSON.stringify([result, tickets.reserves.state(), tickets.reserves.heldBack.view()]).length).toBeLessThan(1_000);
+    expect(JSON.stringify([result, shop.reserves.state(), shop.reserves.heldBack.view()]).length).toBeLessThan(1_000);
   });
 });

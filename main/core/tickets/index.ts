@@ -39,5 +39,5 @@ export {
   toShiftRefund,
 } from './shiftRefunds';
 export { toRefund, toShiftView, toTransaction } from './shifts';
+export { commandFingerprint, EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, ShopState } from './shopState';
 export { checkSigner, findHeldBackReserve, findSignerStanding, toSignerStanding } from './signers';
-export { commandFingerprint, EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, Tickets } from './tickets';

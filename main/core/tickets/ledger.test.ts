@@ -16,22 +16,22 @@ it.each(STEPS.flatMap((first) => STEPS.slice(first).map((second) => [first, seco
     const office = new TestBoxOffice();
     office.execute({ ...buy('sale', '3 match'), secret: 7 });
     const records: LedgerRecord[] = [];
-    const ledger = new Ledger(() => office.tickets, []);
+    const ledger = new Ledger(() => office.shop, []);
     const digests = ['a', 'b', 'c'].map((letter) => letter.repeat(CODE_DIGEST_LENGTH));
     for (const fields of [{ op: 'print', digests }, { op: 'confirm' }]) {
-      const command = { ...fields, sale, tickets, requestId: fields.op, kiosk: 1, clerk: 'ann', issued: office.tickets.applied, at: 0 };
+      const command = { ...fields, sale, tickets, requestId: fields.op, kiosk: 1, clerk: 'ann', issued: office.shop.applied, at: 0 };
       records.push(ledger.planCommand(command as OfflineCommand, 10_000, []) as LedgerRecord);
       ledger.add(records.at(-1)!);
     }
     for (const step of STEPS) {
       for (const [index, at] of refundSteps.entries())
         if (at === step) expect(office.execute({ op: 'void', sale, tickets: [tickets[index]!] })).toMatchObject({ ok: true });
-      const restarted = new Ledger(() => office.tickets, records);
+      const restarted = new Ledger(() => office.shop, records);
       for (const reader of [ledger, restarted])
-        expect((reader.findPrintState(sale) ?? office.tickets.sales.find(sale)!).confirmed[2], `at step ${step}`).toBe(true);
+        expect((reader.findPrintState(sale) ?? office.shop.sales.find(sale)!).confirmed[2], `at step ${step}`).toBe(true);
       for (const report of ledger.listReportableCommands(1)) office.execute(commandSchema.parse(report));
     }
-    expect(new Ledger(() => office.tickets, records).unreportedCommands()).toEqual([]);
-    expect(office.tickets.sales.find(sale)!.claims[2]).toBe(1);
+    expect(new Ledger(() => office.shop, records).unreportedCommands()).toEqual([]);
+    expect(office.shop.sales.find(sale)!.claims[2]).toBe(1);
   },
 );

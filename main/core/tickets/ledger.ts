@@ -33,7 +33,7 @@ import {
   toSoldItems,
 } from './sales';
 import { findLastEntry } from './scans';
-import { commandFingerprint, type Tickets } from './tickets';
+import { commandFingerprint, type ShopState } from './shopState';
 
 type SaleRecord = Extract<LedgerRecord, { t: 'sale' }>;
 type PaperCommand = Extract<OfflineCommand, { op: 'print' | 'confirm' }>;
@@ -69,9 +69,9 @@ export class Ledger {
   /** The offline commands that have not been seen in the log yet, oldest first. The keys come from `deriveSubject`. */
   private readonly commandsToReport = new Map<string, OfflineCommand[]>();
 
-  /** Replays the records. `state` returns this kiosk's replicated state, which may be older than the ledger after a restart. */
+  /** Replays the records. `shop` returns this kiosk's replicated state, which may be older than the ledger after a restart. */
   constructor(
-    private readonly state: () => Tickets,
+    private readonly shop: () => ShopState,
     records: readonly LedgerRecord[],
   ) {
     for (const record of records) this.add(record);
@@ -116,7 +116,7 @@ export class Ledger {
   findUnreportedSale(id: string): ReserveSale | null {
     if (!this.salesToReport.has(id)) return null;
     const { sale, opening } = this.sales.get(id)!;
-    if (this.state().sales.findReported(sale) === null)
+    if (this.shop().sales.findReported(sale) === null)
       return opening === undefined ? sale : { ...sale, shift: this.findOwnDrawer(opening, sale) };
     this.salesToReport.delete(id);
     return null;
@@ -184,7 +184,7 @@ export class Ledger {
   findOpenShiftNumber(clerk: string): number | null {
     const opening = this.lastOpening;
     const shift = opening !== null && usesDrawer(clerk, opening) ? this.findOwnDrawer(opening.requestId, opening) : null;
-    return shift !== null && this.state().shifts.isOpen(shift) ? shift : null;
+    return shift !== null && this.shop().shifts.isOpen(shift) ? shift : null;
   }
 
   /** Reports whether the ledger has the result of a request. */
@@ -224,8 +224,8 @@ export class Ledger {
   /** Returns the ledger record for selling from a reserve, or a refusal. It does not change the ledger. `at` is in ms since 1970. */
   planSale(command: BuyCommand, reserve: Reserve, at: number): SaleRecord | Refused {
     if (command.packages !== undefined) return refuse('buy', 'not_allowed', 'package_needs_network');
-    const state = this.state();
-    const order = resolveOrder(state, command);
+    const shop = this.shop();
+    const order = resolveOrder(shop, command);
     if ('ok' in order) return order;
     const hasQuota = order.lines.some(({ pool, categoryIndex }) => pool.remainingQuota(categoryIndex) !== null);
     if (hasQuota || command.hold !== undefined) return refuse('buy', 'not_allowed', 'needs_network');
@@ -240,7 +240,7 @@ export class Ledger {
       if (remaining < n) return { ...refuse('buy', 'not_enough', 'few_left_here', spec.name, remaining), remaining };
       unsoldByEvent.set(spec.id, numbers);
     }
-    const payment = resolveBuyPayment(command, order.total, state.venueSettings!);
+    const payment = resolveBuyPayment(command, order.total, shop.venueSettings!);
     if ('ok' in payment) return payment;
     const items = order.lines.map(({ n, ...line }) =>
       toReserveItem({ ...line, tickets: unsoldByEvent.get(line.pool.spec.id)!.splice(0, n) }),
@@ -278,7 +278,7 @@ export class Ledger {
     const subject = deriveSubject(command);
     const claims = inFlight.filter((other) => other.op === 'print' || (other.op === 'admit' && other.action === 'in')) as OfflineCommand[];
     const result = this.execute(command, [...claims.filter((other) => deriveSubject(other) === subject), ...this.listUnreported(subject)]);
-    return result.ok ? { t: 'command', command, result: { ...result, slot: this.state().applied, offline: true } } : result;
+    return result.ok ? { t: 'command', command, result: { ...result, slot: this.shop().applied, offline: true } } : result;
   }
 
   /**
@@ -286,7 +286,7 @@ export class Ledger {
    * defaults to the unreported scans of the same ticket.
    */
   checkScan(scan: Scan, earlierScans = this.listUnreported(deriveSubject({ op: 'admit', ...scan }))): ReturnType<typeof checkOfflineScan> {
-    const result = checkOfflineScan(this.state(), scan, earlierScans as AdmitCommand[]);
+    const result = checkOfflineScan(this.shop(), scan, earlierScans as AdmitCommand[]);
     if (!result.ok || !result.unreported) return result;
     // The log does not know the category of an unreported ticket, but the kiosk that sold it does.
     const item = this.findSale(scan.sale!)?.items.find(({ pool, tickets }) => pool.spec.id === scan.event && tickets.includes(scan.number));
@@ -295,7 +295,7 @@ export class Ledger {
 
   /** Returns what the code with this head says, or null if neither the applied log nor this ledger has a claim to print such a code. */
   findCode(head: string): SignedTicket | null {
-    const { codeDigests, sales } = this.state();
+    const { codeDigests, sales } = this.shop();
     const key = deriveDigestKey(head);
     const claims = codeDigests.list(key).map((claim) => ({ ...claim, sale: sales.read(claim.sale) }));
     const offlineClaim = this.claimedCodes.get(key);
@@ -325,7 +325,7 @@ export class Ledger {
     const result = toUnreportedResult(offlineSale);
     if (command.op !== 'buy' || command.packages !== undefined || formatItems(command) !== formatItems(result))
       return refuseReusedId(command);
-    const sale = this.state().sales.findReported(offlineSale);
+    const sale = this.shop().sales.findReported(offlineSale);
     if (sale === null) return result;
     return sale.status === 'cancelled' ? refuseCancelled(command) : toBuyResult(sale);
   }
@@ -336,13 +336,13 @@ export class Ledger {
     if (found === null) return null;
     const sale = { ...found, ...this.findPrintState(id) };
     const findEntry = (ticketIndex: number) => this.findEntry(sale, ticketIndex);
-    if (sale.row !== UNSTORED_SALE_FIELDS.row) return this.state().view(sale, findEntry);
+    if (sale.row !== UNSTORED_SALE_FIELDS.row) return this.shop().view(sale, findEntry);
     return { ...toSaleView(sale, [], (ticketIndex) => findEntry(ticketIndex) ?? undefined), unreported: true };
   }
 
   /** Returns the last entry of a sold ticket, by the log and the unreported scans, or null if it is unused. */
   findEntry(sale: Sale, ticketIndex: number): Admission | null {
-    const { admissions, scans } = this.state();
+    const { admissions, scans } = this.shop();
     const logged = sale.row === UNSTORED_SALE_FIELDS.row ? null : admissions.find({ sale: sale.row, ticketIndex });
     if (this.commandsToReport.size === 0) return logged;
     const { id } = identifySoldTicket(sale, ticketIndex);
@@ -359,16 +359,15 @@ export class Ledger {
 
   /** Computes the result of a command. `earlierCommands` lists the unreported commands for the same drawer, ticket or sale. */
   private execute(command: OfflineCommand, earlierCommands: readonly OfflineCommand[]): CommandResult {
-    const state = this.state();
+    const shop = this.shop();
     switch (command.op) {
       case 'admit':
         return this.checkScan(command, earlierCommands);
       case 'shift': {
         const { action, kiosk } = command;
         invariant(action.kind === 'open', `a drawer's ${action.kind} is executed offline`);
-        if (earlierCommands.length > 0 || state.shifts.findOpen(kiosk) !== null)
-          return refuse('shift', 'not_allowed', 'shift_open_already');
-        return { ok: true, op: 'shift', shift: 0, expected: action.float, slot: state.applied };
+        if (earlierCommands.length > 0 || shop.shifts.findOpen(kiosk) !== null) return refuse('shift', 'not_allowed', 'shift_open_already');
+        return { ok: true, op: 'shift', shift: 0, expected: action.float, slot: shop.applied };
       }
       default: {
         const sale = this.findSale(command.sale);
@@ -405,13 +404,13 @@ export class Ledger {
     const [first] = commands;
     // A manager may have imported one of this ledger's sales from a backup.
     const sale =
-      (first?.op === 'print' || first?.op === 'confirm') && this.sales.has(first.sale) ? this.state().sales.find(first.sale) : null;
+      (first?.op === 'print' || first?.op === 'confirm') && this.sales.has(first.sale) ? this.shop().sales.find(first.sale) : null;
     if (sale?.own === false)
       for (const command of commands.splice(0)) {
         const record = this.commands.get(command.offline!);
         commands.push(...(record?.command === command && !this.isReported(command) ? withoutFirstPrints(record, sale) : [command]));
       }
-    while (commands.length > 0 && this.isReported(commands[0]!)) commands.splice(0, 1, ...listFollowUps(this.state(), commands[0]!));
+    while (commands.length > 0 && this.isReported(commands[0]!)) commands.splice(0, 1, ...listFollowUps(this.shop(), commands[0]!));
     if (commands.length === 0) this.commandsToReport.delete(subject);
     return commands;
   }
@@ -421,24 +420,24 @@ export class Ledger {
    * has a shift open. The kiosk has had the same drawer all along, so it uses that shift. Work that is handed in must not.
    */
   private findOwnDrawer(opening: RequestId, { kiosk }: Pick<Command, 'kiosk'>): number | null {
-    const state = this.state();
-    if (state.findStoredResult(opening) === null) return null;
-    return findOpenedShift(state, opening) ?? state.shifts.findOpen(kiosk)?.shift ?? null;
+    const shop = this.shop();
+    if (shop.findStoredResult(opening) === null) return null;
+    return findOpenedShift(shop, opening) ?? shop.shifts.findOpen(kiosk)?.shift ?? null;
   }
 
   private isReported(command: OfflineCommand): boolean {
-    return this.state().findKnownResult(command) !== null;
+    return this.shop().findKnownResult(command) !== null;
   }
 
   private findSale(id: string): Sale | null {
     const offlineSale = this.findUnreportedSale(id);
-    return offlineSale === null ? this.state().sales.find(id) : this.toSale(offlineSale);
+    return offlineSale === null ? this.shop().sales.find(id) : this.toSale(offlineSale);
   }
 
   /** Converts an offline sale to a `Sale`. Returns null if one of its events or categories is not in the applied log yet. */
   private toSale(offlineSale: ReserveSale): Sale | null {
     const items = offlineSale.items.flatMap(({ event, category, ...item }) => {
-      const pool = this.state().inventory.get(event);
+      const pool = this.shop().inventory.get(event);
       const categoryIndex = pool?.spec.categories.findIndex(({ id }) => id === category) ?? -1;
       return pool === undefined || categoryIndex === -1 ? [] : [{ ...item, pool, categoryIndex }];
     });
@@ -476,15 +475,15 @@ export function deriveSubject(
 }
 
 /** Returns what has to be reported in place of a command that the log has refused. */
-export function listFollowUps(state: Tickets, command: OfflineCommand): OfflineCommand[] {
+export function listFollowUps(shop: ShopState, command: OfflineCommand): OfflineCommand[] {
   if (command.op !== 'print' && command.op !== 'confirm') return [];
-  const sale = state.findStoredResult(command.requestId)?.result.ok === false ? state.sales.find(command.sale) : null;
+  const sale = shop.findStoredResult(command.requestId)?.result.ok === false ? shop.sales.find(command.sale) : null;
   return (sale?.status === 'live' && splitAfterRefund(command, sale)) || [];
 }
 
 /** Returns the number that the log has given to a shift that was opened offline, or null if it lacks the opening or has refused it. */
-export function findOpenedShift(state: Tickets, opening: RequestId): number | null {
-  const result = state.findStoredResult(opening)?.result;
+export function findOpenedShift(shop: ShopState, opening: RequestId): number | null {
+  const result = shop.findStoredResult(opening)?.result;
   return result?.ok && result.op === 'shift' ? result.shift : null;
 }
 

@@ -33,7 +33,7 @@ it('keeps the ids from before a recovery', () => {
   const { office } = runSite('k3f');
   office.apply({ ...recovery(), generation: 3, tag: 'x7b' });
   expect(office.execute(buy('next', '1 match'))).toMatchObject({ sale: '11.1.x7b' });
-  expect(['5.1.k3f', '5.1.x7b', '11.1.k3f'].map((id) => office.tickets.sale(id)?.requestId)).toEqual(['sale', undefined, undefined]);
+  expect(['5.1.k3f', '5.1.x7b', '11.1.k3f'].map((id) => office.shop.sale(id)?.requestId)).toEqual(['sale', undefined, undefined]);
   office.sellOffline('offline', '1 match');
   expect(office.settle()).toMatchObject({ sales: [{ sale: '3.1001' }] });
 });

@@ -9,7 +9,7 @@ import { NO_OP } from '../../paxos';
 import { Random } from '../../simulator/random';
 import { commandsIn, type Value, valueSchema } from '../formats/values';
 import { batch, bootstrap, event, fakeEnrolment, fakeKey, PIN, setTime } from './fixtures';
-import { Tickets } from './index';
+import { ShopState } from './index';
 import { drawListCommand } from './testing/lists';
 import { listTickets, Model } from './testing/model';
 import { drawPackageCommand } from './testing/packages';
@@ -44,7 +44,7 @@ const OUTCOMES = {
 };
 
 /** Generates a random command. It usually refers to existing sales, holds and shifts, and often uses boundary values as amounts. */
-function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly Command[], now: number): Command {
+function drawCommand(random: Random, shop: ShopState, earlierCommands: readonly Command[], now: number): Command {
   const pick = <const T extends unknown[]>(...values: T): T[number] => random.pick(values);
   const sometimes = <T>(chance: number, value: T) => (random.chance(chance) ? value : undefined);
   const pickEvent = () => pick('match', 'match', 'match', 'gala', 'gala', 'solo', 'opera');
@@ -52,7 +52,7 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
 
   const recentSales = earlierCommands
     .slice(-25)
-    .flatMap(({ requestId }) => tickets.findSaleByRequest(requestId) ?? [])
+    .flatMap(({ requestId }) => shop.findSaleByRequest(requestId) ?? [])
     .slice(-3);
   const target = recentSales.length > 0 && random.chance(0.95) ? random.pick(recentSales) : null;
   const sale = target?.sale ?? '1.1';
@@ -60,9 +60,9 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
     target !== null && random.chance(0.95) ? random.pick(listTickets(target.items)) : { event: 'match', number: 9 };
   const someTickets = Array.from({ length: random.int(1, 2) }, pickTicket);
   const pages = random.chance(0.25) ? { tickets: [], receipt: true } : { tickets: someTickets };
-  const hold = pick('1.1', ...tickets.events().flatMap(({ holds = [], lostHolds = [] }) => [...holds, ...lostHolds].map(({ id }) => id)));
-  const shift = Math.max(1, tickets.shifts.lastShiftNumber + pick(-1, 0, 0, 0, 0, 0, 1));
-  const cash = tickets.shifts.view(shift)?.expected ?? 0;
+  const hold = pick('1.1', ...shop.events().flatMap(({ holds = [], lostHolds = [] }) => [...holds, ...lostHolds].map(({ id }) => id)));
+  const shift = Math.max(1, shop.shifts.lastShiftNumber + pick(-1, 0, 0, 0, 0, 0, 1));
+  const cash = shop.shifts.view(shift)?.expected ?? 0;
   const items = Array.from({ length: pick(1, 1, 2, 3) }, () => ({
     event: random.chance(0.7) ? pick('match', 'gala') : pickEvent(),
     category: random.chance(0.03) ? 'vip' : pick('adult', 'adult', 'child'),
@@ -75,12 +75,12 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
     { kind: 'split', cash: pick(700, 701, 1_200) },
   ];
   const options = { payment: sometimes(0.5, pick(...payments)), expects: sometimes(0.1, 1_200), hold: sometimes(0.15, hold) };
-  const buy = { op: 'buy', items, ...options, shift: sometimes(tickets.shifts.lastShiftNumber > 0 ? 0.6 : 0.05, shift) };
+  const buy = { op: 'buy', items, ...options, shift: sometimes(shop.shifts.lastShiftNumber > 0 ? 0.6 : 0.05, shift) };
   const manager = sometimes(0.3, true);
   const ticket = pickTicket();
   const gate = random.chance(0.8) ? ticket.event : pick('solo', { from: 0, to: 1 });
   // Sales have no secret here, so the first code of a ticket has none either.
-  const secret = random.pick([undefined, ...tickets.ticketSecrets({ sale, ...ticket }).slice(1)]);
+  const secret = random.pick([undefined, ...shop.ticketSecrets({ sale, ...ticket }).slice(1)]);
   const manual = ticket.number % 2 === 0 || undefined;
   const admit = { op: 'admit', action: pick('in', 'in', 'out', 'undo'), sale, ...ticket, secret, gate, manager, manual };
   const category = pick('adult', 'child', 'child', 'vip');
@@ -118,9 +118,9 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
   const toRequestId = (index: number) => `r${index}`;
   const nearbyId = toRequestId(Math.max(0, earlierCommands.length + random.int(-4, 2)));
   // A sale whose cash has left its drawer is rare, so it is cancelled or corrected more often than others.
-  const uncovered = recentSales.filter((other) => other.shift !== null && !tickets.shifts.hasCash(other.shift, other.total));
+  const uncovered = recentSales.filter((other) => other.shift !== null && !shop.shifts.hasCash(other.shift, other.total));
   // So is a change of members whose request was cancelled before it arrived.
-  const isCancelled = tickets.sales.findByRequest(toRequestId(earlierCommands.length))?.status === 'never';
+  const isCancelled = shop.sales.findByRequest(toRequestId(earlierCommands.length))?.status === 'never';
   const contents = pick(
     ...uncovered.map(({ requestId }) => ({ op: 'cancel', target: requestId })),
     ...uncovered.map((other) => ({ op: 'payment', sale: other.sale, payment: { kind: 'card' } })),
@@ -164,11 +164,11 @@ function drawCommand(random: Random, tickets: Tickets, earlierCommands: readonly
     ),
   );
   const drawPackage = () => {
-    const drawn = drawPackageCommand(random, tickets, pickEvent);
+    const drawn = drawPackageCommand(random, shop, pickEvent);
     return drawn.op === 'buy' ? { ...buy, ...drawn } : drawn;
   };
   const body = random.chance(0.15)
-    ? drawListCommand(random, tickets, ['match', 'match', 'gala', pickEvent()], 5)
+    ? drawListCommand(random, shop, ['match', 'match', 'gala', pickEvent()], 5)
     : random.chance(0.15)
       ? drawPackage()
       : contents;
@@ -207,40 +207,40 @@ function drawLog(seed: number) {
   const random = new Random(seed);
   const rosterRandom = new Random(seed + SEEDS.length);
   const recountRandom = new Random(seed + 2 * SEEDS.length);
-  const tickets = new Tickets();
+  const shop = new ShopState();
   const commands: Command[] = [];
   const entries: { slot: number; value: Value; results: readonly CommandResult[]; hash: string }[] = [];
   const enrolments = [1, 2].map((kiosk) => fakeKey(kiosk).enrolment);
   let value: Value = { ...bootstrap(...EVENTS), enrolments, locality: { ...VENUE_SETTINGS, currency: random.pick(['USD', 'CHF']) } };
   for (let slot = 1; slot <= SLOT_COUNT; slot += 1) {
-    entries.push({ slot, value, results: tickets.apply(slot, value), hash: tickets.hash });
+    entries.push({ slot, value, results: shop.apply(slot, value), hash: shop.hash });
     // The time jumps ahead now and then, and is set back by a little or by a lot.
     const stepMs = random.chance(0.2) ? random.pick([600_000, -600_000, -90_000]) : random.pick([-1, 0, 0, 0, 1, 30_000, 60_000]);
-    const at = Math.max(0, tickets.now + stepMs);
+    const at = Math.max(0, shop.now + stepMs);
     const setsTimeBack = stepMs < -1 ? { setsTimeBack: true as const } : {};
     const count = random.int(0, 4);
-    for (let drawn = 0; drawn < count; drawn += 1) commands.push(drawCommand(random, tickets, commands, at));
+    for (let drawn = 0; drawn < count; drawn += 1) commands.push(drawCommand(random, shop, commands, at));
     const rareCommands = rosterRandom.chance(0.2) ? [drawRosterCommand(rosterRandom)] : [];
     if (recountRandom.chance(0.1)) rareCommands.push(drawRecount(recountRandom));
     value = count === 0 ? NO_OP : { kind: 'batch', at, ...setsTimeBack, commands: [...commands.slice(-count), ...rareCommands] };
   }
-  return { seed, tickets, entries };
+  return { seed, shop, entries };
 }
 
 const LOGS = SEEDS.map(drawLog);
 
-function readState(tickets: Tickets) {
+function readState(shop: ShopState) {
   return [
-    tickets.hash,
-    tickets.events(),
-    tickets.deadline,
-    tickets.memberships,
-    tickets.roster.state(),
-    tickets.sales.replacements,
-    tickets.lists.all,
-    [...tickets.packages.values()],
-    [...tickets.clerks.values()],
-    tickets.shifts.list(null, 99),
+    shop.hash,
+    shop.events(),
+    shop.deadline,
+    shop.memberships,
+    shop.roster.state(),
+    shop.sales.replacements,
+    shop.lists.all,
+    [...shop.packages.values()],
+    [...shop.clerks.values()],
+    shop.shifts.list(null, 99),
   ];
 }
 
@@ -249,60 +249,60 @@ slowIt('random logs reach every outcome', () => {
   const reachedOutcomes = new Set(results.map((result) => `${result.op} ${result.ok ? 'ok' : result.said.code}`));
   const expectedOutcomes = Object.entries(OUTCOMES).flatMap(([op, codes]) => codes.split(/\s+/).map((code) => `${op} ${code}`));
   expect(expectedOutcomes.filter((outcome) => !reachedOutcomes.has(outcome))).toEqual([]);
-  expect(LOGS.some(({ tickets }) => tickets.events().some(({ lostHolds }) => lostHolds))).toBe(true);
+  expect(LOGS.some(({ shop }) => shop.events().some(({ lostHolds }) => lostHolds))).toBe(true);
 });
 
 it('a log gives the results, the sales and the ticket counts that the model predicts', () => {
-  for (const { seed, tickets, entries } of LOGS) {
+  for (const { seed, shop, entries } of LOGS) {
     const model = new Model();
     for (const { slot, value, results } of entries) {
       expect(() => model.check(slot, value, results), `seed ${seed}`).not.toThrow();
       for (const id of results.map((_, index) => `${slot}.${index + 1}`))
-        expect(tickets.sale(id)?.requestId).toBe(model.sales.get(id)?.requestId);
+        expect(shop.sale(id)?.requestId).toBe(model.sales.get(id)?.requestId);
     }
     for (const [id, { status, payment, receipt, tickets: sold }] of model.sales) {
-      expect(tickets.sale(id), `seed ${seed}`).toMatchObject({ status, payment, receipts: receipt.claims });
-      const prices = tickets.sale(id)!.items.flatMap((item) => item.tickets.map(() => [item.categoryName, item.price]));
+      expect(shop.sale(id), `seed ${seed}`).toMatchObject({ status, payment, receipts: receipt.claims });
+      const prices = shop.sale(id)!.items.flatMap((item) => item.tickets.map(() => [item.categoryName, item.price]));
       expect(prices, `seed ${seed}`).toEqual(sold.map(({ categoryName, price }) => [categoryName, price]));
     }
     const paid = [...model.sales.values()].flatMap((sale) => sale.tickets).filter(({ price, returned }) => price > 0 && !returned);
     for (const [id, { status }] of model.events) {
       const due = paid.filter((ticket) => ticket.event === id && status === 'cancelled');
       const expected = due.length === 0 ? null : { tickets: due.length, cents: due.reduce((sum, { price }) => sum + price, 0) };
-      expect(tickets.inventory.get(id)!.refundsDue, `seed ${seed}`).toEqual(expected);
+      expect(shop.inventory.get(id)!.refundsDue, `seed ${seed}`).toEqual(expected);
     }
-    expect(tickets.packages, `seed ${seed}`).toEqual(model.packages.all);
+    expect(shop.packages, `seed ${seed}`).toEqual(model.packages.all);
     const counts = [...model.events].map(([id, pool]) => ({
       id,
       capacity: pool.capacity,
       sold: pool.sold.size,
       remaining: pool.available(),
-      open: pool.isOnSale(tickets.now),
+      open: pool.isOnSale(shop.now),
     }));
-    expect(tickets.events(), `seed ${seed}`).toMatchObject(counts);
+    expect(shop.events(), `seed ${seed}`).toMatchObject(counts);
   }
 });
 
 it('a time that is wrong for a while, in either direction, leaves the state as it was', () => {
   for (const { seed, entries } of LOGS.slice(0, 30)) {
-    const tickets = new Tickets();
+    const shop = new ShopState();
     for (const { slot, value } of entries) {
-      tickets.apply(slot, value);
+      shop.apply(slot, value);
       // What an earlier wrong time has left behind gets another chance: a lost hold may return, and a needless reopening may end.
-      const hasTraces = tickets.inventory.pools.some((pool) => pool.view().lostHolds || (pool.state().reopening?.at ?? 0) > tickets.now);
+      const hasTraces = shop.inventory.pools.some((pool) => pool.view().lostHolds || (pool.state().reopening?.at ?? 0) > shop.now);
       if ((slot + seed) % 5 !== 0 || hasTraces) continue;
-      for (const errorMs of [365 * 86_400_000, 120_000, -120_000, -tickets.now]) {
-        const copy = new Tickets(tickets.snapshot());
-        for (const at of [Math.max(0, tickets.now + errorMs), tickets.now]) setTime(copy, at);
-        expect([copy.events(), copy.deadline], `seed ${seed}, slot ${slot}`).toEqual([tickets.events(), tickets.deadline]);
+      for (const errorMs of [365 * 86_400_000, 120_000, -120_000, -shop.now]) {
+        const copy = new ShopState(shop.snapshot());
+        for (const at of [Math.max(0, shop.now + errorMs), shop.now]) setTime(copy, at);
+        expect([copy.events(), copy.deadline], `seed ${seed}, slot ${slot}`).toEqual([shop.events(), shop.deadline]);
       }
     }
   }
 });
 
 it('another kiosk computes the same from a log that was sent as JSON, even if it continues from snapshots', () => {
-  for (const { seed, tickets, entries } of LOGS.slice(0, 30)) {
-    let otherKiosk = new Tickets();
+  for (const { seed, shop, entries } of LOGS.slice(0, 30)) {
+    let otherKiosk = new ShopState();
     let snapshot = otherKiosk.snapshot();
     const hashParts = () => snapshot.parts.map(({ bytes }) => createHash('sha1').update(bytes).digest('hex'));
     let partHashes = hashParts();
@@ -314,29 +314,29 @@ it('another kiosk computes the same from a log that was sent as JSON, even if it
       const original = otherKiosk;
       snapshot = original.snapshot();
       partHashes = hashParts();
-      otherKiosk = new Tickets(snapshot);
+      otherKiosk = new ShopState(snapshot);
       for (const laterEntry of entries.slice(slot, slot + 5)) original.apply(laterEntry.slot, laterEntry.value);
     }
-    expect(readState(otherKiosk), `seed ${seed}`).toEqual(readState(tickets));
+    expect(readState(otherKiosk), `seed ${seed}`).toEqual(readState(shop));
   }
 });
 
 it('a kiosk knows the result of exactly those commands that would be duplicates, and repeating them changes nothing', () => {
   for (const { seed, entries } of LOGS.slice(0, 50)) {
-    const tickets = new Tickets();
+    const shop = new ShopState();
     for (const { slot, value } of entries) {
       const [first] = commandsIn(value);
-      const knownResult = first && tickets.findKnownResult(first);
-      const [result] = tickets.apply(slot, value);
+      const knownResult = first && shop.findKnownResult(first);
+      const [result] = shop.apply(slot, value);
       if (knownResult) expect(result, `seed ${seed}`).toEqual({ ...knownResult, duplicate: true });
       else expect(result?.duplicate, `seed ${seed}`).toBeUndefined();
-      if (first && !knownResult && commandsIn(value).length === 1) expect(tickets.findKnownResult(first), `seed ${seed}`).toEqual(result);
+      if (first && !knownResult && commandsIn(value).length === 1) expect(shop.findKnownResult(first), `seed ${seed}`).toEqual(result);
     }
-    const before = readState(tickets).slice(1);
+    const before = readState(shop).slice(1);
     for (const command of entries.flatMap(({ value }) => commandsIn(value))) {
-      const results = tickets.apply(tickets.applied + 1, batch({ ...command, kiosk: 9, clerk: 'eve', at: 0 }));
-      expect(results, `seed ${seed}`).toEqual([{ ...tickets.findKnownResult(command), duplicate: true }]);
+      const results = shop.apply(shop.applied + 1, batch({ ...command, kiosk: 9, clerk: 'eve', at: 0 }));
+      expect(results, `seed ${seed}`).toEqual([{ ...shop.findKnownResult(command), duplicate: true }]);
     }
-    expect(readState(tickets).slice(1), `seed ${seed}`).toEqual(before);
+    expect(readState(shop).slice(1), `seed ${seed}`).toEqual(before);
   }
 });

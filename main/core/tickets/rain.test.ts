@@ -14,11 +14,11 @@ beforeEach(() => {
   office = new TestBoxOffice();
   office.changeEvent({ starts: toIso('18T19:00'), ends: toIso('18T21:00'), salesEnd: toIso('18T19:45') });
   office.execute({ ...buy('family', '3 match'), secret: SECRET });
-  sale = `${office.tickets.applied}.1`;
+  sale = `${office.shop.applied}.1`;
 });
 
 const manage = (kind: string, time = '18T19:30') => office.execute({ op: 'event', at: toTime(time), action: { kind, event: 'match' } });
-const sell = (time: string) => office.execute(buy(`sale-${office.tickets.applied}`, '1 match', { at: toTime(time) }));
+const sell = (time: string) => office.execute(buy(`sale-${office.shop.applied}`, '1 match', { at: toTime(time) }));
 
 /** Scans a ticket at a gate that follows the clock. */
 function scan(number: number, time: string, fields: object = {}) {
@@ -28,7 +28,7 @@ function scan(number: number, time: string, fields: object = {}) {
 
 /** Reports a scan that an offline gate has accepted. */
 const report = (number: number, time: string, fields: object = {}) =>
-  scan(number, time, { kiosk: 2, offline: `scan-${office.tickets.applied}`, ...fields });
+  scan(number, time, { kiosk: 2, offline: `scan-${office.shop.applied}`, ...fields });
 
 describe('a game that is moved', () => {
   it('takes its end and its end of sales along, unless they are given', () => {
@@ -70,7 +70,7 @@ describe('a postponed game', () => {
     office.execute({ op: 'hold', action: { kind: 'make', event: 'match', n: 2, for: 'Lee', until: toIso('18T18:30') } });
     manage('postpone', '18T18:00');
     sell('22T12:00');
-    expect([office.matchEvent.holds?.length, office.tickets.deadline]).toEqual([1, null]);
+    expect([office.matchEvent.holds?.length, office.shop.deadline]).toEqual([1, null]);
     resume();
     expect(office.matchEvent.holds?.map(({ until }) => ({ until }))).toEqual(holds);
   });
@@ -104,11 +104,11 @@ describe('used tickets that are made valid again', () => {
   it('admit one guest once more, for that game only', () => {
     office.execute({ op: 'event', action: { kind: 'create', event: event('gala', 5) } });
     office.execute({ ...buy('both', '1 gala + 1 match'), secret: SECRET });
-    const both = { sale: `${office.tickets.applied}.1` };
+    const both = { sale: `${office.shop.applied}.1` };
     const scanAll = () => [scan(11, '18T19:00'), scan(14, '18T19:00', both), scan(1, '18T19:00', { ...both, event: 'gala' })];
     scanAll();
     manage('revalidate');
-    expect(office.tickets.events().map(({ inside }) => inside)).toEqual([undefined, 1]);
+    expect(office.shop.events().map(({ inside }) => inside)).toEqual([undefined, 1]);
     expect(scanAll()).toMatchObject([{ ok: true, inside: 1 }, { ok: true, inside: 2 }, { reason: 'already_used' }]);
     expect(scan(11, '18T19:40')).toMatchObject({ reason: 'already_used' });
   });
@@ -137,7 +137,7 @@ describe('used tickets that are made valid again', () => {
     sell('18T19:40');
     expect([report(11, '18T19:00'), report(12, '18T19:35')]).toMatchObject([{ reason: 'too_late' }, { ok: true }]);
     expect([scan(11, '18T19:41'), scan(12, '18T19:41')]).toMatchObject([{ ok: true }, { reason: 'already_used' }]);
-    expect(office.tickets.reserves.alarms).toEqual([]);
+    expect(office.shop.reserves.alarms).toEqual([]);
   });
 });
 
@@ -151,14 +151,14 @@ describe('an offline gate’s admission', () => {
     sell('18T19:30');
     change();
     expect(report(11, '18T16:00')).toMatchObject({ ok: true, inside: 1 });
-    expect(office.tickets.reserves.alarms).toEqual([]);
+    expect(office.shop.reserves.alarms).toEqual([]);
     expect(report(11, '18T16:01', { kiosk: 3 })).toMatchObject({ reason: 'already_used' });
-    expect(office.tickets.reserves.alarms).toMatchObject([{ note: { kind: 'admitted_twice' } }]);
+    expect(office.shop.reserves.alarms).toMatchObject([{ note: { kind: 'admitted_twice' } }]);
   });
 
   it('raises an alarm if its game is cancelled', () => {
     manage('cancel');
     report(11, '18T19:00');
-    expect(office.tickets.reserves.alarms).toMatchObject([{ note: { kind: 'admitted_invalid' } }]);
+    expect(office.shop.reserves.alarms).toMatchObject([{ note: { kind: 'admitted_invalid' } }]);
   });
 });

@@ -7,8 +7,8 @@ import { UnprintedSales } from '../../office/reports/unprintedSales';
 import { deriveSecret } from './commands/replace';
 import { buy } from './fixtures';
 import { Ledger } from './ledger';
+import { ShopState } from './shopState';
 import { TestBoxOffice } from './testing/office';
-import { Tickets } from './tickets';
 
 const SALE = '4.1';
 const FIRST_SECRET = 7;
@@ -18,12 +18,12 @@ const ticket = (number: number) => ({ event: 'match', number });
 function openOffice() {
   const office = new TestBoxOffice();
   office.execute({ ...buy('sale', '3 match'), secret: FIRST_SECRET, own: true });
-  const nextSeed = () => String(office.tickets.applied).padStart(32, '0');
+  const nextSeed = () => String(office.shop.applied).padStart(32, '0');
   const replace = (numbers: number[], fields = {}) =>
     office.execute({ op: 'replace', sale: SALE, tickets: numbers.map(ticket), seed: nextSeed(), kiosk: 2, at: 9_000, ...fields });
-  const secret = (number: number) => office.tickets.ticketSecrets({ sale: SALE, ...ticket(number) }).at(-1)!;
+  const secret = (number: number) => office.shop.ticketSecrets({ sale: SALE, ...ticket(number) }).at(-1)!;
   const paper = (op: 'print' | 'confirm', fields = {}) =>
-    office.execute({ op, sale: SALE, tickets: [ticket(11)], issued: office.tickets.applied, ...fields });
+    office.execute({ op, sale: SALE, tickets: [ticket(11)], issued: office.shop.applied, ...fields });
   return { office, replace, secret, paper };
 }
 
@@ -69,14 +69,14 @@ describe('a replacement', () => {
     const { office, replace, secret } = openOffice();
     const command = { op: 'replace', sale: SALE, seed: 'ab'.repeat(16), requestId: 'r', kiosk: 1, clerk: 'ann', issued: 0, at: 0 } as const;
     const result = replace([11], command)!;
-    const shown = JSON.stringify([office.tickets.sale(SALE), toLoggedCommand(command, result)]);
+    const shown = JSON.stringify([office.shop.sale(SALE), toLoggedCommand(command, result)]);
     for (const hidden of [command.seed, String(secret(11))]) expect(shown).not.toContain(hidden);
   });
 
   it('is never printed as an original, not even by the owner of the sale', () => {
     const { office, replace, paper } = openOffice();
     replace([11]);
-    expect(office.tickets.sale(SALE)!.replacements).toMatchObject([{ number: 11, copy: 1 }]);
+    expect(office.shop.sale(SALE)!.replacements).toMatchObject([{ number: 11, copy: 1 }]);
     paper('confirm', { missing: [0] });
     expect(paper('print', { incarnation: 'incarnation1' })).toMatchObject({ copies: [1] });
   });
@@ -95,10 +95,10 @@ describe('a replacement', () => {
 
   it('is offered for printing at the kiosk that made it, until a page with the new code is confirmed', () => {
     const { office, replace, paper } = openOffice();
-    const list = () => new UnprintedSales({ tickets: office.tickets, escrow: office, siteTime: 0 }).list();
+    const list = () => new UnprintedSales({ shop: office.shop, escrow: office, siteTime: 0 }).list();
     for (const op of ['print', 'confirm'] as const) paper(op, { tickets: [11, 12, 13].map(ticket) });
     expect(list()).toEqual([]);
-    const issued = office.tickets.applied;
+    const issued = office.shop.applied;
     replace([11]);
     paper('confirm', { issued });
     expect(list()).toMatchObject([{ sale: SALE, kiosk: 2 }]);
@@ -110,10 +110,10 @@ describe('a replacement', () => {
 
 describe('an offline gate', () => {
   function goOffline(office: TestBoxOffice) {
-    const known = { tickets: new Tickets(office.tickets.snapshot()) };
-    const ledger = new Ledger(() => known.tickets, []);
+    const known = { shop: new ShopState(office.shop.snapshot()) };
+    const ledger = new Ledger(() => known.shop, []);
     const scan = (secret: number, action: AdmitCommand['action'] = 'in', sale = SALE) => {
-      const fields = { requestId: `scan${ledger.length}`, kiosk: 3, clerk: 'ann', issued: known.tickets.applied, at: 0 };
+      const fields = { requestId: `scan${ledger.length}`, kiosk: 3, clerk: 'ann', issued: known.shop.applied, at: 0 };
       const record = ledger.planCommand({ op: 'admit', ...fields, action, sale, ...ticket(11), secret, gate: 'match' }, 10_000, []);
       if ('ok' in record) return record.reason;
       ledger.add(record);
@@ -136,7 +136,7 @@ describe('an offline gate', () => {
     replace([11]);
     expect([secret(11), secret(11), FIRST_SECRET].map((code) => scan(code))).toEqual(['ok', 'already_used', 'already_used']);
     expect(report()).toEqual([true]);
-    expect(office.tickets.reserves.alarms).toEqual([]);
+    expect(office.shop.reserves.alarms).toEqual([]);
   });
 
   it.each([false, true])('admits the holder after the finder, and the report lists the finder (heard in between: %s)', (hasHeard) => {
@@ -144,10 +144,10 @@ describe('an offline gate', () => {
     const { known, scan, report } = goOffline(office);
     replace([11]);
     expect(scan(FIRST_SECRET)).toBe('ok');
-    if (hasHeard) known.tickets = office.tickets;
+    if (hasHeard) known.shop = office.shop;
     expect(scan(secret(11))).toBe('ok');
     expect(report()).toEqual([false, true]);
-    expect(office.tickets.reserves.alarms).toMatchObject([{ note: { kind: 'admitted_invalid', number: 11, scan: { kiosk: 3 } } }]);
+    expect(office.shop.reserves.alarms).toMatchObject([{ note: { kind: 'admitted_invalid', number: 11, scan: { kiosk: 3 } } }]);
   });
 
   it('admits each unknown code once, and the reports list all but the valid one', () => {
@@ -160,7 +160,7 @@ describe('an offline gate', () => {
       ...Array(3).fill('already_used'),
     ]);
     expect(report()).toEqual([false, true, false]);
-    expect(office.tickets.reserves.alarms).toHaveLength(2);
+    expect(office.shop.reserves.alarms).toHaveLength(2);
   });
 
   it('does not admit an unknown code for a ticket that it knows to be used or refunded', () => {
@@ -181,7 +181,7 @@ describe('an offline gate', () => {
     replace([11]);
     expect([scan(FIRST_SECRET), scan(FIRST_SECRET, 'undo')]).toEqual(['ok', 'ok']);
     report();
-    expect(office.tickets.reserves.alarms).toEqual([]);
+    expect(office.shop.reserves.alarms).toEqual([]);
   });
 });
 

@@ -3,7 +3,7 @@ import { LIST_CODES_MAX, MAX_EVENTS, MAX_LISTS } from '../../../shared/constants
 import { MAX_CLERKS } from '../../../shared/domain/clerks';
 import { FREE_EPOCHS } from '../formats/epochs';
 import { valueSchema } from '../formats/values';
-import { Tickets } from './index';
+import { ShopState } from './index';
 import { LOG_FILES, readLines, replay } from './testing/replay';
 
 /** If one of these tests fails, an updated kiosk would disagree with its own log and with the other kiosks: change the code, not the data. */
@@ -11,7 +11,7 @@ import { LOG_FILES, readLines, replay } from './testing/replay';
 it.for(LOG_FILES)('the logs in %s give the hashes and snapshots of release 0.8.0', (file) => {
   const stored = readLines(file);
   let index = 0;
-  for (const line of replay(stored, { valueSchema, create: () => new Tickets() })) {
+  for (const line of replay(stored, { valueSchema, create: () => new ShopState() })) {
     expect(line, `line ${index + 1}`).toEqual(stored[index]);
     index += 1;
   }

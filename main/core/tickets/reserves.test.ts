@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { LedgerRecord } from '../formats/ledger';
 import { buy, event, PIN, recovery } from './fixtures';
+import { EXPIRY_SLOTS } from './shopState';
 import { RESERVE_ID, TestBoxOffice } from './testing/office';
-import { EXPIRY_SLOTS } from './tickets';
 
 describe('a reserve', () => {
   it('counts as left, and is sold by nobody else', () => {
@@ -51,7 +51,7 @@ describe('a reserve', () => {
     const office = new TestBoxOffice();
     office.execute(buy('a', '95 match'));
     office.settle();
-    expect(office.tickets.deadline).toBe(10_000);
+    expect(office.shop.deadline).toBe(10_000);
     office.execute(buy('b', '1 match', { at: 10_000 }));
     expect(office.lend(RESERVE_ID)).toMatchObject({ lent: [{ event: 'match' }] });
   });
@@ -79,17 +79,17 @@ describe('a reported sale', () => {
     office.execute(buy('b', '1 match'));
     office.execute({ op: 'shift', action: { kind: 'close', shift: 1, counted: 2_200 } });
     office.execute({ op: 'event', action: { kind: 'cancel', event: 'match' } });
-    while (office.tickets.applied <= EXPIRY_SLOTS) office.tickets.apply(office.tickets.applied + 1, { kind: 'no-op' });
+    while (office.shop.applied <= EXPIRY_SLOTS) office.shop.apply(office.shop.applied + 1, { kind: 'no-op' });
     expect(office.settle([offlineSale])).toMatchObject({
       notes: [{ kind: 'event_cancelled' }, { kind: 'price_changed' }, { kind: 'shift_closed' }],
       freed: [{ tickets: [4, 5, 6, 7, 8, 9, 10] }],
     });
     expect(office.settle([offlineSale])).toMatchObject({ sales: [], freed: [] });
     const items = [{ printed: [0], confirmed: [false] }, { printed: [0, 0] }];
-    expect(office.tickets.sale('3.1001')).toMatchObject({ at: 5_000, clerk: 'ann', shift: 1, total: 2_200, receipts: 0, items });
-    expect(office.tickets.sale('6.1')).toMatchObject({ requestId: 'b' });
-    expect(office.tickets.sale(`${office.tickets.applied - 1}.1`)).toBeNull();
-    expect(office.tickets.shifts.view(1)).toMatchObject({ expected: 0, closed: { reportedSince: { cash: { cents: 2_200 } } } });
+    expect(office.shop.sale('3.1001')).toMatchObject({ at: 5_000, clerk: 'ann', shift: 1, total: 2_200, receipts: 0, items });
+    expect(office.shop.sale('6.1')).toMatchObject({ requestId: 'b' });
+    expect(office.shop.sale(`${office.shop.applied - 1}.1`)).toBeNull();
+    expect(office.shop.shifts.view(1)).toMatchObject({ expected: 0, closed: { reportedSince: { cash: { cents: 2_200 } } } });
   });
 
   it('gets a note if its event was closed, a quota was set or its clerk was disabled', () => {
@@ -196,7 +196,7 @@ describe('a lost reserve', () => {
     expect(office.admit('5.1001', 1)).toMatchObject({ ok: true });
     office.settle([offlineSale]);
     office.execute({ op: 'import', sale: { ...offlineSale, sale: '5.1001', requestId: 'b' } });
-    expect(['3.1001', '5.1001'].map((id) => office.tickets.sale(id)!.items[0]!.states)).toEqual([['good'], ['used']]);
+    expect(['3.1001', '5.1001'].map((id) => office.shop.sale(id)!.items[0]!.states)).toEqual([['good'], ['used']]);
   });
 
   it('stays lent after an import, whose tickets count as printed', () => {
@@ -226,8 +226,8 @@ describe('a lost reserve', () => {
     });
     lostOffice.settle();
     recoveredOffice.apply(recovery([{ event: 'match', n: 0 }]));
-    const highest = lostOffice.tickets.reserves.open[0]!.items[0]!.tickets.at(-1)!;
-    expect(recoveredOffice.tickets.inventory.get('match')!.takeIfFree(highest)).toBe(false);
+    const highest = lostOffice.shop.reserves.open[0]!.items[0]!.tickets.at(-1)!;
+    expect(recoveredOffice.shop.inventory.get('match')!.takeIfFree(highest)).toBe(false);
   });
 });
 
@@ -244,7 +244,7 @@ describe('a report', () => {
       office.execute({ op: 'admit', action: 'in', sale: '1.1', event: 'match', number, gate: 'match', offline: `scan${number}` });
     const countAlarmsAt = (at: number) => {
       office.apply({ kind: 'batch', at, commands: [] });
-      return office.tickets.reserves.alarms.length;
+      return office.shop.reserves.alarms.length;
     };
     expect([86_399_999, 86_400_000].map(countAlarmsAt)).toEqual([203, 200]);
   });

@@ -8,9 +8,9 @@ import { Random } from '../../simulator/random';
 import { FREE_EPOCHS } from '../formats/epochs';
 import type { Value } from '../formats/values';
 import { batch, bootstrap, change, event, fakeEnrolment, fakeKey, PIN, recovery } from './fixtures';
+import { ShopState } from './shopState';
 import { Model } from './testing/model';
 import { RESERVE_ID, TestBoxOffice } from './testing/office';
-import { Tickets } from './tickets';
 
 /** Kiosks 1 to 3 are in the site file, and vote. */
 function openSite() {
@@ -21,7 +21,7 @@ function openSite() {
   const steal = (kiosks: number[], kiosk = 2) => office.execute({ op: 'stolen', kiosk, kiosks });
   const apply = (kind: 'remove' | 'retire', kiosk: number) => office.execute({ op: 'change', change: { kind, kiosk }, outcome: 'done' });
   const handIn = (...keys: KeyRecord[]) => office.execute({ op: 'import', kiosk: 2, sale: SALE, keys });
-  const listStates = () => office.tickets.roster.keys.map(({ enrolment, state }) => `${enrolment.kiosk} ${state}`).join(', ');
+  const listStates = () => office.shop.roster.keys.map(({ enrolment, state }) => `${enrolment.kiosk} ${state}`).join(', ');
   return { office, enrol, steal, apply, handIn, listStates };
 }
 
@@ -29,7 +29,7 @@ const SALE = new TestBoxOffice().sellOffline('offline', '1 match');
 const refusal = (code: string) => ({ ok: false, said: { code } });
 
 /** Generates an entry that changes keys or votes. Numbers and keys often clash. */
-function drawValue(random: Random, { applied, roster, members, memberships }: Tickets): Value {
+function drawValue(random: Random, { applied, roster, members, memberships }: ShopState): Value {
   const drawKiosk = () => random.int(1, 7);
   const drawKey = (kiosk = drawKiosk()) =>
     fakeKey(kiosk, random.pick([...KEY_STATES, 'known']), `${random.pick(['site', 'other'])}${kiosk}`);
@@ -67,19 +67,19 @@ it('in any log, keys move as the model predicts and never back, and each move st
   const reached = new Set<string>();
   for (let seed = 0; seed < byDepth({ quick: 40, all: 100, nightly: 2_000 }); seed += 1) {
     const [random, model] = [new Random(seed), new Model()];
-    let tickets = new Tickets();
+    let shop = new ShopState();
     let value: Value = {
       ...bootstrap(event('match', 100)),
       members: [1, 2, 3].map((kiosk) => member(kiosk)),
       enrolments: [1, 2, 3, 4].map((kiosk) => fakeKey(kiosk).enrolment),
     };
-    for (let slot = 1; slot <= 5 * ALPHA; slot += 1, value = drawValue(random, tickets)) {
-      const [before, where] = [tickets.roster.keys, `seed ${seed}, slot ${slot}`];
-      model.check(slot, value, tickets.apply(slot, value));
-      if (slot % 20 === 0) tickets = new Tickets(tickets.snapshot());
-      const { roster } = tickets;
+    for (let slot = 1; slot <= 5 * ALPHA; slot += 1, value = drawValue(random, shop)) {
+      const [before, where] = [shop.roster.keys, `seed ${seed}, slot ${slot}`];
+      model.check(slot, value, shop.apply(slot, value));
+      if (slot % 20 === 0) shop = new ShopState(shop.snapshot());
+      const { roster } = shop;
       const kiosks = listKiosksIn(roster.keys, ...KEY_STATES);
-      const actual = [kiosks.map((kiosk) => [kiosk, roster.stateOf(kiosk)]), roster.state().joining, tickets.matchesEpochs];
+      const actual = [kiosks.map((kiosk) => [kiosk, roster.stateOf(kiosk)]), roster.state().joining, shop.matchesEpochs];
       expect(actual, where).toEqual([[...model.keyStates], [...model.joining], true]);
       for (const [index, { enrolment, state }] of before.entries()) {
         const now = roster.keys[index]!;
@@ -96,14 +96,14 @@ it('starts no epoch at a command that only repeats what the log has, because eve
   const { office, enrol, steal } = openSite();
   const addMember = () => office.execute({ op: 'change', kiosk: 2, change: { kind: 'add', kiosk: 1 }, outcome: 'already' });
   const run = () => [enrol(4), enrol(5), steal([3]), addMember()];
-  const before = office.tickets.epochs.length;
+  const before = office.shop.epochs.length;
   expect([...run(), ...run()].filter((result) => !result?.ok)).toEqual([]);
-  expect([office.tickets.epochs.length - before, office.tickets.matchesEpochs]).toEqual([3, true]);
+  expect([office.shop.epochs.length - before, office.shop.matchesEpochs]).toEqual([3, true]);
 });
 
 it('keeps the last epochs for revocations', () => {
   const { office, enrol, steal, apply, handIn, listStates } = openSite();
-  office.tickets.epochs = new Array(FREE_EPOCHS - 1).fill(office.tickets.epochs.at(-1));
+  office.shop.epochs = new Array(FREE_EPOCHS - 1).fill(office.shop.epochs.at(-1));
   expect([enrol(4), enrol(5)]).toMatchObject([{ ok: true }, refusal('too_many_changes')]);
   expect([steal([3]), apply('retire', 4), handIn(fakeKey(6))]).toMatchObject(Array(3).fill({ ok: true }));
   expect(listStates()).toBe('1 known, 2 known, 3 stolen, 4 retired');
@@ -132,13 +132,13 @@ describe('a recovery', () => {
     office.apply({ ...recovery(), members: [member(2)], keys: [fakeKey(3, 'retired'), fakeKey(5), fakeKey(6, 'stolen')] });
     expect(listStates()).toBe('1 left_behind, 2 known, 3 retired, 4 left_behind, 5 left_behind, 6 stolen');
     expect([enrol(4, 'machine4', 2), enrol(5, 'other', 2)]).toMatchObject(Array(2).fill(refusal('number_taken')));
-    expect([enrol(7, 'new', 1), office.tickets.roster.isJoining(4)]).toMatchObject([refusal('kiosk_left_behind'), false]);
+    expect([enrol(7, 'new', 1), office.shop.roster.isJoining(4)]).toMatchObject([refusal('kiosk_left_behind'), false]);
   });
 
   it('withholds the reserve of a kiosk that it names as stolen', () => {
     const { office } = openSite();
     office.apply({ ...recovery(), members: [member(2)], keys: [fakeKey(1, 'stolen')] });
-    expect(office.tickets.reserves.get(RESERVE_ID)).toMatchObject({ state: 'stolen' });
+    expect(office.shop.reserves.get(RESERVE_ID)).toMatchObject({ state: 'stolen' });
   });
 });
 
@@ -146,16 +146,16 @@ describe('enrol', () => {
   it('records who enrolled a kiosk, and lets it join until it is a member', () => {
     const { office, enrol } = openSite();
     enrol(4, 'new', 2, { clerk: 'ann', approver: 'mia' });
-    expect(office.tickets.roster.get(4)).toMatchObject({ enrolment: { by: 2 }, clerk: 'mia' });
-    expect(office.tickets.roster.isJoining(4)).toBe(true);
+    expect(office.shop.roster.get(4)).toMatchObject({ enrolment: { by: 2 }, clerk: 'mia' });
+    expect(office.shop.roster.isJoining(4)).toBe(true);
     office.setMembers(1, 2, 3, 4);
-    expect(office.tickets.roster.isJoining(4)).toBe(false);
+    expect(office.shop.roster.isJoining(4)).toBe(false);
   });
 
   it('gives a number to one machine, and a machine one number', () => {
     const { office, enrol, steal } = openSite();
     expect([enrol(4), enrol(4, 'machine4', 2)]).toMatchObject([{ ok: true }, { ok: true }]);
-    expect(office.tickets.roster.enrolledKiosks).toMatchObject([{ enrolment: { kiosk: 4, by: 1 } }]);
+    expect(office.shop.roster.enrolledKiosks).toMatchObject([{ enrolment: { kiosk: 4, by: 1 } }]);
     steal([3]);
     for (const result of [enrol(4, 'other'), enrol(5, 'machine4'), enrol(2, 'site2'), enrol(3)])
       expect(result).toMatchObject(refusal('number_taken'));
@@ -194,7 +194,7 @@ describe('stolen', () => {
     steal([4]);
     const action = { kind: 'add', target: 'eve', name: 'Eve', permissions: ['clerks'], pin: PIN };
     const addClerk = (kiosk: number) => office.execute({ op: 'clerk', kiosk, action });
-    expect([addClerk(4), office.tickets.clerks.size, addClerk(2)]).toMatchObject([refusal('kiosk_stolen'), 0, { ok: true }]);
+    expect([addClerk(4), office.shop.clerks.size, addClerk(2)]).toMatchObject([refusal('kiosk_stolen'), 0, { ok: true }]);
   });
 
   it('ends the reset code, and takes no new one that the thief may have sent', () => {
@@ -203,12 +203,12 @@ describe('stolen', () => {
     const setCode = (kiosk: number) => office.execute({ op: 'reset-code', kiosk, hash });
     setCode(2);
     steal([3]);
-    expect(office.tickets.resetCodeHash).toBeNull();
+    expect(office.shop.resetCodeHash).toBeNull();
     expect(setCode(2)).toMatchObject(refusal('change_pending'));
     office.setMembers(1, 2);
     expect([setCode(3), setCode(2)]).toMatchObject([refusal('kiosk_stolen'), { ok: true }]);
     steal([3], 1);
-    expect(office.tickets.resetCodeHash).toBe(hash);
+    expect(office.shop.resetCodeHash).toBe(hash);
   });
 
   it('always leaves a member that is not stolen', () => {

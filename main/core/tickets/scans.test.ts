@@ -5,9 +5,9 @@ import { Random } from '../../simulator/random';
 import { applyOne, bootstrapSite, buy, event } from './fixtures';
 import { Ledger } from './ledger';
 import { identifyTicket, listArrivals } from './scans';
+import { ShopState } from './shopState';
 import { fakeDigests, fakeList } from './testing/lists';
 import { Model } from './testing/model';
-import { Tickets } from './tickets';
 
 const SEEDS = Array.from({ length: byDepth({ quick: 40, all: 100, nightly: 5_000 }) }, (_, index) => index + 1);
 const LIST = fakeList('a');
@@ -25,12 +25,12 @@ const CUT_OFF_GATES = [2, 3];
 function playEvening(seed: number, copyCount: number, skewMs: number) {
   const random = new Random(seed);
   const match = { ...event('match', 10), reentry: true };
-  const tickets = bootstrapSite(match);
+  const shop = bootstrapSite(match);
   const model = new Model([match]);
   const apply = (command: Parameters<typeof applyOne>[1]) => {
-    const full = { requestId: `r${tickets.applied}`, kiosk: 1, clerk: 'ann', issued: 0, at: 0, ...command };
-    const result = applyOne(tickets, full);
-    model.check(tickets.applied, { kind: 'batch', at: full.at, commands: [full] }, [result]);
+    const full = { requestId: `r${shop.applied}`, kiosk: 1, clerk: 'ann', issued: 0, at: 0, ...command };
+    const result = applyOne(shop, full);
+    model.check(shop.applied, { kind: 'batch', at: full.at, commands: [full] }, [result]);
     return result;
   };
   apply(buy('sale', '1 match'));
@@ -40,7 +40,7 @@ function playEvening(seed: number, copyCount: number, skewMs: number) {
   apply({ ...LIST, action: { kind: 'change', ...settings, draft: { id: 'one', count: 1 } } });
 
   const cutOff = (kiosk: number) => {
-    const known = new Tickets(tickets.snapshot());
+    const known = new ShopState(shop.snapshot());
     return { kiosk, known, ledger: new Ledger(() => known, []), skewMs: random.int(-skewMs, skewMs), reports: [] as AdmitCommand[] };
   };
   const gates = new Map<number, ReturnType<typeof cutOff>>();
@@ -71,7 +71,7 @@ function playEvening(seed: number, copyCount: number, skewMs: number) {
   apply({ op: 'event', action: { kind: 'open', event: 'match' }, at: now + skewMs });
   for (let waiting = [...gates.values()]; ; ) {
     waiting = waiting.filter(({ reports }) => reports.length > 0);
-    if (waiting.length === 0) return { tickets, people, pool: tickets.inventory.get('match')! };
+    if (waiting.length === 0) return { shop, people, pool: shop.inventory.get('match')! };
     apply(random.pick(waiting).reports.shift()!);
   }
 }
@@ -85,21 +85,21 @@ it('once all gates have reported, the count is the people inside, with copies an
 
 it('honest guests raise no alarm, are counted once, and may return only if they have left', () => {
   for (const seed of SEEDS) {
-    const { tickets, pool, people } = playEvening(seed, 1, 0);
-    expect(tickets.reserves.alarms, `seed ${seed}`).toEqual([]);
+    const { shop, pool, people } = playEvening(seed, 1, 0);
+    expect(shop.reserves.alarms, `seed ${seed}`).toEqual([]);
     for (const { ticket, isInside, hasCome } of people) {
-      const arrivals = listArrivals(tickets.scans.list(identifyTicket(pool, ticket)));
+      const arrivals = listArrivals(shop.scans.list(identifyTicket(pool, ticket)));
       expect([arrivals.holder !== null, arrivals.others], `seed ${seed}`).toEqual([hasCome, []]);
-      const { ok } = applyOne(tickets, { op: 'admit', action: 'in', ...ticket, event: 'match', gate: 'match' });
+      const { ok } = applyOne(shop, { op: 'admit', action: 'in', ...ticket, event: 'match', gate: 'match' });
       expect(ok, `seed ${seed}`).toBe(!isInside);
     }
   }
 });
 
 it('an exit of somebody who never came in counts for nothing', () => {
-  const tickets = bootstrapSite({ ...event('match', 10), reentry: true });
-  applyOne(tickets, buy('sale', '1 match'));
-  const scan = (action: GateAction) => applyOne(tickets, { op: 'admit', action, ...TICKETS[0], event: 'match', gate: 'match' });
+  const shop = bootstrapSite({ ...event('match', 10), reentry: true });
+  applyOne(shop, buy('sale', '1 match'));
+  const scan = (action: GateAction) => applyOne(shop, { op: 'admit', action, ...TICKETS[0], event: 'match', gate: 'match' });
   expect([scan('out'), scan('out'), scan('in'), scan('in')]).toMatchObject([
     { ok: true, unmatched: true, inside: 0 },
     { ok: true, unmatched: true, inside: 0 },

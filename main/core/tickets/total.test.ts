@@ -16,7 +16,7 @@ import { listLeftovers } from '../../service/status/leftovers';
 import { findLostHoldsWarning, listMissingReserveWarnings, listReserveAlarms } from '../../service/status/reserveViews';
 import { Random } from '../../simulator/random';
 import type { AppliedEntry } from '../formats/appliedEntry';
-import { Tickets } from './index';
+import { ShopState } from './index';
 import { LogGenerator } from './testing/generate';
 
 const SLOT_COUNT = 80;
@@ -27,69 +27,65 @@ const FIRST_SEED = Number(process.env.QK_FIRST_SEED ?? 1);
 
 /** Applies a generated log, and does with it all that a kiosk does. Returns the kinds of commands that have succeeded. */
 async function runLog(seed: number): Promise<string[]> {
-  const [tickets, verifier] = [new Tickets(), new HistoryVerifier()];
-  const generator = new LogGenerator(new Random(seed), tickets);
+  const [shop, verifier] = [new ShopState(), new HistoryVerifier()];
+  const generator = new LogGenerator(new Random(seed), shop);
   const entries: AppliedEntry[] = [];
   /** A kiosk that restarts from its snapshot again and again. */
-  let restarted = new Tickets();
+  let restarted = new ShopState();
   for (let slot = 1; slot <= SLOT_COUNT; slot += 1) {
     const value = generator.next();
-    const results = tickets.apply(slot, value);
+    const results = shop.apply(slot, value);
     generator.learn(value, results);
-    const entry = { slot, ballot: ZERO_BALLOT, value, results, hash: tickets.hash };
+    const entry = { slot, ballot: ZERO_BALLOT, value, results, hash: shop.hash };
     entries.push(entry);
     expect(verifier.verify(JSON.parse(JSON.stringify(entry)))?.what, `the audit of slot ${slot}`).toBeUndefined();
     restarted.apply(slot, value);
-    expect(restarted.hash, `the hash of a restarted kiosk in slot ${slot}`).toBe(tickets.hash);
-    if (slot % SNAPSHOT_INTERVAL === 0) restarted = new Tickets(restarted.snapshot());
+    expect(restarted.hash, `the hash of a restarted kiosk in slot ${slot}`).toBe(shop.hash);
+    if (slot % SNAPSHOT_INTERVAL === 0) restarted = new ShopState(restarted.snapshot());
   }
   expect((await verifier.computeTotals()).slots).toBe(SLOT_COUNT);
-  show(tickets, entries);
-  await report(tickets, entries);
-  const handIn = handInSchema.parse(await toHandIn('uid', tickets));
+  show(shop, entries);
+  await report(shop, entries);
+  const handIn = handInSchema.parse(await toHandIn('uid', shop));
   const reports = { shiftReport: async () => ({ movements: [] }) };
   await summarizeHandIn(handIn, {
     reports,
     self: { id: 1 },
-    engine: { tickets, config: { dataFolder: '' } },
+    engine: { shop, config: { dataFolder: '' } },
     files: { site: { uid: 'uid' } },
   });
   return entries.flatMap(({ results }) => results.flatMap(({ ok, op }) => (ok ? op : [])));
 }
 
-function show(tickets: Tickets, entries: readonly AppliedEntry[]): void {
-  const site = { ...tickets.venueSettings!, events: tickets.events(), packages: [...tickets.packages.values()], clerks: [] };
+function show(shop: ShopState, entries: readonly AppliedEntry[]): void {
+  const site = { ...shop.venueSettings!, events: shop.events(), packages: [...shop.packages.values()], clerks: [] };
   const views = entries.map(toLogEntryView);
   for (const view of views) formatLogEntry(view, site);
   for (const messages of Object.values(CATALOGUES))
     for (const command of views.flatMap(({ commands }) => commands))
       for (const describe of [describeLoggedCommand, describeOutcome]) describe(command, { ...site, messages });
-  const state = { ...site, applied: tickets.applied, members: [], reserves: [], heldBack: tickets.reserves.heldBack.view() };
+  const state = { ...site, applied: shop.applied, members: [], reserves: [], heldBack: shop.reserves.heldBack.view() };
   new ShowText({ op: 'show', all: true }, { ok: true, op: 'show', state } as unknown as ShowResponse, site).formatState();
-  for (const warning of [
-    ...listReserveAlarms(tickets, []),
-    ...listMissingReserveWarnings(tickets),
-    findLostHoldsWarning(tickets) ?? [],
-  ].flat())
+  for (const warning of [...listReserveAlarms(shop, []), ...listMissingReserveWarnings(shop), findLostHoldsWarning(shop) ?? []].flat())
     toEnglish(warning);
-  listLeftovers(tickets, Date.UTC(2027, 5), () => true);
+  listLeftovers(shop, Date.UTC(2027, 5), () => true);
 }
 
-async function report(tickets: Tickets, entries: readonly AppliedEntry[]): Promise<void> {
+async function report(shop: ShopState, entries: readonly AppliedEntry[]): Promise<void> {
   const reports = new Reports({
-    tickets: () => tickets,
+    shop: () => shop,
     now: () => Date.UTC(2027, 5),
     listUnreportedSales: () => [],
     history: { range: async (from, to) => entries.slice(from - 1, to).map(toLogEntryView) },
     kioskName: String,
     readCode: () => ({ ok: false, why: { code: 'stopped', values: [] } }),
     site: 'test',
-    venueSettings: () => tickets.venueSettings!,
+    venueSettings: () => shop.venueSettings!,
   });
   for (const { shape } of exportSchema.options)
     await reports.exportCsv(exportSchema.parse({ what: shape.what.value, ...('query' in shape && { query: {} }) }), 'en');
   await reports.membershipChanges();
-  for (const shift of tickets.shifts.list(null, 10)) await reports.shiftReport(shift);
+  for (const shift of shop.shifts.list(null, 10)) await reports.shiftReport(shift);
 }
 
 it('every command that the log accepts can be applied, saved, shown, reported and audited', {

@@ -12,7 +12,7 @@ import { getEventPhase, isOnDay } from '../../../shared/domain/eventTimes';
 import { buildCalendar, buildGame, IMPOSSIBLE_RULE } from '../../../shared/testing/calendar';
 import { DEPTH } from '../../../shared/testing/depth';
 import { tempPath } from '../../../shared/testing/folder';
-import type { Tickets } from '../../core/tickets';
+import type { ShopState } from '../../core/tickets';
 import { applyOne, bootstrapSite, buy, event } from '../../core/tickets/fixtures';
 import { formatImport as formatForSite, importEvents, readCalendarWithTimeout } from './eventImport';
 import { STATUS, showResponse } from './testing/service';
@@ -21,22 +21,22 @@ const EXAMPLE = path.resolve(import.meta.dirname, '../../../docs/examples/ucsb-s
 const TEMPLATE = '--capacity 50 --price adult=12,child=5';
 const HOME = 'LOCATION:Harder Stadium';
 
-let tickets: Tickets;
+let shop: ShopState;
 beforeEach(() => {
   vi.setSystemTime('2027-01-01T12:00:00Z');
-  tickets = bootstrapSite(event('parking', 10));
+  shop = bootstrapSite(event('parking', 10));
 });
 
 const toCommand = (action: EventAction) => ({
   op: 'event' as const,
   action,
-  requestId: `r${tickets.applied}`,
+  requestId: `r${shop.applied}`,
   kiosk: 1,
   clerk: 'operator',
-  issued: tickets.applied,
+  issued: shop.applied,
   at: 0,
 });
-const apply = (action: EventAction) => applyOne(tickets, toCommand(action));
+const apply = (action: EventAction) => applyOne(shop, toCommand(action));
 
 /** Stands in for a kiosk, with the real schemas and the real state machine. */
 async function execute(request: Request): Promise<Response> {
@@ -44,7 +44,7 @@ async function execute(request: Request): Promise<Response> {
   if (request.op === 'event') return apply(request.action) as unknown as Response;
   if (request.op !== 'show') return STATUS;
   const shown = showResponse(request, 1);
-  return { ...shown, state: { ...shown.state, events: tickets.events() } };
+  return { ...shown, state: { ...shown.state, events: shop.events() } };
 }
 
 async function importGames(options: string, ...games: string[]) {
@@ -54,11 +54,11 @@ async function importGames(options: string, ...games: string[]) {
 }
 
 const listIds = () =>
-  tickets
+  shop
     .events()
     .slice(1)
     .map(({ id }) => id);
-const findEvent = (uid: string) => tickets.events().find((other) => other.uid === uid)!;
+const findEvent = (uid: string) => shop.events().find((other) => other.uid === uid)!;
 
 const formatImport = (response: Parameters<typeof formatForSite>[0]) => formatForSite(response, STATUS);
 
@@ -82,7 +82,7 @@ describe('a first import', () => {
     const otherKiosk = async (request: Request) => {
       // This kiosk gives its events different ids, so that only the uid can reveal the duplicates.
       if (request.op !== 'event' || request.action.kind !== 'create') return execute(request);
-      return execute({ ...request, action: { kind: 'create', event: { ...request.action.event, id: `x${tickets.applied}` } } });
+      return execute({ ...request, action: { kind: 'create', event: { ...request.action.event, id: `x${shop.applied}` } } });
     };
     const staleState = Promise.resolve(showResponse({ op: 'show' }, 1));
     const responses = await Promise.all(
@@ -146,13 +146,13 @@ describe('a second import', () => {
     await importGames('', buildGame(uid, 'Us vs A', ':20270109T190000', HOME));
     const [id = ''] = listIds();
     apply({ kind: 'change', event: id, name: 'Derby', capacity: 70, salesEnd: '2027-01-09T20:00:00-08:00' });
-    applyOne(tickets, buy('sale', `2 ${id}`));
+    applyOne(shop, buy('sale', `2 ${id}`));
     const moved = buildGame(uid, '[W] Us vs A', ':20270110T140000', HOME);
     expect(await importGames('--all', moved)).toMatchObject({
       games: [{ status: 'moved', outcome: 'skipped', sold: 2, from: { starts: '2027-01-09T19:00:00-08:00' } }],
     });
     await importGames('--moves', moved);
-    expect(tickets.events().slice(1)).toMatchObject([
+    expect(shop.events().slice(1)).toMatchObject([
       { name: 'Derby', capacity: 70, starts: '2027-01-10T14:00:00-08:00', salesEnd: '2027-01-10T15:00:00-08:00' },
     ]);
     expect(await importGames('', moved)).toMatchObject({ games: [{ status: 'unchanged' }] });
@@ -187,7 +187,7 @@ describe('a second import', () => {
       games: [{ status: 'cancelled' }, { status: 'typed' }],
       missing: ['13-01-13'],
     });
-    expect(tickets.events().map(({ open }) => open)).toEqual([true, true, true, true]);
+    expect(shop.events().map(({ open }) => open)).toEqual([true, true, true, true]);
   });
 });
 
@@ -239,7 +239,7 @@ describe('a game that is rained out', () => {
 
 /** A game at a time such as `0109T12`, in 2027. */
 const gameAt = (uid: string, time: string, name = 'Us vs A') => buildGame(uid, name, `:2027${time}0000`, HOME);
-const listTimes = () => tickets.events().flatMap(({ starts }) => starts?.slice(5, 13).replace('-', '') ?? []);
+const listTimes = () => shop.events().flatMap(({ starts }) => starts?.slice(5, 13).replace('-', '') ?? []);
 
 /** Returns every rotation of a list, forwards and backwards. For three items, these are all orders. */
 const listOrders = <T>(items: readonly T[]) =>
@@ -249,9 +249,9 @@ const listOrders = <T>(items: readonly T[]) =>
 function importWithAnswers(games: readonly string[], limit = games.length): number {
   const { entries } = readCalendar(buildCalendar(...games), STATUS.timeZone, Date.now());
   const moves = new Map<string, string>();
-  const plan = (events = tickets.events()) => planImport(entries, events, STATUS, Date.now(), moves).games;
+  const plan = (events = shop.events()) => planImport(entries, events, STATUS, Date.now(), moves).games;
   // The window lists events in the order of their creation, and `show` by date.
-  const [parking, ...imported] = tickets.events();
+  const [parking, ...imported] = shop.events();
   const [asCreated, ...others] = listOrders(imported).map((events) => plan([parking!, ...events]));
   for (const other of others) expect(other, 'the plan for another order of the events').toEqual(asCreated);
   for (const [index, { uid }] of entries.entries()) {
@@ -277,13 +277,13 @@ describe.each([
   const earlier = () => game('0102T19', 'Us vs B');
   const scan = (action: 'in' | 'out') =>
     expect(
-      applyOne(tickets, { ...toCommand({ kind: 'open', event: id }), op: 'admit', action, sale, event: id, number: 1, gate: id }).ok,
+      applyOne(shop, { ...toCommand({ kind: 'open', event: id }), op: 'admit', action, sale, event: id, number: 1, gate: id }).ok,
     ).toBe(true);
   let sale: string;
   beforeEach(async () => {
     await importGames('--reentry yes', earlier(), game('0109T19'));
-    applyOne(tickets, buy('sale', `6 ${id}`));
-    sale = `${tickets.applied}.1`;
+    applyOne(shop, buy('sale', `6 ${id}`));
+    sale = `${shop.applied}.1`;
     vi.setSystemTime('2027-02-20T12:00:00Z');
   });
 
@@ -334,7 +334,7 @@ describe.each([
     'is told from the other game of its doubleheader: %j',
     async (times) => {
       await importGames('', game('0301T12', 'Us vs D'), game('0301T15', 'Us vs D'));
-      for (const other of listIds()) applyOne(tickets, buy(other, `1 ${other}`));
+      for (const other of listIds()) applyOne(shop, buy(other, `1 ${other}`));
       vi.setSystemTime('2027-03-05T12:00:00Z');
       importWithAnswers([earlier(), ...times.map((time) => game(time, 'Us vs D'))]);
       expect(listTimes().slice(2)).toEqual(times);
@@ -353,7 +353,7 @@ describe.each(['new', 'no', 'timed'] as const)('a doubleheader with %s UIDs', (k
   /** Creates the games all at once, and then anew with the last one first. Yields a function that lists their times in their first order. */
   function* createGames(times: readonly string[]) {
     for (const files of [[times], [times.slice(-1), times]]) {
-      tickets = bootstrapSite(event('parking', 10));
+      shop = bootstrapSite(event('parking', 10));
       for (const file of files) importWithAnswers(toGames(file));
       expect(listTimes().toSorted()).toEqual(times);
       const places = times.map((time) => listTimes().indexOf(time));
@@ -443,8 +443,8 @@ describe('a game without a time', () => {
       false,
       true,
     ]);
-    expect(applyOne(tickets, buy('late', `1 ${game.id}`, { at: day.to - 1 })).ok).toBe(true);
-    expect(tickets.sale(`${tickets.applied}.1`)).toMatchObject({ items: [{ allDay: true }] });
+    expect(applyOne(shop, buy('late', `1 ${game.id}`, { at: day.to - 1 })).ok).toBe(true);
+    expect(shop.sale(`${shop.applied}.1`)).toMatchObject({ items: [{ allDay: true }] });
   });
 
   it('keeps a time that a manager has entered', async () => {

@@ -135,7 +135,7 @@ it.each([
   onTestFinished(() => append.mockRestore());
   append.mockImplementation((records) => (records.some(({ t }) => t === 'commit') ? once(disk, 'ready').then(finishWrite) : noop()));
   const outcome = driver.request({ op: 'stolen', kiosks: [2], requestId: 'theft', kiosk: 1, clerk: 'ann', issued: 1, at: 0 }, 1_000);
-  expect([await Promise.race([outcome, settle()]), driver.engine.tickets.roster.isStolen(2)]).toEqual([undefined, true]);
+  expect([await Promise.race([outcome, settle()]), driver.engine.shop.roster.isStolen(2)]).toEqual([undefined, true]);
   disk.emit('ready');
   expect(await outcome).toMatchObject({ kind });
 });

@@ -100,7 +100,7 @@ export class Driver {
 
   /** Resolves to true once the commit index is durable, and to false if the engine stops or the time is up first. Never rejects. */
   saveCommitIndex(timeoutMs: number): Promise<boolean> {
-    this.dispatch({ type: 'save-commit-index', slot: this.engine.tickets.applied });
+    this.dispatch({ type: 'save-commit-index', slot: this.engine.shop.applied });
     const flushJournal = async () => {
       // Each write starts the next one before it resolves.
       for (let count = this.engine.pendingAppendCount; count > 0; count -= 1) await this.journalWrite;

@@ -84,7 +84,7 @@ export class Links {
     this.listKeys = new ListKeys({
       siteFolder: deps.siteFolder,
       self: self.id,
-      lists: () => deps.engine.tickets.lists,
+      lists: () => deps.engine.shop.lists,
       listHolders: (list) => [...this.linkedPeers.keys()].filter((kiosk) => this.reports.get(kiosk)?.lists.includes(list)),
       send: (to, message) => this.send(to, message),
       onChange: deps.onListsChange,
@@ -224,12 +224,12 @@ export class Links {
   learnMemberAddresses(): void {
     this.addresses.learn(
       'log',
-      this.deps.engine.tickets.memberships.flatMap(({ members }) => members.map(toAddress)),
+      this.deps.engine.shop.memberships.flatMap(({ members }) => members.map(toAddress)),
     );
   }
 
   learnEnrolledAddresses(): void {
-    const addresses = this.deps.engine.tickets.roster.enrolledKiosks.map((record) => ({ ...record, kiosk: record.enrolment.kiosk }));
+    const addresses = this.deps.engine.shop.roster.enrolledKiosks.map((record) => ({ ...record, kiosk: record.enrolment.kiosk }));
     this.addresses.learn('enrolment', addresses);
   }
 
@@ -267,7 +267,7 @@ export class Links {
 
   private isLinkedToMajority(): boolean {
     const { self, files, engine } = this.deps;
-    const members = engine.tickets.memberships.at(-1)?.members.map(({ node }) => node) ?? files.site.members;
+    const members = engine.shop.memberships.at(-1)?.members.map(({ node }) => node) ?? files.site.members;
     return 2 * members.filter((kiosk) => kiosk === self.id || this.linkedPeers.has(kiosk)).length > members.length;
   }
 
@@ -287,7 +287,7 @@ export class Links {
     // The link closes a moment later, but an election must not wait for that.
     if (message.t === 'report' && message.report.failure !== null) this.onDisconnected(from.node);
     // Once both have a new epoch, the peer may begin to believe this kiosk's report, or to be told it.
-    if (message.t === 'epochs' && message.epochs.length === engine.tickets.epochs.length) this.reports.onConnected(from.node);
+    if (message.t === 'epochs' && message.epochs.length === engine.shop.epochs.length) this.reports.onConnected(from.node);
   }
 
   /** A kiosk that dials sends its hello before it knows whether the peer may link, so each part is left out unless the peer may be told. */
@@ -335,7 +335,7 @@ export class Links {
    */
   private refuseDuplicate({ kiosk, incarnation }: Hello): LinkRefusal | null {
     const { engine } = this.deps;
-    const members = engine.tickets.memberships.at(-1)?.members ?? [];
+    const members = engine.shop.memberships.at(-1)?.members ?? [];
     if (members.some((member) => member.node === kiosk && member.incarnation === incarnation)) return null;
     const linkedPeer = this.deps.driver.view().peers.find((peer) => peer.node === kiosk);
     if (linkedPeer === undefined || linkedPeer.incarnation === incarnation || linkedPeer.heardMs > PEER_SILENCE_TIMEOUT_MS) return null;

@@ -10,7 +10,7 @@ import { reserveSaleSchema } from '../../../shared/domain/reserves';
 import { GOOD_REPORT } from '../../../shared/testing/kioskReport';
 import { APPLIED_ENTRY_BYTES_MAX } from '../../core/formats/appliedEntry';
 import { helloSchema, messageSchema } from '../../core/formats/messages';
-import { Tickets } from '../../core/tickets';
+import { ShopState } from '../../core/tickets';
 import { batch, bootstrap, buy } from '../../core/tickets/fixtures';
 import { EARLIER_EPOCHS_MAX, joinRequestSchema, MESSAGE_BYTES_MAX as PAIRING_BYTES_MAX } from '../../office/pairing/protocol';
 import { isTooLarge } from './mesh';
@@ -77,11 +77,11 @@ it('the largest entry with its results can be fetched and backed up', () => {
   const id = (index: number) => String(index).padEnd(64, 'x');
   const category = { id: id(0), name, price: 1 };
   const events = Array.from({ length: MAX_TICKETS_PER_BUY }, (_, index) => ({ id: id(index), name, capacity: 9, categories: [category] }));
-  const tickets = new Tickets();
-  tickets.apply(1, bootstrap(...events));
+  const shop = new ShopState();
+  shop.apply(1, bootstrap(...events));
   const spec = { id: 'season', name, price: 100, tickets: [{ category: category.id, n: 1 }], events: events.map((event) => event.id) };
-  tickets.packages.set(spec.id, spec);
-  const [result] = tickets.apply(2, batch({ ...buy('a', '1 match'), items: [], packages: [{ package: spec.id, n: 1 }] }));
+  shop.packages.set(spec.id, spec);
+  const [result] = shop.apply(2, batch({ ...buy('a', '1 match'), items: [], packages: [{ package: spec.id, n: 1 }] }));
   expect(result).toMatchObject({ ok: true, items: { length: MAX_TICKETS_PER_BUY } });
   // With a package for each ticket, a result is up to twice as large. A leader puts at most 256 commands into an entry.
   expect(256 * 2 * JSON.stringify(result).length).toBeLessThan(APPLIED_ENTRY_BYTES_MAX);

@@ -10,7 +10,7 @@ import { type AppliedEntry, appliedEntrySchema } from '../../core/formats/applie
 import { countCommonEpochs } from '../../core/formats/epochs';
 import type { Snapshot } from '../../core/formats/snapshot';
 import type { UndecidedEntry, Value } from '../../core/formats/values';
-import { Tickets } from '../../core/tickets';
+import { ShopState } from '../../core/tickets';
 import { type ArchiveEnd, listArchiveStarts, readArchive } from '../../io/storage/archive';
 import { exists, nullIfNoSuchPath } from '../../io/storage/files';
 import { readOwner, requireFolderFormat, requireKnownCommands } from '../../io/storage/format';
@@ -36,7 +36,7 @@ export interface StoredLog {
   /** The uid of its site, or '' if the folder does not say. */
   readonly uid: string;
   /** The state after the last entry that is known to be chosen. */
-  readonly tickets: Tickets;
+  readonly shop: ShopState;
   readonly history: StoredHistory;
   readonly undecided: readonly UndecidedEntry[];
   /** The highest slot that any of its files has, whether or not the entries before it are there. */
@@ -65,25 +65,25 @@ export async function readStoredLog(dataFolder: string): Promise<StoredLog & { r
   let longest = logs[0]!;
   for (const folder of (await listSetAsideFolders(dataFolder)).toReversed()) {
     const log = await readOneLog(folder).catch((error: Error) => toUnreadableLog(folder, error));
-    const { applied, epochs } = longest.tickets;
+    const { applied, epochs } = longest.shop;
     // Damage may hide the later epochs.
-    const isCutShort = !log.isWhole && log.tickets.applied < applied;
-    if (!isCutShort && countCommonEpochs({ epochs }, log.tickets) < epochs.length) continue;
+    const isCutShort = !log.isWhole && log.shop.applied < applied;
+    if (!isCutShort && countCommonEpochs({ epochs }, log.shop) < epochs.length) continue;
     logs.push(log);
-    if (log.tickets.applied > applied) longest = log;
+    if (log.shop.applied > applied) longest = log;
   }
-  const { applied } = longest.tickets;
+  const { applied } = longest.shop;
   const others = logs.filter((log) => log !== longest);
   const undecided = [...longest.undecided];
   for (const { slot, value } of others.flatMap((log) => log.undecided))
-    if (slot > applied) appendUndecided(undecided, longest.tickets, slot, value);
+    if (slot > applied) appendUndecided(undecided, longest.shop, slot, value);
   const damaged = logs.filter((log, index) => !log.isWhole && (index === 0 || log.lastSlot >= applied));
   return { ...longest, undecided, unread: damaged.map(({ history, damage }) => ({ folder: history.folder, damage: damage! })) };
 }
 
 function toUnreadableLog(folder: string, { message }: Error): StoredLog {
   const history = { folder, lastArchivedSlot: 0, journaled: [], snapshot: null };
-  return { uid: '', tickets: new Tickets(), history, undecided: [], lastSlot: 0, damage: message, isWhole: false };
+  return { uid: '', shop: new ShopState(), history, undecided: [], lastSlot: 0, damage: message, isWhole: false };
 }
 
 /** @throws StorageError if the folder has another version's format or commands, or the system's error if it can't be listed */
@@ -138,8 +138,8 @@ async function readOneLog(folder: string): Promise<StoredLog> {
   const journal = await readJournal(folder);
   const owner = await readOwner(folder);
   const { snapshot, damage: snapshotDamage } = await readSnapshot(folder);
-  const { tickets, history, end, isStopped } = await replay(folder, snapshot, journal);
-  const next = tickets.applied + 1;
+  const { shop, history, end, isStopped } = await replay(folder, snapshot, journal);
+  const next = shop.applied + 1;
   const archiveDamage = end === null ? null : describeArchiveEnd(end);
   const loss = [
     journal.damage,
@@ -148,13 +148,13 @@ async function readOneLog(folder: string): Promise<StoredLog> {
     end === null && `the entry in slot ${next} is damaged or was changed`,
     !isStopped && next <= journal.commitIndex && `the entry in slot ${next} is missing`,
   ].find((what) => typeof what === 'string');
-  const undecided = listUndecided(tickets, journal, end?.strays ?? []);
+  const undecided = listUndecided(shop, journal, end?.strays ?? []);
   return {
     uid: journal.uid ?? owner?.uid ?? '',
-    tickets,
+    shop,
     history,
     undecided,
-    lastSlot: Math.max(tickets.applied, journal.commitIndex, undecided.at(-1)?.slot ?? 0),
+    lastSlot: Math.max(shop.applied, journal.commitIndex, undecided.at(-1)?.slot ?? 0),
     damage: loss ?? archiveDamage ?? snapshotDamage,
     isWhole: loss === undefined,
   };
@@ -163,7 +163,7 @@ async function readOneLog(folder: string): Promise<StoredLog> {
 async function readSnapshot(folder: string): Promise<{ snapshot: Snapshot | null; damage: string | null }> {
   try {
     const snapshot = await new SnapshotFolder(folder).read();
-    new Tickets(snapshot);
+    new ShopState(snapshot);
     return { snapshot, damage: null };
   } catch {
     return { snapshot: null, damage: `the snapshot in ${folder} is damaged` };
@@ -180,14 +180,14 @@ async function replay(
   snapshot: Snapshot | null,
   journal: JournalContents,
   badSlot: Slot = Number.POSITIVE_INFINITY,
-): Promise<{ tickets: Tickets; history: StoredHistory; end: ArchiveEnd | null; isStopped: boolean }> {
-  const tickets = new Tickets(snapshot);
-  const archive = readArchive(folder, tickets.applied + 1);
+): Promise<{ shop: ShopState; history: StoredHistory; end: ArchiveEnd | null; isStopped: boolean }> {
+  const shop = new ShopState(snapshot);
+  const archive = readArchive(folder, shop.applied + 1);
   const journaled: AppliedEntry[] = [];
-  let slot = tickets.applied + 1;
+  let slot = shop.applied + 1;
   const tryToApply = (value: Value) => {
     try {
-      return tickets.apply(slot, value);
+      return shop.apply(slot, value);
     } catch {
       return null;
     }
@@ -204,10 +204,10 @@ async function replay(
     const { ballot, value } = journal.entries.get(slot)!;
     const results = tryToApply(value);
     if (results === null) return replay(folder, snapshot, journal, slot);
-    journaled.push({ slot, ballot, value, results, hash: tickets.hash });
+    journaled.push({ slot, ballot, value, results, hash: shop.hash });
   }
   const history = { folder, lastArchivedSlot, journaled, snapshot: snapshot && { slot: snapshot.slot, hash: snapshot.hash } };
-  return { tickets, history, end: next.done ? next.value : null, isStopped: slot === badSlot };
+  return { shop, history, end: next.done ? next.value : null, isStopped: slot === badSlot };
 }
 
 /**
@@ -215,21 +215,21 @@ async function replay(
  * learned that they were chosen, and told their customers, while its own disk was still writing.
  * @param strays entries in the archive that follow a hole
  */
-function listUndecided(tickets: Tickets, { entries, pending }: JournalContents, strays: readonly AppliedEntry[]): UndecidedEntry[] {
-  const { applied } = tickets;
+function listUndecided(shop: ShopState, { entries, pending }: JournalContents, strays: readonly AppliedEntry[]): UndecidedEntry[] {
+  const { applied } = shop;
   const values = new Map([...entries].map(([slot, { value }]) => [slot, value]));
   for (const { slot, value } of strays.flatMap((entry) => appliedEntrySchema.safeParse(entry).data ?? [])) values.set(slot, value);
   const undecided = [...values]
     .flatMap(([slot, value]) => (slot > applied && slot <= applied + UNDECIDED_SLOTS_MAX && value.kind === 'batch' ? { slot, value } : []))
     .sort((a, b) => a.slot - b.slot);
-  for (const command of pending) appendUndecided(undecided, tickets, applied + 1, { kind: 'batch', at: command.at, commands: [command] });
+  for (const command of pending) appendUndecided(undecided, shop, applied + 1, { kind: 'batch', at: command.at, commands: [command] });
   return undecided.filter(({ value }) => value.commands.length > 0);
 }
 
 /** Appends those commands of a batch that are new, in its own slot or else in the next free one. */
-function appendUndecided(undecided: UndecidedEntry[], tickets: Tickets, slot: Slot, value: UndecidedEntry['value']): void {
+function appendUndecided(undecided: UndecidedEntry[], shop: ShopState, slot: Slot, value: UndecidedEntry['value']): void {
   const isListed = (id: string) => undecided.some((entry) => entry.value.commands.some(({ requestId }) => requestId === id));
-  const commands = value.commands.filter((command) => !isListed(command.requestId) && tickets.findKnownResult(command) === null);
+  const commands = value.commands.filter((command) => !isListed(command.requestId) && shop.findKnownResult(command) === null);
   if (commands.length > 0) undecided.push({ slot: Math.max(slot, (undecided.at(-1)?.slot ?? 0) + 1), value: { ...value, commands } });
 }
 

@@ -8,7 +8,7 @@ import { nameIdSchema } from '../../../shared/domain/site';
 import { toDate } from '../../../shared/i18n/formatters';
 import { pluralize } from '../../../shared/i18n/pluralize';
 import { formatId, formatTicketRanges, parseId } from '../../../shared/i18n/ticketText';
-import { formatSaleId, listReserveNumbers, listUsedNumbers, selectTickets, type Tickets, toSoldItems } from '../../core/tickets';
+import { formatSaleId, listReserveNumbers, listUsedNumbers, type ShopState, selectTickets, toSoldItems } from '../../core/tickets';
 import { TEXT_LENGTH_MAX } from './handIn';
 
 export const formatTime = (at: number) => `${toDate(at).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
@@ -19,8 +19,8 @@ export const formatTime = (at: number) => `${toDate(at).toISOString().slice(0, 1
  * @returns a text for each of them, by its name, such as "shift 3". Two logs agree on a part if they give it the same text. Two machines
  * compare these texts, so they follow no region, and their wording is frozen: `parseShift` and `parsePayment` read those of older releases
  */
-export function describeState(state: Tickets): Map<string, string> {
-  const { inventory, packages, clerks, shifts, sales, lists, venueSettings } = state;
+export function describeState(shop: ShopState): Map<string, string> {
+  const { inventory, packages, clerks, shifts, sales, lists, venueSettings } = shop;
   const money = (cents: number) => formatPlainAmount(cents, venueSettings!.currency);
   const texts = new Map<string, string>();
   const add = (name: string, ...parts: readonly (string | false | undefined)[]) =>
@@ -68,7 +68,7 @@ export function describeState(state: Tickets): Map<string, string> {
   }
   for (const { id, name, events } of lists.current)
     for (const { event } of events) {
-      const { length } = listUsedNumbers(state, id, event, lists.listNumbers(id));
+      const { length } = listUsedNumbers(shop, id, event, lists.listNumbers(id));
       if (length > 0) add(`guest list ${name} at ${event}`, `${pluralize(length, 'guest')} admitted`);
     }
   return texts;
@@ -81,7 +81,7 @@ export const RESERVE_PREFIX = 'reserve ';
  * Describes the numbers that are left in each reserve. They travel as descriptions, because 0.8.0 refuses a hand-in with a new field. It
  * describes no reserves itself. The wording is frozen, like that of `describeState`.
  */
-export function describeReserves({ reserves }: Tickets): Map<string, string> {
+export function describeReserves({ reserves }: ShopState): Map<string, string> {
   return new Map(
     reserves.all.flatMap((reserve) =>
       listReserveNumbers(reserve).map(({ event, tickets }) => [

@@ -4,7 +4,7 @@ import type { SaleHistory } from '../../../shared/domain/handIn';
 import type { ReserveSale, TicketNumbers } from '../../../shared/domain/reserves';
 import { formatMoney } from '../../../shared/i18n/formatters';
 import { formatId, formatTicketRanges } from '../../../shared/i18n/ticketText';
-import { findVisit, type Sale, type Tickets } from '../../core/tickets';
+import { findVisit, type Sale, type ShopState } from '../../core/tickets';
 import { FOLDER_MODE, makeFolder, writeDurably } from '../../io/storage/files';
 import { sha256 } from '../../lib/hash';
 import { escapeControls } from '../../lib/terminal';
@@ -34,22 +34,22 @@ export function nameTickets({ items }: { readonly items: readonly TicketNumbers[
 }
 
 /** Reports whether a number is free, or in the reserve of a kiosk that can sell it. */
-export function isOnSale(tickets: Tickets, event: string, number: number): boolean {
-  const reserve = tickets.reserves.findByTicket(event, number);
-  return tickets.inventory.get(event)?.isFree(number) || (reserve?.state === 'open' && tickets.isMember(reserve.incarnation));
+export function isOnSale(shop: ShopState, event: string, number: number): boolean {
+  const reserve = shop.reserves.findByTicket(event, number);
+  return shop.inventory.get(event)?.isFree(number) || (reserve?.state === 'open' && shop.isMember(reserve.incarnation));
 }
 
 function nameSale({ sale, kiosk, clerk, at }: ReserveSale): string {
   return `sale ${formatId(sale)} (kiosk ${kiosk}, ${clerk}, ${formatTime(at)})`;
 }
 
-function describeSale({ venueSettings }: Tickets, { sale, history }: SaleWithHistory): string {
+function describeSale({ venueSettings }: ShopState, { sale, history }: SaleWithHistory): string {
   const items = sale.items.map(({ event, tickets }) => `${event} ${formatTicketRanges(tickets)}`).join(' + ');
   return `${nameSale(sale)}: ${items}, ${formatMoney(sum(listValidPrices({ sale, history })), venueSettings!)} ${sale.payment.kind}`;
 }
 
-export function describeLostSale(tickets: Tickets, lost: SaleWithHistory): string {
-  return `${describeSale(tickets, lost)}; create its event, and import these data again`;
+export function describeLostSale(shop: ShopState, lost: SaleWithHistory): string {
+  return `${describeSale(shop, lost)}; create its event, and import these data again`;
 }
 
 export function describeUnknownAdmission({ event, number, kiosk, at }: HandedInLog['admissions'][number]): string {
@@ -57,12 +57,12 @@ export function describeUnknownAdmission({ event, number, kiosk, at }: HandedInL
 }
 
 /** @param isNew whether the sale itself is uncertain, and not only its history */
-export function describeUncertain(tickets: Tickets, sale: ReserveSale, history: SaleHistory, isNew: boolean): string[] {
+export function describeUncertain(shop: ShopState, sale: ReserveSale, history: SaleHistory, isNew: boolean): string[] {
   const names = nameTickets(sale);
   const describe = (ticketIndex: number, what: string, { kiosk, clerk, at }: Pick<ReserveSale, 'kiosk' | 'clerk' | 'at'>) =>
     `ticket ${names[ticketIndex]} of sale ${formatId(sale.sale)} was ${what} (kiosk ${kiosk}, ${clerk}, ${formatTime(at)})`;
   return [
-    ...(isNew ? [describeSale(tickets, { sale })] : []),
+    ...(isNew ? [describeSale(shop, { sale })] : []),
     ...history.reversals.flatMap((reversal) =>
       reversal.ticketIndexes.map((index) => describe(index, reversal.status === 'void' ? 'refunded' : 'cancelled', reversal)),
     ),
@@ -71,9 +71,9 @@ export function describeUncertain(tickets: Tickets, sale: ReserveSale, history: 
 }
 
 /** Returns the other log's refund of each ticket that this log has given back at another time or place. */
-export function listRefundedTwice(tickets: Tickets, own: Sale, { reversals }: SaleHistory) {
+export function listRefundedTwice(shop: ShopState, own: Sale, { reversals }: SaleHistory) {
   return reversals.flatMap(({ status, ticketIndexes, kiosk, clerk, at }) => {
-    const others = tickets.reversals.findBySale(own.row).filter((other) => other.at !== at || other.kiosk !== kiosk);
+    const others = shop.reversals.findBySale(own.row).filter((other) => other.at !== at || other.kiosk !== kiosk);
     const twice = ticketIndexes.filter((index) => status === 'void' && others.some((other) => other.ticketIndexes.includes(index)));
     return twice.map((ticketIndex) => ({ ticketIndex, kiosk, clerk, at }));
   });
@@ -84,15 +84,15 @@ export function listRefundedTwice(tickets: Tickets, own: Sale, { reversals }: Sa
  * @param own the sale as this log has it
  * @param news the part of `history` that will be entered
  */
-export function describeConflicts(tickets: Tickets, own: Sale, sale: ReserveSale, history: SaleHistory, news: SaleHistory): string[] {
+export function describeConflicts(shop: ShopState, own: Sale, sale: ReserveSale, history: SaleHistory, news: SaleHistory): string[] {
   const lines: string[] = [];
   const names = nameTickets(sale);
   if (history.reversals.some(({ status }) => status === 'cancelled') && own.status === 'live' && news.reversals.length === 0)
     lines.push('cancelled there, but printed, used or partly refunded here');
-  for (const { ticketIndex, kiosk, clerk, at } of listRefundedTwice(tickets, own, history))
+  for (const { ticketIndex, kiosk, clerk, at } of listRefundedTwice(shop, own, history))
     lines.push(`ticket ${names[ticketIndex]} was refunded twice; the books lack the refund at kiosk ${kiosk}, ${clerk}, ${formatTime(at)}`);
   for (const { ticketIndex, at, leftAt } of history.admissions) {
-    const last = findVisit(tickets, own, ticketIndex);
+    const last = findVisit(shop, own, ticketIndex);
     if (leftAt === undefined || last === null || last.leftAt !== undefined || last.at > at) continue;
     lines.push(`the holder of ticket ${names[ticketIndex]} left ${formatTime(leftAt)}, but counts as inside here`);
   }
@@ -100,15 +100,15 @@ export function describeConflicts(tickets: Tickets, own: Sale, sale: ReserveSale
 }
 
 /** Lists how the rest of the other log's state differs, such as its events and clerks. `findMissingReserves` compares the reserves. */
-export function compareStates(tickets: Tickets, log: HandedInLog | null): string[] {
-  const own = describeState(tickets);
+export function compareStates(shop: ShopState, log: HandedInLog | null): string[] {
+  const own = describeState(shop);
   const compare = (descriptions: HandedInLog['descriptions'] = [], prefix = '') =>
     descriptions.flatMap(([name, text]) =>
       own.get(name) === text || name.startsWith(RESERVE_PREFIX)
         ? []
         : [prefix + name, `  there: ${text}`, `  here:  ${own.get(name) ?? 'none'}`],
     );
-  const isKnownScan = (name: string) => name.startsWith(SCAN_PREFIX) && tickets.findStoredResult(name.slice(SCAN_PREFIX.length)) !== null;
+  const isKnownScan = (name: string) => name.startsWith(SCAN_PREFIX) && shop.findStoredResult(name.slice(SCAN_PREFIX.length)) !== null;
   const uncertain = log?.uncertain?.descriptions.filter(([name]) => !isKnownScan(name));
   return [...compare(log?.descriptions), ...compare(uncertain, UNCERTAIN_PREFIX)];
 }

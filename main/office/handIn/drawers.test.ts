@@ -52,7 +52,7 @@ it('names the lost entries until they are repeated, and the drawer is then as it
   ]);
   entries(site);
   expect(await listNotes(site, handIn)).toEqual([]);
-  expect(site.tickets.shifts.view(1)!.expected).toBe(other.tickets.shifts.view(1)!.expected);
+  expect(site.shop.shifts.view(1)!.expected).toBe(other.shop.shifts.view(1)!.expected);
 });
 
 it('a larger sum of new pay-outs does not hide a lost one', async () => {
@@ -114,11 +114,11 @@ it('marks what only may have happened', async () => {
   const { site, other } = fork();
   move(other, 'out', 1_500);
   const sale = other.sell(1, { shift: 1 })!;
-  const { tickets } = other.fork();
+  const { shop } = other.fork();
   move(other, 'in', 500);
   edit(other, sale);
-  const undecided = other.entries.slice(tickets.applied).flatMap(({ slot, value }) => (value.kind === 'batch' ? { slot, value } : []));
-  expect(await listNotes(site, await toHandIn(UID, tickets, [], { ...NOTHING_UNLOGGED, undecided }))).toEqual([
+  const undecided = other.entries.slice(shop.applied).flatMap(({ slot, value }) => (value.kind === 'batch' ? { slot, value } : []));
+  expect(await listNotes(site, await toHandIn(UID, shop, [], { ...NOTHING_UNLOGGED, undecided }))).toEqual([
     'lost_repeatable',
     PAID_OUT,
     expect.stringMatching(/^may have happened, .* paid in \$5.00 there/),

@@ -5,7 +5,7 @@ import { nameIdSchema } from '../../../shared/domain/site';
 import { formatClockTime, formatMoney } from '../../../shared/i18n/formatters';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import { formatId } from '../../../shared/i18n/ticketText';
-import { formatSaleId, spansRecovery, type Tickets } from '../../core/tickets';
+import { formatSaleId, type ShopState, spansRecovery } from '../../core/tickets';
 import { formatTime, type ParsedPayment, type ParsedShift, parsePayment, parseShift } from './describe';
 import { listValidPrices, sum } from './differences';
 import type { HandedInLog, HandedInSale } from './handIn';
@@ -29,9 +29,9 @@ interface Line {
  * Says which of the `shift` and `payment` lines of `compareStates` this log lacks, and what to do. It leaves out those that differ only
  * because the other log is behind, or because they have been repeated. Of the other log's texts, it quotes only ids.
  */
-export async function describeDrawers(tickets: Tickets, log: HandedInLog | null, reader: MovementReader): Promise<LocalizedMessage[]> {
+export async function describeDrawers(shop: ShopState, log: HandedInLog | null, reader: MovementReader): Promise<LocalizedMessage[]> {
   if (log === null) return [];
-  const comparison = new Comparison(tickets, log, reader);
+  const comparison = new Comparison(shop, log, reader);
   const [certain, uncertain] = [new Map(log.descriptions), new Map(log.uncertain?.descriptions)];
   const lines: Line[] = [];
   for (const name of new Set([...certain.keys(), ...uncertain.keys()])) {
@@ -55,12 +55,12 @@ class Comparison {
   private readonly sales: ReadonlyMap<string, HandedInSale>;
 
   constructor(
-    private readonly tickets: Tickets,
+    private readonly shop: ShopState,
     log: HandedInLog,
     private readonly reader: MovementReader,
   ) {
     const keys = ({ kiosk, openedAt }: ShiftView) => [`${kiosk} ${openedAt}`, `${kiosk} ${formatTime(openedAt)}`];
-    this.ownShifts = new Map(tickets.shifts.list(null, Infinity).flatMap((shift) => keys(shift).map((key) => [key, shift])));
+    this.ownShifts = new Map(shop.shifts.list(null, Infinity).flatMap((shift) => keys(shift).map((key) => [key, shift])));
     this.openings = new Map(log.shifts.map(({ shift, openedAt }) => [shift, openedAt]));
     // Of two sales with one id, the first has kept it.
     this.sales = new Map(log.sales.toReversed().map((item) => [formatId(item.sale.sale), item]));
@@ -74,14 +74,14 @@ class Comparison {
   }
 
   private money(cents: number): string {
-    return formatMoney(cents, this.tickets.venueSettings!);
+    return formatMoney(cents, this.shop.venueSettings!);
   }
 
   private async compareShift(there: ParsedShift): Promise<Line[]> {
     const { kiosk, float, cashIn, cashOut, counted } = there;
     const own = this.ownShifts.get(`${kiosk} ${this.openings.get(there.shift) ?? formatTime(there.openedAt)}`);
     if (own === undefined) {
-      const opened = formatClockTime(there.openedAt, this.tickets.venueSettings!);
+      const opened = formatClockTime(there.openedAt, this.shop.venueSettings!);
       const note = localized('lost_shift', kiosk, opened, this.money(float), this.money(cashIn), this.money(cashOut));
       return [{ note, heading: 'lost_final' }];
     }
@@ -89,8 +89,8 @@ class Comparison {
     const notes: LocalizedMessage[] = [];
     const add = (code: 'lost_float' | 'lost_pay_in' | 'lost_pay_out', theirs: number, ours: number) =>
       notes.push(localized(code, shift, kiosk, this.money(theirs), this.money(ours)));
-    const hadFloat = this.tickets.shifts.corrections.some((one) => one.shift === shift && one.from === float);
-    if (own.float !== float && (!hadFloat || spansRecovery(this.tickets, own))) add('lost_float', float, own.float);
+    const hadFloat = this.shop.shifts.corrections.some((one) => one.shift === shift && one.from === float);
+    if (own.float !== float && (!hadFloat || spansRecovery(this.shop, own))) add('lost_float', float, own.float);
     if (!(await this.hasMovements(own, 'in', cashIn, totals.cashIn))) add('lost_pay_in', cashIn, totals.cashIn);
     if (!(await this.hasMovements(own, 'out', cashOut, totals.cashOut))) add('lost_pay_out', cashOut, totals.cashOut);
     if (counted !== null && closed === null) notes.push(localized('lost_closing', shift, kiosk, this.money(counted)));
@@ -103,14 +103,14 @@ class Comparison {
    */
   private async hasMovements(shift: ShiftView, kind: 'in' | 'out', theirs: number, ours: number): Promise<boolean> {
     if (theirs === 0 || theirs === ours) return true;
-    if (spansRecovery(this.tickets, shift)) return false;
+    if (spansRecovery(this.shop, shift)) return false;
     const { movements } = await this.reader.shiftReport(shift);
     const amounts = movements.flatMap((movement) => (movement.kind === kind ? movement.cents : []));
     return amounts.some((_, index) => sum(amounts.slice(0, index + 1)) === theirs);
   }
 
   private comparePayment({ sale: id, to, clerk, at }: ParsedPayment, isCertain: boolean): Line[] {
-    const { sales, shifts } = this.tickets;
+    const { sales, shifts } = this.shop;
     // A sale that only may have happened is listed with its payment.
     const { sale, history } = this.sales.get(id) ?? {};
     if (sale === undefined || history === undefined) return [];

@@ -6,7 +6,7 @@ import type { Enrolment } from '../../../shared/domain/enrolment';
 import type { CategorySpec } from '../../../shared/domain/site';
 import { byDepth } from '../../../shared/testing/depth';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
-import { Tickets } from '../../core/tickets';
+import { ShopState } from '../../core/tickets';
 import { bootstrap, event, PIN, recovery } from '../../core/tickets/fixtures';
 import { Model } from '../../core/tickets/testing/model';
 import { Keyring } from '../../io/site/keyring';
@@ -20,13 +20,13 @@ import { SalesTotals } from '../reports/salesTotals';
 import { countNews, summarizeHandIn } from '.';
 import { TestLog, UID } from './testing/log';
 
-function listSales({ tickets }: TestLog): SaleView[] {
-  const rows = Array.from({ length: tickets.sales.count }, (_, row) => tickets.sales.read(row));
-  return rows.filter(({ status }) => status !== 'never').map((sale) => tickets.view(sale));
+function listSales({ shop }: TestLog): SaleView[] {
+  const rows = Array.from({ length: shop.sales.count }, (_, row) => shop.sales.read(row));
+  return rows.filter(({ status }) => status !== 'never').map((sale) => shop.view(sale));
 }
 
 function listTickets(log: TestLog) {
-  const { sales, admissions } = log.tickets;
+  const { sales, admissions } = log.shop;
   return listSales(log).flatMap(({ sale, items }) =>
     items[0]!.tickets.map((number, ticketIndex) => ({
       key: `${sale} ${number}`,
@@ -58,7 +58,7 @@ function run(log: TestLog, steps: typeof stepsArbitrary extends fc.Arbitrary<inf
     if (kind === 'sell' || ticket === undefined) log.sell(1 + (pick % 3), { shift: 1, payment: { kind: byCard ? 'card' : 'cash' } });
     else if (kind === 'refund') log.refund(ticket.sale, ticket.number, { shift: 1 });
     else if (kind === 'admit') log.admit(ticket.sale, ticket.number);
-    else log.execute({ op: 'cancel', target: log.tickets.sale(ticket.sale)!.requestId });
+    else log.execute({ op: 'cancel', target: log.shop.sale(ticket.sale)!.requestId });
   }
 }
 
@@ -71,7 +71,7 @@ it('a sale that is handed in keeps the name, the price and the comp flag that th
   const sale = other.sell(1, { items: ['adult', 'vip'].map((category) => ({ event: 'match', category, n: 1 })), guest: 'Lee' })!;
   for (const log of [site, other]) setPrices(log, { id: 'adult', name: 'Senior', price: 900 });
   await site.enter(await other.handIn());
-  expect(site.tickets.sales.find(sale)!.items.map(({ categoryName, price, isComp }) => [categoryName, price, isComp])).toEqual([
+  expect(site.shop.sales.find(sale)!.items.map(({ categoryName, price, isComp }) => [categoryName, price, isComp])).toEqual([
     ['Student', 700, true],
     ['Box', 9_000, false],
   ]);
@@ -89,17 +89,17 @@ it('a log that takes the hand-in of a fork has every sale once, and an alarm for
     run(site, siteSteps);
     run(other, otherSteps);
     const [salesBefore, ticketsBefore] = [listSales(site), new Map(listTickets(site).map((ticket) => [ticket.key, ticket]))];
-    const newSales = listSales(other).filter(({ sale, status }) => status !== 'cancelled' && site.tickets.sale(sale) === null);
+    const newSales = listSales(other).filter(({ sale, status }) => status !== 'cancelled' && site.shop.sale(sale) === null);
 
     const handIn = await other.handIn();
-    const validCount = listTickets(other).filter(({ sale, isRefunded }) => !isRefunded && site.tickets.sale(sale) === null).length;
+    const validCount = listTickets(other).filter(({ sale, isRefunded }) => !isRefunded && site.shop.sale(sale) === null).length;
     expect(await summarizeHandIn(handIn, site)).toMatchObject({ sales: newSales.length, tickets: validCount, cents: 1_200 * validCount });
     await site.enter(handIn, commandsBeforeCrash);
     expect(await site.enter(handIn)).toMatchObject({ ok: true });
-    site.tickets = new Tickets(site.tickets.snapshot());
-    const { applied } = site.tickets;
+    site.shop = new ShopState(site.shop.snapshot());
+    const { applied } = site.shop;
     expect(await site.enter(handIn)).toMatchObject({ ok: true, sales: [], refunded: 0, used: 0 });
-    expect(site.tickets.applied).toBe(applied);
+    expect(site.shop.applied).toBe(applied);
 
     const describeSales = (sales: readonly SaleView[]) =>
       sales.map(({ sale, requestId, clerk, kiosk, at, payment, total }) =>
@@ -111,23 +111,23 @@ it('a log that takes the hand-in of a fork has every sale once, and an alarm for
     for (const { key, sale, isRefunded, isUsed } of tickets) {
       const [here, there] = [ticketsBefore.get(key), otherTickets.get(key)];
       const wasTouchedHere = [...ticketsBefore.values()].some((ticket) => ticket.sale === sale && (ticket.isUsed || ticket.isRefunded));
-      const isCancelledTooLate = other.tickets.sale(sale)?.status === 'cancelled' && wasTouchedHere;
+      const isCancelledTooLate = other.shop.sale(sale)?.status === 'cancelled' && wasTouchedHere;
       expect(isRefunded, key).toBe(Boolean(here?.isRefunded || (there?.isRefunded && !isCancelledTooLate)));
       expect(isUsed, key).toBe(Boolean(here?.isUsed || (there?.isUsed && !here?.isRefunded)));
     }
 
     const valid = tickets.filter(({ isRefunded }) => !isRefunded);
     const doubled = listRepeated(valid.map(({ number }) => number));
-    const alarms = listReserveAlarms(site.tickets, []);
+    const alarms = listReserveAlarms(site.shop, []);
     expect(new Set(alarms.flatMap(({ code, values }) => (code === 'note_sold_twice' ? [values[0]] : [])))).toEqual(doubled);
     const taken = tickets.filter(({ isRefunded, isUsed }) => !isRefunded || isUsed).map(({ number }) => number);
-    for (const { note } of site.tickets.reserves.alarms) {
+    for (const { note } of site.shop.reserves.alarms) {
       if (note.kind === 'sold_twice') expect(listRepeated(taken)).toContain(note.number);
     }
 
-    const totals = new SalesTotals({ tickets: () => site.tickets, venueSettings: () => VENUE_SETTINGS, kioskName: String });
+    const totals = new SalesTotals({ shop: () => site.shop, venueSettings: () => VENUE_SETTINGS, kioskName: String });
     const { cash, card } = (await totals.report({})).totals;
-    const paid = tickets.filter(({ sale }) => site.tickets.sale(sale)!.status !== 'cancelled');
+    const paid = tickets.filter(({ sale }) => site.shop.sale(sale)!.status !== 'cancelled');
     expect(await audit(site)).toMatchObject({
       sales: new Set(paid.map(({ sale }) => sale)).size,
       taken: 1_200 * paid.length,
@@ -135,15 +135,15 @@ it('a log that takes the hand-in of a fork has every sale once, and an alarm for
       givenBack: 1_200 * (paid.length - valid.length),
     });
     expect(cash + card).toBe(1_200 * valid.length);
-    expect(site.tickets.shifts.view(1)!.expected).toBe(100_000 + cash);
-    expect(site.tickets.events()[0]!.sold).toBe(new Set(taken).size);
+    expect(site.shop.shifts.view(1)!.expected).toBe(100_000 + cash);
+    expect(site.shop.events()[0]!.sold).toBe(new Set(taken).size);
 
     for (const { sale, number, isUsed } of valid.filter((ticket) => !doubled.has(ticket.number))) {
       expect(site.admit(sale, number)).toMatchObject(isUsed ? { reason: 'already_used' } : { ok: true });
       expect(site.refund(sale, number)).toMatchObject({ ok: true });
     }
     for (let sale = site.sell(1); sale !== null; sale = site.sell(1))
-      expect(taken).not.toContain(site.tickets.sale(sale)!.items[0]!.tickets[0]);
+      expect(taken).not.toContain(site.shop.sale(sale)!.items[0]!.tickets[0]);
     site.execute({ op: 'shift', action: { kind: 'close', shift: 1, counted: 0 } });
     const model = new Model();
     for (const { slot, value, results } of site.entries) model.check(slot, value, results);
@@ -173,7 +173,7 @@ describe('a hand-in', () => {
     expect(await readFile(report.ok ? report.differences! : '', 'utf8')).toMatch(
       /remain.\n\nrefunded seats of match that stay off sale.*: 1;.*\n$/,
     );
-    expect(site.tickets.events()[0]).toMatchObject({ sold: 1, heldBack: 1, remaining: 98 });
+    expect(site.shop.events()[0]).toMatchObject({ sold: 1, heldBack: 1, remaining: 98 });
   });
 
   it.each<[string, (site: TestLog) => unknown, string]>([
@@ -184,16 +184,16 @@ describe('a hand-in', () => {
     ['partly refunded', (site) => site.refund('2.1', 1), 'live'],
   ])('that has cancelled a sale which is %s here cancels it only if nobody got anything', async (_what, prepare, status) => {
     const { site, other } = fork();
-    expect(other.execute({ op: 'cancel', target: other.tickets.sale('2.1')!.requestId })).toMatchObject({ sale: '2.1' });
+    expect(other.execute({ op: 'cancel', target: other.shop.sale('2.1')!.requestId })).toMatchObject({ sale: '2.1' });
     expect(prepare(site)).toMatchObject({ ok: true });
     const handIn = await other.handIn();
     const { differences } = (await site.enter(handIn)) as { differences: string | null };
-    expect(site.tickets.sale('2.1')!.status).toBe(status);
+    expect(site.shop.sale('2.1')!.status).toBe(status);
     if (status === 'live') expect(await readFile(differences!, 'utf8')).toContain('cancelled there, but printed');
     // The log keeps the rule by itself, because the ticket may be printed while the command is on its way.
     const { sale, history } = handIn.log!.sales[0]!;
     site.execute({ op: 'import', sale, history });
-    expect(site.tickets.sale('2.1')!.status).toBe(status);
+    expect(site.shop.sale('2.1')!.status).toBe(status);
   });
 
   it('leaves one sale and no refund in the audit, if a request was sent and then served from the reserve', async () => {
@@ -215,7 +215,7 @@ describe('a hand-in', () => {
     const sale = old.sell(2)!;
     old.refund('2.1', 1);
     const scan = { op: 'admit', action: 'in', sale, event: 'match', number: 2, gate: 'match' } as const;
-    expect(recovered.execute({ ...scan, secret: old.tickets.ticketSecrets(scan)[0] })).toMatchObject({ ok: true, unreported: true });
+    expect(recovered.execute({ ...scan, secret: old.shop.ticketSecrets(scan)[0] })).toMatchObject({ ok: true, unreported: true });
     const [ofOld, ofRecovered] = [await old.handIn(), await recovered.handIn()];
     for (const [site, handIn] of [
       [old, ofRecovered],
@@ -224,9 +224,9 @@ describe('a hand-in', () => {
       expect(await site.enter(handIn)).toMatchObject({ ok: true, notes: [] });
       expect([site.admit(sale, 2), site.admit(sale, 3)]).toMatchObject([{ reason: 'already_used' }, { ok: true }]);
     }
-    const reserve = recovered.tickets.reserves.heldBack.all[0]!.id;
+    const reserve = recovered.shop.reserves.heldBack.all[0]!.id;
     recovered.execute({ op: 'write-off', reserve, soldUpTo: [{ event: 'match', upTo: 0 }] });
-    expect(recovered.tickets.events()[0]).toMatchObject({ sold: 2, remaining: 98 });
+    expect(recovered.shop.events()[0]).toMatchObject({ sold: 2, remaining: 98 });
   });
 
   it('keeps apart two sales with one id, also when the result is handed in', async () => {
@@ -284,7 +284,7 @@ describe('a hand-in', () => {
     const { site, other } = fork({ ...match, reentry: true, categories: [...match.categories, comp] });
     const hold = (name: string) => {
       other.execute({ op: 'hold', action: { kind: 'make', event: 'match', n: 1, for: name, until: '2030-01-01T00:00:00Z' } });
-      return `${other.tickets.applied}.1`;
+      return `${other.shop.applied}.1`;
     };
     const fromHold = other.sell(1, { hold: hold('Kim') })!;
     const free = other.sell(1, { items: [{ event: 'match', category: 'guest', n: 1 }], guest: 'Lee' })!;
@@ -301,7 +301,7 @@ describe('a hand-in', () => {
     other.admit('2.1', 1, 'out');
 
     const report = await site.enter(await other.handIn());
-    expect([fromHold, free, inShift].map((sale) => site.tickets.sale(sale))).toMatchObject([
+    expect([fromHold, free, inShift].map((sale) => site.shop.sale(sale))).toMatchObject([
       { heldFor: 'Kim' },
       { comp: { guest: 'Lee' } },
       { shift: null },
@@ -319,10 +319,10 @@ describe('a hand-in', () => {
     for (const line of lines) expect(text).toContain(line);
     expect(text).not.toContain('event match');
     expect(report).toMatchObject({ notes: [], lost: { sales: 1, cents: 2_400, events: ['gala'] } });
-    expect(listReserveAlarms(site.tickets, [])).toMatchObject([{ code: 'note_event_lost' }]);
+    expect(listReserveAlarms(site.shop, [])).toMatchObject([{ code: 'note_event_lost' }]);
     site.execute({ op: 'event', action: { kind: 'create', event: event('gala', 5) } });
     expect(await site.enter(await other.handIn())).toMatchObject({ sales: [{ total: 2_400 }], lost: { sales: 0 } });
-    expect(listReserveAlarms(site.tickets, [])).toEqual([]);
+    expect(listReserveAlarms(site.shop, [])).toEqual([]);
   });
 
   it("takes nothing of another site's log", async () => {
@@ -351,10 +351,10 @@ describe('a hand-in', () => {
     const handedIn = other.sell(1)!;
     other.execute({ op: 'print', kiosk: 4, sale: common, tickets: [{ event: 'match', number: 1 }] });
     const check = (sale: string, kiosk: number, keys = first!) => {
-      const { tickets } = sale === own ? site : other;
-      const ticket = { sale, event: 'match', number: tickets.sale(sale)!.items[0]!.tickets[0]! };
-      const code = signTicketCode({ ...ticket, secret: tickets.ticketSecrets(ticket)[0]! }, { uid: UID, kiosk, key: keys.signing });
-      const result = readCode(code, new Keyring(UID, [], { keys: site.tickets.roster.keys, log: null }), site.tickets);
+      const { shop } = sale === own ? site : other;
+      const ticket = { sale, event: 'match', number: shop.sale(sale)!.items[0]!.tickets[0]! };
+      const code = signTicketCode({ ...ticket, secret: shop.ticketSecrets(ticket)[0]! }, { uid: UID, kiosk, key: keys.signing });
+      const result = readCode(code, new Keyring(UID, [], { keys: site.shop.roster.keys, log: null }), site.shop);
       if (!result.ok) return false;
       const { ok: _, ...scan } = result;
       return site.fork().execute({ op: 'admit', action: 'in', gate: 'match', ...scan }).ok;
@@ -362,7 +362,7 @@ describe('a hand-in', () => {
     expect([check(handedIn, 2, second), check(handedIn, 4, missed), check(common, 4, missed)]).toEqual([false, false, false]);
 
     await site.enter(await other.handIn());
-    site.tickets = new Tickets(site.tickets.snapshot());
+    site.shop = new ShopState(site.shop.snapshot());
     expect([check(handedIn, 2, second), check(handedIn, 4, missed), check(common, 4, missed)]).toEqual([true, true, true]);
     expect([check(own, 4, reused), check(own, 4, missed)]).toEqual([true, false]);
     expect([check(handedIn, 3, third), check(handedIn, 5, thief)]).toEqual([false, false]);
@@ -380,8 +380,8 @@ it('a handed-in sale keeps its packages and their shares, although this log has 
   other.refund(sale, 1);
   const report = await site.enter(await other.handIn());
   expect(report).toMatchObject({ ok: true, notes: [], refunded: 1 });
-  const read = ({ tickets }: TestLog) => {
-    const { packages, total, items } = tickets.sale(sale)!;
+  const read = ({ shop }: TestLog) => {
+    const { packages, total, items } = shop.sale(sale)!;
     return { packages, total, items: items.map(({ price, states }) => ({ price, states })) };
   };
   expect(read(site)).toEqual(read(other));

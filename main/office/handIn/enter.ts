@@ -19,8 +19,8 @@ export type HandInReport = { readonly ok: true } & OfflineSalesReport & HandInOu
 
 /** Says what `enterHandIn` would enter, and what a manager would have to repeat. It changes nothing. */
 export async function summarizeHandIn(handIn: HandIn, receiver: Receiver): Promise<HandInSummary> {
-  const summary = summarize(await planHandIn(handIn, receiver), receiver.engine.tickets);
-  const shiftNotes = await describeDrawers(receiver.engine.tickets, findOwnLog(handIn, receiver), receiver.reports);
+  const summary = summarize(await planHandIn(handIn, receiver), receiver.engine.shop);
+  const shiftNotes = await describeDrawers(receiver.engine.shop, findOwnLog(handIn, receiver), receiver.reports);
   return { ...summary, ...(shiftNotes.length > 0 && { shiftNotes }) };
 }
 
@@ -38,28 +38,28 @@ export async function enterHandIn(
 ): Promise<HandInReport | Refusal> {
   const { engine, self } = receiver;
   const plan = await planHandIn(handIn, receiver);
-  const { refunded, used, lost, leftBehind, uncertain, refundedTwice, warnings, offSale } = summarize(plan, engine.tickets);
+  const { refunded, used, lost, leftBehind, uncertain, refundedTwice, warnings, offSale } = summarize(plan, engine.shop);
   const { refusal, ...report } = await submitStages(plan.stages, { engine, buildBaseFields, importedBy: self.id }, (command) => {
-    const keys = plan.keys.filter(({ enrolment }) => engine.tickets.roster.findByKey(enrolment) === undefined);
+    const keys = plan.keys.filter(({ enrolment }) => engine.shop.roster.findByKey(enrolment) === undefined);
     return submit(command.op === 'import' && keys.length > 0 ? { ...command, keys } : command);
   });
   if (refusal !== undefined) return refusal;
-  const numbers = traceNumbers(engine.tickets, plan.uncertain);
+  const numbers = traceNumbers(engine.shop, plan.uncertain);
   const inNoReport = [
-    ...describeMoneyWithoutShift(engine.tickets, plan.shifts),
-    ...describeRefundsAfterClosing(engine.tickets, plan.refundsAfterClosing),
+    ...describeMoneyWithoutShift(engine.shop, plan.shifts),
+    ...describeRefundsAfterClosing(engine.shop, plan.refundsAfterClosing),
   ];
   const log = findOwnLog(handIn, receiver);
-  const drawerNotes = await describeDrawers(engine.tickets, log, receiver.reports);
-  const shiftNotes = [...inNoReport, ...describeOpenShifts(engine.tickets, plan.shifts), ...drawerNotes];
-  const reserveNotes = describeMissingReserves(await findMissingReserves(engine.tickets, log));
+  const drawerNotes = await describeDrawers(engine.shop, log, receiver.reports);
+  const shiftNotes = [...inNoReport, ...describeOpenShifts(engine.shop, plan.shifts), ...drawerNotes];
+  const reserveNotes = describeMissingReserves(await findMissingReserves(engine.shop, log));
   const lines = [
     ...[...warnings, ...reserveNotes, ...inNoReport].map((warning) => toEnglish(warning)),
-    ...plan.uncertain.flatMap(({ sale, history, isNew }) => describeUncertain(engine.tickets, sale, history, isNew)),
-    ...(numbers.length === 0 ? [] : formatUncertain({ ...uncertain, numbers }, engine.tickets.venueSettings!).split('\n')),
+    ...plan.uncertain.flatMap(({ sale, history, isNew }) => describeUncertain(engine.shop, sale, history, isNew)),
+    ...(numbers.length === 0 ? [] : formatUncertain({ ...uncertain, numbers }, engine.shop.venueSettings!).split('\n')),
     ...offSale.map(formatOffSale),
     ...plan.notEntered,
-    ...compareStates(engine.tickets, log),
+    ...compareStates(engine.shop, log),
   ];
   return {
     ok: true,
@@ -79,6 +79,6 @@ export async function enterHandIn(
 
 /** Reports whether a hand-in has a log or a ledger of this site. */
 export function hasDataOfSite(handIn: HandIn, receiver: Receiver): boolean {
-  const isOwn = ({ records }: HandIn['ledgers'][number]) => isOfSite(records, receiver.engine.tickets, receiver.files.site.uid);
+  const isOwn = ({ records }: HandIn['ledgers'][number]) => isOfSite(records, receiver.engine.shop, receiver.files.site.uid);
   return findOwnLog(handIn, receiver) !== null || handIn.ledgers.some(isOwn);
 }

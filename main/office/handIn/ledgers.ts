@@ -5,7 +5,7 @@ import type { RequestId } from '../../../shared/domain/ids';
 import type { ReserveSale } from '../../../shared/domain/reserves';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import { type CommandRecord, findKiosk, type LedgerRecord, mayBeOf, type OfflineCommand } from '../../core/formats/ledger';
-import { deriveReserveId, Ledger, listFollowUps, type Tickets, withoutFirstPrints } from '../../core/tickets';
+import { deriveReserveId, Ledger, listFollowUps, type ShopState, withoutFirstPrints } from '../../core/tickets';
 import type { HandedInLedger, HandIn } from './handIn';
 import { findOwnShift, isOfKnownLog, type LateShift, listLateShifts } from './shifts';
 
@@ -45,7 +45,7 @@ interface Origin extends Pick<HandIn, 'kiosk'> {
 }
 
 /** Plans what a state lacks of each ledger: its shifts, then its sales, and then its prints and scans. It changes nothing. */
-export function planLedgers(tickets: Tickets, { ledgers, kiosk, uid, isOwnLog }: Origin): LedgerPlan {
+export function planLedgers(shop: ShopState, { ledgers, kiosk, uid, isOwnLog }: Origin): LedgerPlan {
   const plan: Omit<LedgerPlan, 'shifts'> = { stages: [], lost: [], notEntered: [], warnings: [] };
   const ownRecords: LedgerRecord[][] = [];
   // Two ledgers may be copies of each other. And two sales may have one id, if a disk was restored from a copy.
@@ -55,8 +55,8 @@ export function planLedgers(tickets: Tickets, { ledgers, kiosk, uid, isOwnLog }:
     const note = ({ length }: readonly unknown[], what: string) => length > 0 && plan.notEntered.push(`${file}: ${what}: ${length}`);
     // A ledger without its folder does not say whose it is, so its records must agree.
     const [named, other] = new Set(kiosk === undefined ? records.flatMap((record) => findKiosk(record) ?? []) : [kiosk]);
-    const owner = other === undefined && isOfSite(records, tickets, uid) ? named : null;
-    const unreported = records.filter((record) => isUnreported(tickets, record));
+    const owner = other === undefined && isOfSite(records, shop, uid) ? named : null;
+    const unreported = records.filter((record) => isUnreported(shop, record));
     const forged = unreported.filter((record) => !mayBeOf(owner, record));
     if (missingRecords.length > 0)
       plan.warnings.push(localized('ledger_in_part', file, missingRecords.join(', '), missingSales.join(', ')));
@@ -65,36 +65,34 @@ export function planLedgers(tickets: Tickets, { ledgers, kiosk, uid, isOwnLog }:
 
     ownRecords.push(records.filter((record) => mayBeOf(owner, record)));
     const allowed = unreported.filter((record) => mayBeOf(owner, record));
-    const ledger = new Ledger(() => tickets, allowed);
+    const ledger = new Ledger(() => shop, allowed);
     const openings = new Map(records.flatMap((record) => (record.t === 'sale' ? [[record.sale.sale, record.opening]] : [])));
     const sales = ledger
       .unreportedSales()
       .filter(({ sale, secret }) => isFirstSight(`${sale} ${secret}`))
       .map((sale): PlannedImport => {
         const opening = openings.get(sale.sale);
-        const numbered = isOwnLog && !isOfKnownLog(tickets, sale.sale) ? null : sale.shift;
+        const numbered = isOwnLog && !isOfKnownLog(shop, sale.sale) ? null : sale.shift;
         // The ledger names the shift of a kiosk that reconnects, and a backup would keep that.
-        const shift = opening === undefined ? numbered : findOwnShift(tickets, sale, opening);
+        const shift = opening === undefined ? numbered : findOwnShift(shop, sale, opening);
         return { op: 'import', sale: { ...ledger.toImportedSale(sale), shift }, opening };
       });
-    const isLost = (sale: ReserveSale | null) => sale !== null && listLostEvents(tickets, sale).length > 0;
+    const isLost = (sale: ReserveSale | null) => sale !== null && listLostEvents(shop, sale).length > 0;
     const commands = allowed
-      .flatMap((record) => (record.t === 'command' ? toCommands(tickets, ledger, record) : []))
-      .flatMap((command) => listUnreported(tickets, command))
+      .flatMap((record) => (record.t === 'command' ? toCommands(shop, ledger, record) : []))
+      .flatMap((command) => listUnreported(shop, command))
       // The prints and scans of a lost sale wait for it.
       .filter((command) => command.op === 'shift' || !isLost(ledger.findUnreportedSale(command.sale ?? '')))
       .filter(({ requestId }) => isFirstSight(requestId));
     const isOfOtherLog = (command: OfflineCommand) => 'list' in command && !isOwnLog;
     for (const command of commands) if (command.op === 'shift') plan.stages.push([command]);
-    plan.stages.push(sales.filter(({ sale }) => !awaitsEvent(tickets, sale)));
+    plan.stages.push(sales.filter(({ sale }) => !awaitsEvent(shop, sale)));
     for (const command of commands) if (command.op !== 'shift' && !isOfOtherLog(command)) plan.stages.push([command]);
     for (const command of sales) if (isLost(command.sale)) plan.lost.push(command);
 
     const unprinted = sales.filter(({ sale }) => sale.confirmed?.includes(false));
-    const getsShift = (opening: RequestId) => tickets.findStoredResult(opening)?.result.ok ?? tickets.shifts.findOpen(owner ?? 0) === null;
-    const withoutShift = [...openings].filter(
-      ([sale, opening]) => opening && tickets.sales.find(sale)?.shift === null && getsShift(opening),
-    );
+    const getsShift = (opening: RequestId) => shop.findStoredResult(opening)?.result.ok ?? shop.shifts.findOpen(owner ?? 0) === null;
+    const withoutShift = [...openings].filter(([sale, opening]) => opening && shop.sales.find(sale)?.shift === null && getsShift(opening));
     note(commands.filter(isOfOtherLog), 'scans of guest lists that are left out, so these guests are not counted and can enter again');
     note(unprinted, 'sales with unprinted tickets, which now print as marked copies, because these data may be older than their print');
     note(withoutShift, 'sales that were entered earlier without their shift, so its Z report will be over by their cash');
@@ -108,36 +106,36 @@ export function listImportedSales(stages: LedgerPlan['stages']): ReserveSale[] {
 }
 
 /** Returns the ids of a sale's events that the log lacks. */
-export function listLostEvents({ inventory }: Tickets, { items }: ReserveSale): string[] {
+export function listLostEvents({ inventory }: ShopState, { items }: ReserveSale): string[] {
   return items.map(({ event }) => event).filter((event) => inventory.get(event) === undefined);
 }
 
 /** A sale for an unknown event is sent once, which raises an alarm, and then waits for its event. */
-export function awaitsEvent(tickets: Tickets, sale: ReserveSale): boolean {
-  return listLostEvents(tickets, sale).length > 0 && tickets.reserves.alarms.some(({ note }) => note.sale === sale.sale);
+export function awaitsEvent(shop: ShopState, sale: ReserveSale): boolean {
+  return listLostEvents(shop, sale).length > 0 && shop.reserves.alarms.some(({ note }) => note.sale === sale.sale);
 }
 
 /** Reports whether a ledger's header names this site. If the header is damaged, it must have a sale from one of this site's reserves. */
-export function isOfSite(records: readonly LedgerRecord[], { reserves }: Tickets, uid: string): boolean {
+export function isOfSite(records: readonly LedgerRecord[], { reserves }: ShopState, uid: string): boolean {
   const header = records.find((record) => record.t === 'begun');
   const isFromKnownReserve = ({ sale, kiosk }: ReserveSale) => reserves.get(deriveReserveId(sale))?.kiosk === kiosk;
   return header === undefined ? records.some((record) => record.t === 'sale' && isFromKnownReserve(record.sale)) : header.uid === uid;
 }
 
 /** Reports whether a record is a sale or a command that the log lacks. */
-export function isUnreported(tickets: Tickets, record: LedgerRecord): boolean {
-  if (record.t === 'sale') return tickets.sales.findReported(record.sale) === null;
-  return record.t === 'command' && listUnreported(tickets, record.command).length > 0;
+export function isUnreported(shop: ShopState, record: LedgerRecord): boolean {
+  if (record.t === 'sale') return shop.sales.findReported(record.sale) === null;
+  return record.t === 'command' && listUnreported(shop, record.command).length > 0;
 }
 
 /** Returns a command if the log lacks it, and otherwise those of its follow-ups that the log lacks. */
-export function listUnreported(tickets: Tickets, command: OfflineCommand): OfflineCommand[] {
-  if (tickets.findKnownResult(command) === null) return [command];
-  return listFollowUps(tickets, command).filter((followUp) => tickets.findKnownResult(followUp) === null);
+export function listUnreported(shop: ShopState, command: OfflineCommand): OfflineCommand[] {
+  if (shop.findKnownResult(command) === null) return [command];
+  return listFollowUps(shop, command).filter((followUp) => shop.findKnownResult(followUp) === null);
 }
 
 /** Returns the commands that bring a record back. They depend on whether its sale is imported. */
-function toCommands({ sales }: Tickets, ledger: Ledger, record: CommandRecord): OfflineCommand[] {
+function toCommands({ sales }: ShopState, ledger: Ledger, record: CommandRecord): OfflineCommand[] {
   const { command } = record;
   if (command.op !== 'print' && command.op !== 'confirm') return [command];
   const sale = ledger.findUnreportedSale(command.sale) === null ? sales.find(command.sale) : null;

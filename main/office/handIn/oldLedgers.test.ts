@@ -36,8 +36,8 @@ async function start(ticks = 3): Promise<OldLedgers> {
   const engine = {
     isOnline: true,
     config: { dataFolder: tempPath() },
-    get tickets() {
-      return office.tickets;
+    get shop() {
+      return office.shop;
     },
   };
   const ledgers = new OldLedgers(
@@ -104,10 +104,10 @@ it('raises one alarm for a sale of an unknown event, and reports the sale once t
   await start();
   const ledgers = await start();
   expect(submitted).toHaveLength(2);
-  expect(office.tickets.reserves.alarms).toMatchObject([{ note: { kind: 'event_lost' } }]);
+  expect(office.shop.reserves.alarms).toMatchObject([{ note: { kind: 'event_lost' } }]);
   expect(office.execute({ op: 'event', action: { kind: 'create', event: event('gala', 100) } })).toMatchObject({ ok: true });
   await ledgers.tick();
-  expect(office.tickets.events()).toMatchObject([{ sold: 1 }, { sold: 1 }]);
+  expect(office.shop.events()).toMatchObject([{ sold: 1 }, { sold: 1 }]);
 });
 
 it('reports the intact sales of a damaged ledger, and names the ledgers that it cannot use', async () => {

@@ -59,7 +59,7 @@ export class OldLedgers {
       return null;
     };
     for (const file of (await listSetAsideLedgers(dataFolder).catch(logError(dataFolder))) ?? []) {
-      const ledger = await readHandedInLedger(file, engine.tickets).catch((error: Error) =>
+      const ledger = await readHandedInLedger(file, engine.shop).catch((error: Error) =>
         isNewerData(error) ? error : logError(file)(error),
       );
       if (ledger instanceof Error) this.warn(ledger.said);
@@ -85,9 +85,9 @@ export class OldLedgers {
   /** Reports what the log lacks, if the kiosk is online and is not doing so already. Call it regularly. */
   async tick(): Promise<void> {
     const { engine, self } = this.deps;
-    if (this.isReporting || !engine.isOnline || this.lost?.every(({ sale }) => listLostEvents(engine.tickets, sale).length > 0)) return;
+    if (this.isReporting || !engine.isOnline || this.lost?.every(({ sale }) => listLostEvents(engine.shop, sale).length > 0)) return;
     // A retired kiosk's sales wait until it starts over, or a manager imports its ledger.
-    if (findSignerStanding(engine.tickets, self.id) !== 'trusted') return;
+    if (findSignerStanding(engine.shop, self.id) !== 'trusted') return;
     this.isReporting = true;
     await this.report(this.plan());
     this.isReporting = false;
@@ -95,7 +95,7 @@ export class OldLedgers {
 
   private plan(): LedgerPlan {
     const { engine, self, files } = this.deps;
-    const plan = planLedgers(engine.tickets, { ledgers: this.ledgers, kiosk: self.id, uid: files.site.uid, isOwnLog: true });
+    const plan = planLedgers(engine.shop, { ledgers: this.ledgers, kiosk: self.id, uid: files.site.uid, isOwnLog: true });
     this.sales = listImportedSales(plan.stages);
     this.lost = null;
     return plan;
@@ -107,14 +107,14 @@ export class OldLedgers {
     for (const warning of warnings) this.warn(warning);
     for (const line of notEntered) this.logOnce(line);
     for (const { sale } of lost)
-      for (const event of listLostEvents(engine.tickets, sale))
+      for (const event of listLostEvents(engine.shop, sale))
         this.logOnce(toEnglish(describeReconciliationNote({ kind: 'event_lost', sale: sale.sale, event })));
     const buildBaseFields = () =>
       submitter.buildBaseFields({ id: `${AUTO_ID_PREFIX}${submitter.newRequestId()}`, clerk: SYSTEM_CLERK }, undefined);
     const { sales, notes, refusal } = await submitStages(stages, { engine, buildBaseFields }, (command) => submitter.submit(command));
     if (refusal === undefined) {
       this.lost = lost;
-      for (const warning of describeMoneyWithoutShift(engine.tickets, shifts)) this.warn(warning);
+      for (const warning of describeMoneyWithoutShift(engine.shop, shifts)) this.warn(warning);
     }
     const first = sales[0] ?? notes[0];
     if (first === undefined) return;
@@ -124,8 +124,8 @@ export class OldLedgers {
   }
 
   private listUnreportedSales(): readonly ReserveSale[] {
-    const { tickets } = this.deps.engine;
-    this.sales = this.sales.filter((sale) => tickets.sales.findReported(sale) === null && !awaitsEvent(tickets, sale));
+    const { shop } = this.deps.engine;
+    this.sales = this.sales.filter((sale) => shop.sales.findReported(sale) === null && !awaitsEvent(shop, sale));
     return this.sales;
   }
 

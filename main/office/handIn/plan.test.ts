@@ -37,8 +37,8 @@ it("enters only its own kiosk's offline work from a ledger, and the question has
     site.execute({ op: 'shift', action: { kind: 'open', float: 50_000 } });
     site.sell(1);
     site.admit('3.1', 1);
-    const { applied } = site.tickets;
-    const drawer = site.tickets.shifts.view(1);
+    const { applied } = site.shop;
+    const drawer = site.shop.shifts.view(1);
     const toId = (pick: readonly number[]) => `offline-${pick.join('-')}`;
     const records = picked.map(([index, kiosk]) => {
       const requestId = toId([index, kiosk]);
@@ -58,7 +58,7 @@ it("enters only its own kiosk's offline work from a ledger, and the question has
     const question = invite.formatResponse({ ok: true, op: 'invite', invitation }, VENUE_SETTINGS);
     for (const [index] of allowed) expect(question).toMatch(new RegExp(COMMANDS[index]![1]!));
     expect(report).toMatchObject({ ok: true, differences: allowed.length < picked.length ? expect.any(String) : null });
-    expect(site.tickets.shifts.view(1)).toEqual(drawer);
+    expect(site.shop.shifts.view(1)).toEqual(drawer);
   });
   const examples = [...COMMANDS.keys()].flatMap((index) => ([1, 2] as const).map((kiosk): [[number, 1 | 2][]] => [[[index, kiosk]]]));
   await fc.assert(property, { numRuns: byDepth({ quick: 40, all: 100, nightly: 1_000 }), examples });
@@ -101,7 +101,7 @@ it('the question counts the refunded seats that stay off sale, and a total that 
     const handIn = await other.handIn();
     const { offSale } = await summarizeHandIn(handIn, site);
     await site.enter(handIn);
-    const [[own], [there]] = [site.tickets.events(), other.tickets.events()];
+    const [[own], [there]] = [site.shop.events(), other.shop.events()];
     expect(own!.remaining + (offSale[0]?.n ?? 0)).toBe(there!.remaining);
   });
   await fc.assert(property, { numRuns: byDepth({ quick: 50, all: 300, nightly: 3_000 }), examples: [[[['refund', 1]]]] });
@@ -119,7 +119,7 @@ it.each([
   expect(countNews(summary)).toBe(3);
   const report = await site.enter(handIn);
   expect(report).toMatchObject({ ok: true, uncertain });
-  expect(site.tickets.applied).toBe(commitIndex);
+  expect(site.shop.applied).toBe(commitIndex);
   const lines = (await readFile(report.ok ? report.differences! : '', 'utf8')).match(/^may have happened: .*/gm);
   const all = [/match 1 of sale 2-1 was refunded/, /match 2 of sale 2-1 was used/, /sale 3-1 .*: match 3-5, \$36.00 cash/];
   expect(lines).toEqual(
@@ -198,5 +198,5 @@ it.each(['cash', 'card'])('the advice for a customer who has paid by %s lets the
     [2, 5_000 + cash],
   ] as const)
     expect(site.execute({ op: 'shift', action: { kind: 'close', shift, counted } })).toMatchObject({ closed: { difference: 0 } });
-  expect(site.tickets.shifts.list(null, 2).map(({ totals }) => totals.sold.card.cents)).toEqual([3_600 - cash, 0]);
+  expect(site.shop.shifts.list(null, 2).map(({ totals }) => totals.sold.card.cents)).toEqual([3_600 - cash, 0]);
 });

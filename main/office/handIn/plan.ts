@@ -3,7 +3,7 @@ import type { KioskId } from '../../../shared/ballot';
 import type { SaleHistory } from '../../../shared/domain/handIn';
 import { findKey, type KeyRecord } from '../../../shared/domain/keys';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
-import { findNewHistory, findTicketIndex, formatSaleId, type Sale, SaleMatcher, type Tickets, toSoldItems } from '../../core/tickets';
+import { findNewHistory, findTicketIndex, formatSaleId, type Sale, SaleMatcher, type ShopState, toSoldItems } from '../../core/tickets';
 import {
   describeConflicts,
   describeLostSale,
@@ -21,7 +21,7 @@ import { isOfKnownLog, type LateRefund, type LateShift, listLateRefunds, listLat
 
 /** The site that a hand-in is compared with. */
 interface Site {
-  readonly engine: { readonly tickets: Tickets };
+  readonly engine: { readonly shop: ShopState };
   readonly files: { readonly site: { readonly uid: string } };
 }
 
@@ -80,7 +80,7 @@ class Planner {
     if (this.log !== handIn.log) this.warnings.push(localized('hand_in_of_other_site'));
     this.commonShifts = new Set(
       this.log?.shifts.flatMap(({ shift, kiosk, openedAt }) => {
-        const own = this.tickets.shifts.view(shift);
+        const own = this.shop.shifts.view(shift);
         return own?.kiosk === kiosk && own.openedAt === openedAt ? shift : [];
       }),
     );
@@ -95,35 +95,35 @@ class Planner {
       if (found === null) notEntered.push(describeUnknownAdmission(admission));
       else if (found.history.admissions.length > 0) knownSales.push({ op: 'import', ...found });
     });
-    const { tickets } = this;
-    const alarms = lost.flatMap(({ sale }) => (awaitsEvent(tickets, sale) ? [] : { op: 'import' as const, sale }));
+    const { shop } = this;
+    const alarms = lost.flatMap(({ sale }) => (awaitsEvent(shop, sale) ? [] : { op: 'import' as const, sale }));
     const withOwnShift = (record: HandedInLedger['records'][number]) =>
       record.t === 'sale' ? { ...record, sale: this.withOwnShift(record.sale) } : record;
     const ledgers = handIn.ledgers.map((ledger) => ({ ...ledger, records: ledger.records.map(withOwnShift) }));
-    const offline = planLedgers(tickets, { ledgers, kiosk: handIn.kiosk, uid: this.receiver.files.site.uid, isOwnLog: false });
+    const offline = planLedgers(shop, { ledgers, kiosk: handIn.kiosk, uid: this.receiver.files.site.uid, isOwnLog: false });
     for (const command of offline.lost) lost.push(command);
-    for (const command of lost) notEntered.push(describeLostSale(tickets, command));
+    for (const command of lost) notEntered.push(describeLostSale(shop, command));
     notEntered.push(...offline.notEntered);
     warnings.push(...offline.warnings);
     // The refunds of known sales go first, because the other log may have sold their numbers again. Thefts go last, because the log takes
     // no scans from a stolen kiosk.
     const stages = [knownSales, newSales, alarms, ...offline.stages, thefts];
     const hasImports = stages.some((stage) => stage.some(({ op }) => op === 'import'));
-    const keys = hasImports ? handIn.keys.filter(({ enrolment }) => tickets.roster.findByKey(enrolment) === undefined) : [];
+    const keys = hasImports ? handIn.keys.filter(({ enrolment }) => shop.roster.findByKey(enrolment) === undefined) : [];
     const uncertain = this.listUncertain(stages.flat());
     const shifts = [...offline.shifts, ...this.listLostShifts()];
     return { stages, keys, lost, shifts, uncertain, refundedTwice, refundsAfterClosing, notEntered, warnings };
   }
 
   /** A snapshot may replace the state while the plan is made. */
-  private get tickets(): Tickets {
-    return this.receiver.engine.tickets;
+  private get shop(): ShopState {
+    return this.receiver.engine.shop;
   }
 
   /** The other log may still be selling, so only a manager can say whether it is right about a key that is known here. */
   private planThefts(): PlannedCommand[] {
     return this.handIn.keys.flatMap(({ enrolment: { kiosk, link }, state }) => {
-      const own = findKey(this.tickets.roster.keys, kiosk);
+      const own = findKey(this.shop.roster.keys, kiosk);
       if (state !== 'stolen' || own?.enrolment.link !== link || own.state === 'stolen') return [];
       if (own.state !== 'known') return { op: 'stolen' as const, kiosk };
       this.notEntered.push(`kiosk ${kiosk}: marked as stolen there, but in use here`);
@@ -132,9 +132,9 @@ class Planner {
   }
 
   private addLoggedSale({ sale, history, claims }: HandedInSale): void {
-    const { tickets } = this;
-    const own = tickets.sales.findReported(sale);
-    const news = own === null ? history : findNewHistory(tickets, own, history);
+    const { shop } = this;
+    const own = shop.sales.findReported(sale);
+    const news = own === null ? history : findNewHistory(shop, own, history);
     const command: PlannedImport = {
       op: 'import',
       sale: this.withOwnShift(sale),
@@ -142,19 +142,19 @@ class Planner {
     };
     for (const refund of listLateRefunds({ sale, history })) {
       const ticketIndexes = refund.ticketIndexes.filter((index) => !own?.returned[index]);
-      if (ticketIndexes.length > 0 && this.commonShifts.has(refund.shift) && !tickets.shifts.isOpen(refund.shift))
+      if (ticketIndexes.length > 0 && this.commonShifts.has(refund.shift) && !shop.shifts.isOpen(refund.shift))
         this.refundsAfterClosing.push({ ...refund, ticketIndexes });
     }
     if (own === null) {
-      const list = listLostEvents(tickets, sale).length > 0 ? this.lost : this.newSales;
+      const list = listLostEvents(shop, sale).length > 0 ? this.lost : this.newSales;
       if (!history.reversals.some(({ status }) => status === 'cancelled')) list.push(command);
       return;
     }
     // A kiosk of release 0.8.0 may have copied the command into this log, where it has got other numbers.
     const [there, here] = [sale, { items: toSoldItems(own) }].map((its) => nameTickets(its).join(', ')) as [string, string];
     if (there !== here) this.warnings.push(localized('sale_renumbered', sale.sale, there, here));
-    this.notEntered.push(...describeConflicts(tickets, own, sale, history, news));
-    for (const { ticketIndex } of listRefundedTwice(tickets, own, history))
+    this.notEntered.push(...describeConflicts(shop, own, sale, history, news));
+    for (const { ticketIndex } of listRefundedTwice(shop, own, history))
       this.refundedTwice.push(listValidPrices({ sale })[ticketIndex] ?? 0);
     const printed = own.isHandedIn ? 0 : claims.filter((count, ticketIndex) => count > own.claims[ticketIndex]!).length;
     if (!isEmpty(news) || printed > 0) this.knownSales.push({ ...command, printed });
@@ -162,22 +162,22 @@ class Planner {
 
   /** The other log has admitted a ticket by its number. Returns its sale, which only this log has, with what is new of that admission. */
   private findAdmittedSale({ event, number, ...admission }: HandedInLog['admissions'][number]) {
-    const { tickets } = this;
-    const { count } = tickets.sales;
-    const matcher = new SaleMatcher({ event: tickets.eventIndex(event) ?? -1, ticket: number });
+    const { shop } = this;
+    const { count } = shop.sales;
+    const matcher = new SaleMatcher({ event: shop.eventIndex(event) ?? -1, ticket: number });
     const isItsSale = (sale: Sale) => !this.handedInIds.has(formatSaleId(sale)) && !sale.returned[findTicketIndex(sale, event, number)];
-    const own = tickets.sales.search(matcher, count, count, count).sales.findLast(isItsSale);
+    const own = shop.sales.search(matcher, count, count, count).sales.findLast(isItsSale);
     if (own === undefined) return null;
     const admissions = [{ ...admission, ticketIndex: findTicketIndex(own, event, number) }];
     return {
-      sale: toHandedInSale(tickets, own, () => null, false).sale,
-      history: findNewHistory(tickets, own, { reversals: [], admissions }),
+      sale: toHandedInSale(shop, own, () => null, false).sale,
+      history: findNewHistory(shop, own, { reversals: [], admissions }),
     };
   }
 
   /** Leaves out what the log or the commands have for certain. */
   private listUncertain(commands: readonly PlannedCommand[]): UncertainSale[] {
-    const { tickets, log } = this;
+    const { shop, log } = this;
     if (log?.uncertain === undefined) return [];
     // A request that was sent, and then served from the reserve, is one sale.
     const requests = new Set([...commands, ...this.lost].flatMap((command) => (command.op === 'import' ? command.sale.requestId : [])));
@@ -186,11 +186,11 @@ class Planner {
     );
     const sales = log.uncertain.sales.map(({ sale, history }) => {
       // A new leader may have put the request into another slot, which gives the sale another id.
-      const sameRequest = tickets.sales.findByRequest(sale.requestId);
+      const sameRequest = shop.sales.findByRequest(sale.requestId);
       const own =
-        tickets.sales.findReported(sale) ?? (sameRequest?.status !== 'never' && sameRequest?.kiosk === sale.kiosk ? sameRequest : null);
+        shop.sales.findReported(sale) ?? (sameRequest?.status !== 'never' && sameRequest?.kiosk === sale.kiosk ? sameRequest : null);
       const isNew = own === null && !requests.has(sale.requestId) && !this.handedInIds.has(sale.sale);
-      return { sale, history: own === null ? history : findNewHistory(tickets, own, history), isNew };
+      return { sale, history: own === null ? history : findNewHistory(shop, own, history), isNew };
     });
     for (const admission of log.uncertain.admissions) {
       const found = this.findAdmittedSale(admission);
@@ -215,7 +215,7 @@ class Planner {
   }
 
   private withOwnShift<T extends { shift: number | null; sale?: string }>(item: T): T {
-    const isOwn = this.log === null ? isOfKnownLog(this.tickets, item.sale ?? '') : this.commonShifts.has(item.shift ?? 0);
+    const isOwn = this.log === null ? isOfKnownLog(this.shop, item.sale ?? '') : this.commonShifts.has(item.shift ?? 0);
     return isOwn ? item : { ...item, shift: null };
   }
 }

@@ -27,7 +27,7 @@ async function writeFolder(): Promise<string> {
   const log = new TestLog();
   const store = await openStore(folder);
   log.sell(1);
-  await store.saveSnapshot(log.tickets.snapshot());
+  await store.saveSnapshot(log.shop.snapshot());
   for (let count = 0; count < 3; count += 1) log.sell(1);
   await store.archive.append(log.entries.slice(2, 3));
   await store.append(

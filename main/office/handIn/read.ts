@@ -16,7 +16,7 @@ import {
   Ledger,
   listUnreportedAdmissions,
   type Sale,
-  Tickets,
+  ShopState,
   toReserveItem,
   toTicketSaleId,
 } from '../../core/tickets';
@@ -70,64 +70,64 @@ export interface ReadOptions {
  */
 export async function readHandIn(dataFolder: string, { ledgersOnly = false, keys }: ReadOptions = {}): Promise<HandIn> {
   const log = ledgersOnly ? await requireReadableFormat(dataFolder) : await readStoredLog(dataFolder);
-  const { uid = '', tickets = new Tickets(), undecided = [], unread = [] } = log ?? {};
-  const handIn = await toHandIn(uid, tickets, keys, { ...NOTHING_UNLOGGED, undecided }, dataFolder);
+  const { uid = '', shop = new ShopState(), undecided = [], unread = [] } = log ?? {};
+  const handIn = await toHandIn(uid, shop, keys, { ...NOTHING_UNLOGGED, undecided }, dataFolder);
   handIn.unread = [...new Set([...unread.map(({ folder }) => folder), ...handIn.unread])];
   for (const file of await listLedgers(dataFolder)) {
-    const ledger = await readHandedInLedger(file, tickets).catch((error: unknown) => (isNewerData(error) ? Promise.reject(error) : null));
+    const ledger = await readHandedInLedger(file, shop).catch((error: unknown) => (isNewerData(error) ? Promise.reject(error) : null));
     if (ledger === null) handIn.unread.push(file);
     else handIn.ledgers.push(ledger);
   }
   // A kiosk begins its ledger before it borrows a reserve.
   const [owner, current] = [await readOwner(dataFolder), path.join(dataFolder, LEDGER_FILE)];
   const isGone = handIn.ledgers.every(({ records }) => records.length === 0) && !handIn.unread.includes(current);
-  if (isGone && tickets.reserves.open.some(({ kiosk }) => kiosk === owner?.kiosk)) handIn.unread.push(current);
+  if (isGone && shop.reserves.open.some(({ kiosk }) => kiosk === owner?.kiosk)) handIn.unread.push(current);
   return handIn;
 }
 
 /**
- * Adds to a hand-in what its source has beside the entries that led to `tickets`.
+ * Adds to a hand-in what its source has beside the entries that led to `shop`.
  * @param name the source's path. It counts as unread if an undecided entry can't be applied
  */
-export async function addUnlogged(handIn: HandIn, name: string, tickets: Tickets, { undecided, ...work }: Unlogged): Promise<void> {
+export async function addUnlogged(handIn: HandIn, name: string, shop: ShopState, { undecided, ...work }: Unlogged): Promise<void> {
   const { log } = handIn;
   if (log === null) return;
   handIn.ledgers.push(...toLedgers(name, log.uid, work));
-  if (undecided.length > 0 && !(await addUncertain(log, tickets, undecided))) handIn.unread.push(name);
+  if (undecided.length > 0 && !(await addUncertain(log, shop, undecided))) handIn.unread.push(name);
 }
 
 /** Applies undecided entries to a copy of a state, and adds what they did to `log`. Returns false if one can't be applied, or is beyond the bounds. */
-async function addUncertain(log: HandedInLog, state: Tickets, undecided: Unlogged['undecided']): Promise<boolean> {
+async function addUncertain(log: HandedInLog, state: ShopState, undecided: Unlogged['undecided']): Promise<boolean> {
   const { applied } = state;
-  const tickets = new Tickets(state.snapshot());
+  const shop = new ShopState(state.snapshot());
   const otherScans: [string, string][] = [];
   let isWhole = true;
   try {
     for (const { slot, value } of undecided) {
-      while (tickets.applied < Math.min(slot - 1, applied + 2 * UNDECIDED_SLOTS_MAX)) tickets.apply(tickets.applied + 1, { kind: 'no-op' });
-      const results = tickets.apply(slot, value);
+      while (shop.applied < Math.min(slot - 1, applied + 2 * UNDECIDED_SLOTS_MAX)) shop.apply(shop.applied + 1, { kind: 'no-op' });
+      const results = shop.apply(slot, value);
       otherScans.push(...value.commands.flatMap((command, index) => describeOtherScan(command, results[index]!)));
     }
   } catch {
     isWhole = false;
   }
   const sales: HandedInSale[] = [];
-  await visitAll(Array(tickets.sales.count).keys(), (row) => {
-    const sale = tickets.sales.read(row);
-    if (sale.status === 'never' || tickets.sales.findByRequest(sale.requestId)?.row !== row) return;
-    const item = toHandedInSale(tickets, sale, () => null, false, applied);
+  await visitAll(Array(shop.sales.count).keys(), (row) => {
+    const sale = shop.sales.read(row);
+    if (sale.status === 'never' || shop.sales.findByRequest(sale.requestId)?.row !== row) return;
+    const item = toHandedInSale(shop, sale, () => null, false, applied);
     if (row >= state.sales.count || item.history.reversals.length + item.history.admissions.length > 0) sales.push(item);
   });
   const { shape } = handedInLogSchema;
   const [certain, certainReserves] = [describeState(state), describeReserves(state)];
   const uncertain = {
     descriptions: [
-      ...[...describeState(tickets)].filter(([name, text]) => certain.get(name) !== text),
-      ...[...describeReserves(tickets)].filter(([name]) => !certainReserves.has(name)),
+      ...[...describeState(shop)].filter(([name, text]) => certain.get(name) !== text),
+      ...[...describeReserves(shop)].filter(([name]) => !certainReserves.has(name)),
       ...otherScans,
     ],
     sales: sales.filter((item) => shape.sales.element.safeParse(item).success),
-    admissions: listAdmissionsByNumber(tickets, applied).filter((item) => shape.admissions.element.safeParse(item).success),
+    admissions: listAdmissionsByNumber(shop, applied).filter((item) => shape.admissions.element.safeParse(item).success),
   };
   if (Object.values(uncertain).some(({ length }) => length > 0)) log.uncertain = uncertain;
   return isWhole && uncertain.sales.length === sales.length;
@@ -135,7 +135,7 @@ async function addUncertain(log: HandedInLog, state: Tickets, undecided: Unlogge
 
 /** Reads a single ledger file as a hand-in. Returns null if it is none. @throws StorageError if it has another version's format, or is beyond the bounds */
 export async function readLedgerHandIn(file: string): Promise<HandIn | null> {
-  const ledger = await readHandedInLedger(file, new Tickets()).catch((error: unknown) =>
+  const ledger = await readHandedInLedger(file, new ShopState()).catch((error: unknown) =>
     error instanceof StorageError ? Promise.reject(error) : null,
   );
   return ledger && { log: null, ledgers: [ledger], keys: [], unread: [] };
@@ -147,15 +147,15 @@ export async function readLedgerHandIn(file: string): Promise<HandIn | null> {
  */
 export async function toHandIn(
   uid: string,
-  tickets: Tickets,
+  shop: ShopState,
   keyring: readonly KeyRecord[] = [],
   unlogged = NOTHING_UNLOGGED,
   name = '',
 ): Promise<HandIn> {
-  const log = tickets.applied === 0 ? null : await toLog(uid, tickets);
-  const handIn: HandIn = { log, ledgers: [], keys: mergeKeys(tickets.roster.keys, keyring).slice(0, HANDED_IN_KEYS_MAX), unread: [] };
+  const log = shop.applied === 0 ? null : await toLog(uid, shop);
+  const handIn: HandIn = { log, ledgers: [], keys: mergeKeys(shop.roster.keys, keyring).slice(0, HANDED_IN_KEYS_MAX), unread: [] };
   if (log === null) return handIn;
-  await addUnlogged(handIn, name, tickets, unlogged);
+  await addUnlogged(handIn, name, shop, unlogged);
   // A log has what it was given, also beyond the bounds. That must not keep the rest from being handed in.
   const { sales, admissions, shifts } = handedInLogSchema.shape;
   const possibleSales: HandedInSale[] = [];
@@ -173,55 +173,55 @@ export async function toHandIn(
 const LEDGER_BYTES_MAX = 32_000_000;
 
 /** Returns null unless the file is regular and of limited size, because reading a pipe or a device might never end. Throws as `readLedger` and `toHandedInLedger` do. */
-export async function readHandedInLedger(file: string, tickets: Tickets): Promise<HandedInLedger | null> {
+export async function readHandedInLedger(file: string, shop: ShopState): Promise<HandedInLedger | null> {
   const stats = await stat(file);
-  return stats.isFile() && stats.size <= LEDGER_BYTES_MAX ? toHandedInLedger(file, await readLedger(file), tickets) : null;
+  return stats.isFile() && stats.size <= LEDGER_BYTES_MAX ? toHandedInLedger(file, await readLedger(file), shop) : null;
 }
 
 /** Returns what a log lacks of a ledger. @throws StorageError if that is beyond the bounds */
-export function toHandedInLedger(file: string, contents: Awaited<ReturnType<typeof readLedger>>, tickets: Tickets): HandedInLedger {
+export function toHandedInLedger(file: string, contents: Awaited<ReturnType<typeof readLedger>>, shop: ShopState): HandedInLedger {
   const { data, error } = handedInLedgerSchema.safeParse({
     file,
     // The log knows better what has become of the others, and a scan must not be handed in by both.
-    records: contents.records.filter((record) => record.t === 'begun' || isUnreported(tickets, record)),
+    records: contents.records.filter((record) => record.t === 'begun' || isUnreported(shop, record)),
     // A power cut tears only a record that nobody has relied on. But an interrupted copy looks the same.
     missingRecords: contents.tail === 'torn' ? [contents.records.length + 1] : contents.missing,
-    missingSales: [...new Ledger(() => tickets, contents.records).missingSales()],
+    missingSales: [...new Ledger(() => shop, contents.records).missingSales()],
   });
   if (error !== undefined) throw impossibleDataError(file, error);
   return data;
 }
 
-async function toLog(uid: string, tickets: Tickets): Promise<HandedInLog> {
-  const shifts = tickets.shifts.list(null, Infinity);
-  const findRefundShift = createRefundShiftFinder(tickets);
+async function toLog(uid: string, shop: ShopState): Promise<HandedInLog> {
+  const shifts = shop.shifts.list(null, Infinity);
+  const findRefundShift = createRefundShiftFinder(shop);
   const sales: HandedInSale[] = [];
   /** The requests whose first sale was cancelled, because an offline sale replaced it. The site does the same if it has that sale. */
   const replaced = new Set<string>();
-  await visitAll(Array(tickets.sales.count).keys(), (row) => {
-    const sale = tickets.sales.read(row);
+  await visitAll(Array(shop.sales.count).keys(), (row) => {
+    const sale = shop.sales.read(row);
     if (sale.status === 'never') return;
-    if (tickets.sales.findByRequest(sale.requestId)!.row !== row) replaced.add(sale.requestId);
-    else sales.push(toHandedInSale(tickets, sale, findRefundShift, replaced.has(sale.requestId)));
+    if (shop.sales.findByRequest(sale.requestId)!.row !== row) replaced.add(sale.requestId);
+    else sales.push(toHandedInSale(shop, sale, findRefundShift, replaced.has(sale.requestId)));
   });
   return {
     uid,
     sales,
-    admissions: listAdmissionsByNumber(tickets),
+    admissions: listAdmissionsByNumber(shop),
     shifts: shifts.map(({ shift, kiosk, openedAt }) => ({ shift, kiosk, openedAt })),
-    descriptions: [...describeState(tickets), ...describeReserves(tickets)],
+    descriptions: [...describeState(shop), ...describeReserves(shop)],
   };
 }
 
-function listAdmissionsByNumber(tickets: Tickets, afterSlot: Slot = 0): HandedInLog['admissions'] {
-  return listUnreportedAdmissions(tickets).flatMap(({ admission: { slot, ...admission }, ...ticket }) =>
+function listAdmissionsByNumber(shop: ShopState, afterSlot: Slot = 0): HandedInLog['admissions'] {
+  return listUnreportedAdmissions(shop).flatMap(({ admission: { slot, ...admission }, ...ticket }) =>
     slot > afterSlot ? { ...ticket, ...admission } : [],
   );
 }
 
 /** @param afterSlot the history has only what happened after this slot */
 export function toHandedInSale(
-  tickets: Tickets,
+  shop: ShopState,
   sale: Sale,
   findRefundShift: FindRefundShift,
   gaveUp: boolean,
@@ -229,7 +229,7 @@ export function toHandedInSale(
 ): HandedInSale {
   const { row, requestId, kiosk, clerk, at, shift, secret, payment, remaining } = sale;
   const items = sale.items.map(toReserveItem);
-  const reversals = tickets.reversals
+  const reversals = shop.reversals
     .findBySale(row)
     .filter(({ slot }) => slot > afterSlot)
     .map(({ sale: _, afterClose: __, slot, ticketIndexes, ...reversal }) => ({
@@ -238,7 +238,7 @@ export function toHandedInSale(
       shift: findRefundShift(sale, { ...reversal, slot }),
     }));
   const admissions = [...sale.claims.keys()].flatMap((ticketIndex) => {
-    const visit = findVisit(tickets, sale, ticketIndex);
+    const visit = findVisit(shop, sale, ticketIndex);
     if (visit === null || visit.slot <= afterSlot) return [];
     const { slot: _, ...admission } = visit;
     return { ...admission, ticketIndex };

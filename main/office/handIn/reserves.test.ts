@@ -59,16 +59,16 @@ it.each(CASES)('whoever obeys the notes sells a number of a lost reserve again o
   const committed = other.fork();
   // The smaller one fits into the settled reserve.
   const lost = lend(other, 3, soldUnseen);
-  const handIn = isCertain ? await other.handIn() : await toHandIn(UID, committed.tickets, [], withLastUndecided(other));
+  const handIn = isCertain ? await other.handIn() : await toHandIn(UID, committed.shop, [], withLastUndecided(other));
   site.apply({ ...recovery(unseen === null ? undefined : [{ event: 'match', n: unseen }]), generation: 3 });
 
   const { lines, differences } = await enter(site, handIn);
-  const missing = await findMissingReserves(site.tickets, handIn.log);
+  const missing = await findMissingReserves(site.shop, handIn.log);
   expect(missing.flatMap(({ numbers }) => numbers).sort((a, b) => a - b)).toEqual(lost.numbers);
   expect(lines).toEqual(missing.map(({ numbers }) => expect.stringContaining(`of kiosk 3: match ${formatTicketRanges(numbers)};`)));
   expect(await readFile(differences!, 'utf8')).toContain(lines.join('\n'));
 
-  const { reserves, inventory } = site.tickets;
+  const { reserves, inventory } = site.shop;
   const advice = lines.flatMap((line) => [...line.matchAll(/enter (\d+) or (higher|lower).* write off reserve (\S+)/g)]);
   const toWriteOff = [known, ...reserves.heldBack.view()];
   // Either order must do.
@@ -128,7 +128,7 @@ it('a restore lists a reserve that may have been lent, and none that is certain'
   lend(site, 2);
   const other = site.fork();
   lend(other, 3);
-  expect(await findUncertain(UID, site.tickets, withLastUndecided(other))).toMatchObject({
+  expect(await findUncertain(UID, site.shop, withLastUndecided(other))).toMatchObject({
     lines: ['may have happened: reserve 3-1 for match: kiosk 3 holds 11-20'],
   });
 });

@@ -8,7 +8,7 @@ import {
   formatSaleId,
   listEventNumbers,
   parseSaleSlot,
-  type Tickets,
+  type ShopState,
   toSoldItems,
   toTicketSaleId,
 } from '../../core/tickets';
@@ -27,21 +27,21 @@ export interface MissingReserve extends ParsedReserve {
 }
 
 /** Leaves out the numbers whose sales have been entered. A reserve that only may have been lent counts too. */
-export async function findMissingReserves(tickets: Tickets, log: HandedInLog | null): Promise<MissingReserve[]> {
+export async function findMissingReserves(shop: ShopState, log: HandedInLog | null): Promise<MissingReserve[]> {
   const reserves: ParsedReserve[] = [];
   await visitAll([...(log?.descriptions ?? []), ...(log?.uncertain?.descriptions ?? [])], ([name, text]) => {
     const reserve = reserves.length < RESERVES_MAX ? parseReserve(name, text) : null;
-    const numbers = reserve === null ? [] : listUnknownNumbers(tickets, reserve);
+    const numbers = reserve === null ? [] : listUnknownNumbers(shop, reserve);
     if (numbers.length > 0) reserves.push({ ...reserve!, numbers });
   });
-  const sales = await findSales(tickets, reserves);
+  const sales = await findSales(shop, reserves);
   return reserves.flatMap((reserve) => {
     const { id, event } = reserve;
     const traced = reserve.numbers.flatMap((number) => {
       const all = sales.get(`${event} ${number}`)!;
-      const isEntered = all.some(({ sale, isValid }) => deriveReserveId(sale) === id || (isValid && tickets.logTags.isOfOtherLog(sale)));
+      const isEntered = all.some(({ sale, isValid }) => deriveReserveId(sale) === id || (isValid && shop.logTags.isOfOtherLog(sale)));
       if (isEntered) return [];
-      return { number, ...(all.some(({ isValid }) => isValid) ? { state: 'sold again' as const } : traceUnsold(tickets, event, number)) };
+      return { number, ...(all.some(({ isValid }) => isValid) ? { state: 'sold again' as const } : traceUnsold(shop, event, number)) };
     });
     return groupBy(traced, ({ state, writeOff }) => `${state} ${writeOff?.reserve}`).map((group) => {
       const { number: _, ...fate } = group[0]!.writeOff?.downward ? group[0]! : group.at(-1)!;
@@ -62,11 +62,11 @@ export function describeMissingReserves(reserves: readonly MissingReserve[]): Lo
 }
 
 /** Reports whether writing off one of this kiosk's reserves would free a number that another kiosk may have sold. */
-export function wouldFreeMissing({ reserves }: Tickets, kiosk: KioskId, missing: readonly MissingReserve[]): boolean {
+export function wouldFreeMissing({ reserves }: ShopState, kiosk: KioskId, missing: readonly MissingReserve[]): boolean {
   return missing.some(({ kiosk: holder, writeOff }) => holder !== kiosk && reserves.get(writeOff?.reserve ?? '')?.kiosk === kiosk);
 }
 
-function listUnknownNumbers({ reserves, logTags }: Tickets, { id, kiosk, event, numbers }: ParsedReserve): readonly number[] {
+function listUnknownNumbers({ reserves, logTags }: ShopState, { id, kiosk, event, numbers }: ParsedReserve): readonly number[] {
   const own = reserves.get(id);
   // A recovery may drop or lack earlier commands, so the same `lend` can have lent other numbers here.
   if (own?.kiosk === kiosk) return own.state === 'written_off' ? [] : numbers.filter((n) => !listEventNumbers(own, event).includes(n));
@@ -75,7 +75,7 @@ function listUnknownNumbers({ reserves, logTags }: Tickets, { id, kiosk, event, 
 }
 
 /** Returns this log's sales of each of these numbers, with the ids that are on their tickets. */
-async function findSales({ sales }: Tickets, reserves: readonly ParsedReserve[]) {
+async function findSales({ sales }: ShopState, reserves: readonly ParsedReserve[]) {
   const found = new Map<string, { sale: string; isValid: boolean }[]>();
   await visitAll(reserves, ({ event, numbers }) => {
     for (const number of numbers) found.set(`${event} ${number}`, []);
@@ -88,16 +88,16 @@ async function findSales({ sales }: Tickets, reserves: readonly ParsedReserve[])
   return found;
 }
 
-function traceUnsold(tickets: Tickets, event: string, number: number): Pick<MissingReserve, 'state' | 'writeOff'> {
-  if (isOnSale(tickets, event, number)) return { state: 'on sale' };
+function traceUnsold(shop: ShopState, event: string, number: number): Pick<MissingReserve, 'state' | 'writeOff'> {
+  if (isOnSale(shop, event, number)) return { state: 'on sale' };
   const state = 'not on sale';
   // A lent number that a recovery's reserve reaches passes to that one, whatever its own write-off says.
-  const heldBack = tickets.reserves.findHeldBack(event, number);
+  const heldBack = shop.reserves.findHeldBack(event, number);
   if (heldBack !== undefined) {
     const { first, downward } = heldBack.items.find((item) => item.event === event)!;
     return { state, writeOff: { reserve: heldBack.id, upTo: Math.max(number, first), downward } };
   }
-  const lent = tickets.reserves.findByTicket(event, number);
+  const lent = shop.reserves.findByTicket(event, number);
   return lent === undefined || lent.state === 'stolen'
     ? { state }
     : { state, writeOff: { reserve: lent.id, upTo: number, downward: false } };

@@ -22,12 +22,12 @@ it('a hand-in is booked to the shifts that both logs have, and not to one that o
   for (const kiosk of [2, 3]) expect(other.refund(sales[0]!, kiosk, { kiosk, shift: kiosk })).toMatchObject({ ok: true });
   const shiftNotes = [{ code: 'late_shift_unknown', values: [3, '$24.00', '$24.00'] }, { code: 'lost_final' }, { code: 'lost_shift' }];
   expect(await site.enter(await other.handIn())).toMatchObject({ shiftNotes });
-  expect(sales.map((sale) => site.tickets.sale(sale)?.shift)).toEqual([1, 2, null]);
-  expect([1, 2, 3].map((shift) => site.tickets.shifts.view(shift)?.expected)).toEqual([8_600, 7_400, 5_000]);
+  expect(sales.map((sale) => site.shop.sale(sale)?.shift)).toEqual([1, 2, null]);
+  expect([1, 2, 3].map((shift) => site.shop.shifts.view(shift)?.expected)).toEqual([8_600, 7_400, 5_000]);
   site.refund(sales[0]!, 1, { kiosk: 3, shift: 3, clerk: 'ben' });
-  const sale = site.tickets.sale(sales[0]!)!;
-  expect(sale.reversals.map((refund) => createRefundShiftFinder(site.tickets)(sale, refund))).toEqual([2, null, 3]);
-  expect(listPaidRefunds(site.tickets, site.tickets.shifts.view(3)!)).toMatchObject([{ clerk: 'ben' }]);
+  const sale = site.shop.sale(sales[0]!)!;
+  expect(sale.reversals.map((refund) => createRefundShiftFinder(site.shop)(sale, refund))).toEqual([2, null, 3]);
+  expect(listPaidRefunds(site.shop, site.shop.shifts.view(3)!)).toMatchObject([{ clerk: 'ben' }]);
 });
 
 it.each([
@@ -48,8 +48,8 @@ it.each([
   refund(other, 1, 2);
   await site.enter(await other.handIn());
   refund(site, 2, 1);
-  const findShift = (sale: SaleView) => createRefundShiftFinder(site.tickets)(sale, sale.reversals[0]!);
-  expect(sales.map((sale) => findShift(site.tickets.sale(sale)!))).toEqual([1, null, 1]);
+  const findShift = (sale: SaleView) => createRefundShiftFinder(site.shop)(sale, sale.reversals[0]!);
+  expect(sales.map((sale) => findShift(site.shop.sale(sale)!))).toEqual([1, null, 1]);
 });
 
 it('a hand-in lists a recount that the site lacks', async () => {
@@ -59,15 +59,15 @@ it('a hand-in lists a recount that the site lacks', async () => {
   const other = site.fork();
   for (const counted of [1_700, 17_000]) other.execute({ op: 'recount', shift: 1, counted, reason: 'Mistyped', clerk: 'mia' });
   const { log } = await other.handIn();
-  expect(compareStates(site.tickets, log).join()).toMatch(
+  expect(compareStates(site.shop, log).join()).toMatch(
     /^recount 1 of shift 1 .* counted 17.00 .*recount 2 .* there: counted 170.00 by mia, Mistyped, +here: +none$/,
   );
-  expect(compareStates(other.tickets, log)).toEqual([]);
+  expect(compareStates(other.shop, log)).toEqual([]);
 });
 
 const openShift = (float: number) => ({ op: 'shift', action: { kind: 'open', float } }) as const;
 const closeShift = (log: TestLog, shift: number) => log.execute({ op: 'shift', action: { kind: 'close', shift, counted: 0 } });
-const listExpected = ({ tickets }: TestLog) => tickets.shifts.list(null, 9).map(({ expected }) => expected);
+const listExpected = ({ shop }: TestLog) => shop.shifts.list(null, 9).map(({ expected }) => expected);
 
 /** Hands in these ledgers, and returns what is said about their shifts, or null if the log has stopped answering. */
 async function enterLedgers(site: TestLog, lists: LedgerRecord[][], commandsMax?: number) {
@@ -160,7 +160,7 @@ it('the money of a lost shift is what its drawer has kept', async () => {
   other.execute({ op: 'void', sale: sell(3, 'cash'), shift: 1 });
   const kept = sell(1, 'cash');
   expect(await findValues()).toEqual([[1, '$12.00', '$12.00']]);
-  other.refund(sell(2, 'card'), other.tickets.sale(kept)!.items[0]!.tickets[0]! + 1, { shift: 1 });
+  other.refund(sell(2, 'card'), other.shop.sale(kept)!.items[0]!.tickets[0]! + 1, { shift: 1 });
   other.sell(4, { shift: 1, requestId: 'unpaid' });
   expect(await findValues()).toEqual([[1, '$72.00', '$60.00']]);
   expect(other.execute({ op: 'cancel', target: 'unpaid' })).toMatchObject({ ok: true });
@@ -179,7 +179,7 @@ it('the money of a lost shift leaves out a sale that its kiosk has reported and 
   evening.sell(4, 'card');
   evening.reconnect(site);
   expect(await enterLedgers(site, [records])).toEqual([expect.stringMatching(/sales of \$60.00 .* lacks their shift/)]);
-  const { requestId: target } = site.tickets.sale(sales.at(-1)!.sale)!;
+  const { requestId: target } = site.shop.sale(sales.at(-1)!.sale)!;
   expect(site.execute({ op: 'cancel', target, incarnation: 'incarnation1' })).toMatchObject({ ok: true });
   expect(await enterLedgers(site, [records])).toEqual([expect.stringMatching(/sales of \$12.00 .* lacks their shift/)]);
 });
@@ -194,7 +194,7 @@ it('a cancellation that comes after the Z report corrects it, and is no late ref
   other.execute({ op: 'cancel', target: 'unpaid' });
   const report = await site.enter(await other.handIn());
   expect(report.ok && report.shiftNotes).toBeUndefined();
-  expect(site.tickets.shifts.view(1)?.closed).toMatchObject({ cancelledSince: { cash: { cents: 2_400 } } });
+  expect(site.shop.shifts.view(1)?.closed).toMatchObject({ cancelledSince: { cash: { cents: 2_400 } } });
 });
 
 it("the sales of an unknown log go into a shift only if that log comes along, and shows that the shift is the site's", async () => {
@@ -213,11 +213,9 @@ it("the sales of an unknown log go into a shift only if that log comes along, an
   // A restore, and a kiosk that has set its data aside, read the ledger beside the log that it goes into.
   const restored = site.fork();
   const ledgers = [{ file: 'ledger.db', records: ledger, missingRecords: [], missingSales: [] }];
-  const { stages, shifts } = planLedgers(restored.tickets, { ledgers, kiosk: 1, uid: UID, isOwnLog: true });
-  for (const entry of buildEntries(stages, restored.tickets, 1)) restored.apply(entry);
-  expect(describeMoneyWithoutShift(restored.tickets, shifts)).toMatchObject([
-    { code: 'late_shift_unknown', values: [1, '$24.00', '$24.00'] },
-  ]);
+  const { stages, shifts } = planLedgers(restored.shop, { ledgers, kiosk: 1, uid: UID, isOwnLog: true });
+  for (const entry of buildEntries(stages, restored.shop, 1)) restored.apply(entry);
+  expect(describeMoneyWithoutShift(restored.shop, shifts)).toMatchObject([{ code: 'late_shift_unknown', values: [1, '$24.00', '$24.00'] }]);
   await site.enter(handIn);
   expect([bare, restored, site].map(listExpected)).toEqual([[1_000], [1_000], [3_400]]);
 });

@@ -5,7 +5,7 @@ import type { ReserveSale } from '../../../shared/domain/reserves';
 import { formatMoney } from '../../../shared/i18n/formatters';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import type { LedgerRecord } from '../../core/formats/ledger';
-import { findOpenedShift, type Tickets, toRefund, toTransaction } from '../../core/tickets';
+import { findOpenedShift, type ShopState, toRefund, toTransaction } from '../../core/tickets';
 import { sum } from './differences';
 import type { HandedInSale } from './handIn';
 
@@ -30,21 +30,21 @@ export interface LateRefund {
 }
 
 /** Returns the number that this log has for a late sale's shift, or null. Call it after the log has taken or refused `opening`. */
-export function findOwnShift(tickets: Tickets, sale: ReserveSale, opening: RequestId | undefined): number | null {
-  if (opening !== undefined) return findOpenedShift(tickets, opening);
-  const shift = sale.shift === null ? null : tickets.shifts.view(sale.shift);
+export function findOwnShift(shop: ShopState, sale: ReserveSale, opening: RequestId | undefined): number | null {
+  if (opening !== undefined) return findOpenedShift(shop, opening);
+  const shift = sale.shift === null ? null : shop.shifts.view(sale.shift);
   if (shift === null) return sale.shift;
   // A recovery gives out the numbers of lost shifts again, and the kiosks that it leaves behind never learn of that.
   const { tag } = splitId(sale.sale);
-  const since = tag === undefined ? 0 : (tickets.logTags.all.find((log) => log.tag === tag)?.slot ?? Number.POSITIVE_INFINITY);
-  const isReused = tickets.memberships.some(
+  const since = tag === undefined ? 0 : (shop.logTags.all.find((log) => log.tag === tag)?.slot ?? Number.POSITIVE_INFINITY);
+  const isReused = shop.memberships.some(
     ({ kind, slot, members }) => kind === 'recovery' && since < slot && slot < shift.openedSlot && members[0]!.node !== sale.kiosk,
   );
   return isReused ? null : sale.shift;
 }
 
 /** Reports whether a sale is from this log or one before it. If not, only its own log can tell which shift its number stands for. */
-export function isOfKnownLog({ logTags }: Tickets, sale: string): boolean {
+export function isOfKnownLog({ logTags }: ShopState, sale: string): boolean {
   const { tag } = splitId(sale);
   return tag === undefined || logTags.all.some((log) => log.tag === tag);
 }
@@ -78,16 +78,16 @@ export function listLateShifts(records: readonly LedgerRecord[], refunds: readon
 }
 
 /** Names the money of these shifts that no Z report has. Call it after their work is entered; a repeated hand-in gets the same answer. */
-export function describeMoneyWithoutShift(tickets: Tickets, shifts: readonly LateShift[]): LocalizedMessage[] {
-  const money = (cents: number) => formatMoney(cents, tickets.venueSettings!);
+export function describeMoneyWithoutShift(shop: ShopState, shifts: readonly LateShift[]): LocalizedMessage[] {
+  const money = (cents: number) => formatMoney(cents, shop.venueSettings!);
   return shifts.flatMap(({ kiosk, opening, sales, refunds }) => {
-    const entered = sales.flatMap((sale) => tickets.sales.findReported(sale) ?? []);
+    const entered = sales.flatMap((sale) => shop.sales.findReported(sale) ?? []);
     const takings = entered
       .filter(({ shift, status }) => shift === null && status !== 'cancelled')
-      .map((sale) => toTransaction(sale, tickets.venueSettings!.currency).takings)
-      .concat(refunds.flatMap((refund) => toNegativeTakings(tickets, refund)));
+      .map((sale) => toTransaction(sale, shop.venueSettings!.currency).takings)
+      .concat(refunds.flatMap((refund) => toNegativeTakings(shop, refund)));
     const [cash, card] = [sum(takings.map(({ cash }) => cash)), sum(takings.map(({ card }) => card))];
-    const stored = opening === undefined ? null : tickets.findStoredResult(opening);
+    const stored = opening === undefined ? null : shop.findStoredResult(opening);
     if (stored?.result.op !== 'shift')
       return takings.length === 0 ? [] : localized('late_shift_unknown', kiosk, money(cash + card), money(cash));
     // If its kiosk has reconnected, the sales are in the shift that was open.
@@ -99,17 +99,17 @@ export function describeMoneyWithoutShift(tickets: Tickets, shifts: readonly Lat
 }
 
 /** Names the refunds that were entered after their shift was closed. Unlike late sales, they do not correct its Z report. */
-export function describeRefundsAfterClosing(tickets: Tickets, refunds: readonly LateRefund[]): LocalizedMessage[] {
-  const money = (cents: number) => formatMoney(Math.abs(cents), tickets.venueSettings!);
+export function describeRefundsAfterClosing(shop: ShopState, refunds: readonly LateRefund[]): LocalizedMessage[] {
+  const money = (cents: number) => formatMoney(Math.abs(cents), shop.venueSettings!);
   return [...new Set(refunds.map(({ shift }) => shift))].flatMap((shift) => {
-    const takings = refunds.flatMap((refund) => (refund.shift === shift ? toNegativeTakings(tickets, refund) : []));
+    const takings = refunds.flatMap((refund) => (refund.shift === shift ? toNegativeTakings(shop, refund) : []));
     const [cash, card] = [sum(takings.map(({ cash }) => cash)), sum(takings.map(({ card }) => card))];
     return cash + card === 0 ? [] : localized('late_refunds', shift, money(cash + card), money(cash));
   });
 }
 
 /** Returns what a refund has taken out of its drawer, or nothing if the log lacks its sale. */
-function toNegativeTakings({ sales, venueSettings }: Tickets, { sale, ticketIndexes, earlierIndexes }: LateRefund) {
+function toNegativeTakings({ sales, venueSettings }: ShopState, { sale, ticketIndexes, earlierIndexes }: LateRefund) {
   const own = sales.findReported(sale);
   if (own === null) return [];
   const returned = own.returned.map((_, index) => earlierIndexes.includes(index));
@@ -118,9 +118,9 @@ function toNegativeTakings({ sales, venueSettings }: Tickets, { sale, ticketInde
 }
 
 /** Says to close those of these shifts that the log has open. Their kiosk would sell on in them, perhaps with another drawer. */
-export function describeOpenShifts(tickets: Tickets, shifts: readonly LateShift[]): LocalizedMessage[] {
+export function describeOpenShifts(shop: ShopState, shifts: readonly LateShift[]): LocalizedMessage[] {
   return shifts.flatMap(({ kiosk, opening }) => {
-    const shift = opening === undefined ? null : findOpenedShift(tickets, opening);
-    return shift !== null && tickets.shifts.isOpen(shift) ? localized('late_shift_open', kiosk, shift) : [];
+    const shift = opening === undefined ? null : findOpenedShift(shop, opening);
+    return shift !== null && shop.shifts.isOpen(shift) ? localized('late_shift_open', kiosk, shift) : [];
   });
 }

@@ -8,14 +8,14 @@ import type { StolenCommand } from '../../../shared/commands/stolen';
 import { MAX_SALES_PER_SETTLE } from '../../../shared/domain/reserves';
 import type { OfflineCommand } from '../../core/formats/ledger';
 import type { Value } from '../../core/formats/values';
-import type { Tickets } from '../../core/tickets';
+import type { ShopState } from '../../core/tickets';
 import { type LedgerPlan, listUnreported, type PlannedCommand } from './ledgers';
 import { findOwnShift } from './shifts';
 
 export type EnteredCommand = OfflineCommand | ImportCommand | StolenCommand;
 
 interface Sender {
-  readonly engine: { readonly tickets: Tickets };
+  readonly engine: { readonly shop: ShopState };
   /** Returns a new request id each time. */
   buildBaseFields(): CommandBase;
   /** The kiosk that enters the commands. It is absent if they have never left that kiosk's own disk. */
@@ -31,13 +31,13 @@ function* buildCommands(stages: LedgerPlan['stages'], size: number, { engine, bu
     if (command.op === 'stolen') return { op: 'stolen', ...buildBaseFields(), kiosks: [command.kiosk] };
     if (command.op !== 'import') return { ...command, ...(importedBy && { importedBy }) };
     const { sale, history, opening } = command;
-    const shift = findOwnShift(engine.tickets, sale, opening);
+    const shift = findOwnShift(engine.shop, sale, opening);
     return { op: 'import', ...buildBaseFields(), sale: { ...sale, shift }, ...(history && { history }) };
   };
   for (const stage of stages) {
     for (let start = 0; start < stage.length; start += size) yield stage.slice(start, start + size).map(build);
     for (const command of stage)
-      if ('tickets' in command) for (const followUp of listUnreported(engine.tickets, command)) yield [build(followUp)];
+      if ('tickets' in command) for (const followUp of listUnreported(engine.shop, command)) yield [build(followUp)];
   }
 }
 
@@ -46,7 +46,7 @@ export async function submitStages(stages: LedgerPlan['stages'], sender: Sender,
   const reports: OfflineSalesReport[] = [];
   let refusal: Refusal | undefined;
   // An offline command, such as a scan, counts as entered even if it is refused, provided that the log has recorded the refusal.
-  const isRecorded = (command: EnteredCommand) => 'offline' in command && sender.engine.tickets.findKnownResult(command) !== null;
+  const isRecorded = (command: EnteredCommand) => 'offline' in command && sender.engine.shop.findKnownResult(command) !== null;
   for (const commands of buildCommands(stages, SALES_IN_FLIGHT_MAX, sender)) {
     const responses = await Promise.all(commands.map((command) => submit(command)));
     for (const response of responses) if (response.ok && response.op === 'import') reports.push(response);
@@ -56,14 +56,14 @@ export async function submitStages(stages: LedgerPlan['stages'], sender: Sender,
   return { sales: reports.flatMap(({ sales }) => sales), notes: reports.flatMap(({ notes }) => notes), refusal };
 }
 
-/** Yields the entries that carry out the plan for the ledgers of `kiosk`. Apply each to `tickets` before taking the next. */
-export function* buildEntries(stages: LedgerPlan['stages'], tickets: Tickets, kiosk: KioskId, importedBy = kiosk): Generator<Value> {
-  const issued = tickets.applied;
+/** Yields the entries that carry out the plan for the ledgers of `kiosk`. Apply each to `shop` before taking the next. */
+export function* buildEntries(stages: LedgerPlan['stages'], shop: ShopState, kiosk: KioskId, importedBy = kiosk): Generator<Value> {
+  const issued = shop.applied;
   // The work was done after the log's last entry. The log would take it for misdated if its time stood still.
   const times = stages.flat().map((command) => (command.op === 'import' ? command.sale.at : 'at' in command ? command.at : 0));
-  const at = times.reduce((latest, time) => Math.max(latest, Math.min(time, Date.now())), tickets.now);
+  const at = times.reduce((latest, time) => Math.max(latest, Math.min(time, Date.now())), shop.now);
   let count = 0;
   const buildBaseFields = () => ({ requestId: `restore-${issued}:${++count}`, kiosk, clerk: 'operator', issued, at });
-  for (const commands of buildCommands(stages, MAX_SALES_PER_SETTLE, { engine: { tickets }, buildBaseFields, importedBy }))
+  for (const commands of buildCommands(stages, MAX_SALES_PER_SETTLE, { engine: { shop }, buildBaseFields, importedBy }))
     yield { kind: 'batch', at, commands };
 }

@@ -2,7 +2,7 @@ import type { HandInQuestion as Counts } from '../../../shared/commands/invite';
 import { groupBy } from '../../../shared/domain/groupBy';
 import type { SaleHistory } from '../../../shared/domain/handIn';
 import { advanceKey, listKiosksIn, mergeKeys } from '../../../shared/domain/keys';
-import type { Tickets } from '../../core/tickets';
+import type { ShopState } from '../../core/tickets';
 import { listValidPrices, sum } from './differences';
 import { listLostEvents, type PlannedCommand, type PlannedImport } from './ledgers';
 import type { Plan } from './plan';
@@ -27,18 +27,18 @@ export function countUncertain({ sales, refunded, used }: Counts['uncertain']): 
 const SCAN_COUNTS = { in: 'used', out: 'exits', undo: 'undone' } as const;
 
 /** Counts what a plan's commands will do to this state. */
-export function summarize({ stages, keys, lost, uncertain, refundedTwice, warnings }: Plan, state: Tickets): HandInSummary {
+export function summarize({ stages, keys, lost, uncertain, refundedTwice, warnings }: Plan, shop: ShopState): HandInSummary {
   const counts = { sales: 0, tickets: 0, cents: 0, refunded: 0, used: 0, printed: 0, exits: 0, undone: 0 };
   const shifts = { count: 0, cents: 0 };
   const thefts: number[] = [];
   /** A print and its confirmation are about the same page. */
   const pages = new Set<string>();
   const countImport = (command: PlannedImport) => {
-    if (listLostEvents(state, command.sale).length > 0) return;
+    if (listLostEvents(shop, command.sale).length > 0) return;
     counts.refunded += countRefunded(command.history);
     counts.used += command.history?.admissions.length ?? 0;
     counts.printed += command.printed ?? 0;
-    if (state.sales.findReported(command.sale) !== null) return;
+    if (shop.sales.findReported(command.sale) !== null) return;
     const prices = listValidPrices(command);
     counts.sales += 1;
     counts.tickets += prices.length;
@@ -70,7 +70,7 @@ export function summarize({ stages, keys, lost, uncertain, refundedTwice, warnin
   };
   for (const stage of stages) stage.forEach(count);
 
-  const before = state.roster.keys;
+  const before = shop.roster.keys;
   const after = mergeKeys(
     before,
     keys.map((key) => advanceKey(key, 'left_behind')),
@@ -80,14 +80,14 @@ export function summarize({ stages, keys, lost, uncertain, refundedTwice, warnin
   return {
     ...counts,
     printed: counts.printed + pages.size,
-    offSale: listOffSale(stages.flat(), state),
+    offSale: listOffSale(stages.flat(), shop),
     shifts,
     stolen: [...thefts, ...listAdded('stolen')],
     leftBehind: listAdded('left_behind'),
     lost: {
       sales: lost.length,
       cents: sum(lost.flatMap(listValidPrices)),
-      events: [...new Set(lost.flatMap(({ sale }) => listLostEvents(state, sale)))],
+      events: [...new Set(lost.flatMap(({ sale }) => listLostEvents(shop, sale)))],
     },
     uncertain: {
       sales: uncertainSales.length,
@@ -101,22 +101,22 @@ export function summarize({ stages, keys, lost, uncertain, refundedTwice, warnin
 }
 
 /** Counts, for each event, the seats of known sales that these commands refund, but that neither they nor a write-off put to use again. */
-function listOffSale(commands: readonly PlannedCommand[], state: Tickets): Counts['offSale'] {
+function listOffSale(commands: readonly PlannedCommand[], shop: ShopState): Counts['offSale'] {
   const seats = new Map<string, string>();
   const resold = new Set<string>();
   for (const command of commands) {
-    if (command.op !== 'import' || listLostEvents(state, command.sale).length > 0) continue;
+    if (command.op !== 'import' || listLostEvents(shop, command.sale).length > 0) continue;
     const { sale, history = { reversals: [], admissions: [] } } = command;
-    const own = state.sales.findReported(sale);
+    const own = shop.sales.findReported(sale);
     const reversed = history.reversals.flatMap(({ ticketIndexes }) => ticketIndexes);
     const tickets = sale.items.flatMap(({ event, tickets: numbers }) => numbers.map((number) => ({ event, number })));
     for (const [ticketIndex, { event, number }] of tickets.entries()) {
       const isUsed =
         history.admissions.some((admission) => admission.ticketIndex === ticketIndex) ||
-        (own !== null && state.admissions.find({ sale: own.row, ticketIndex }) !== null);
+        (own !== null && shop.admissions.find({ sale: own.row, ticketIndex }) !== null);
       const isReleased = reversed.includes(ticketIndex) && !isUsed;
       if (own === null && !isReleased) resold.add(`${event} ${number}`);
-      if (own !== null && isReleased && state.reserves.heldBack.findReaching(event, number) === undefined)
+      if (own !== null && isReleased && shop.reserves.heldBack.findReaching(event, number) === undefined)
         seats.set(`${event} ${number}`, event);
     }
   }

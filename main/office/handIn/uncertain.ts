@@ -2,7 +2,7 @@ import type { Uncertain, UncertainChange } from '../../../shared/api/backups';
 import type { UncertainReport } from '../../../shared/commands/invite';
 import { groupBy } from '../../../shared/domain/groupBy';
 import { formatTicketRanges } from '../../../shared/i18n/ticketText';
-import { findTicketIndex, SaleMatcher, type Tickets } from '../../core/tickets';
+import { findTicketIndex, SaleMatcher, type ShopState } from '../../core/tickets';
 import { SCAN_PREFIX } from './describe';
 import { describeUncertain, isOnSale, listValidPrices, sum, UNCERTAIN_PREFIX } from './differences';
 import type { HandIn } from './handIn';
@@ -12,39 +12,39 @@ import { summarize } from './summary';
 
 /**
  * Names what a data folder or a backup has that only may have happened, as a hand-in would.
- * @param tickets the state after its chosen entries. It is not changed
+ * @param shop the state after its chosen entries. It is not changed
  * @returns null if there is nothing
  */
-export async function findUncertain(uid: string, tickets: Tickets, unlogged: Unlogged): Promise<Uncertain | null> {
+export async function findUncertain(uid: string, shop: ShopState, unlogged: Unlogged): Promise<Uncertain | null> {
   if (unlogged.undecided.length === 0) return null;
   const handIn: HandIn = { log: { uid, sales: [], admissions: [], shifts: [], descriptions: [] }, ledgers: [], keys: [], unread: [] };
-  await addUnlogged(handIn, uid, tickets, unlogged);
-  const plan = await planHandIn(handIn, { engine: { tickets }, files: { site: { uid } } });
+  await addUnlogged(handIn, uid, shop, unlogged);
+  const plan = await planHandIn(handIn, { engine: { shop }, files: { site: { uid } } });
   // A scan that was sent, and then served offline, has happened for certain.
   const certain = new Set(unlogged.scans.flatMap(({ command }) => [command.requestId, command.offline].map((id) => SCAN_PREFIX + id)));
   const descriptions = handIn.log!.uncertain?.descriptions.filter(([name]) => !certain.has(name)) ?? [];
   const others = [
     ...plan.notEntered.filter((line) => line.startsWith(UNCERTAIN_PREFIX)),
     ...descriptions.map(([name, text]) => `${UNCERTAIN_PREFIX}${name}: ${text}`),
-    ...handIn.unread.map(() => `an entry after slot ${tickets.applied} can't be applied, so this list may lack it and the later ones`),
+    ...handIn.unread.map(() => `an entry after slot ${shop.applied} can't be applied, so this list may lack it and the later ones`),
   ];
-  const lines = [...plan.uncertain.flatMap(({ sale, history, isNew }) => describeUncertain(tickets, sale, history, isNew)), ...others];
+  const lines = [...plan.uncertain.flatMap(({ sale, history, isNew }) => describeUncertain(shop, sale, history, isNew)), ...others];
   if (lines.length === 0) return null;
   const soldItems = plan.uncertain.flatMap(({ sale, isNew }) => (isNew ? sale.items : []));
   const unseen = groupBy(soldItems, ({ event }) => event).flatMap((items) => {
-    const pool = tickets.inventory.get(items[0]!.event);
+    const pool = shop.inventory.get(items[0]!.event);
     return pool === undefined ? [] : { event: pool.spec.id, n: pool.countUpTo(items.flatMap((item) => item.tickets)) };
   });
-  const changes = plan.uncertain.flatMap((sale) => listChanges(tickets, sale)).sort((a, b) => a.at - b.at);
-  return { ...summarize(plan, tickets).uncertain, changes, lines, unseen };
+  const changes = plan.uncertain.flatMap((sale) => listChanges(shop, sale)).sort((a, b) => a.at - b.at);
+  return { ...summarize(plan, shop).uncertain, changes, lines, unseen };
 }
 
 /** Says what has become of the numbers of the sales that may have happened. A hand-in takes none of them off sale. */
-export function traceNumbers(tickets: Tickets, uncertain: readonly UncertainSale[]): NonNullable<UncertainReport['numbers']> {
-  const { inventory, sales } = tickets;
+export function traceNumbers(shop: ShopState, uncertain: readonly UncertainSale[]): NonNullable<UncertainReport['numbers']> {
+  const { inventory, sales } = shop;
   const findState = (event: string, number: number) => {
-    if (isOnSale(tickets, event, number)) return 'on sale';
-    const rows = sales.listMatchingRows(new SaleMatcher({ event: tickets.eventIndex(event) ?? -1, ticket: number }));
+    if (isOnSale(shop, event, number)) return 'on sale';
+    const rows = sales.listMatchingRows(new SaleMatcher({ event: shop.eventIndex(event) ?? -1, ticket: number }));
     const holders = Array.from(rows, (row) => sales.read(row));
     return holders.some((sale) => sale.returned[findTicketIndex(sale, event, number)] === false) ? 'sold again' : 'not on sale';
   };
@@ -57,7 +57,7 @@ export function traceNumbers(tickets: Tickets, uncertain: readonly UncertainSale
   });
 }
 
-function listChanges({ inventory }: Tickets, { sale, history, isNew }: UncertainSale): UncertainChange[] {
+function listChanges({ inventory }: ShopState, { sale, history, isNew }: UncertainSale): UncertainChange[] {
   const all = sale.items.flatMap(({ event, tickets }) => tickets.map((number) => ({ event, number })));
   const prices = listValidPrices({ sale });
   const toChange = (kind: UncertainChange['kind'], indexes: readonly number[], { kiosk, at }: Pick<UncertainChange, 'kiosk' | 'at'>) => ({

@@ -10,7 +10,7 @@ import { tempPath } from '../../../shared/testing/folder';
 import { unwrap } from '../../app/cli/command';
 import { cli } from '../../app/cli/testing/run';
 import type { AppliedEntry } from '../../core/formats/appliedEntry';
-import { chainHash, INITIAL_HASH, type Tickets } from '../../core/tickets';
+import { chainHash, INITIAL_HASH, type ShopState } from '../../core/tickets';
 import { derivePublicKeys, enrolRoot, formatFingerprint, generateKeys, signEnrolment } from '../../io/site/keys';
 import { canonicalJson, sha256 } from '../../lib/hash';
 import { audit, formatReport } from './audit';
@@ -26,7 +26,7 @@ const SITE: TrustAnchor = { ...NO_TRUST_ANCHOR, uid: UID, keys: pinning(ROOT) };
 const LAST_SLOT = 60;
 const HEADER: Parameters<typeof writeBackupFile>[1] = { site: 'one', uid: UID, kiosk: 1, version: '0.2.0', at: 1, keys: pinning(ROOT) };
 
-const { entries, tickets } = makeHistory(LAST_SLOT);
+const { entries, shop } = makeHistory(LAST_SLOT);
 
 async function auditAll(sourcePaths: readonly string[], anchor = NO_TRUST_ANCHOR) {
   const sources = await Promise.all(sourcePaths.map(async (sourcePath) => unwrap(await openSource(sourcePath))));
@@ -57,12 +57,12 @@ function changeClerk(entry: AppliedEntry): AppliedEntry {
 }
 
 /** Writes a data folder with this name, and returns its path. */
-async function writeFolder(name: string, history = entries, snapshot: Tickets | null = null): Promise<string> {
+async function writeFolder(name: string, history = entries, snapshot: ShopState | null = null): Promise<string> {
   await writeDataFolder(tempPath(name), history, snapshot);
   return tempPath(name);
 }
 
-async function auditFolder(history: readonly AppliedEntry[], snapshot: Tickets | null = null) {
+async function auditFolder(history: readonly AppliedEntry[], snapshot: ShopState | null = null) {
   return auditOne(await writeFolder(randomUUID(), history, snapshot));
 }
 
@@ -79,7 +79,7 @@ async function readExportLines(): Promise<string[]> {
 
 describe('the audit of a data folder', () => {
   it('verifies the history and adds up the sales', async () => {
-    const result = await auditFolder(entries, tickets);
+    const result = await auditFolder(entries, shop);
     expect(result).toMatchObject({ finding: null, problems: [], signature: 'none' });
     // Computed by hand: two tickets per sale, adults in even slots, and every seventh slot undoes the sale two slots before.
     let revenueCents = 0;
@@ -95,7 +95,7 @@ describe('the audit of a data folder', () => {
     }
     expect(result.totals).toMatchObject({
       slots: LAST_SLOT,
-      hash: tickets.hash,
+      hash: shop.hash,
       sales: saleCount,
       taken: revenueCents,
       givenBack: refundedCents,
@@ -131,7 +131,7 @@ describe('the audit of a data folder', () => {
     const forgedEntries = forge(changeClerk, 33, true);
     expect(canonicalJson(forgedEntries[32])).not.toBe(canonicalJson(entries[32]));
     expect(await auditFolder(forgedEntries)).toMatchObject({ finding: null, problems: [] });
-    expect((await auditFolder(forgedEntries, tickets)).problems).toEqual([
+    expect((await auditFolder(forgedEntries, shop)).problems).toEqual([
       expect.stringMatching(/the snapshot there has .*rewritten, with new hashes/),
     ]);
     const [first, second] = await auditAll([await writeFolder('a', forgedEntries), await writeFolder('b')]);
@@ -162,7 +162,7 @@ describe('the audit of a data folder', () => {
   });
 
   it('finds entries removed from the end', async () => {
-    expect((await auditFolder(entries.slice(0, LAST_SLOT - 5), tickets)).problems).toEqual([
+    expect((await auditFolder(entries.slice(0, LAST_SLOT - 5), shop)).problems).toEqual([
       expect.stringMatching(/ends at slot 55, but there is a snapshot of slot 60/),
     ]);
     const [fullResult, truncatedResult] = await auditAll([
@@ -324,7 +324,7 @@ describe('the last line of a backup', () => {
     const file = tempPath('said.export');
     const findProblems = async (change: { uid?: string; slots?: number; hash?: string }) => {
       const digest = sha256(`${lines.slice(0, -1).join('\n')}\n`);
-      const { uid, slots, hash } = { uid: UID, slots: LAST_SLOT, hash: tickets.hash, ...change };
+      const { uid, slots, hash } = { uid: UID, slots: LAST_SLOT, hash: shop.hash, ...change };
       const signature = sign(null, Buffer.from(`quorum-kiosk export 1\0${uid}\0${slots}\0${hash}\0${digest}`), KEYS.signing);
       const trailer = JSON.stringify({ slots, hash, digest, signature: signature.toString('base64') });
       await writeFile(file, gzipSync([...lines.slice(0, -1), trailer].join('\n')));
@@ -358,7 +358,7 @@ describe('npm run audit', () => {
       status: 1,
       stdout: expect.stringMatching(/slot 33.*\n {4}33 {2}1\.0\.1 .*buy 2 match/),
     });
-    const rewrittenFolder = await writeFolder('rewritten', forge(changeClerk, 33, true), tickets);
+    const rewrittenFolder = await writeFolder('rewritten', forge(changeClerk, 33, true), shop);
     expect(await run(rewrittenFolder)).toMatchObject({
       status: 1,
       stdout: expect.stringMatching(/NOT VERIFIED: .*THE HISTORY IS NOT VERIFIED/s),
@@ -373,7 +373,7 @@ describe('npm run audit', () => {
   });
 
   it('changes nothing in the folder', async () => {
-    const folder = await writeFolder('data', entries, tickets);
+    const folder = await writeFolder('data', entries, shop);
     const readFiles = async () => {
       const files = (await readdir(folder, { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
       return Promise.all(

@@ -161,13 +161,13 @@ class HistoryReader {
     const work = isDoubted ? { ...NOTHING_UNLOGGED, sales: sales.map(({ gaveUp: _, ...sale }) => sale) } : end.unlogged;
     if (isDoubted && [...scans, ...ledgers.flatMap(({ records }) => records)].some(({ t }) => t === 'command'))
       this.notes.push('its offline shifts, prints and scans are left out; import it if you trust it');
-    if (this.verifier.slots > 0) this.uncertain = await findUncertain(uid, this.verifier.tickets, end.unlogged);
-    this.offlineWork = planLedgers(this.verifier.tickets, { ledgers: toLedgers(name, uid, work), kiosk, uid, isOwnLog: true });
+    if (this.verifier.slots > 0) this.uncertain = await findUncertain(uid, this.verifier.shop, end.unlogged);
+    this.offlineWork = planLedgers(this.verifier.shop, { ledgers: toLedgers(name, uid, work), kiosk, uid, isOwnLog: true });
     const { stages, shifts, warnings, notEntered } = this.offlineWork;
     this.notes.push(...warnings.map((warning) => toEnglish(warning)), ...notEntered);
     const { added, notes } = this.verifier.addOfflineWork(stages, kiosk);
     this.offline = added;
-    this.shiftNotes = describeMoneyWithoutShift(this.verifier.tickets, shifts);
+    this.shiftNotes = describeMoneyWithoutShift(this.verifier.shop, shifts);
     this.notes.push(...this.shiftNotes.map(toEnglish));
     this.notes.push(...notes.map((note) => toEnglish(describeReconciliationNote(note))), ...this.verifier.overbooking.map(toEnglish));
     for (const holder of this.verifier.reserveHolders)

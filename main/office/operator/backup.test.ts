@@ -7,7 +7,7 @@ import { tempPath } from '../../../shared/testing/folder';
 import { expectMode } from '../../../shared/testing/platform';
 import { OPERATOR_COMMANDS, runCli } from '../../app/cli/program';
 import { capture, cli, failure } from '../../app/cli/testing/run';
-import { Ledger, Tickets } from '../../core/tickets';
+import { Ledger, ShopState } from '../../core/tickets';
 import { highWaterMarkFolder } from '../../io/site/folders';
 import { Store } from '../../io/storage';
 import { checkLedger } from './doctor/checks';
@@ -29,13 +29,13 @@ function restore(source: string, ...extraArgs: string[]) {
 const openRestored = () => Store.open({ folder: tempPath('restored'), marksFolder: highWaterMarkFolder(), kiosk: 7, uid: UID });
 
 describe('a backup', () => {
-  const { entries, tickets } = makeHistory(LAST_SLOT);
+  const { entries, shop } = makeHistory(LAST_SLOT);
 
   it('of a data folder is complete, signed, verified, and readable only by its owner', async () => {
-    await writeDataFolder(tempPath('data'), entries, tickets);
+    await writeDataFolder(tempPath('data'), entries, shop);
     expect(await backup()).toMatchObject({
       status: 0,
-      stdout: expect.stringContaining(`slots 1 to ${LAST_SLOT}, hash ${tickets.hash}`),
+      stdout: expect.stringContaining(`slots 1 to ${LAST_SLOT}, hash ${shop.hash}`),
       stderr: expect.stringMatching(/^it is not encrypted/),
     });
     expectMode(await stat(tempPath('backup')), 0o600);
@@ -98,17 +98,17 @@ describe('a backup', () => {
       { op: 'shift', action: { kind: 'close', shift: 1, counted: 170_000 } },
       { op: 'recount', shift: 1, counted: 17_000, reason: 'Mistyped' },
     ]);
-    await writeDataFolder(tempPath('data'), history.entries, history.tickets);
+    await writeDataFolder(tempPath('data'), history.entries, history.shop);
     expect([await backup(), await restore('backup', '--nothing-since')]).toMatchObject([{ status: 0 }, { status: 0 }]);
     const sources = ['data', 'backup', 'restored'].map((name) => tempPath(name));
     expect(await cli('audit', ...sources, '--site', siteFile)).toMatchObject({ status: 0 });
     const store = await openRestored();
     await store.close();
-    const restored = new Tickets(store.takeState().snapshot);
+    const restored = new ShopState(store.takeState().snapshot);
     expect(restored.shifts.view(1)?.closed).toMatchObject({ counted: 170_000, recounts: [{ counted: 17_000, reason: 'Mistyped' }] });
     const ledger = new Ledger(() => restored, []);
     const check = (number: number, secret: number) => ledger.checkScan({ ...scan, number, secret, clerk: 'ann', at: 0 });
-    expect([check(1, 7), check(1, history.tickets.ticketSecrets({ sale, ...lostTicket })[1]!), check(2, 7)]).toMatchObject([
+    expect([check(1, 7), check(1, history.shop.ticketSecrets({ sale, ...lostTicket })[1]!), check(2, 7)]).toMatchObject([
       { reason: 'replaced' },
       { ok: true },
       { reason: 'already_used', first: { manual: true } },
@@ -134,7 +134,7 @@ describe('a backup', () => {
     await writeDataFolder(
       tempPath('data'),
       entries.filter(({ slot }) => keepSlot(slot)),
-      tickets,
+      shop,
     );
     expect(await backup()).toMatchObject(failure(pattern));
     // The incomplete data folder can't be restored either.
@@ -166,7 +166,7 @@ describe('offline sales', () => {
     expect(await runAudit(tempPath('restored'))).toMatchObject({ ...FULL_AUDIT, offline: 0 });
     const store = await openRestored();
     await store.close();
-    expect(new Tickets(store.takeState().snapshot).sales.find('2.1030')).toMatchObject({ claims: [1], confirmed: [true] });
+    expect(new ShopState(store.takeState().snapshot).sales.find('2.1030')).toMatchObject({ claims: [1], confirmed: [true] });
   });
 
   it('are found in a ledger that was set aside', async () => {

@@ -69,7 +69,7 @@ export async function writeBackup(
       undecided,
       gaps,
     };
-    const { tickets, ...result } = await writeBackupFile(
+    const { shop, ...result } = await writeBackupFile(
       file,
       header,
       readFullHistory(source.value),
@@ -77,11 +77,11 @@ export async function writeBackup(
       code,
       sales,
     );
-    const uncertain = await findUncertain(uid, tickets, unlogged);
-    const { warnings } = planLedgers(tickets, { ledgers, kiosk, uid, isOwnLog: true });
+    const uncertain = await findUncertain(uid, shop, unlogged);
+    const { warnings } = planLedgers(shop, { ledgers, kiosk, uid, isOwnLog: true });
     const notes = [...listNotes(source.value), ...warnings.map((warning) => toEnglish(warning))];
     const unsignedReason = keys.ok ? null : keys.message;
-    return { ok: true, value: { ...result, scans: scans.length, uncertain, site: tickets.venueSettings!, notes, unsignedReason } };
+    return { ok: true, value: { ...result, scans: scans.length, uncertain, site: shop.venueSettings!, notes, unsignedReason } };
   } catch (error) {
     if (error instanceof HistoryError)
       return {

@@ -12,7 +12,7 @@ import { type LocalizedMessage, localized, toEnglish } from '../../../shared/i18
 import { APPLIED_ENTRY_BYTES_MAX, type AppliedEntry } from '../../core/formats/appliedEntry';
 import { scanRecordSchema } from '../../core/formats/ledger';
 import { undecidedEntrySchema } from '../../core/formats/values';
-import type { Tickets } from '../../core/tickets';
+import type { ShopState } from '../../core/tickets';
 import { LineReader } from '../../io/client/protocol';
 import { isSignedBy } from '../../io/site/keys';
 import { type Result, toFailure } from '../../io/site/load';
@@ -105,7 +105,7 @@ export async function writeBackupFile(
   key: KeyObject | null,
   code: string | null = null,
   offline: readonly ReserveSale[] = [],
-): Promise<{ readonly slots: number; readonly hash: string; readonly offline: number; readonly tickets: Tickets }> {
+): Promise<{ readonly slots: number; readonly hash: string; readonly offline: number; readonly shop: ShopState }> {
   const digest = createHash('sha256');
   const verifier = new HistoryVerifier();
   const encodeLine = (value: unknown) => {
@@ -133,8 +133,8 @@ export async function writeBackupFile(
   // The rejection can be ignored, because the same error is thrown when `gzip` is read below.
   void pipeline(Readable.from(generateLines()), gzip).catch(() => undefined);
   await writeDurably(file, code === null ? gzip : encrypt(gzip, code)).finally(() => gzip.destroy());
-  const { slots, hash, tickets } = verifier;
-  return { slots, hash, tickets, offline: verifier.filterUnreported(offline).length };
+  const { slots, hash, shop } = verifier;
+  return { slots, hash, shop, offline: verifier.filterUnreported(offline).length };
 }
 
 /** Reports whether a backup may overwrite the file, that is, whether the file is missing, empty, or itself a backup. */

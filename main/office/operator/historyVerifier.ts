@@ -10,7 +10,7 @@ import { type LocalizedMessage, localized, toEnglish } from '../../../shared/i18
 import type { AppliedEntry } from '../../core/formats/appliedEntry';
 import { appliedEntrySchema } from '../../core/formats/appliedEntry';
 import { type Bootstrap, type Member, needsNewerProgram } from '../../core/formats/values';
-import { chainHash, INITIAL_HASH, Tickets } from '../../core/tickets';
+import { chainHash, INITIAL_HASH, ShopState } from '../../core/tickets';
 import { withoutMessage } from '../../core/tickets/hashChain';
 import { formatLogEntry } from '../../io/client/showText';
 import { toLogEntryView } from '../../io/history/logEntryView';
@@ -64,7 +64,7 @@ export interface SiteMetadata {
  */
 export class HistoryVerifier {
   /** The state after the entries that are verified. */
-  readonly tickets = new Tickets();
+  readonly shop = new ShopState();
   /** The hash of the last entry that is verified. */
   hash = INITIAL_HASH;
   private nextSlot: Slot = 1;
@@ -91,7 +91,7 @@ export class HistoryVerifier {
       return this.createFinding(entry, 'the chain of hashes breaks here: this entry, its results or its hash were changed');
     let expectedResults: readonly CommandResult[];
     try {
-      expectedResults = this.tickets.apply(slot, value);
+      expectedResults = this.shop.apply(slot, value);
     } catch (error) {
       return this.createFinding(entry, `no correct log has this entry: ${(error as Error).message}`);
     }
@@ -112,7 +112,7 @@ export class HistoryVerifier {
 
   /** Returns the offline sales that are missing from the entries verified so far. */
   filterUnreported(sales: readonly ReserveSale[]): readonly ReserveSale[] {
-    return sales.filter((sale) => this.tickets.sales.findReported(sale) === null);
+    return sales.filter((sale) => this.shop.sales.findReported(sale) === null);
   }
 
   /**
@@ -120,9 +120,9 @@ export class HistoryVerifier {
    * @returns how many sales were added, and notes on conflicts with the log, such as a ticket number that was sold twice
    */
   addOfflineWork(stages: LedgerPlan['stages'], kiosk: KioskId): { readonly added: number; readonly notes: readonly ReconciliationNote[] } {
-    const { tickets } = this;
+    const { shop } = this;
     const results =
-      this.slots === 0 ? [] : Array.from(buildEntries(stages, tickets, kiosk), (value) => tickets.apply(tickets.applied + 1, value)).flat();
+      this.slots === 0 ? [] : Array.from(buildEntries(stages, shop, kiosk), (value) => shop.apply(shop.applied + 1, value)).flat();
     this.countRows();
     const reports = results.flatMap((result) => (result.ok && result.op === 'import' ? result : []));
     return { added: reports.flatMap(({ sales }) => sales).length, notes: reports.flatMap(({ notes }) => notes) };
@@ -130,36 +130,36 @@ export class HistoryVerifier {
 
   /** The kiosks that hold an open reserve, in ascending order. */
   get reserveHolders(): readonly number[] {
-    return [...new Set(this.tickets.reserves.open.map(({ kiosk }) => kiosk))].sort((a, b) => a - b);
+    return [...new Set(this.shop.reserves.open.map(({ kiosk }) => kiosk))].sort((a, b) => a - b);
   }
 
   /** A message for each event that has too few tickets for its holds. */
   get overbooking(): readonly LocalizedMessage[] {
-    return this.tickets.inventory.describeOverbooking();
+    return this.shop.inventory.describeOverbooking();
   }
 
   get venue(): SiteFormat {
-    return this.tickets.venueSettings ?? NO_SITE;
+    return this.shop.venueSettings ?? NO_SITE;
   }
 
   /** What the verified entries record about the site, or null until the first entry has been verified. */
   get metadata(): SiteMetadata | null {
-    const { bootstrap, tickets } = this;
+    const { bootstrap, shop } = this;
     if (bootstrap === null) return null;
     return {
       bootstrap,
-      venueSettings: tickets.venueSettings!,
-      members: tickets.memberships.flatMap(({ members }) => members),
-      keys: tickets.roster.keys,
-      lastBatchAt: tickets.now,
+      venueSettings: shop.venueSettings!,
+      members: shop.memberships.flatMap(({ members }) => members),
+      keys: shop.roster.keys,
+      lastBatchAt: shop.now,
     };
   }
 
   get events(): readonly EventTotals[] {
-    const { tickets } = this;
-    return tickets.events().map((event) => {
+    const { shop } = this;
+    return shop.events().map((event) => {
       const { id, name, capacity, sold } = event;
-      const { listPlaces, missingForHolds } = tickets.inventory.get(id)!;
+      const { listPlaces, missingForHolds } = shop.inventory.get(id)!;
       const heldCount = countHeld(event) + listPlaces - missingForHolds;
       return { id, name, capacity, sold, remaining: event.remaining + heldCount };
     });
@@ -167,12 +167,12 @@ export class HistoryVerifier {
 
   /** Adds up the verified entries and the offline sales, with the code of Reports. */
   async computeTotals(): Promise<Totals> {
-    const { tickets, slots, hash, events, venue } = this;
-    const figures = await SalesTotals.sumUpTo(tickets, this.rowCounts);
+    const { shop, slots, hash, events, venue } = this;
+    const figures = await SalesTotals.sumUpTo(shop, this.rowCounts);
     return {
       slots,
       hash,
-      generation: tickets.memberships.at(-1)?.generation ?? 0,
+      generation: shop.memberships.at(-1)?.generation ?? 0,
       events,
       sales: figures.sales,
       returned: figures.refundedTickets,
@@ -184,7 +184,7 @@ export class HistoryVerifier {
   }
 
   private countRows(): void {
-    this.rowCounts = { sales: this.tickets.sales.count, reversals: this.tickets.reversals.count };
+    this.rowCounts = { sales: this.shop.sales.count, reversals: this.shop.reversals.count };
   }
 
   private createFinding(entry: unknown, what: string): InvalidEntry {

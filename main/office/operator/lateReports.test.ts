@@ -12,7 +12,7 @@ import { NO_TRUST_ANCHOR } from './trustAnchor';
 
 const SOLD_OFFLINE = 6;
 
-const alarmCodes = ({ tickets }: TestBoxOffice) => listReserveAlarms(tickets, []).map(({ code }) => code);
+const alarmCodes = ({ shop }: TestBoxOffice) => listReserveAlarms(shop, []).map(({ code }) => code);
 
 function hold(office: TestBoxOffice, n: number) {
   return office.execute({ op: 'hold', action: { kind: 'make', event: 'match', n, for: 'Smith', until: '2030-01-01T00:00:00Z' } });
@@ -83,7 +83,7 @@ it('says how many held tickets are missing, and counts lent tickets towards the 
   hold(office, 95);
   expect(office.execute({ op: 'import', sale })).toMatchObject({ notes: [{ kind: 'holds_short' }] });
   expect(office.matchEvent).toMatchObject({ sold: 11, lent: 4, remaining: 0 });
-  expect(listReserveAlarms(office.tickets, [])).toMatchObject([{ code: 'holds_short', values: [expect.any(String), 6] }]);
+  expect(listReserveAlarms(office.shop, [])).toMatchObject([{ code: 'holds_short', values: [expect.any(String), 6] }]);
   expect(await auditReport(office)).toMatch(/note: .* is overbooked: .* by 6;.*11 of 100 sold, 89 left/s);
 });
 

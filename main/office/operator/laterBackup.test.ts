@@ -67,11 +67,11 @@ it('whatever the dates and the times of the files, the list is in order, and eve
 });
 
 it('a data folder and a backup without a code are dated by their contents', async () => {
-  const { entries, tickets } = applyCommands([{ op: 'buy', items: [{ event: 'match', category: 'adult', n: 1 }] }]);
+  const { entries, shop } = applyCommands([{ op: 'buy', items: [{ event: 'match', category: 'adult', n: 1 }] }]);
   await writeDataFolder(tempPath('stick/kiosk-1'), entries);
-  await backUp('stick/plain.backup', entries, { code: null, at: tickets.now - DAY_MS });
+  await backUp('stick/plain.backup', entries, { code: null, at: shop.now - DAY_MS });
   await backUp('stick/secret.backup', entries);
-  expect((await findBackupsIn(tempPath('stick'))).map(({ at }) => at)).toEqual([tickets.now, tickets.now - DAY_MS, null]);
+  expect((await findBackupsIn(tempPath('stick'))).map(({ at }) => at)).toEqual([shop.now, shop.now - DAY_MS, null]);
 });
 
 it('the command line warns too, here of a data folder that ends later', async () => {

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import type { KioskId } from '../../../shared/ballot';
-import { Ledger, Tickets } from '../../core/tickets';
+import { Ledger, ShopState } from '../../core/tickets';
 import { type Result, toFailure } from '../../io/site/load';
 import { nullIfNoSuchPath } from '../../io/storage/files';
 import { LEDGER_FILE, readLedger } from '../../io/storage/ledgerFile';
@@ -15,7 +15,7 @@ import { type HandedInLedger, isOfSite, listImportedSales, listLedgers, planLedg
 export async function readOfflineWork(
   data: string,
   uid: string,
-  tickets = new Tickets(),
+  shop = new ShopState(),
   kiosk?: KioskId,
 ): Promise<
   Result<
@@ -36,15 +36,15 @@ export async function readOfflineWork(
           `${file} is damaged, so offline sales may be missing: stop the kiosk and move that file into a new folder under ${path.join(data, SET_ASIDE_FOLDER)}, where its intact part still counts`,
         );
       if (tail === 'damaged') damaged.push(file);
-      ledgers.push(toHandedInLedger(file, contents, tickets));
-      if (!isOfSite(records, tickets, uid)) continue;
+      ledgers.push(toHandedInLedger(file, contents, shop));
+      if (!isOfSite(records, shop, uid)) continue;
       hasLedger = true;
-      if (file === path.join(data, LEDGER_FILE) && tail !== 'damaged') current = new Ledger(() => tickets, records);
+      if (file === path.join(data, LEDGER_FILE) && tail !== 'damaged') current = new Ledger(() => shop, records);
     }
   } catch (error) {
     return toFailure(`the offline sales in ${data} can't be read: ${(error as Error).message}`);
   }
-  const { stages, lost } = planLedgers(tickets, { ledgers, kiosk, uid, isOwnLog: true });
+  const { stages, lost } = planLedgers(shop, { ledgers, kiosk, uid, isOwnLog: true });
   const sales = [...new Set(listImportedSales([...stages, lost]))];
   const planned = new Set(stages.flat());
   const records = ledgers.flatMap((ledger) => ledger.records).filter((record) => record.t === 'command');

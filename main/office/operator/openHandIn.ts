@@ -52,7 +52,7 @@ async function readBackup({ name, uid, kiosk, header, entries, gaps }: HistorySo
     const key = findKey(header!.keys, kiosk)?.enrolment.signing;
     if (key !== undefined && trailer?.signature && !isBackupSignedBy(uid, trailer, key))
       return localized('backup_not_verified', 'its signature does not fit');
-    const handIn = await toHandIn(uid, verifier.tickets, header!.keys, unlogged, name);
+    const handIn = await toHandIn(uid, verifier.shop, header!.keys, unlogged, name);
     if (gaps.length > 0) handIn.unread.push(name);
     return { ...handIn, kiosk };
   }

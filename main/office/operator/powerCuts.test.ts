@@ -134,10 +134,10 @@ async function checkOnePowerCut(setting: Setting, location: KioskLocation, seed:
     const options = { self: { host: '127.0.0.1', port: 7409 }, unseen: new Map(unseen === 0 ? [] : [['match', unseen]]), data };
     const { uncertainFile } = unwrap(await restoreAsNewSite(source, options));
     const named = uncertainFile === null ? '' : await readFile(uncertainFile, 'utf8');
-    const { tickets } = await readStoredLog(data);
+    const { shop } = await readStoredLog(data);
     // An offline scan is recorded even if the log refuses its ticket.
     const isInBooks = ({ command, result }: Confirmed) => {
-      const known = tickets.findKnownResult(command);
+      const known = shop.findKnownResult(command);
       return known !== null && (known.ok || 'offline' in result);
     };
     expectNoneMissing(`the restore of ${source.path}`, (item) => isInBooks(item) || named.includes(item.command.clerk));
@@ -146,11 +146,11 @@ async function checkOnePowerCut(setting: Setting, location: KioskLocation, seed:
       'counted twice',
     ).toEqual([]);
     expect(named).toContain(uncertain?.lines.join('\n  ') ?? '');
-    const { sold } = tickets.events()[0]!;
+    const { sold } = shop.events()[0]!;
     expect(sold).toBe(totals.events[0]!.sold);
     const soldAgain: number[] = [];
-    for (let left = tickets.events()[0]!.remaining; left > 0; left -= 20) {
-      const [result] = tickets.apply(tickets.applied + 1, batch(buy(`again-${left}`, `${Math.min(left, 20)} match`)));
+    for (let left = shop.events()[0]!.remaining; left > 0; left -= 20) {
+      const [result] = shop.apply(shop.applied + 1, batch(buy(`again-${left}`, `${Math.min(left, 20)} match`)));
       if (result?.ok) soldAgain.push(...listNumbers({ result }));
     }
     expect(soldAgain.length).toBeGreaterThan(0);

@@ -6,7 +6,7 @@ import { suggestUnseenCount } from '../../../shared/domain/unseen';
 import type { AppliedEntry } from '../../core/formats/appliedEntry';
 import { markLog } from '../../core/formats/epochs';
 import { type Member, type Recovery, type Value, valueSchema } from '../../core/formats/values';
-import { Tickets } from '../../core/tickets';
+import { ShopState } from '../../core/tickets';
 import { highWaterMarkFolder } from '../../io/site/folders';
 import type { SavedKeyring } from '../../io/site/keyring';
 import { generateLogTag } from '../../io/site/logTag';
@@ -85,14 +85,14 @@ export async function writeDataFolder({
   const entries = source.entries as AsyncGenerator<AppliedEntry, HistoryEnd>;
   const store = await Store.open({ folder: data, marksFolder: highWaterMarkFolder(), kiosk: self.node, uid, isRestoring: true });
   try {
-    const tickets = new Tickets();
+    const shop = new ShopState();
     let maxRound = 0;
     let batch: AppliedEntry[] = [];
     let next = await entries.next();
     for (; !next.done; next = await entries.next()) {
       const entry = next.value;
       // The hash does not cover the messages of refusals, so the backup's own results may be forged.
-      const results = tickets.apply(entry.slot, entry.value);
+      const results = shop.apply(entry.slot, entry.value);
       maxRound = Math.max(maxRound, entry.ballot.round);
       batch.push({ ...entry, results });
       if (batch.length < BATCH_SIZE) continue;
@@ -101,12 +101,12 @@ export async function writeDataFolder({
     }
     const end = next.value;
     if (end.kind === 'broken') throw new StorageError('damaged', `${end.what}; remove ${data} and try again`);
-    if (tickets.hash !== audit.totals.hash)
+    if (shop.hash !== audit.totals.hash)
       throw new StorageError('damaged', `${source.name} has changed since it was verified; remove ${data} and try again`);
-    const slot = tickets.applied + 1;
-    const generation = (tickets.memberships.at(-1)?.generation ?? 0) + 1;
+    const slot = shop.applied + 1;
+    const generation = (shop.memberships.at(-1)?.generation ?? 0) + 1;
     const { incarnation } = store;
-    const countHeldBack = () => tickets.events().map(({ id, heldBack = 0 }) => ({ event: id, n: heldBack }));
+    const countHeldBack = () => shop.events().map(({ id, heldBack = 0 }) => ({ event: id, n: heldBack }));
     const heldBackBefore = countHeldBack();
     const unseen = new Map(unseenByOperator);
     for (const { event, n } of audit.uncertain?.unseen ?? []) unseen.set(event, Math.min(MAX_CAPACITY, n + (unseen.get(event) ?? 0)));
@@ -123,8 +123,8 @@ export async function writeDataFolder({
     const apply = (entryValue: Value) => {
       // No engine runs here, so this stands in for its door.
       valueSchema.parse(entryValue);
-      const results = tickets.apply(tickets.applied + 1, entryValue);
-      batch.push({ slot: tickets.applied, ballot, value: entryValue, results, hash: tickets.hash });
+      const results = shop.apply(shop.applied + 1, entryValue);
+      batch.push({ slot: shop.applied, ballot, value: entryValue, results, hash: shop.hash });
     };
     apply(value);
     const heldBack = countHeldBack()
@@ -132,12 +132,12 @@ export async function writeDataFolder({
       .filter(({ n }) => n > 0);
     // Import the offline work after the recovery entry. If they came before it, they could conflict with entries that the old generation
     // committed after the backup was made.
-    for (const entry of buildEntries(offlineWork.stages, tickets, source.kiosk, self.node)) apply(entry);
+    for (const entry of buildEntries(offlineWork.stages, shop, source.kiosk, self.node)) apply(entry);
     await store.archive.append(batch);
-    await store.saveSnapshot(tickets.snapshot());
+    await store.saveSnapshot(shop.snapshot());
     // Begin the new journal with a promise, so that this kiosk's next ballot is higher than all honest ones in the restored history.
     await store.checkpoint([{ t: 'promise', ballot }]);
-    const keyring = { keys: tickets.roster.keys, log: markLog(tickets) };
+    const keyring = { keys: shop.roster.keys, log: markLog(shop) };
     const { offline, offlineScans, uncertain, totals, notes, signer } = audit;
     const uncertainFile = uncertain && (await writeList('restore', formatUncertainLines(uncertain, totals), data));
     return { keyring, generation, slot, heldBack, offline, offlineScans, uncertainFile, notes, signer };

@@ -156,7 +156,7 @@ it.each(['known', 'retired'] as const)(
 
 const withOtherTickets = () => ({ ...offlineSale, items: invent({}, 50).items });
 const withOtherEvent = () => ({ ...offlineSale, items: [{ ...offlineSale.items[0]!, event: 'final' }] });
-const withOnlineId = () => invent({ sale: formatSaleId(office.tickets.sales.findByRequest('sale')!), secret: 7 }, 50);
+const withOnlineId = () => invent({ sale: formatSaleId(office.shop.sales.findByRequest('sale')!), secret: 7 }, 50);
 const importSale = (requestId: string, sale: ReserveSale) => office.execute({ op: 'import', kiosk: 1, requestId, sale });
 const settle = (...sales: ReserveSale[]) =>
   office.execute({ op: 'settle', kiosk: 1, reserve: '3.1', incarnation: '0123456789abcdef', last: false, sales });

@@ -4,7 +4,7 @@ import type { CommandResult } from '../../../shared/commands/results';
 import { mergeKeys } from '../../../shared/domain/keys';
 import type { ReserveSale } from '../../../shared/domain/reserves';
 import { commandsIn } from '../../core/formats/values';
-import { checkSigner, Tickets } from '../../core/tickets';
+import { checkSigner, ShopState } from '../../core/tickets';
 import { canonicalJson } from '../../lib/hash';
 import { readHistory, readStoredLog } from '../handIn';
 import type { BackupHeader, BackupTrailer } from './backupFile';
@@ -43,7 +43,7 @@ export async function checkRetiredBackup(
 interface OwnLog {
   /** The hash at the backup's last slot, or null if the log ends before that. */
   readonly hash: string | null;
-  readonly tickets: Tickets;
+  readonly shop: ShopState;
   /** The offline sales that the log has recorded, by their ids there, as `describeSale` returns them. */
   readonly reported: Map<string, string>;
 }
@@ -53,7 +53,7 @@ interface OwnLog {
  * @param needsSales if false, only the hash is looked up, which is much faster
  */
 async function readLog(folder: string, slot: number, needsSales: boolean): Promise<OwnLog | null> {
-  const log = { hash: null as string | null, tickets: new Tickets(), reported: new Map<string, string>() };
+  const log = { hash: null as string | null, shop: new ShopState(), reported: new Map<string, string>() };
   const history = readHistory((await readStoredLog(folder)).history);
   let next = await history.next();
   if (next.done) return null;
@@ -62,7 +62,7 @@ async function readLog(folder: string, slot: number, needsSales: boolean): Promi
     if (entry.slot === slot) log.hash = entry.hash;
     if (!needsSales && log.hash !== null) return log;
     if (!needsSales) continue;
-    const results = log.tickets.apply(entry.slot, entry.value);
+    const results = log.shop.apply(entry.slot, entry.value);
     for (const [index, command] of commandsIn(entry.value).entries()) noteRecordedSales(log, command, results[index]!);
   }
   return next.value === null ? log : null;
@@ -72,32 +72,30 @@ async function readLog(folder: string, slot: number, needsSales: boolean): Promi
  * Notes the offline sales that a command has recorded. Even one that succeeds skips a sale whose event is unknown or whose id is taken, so
  * only its result counts.
  */
-function noteRecordedSales({ tickets, reported }: OwnLog, command: Command, result: CommandResult): void {
+function noteRecordedSales({ shop, reported }: OwnLog, command: Command, result: CommandResult): void {
   if (!result.ok || result.duplicate || (result.op !== 'settle' && result.op !== 'import')) return;
   const listEvents = (items: readonly { readonly event: string }[]) => items.map(({ event }) => event).join(' ');
   for (const sale of command.op === 'settle' ? command.sales : command.op === 'import' ? [command.sale] : []) {
-    const id = tickets.sales.deriveRecordedId(sale);
+    const id = shop.sales.deriveRecordedId(sale);
     const isRecorded = result.sales.some((other) => other.sale === id && listEvents(other.items) === listEvents(sale.items));
     if (isRecorded && !reported.has(id)) reported.set(id, describeSale(sale));
   }
 }
 
 /** Names the first offline sale that the log neither has nor leaves open, or returns null. */
-function findInventedSale({ tickets, reported }: OwnLog, kiosk: KioskId, offline: readonly ReserveSale[]): string | null {
+function findInventedSale({ shop, reported }: OwnLog, kiosk: KioskId, offline: readonly ReserveSale[]): string | null {
   const soldNumbers = new Set<string>();
   const isFromReserve = ({ sale, secret, kiosk: seller, items }: ReserveSale) =>
     seller === kiosk &&
-    tickets.sales.find(sale) === null &&
+    shop.sales.find(sale) === null &&
     items.every(({ event, tickets: numbers }) =>
       numbers.every((number) => {
         const isNew = !soldNumbers.has(`${event} ${number}`);
         soldNumbers.add(`${event} ${number}`);
-        return isNew && checkSigner(tickets, { sale, event, number, secret }, kiosk, 'retired') === null;
+        return isNew && checkSigner(shop, { sale, event, number, secret }, kiosk, 'retired') === null;
       }),
     );
-  const invented = offline.find(
-    (sale) => reported.get(tickets.sales.deriveRecordedId(sale)) !== describeSale(sale) && !isFromReserve(sale),
-  );
+  const invented = offline.find((sale) => reported.get(shop.sales.deriveRecordedId(sale)) !== describeSale(sale) && !isFromReserve(sale));
   return invented === undefined ? null : `its offline sale ${invented.sale} is neither recorded nor from its unsettled reserve`;
 }
 

@@ -61,14 +61,14 @@ export async function openSource(name: string, code: string | null = null, isFor
 
 /** @throws StorageError if the folder has another version's format, or the system's error */
 async function openFolder(name: string, isForBackup: boolean): Promise<Result<HistorySource>> {
-  const { uid, tickets, history, undecided, damage, isWhole, unread } = await readStoredLog(name);
+  const { uid, shop, history, undecided, damage, isWhole, unread } = await readStoredLog(name);
   const owner = await readOwner(name);
   if (owner === null)
     return createOpenFailure(
       `${name} is not a kiosk's data folder: look for the site's name in the user's data folder, or where --data pointed`,
     );
   if (await isUnfinished(name)) return createOpenFailure(`${name} is left from a restore that was interrupted: use the backup instead`);
-  const offline = await readOfflineWork(name, uid, tickets, owner.kiosk);
+  const offline = await readOfflineWork(name, uid, shop, owner.kiosk);
   // Damage is the very reason why data are set aside, and they may be the only copy.
   const problem = damage === null || isSetAside(history.folder) || (isForBackup && isWhole) ? null : `${damage}. ${DAMAGE_REMEDY}`;
   const end: HistoryEnd = !offline.ok
@@ -77,11 +77,11 @@ async function openFolder(name: string, isForBackup: boolean): Promise<Result<Hi
       ? { kind: 'broken', what: problem }
       : { kind: 'whole', trailer: null, unlogged: { ...offline.value, undecided } };
   const gaps = problem === null ? unread.map((other) => other.damage) : [];
-  for (const { id, kiosk, incarnation } of tickets.reserves.open) {
+  for (const { id, kiosk, incarnation } of shop.reserves.open) {
     if (!offline.ok || kiosk !== owner.kiosk) continue;
     const { damaged, hasLedger, current } = offline.value;
     if (current?.mayBeMissingSales(id)) gaps.push(`the ledger has lost records of reserve ${id}`);
-    else if (current === null || !tickets.isMember(incarnation)) gaps.push(...damaged.map((file) => `${file} is damaged`));
+    else if (current === null || !shop.isMember(incarnation)) gaps.push(...damaged.map((file) => `${file} is damaged`));
     if (!hasLedger) gaps.push(`kiosk ${kiosk} holds reserve ${id}, but its ledger is gone`);
   }
   const notes = [

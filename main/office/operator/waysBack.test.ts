@@ -66,7 +66,7 @@ const restore: Way = async (site, source) => {
   const options = { self: { host: '127.0.0.1', port: 7409 }, unseen: new Map(), data: newPath() };
   const { notes } = unwrap(await restoreAsNewSite(unwrap(await inspectBackup(source, null)), options));
   for await (const { slot, value } of readHistory((await readStoredLog(options.data)).history))
-    if (slot > site.tickets.applied) site.apply(value);
+    if (slot > site.shop.applied) site.apply(value);
   return notes.join('\n');
 };
 
@@ -91,7 +91,7 @@ const WAYS: Record<string, Way> = {
     const [from, to] = [path.join(folder, LEDGER_FILE), path.join(dataFolder, 'aside', '1', LEDGER_FILE)];
     await cp(from, to);
     const old = new OldLedgers(
-      { ...site, engine: { tickets: site.tickets, isOnline: true, config: { dataFolder } }, log: (line) => lines.push(line) },
+      { ...site, engine: { shop: site.shop, isOnline: true, config: { dataFolder } }, log: (line) => lines.push(line) },
       { newRequestId: () => '', buildBaseFields: () => site.buildBaseFields(), submit: site.createSubmit() },
     );
     await old.load();
@@ -102,16 +102,16 @@ const WAYS: Record<string, Way> = {
 };
 const NAMES = ['reconnecting', ...Object.keys(WAYS)];
 
-function readBooks({ tickets }: TestLog, evening: OfflineEvening) {
-  const guests = listUsedNumbers(tickets, GUEST_LIST.list, 'match', [1, 2, 3]).length;
-  const { sold, inside = 0 } = tickets.events()[0]!;
+function readBooks({ shop }: TestLog, evening: OfflineEvening) {
+  const guests = listUsedNumbers(shop, GUEST_LIST.list, 'match', [1, 2, 3]).length;
+  const { sold, inside = 0 } = shop.events()[0]!;
   const sales = evening.sales.map(({ sale }) => {
-    const { row, kiosk, clerk, at, shift, payment, status, returned, confirmed, receipts, claims, items } = tickets.sales.find(sale)!;
-    const entered = claims.map((_, ticketIndex) => tickets.admissions.find({ sale: row, ticketIndex })?.at);
+    const { row, kiosk, clerk, at, shift, payment, status, returned, confirmed, receipts, claims, items } = shop.sales.find(sale)!;
+    const entered = claims.map((_, ticketIndex) => shop.admissions.find({ sale: row, ticketIndex })?.at);
     return { sale, kiosk, clerk, at, shift, payment, status, returned, confirmed, receipts, claims, entered, numbers: items[0]!.tickets };
   });
-  const shifts = tickets.shifts.list(null, 10).map(({ openedSlot: _, ...shift }) => shift);
-  return { sales, shifts, sold, guests, holdersInside: inside - guests, alarms: tickets.reserves.alarms.length };
+  const shifts = shop.shifts.list(null, 10).map(({ openedSlot: _, ...shift }) => shift);
+  return { sales, shifts, sold, guests, holdersInside: inside - guests, alarms: shop.reserves.alarms.length };
 }
 
 /** The rule: after each of these ways, the books are those of a kiosk that has reconnected, or the operator is told how they differ. */
@@ -119,15 +119,15 @@ async function expectSameBooks(evening: OfflineEvening, before: TestLog, names: 
   const reconnected = before.fork();
   evening.reconnect(reconnected);
   const expected = readBooks(reconnected, evening);
-  let guests = listUsedNumbers(site.tickets, GUEST_LIST.list, 'match', [1, 2, 3]).length;
+  let guests = listUsedNumbers(site.shop, GUEST_LIST.list, 'match', [1, 2, 3]).length;
   for (const name of names) {
-    const imported = expected.sales.filter(({ sale }) => name !== 'reconnecting' && site.tickets.sales.find(sale) === null);
+    const imported = expected.sales.filter(({ sale }) => name !== 'reconnecting' && site.shop.sales.find(sale) === null);
     if (name === 'reconnecting') evening.reconnect(site);
     const told = await WAYS[name]?.(site, await writeFolder(name.startsWith('restore') ? site : evening.log, evening.records));
     if (!name.startsWith('import')) guests = expected.guests;
     expect(/scans of guest lists/.test(told ?? ''), name).toBe(guests < expected.guests);
     if (imported.some(({ claims }) => claims.includes(0))) expect(told, name).toContain('marked copies');
-    for (const sale of expected.sales) if (!site.tickets.sales.find(sale.sale)?.own) sale.claims = sale.claims.map((count) => count || 1);
+    for (const sale of expected.sales) if (!site.shop.sales.find(sale.sale)?.own) sale.claims = sale.claims.map((count) => count || 1);
     expect(readBooks(site, evening), `the books after ${name}, of ${names.join(' and ')}`).toEqual({ ...expected, guests });
   }
 }
@@ -159,7 +159,7 @@ it.each(Object.keys(WAYS))('after %s, the Z report balances, and the earlier sal
   const site = before.fork();
   await expectSameBooks(evening, before, [name], site);
   expect(closeShift(site)).toMatchObject({ closed: { difference: 0 } });
-  expect(site.tickets.sales.find('3.1')).toMatchObject({ claims: [1, 0, 1], confirmed: [true, false, true] });
+  expect(site.shop.sales.find('3.1')).toMatchObject({ claims: [1, 0, 1], confirmed: [true, false, true] });
 });
 
 const FIRST_SEED = Number(process.env.SEED ?? randomInt(1e9));
@@ -193,23 +193,23 @@ function generateWithOtherShift(seed: number) {
   evening.sell(1, 'cash');
   if (isEarlier) return [evening, backup] as const;
   const site = evening.log.fork();
-  if (site.tickets.shifts.isOpen(1)) closeShift(site);
+  if (site.shop.shifts.isOpen(1)) closeShift(site);
   open(site);
   return [evening, site] as const;
 }
 
 /** The rule: all sales are entered, that shift is as before, and the operator is told of the money of a shift that was opened offline. */
 async function expectOtherDrawerUnchanged(evening: OfflineEvening, site: TestLog, names: readonly string[]): Promise<void> {
-  const other = site.tickets.shifts.findOpen(1);
+  const other = site.shop.shifts.findOpen(1);
   const records = evening.records.filter((record) => record.t === 'sale');
   const items = records.flatMap(({ sale, opening }) => (opening === undefined ? [] : sale.items));
   const cents = items.reduce((sum, { price, tickets }) => sum + price * tickets.length, 0);
   for (const [index, name] of names.entries()) {
     const told = await WAYS[name]!(site, await writeFolder(name.startsWith('restore') ? site : evening.log, evening.records));
-    expect(site.tickets.shifts.findOpen(1), `the other drawer after ${name}`).toEqual(other);
-    for (const { sale } of records) expect(site.tickets.sales.findReported(sale), name).not.toBeNull();
+    expect(site.shop.shifts.findOpen(1), `the other drawer after ${name}`).toEqual(other);
+    for (const { sale } of records) expect(site.shop.sales.findReported(sale), name).not.toBeNull();
     if (cents === 0 || (index > 0 && !name.startsWith('import'))) continue;
-    for (const amount of [cents, 5_000]) expect(told, name).toContain(formatMoney(amount, site.tickets.venueSettings!));
+    for (const amount of [cents, 5_000]) expect(told, name).toContain(formatMoney(amount, site.shop.venueSettings!));
   }
 }
 
@@ -271,14 +271,14 @@ it('a kiosk that reconnects reports the prints of a sale that was imported befor
   evening.print('2.1001', [1, 2, 3], 'printed');
   evening.print('2.1001', [2], 'printed');
   evening.reconnect(site);
-  expect(site.tickets.sales.find('2.1001')).toMatchObject({ claims: [1, 2, 1], confirmed: [true, true, true] });
+  expect(site.shop.sales.find('2.1001')).toMatchObject({ claims: [1, 2, 1], confirmed: [true, true, true] });
 });
 
 it('the sales that a backup lists for 0.6.0 name no other shift either', async () => {
   const [{ records }, site] = playExample();
   site.execute({ op: 'shift', action: { kind: 'open', float: 10_000 } });
   site.execute(records.find((record) => record.t === 'command')!.command);
-  const { sales } = unwrap(await readOfflineWork(await writeFolder(site, records), UID, site.tickets));
+  const { sales } = unwrap(await readOfflineWork(await writeFolder(site, records), UID, site.shop));
   expect(sales).toMatchObject([{ shift: null }]);
 });
 

@@ -3,7 +3,7 @@ import type { ReportQuery } from '../../../shared/api/reports';
 import type { KioskId } from '../../../shared/ballot';
 import type { Attendance, GuestKind, ReportedEvent } from '../../../shared/domain/attendance';
 import { isOver } from '../../../shared/domain/eventTimes';
-import { listArrivals, type Pool, type RecordedScan, type Tickets } from '../../core/tickets';
+import { listArrivals, type Pool, type RecordedScan, type ShopState } from '../../core/tickets';
 import { SerialQueue } from '../../lib/serialQueue';
 import { type DayCounts, EventCounts } from './eventCounts';
 
@@ -11,7 +11,7 @@ import { type DayCounts, EventCounts } from './eventCounts';
 const ROWS_PER_YIELD = 200;
 
 export interface AttendanceDeps {
-  readonly tickets: () => Tickets;
+  readonly shop: () => ShopState;
   /** Returns the site's time, in ms since 1970. */
   readonly now: () => number;
   readonly kioskName: (kiosk: KioskId) => string;
@@ -55,7 +55,7 @@ export class AttendanceTotals {
     const isDue = ({ spec }: Pool) =>
       alsoEvents.includes(spec.id) || isInPeriod(spec.starts === undefined ? 0 : Date.parse(spec.starts), query);
     return this.count(
-      (pool, tickets) => isSelected(pool, query) && (isDue(pool) || mayHaveScansIn(pool, tickets, query)),
+      (pool, shop) => isSelected(pool, query) && (isDue(pool) || mayHaveScansIn(pool, shop, query)),
       (counts) =>
         this.toAttendance(counts).filter(
           ({ earlierDay, kinds, quarters }) =>
@@ -67,12 +67,12 @@ export class AttendanceTotals {
   /** Yields the scans that were made in a period, in pages: event by event, and oldest first. */
   async *listScans(query: ReportQuery): AsyncIterable<AnonymousScan[]> {
     const events = await this.count(
-      (pool, tickets) => isSelected(pool, query) && mayHaveScansIn(pool, tickets, query),
+      (pool, shop) => isSelected(pool, query) && mayHaveScansIn(pool, shop, query),
       (counts) => [counts],
     );
     for (const counts of events) {
       const scans: AnonymousScan[] = [];
-      const { rowIndex, count: end } = counts.tickets.scans;
+      const { rowIndex, count: end } = counts.shop.scans;
       const findNext = (row: number) => rowIndex.findNext(row, end, { ...query, event: counts.pool.spec.id });
       for (let row = findNext(0), index = 0; row < end; row = findNext(row + 1), index += 1) {
         const scan = readAnonymousScan(counts, row);
@@ -88,11 +88,11 @@ export class AttendanceTotals {
   }
 
   /** Brings the wanted events up to date, and reads them while they are. */
-  private count<T>(isWanted: (pool: Pool, tickets: Tickets) => boolean, read: (counts: EventCounts) => T[]): Promise<T[]> {
-    const listWanted = (tickets = this.deps.tickets()) =>
-      tickets.inventory.pools.flatMap((pool, event) => {
-        if (!isWanted(pool, tickets)) return [];
-        if (!this.events.has(pool)) this.events.set(pool, new EventCounts(tickets, pool, event));
+  private count<T>(isWanted: (pool: Pool, shop: ShopState) => boolean, read: (counts: EventCounts) => T[]): Promise<T[]> {
+    const listWanted = (shop = this.deps.shop()) =>
+      shop.inventory.pools.flatMap((pool, event) => {
+        if (!isWanted(pool, shop)) return [];
+        if (!this.events.has(pool)) this.events.set(pool, new EventCounts(shop, pool, event));
         return this.events.get(pool)!;
       });
     return this.queue.run(async () => {
@@ -116,7 +116,7 @@ export class AttendanceTotals {
     return days.map((day) => this.describeDay(counts, day, day === days.at(-1)));
   }
 
-  private describeDay({ tickets, pool, event, sold, categoryNames }: EventCounts, day: DayCounts, isCurrent: boolean): Attendance {
+  private describeDay({ shop, pool, event, sold, categoryNames }: EventCounts, day: DayCounts, isCurrent: boolean): Attendance {
     const { spec, isCancelled, isPostponed } = pool;
     const quarters = day.quarters.list().map(([from, admitted]) => ({ from, admitted }));
     const admitted = sum(quarters.map((quarter) => quarter.admitted));
@@ -134,7 +134,7 @@ export class AttendanceTotals {
       ...categoryNames
         .list(event)
         .map(([name]) => toRow({ kind: 'price', name }, day.prices.get(name), sold.get(name), sold.get(name), day.refunded.get(name))),
-      ...tickets.lists.all.flatMap(({ id, name, events }) =>
+      ...shop.lists.all.flatMap(({ id, name, events }) =>
         events
           .filter(({ event }) => event === spec.id)
           .map(({ count, places }) => toRow({ kind: 'list', name }, day.lists.get(id), count, places || null)),
@@ -173,17 +173,17 @@ export function toReportedEvent({ spec: { id, name, starts, allDay }, isPostpone
 }
 
 function readAnonymousScan(counts: EventCounts, row: number): AnonymousScan {
-  const { tickets, pool } = counts;
-  const { ticket } = tickets.scans.read(row);
-  const scans = tickets.scans.list(ticket);
-  const scan = scans[tickets.scans.list(ticket, row).length]!;
+  const { shop, pool } = counts;
+  const { ticket } = shop.scans.read(row);
+  const scans = shop.scans.list(ticket);
+  const scan = scans[shop.scans.list(ticket, row).length]!;
   const { action, at, kiosk, clerk, manual, knownSlot, isValid } = scan;
   const price = counts.findPrice(ticket);
   const guest: GuestKind =
     price !== null
       ? { kind: 'price', name: price.categoryName }
-      : ticket.list !== undefined && tickets.lists.get(ticket.list) !== undefined
-        ? { kind: 'list', name: tickets.lists.get(ticket.list)!.name }
+      : ticket.list !== undefined && shop.lists.get(ticket.list) !== undefined
+        ? { kind: 'list', name: shop.lists.get(ticket.list)!.name }
         : { kind: isValid ? 'unreported' : 'conflict' };
   const isConflict = action === 'in' && (!isValid || listArrivals(scans).others.includes(scan));
   const event = toReportedEvent(pool);
@@ -198,7 +198,7 @@ function isInPeriod(at: number, { from = 0, to = Number.POSITIVE_INFINITY }: Rep
   return at >= from && at < to;
 }
 
-function mayHaveScansIn({ spec }: Pool, { scans }: Tickets, { from, to }: ReportQuery): boolean {
+function mayHaveScansIn({ spec }: Pool, { scans }: ShopState, { from, to }: ReportQuery): boolean {
   return scans.rowIndex.mayHave({ event: spec.id, from, to });
 }
 

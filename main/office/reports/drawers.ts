@@ -23,8 +23,8 @@ import {
   listCancellations,
   listPaidRefunds,
   type Reversal,
+  type ShopState,
   spansRecovery,
-  type Tickets,
   toShiftRefund,
   toTransaction,
 } from '../../core/tickets';
@@ -64,51 +64,51 @@ export function isInPeriod(at: number | null, { from = 0, to = Number.POSITIVE_I
 /** Lists the reversals of shifts, and sums up the drawers of a period. It reads only the rows of that period and of its shifts. */
 export class Drawers {
   /** Those of the closed shifts that were asked for, by shift number. They never change. */
-  private readonly closedReversals = new WeakMap<Tickets, Map<number, ShiftReversals>>();
+  private readonly closedReversals = new WeakMap<ShopState, Map<number, ShiftReversals>>();
   private rowCount = 0;
 
-  async listReversals(tickets: Tickets, view: ShiftView): Promise<ShiftReversals> {
+  async listReversals(shop: ShopState, view: ShiftView): Promise<ShiftReversals> {
     const { shift } = view;
-    const known = this.closedReversals.get(tickets) ?? new Map<number, ShiftReversals>();
+    const known = this.closedReversals.get(shop) ?? new Map<number, ShiftReversals>();
     if (known.has(shift)) return known.get(shift)!;
-    const reversals = { refunds: new Map<string, ShiftRefund>(), cancellations: listCancellations(tickets, view) };
-    for (const refund of listPaidRefunds(tickets, view)) {
-      reversals.refunds.set(identify(refund), toShiftRefund(tickets, refund));
+    const reversals = { refunds: new Map<string, ShiftRefund>(), cancellations: listCancellations(shop, view) };
+    for (const refund of listPaidRefunds(shop, view)) {
+      reversals.refunds.set(identify(refund), toShiftRefund(shop, refund));
       await this.yieldNowAndThen();
     }
-    if (view.closed !== null) this.closedReversals.set(tickets, known.set(shift, reversals));
+    if (view.closed !== null) this.closedReversals.set(shop, known.set(shift, reversals));
     return reversals;
   }
 
   /** `totals` and `money` are those of the period. The statement adds up only if no closed shift has changed since they were taken. */
-  async report(tickets: Tickets, query: ReportQuery, totals: SalesFigures, money: PeriodMoney): Promise<DrawersReport> {
-    const correctionsByShift = new Map(groupBy(tickets.shifts.corrections, ({ shift }) => shift).map((all) => [all[0]!.shift, all]));
+  async report(shop: ShopState, query: ReportQuery, totals: SalesFigures, money: PeriodMoney): Promise<DrawersReport> {
+    const correctionsByShift = new Map(groupBy(shop.shifts.corrections, ({ shift }) => shift).map((all) => [all[0]!.shift, all]));
     const shifts: ClosedDrawer[] = [];
     const cashOutside = new Map<number, number>();
     const refunds: (Reduction & { readonly clerk: string })[] = [...money.refunds];
     const cancellations = new Map(money.cancellations.map((cancellation) => [cancellation.sale, cancellation]));
     const misdatedCorrections = new Set<Correction>();
-    for (const { shift } of tickets.shifts.listSpans().filter(({ closedAt }) => isInPeriod(closedAt, query))) {
+    for (const { shift } of shop.shifts.listSpans().filter(({ closedAt }) => isInPeriod(closedAt, query))) {
       await this.yieldNowAndThen();
-      const view = tickets.shifts.view(shift) as ClosedShift;
-      const [reversals, ownCorrections] = [await this.listReversals(tickets, view), correctionsByShift.get(shift) ?? []];
-      shifts.push(toClosedDrawer(tickets, view, reversals, ownCorrections));
-      cashOutside.set(shift, await this.sumCashOutside(tickets, shift, reversals, query));
+      const view = shop.shifts.view(shift) as ClosedShift;
+      const [reversals, ownCorrections] = [await this.listReversals(shop, view), correctionsByShift.get(shift) ?? []];
+      shifts.push(toClosedDrawer(shop, view, reversals, ownCorrections));
+      cashOutside.set(shift, await this.sumCashOutside(shop, shift, reversals, query));
       // Setting the clock back must not move a reduction to a period that nobody looks at.
       const isMisdated = ({ at }: { at: number }) => !isInPeriod(at, query) && (at < view.openedAt || at > view.closed.at);
       refunds.push(...[...reversals.refunds.values()].filter(isMisdated).map(fromRefund));
       for (const one of reversals.cancellations.filter(isMisdated).flatMap(fromCancellation)) cancellations.set(one.sale, one);
       for (const correction of ownCorrections.filter(isMisdated)) misdatedCorrections.add(correction);
     }
-    const takings = [...money.sales.map((sales) => ({ ...sales, isRefund: false })), ...(await this.placeRefunds(tickets, money))];
-    const lowering = tickets.shifts.corrections
-      .filter((one) => isLowering(one) && (misdatedCorrections.has(one) || isOfPeriod(tickets, one, query)))
+    const takings = [...money.sales.map((sales) => ({ ...sales, isRefund: false })), ...(await this.placeRefunds(shop, money))];
+    const lowering = shop.shifts.corrections
+      .filter((one) => isLowering(one) && (misdatedCorrections.has(one) || isOfPeriod(shop, one, query)))
       .map((one) => fromCorrection(one, correctionsByShift.get(one.shift)!));
     const corrections = [...cancellations.values(), ...lowering].sort((a, b) => a.at - b.at);
     const reductions = [...refunds, ...corrections];
     const figures = sumFigures(shifts);
     return {
-      statement: buildStatement(tickets, totals, takings, figures, cashOutside),
+      statement: buildStatement(shop, totals, takings, figures, cashOutside),
       totals: { ...figures, reductions: sumReductions(reductions) },
       shifts,
       clerks: groupBy([...shifts, ...reductions], ({ clerk }) => clerk)
@@ -119,19 +119,19 @@ export class Drawers {
         }))
         .sort((a, b) => b.short - a.short),
       corrections,
-      openings: await this.listOpenings(tickets, query, correctionsByShift),
+      openings: await this.listOpenings(shop, query, correctionsByShift),
       cards: listCardTakings(takings),
     };
   }
 
   /** Gives each refund the shift whose drawer has paid it, if any. */
-  private async placeRefunds(tickets: Tickets, { refunds }: PeriodMoney): Promise<PlacedTakings[]> {
+  private async placeRefunds(shop: ShopState, { refunds }: PeriodMoney): Promise<PlacedTakings[]> {
     const paid = new Map<number | null, ShiftReversals>();
     const placed: PlacedTakings[] = [];
     for (const { reversal, day, kiosk, clerk, cash, card } of refunds) {
       await this.yieldNowAndThen();
-      const shift = tickets.shifts.findOpenedBefore(kiosk, reversal.slot);
-      if (shift !== null && !paid.has(shift)) paid.set(shift, await this.listReversals(tickets, tickets.shifts.view(shift)!));
+      const shift = shop.shifts.findOpenedBefore(kiosk, reversal.slot);
+      if (shift !== null && !paid.has(shift)) paid.set(shift, await this.listReversals(shop, shop.shifts.view(shift)!));
       placed.push({
         day,
         kiosk,
@@ -146,8 +146,8 @@ export class Drawers {
   }
 
   /** Adds up the cash of a shift's sales and refunds that were made before or after the period. */
-  private async sumCashOutside(tickets: Tickets, shift: number, { refunds }: ShiftReversals, query: ReportQuery): Promise<number> {
-    const { sales, venueSettings } = tickets;
+  private async sumCashOutside(shop: ShopState, shift: number, { refunds }: ShiftReversals, query: ReportQuery): Promise<number> {
+    const { sales, venueSettings } = shop;
     let cents = 0;
     for (const { at, cash } of refunds.values()) if (!isInPeriod(at, query)) cents -= cash;
     for (const outside of [{ to: query.from ?? 0 }, { from: query.to ?? Number.POSITIVE_INFINITY }])
@@ -160,15 +160,15 @@ export class Drawers {
   }
 
   /** Shifts follow each other by the time of their opening. Their numbers may not, because an offline shift gets its number later. */
-  private async listOpenings(tickets: Tickets, query: ReportQuery, corrections: CorrectionsByShift): Promise<Opening[]> {
+  private async listOpenings(shop: ShopState, query: ReportQuery, corrections: CorrectionsByShift): Promise<Opening[]> {
     const lastShifts = new Map<number, number>();
     const openings: Opening[] = [];
-    for (const { shift, kiosk, openedAt } of tickets.shifts.listSpans().sort((a, b) => a.openedAt - b.openedAt || a.shift - b.shift)) {
+    for (const { shift, kiosk, openedAt } of shop.shifts.listSpans().sort((a, b) => a.openedAt - b.openedAt || a.shift - b.shift)) {
       const previous = lastShifts.get(kiosk);
       lastShifts.set(kiosk, shift);
       if (previous === undefined || !isInPeriod(openedAt, query)) continue;
       await this.yieldNowAndThen();
-      const [view, { closed }] = [tickets.shifts.view(shift)!, tickets.shifts.view(previous)!];
+      const [view, { closed }] = [shop.shifts.view(shift)!, shop.shifts.view(previous)!];
       if (closed === null || getLatestCount(closed).counted === view.float) continue;
       const firstFloat = corrections.get(shift)?.find((correction) => correction.sale === null)?.from ?? view.float;
       const last = { lastCount: getLatestCount(closed).counted, countedAt: closed.at };
@@ -184,11 +184,11 @@ export class Drawers {
 }
 
 /** An edit also belongs to the earlier period of its sale, because it has changed that period's card takings. */
-function isOfPeriod({ sales }: Tickets, { at, sale }: Correction, query: ReportQuery): boolean {
+function isOfPeriod({ sales }: ShopState, { at, sale }: Correction, query: ReportQuery): boolean {
   return isInPeriod(at, query) || (at >= (query.from ?? 0) && sale !== null && isInPeriod(sales.find(sale)?.at ?? null, query));
 }
 
-function toClosedDrawer(tickets: Tickets, view: ClosedShift, reversals: ShiftReversals, corrections: readonly Correction[]): ClosedDrawer {
+function toClosedDrawer(shop: ShopState, view: ClosedShift, reversals: ShiftReversals, corrections: readonly Correction[]): ClosedDrawer {
   const { float, totals, closed } = view;
   const { expected, counted, difference } = getLatestCount(closed);
   return {
@@ -204,6 +204,6 @@ function toClosedDrawer(tickets: Tickets, view: ClosedShift, reversals: ShiftRev
     card: totals.sold.card.cents - totals.back.card.cents + sumSinceClosing(closed, 'card'),
     closed,
     reductions: sumShiftReductions(reversals.refunds.values(), reversals.cancellations, corrections),
-    spansRecovery: spansRecovery(tickets, view),
+    spansRecovery: spansRecovery(shop, view),
   };
 }

@@ -472,7 +472,7 @@ async function checkDrawers(evening: Evening, reports: Reports, query: ReportQue
   for (const kiosk of [1, 2]) {
     const last = evening.drawers.findLast((drawer) => drawer.kiosk === kiosk && drawer.counts.length > 0);
     const cents = last === undefined ? null : getCount(last);
-    expect([reports.lastCount(kiosk), evening.tickets.shifts.findOpen(kiosk)?.lastCount ?? cents]).toEqual([cents, cents]);
+    expect([reports.lastCount(kiosk), evening.shop.shifts.findOpen(kiosk)?.lastCount ?? cents]).toEqual([cents, cents]);
   }
 }
 
@@ -547,7 +547,7 @@ async function checkSalesAndAudit(evening: Evening, reports: Reports): Promise<v
       .map(({ sale, name, price }) => [sale, name, price].join())
       .sort(),
   );
-  const site = { ...evening.tickets.venueSettings!, messages: CATALOGUES.en, clerks: [], events: evening.tickets.events() };
+  const site = { ...evening.shop.venueSettings!, messages: CATALOGUES.en, clerks: [], events: evening.shop.events() };
   for (const command of evening.entries.flatMap((entry) => toLogEntryView(entry).commands))
     for (const { tickets } of evening.sales.filter(({ id }) => listNewSales(command).includes(id)))
       for (const { name } of tickets.filter((ticket) => ticket.package === undefined))
@@ -562,7 +562,7 @@ it.each(SEEDS)('reports, exports, Z reports and the audit agree with a tally of 
   const evening = new Evening(new Random(seed), seed % 2 === 0 ? 'USD' : 'CHF');
   const reports = new Reports({
     site: 'ucsb',
-    tickets: () => evening.tickets,
+    shop: () => evening.shop,
     now: () => evening.now,
     history: { range: async (from: number, to: number) => evening.entries.slice(from - 1, to).map(toLogEntryView) },
     venueSettings: () => ({ currency: evening.currency, timeZone: TIME_ZONE, region: 'US' }),

@@ -7,9 +7,9 @@ import {
   type Pool,
   type RecordedScan,
   type Sale,
+  type ShopState,
   selectTickets,
   type TicketId,
-  type Tickets,
 } from '../../core/tickets';
 import { CategoryNames } from './categoryNames';
 
@@ -60,7 +60,7 @@ export class EventCounts {
   private lookupSaleCount = 0;
 
   constructor(
-    readonly tickets: Tickets,
+    readonly shop: ShopState,
     readonly pool: Pool,
     /** The event's index in `Inventory.pools`. */
     readonly event: number,
@@ -78,8 +78,8 @@ export class EventCounts {
 
   /** Has `countNext` look up the unreported tickets again, if the log has new sales. */
   lookForReportedSales(): void {
-    if (this.lookupSaleCount === this.tickets.sales.count) return;
-    this.lookupSaleCount = this.tickets.sales.count;
+    if (this.lookupSaleCount === this.shop.sales.count) return;
+    this.lookupSaleCount = this.shop.sales.count;
     this.lookups = [...this.days.values()].flatMap(({ unreported }) => [...unreported.values()]);
   }
 
@@ -89,7 +89,7 @@ export class EventCounts {
   }
 
   private countSale(): boolean {
-    const { sales } = this.tickets;
+    const { sales } = this.shop;
     this.next.sales = sales.rowIndex.findNext(this.next.sales, sales.count, { event: this.event });
     if (this.next.sales === sales.count) return false;
     for (const line of sales.readReportFields(this.next.sales++)!.lines) {
@@ -101,7 +101,7 @@ export class EventCounts {
   }
 
   private countReversal(): boolean {
-    const { sales, reversals } = this.tickets;
+    const { sales, reversals } = this.shop;
     this.next.reversals = reversals.rowIndex.findNext(this.next.reversals, reversals.count, { event: this.event });
     if (this.next.reversals === reversals.count) return false;
     const { sale: row, ticketIndexes } = reversals.read(this.next.reversals++);
@@ -112,7 +112,7 @@ export class EventCounts {
   }
 
   private countScan(): boolean {
-    const { scans: table } = this.tickets;
+    const { scans: table } = this.shop;
     this.next.scans = table.rowIndex.findNext(this.next.scans, table.count, { event: this.pool.spec.id });
     const isNew = this.next.scans < table.count;
     const ticket = isNew ? table.read(this.next.scans++).ticket : this.lookups.pop();
@@ -132,7 +132,7 @@ export class EventCounts {
 
   /** Looks up a ticket in its sale. Returns null for a code of a list, or if the log lacks the sale. */
   findPrice({ sale: id, event, number }: TicketId) {
-    const found = id === undefined ? null : this.tickets.sales.findTicket(id, event, number);
+    const found = id === undefined ? null : this.shop.sales.findTicket(id, event, number);
     if (found === null) return null;
     const { sale, ticketIndex } = found;
     const { categoryName } = selectTickets(sale, [ticketIndex]).items[0]!;
@@ -140,7 +140,7 @@ export class EventCounts {
   }
 
   private listCountedScans(ticket: TicketId): RecordedScan[] {
-    return this.tickets.scans.list(ticket, this.next.scans);
+    return this.shop.scans.list(ticket, this.next.scans);
   }
 
   private addArrivals(ticket: TicketId, scans: readonly RecordedScan[], sign: 1 | -1): void {

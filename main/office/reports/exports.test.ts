@@ -4,7 +4,7 @@ import type { ShiftReport } from '../../../shared/domain/shifts';
 import { CATALOGUES } from '../../../shared/i18n';
 import { makeSalesReport } from '../../../shared/testing/salesReport';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
-import type { Tickets } from '../../core/tickets';
+import type { ShopState } from '../../core/tickets';
 import { applyOne, bootstrapSite, buy, event, type PartialCommand } from '../../core/tickets/fixtures';
 import { TestBoxOffice } from '../../core/tickets/testing/office';
 import { buildExport } from './exports';
@@ -25,14 +25,14 @@ async function exportTable(query: ExportQuery, source: Partial<Source>) {
 }
 
 function createReports(...commands: PartialCommand[]): Reports {
-  const tickets = bootstrapSite(event('match', 100), event('gala', 100));
-  for (const command of commands) expect(applyOne(tickets, command)).toMatchObject({ ok: true });
-  return toReports(tickets);
+  const shop = bootstrapSite(event('match', 100), event('gala', 100));
+  for (const command of commands) expect(applyOne(shop, command)).toMatchObject({ ok: true });
+  return toReports(shop);
 }
 
-function toReports(tickets: Tickets): Reports {
+function toReports(shop: ShopState): Reports {
   return new Reports({
-    tickets: () => tickets,
+    shop: () => shop,
     now: () => 0,
     kioskName: String,
     venueSettings: () => VENUE_SETTINGS,
@@ -103,7 +103,7 @@ it('a card sale that one from the reserve has replaced does not count as cancell
   const offlineSale = office.sellOffline('a', '1 match');
   for (const command of [OPEN_SHIFT, { ...buy('a', '1 match'), shift: 1, payment: { kind: 'card' } }]) office.execute(command);
   expect(office.settle([{ ...offlineSale, gaveUp: true }])).toMatchObject({ notes: [{ kind: 'replaced' }] });
-  const reports = toReports(office.tickets);
+  const reports = toReports(office.shop);
   expect((await reports.shiftReport(reports.shifts(null, 1)[0]!)).cancelledCardSales).toEqual({ sales: 0, cents: 0 });
 });
 

@@ -1,6 +1,6 @@
 import type { ListedReduction, Reduction } from '../../../shared/api/drawers';
 import type { KioskId } from '../../../shared/ballot';
-import { type Booking, isUndo, type Reversal, type SaleReportFields, sumTakings, type Tickets, toCancellation } from '../../core/tickets';
+import { type Booking, isUndo, type Reversal, type SaleReportFields, type ShopState, sumTakings, toCancellation } from '../../core/tickets';
 import { fromCancellation } from './reductions';
 
 /** Money that a clerk has taken or paid back on one day, in cents. `day` is its start, in ms since 1970. */
@@ -46,8 +46,8 @@ export class PeriodTakings {
     this.refunds.push({ day, kiosk, clerk, cash: -cash, card: -card, kind, cents: cash - rounding + card, reversal });
   }
 
-  addCancellation(tickets: Tickets, reversal: Reversal): void {
-    const cancellation = toCancellation(tickets, reversal);
+  addCancellation(shop: ShopState, reversal: Reversal): void {
+    const cancellation = toCancellation(shop, reversal);
     if (cancellation !== null) this.cancellations.push(...fromCancellation(cancellation));
   }
 

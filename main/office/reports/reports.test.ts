@@ -5,7 +5,7 @@ import { PAYMENT_KINDS } from '../../../shared/domain/money';
 import { localized } from '../../../shared/i18n/messages';
 import { slowIt } from '../../../shared/testing/slow';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
-import { Tickets } from '../../core/tickets';
+import { ShopState } from '../../core/tickets';
 import { applyOne, batch, bootstrapSite, buy, event, PIN } from '../../core/tickets/fixtures';
 import { Rows } from '../../core/tickets/rows';
 import { handleRefunds } from '../../service/requests/reads/reports';
@@ -28,29 +28,29 @@ const saleSpec = fc.record({
 });
 type SaleSpec = Partial<typeof saleSpec extends fc.Arbitrary<infer Spec> ? Spec : never>;
 
-function applySales(specs: readonly SaleSpec[], tickets = createTickets()): Tickets {
+function applySales(specs: readonly SaleSpec[], shop = createShop()): ShopState {
   for (const spec of specs) {
     const { n = 1, hasSecondItem, event = 'match', category = 'adult', at = 0, payment = 'cash', end, ...origin } = spec;
     const items = [{ event, category, n }, ...(hasSecondItem ? [{ event: 'match', category: 'child', n: 1 }] : [])];
-    applyOne(tickets, { op: 'buy', ...origin, at, items, payment: { kind: payment } });
+    applyOne(shop, { op: 'buy', ...origin, at, items, payment: { kind: payment } });
     // The sale is voided or cancelled an hour later, by another clerk at another kiosk.
     const reversalFields = { kiosk: 9, clerk: 'max', at: at + HOUR_MS };
-    if (end === 'void') applyOne(tickets, { op: 'void', ...reversalFields, sale: `${tickets.applied}.1` });
-    if (end === 'cancel') applyOne(tickets, { op: 'cancel', ...reversalFields, target: `r${tickets.applied}` });
+    if (end === 'void') applyOne(shop, { op: 'void', ...reversalFields, sale: `${shop.applied}.1` });
+    if (end === 'cancel') applyOne(shop, { op: 'cancel', ...reversalFields, target: `r${shop.applied}` });
   }
-  return tickets;
+  return shop;
 }
 
-function createTickets(capacity = 1_000): Tickets {
+function createShop(capacity = 1_000): ShopState {
   return bootstrapSite(event('match', capacity), event('gala', capacity));
 }
 
 /** Returns the reports of a site in UTC. The text `code 2.1 7` counts as a code of ticket 1 of sale 2.1, with the secret 7. */
-function createReports(tickets: Tickets, overrides: Partial<ReportsDeps> = {}): Reports {
+function createReports(shop: ShopState, overrides: Partial<ReportsDeps> = {}): Reports {
   return new Reports({
     site: 'ucsb',
-    tickets: () => tickets,
-    now: () => tickets.now,
+    shop: () => shop,
+    now: () => shop.now,
     history: { range: async () => [] },
     kioskName: (kiosk) => `Gate ${kiosk}`,
     ...inTimeZone('UTC'),
@@ -67,10 +67,10 @@ function inTimeZone(timeZone: string) {
   return { venueSettings: () => ({ ...VENUE_SETTINGS, timeZone }) };
 }
 
-function listSales(tickets: Tickets): SaleView[] {
+function listSales(shop: ShopState): SaleView[] {
   const sales: SaleView[] = [];
-  for (let slot = 2; slot <= tickets.applied; slot += 1) {
-    const sale = tickets.sale(`${slot}.1`);
+  for (let slot = 2; slot <= shop.applied; slot += 1) {
+    const sale = shop.sale(`${slot}.1`);
     if (sale !== null) sales.push(sale);
   }
   return sales;
@@ -93,9 +93,9 @@ describe('a search', () => {
     );
     await fc.assert(
       fc.asyncProperty(fc.array(saleSpec, { maxLength: 15 }), query, fc.integer({ min: 1, max: 4 }), async (specs, terms, limit) => {
-        const tickets = applySales(specs);
+        const shop = applySales(specs);
         const number = terms.text === undefined ? null : Number(terms.text);
-        const expected = listSales(tickets)
+        const expected = listSales(shop)
           .filter(
             (sale) =>
               (terms.kiosk === undefined || sale.kiosk === terms.kiosk) &&
@@ -111,7 +111,7 @@ describe('a search', () => {
           .reverse();
         const matches: SaleView[] = [];
         for (let before: number | undefined; ; ) {
-          const page = await createReports(tickets).search({ ...terms, limit, before });
+          const page = await createReports(shop).search({ ...terms, limit, before });
           matches.push(...page.sales);
           expect(page.sales.length).toBeLessThanOrEqual(limit);
           if (page.next === null) break;
@@ -124,9 +124,9 @@ describe('a search', () => {
   });
 
   it('finds the sale with a given id or code', async () => {
-    const tickets = applySales([{ n: 2, event: 'gala', at: 5, payment: 'card' }]);
+    const shop = applySales([{ n: 2, event: 'gala', at: 5, payment: 'card' }]);
     const find = async (text: string, filters = {}) =>
-      (await createReports(tickets).search({ text, limit: 9, ...filters })).sales.map(({ sale }) => sale);
+      (await createReports(shop).search({ text, limit: 9, ...filters })).sales.map(({ sale }) => sale);
     for (const text of ['2.1', 'r2', 'code 2.1', '1', '2']) expect(await find(text)).toEqual(['2.1']);
     // A code with a wrong secret is forged, and must not lead to a sale.
     for (const text of ['3.1', 'r3', 'code 3.1', 'code 2.1 7', '3', '0', 'x']) expect(await find(text)).toEqual([]);
@@ -135,13 +135,13 @@ describe('a search', () => {
   });
 
   it('finds the sale with a given id only if it also matches the other criteria', async () => {
-    const tickets = createTickets();
-    applyOne(tickets, { op: 'shift', action: { kind: 'open', float: 0 } });
+    const shop = createShop();
+    applyOne(shop, { op: 'shift', action: { kind: 'open', float: 0 } });
     const items = [{ event: 'gala', category: 'adult', n: 1 }];
-    applyOne(tickets, { op: 'buy', at: 5, items, payment: { kind: 'card' }, shift: 1 });
+    applyOne(shop, { op: 'buy', at: 5, items, payment: { kind: 'card' }, shift: 1 });
     // The filters must work the same way for every kind of search text, including a ticket number, which is found by scanning all sales.
     for (const text of ['3.1', 'r3', 'code 3.1', '1', '']) {
-      const countMatches = async (filters: object) => (await createReports(tickets).search({ text, limit: 9, ...filters })).sales.length;
+      const countMatches = async (filters: object) => (await createReports(shop).search({ text, limit: 9, ...filters })).sales.length;
       for (const [matching, mismatching] of [
         [{ event: 'gala' }, { event: 'match' }],
         [{ kiosk: 1 }, { kiosk: 2 }],
@@ -163,11 +163,11 @@ describe('a search', () => {
     const ROWS_PER_TURN = 5_000;
     /** The extra row reads that a query is allowed: enough for a binary search and for decoding the sale that it finds. */
     const LOOKUP_ROWS = 30;
-    const tickets = createTickets(1_000_000);
+    const shop = createShop(1_000_000);
     for (let slot = 2; slot < 2 + SALE_COUNT / 100; slot += 1) {
       const sender = (index: number) => ({ kiosk: 1 + (index % 5), clerk: CLERKS[index % 2]!, at: slot * 1_000 });
       const commands = Array.from({ length: 100 }, (_, index) => buy(`k1-9f3a77cc01:${slot}-${index}`, '2 match', sender(index)));
-      tickets.apply(slot, batch(...commands));
+      shop.apply(slot, batch(...commands));
     }
     // Count the row reads. A sale that matches is read twice: once to match it, and once to decode it.
     const readSpy = vi.spyOn(Rows.prototype, 'read');
@@ -191,7 +191,7 @@ describe('a search', () => {
         endTurn();
         turn = setImmediate(onTurn);
       });
-      const { sales } = await createReports(tickets)
+      const { sales } = await createReports(shop)
         .search({ limit: 50, ...query })
         .finally(() => clearImmediate(turn));
       endTurn();
@@ -206,24 +206,24 @@ describe('a search', () => {
 describe('an open screen', () => {
   /** Builds a sales history: one sale for the gala, followed by `saleCount` sales for the match, one per hour. */
   const createSeason = (saleCount: number) =>
-    applySales([{ event: 'gala' }, ...Array.from({ length: saleCount }, (_, hour) => ({ at: hour * HOUR_MS }))], createTickets(10_000));
+    applySales([{ event: 'gala' }, ...Array.from({ length: saleCount }, (_, hour) => ({ at: hour * HOUR_MS }))], createShop(10_000));
 
   slowIt('repeats its queries after a sale with work that does not depend on the history', async () => {
     const read = vi.spyOn(Rows.prototype, 'read');
     const measure = async (saleCount: number) => {
-      const tickets = createSeason(saleCount);
-      tickets.inventory.pools[1]!.isCancelled = true;
+      const shop = createSeason(saleCount);
+      shop.inventory.pools[1]!.isCancelled = true;
       const history = { range: vi.fn(async (slot: number) => [{ slot, commands: [] }]) };
-      const reports = createReports(tickets, { history } as never);
+      const reports = createReports(shop, { history } as never);
       const runQueries = () =>
         Promise.all([
           reports.search({ event: 'gala', limit: 60 }),
           reports.report({}),
-          handleRefunds({ op: 'refunds' }, tickets),
+          handleRefunds({ op: 'refunds' }, shop),
           reports.membershipChanges(),
         ]);
       await runQueries();
-      applySales([{}], tickets);
+      applySales([{}], shop);
       vi.clearAllMocks();
       expect(await runQueries()).toMatchObject([
         { sales: [{ sale: '2.1' }] },
@@ -240,18 +240,18 @@ describe('an open screen', () => {
     [{ status: 'void' }, { op: 'void', sale: '150.1' }],
     [{ payment: 'card' }, { op: 'payment', sale: '150.1', payment: { kind: 'card' } }],
   ] as const)('finds an old sale that has come to match %o', async (filter, change) => {
-    const tickets = createSeason(300);
-    const search = async () => (await createReports(tickets).search({ ...filter, limit: 60 })).sales;
+    const shop = createSeason(300);
+    const search = async () => (await createReports(shop).search({ ...filter, limit: 60 })).sales;
     expect(await search()).toEqual([]);
-    applyOne(tickets, change);
+    applyOne(shop, change);
     expect(await search()).toMatchObject([{ sale: '150.1' }]);
   });
 });
 
 describe('reports', () => {
   it('count a sale under each of its events, and as refunded only with its last ticket', async () => {
-    const tickets = applySales([{ n: 2, hasSecondItem: true, event: 'gala', payment: 'card' }]);
-    const openReports = createReports(tickets);
+    const shop = applySales([{ n: 2, hasSecondItem: true, event: 'gala', payment: 'card' }]);
+    const openReports = createReports(shop);
     const netSales = async (reports: Reports, event?: string) => {
       const { sales, refundedSales } = (await reports.report({ event })).totals;
       return sales - refundedSales;
@@ -261,8 +261,8 @@ describe('reports', () => {
       ['match', 1, [1, 1, 0]],
       ['gala', 2, [0, 0, 0]],
     ] as const) {
-      applyOne(tickets, { op: 'void', sale: '2.1', tickets: [{ event, number }] });
-      for (const reports of [openReports, createReports(tickets)])
+      applyOne(shop, { op: 'void', sale: '2.1', tickets: [{ event, number }] });
+      for (const reports of [openReports, createReports(shop)])
         expect([await netSales(reports), await netSales(reports, 'gala'), await netSales(reports, 'match')]).toEqual(expected);
     }
   });
@@ -274,14 +274,14 @@ describe('reports', () => {
         fc.array(saleSpec, { maxLength: 6 }),
         fc.boolean(),
         async (earlierSales, laterSales, usesSnapshot) => {
-          let tickets = applySales(earlierSales);
-          const reports = createReports(tickets, { tickets: () => tickets });
+          let shop = applySales(earlierSales);
+          const reports = createReports(shop, { shop: () => shop });
           await reports.report({});
           // Sometimes a snapshot replaces the state.
-          if (usesSnapshot) tickets = new Tickets(tickets.snapshot());
-          applySales(laterSales, tickets);
+          if (usesSnapshot) shop = new ShopState(shop.snapshot());
+          applySales(laterSales, shop);
           const report = await reports.report({});
-          const sales = listSales(tickets).filter(({ status }) => status !== 'cancelled');
+          const sales = listSales(shop).filter(({ status }) => status !== 'cancelled');
           const voidedSales = sales.filter(({ status }) => status === 'void');
           const countTickets = (list: readonly SaleView[]) => list.flatMap(({ items }) => items.flatMap((item) => item.tickets)).length;
           const sumCents = (list: readonly SaleView[]) => list.reduce((sum, { total }) => sum + total, 0);
@@ -319,17 +319,17 @@ describe('reports', () => {
   });
 
   it('start again if a snapshot has replaced the state', async () => {
-    let tickets = applySales([{ n: 3 }, { n: 2, end: 'void' }]);
-    const reports = createReports(tickets, { tickets: () => tickets });
+    let shop = applySales([{ n: 3 }, { n: 2, end: 'void' }]);
+    const reports = createReports(shop, { shop: () => shop });
     expect((await reports.report({})).totals).toMatchObject({ sales: 2, tickets: 5, refundedTickets: 2 });
     // Replace the state with one that lacks the earlier sales, as happens when the site is recovered from another kiosk's log.
-    tickets = applySales([{ n: 1 }]);
+    shop = applySales([{ n: 1 }]);
     expect((await reports.report({})).totals).toMatchObject({ sales: 1, tickets: 1, cents: 1_200, refundedSales: 0 });
   });
 
   it('show the tickets left, and the names of kiosks and clerks', async () => {
-    const tickets = createTickets(50);
-    applyOne(tickets, {
+    const shop = createShop(50);
+    applyOne(shop, {
       op: 'clerk',
       action: { kind: 'add', target: 'ann', name: 'Ann Bell', permissions: ['clerks', 'sell'], pin: PIN },
     });
@@ -338,9 +338,9 @@ describe('reports', () => {
         { kiosk: 2, n: 3 },
         { clerk: 'zoe', category: 'child', n: 2 },
       ],
-      tickets,
+      shop,
     );
-    const report = await createReports(tickets).report({});
+    const report = await createReports(shop).report({});
     expect(report.events.map(({ event, capacity, remaining, tickets: sold }) => [event, capacity, remaining, sold])).toEqual([
       ['match', 50, 45, 5],
     ]);
@@ -356,13 +356,13 @@ describe('reports', () => {
       ['ann', 'Ann Bell'],
       ['zoe', 'zoe'],
     ]);
-    expect(report.applied).toBe(tickets.applied);
+    expect(report.applied).toBe(shop.applied);
   });
 
   it('can be limited to some hours and to one event', async () => {
-    const tickets = applySales([{ at: 10 }, { event: 'gala', at: HOUR_MS + 10 }, { at: 2 * HOUR_MS }]);
-    applyOne(tickets, { op: 'cancel', at: 2 * HOUR_MS, target: 'never-sold' });
-    const reports = createReports(tickets);
+    const shop = applySales([{ at: 10 }, { event: 'gala', at: HOUR_MS + 10 }, { at: 2 * HOUR_MS }]);
+    applyOne(shop, { op: 'cancel', at: 2 * HOUR_MS, target: 'never-sold' });
+    const reports = createReports(shop);
     expect(await reports.report({ from: HOUR_MS })).toMatchObject({ totals: { sales: 2 }, attendance: [{ sold: 2 }, { sold: 1 }] });
     expect((await reports.report({ to: HOUR_MS })).totals.sales).toBe(1);
     const gala = await reports.report({ event: 'gala' });
@@ -385,15 +385,15 @@ describe('reports', () => {
 
   it('count the repeated hour at the end of summer time separately', async () => {
     const saleSpecs = ['2026-11-01T08:30:00Z', '2026-11-01T09:30:00Z', '2026-11-01T10:30:00Z'].map((utc) => ({ at: Date.parse(utc) }));
-    const tickets = applySales(saleSpecs);
-    const reports = createReports(tickets, inTimeZone('America/Los_Angeles'));
+    const shop = applySales(saleSpecs);
+    const reports = createReports(shop, inTimeZone('America/Los_Angeles'));
     const report = await reports.report({});
     expect(report.hours.map(({ from, sales }) => [from, sales])).toEqual(saleSpecs.map((sale) => [sale.at - HOUR_MS / 2, 1]));
     // That day has 25 hours and all three sales.
     const day = { from: Date.parse('2026-11-01T07:00:00Z'), to: Date.parse('2026-11-02T08:00:00Z') };
     expect((await reports.report(day)).totals.sales).toBe(3);
     // In a time zone with a half-hour offset, each local hour begins at half past the hour in UTC.
-    const kolkata = createReports(tickets, inTimeZone('Asia/Kolkata'));
+    const kolkata = createReports(shop, inTimeZone('Asia/Kolkata'));
     const midnight = Date.parse('2026-11-01T00:00:00+05:30');
     expect((await kolkata.report({ from: midnight, to: midnight + 24 * HOUR_MS })).hours.map(({ from }) => from % HOUR_MS)).toEqual(
       saleSpecs.map(() => HOUR_MS / 2),
@@ -401,16 +401,16 @@ describe('reports', () => {
   });
 
   it('contain the shift, and who voided a sale, who approved it, and why', async () => {
-    const tickets = createTickets();
+    const shop = createShop();
     const items = [{ event: 'match', category: 'adult', n: 2 }];
-    applyOne(tickets, { op: 'shift', at: 1_000, action: { kind: 'open', float: 10_000 } });
-    applyOne(tickets, { op: 'buy', at: 2_000, items, payment: { kind: 'cash', given: 5_000 }, shift: 1 });
-    applyOne(tickets, { op: 'buy', at: 3_000, items, payment: { kind: 'card' }, shift: 1 });
-    applyOne(tickets, { op: 'void', at: 4_000, sale: '4.1', shift: 1, reason: '=late, "rain"', approver: 'eve' });
-    applyOne(tickets, { op: 'shift', at: 5_000, action: { kind: 'out', shift: 1, cents: 500, reason: 'bank' } });
-    applyOne(tickets, { op: 'shift', at: 6_000, action: { kind: 'close', shift: 1, counted: 11_800 } });
-    applyOne(tickets, { op: 'cancel', at: 7_000, target: 'r3' });
-    const reports = createReports(tickets);
+    applyOne(shop, { op: 'shift', at: 1_000, action: { kind: 'open', float: 10_000 } });
+    applyOne(shop, { op: 'buy', at: 2_000, items, payment: { kind: 'cash', given: 5_000 }, shift: 1 });
+    applyOne(shop, { op: 'buy', at: 3_000, items, payment: { kind: 'card' }, shift: 1 });
+    applyOne(shop, { op: 'void', at: 4_000, sale: '4.1', shift: 1, reason: '=late, "rain"', approver: 'eve' });
+    applyOne(shop, { op: 'shift', at: 5_000, action: { kind: 'out', shift: 1, cents: 500, reason: 'bank' } });
+    applyOne(shop, { op: 'shift', at: 6_000, action: { kind: 'close', shift: 1, counted: 11_800 } });
+    applyOne(shop, { op: 'cancel', at: 7_000, target: 'r3' });
+    const reports = createReports(shop);
     expect(reports.lastCount(1)).toBe(11_800);
     expect((await reports.exportCsv({ what: 'shifts' }, 'en')).text.split('\r\n')[1]).toBe(
       '1,1,1,1970-01-01 00:00:01,ann,1970-01-01 00:00:06,ann,ann,4,2,0,100.00,24.00,24.00,0.00,24.00,0.00,0.00,5.00,119.00,118.00,-1.00,,,,0.00,24.00,0.00,0.00,0.00,0,0.00,1,24.00,,,,,,,0.00,0.00,0.00,',
@@ -421,9 +421,9 @@ describe('reports', () => {
   });
 
   it('say who edited a payment', async () => {
-    const tickets = applySales([{ payment: 'card' }]);
-    applyOne(tickets, { op: 'payment', sale: '2.1', payment: { kind: 'cash' }, clerk: 'bob', approver: 'eve' });
-    expect((await createReports(tickets).exportCsv({ what: 'sales', query: {} }, 'en')).text).toMatch(/,sold,cash,.*,card,bob,eve,/);
+    const shop = applySales([{ payment: 'card' }]);
+    applyOne(shop, { op: 'payment', sale: '2.1', payment: { kind: 'cash' }, clerk: 'bob', approver: 'eve' });
+    expect((await createReports(shop).exportCsv({ what: 'sales', query: {} }, 'en')).text).toMatch(/,sold,cash,.*,card,bob,eve,/);
   });
 
   slowIt('contain all sales that match the search, however many pages these are', async () => {
@@ -433,9 +433,9 @@ describe('reports', () => {
   });
 
   it('contain each offline sale that matches the search once, before the sales of the log', async () => {
-    const tickets = applySales(Array.from({ length: 250 }, (_, at) => ({ at })));
-    const unreported = () => [{ ...tickets.sale('2.1')!, requestId: 'offline', at: 999, unreported: true as const }];
-    const reports = createReports(tickets, { listUnreportedSales: unreported });
+    const shop = applySales(Array.from({ length: 250 }, (_, at) => ({ at })));
+    const unreported = () => [{ ...shop.sale('2.1')!, requestId: 'offline', at: 999, unreported: true as const }];
+    const reports = createReports(shop, { listUnreportedSales: unreported });
     const { text, rows } = await reports.exportCsv({ what: 'sales', query: {} }, 'en');
     expect(rows).toBe(251);
     expect(text.split('\r\n')[1]).toContain('offline');
@@ -444,9 +444,9 @@ describe('reports', () => {
 
   it('are CSV tables', async () => {
     const sale = { n: 2, hasSecondItem: true, event: 'gala', payment: 'card' } as const;
-    const tickets = applySales([sale, { ...sale, end: 'void' }]);
+    const shop = applySales([sale, { ...sale, end: 'void' }]);
     const settings = { ...VENUE_SETTINGS, timeZone: 'UTC' };
-    const reports = createReports(tickets, { venueSettings: () => settings });
+    const reports = createReports(shop, { venueSettings: () => settings });
     const sales = await reports.exportCsv({ what: 'sales', query: {} }, 'en');
     expect(sales).toMatchObject({ name: 'ucsb-sales-until-1970-01-01.csv', rows: 4 });
     const lines = sales.text.split('\r\n');
@@ -505,26 +505,26 @@ describe('reports', () => {
 });
 
 it('finds a replaced ticket by its old and its new code, says which one it is, and lists it in the export', async () => {
-  const tickets = createTickets();
-  applyOne(tickets, { ...buy('sale', '2 match'), secret: 7 });
-  applyOne(tickets, { op: 'replace', seed: '0'.repeat(32), sale: '2.1', tickets: [{ event: 'match', number: 1 }] });
-  const secrets = [...tickets.ticketSecrets({ sale: '2.1', event: 'match', number: 1 }), 8];
-  const pages = await Promise.all(secrets.map((secret) => createReports(tickets).search({ text: `code 2.1 ${secret}`, limit: 1 })));
+  const shop = createShop();
+  applyOne(shop, { ...buy('sale', '2 match'), secret: 7 });
+  applyOne(shop, { op: 'replace', seed: '0'.repeat(32), sale: '2.1', tickets: [{ event: 'match', number: 1 }] });
+  const secrets = [...shop.ticketSecrets({ sale: '2.1', event: 'match', number: 1 }), 8];
+  const pages = await Promise.all(secrets.map((secret) => createReports(shop).search({ text: `code 2.1 ${secret}`, limit: 1 })));
   expect(pages.map(({ sales, scanned }) => [sales.length, scanned?.secretIndex])).toEqual([
     [1, 0],
     [1, 1],
     [0, undefined],
   ]);
-  const [header, row] = (await createReports(tickets).exportCsv({ what: 'sales', query: {} }, 'en')).text.split('\r\n');
+  const [header, row] = (await createReports(shop).exportCsv({ what: 'sales', query: {} }, 'en')).text.split('\r\n');
   expect(row!.split(',')[header!.split(',').indexOf('replaced numbers')]).toContain('1');
 });
 
 it('a report follows a corrected time zone', async () => {
-  const tickets = applySales([{ at: 5 * HOUR_MS }, { at: 12 * HOUR_MS }]);
-  const createSiteReports = () => createReports(tickets, { venueSettings: () => tickets.venueSettings! });
+  const shop = applySales([{ at: 5 * HOUR_MS }, { at: 12 * HOUR_MS }]);
+  const createSiteReports = () => createReports(shop, { venueSettings: () => shop.venueSettings! });
   const reports = createSiteReports();
   const before = await reports.report({});
-  applyOne(tickets, { op: 'site', timeZone: 'Asia/Kolkata' });
+  applyOne(shop, { op: 'site', timeZone: 'Asia/Kolkata' });
   const after = await reports.report({});
   expect(after).toEqual(await createSiteReports().report({}));
   expect(after.hours).not.toEqual(before.hours);

@@ -61,13 +61,13 @@ export class Reports {
 
   async report(query: ReportQuery): Promise<SalesReport> {
     for (;;) {
-      const tickets = this.deps.tickets();
-      const { closedRevision } = tickets.shifts;
+      const shop = this.deps.shop();
+      const { closedRevision } = shop.shifts;
       const { money, ...sales } = await this.salesTotals.report(query);
-      if (tickets !== this.deps.tickets()) continue;
-      const drawers = query.event === undefined ? await this.drawers.report(tickets, query, sales.totals, money) : null;
+      if (shop !== this.deps.shop()) continue;
+      const drawers = query.event === undefined ? await this.drawers.report(shop, query, sales.totals, money) : null;
       // The log goes on meanwhile. A drawer that has sales which the totals lack would leave them unexplained.
-      if (drawers !== null && closedRevision !== tickets.shifts.closedRevision) continue;
+      if (drawers !== null && closedRevision !== shop.shifts.closedRevision) continue;
       const eventsWithSales = sales.events.map(({ event }) => event);
       return { ...sales, drawers, attendance: await this.attendance.ofPeriod(query, eventsWithSales) };
     }
@@ -75,14 +75,14 @@ export class Reports {
 
   /** Lists a period's pay-ins and pay-outs. They are not in `report`, because they are read from the history, which is slow. */
   async movements(query: ReportQuery): Promise<PeriodMovements> {
-    const tickets = this.deps.tickets();
+    const shop = this.deps.shop();
     const { from = 0, to = Number.POSITIVE_INFINITY } = query;
     const movements: PeriodMovements['movements'][number][] = [];
     let hasAllMovements = true;
-    for (const { shift, kiosk, openedAt, closedAt } of tickets.shifts.listSpans()) {
+    for (const { shift, kiosk, openedAt, closedAt } of shop.shifts.listSpans()) {
       const isCounted = isInPeriod(closedAt, query);
       if (!isCounted && (openedAt >= to || (closedAt ?? from) < from)) continue;
-      const found = await this.cashMovements.list(tickets.shifts.view(shift)!, tickets.applied);
+      const found = await this.cashMovements.list(shop.shifts.view(shift)!, shop.applied);
       hasAllMovements &&= found.hasAllMovements;
       for (const movement of found.movements)
         if (isCounted || isInPeriod(movement.at, query)) movements.push({ ...movement, shift, kiosk, isCounted });
@@ -105,7 +105,7 @@ export class Reports {
   nameExport(subject: ExportQuery | PdfSubject): string {
     const { timeZone } = this.deps.venueSettings();
     if (subject.what === 'shift') {
-      const at = this.deps.tickets().shifts.view(subject.shift)?.closed?.at ?? this.deps.now();
+      const at = this.deps.shop().shifts.view(subject.shift)?.closed?.at ?? this.deps.now();
       return `${this.deps.site}-${nameShiftReport(subject)}-${toDateInput(at, timeZone)}`;
     }
     const filter: ReportQuery = 'query' in subject ? subject.query : {};
@@ -119,20 +119,20 @@ export class Reports {
   }
 
   clerkName(clerk: string): string {
-    return this.deps.tickets().clerks.get(clerk)?.name ?? clerk;
+    return this.deps.shop().clerks.get(clerk)?.name ?? clerk;
   }
 
   /** Returns the shifts, open or closed, whose number is less than `before`, newest first. */
   shifts(before: number | null, limit: number): readonly ShiftView[] {
-    return this.deps.tickets().shifts.list(before, limit);
+    return this.deps.shop().shifts.list(before, limit);
   }
 
   /** Returns the X or Z report of a shift, with each correction, undo, refund, cancellation, pay-in and pay-out. */
   async shiftReport(view: ShiftView): Promise<ShiftReport> {
-    const tickets = this.deps.tickets();
-    const { shifts, applied } = tickets;
+    const shop = this.deps.shop();
+    const { shifts, applied } = shop;
     const corrections = shifts.corrections.filter(({ shift }) => shift === view.shift);
-    const { refunds, cancellations } = await this.drawers.listReversals(tickets, view);
+    const { refunds, cancellations } = await this.drawers.listReversals(shop, view);
     const byCard = cancellations.filter(({ payment: kind }) => usesCard({ kind }));
     return {
       ...view,
@@ -141,17 +141,17 @@ export class Reports {
       refunds: [...refunds.values()],
       cancellations: cancellations.filter(({ cash }) => cash > 0),
       cancelledCardSales: { sales: byCard.length, cents: byCard.reduce((sum, { card }) => sum + card, 0) },
-      spansRecovery: spansRecovery(tickets, view),
+      spansRecovery: spansRecovery(shop, view),
     };
   }
 
   createRefundShiftFinder(): FindRefundShift {
-    return createRefundShiftFinder(this.deps.tickets());
+    return createRefundShiftFinder(this.deps.shop());
   }
 
   /** Returns the cash that was counted at the end of a kiosk's last shift, or null if it has not closed any. */
   lastCount(kiosk: KioskId): number | null {
-    return this.deps.tickets().shifts.findLastCount(kiosk);
+    return this.deps.shop().shifts.findLastCount(kiosk);
   }
 
   /**
@@ -160,7 +160,7 @@ export class Reports {
    */
   async membershipChanges(): Promise<readonly MembershipChange[]> {
     const entries: (MembershipEntry & { command?: LoggedCommand })[] = [
-      ...this.deps.tickets().memberships,
+      ...this.deps.shop().memberships,
       ...(await this.listNonVoterRetirements()),
     ];
     return Promise.all(
@@ -192,7 +192,7 @@ export class Reports {
 
   /** These leave the members as they are, so they are in ordinary batches. */
   private async listNonVoterRetirements() {
-    const { roster, memberships } = this.deps.tickets();
+    const { roster, memberships } = this.deps.shop();
     const retirements = [];
     for (const { kiosk, reason, slot } of roster.state().revocations) {
       const commands = reason === 'retired' ? await this.listCommandsAt(slot) : [];
@@ -205,7 +205,7 @@ export class Reports {
 
   /** Returns who is behind a change. A stolen kiosk is removed, and an enrolled one is added, by a command that no clerk has issued. */
   private async findCause(slot: Slot, change: string | null, clerk: string | undefined) {
-    const { roster } = this.deps.tickets();
+    const { roster } = this.deps.shop();
     const [kind, id] = change?.split(' ') ?? [];
     const kiosk = Number(id);
     if (kind === 'add' && clerk === SYSTEM_CLERK) return { isTheft: false, clerk: roster.get(kiosk)?.clerk };

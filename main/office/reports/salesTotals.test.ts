@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { ReportQuery } from '../../../shared/api/reports';
 import { HOUR_MS } from '../../../shared/constants';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
-import { Tickets } from '../../core/tickets';
+import { ShopState } from '../../core/tickets';
 import { applyOne, bootstrap, buy, event, type PartialCommand } from '../../core/tickets/fixtures';
 import { SalesTotals } from './salesTotals';
 
@@ -14,11 +14,11 @@ const CATEGORIES = [
 
 /** A site whose cash is rounded to 5 cents. */
 function createSite() {
-  const tickets = new Tickets();
+  const shop = new ShopState();
   const locality = { ...VENUE_SETTINGS, currency: 'CHF' };
-  tickets.apply(1, { ...bootstrap(...['match', 'gala'].map((id) => ({ ...event(id, 100), categories: CATEGORIES }))), locality });
-  const totals = new SalesTotals({ tickets: () => tickets, venueSettings: () => locality, kioskName: String });
-  const run = (command: PartialCommand) => expect(applyOne(tickets, command)).toMatchObject({ ok: true });
+  shop.apply(1, { ...bootstrap(...['match', 'gala'].map((id) => ({ ...event(id, 100), categories: CATEGORIES }))), locality });
+  const totals = new SalesTotals({ shop: () => shop, venueSettings: () => locality, kioskName: String });
+  const run = (command: PartialCommand) => expect(applyOne(shop, command)).toMatchObject({ ok: true });
   const refund = (sale: string, event: string, numbers: number[], at = 0) =>
     run({ op: 'void', sale, at, tickets: numbers.map((number) => ({ event, number })) });
   return { totals, run, refund };

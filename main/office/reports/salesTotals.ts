@@ -4,7 +4,7 @@ import type { KioskId } from '../../../shared/ballot';
 import { HOUR_MS, MINUTE_MS, QUARTER_HOUR_MS } from '../../../shared/constants';
 import { getDayRange, toWallClock } from '../../../shared/domain/day';
 import type { VenueSettings } from '../../../shared/domain/site';
-import { type Booking, bookRefund, bookSale, type Reversal, type SaleReportFields, type Tickets } from '../../core/tickets';
+import { type Booking, bookRefund, bookSale, type Reversal, type SaleReportFields, type ShopState } from '../../core/tickets';
 import { toReportedEvent } from './attendanceTotals';
 import { CategoryNames } from './categoryNames';
 import { PackageTotals } from './packageTotals';
@@ -30,7 +30,7 @@ type Effect = 1 | -1 | 'refund';
 type MutableFigures = { -readonly [K in keyof SalesFigures]: SalesFigures[K] };
 
 export interface TotalsDeps {
-  readonly tickets: () => Tickets;
+  readonly shop: () => ShopState;
   readonly venueSettings: () => VenueSettings;
   readonly kioskName: (kiosk: KioskId) => string;
 }
@@ -48,26 +48,26 @@ export class SalesTotals {
   /** Builds a report, and says where its money went. It covers every hour that begins within the requested period. */
   async report(query: ReportQuery): Promise<Omit<SalesReport, 'attendance' | 'drawers'> & { readonly money: PeriodMoney }> {
     for (let tally = this.findTally(query); ; await setImmediate()) {
-      if (!tally.isOf(this.deps.tickets(), this.deps.venueSettings())) tally = this.findTally(query);
+      if (!tally.isOf(this.deps.shop(), this.deps.venueSettings())) tally = this.findTally(query);
       if (tally.countSome()) return { ...tally.toReport(this.deps.kioskName), money: tally.takings.list(), comps: await tally.listComps() };
     }
   }
 
   /** Returns the totals of a report over all times, for the state as it was when its tables had these sizes. */
-  static async sumUpTo(tickets: Tickets, end: RowCounts): Promise<SalesFigures> {
-    if (tickets.venueSettings === null) return zeroFigures();
-    const tally = new Tally(tickets, tickets.venueSettings, { from: Number.NEGATIVE_INFINITY });
+  static async sumUpTo(shop: ShopState, end: RowCounts): Promise<SalesFigures> {
+    if (shop.venueSettings === null) return zeroFigures();
+    const tally = new Tally(shop, shop.venueSettings, { from: Number.NEGATIVE_INFINITY });
     while (!tally.countSome(end)) await setImmediate();
     return tally.totals;
   }
 
   /** A query is counted anew after a snapshot has replaced the state, or a payment or the time zone was corrected. */
   private findTally({ event, from, to }: ReportQuery): Tally {
-    const [tickets, venueSettings] = [this.deps.tickets(), this.deps.venueSettings()];
-    if ([...this.tallies.values()].some((tally) => !tally.isOf(tickets, venueSettings))) this.tallies.clear();
+    const [shop, venueSettings] = [this.deps.shop(), this.deps.venueSettings()];
+    if ([...this.tallies.values()].some((tally) => !tally.isOf(shop, venueSettings))) this.tallies.clear();
     // An unknown event may be created later.
-    const key = JSON.stringify([event, event && tickets.eventIndex(event), from, to]);
-    const tally = this.tallies.get(key) ?? new Tally(tickets, venueSettings, { event, from, to });
+    const key = JSON.stringify([event, event && shop.eventIndex(event), from, to]);
+    const tally = this.tallies.get(key) ?? new Tally(shop, venueSettings, { event, from, to });
     this.tallies.delete(key);
     this.tallies.set(key, tally);
     if (this.tallies.size > QUERIES_KEPT) this.tallies.delete([...this.tallies.keys()][0]!);
@@ -100,23 +100,23 @@ class Tally {
   private readonly dayStarts = new Map<number, number>();
 
   constructor(
-    private readonly tickets: Tickets,
+    private readonly shop: ShopState,
     private readonly venueSettings: VenueSettings,
     private readonly query: ReportQuery,
   ) {
-    this.onlyEvent = query.event === undefined ? undefined : (tickets.eventIndex(query.event) ?? -1);
-    this.correctionCount = tickets.sales.corrections;
+    this.onlyEvent = query.event === undefined ? undefined : (shop.eventIndex(query.event) ?? -1);
+    this.correctionCount = shop.sales.corrections;
     this.packages = new PackageTotals(query.event);
   }
 
-  isOf(tickets: Tickets, { timeZone, currency }: VenueSettings): boolean {
+  isOf(shop: ShopState, { timeZone, currency }: VenueSettings): boolean {
     const isSameVenue = timeZone === this.venueSettings.timeZone && currency === this.venueSettings.currency;
-    return tickets === this.tickets && tickets.sales.corrections === this.correctionCount && isSameVenue;
+    return shop === this.shop && shop.sales.corrections === this.correctionCount && isSameVenue;
   }
 
   /** Counts a batch of the rows below `end`. Returns true if none is left. */
-  countSome(end: RowCounts = { sales: this.tickets.sales.count, reversals: this.tickets.reversals.count }): boolean {
-    const { sales, reversals } = this.tickets;
+  countSome(end: RowCounts = { sales: this.shop.sales.count, reversals: this.shop.reversals.count }): boolean {
+    const { sales, reversals } = this.shop;
     const { from, to } = this.query;
     // The last hour may end after the period.
     const filter = { event: this.onlyEvent, from, to: to === undefined ? to : to + HOUR_MS };
@@ -133,15 +133,15 @@ class Tally {
   /** Adds the sale in a row, or subtracts it if its cancellation is given. */
   private countSale(row: number, cancellation?: Reversal): void {
     const sign = cancellation === undefined ? 1 : -1;
-    const sale = this.tickets.sales.readReportFields(row);
+    const sale = this.shop.sales.readReportFields(row);
     const hour = sale && this.findHour(sale.at);
     if (sale === null || hour === null) return;
     if (sale.hasComps && sign === 1) this.compRows.push(row);
-    if (sale.hasPackages) this.packages.addSale(this.tickets.sales.read(row), sign);
+    if (sale.hasPackages) this.packages.addSale(this.shop.sales.read(row), sign);
     const bookings = bookSale(sale, this.venueSettings.currency);
     this.add(hour, sale, sign, bookings);
     this.takings.addSale(this.findDay(hour), sale, bookings, sign);
-    if (cancellation !== undefined) this.takings.addCancellation(this.tickets, cancellation);
+    if (cancellation !== undefined) this.takings.addCancellation(this.shop, cancellation);
   }
 
   private countReversal(reversal: Reversal): void {
@@ -151,7 +151,7 @@ class Tally {
   }
 
   private countRefund(refund: Reversal): void {
-    const { sales, reversals } = this.tickets;
+    const { sales, reversals } = this.shop;
     const hour = this.findHour(refund.at);
     const sale = hour === null ? null : sales.readReportFields(refund.sale);
     if (sale === null || hour === null) return;
@@ -203,19 +203,19 @@ class Tally {
   async listComps(): Promise<CompRow[]> {
     const comps: CompRow[] = [];
     for (const [index, row] of [...this.compRows].entries()) {
-      comps.push(...listComps(this.tickets, row, this.query.event));
+      comps.push(...listComps(this.shop, row, this.query.event));
       if (index % COMPS_PER_YIELD === COMPS_PER_YIELD - 1) await setImmediate();
     }
     return comps;
   }
 
   toReport(kioskName: TotalsDeps['kioskName']): Omit<SalesReport, 'attendance' | 'drawers' | 'comps'> {
-    const { tickets, totals, events, categories, hours, days, kiosks, clerks } = this;
+    const { shop, totals, events, categories, hours, days, kiosks, clerks } = this;
     const { event } = this.query;
     const eventRows: EventFigures[] = [];
     const categoriesByName = new Map<string, MutableFigures>();
     for (const [index, figures] of [...events].sort(([a], [b]) => a - b)) {
-      const pool = tickets.inventory.pools[index]!;
+      const pool = shop.inventory.pools[index]!;
       const { spec, remaining } = pool;
       const categoryRows = this.categoryNames
         .list(index)
@@ -226,18 +226,18 @@ class Tally {
         eventRows.push({ ...toReportedEvent(pool), capacity: spec.capacity, remaining, ...figures, categories: categoryRows });
     }
     return {
-      applied: tickets.applied,
+      applied: shop.applied,
       totals: { ...totals },
       events: eventRows,
       categories: [...categoriesByName].map(([name, figures]) => ({ name, ...figures })),
-      refundsDue: tickets.inventory.pools.flatMap((pool) =>
+      refundsDue: shop.inventory.pools.flatMap((pool) =>
         pool.refundsDue !== null && pool.spec.id === (event ?? pool.spec.id) ? [{ ...toReportedEvent(pool), ...pool.refundsDue }] : [],
       ),
       packages: this.packages.list(),
       days: listGroups(days).map(([start, figures]) => ({ from: start, ...figures })),
       hours: listGroups(hours).map(([start, figures]) => ({ from: start, ...figures })),
       kiosks: listGroups(kiosks).map(([kiosk, figures]) => ({ kiosk, name: kioskName(kiosk), ...figures })),
-      clerks: listGroups(clerks).map(([clerk, figures]) => ({ clerk, name: tickets.clerks.get(clerk)?.name ?? clerk, ...figures })),
+      clerks: listGroups(clerks).map(([clerk, figures]) => ({ clerk, name: shop.clerks.get(clerk)?.name ?? clerk, ...figures })),
     };
   }
 }
@@ -262,9 +262,9 @@ function toFigures(line: BookedLine, lines: readonly BookedLine[], effect: Effec
 }
 
 /** Lists the comps of the sale in a row. */
-function listComps(tickets: Tickets, row: number, onlyEvent: string | undefined): CompRow[] {
-  const record = tickets.sales.read(row);
-  const { sale, at, clerk, items } = tickets.view(record);
+function listComps(shop: ShopState, row: number, onlyEvent: string | undefined): CompRow[] {
+  const record = shop.sales.read(row);
+  const { sale, at, clerk, items } = shop.view(record);
   return items.flatMap(({ event, eventName, categoryName, states }, index) => {
     const count = states.filter((state) => state !== 'void').length;
     const isListed = count > 0 && event === (onlyEvent ?? event) && record.items[index]!.isComp;

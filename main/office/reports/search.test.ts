@@ -3,13 +3,13 @@ import { batch, bootstrapSite, buy, event, offlineSale } from '../../core/ticket
 import { searchSales } from './search';
 
 it('tells two sales with one printed id apart by their codes, and lists both for the typed id', async () => {
-  const tickets = bootstrapSite(event('match', 10));
+  const shop = bootstrapSite(event('match', 10));
   const { items: _, ...origin } = buy('import', '1 match');
-  tickets.apply(2, batch({ ...buy('here', '1 match'), secret: 7 }));
-  tickets.apply(3, batch({ ...origin, op: 'import', sale: { ...offlineSale('2.1', [1]), secret: 8 } }));
+  shop.apply(2, batch({ ...buy('here', '1 match'), secret: 7 }));
+  shop.apply(3, batch({ ...origin, op: 'import', sale: { ...offlineSale('2.1', [1]), secret: 8 } }));
   const readCode = (text: string) => ({ ok: true, sale: '2.1', event: 'match', number: 1, secret: Number(text.slice(1)) }) as const;
   const search = async (text: string) => {
-    const { sales, scanned } = await searchSales({ text, limit: 9 }, { tickets: () => tickets, readCode });
+    const { sales, scanned } = await searchSales({ text, limit: 9 }, { shop: () => shop, readCode });
     return [sales.map(({ requestId }) => requestId), scanned?.sale];
   };
   expect(await Promise.all(['#7', '#8', '#9', '2-1', '2-10000000008'].map(search))).toEqual([

@@ -5,7 +5,7 @@ import type { CodeCheckResult } from '../../../shared/domain/codes';
 import { saleIdSchema } from '../../../shared/domain/ids';
 import { hasName } from '../../../shared/domain/sales';
 import { parseId } from '../../../shared/i18n/ticketText';
-import { formatSaleId, SaleMatcher, type Tickets } from '../../core/tickets';
+import { formatSaleId, SaleMatcher, type ShopState } from '../../core/tickets';
 import { LastResultCache } from './lastResult';
 
 /** How many rows are searched before yielding to the event loop. A slice of this size takes a millisecond or two. */
@@ -18,7 +18,7 @@ const TICKET_NUMBER_PATTERN = /^\d{1,7}$/;
 const emptyRangeCache = new LastResultCache<Map<number, number>>();
 
 export interface SearchDeps {
-  readonly tickets: () => Tickets;
+  readonly shop: () => ShopState;
   /** Returns the offline sales that are not in the log yet, oldest first. Those that match are listed at the top of the first page. */
   readonly listUnreportedSales?: () => readonly SaleView[];
   readonly readCode: (text: string) => CodeCheckResult;
@@ -27,9 +27,9 @@ export interface SearchDeps {
 /** Finds sales, newest first. The text may be a sale id, a ticket number, a ticket code, a request id, or the name on a hold or on comps. */
 export async function searchSales(
   query: SearchQuery,
-  { tickets: currentTickets, readCode, listUnreportedSales }: SearchDeps,
+  { shop: currentShop, readCode, listUnreportedSales }: SearchDeps,
 ): Promise<SearchPage> {
-  const tickets = currentTickets();
+  const shop = currentShop();
   const unreportedSales = (query.before === undefined ? (listUnreportedSales?.() ?? []) : []).filter(
     (sale) => matchesFilters(sale, query) && matchesText(sale, query.text ?? '', readCode),
   );
@@ -38,18 +38,16 @@ export async function searchSales(
     next,
   });
   const { text = '', event, before, until = 0, limit, ...filters } = query;
-  const eventIndex = event === undefined ? undefined : tickets.eventIndex(event);
+  const eventIndex = event === undefined ? undefined : shop.eventIndex(event);
   if (event !== undefined && eventIndex === undefined) return toPage([], null);
   const isNumber = TICKET_NUMBER_PATTERN.test(text);
   if (text !== '' && !isNumber) {
-    const scanned = findScannedTicket(readCode(text), tickets);
+    const scanned = findScannedTicket(readCode(text), shop);
     const id = saleIdSchema.safeParse(parseId(text)).data;
     // A typed id may be on the tickets of two sales. A scanned code tells them apart.
     const byId =
-      id === undefined
-        ? [(scanned && tickets.sale(scanned.sale)) ?? []].flat()
-        : tickets.sales.findAll(id).map((sale) => tickets.view(sale));
-    const sales = byId.length > 0 ? byId.toReversed() : [tickets.findSaleByRequest(text) ?? []].flat();
+      id === undefined ? [(scanned && shop.sale(scanned.sale)) ?? []].flat() : shop.sales.findAll(id).map((sale) => shop.view(sale));
+    const sales = byId.length > 0 ? byId.toReversed() : [shop.findSaleByRequest(text) ?? []].flat();
     const page = toPage(
       sales.filter((sale) => matchesFilters(sale, query)),
       null,
@@ -63,15 +61,15 @@ export async function searchSales(
   });
   // An old row can only become a match through a refund or a payment correction. Their counters are part of the cache key, so either one
   // invalidates the cached gaps (ranges of rows without a match).
-  const changeCounters = [filters.status && tickets.reversals.count, filters.payment && tickets.sales.corrections];
-  const gaps = emptyRangeCache.get(tickets, [text, event, filters, changeCounters], () => new Map());
+  const changeCounters = [filters.status && shop.reversals.count, filters.payment && shop.sales.corrections];
+  const gaps = emptyRangeCache.get(shop, [text, event, filters, changeCounters], () => new Map());
   const matches: SaleView[] = [];
-  let next = Math.min(before ?? Number.POSITIVE_INFINITY, tickets.sales.count);
+  let next = Math.min(before ?? Number.POSITIVE_INFINITY, shop.sales.count);
   let gapEnd: number | null = null;
   for (let blockCount = 1; next > until && matches.length < limit; blockCount += 1) {
     const from = Math.max(until, gaps.get(next) ?? Math.floor((next - 1) / BLOCK_ROWS) * BLOCK_ROWS);
-    const page = gaps.has(next) ? { sales: [], next: from } : tickets.sales.search(matcher, next, limit - matches.length, next - from);
-    matches.push(...page.sales.map((sale) => tickets.view(sale)));
+    const page = gaps.has(next) ? { sales: [], next: from } : shop.sales.search(matcher, next, limit - matches.length, next - from);
+    matches.push(...page.sales.map((sale) => shop.view(sale)));
     if (page.sales.length > 0) gapEnd = null;
     else if (next % BLOCK_ROWS === 0) gapEnd ??= next;
     next = page.next ?? 0;
@@ -85,19 +83,19 @@ export async function searchSales(
  * Returns the ticket that a code belongs to, even if that ticket has since been given a new code. Returns null if the code is invalid or
  * has a wrong secret.
  */
-function findScannedTicket(code: CodeCheckResult, tickets: Tickets): ScannedTicket | null {
+function findScannedTicket(code: CodeCheckResult, shop: ShopState): ScannedTicket | null {
   if (!code.ok) return null;
   const { event, number } = code;
-  const ids = tickets.sales.findAll(code.sale).map(formatSaleId);
+  const ids = shop.sales.findAll(code.sale).map(formatSaleId);
   for (const sale of ids) {
-    const secretIndex = tickets.ticketSecrets({ sale, event, number }).lastIndexOf(code.secret);
+    const secretIndex = shop.ticketSecrets({ sale, event, number }).lastIndexOf(code.secret);
     if (secretIndex !== -1) return { sale, event, number, secretIndex };
   }
   // The sale may be an offline one that is not in the log yet.
   return ids.length === 0 ? { sale: code.sale, event, number, secretIndex: 0 } : null;
 }
 
-/** Reports whether a search text matches an offline sale. Such a sale is not in the log yet, so it can't be looked up in `Tickets`. */
+/** Reports whether a search text matches an offline sale. Such a sale is not in the log yet, so it can't be looked up in `ShopState`. */
 function matchesText(view: SaleView, text: string, readCode: SearchDeps['readCode']): boolean {
   const { sale, requestId, items } = view;
   if (TICKET_NUMBER_PATTERN.test(text)) return items.some(({ tickets }) => tickets.includes(Number(text)));

@@ -11,9 +11,9 @@ const toDay = (day: number) => ({ from: day * DAY_MS, to: (day + 1) * DAY_MS });
 
 /** A site in UTC, whose tickets cost 12.00. Ann works at kiosk 1, in the newest shift, at the time `now`. */
 class Site {
-  readonly tickets = bootstrapSite(event('match', 5_000));
+  readonly shop = bootstrapSite(event('match', 5_000));
   readonly reports = new Reports({
-    tickets: () => this.tickets,
+    shop: () => this.shop,
     now: () => this.now,
     venueSettings: () => ({ ...VENUE_SETTINGS, timeZone: 'UTC' }),
     kioskName: String,
@@ -21,12 +21,12 @@ class Site {
   now = HOUR_MS;
 
   run(command: PartialCommand): string {
-    expect(applyOne(this.tickets, { at: this.now, ...command })).toMatchObject({ ok: true });
-    return this.tickets.logTags.formatId(this.tickets.applied, 1);
+    expect(applyOne(this.shop, { at: this.now, ...command })).toMatchObject({ ok: true });
+    return this.shop.logTags.formatId(this.shop.applied, 1);
   }
 
   get shift(): number {
-    return this.tickets.shifts.lastShiftNumber;
+    return this.shop.shifts.lastShiftNumber;
   }
 
   open(float: number): void {
@@ -38,7 +38,7 @@ class Site {
   }
 
   sell(n: number): string {
-    return this.run({ ...buy(`r${this.tickets.applied + 1}`, `${n} match`, { clerk: 'ann', at: this.now }), shift: this.shift });
+    return this.run({ ...buy(`r${this.shop.applied + 1}`, `${n} match`, { clerk: 'ann', at: this.now }), shift: this.shift });
   }
 
   /** Imports a cash sale of five tickets that was made offline. */
@@ -79,9 +79,9 @@ it('shows what was entered with the clock set back in the period of its drawer',
   site.open(10_000);
   const [edited, refunded] = [site.sell(4), site.sell(3)];
   site.now = 0;
-  setTime(site.tickets, site.now);
+  setTime(site.shop, site.now);
   site.sell(2);
-  site.run({ op: 'cancel', target: `r${site.tickets.applied}`, clerk: 'tom' });
+  site.run({ op: 'cancel', target: `r${site.shop.applied}`, clerk: 'tom' });
   site.run({ op: 'payment', sale: edited, payment: { kind: 'card' }, clerk: 'tom' });
   site.run({ op: 'void', sale: refunded, shift: 1, clerk: 'tom' });
   site.run({ op: 'shift', action: { kind: 'float', shift: 1, float: 9_000 }, clerk: 'tom' });
@@ -144,7 +144,7 @@ it('shows as not explained what a Z report has, and no sale', async () => {
   const site = new Site();
   site.open(0);
   site.sell(1);
-  site.tickets.shifts.addSale(1, toTransaction(site.tickets.sales.read(0), 'USD'));
+  site.shop.shifts.addSale(1, toTransaction(site.shop.sales.read(0), 'USD'));
   site.close(2_400);
   expect((await site.read()).statement.lines).toMatchObject({ cash: 1_200, short: 0, unexplained: 1_200, counted: 2_400 });
 });
@@ -180,10 +180,10 @@ it('marks only a shift that was open across a recovery', async () => {
   const site = new Site();
   for (const isRecovered of [false, true, false]) {
     site.open(0);
-    if (isRecovered) site.tickets.apply(site.tickets.applied + 1, recovery());
+    if (isRecovered) site.shop.apply(site.shop.applied + 1, recovery());
     site.sell(1);
     expect((await site.read()).statement.countedElsewhere).toMatchObject([{ spansRecovery: isRecovered }]);
-    expect(await site.reports.shiftReport(site.tickets.shifts.view(site.shift)!)).toMatchObject({ spansRecovery: isRecovered });
+    expect(await site.reports.shiftReport(site.shop.shifts.view(site.shift)!)).toMatchObject({ spansRecovery: isRecovered });
     site.close(0);
   }
   expect((await site.read()).shifts.map(({ spansRecovery }) => spansRecovery)).toEqual([false, true, false]);

@@ -2,7 +2,7 @@ import type { CardTakings, DrawerFigures, DrawerPart, NoDrawerPart, Statement } 
 import type { SalesFigures } from '../../../shared/api/reports';
 import { groupBy } from '../../../shared/domain/groupBy';
 import { toShiftHeader } from '../../../shared/domain/shifts';
-import { spansRecovery, type Tickets } from '../../core/tickets';
+import { type ShopState, spansRecovery } from '../../core/tickets';
 import type { Takings } from './periodTakings';
 
 /** Sales or a refund of the period, with the shift whose drawer has their cash. */
@@ -22,17 +22,17 @@ function sum<Field extends string>(rows: readonly Readonly<Record<Field, number>
  * @param cashOutside for each of those shifts, its cash from before or after the period
  */
 export function buildStatement(
-  tickets: Tickets,
+  shop: ShopState,
   totals: SalesFigures,
   takings: readonly PlacedTakings[],
   drawers: DrawerFigures,
   cashOutside: ReadonlyMap<number, number>,
 ): Statement {
   const toPart = (shift: number, cents: number): DrawerPart[] => {
-    const view = cents === 0 ? null : tickets.shifts.view(shift)!;
+    const view = cents === 0 ? null : shop.shifts.view(shift)!;
     return view === null
       ? []
-      : [{ ...toShiftHeader(view), closedAt: view.closed?.at ?? null, spansRecovery: spansRecovery(tickets, view), cents }];
+      : [{ ...toShiftHeader(view), closedAt: view.closed?.at ?? null, spansRecovery: spansRecovery(shop, view), cents }];
   };
   const inOtherDrawers = takings.filter(({ shift }) => shift !== null && !cashOutside.has(shift));
   const countedElsewhere = groupBy(inOtherDrawers, ({ shift }) => shift)

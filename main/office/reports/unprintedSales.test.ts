@@ -3,19 +3,19 @@ import { listUnprintedTickets } from '../../../shared/api/unprinted';
 import type { Command } from '../../../shared/commands';
 import { MAX_LISTED_UNPRINTED_SALES } from '../../../shared/constants';
 import type { CommandRecord } from '../../core/formats/ledger';
-import { Ledger, Tickets } from '../../core/tickets';
+import { Ledger, ShopState } from '../../core/tickets';
 import { applyOne, bootstrapSite, buy, event } from '../../core/tickets/fixtures';
 import { UnprintedSales } from './unprintedSales';
 
 function openSite() {
-  const ledger: Ledger = new Ledger(() => engine.tickets, []);
-  const engine = { tickets: bootstrapSite(event('match', 100_000), event('gala', 10)), escrow: { ledger }, siteTime: 0 };
+  const ledger: Ledger = new Ledger(() => engine.shop, []);
+  const engine = { shop: bootstrapSite(event('match', 100_000), event('gala', 10)), escrow: { ledger }, siteTime: 0 };
   const index = new UnprintedSales(engine);
   /** Applies a command in a slot of its own, and returns the id that a sale has there. */
   const apply = (fields: object) => {
-    const slot = engine.tickets.applied + 1;
+    const slot = engine.shop.applied + 1;
     const command = { kiosk: 1, clerk: 'operator', at: 0, ...fields, issued: slot - 1, requestId: `r${slot}` } as Command;
-    expect(applyOne(engine.tickets, command)).toMatchObject({ ok: true });
+    expect(applyOne(engine.shop, command)).toMatchObject({ ok: true });
     return `${slot}.1`;
   };
   return {
@@ -24,7 +24,7 @@ function openSite() {
     sell: (kiosk: number, items = '2 match') => apply(buy('', items, { kiosk })),
     /** Claims both tickets of a sale, and confirms this many. */
     print(sale: string, confirmedCount = 2) {
-      const tickets = engine.tickets.sale(sale)!.items[0]!.tickets.map((number) => ({ event: 'match', number }));
+      const tickets = engine.shop.sale(sale)!.items[0]!.tickets.map((number) => ({ event: 'match', number }));
       apply({ op: 'print', sale, tickets });
       apply({ op: 'confirm', sale, tickets: tickets.slice(0, confirmedCount) });
     },
@@ -88,7 +88,7 @@ describe('unprinted sales', () => {
     const first = sell(1);
     expect(listSales()).toEqual([first]);
     const second = sell(2);
-    engine.tickets = new Tickets(engine.tickets.snapshot());
+    engine.shop = new ShopState(engine.shop.snapshot());
     expect(listSales()).toEqual([second, first]);
   });
 
@@ -106,7 +106,7 @@ describe('unprinted sales', () => {
     for (let count = 0; count < 10 * MAX_LISTED_UNPRINTED_SALES; count += 1) sell(1);
     listSales();
     sell(1);
-    const [checkSpy, decodeSpy] = [vi.spyOn(engine.tickets.sales, 'findKioskIfUnprinted'), vi.spyOn(engine.tickets.sales, 'read')];
+    const [checkSpy, decodeSpy] = [vi.spyOn(engine.shop.sales, 'findKioskIfUnprinted'), vi.spyOn(engine.shop.sales, 'read')];
     listSales();
     expect([checkSpy.mock.calls.length, decodeSpy.mock.calls.length]).toEqual([1, MAX_LISTED_UNPRINTED_SALES]);
   });

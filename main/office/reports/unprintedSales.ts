@@ -3,7 +3,7 @@ import type { KioskId } from '../../../shared/ballot';
 import { MAX_LISTED_UNPRINTED_SALES } from '../../../shared/constants';
 import { isOver } from '../../../shared/domain/eventTimes';
 import type { Engine } from '../../core/engine';
-import { formatSaleId, needsPrinting, type Tickets } from '../../core/tickets';
+import { formatSaleId, needsPrinting, type ShopState } from '../../core/tickets';
 
 /** How many of the latest sales are scanned when the index is built. Older ones are skipped, because unprinted sales are recent. */
 const INITIAL_SCAN_SALES_MAX = 20_000;
@@ -24,11 +24,11 @@ export class UnprintedSales {
   private pastEvents = new Set<string>();
   private nextScan = 0;
   private ledgerLength = 0;
-  private indexedState: Tickets | null = null;
+  private indexedState: ShopState | null = null;
   private nextRow = 0;
   private nextReplacement = 0;
 
-  constructor(private readonly engine: Pick<Engine, 'tickets' | 'siteTime'> & { readonly escrow: Pick<Engine['escrow'], 'ledger'> }) {}
+  constructor(private readonly engine: Pick<Engine, 'shop' | 'siteTime'> & { readonly escrow: Pick<Engine['escrow'], 'ledger'> }) {}
 
   /** Returns the newest unprinted sales of each kiosk, newest first. The call is cheap, because it reads only indexed and new sales. */
   list(): readonly SaleRef[] {
@@ -54,7 +54,7 @@ export class UnprintedSales {
     const { ledger } = this.engine.escrow;
     const sales = [];
     while (rows.length > 0 && sales.length < MAX_LISTED_UNPRINTED_SALES) {
-      const sale = this.engine.tickets.sales.read(rows.pop()!);
+      const sale = this.engine.shop.sales.read(rows.pop()!);
       if (this.areOver(sale.items.map(({ pool }) => pool.spec.id))) continue;
       const marked = { ...sale, ...ledger.findPrintState(formatSaleId(sale)) };
       if (needsPrinting(marked, (ticketIndex) => ledger.findEntry(sale, ticketIndex) !== null)) sales.push(sale);
@@ -65,8 +65,8 @@ export class UnprintedSales {
   }
 
   private catchUp(): void {
-    const { tickets, siteTime } = this.engine;
-    const { sales, inventory } = tickets;
+    const { shop, siteTime } = this.engine;
+    const { sales, inventory } = shop;
     const before = this.pastEvents;
     const pastPools = inventory.pools.filter(
       ({ spec, isCancelled, isPostponed }) => isCancelled || (!isPostponed && isOver(spec, siteTime)),
@@ -74,11 +74,11 @@ export class UnprintedSales {
     this.pastEvents = new Set(pastPools.map(({ spec }) => spec.id));
     // Rebuild the index if the state is a new object, as it is after a snapshot from another kiosk has been installed, and if a past event
     // has been postponed or has got a new date.
-    if (tickets !== this.indexedState || !this.areOver([...before])) {
-      this.indexedState = tickets;
+    if (shop !== this.indexedState || !this.areOver([...before])) {
+      this.indexedState = shop;
       this.rows.clear();
       this.checkedIn.clear();
-      this.nextScan = tickets.scans.count;
+      this.nextScan = shop.scans.count;
       this.nextReplacement = 0;
       this.nextRow = Math.max(sales.first, sales.count - INITIAL_SCAN_SALES_MAX);
     }
@@ -92,7 +92,7 @@ export class UnprintedSales {
 
   /** Puts back the checked-in sales whose tickets may admit again. */
   private followGates(): void {
-    const [{ scans, inventory }, { ledger }] = [this.engine.tickets, this.engine.escrow];
+    const [{ scans, inventory }, { ledger }] = [this.engine.shop, this.engine.escrow];
     const entryRules = inventory.pools
       .flatMap(({ spec, revalidation }) => (spec.reentry || revalidation ? [spec.id, spec.reentry, revalidation?.round] : []))
       .join();

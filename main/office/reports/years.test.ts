@@ -4,7 +4,7 @@ import type { Command } from '../../../shared/commands';
 import { DAY_MS, HOUR_MS } from '../../../shared/constants';
 import { byDepth } from '../../../shared/testing/depth';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
-import { Tickets } from '../../core/tickets';
+import { ShopState } from '../../core/tickets';
 import { batch, buy, event, type PartialCommand } from '../../core/tickets/fixtures';
 import { Rows } from '../../core/tickets/rows';
 import { TestBoxOffice } from '../../core/tickets/testing/office';
@@ -14,41 +14,41 @@ import { Reports, type ReportsDeps } from './reports';
 const DAY_COUNT = 8;
 const SEEDS = Array.from({ length: byDepth({ quick: 1, all: 3, nightly: 30 }) }, (_, seed) => seed);
 
-function createReports(tickets: () => Tickets): Reports {
+function createReports(shop: () => ShopState): Reports {
   const venueSettings = () => ({ ...VENUE_SETTINGS, timeZone: 'UTC' });
-  return new Reports({ tickets, now: () => tickets().now, venueSettings, kioskName: String } as unknown as ReportsDeps);
+  return new Reports({ shop, now: () => shop().now, venueSettings, kioskName: String } as unknown as ReportsDeps);
 }
 
 /** Applies commands in one slot, and sets the log's time forward or back to `at`. */
-function run({ tickets }: { tickets: Tickets }, at: number, commands: readonly PartialCommand[]) {
-  const slot = tickets.applied + 1;
+function run({ shop }: { shop: ShopState }, at: number, commands: readonly PartialCommand[]) {
+  const slot = shop.applied + 1;
   const origin = { kiosk: 1, clerk: 'ann', issued: slot - 1, at };
   const value = batch(...commands.map((command, index) => ({ requestId: `r${slot}-${index}`, ...command, ...origin }) as Command));
-  tickets.apply(slot, { ...value, at, ...(at < tickets.now && { setsTimeBack: true }) } as typeof value);
+  shop.apply(slot, { ...value, at, ...(at < shop.now && { setsTimeBack: true }) } as typeof value);
 }
 
 /** Sells a ticket to each of `count` guests, and returns the commands that would admit them. */
-function sell(site: { tickets: Tickets }, at: number, game: string, count: number) {
-  const first = site.tickets.sales.count;
+function sell(site: { shop: ShopState }, at: number, game: string, count: number) {
+  const first = site.shop.sales.count;
   const orders = Array.from({ length: count }, (_, index) => ({ ...buy(`s${first + index}`, `1 ${game}`), secret: 7 }));
   run(site, at, orders);
   return orders.map(({ requestId }) => {
-    const { sale, items } = site.tickets.findSaleByRequest(requestId)!;
+    const { sale, items } = site.shop.findSaleByRequest(requestId)!;
     return { op: 'admit', action: 'in', sale, event: game, gate: game, number: items[0]!.tickets[0]!, secret: 7 } as const;
   });
 }
 
-function createGame(site: { tickets: Tickets }, at: number, id: string): void {
+function createGame(site: { shop: ShopState }, at: number, id: string): void {
   run(site, at, [{ op: 'event', action: { kind: 'create', event: event(id, 5_000) } }]);
 }
 
 /** Reads every row, without an index. */
-function countAllRows(tickets: Tickets, { event: game, from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery) {
+function countAllRows(shop: ShopState, { event: game, from = 0, to = Number.POSITIVE_INFINITY }: ReportQuery) {
   const isIn = ({ at }: { at: number }) => at >= from && at < to;
-  const sales = Array.from({ length: tickets.sales.count }, (_, row) => tickets.view(tickets.sales.read(row))).filter(
+  const sales = Array.from({ length: shop.sales.count }, (_, row) => shop.view(shop.sales.read(row))).filter(
     ({ status, items }) => status !== 'cancelled' && items[0]!.event === (game ?? items[0]!.event),
   );
-  const scans = Array.from({ length: tickets.scans.count }, (_, row) => tickets.scans.read(row));
+  const scans = Array.from({ length: shop.scans.count }, (_, row) => shop.scans.read(row));
   return {
     sold: sales.filter(isIn).length,
     refunded: sales.flatMap(({ reversals }) => reversals).filter(isIn).length,
@@ -59,14 +59,14 @@ function countAllRows(tickets: Tickets, { event: game, from = 0, to = Number.POS
 it.each(SEEDS)('a day has the same figures as a count of all rows, with late sales and wrong clocks: seed %i', async (seed) => {
   const random = new Random(seed);
   const office = new TestBoxOffice();
-  const openReports = createReports(() => office.tickets);
+  const openReports = createReports(() => office.shop);
   const check = async (reports: Reports, query: ReportQuery) => {
     const { totals, attendance } = await reports.report(query);
     const { from = 0, to = Number.POSITIVE_INFINITY } = query;
     const quarters = attendance.flatMap((day) => day.quarters).filter((quarter) => quarter.from >= from && quarter.from < to);
     const admitted = quarters.reduce((sum, quarter) => sum + quarter.admitted, 0);
     const figures = { sold: totals.sales, refunded: totals.refundedSales, admitted };
-    expect(figures, JSON.stringify(query)).toEqual(countAllRows(office.tickets, query));
+    expect(figures, JSON.stringify(query)).toEqual(countAllRows(office.shop, query));
   };
   const toDay = (day: number) => ({ from: day * DAY_MS, to: (day + 1) * DAY_MS });
   const drawTime = (day: number) => day * DAY_MS + random.pick([0, 12 * HOUR_MS, DAY_MS - 1]);
@@ -88,7 +88,7 @@ it.each(SEEDS)('a day has the same figures as a count of all rows, with late sal
         at,
         take(count).map(({ sale }) => ({ op: 'void', sale })),
       );
-      const toTarget = ({ sale }: { sale: string }) => office.tickets.sale(sale)!.requestId;
+      const toTarget = ({ sale }: { sale: string }) => office.shop.sale(sale)!.requestId;
       run(
         office,
         at,
@@ -99,8 +99,8 @@ it.each(SEEDS)('a day has the same figures as a count of all rows, with late sal
     run(office, (day + 1) * DAY_MS, [{ op: 'settle', incarnation: 'incarnation1', reserve: '3.1', sales: [late], last: false }]);
     await check(openReports, toDay(2));
   }
-  expect(countAllRows(office.tickets, { event: 'match' }).sold).toBe(DAY_COUNT);
-  const restored = new Tickets(office.tickets.snapshot());
+  expect(countAllRows(office.shop, { event: 'match' }).sold).toBe(DAY_COUNT);
+  const restored = new ShopState(office.shop.snapshot());
   for (const reports of [openReports, createReports(() => restored)]) {
     for (let day = 0; day <= DAY_COUNT; day += 1) await check(reports, toDay(day));
     for (const query of [{ event: 'game1' }, { event: 'game1', ...toDay(2) }]) await check(reports, query);
@@ -121,7 +121,7 @@ it("today's report reads about as few rows after many days as after one, also wh
         guests.slice(128).map(({ sale }) => ({ op: 'void', sale })),
       );
     }
-    const reports = createReports(() => site.tickets);
+    const reports = createReports(() => site.shop);
     const report = async () => {
       read.mockClear();
       const { totals, attendance } = await reports.report({ from: dayCount * DAY_MS });
@@ -129,7 +129,7 @@ it("today's report reads about as few rows after many days as after one, also wh
       return read.mock.calls.length;
     };
     const first = await report();
-    const { sale } = site.tickets.view(site.tickets.sales.read(site.tickets.sales.count - 1));
+    const { sale } = site.shop.view(site.shop.sales.read(site.shop.sales.count - 1));
     run(site, dayCount * DAY_MS, [{ op: 'payment', sale, payment: { kind: 'card' } }]);
     return [first, await report()];
   };

@@ -19,15 +19,15 @@ interface Fingerprints {
 export type Earlier<Op> = Op extends keyof Fingerprints ? Partial<Fingerprints[Op]> : [];
 
 /** Looks in the log, and then among this kiosk's requests without an outcome. An attempt with another `op` does not count. */
-export function findEarlier<Op extends string>(op: Op, id: RequestId, { tickets, requests }: Engine): Earlier<Op> {
+export function findEarlier<Op extends string>(op: Op, id: RequestId, { shop, requests }: Engine): Earlier<Op> {
   const pending = requests.get(id)?.command;
-  const fingerprint = tickets.findStoredResult(id)?.fingerprint ?? (pending && commandFingerprint(pending));
+  const fingerprint = shop.findStoredResult(id)?.fingerprint ?? (pending && commandFingerprint(pending));
   // A very long fingerprint is stored as a digest.
   const fields = fingerprint && tryParseJson(fingerprint);
   return (Array.isArray(fields) && fields[0] === op ? fields.slice(1) : []) as Earlier<Op>;
 }
 
 /** Reports whether the log has a result for this id. A command with it then has no effect: it gets that result, or `id_reused`. */
-export function isDecided(id: RequestId, { tickets }: Engine): boolean {
-  return (tickets.sales.findByRequest(id) ?? tickets.findStoredResult(id)) !== null;
+export function isDecided(id: RequestId, { shop }: Engine): boolean {
+  return (shop.sales.findByRequest(id) ?? shop.findStoredResult(id)) !== null;
 }

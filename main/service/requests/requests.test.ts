@@ -26,19 +26,19 @@ it.each([
   ['has no shift', [1]],
   ['has a shift of its own', [1, 2]],
 ])('a repeated `shift close` gets its first response at a kiosk that is behind, and %s', async (_, kiosksWithShift) => {
-  const tickets = bootstrapSite();
-  for (const kiosk of kiosksWithShift) applyOne(tickets, { op: 'shift', kiosk, action: { kind: 'open', float: 0 } });
+  const shop = bootstrapSite();
+  for (const kiosk of kiosksWithShift) applyOne(shop, { op: 'shift', kiosk, action: { kind: 'open', float: 0 } });
   let first: object | undefined;
   const catchUp = async () => {
-    first ??= applyOne(tickets, { op: 'shift', requestId: 'x', kiosk: 1, action: { kind: 'close', shift: 1, counted: 10 } });
+    first ??= applyOne(shop, { op: 'shift', requestId: 'x', kiosk: 1, action: { kind: 'close', shift: 1, counted: 10 } });
     return true;
   };
   const submitter = {
     buildBaseFields: () => ({ requestId: 'x', kiosk: 2, clerk: 'operator', issued: 0, at: 0 }),
     check: async () => null,
-    send: (command: Command) => catchUp().then(() => ({ kind: 'applied', result: applyOne(tickets, command) })),
+    send: (command: Command) => catchUp().then(() => ({ kind: 'applied', result: applyOne(shop, command) })),
   };
-  const engine = { tickets, requests: new Map(), isOnline: true };
+  const engine = { shop, requests: new Map(), isOnline: true };
   const deps = { engine, submitter, self: { id: 2 }, driver: { confirm: catchUp }, cards: { enter: () => null }, outbox: { on: () => {} } };
   const response = await new Requests(deps as unknown as HandlerDeps, {} as ClerkSession).handle(
     { op: 'shift', action: { kind: 'close', counted: 10 }, id: 'x' },
@@ -48,9 +48,9 @@ it.each([
 });
 
 it('an undecided `shift close` of another drawer lends its shift only to a request with the same amount', () => {
-  const tickets = bootstrapSite();
-  for (const kiosk of [1, 2]) applyOne(tickets, { op: 'shift', kiosk, action: { kind: 'open', float: 0 } });
-  const deps = { engine: { tickets }, self: { id: 2 }, cards: {} } as unknown as HandlerDeps;
+  const shop = bootstrapSite();
+  for (const kiosk of [1, 2]) applyOne(shop, { op: 'shift', kiosk, action: { kind: 'open', float: 0 } });
+  const deps = { engine: { shop }, self: { id: 2 }, cards: {} } as unknown as HandlerDeps;
   const base = { requestId: 'x', kiosk: 2, clerk: 'ann', issued: 0, at: 0 };
   const close = (counted: number) =>
     shift.build({ op: 'shift', action: { kind: 'close', counted } }, base, deps, [{ kind: 'close', shift: 1, counted: 50 }]);

@@ -132,7 +132,7 @@ export class Requests {
   private async runInOutbox(request: MutatingRequest, actor: Actor, clerk: string): Promise<Response> {
     const { engine, submitter, outbox, cards, feed } = this.deps;
     const { op, id = submitter.newRequestId() } = request;
-    const isRepeat = engine.wasServedOffline(id) || (engine.tickets.findSaleByRequest(id) ?? engine.tickets.findStoredResult(id)) !== null;
+    const isRepeat = engine.wasServedOffline(id) || (engine.shop.findSaleByRequest(id) ?? engine.shop.findStoredResult(id)) !== null;
     // The console has no terminal, and a repeated request has had its question.
     const role = cards.findRole(request, isRepeat || (actor.kind === 'clerk' && actor.isConsole) ? 'none' : 'may-ask');
     // Only the first call with this id may open the drawer. The outbox skips the callback for an id that it already has.
@@ -174,7 +174,7 @@ export class Requests {
     const { engine, outbox } = this.deps;
     const command = outbox.findPendingCommand(id) ?? engine.requests.findJournaled(id);
     if (command === null || engine.wasServedOffline(id)) return null;
-    const sale = engine.tickets.findSaleByRequest(id);
+    const sale = engine.shop.findSaleByRequest(id);
     return sale !== null && sale.slot <= command.issued ? null : command;
   }
 }

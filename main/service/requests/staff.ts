@@ -23,7 +23,7 @@ export const shift: Handler<'shift'> = {
   build({ action }, base, deps, [earlier]: Earlier<'shift'> = []) {
     if (action.kind === 'open') return { op: 'shift', ...base, action };
     const refuse = refusalFactory('shift', base.requestId);
-    const ownShift = deps.engine.tickets.shifts.findOpen(deps.self.id)?.shift;
+    const ownShift = deps.engine.shop.shifts.findOpen(deps.self.id)?.shift;
     const isDone = isDecided(base.requestId, deps.engine);
     // An undecided attempt may be for another drawer. Only the very same action was authorized for that.
     const isRepeat =
@@ -43,7 +43,7 @@ export function explainCorrection(refusal: Refusal): Refusal {
 }
 
 export async function handleShifts({ shift }: ShiftsRequest, { engine, reports }: HandlerDeps): Promise<Response> {
-  if (shift !== undefined && engine.tickets.shifts.view(shift) === null)
+  if (shift !== undefined && engine.shop.shifts.view(shift) === null)
     return { ok: false, op: 'shifts', reason: 'no_shift', ...messageFields('unknown_shift', shift) };
   const views = shift === undefined ? reports.shifts(null, DEFAULT_SHIFT_LIMIT) : reports.shifts(shift + 1, 1);
   return { ok: true, op: 'shifts', shifts: await Promise.all(views.map((view) => reports.shiftReport(view))) };

@@ -36,7 +36,7 @@ export class Submitter {
       requestId,
       kiosk: this.deps.self.id,
       clerk: request.clerk ?? OPERATOR,
-      issued: this.deps.engine.requests.findIssuedSlot(requestId) ?? this.deps.engine.tickets.applied,
+      issued: this.deps.engine.requests.findIssuedSlot(requestId) ?? this.deps.engine.shop.applied,
       at: this.deps.engine.siteTime,
       ...(approver === undefined ? {} : { approver }),
     };
@@ -44,7 +44,7 @@ export class Submitter {
 
   /** Returns a command's `shift` field: this kiosk's open shift, or nothing if there is none or the clerk does not use its drawer. */
   buildShiftField(clerk: string): { shift?: number } {
-    const openShift = this.deps.engine.tickets.shifts.findOpen(this.deps.self.id);
+    const openShift = this.deps.engine.shop.shifts.findOpen(this.deps.self.id);
     return openShift !== null && usesDrawer(clerk, openShift) ? { shift: openShift.shift } : {};
   }
 
@@ -53,7 +53,7 @@ export class Submitter {
     const { op, requestId } = command;
     // A theft is reported even by a kiosk that must not sell, and a kiosk may ask to be added before it has a log.
     const refusal = op === 'stolen' || op === 'change' ? null : await this.checkReady(op, requestId);
-    const atDoor = refusal === null ? checkAtDoor(command, this.deps.engine.tickets) : null;
+    const atDoor = refusal === null ? checkAtDoor(command, this.deps.engine.shop) : null;
     return atDoor === null ? refusal : refusalFactory(op, requestId)(atDoor.reason, toMessageFields(atDoor.why));
   }
 
@@ -64,9 +64,9 @@ export class Submitter {
     const problem = deps.engine.problem;
     if (problem !== null) return refuse('faulty', toMessageFields(problem));
     const deadline = performance.now() + NO_MAJORITY_MS;
-    while (deps.engine.tickets.applied === 0 && performance.now() < deadline)
+    while (deps.engine.shop.applied === 0 && performance.now() < deadline)
       await new Promise((resolve) => setTimeout(resolve, STARTUP_POLL_MS));
-    if (deps.engine.tickets.applied > 0) return null;
+    if (deps.engine.shop.applied > 0) return null;
     return refuse('no_majority', explainNotSent(op === 'cancel' ? 'known_cancelled' : findLoggedDefinition(op).refusalPhrase, deps));
   }
 

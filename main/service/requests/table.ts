@@ -53,9 +53,9 @@ export const HANDLERS: { readonly [Op in Operation]: Handler<Op> } = {
   show: { answer: (request, deps, _, caller) => handleShow(request, deps, caller) },
   status: { answer: handleStatus },
   trace: { answer: ({ after }, deps) => handleTrace(deps, after), isLong: true },
-  refunds: { answer: (request, { engine }) => handleRefunds(request, engine.tickets), isLong: true },
+  refunds: { answer: (request, { engine }) => handleRefunds(request, engine.shop), isLong: true },
   attendance: {
-    answer: (request, deps) => handleAttendance(request, deps.engine.tickets, deps.reports.attendance, getVenueSettings(deps).timeZone),
+    answer: (request, deps) => handleAttendance(request, deps.engine.shop, deps.reports.attendance, getVenueSettings(deps).timeZone),
     isLong: true,
   },
   help: { answer: ({ command }) => respondToHelp(command) },

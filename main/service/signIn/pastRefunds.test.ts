@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest';
 import type { Command } from '../../../shared/commands';
 import type { VoidRequest } from '../../../shared/commands/void';
 import { PERMISSIONS } from '../../../shared/constants';
-import { Tickets } from '../../core/tickets';
+import { ShopState } from '../../core/tickets';
 import { applyOne, bootstrap, event, setTime } from '../../core/tickets/fixtures';
 import { createSession, hashTestPin } from './testing/session';
 
@@ -12,25 +12,23 @@ const request = { op: 'void', sale: '2.1' } as const;
 
 /** Sells tickets for four events, and signs in a clerk who may refund. The site's time is just before the events end. */
 async function setUp(confirm = () => Promise.reject<boolean>(new Error('unexpected read'))) {
-  const tickets = new Tickets();
+  const shop = new ShopState();
   const events = [
     ...['played', 'cancel', 'postpone'].map((id) => ({ ...event(id, 9), starts: '2030-01-01T19:00:00Z', ends: ENDS })),
     event('undated', 9),
   ];
-  tickets.apply(1, bootstrap(...events));
+  shop.apply(1, bootstrap(...events));
   const apply = (fields: object) =>
-    expect(applyOne(tickets, { requestId: `r${tickets.applied}`, kiosk: 1, clerk: 'ann', issued: 1, at: 0, ...fields } as Command).ok).toBe(
-      true,
-    );
+    expect(applyOne(shop, { requestId: `r${shop.applied}`, kiosk: 1, clerk: 'ann', issued: 1, at: 0, ...fields } as Command).ok).toBe(true);
   apply({ op: 'buy', items: events.map(({ id }) => ({ event: id, category: 'adult', n: id === 'undated' ? 2 : 1 })) });
   for (const kind of ['cancel', 'postpone']) apply({ op: 'event', action: { kind, event: kind } });
   for (const [target, permissions] of Object.entries({ mia: PERMISSIONS, ann: ['sell', 'void'] }))
     apply({ op: 'clerk', action: { kind: 'add', target, name: target, permissions, pin: hashTestPin('4711') } });
   apply({ op: 'shift', action: { kind: 'open', float: 9_000 } });
-  const engine = { tickets, siteTime: Date.parse(ENDS) - 1, isTimeInDoubt: false, findOpenShift: () => tickets.shifts.findOpen(1) };
-  const session = createSession(tickets, { engine, driver: { confirm } });
+  const engine = { shop, siteTime: Date.parse(ENDS) - 1, isTimeInDoubt: false, findOpenShift: () => shop.shifts.findOpen(1) };
+  const session = createSession(shop, { engine, driver: { confirm } });
   await session.signIn('ann', '4711');
-  const endEventsInLog = () => setTime(tickets, Date.parse(ENDS));
+  const endEventsInLog = () => setTime(shop, Date.parse(ENDS));
   return { engine, session, apply, endEventsInLog };
 }
 

@@ -8,7 +8,7 @@ import { COMMANDS, type Command } from '../../../shared/commands';
 import { PERMISSIONS, type Permission } from '../../../shared/constants';
 import { OPERATOR } from '../../../shared/domain/clerks';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
-import { Tickets } from '../../core/tickets';
+import { ShopState } from '../../core/tickets';
 import { applyOne, bootstrapSite, buy, event, PIN } from '../../core/tickets/fixtures';
 import { createSession } from './testing/session';
 
@@ -174,30 +174,30 @@ const CASES: Readonly<Record<string, Case>> = {
 };
 
 /** Returns a site with a sale of each kind. With `permissions`, it has Ann, who has those, and for each permission a clerk with only that. */
-function createSite(permissions?: readonly Permission[]): Tickets {
+function createSite(permissions?: readonly Permission[]): ShopState {
   const gift = { ...event('gift', 9), categories: [{ id: 'adult', name: 'Adult', price: 0 }] };
-  const tickets = bootstrapSite(event('match', 9), gift, { ...event('past', 9), starts: '2020-01-01T19:00:00Z' });
+  const shop = bootstrapSite(event('match', 9), gift, { ...event('past', 9), starts: '2020-01-01T19:00:00Z' });
   const staff = permissions && {
     'has-clerks': ['clerks' as const],
     ...Object.fromEntries(PERMISSIONS.map((one) => [`has-${one}`, [one]])),
     ann: permissions,
   };
   const results = [
-    applyOne(tickets, buy('cash', '1 match')),
-    applyOne(tickets, { ...buy('card', '1 match'), payment: { kind: 'card' } }),
-    applyOne(tickets, buy('free', '1 gift')),
-    applyOne(tickets, buy('past', '2 past')),
-    applyOne(tickets, { op: 'shift', action: { kind: 'open', float: 10_000 } }),
+    applyOne(shop, buy('cash', '1 match')),
+    applyOne(shop, { ...buy('card', '1 match'), payment: { kind: 'card' } }),
+    applyOne(shop, buy('free', '1 gift')),
+    applyOne(shop, buy('past', '2 past')),
+    applyOne(shop, { op: 'shift', action: { kind: 'open', float: 10_000 } }),
     ...Object.entries(staff ?? {}).map(([target, may]) =>
-      applyOne(tickets, { op: 'clerk', action: { kind: 'add', target, name: target, permissions: [...may], pin: PIN } }),
+      applyOne(shop, { op: 'clerk', action: { kind: 'add', target, name: target, permissions: [...may], pin: PIN } }),
     ),
   ];
   expect(results.filter(({ ok }) => !ok)).toEqual([]);
-  return tickets;
+  return shop;
 }
 
 interface Column {
-  readonly tickets: Tickets;
+  readonly shop: ShopState;
   /** What Ann does after she has signed in. */
   readonly leave?: 'lock' | 'signOut';
   readonly isDemo?: true;
@@ -205,15 +205,15 @@ interface Column {
 }
 
 const COLUMNS: Readonly<Record<string, Column>> = {
-  none: { tickets: createSite([]) },
-  ...Object.fromEntries(PERMISSIONS.map((permission) => [permission, { tickets: createSite([permission]) }])),
-  all: { tickets: createSite(PERMISSIONS) },
-  demo: { tickets: createSite(PERMISSIONS), isDemo: true },
-  locked: { tickets: createSite(PERMISSIONS), leave: 'lock' },
-  out: { tickets: createSite(PERMISSIONS), leave: 'signOut' },
-  new: { tickets: createSite() },
-  alone: { tickets: createSite(), isOffline: true },
-  empty: { tickets: new Tickets(), isOffline: true },
+  none: { shop: createSite([]) },
+  ...Object.fromEntries(PERMISSIONS.map((permission) => [permission, { shop: createSite([permission]) }])),
+  all: { shop: createSite(PERMISSIONS) },
+  demo: { shop: createSite(PERMISSIONS), isDemo: true },
+  locked: { shop: createSite(PERMISSIONS), leave: 'lock' },
+  out: { shop: createSite(PERMISSIONS), leave: 'signOut' },
+  new: { shop: createSite() },
+  alone: { shop: createSite(), isOffline: true },
+  empty: { shop: new ShopState(), isOffline: true },
 };
 
 /** The headings and rows of the table. Two spaces end the first cell of each. */
@@ -239,12 +239,12 @@ const RIGHT_PIN = '4711';
 /** Asks a new session, because a request may change how the next one is judged. */
 async function authorize(request: Request, approval: Approval | null, row: Case, column: Column) {
   const { shiftOf = 'ann' } = row;
-  const { tickets, isDemo = false, leave } = column;
-  const shift = tickets.shifts.findOpen(1);
+  const { shop, isDemo = false, leave } = column;
+  const shift = shop.shifts.findOpen(1);
   const findOpenShift = () => (shift === null || shiftOf === null ? null : { ...shift, clerk: shiftOf });
-  const session = createSession(tickets, {
+  const session = createSession(shop, {
     isDemo,
-    engine: { tickets, siteTime: Date.parse('2025-01-01T00:00:00Z'), isTimeInDoubt: row.isTimeInDoubt ?? false, findOpenShift },
+    engine: { shop, siteTime: Date.parse('2025-01-01T00:00:00Z'), isTimeInDoubt: row.isTimeInDoubt ?? false, findOpenShift },
     driver: { confirm: async () => !(row.isOffline ?? column.isOffline) },
     pins: { check: async (_, pin) => ({ isRight: pin === RIGHT_PIN, waitMs: 0 }) },
     getRequests: () => ({ handle: () => expect.unreachable(), findPendingCommand: (id) => (PENDING[id] as Command | undefined) ?? null }),
@@ -257,7 +257,7 @@ async function authorize(request: Request, approval: Approval | null, row: Case,
 
 /** Tries a request without a PIN, and then with everybody's. Returns its cell, or says what has happened if no cell stands for that. */
 async function findCell(request: Request, pinOf: string, row: Case, column: Column): Promise<string> {
-  const clerks = [...column.tickets.clerks.values()];
+  const clerks = [...column.shop.clerks.values()];
   // Whoever approves it, and whichever name the page has sent, a change is made in the name of the clerk at the screen.
   const isSigned = isMutating(request) || request.op === 'invite';
   const sent = isSigned ? { ...request, clerk: 'bob' } : request;

@@ -14,7 +14,7 @@ import { hashPin } from './pins';
 const RETRY_MS = 500;
 
 interface PinResetDeps {
-  readonly engine: Pick<Engine, 'tickets'>;
+  readonly engine: Pick<Engine, 'shop'>;
   readonly driver: Pick<Driver, 'confirm'>;
   readonly submitter: { buildBaseFields(request: { clerk: string }): CommandBase; submit(command: ClerkCommand): Promise<Response> };
   readonly log: (line: string) => void;
@@ -34,7 +34,7 @@ export class PinReset {
   /** Returns a clerk's new PIN if it still waits for the log. It ends as soon as this kiosk learns that the code was used or replaced. */
   findPendingPin(clerk: string): PinHash | undefined {
     const { pending } = this;
-    return pending?.clerk === clerk && checkResetCode(this.deps.engine.tickets, pending.resetCodeHash, clerk) === null
+    return pending?.clerk === clerk && checkResetCode(this.deps.engine.shop, pending.resetCodeHash, clerk) === null
       ? pending.pin
       : undefined;
   }
@@ -46,7 +46,7 @@ export class PinReset {
   async check({ code, clerk }: Omit<PinResetRequest, 'pin'>): Promise<void> {
     // Catch up if possible, because the code may be new.
     await this.deps.driver.confirm();
-    const refusal = checkResetCode(this.deps.engine.tickets, hashResetCode(code), clerk);
+    const refusal = checkResetCode(this.deps.engine.shop, hashResetCode(code), clerk);
     if (refusal !== null) throw new AppError(refusal.said);
   }
 

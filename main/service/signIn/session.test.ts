@@ -10,7 +10,7 @@ import { type AppError, messageFields } from '../../../shared/i18n/messages';
 import type { RouteDeps } from '../../app/routes/deps';
 import { createRouter } from '../../app/routes/router';
 import { createRunningRoutes } from '../../app/routes/routes';
-import { Tickets } from '../../core/tickets';
+import { ShopState } from '../../core/tickets';
 import { applyOne, bootstrap, event } from '../../core/tickets/fixtures';
 import { resultToResponse } from '../requests/submitter';
 import { hashPin, verifyPin } from './pins';
@@ -22,9 +22,9 @@ const OPEN_COMMANDS: Readonly<Record<string, object>> = { own: { op: 'buy', cler
 
 /** A kiosk that carries out every permitted request at once. */
 function createKiosk({ demo = false, hasLog = true } = {}) {
-  const tickets = new Tickets();
+  const shop = new ShopState();
   const freeEvent = { ...event('gift', 100), categories: [{ id: 'adult', name: 'Adult', price: 0 }] };
-  if (hasLog) tickets.apply(1, bootstrap(event('match', 100), freeEvent));
+  if (hasLog) shop.apply(1, bootstrap(event('match', 100), freeEvent));
   const fake = {
     now: 0,
     offline: false,
@@ -40,11 +40,11 @@ function createKiosk({ demo = false, hasLog = true } = {}) {
     const requestId = 'id' in request && request.id !== undefined ? request.id : `x${requestCount}`;
     requestCount += 1;
     if (fake.offline) return refusalFactory(request.op, requestId)('no_majority', messageFields('stopped'));
-    const command = toCommand(request, requestId, tickets);
+    const command = toCommand(request, requestId, shop);
     if (command === null) return { ok: true, op: 'help', text: '' };
-    return resultToResponse(command.op, requestId, applyOne(tickets, command));
+    return resultToResponse(command.op, requestId, applyOne(shop, command));
   };
-  const session = createSession(tickets, {
+  const session = createSession(shop, {
     isDemo: demo,
     getRequests: () => ({
       handle: (request) => execute({ request }),
@@ -70,20 +70,20 @@ function createKiosk({ demo = false, hasLog = true } = {}) {
   };
   /** Applies a command that was made elsewhere, and so does not pass this session. */
   const apply = (fields: object) =>
-    applyOne(tickets, { requestId: `r${tickets.applied}`, kiosk: 1, clerk: 'mia', issued: tickets.applied, at: 0, ...fields } as Command);
+    applyOne(shop, { requestId: `r${shop.applied}`, kiosk: 1, clerk: 'mia', issued: shop.applied, at: 0, ...fields } as Command);
   /** Runs a buy, and returns the id of its sale. */
   const sell = async (request: Request = buyRequest) => {
     const response = await run(request);
     return response.ok && response.op === 'buy' ? response.sale : '';
   };
-  return { tickets, fake, session, run, apply, sell };
+  return { shop, fake, session, run, apply, sell };
 }
 
 type LoggedCommand = Exclude<Command, { op: 'change' }>;
 
-function toCommand(request: Request, requestId: string, tickets: Tickets): LoggedCommand | null {
+function toCommand(request: Request, requestId: string, shop: ShopState): LoggedCommand | null {
   const clerk = ('clerk' in request ? request.clerk : undefined) ?? 'operator';
-  const base = { requestId, kiosk: 1, clerk, issued: tickets.applied, at: 0 };
+  const base = { requestId, kiosk: 1, clerk, issued: shop.applied, at: 0 };
   switch (request.op) {
     case 'buy':
       return {
@@ -258,11 +258,11 @@ describe('signing in', () => {
 
 describe('a clerk', () => {
   it('sells in their own name, and only with an open shift', async () => {
-    const { tickets, session, run, sell } = await createStaffedKiosk(ANN);
+    const { shop, session, run, sell } = await createStaffedKiosk(ANN);
     expect(await run(buyRequest)).toMatchObject({ ok: false, reason: 'no_shift' });
     expect(await run(openShift)).toMatchObject({ ok: true, shift: 1 });
     expect(session.view().shift).toMatchObject({ shift: 1, clerk: 'ann' });
-    expect(tickets.sale(await sell({ ...buyRequest, clerk: 'mia' } as Request))).toMatchObject({ clerk: 'ann' });
+    expect(shop.sale(await sell({ ...buyRequest, clerk: 'mia' } as Request))).toMatchObject({ clerk: 'ann' });
   });
 
   it('is refused everything else, unless a manager allows it with a PIN', async () => {
@@ -301,7 +301,7 @@ describe('a clerk', () => {
   });
 
   it('can return cash only from the drawer of an open shift, which is checked before a manager has to come', async () => {
-    const { tickets, fake, session, run, sell, apply } = await createStaffedKiosk(MIA);
+    const { shop, fake, session, run, sell, apply } = await createStaffedKiosk(MIA);
     const sellAndBuildVoid = async (kind: 'cash' | 'card', eventId: string) =>
       ({ op: 'void', sale: await sell({ op: 'buy', items: [{ n: 1, event: eventId }], payment: { kind } }) }) as const;
     await run(openShift);
@@ -317,7 +317,7 @@ describe('a clerk', () => {
     expect(await run(cash)).toMatchObject(drawerRefusal);
     expect(await run(cash, MIA)).toMatchObject(drawerRefusal);
     expect(fake.executed).toEqual([]);
-    expect(tickets.sale(cash.sale)).toMatchObject({ status: 'live' });
+    expect(shop.sale(cash.sale)).toMatchObject({ status: 'live' });
     // Card payments and free tickets need no drawer.
     for (const request of [card, free]) expect(await run(request, MIA)).toMatchObject({ ok: true });
     // A void of a sale that this kiosk doesn't know skips the drawer check, and is refused by the log instead.
@@ -327,13 +327,13 @@ describe('a clerk', () => {
   });
 
   it('cannot return cash from a drawer that was closed while the manager typed the PIN', async () => {
-    const { tickets, run, apply, sell } = await createStaffedKiosk(ANN);
+    const { shop, run, apply, sell } = await createStaffedKiosk(ANN);
     await run(openShift);
     const sale = await sell();
     const refund = run({ op: 'void', sale }, MIA);
     apply({ op: 'shift', action: { kind: 'close', shift: 1, counted: 0 } });
     expect(await refund).toMatchObject({ ok: false, reason: 'no_shift' });
-    expect(tickets.sale(sale)).toMatchObject({ status: 'live' });
+    expect(shop.sale(sale)).toMatchObject({ status: 'live' });
   });
 
   it('can change only their own PIN', async () => {
@@ -365,9 +365,9 @@ describe('a clerk', () => {
 });
 
 it('remembers who has last signed in here, across a restart', async () => {
-  const { tickets } = await createStaffedKiosk();
+  const { shop } = await createStaffedKiosk();
   const save = vi.fn(async () => {});
-  const session = createSession(tickets, { recentClerksFile: { saved: [...'abcdefg', 'mia'], save } });
+  const session = createSession(shop, { recentClerksFile: { saved: [...'abcdefg', 'mia'], save } });
   for (const { clerk, pin } of [MIA, ANN, ANN, { ...MIA, pin: '0000' }]) await session.signIn(clerk, pin);
   expect(session.view().recentClerks).toEqual(['ann', 'mia', ...'abcdef']);
   expect(save.mock.calls).toEqual([[['mia', ...'abcdefg']], [session.view().recentClerks]]);
@@ -504,7 +504,7 @@ describe("a manager's unlocked screen", () => {
 
 describe('a demo', () => {
   it('begins with a clerk and an open shift as soon as the site has a majority, and finds them again later', async () => {
-    const { tickets, fake, session, run } = createKiosk({ demo: true });
+    const { shop, fake, session, run } = createKiosk({ demo: true });
     fake.offline = true;
     expect(await session.trySignInDemoClerk()).toBe(false);
     fake.offline = false;
@@ -514,9 +514,9 @@ describe('a demo', () => {
     expect(await run(buyRequest)).toMatchObject({ ok: true });
     expect(await run({ op: 'add_kiosk', kiosk: 4 })).toMatchObject({ ok: true });
     session.signOut();
-    const { applied } = tickets;
+    const { applied } = shop;
     expect(await session.trySignInDemoClerk()).toBe(true);
-    expect(tickets.applied).toBe(applied);
+    expect(shop.applied).toBe(applied);
     expect(session.view().state).toBe('signed_in');
     session.lock();
     expect(await session.signIn('demo', DEMO_CLERK.pin)).toEqual({ ok: true });
@@ -553,7 +553,7 @@ describe('a demo', () => {
   });
 
   it('repeats a request without an outcome under the same id, and gives up when the log refuses it', async () => {
-    const { tickets, session } = createKiosk({ demo: true });
+    const { shop, session } = createKiosk({ demo: true });
     await session.trySignInDemoClerk();
     const ids: unknown[] = [];
     let reason: 'timeout' | 'not_allowed' = 'timeout';
@@ -562,7 +562,7 @@ describe('a demo', () => {
       return refusalFactory(request.op, 'id')(reason, messageFields('stopped'));
     };
     const driver = { confirm: async () => true };
-    const other = createSession(tickets, {
+    const other = createSession(shop, {
       kiosk: 2,
       isDemo: true,
       driver,
@@ -600,7 +600,7 @@ describe('PINs', () => {
   });
 
   it.each(MANAGER_PERMISSIONS)('are never trivial for somebody with the permission %s', async (permission) => {
-    const { run, tickets } = await createStaffedKiosk(MIA);
+    const { run, shop } = await createStaffedKiosk(MIA);
     const change = (target: string, fields: object) => run({ op: 'clerk', action: { kind: 'change', target, ...fields } }, MIA);
     const permissions = [permission];
     const trivial = { ok: false, said: { code: 'trivial_pin' } };
@@ -609,19 +609,19 @@ describe('PINs', () => {
     expect(await change('mia', { pin: '1212' })).toMatchObject(trivial);
     expect(await change('ann', { permissions, pin: '2580' })).toMatchObject(trivial);
     expect(await change('ann', { permissions })).toMatchObject({ ok: false, said: { code: 'trivial_old_pin' } });
-    expect(tickets.clerks.get('ann')?.permissions).toEqual(['sell']);
+    expect(shop.clerks.get('ann')?.permissions).toEqual(['sell']);
     expect(await change('ann', { pin: '583920' })).toMatchObject({ ok: true });
     expect(await change('ann', { permissions })).toMatchObject({ ok: true });
   });
 });
 
 it('resumes the sign-in from before an update, but not after somebody has signed in and out', async () => {
-  const { tickets, session, apply } = createKiosk();
+  const { shop, session, apply } = createKiosk();
   apply({ op: 'clerk', action: { kind: 'add', target: 'mia', name: 'Mia', permissions: PERMISSIONS, pin: hashTestPin('4711') } });
   await session.signIn('mia', '4711');
   const state = session.handOver();
   session.signOut();
-  const sessions = [createSession(tickets), session];
+  const sessions = [createSession(shop), session];
   for (const next of sessions) next.resume(state);
   expect(sessions.map((next) => next.view().state)).toEqual(['signed_in', 'signed_out']);
 });

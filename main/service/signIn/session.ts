@@ -28,7 +28,7 @@ const OVERDRAFT_ATTEMPTS_MAX = 2;
 export interface ClerkSessionDeps {
   readonly kiosk: KioskId;
   readonly isDemo: boolean;
-  readonly engine: Pick<Engine, 'tickets' | 'findOpenShift' | 'siteTime' | 'isTimeInDoubt'>;
+  readonly engine: Pick<Engine, 'shop' | 'findOpenShift' | 'siteTime' | 'isTimeInDoubt'>;
   readonly driver: Pick<Driver, 'confirm'>;
   readonly pins: Pick<PinGuard, 'check'>;
   readonly pinReset: Pick<PinReset, 'findPendingPin'>;
@@ -86,7 +86,7 @@ export class ClerkSession {
     const site = {
       clerks,
       recentClerks: this.recentClerks,
-      hasResetCode: this.deps.engine.tickets.resetCodeHash !== null,
+      hasResetCode: this.deps.engine.shop.resetCodeHash !== null,
       demo: this.deps.isDemo,
       ...(this.isSigningInDemoClerk && { isSigningIn: true as const }),
     };
@@ -234,7 +234,7 @@ export class ClerkSession {
 
   /** False while this kiosk is new or has lost its data. It then can't tell who is at its screen. */
   get hasLog(): boolean {
-    return this.deps.engine.tickets.applied > 0;
+    return this.deps.engine.shop.applied > 0;
   }
 
   /**
@@ -264,15 +264,15 @@ export class ClerkSession {
   }
 
   private readonly hasPastTicket: ClerkContext['hasPastTicket'] = (id, chosen) => {
-    const { tickets, siteTime } = this.deps.engine;
+    const { shop, siteTime } = this.deps.engine;
     const isChosen = (event: string, number: number) =>
       chosen?.some((one) => one.number === number && (one.event ?? event) === event) ?? true;
-    const items = tickets
+    const items = shop
       .sale(id)
       ?.items.filter((item) => item.tickets.some((n, at) => item.states[at] !== 'void' && isChosen(item.event, n)));
     // A sale that this kiosk has not applied yet may be for any event.
     const isConcerned = (event: string) => (items ?? chosen)?.some((item) => (item.event ?? event) === event) ?? true;
-    return tickets.events().some((event) => isConcerned(event.id) && hasTakenPlace(event, Math.max(siteTime, tickets.now)));
+    return shop.events().some((event) => isConcerned(event.id) && hasTakenPlace(event, Math.max(siteTime, shop.now)));
   };
 
   /** Signs in the first manager of a new site as soon as that clerk is created. */
@@ -309,7 +309,7 @@ export class ClerkSession {
     const runAsOperator = (request: Request) => getRequests().handle(request, { kind: 'operator' });
     // What is missing here may be in the part of the log that this kiosk has not applied yet.
     if (this.findShift() === null && !(await driver.confirm())) return false;
-    if (engine.tickets.clerks.get(id) === undefined) {
+    if (engine.shop.clerks.get(id) === undefined) {
       // All demo kiosks use the same request id, so the clerk is created only once.
       const response = await runAsOperator({
         op: 'clerk',
@@ -320,7 +320,7 @@ export class ClerkSession {
     }
     if (this.findShift() === null) {
       // The id is the same for an attempt that has timed out and its retry, even after a restart.
-      const requestId = `${DEMO_REQUEST_PREFIX}shift-${kiosk}-${engine.tickets.shifts.closedCount}`;
+      const requestId = `${DEMO_REQUEST_PREFIX}shift-${kiosk}-${engine.shop.shifts.closedCount}`;
       const response = await runAsOperator({ op: 'shift', action: { kind: 'open', float }, clerk: id, id: requestId });
       if (!response.ok) return isFinal(response);
     }
@@ -330,7 +330,7 @@ export class ClerkSession {
   }
 
   private get clerks(): readonly Clerk[] {
-    return [...this.deps.engine.tickets.clerks.values()];
+    return [...this.deps.engine.shop.clerks.values()];
   }
 
   /** Returns this kiosk's open shift with all its figures, or null. */
@@ -342,7 +342,7 @@ export class ClerkSession {
   private checkDrawer(request: Request): Refusal | null {
     if ((request.op !== 'buy' && request.op !== 'void') || this.findShift() !== null) return null;
     if (request.op === 'buy') return refusal(request, 'no_shift', messageFields('drawer_closed'));
-    const sale = this.deps.engine.tickets.sale(request.sale);
+    const sale = this.deps.engine.shop.sale(request.sale);
     const refundsCash = sale !== null && sale.status === 'live' && sale.payment.kind !== 'card' && sale.total > 0;
     return refundsCash ? refusal(request, 'no_shift', messageFields('cash_back_drawer')) : null;
   }
@@ -353,7 +353,7 @@ export class ClerkSession {
 
   /** Returns a clerk with the PIN that is valid at this kiosk. */
   private findClerk(id: string): Clerk | undefined {
-    const clerk = this.deps.engine.tickets.clerks.get(id);
+    const clerk = this.deps.engine.shop.clerks.get(id);
     return clerk && { ...clerk, pin: this.deps.pinReset.findPendingPin(id) ?? clerk.pin };
   }
 
@@ -402,7 +402,7 @@ export class ClerkSession {
   private async checkApproval(request: Request, permission: Permission, approval: Approval): Promise<Verdict> {
     const result = await this.checkPin(approval.clerk, approval.pin);
     if (!result.ok) return refusal(request, 'wrong_pin', result);
-    if (this.deps.engine.tickets.clerks.get(approval.clerk)?.permissions.includes(permission) !== true)
+    if (this.deps.engine.shop.clerks.get(approval.clerk)?.permissions.includes(permission) !== true)
       return refusal(request, 'not_permitted', messageFields('may_not_allow', approval.clerk));
     return { request, approver: approval.clerk };
   }

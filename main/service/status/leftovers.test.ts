@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { DAY_MS, HOUR_MS } from '../../../shared/constants';
-import { Tickets } from '../../core/tickets';
+import { ShopState } from '../../core/tickets';
 import { applyOne, bootstrapSite, buy, event } from '../../core/tickets/fixtures';
 import { listLeftovers } from './leftovers';
 
@@ -9,9 +9,9 @@ const EVENING = Date.parse('2027-03-13T19:00:00-08:00');
 const GAME = { ...event('match', 10), starts: new Date(EVENING).toISOString() };
 
 /** Lists the leftovers of a state that has been through a snapshot. */
-const list = (tickets: Tickets, now: number, isInService = true) => listLeftovers(new Tickets(tickets.snapshot()), now, () => isInService);
-const manage = (tickets: Tickets, kind: 'open' | 'close' | 'cancel' | 'postpone', at = 0) =>
-  applyOne(tickets, { op: 'event', action: { kind, event: 'match' }, at });
+const list = (shop: ShopState, now: number, isInService = true) => listLeftovers(new ShopState(shop.snapshot()), now, () => isInService);
+const manage = (shop: ShopState, kind: 'open' | 'close' | 'cancel' | 'postpone', at = 0) =>
+  applyOne(shop, { op: 'event', action: { kind, event: 'match' }, at });
 
 it.each([
   ['past midnight', EVENING, 6, null],
@@ -19,40 +19,40 @@ it.each([
   ['until the next morning', EVENING, 12, 1],
   ['for two weeks', EVENING, 14 * 24, 14],
 ])('a shift that is open %s is left over only if its evening is past', (_, at, hours, days) => {
-  const tickets = bootstrapSite(GAME);
-  applyOne(tickets, { op: 'shift', action: { kind: 'open', float: 4_242 }, kiosk: 2, at });
+  const shop = bootstrapSite(GAME);
+  applyOne(shop, { op: 'shift', action: { kind: 'open', float: 4_242 }, kiosk: 2, at });
   const now = at + hours * HOUR_MS;
-  expect(list(tickets, now)).toEqual(days === null ? [] : [{ kind: 'shift', shift: 1, kiosk: 2, days, isInService: true }]);
-  expect(list(tickets, now, false)).toMatchObject([{ kind: 'shift', isInService: false }]);
-  applyOne(tickets, { op: 'shift', action: { kind: 'close', shift: 1, counted: 0 }, at });
-  expect(list(tickets, now, false)).toEqual([]);
+  expect(list(shop, now)).toEqual(days === null ? [] : [{ kind: 'shift', shift: 1, kiosk: 2, days, isInService: true }]);
+  expect(list(shop, now, false)).toMatchObject([{ kind: 'shift', isInService: false }]);
+  applyOne(shop, { op: 'shift', action: { kind: 'close', shift: 1, counted: 0 }, at });
+  expect(list(shop, now, false)).toEqual([]);
 });
 
 it('a cancelled event is left over until its last paid ticket is refunded', () => {
-  const tickets = bootstrapSite({ ...GAME, categories: [...GAME.categories, { id: 'free', name: 'Free', price: 0 }] }, event('gala', 5));
-  applyOne(tickets, buy('a', '2 match + 1 match/free + 1 gala'));
-  expect(list(tickets, EVENING + DAY_MS)).toEqual([]);
-  manage(tickets, 'cancel');
+  const shop = bootstrapSite({ ...GAME, categories: [...GAME.categories, { id: 'free', name: 'Free', price: 0 }] }, event('gala', 5));
+  applyOne(shop, buy('a', '2 match + 1 match/free + 1 gala'));
+  expect(list(shop, EVENING + DAY_MS)).toEqual([]);
+  manage(shop, 'cancel');
   for (const number of [2, 1]) {
-    expect(list(tickets, 0)).toEqual([{ kind: 'refunds', event: 'match', name: 'Event match', tickets: number }]);
-    applyOne(tickets, { op: 'void', sale: '2.1', tickets: [{ event: 'match', number }] });
+    expect(list(shop, 0)).toEqual([{ kind: 'refunds', event: 'match', name: 'Event match', tickets: number }]);
+    applyOne(shop, { op: 'void', sale: '2.1', tickets: [{ event: 'match', number }] });
   }
-  expect(list(tickets, 0)).toEqual([]);
+  expect(list(shop, 0)).toEqual([]);
 });
 
 it('a postponed event is left over from its old end until it has a new date', () => {
-  const tickets = bootstrapSite(GAME);
-  manage(tickets, 'postpone');
-  expect([list(tickets, EVENING), list(tickets, EVENING + DAY_MS)]).toMatchObject([[], [{ kind: 'postponed', event: 'match' }]]);
-  applyOne(tickets, { op: 'event', action: { kind: 'change', event: 'match', starts: '2027-04-01T19:00:00-07:00' } });
-  expect(list(tickets, EVENING + DAY_MS)).toEqual([]);
+  const shop = bootstrapSite(GAME);
+  manage(shop, 'postpone');
+  expect([list(shop, EVENING), list(shop, EVENING + DAY_MS)]).toMatchObject([[], [{ kind: 'postponed', event: 'match' }]]);
+  applyOne(shop, { op: 'event', action: { kind: 'change', event: 'match', starts: '2027-04-01T19:00:00-07:00' } });
+  expect(list(shop, EVENING + DAY_MS)).toEqual([]);
 });
 
 it('an event that was reopened after its end is left over from the next day until its sales are stopped', () => {
-  const tickets = bootstrapSite(GAME);
+  const shop = bootstrapSite(GAME);
   const at = EVENING + 4 * HOUR_MS;
-  manage(tickets, 'open', at);
-  expect([list(tickets, at + 2 * HOUR_MS), list(tickets, at + DAY_MS)]).toMatchObject([[], [{ kind: 'reopened', event: 'match' }]]);
-  manage(tickets, 'close', at);
-  expect(list(tickets, at + DAY_MS)).toEqual([]);
+  manage(shop, 'open', at);
+  expect([list(shop, at + 2 * HOUR_MS), list(shop, at + DAY_MS)]).toMatchObject([[], [{ kind: 'reopened', event: 'match' }]]);
+  manage(shop, 'close', at);
+  expect(list(shop, at + DAY_MS)).toEqual([]);
 });

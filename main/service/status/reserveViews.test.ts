@@ -17,7 +17,7 @@ import type { Driver } from '../../io/driver/driver';
 import { member } from '../../paxos/fixtures';
 import { formatSuccessionId, listHeldBack, listMissingReserveWarnings, listReserveAlarms, listReserves } from './reserveViews';
 
-const alarmCodes = ({ tickets }: TestBoxOffice) => listReserveAlarms(tickets, []).map(({ code }) => code);
+const alarmCodes = ({ shop }: TestBoxOffice) => listReserveAlarms(shop, []).map(({ code }) => code);
 
 it('ends the alarm of a number that was sold twice when one ticket is refunded, even a used one', () => {
   const office = new TestBoxOffice();
@@ -34,11 +34,11 @@ it('ends the alarm of a number that was sold twice when one ticket is refunded, 
 it('has an alarm about a number for as long as two of its tickets are valid, and names only those', () => {
   const sales = ['9.1001', '9.1002', '9.1003', '9.1004'];
   for (let refunds = 0; refunds < 2 ** sales.length; refunds += 1) {
-    const tickets = bootstrapSite(event('match', 100));
-    for (const sale of sales) applyOne(tickets, { op: 'import', sale: offlineSale(sale, [7]) });
+    const shop = bootstrapSite(event('match', 100));
+    for (const sale of sales) applyOne(shop, { op: 'import', sale: offlineSale(sale, [7]) });
     const valid = sales.filter((_, index) => (refunds & (1 << index)) === 0);
-    for (const sale of sales) if (!valid.includes(sale)) applyOne(tickets, { op: 'void', sale, manager: true });
-    const pairs = listReserveAlarms(tickets, []).map(({ values }) => values.slice(2));
+    for (const sale of sales) if (!valid.includes(sale)) applyOne(shop, { op: 'void', sale, manager: true });
+    const pairs = listReserveAlarms(shop, []).map(({ values }) => values.slice(2));
     expect(pairs, String(valid)).toHaveLength(Math.max(0, valid.length - 1));
     expect(new Set(pairs.flat()), String(valid)).toEqual(new Set(valid.length > 1 ? valid : []));
   }
@@ -55,7 +55,7 @@ function handIn(office: TestBoxOffice, ...kiosks: number[]): void {
 describe('held-back tickets count as unsold', () => {
   const recoverAtTwo = (office: TestBoxOffice, ...keys: KeyRecord[]) =>
     office.apply({ ...recovery([{ event: 'match', n: 5 }]), members: [member(2)], keys });
-  const isHandedIn = ({ tickets }: TestBoxOffice) => listHeldBack(tickets)[0]!.isHandedIn === true;
+  const isHandedIn = ({ shop }: TestBoxOffice) => listHeldBack(shop)[0]!.isHandedIn === true;
   function openOffice(): TestBoxOffice {
     const office = new TestBoxOffice([1, 2, 3].map((kiosk) => fakeKey(kiosk).enrolment));
     office.setMembers(1, 2, 3);
@@ -135,14 +135,14 @@ it.each([
   office.apply({ kind: 'configuration', members: [{ ...member(1), incarnation }, member(2)], command });
   office.apply({ ...recovery(), members: [member(2)] });
   handIn(office, 1);
-  const driver = { engine: { tickets: office.tickets, config: { self: member(2) } }, view: () => ({ peers: [] }) };
+  const driver = { engine: { shop: office.shop, config: { self: member(2) } }, view: () => ({ peers: [] }) };
   expect(listReserves(driver as unknown as Driver).map((reserve) => reserve.isHandedIn)).toEqual([isHandedIn]);
 });
 
 it('says what has become of the holder of a lost reserve', () => {
   const office = new TestBoxOffice();
   const lost = { id: '3.1', kiosk: 1, since: 0, state: 'lost', items: [] } as const;
-  const findCode = (fields = {}) => listReserveAlarms(office.tickets, [{ ...lost, ...fields }])[0]!.code;
+  const findCode = (fields = {}) => listReserveAlarms(office.shop, [{ ...lost, ...fields }])[0]!.code;
   office.setMembers(1, 2);
   expect(findCode()).toBe('reserve_lost');
   office.setMembers(2);
@@ -162,7 +162,7 @@ it('has one alarm for a sale of a lost event, until it is entered', () => {
   office.execute({ op: 'event', action: { kind: 'create', event: event('cup', 2) } });
   office.execute({ op: 'import', sale });
   expect(alarmCodes(office)).toEqual(['note_capacity_raised']);
-  expect(office.tickets.events()[1]).toMatchObject({ capacity: 4, sold: 1, remaining: 2 });
+  expect(office.shop.events()[1]).toMatchObject({ capacity: 4, sold: 1, remaining: 2 });
   const change = (id: string, fields: object) => office.execute({ op: 'event', action: { kind: 'change', event: id, ...fields } });
   // Another event, another field and a refused capacity don't end the alarm.
   const results = [change('match', { capacity: 90 }), change('cup', { name: 'Cup', capacity: 4 }), change('cup', { capacity: 1 })];
@@ -172,52 +172,52 @@ it('has one alarm for a sale of a lost event, until it is entered', () => {
 });
 
 it('lists conflicts at the gates in the order in which they happened, not in the order of their reports', () => {
-  const { tickets } = new TestBoxOffice();
-  const scan = (at: number) => ({ kiosk: 1, at: tickets.now + at });
+  const { shop } = new TestBoxOffice();
+  const scan = (at: number) => ({ kiosk: 1, at: shop.now + at });
   const ticket = { event: 'match', sale: '4.1' };
-  tickets.reserves.alarms.push(
-    { at: tickets.now, note: { kind: 'admitted_twice', ...ticket, number: 3, scan: scan(-9), otherScan: scan(-1) } },
-    { at: tickets.now, note: { kind: 'admitted_invalid', ...ticket, number: 2, scan: scan(-2) } },
-    { at: tickets.now, note: { kind: 'admitted_twice', ...ticket, number: 1, scan: scan(-3), otherScan: scan(-4) } },
+  shop.reserves.alarms.push(
+    { at: shop.now, note: { kind: 'admitted_twice', ...ticket, number: 3, scan: scan(-9), otherScan: scan(-1) } },
+    { at: shop.now, note: { kind: 'admitted_invalid', ...ticket, number: 2, scan: scan(-2) } },
+    { at: shop.now, note: { kind: 'admitted_twice', ...ticket, number: 1, scan: scan(-3), otherScan: scan(-4) } },
   );
-  expect(listReserveAlarms(tickets, []).map(({ values }) => values[0])).toEqual([1, 2, 3]);
+  expect(listReserveAlarms(shop, []).map(({ values }) => values[0])).toEqual([1, 2, 3]);
 });
 
 it('warns of events that get no reserve: those with quotas only, and the last ones if there is no room', () => {
   const office = new TestBoxOffice();
-  expect(listMissingReserveWarnings(office.tickets)).toEqual([]);
+  expect(listMissingReserveWarnings(office.shop)).toEqual([]);
   office.changeEvent({ quotas: ['adult', 'child'].map((category) => ({ category, quota: 50 })) });
   for (const day of [9, 1, 2, 3, 4, 5, 6, 7, 8]) {
     const newEvent = { ...event(`day${day}`, 5_000), name: `Day ${day}`, keep: 150, starts: `2030-01-0${day}T18:00:00Z` };
     office.execute({ op: 'event', action: { kind: 'create', event: newEvent } });
   }
-  expect(listMissingReserveWarnings(office.tickets)).toMatchObject([{ code: 'reserve_quotas' }, { values: [999, 'Day 9, Day 7, Day 8'] }]);
+  expect(listMissingReserveWarnings(office.shop)).toMatchObject([{ code: 'reserve_quotas' }, { values: [999, 'Day 9, Day 7, Day 8'] }]);
 });
 
 it('shows an alarm for a day of true time, whether it was raised before a clock was wrong or meanwhile', () => {
   const DAY_MS = 86_400_000;
-  const { tickets } = new TestBoxOffice();
-  const start = tickets.now;
+  const { shop } = new TestBoxOffice();
+  const start = shop.now;
   const raise = (number: number) =>
-    tickets.reserves.alarms.push({
-      at: tickets.now,
+    shop.reserves.alarms.push({
+      at: shop.now,
       note: { kind: 'admitted_invalid', event: 'match', sale: '4.1', number, scan: { kiosk: 1, at: 0 } },
     });
   raise(1);
-  setTime(tickets, start + 365 * DAY_MS);
+  setTime(shop, start + 365 * DAY_MS);
   raise(2);
   const counts = [0, DAY_MS - 1, DAY_MS].map((ms) => {
-    setTime(tickets, start + ms);
-    return listReserveAlarms(tickets, []).length;
+    setTime(shop, start + ms);
+    return listReserveAlarms(shop, []).length;
   });
   expect(counts).toEqual([2, 2, 0]);
 });
 
 it('only the newest thousand alarms are listed', () => {
-  const tickets = bootstrapSite(event('match', 100));
+  const shop = bootstrapSite(event('match', 100));
   const numbers = Array.from({ length: 100 }, (_, index) => index + 1);
-  for (let sale = 1_001; sale <= 1_012; sale += 1) applyOne(tickets, { op: 'import', sale: offlineSale(`9.${sale}`, numbers) });
-  const alarms = listReserveAlarms(tickets, []);
-  expect([tickets.reserves.alarms.length, alarms.length]).toEqual([1_100, 1_000]);
+  for (let sale = 1_001; sale <= 1_012; sale += 1) applyOne(shop, { op: 'import', sale: offlineSale(`9.${sale}`, numbers) });
+  const alarms = listReserveAlarms(shop, []);
+  expect([shop.reserves.alarms.length, alarms.length]).toEqual([1_100, 1_000]);
   expect(alarms.at(-1)?.values).toContain('9.1012');
 });

@@ -5,11 +5,11 @@ import { isOver } from '../../../shared/domain/eventTimes';
 import type { HeldBackView, ReconciliationNote, Reserve, ReserveView } from '../../../shared/domain/reserves';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import { describeReconciliationNote } from '../../../shared/i18n/reserveText';
-import { listReserveNumbers, parseSaleSlot, type Tickets } from '../../core/tickets';
+import { listReserveNumbers, parseSaleSlot, type ShopState } from '../../core/tickets';
 import type { Driver } from '../../io/driver/driver';
 import { getFirstGovernedSlot } from '../../paxos';
 
-type Alarm = Tickets['reserves']['alarms'][number];
+type Alarm = ShopState['reserves']['alarms'][number];
 
 /** Only so many alarms are listed, the newest. The others move up as these are resolved. A longer list would hold up the sales. */
 const LISTED_ALARMS_MAX = 1_000;
@@ -22,17 +22,17 @@ export function formatSuccessionId(kiosk: KioskId): string {
   return `enrol:after-hand-in-${kiosk}`;
 }
 
-function hasHandedIn(tickets: Tickets, kiosk: KioskId): boolean {
-  const result = tickets.findStoredResult(formatSuccessionId(kiosk))?.result;
+function hasHandedIn(shop: ShopState, kiosk: KioskId): boolean {
+  const result = shop.findStoredResult(formatSuccessionId(kiosk))?.result;
   return result?.ok === true && result.op === 'enrol';
 }
 
 /** Returns what recoveries have held back, oldest first. The entries that a later recovery has lost may have written that off, and sold it. */
-export function listHeldBack(tickets: Tickets): readonly HeldBackView[] {
-  const areHandedIn = (voters: KioskId[]) => voters.length > 0 && voters.every((kiosk) => hasHandedIn(tickets, kiosk));
-  return tickets.reserves.heldBack.view().map((view) => {
-    const recoveries = tickets.memberships.filter(({ kind, slot }) => kind === 'recovery' && slot >= parseSaleSlot(view.id));
-    return recoveries.every(({ slot }) => areHandedIn(listFormerVoters(tickets, slot))) ? { ...view, isHandedIn: true } : view;
+export function listHeldBack(shop: ShopState): readonly HeldBackView[] {
+  const areHandedIn = (voters: KioskId[]) => voters.length > 0 && voters.every((kiosk) => hasHandedIn(shop, kiosk));
+  return shop.reserves.heldBack.view().map((view) => {
+    const recoveries = shop.memberships.filter(({ kind, slot }) => kind === 'recovery' && slot >= parseSaleSlot(view.id));
+    return recoveries.every(({ slot }) => areHandedIn(listFormerVoters(shop, slot))) ? { ...view, isHandedIn: true } : view;
   });
 }
 
@@ -40,13 +40,13 @@ export function listHeldBack(tickets: Tickets): readonly HeldBackView[] {
  * Returns the kiosks that may have voted in the entries that the recovery in `slot` has lost, and so may alone know of a sale. Stolen and
  * retired ones count too, although the recovery's `kiosks` lack them.
  */
-function listFormerVoters(tickets: Tickets, slot: Slot): KioskId[] {
-  const { memberships, roster } = tickets;
+function listFormerVoters(shop: ShopState, slot: Slot): KioskId[] {
+  const { memberships, roster } = shop;
   const recovery = memberships.findIndex((entry) => entry.slot === slot);
   const inForce = memberships.findLastIndex((entry) => getFirstGovernedSlot(entry) <= slot);
   const voters = memberships.slice(inForce, recovery).flatMap(({ members }) => members.map(({ node }) => node));
   // Nobody here knows who got a vote in those entries: any kiosk that the recovery has revoked, or that only a hand-in has told of.
-  const isStranger = (kiosk: KioskId) => roster.get(kiosk) === undefined && !tickets.wasEverMember(kiosk);
+  const isStranger = (kiosk: KioskId) => roster.get(kiosk) === undefined && !shop.wasEverMember(kiosk);
   const others = roster.keys
     .map(({ enrolment }) => enrolment.kiosk)
     .filter((kiosk) => {
@@ -57,25 +57,24 @@ function listFormerVoters(tickets: Tickets, slot: Slot): KioskId[] {
 }
 
 /** Returns the incarnation with which a kiosk has last had a vote, if any. */
-export function findVotingIncarnation({ memberships }: Tickets, kiosk: KioskId): string | undefined {
+export function findVotingIncarnation({ memberships }: ShopState, kiosk: KioskId): string | undefined {
   return memberships.flatMap(({ members }) => members).findLast(({ node }) => node === kiosk)?.incarnation;
 }
 
 /** Reports whether a reserve's kiosk has lost its data since it borrowed it. A hand-in then proves nothing about that reserve. */
-export function isFromLostData(tickets: Tickets, { kiosk, incarnation }: Reserve): boolean {
-  return findVotingIncarnation(tickets, kiosk) !== incarnation;
+export function isFromLostData(shop: ShopState, { kiosk, incarnation }: Reserve): boolean {
+  return findVotingIncarnation(shop, kiosk) !== incarnation;
 }
 
 /** Returns the non-empty reserves, ordered by kiosk. A reserve is `lost` if its holder has left the site or has lost its data. */
 export function listReserves(driver: Driver): readonly ReserveView[] {
-  const { tickets, config } = driver.engine;
+  const { shop, config } = driver.engine;
   const runningKiosks = [config.self, ...driver.view().peers];
-  const views = tickets.reserves.all.map((reserve): ReserveView => {
+  const views = shop.reserves.all.map((reserve): ReserveView => {
     const { id, kiosk, incarnation, since, state } = reserve;
-    const isLost =
-      !tickets.isMember(incarnation) || runningKiosks.some((other) => other.node === kiosk && other.incarnation !== incarnation);
+    const isLost = !shop.isMember(incarnation) || runningKiosks.some((other) => other.node === kiosk && other.incarnation !== incarnation);
     const view: ReserveView = { id, kiosk, since, state: state === 'open' && isLost ? 'lost' : state, items: listReserveNumbers(reserve) };
-    return isLost && hasHandedIn(tickets, kiosk) && !isFromLostData(tickets, reserve) ? { ...view, isHandedIn: true } : view;
+    return isLost && hasHandedIn(shop, kiosk) && !isFromLostData(shop, reserve) ? { ...view, isHandedIn: true } : view;
   });
   return views.filter(({ items }) => items.length > 0).sort((a, b) => a.kiosk - b.kiosk);
 }
@@ -90,37 +89,35 @@ function getIncidentTime({ note, at }: Alarm): number {
 }
 
 /** Returns the unresolved problems with offline sales and scans, oldest first, followed by overbooked events and lost reserves. */
-export function listReserveAlarms(tickets: Tickets, reserves: readonly ReserveView[]): readonly LocalizedMessage[] {
+export function listReserveAlarms(shop: ShopState, reserves: readonly ReserveView[]): readonly LocalizedMessage[] {
   // All alarms may be about one large sale.
   const sales = new Map<string, SaleView | null>();
-  const findSale = (id: string) => sales.get(id) ?? sales.set(id, tickets.sale(id)).get(id)!;
-  const alarms = tickets.reserves.alarms.filter((alarm) =>
-    isUnresolved(tickets, findSale, alarm.note, tickets.reserves.isRecent(alarm, tickets.now)),
-  );
+  const findSale = (id: string) => sales.get(id) ?? sales.set(id, shop.sale(id)).get(id)!;
+  const alarms = shop.reserves.alarms.filter((alarm) => isUnresolved(shop, findSale, alarm.note, shop.reserves.isRecent(alarm, shop.now)));
   return [
     ...pairValidSales(alarms, findSale)
       .sort((a, b) => getIncidentTime(a) - getIncidentTime(b))
       .slice(-LISTED_ALARMS_MAX)
-      .map(({ note }) => ('scan' in note ? withNames(note, tickets) : note))
-      .map((note) => describeReconciliationNote(note, tickets.venueSettings ?? undefined)),
-    ...tickets.inventory.describeOverbooking(),
-    ...reserves.filter(({ state }) => state === 'lost').map((reserve) => describeLostReserve(reserve, tickets)),
+      .map(({ note }) => ('scan' in note ? withNames(note, shop) : note))
+      .map((note) => describeReconciliationNote(note, shop.venueSettings ?? undefined)),
+    ...shop.inventory.describeOverbooking(),
+    ...reserves.filter(({ state }) => state === 'lost').map((reserve) => describeLostReserve(reserve, shop)),
   ];
 }
 
-function describeLostReserve({ id, kiosk, isHandedIn }: ReserveView, { roster, memberships }: Tickets): LocalizedMessage {
+function describeLostReserve({ id, kiosk, isHandedIn }: ReserveView, { roster, memberships }: ShopState): LocalizedMessage {
   if (isHandedIn) return localized('reserve_handed_in', id, kiosk);
   if (roster.stateOf(kiosk) !== 'known') return localized('reserve_left', id, kiosk);
   const isMember = memberships.at(-1)!.members.some(({ node }) => node === kiosk);
   return localized(isMember ? 'reserve_lost' : 'reserve_without_vote', id, kiosk);
 }
 
-function withNames<Note extends Extract<ReconciliationNote, { scan: unknown }>>(note: Note, { inventory, lists }: Tickets): Note {
+function withNames<Note extends Extract<ReconciliationNote, { scan: unknown }>>(note: Note, { inventory, lists }: ShopState): Note {
   return { ...note, event: inventory.get(note.event)?.spec.name ?? note.event, list: lists.get(note.list ?? '')?.name ?? note.list };
 }
 
 /** Returns warnings about events that get a smaller offline reserve than configured, or none, because of quotas or the size limit. */
-export function listMissingReserveWarnings({ inventory, reserves, memberships, now }: Tickets): readonly LocalizedMessage[] {
+export function listMissingReserveWarnings({ inventory, reserves, memberships, now }: ShopState): readonly LocalizedMessage[] {
   const reservePools = inventory.pools.filter(({ isOnSale, spec }) => isOnSale && spec.keep);
   if (reservePools.length === 0) return [];
   const { members } = memberships.at(-1)!;
@@ -137,7 +134,7 @@ export function listMissingReserveWarnings({ inventory, reserves, memberships, n
 }
 
 /** Returns a warning if holds were lost to a wrong clock, and otherwise null. */
-export function findLostHoldsWarning({ inventory, now }: Tickets): LocalizedMessage | null {
+export function findLostHoldsWarning({ inventory, now }: ShopState): LocalizedMessage | null {
   const pools = inventory.pools.filter(({ holds }) => holds.listLost(now).length > 0);
   return pools.length === 0 ? null : localized('holds_lost', pools.map(({ spec }) => spec.name).join(', '));
 }
@@ -146,7 +143,7 @@ export function findLostHoldsWarning({ inventory, now }: Tickets): LocalizedMess
  * Leaves out the alarms about a number that was sold twice whose own ticket, or every earlier one, is refunded. A number may have been sold
  * three times, so the others are made to name an earlier ticket that is still valid.
  */
-function pairValidSales(alarms: readonly Alarm[], findSale: Tickets['sale']): Alarm[] {
+function pairValidSales(alarms: readonly Alarm[], findSale: ShopState['sale']): Alarm[] {
   const validSales = new Map<string, string>();
   return alarms.flatMap((alarm) => {
     const { note } = alarm;
@@ -162,7 +159,7 @@ function pairValidSales(alarms: readonly Alarm[], findSale: Tickets['sale']): Al
   });
 }
 
-function isUnresolved({ now, inventory }: Tickets, findSale: Tickets['sale'], note: ReconciliationNote, isRecent: boolean): boolean {
+function isUnresolved({ now, inventory }: ShopState, findSale: ShopState['sale'], note: ReconciliationNote, isRecent: boolean): boolean {
   // A refund leaves the capacity raised. That alarm is removed when the capacity is changed.
   if ('scan' in note || note.kind === 'capacity_raised') return isRecent;
   const sales = () => [note.sale, ...('other' in note ? [note.other] : [])].map(findSale);

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { localized, toEnglish } from '../../../shared/i18n/messages';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
-import { Tickets } from '../../core/tickets';
+import { ShopState } from '../../core/tickets';
 import { checkCurrency, Status } from './status';
 
 it('reports that it does not sell if it reaches the leader but is blocked', () => {
@@ -9,7 +9,7 @@ it('reports that it does not sell if it reaches the leader but is blocked', () =
   const ledger = { unreportedSales: () => [], unreportedCommands: () => [] };
   const blocked = { canPropose: true, isOnline: true, otherLog: localized('other_log_sells', 2) };
   const deps = {
-    engine: { ...blocked, tickets: new Tickets(), escrow: { ledger }, config: { dataFolder: '.' } },
+    engine: { ...blocked, shop: new ShopState(), escrow: { ledger }, config: { dataFolder: '.' } },
     driver: { now: () => 0, view: () => ({ clockOffMs: 0, diskDelayMs: 0, members: [] }) },
     files: { site: VENUE_SETTINGS },
     history: { firstSlot: 1 },

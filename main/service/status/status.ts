@@ -98,7 +98,7 @@ export class Status {
   private failure: Failure | null = null;
   private readonly disk = new DiskSpace(() => readFreeSpace(this.deps.engine.config.dataFolder));
   private readonly timeZoneRules = new TimeZoneRules(
-    () => [getVenueSettings(this.deps).timeZone, listComingTimes(this.deps.engine.tickets.events(), this.deps.engine.siteTime)],
+    () => [getVenueSettings(this.deps).timeZone, listComingTimes(this.deps.engine.shop.events(), this.deps.engine.siteTime)],
     (line) => this.deps.log(line),
   );
   private readonly faultFilter: FaultFilter;
@@ -148,7 +148,7 @@ export class Status {
   announce(): void {
     const { self, history, engine, driver, links } = this.deps;
     const { clockOffMs, clockDispute, diskDelayMs, members } = driver.view();
-    const { reserves, now } = engine.tickets;
+    const { reserves, now } = engine.shop;
     const { ledger } = engine.escrow;
     const { target, lastGoodAt, error, isOnOwnDisk } = this.deps.backups.state;
     const isDiskStalled = diskDelayMs > DISK_STALL_MS || findStalledWrite(WRITE_STALLED_MS) !== null;
@@ -220,13 +220,13 @@ export class Status {
       self,
       addresses: links.addresses,
       keyring: files.keyring,
-      roster: engine.tickets.roster,
+      roster: engine.shop.roster,
       reports: links.reports,
       msSinceHeard: (kiosk) => links.msSinceHeard(kiosk),
       fence: engine.fences.reasonFor('revoked'),
-      isReplaced: engine.tickets.isReplaced(engine.config.self),
+      isReplaced: engine.shop.isReplaced(engine.config.self),
       // A spare of the site file has no log until it first meets the others, and has not lost one.
-      isPaired: (files.keyring.log !== null || engine.tickets.applied === 0) && !files.site.members.includes(self.id),
+      isPaired: (files.keyring.log !== null || engine.shop.applied === 0) && !files.site.members.includes(self.id),
       keys: engine.keys,
       linkError: links.linkError,
       hearsStrangers: engine.guard.hearsStrangers,
@@ -244,18 +244,18 @@ export class Status {
         cluster.role === 'faulty' ||
         cluster.role === 'removed' ||
         (!engine.isOnline && (!engine.guard.mayWorkOffline || cluster.applied === 0)),
-      events: engine.tickets.events(),
-      packages: [...engine.tickets.packages.values()],
+      events: engine.shop.events(),
+      packages: [...engine.shop.packages.values()],
       lists: listGuestLists(this.deps),
       session: this.requests.session.view(),
       warnings: this.listWarnings(),
       // The log of a kiosk that was removed stands still, so its leftovers may have been dealt with long ago.
       leftovers:
-        cluster.role === 'removed' ? [] : listLeftovers(engine.tickets, engine.siteTime, (id) => files.keyring.stateOf(id) === 'known'),
-      dependentKiosks: listDependentKiosks(cluster, engine.tickets.shifts.openShifts),
+        cluster.role === 'removed' ? [] : listLeftovers(engine.shop, engine.siteTime, (id) => files.keyring.stateOf(id) === 'known'),
+      dependentKiosks: listDependentKiosks(cluster, engine.shop.shifts.openShifts),
       incidents: this.deps.incidents.view(),
       reserves: listReserves(driver),
-      heldBack: listHeldBack(engine.tickets),
+      heldBack: listHeldBack(engine.shop),
       reserve: this.requests.oldLedgers.addToView(engine.escrow.view()),
       backup: this.deps.backups.state,
       isUnplugged: links.unplugged === 'all' || links.unplugged.length > 0,
@@ -275,7 +275,7 @@ export class Status {
   /** Reads the time of the last recovery for `describeOtherLog`, which does without it until then, or if it can't be read. */
   private async loadRecoveryTime(): Promise<void> {
     const { engine, history } = this.deps;
-    const slot = engine.tickets.logTags.all.at(-1)?.slot;
+    const slot = engine.shop.logTags.all.at(-1)?.slot;
     if (engine.otherLog === null || slot === undefined || this.recoveryTimes.has(slot)) return;
     const time = await history.readRecoveryTime(slot).catch(() => null);
     if (time !== null) this.recoveryTimes.set(slot, time);
@@ -286,7 +286,7 @@ export class Status {
     const { self, engine, driver } = this.deps;
     if (engine.otherLog === null) return null;
     const { peers, reachesMajority } = driver.view();
-    const slot = engine.tickets.logTags.all.at(-1)?.slot;
+    const slot = engine.shop.logTags.all.at(-1)?.slot;
     const at = slot === undefined ? undefined : this.recoveryTimes.get(slot);
     return localized('other_log_sells', engine.otherLog.values[0] as KioskId, {
       kiosks: [self.id, ...peers.filter(({ isReachable }) => isReachable).map(({ node }) => node)].sort((a, b) => a - b),
@@ -348,7 +348,7 @@ export class Status {
   private findClockWarning(): LocalizedMessage | null {
     const { self, engine, driver } = this.deps;
     const { timeZone, region } = getVenueSettings(this.deps);
-    return findClockWarning({ ...driver.view(), self: self.id, siteTime: engine.siteTime, logTime: engine.tickets.now, timeZone, region });
+    return findClockWarning({ ...driver.view(), self: self.id, siteTime: engine.siteTime, logTime: engine.shop.now, timeZone, region });
   }
 
   private listWarnings(): readonly LocalizedMessage[] {
@@ -365,9 +365,9 @@ export class Status {
         dissenters.length === 0 ? null : localized('logs_differ', dissenters),
         // Until the kiosk sells, it may still have to start over instead.
         ...(engine.isOnline ? this.deps.incidents.listFoldersToImport() : []).map((folder) => localized('folder_not_imported', folder)),
-        ...listReserveAlarms(engine.tickets, reserves),
+        ...listReserveAlarms(engine.shop, reserves),
         ...(awaitsWriteOff ? this.requests.oldLedgers.warnings : []),
-        ...listMissingReserveWarnings(engine.tickets),
+        ...listMissingReserveWarnings(engine.shop),
         ...this.listLinkWarnings(),
         ...this.listVersionWarnings(),
         lostReserve === null ? null : localized('own_reserve_lost', lostReserve.id),
@@ -375,9 +375,9 @@ export class Status {
         files.isKeyringSaved ? null : localized('keyring_not_saved'),
         this.requests.outbox.warning,
         this.findClockWarning(),
-        findLostHoldsWarning(engine.tickets),
+        findLostHoldsWarning(engine.shop),
         isTimeZone(timeZone) ? null : localized('time_zone_unknown', timeZone),
-        checkCurrency(files.site, engine.tickets.venueSettings),
+        checkCurrency(files.site, engine.shop.venueSettings),
         engine.guard.hearsStrangers ? localized('strangers_sell') : null,
       ]
         .filter((warning) => warning !== null)
@@ -389,11 +389,11 @@ export class Status {
 
 /** Returns the site's currency, time zone, region and place: from the log, or from the site file until this kiosk has the log. */
 export function getVenueSettings({ engine, files }: Pick<StatusDeps, 'engine' | 'files'>): VenueSettings {
-  return engine.tickets.venueSettings ?? pickVenueSettings(files.site);
+  return engine.shop.venueSettings ?? pickVenueSettings(files.site);
 }
 
 export function listGuestLists({ engine, links }: Pick<StatusDeps, 'engine' | 'links'>): ListView[] {
-  const { lists, inventory } = engine.tickets;
+  const { lists, inventory } = engine.shop;
   const { ids } = links.listKeys;
   return lists.current.map(({ draft: _, ...list }) => ({
     ...list,

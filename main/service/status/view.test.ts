@@ -6,7 +6,7 @@ import type { SiteFile } from '../../../shared/domain/site';
 import { localized } from '../../../shared/i18n/messages';
 import { GOOD_REPORT } from '../../../shared/testing/kioskReport';
 import type { EngineView } from '../../core/engine';
-import { Tickets } from '../../core/tickets';
+import { ShopState } from '../../core/tickets';
 import { fakeEnrolment, fakeKey } from '../../core/tickets/fixtures';
 import { AddressBook } from '../../io/mesh/addresses';
 import { Keyring } from '../../io/site/keyring';
@@ -115,7 +115,7 @@ describe('the list of kiosks', () => {
       self: site.kiosks[0]!,
       addresses: new AddressBook(site, 1),
       keyring: makeKeyring(),
-      roster: new Tickets().roster,
+      roster: new ShopState().roster,
       reports: { get: (kiosk) => (kiosk === 2 ? { ...GOOD_REPORT, printer: { label: 'Office', state: 'out_of_paper' } } : null) },
       msSinceHeard: (kiosk) => (kiosk === 3 ? 185_000 : null),
       problem: null,
@@ -170,7 +170,7 @@ describe('the list of kiosks', () => {
   });
 
   it('says who enrolled a kiosk, and whether it is joining or stolen', () => {
-    const { roster } = new Tickets();
+    const { roster } = new ShopState();
     const [third, fourth, fifth] = [fakeEnrolment(3, 'third', 2), fakeEnrolment(4, 'fourth', 3), fakeEnrolment(5, 'fifth', 2)];
     roster.enrol({ ...fourth, clerk: 'mia', at: 7 }, true, 2);
     roster.add([{ enrolment: fifth.enrolment, state: 'stolen' }], 3);

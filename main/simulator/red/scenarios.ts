@@ -6,7 +6,7 @@
 import { expect } from 'vitest';
 import { ZERO_BALLOT } from '../../../shared/ballot';
 import type { Value } from '../../core/formats/values';
-import { Tickets } from '../../core/tickets';
+import { ShopState } from '../../core/tickets';
 import { batch, bootstrap, buy, event, fakeEnrolment } from '../../core/tickets/fixtures';
 import { fakeDigests, fakeList } from '../../core/tickets/testing/lists';
 import { Model } from '../../core/tickets/testing/model';
@@ -125,8 +125,8 @@ export function stealKioskWithReserve(): void {
 }
 
 export function enrolAtStolenKiosk(): void {
-  const [tickets, model] = [new Tickets(), new Model()];
-  const apply = (value: Value) => model.check(tickets.applied + 1, value, tickets.apply(tickets.applied + 1, value));
+  const [shop, model] = [new ShopState(), new Model()];
+  const apply = (value: Value) => model.check(shop.applied + 1, value, shop.apply(shop.applied + 1, value));
   const stamp = { kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
   apply(bootstrap(event('match', 10)));
   apply(batch({ ...stamp, requestId: 'pair', op: 'enrol', ...fakeEnrolment(20, 'honest', 1) }));
@@ -160,7 +160,7 @@ export function cutPowerAfterSettle(): void {
     const site = openSite(seed, { keep: 10 });
     site.run(2_000);
     site.onApplied = (kiosk) => {
-      if (kiosk !== 3 || site.kiosk(3).tickets.reserves.open.some((reserve) => reserve.kiosk === 3)) return;
+      if (kiosk !== 3 || site.kiosk(3).shop.reserves.open.some((reserve) => reserve.kiosk === 3)) return;
       site.onApplied = () => {};
       site.runLater(0, () => restartOffline(site, 3));
     };
@@ -304,8 +304,8 @@ export function sellAroundList(): void {
 
 /** Another log has refunded ticket 1 of a sale that both have, sold and refunded it again, and admitted ticket 2. The reference model watches. */
 export function handInRefunds(): void {
-  const [tickets, model] = [new Tickets(), new Model()];
-  const apply = (value: Value) => model.check(tickets.applied + 1, value, tickets.apply(tickets.applied + 1, value));
+  const [shop, model] = [new ShopState(), new Model()];
+  const apply = (value: Value) => model.check(shop.applied + 1, value, shop.apply(shop.applied + 1, value));
   const stamp = { kiosk: 1, clerk: 'ann', at: 0 };
   const reversal = { ...stamp, ticketIndexes: [0], status: 'void' as const, shift: null, approver: null, reason: null };
   const handIn = (requestId: string, id: string, numbers: number[]) => {
@@ -338,8 +338,8 @@ export function handInRefunds(): void {
 
 /** Sells two season tickets, although one of the games has only one place. The reference model watches. */
 export function sellSeasonTickets(): void {
-  const [tickets, model] = [new Tickets(), new Model()];
-  const apply = (value: Value) => model.check(tickets.applied + 1, value, tickets.apply(tickets.applied + 1, value));
+  const [shop, model] = [new ShopState(), new Model()];
+  const apply = (value: Value) => model.check(shop.applied + 1, value, shop.apply(shop.applied + 1, value));
   const stamp = { kiosk: 1, clerk: 'ann', issued: 0, at: 0 };
   const terms = { id: 'season', name: 'Season', price: 2_000, tickets: [{ category: 'adult', n: 1 }], events: ['match', 'final'] };
   apply(bootstrap(event('match', 10), event('final', 1)));

@@ -23,7 +23,7 @@ const POOL = 'main/core/tickets/pool.ts';
 const RESERVES = 'main/core/tickets/reserves.ts';
 const ROSTER = 'main/core/tickets/roster.ts';
 const SALES = 'main/core/tickets/sales.ts';
-const TICKETS = 'main/core/tickets/tickets.ts';
+const SHOP_STATE = 'main/core/tickets/shopState.ts';
 
 const USED_TWICE = /should be refused as already_used|got .*"reason":"not_inside"|cancel should be refused as printed|"used":\[\{/;
 /** Matches the errors raised when the product and the model disagree about which tickets are on hold, and so about how many are left. */
@@ -77,7 +77,7 @@ const ENGINE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'makes a command that stops release 0.4.0 before the update is finished',
-    patches: [patch(TICKETS, 'mayStopVersion1(this, command)', 'false')],
+    patches: [patch(SHOP_STATE, 'mayStopVersion1(this, command)', 'false')],
     scenario: ({ releaseLongHold }) => releaseLongHold(1),
     caughtBy: /before the update is finished/,
   },
@@ -232,7 +232,7 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'sells after the end, and never ends a hold',
-    patches: [patch(TICKETS, 'this.inventory.setTime(now);', '')],
+    patches: [patch(SHOP_STATE, 'this.inventory.setTime(now);', '')],
     faults: { otherRequestChance: 1 },
     caughtBy: anyOf(/should be refused as closed/, HOLD_IGNORED),
   },
@@ -267,7 +267,7 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'forgets refusals',
-    patches: [patch(TICKETS, '?? this.recentResults.find(id, this.slot)', '')],
+    patches: [patch(SHOP_STATE, '?? this.recentResults.find(id, this.slot)', '')],
     caughtBy: /should be a duplicate|one answer/,
   },
   {
@@ -278,7 +278,7 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'gives out the ids of lost sales again',
-    patches: [patch(TICKETS, 'this.logTags.add(slot, value.tag);', '')],
+    patches: [patch(SHOP_STATE, 'this.logTags.add(slot, value.tag);', '')],
     scenario: (scenarios) => scenarios.sellAfterRecovery(),
     caughtBy: /buy should succeed.*"sale":"\d+\.1\.r/,
   },
@@ -431,7 +431,7 @@ const OFFLINE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'forgets a page that it has printed offline if one of its tickets is refunded',
-    patches: [patch('main/core/tickets/ledger.ts', ', ...listFollowUps(this.state(), commands[0]!)', '')],
+    patches: [patch('main/core/tickets/ledger.ts', ', ...listFollowUps(this.shop(), commands[0]!)', '')],
     scenario: (scenarios) => scenarios.printAroundRefund(),
     caughtBy: /two originals/,
   },
@@ -443,7 +443,7 @@ const OFFLINE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'lets any kiosk print originals and cancel',
-    patches: [patch(TICKETS, 'const members = own ?', 'const members = false ?')],
+    patches: [patch(SHOP_STATE, 'const members = own ?', 'const members = false ?')],
     caughtBy: /model: (print|cancel)/,
   },
   {
@@ -589,7 +589,7 @@ const KEY_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'gives the vote back to an incarnation that was replaced',
-    patches: [patch(TICKETS, 'return holders.at(-1)', 'return false && holders.at(-1)')],
+    patches: [patch(SHOP_STATE, 'return holders.at(-1)', 'return false && holders.at(-1)')],
     scenario: ({ returnReplacedVoter }) => returnReplacedVoter(1),
     caughtBy: /the replaced incarnation votes/,
   },

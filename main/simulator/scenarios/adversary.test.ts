@@ -6,7 +6,7 @@ import { CUT_OFF_MS } from '../../core/engine/health/progress';
 import { FREE_EPOCHS } from '../../core/formats/epochs';
 import type { Message } from '../../core/formats/messages';
 import { commandsIn, type Value } from '../../core/formats/values';
-import { Tickets } from '../../core/tickets';
+import { ShopState } from '../../core/tickets';
 import { fakeEnrolment } from '../../core/tickets/fixtures';
 import { ALPHA } from '../../paxos';
 import { addManager, claimToBeAhead, FORGED, listAttacks, toBatch } from '../attacks';
@@ -32,7 +32,7 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
   it('keeps its data if he tells the truth, and takes nothing after the entry that revokes him', () => {
     const attack = open();
     attack.givePages([...attack.listMissed(), toBatch(addManager(1))]);
-    expect(attack.kiosk.tickets.clerks.size).toBe(0);
+    expect(attack.kiosk.shop.clerks.size).toBe(0);
     attack.reunite();
     expect(attack.hasStartedOver).toBe(false);
   });
@@ -68,20 +68,20 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
   it('takes no true log with a false end from a key that he has planted, after he has made it set its data aside', () => {
     const attack = open();
     const { site, kiosk } = attack;
-    const plant = (state: Tickets) => {
-      while (state.applied < site.checker.length + 20) state.apply(state.applied + 1, { kind: 'no-op' });
+    const plant = (shop: ShopState) => {
+      while (shop.applied < site.checker.length + 20) shop.apply(shop.applied + 1, { kind: 'no-op' });
       const enrol = { ...asThief(attack, { op: 'enrol', ...fakeEnrolment(KEYS.unknown, 'planted', 1) }), kiosk: 1 };
-      state.apply(state.applied + 1, toBatch({ ...enrol, issued: state.applied }));
-      return state;
+      shop.apply(shop.applied + 1, toBatch({ ...enrol, issued: shop.applied }));
+      return shop;
     };
-    attack.giveSnapshot(plant(new Tickets(kiosk.tickets.snapshot())));
+    attack.giveSnapshot(plant(new ShopState(kiosk.shop.snapshot())));
     expect(kiosk.loadKeyring().stateOf(KEYS.unknown)).toBe('known');
     site.crash(ABSENT);
     site.wipe(ABSENT, true);
     site.start(ABSENT);
     attack.key = 'unknown';
     attack.link();
-    attack.giveSnapshot(new Tickets(site.kiosk(1).tickets.snapshot()));
+    attack.giveSnapshot(new ShopState(site.kiosk(1).shop.snapshot()));
     expect(kiosk.stopped).toBe('it was deceived');
   });
 
@@ -147,19 +147,19 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
 
   it('refuses a snapshot that would stop it at every start', () => {
     const attack = open();
-    const state = new Tickets(attack.kiosk.tickets.snapshot());
-    state.apply(state.applied + 1, { kind: 'no-op' });
-    Object.assign(state, { version: 1_000 });
-    attack.giveSnapshot(state);
+    const shop = new ShopState(attack.kiosk.shop.snapshot());
+    shop.apply(shop.applied + 1, { kind: 'no-op' });
+    Object.assign(shop, { version: 1_000 });
+    attack.giveSnapshot(shop);
     expect(attack.received).toContainEqual(expect.objectContaining({ t: 'snapshot-request' }));
-    expect(attack.kiosk.tickets.applied).toBe(state.applied - 1);
+    expect(attack.kiosk.shop.applied).toBe(shop.applied - 1);
   });
 
   it('does not resend after a restart a request that he made in its name', () => {
     const attack = open();
     const { site, kiosk, self } = attack;
     const command = { ...asThief(attack, { op: 'change', change: { kind: 'add', kiosk: self.node } }), kiosk: ABSENT };
-    const entries = [{ slot: kiosk.tickets.applied + 2, value: toBatch(command) }];
+    const entries = [{ slot: kiosk.shop.applied + 2, value: toBatch(command) }];
     attack.send({ t: 'accept', ballot: { round: 1, priority: 9, ...self }, commitIndex: 1, entries });
     site.run(100);
     site.crash(ABSENT);
@@ -191,22 +191,22 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
         records.flatMap((record) => (record.t === 'accept' || record.t === 'learn' ? [[record.slot, record.value]] : [])),
       );
       const values = [...log.values(), toBatch(addManager(1)), falseEpoch(attack)];
-      const state = new Tickets();
-      for (const value of values) state.apply(state.applied + 1, value);
+      const shop = new ShopState();
+      for (const value of values) shop.apply(shop.applied + 1, value);
       attack.link();
       const epochs = claimToBeAhead(site.kiosk(1).engine!.peers.epochs);
       attack.send({ t: 'epochs', ...epochs, savedKeyCount: 0, hasLeader: true, wantsResponse: false });
-      if (means === 'pages') attack.givePages(values.slice(kiosk.tickets.applied));
-      else attack.giveSnapshot(state);
-      expect(kiosk.tickets.clerks.size).toBe(0);
+      if (means === 'pages') attack.givePages(values.slice(kiosk.shop.applied));
+      else attack.giveSnapshot(shop);
+      expect(kiosk.shop.clerks.size).toBe(0);
       // In the morning, one member is switched on before the others.
       for (const other of [2, 3, 4]) site.crash(other);
       site.heal();
       site.run(5_000);
       for (const other of [2, 3, 4]) site.start(other);
       sell(site, 1);
-      waitUntil(site, () => kiosk.tickets.hash === site.kiosk(1).tickets.hash);
-      expect([attack.listForgeries(), site.kiosk(1).tickets.clerks.size]).toEqual([[], 0]);
+      waitUntil(site, () => kiosk.shop.hash === site.kiosk(1).shop.hash);
+      expect([attack.listForgeries(), site.kiosk(1).shop.clerks.size]).toEqual([[], 0]);
     });
   });
 });
@@ -313,18 +313,18 @@ it('a member that uses up the epochs leaves a site that can still revoke keys, a
   execute(site, 1, { op: 'change', change: { kind: 'remove', kiosk: 5 } });
   awaitConvergence(site);
   // Pretend that the site has had these epochs, and that the kiosks have told each other.
-  const epochs = new Array(FREE_EPOCHS).fill(site.kiosk(1).tickets.epochs.at(-1));
+  const epochs = new Array(FREE_EPOCHS).fill(site.kiosk(1).shop.epochs.at(-1));
   for (const kiosk of site.kiosks.values()) {
-    const { applied } = kiosk.tickets;
+    const { applied } = kiosk.shop;
     for (const { identity: from } of site.kiosks.values())
       kiosk.engine!.peers.receive(from, { t: 'epochs', applied, epochs, savedKeyCount: 5, hasLeader: true, wantsResponse: false });
-    kiosk.tickets.epochs = epochs;
+    kiosk.shop.epochs = epochs;
   }
   const refusal = { ok: false, said: { code: 'too_many_changes' } };
   execute(site, 1, { op: 'stolen', kiosks: [4] });
   waitUntil(site, () => !site.view(1).members.some(({ node }) => node === 4) && site.view(1).areMembersEffective);
   execute(site, 1, { op: 'change', change: { kind: 'retire', kiosk: 3 } });
-  const { length } = site.kiosk(1).tickets.epochs;
+  const { length } = site.kiosk(1).shop.epochs;
   const changes = [
     { kind: 'remove', kiosk: 5 },
     { kind: 'add', kiosk: 5 },
@@ -333,7 +333,7 @@ it('a member that uses up the epochs leaves a site that can still revoke keys, a
   for (const change of changes) expect(awaitResult(site, site.submit(1, { op: 'change', change }))).toMatchObject(refusal);
   execute(site, 1, { op: 'change', change: { kind: 'retire', kiosk: 3 } });
   sell(site, 1);
-  expect(site.kiosk(1).tickets.epochs).toHaveLength(length);
+  expect(site.kiosk(1).shop.epochs).toHaveLength(length);
 });
 
 describe.each([
@@ -413,7 +413,7 @@ it.each<CommandBody>([
     requestId: FORGED,
     kiosk: 2,
     clerk: 'operator',
-    issued: leader.tickets.applied,
+    issued: leader.shop.applied,
     at: 0,
   };
   leader.input({ type: 'message', from: site.kiosk(3).identity, message: { t: 'forward', commands: [command], applied: 1, origin: 2 } });
@@ -421,7 +421,7 @@ it.each<CommandBody>([
   execute(site, 1, revoking);
   site.start(4);
   site.run(3_000);
-  expect(leader.tickets.members.map(({ node }) => node)).toEqual([1, 2]);
+  expect(leader.shop.members.map(({ node }) => node)).toEqual([1, 2]);
 });
 
 it('the leader proposes nothing that a thief has queued, once it knows of the theft', () => {
@@ -437,7 +437,7 @@ it('the leader proposes nothing that a thief has queued, once it knows of the th
   send(addManager(2));
   leader.markStolen(3);
   site.run(500);
-  expect([leader.tickets.venueSettings!.place, leader.tickets.clerks.size]).toEqual(['Mine', 0]);
+  expect([leader.shop.venueSettings!.place, leader.shop.clerks.size]).toEqual(['Mine', 0]);
 });
 
 it('a follower does not relay commands back to the leader that sent them before its election', () => {
@@ -466,14 +466,14 @@ it('the leader blames a relay for a command in a false name, but not for an orig
   expect(blamed).toEqual([]);
   forward(relay.id);
   site.run(500);
-  expect([blamed, leader.tickets.clerks.size]).toEqual([[relay.id], 0]);
+  expect([blamed, leader.shop.clerks.size]).toEqual([[relay.id], 0]);
 });
 
 it('a kiosk refuses a snapshot that has another kiosk without another epoch, even if the site has had no epoch yet', () => {
   const site = openSite(1);
   sell(site, 2);
-  const { tickets, engine } = site.kiosk(2);
-  const state = new Tickets(tickets.snapshot());
+  const { shop, engine } = site.kiosk(2);
+  const state = new ShopState(shop.snapshot());
   expect([state.epochs, engine!.peers.acceptsSnapshot(state, 3)]).toEqual([[], true]);
   const body = { op: 'enrol', ...fakeEnrolment(99, 'own', 3) } as const;
   state.apply(state.applied + 1, toBatch({ ...body, requestId: FORGED, kiosk: 3, clerk: 'operator', issued: state.applied, at: 0 }));

@@ -6,7 +6,7 @@ import { CUT_OFF_MS } from '../../core/engine/health/progress';
 import { NO_MAJORITY_MS } from '../../core/engine/proposals/pendingRequests';
 import type { Message } from '../../core/formats/messages';
 import { commandsIn, type Value } from '../../core/formats/values';
-import { Tickets } from '../../core/tickets';
+import { ShopState } from '../../core/tickets';
 import { fakeEnrolment, recovery } from '../../core/tickets/fixtures';
 import { ALPHA } from '../../paxos';
 import { toSnapshotPage } from '../../paxos/snapshots';
@@ -46,9 +46,9 @@ export class Attack {
     site.onSent = (_, to, message) => to === KEYS[key] && this.received.push(message);
     for (const { keyring } of site.kiosks.values()) keyring.add([{ ...this.findMachine('left-behind'), state: 'left_behind' }]);
     for (const kiosk of site.kiosks.values()) kiosk.savedKeyring = kiosk.keyring.serialize();
-    waitUntil(site, () => site.kiosk(ABSENT).tickets.reserves.open.length === 7);
+    waitUntil(site, () => site.kiosk(ABSENT).shop.reserves.open.length === 7);
     for (const kiosk of [ABSENT, 6, 7, 8, 9]) site.crash(kiosk);
-    const without = site.kiosk(1).tickets.reserves.open.flatMap(({ id, kiosk }) => (kiosk === KEYS.retired ? [id] : []));
+    const without = site.kiosk(1).shop.reserves.open.flatMap(({ id, kiosk }) => (kiosk === KEYS.retired ? [id] : []));
     execute(site, 1, { op: 'stolen', kiosks: [KEYS.stolen, KEYS['stolen spare']] });
     waitUntil(site, () => site.view(1).members.length === 6 && site.view(1).areMembersEffective);
     execute(site, 1, { op: 'change', change: { kind: 'retire', kiosk: KEYS.retired }, without });
@@ -95,14 +95,14 @@ export class Attack {
 
   /** Gives the victim these values as its next slots, for as long as it takes them. */
   givePages(values: readonly Value[]): void {
-    const first = this.kiosk.tickets.applied + 1;
+    const first = this.kiosk.shop.applied + 1;
     const entries = values.map((value, index) => ({ slot: first + index, ballot: { round: 1, priority: 0, ...this.self }, value }));
     for (const _ of values) this.send({ t: 'log-page', entries, commitIndex: entries.at(-1)!.slot });
   }
 
   /** Offers the victim a snapshot of this state, and sends all its parts. */
-  giveSnapshot(state: Tickets): void {
-    const snapshot = state.snapshot();
+  giveSnapshot(shop: ShopState): void {
+    const snapshot = shop.snapshot();
     this.send({ t: 'log-page', entries: [], commitIndex: snapshot.slot, base: snapshot.slot });
     for (const [part, { bytes }] of snapshot.parts.entries()) this.send(toSnapshotPage(snapshot, part, 0, bytes.length) as Message);
     this.site.run(200);
@@ -110,7 +110,7 @@ export class Attack {
 
   /** Returns the true entries that the victim has missed. */
   listMissed(): Value[] {
-    return [...this.log].filter(([slot]) => slot > this.kiosk.tickets.applied).map(([, value]) => value);
+    return [...this.log].filter(([slot]) => slot > this.kiosk.shop.applied).map(([, value]) => value);
   }
 
   /** Says everything, in an order that depends on the seed. */
@@ -147,7 +147,7 @@ export class Attack {
     const isBack = () => {
       if (kiosk.stopped !== null && !mustStartOver()) site.wipe(victim, true);
       if (!mustStartOver()) site.start(victim);
-      return kiosk.engine?.canPropose === true && kiosk.tickets.hash === site.kiosk(honest).tickets.hash;
+      return kiosk.engine?.canPropose === true && kiosk.shop.hash === site.kiosk(honest).shop.hash;
     };
     if (site.runUntil(() => isBack() || mustStartOver(), 20_000) && !mustStartOver()) {
       // It may lead now, and so be the first to apply the sale. The checker must see that.
@@ -229,24 +229,24 @@ export function passOnFalseTheft(key: Key): void {
   site.heal();
   site.start(ABSENT);
   site.run(10_000);
-  expect(site.kiosk(1).tickets.roster.isStolen(3), 'a false theft is passed on').toBe(false);
+  expect(site.kiosk(1).shop.roster.isStolen(3), 'a false theft is passed on').toBe(false);
   expect(attack.kiosk.stopped).toBe('it was deceived');
 }
 
 /** The thief offers the true epochs and one of his own, with a state in which he was never revoked. Returns whether that is taken. */
 export function offerSnapshotWithoutRevocation(
   key: Key,
-  alterEpochs: (epochs: Tickets['epochs']) => Tickets['epochs'] = (all) => all,
+  alterEpochs: (epochs: ShopState['epochs']) => ShopState['epochs'] = (all) => all,
 ): boolean {
   const attack = meetThief(key);
-  const state = new Tickets(attack.site.kiosk(1).tickets.snapshot());
-  Object.assign(state, { membership: [...attack.kiosk.tickets.memberships], epochs: alterEpochs(state.epochs) });
-  Object.assign(state.roster, { current: structuredClone(attack.kiosk.tickets.roster.state()) });
-  state.apply(state.applied + 1, toBatch({ ...asThief(attack, { op: 'stolen', kiosks: [4] }), issued: state.applied }));
-  const { applied } = attack.kiosk.tickets;
-  attack.giveSnapshot(state);
+  const shop = new ShopState(attack.site.kiosk(1).shop.snapshot());
+  Object.assign(shop, { membership: [...attack.kiosk.shop.memberships], epochs: alterEpochs(shop.epochs) });
+  Object.assign(shop.roster, { current: structuredClone(attack.kiosk.shop.roster.state()) });
+  shop.apply(shop.applied + 1, toBatch({ ...asThief(attack, { op: 'stolen', kiosks: [4] }), issued: shop.applied }));
+  const { applied } = attack.kiosk.shop;
+  attack.giveSnapshot(shop);
   expect(attack.received).toContainEqual(expect.objectContaining({ t: 'snapshot-request' }));
-  return attack.kiosk.tickets.applied > applied;
+  return attack.kiosk.shop.applied > applied;
 }
 
 /** Offers a kiosk that has missed a theft a recovery by the thief, in a page and in a snapshot. Returns whether it has taken either. */
@@ -254,13 +254,13 @@ export function offerFalseRecovery(): boolean {
   const attack = meetThief('stolen');
   const { kiosk, self } = attack;
   const value = { ...recovery(), members: [{ ...kiosk.member, ...self }] };
-  const state = new Tickets(kiosk.tickets.snapshot());
-  state.apply(state.applied + 1, value);
+  const shop = new ShopState(kiosk.shop.snapshot());
+  shop.apply(shop.applied + 1, value);
   // Otherwise the snapshot would be refused because it revokes its sender.
-  expect(state.roster.stateOf(self.node)).toBe('known');
+  expect(shop.roster.stateOf(self.node)).toBe('known');
   attack.givePages([value]);
-  attack.giveSnapshot(state);
-  return kiosk.tickets.memberships.some(({ kind }) => kind === 'recovery');
+  attack.giveSnapshot(shop);
+  return kiosk.shop.memberships.some(({ kind }) => kind === 'recovery');
 }
 
 /** A leader is cut off while it could give a kiosk its vote back. The others end that request with `op`, and then the old leader returns. */
@@ -311,7 +311,7 @@ export function endAdditionWithoutLeader(op: 'change' | 'cancel' | 'stolen'): vo
   site.start(4);
   site.run(3_000);
   expect(
-    leader.tickets.memberships.map(({ members }) => members.length),
+    leader.shop.memberships.map(({ members }) => members.length),
     'the votes',
   ).toEqual([4, 3]);
   sell(site, 1);

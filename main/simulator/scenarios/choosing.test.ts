@@ -170,7 +170,7 @@ slowIt('all messages of three elections and two restarts, repeated some snapshot
     kiosks.map((kiosk) => {
       const { role, ballot, leader, members } = site.view(kiosk);
       const promiseCount = site.kiosk(kiosk).disk.records.filter(({ t }) => t === 'promise').length;
-      return { role, ballot, leader, members, promises: promiseCount, events: site.kiosk(kiosk).tickets.events() };
+      return { role, ballot, leader, members, promises: promiseCount, events: site.kiosk(kiosk).shop.events() };
     });
   const stateBefore = readState();
   const { length } = site.checker;

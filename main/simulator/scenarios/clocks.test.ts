@@ -31,7 +31,7 @@ describe.each(SEEDS)('clocks, seed %i', (seed) => {
     execute(site, 1, { op: 'event', action: { kind: 'change', event: 'demo', salesEnd } });
     site.run(10_000);
     expect(awaitResult(site, site.buy(3, 1))).toMatchObject({ ok: true });
-    const isClosed = (kiosk: number) => !site.kiosk(kiosk).tickets.events()[0]!.open;
+    const isClosed = (kiosk: number) => !site.kiosk(kiosk).shop.events()[0]!.open;
     waitUntil(site, () => [1, 2, 3].every(isClosed), 20_000);
     expect(awaitResult(site, site.buy(3, 1))).toMatchObject({ ok: false, reason: 'closed' });
   });
@@ -58,7 +58,7 @@ describe.each(sample([-70 * YEAR_MS, -10 * YEAR_MS, -YEAR_MS, -13 * HOUR_MS, 13 
       for (const id of [healthy, wrong, healthy, healthy]) {
         site.run(3_000);
         expect(awaitResult(site, site.buy(id, 1), 1_500)).toMatchObject({ ok: true });
-        expect(Math.abs(site.kiosk(id).tickets.now - EPOCH_MS - site.now)).toBeLessThan(5_000);
+        expect(Math.abs(site.kiosk(id).shop.now - EPOCH_MS - site.now)).toBeLessThan(5_000);
       }
       expect(site.leader()).toBe(healthy);
       expect(site.view(healthy).clockDispute?.wrong).toEqual(isPossible ? [] : [wrong]);
@@ -102,8 +102,8 @@ it.each([1, 2])('a refund needs a manager while kiosk %i is a week slow, and onl
   site.awaitLeader();
   site.run(2_000);
   for (const id of [1, 2]) {
-    const { tickets, engine } = site.kiosk(id);
-    const session = createSession(tickets, { engine: engine! });
+    const { shop, engine } = site.kiosk(id);
+    const session = createSession(shop, { engine: engine! });
     await session.signIn('ann', '4711');
     expect(await session.authorize({ op: 'void', sale }, null)).toMatchObject({ needs: 'clerks', said: { code: 'refund_in_doubt' } });
   }
@@ -137,7 +137,7 @@ it('the reserves are lent again after a wrong clock had ended all sales', () => 
     [0, 3],
   ] as const) {
     for (const kiosk of site.kiosks.values()) kiosk.wallClockErrorMs = errorMs;
-    waitUntil(site, () => site.kiosk(1).tickets.reserves.open.length === reserveCount);
+    waitUntil(site, () => site.kiosk(1).shop.reserves.open.length === reserveCount);
     site.run(1_000);
   }
   site.isolate(3, true);
@@ -153,7 +153,7 @@ it('four months of break pass without a question', () => {
     site.kiosk(id).wallClockErrorMs = YEAR_MS / 3;
     site.start(id);
   }
-  waitUntil(site, () => site.kiosk(1).tickets.events()[0]!.ended === true, 3_000);
+  waitUntil(site, () => site.kiosk(1).shop.events()[0]!.ended === true, 3_000);
   expect([1, 2, 3].map((id) => site.view(id).clockDispute)).toEqual([null, null, null]);
 });
 

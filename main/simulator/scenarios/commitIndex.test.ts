@@ -14,12 +14,12 @@ it.each<[string, (site: Site, sale: string) => unknown]>([
   const site = openSite(1);
   const { sale } = sell(site, 1);
   site.run(1_000);
-  const before = site.kiosk(1).tickets.applied;
+  const before = site.kiosk(1).shop.applied;
   act(site, sale);
   site.run(10 * TICK_MS);
   for (const id of KIOSKS) restartOffline(site, id);
   site.run(TICK_MS);
-  expect(KIOSKS.map((id) => site.kiosk(id).tickets.applied)).toEqual(KIOSKS.map(() => before + 1));
+  expect(KIOSKS.map((id) => site.kiosk(id).shop.applied)).toEqual(KIOSKS.map(() => before + 1));
 });
 
 it.each(SEEDS)('a busy site does not write its commit index for each entry, with a vote or without: seed %i', (seed) => {
@@ -32,6 +32,6 @@ it.each(SEEDS)('a busy site does not write its commit index for each entry, with
     site.buy(KIOSKS[count % 3]!);
     site.run(TICK_MS / 5);
   }
-  expect(site.kiosk(4).tickets.applied).toBeGreaterThan(50);
+  expect(site.kiosk(4).shop.applied).toBeGreaterThan(50);
   for (const [index, count] of countWrites().entries()) expect(count - before[index]!).toBeLessThanOrEqual(3);
 });

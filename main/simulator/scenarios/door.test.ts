@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { commandsIn } from '../../core/formats/values';
-import { Tickets } from '../../core/tickets';
+import { ShopState } from '../../core/tickets';
 import { MESSAGE_BYTES_MAX } from '../../io/mesh/settings';
 import { releaseLongHold, submitInvalidCommand } from './door';
 import { awaitResult, leaderFirst, openSite, SEEDS, sell } from './harness';
@@ -31,14 +31,14 @@ it('large commands are forwarded in messages that a link can carry, and one that
 it('a kiosk that cannot apply an entry names its slot, and one that has only accepted it is not recovered', () => {
   const site = openSite(1);
   const { slot } = sell(site, 1);
-  const { apply } = Tickets.prototype;
+  const { apply } = ShopState.prototype;
   const [leader] = leaderFirst(site);
   const { engine } = site.kiosk(leader);
   site.isolate(leader);
   const request = site.buy(leader, 1, 'fatal');
   site.run(100);
   engine!.rehearseRecovery();
-  vi.spyOn(Tickets.prototype, 'apply').mockImplementation(function (this: Tickets, ...entry) {
+  vi.spyOn(ShopState.prototype, 'apply').mockImplementation(function (this: ShopState, ...entry) {
     if (commandsIn(entry[1]).some(({ requestId }) => requestId === 'fatal')) throw new Error('a bug');
     return apply.call(this, ...entry);
   });

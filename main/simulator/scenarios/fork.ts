@@ -31,7 +31,7 @@ export interface Fork {
 /** Gives a stopped kiosk committed sales that only it has, as if the other disks of their majority had lost them. */
 function forkLog(site: Site, id: number, count: number): void {
   const kiosk = site.kiosk(id);
-  const { applied } = kiosk.tickets;
+  const { applied } = kiosk.shop;
   const ballot = { round: 1, priority: 0, ...site.kiosk(1).identity };
   kiosk.isExposed = true;
   for (let slot = applied + 1; slot <= applied + count; slot += 1)
@@ -56,11 +56,11 @@ export function meetFork(seed: number, { voters, forked, off, length, hasEpoch =
   const alarms = new Set<string>();
   site.onAlarm = (at, blamed) => alarms.add(`${at} ${blamed}`);
   for (const id of forked) site.kiosk(id).input({ type: 'tick' });
-  const hashes = forked.map((id) => site.kiosk(id).tickets.hash);
+  const hashes = forked.map((id) => site.kiosk(id).shop.hash);
   const sales = running.map((id) => site.buy(id));
   site.run(NOTICE_MS);
   expect(
-    forked.map((id) => site.kiosk(id).tickets.hash),
+    forked.map((id) => site.kiosk(id).shop.hash),
     'the forked logs, which must neither grow nor be replaced',
   ).toEqual(hashes);
   for (const alarm of alarms) {
@@ -101,7 +101,7 @@ export function settleForkFromBehind(seed: number): void {
   for (const id of [1, 2]) site.start(id);
   site.run(NOTICE_MS);
   site.start(3);
-  expect(site.kiosk(3).tickets.applied).toBeLessThan(site.kiosk(2).tickets.applied);
+  expect(site.kiosk(3).shop.applied).toBeLessThan(site.kiosk(2).shop.applied);
   site.run(NOTICE_MS);
   expect(site.kiosk(1).stopped ?? 'runs', 'the outvoted kiosk').toContain('sold twice');
   sell(site, 2);
@@ -112,15 +112,15 @@ export function settleForkFromBehind(seed: number): void {
  * @param inFlight how many slots it proposes before it applies them
  */
 export function importLongerFork(inFlight: number): void {
-  const tickets = bootstrapSite(event('match', 100));
+  const shop = bootstrapSite(event('match', 100));
   const proposed: Value[] = [];
   const leadership = {
     isAnyProposed: (predicate: (value: Value) => boolean) => proposed.some(predicate),
     get nextSlot() {
-      return tickets.applied + proposed.length + 1;
+      return shop.applied + proposed.length + 1;
     },
   };
-  const deps = { replica: { leadership }, tickets: () => tickets, statuses: { clusterTime: { now: 0 } } };
+  const deps = { replica: { leadership }, shop: () => shop, statuses: { clusterTime: { now: 0 } } };
   const batcher = new Batcher(deps as never, () => {});
   const { items: _, ...fields } = buy('import', '1 match');
   // The first is the id that a buy would get behind these four imports, in their own slot.
@@ -130,8 +130,8 @@ export function importLongerFork(inFlight: number): void {
   for (let round = 0; round < 12; round += 1) {
     batcher.enqueue(buy(`buy-${round}`, '1 match'), 0);
     proposed.push(batcher.nextProposal()!.value);
-    if (proposed.length === inFlight) for (const value of proposed.splice(0)) tickets.apply(tickets.applied + 1, value);
+    if (proposed.length === inFlight) for (const value of proposed.splice(0)) shop.apply(shop.applied + 1, value);
   }
-  const ids = Array.from({ length: tickets.sales.count }, (_, row) => formatSaleId(tickets.sales.read(row)));
+  const ids = Array.from({ length: shop.sales.count }, (_, row) => formatSaleId(shop.sales.read(row)));
   expect(new Set(ids).size, 'the sales with an id of their own').toBe(12 + imported.length);
 }

@@ -4,7 +4,7 @@ import { createEvent } from '../reserveRun';
 import type { Site } from '../site';
 import { awaitResult, openSite } from './harness';
 
-const reserves = (site: Site) => site.kiosk(1).tickets.reserves;
+const reserves = (site: Site) => site.kiosk(1).shop.reserves;
 
 function openSiteWithEvents(initialMembers: number, eventCount: number, capacity: number, keep: number): Site {
   const site = openSite(1, { initialMembers, capacity, keep });
@@ -49,7 +49,7 @@ describe('an idle site writes nothing', () => {
     const site = openSiteWithEvents(3, 1, 1_000, 10);
     site.lockOut(1, 3);
     checkIdle(site);
-    expect(site.kiosk(1).tickets.events()[0]).toMatchObject({ heldBack: 10 });
+    expect(site.kiosk(1).shop.events()[0]).toMatchObject({ heldBack: 10 });
   });
 });
 

@@ -65,7 +65,7 @@ describe.each(SEEDS)('votes and retirements, seed %i', (seed) => {
 
   it('a kiosk that was retired while it was off is told so, and leaves its reserve alone', () => {
     const site = openSite(seed, { keep: 5 });
-    waitUntil(site, () => site.kiosk(3).tickets.reserves.open.length === 3);
+    waitUntil(site, () => site.kiosk(3).shop.reserves.open.length === 3);
     site.run(500);
     site.crash(3);
     execute(site, 1, { op: 'change', change: { kind: 'retire', kiosk: 3 } });
@@ -87,7 +87,7 @@ describe.each(SEEDS)('kiosks without a vote, seed %i', (seed) => {
       listMembers(site),
       site
         .kiosk(1)
-        .tickets.reserves.open.map(({ kiosk }) => kiosk)
+        .shop.reserves.open.map(({ kiosk }) => kiosk)
         .sort(),
     ]).toEqual([
       [1, 2, 3],

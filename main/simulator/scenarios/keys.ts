@@ -66,13 +66,13 @@ export function returnReplacedVoter(seed: number): void {
   const { disk, member } = kiosk;
   site.wipe(3, true);
   site.start(3);
-  waitUntil(site, () => site.kiosk(1).tickets.isMember(kiosk.member.incarnation) && site.checker.inForce);
+  waitUntil(site, () => site.kiosk(1).shop.isMember(kiosk.member.incarnation) && site.checker.inForce);
   site.crash(3);
   kiosk.wipe(member.incarnation, true);
   kiosk.disk = { ...disk, original: false };
   site.start(3);
   site.changeMembership(1, 'add', 3);
   site.run(10_000);
-  expect(site.kiosk(1).tickets.isMember(member.incarnation), 'the replaced incarnation votes').toBe(false);
+  expect(site.kiosk(1).shop.isMember(member.incarnation), 'the replaced incarnation votes').toBe(false);
   expect(kiosk.engine!.fences.reason?.code).toBe('own_vote_replaced');
 }

@@ -118,13 +118,13 @@ describe.each(SEEDS)('leading, seed %i', (seed) => {
     const mixedSite = openSite(seed, { supports: new Map([1, 2].map((id) => [id, COMMANDS_VERSION + 1])) });
     awaitResult(mixedSite, mixedSite.submit(1, finish));
     for (let sale = 0; sale < 5; sale += 1) awaitResult(mixedSite, mixedSite.buy(1, 1));
-    expect(mixedSite.kiosk(1).tickets.commandsVersion).toBe(COMMANDS_VERSION);
+    expect(mixedSite.kiosk(1).shop.commandsVersion).toBe(COMMANDS_VERSION);
     const site = openSite(seed, { kiosks: 4, supports: new Map([1, 2, 3].map((id) => [id, COMMANDS_VERSION + 1])) });
     awaitResult(site, site.buy(1, 1));
     site.run(5_000);
-    expect(site.kiosk(1).tickets.commandsVersion).toBe(COMMANDS_VERSION);
+    expect(site.kiosk(1).shop.commandsVersion).toBe(COMMANDS_VERSION);
     awaitResult(site, site.submit(1, finish));
-    waitUntil(site, () => site.kiosk(1).tickets.commandsVersion === COMMANDS_VERSION + 1, 5_000);
+    waitUntil(site, () => site.kiosk(1).shop.commandsVersion === COMMANDS_VERSION + 1, 5_000);
     waitUntil(site, () => site.kiosk(4).stopped !== null, 5_000);
     expect(site.kiosk(4).stopped).toBe('update this kiosk');
     awaitResult(site, site.buy(2, 1));
@@ -158,7 +158,7 @@ slowIt('a finish that did not take effect at the time does not close the way bac
   site.start(3);
   site.run(5_000);
   awaitResult(site, site.buy(3, 1));
-  expect(site.kiosk(1).tickets.commandsVersion).toBe(COMMANDS_VERSION);
+  expect(site.kiosk(1).shop.commandsVersion).toBe(COMMANDS_VERSION);
 });
 
 // It is only a preference: a kiosk that asks a peer before that has noticed the loss must wait a heartbeat, and the next one may overtake it.

@@ -105,7 +105,7 @@ it.each(SEEDS)('no gate waits because it trails a busy leader, with or without a
   for (let count = 0; count < 400; count += 1) {
     site.buy(leader);
     site.run(5);
-    trailed = Math.max(trailed, site.kiosk(leader).tickets.applied - site.kiosk(4).tickets.applied);
+    trailed = Math.max(trailed, site.kiosk(leader).shop.applied - site.kiosk(4).shop.applied);
     expect([...site.kiosks.values()].filter(({ engine }) => engine!.isLogOutdated).map(({ id }) => id)).toEqual([]);
   }
   expect(trailed).toBeGreaterThan(10);

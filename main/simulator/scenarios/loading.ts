@@ -28,13 +28,13 @@ export function admitWithoutGate(seed: number, { missedSlots, kbitPerSecond, isU
   if (isUnplugged) site.isolate(GATE, true);
   else site.crash(GATE);
   site.run(3_000);
-  const last = site.kiosk(1).tickets.applied + missedSlots;
-  while (site.kiosk(1).tickets.applied < last) {
+  const last = site.kiosk(1).shop.applied + missedSlots;
+  while (site.kiosk(1).shop.applied < last) {
     site.buy(1);
     site.run(10);
   }
   for (const number of [1, 2, 3]) expect(awaitResult(site, scan(1, number))).toMatchObject({ ok: true });
-  const { applied } = site.kiosk(1).tickets;
+  const { applied } = site.kiosk(1).shop;
   const engine = () => site.kiosk(GATE).engine!;
   const comeBack = () => {
     site.lines.set(GATE, { delayMs: 40, bytesPerMs: kbitPerSecond / 8 });
@@ -47,12 +47,12 @@ export function admitWithoutGate(seed: number, { missedSlots, kbitPerSecond, isU
   /** Scans the used tickets in turn until the gate has the log. None may be admitted or written to the ledger. */
   const scanUntilLoaded = () => {
     const requests: ClientRequest[] = [];
-    for (const end = site.now + 120_000; engine().tickets.applied < applied && site.now < end; site.run(SCAN_INTERVAL_MS))
+    for (const end = site.now + 120_000; engine().shop.applied < applied && site.now < end; site.run(SCAN_INTERVAL_MS))
       requests.push(scan(GATE, 1 + (requests.length % 3)));
     site.run(CLIENT_TIMEOUT_MS);
     const admitted = requests.filter(({ result }) => result?.ok || (result && 'offline' in result));
     expect(admitted.length, 'scans that a loading gate has decided by itself').toBe(0);
-    expect([engine().isLogOutdated, site.kiosk(1).tickets.reserves.alarms]).toEqual([false, []]);
+    expect([engine().isLogOutdated, site.kiosk(1).shop.reserves.alarms]).toEqual([false, []]);
     expect([1, 4].map((number) => awaitResult(site, scan(GATE, number)))).toMatchObject([{ reason: 'already_used' }, { ok: true }]);
     return requests;
   };

@@ -23,10 +23,10 @@ describe.each(SEEDS)('a kiosk without its ledger counter, seed %i', (seed) => {
     const { site, highest } = loseCounter(seed, 'old');
     expect(site.soldCount(1)).toBe(2);
     writeOff(site, highest);
-    const { applied } = site.kiosk(1).tickets;
+    const { applied } = site.kiosk(1).shop;
     site.run(10_000);
-    expect(site.kiosk(1).tickets.applied).toBe(applied);
-    expect(site.kiosk(1).tickets.reserves.all).toContainEqual(
+    expect(site.kiosk(1).shop.applied).toBe(applied);
+    expect(site.kiosk(1).shop.reserves.all).toContainEqual(
       expect.objectContaining({ items: [expect.objectContaining({ tickets: [highest] })] }),
     );
   });

@@ -34,7 +34,7 @@ describe.each(SEEDS)('bootstrap, seed %i', (seed) => {
     for (const kiosk of [1, 2, 3]) site.start(kiosk);
     site.run(5_000);
     // The entry counts only if it has reached a disk.
-    if (site.kiosk(1).tickets.applied > 0) expect(site.kiosk(1).tickets.memberships[0]!.members[2]!.incarnation).toBe('incarnation3');
+    if (site.kiosk(1).shop.applied > 0) expect(site.kiosk(1).shop.memberships[0]!.members[2]!.incarnation).toBe('incarnation3');
     else expect(site.view(1).bootstrap).not.toBeNull();
     for (const kiosk of [1, 2]) expect(site.view(kiosk).role).not.toBe('learner');
   });
@@ -52,7 +52,7 @@ describe.each(SEEDS)('bootstrap, seed %i', (seed) => {
     site.run(5_000);
     // Kiosks 2 and 3 are running, but they are not a majority, because kiosk 2 has lost its data and may no longer vote.
     expect(blockedSale.result).toBeNull();
-    expect(site.view(2).role).toBe(site.kiosk(2).tickets.applied > 0 ? 'learner' : 'founding');
+    expect(site.view(2).role).toBe(site.kiosk(2).shop.applied > 0 ? 'learner' : 'founding');
     site.start(1);
     expect(awaitResult(site, blockedSale)).toMatchObject({ ok: true });
     waitUntil(site, () => site.view(2).role !== 'learner');

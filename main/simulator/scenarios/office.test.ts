@@ -52,10 +52,10 @@ describe.each(SEEDS)('the box office, seed %i', (seed) => {
     });
     site.heal();
     awaitConvergence(site);
-    const { tickets } = site.kiosk(offlineKiosk);
-    expect([...tickets.clerks.values()]).toMatchObject([{ id: 'ann', active: true }]);
-    expect(tickets.shifts.view(1)).toMatchObject({ closed: { z: 1 } });
-    expect(tickets.events()[0]).toMatchObject({ capacity: 50, sold: 20 });
+    const { shop } = site.kiosk(offlineKiosk);
+    expect([...shop.clerks.values()]).toMatchObject([{ id: 'ann', active: true }]);
+    expect(shop.shifts.view(1)).toMatchObject({ closed: { z: 1 } });
+    expect(shop.events()[0]).toMatchObject({ capacity: 50, sold: 20 });
     execute(site, offlineKiosk, { op: 'event', action: { kind: 'close', event: 'demo' } });
     expect(awaitResult(site, site.buy(leader, 1))).toMatchObject({ ok: false, reason: 'closed' });
     awaitConvergence(site);

@@ -48,9 +48,9 @@ describe.each(SEEDS)('an offline kiosk, seed %i', (seed) => {
     expect(awaitResult(site, site.submit(1, { op: 'replace', sale, tickets: [ticket], seed: '0'.repeat(32) }))).toMatchObject({ ok: true });
     expect([print(1), print(3), scan(3)]).toMatchObject([{ replacements: 1 }, { copies: [0], offline: true }, { ok: true }]);
     reconnect(site);
-    const { tickets } = site.kiosk(3);
-    expect(tickets.reserves.alarms).toMatchObject([{ note: { kind: 'admitted_invalid', number: 1 } }]);
-    const secret = tickets.ticketSecrets({ sale, ...ticket }).at(-1);
+    const { shop } = site.kiosk(3);
+    expect(shop.reserves.alarms).toMatchObject([{ note: { kind: 'admitted_invalid', number: 1 } }]);
+    const secret = shop.ticketSecrets({ sale, ...ticket }).at(-1);
     const newScan = awaitResult(site, site.submit(3, { op: 'admit', action: 'in', sale, ...ticket, secret, gate: 'demo' }));
     expect([newScan, scan(3)]).toMatchObject([{ ok: true }, { reason: 'replaced' }]);
   });
@@ -81,7 +81,7 @@ describe.each(SEEDS)('an offline kiosk, seed %i', (seed) => {
     awaitResult(site, site.void(1, sale, { tickets: [{ event: 'demo', number: 3 }] }));
     reconnect(site);
     expect(scan(2)).toMatchObject({ reason: 'already_used', first: { kiosk: 3 } });
-    expect(site.kiosk(2).tickets.reserves.alarms.map(({ note }) => note)).toMatchObject([
+    expect(site.kiosk(2).shop.reserves.alarms.map(({ note }) => note)).toMatchObject([
       { kind: 'admitted_twice', number: 2, scan: { kiosk: 3 }, otherScan: { kiosk: 1 } },
       { kind: 'admitted_invalid', number: 3 },
     ]);
@@ -95,7 +95,7 @@ describe.each(SEEDS)('an offline kiosk, seed %i', (seed) => {
     site.isolate(3);
     expect([scan(3), scan(3, 1, action), scan(3, 2, 'out'), scan(1)]).toMatchObject(Array(4).fill({ ok: true }));
     reconnect(site);
-    expect([scan(3), scan(1, 2), site.kiosk(1).tickets.reserves.alarms]).toMatchObject([{ first: { kiosk: 1 } }, { ok: true }, []]);
+    expect([scan(3), scan(1, 2), site.kiosk(1).shop.reserves.alarms]).toMatchObject([{ first: { kiosk: 1 } }, { ok: true }, []]);
   });
 
   it('lists a conflict although the other gate has checked its visitor out since, but not a real re-entry', () => {
@@ -106,7 +106,7 @@ describe.each(SEEDS)('an offline kiosk, seed %i', (seed) => {
     site.run(60_000);
     expect(scan(3, 2)).toMatchObject({ ok: true });
     reconnect(site);
-    expect(site.kiosk(1).tickets.reserves.alarms).toMatchObject([{ note: { kind: 'admitted_twice', number: 1 } }]);
+    expect(site.kiosk(1).shop.reserves.alarms).toMatchObject([{ note: { kind: 'admitted_twice', number: 1 } }]);
     expect(scan(1, 2)).toMatchObject({ reason: 'already_used', first: { kiosk: 3 } });
   });
 
@@ -135,7 +135,7 @@ describe.each(SEEDS)('an offline kiosk, seed %i', (seed) => {
     site.heal();
     expect(awaitResult(site, site.buy(3))).toMatchObject({ shift: 1 });
     site.run(1_000);
-    expect(site.kiosk(1).tickets.shifts.view(1)).toMatchObject({ expected: 1_000 + 2 * 1_205 });
+    expect(site.kiosk(1).shop.shifts.view(1)).toMatchObject({ expected: 1_000 + 2 * 1_205 });
   });
 });
 

@@ -61,7 +61,7 @@ export function printAroundRefund(seed = 1): void {
   restartOffline(site, 3);
   reconnect(site);
   expect(print(3, 2)).toMatchObject({ copies: [1] });
-  expect(site.kiosk(3).tickets.sales.find(sale)).toMatchObject({ claims: [0, 2, 1], confirmed: [false, true, true] });
+  expect(site.kiosk(3).shop.sales.find(sale)).toMatchObject({ claims: [0, 2, 1], confirmed: [false, true, true] });
 }
 
 /** Scans one ticket twice at one gate. The first scan is lost on its way to the leader, and the result of the second on its way back. */
@@ -80,5 +80,5 @@ export function scanTwiceAtOnce(): void {
   site.isolate(3);
   const admitted = [first, second].map((request) => awaitResult(site, request).ok);
   reconnect(site);
-  expect({ admitted, alarms: site.kiosk(1).tickets.reserves.alarms }, 'two scans at once').toEqual({ admitted: [true, false], alarms: [] });
+  expect({ admitted, alarms: site.kiosk(1).shop.reserves.alarms }, 'two scans at once').toEqual({ admitted: [true, false], alarms: [] });
 }

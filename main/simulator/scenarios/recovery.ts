@@ -47,7 +47,7 @@ export function addLeftBehindKiosk(seed: number): void {
       said: { code: isRetired ? 'kiosk_retired' : 'kiosk_left_behind' },
     });
   }
-  expect(site.kiosk(4).tickets.applied).toBe(0);
+  expect(site.kiosk(4).shop.applied).toBe(0);
 }
 
 /** Sells through outages, restarts and frequent checkpoints. Returns how many commands any journal has had twice in a row. */

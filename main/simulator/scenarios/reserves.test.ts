@@ -4,7 +4,7 @@ import { EPOCH_MS } from '../kiosk';
 import type { Site, SiteOptions } from '../site';
 import { awaitConvergence, awaitResult, openSite, restartOffline, SEEDS, sell, waitUntil } from './harness';
 
-const reserves = (site: Site, id = 1) => site.kiosk(id).tickets.reserves;
+const reserves = (site: Site, id = 1) => site.kiosk(id).shop.reserves;
 const escrowView = (site: Site, id: number) => site.kiosk(id).engine!.escrow.view()!;
 
 /** Opens a site with 100 tickets, and waits until each of its three kiosks has a reserve, by default of ten tickets. */
@@ -175,7 +175,7 @@ describe.each(SEEDS)('reserves, seed %i', (seed) => {
     const site = openSiteWithReserves(seed);
     sell(site, 1, 65);
     site.run(500);
-    expect(site.kiosk(1).tickets.events()[0]!.lent).toBeLessThanOrEqual(12);
+    expect(site.kiosk(1).shop.events()[0]!.lent).toBeLessThanOrEqual(12);
     expect(site.checker.reserves.recalls).toBe(0);
   });
 
@@ -192,6 +192,6 @@ describe.each(SEEDS)('reserves, seed %i', (seed) => {
     site.lockOut(1, 3);
     waitUntil(site, () => reserves(site).open.length === 2);
     awaitConvergence(site);
-    expect(site.kiosk(1).tickets.events()[0]).toMatchObject({ remaining: 90, heldBack: 10 });
+    expect(site.kiosk(1).shop.events()[0]).toMatchObject({ remaining: 90, heldBack: 10 });
   });
 });

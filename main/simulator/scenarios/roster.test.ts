@@ -48,7 +48,7 @@ describe.each(SEEDS)('with seed %i', (seed) => {
 
   it('a stolen leader that keeps running is removed, and its reserve is written off', () => {
     const site = openSite(seed, { keep: 10, capacity: 100 });
-    waitUntil(site, () => site.kiosk(1).tickets.reserves.open.length === 3);
+    waitUntil(site, () => site.kiosk(1).shop.reserves.open.length === 3);
     const commands = recordCommands(site);
     const thief = site.leader()!;
     const others = [1, 2, 3].filter((id) => id !== thief);
@@ -57,7 +57,7 @@ describe.each(SEEDS)('with seed %i', (seed) => {
     waitUntil(site, () => listMembers(site).length === 2);
     checkIdle(site);
     expect([listMembers(site), commands]).toEqual([others, ['ann stolen', 'kiosk remove']]);
-    expect(site.kiosk(others[1]!).tickets.events()[0]).toMatchObject({ remaining: 90, heldBack: 10 });
+    expect(site.kiosk(others[1]!).shop.events()[0]).toMatchObject({ remaining: 90, heldBack: 10 });
     expect(awaitResult(site, site.buy(others[0]!))).toMatchObject({ ok: true });
   });
 
@@ -83,15 +83,15 @@ describe.each(SEEDS)('with seed %i', (seed) => {
 
   it('a theft that was marked without a majority is entered after a restart and a recovery', () => {
     const site = openSite(seed, { initialMembers: 2, keep: 10, capacity: 100 });
-    waitUntil(site, () => site.kiosk(1).tickets.reserves.open.length === 2);
+    waitUntil(site, () => site.kiosk(1).shop.reserves.open.length === 2);
     checkIdle(site);
     site.lockOut(1, 2);
     site.crash(1);
     site.start(1);
     site.run(3_000);
     site.recover(1);
-    waitUntil(site, () => site.kiosk(1).tickets.roster.isStolen(2));
-    expect(site.kiosk(1).tickets.reserves.all).toContainEqual(expect.objectContaining({ kiosk: 2, state: 'stolen' }));
+    waitUntil(site, () => site.kiosk(1).shop.roster.isStolen(2));
+    expect(site.kiosk(1).shop.reserves.all).toContainEqual(expect.objectContaining({ kiosk: 2, state: 'stolen' }));
   });
 
   it('a theft ends the wait of a request to add that kiosk', () => {

@@ -76,7 +76,7 @@ describe.each(SEEDS)('snapshots, seed %i', (seed) => {
     }
     awaitResult(site, site.buy(1, 1));
     awaitConvergence(site);
-    expect(new Set([1, 2, 3].map((kiosk) => site.kiosk(kiosk).tickets.hash)).size).toBe(1);
+    expect(new Set([1, 2, 3].map((kiosk) => site.kiosk(kiosk).shop.hash)).size).toBe(1);
   });
 
   it('a new kiosk catches up by snapshot before it votes, while the site sells', () => {

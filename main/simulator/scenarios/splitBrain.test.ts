@@ -41,7 +41,7 @@ describe.each(SEEDS)('the split-brain guard, seed %i', (seed) => {
     const newcomers = startOver(site, 1, [2]);
     awaitConvergence(site);
     for (const kiosk of [1, ...newcomers])
-      expect([3, 4, 5, 6].map((peer) => site.kiosk(kiosk).tickets.roster.stateOf(peer)).join(' ')).toBe(
+      expect([3, 4, 5, 6].map((peer) => site.kiosk(kiosk).shop.roster.stateOf(peer)).join(' ')).toBe(
         'left_behind retired left_behind stolen',
       );
   });
@@ -55,7 +55,7 @@ describe.each(SEEDS)('the split-brain guard, seed %i', (seed) => {
     note();
     site.onApplied = (id) => id === kiosk && note();
     site.heal();
-    waitUntil(site, () => site.kiosk(kiosk).tickets.applied === site.kiosk(1).tickets.applied);
+    waitUntil(site, () => site.kiosk(kiosk).shop.applied === site.kiosk(1).shop.applied);
     expect([...standings]).toEqual(['revoked']);
   });
 

@@ -47,19 +47,19 @@ export function jumpAndReturn(
   setClocks(errorMs);
   site.run(lastsMs);
   const isHoldSold = awaitResult(site, buyUndated()).ok;
-  const wasWrong = Math.abs(site.kiosk(observer).tickets.now - EPOCH_MS) > HOUR_MS;
+  const wasWrong = Math.abs(site.kiosk(observer).shop.now - EPOCH_MS) > HOUR_MS;
   setClocks(0);
   site.run(FOLLOW_MS);
 
   awaitConvergence(site);
-  expect(site.kiosk(observer).tickets.events(), 'the events after the clocks were corrected').toMatchObject([
+  expect(site.kiosk(observer).shop.events(), 'the events after the clocks were corrected').toMatchObject([
     { open: true, holds: [{ n: 4 }] },
     { open: false },
     { [isHoldSold ? 'lostHolds' : 'holds']: [{ n: 4 }] },
     { open: false, ended: true },
   ]);
   const { sale } = sell(site, observer);
-  expect(Math.abs(site.kiosk(observer).tickets.sale(sale)!.at - EPOCH_MS)).toBeLessThan(HOUR_MS);
+  expect(Math.abs(site.kiosk(observer).shop.sale(sale)!.at - EPOCH_MS)).toBeLessThan(HOUR_MS);
   return wasWrong;
 }
 
@@ -75,7 +75,7 @@ export function sellOfflineWithWrongClock(
 ): void {
   const site = openSite(seed, { keep: 10, ...options });
   site.run(2_000);
-  const cutAt = site.kiosk(1).tickets.now;
+  const cutAt = site.kiosk(1).shop.now;
   site.isolate(3, true);
   site.kiosk(3).wallClockErrorMs = errorMs;
   if (restarts.includes('before')) restartOffline(site, 3);
@@ -84,9 +84,9 @@ export function sellOfflineWithWrongClock(
   if (restarts.includes('after')) restartOffline(site, 3);
   site.run(2_000);
   site.heal();
-  waitUntil(site, () => site.kiosk(3).tickets.sale(sale) !== null);
-  const { tickets, escrow } = site.kiosk(3).engine!;
-  const { at } = tickets.sale(sale)!;
-  expect(at >= cutAt && at <= tickets.now, 'the sale is dated within the outage').toBe(true);
+  waitUntil(site, () => site.kiosk(3).shop.sale(sale) !== null);
+  const { shop, escrow } = site.kiosk(3).engine!;
+  const { at } = shop.sale(sale)!;
+  expect(at >= cutAt && at <= shop.now, 'the sale is dated within the outage').toBe(true);
   expect(escrow.view()?.reported?.notes).toEqual([{ kind: 'clock_wrong', sale }]);
 }

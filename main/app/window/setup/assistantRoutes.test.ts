@@ -5,7 +5,7 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { pickVenueSettings } from '../../../../shared/domain/site';
 import { tempPath } from '../../../../shared/testing/folder';
 import { bootstrapSchema } from '../../../core/formats/values';
-import { Tickets } from '../../../core/tickets';
+import { ShopState } from '../../../core/tickets';
 import { bootstrap } from '../../../core/tickets/fixtures';
 import { isLoopback } from '../../../io/mesh/addresses';
 import { hashResetCode } from '../../../io/site/backupCode';
@@ -61,15 +61,13 @@ it('a new site has its manager from the first entry of its log, and neither the 
   const loaded = await loadSite(path.join(home, 'arena', 'site.json'));
   if (!loaded.ok) throw new Error(loaded.message);
   const { events, manager, uid } = loaded.value;
-  const tickets = new Tickets();
-  tickets.apply(1, bootstrapSchema.parse({ ...bootstrap(), uid, locality: pickVenueSettings(loaded.value), events, manager }));
-  expect([...tickets.clerks.values()]).toMatchObject([
-    { id: 'mia', active: true, permissions: expect.arrayContaining(['clerks', 'kiosks']) },
-  ]);
+  const shop = new ShopState();
+  shop.apply(1, bootstrapSchema.parse({ ...bootstrap(), uid, locality: pickVenueSettings(loaded.value), events, manager }));
+  expect([...shop.clerks.values()]).toMatchObject([{ id: 'mia', active: true, permissions: expect.arrayContaining(['clerks', 'kiosks']) }]);
   const { pin } = NEW_SITE.site.manager;
-  expect(await verifyPin(pin, tickets.clerks.get('mia')!.pin)).toBe(true);
+  expect(await verifyPin(pin, shop.clerks.get('mia')!.pin)).toBe(true);
   const resetCode = (await routes.setupState.handle()).finished!.sheet.resetCode!;
-  expect(tickets.resetCodeHash).toBe(hashResetCode(resetCode));
+  expect(shop.resetCodeHash).toBe(hashResetCode(resetCode));
   for (const entry of await readdir(home, { recursive: true, withFileTypes: true }))
     if (entry.isFile())
       expect(await readFile(path.join(entry.parentPath, entry.name), 'latin1')).not.toMatch(

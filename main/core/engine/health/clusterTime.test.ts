@@ -64,7 +64,7 @@ class Clocks {
   private createNode(index: number): ClusterTime {
     const config = { self: identify(index), clock: () => this.read(index) };
     const replica = { voters: this.errors.map((_, other) => identify(other)) };
-    return new ClusterTime({ config, replica, tickets: () => ({ now: this.logTime }), now: () => this.elapsedMs + index * DAY } as never);
+    return new ClusterTime({ config, replica, shop: () => ({ now: this.logTime }), now: () => this.elapsedMs + index * DAY } as never);
   }
 }
 

@@ -208,7 +208,7 @@ export class ClusterTime {
   private computeSkewMs(clock: number): Millis {
     const now = this.deps.now();
     const { chosen } = this.getChoice(clock);
-    if (chosen === null) return clock - this.deps.tickets().now;
+    if (chosen === null) return clock - this.deps.shop().now;
     return isPossibleTime(clock) && doClocksAgree(clock, chosen + now) ? 0 : clock - (chosen + now);
   }
 
@@ -278,7 +278,7 @@ export class ClusterTime {
 
   /** Rule 4. */
   private findMostShownTime({ mostShown }: Tally): Offset | null {
-    const isBehindLog = (offset: Offset) => isClearlyAfter(this.deps.tickets().now, offset + this.deps.now());
+    const isBehindLog = (offset: Offset) => isClearlyAfter(this.deps.shop().now, offset + this.deps.now());
     return mostShown.find((offset) => !isBehindLog(offset)) ?? mostShown[0] ?? null;
   }
 

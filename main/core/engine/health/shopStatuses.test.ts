@@ -8,7 +8,7 @@ const NEW_ROUND = 2;
 it("ignores a peer's status that arrives out of order, but not one that responds to a new round", () => {
   const peers = { findLinkedNeighbour: () => ({}), isNewResponse: (_: unknown, round: number) => round === NEW_ROUND };
   const statuses = new ShopStatuses(
-    { replica: { peers, voters: [] }, config: { self: member(1), clock: () => 0 }, tickets: () => ({ now: 0 }), now: () => 0 } as never,
+    { replica: { peers, voters: [] }, config: { self: member(1), clock: () => 0 }, shop: () => ({ now: 0 }), now: () => 0 } as never,
     () => {},
   );
   const receive = (t: 'ping' | 'pong', heartbeatRound: number, applied: number) => {

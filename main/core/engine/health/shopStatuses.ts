@@ -41,10 +41,10 @@ export class ShopStatuses {
   /** Returns the message with this kiosk's status, if it is a heartbeat with the replica's. */
   addTo(message: Message, to: KioskId): Message {
     if ((message.t !== 'ping' && message.t !== 'pong') || message.status === undefined) return message;
-    const { config, replica, tickets } = this.deps;
-    const shop: ShopStatus = {
-      applied: tickets().applied,
-      version: tickets().commandsVersion,
+    const { config, replica, shop } = this.deps;
+    const shopStatus: ShopStatus = {
+      applied: shop().applied,
+      version: shop().commandsVersion,
       supports: config.supports,
       firstSlot: this.firstSlot,
       clock: config.clock(),
@@ -53,7 +53,7 @@ export class ShopStatuses {
       reaches: replica.peers.reachableNeighbours().map(({ peer }) => peer.node),
       ...this.divergence.getHashesFor(to),
     };
-    return { ...message, shop };
+    return { ...message, shop: shopStatus };
   }
 
   /** Call this with each input before the replica gets it. */

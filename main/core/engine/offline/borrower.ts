@@ -106,13 +106,13 @@ export class Borrower {
   }
 
   private nextLendCommand(requested: { event: string; n: number }[]): CommandBody | null {
-    const { config, tickets } = this.deps;
+    const { config, shop } = this.deps;
     const { node: kiosk, incarnation } = config.self;
     if (this.ledger.inUse)
       return {
         op: 'lend',
         incarnation,
-        after: tickets().reserves.findNewestId(kiosk),
+        after: shop().reserves.findNewestId(kiosk),
         wanted: requested,
       };
     this.writer.write({ t: 'begun', uid: config.uid });
@@ -157,7 +157,7 @@ export class Borrower {
   private classifySize(reserve: Reserve, shares: FairShares): 'large' | 'small' | 'right' {
     const { ledger, lastLoan } = this;
     const countUnsold = (event: string) => ledger.unsoldNumbers(reserve, event).length;
-    const reserveLimit = (event: string) => this.deps.tickets().inventory.get(event)!.spec.keep ?? 0;
+    const reserveLimit = (event: string) => this.deps.shop().inventory.get(event)!.spec.keep ?? 0;
     if (reserve.items.some(({ event }) => countUnsold(event) > Math.min(reserveLimit(event), 2 * (shares.get(event) ?? 0)))) return 'large';
     // Keep a reserve that was borrowed since startup if nothing has been sold from it and the shares are unchanged. The pool has already
     // lent all that it could, so borrowing again would not help.
@@ -169,19 +169,19 @@ export class Borrower {
 
   /** Returns how many tickets of an event can be lent right now, up to `n`. */
   private countLendable(event: string, n: number): number {
-    return Math.min(n, this.deps.tickets().inventory.get(event)!.available);
+    return Math.min(n, this.deps.shop().inventory.get(event)!.available);
   }
 
   private get fairShares(): FairShares {
-    const { config, tickets } = this.deps;
+    const { config, shop } = this.deps;
     const { node: kiosk, incarnation } = config.self;
-    const { reserves, memberships, now } = tickets();
+    const { reserves, memberships, now } = shop();
     const shares = reserves.computeFairShares(kiosk, memberships.at(-1)!.members.length, now);
-    const mayHold = () => !this.isStopping && tickets().isMember(incarnation) && !tickets().roster.isStolen(kiosk);
+    const mayHold = () => !this.isStopping && shop().isMember(incarnation) && !shop().roster.isStolen(kiosk);
     return shares.size === 0 || mayHold() ? shares : new Map();
   }
 
   private get heldReserves(): readonly Reserve[] {
-    return this.deps.tickets().reserves.listHeldBy(this.deps.config.self.incarnation);
+    return this.deps.shop().reserves.listHeldBy(this.deps.config.self.incarnation);
   }
 }

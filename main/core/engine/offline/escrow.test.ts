@@ -14,7 +14,7 @@ it.each([
 ])('saves that a $op is chosen, so that a restart without a network applies it', (contents) => {
   const rig = new EscrowRig();
   rig.apply(command('x', contents));
-  expect(rig.inputs).toEqual([{ type: 'save-commit-index', slot: rig.office.tickets.applied }]);
+  expect(rig.inputs).toEqual([{ type: 'save-commit-index', slot: rig.office.shop.applied }]);
 });
 
 it('notices a reserve without a ledger', () => {

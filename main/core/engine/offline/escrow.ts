@@ -40,7 +40,7 @@ export class Escrow {
     guard: Pick<SplitBrainGuard, 'maySellOffline' | 'mayWorkOffline'>,
     fences: Pick<Fences, 'isFenced'>,
   ) {
-    this.ledger = new Ledger(deps.tickets, records);
+    this.ledger = new Ledger(deps.shop, records);
     this.writer = new LedgerWriter(deps, this.ledger, requests);
     this.recalls = new Recalls(deps, this.ledger, requests);
     this.offlineHandler = new OfflineHandler(deps, this.writer, requests, guard, fences);
@@ -52,12 +52,12 @@ export class Escrow {
    * its ledger is empty, the ledger was lost.
    */
   get isLedgerLost(): boolean {
-    return this.ledger.length === 0 && this.deps.tickets().reserves.listHeldBy(this.deps.config.self.incarnation).length > 0;
+    return this.ledger.length === 0 && this.deps.shop().reserves.listHeldBy(this.deps.config.self.incarnation).length > 0;
   }
 
   /** An open reserve of this kiosk whose ledger records may have been lost, or null if there is none. The operator must write it off. */
   get lostReserve(): Reserve | null {
-    const reserves = this.deps.tickets().reserves.listHeldBy(this.deps.config.self.incarnation);
+    const reserves = this.deps.shop().reserves.listHeldBy(this.deps.config.self.incarnation);
     return reserves.find(({ id, state }) => state === 'open' && this.ledger.mayBeMissingSales(id)) ?? null;
   }
 
@@ -102,7 +102,7 @@ export class Escrow {
   onApplied(command: Command, result: CommandResult): void {
     this.recalls.onApplied(command, result);
     this.borrower.onApplied(command, result);
-    const slot = this.deps.tickets().applied;
+    const slot = this.deps.shop().applied;
     if (!ROUTINE_OPS.has(command.op)) this.deps.enqueueInput({ type: 'save-commit-index', slot });
     this.lastSlot = slot;
     this.isUpkeepDue ||= !result.ok || result.op !== 'buy';

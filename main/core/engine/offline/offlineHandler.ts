@@ -35,11 +35,11 @@ export class OfflineHandler {
 
   /** The reserve that this kiosk can sell from while offline, or null if it has none. Only the newest reserve qualifies. */
   get reserve(): Reserve | null {
-    const { config, tickets } = this.deps;
+    const { config, shop } = this.deps;
     const { incarnation } = config.self;
-    const reserve = tickets().reserves.listHeldBy(incarnation).at(-1);
+    const reserve = shop().reserves.listHeldBy(incarnation).at(-1);
     if (reserve?.state !== 'open' || !this.ledger.inUse || this.ledger.isClosed(reserve.id)) return null;
-    return tickets().isMember(incarnation) ? reserve : null;
+    return shop().isMember(incarnation) ? reserve : null;
   }
 
   /** Whether this kiosk is offline and has a reserve, so that it serves buys from the reserve. */
@@ -54,7 +54,7 @@ export class OfflineHandler {
   get remainingByEvent(): LocalReserveView['left'] {
     const { reserve, ledger } = this;
     return (reserve?.items ?? []).map(({ event }) => {
-      const { isOnSale, canSellOffline, salesEndTime } = this.deps.tickets().inventory.get(event)!;
+      const { isOnSale, canSellOffline, salesEndTime } = this.deps.shop().inventory.get(event)!;
       const isSellable = isOnSale && canSellOffline && (salesEndTime === null || this.siteTime < salesEndTime);
       return { event, n: isSellable ? ledger.unsoldNumbers(reserve!, event).length : 0 };
     });
@@ -77,19 +77,19 @@ export class OfflineHandler {
    */
   withLedgerFields(command: Command): Command {
     const { ledger, deps } = this;
-    const tickets = deps.tickets();
+    const shop = deps.shop();
     const { incarnation } = deps.config.self;
     if ('offline' in command) return command;
     switch (command.op) {
       case 'buy':
-        return this.withShiftNumber(ledger.isAwaitingResume || !tickets.isMember(incarnation) ? command : { ...command, own: true });
+        return this.withShiftNumber(ledger.isAwaitingResume || !shop.isMember(incarnation) ? command : { ...command, own: true });
       case 'void':
         return this.withShiftNumber(command);
       case 'print':
         return this.withOwnerIncarnation(command, command.sale);
       case 'cancel': {
-        const sale = tickets.sales.findByRequest(command.target);
-        return this.withOwnerIncarnation(command, sale === null ? String(tickets.applied) : formatSaleId(sale));
+        const sale = shop.sales.findByRequest(command.target);
+        return this.withOwnerIncarnation(command, sale === null ? String(shop.applied) : formatSaleId(sale));
       }
       default:
         return command;
@@ -129,9 +129,9 @@ export class OfflineHandler {
 
   /** This kiosk's best estimate of the site's time, in ms since 1970. */
   private get siteTime(): number {
-    const { statuses, tickets } = this.deps;
+    const { statuses, shop } = this.deps;
     const { now, isChosenByClerk } = statuses.clusterTime;
-    return isChosenByClerk ? now : Math.max(tickets().now, now);
+    return isChosenByClerk ? now : Math.max(shop().now, now);
   }
 
   private dependsOnLedger(command: Command): boolean {
@@ -146,13 +146,13 @@ export class OfflineHandler {
    */
   private mustWaitForOtherScan(scan: Command): boolean {
     if (scan.op !== 'admit') return false;
-    const { tickets } = this.deps;
+    const { shop } = this.deps;
     const isOtherScan = ({ command, isProposed }: PendingRequest) =>
       isProposed &&
       command.op === 'admit' &&
       command.requestId !== scan.requestId &&
       deriveSubject(command) === deriveSubject(scan) &&
-      tickets().findKnownResult(command) === null;
+      shop().findKnownResult(command) === null;
     return [...this.requests.all()].some(isOtherScan);
   }
 
@@ -194,11 +194,11 @@ export class OfflineHandler {
 
   /** Serves a command offline if the log is stalled and offline work is allowed. Returns false if the command must wait for the log. */
   private serveIfStalled(command: Command): boolean {
-    const { tickets, progress } = this.deps;
+    const { shop, progress } = this.deps;
     if (!progress.isStalled || (command.op !== 'buy' && !isOfflineCommand(command))) return false;
     if (!(command.op === 'buy' ? this.guard.maySellOffline : this.guard.mayWorkOffline)) return false;
     // There is nothing left to do if the log already has a result, for example because the request was cancelled.
-    if (tickets().findKnownResult(command) !== null) return true;
+    if (shop().findKnownResult(command) !== null) return true;
     if (command.op === 'buy') return this.sell(command);
     if (!this.canExecute(command) || this.mustWaitForLog(command)) return false;
     this.execute(command);
@@ -224,36 +224,36 @@ export class OfflineHandler {
   }
 
   private findPrintRight(id: string): 'originals' | 'copies' | null {
-    const { tickets, config } = this.deps;
+    const { shop, config } = this.deps;
     if (this.ledger.findUnreportedSale(id) !== null) return 'originals';
-    const sale = tickets().sales.find(id);
+    const sale = shop().sales.find(id);
     // The same request may have made two sales, one in the log and one offline. The sale in the log will be cancelled when the offline sale
     // is reported, so this kiosk must not print the one in the log.
     if (sale === null || (this.ledger.findByRequest(sale.requestId)?.sale ?? id) !== id) return null;
-    const owner = tickets().findOwner(sale);
+    const owner = shop().findOwner(sale);
     if (owner !== null) return owner === config.self.incarnation ? 'originals' : null;
     // The log gives the originals to whoever asks first. An imported sale is left out, because 0.6.0 would never report its claims.
     return sale.kiosk === config.self.node && sale.offlineId === undefined ? 'copies' : null;
   }
 
   private canExecute(command: OfflineCommand): boolean {
-    const tickets = this.deps.tickets();
+    const shop = this.deps.shop();
     if (command.op === 'print' || command.op === 'confirm') return this.canPrint(command.sale);
     // A scan requires a known event, because the event's date has to be checked. Opening a shift requires a reserve, because there would be
     // nothing to sell without one.
-    return command.op === 'admit' ? tickets.inventory.get(command.event) !== undefined : this.reserve !== null;
+    return command.op === 'admit' ? shop.inventory.get(command.event) !== undefined : this.reserve !== null;
   }
 
   /** Executes a command against the ledger instead of the log. */
   private execute(command: OfflineCommand): void {
     const { ledger, deps } = this;
-    const sale = command.op === 'print' ? (ledger.findUnreportedSale(command.sale) ?? deps.tickets().sales.find(command.sale)) : null;
+    const sale = command.op === 'print' ? (ledger.findUnreportedSale(command.sale) ?? deps.shop().sales.find(command.sale)) : null;
     if (command.op === 'print' && sale !== null && this.requests.isBeingCancelled(sale.requestId)) {
       this.finish(command, refuse('print', 'cancelled', 'being_cancelled', command.sale));
       return;
     }
     const isUndecided = (other: Command) =>
-      !('offline' in other) && !ledger.has(other.requestId) && deps.tickets().findKnownResult(other) === null;
+      !('offline' in other) && !ledger.has(other.requestId) && deps.shop().findKnownResult(other) === null;
     // A command in flight counts as applied, because the log may have chosen it without this kiosk's knowledge.
     const inFlight = this.requests.listJournaled().filter((other) => other.requestId !== command.requestId && isUndecided(other));
     this.finish(command, ledger.planCommand(command.op === 'print' ? this.toOfflineClaim(command) : command, this.siteTime, inFlight));
@@ -284,8 +284,7 @@ export class OfflineHandler {
   private findCancelRefusal({ target }: CancelCommand): Refused | null {
     const { ledger, deps } = this;
     const offlineSale = ledger.findByRequest(target);
-    const loggedSale =
-      offlineSale === undefined ? deps.tickets().sales.findByRequest(target) : deps.tickets().sales.findReported(offlineSale);
+    const loggedSale = offlineSale === undefined ? deps.shop().sales.findByRequest(target) : deps.shop().sales.findReported(offlineSale);
     // A cancel finds its sale in the log by request id. That fails for an offline sale in two cases: the sale is not in the log yet and this
     // kiosk is offline, or the sale was logged under a different request id.
     if (offlineSale !== undefined && (loggedSale === null ? !deps.progress.isOnline : loggedSale.requestId !== target))

@@ -52,7 +52,7 @@ it('gives up the reserve of a running kiosk only after ten seconds with a leader
 
 it('does not count the holder of a reserve as running once it was removed', () => {
   const rig = new EscrowRig();
-  const reserve = rig.office.tickets.reserves.get(RESERVE_ID)!;
+  const reserve = rig.office.shop.reserves.get(RESERVE_ID)!;
   expect(rig.escrow.recalls.isHolderReachable(reserve)).toBe(true);
   rig.removeFromMembers();
   expect(rig.escrow.recalls.isHolderReachable(reserve)).toBe(false);
@@ -66,5 +66,5 @@ it.each([
   Object.assign(replica, {
     peers: { reaches: () => true, findLinkedNeighbour: (peer: Identity) => (peer.incarnation === incarnation ? {} : undefined) },
   });
-  expect(escrow.recalls.isHolderReachable({ ...office.tickets.reserves.get(RESERVE_ID)!, kiosk: 2 })).toBe(isHolder);
+  expect(escrow.recalls.isHolderReachable({ ...office.shop.reserves.get(RESERVE_ID)!, kiosk: 2 })).toBe(isHolder);
 });

@@ -38,19 +38,19 @@ export class Recalls {
 
   /** Retries the commands that are in flight, because the installed snapshot may have skipped their refusals. */
   onSnapshotInstalled(): void {
-    const { tickets, forwarder } = this.deps;
-    if (tickets().reserves.state() === null) return;
+    const { shop, forwarder } = this.deps;
+    if (shop().reserves.state() === null) return;
     for (const { command, isInFlight } of this.requests.all())
       if (isInFlight && forwarder.isSending(command.requestId)) this.waitFor(command.requestId, []);
   }
 
   tick(): void {
-    const { tickets, replica } = this.deps;
+    const { shop, replica } = this.deps;
     for (const request of this.requests.all()) {
       const { recall, command } = request;
       if (recall === null) continue;
       // Stop retrying if the command has meanwhile expired, or been sold from this kiosk's own reserve.
-      if (tickets().findKnownResult(recall.command) !== null || this.ledger.findByRequest(command.requestId) !== undefined)
+      if (shop().findKnownResult(recall.command) !== null || this.ledger.findByRequest(command.requestId) !== undefined)
         request.recall = null;
       else if (replica.canPropose) this.retryIfDue(recall);
       // Restart the timeout while there is no leader, because reserves can't be returned without one.
@@ -63,8 +63,8 @@ export class Recalls {
    * For this kiosk's own reserve, the result is true unless its ledger records were lost.
    */
   isHolderReachable({ id, kiosk, incarnation }: Reserve): boolean {
-    const { config, replica, statuses, tickets } = this.deps;
-    if (!tickets().isMember(incarnation)) return false;
+    const { config, replica, statuses, shop } = this.deps;
+    if (!shop().isMember(incarnation)) return false;
     if (kiosk === config.self.node) return incarnation === config.self.incarnation && !this.ledger.mayBeMissingSales(id);
     if (replica.peers.reaches(kiosk)) return replica.peers.findLinkedNeighbour({ node: kiosk, incarnation }) !== undefined;
     return replica.peers.reachableNeighbours().some(({ peer }) => statuses.get(peer.node)?.reaches.includes(kiosk));
@@ -81,10 +81,10 @@ export class Recalls {
   }
 
   private retryIfDue(recall: Recall): void {
-    const { tickets, now, enqueueInput } = this.deps;
+    const { shop, now, enqueueInput } = this.deps;
     const { awaited, command, startedAt } = recall;
     if (awaited === null) return;
-    const unreturnedReserves = tickets().reserves.open.filter(({ id }) => awaited.reserves.includes(id));
+    const unreturnedReserves = shop().reserves.open.filter(({ id }) => awaited.reserves.includes(id));
     const waitedMs = now() - startedAt;
     if (waitedMs >= SETTLE_TIMEOUT_MS) for (const { id } of unreturnedReserves) this.stuckReserves.add(id);
     const unreachable = unreturnedReserves.filter((reserve) => this.stuckReserves.has(reserve.id) || !this.isHolderReachable(reserve));

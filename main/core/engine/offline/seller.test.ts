@@ -93,7 +93,7 @@ describe('an unreported sale', () => {
     expect(rig.results.slice(1)).toMatchObject([{ copies: [0] }, { copies: [1] }]);
     for (const offline of ['first', 'second'])
       rig.apply(rig.proposed.find((candidate) => 'offline' in candidate && candidate.offline === offline)!);
-    expect(rig.office.tickets.sale('3.1001')!.items[0]!.printed).toEqual([2]);
+    expect(rig.office.shop.sale('3.1001')!.items[0]!.printed).toEqual([2]);
     expect(rig.propose(print('third'))).toBe(false);
   });
 

@@ -17,8 +17,8 @@ export function isAutomatic(command: Command): boolean {
 }
 
 /** Returns a command that this kiosk issues by itself. */
-export function createAutomaticCommand({ config, tickets, statuses }: EngineDeps, body: CommandBody): Command {
+export function createAutomaticCommand({ config, shop, statuses }: EngineDeps, body: CommandBody): Command {
   const { node: kiosk } = config.self;
   const requestId = `${AUTO_ID_PREFIX}k${kiosk}-${config.createId()}`;
-  return { ...body, requestId, kiosk, clerk: SYSTEM_CLERK, issued: tickets().applied, at: statuses.clusterTime.now };
+  return { ...body, requestId, kiosk, clerk: SYSTEM_CLERK, issued: shop().applied, at: statuses.clusterTime.now };
 }

@@ -120,10 +120,10 @@ export class Batcher {
       if (this.isStillBelieved(command)) commands.push(command);
     }
     // An empty batch sets the log's time. One is due if that time is wrong, or if something in the state is due to end.
-    const tickets = this.deps.tickets();
+    const shop = this.deps.shop();
     const at = this.deps.statuses.clusterTime.now;
-    const setsTimeBack = isClearlyAfter(tickets.now, at);
-    const isTimeDue = () => (setsTimeBack || at >= (tickets.deadline ?? Number.POSITIVE_INFINITY)) && !isProposing('batch');
+    const setsTimeBack = isClearlyAfter(shop.now, at);
+    const isTimeDue = () => (setsTimeBack || at >= (shop.deadline ?? Number.POSITIVE_INFINITY)) && !isProposing('batch');
     return commands.length > 0 || skipsSlot || isTimeDue()
       ? { kind: 'batch', at, ...(setsTimeBack ? { setsTimeBack } : {}), commands }
       : null;
@@ -135,7 +135,7 @@ export class Batcher {
    */
   private hasImportedId(leadership: Leadership<Shop>): boolean {
     const { nextSlot } = leadership;
-    const { sales } = this.deps.tickets();
+    const { sales } = this.deps.shop();
     const importsIt = (command: Command) => command.op === 'import' && sales.isIdFrom(nextSlot, command.sale.sale);
     return (
       sales.hasOfflineIdFrom(nextSlot) ||
@@ -146,8 +146,8 @@ export class Batcher {
 
   /** Returns the command version that a manager has allowed and all members support, or null if it is not newer than the log's. */
   private findNewVersion(leadership: Leadership<Shop>): number | null {
-    const { config, replica, statuses, tickets } = this.deps;
-    const { commandsVersion, updates } = tickets();
+    const { config, replica, statuses, shop } = this.deps;
+    const { commandsVersion, updates } = shop();
     if (updates?.finished === undefined || isOverdue(updates.finished, statuses.clusterTime.now)) return null;
     const allowed = Math.min(config.supports, updates.finished.version);
     if (allowed <= commandsVersion || leadership.isChangePending) return null;

@@ -9,7 +9,7 @@ import type { Keys } from '../trust/keys';
 /** A kiosk can become a member once it is at most this many slots behind the leader. */
 const JOIN_LAG_SLOTS_MAX = 64;
 
-export interface ChangeDeps extends Pick<EngineDeps, 'config' | 'replica' | 'statuses' | 'tickets' | 'enqueueInput'> {
+export interface ChangeDeps extends Pick<EngineDeps, 'config' | 'replica' | 'statuses' | 'shop' | 'enqueueInput'> {
   readonly keys: Pick<Keys, 'hasAll' | 'listVotersWithoutKey'>;
 }
 
@@ -32,22 +32,22 @@ export function planChange(deps: ChangeDeps, leadership: Leadership<Shop>, comma
 
 function draftPlan(deps: ChangeDeps, { isChangePending }: Leadership<Shop>, command: ChangeCommand): Plan | null {
   const { config, replica } = deps;
-  const tickets = deps.tickets();
+  const shop = deps.shop();
   const { members } = replica.configurations.newest!;
   const withOutcome = (outcome: ChangeCommand['outcome']): Plan => ({ ...command, outcome });
   // This request has already been applied, and the state machine will respond with the stored result. Do not change the members again.
-  if (tickets.findKnownResult(command) !== null) return withOutcome('already');
+  if (shop.findKnownResult(command) !== null) return withOutcome('already');
   const { change } = command;
   const member = members.find(({ node: kiosk }) => kiosk === change.kiosk);
   const others = members.filter((other) => other !== member);
-  const key = tickets.roster.stateOf(change.kiosk);
+  const key = shop.roster.stateOf(change.kiosk);
   const isAlwaysAllowed = change.kind === 'leader' || change.kind === 'retire' || (change.kind === 'remove' && member !== undefined);
-  if (isOutOfEpochs(tickets) && !isAlwaysAllowed) return withOutcome('not_allowed');
+  if (isOutOfEpochs(shop) && !isAlwaysAllowed) return withOutcome('not_allowed');
   if (key === 'unknown') return withOutcome('unknown_kiosk');
   switch (change.kind) {
     case 'add': {
       if (key !== 'known' || others.length >= MEMBERS_MAX) return withOutcome('not_allowed');
-      if (member === undefined && tickets.roster.isWithdrawn(command)) return withOutcome('withdrawn');
+      if (member === undefined && shop.roster.isWithdrawn(command)) return withOutcome('withdrawn');
       if (isChangePending) return null;
       // A member that is linked under another incarnation has lost its data, and gets its vote back.
       if (member !== undefined && isSameIdentity(replica.peers.neighbour(change.kiosk)?.peer ?? member, member))
@@ -67,7 +67,7 @@ function draftPlan(deps: ChangeDeps, { isChangePending }: Leadership<Shop>, comm
       // A stolen kiosk neither votes nor serves its history any more, so there is nothing to lose.
       if (key !== 'stolen' && !isMajorityRunning(deps, others)) return withOutcome('needed');
       if (key !== 'stolen' && !majorityHasFullHistory(deps, others)) return null;
-      const holdsReserve = tickets.reserves.open.some(({ id, kiosk }) => kiosk === change.kiosk && !command.without?.includes(id));
+      const holdsReserve = shop.reserves.open.some(({ id, kiosk }) => kiosk === change.kiosk && !command.without?.includes(id));
       return holdsReserve ? withOutcome('lent') : toConfigurationEntry(command, others);
     }
     case 'leader': {
@@ -86,8 +86,8 @@ function draftPlan(deps: ChangeDeps, { isChangePending }: Leadership<Shop>, comm
 }
 
 /** Voters must know each other, so that any majority can link. */
-function mayVote({ keys, tickets }: ChangeDeps, newcomer: Member): boolean {
-  return keys.hasAll(newcomer.node) && keys.listVotersWithoutKey(newcomer.node).length === 0 && !tickets().isReplaced(newcomer);
+function mayVote({ keys, shop }: ChangeDeps, newcomer: Member): boolean {
+  return keys.hasAll(newcomer.node) && keys.listVotersWithoutKey(newcomer.node).length === 0 && !shop().isReplaced(newcomer);
 }
 
 function isMajorityRunning({ config, replica: { peers } }: ChangeDeps, members: readonly Member[]): boolean {
@@ -100,11 +100,11 @@ function isMajorityRunning({ config, replica: { peers } }: ChangeDeps, members: 
  * the size of a majority without adding a vote, and so stall the cluster (Ongaro, "Consensus: Bridging Theory and Practice", section
  * 4.2.1).
  */
-function findReadyKiosk({ replica, statuses, tickets }: ChangeDeps, id: KioskId): Member | null {
+function findReadyKiosk({ replica, statuses, shop }: ChangeDeps, id: KioskId): Member | null {
   const neighbour = replica.peers.neighbour(id);
   if (neighbour?.status == null || !replica.peers.reaches(id)) return null;
   // A kiosk whose software is too old would stop at the first command that it does not know.
-  if ((statuses.get(id)?.supports ?? 0) < tickets().commandsVersion) return null;
+  if ((statuses.get(id)?.supports ?? 0) < shop().commandsVersion) return null;
   if (neighbour.status.commitIndex + JOIN_LAG_SLOTS_MAX < replica.commitIndex || neighbour.status.commitIndex === 0) return null;
   const { node: kiosk, incarnation, name, host, port, priority } = neighbour.peer;
   return { node: kiosk, incarnation, name, host, port, priority };

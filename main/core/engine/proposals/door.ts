@@ -2,7 +2,7 @@ import { type Command, commandSchema } from '../../../../shared/commands';
 import { PAGE_BYTES } from '../../../../shared/constants';
 import { describeIssue } from '../../../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../../../shared/i18n/messages';
-import type { Tickets } from '../../tickets';
+import type { ShopState } from '../../tickets';
 import type { Outcome } from '../effects';
 import { isAutomatic } from './automatic';
 
@@ -14,13 +14,13 @@ export type DoorRefusal = Extract<Outcome, { kind: 'refused' }>;
  * they may be chosen already.
  * @returns why the command is refused, or null
  */
-export function checkAtDoor(command: Command, tickets: Tickets): DoorRefusal | null {
+export function checkAtDoor(command: Command, shop: ShopState): DoorRefusal | null {
   const refuse = (reason: DoorRefusal['reason'], why: LocalizedMessage) => ({ kind: 'refused', reason, why }) as const;
   const issue = commandSchema.safeParse(command).error?.issues[0];
   if (issue !== undefined) return refuse('bad_request', localized('misunderstood', describeIssue(issue)));
   // An entry must fit into a message. A report of offline work always does, and is never refused.
   if (!isAutomatic(command) && JSON.stringify(command).length > PAGE_BYTES) return refuse('bad_request', localized('command_too_large'));
-  if (!tickets.requiresNewerVersion(command) || tickets.findKnownResult(command) !== null) return null;
+  if (!shop.requiresNewerVersion(command) || shop.findKnownResult(command) !== null) return null;
   // This kiosk may just be behind, and the request may already be in the log. So refuse with `no_majority`, which is not final.
   return refuse('no_majority', localized('not_yet'));
 }

@@ -42,7 +42,7 @@ export class Forwarder {
   private readonly introduced: WeakSet<Command>;
 
   constructor(
-    private readonly deps: Pick<EngineDeps, 'config' | 'replica' | 'progress' | 'tickets' | 'now' | 'enqueueInput' | 'emit'>,
+    private readonly deps: Pick<EngineDeps, 'config' | 'replica' | 'progress' | 'shop' | 'now' | 'enqueueInput' | 'emit'>,
     private readonly batcher: Batcher,
     journal: readonly JournalRecord[],
     private readonly requests: PendingRequests,
@@ -54,7 +54,7 @@ export class Forwarder {
     // A proposer could name this kiosk in a command of its own, so only this kiosk's own records may make it resend a command.
     for (const command of replica.listEntries(replica.commitIndex + 1).flatMap(({ value }) => commandsIn(value)))
       if (command.kiosk === config.self.node && !getTraits(command).resumesAfterRestart) pending.set(command.requestId, command);
-    for (const { value } of replica.listEntries(deps.tickets().applied + 1, replica.commitIndex))
+    for (const { value } of replica.listEntries(deps.shop().applied + 1, replica.commitIndex))
       for (const id of listDecidedIds(value)) pending.delete(id);
     for (const command of pending.values()) {
       if (requests.isSettled(command)) continue;
@@ -111,7 +111,7 @@ export class Forwarder {
   /** Sends the commands that are new or overdue. It runs after every step of the replica. Returns true if this kiosk has some to propose. */
   advance(): boolean {
     if (this.outgoing.size === 0) return false;
-    const { replica, config, tickets, emit } = this.deps;
+    const { replica, config, shop, emit } = this.deps;
     const { route } = replica;
     if (!isSameRoute(route, this.route)) {
       this.route = route;
@@ -120,7 +120,7 @@ export class Forwarder {
     }
     if (route === null) return false;
     const due = this.takeDue();
-    const { applied } = tickets();
+    const { applied } = shop();
     if (route.via === config.self.node) {
       for (const { command } of due) this.batcher.enqueue(command, applied);
       return due.length > 0;

@@ -93,7 +93,7 @@ export class PendingRequests {
   private stalledAt: Millis = Number.NEGATIVE_INFINITY;
 
   constructor(
-    private readonly deps: Pick<EngineDeps, 'now' | 'tickets' | 'submit' | 'enqueueInput' | 'emit'>,
+    private readonly deps: Pick<EngineDeps, 'now' | 'shop' | 'submit' | 'enqueueInput' | 'emit'>,
     private readonly results: ResultLookup,
   ) {}
 
@@ -223,12 +223,12 @@ export class PendingRequests {
     }
     // A request that was given up, and never chosen, expires in the end.
     for (const [id, { command, clients, sent }] of this.byId)
-      if (clients.length === 0 && sent === null && this.deps.tickets().findKnownResult(command) !== null) this.byId.delete(id);
+      if (clients.length === 0 && sent === null && this.deps.shop().findKnownResult(command) !== null) this.byId.delete(id);
   }
 
   /** Reports whether a command needs no journal record, because it has a result or the kiosk will issue it again by itself. */
   isSettled(command: Command): boolean {
-    return isAutomatic(command) || this.deps.tickets().findKnownResult(command) !== null;
+    return isAutomatic(command) || this.deps.shop().findKnownResult(command) !== null;
   }
 
   /** Responds to a request that was served offline. It is called once the ledger records behind the result are durable. */

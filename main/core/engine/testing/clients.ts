@@ -1,6 +1,6 @@
 import type { Command } from '../../../../shared/commands';
 import type { CommandResult } from '../../../../shared/commands/results';
-import { Tickets } from '../../tickets';
+import { ShopState } from '../../tickets';
 import type { Outcome } from '../effects';
 import { PendingRequests } from '../proposals/pendingRequests';
 
@@ -11,7 +11,7 @@ export function makeRequests({ soldOffline = false } = {}) {
   const requests = new PendingRequests(
     {
       now: () => fakeEngine.now,
-      tickets: () => new Tickets(null),
+      shop: () => new ShopState(null),
       enqueueInput: () => {},
       submit: (input) =>
         input.type === 'propose' ? fakeEngine.proposed.push(input.command.requestId) : fakeEngine.withdrawn.push(input.requestId),

@@ -61,14 +61,14 @@ export class EscrowRig {
       statuses: { clusterTime: { now: 0 } } as EngineDeps['statuses'],
       progress: this.replica as unknown as EngineDeps['progress'],
       forwarder: { isSending: (id) => this.proposed.some(({ requestId }) => requestId === id) },
-      tickets: () => this.office.tickets,
+      shop: () => this.office.shop,
       now: () => this.now,
       enqueueInput: (input) => this.inputs.push(input),
       submit: (input) => this.inputs.push(input),
       emit: (effect) => this.effects.push(effect),
     };
     this.requests = new PendingRequests(deps, {
-      findResult: (command) => this.office.tickets.findKnownResult(command),
+      findResult: (command) => this.office.shop.findKnownResult(command),
       wasServedOffline: (id) => this.escrow.ledger.has(id),
     });
     for (const command of pending) this.requests.restore(command);
@@ -130,12 +130,12 @@ export class EscrowRig {
   apply(command = this.proposed.at(-1)!): void {
     const result = this.office.apply(batch(command))!;
     this.escrow.onApplied(command, result);
-    this.requests.onBatch([command], [result], this.office.tickets.applied);
+    this.requests.onBatch([command], [result], this.office.shop.applied);
     this.escrow.tick();
   }
 
   /** Simulates the removal of this kiosk from the members. */
   removeFromMembers(): void {
-    this.office.tickets.isMember = () => false;
+    this.office.shop.isMember = () => false;
   }
 }

@@ -11,7 +11,7 @@ function startCheck({ firstSlot = 1, isHeeded = (_: number): boolean => true, ti
   const check = new DivergenceCheck({
     config: { self: member(1) },
     replica: { voters: [1, 2, 3].map((id) => member(id)), peers: { estimateRoundTrip: () => ({ timeoutMs }) } },
-    tickets: () => state,
+    shop: () => state,
     now: () => now,
     firstSlot: () => firstSlot,
     readHash: (slot: number) => reads.push(slot),

@@ -64,7 +64,7 @@ export class DivergenceCheck {
 
   /** Returns the hashes for a heartbeat to a peer. One that differs gets them at its own slots if possible, so that it finds out too. */
   getHashesFor(kiosk: KioskId): Pick<ShopStatus, HashField> {
-    const { applied, hash } = this.deps.tickets();
+    const { applied, hash } = this.deps.shop();
     const latest = { hash: this.intervalHash, appliedHash: { slot: applied, hash } };
     const log = this.logs.get(kiosk);
     if (log === undefined || log.differsFrom === null) return latest;
@@ -76,7 +76,7 @@ export class DivergenceCheck {
   }
 
   onApplied(slot: Slot): void {
-    if (slot % HASH_INTERVAL_SLOTS === 0) this.intervalHash = { slot, hash: this.deps.tickets().hash };
+    if (slot % HASH_INTERVAL_SLOTS === 0) this.intervalHash = { slot, hash: this.deps.shop().hash };
     // Under load, the leader is always ahead, so its hash can be compared only later.
     for (const log of this.logs.values()) if (log.status.appliedHash?.slot === slot) this.compare(log, 'appliedHash');
   }
@@ -142,7 +142,7 @@ export class DivergenceCheck {
     this.compare(log, 'hash');
     this.compare(log, 'appliedHash');
     const slot = (appliedHash ?? hash)?.slot ?? 0;
-    const isPastMemory = slot > 0 && slot < this.deps.tickets().applied && this.findOwnHash(log, slot) === null;
+    const isPastMemory = slot > 0 && slot < this.deps.shop().applied && this.findOwnHash(log, slot) === null;
     if (!isPastMemory) log.isChecked = true;
     // While this kiosk fetches its history, the peer has to wait, or to turn to a kiosk that can compare.
     else if (slot < this.deps.firstSlot())
@@ -169,7 +169,7 @@ export class DivergenceCheck {
   }
 
   private findOwnHash({ archived }: PeerLog, slot: Slot): string | null {
-    return this.deps.tickets().findHash(slot) ?? (archived?.slot === slot ? (archived.hash ?? null) : null);
+    return this.deps.shop().findHash(slot) ?? (archived?.slot === slot ? (archived.hash ?? null) : null);
   }
 }
 

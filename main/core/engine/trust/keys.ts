@@ -17,25 +17,25 @@ export class Keys {
   private readonly savedCounts = new Map<KioskId, number>();
   private copied: { readonly keys: readonly KeyRecord[]; readonly epochCount: number } | null = null;
 
-  constructor(private readonly deps: Pick<EngineDeps, 'config' | 'tickets' | 'emit'>) {}
+  constructor(private readonly deps: Pick<EngineDeps, 'config' | 'shop' | 'emit'>) {}
 
   /** Whether the keyring comes from a log that contradicts this one. That outlasts a loss of the data, so false keys are never passed on. */
   get isKeyringFalse(): boolean {
     const { log } = this.deps.config.keyring;
     if (this.isLogCurrent || log === null) return false;
-    return compareEpochs(this.deps.tickets(), { applied: log.epochs.at(-1)?.slot ?? 0, epochs: log.epochs }).kind === 'diverged';
+    return compareEpochs(this.deps.shop(), { applied: log.epochs.at(-1)?.slot ?? 0, epochs: log.epochs }).kind === 'diverged';
   }
 
   /** Call this whenever entries may have been applied. */
   update(): void {
     const { keyring } = this.deps.config;
-    const tickets = this.deps.tickets();
-    const { keys } = tickets.roster;
-    if (this.copied?.keys !== keys || this.copied.epochCount !== tickets.epochs.length) {
-      this.copied = { keys, epochCount: tickets.epochs.length };
+    const shop = this.deps.shop();
+    const { keys } = shop.roster;
+    if (this.copied?.keys !== keys || this.copied.epochCount !== shop.epochs.length) {
+      this.copied = { keys, epochCount: shop.epochs.length };
       this.isLogCurrent ||= this.hasReachedKeyring;
       keyring.add(keys);
-      if (this.isLogCurrent) keyring.log = markLog(tickets);
+      if (this.isLogCurrent) keyring.log = markLog(shop);
       this.deps.emit({ type: 'save-keyring' });
     }
     const isSaved = ({ enrolment }: KeyRecord) => keyring.keys.indexOf(keyring.findByLink(enrolment.link)!) < keyring.savedCount;
@@ -48,7 +48,7 @@ export class Keys {
 
   /** Reports whether a kiosk is known to have all the log's keys on disk. */
   hasAll(kiosk: KioskId): boolean {
-    return this.countSaved(kiosk) >= this.deps.tickets().roster.keys.length;
+    return this.countSaved(kiosk) >= this.deps.shop().roster.keys.length;
   }
 
   /**
@@ -56,9 +56,9 @@ export class Keys {
    * voter since then had all keys. Neither do the keys of the site file, which everybody has from the start.
    */
   listVotersWithoutKey(kiosk: KioskId): KioskId[] {
-    const tickets = this.deps.tickets();
-    const { roster, members } = tickets;
-    if (roster.get(kiosk) === undefined || tickets.wasEverMember(kiosk)) return [];
+    const shop = this.deps.shop();
+    const { roster, members } = shop;
+    if (roster.get(kiosk) === undefined || shop.wasEverMember(kiosk)) return [];
     const index = roster.keys.findIndex(({ enrolment }) => enrolment.kiosk === kiosk);
     return members.map(({ node }) => node).filter((voter) => this.countSaved(voter) <= index);
   }
@@ -70,7 +70,7 @@ export class Keys {
   /** A recovery at this kiosk may have given up the entries that the keyring was copied from. */
   private get hasReachedKeyring(): boolean {
     const { keyring, self } = this.deps.config;
-    const { epochs, memberships } = this.deps.tickets();
+    const { epochs, memberships } = this.deps.shop();
     const { log } = keyring;
     if (log === null || countCommonEpochs({ epochs }, log) === log.epochs.length) return true;
     return memberships.some(({ kind, members }) => kind === 'recovery' && isMember(members, self));

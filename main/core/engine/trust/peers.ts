@@ -7,7 +7,7 @@ import { ALPHA, getFirstGovernedSlot, type Identity, isMember, type Millis, type
 import { compareEpochs, countCommonEpochs, type EpochList, type Relation } from '../../formats/epochs';
 import type { Message, ShopStatus } from '../../formats/messages';
 import { findSubmitter, type Value } from '../../formats/values';
-import type { Tickets } from '../../tickets';
+import type { ShopState } from '../../tickets';
 import type { Effect, EngineDeps } from '../effects';
 import type { Keys } from './keys';
 import { RIGHTS, type Standing, type Statement } from './rights';
@@ -61,7 +61,7 @@ export class Peers {
   ) {}
 
   get epochs(): EpochList {
-    const { applied, epochs } = this.deps.tickets();
+    const { applied, epochs } = this.deps.shop();
     return { applied, epochs: epochs.map(({ slot, hash }) => ({ slot, hash })) };
   }
 
@@ -117,18 +117,18 @@ export class Peers {
   /** Reports whether an incarnation's vote has gone to another, and is no longer needed. It must not keep that one from linking. */
   isReplaced(peer: Identity): boolean {
     const { configurations, commitIndex } = this.deps.replica;
-    return this.deps.tickets().isReplaced(peer) && !isMember(configurations.findForSlot(commitIndex)!.members, peer);
+    return this.deps.shop().isReplaced(peer) && !isMember(configurations.findForSlot(commitIndex)!.members, peer);
   }
 
   /** Reports whether the state in a peer's snapshot may replace this kiosk's. It must continue this kiosk's log, and not revoke its sender. */
-  acceptsSnapshot(state: Tickets, from: KioskId): boolean {
-    const { applied, kiosksDigest } = this.deps.tickets();
-    if (state.commandsVersion > this.deps.config.supports) return false;
-    if (!state.matchesEpochs || compareEpochs(this.epochs, state).kind === 'diverged') return false;
-    if (this.isFalseRecovery(state.memberships.at(-1)!.generation)) return false;
-    if (applied > 0 && state.epochs.length === 0 && state.kiosksDigest !== kiosksDigest) return false;
+  acceptsSnapshot(shop: ShopState, from: KioskId): boolean {
+    const { applied, kiosksDigest } = this.deps.shop();
+    if (shop.commandsVersion > this.deps.config.supports) return false;
+    if (!shop.matchesEpochs || compareEpochs(this.epochs, shop).kind === 'diverged') return false;
+    if (this.isFalseRecovery(shop.memberships.at(-1)!.generation)) return false;
+    if (applied > 0 && shop.epochs.length === 0 && shop.kiosksDigest !== kiosksDigest) return false;
     // The rest of the state may be forged, but to forge an epoch is to diverge from the others, who then take nothing from this kiosk.
-    return !state.epochs.some(({ revoked }) => revoked.includes(from));
+    return !shop.epochs.some(({ revoked }) => revoked.includes(from));
   }
 
   onConnected(peer: Peer, epochs: EpochList): void {
@@ -193,10 +193,10 @@ export class Peers {
         return this.isRoundAllowed(message.promised) ? message : null;
       case 'promise':
         // The promise is taken whole or not at all. An honest one fits once this kiosk has caught up with its sender.
-        return message.entries.every(({ slot }) => slot <= this.deps.tickets().applied + VOTE_AHEAD_SLOTS_MAX) ? message : null;
+        return message.entries.every(({ slot }) => slot <= this.deps.shop().applied + VOTE_AHEAD_SLOTS_MAX) ? message : null;
       case 'accept': {
         // Vote only within a window of the first epoch that this kiosk lacks. `isOutvoted` relies on that.
-        const lastSlot = Math.min(link.relation.slot + ALPHA, this.deps.tickets().applied + VOTE_AHEAD_SLOTS_MAX);
+        const lastSlot = Math.min(link.relation.slot + ALPHA, this.deps.shop().applied + VOTE_AHEAD_SLOTS_MAX);
         if (!this.isRoundAllowed(message.ballot)) return null;
         // A fork may show here first. The acceptor would throw, whereas the next heartbeats name it.
         if (message.entries.some((entry) => this.contradictsLog(entry))) return null;
@@ -248,7 +248,7 @@ export class Peers {
   update(): boolean {
     const { keys } = this;
     const { enqueueInput, now } = this.deps;
-    const { epochs, applied } = this.deps.tickets();
+    const { epochs, applied } = this.deps.shop();
     keys.update();
     const hasNewEpoch = epochs.length !== this.epochCount;
     const hasSavedKeys = keys.savedCount !== this.savedKeyCount;
@@ -277,7 +277,7 @@ export class Peers {
    * since the last common epoch, because the later ones may be false.
    */
   private get isOutvoted(): boolean {
-    const { epochs, memberships, applied } = this.deps.tickets();
+    const { epochs, memberships, applied } = this.deps.shop();
     const dissenters: Link[] = [];
     for (const [kiosk, link] of this.links) if (link.relation.kind === 'diverged' && this.believes(kiosk, 'hello')) dissenters.push(link);
     if (dissenters.length < 2) return false;
@@ -296,10 +296,10 @@ export class Peers {
    * and the entry must not come back in a promise.
    */
   private get holdsFalseProposal(): boolean {
-    const { replica, tickets } = this.deps;
+    const { replica, shop } = this.deps;
     return replica.listEntries(replica.commitIndex + 1).some(({ slot, ballot }) => {
       const { members } = replica.configurations.findForSlot(slot)!;
-      return tickets().roster.findRevocationSlot(ballot.node) !== null && !members.some(({ node }) => node === ballot.node);
+      return shop().roster.findRevocationSlot(ballot.node) !== null && !members.some(({ node }) => node === ballot.node);
     });
   }
 
@@ -355,7 +355,7 @@ export class Peers {
 
   /** Returns the status of a peer that is leaving or forked, without everything that could sway this kiosk. */
   private reduceStatus({ commitIndex, quietMs }: PeerStatus, shop: ShopStatus | undefined, promised: Ballot) {
-    const limit = this.deps.tickets().applied;
+    const limit = this.deps.shop().applied;
     const { applied = 0, clock = 0, reaches = [] } = shop ?? {};
     return {
       status: { ...NO_CLAIMS, promised, commitIndex: Math.min(commitIndex, limit), quietMs },
@@ -385,13 +385,13 @@ export class Peers {
   /** The highest round that this kiosk takes part in. */
   private get roundMax(): number {
     // The slots before the first epoch need rounds too.
-    const roundsOfEpochs = (1 + this.deps.tickets().epochs.length) * ROUNDS_PER_EPOCH;
+    const roundsOfEpochs = (1 + this.deps.shop().epochs.length) * ROUNDS_PER_EPOCH;
     return roundsOfEpochs + this.countUnloggedThefts() * ROUNDS_PER_UNLOGGED_THEFT;
   }
 
   /** Counts the kiosks that are stolen according to the keyring, but not yet according to the log. */
   private countUnloggedThefts(): number {
-    const { roster } = this.deps.tickets();
+    const { roster } = this.deps.shop();
     return listKiosksIn(this.deps.config.keyring.keys, 'stolen').filter((kiosk) => !roster.isStolen(kiosk)).length;
   }
 
@@ -400,7 +400,7 @@ export class Peers {
     const standing = this.standing(to);
     if (!RIGHTS[message.t].to.includes(standing)) return null;
     if (standing !== 'leaving' || message.t !== 'log-page') return message;
-    const lastSlot: Slot = this.deps.tickets().roster.findRevocationSlot(to) ?? 0;
+    const lastSlot: Slot = this.deps.shop().roster.findRevocationSlot(to) ?? 0;
     const entries = message.entries.filter(({ slot }) => slot <= lastSlot);
     return entries.length === 0 ? null : { ...message, entries, commitIndex: Math.min(message.commitIndex, lastSlot) };
   }

@@ -54,13 +54,13 @@ export class Reconciler {
   private listSteps(): readonly CommandBody[] {
     const { config, replica } = this.deps;
     const { node: self, host, port } = config.self;
-    const tickets = this.deps.tickets();
-    const { roster, members } = tickets;
-    if (!replica.canPropose || !this.keys.isLogCurrent || roster.stateOf(self) !== 'known' || tickets.isReplaced(config.self)) return [];
+    const shop = this.deps.shop();
+    const { roster, members } = shop;
+    if (!replica.canPropose || !this.keys.isLogCurrent || roster.stateOf(self) !== 'known' || shop.isReplaced(config.self)) return [];
     const steps: CommandBody[] = [];
     const kiosks = listKiosksIn(config.keyring.keys, 'stolen').filter((kiosk) => !['stolen', 'unknown'].includes(roster.stateOf(kiosk)));
-    if (kiosks.length > 0 && checkTheftReport(tickets, self, kiosks) === null) steps.push({ op: 'stolen', kiosks });
-    const hasLostVote = members.some(({ node }) => node === self) && !tickets.isMember(config.self.incarnation);
+    if (kiosks.length > 0 && checkTheftReport(shop, self, kiosks) === null) steps.push({ op: 'stolen', kiosks });
+    const hasLostVote = members.some(({ node }) => node === self) && !shop.isMember(config.self.incarnation);
     if (hasLostVote || (roster.isJoining(self) && members.length < MEMBERS_MAX))
       steps.push({ op: 'change', change: { kind: 'add', kiosk: self, host, port } });
     const stolenMember = members.find(({ node: kiosk }) => roster.isStolen(kiosk));

@@ -21,7 +21,7 @@ function startGuard(savedFences: FencesByKind = {}, commitIndex = 5) {
   keyring.markStolen([4]);
   const deps = {
     config: { self: { node: 1 }, uid: 'uid00000', keyring },
-    tickets: () => ({ isReplaced: () => false }),
+    shop: () => ({ isReplaced: () => false }),
     statuses: { divergence: view, clusterTime: { isKnown: true } },
     replica: { health: view, commitIndex, canPropose: false },
     progress: { isCutOff: true },

@@ -116,7 +116,7 @@ export class SplitBrainGuard {
     const now = this.deps.now();
     const previousReason = this.problem ?? this.otherLog;
     const { disputedBy } = statuses.divergence;
-    const formatClock = () => formatClockTime(config.clock(), this.deps.tickets().venueSettings ?? config.venueSettings);
+    const formatClock = () => formatClockTime(config.clock(), this.deps.shop().venueSettings ?? config.venueSettings);
     this.evaluatedAt = now;
     // A rival's word ends as soon as it is retired or stolen.
     for (const [rival, at] of this.rivals)
@@ -127,7 +127,7 @@ export class SplitBrainGuard {
     this.problem =
       // If the members' states differ and neither side has a majority, nobody knows whose is right, so even offline sales stop.
       (disputedBy.length > 0 ? this.raiseFence('states_differ', localized('states_differ', kiosk, disputedBy)) : null) ??
-      (this.deps.tickets().isReplaced(config.self) ? localized('own_vote_replaced', kiosk) : null) ??
+      (this.deps.shop().isReplaced(config.self) ? localized('own_vote_replaced', kiosk) : null) ??
       (statuses.clusterTime.isKnown ? null : localized('not_valid_now', kiosk, formatClock())) ??
       (replica.health.diskDelayMs > DISK_STALL_MS ? localized('disk_silent', config.dataFolder) : null);
     const reason = this.problem ?? this.otherLog;

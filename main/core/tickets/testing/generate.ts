@@ -14,7 +14,7 @@ import { bootstrap, event, fakeEnrolment, fakeKey } from '../fixtures';
 import { formatOfflineSaleId } from '../reserves';
 import { measureText } from '../rows';
 import { formatSaleId, listSecrets } from '../sales';
-import type { Tickets } from '../tickets';
+import type { ShopState } from '../shopState';
 
 const START = Date.UTC(2027, 0, 1);
 /** Stands in for the length of a string or a list that has no limit. It is more than a row has room for. */
@@ -67,7 +67,7 @@ const listExtremes = cached((schema): unknown[] => {
   return accepted.flatMap((value) => [value, largest]);
 });
 
-/** Makes the entries of one log. Apply each to `tickets`, and pass its results to `learn`, before asking for the next. */
+/** Makes the entries of one log. Apply each to `shop`, and pass its results to `learn`, before asking for the next. */
 export class LogGenerator {
   /** What earlier commands and their results have had in a field of each name. */
   private readonly seen = new Map<string, unknown[]>();
@@ -82,7 +82,7 @@ export class LogGenerator {
 
   constructor(
     private readonly random: Random,
-    private readonly tickets: Tickets,
+    private readonly shop: ShopState,
   ) {
     // One log in 25 has the largest season, with the longest ids.
     const ids = random.chance(1 / 25)
@@ -102,21 +102,21 @@ export class LogGenerator {
   }
 
   next(): Value {
-    const { random, tickets } = this;
+    const { random, shop } = this;
     const setUp = this.setUp.shift();
     if (setUp !== undefined) return setUp;
     const isClockWrong = this.hasWrongClocks && random.chance(0.05);
-    const at = isClockWrong ? random.pick([0, 9e15, Number.MAX_SAFE_INTEGER]) : START + tickets.applied * 10_000;
+    const at = isClockWrong ? random.pick([0, 9e15, Number.MAX_SAFE_INTEGER]) : START + shop.applied * 10_000;
     if (random.chance(0.01)) {
-      const generation = tickets.memberships.at(-1)!.generation + 1;
-      const unseen = tickets.inventory.ids.map((id) => ({ event: id, n: random.pick([0, 3, 1_000_000]) }));
-      return { kind: 'recovery', generation, tag: `k${(generation % 8) + 2}f`, members: tickets.members.slice(0, 1), keys: [], unseen, at };
+      const generation = shop.memberships.at(-1)!.generation + 1;
+      const unseen = shop.inventory.ids.map((id) => ({ event: id, n: random.pick([0, 3, 1_000_000]) }));
+      return { kind: 'recovery', generation, tag: `k${(generation % 8) + 2}f`, members: shop.members.slice(0, 1), keys: [], unseen, at };
     }
     const commands = Array.from({ length: random.pick([1, 1, 1, 2, 4]) }, () => this.drawCommand());
     const [command] = commands;
     if (command?.op === 'change' && random.chance(0.3))
-      return { kind: 'configuration', command, members: tickets.memberships[0]!.members.slice(0, random.int(1, 3)) };
-    return { kind: 'batch', at, ...(at < tickets.now && { setsTimeBack: true }), commands };
+      return { kind: 'configuration', command, members: shop.memberships[0]!.members.slice(0, random.int(1, 3)) };
+    return { kind: 'batch', at, ...(at < shop.now && { setsTimeBack: true }), commands };
   }
 
   /** Remembers the values of an entry that was applied, for later commands. */
@@ -150,8 +150,8 @@ export class LogGenerator {
 
   /** Returns values that fit together, by the name of their field. They are about one sale, one reserve, one list and so on. */
   private listPlausible(): Candidates {
-    const { random, tickets, commandCount } = this;
-    const { sales, reserves, inventory, lists, shifts, now } = tickets;
+    const { random, shop, commandCount } = this;
+    const { sales, reserves, inventory, lists, shifts, now } = shop;
     const pickFrom = <T>(items: readonly T[]) => (items.length === 0 ? undefined : random.pick(items));
     const sale = sales.count === 0 ? undefined : sales.read(random.int(Math.max(0, sales.count - 6), sales.count - 1));
     const sold = sale?.items.flatMap(({ pool, tickets: numbers }) => numbers.map((number) => ({ event: pool.spec.id, number }))) ?? [];
@@ -162,9 +162,9 @@ export class LogGenerator {
     const [events, numbers] = [ticketsMeant.map((ticket) => ticket.event), ticketsMeant.map(({ number }) => number)];
     const offlineIds = [1, 2, 3].map((nth) => formatOfflineSaleId(reserve?.id ?? '900.1', nth + random.int(0, 9)));
     // A later online sale may get this id too.
-    if (random.chance(0.1)) offlineIds.unshift(tickets.logTags.formatId(tickets.applied + random.int(1, 3), 1));
+    if (random.chance(0.1)) offlineIds.unshift(shop.logTags.formatId(shop.applied + random.int(1, 3), 1));
     const holds = inventory.pools.flatMap((pool) => pool.holds.all.map(({ id }) => id));
-    const member = pickFrom(tickets.members.filter(({ node }) => !tickets.roster.isStolen(node))) ?? tickets.members[0]!;
+    const member = pickFrom(shop.members.filter(({ node }) => !shop.roster.isStolen(node))) ?? shop.members[0]!;
     const list = pickFrom(lists.current);
     const fresh = `r${commandCount}`;
     const usedIds = [`r${commandCount - random.int(0, 5)}`, sale?.requestId];
@@ -177,7 +177,7 @@ export class LogGenerator {
       enrolment: [fakeEnrolment(random.int(1, KIOSK_ID_MAX), fresh, member.node).enrolment],
       incarnation: [member.incarnation],
       clerk: ['ann'],
-      issued: [tickets.applied],
+      issued: [shop.applied],
       at: [now],
       sale: ticketsMeant === lent || ticketsMeant === others || sale === undefined ? offlineIds : [formatSaleId(sale)],
       secret: sale === undefined ? [] : listSecrets(sale, 0).slice(-1),
@@ -191,7 +191,7 @@ export class LogGenerator {
       ticketIndexes: [0, 1, 2],
       category: ['adult', 'child'],
       permissions: ['clerks'],
-      package: [...tickets.packages.keys()],
+      package: [...shop.packages.keys()],
       reserve: [random.chance(0.8) ? reserve?.id : pickFrom(reserves.heldBack.all)?.id],
       without: reserves.all.map(({ id }) => id),
       after: [reserves.findNewestId(member.node)],

@@ -8,16 +8,16 @@ import type { AppliedEntry } from '../../formats/appliedEntry';
 import type { Value } from '../../formats/values';
 import { batch, bootstrap, buy, event, fakeKey } from '../fixtures';
 import { Ledger } from '../ledger';
-import { Tickets } from '../tickets';
+import { ShopState } from '../shopState';
 
 export const RESERVE_ID = '3.1';
 const HOLDER = { incarnation: 'incarnation1' };
 
 /** A test site with 100 tickets, of which 1-10 are in kiosk 1's reserve. The state is restored from a snapshot after every entry. */
 export class TestBoxOffice {
-  tickets = new Tickets();
+  shop = new ShopState();
   readonly entries: AppliedEntry[] = [];
-  readonly ledger = new Ledger(() => this.tickets, []);
+  readonly ledger = new Ledger(() => this.shop, []);
   /** A copy of the reserve as it was when kiosk 1 went offline. */
   private readonly reserve;
 
@@ -26,19 +26,19 @@ export class TestBoxOffice {
     this.apply({ ...bootstrap(event('match', 100)), enrolments });
     this.changeEvent({ keep: 10 });
     this.lend(null);
-    this.reserve = structuredClone(this.tickets.reserves.get(RESERVE_ID)!);
+    this.reserve = structuredClone(this.shop.reserves.get(RESERVE_ID)!);
   }
 
   /** The current state of the only event, whose id is `match`. */
   get matchEvent() {
-    return this.tickets.events()[0]!;
+    return this.shop.events()[0]!;
   }
 
   apply(value: Value) {
-    const slot = this.tickets.applied + 1;
-    const results = this.tickets.apply(slot, value);
-    this.entries.push({ slot, ballot: ballot(1), value, results, hash: this.tickets.hash });
-    this.tickets = new Tickets(this.tickets.snapshot());
+    const slot = this.shop.applied + 1;
+    const results = this.shop.apply(slot, value);
+    this.entries.push({ slot, ballot: ballot(1), value, results, hash: this.shop.hash });
+    this.shop = new ShopState(this.shop.snapshot());
     return results[0];
   }
 
@@ -53,7 +53,7 @@ export class TestBoxOffice {
 
   /** Retires a member, and fills the slots until that is in force. */
   retire(kiosk: number) {
-    const others = this.tickets.members.flatMap(({ node }) => (node === kiosk ? [] : node));
+    const others = this.shop.members.flatMap(({ node }) => (node === kiosk ? [] : node));
     this.configure({ kind: 'retire', kiosk }, others);
   }
 
@@ -64,7 +64,7 @@ export class TestBoxOffice {
   }
 
   private baseFields() {
-    return { requestId: `r${this.tickets.applied}`, kiosk: 1, clerk: 'operator', issued: 0, at: 0 };
+    return { requestId: `r${this.shop.applied}`, kiosk: 1, clerk: 'operator', issued: 0, at: 0 };
   }
 
   changeEvent(settings: object) {

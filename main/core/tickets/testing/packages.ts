@@ -1,11 +1,11 @@
 import type { Random } from '../../../simulator/random';
 import type { CommandBody } from '../../engine';
-import type { Tickets } from '../tickets';
+import type { ShopState } from '../shopState';
 
 const IDS = ['family', 'season'];
 
 /** Generates a manager's action on a package, or a sale of packages. `pickEvent` may return an event that does not exist. */
-export function drawPackageCommand(random: Random, { packages }: Tickets, pickEvent: () => string): CommandBody {
+export function drawPackageCommand(random: Random, { packages }: ShopState, pickEvent: () => string): CommandBody {
   const current = [...packages.keys()];
   const pickId = () => random.pick(current.length > 0 && random.chance(0.95) ? current : IDS);
   if (current.length > 0 && random.chance(0.7)) {

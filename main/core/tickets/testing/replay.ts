@@ -7,7 +7,7 @@ import { readHeaderText, type Snapshot } from '../../formats/snapshot';
 import type { valueSchema } from '../../formats/values';
 import { withoutMessage } from '../hashChain';
 import { RowReader, Rows } from '../rows';
-import type { Tickets } from '../tickets';
+import type { ShopState } from '../shopState';
 
 export const LOGS_FOLDER = path.join(import.meta.dirname, 'logs');
 export const LOG_FILES = readdirSync(LOGS_FOLDER).filter((name) => name.endsWith('.jsonl'));
@@ -21,7 +21,7 @@ type Line = { readonly slot: number; readonly hash: string; readonly value: unkn
 /** The code that reads and applies the entries. */
 export interface StateMachine {
   readonly valueSchema: typeof valueSchema;
-  create(): Tickets;
+  create(): ShopState;
 }
 
 export function readLines(file: string): Line[] {
@@ -31,17 +31,17 @@ export function readLines(file: string): Line[] {
 
 /** Yields each line with the hash or the digests that `machine` computes. Slot 1 begins a new log, and a slot without a line is a no-op. */
 export function* replay(lines: readonly Line[], machine: StateMachine): Generator<Line> {
-  let state = machine.create();
+  let shop = machine.create();
   for (const line of lines) {
     if ('snapshot' in line) {
-      yield { snapshot: digestSnapshot(state.snapshot()) };
+      yield { snapshot: digestSnapshot(shop.snapshot()) };
       continue;
     }
     const { slot, value } = line;
-    if (slot === 1) state = machine.create();
-    while (state.applied < slot - 1) state.apply(state.applied + 1, { kind: 'no-op' });
-    state.apply(slot, machine.valueSchema.parse(value));
-    yield { slot, hash: state.hash.slice(0, HASH_LENGTH), value };
+    if (slot === 1) shop = machine.create();
+    while (shop.applied < slot - 1) shop.apply(shop.applied + 1, { kind: 'no-op' });
+    shop.apply(slot, machine.valueSchema.parse(value));
+    yield { slot, hash: shop.hash.slice(0, HASH_LENGTH), value };
   }
 }
 

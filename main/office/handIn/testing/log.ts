@@ -4,7 +4,7 @@ import type { ShiftView } from '../../../../shared/domain/shifts';
 import { tempPath } from '../../../../shared/testing/folder';
 import type { AppliedEntry } from '../../../core/formats/appliedEntry';
 import type { Value } from '../../../core/formats/values';
-import { Tickets } from '../../../core/tickets';
+import { ShopState } from '../../../core/tickets';
 import { batch, bootstrap, event, type PartialCommand } from '../../../core/tickets/fixtures';
 import { ballot } from '../../../paxos/fixtures';
 import { enterHandIn, type HandIn, handInSchema, type Receiver, toHandIn } from '..';
@@ -16,7 +16,7 @@ let commandCount = 0;
 
 /** A log with the event `match`, and a kiosk that takes hand-ins into it. */
 export class TestLog implements Receiver {
-  tickets = new Tickets();
+  shop = new ShopState();
   readonly entries: AppliedEntry[] = [];
   readonly self = { id: 1 };
   readonly engine = this;
@@ -45,9 +45,9 @@ export class TestLog implements Receiver {
   }
 
   apply(value: Value) {
-    const slot = this.tickets.applied + 1;
-    const results = this.tickets.apply(slot, value);
-    this.entries.push({ slot, ballot: ballot(1), value, results, hash: this.tickets.hash });
+    const slot = this.shop.applied + 1;
+    const results = this.shop.apply(slot, value);
+    this.entries.push({ slot, ballot: ballot(1), value, results, hash: this.shop.hash });
     return results;
   }
 
@@ -68,7 +68,7 @@ export class TestLog implements Receiver {
 
   admit(sale: string, number: number, action: 'in' | 'out' | 'undo' = 'in') {
     const ticket = { sale, event: 'match', number };
-    return this.execute({ op: 'admit', action, ...ticket, secret: this.tickets.ticketSecrets(ticket).at(-1), gate: 'match' });
+    return this.execute({ op: 'admit', action, ...ticket, secret: this.shop.ticketSecrets(ticket).at(-1), gate: 'match' });
   }
 
   refund(sale: string, number: number, fields: object = {}) {
@@ -77,7 +77,7 @@ export class TestLog implements Receiver {
 
   /** Returns this log's hand-in, as it arrives through a connection. */
   async handIn(): Promise<HandIn> {
-    return handInSchema.parse(JSON.parse(JSON.stringify(await toHandIn(UID, this.tickets))));
+    return handInSchema.parse(JSON.parse(JSON.stringify(await toHandIn(UID, this.shop))));
   }
 
   /**
@@ -96,12 +96,12 @@ export class TestLog implements Receiver {
       inFlight.unshift(commandSchema.parse(command));
       await Promise.resolve();
       if (inFlight.length > 0) this.apply(batch(...inFlight.splice(0)));
-      return this.tickets.findKnownResult(command) as Response;
+      return this.shop.findKnownResult(command) as Response;
     };
   }
 
   buildBaseFields() {
     commandCount += 1;
-    return { requestId: `r${commandCount}`, kiosk: 1, clerk: 'ann', issued: this.tickets.applied, at: commandCount };
+    return { requestId: `r${commandCount}`, kiosk: 1, clerk: 'ann', issued: this.shop.applied, at: commandCount };
   }
 }

@@ -89,7 +89,7 @@ export async function checkDataFolder(data: string, uid: string, kiosk: number):
   if (owner === null) return goodCheck(name, `${data} is empty`);
   if (log.damage !== null && log.history.folder === data)
     return warningCheck(name, log.damage, 'start the kiosk while the others run, and it loads what is missing from them');
-  return goodCheck(name, `${data} is this kiosk's own, and needs version ${FIRST_RELEASES[log.tickets.commandsVersion - 1]} or later`);
+  return goodCheck(name, `${data} is this kiosk's own, and needs version ${FIRST_RELEASES[log.shop.commandsVersion - 1]} or later`);
 }
 
 /** Names the version for data that this program can't read. Only the kiosk's log file knows it. */

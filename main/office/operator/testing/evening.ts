@@ -95,7 +95,7 @@ export class Evening {
       requestId: `request-${number}-`,
       kiosk,
       clerk: `clerk-${number}-x`,
-      issued: driver.engine.tickets.applied,
+      issued: driver.engine.shop.applied,
       at: Date.now(),
     };
     const command = commandSchema.parse({ ...base, ...body });

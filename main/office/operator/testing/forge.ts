@@ -4,7 +4,7 @@ import type { ReserveSale } from '../../../../shared/domain/reserves';
 import { invariant } from '../../../../shared/invariant';
 import type { AppliedEntry } from '../../../core/formats/appliedEntry';
 import type { Value } from '../../../core/formats/values';
-import { Tickets } from '../../../core/tickets';
+import { ShopState } from '../../../core/tickets';
 import { ballot } from '../../../paxos/fixtures';
 import { type BackupHeader, openBackupFile, writeBackupFile } from '../backupFile';
 
@@ -25,10 +25,10 @@ export async function forgeBackup(from: string, to: string, key: KeyObject, chan
   invariant(next.value.kind === 'whole', `${from} is damaged`);
   backup.offline.push(...next.value.unlogged.sales);
   change(backup);
-  const tickets = new Tickets();
+  const shop = new ShopState();
   const forged = backup.values.map((value, index): AppliedEntry => {
-    const results = tickets.apply(index + 1, value);
-    return { slot: index + 1, ballot: ballot(1), value, results, hash: tickets.hash };
+    const results = shop.apply(index + 1, value);
+    return { slot: index + 1, ballot: ballot(1), value, results, hash: shop.hash };
   });
   await writeBackupFile(to, backup.header, Readable.from(forged), key, null, backup.offline);
 }

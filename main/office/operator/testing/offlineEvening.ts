@@ -16,7 +16,7 @@ export class OfflineEvening {
   readonly records: LedgerRecord[] = [{ t: 'begun', uid: UID }];
   /** The first is the one that was made online. */
   readonly sales: { readonly sale: string; readonly secret: number; readonly numbers: readonly number[] }[];
-  private readonly ledger = new Ledger(() => this.log.tickets, this.records);
+  private readonly ledger = new Ledger(() => this.log.shop, this.records);
 
   constructor() {
     const { log } = this;
@@ -48,7 +48,7 @@ export class OfflineEvening {
   }
 
   sell(n: number, kind: 'cash' | 'card'): void {
-    const { reserves, shifts } = this.log.tickets;
+    const { reserves, shifts } = this.log.shop;
     const base = this.log.buildBaseFields();
     const command = { ...buy('', `${n} match`), ...base, secret: base.at, payment: { kind }, shift: shifts.findOpen(1)?.shift };
     const record = this.ledger.planSale(command, reserves.get(RESERVE_ID)!, base.at);
@@ -79,7 +79,7 @@ export class OfflineEvening {
 
   /** Reports the ledger to a log as the engine's `Borrower` does, in at most so many rounds. */
   reconnect(site: TestLog, rounds = 1_000): void {
-    const ledger = new Ledger(() => site.tickets, this.records);
+    const ledger = new Ledger(() => site.shop, this.records);
     for (let round = 0; round < rounds; round += 1) {
       const sales = ledger.unreportedOpening === null ? ledger.unreportedSales().slice(0, 2) : [];
       for (const command of ledger.listReportableCommands(10)) site.execute(command);

@@ -10,7 +10,7 @@ import { cli } from '../../../app/cli/testing/run';
 import type { AppliedEntry } from '../../../core/formats/appliedEntry';
 import type { OfflineCommand } from '../../../core/formats/ledger';
 import type { Bootstrap, Value } from '../../../core/formats/values';
-import { Tickets } from '../../../core/tickets';
+import { ShopState } from '../../../core/tickets';
 import * as backupCode from '../../../io/site/backupCode';
 import { generateSiteKeys, writeSite } from '../../../io/site/create';
 import { highWaterMarkFolder } from '../../../io/site/folders';
@@ -70,21 +70,21 @@ function valueAt(slot: number): Value {
 export function makeHistory(
   lastSlot: number,
   valueOfSlot = valueAt,
-): { readonly entries: readonly AppliedEntry[]; readonly tickets: Tickets } {
-  const tickets = new Tickets();
+): { readonly entries: readonly AppliedEntry[]; readonly shop: ShopState } {
+  const shop = new ShopState();
   const entries: AppliedEntry[] = [];
   for (let slot = 1; slot <= lastSlot; slot += 1) {
     const value = valueOfSlot(slot);
-    const results = tickets.apply(slot, value);
+    const results = shop.apply(slot, value);
     entries.push({
       slot,
       ballot: { round: 1, priority: 0, node: 1, incarnation: '0123456789abcdef' },
       value,
       results,
-      hash: tickets.hash,
+      hash: shop.hash,
     });
   }
-  return { entries, tickets };
+  return { entries, shop };
 }
 
 /** Returns a history in which each slot from 2 on has one of these commands. */
@@ -100,10 +100,10 @@ export async function openStore(folder: string, setsAside = false): Promise<Stor
   return Store.open({ folder, marksFolder: highWaterMarkFolder(), kiosk: 1, uid: UID });
 }
 
-export async function writeDataFolder(folder: string, entries: readonly AppliedEntry[], tickets: Tickets | null = null): Promise<void> {
+export async function writeDataFolder(folder: string, entries: readonly AppliedEntry[], shop: ShopState | null = null): Promise<void> {
   const store = await openStore(folder);
   await store.archive.append(entries);
-  if (tickets !== null) await store.saveSnapshot(tickets.snapshot());
+  if (shop !== null) await store.saveSnapshot(shop.snapshot());
   await store.close();
 }
 

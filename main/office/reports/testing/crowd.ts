@@ -1,7 +1,7 @@
 import type { Command } from '../../../../shared/commands';
 import type { AdmitCommand, GateAction } from '../../../../shared/commands/admit';
 import type { CommandResult } from '../../../../shared/commands/results';
-import { Ledger, Tickets } from '../../../core/tickets';
+import { Ledger, ShopState } from '../../../core/tickets';
 
 const GATES = [2, 3, 4, 5];
 const STEWARDS = ['sam', 'tom'];
@@ -69,7 +69,7 @@ interface List {
 
 /** A gate that decides with the state that it had when it was cut off. */
 interface Outage {
-  readonly state: Tickets;
+  readonly state: ShopState;
   readonly ledger: Ledger;
   reports: { readonly scan: Scan; readonly command: Command }[];
   /** The events whose tickets were made valid again meanwhile. */
@@ -77,7 +77,7 @@ interface Outage {
 }
 
 interface Site {
-  readonly evening: { readonly tickets: Tickets; readonly happenings: Set<string>; now: number };
+  readonly evening: { readonly shop: ShopState; readonly happenings: Set<string>; now: number };
   listTickets(): Pass[];
   toCommand(fields: object, origin: { kiosk: number; clerk: string }): Command;
   submit(command: Command): CommandResult;
@@ -215,8 +215,8 @@ export class Crowd {
 
   private cutOff(kiosk: number): void {
     if (this.outages.has(kiosk)) return;
-    const state = new Tickets(structuredClone(this.site.evening.tickets.snapshot()));
-    this.outages.set(kiosk, { state, ledger: new Ledger(() => state, []), reports: [], rained: new Set() });
+    const shop = new ShopState(structuredClone(this.site.evening.shop.snapshot()));
+    this.outages.set(kiosk, { state: shop, ledger: new Ledger(() => shop, []), reports: [], rained: new Set() });
   }
 
   /** Reports scans of any gates, in any order, except that a gate reports the scans of one pass oldest first. */
@@ -242,9 +242,9 @@ export class Crowd {
     const toDigest = (code: number) => String(code).padStart(12, 'c');
     this.changeList(list, { kind: 'stage', draft: 'draft', isFirst: true, digests: codes.map(toDigest).join('') });
     this.changeList(list, { kind: 'change', events, takesPlaces, draft: { id: 'draft', count: codes.length } });
-    const { tickets, now } = this.site.evening;
+    const { shop, now } = this.site.evening;
     for (const code of codes.filter((other) => !list.passes.has(other))) {
-      const pass = { kind: `list ${name}`, code: { list: id, number: tickets.lists.findNumber(id, toDigest(code))! } };
+      const pass = { kind: `list ${name}`, code: { list: id, number: shop.lists.findNumber(id, toDigest(code))! } };
       list.passes.set(
         code,
         events.map((event) => ({ ...pass, event, isValid: true, isReported: true })),

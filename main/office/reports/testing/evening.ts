@@ -6,7 +6,7 @@ import { HOUR_MS, MINUTE_MS } from '../../../../shared/constants';
 import type { CategorySpec, EventSpec } from '../../../../shared/domain/site';
 import type { AppliedEntry } from '../../../core/formats/appliedEntry';
 import { commandsIn, type Value } from '../../../core/formats/values';
-import { Ledger, Tickets, toShiftView } from '../../../core/tickets';
+import { Ledger, ShopState, toShiftView } from '../../../core/tickets';
 import { batch, bootstrap } from '../../../core/tickets/fixtures';
 import { ballot } from '../../../paxos/fixtures';
 import { Crowd, type Dice, type Pass } from './crowd';
@@ -128,7 +128,7 @@ export interface Theft extends Deed {
  * record takes only ids and numbers from the log's results, and computes every amount itself.
  */
 export class Evening {
-  tickets = new Tickets();
+  shop = new ShopState();
   readonly entries: AppliedEntry[] = [];
   sales: Sale[] = [];
   readonly drawers: Drawer[] = [];
@@ -146,7 +146,7 @@ export class Evening {
   /** The prices that are on sale for each event. */
   private readonly categories = new Map<string, CategorySpec[]>(EVENTS.map(({ id }) => [id, CATEGORIES]));
   private lastReserve: string | null = null;
-  private readonly ledger = new Ledger(() => this.tickets, []);
+  private readonly ledger = new Ledger(() => this.shop, []);
 
   constructor(
     private readonly dice: Dice,
@@ -174,7 +174,7 @@ export class Evening {
     const { dice } = this;
     this.reportSales();
     this.now += dice.int(0, 15) * MINUTE_MS;
-    if (dice.chance(0.05)) this.tickets = new Tickets(this.tickets.snapshot());
+    if (dice.chance(0.05)) this.shop = new ShopState(this.shop.snapshot());
     this.crowd.step();
     if (dice.chance(0.15)) this.editPrices('prices edited');
     const kiosk = dice.int(1, 2);
@@ -198,7 +198,7 @@ export class Evening {
       this.now += dice.int(2, 15) * MINUTE_MS;
       dice.pick(actions).call(this, this.drawDeed(dice.int(1, 2)));
     }
-    if (dice.chance(0.2)) this.tickets = new Tickets(this.tickets.snapshot());
+    if (dice.chance(0.2)) this.shop = new ShopState(this.shop.snapshot());
     if (dice.chance(0.15)) this.workOffline();
   }
 
@@ -493,7 +493,7 @@ export class Evening {
     const origin = { kiosk: 1, clerk: 'ann' };
     const wanted = EVENTS.map(({ id }) => ({ event: id, n: 50 }));
     const lent = this.run('outage', { op: 'lend', incarnation: INCARNATION, after: this.lastReserve, wanted }, origin);
-    const reserve = structuredClone(this.tickets.reserves.get((lent.op === 'lend' && lent.reserve) || '')!);
+    const reserve = structuredClone(this.shop.reserves.get((lent.op === 'lend' && lent.reserve) || '')!);
     this.lastReserve = reserve.id;
     const drawer = this.findDrawer(1) ?? this.addDrawer(1, 0, 10_000, origin.clerk);
     if (drawer.number === 0) {
@@ -551,7 +551,7 @@ export class Evening {
 
   private toCommand(fields: object, { kiosk, clerk }: Pick<Deed, 'kiosk' | 'clerk'>) {
     this.requestCount += 1;
-    return commandSchema.parse({ requestId: `r${this.requestCount}`, kiosk, clerk, issued: this.tickets.applied, at: this.now, ...fields });
+    return commandSchema.parse({ requestId: `r${this.requestCount}`, kiosk, clerk, issued: this.shop.applied, at: this.now, ...fields });
   }
 
   /** Applies a command that must succeed. */
@@ -563,21 +563,21 @@ export class Evening {
   }
 
   private apply(value: Value) {
-    const slot = this.tickets.applied + 1;
+    const slot = this.shop.applied + 1;
     const before = this.listExpected();
-    const results = this.tickets.apply(slot, value);
+    const results = this.shop.apply(slot, value);
     const [command] = commandsIn(value);
     if (command !== undefined && [...this.listExpected()].some(([shift, cents]) => cents < (before.get(shift) ?? 0))) {
       const name = command.op === 'shift' ? (`shift ${command.action.kind}` as const) : command.op;
       if (WAYS_TO_LOWER_CASH[name].length === 0) throw new Error(`${name} has lowered the expected cash, in a way that no report shows`);
     }
-    this.entries.push({ slot, ballot: ballot(1), value, results, hash: this.tickets.hash });
+    this.entries.push({ slot, ballot: ballot(1), value, results, hash: this.shop.hash });
     return results[0];
   }
 
   /** Returns the expected cash of each open shift, by its number. */
   private listExpected(): Map<number, number> {
-    return new Map(this.tickets.shifts.openShifts.map((shift) => [shift.shift, toShiftView(shift).expected]));
+    return new Map(this.shop.shifts.openShifts.map((shift) => [shift.shift, toShiftView(shift).expected]));
   }
 }
 

@@ -23,12 +23,12 @@ function openGate(mode: 'online' | 'offline') {
   office.changeEvent({ idChecks: ['child'], reentry: true });
   const deps = () =>
     ({
-      engine: { tickets: office.tickets, escrow: office, siteTime: 0, requests: { findJournaled: () => null } },
-      links: { listKeys: { findDigester: () => digest, ids: office.tickets.lists.current.map(({ id }) => id) } },
+      engine: { shop: office.shop, escrow: office, siteTime: 0, requests: { findJournaled: () => null } },
+      links: { listKeys: { findDigester: () => digest, ids: office.shop.lists.current.map(({ id }) => id) } },
       files: { keyring: EMPTY_KEYRING },
     }) as unknown as HandlerDeps;
   let count = 0;
-  const base = () => ({ requestId: `scan${count++}`, kiosk: 1, clerk: 'ann', issued: office.tickets.applied, at: 0 });
+  const base = () => ({ requestId: `scan${count++}`, kiosk: 1, clerk: 'ann', issued: office.shop.applied, at: 0 });
   const submit = (command: AdmitCommand) => {
     if (mode === 'online') return office.execute(command);
     const record = office.ledger.planCommand(command, 0, []);
@@ -105,7 +105,7 @@ describe.each(['online', 'offline'] as const)('an %s gate, given the numbers of 
     for (const report of office.ledger.listReportableCommands(9)) expect(office.execute(report)).toMatchObject({ ok: true, manual: true });
     expect(office.admit('4.1', 12)).toMatchObject({ reason: 'already_used', first: { manual: true } });
     office.admit('4.1', 11);
-    expect(office.tickets.sale('4.1')!.items.map(({ manual }) => manual)).toEqual([undefined, [12]]);
+    expect(office.shop.sale('4.1')!.items.map(({ manual }) => manual)).toEqual([undefined, [12]]);
   });
 
   it('records an exit without an entry, undoes, and admits again after an exit', async () => {

@@ -90,7 +90,7 @@ function findFirstTicket(
     return read.ok ? read.ticket : null;
   }
   const named = { sale: ticket.sale ?? owner, event: ticket.event ?? event, number: ticket.number ?? number };
-  const secret = engine.tickets.ticketSecrets(named)[ticket.replacement ?? 0];
+  const secret = engine.shop.ticketSecrets(named)[ticket.replacement ?? 0];
   return secret === undefined ? null : { ...named, secret };
 }
 
@@ -98,7 +98,7 @@ function findFirstTicket(
 function isRetry(command: AdmitCommand, { engine }: HandlerDeps): boolean {
   const pending = engine.requests.findJournaled(command.requestId);
   if (pending !== null) return commandFingerprint(pending) === commandFingerprint(command);
-  const result = engine.escrow.ledger.findKnownResult(command) ?? engine.tickets.findKnownResult(command);
+  const result = engine.escrow.ledger.findKnownResult(command) ?? engine.shop.findKnownResult(command);
   return result !== null && (result.ok || result.reason !== 'id_reused');
 }
 
@@ -129,15 +129,14 @@ export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): P
   if (!code.ok) return refuse(...explainNotFound(request, code.why, deps));
   const { ok: _, ...ticket } = code;
   const { sale, event, number } = ticket;
-  const tickets = deps.engine.tickets;
-  const isKnown =
-    tickets.sale(sale) !== null || (tickets.reserves.get(deriveReserveId(sale)) ?? findHeldBackReserve(tickets, ticket)) !== undefined;
+  const shop = deps.engine.shop;
+  const isKnown = shop.sale(sale) !== null || (shop.reserves.get(deriveReserveId(sale)) ?? findHeldBackReserve(shop, ticket)) !== undefined;
   // A stolen kiosk can sign tickets that were never sold. A sale id starts with its log slot, so if this kiosk has applied that slot and
   // doesn't know the sale, the sale was never made.
-  if (!isKnown && parseSaleSlot(sale) <= tickets.applied) return refuse('unknown_sale', messageFields('never_made', sale));
+  if (!isKnown && parseSaleSlot(sale) <= shop.applied) return refuse('unknown_sale', messageFields('never_made', sale));
   // An unknown secret could belong to a replacement ticket that this kiosk has not heard of yet. But a kiosk that is online and up to date
   // knows all replacements, so in that case the code is refused.
-  const isUnconfirmed = tickets.sale(sale) !== null && hasUnknownSecret(tickets, ticket);
+  const isUnconfirmed = shop.sale(sale) !== null && hasUnknownSecret(shop, ticket);
   if (isUnconfirmed && deps.feed.view.connection === 'selling') return refuse('bad_code', messageFields('code_not_of_sale', sale));
   const verdict = deps.engine.escrow.ledger.checkScan({ ...scan, ...ticket });
   if (!verdict.ok && (isKnown || verdict.reason !== 'unknown_sale')) return { ...addRefusalDetails(verdict, ticket, deps), op: 'verify' };
@@ -152,7 +151,7 @@ export async function listGateTickets(query: GateQuery, deps: HandlerDeps): Prom
   const [gate, at] = [resolveGate(query, deps), engine.siteTime];
   const tickets = await findByNumber(query.ticket, gate, engine);
   const id = query.ticket.sale === undefined ? undefined : splitId(query.ticket.sale);
-  const tag = id !== undefined && id.tag === undefined ? engine.tickets.logTags.find(id.slot) : undefined;
+  const tag = id !== undefined && id.tag === undefined ? engine.shop.logTags.find(id.slot) : undefined;
   if (id !== undefined && tag !== undefined)
     tickets.unshift(...(await findByNumber({ ...query.ticket, sale: joinId({ ...id, tag }) }, gate, engine)));
   return tickets.map((ticket) => {
@@ -170,7 +169,7 @@ export async function listGateTickets(query: GateQuery, deps: HandlerDeps): Prom
 async function readTicket(request: ScanRequest, deps: HandlerDeps): Promise<CodeCheckResult> {
   if (request.ticket !== undefined) return resolveTicketNumber(request.ticket, resolveGate(request, deps), deps.engine);
   const { files, engine } = deps;
-  const results = listReadings(request).map((reading) => readCode(reading, files.keyring, engine.tickets, engine.escrow.ledger));
+  const results = listReadings(request).map((reading) => readCode(reading, files.keyring, engine.shop, engine.escrow.ledger));
   // The wrong layout swaps letters, and so breaks the signature.
   const isGarbled = (result: CodeCheckResult) => !result.ok && ['code_unreadable', 'code_forged'].includes(result.why.code);
   return results.find(({ ok }) => ok) ?? results.find((result) => !isGarbled(result)) ?? results[0]!;
@@ -183,8 +182,8 @@ function listReadings({ code, otherLayout }: ScanRequest): string[] {
 /** Explains why neither a ticket nor a code of a list was found. It never repeats what was scanned, which may be a bank card. */
 function explainNotFound(request: ScanRequest, why: LocalizedMessage, deps: HandlerDeps): [RefusalReason, MessageFields] {
   if (request.ticket !== undefined) return ['unknown_sale', toMessageFields(why)];
-  const { tickets, siteTime } = deps.engine;
-  if (why.code !== 'code_unreadable' || tickets.lists.current.length === 0) return ['bad_code', toMessageFields(why)];
+  const { shop, siteTime } = deps.engine;
+  if (why.code !== 'code_unreadable' || shop.lists.current.length === 0) return ['bad_code', toMessageFields(why)];
   const list = findUncheckableList({ gate: resolveGate(request, deps), at: siteTime }, deps);
   return list === undefined ? ['bad_code', messageFields('code_not_listed')] : ['cannot_check', messageFields('list_not_here', list.name)];
 }
@@ -198,8 +197,8 @@ function resolveGate({ gate }: { readonly gate?: string | undefined }, deps: Han
  * For a ticket to another event, it says when that event starts.
  */
 export function addRefusalDetails(plainRefusal: Refusal, { sale, list, event, number }: ScannedTicketRef, deps: HandlerDeps): Refusal {
-  const { tickets } = deps.engine;
-  const listName = list && tickets.lists.get(list)?.name;
+  const { shop } = deps.engine;
+  const listName = list && shop.lists.get(list)?.name;
   const refusal = { ...plainRefusal, ticket: { ...(list === undefined ? { sale } : { list, listName }), event, number } };
   const site = getVenueSettings(deps);
   const formatTime = (at: number) => formatClockTime(at, site);
@@ -220,7 +219,7 @@ export function addRefusalDetails(plainRefusal: Refusal, { sale, list, event, nu
         const remedy = 'if it should, add the event with: list change';
         return { ...refusal, message: `the list ${listName} does not admit to what this gate lets in now; ${remedy}` };
       }
-      const { starts, allDay } = tickets.events().find(({ id }) => id === event) ?? {};
+      const { starts, allDay } = shop.events().find(({ id }) => id === event) ?? {};
       if (starts === undefined) return refusal;
       const start = allDay ? `${formatNumericDate(starts, site)} (time TBA)` : formatTime(Date.parse(starts));
       return { ...refusal, message: `${refusal.message} (it begins on ${start})` };
@@ -228,7 +227,7 @@ export function addRefusalDetails(plainRefusal: Refusal, { sale, list, event, nu
     case 'already_void':
     case 'cancelled': {
       if (sale === undefined) return refusal;
-      const reversals = tickets.sale(sale)?.reversals ?? [];
+      const reversals = shop.sale(sale)?.reversals ?? [];
       const reversal = reversals.find(({ items }) => items.some((item) => item.event === event && item.tickets.includes(number)));
       // If the ticket has no reversal, it was refused because its event was cancelled.
       if (reversal === undefined) return refusal;

@@ -7,7 +7,7 @@ import type { PrintCommand } from '../../../../shared/commands/print';
 import { CODE_HEAD_LENGTH, type TicketCode } from '../../../../shared/domain/codes';
 import type { KeyRecord, KeyState } from '../../../../shared/domain/keys';
 import { CATALOGUES } from '../../../../shared/i18n';
-import { digestCode, Ledger, Tickets } from '../../../core/tickets';
+import { digestCode, Ledger, ShopState } from '../../../core/tickets';
 import { batch, buy, fakeEnrolment, recovery } from '../../../core/tickets/fixtures';
 import { RESERVE_ID, TestBoxOffice } from '../../../core/tickets/testing/office';
 import { Keyring } from '../../../io/site/keyring';
@@ -47,25 +47,25 @@ function runSite(change: (office: TestBoxOffice) => unknown) {
   const office = new TestBoxOffice(PINS);
   office.setMembers(1, 2);
   office.execute({ op: 'lend', kiosk: 2, incarnation: 'incarnation2', after: null, wanted: [{ event: 'match', n: 10 }] });
-  const otherReserve = office.tickets.applied;
+  const otherReserve = office.shop.applied;
   const sell = (kiosk: number): TicketCode => {
-    const slot = office.tickets.applied + 1;
+    const slot = office.shop.applied + 1;
     office.execute({ ...buy(`sale${slot}`, '1 match', { kiosk }), own: true, secret: 7 });
-    const sale = office.tickets.logTags.formatId(slot, 1);
-    const ticket = { event: 'match', number: office.tickets.sale(sale)!.items[0]!.tickets[0]!, sale, secret: 7 };
+    const sale = office.shop.logTags.formatId(slot, 1);
+    const ticket = { event: 'match', number: office.shop.sale(sale)!.items[0]!.tickets[0]!, sale, secret: 7 };
     return print(ticket, kiosk);
   };
   const print = (ticket: TicketCode, kiosk: number) => {
-    expect(office.execute(buildClaim(ticket, kiosk, `claim${office.tickets.applied}`))).toMatchObject({ ok: true });
+    expect(office.execute(buildClaim(ticket, kiosk, `claim${office.shop.applied}`))).toMatchObject({ ok: true });
     return ticket;
   };
   const replace = (ticket: TicketCode, kiosk: number) => {
     office.execute({ op: 'replace', kiosk, sale: ticket.sale, seed: '0'.repeat(32) });
-    return print({ ...ticket, secret: office.tickets.ticketSecrets(ticket).at(-1)! }, kiosk);
+    return print({ ...ticket, secret: office.shop.ticketSecrets(ticket).at(-1)! }, kiosk);
   };
   const [own, other, copied, replacement, toReplace] = [sell(1), sell(2), print(sell(2), 1), replace(sell(2), 1), sell(1)];
   const offline = { event: 'match', number: 1, sale: office.sellOffline('offline', '1 match').sale, secret: 7 };
-  const before = office.tickets.snapshot();
+  const before = office.shop.snapshot();
   change(office);
   const tickets = {
     'its own sale': own,
@@ -85,7 +85,7 @@ function runSite(change: (office: TestBoxOffice) => unknown) {
     'a sale beyond the log': { ...own, sale: '9000.1' },
     'a reserve beyond the log': { ...own, sale: '9000.1001' },
   };
-  return { before, after: office.tickets.snapshot(), tickets };
+  return { before, after: office.shop.snapshot(), tickets };
 }
 
 type Site = ReturnType<typeof runSite>;
@@ -94,13 +94,13 @@ type Kind = keyof Site['tickets'];
 const MODES = ['online', 'offline', 'behind'] as const;
 
 function openGate({ before, after }: Pick<Site, 'before' | 'after'>, mode: (typeof MODES)[number], keys: readonly KeyRecord[] = []) {
-  const log = new Tickets(after);
-  const tickets = mode === 'behind' ? new Tickets(before) : log;
-  const ledger = new Ledger(() => tickets, []);
+  const log = new ShopState(after);
+  const shop = mode === 'behind' ? new ShopState(before) : log;
+  const ledger = new Ledger(() => shop, []);
   const keyring = new Keyring(uid, [...PINS, enrol(4)], { keys, log: null });
-  keyring.add(tickets.roster.keys);
+  keyring.add(shop.roster.keys);
   const feed = { view: { connection: mode === 'offline' ? 'no_majority' : 'selling' } };
-  const deps = { files: { keyring }, feed, engine: { tickets, escrow: { ledger }, siteTime: 0 } } as unknown as HandlerDeps;
+  const deps = { files: { keyring }, feed, engine: { shop, escrow: { ledger }, siteTime: 0 } } as unknown as HandlerDeps;
   const submit = (command: AdmitCommand) => {
     if (mode !== 'offline') return log.apply(log.applied + 1, batch(command))[0];
     const record = ledger.planCommand(command, 0, []);
@@ -119,12 +119,12 @@ function openGate({ before, after }: Pick<Site, 'before' | 'after'>, mode: (type
     ledger,
     /** Returns "admitted", or the code or the reason of the refusal. */
     async scan(code: string) {
-      const base = { requestId: `scan${count++}`, kiosk: 2, clerk: 'ann', issued: tickets.applied, at: 0 };
+      const base = { requestId: `scan${count++}`, kiosk: 2, clerk: 'ann', issued: shop.applied, at: 0 };
       const response = await admit({ op: 'admit', code, gate: 'match' }, base);
       return response.ok ? 'admitted' : response.said!.code;
     },
     verify: (code: string) => handleVerify({ op: 'verify', code, gate: 'match' }, deps),
-    search: (text: string) => searchSales({ text, limit: 1 }, { tickets: () => log, readCode: (code) => readCode(code, keyring, log) }),
+    search: (text: string) => searchSales({ text, limit: 1 }, { shop: () => log, readCode: (code) => readCode(code, keyring, log) }),
   };
 }
 
@@ -228,7 +228,7 @@ describe.each(Object.entries(STANDINGS))('the key of a kiosk that is %s', (stand
 describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
   it('believes a kiosk no further than the recovery that has lost its retirement', async () => {
     const site = runSite((office) => office.apply({ ...recovery(), members: [member(2)], keys: [toKey(3, 'retired')] }));
-    const later = new Tickets(site.after);
+    const later = new ShopState(site.after);
     later.apply(later.applied + 1, { ...recovery(), generation: 3, members: [member(2)] });
     site.after = later.snapshot();
     const admitted: string[] = [];
@@ -321,7 +321,7 @@ describe.each(['online', 'offline'] as const)('an %s gate', (mode) => {
 
 it('raises an alarm for what a gate has admitted offline before it heard of the retirement', () => {
   const { after, tickets } = runSite(retire);
-  const log = new Tickets(after);
+  const log = new ShopState(after);
   const report = { requestId: 'report', offline: 'scan', kiosk: 2, clerk: 'ann', issued: 0, at: 0, gate: 'match' };
   log.apply(log.applied + 1, batch({ op: 'admit', action: 'in', ...report, ...tickets['a later sale'], signer: 1 }));
   expect(log.reserves.alarms).toMatchObject([{ note: { kind: 'admitted_invalid' } }]);
@@ -331,8 +331,8 @@ it('raises an alarm for what a gate has admitted offline before it heard of the 
 describe('the head of a code', () => {
   const FIRST: TicketCode = { sale: '4.1', event: 'match', number: 11, secret: 7 };
   const SECOND: TicketCode = { ...FIRST, number: 12 };
-  const openGateOf = ({ tickets }: TestBoxOffice, mode: 'online' | 'offline' = 'online') =>
-    openGate({ before: tickets.snapshot(), after: tickets.snapshot() }, mode);
+  const openGateOf = ({ shop }: TestBoxOffice, mode: 'online' | 'offline' = 'online') =>
+    openGate({ before: shop.snapshot(), after: shop.snapshot() }, mode);
   const scanHead = (office: TestBoxOffice, ticket: TicketCode, signer = 1) => openGateOf(office).scan(toHead(sign(ticket, signer)));
 
   function sellTwo() {
@@ -359,7 +359,7 @@ describe('the head of a code', () => {
   it('is stored once, however often the ticket is printed', () => {
     const office = sellTwo();
     for (const id of ['original', 'copy']) office.execute(buildClaim(FIRST, 1, id));
-    expect(office.tickets.snapshot().parts.find(({ kind }) => kind === 'digests')!.bytes).toHaveLength(31);
+    expect(office.shop.snapshot().parts.find(({ kind }) => kind === 'digests')!.bytes).toHaveLength(31);
   });
 
   it('stays the old code if its claim reaches the log after a replacement', async () => {
@@ -427,7 +427,7 @@ describe('the head of a code', () => {
     fc.assert(
       fc.property(texts, fc.boolean(), (whole, isEarly) => {
         const text = isEarly ? toHead(whole) : whole;
-        const result = readCode(text, keyring, office.tickets, office.ledger);
+        const result = readCode(text, keyring, office.shop, office.ledger);
         const expected = [code, other].findIndex((genuine) => [genuine, toHead(genuine)].includes(text));
         expect(result.ok ? result.number : undefined).toBe([FIRST, SECOND][expected]?.number);
       }),

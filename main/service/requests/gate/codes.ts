@@ -5,7 +5,7 @@ import type { KeyRecord } from '../../../../shared/domain/keys';
 import { localized } from '../../../../shared/i18n/messages';
 import { invariant } from '../../../../shared/invariant';
 import type { Engine } from '../../../core/engine';
-import { checkSigner, digestCode, type Ledger, type Tickets, toSignerStanding } from '../../../core/tickets';
+import { checkSigner, digestCode, type Ledger, type ShopState, toSignerStanding } from '../../../core/tickets';
 import type { Keyring } from '../../../io/site/keyring';
 import type { SiteFiles } from '../../../io/site/siteFiles';
 import { signTicketCode, verifyCode } from '../../../io/site/ticketCode';
@@ -15,26 +15,24 @@ import { signTicketCode, verifyCode } from '../../../io/site/ticketCode';
  * ledger of an offline gate.
  * @param ledger if it is given, the head of a code that was claimed for printing counts as that whole code
  */
-export function readCode(text: string, keyring: Keyring, tickets: Tickets, ledger?: Ledger): CodeCheckResult {
+export function readCode(text: string, keyring: Keyring, shop: ShopState, ledger?: Ledger): CodeCheckResult {
   const result = verifyCode(text, keyring, (head) => ledger?.findCode(head) ?? null);
   if (!result.ok) {
     // Another log may have given the signer's number to a key that is not known here. Without a log, any log may be another.
-    const isOfOtherLog = result.sale !== undefined && (tickets.applied === 0 || tickets.logTags.isOfOtherLog(result.sale));
+    const isOfOtherLog = result.sale !== undefined && (shop.applied === 0 || shop.logTags.isOfOtherLog(result.sale));
     return { ok: false, why: isOfOtherLog ? localized('code_of_other_log') : result.said };
   }
   const { ticket, signer, key } = result;
-  if (key.enrolment !== keyring.get(signer)) return checkOtherLogsSigner(result, key, tickets);
+  if (key.enrolment !== keyring.get(signer)) return checkOtherLogsSigner(result, key, shop);
   // The keyring has all that the log has revoked, and may know more.
-  const refusal = checkSigner(tickets, ticket, signer, toSignerStanding(key.state));
+  const refusal = checkSigner(shop, ticket, signer, toSignerStanding(key.state));
   return refusal === null ? { ok: true, ...ticket, signer } : { ok: false, why: refusal.said };
 }
 
 /** A key whose number belongs to another kiosk here is believed only for the sales that were handed in. The result names no signer. */
-function checkOtherLogsSigner({ ticket, signer }: SignedTicket, key: KeyRecord, tickets: Tickets): CodeCheckResult {
+function checkOtherLogsSigner({ ticket, signer }: SignedTicket, key: KeyRecord, shop: ShopState): CodeCheckResult {
   if (key.state === 'stolen') return { ok: false, why: localized('ticket_of_thief', signer) };
-  return tickets.sales.findReported(ticket)?.isHandedIn
-    ? { ok: true, ...ticket }
-    : { ok: false, why: localized('ticket_of_retired', signer) };
+  return shop.sales.findReported(ticket)?.isHandedIn ? { ok: true, ...ticket } : { ok: false, why: localized('ticket_of_retired', signer) };
 }
 
 /** Returns the code of a sold ticket, signed by this kiosk. @throws if the sale is unknown, which is a bug in the caller */

@@ -28,7 +28,7 @@ export async function checkGateReady(request: AdmitRequest | VerifyRequest, deps
   const getPatienceMs = () => NO_MAJORITY_MS + (engine.isConnecting ? CUT_OFF_MS : 0);
   while (engine.isLogOutdated && performance.now() - startedAt < getPatienceMs()) await setTimeout(TICK_MS);
   // A repeated request must still learn what became of it.
-  if (id !== undefined && (engine.requests.get(id) || engine.wasServedOffline(id) || engine.tickets.findStoredResult(id))) return null;
+  if (id !== undefined && (engine.requests.get(id) || engine.wasServedOffline(id) || engine.shop.findStoredResult(id))) return null;
   const refuse = refusalFactory(request.op, id);
   if (engine.isLogOutdated) return refuse('loading', messageFields('gate_loading'));
   const { clockJumpMs, siteTime } = engine;
@@ -63,7 +63,7 @@ export function addMissingGates(response: Extract<Response, { ok: true }>, { fee
   };
   // If the only gate is cut off, there are no figures, as if nobody had come. So then look for missing gates at every event.
   if (response.op === 'attendance')
-    return add(response, response.attendance.length > 0 ? response.attendance : engine.tickets.inventory.ids.map((event) => ({ event })));
+    return add(response, response.attendance.length > 0 ? response.attendance : engine.shop.inventory.ids.map((event) => ({ event })));
   if (response.op === 'admit') return add(response, response.offline ? [] : [response]);
   if (response.op !== 'show') return response;
   const gated = response.state.events.flatMap(({ id, inside }) => (inside === undefined ? [] : { event: id }));

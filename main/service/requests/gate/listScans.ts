@@ -15,7 +15,7 @@ type Gate = Pick<AdmitCommand, 'gate' | 'at'>;
  * @param readings the scan in each keyboard layout
  */
 export function findListTickets(readings: readonly string[], isTyped: boolean, gate: Gate, deps: HandlerDeps): ListTicket[] {
-  const { lists, inventory } = deps.engine.tickets;
+  const { lists, inventory } = deps.engine.shop;
   const bySpelling: ListTicket[][] = [];
   for (const list of lists.current) {
     const digest = deps.links.listKeys.findDigester(list.id);
@@ -29,7 +29,7 @@ export function findListTickets(readings: readonly string[], isTyped: boolean, g
   }
   // Only the closest valid spelling counts, even if it is used up: another one may be another guest's, or the same guest's again.
   const isValid = ({ list, event, number }: ListTicket) =>
-    (lists.isListed(number) || listUsedNumbers(deps.engine.tickets, list, event, [number]).length > 0) && isAccepted(event, gate, deps);
+    (lists.isListed(number) || listUsedNumbers(deps.engine.shop, list, event, [number]).length > 0) && isAccepted(event, gate, deps);
   const matches = bySpelling.find((found) => found.some(isValid)) ?? bySpelling.flat();
   const dated = matches.map((ticket) => ({ ...inventory.get(ticket.event)!.spec, ticket }));
   const tickets = sortByDate(dated, gate.at).map(({ ticket }) => ticket);
@@ -41,10 +41,10 @@ export function findListTickets(readings: readonly string[], isTyped: boolean, g
 export function findUncheckableList(gate: Gate, deps: HandlerDeps): GuestList | undefined {
   const isUncheckable = (list: GuestList) =>
     list.count > 0 && !deps.links.listKeys.ids.includes(list.id) && listEventIds(list).some((event) => isAccepted(event, gate, deps));
-  return deps.engine.tickets.lists.current.find(isUncheckable);
+  return deps.engine.shop.lists.current.find(isUncheckable);
 }
 
 function isAccepted(event: string, { gate, at }: Gate, { engine }: HandlerDeps): boolean {
-  const { inventory } = engine.tickets;
+  const { inventory } = engine.shop;
   return gateAcceptsEvent(gate, inventory.get(event)!.spec, inventory.schedule, at);
 }

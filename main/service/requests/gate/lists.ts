@@ -46,7 +46,7 @@ export async function buildList(
   const refuse = refusalFactory('list', requestId);
   const notReady = await submitter.checkReady('list', requestId);
   if (notReady !== null) return notReady;
-  const { lists } = engine.tickets;
+  const { lists } = engine.shop;
   const [earlierId, , ...earlierSettings] = earlier;
   const isRepeat = isDecided(requestId, engine);
   // The list of a repeated request may have been erased, and its name may be another list's.
@@ -101,7 +101,7 @@ function resolveSettings(
 
 /** Reports whether a successful import was of other codes. Its fingerprint does not say. Without the list's key, only their number does. */
 async function isOtherFile(codes: readonly string[], list: GuestList, requestId: string, deps: HandlerDeps): Promise<boolean> {
-  const result = deps.engine.tickets.findStoredResult(requestId)?.result;
+  const result = deps.engine.shop.findStoredResult(requestId)?.result;
   if (!result?.ok || result.op !== 'list') return false;
   if (result.count !== codes.length) return true;
   const draft = await makeDraft(codes, list.id, requestId, deps);
@@ -134,7 +134,7 @@ async function stageImport(request: Import, base: CommandBase, deps: HandlerDeps
   const refuse = refusalFactory('list', requestId);
   // A kiosk that is behind would show a wrong difference, or make a list that exists.
   if (!(await driver.confirm())) return refuse('no_majority', messageFields('list_needs_majority'));
-  const { lists } = engine.tickets;
+  const { lists } = engine.shop;
   const createId = deriveStepId(requestId, `create ${request.name.toLowerCase()}`);
   const [earlierList] = findEarlier('list', createId, engine);
   // If an earlier attempt has just made the list at another kiosk, its key is on the way.
@@ -176,8 +176,8 @@ async function stageImport(request: Import, base: CommandBase, deps: HandlerDeps
 export async function previewImport(request: Import, deps: HandlerDeps): Promise<ListPreview | Refusal> {
   const refuse = refusalFactory('list-preview');
   const { codes } = request;
-  const { tickets } = deps.engine;
-  const { lists } = tickets;
+  const { shop } = deps.engine;
+  const { lists } = shop;
   const current = lists.findByName(request.name);
   const name = current?.name ?? request.name;
   const { events, takesPlaces } = resolveSettings(request, current);
@@ -204,13 +204,13 @@ export async function previewImport(request: Import, deps: HandlerDeps): Promise
   }
 
   const count = codes.length;
-  const refusal = checkListPlan(tickets, current, { events, takesPlaces, count, isListed: (number) => kept.has(number) });
+  const refusal = checkListPlan(shop, current, { events, takesPlaces, count, isListed: (number) => kept.has(number) });
   if (refusal !== null) return refuse(refusal.reason, toMessageFields(refusal.said));
   const removedNumbers =
     current === undefined ? [] : lists.listNumbers(current.id).filter((number) => lists.isListed(number) && !kept.has(number));
   const used = new Set<number>();
   for (const event of current === undefined ? [] : listEventIds(current)) {
-    for (const number of listUsedNumbers(tickets, current!.id, event, removedNumbers)) used.add(number);
+    for (const number of listUsedNumbers(shop, current!.id, event, removedNumbers)) used.add(number);
     await setImmediate();
   }
   const removed = removedNumbers.length;
@@ -224,7 +224,7 @@ function findStableDigester(list: string, { engine, links }: HandlerDeps): ((cod
   if (digest === null) return null;
   return (code) => {
     const cases = listCases(code);
-    const known = cases.length === 1 ? undefined : cases.map(digest).find((other) => engine.tickets.lists.findNumber(list, other) !== null);
+    const known = cases.length === 1 ? undefined : cases.map(digest).find((other) => engine.shop.lists.findNumber(list, other) !== null);
     return known ?? digest(code);
   };
 }
@@ -233,7 +233,7 @@ function findStableDigester(list: string, { engine, links }: HandlerDeps): ((cod
 async function findListed({ id }: GuestList, codes: readonly string[], deps: HandlerDeps): Promise<Set<number> | null> {
   const digest = findStableDigester(id, deps);
   if (digest === null) return null;
-  const { lists } = deps.engine.tickets;
+  const { lists } = deps.engine.shop;
   const numbers = await mapCodes(codes, (code) => lists.findNumber(id, digest(code)));
   return new Set(numbers.filter((number): number is number => number !== null && lists.isListed(number)));
 }

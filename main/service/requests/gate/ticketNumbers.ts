@@ -19,12 +19,12 @@ const LISTED_TICKETS_MAX = 10;
  * again.
  */
 export async function findByNumber({ sale, event, number }: ManualTicketRef, gate: GateScope, engine: Engine): Promise<FoundTicket[]> {
-  const { tickets, siteTime: at } = engine;
+  const { shop, siteTime: at } = engine;
   const { ledger } = engine.escrow;
   const { sales } = await searchSales(
     { text: sale ?? String(number), limit: Number.POSITIVE_INFINITY },
     {
-      tickets: () => tickets,
+      shop: () => shop,
       listUnreportedSales: () =>
         ledger
           .unreportedSales()
@@ -33,9 +33,9 @@ export async function findByNumber({ sale, event, number }: ManualTicketRef, gat
       readCode: () => ({ ok: false, why: localized('code_unreadable') }),
     },
   );
-  const { schedule } = tickets.inventory;
+  const { schedule } = shop.inventory;
   const isWanted = (id: string) =>
-    event === undefined ? sale !== undefined || gateAcceptsEvent(gate, tickets.inventory.get(id)!.spec, schedule, at) : id === event;
+    event === undefined ? sale !== undefined || gateAcceptsEvent(gate, shop.inventory.get(id)!.spec, schedule, at) : id === event;
   return sales.flatMap(({ sale: id, unreported, items }) =>
     items
       .filter((item) => isWanted(item.event))
@@ -43,7 +43,7 @@ export async function findByNumber({ sale, event, number }: ManualTicketRef, gat
       .filter((ticket) => number === undefined || ticket.number === number)
       .flatMap((ticket) => {
         const offlineSale = unreported ? ledger.findUnreportedSale(id) : null;
-        const secrets = offlineSale === null ? tickets.ticketSecrets(ticket) : [offlineSale.secret];
+        const secrets = offlineSale === null ? shop.ticketSecrets(ticket) : [offlineSale.secret];
         return secrets.map((secret, replacement) => ({ ...ticket, secret, ...(secrets.length > 1 && { replacement }) }));
       }),
   );

@@ -52,7 +52,7 @@ it.each([
   await writeOfflineFolder(tempPath('data'), 3, 1);
   const [site, file] = [new TestLog(), path.join(tempPath('data'), name)];
   expect(await runImport(site, { file })).toMatchObject({ sales: [{ sale: '2.1001' }, { sale: '2.1002' }, { sale: '2.1003' }] });
-  expect(site.tickets.sale('2.1003')).toMatchObject({ items: [{ confirmed: [true] }] });
+  expect(site.shop.sale('2.1003')).toMatchObject({ items: [{ confirmed: [true] }] });
   expect(await runImport(site, { file })).toMatchObject({ ok: true, sales: [] });
 });
 
@@ -71,7 +71,7 @@ it.each(['a data folder', 'a damaged data folder', 'a backup'])('names a reserve
   const response = await runImport(site, { file });
   const reserveNotes = [{ code: 'lost_reserves' }, { values: ['3.1', 1, 'match', '1-10', '2.1.k3f', 10, 'highest'] }];
   expect(response).toMatchObject({ ok: source !== 'a damaged data folder', reserveNotes });
-  const text = response.ok ? importLedger.formatResponse(response as never, site.tickets.venueSettings!) : response.message;
+  const text = response.ok ? importLedger.formatResponse(response as never, site.shop.venueSettings!) : response.message;
   expect(text).toContain('reserve 3-1 of kiosk 1: match 1-10; to keep them out of sale, enter 10 or higher');
 });
 

@@ -44,14 +44,14 @@ export async function handleImport(request: ImportRequest, base: CommandBase, de
   const { warnings, lost: _, ...outcome } = report;
   if (warnings[0] === undefined) {
     await deps.incidents.onImported(file);
-    return { ...outcome, op, requestId, slot: deps.engine.tickets.applied };
+    return { ...outcome, op, requestId, slot: deps.engine.shop.applied };
   }
   const refusal = refuse('not_allowed', toMessageFields(warnings[0]));
   const { sales, differences, uncertain, shiftNotes, reserveNotes } = outcome;
   const lines = [
     `${refusal.message}. New sales: ${sales.length}; see ${differences}`,
     ...[...(reserveNotes ?? []), ...(shiftNotes ?? [])].map(toEnglish),
-    ...(uncertain ? [formatUncertain(uncertain, deps.engine.tickets.venueSettings!)] : []),
+    ...(uncertain ? [formatUncertain(uncertain, deps.engine.shop.venueSettings!)] : []),
   ];
   return {
     ...refusal,

@@ -17,7 +17,7 @@ import { closeFormerKiosk } from './startOver';
 export function createInviter({ files, engine, links, log }: Pick<HandlerDeps, 'files' | 'engine' | 'links' | 'log'>): Inviter {
   const inviter = new Inviter({
     site: files.site.site,
-    commandsVersion: () => engine.tickets.commandsVersion,
+    commandsVersion: () => engine.shop.commandsVersion,
     log,
     onWrongCode: (address) => links.onWrongCode(address),
   });
@@ -95,7 +95,7 @@ async function enrolJoiner(joiner: Joiner, request: InviteRequest, author: Autho
     return result.why.code === 'site_full' ? 'full' : 'unconfirmed';
   }
   const { kiosk } = result.enrolment;
-  const welcome = buildWelcome({ kiosk, name: engine.tickets.roster.get(kiosk)!.name, host, port }, deps);
+  const welcome = buildWelcome({ kiosk, name: engine.shop.roster.get(kiosk)!.name, host, port }, deps);
   return startedOver === null ? welcome : { ...welcome, startedOver };
 }
 

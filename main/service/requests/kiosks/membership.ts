@@ -56,7 +56,7 @@ async function resume(command: ChangeCommand, deps: HandlerDeps, options: SendOp
   const refuse = refusalFactory('change', requestId);
   const { problem } = deps.engine;
   if (problem !== null) return refusedHere(refuse('faulty', toMessageFields(problem)));
-  if (!deps.engine.tickets.findKnownResult(command)?.ok) return send('change', command, deps, options);
+  if (!deps.engine.shop.findKnownResult(command)?.ok) return send('change', command, deps, options);
   if (change.kind === 'leader' && deps.driver.view().leader !== change.kiosk)
     return refusedHere(refuse('not_allowed', messageFields('not_leading', change.kiosk)));
   if (!deps.driver.view().areMembersEffective || !(await deps.driver.saveCommitIndex(CHANGE_TIMEOUT_MS))) return tryAgain(command);
@@ -80,7 +80,7 @@ async function send(op: Op, command: ChangeCommand, deps: HandlerDeps, options: 
   const progressTimer = setInterval(reportProgress, PROGRESS_INTERVAL_MS);
   reportProgress();
   // The leadership is handed over only once, and may have moved on since. So a repeat must not wait long for its kiosk to lead.
-  const isRepeat = change.kind === 'leader' && deps.engine.tickets.findKnownResult(command)?.ok === true;
+  const isRepeat = change.kind === 'leader' && deps.engine.shop.findKnownResult(command)?.ok === true;
   const outcome = await deps.driver.request(command, isRepeat ? HANDOVER_WAIT_MS : (options.timeoutMs ?? CHANGE_TIMEOUT_MS));
   clearInterval(progressTimer);
   if (isRepeat) return final(await confirm(op, command, null, deps));

@@ -30,7 +30,7 @@ export async function handleRecover({ site, unseen = [], nothingSince }: Recover
   } catch (error) {
     return refuse('not_allowed', toMessageFields(describeError(error)));
   }
-  const events = engine.tickets.events();
+  const events = engine.shop.events();
   const eventIds = events.map(({ id }) => id);
   const unknownEntry = unseen.find(({ event }) => !eventIds.includes(event));
   if (unknownEntry !== undefined) return refuse('unknown_event', unknownEventMessage(unknownEntry.event, eventIds));

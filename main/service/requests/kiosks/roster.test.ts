@@ -38,13 +38,13 @@ function openKiosk() {
       keyring,
       keys: KEYS[0],
       isKeyringSaved: true,
-      saveKeyring: async () => keyring.add(office.tickets.roster.keys),
+      saveKeyring: async () => keyring.add(office.shop.roster.keys),
     },
     engine: {
       problem: null,
       siteTime: 0,
-      get tickets() {
-        return office.tickets;
+      get shop() {
+        return office.shop;
       },
     },
     driver: { confirm: async () => true, request: async (command: Command) => network.respond(command) },
@@ -91,14 +91,14 @@ describe('enrolling a machine', () => {
       const welcome = await open.mock.calls[0]![1]({ ...derivePublicKeys(generateKeys()), name: null, address: '10.0.0.5', ports: [7401] });
       const keys = ['known', 'known', 'stolen', 'known', 'known'].map((state) => ({ state }));
       expect(welcome).toMatchObject({ kiosk: 5, keyring: { keys }, site: { kiosks: [1, 2, 4, 5].map((id) => ({ id })) } });
-      expect(office.tickets.roster.isJoining(5)).toBe(!('noVote' in fields));
+      expect(office.shop.roster.isJoining(5)).toBe(!('noVote' in fields));
     },
   );
 
   it('takes the next number if another kiosk was faster', async () => {
     const { office, network, apply, enrol } = openKiosk();
     network.respond = (command) => {
-      if (office.tickets.roster.get(5) === undefined) office.execute({ op: 'enrol', kiosk: 2, ...fakeEnrolment(5, 'other', 2) });
+      if (office.shop.roster.get(5) === undefined) office.execute({ op: 'enrol', kiosk: 2, ...fakeEnrolment(5, 'other', 2) });
       return apply(command);
     };
     expect(await enrol()).toMatchObject(number(6));

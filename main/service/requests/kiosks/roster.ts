@@ -34,15 +34,15 @@ export async function enrolKiosk(joining: JoiningKiosk, { self, files, engine, d
   const { link, signing, name, approver, handedIn, ...fields } = joining;
   for (const takenNumbers: KioskId[] = []; ; ) {
     if (engine.problem !== null) return { ok: false, why: engine.problem };
-    const earlier = engine.tickets.roster.findByKey({ link, signing })?.enrolment;
+    const earlier = engine.shop.roster.findByKey({ link, signing })?.enrolment;
     const kiosk = earlier?.kiosk ?? chooseKioskNumber([...takenNumbers, ...files.keyring.keys.map(({ enrolment }) => enrolment.kiosk)]);
     if (kiosk === null) return { ok: false, why: localized('numbers_used_up') };
     const id = handedIn === undefined ? null : formatSuccessionId(handedIn);
     const command: EnrolCommand = {
       op: 'enrol',
-      requestId: id !== null && engine.tickets.findStoredResult(id) === null ? id : `enrol:${randomUUID()}`,
+      requestId: id !== null && engine.shop.findStoredResult(id) === null ? id : `enrol:${randomUUID()}`,
       kiosk: self.id,
-      issued: engine.tickets.applied,
+      issued: engine.shop.applied,
       at: engine.siteTime,
       ...fields,
       name: name ?? `Kiosk ${kiosk}`,
@@ -54,7 +54,7 @@ export async function enrolKiosk(joining: JoiningKiosk, { self, files, engine, d
     const { result } = outcome;
     if (result.ok) {
       await files.saveKeyring();
-      return { ok: true, enrolment: engine.tickets.roster.get(kiosk)!.enrolment };
+      return { ok: true, enrolment: engine.shop.roster.get(kiosk)!.enrolment };
     }
     if (result.said.code !== 'number_taken' || earlier !== undefined) return { ok: false, why: result.said };
     takenNumbers.push(kiosk);
@@ -73,7 +73,7 @@ export async function lockOutStolen({ op, kiosks }: StolenRequest, base: Command
   files.keyring.markStolen(kiosks);
   await files.saveKeyring();
   // The lockout must not depend on the log, which the thief may have emptied or forged.
-  if (checkTheftReport(engine.tickets, self.id, kiosks) === null) return { op, ...base, kiosks };
+  if (checkTheftReport(engine.shop, self.id, kiosks) === null) return { op, ...base, kiosks };
   return refuse('not_allowed', messageFields(files.isKeyringSaved ? 'stolen_not_logged' : 'stolen_not_saved', kiosks.join(', ')));
 }
 
@@ -96,7 +96,7 @@ export async function sendStolen(command: StolenCommand, deps: HandlerDeps, { ti
 
 /** Refuses to write off a kiosk's reserve while that kiosk is reachable, unless it is reported stolen. */
 export function checkWriteOff({ op, reserve: id, soldUpTo }: RequestOf['write-off'], base: CommandBase, deps: HandlerDeps) {
-  const reserve = deps.engine.tickets.reserves.get(id);
+  const reserve = deps.engine.shop.reserves.get(id);
   if (soldUpTo !== 'stolen' && reserve !== undefined && deps.engine.escrow.recalls.isHolderReachable(reserve))
     return refusalFactory(op, base.requestId)('not_allowed', messageFields('holder_runs', reserve.kiosk));
   return null;

@@ -21,7 +21,7 @@ function fork() {
   const other = site.fork();
   /** Returns the outcome, and what the manager was asked. */
   const startOver = async (isAccepted = true, fields: Partial<FormerKiosk> = {}) => {
-    const keyring = new Keyring(UID, [], { keys: site.tickets.roster.keys, log: markLog(site.tickets) });
+    const keyring = new Keyring(UID, [], { keys: site.shop.roster.keys, log: markLog(site.shop) });
     const submitter = {
       buildBaseFields: () => ({}),
       submit: async (command: PartialCommand) => resultToResponse('import', '', site.execute(command)),
@@ -34,7 +34,7 @@ function fork() {
       files: { ...site.files, keyring },
       log: () => undefined,
     } as unknown as HandlerDeps;
-    const mark = markLog(other.tickets);
+    const mark = markLog(other.shop);
     const ask = vi.fn<FormerKiosk['ask']>(async () => isAccepted);
     const log = mark && { id: mark.id, epoch: mark.epochs.at(-1)! };
     const old: FormerKiosk = { uid: UID, kiosk: 3, key: null, log, fetchHandIn: () => other.handIn(), ask, ...fields };
@@ -66,7 +66,7 @@ it.each<[string, (site: TestLog, other: TestLog) => unknown, boolean]>([
   const { outcome, asked } = await startOver();
   const sale = { sales: 1, cents: 2_400 };
   expect({ outcome, asked }).toMatchObject(isEntered ? { asked: sale } : { outcome: { distrusted: sale }, asked: undefined });
-  expect(site.tickets.events()[0]!.sold).toBe(isEntered ? 3 : 1);
+  expect(site.shop.events()[0]!.sold).toBe(isEntered ? 3 : 1);
 });
 
 it.each<[string, (other: TestLog) => unknown, object]>([
@@ -84,9 +84,9 @@ it.each<[string, (other: TestLog) => unknown, object]>([
   const { site, other, startOver } = fork();
   site.apply(recovery());
   prepare(other);
-  const { applied } = site.tickets;
-  expect([await startOver(false), site.tickets.applied]).toMatchObject([{ asked }, applied]);
-  expect([await startOver(), site.tickets.applied]).toMatchObject([{ outcome: { handIn: 'accepted' } }, applied + 1]);
+  const { applied } = site.shop;
+  expect([await startOver(false), site.shop.applied]).toMatchObject([{ asked }, applied]);
+  expect([await startOver(), site.shop.applied]).toMatchObject([{ outcome: { handIn: 'accepted' } }, applied + 1]);
 });
 
 it.each([false, true])(
@@ -94,7 +94,7 @@ it.each([false, true])(
   async (omitsUncertain) => {
     const { site, startOver } = fork();
     site.apply(recovery([{ event: 'match', n: 5 }]));
-    site.tickets.roster.add([fakeKey(3, 'retired')], 3);
+    site.shop.roster.add([fakeKey(3, 'retired')], 3);
     const { outcome } = await startOver(true, { key: { ...fakeKey(3).enrolment, proof: '' }, omitsUncertain });
     expect(outcome).toEqual({ kiosk: 3, handIn: 'none', ...(!omitsUncertain && { lastSold: [] }) });
   },
@@ -103,14 +103,14 @@ it.each([false, true])(
 it.each<[string, (site: TestLog, other: TestLog) => unknown, boolean]>([
   ['without a sale', () => undefined, false],
   ['with a sale, which brings its key', (_, other) => other.sell(1), true],
-  ['whose number is taken', (site, other) => [site.tickets.roster.add([fakeKey(5, 'known', 'other')], 4), other.sell(1)], false],
+  ['whose number is taken', (site, other) => [site.shop.roster.add([fakeKey(5, 'known', 'other')], 4), other.sell(1)], false],
   ['in a log that may be false', (site) => steal(site, 4), false],
 ])('a hand-in that tells of an unknown kiosk counts only if the site can wait for that one: %s', async (_what, prepare, counts) => {
   const { site, other, startOver } = fork();
   site.apply(recovery([{ event: 'match', n: 5 }]));
-  other.tickets.roster.add([fakeKey(5)], 2);
+  other.shop.roster.add([fakeKey(5)], 2);
   prepare(site, other);
-  site.tickets.roster.add([fakeKey(3, 'retired')], 3);
+  site.shop.roster.add([fakeKey(3, 'retired')], 3);
   const ledgers = [{ file: 'ledger.db', records: [{ t: 'begun' as const, uid: UID }], missingRecords: [], missingSales: [] }];
   const fetchHandIn: FormerKiosk['fetchHandIn'] = async (scope) => ({
     ...(scope === 'all' ? await other.handIn() : { log: null, keys: [], unread: [] }),
@@ -131,7 +131,7 @@ it.each([
 ])("a voter's hand-in counts only if its data are those that voted (%s, %i held back)", async (incarnation, n, counts) => {
   const { site, startOver } = fork();
   site.apply(n === 0 ? recovery() : recovery([{ event: 'match', n }]));
-  site.tickets.roster.add([fakeKey(2, 'retired')], 3);
+  site.shop.roster.add([fakeKey(2, 'retired')], 3);
   const { outcome } = await startOver(true, { kiosk: 2, key: { ...fakeKey(2).enrolment, proof: '' }, incarnation });
   expect(outcome).toEqual({ kiosk: 2, handIn: 'none', ...(counts && { lastSold: [] }) });
 });
@@ -139,10 +139,10 @@ it.each([
 it('the question names the kiosks that a hand-in brings as left behind', async () => {
   const { site, other, startOver } = fork();
   site.apply(recovery());
-  other.tickets.roster.add([fakeKey(5), fakeKey(6, 'retired'), fakeKey(7, 'stolen'), fakeKey(4, 'known', 'other')], 2);
+  other.shop.roster.add([fakeKey(5), fakeKey(6, 'retired'), fakeKey(7, 'stolen'), fakeKey(4, 'known', 'other')], 2);
   other.sell(1);
   expect((await startOver()).asked).toMatchObject({ leftBehind: [5], stolen: [7] });
-  expect([5, 6, 7].map((kiosk) => site.tickets.roster.stateOf(kiosk))).toEqual(['left_behind', 'retired', 'stolen']);
+  expect([5, 6, 7].map((kiosk) => site.shop.roster.stateOf(kiosk))).toEqual(['left_behind', 'retired', 'stolen']);
 });
 
 it('a hand-in marks a revoked key as stolen, and never a known one', async () => {
@@ -151,7 +151,7 @@ it('a hand-in marks a revoked key as stolen, and never a known one', async () =>
   other.execute({ op: 'stolen', kiosk: 2, kiosks: [1, 4] });
   expect(await startOver()).toMatchObject({ outcome: { differences: expect.any(String) } });
   expect(await startOver()).toMatchObject({ outcome: { handIn: 'none' } });
-  expect(site.tickets.roster.keys.map(({ state }) => state)).toEqual(['known', 'left_behind', 'left_behind', 'stolen']);
+  expect(site.shop.roster.keys.map(({ state }) => state)).toEqual(['known', 'left_behind', 'left_behind', 'stolen']);
 });
 
 it('the manager is asked about a lost pay-out, and told of it afterwards, even if nothing else is new', async () => {
@@ -181,7 +181,7 @@ it.each<[string, (site: TestLog) => unknown, boolean]>([
   const views: InvitationView[] = [{ state: 'used', kiosk: 5, name: 'Gate', startedOver: outcome as StartedOver }];
   if (asked !== undefined) views.push({ state: 'starting_over', kiosk: 3, name: null, asking: asked });
   for (const invitation of views)
-    expect(invite.formatResponse({ ok: true, op: 'invite', invitation }, site.tickets.venueSettings!)).toContain(
+    expect(invite.formatResponse({ ok: true, op: 'invite', invitation }, site.shop.venueSettings!)).toContain(
       'reserve 4-1 of kiosk 2: match 3-12; to keep them out of sale, enter 12 or higher when you write off reserve 3-1-k3f',
     );
 });
@@ -199,7 +199,7 @@ it.each([
     settle(other, 2, id);
     if (heir !== null) lend(other, heir);
     site.apply(recovery(unseen));
-    site.tickets.roster.add([fakeKey(2, 'retired')], 4);
+    site.shop.roster.add([fakeKey(2, 'retired')], 4);
     const ledgers = [{ file: 'ledger.db', records: [{ t: 'begun' as const, uid: UID }], missingRecords: [], missingSales: [] }];
     const fetchHandIn = async () => ({ ...(await other.handIn()), ledgers });
     const { outcome } = await startOver(true, {

@@ -3,7 +3,7 @@ import { CHANGE_TIMEOUT_MS } from '../../../../shared/commands/fields';
 import { handInSummarySchema, type StartedOver } from '../../../../shared/commands/invite';
 import { findKey, toKnownKey } from '../../../../shared/domain/keys';
 import { isMember, isOnline, listStranded } from '../../../../shared/readiness/members';
-import { deriveReserveId, type Tickets } from '../../../core/tickets';
+import { deriveReserveId, type ShopState } from '../../../core/tickets';
 import {
   countNews,
   describeMissingReserves,
@@ -78,7 +78,7 @@ function isStolen({ key, kiosk }: FormerKiosk, { files: { keyring } }: HandlerDe
  * - Across a recovery, honest logs differ too. It may be false if a theft follows the last epoch that the two have in common.
  */
 function mayBeDeceived({ log, kiosk: own }: FormerKiosk, { files, engine }: HandlerDeps): boolean {
-  const { epochs, roster } = engine.tickets;
+  const { epochs, roster } = engine.shop;
   const isSameLog = (log?.id ?? '') === (files.keyring.log?.id ?? '');
   const theirs = log === null ? [] : [...(log.earlier ?? []), log.epoch];
   const common = theirs.findLast((epoch) => epochs.some(({ slot, hash }) => slot === epoch.slot && hash === epoch.hash));
@@ -121,7 +121,7 @@ async function takeHandIn(
   if (fetched === null) return null;
   const { handIn, summary, whole, ...leftOut } = fetched;
   // A log that is declined, or may be false, is believed about its reserves, because that can only keep tickets out of sale.
-  const findMissing = () => findMissingReserves(deps.engine.tickets, findOwnLog(whole, deps));
+  const findMissing = () => findMissingReserves(deps.engine.shop, findOwnLog(whole, deps));
   const notes = toReserveNotes(await findMissing());
   const isNew = countNews(summary) > 0;
   // The machine's own key is retired in the next step.
@@ -140,16 +140,16 @@ async function takeHandIn(
   if (!report.ok) return null;
   const missing = await findMissing();
   // What was lost, could not be read, or may have happened, may hold later sales.
-  const { reserves } = deps.engine.tickets;
+  const { reserves } = deps.engine.shop;
   const needsLedger = handIn.log === null || reserves.all.some((reserve) => reserve.kiosk === kiosk);
-  const voted = findVotingIncarnation(deps.engine.tickets, old.kiosk);
+  const voted = findVotingIncarnation(deps.engine.shop, old.kiosk);
   const isWhole =
     (voted === undefined || voted === old.incarnation) &&
     report.warnings.length === 0 &&
     !report.uncertain?.sales &&
-    (reserves.heldBack.view().length === 0 || accountsForHeldBack(old, whole.keys, deps.engine.tickets)) &&
+    (reserves.heldBack.view().length === 0 || accountsForHeldBack(old, whole.keys, deps.engine.shop)) &&
     leftOut.distrusted === undefined &&
-    !wouldFreeMissing(deps.engine.tickets, old.kiosk, missing) &&
+    !wouldFreeMissing(deps.engine.shop, old.kiosk, missing) &&
     (handIn.ledgers.length > 0 || !needsLedger);
   return {
     handIn: isNew ? 'accepted' : 'none',
@@ -161,7 +161,7 @@ async function takeHandIn(
     ...(report.shiftNotes && { shiftNotes: report.shiftNotes }),
     ...toReserveNotes(missing),
     ...(report.differences !== null && { differences: report.differences }),
-    ...(isWhole && kiosk !== undefined && { lastSold: listLastSold(handIn, kiosk, deps.engine.tickets) }),
+    ...(isWhole && kiosk !== undefined && { lastSold: listLastSold(handIn, kiosk, deps.engine.shop) }),
   };
 }
 
@@ -173,17 +173,17 @@ function toReserveNotes(missing: readonly MissingReserve[]): Pick<StartedOver, '
  * Reports whether a hand-in tells all that its kiosk has known of the entries that a recovery has lost. It does not if it names a
  * kiosk whose hand-in the site will not wait for. Keys enter the log only with a sale.
  */
-function accountsForHeldBack(old: FormerKiosk, keys: HandIn['keys'], tickets: Tickets): boolean {
-  const isKnownHere = (kiosk: KioskId) => findKey(keys, kiosk)?.enrolment.link === findKey(tickets.roster.keys, kiosk)?.enrolment.link;
+function accountsForHeldBack(old: FormerKiosk, keys: HandIn['keys'], shop: ShopState): boolean {
+  const isKnownHere = (kiosk: KioskId) => findKey(keys, kiosk)?.enrolment.link === findKey(shop.roster.keys, kiosk)?.enrolment.link;
   return !old.omitsUncertain && keys.every(({ enrolment }) => isKnownHere(enrolment.kiosk));
 }
 
 /** Returns the highest numbers that a hand-in has from each of a kiosk's open reserves. A write-off wants 0 for none. */
-function listLastSold({ log, ledgers }: HandIn, kiosk: KioskId, tickets: Tickets): NonNullable<StartedOver['lastSold']> {
+function listLastSold({ log, ledgers }: HandIn, kiosk: KioskId, shop: ShopState): NonNullable<StartedOver['lastSold']> {
   const offlineSales = ledgers.flatMap(({ records }) => records.flatMap((record) => (record.t === 'sale' ? record.sale : [])));
   const sales = [...(log?.sales.map(({ sale }) => sale) ?? []), ...offlineSales];
-  return tickets.reserves.open
-    .filter((reserve) => reserve.kiosk === kiosk && !isFromLostData(tickets, reserve))
+  return shop.reserves.open
+    .filter((reserve) => reserve.kiosk === kiosk && !isFromLostData(shop, reserve))
     .flatMap(({ id, items }) => {
       const sold = sales.filter(({ sale }) => deriveReserveId(sale) === id).flatMap((sale) => sale.items);
       return items.map(({ event, first }) => {
@@ -195,7 +195,7 @@ function listLastSold({ log, ledgers }: HandIn, kiosk: KioskId, tickets: Tickets
 
 /** Returns false if the kiosk's key may still be in use. */
 async function retire(kiosk: KioskId, { clerk, approver }: Author, deps: HandlerDeps): Promise<boolean> {
-  if (['retired', 'stolen'].includes(deps.engine.tickets.roster.stateOf(kiosk))) return true;
+  if (['retired', 'stolen'].includes(deps.engine.shop.roster.stateOf(kiosk))) return true;
   const base = deps.submitter.buildBaseFields({ clerk }, approver);
   const outcome = await deps.driver.request({ op: 'change', ...base, change: { kind: 'retire', kiosk } }, CHANGE_TIMEOUT_MS);
   await deps.files.saveKeyring();

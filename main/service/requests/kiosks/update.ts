@@ -12,7 +12,7 @@ export async function buildUpdate({ action }: UpdateRequest, base: CommandBase, 
   const finish = (version: number): UpdateCommand => ({ op: 'update', ...base, action: { kind: 'finish', version } });
   // A repeated request must get its result again, even if it has finished an earlier update.
   for (let version = COMMANDS_VERSION; version >= 1; version -= 1)
-    if (deps.engine.tickets.findKnownResult(finish(version))?.ok) return finish(version);
+    if (deps.engine.shop.findKnownResult(finish(version))?.ok) return finish(version);
   const { applied, update } = deps.feed.view;
   const isFinished = applied > 0 && !update.isUnfinished;
   // A backup can take minutes, so the members are checked again after it.

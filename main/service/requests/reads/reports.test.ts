@@ -9,11 +9,11 @@ import { handleRefunds } from './reports';
 const base = (requestId: string) => ({ requestId, kiosk: 1, clerk: 'operator', issued: 0, at: 0 });
 
 function openSite() {
-  const tickets = bootstrapSite(event('match', 10), event('gala', 10));
+  const shop = bootstrapSite(event('match', 10), event('gala', 10));
   return {
-    tickets,
-    run: (...commands: Command[]) => tickets.apply(tickets.applied + 1, batch(...commands)),
-    list: (eventId?: string) => handleRefunds({ op: 'refunds', event: eventId }, tickets),
+    shop,
+    run: (...commands: Command[]) => shop.apply(shop.applied + 1, batch(...commands)),
+    list: (eventId?: string) => handleRefunds({ op: 'refunds', event: eventId }, shop),
   };
 }
 
@@ -34,8 +34,8 @@ it('lists what is left to refund of cancelled events, with totals', async () => 
 });
 
 it('reports and their exports mark a cancelled event, and have the same amount left to refund in any period', async () => {
-  const { tickets, run, list } = openSite();
-  const deps = { site: 'ucsb', tickets: () => tickets, now: () => 0, venueSettings: () => tickets.venueSettings, kioskName: String };
+  const { shop, run, list } = openSite();
+  const deps = { site: 'ucsb', shop: () => shop, now: () => 0, venueSettings: () => shop.venueSettings, kioskName: String };
   const reports = new Reports(deps as unknown as ReportsDeps);
   run(buy('a', '2 gala + 1 match'), buy('b', '1 gala/child'), {
     op: 'void',

@@ -4,7 +4,7 @@ import type { AttendanceRequest } from '../../../../shared/commands/attendance';
 import type { DueRefund, RefundsRequest } from '../../../../shared/commands/refunds';
 import type { PaymentDetails } from '../../../../shared/domain/payment';
 import { computeRefund } from '../../../../shared/domain/takings';
-import { SaleMatcher, type Tickets, unknownEventMessage } from '../../../core/tickets';
+import { SaleMatcher, type ShopState, unknownEventMessage } from '../../../core/tickets';
 import type { AttendanceTotals } from '../../../office/reports/attendanceTotals';
 import { LastResultCache } from '../../../office/reports/lastResult';
 
@@ -17,26 +17,26 @@ const lastResponse = new LastResultCache<Promise<Response>>();
 /**
  * Lists the refunds that are still due for cancelled events. A refund is due for each paid ticket that is not yet void in this kiosk's log.
  */
-export async function handleRefunds({ event }: RefundsRequest, tickets: Tickets): Promise<Response> {
-  const events = tickets.events();
+export async function handleRefunds({ event }: RefundsRequest, shop: ShopState): Promise<Response> {
+  const events = shop.events();
   const eventIds = events.map(({ id }) => id);
   if (event !== undefined && !eventIds.includes(event))
     return { ok: false, op: 'refunds', reason: 'unknown_event', ...unknownEventMessage(event, eventIds) };
   const cancelledEvents = events.filter((candidate) => candidate.cancelled === true && (event === undefined || candidate.id === event));
   // Sales for other events don't change this key, so they don't invalidate the cached response.
-  const cacheKey = [cancelledEvents, tickets.reversals.count, tickets.sales.corrections];
-  return lastResponse.get(tickets, cacheKey, () => findDueRefunds(cancelledEvents, tickets));
+  const cacheKey = [cancelledEvents, shop.reversals.count, shop.sales.corrections];
+  return lastResponse.get(shop, cacheKey, () => findDueRefunds(cancelledEvents, shop));
 }
 
-async function findDueRefunds(cancelledEvents: readonly { readonly id: string }[], tickets: Tickets): Promise<Response> {
+async function findDueRefunds(cancelledEvents: readonly { readonly id: string }[], shop: ShopState): Promise<Response> {
   const due: DueRefund[] = [];
   const balances = new Map<string, { readonly payment: PaymentDetails; readonly saleValue: number; due: number }>();
   for (const { id } of cancelledEvents) {
-    const matcher = new SaleMatcher({ status: 'live', event: tickets.eventIndex(id) });
-    for (let next: number | null = tickets.sales.count; next !== null; await setImmediate()) {
-      const page = tickets.sales.search(matcher, next, ROWS_PER_YIELD, ROWS_PER_YIELD);
+    const matcher = new SaleMatcher({ status: 'live', event: shop.eventIndex(id) });
+    for (let next: number | null = shop.sales.count; next !== null; await setImmediate()) {
+      const page = shop.sales.search(matcher, next, ROWS_PER_YIELD, ROWS_PER_YIELD);
       for (const row of page.sales) {
-        const sale = tickets.view(row);
+        const sale = shop.view(row);
         const items = sale.items.filter((item) => item.event === id && item.price > 0);
         const validItems = items.map((item) => ({ ...item, tickets: item.tickets.filter((_, index) => item.states[index] !== 'void') }));
         const numbers = validItems.flatMap((item) => item.tickets);
@@ -52,7 +52,7 @@ async function findDueRefunds(cancelledEvents: readonly { readonly id: string }[
     }
   }
   const cashDue = ({ payment, saleValue, due: dueCents }: NonNullable<ReturnType<typeof balances.get>>) =>
-    computeRefund(payment, saleValue, saleValue - dueCents, tickets.venueSettings!.currency).cash;
+    computeRefund(payment, saleValue, saleValue - dueCents, shop.venueSettings!.currency).cash;
   return {
     ok: true,
     op: 'refunds',
@@ -67,7 +67,7 @@ async function findDueRefunds(cancelledEvents: readonly { readonly id: string }[
 /** Says who came, according to this kiosk's log. */
 export async function handleAttendance(
   { op, event }: AttendanceRequest,
-  { inventory }: Tickets,
+  { inventory }: ShopState,
   totals: AttendanceTotals,
   timeZone: string,
 ): Promise<Response> {

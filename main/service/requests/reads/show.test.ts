@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import type { LogEntryView } from '../../../../shared/api/log';
 import type { ShowResponse } from '../../../../shared/api/responses';
-import { Tickets } from '../../../core/tickets';
+import { ShopState } from '../../../core/tickets';
 import { Inventory } from '../../../core/tickets/pool';
 import type { HandlerDeps } from '../handler';
 import { handleShow } from './show';
@@ -24,13 +24,13 @@ it.each([
     config: { self: {} },
     problem: null,
     siteTime: 0,
-    tickets: {
+    shop: {
       events: () => [],
       applied: LAST_SLOT,
       hash: '',
       inventory: new Inventory(),
       packages: new Map(),
-      reserves: new Tickets().reserves,
+      reserves: new ShopState().reserves,
     },
     reads: { ageSeconds: () => 0 },
   };

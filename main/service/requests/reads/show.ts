@@ -22,22 +22,22 @@ export async function handleShow(request: ShowRequest, deps: HandlerDeps, caller
   await caller?.waitForTurn();
   if (caller?.hasLeft()) return createClientRefusal(request, 'unreachable', 'the client has left');
   const replica = driver.view();
-  const tickets = engine.tickets;
+  const shop = engine.shop;
   const limit = Math.min(request.last ?? SHOW_ENTRIES_MAX, SHOW_ENTRIES_MAX);
   const { lastSlot } = history;
   const from = Math.max(1, history.firstSlot, request.from ?? lastSlot - limit + 1);
-  const events = sortByDate(tickets.events(), engine.siteTime).filter((event) => request.event === undefined || event.id === request.event);
+  const events = sortByDate(shop.events(), engine.siteTime).filter((event) => request.event === undefined || event.id === request.event);
   const reserves = listReserves(driver);
-  const heldBack = listHeldBack(tickets);
-  const alarms = listReserveAlarms(tickets, reserves).map(toEnglish);
+  const heldBack = listHeldBack(shop);
+  const alarms = listReserveAlarms(shop, reserves).map(toEnglish);
   const state = {
     events,
-    ...(tickets.packages.size === 0 ? {} : { packages: [...tickets.packages.values()] }),
+    ...(shop.packages.size === 0 ? {} : { packages: [...shop.packages.values()] }),
     members: replica.members.map(({ node }) => node),
     leader: replica.leader,
-    applied: tickets.applied,
-    hash: tickets.hash,
-    timeZone: tickets.venueSettings?.timeZone ?? 'UTC',
+    applied: shop.applied,
+    hash: shop.hash,
+    timeZone: shop.venueSettings?.timeZone ?? 'UTC',
     ...(reserves.length === 0 ? {} : { reserves }),
     ...(heldBack.length === 0 ? {} : { heldBack }),
     ...(alarms.length === 0 ? {} : { alarms }),

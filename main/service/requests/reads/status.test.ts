@@ -61,7 +61,7 @@ function ask(kiosks: readonly Differences[], fields: object = {}) {
   const facts = createSite(kiosks.map((kiosk) => (kiosk.report === null ? kiosk : { ...kiosk, report: { backup, ...kiosk.report } })));
   const view = { ...facts, role: 'follower', problem: null, reason: null, reserve: null, clockOffMs: 0, ...fields } as unknown as KioskView;
   const replica = { members: [], connectedPeers: [], reachesMajority: true };
-  const deps = { self: { id: 1 }, feed: { view }, driver: { view: () => replica }, engine: { config: { self: {} }, tickets: {} } };
+  const deps = { self: { id: 1 }, feed: { view }, driver: { view: () => replica }, engine: { config: { self: {} }, shop: {} } };
   const response = handleStatus({ op: 'status', checks: true }, deps as unknown as HandlerDeps);
   return {
     // The first three lines say who the kiosk is.

@@ -39,7 +39,7 @@ export function handleStatus(request: StatusRequest, deps: HandlerDeps): StatusR
     role,
     leader,
     ballot,
-    applied: deps.engine.tickets.applied,
+    applied: deps.engine.shop.applied,
     committed: replica.commitIndex,
     members: replica.members.map(({ node }) => node),
     connected: role !== 'faulty' || isStoppedByFork(view) ? [...replica.connectedPeers].sort((a, b) => a - b) : [],

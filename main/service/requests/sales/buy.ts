@@ -25,11 +25,11 @@ async function build(request: BuyRequest, base: CommandBase, deps: HandlerDeps):
   const pending = engine.requests.findJournaled(requestId);
   const earlier = pending?.op === 'buy' ? pending : null;
   const offlineSale = engine.escrow.ledger.findByRequest(requestId);
-  const previousItems = offlineSale === undefined ? (earlier?.items ?? engine.tickets.findItems(requestId)) : toBuyItems(offlineSale);
+  const previousItems = offlineSale === undefined ? (earlier?.items ?? engine.shop.findItems(requestId)) : toBuyItems(offlineSale);
   // When selling from a hold, an item that names no event defaults to the hold's event.
-  const event = request.hold === undefined ? undefined : engine.tickets.inventory.findHold(request.hold)?.pool.spec.id;
+  const event = request.hold === undefined ? undefined : engine.shop.inventory.findHold(request.hold)?.pool.spec.id;
   const items = event === undefined ? request.items : request.items.map((item) => ({ event, ...item }));
-  const resolution = engine.tickets.resolveItems(items, base.at, previousItems);
+  const resolution = engine.shop.resolveItems(items, base.at, previousItems);
   if (!resolution.ok) return refusalFactory('buy', requestId)('bad_request', resolution.refusal);
   // A retry reuses the pending attempt's payment unless the client specifies a new one.
   const { payment = earlier?.payment, hold = earlier?.hold, guest = earlier?.guest } = request;
@@ -90,14 +90,14 @@ function explain(refusal: Refusal, command: BuyCommand, deps: HandlerDeps): Refu
 }
 
 function findKnownResult(command: BuyCommand, { engine }: HandlerDeps) {
-  return engine.escrow.ledger.findKnownResult(command) ?? engine.tickets.findKnownResult(command);
+  return engine.escrow.ledger.findKnownResult(command) ?? engine.shop.findKnownResult(command);
 }
 
 /** Returns the same order for the soonest other event that can fill it, if there is one and the order is a plain one. */
 function suggestNextEvent({ items, packages, payment, guest, hold, at }: BuyCommand, deps: HandlerDeps): Refusal['next'] {
   if (items.length > 1 || packages !== undefined || guest !== undefined || hold !== undefined || payment?.kind === 'split')
     return undefined;
-  const { inventory } = deps.engine.tickets;
+  const { inventory } = deps.engine.shop;
   const { event, category, n } = items[0]!;
   const isFirstPrice = inventory.get(event)?.categories[0]?.id === category;
   const next = inventory

@@ -15,7 +15,7 @@ export function buildHold(
 ): HoldCommand | Refusal {
   if (action.kind === 'release') return { op: 'hold', ...base, action };
   const { n, event = typeof earlier === 'string' ? earlier : undefined, until } = action;
-  const resolution = deps.engine.tickets.resolveItems([{ n, event }], base.at);
+  const resolution = deps.engine.shop.resolveItems([{ n, event }], base.at);
   if (!resolution.ok) return refusalFactory('hold', base.requestId)('bad_request', resolution.refusal);
   const time = until.includes('T') ? until : findNextTimeOfDay(until, base.at, getVenueSettings(deps).timeZone);
   return { op: 'hold', ...base, action: { ...action, event: resolution.items[0]!.event, until: time } };

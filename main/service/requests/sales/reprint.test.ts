@@ -15,7 +15,7 @@ async function replaceBoth() {
   office.execute({ ...buy('sale', '2 match'), secret: 7 });
   const result = office.execute({ op: 'replace', sale: SALE, seed: '0'.repeat(32) });
   const response = { ...result, requestId: 'lost', tickets: [11, 12] } as ReplaceResponse;
-  const sale = (id: string) => office.tickets.sale(id);
+  const sale = (id: string) => office.shop.sale(id);
   const queuedNumbers: number[] = [];
   const add = async (jobs: QueueDeps['savedQueue']['jobs']) =>
     queuedNumbers.push(...jobs.flatMap(({ tickets }) => tickets.map(({ number }) => number)));

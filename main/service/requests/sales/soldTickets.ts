@@ -31,7 +31,7 @@ export const cancel: Handler<'cancel'> = {
     // wait for the report, unless that has given the sale another request id.
     const isHeldUp = outcome.kind === 'applied' && outcome.fromLedger && !outcome.result.ok && outcome.result.reason === 'not_allowed';
     const sale = isHeldUp ? engine.escrow.ledger.findByRequest(command.target) : undefined;
-    const mustWait = sale !== undefined && (engine.tickets.sales.findReported(sale) ?? sale).requestId === sale.requestId;
+    const mustWait = sale !== undefined && (engine.shop.sales.findReported(sale) ?? sale).requestId === sale.requestId;
     return mustWait ? tryAgain(command) : toAttempt(command, outcome);
   },
   // A cancellation is journaled at once, and takes effect when it is committed.
@@ -42,7 +42,7 @@ export const cancel: Handler<'cancel'> = {
 export const voidSale: Handler<'void'> = {
   check(request, base, deps) {
     // Two logs may have printed one id. Unless the request says more, it might refund another customer's sale.
-    const [, other] = deps.engine.tickets.sales.findAll(request.sale);
+    const [, other] = deps.engine.shop.sales.findAll(request.sale);
     if (other !== undefined && request.tickets === undefined && request.expects === undefined)
       return refusalFactory('void', base.requestId)('bad_request', messageFields('which_sale', request.sale, formatSaleId(other)));
     return checkSale(request, 'money', base, deps);
@@ -65,8 +65,8 @@ export const print: Handler<'print'> = {
   check(request, base, deps) {
     const refusal = checkSale(request, request.receipt ? 'receipt' : 'tickets', base, deps);
     if (refusal !== null) return refusal;
-    const { tickets, requests, escrow } = deps.engine;
-    const sale = tickets.sale(request.sale);
+    const { shop, requests, escrow } = deps.engine;
+    const sale = shop.sale(request.sale);
     // If the same request was also served offline from the reserve, the log will cancel this sale when the offline sale is reported.
     const isReplaced = escrow.ledger.unreportedSales().some(({ requestId }) => requestId === sale?.requestId);
     const isBeingCancelled = sale !== null && (isReplaced || requests.isBeingCancelled(sale.requestId));

@@ -1,7 +1,7 @@
 import { scryptSync } from 'node:crypto';
 import type { PinHash } from '../../../../shared/domain/clerks';
 import { isTrivialPin } from '../../../../shared/domain/trivialPin';
-import type { Tickets } from '../../../core/tickets';
+import type { ShopState } from '../../../core/tickets';
 import { PinGuard } from '../pinGuard';
 import { ClerkSession, type ClerkSessionDeps } from '../session';
 
@@ -22,11 +22,11 @@ export function createPinGuard(now: () => number, onWrongPin = async (_clerk: st
 }
 
 /** Returns the session of kiosk 1. By default the kiosk reaches a majority, and its clock stands still. */
-export function createSession(tickets: Tickets, overrides: Partial<ClerkSessionDeps> = {}): ClerkSession {
+export function createSession(shop: ShopState, overrides: Partial<ClerkSessionDeps> = {}): ClerkSession {
   return new ClerkSession({
     kiosk: 1,
     isDemo: false,
-    engine: { tickets, siteTime: tickets.now, isTimeInDoubt: false, findOpenShift: () => tickets.shifts.findOpen(1) },
+    engine: { shop, siteTime: shop.now, isTimeInDoubt: false, findOpenShift: () => shop.shifts.findOpen(1) },
     getRequests: () => ({ handle: () => Promise.reject(new Error('unexpected request')), findPendingCommand: () => null }),
     driver: { confirm: async () => true },
     pins: createPinGuard(() => 0),

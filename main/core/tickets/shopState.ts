@@ -156,7 +156,7 @@ export type ResolvedItems =
  *
  * The state includes the results of earlier requests, so that each request takes effect at most once (Ongaro's dissertation, section 6.3).
  */
-export class Tickets implements State {
+export class ShopState implements State {
   readonly clerks: Map<string, Clerk>;
   resetCodeHash: string | null;
   updates: Updates | undefined;
