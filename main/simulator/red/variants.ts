@@ -626,7 +626,7 @@ const FORK_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'is stopped by the hash of a kiosk that is behind',
-    patches: [patch(PEERS, "this.links.get(kiosk)!.relation.kind !== 'behind'", 'true')],
+    patches: [patch(PEERS, 'isHashHeeded(kiosk: KioskId): boolean {', '$& return true;')],
     scenario: ({ meetForkFromBehind }) => meetForkFromBehind(1),
     caughtBy: /it only warns/,
   },

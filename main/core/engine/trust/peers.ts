@@ -77,8 +77,7 @@ export class Peers {
 
   /** Reports whether a peer's state hash may stop this kiosk. The state of one that is behind or diverged may be a thief's work. */
   isHashHeeded(kiosk: KioskId): boolean {
-    const standing = this.standing(kiosk);
-    return standing === 'known' || (standing === 'forked' && this.links.get(kiosk)!.relation.kind !== 'behind');
+    return this.standing(kiosk) === 'known';
   }
 
   /** @param epochs what the peer has said in a hello. If they are omitted, the peer is judged by its link */
@@ -91,17 +90,26 @@ export class Peers {
     if (state === 'stolen' || state === 'left_behind') return 'revoked';
     if (state === 'retired' || keyring.stateOf(self.node) !== 'known')
       return link === undefined || relation === 'diverged' ? 'revoked' : 'leaving';
-    if (link !== undefined && relation !== 'diverged' && this.deps.statuses.divergence.differs(kiosk)) return 'forked';
     return relation === 'behind' || relation === 'diverged' ? relation : 'known';
   }
 
   /** Reports whether this kiosk believes a statement of a peer. */
   believes(kiosk: KioskId, statement: Statement, epochs?: EpochList): boolean {
-    return RIGHTS[statement].from.includes(this.standing(kiosk, epochs));
+    return RIGHTS[statement].from.includes(this.standing(kiosk, epochs)) && !this.isBarredByFork(kiosk, statement, epochs);
   }
 
   mayTell(kiosk: KioskId, statement: Statement, epochs?: EpochList): boolean {
-    return RIGHTS[statement].to.includes(this.standing(kiosk, epochs));
+    return RIGHTS[statement].to.includes(this.standing(kiosk, epochs)) && !this.isBarredByFork(kiosk, statement, epochs);
+  }
+
+  /** A hello opens a new link, on which the hashes are compared anew. */
+  private isBarredByFork(kiosk: KioskId, statement: Statement, helloEpochs?: EpochList): boolean {
+    return helloEpochs === undefined && RIGHTS[statement].crossesForks !== true && this.isForked(kiosk);
+  }
+
+  /** Reports whether a peer's epochs fit, but its state hash differs from this kiosk's; see `DivergenceCheck`. */
+  private isForked(kiosk: KioskId): boolean {
+    return this.deps.statuses.divergence.differs(kiosk) && ['known', 'behind'].includes(this.standing(kiosk));
   }
 
   /**
@@ -109,7 +117,7 @@ export class Peers {
    * them, and this kiosk then judges that origin for itself.
    */
   listProvedCommands(from: KioskId, { commands, origin = from }: Extract<Message, { t: 'forward' }>): Command[] {
-    const mayRelay = origin === from || this.standing(from) === 'known';
+    const mayRelay = origin === from || (this.standing(from) === 'known' && !this.isForked(from));
     if (!mayRelay || origin === this.deps.config.self.node || !this.believes(origin, 'forward')) return [];
     return commands.filter((command) => findSubmitter(command) === origin);
   }
@@ -175,7 +183,7 @@ export class Peers {
       case 'pong': {
         if (message.status === undefined) return message;
         if (message.shop !== undefined) divergence.onStatus(link.peer, message.shop);
-        const isForked = this.standing(kiosk) === 'forked';
+        const isForked = this.isForked(kiosk);
         if (!isForked && !this.believes(kiosk, 'accepted'))
           return { ...message, ...this.reduceStatus(message.status, message.shop, ZERO_BALLOT) };
         const status = this.checkStatus(link, message.status);
@@ -314,8 +322,7 @@ export class Peers {
   }
 
   private isDissenter(kiosk: KioskId): boolean {
-    const standing = this.standing(kiosk);
-    return standing === 'forked' || standing === 'diverged';
+    return this.isForked(kiosk) || this.standing(kiosk) === 'diverged';
   }
 
   private findHearing(kiosk: KioskId): Hearing {
@@ -397,9 +404,8 @@ export class Peers {
 
   /** Returns as much of a message as the peer may be told, or null. */
   private limit(to: KioskId, message: Message): Message | null {
-    const standing = this.standing(to);
-    if (!RIGHTS[message.t].to.includes(standing)) return null;
-    if (standing !== 'leaving' || message.t !== 'log-page') return message;
+    if (!this.mayTell(to, message.t)) return null;
+    if (message.t !== 'log-page' || this.standing(to) !== 'leaving') return message;
     const lastSlot: Slot = this.deps.shop().roster.findRevocationSlot(to) ?? 0;
     const entries = message.entries.filter(({ slot }) => slot <= lastSlot);
     return entries.length === 0 ? null : { ...message, entries, commitIndex: Math.min(message.commitIndex, lastSlot) };

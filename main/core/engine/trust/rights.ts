@@ -7,8 +7,6 @@ export const STANDINGS = [
   'known',
   /** Its key is known, but its log does not reach this kiosk's newest epoch. It may not know of a revocation. */
   'behind',
-  /** Its key is known and its epochs fit, but its state hash differs from this kiosk's; see `DivergenceCheck`. */
-  'forked',
   /** Its key is known, but its epochs contradict this kiosk's. Somebody has deceived one of the two, or a disk has lost entries. */
   'diverged',
   /** It, or this kiosk, was retired while the link was open. The link closes a moment later. */
@@ -26,25 +24,25 @@ export interface Rights {
   readonly from: readonly Standing[];
   /** The standings to which it may be said. */
   readonly to: readonly Standing[];
+  /** Set if it also passes between kiosks whose state hashes differ. Nothing else does, so that neither log grows by the other's entries. */
+  readonly crossesForks?: true;
 }
 
 const CURRENT = ['known'] as const;
 const SAME_LOG = [...CURRENT, 'behind'] as const;
-const SAME_EPOCHS = [...SAME_LOG, 'forked'] as const;
 const READERS = [...SAME_LOG, 'leaving'] as const;
 
 export const RIGHTS: Readonly<Record<Statement, Rights>> = {
-  hello: { from: [...SAME_EPOCHS, 'diverged'], to: [...SAME_EPOCHS, 'diverged'] },
-  epochs: { from: [...READERS, 'forked', 'diverged'], to: [...READERS, 'forked', 'diverged'] },
+  hello: { from: [...SAME_LOG, 'diverged'], to: [...SAME_LOG, 'diverged'], crossesForks: true },
+  epochs: { from: [...READERS, 'diverged'], to: [...READERS, 'diverged'], crossesForks: true },
 
   // Each of these can stop a kiosk, or its sales from the reserve.
   'remembered-votes': { from: SAME_LOG, to: SAME_LOG },
   refusal: { from: SAME_LOG, to: SAME_LOG },
 
-  // Of the heartbeat of a kiosk that is leaving or forked, only its progress is believed; see `Peers.reduceStatus`. A forked one
-  // gets nothing of the log and has no vote, so that neither log grows by the other's entries.
-  ping: { from: [...READERS, 'forked'], to: [...READERS, 'forked'] },
-  pong: { from: [...READERS, 'forked'], to: [...READERS, 'forked'] },
+  // Of the heartbeat of a kiosk that is leaving or forked, only its progress is believed; see `Peers.reduceStatus`.
+  ping: { from: READERS, to: READERS, crossesForks: true },
+  pong: { from: READERS, to: READERS, crossesForks: true },
 
   // A kiosk that is behind may vote for what a leader proposes, but contributes no values and no ballots until it has caught up. Its
   // promise is then taken whole or not at all, because leaving out an entry would break P2c of "Paxos Made Simple".
@@ -78,6 +76,6 @@ export const RIGHTS: Readonly<Record<Statement, Rights>> = {
   'list-key-request': { from: CURRENT, to: SAME_LOG },
   'list-key': { from: SAME_LOG, to: CURRENT },
 
-  report: { from: SAME_EPOCHS, to: SAME_EPOCHS },
+  report: { from: SAME_LOG, to: SAME_LOG, crossesForks: true },
   addresses: { from: SAME_LOG, to: SAME_LOG },
 };
