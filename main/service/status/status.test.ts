@@ -21,6 +21,48 @@ it('reports that it does not sell if it reaches the leader but is blocked', () =
   expect(announce).toHaveBeenCalledWith(expect.objectContaining({ isSelling: false }));
 });
 
+it('warns of a missing link once it has been missing for ten seconds without a break', () => {
+  let [now, isLinked] = [60_000, false];
+  const log = vi.fn();
+  const view = () => ({
+    members: [{ node: 1 }, { node: 2 }, { node: 3 }],
+    faults: [],
+    clockDispute: null,
+    canPropose: true,
+    peers: [{ node: 2, isReachable: true, reaches: [1, 3] }, ...(isLinked ? [{ node: 3, isReachable: true }] : [])],
+  });
+  const engine = {
+    shop: new ShopState(),
+    config: {},
+    otherLog: null,
+    escrow: { lostReserve: null },
+    peers: { dissenters: [] },
+    guard: {},
+    fences: { reasonFor: () => null },
+  };
+  const deps = {
+    self: { id: 1 },
+    engine,
+    driver: { now: () => now, view, engine },
+    files: { site: VENUE_SETTINGS, keyring: { keys: [] }, isKeyringSaved: true },
+    links: { addresses: new Map(), reports: new Map(), isUnpluggedFrom: () => false },
+    feed: { scheduleUpdate: vi.fn() },
+    log,
+  };
+  const status = new Status(deps as never, { updater: {}, outbox: { warning: null } } as never);
+  const tickAfter = (ms: number, hasLink: boolean) => {
+    [now, isLinked] = [now + ms, hasLink];
+    status.tick();
+  };
+  tickAfter(0, false);
+  tickAfter(9_000, true);
+  tickAfter(1_000, false);
+  tickAfter(9_999, false);
+  expect(log).not.toHaveBeenCalled();
+  tickAfter(1, false);
+  expect(log.mock.calls).toEqual([[`warning: ${toEnglish(localized('link_missing', 3))}`]]);
+});
+
 it('warns of a site file whose currency differs from the log’s', () => {
   expect(checkCurrency(VENUE_SETTINGS, null)).toBeNull();
   expect(checkCurrency(VENUE_SETTINGS, { ...VENUE_SETTINGS, place: 'Corrected', timeZone: 'Asia/Tokyo' })).toBeNull();

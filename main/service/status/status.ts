@@ -330,9 +330,7 @@ export class Status {
   /** Warns of each link that stays missing. The site still works, but one more failure may stop it. */
   private listLinkWarnings(): readonly LocalizedMessage[] {
     const now = this.deps.driver.now();
-    return this.listUnlinkedKiosks()
-      .filter((id) => now - (this.unlinkedSince.get(id) ?? now) >= UNLINKED_WARNING_MS)
-      .map((id) => localized('link_missing', id));
+    return [...this.unlinkedSince].flatMap(([id, since]) => (now - since >= UNLINKED_WARNING_MS ? localized('link_missing', id) : []));
   }
 
   /** Names each kiosk that can't start, or won't after its next restart, because its package is too old for the site's log. */
