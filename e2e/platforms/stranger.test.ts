@@ -8,12 +8,14 @@ import { TemporaryUser, whyNoUser } from '../packages/user';
 
 /** The variables with which this machine reaches its registry. A new user gets no others. */
 const NETWORK_VARIABLES = /^((https?|no)_proxy|NODE_EXTRA_CA_CERTS|npm_config_(registry|cafile))$/i;
+/** The user ends up with about 30,000 files. A disk that discards the blocks of each deleted file can take minutes for them. */
+const REMOVAL_TIMEOUT_MS = 600_000;
 
 skipAllBecause(whyNoUser() ?? (existsSync(path.join(ROOT, '.git')) ? null : 'this folder is not a Git clone'));
 
 it("the README's two commands work from an archive, for a new user without a display or Xvfb", { timeout: 1_200_000 }, async () => {
   const user = await TemporaryUser.create();
-  onTestFinished(() => user.remove());
+  onTestFinished(() => user.remove(), REMOVAL_TIMEOUT_MS);
   const folder = path.join(user.home, 'Quorum Kiosk für Gäste');
   const files = (await execOutput('git', '-C', ROOT, 'ls-files', '-z', '--cached', '--others', '--exclude-standard')).split('\0');
   for (const file of files) if (file !== '' && existsSync(path.join(ROOT, file))) await cp(path.join(ROOT, file), path.join(folder, file));
