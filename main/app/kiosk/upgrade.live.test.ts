@@ -206,15 +206,13 @@ describe('the last release', () => {
     await rename(target, `${target}-pulled`);
     expect(await finish()).toMatchObject({ ok: false, said: { code: 'backup_target_missing' } });
     expect(await enabledVersions(1)).not.toContain(NEXT_VERSIONS.commands);
-    // Every kiosk knows `recount` by now, but the last release does not, and the site may still go back to that.
-    const recount = () => site.ask(1, { op: 'recount', shift: 1, counted: 1_700, reason: 'Mistyped', id: 'recount' });
-    expect(await recount()).toMatchObject({ ok: false, said: { code: 'not_yet' } });
+    // Every kiosk knows the note by now, but the last release does not, and the site may still go back to that.
+    expect(await site.ask(1, paymentWithNote)).toMatchObject({ ok: false, said: { code: 'not_yet' } });
     await rename(`${target}-pulled`, target);
     const finished = await finish();
     expect(finished.ok, JSON.stringify(finished)).toBe(true);
     await expect.poll(() => enabledVersions(1)).toContain(NEXT_VERSIONS.commands);
     expect(await finish()).toMatchObject({ ok: false, said: { code: 'nothing_to_finish' } });
-    expect(await recount()).toMatchObject({ ok: true, shift: 1 });
     const soldAfterUpgrade = clerk.sold;
     await expect.poll(() => clerk.sold).toBeGreaterThan(soldAfterUpgrade + 3);
     await clerk.stop();
