@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { LiveSite } from '../../../e2e/harness/liveSite';
 import { startLying } from '../../../e2e/harness/lyingDisk';
+import type { StatusResponse } from '../../../shared/commands/status';
 
 /** The disk of this kiosk loses sales that it has voted for. `fork.test.ts` of the simulator and the walks have more cases. */
 const LIAR = 2;
@@ -11,16 +12,29 @@ async function fork(): Promise<LiveSite> {
   await site.killKiosks([LIAR, 3], 'SIGTERM');
   const forget = await startLying(site.dataFolder(LIAR));
   await site.start(LIAR);
-  // Only a leader sees votes, so kiosk 1 can't tell later that the liar has forgotten some.
-  await expect.poll(async () => (await site.changeMembership(1, 'leader', LIAR)).ok && (await site.status(1)).leader).toBe(LIAR);
   for (let sale = 0; sale < 3; sale += 1) await site.sellWithRetry(1);
   await site.waitUntilArchived(1);
+  const seen = await site.status(1);
   await site.killKiosks([1, LIAR]);
   await forget();
   await site.startAll([LIAR, 3]);
   for (let sale = 0; sale < 4; sale += 1) await site.sellWithRetry(3);
   await site.waitUntilArchived(3);
+  await hideLoss(site, seen);
   return site;
+}
+
+/** Restarts the liar with a higher ballot and slot than kiosk 1 has `seen`. Otherwise kiosk 1 may find it out, and it would lose its vote. */
+async function hideLoss(site: LiveSite, seen: StatusResponse): Promise<void> {
+  const round = ({ ballot }: StatusResponse) => Number.parseInt(ballot, 10);
+  const handOver = async () => {
+    await site.changeMembership(3, 'leader', (await site.status(3)).leader === 3 ? LIAR : 3);
+    const status = await site.status(LIAR);
+    return round(status) > round(seen) && status.committed > seen.committed;
+  };
+  await expect.poll(handOver).toBe(true);
+  await site.kill(LIAR, 'SIGTERM');
+  await site.start(LIAR);
 }
 
 async function expectEverySale(site: LiveSite, kiosk: number): Promise<void> {
