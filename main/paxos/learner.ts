@@ -142,18 +142,21 @@ export class Learner {
     if (this.request?.node === node) this.request = null;
   }
 
-  /** If the commit index has not moved since the last tick, requests a page from the reachable peer that is furthest ahead. */
+  /** If the commit index has not moved since the last tick, requests a page from the peer that is furthest ahead. */
   tick(): void {
     const { core } = this;
     const stalled = core.log.commitIndex === this.commitIndexAtLastTick;
     this.commitIndexAtLastTick = core.log.commitIndex;
     if (!stalled) return;
-    const peersAhead = this.core.detector
-      .reachableNeighbours()
+    const peersAhead = core.detector
+      .allNeighbours()
       .filter(({ status }) => status !== null && status.commitIndex > core.log.commitIndex)
       .sort((a, b) => b.status!.commitIndex - a.status!.commitIndex);
+    // Reachable peers are preferred. But on a slow link the pages delay the heartbeats, so that every peer may seem unreachable.
+    const reachable = peersAhead.filter((neighbour) => core.detector.isReachable(neighbour));
+    const sources = reachable.length > 0 ? reachable : peersAhead;
     // If a peer has failed to respond, the next one gets its turn.
-    const source = peersAhead[peersAhead.findIndex(({ peer }) => peer.node === this.request?.node) + 1] ?? peersAhead[0];
+    const source = sources[sources.findIndex(({ peer }) => peer.node === this.request?.node) + 1] ?? sources[0];
     if (source !== undefined) this.requestPage(source.peer.node);
   }
 }

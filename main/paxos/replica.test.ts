@@ -42,6 +42,14 @@ describe('a replica', () => {
     expect(asked).toEqual([6, 5, 4, 6]);
   });
 
+  it('asks the other peers that are ahead if none of them is reachable', () => {
+    const node = new TestReplica(1, undefined, undefined, [2, 3]);
+    for (const id of [2, 3]) node.receive(id, { t: 'ping', heartbeatRound: 1, status: { ...IDLE_STATUS, commitIndex: id } });
+    for (let tick = 0; tick < 20; tick++) node.tick(200);
+    const asked = node.network.queue.flatMap(({ to, message }) => (message.t === 'log-request' ? to : []));
+    expect(asked.slice(0, 2)).toEqual([3, 2]);
+  });
+
   it('serves applied entries in a page of the log', () => {
     const { cluster, leader, follower, other } = elect();
     sell(leader, 'r1');
