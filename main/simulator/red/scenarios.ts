@@ -36,7 +36,7 @@ export { loseCounter } from '../scenarios/lostCounter';
 export { addMalformedKiosk } from '../scenarios/misuse';
 export { printAroundPowerCut, printAroundRefund, scanTwiceAtOnce } from '../scenarios/offline';
 export { addLeftBehindKiosk, meetOtherLog, sellThroughCheckpoints, startOldMinority } from '../scenarios/recovery';
-export { removeWithHalfTheHistory } from '../scenarios/roster';
+export { removeBeforeSnapshot, removeWithHalfTheHistory } from '../scenarios/roster';
 export { jumpAndReturn, YEAR_MS } from '../scenarios/wrongClocks';
 
 export function receiveInvalidVotes(): void {

@@ -59,6 +59,12 @@ const ENGINE_VARIANTS: readonly RedVariant[] = [
     caughtBy: /lack the history/,
   },
   {
+    name: 'counts the history of a member that needs a snapshot',
+    patches: [patch('main/core/engine/proposals/changes.ts', ' && status.applied + config.keptSlots >= replica.commitIndex', '')],
+    scenario: (code) => code.removeBeforeSnapshot(1),
+    caughtBy: /lack the history/,
+  },
+  {
     name: 'says "nothing was sold" for a request in flight',
     patches: [patch('main/core/engine/proposals/pendingRequests.ts', '!this.byId.get(command.requestId)?.isInFlight &&', '')],
     caughtBy: /nothing was done/,

@@ -3,7 +3,7 @@ import { commandsIn } from '../../core/formats/values';
 import { checkIdle } from '../idle';
 import type { Site } from '../site';
 import { awaitResult, openSite, SEEDS, waitUntil } from './harness';
-import { addStolenKiosk, delayOwnAddition, listMembers, removeWithHalfTheHistory } from './roster';
+import { addStolenKiosk, delayOwnAddition, listMembers, removeBeforeSnapshot, removeWithHalfTheHistory } from './roster';
 
 /** Starts recording the `change` and `stolen` commands that reach the log, and returns the growing list. Each item is "clerk op". */
 function recordCommands(site: Site): readonly string[] {
@@ -72,6 +72,10 @@ describe.each(SEEDS)('with seed %i', (seed) => {
 
   it('a member is not removed while only half of the others have the whole history', () => {
     expect(removeWithHalfTheHistory(seed)).toEqual([1, 2]);
+  });
+
+  it('a member that needs a snapshot does not count as having the whole history', () => {
+    expect(removeBeforeSnapshot(seed)).toEqual([1, 3]);
   });
 
   it('a stolen member is removed even if the others lack the history, because they can no longer get it', () => {

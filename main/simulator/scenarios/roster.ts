@@ -43,3 +43,25 @@ export function removeWithHalfTheHistory(seed: number): readonly number[] {
   awaitResult(site, site.changeMembership(1, 'remove', 3));
   return listMembers(site);
 }
+
+/** Asks to remove kiosk 2 while kiosk 3 has the start of the history, but needs a snapshot. Returns the members once it has loaded all. */
+export function removeBeforeSnapshot(seed: number): readonly number[] {
+  const site = openSite(seed, { snapshotEvery: 10, priorities: new Map([[1, 1]]) });
+  site.run(1_000);
+  site.crash(3);
+  for (let sale = 0; sale < 60; sale += 1) awaitResult(site, site.buy(1, 1));
+  // For now, the snapshot is lost on its way.
+  const send = site.send.bind(site);
+  site.send = (from, to, message) => {
+    if (message.t !== 'snapshot-page') send(from, to, message);
+  };
+  site.start(3);
+  site.run(3_000);
+  const removal = site.changeMembership(1, 'remove', 2);
+  removal.retries = true;
+  site.run(3_000);
+  if (listMembers(site).length < 3) throw new Error('a member is removed while half of the others lack the history');
+  site.send = send;
+  awaitResult(site, removal, 60_000);
+  return listMembers(site);
+}

@@ -112,12 +112,14 @@ function findReadyKiosk({ replica, statuses, shop }: ChangeDeps, id: KioskId): M
 
 /**
  * Reports whether a majority of the remaining members has archived the log from slot 1 on. A removal must wait for this, because the
- * removed member might otherwise take the only copy of the oldest entries with it.
+ * removed member might otherwise take the only copy of the oldest entries with it. A member that is far behind does not count, because it
+ * may be about to install a snapshot, which leaves a gap in its history.
  */
 function majorityHasFullHistory({ config, replica, statuses }: ChangeDeps, remainingMembers: readonly Member[]): boolean {
   const withFullHistory = remainingMembers.filter((member) => {
     if (isSameIdentity(member, config.self)) return statuses.firstSlot === 1;
-    return replica.peers.findLinkedNeighbour(member) !== undefined && statuses.get(member.node)?.firstSlot === 1;
+    const status = replica.peers.findLinkedNeighbour(member) && statuses.get(member.node);
+    return status?.firstSlot === 1 && status.applied + config.keptSlots >= replica.commitIndex;
   });
   return 2 * withFullHistory.length > remainingMembers.length;
 }

@@ -6,16 +6,18 @@ import { type ChangeFacts, findStep } from './changeStep';
 type Peer = ChangeFacts['replica']['peers'][number];
 
 interface Situation {
-  /** The peers of kiosk 1 that it has heard of. They are reachable and have all 100 slots, unless said otherwise. */
+  /** The peers of kiosk 1 that it has heard of. They are reachable and have all slots, unless said otherwise. */
   readonly peers: Readonly<Record<number, Partial<Peer>>>;
+  /** The length of the log; 100 by default. */
+  readonly slots?: number;
   readonly members?: readonly number[];
   readonly awaitedVoters?: readonly number[];
   readonly chosenSlot?: number;
 }
 
-function describeWait(change: string, { peers, members = [1, 2, 3], awaitedVoters = [], chosenSlot }: Situation): string {
+function describeWait(change: string, { peers, slots = 100, members = [1, 2, 3], awaitedVoters = [], chosenSlot }: Situation): string {
   const [kind, kiosk] = change.split(' ');
-  const log = { commitIndex: 100, applied: 100, firstSlot: 1 };
+  const log = { commitIndex: slots, applied: slots, firstSlot: 1 };
   const replica = {
     ...log,
     members: members.map((node) => ({ node })),
@@ -45,6 +47,8 @@ it.each<[string, string, Situation]>([
   ['retire 2', awaitStart(3), { peers: { 2: {}, 3: DEAD } }],
   ['remove 2', awaitStart(3), { peers: { 2: {}, 3: DEAD } }],
   ['remove 2', 'waiting for kiosk 3 to load the log (25 %)', { peers: { 2: {}, 3: { firstSlot: 76 } } }],
+  ['remove 2', 'waiting for kiosk 3 to load the log (30 %)', { peers: { 2: {}, 3: { applied: 600 } }, slots: 2_000 }],
+  ['remove 2', 'waiting for the votes of a majority of kiosks 1 2 3', { peers: { 2: {}, 3: { applied: 1_900 } }, slots: 2_000 }],
   ['remove 3', 'waiting for the votes of a majority of kiosks 1 2 3', { peers: { 2: {}, 3: DEAD } }],
   ['remove 1', 'waiting for the votes of kiosk 1', { peers: {}, members: [1] }],
   ['leader 2', 'waiting for the votes of a majority of kiosks 1 2 3', { peers: { 2: {} } }],

@@ -2,7 +2,7 @@ import type { ProgressResponse } from '../../../../shared/api/responses';
 import type { KioskId, Slot } from '../../../../shared/ballot';
 import { type MembershipChangeSpec, takesVote } from '../../../../shared/commands/change';
 import type { EngineView } from '../../../core/engine';
-import { ALPHA } from '../../../paxos';
+import { ALPHA, LAG_SLOTS_MAX } from '../../../paxos';
 
 export type ChangeStep = Pick<ProgressResponse, 'progress' | 'percent' | 'awaited' | 'silent'>;
 
@@ -45,7 +45,7 @@ export function findStep(
     // A majority of those who stay must have the whole history.
     const histories = needed
       .filter((id) => !isSilent(id))
-      .map((id) => ({ id, percent: measureHistory(findPeer(id) ?? { firstSlot, applied }) }))
+      .map((id) => ({ id, percent: measureHistory(findPeer(id) ?? { firstSlot, applied }, commitIndex) }))
       .sort((a, b) => b.percent - a.percent);
     const { percent } = histories[Math.floor(needed.length / 2)]!;
     const awaited = histories.flatMap((history) => (history.percent < 100 ? history.id : []));
@@ -54,8 +54,9 @@ export function findStep(
   return { progress: 'voting', percent: chosenSlot === null ? 0 : toPercent(commitIndex - chosenSlot, ALPHA), awaited: members };
 }
 
-/** Returns the percentage of its applied slots that a kiosk has in its history. */
-function measureHistory({ firstSlot, applied }: { readonly firstSlot: Slot; readonly applied: Slot }): number {
+/** Returns the percentage of the log that a kiosk has in its history. A small lag does not count. */
+function measureHistory({ firstSlot, applied }: { readonly firstSlot: Slot; readonly applied: Slot }, commitIndex: Slot): number {
+  if (firstSlot === 1 && applied + LAG_SLOTS_MAX < commitIndex) return toPercent(applied, commitIndex);
   return firstSlot === 1 ? 100 : firstSlot === 0 ? 0 : toPercent(applied - firstSlot + 1, applied);
 }
 
