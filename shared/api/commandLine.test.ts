@@ -468,7 +468,7 @@ describe('help', () => {
     ['change_leader 2', 'did you mean change leader 2?'],
     ['change retire 3', 'did you mean retire?'],
     ['retire_kiosk 3', 'did you mean retire?'],
-    ...['start over', 'start_over', 'startOver'].map((line) => [line, 'stop this kiosk, and start it with --join']),
+    ...['start over', 'start_over', 'startOver'].map((line) => [line, 'stop this kiosk, and start it as before, adding --join']),
     ['restart 3', 'start a kiosk in a terminal'],
     ['--help', 'did you mean help?'],
     ['xyzzy', 'try help'],

@@ -428,6 +428,14 @@ describe('without a screen', () => {
     expect(await joinFromInstalledApp(args, CHOICES, null, home)).toMatchObject({ ok: false, message });
   });
 
+  it('an installed app does not start over without its kiosk, because it would hand in nothing', async () => {
+    const { args, home, enrol } = await prepare();
+    const startOver = { kiosk: null, sitePath: null, data: null };
+    const message = expect.stringContaining('no kiosk is installed on this machine');
+    expect(await joinFromInstalledApp({ ...args, startOver }, CHOICES, null, home)).toMatchObject({ ok: false, message });
+    expect(enrol).not.toHaveBeenCalled();
+  });
+
   /** Runs `step` with a power cut at its nth renaming of a file, which is how each write ends. Returns false if it has fewer. */
   async function cutPower(nth: number, step: () => Promise<unknown>): Promise<boolean> {
     const { rename } = promises;

@@ -8,7 +8,7 @@ import type { HandInSummary } from '../../../shared/commands/invite';
 import type { MessageCode } from '../../../shared/i18n/messages';
 import { writeKioskFiles } from '../../io/site/create';
 import { appHomeFolder, installedSiteFile, joinedKioskFile, readJoinedKiosk } from '../../io/site/folders';
-import { type Installation, type InstallationChoices, install, readInstallation } from '../../io/site/installation';
+import { findLastInstallation, type Installation, type InstallationChoices, install, readInstallation } from '../../io/site/installation';
 import type { KioskFiles } from '../../io/site/keyFiles';
 import { loadSite, parseSiteText, type Result, toFailure } from '../../io/site/load';
 import { toolCommand } from '../../io/site/remedies';
@@ -61,6 +61,12 @@ export async function joinFromInstalledApp(
   home: string = appHomeFolder(),
 ): Promise<Result<Installation>> {
   if (args.startOver !== undefined) {
+    // A kiosk that runs with --site is not installed. It would hand in nothing, and its sales would be missing without a warning.
+    const last = await findLastInstallation(home);
+    if (last.ok && last.value === null)
+      return toFailure(
+        'no kiosk is installed on this machine. If yours runs with --site, add that and its number; for a new kiosk, leave out --start-over',
+      );
     const options = await buildStartOverOptions(args, expectedSite);
     return options.ok ? startInstalledKioskOver(options.value, choices, home) : options;
   }

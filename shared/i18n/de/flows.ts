@@ -241,7 +241,7 @@ export const flows: Catalogue['flows'] = {
     majorityAtRisk:
       'Ohne diesen Kiosk kann sein Standort nicht verkaufen. Fahren Sie fort, wenn Sie einen anderen Standort behalten. Starten Sie sonst die ausgeschalteten Kioske, oder legen Sie diesen zuerst still.',
     notInstalled:
-      'Dieser Kiosk wurde in einem Terminal gestartet. Holen Sie an einem Kiosk des Standorts, den Sie behalten, mit „Kiosk aufnehmen“ einen Code, beenden Sie diesen und starten Sie ihn mit --join HOST --code-file FILE --start-over. Die Demo starten Sie stattdessen mit --reset.',
+      'Dieser Kiosk wurde in einem Terminal gestartet. Holen Sie an einem Kiosk des Standorts, den Sie behalten, mit „Kiosk aufnehmen“ einen Code, und beenden Sie diesen Kiosk. Starten Sie ihn wie bisher, aber zusätzlich mit --join HOST --code-file FILE --start-over. Die Demo starten Sie stattdessen mit --reset.',
     confirm: 'Kiosk anhalten',
   },
 

@@ -232,7 +232,7 @@ export const flows = {
     majorityAtRisk:
       'This kiosk’s site can’t sell without it. Go on if you keep another site. Otherwise start the kiosks that are off, or retire this kiosk first.',
     notInstalled:
-      'This kiosk was started from a terminal. Get a code with “Add kiosk” at a kiosk of the site that you keep, stop this one, and start it with --join HOST --code-file FILE --start-over. Start the demo with --reset instead.',
+      'This kiosk was started from a terminal. Get a code with “Add kiosk” at a kiosk of the site that you keep, and stop this one. Start it as before, but add --join HOST --code-file FILE --start-over. Start the demo with --reset instead.',
     confirm: 'Stop this kiosk',
   },
 
