@@ -50,7 +50,7 @@ export function Assistant() {
       <header className="assistant-head cluster">
         <div>
           <h1>{startOver === null ? texts.title : texts.startOver.title}</h1>
-          <p className="hint">{startOver === null ? welcome : texts.startOver.unchanged}</p>
+          <p className="hint">{startOver === null ? welcome : texts.startOver.stopped}</p>
         </div>
         <SegmentedControl
           label={messages.language.label}

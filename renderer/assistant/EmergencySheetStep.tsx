@@ -20,7 +20,7 @@ export function EmergencySheetStep({ sheet, choices }: NonNullable<AssistantStat
   return (
     <Step
       title={texts.title}
-      progress={messages.assistant.siteCreated}
+      progress={messages.assistant.siteSetUp}
       nextLabel={main.label}
       busy={busy}
       error={start.error ?? print.error ?? save.error}

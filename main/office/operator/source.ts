@@ -13,7 +13,7 @@ import { readOfflineWork } from './offlineWork';
 export const RESTORE_MARKER_FILE = 'journal.restoring';
 
 const OTHER_SOURCE = "Otherwise use another kiosk's data or a backup. If you restore from those, import this folder afterwards";
-const DAMAGE_REMEDY = `Use another kiosk's data or a backup. If you restore from those, import this folder afterwards. If it is the only copy, put it into a folder named ${SET_ASIDE_FOLDER}, where its intact part counts`;
+const DAMAGE_REMEDY = `Use another kiosk's data or a backup. If you restore from those, import this folder afterwards. If it is the only copy, move this whole folder into one named ${SET_ASIDE_FOLDER}, where its intact part counts`;
 
 /** A history to verify, read from either a backup or a kiosk's data folder. The folder may belong to a running kiosk. */
 export interface HistorySource {

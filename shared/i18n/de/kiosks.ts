@@ -47,7 +47,7 @@ export const assistant: Catalogue['assistant'] = {
   tomorrow: 'Morgen',
   category: 'Normalpreis',
   create: 'Standort anlegen',
-  siteCreated: 'Der Standort ist angelegt',
+  siteSetUp: 'Der Standort ist eingerichtet',
   sheetHint:
     'Sie brauchen dieses Blatt, um eine Sicherung zu öffnen oder wenn die Leitung die PIN vergisst. Drucken Sie es jetzt, und schließen Sie es ein.',
 
@@ -101,7 +101,8 @@ export const assistant: Catalogue['assistant'] = {
     title: 'Neu anfangen',
     damaged:
       'Die Dateien, die dieses Gerät zu einem Kiosk machen, fehlen oder sind beschädigt. Mit einem Code von einem anderen Kiosk übergibt es seine Verkäufe und macht als neuer Kiosk weiter. War dies der einzige Kiosk, wählen Sie auf dem nächsten Bildschirm „Wiederherstellen“. Seine Daten bleiben erhalten.',
-    unchanged: 'Dieser Kiosk ist angehalten. Noch ist nichts geändert, und seine Daten bleiben in jedem Fall erhalten.',
+    stopped:
+      'Dieser Kiosk ist angehalten, und seine Daten bleiben in jedem Fall erhalten. Wurde das Neuanfangen unterbrochen, fangen Sie erneut neu an, und gehen Sie nicht zurück zum Kiosk: Der Standort hat ihn vielleicht schon stillgelegt.',
     createHint: 'Ein neuer Standort, ohne die alten Verkäufe.',
     back: 'Zurück zum Kiosk',
     handsIn:

@@ -39,7 +39,7 @@ export const assistant = {
   tomorrow: 'Tomorrow',
   category: 'Standard ticket',
   create: 'Create the site',
-  siteCreated: 'The site is created',
+  siteSetUp: 'The site is set up',
   sheetHint: 'You need this sheet to open a backup, or if a manager forgets the PIN. Print it now, and lock it away.',
 
   joinTitle: 'The code of your site',
@@ -91,7 +91,8 @@ export const assistant = {
     title: 'Start over',
     damaged:
       'The files that make this machine a kiosk are missing or damaged. With a code from another kiosk, it hands in its sales and goes on as a new kiosk. If this was the only kiosk, choose Restore on the next screen. Its data are kept.',
-    unchanged: 'This kiosk is stopped. Nothing has changed yet, and its data are kept in any case.',
+    stopped:
+      'This kiosk is stopped, and its data are kept in any case. If starting over was interrupted, start over again, and don’t go back to the kiosk: the site may have retired it.',
     createHint: 'A new site, without any of the old sales.',
     back: 'Back to the kiosk',
     handsIn:
