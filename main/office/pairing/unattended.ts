@@ -65,7 +65,7 @@ export async function joinFromInstalledApp(
     const last = await findLastInstallation(home);
     if (last.ok && last.value === null)
       return toFailure(
-        'no kiosk is installed on this machine. If yours runs with --site, add that and its number; for a new kiosk, leave out --start-over',
+        'no kiosk is installed on this machine. If yours runs with a number or --site, add those; for a new kiosk, leave out --start-over',
       );
     const options = await buildStartOverOptions(args, expectedSite);
     return options.ok ? startInstalledKioskOver(options.value, choices, home) : options;
