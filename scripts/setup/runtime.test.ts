@@ -82,7 +82,8 @@ async function publish(folder: string) {
   await pipeline(createReadStream(zip), hash);
   await writeFile(electronPath('checksums.json'), JSON.stringify({ [RELEASE_ZIP]: hash.digest('hex') }));
   const { size } = await stat(zip);
-  handler = (_, response) => createReadStream(zip).pipe(response.writeHead(200, { 'content-length': size }));
+  // Unlike `pipe`, this closes the file even if the client hangs up right after the last byte.
+  handler = (_, response) => pipeline(createReadStream(zip), response.writeHead(200, { 'content-length': size })).catch(() => undefined);
 }
 
 function mirrorUrl(): string {
