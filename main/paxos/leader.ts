@@ -4,13 +4,13 @@ import { Announcer } from './announcer';
 import { Barrier } from './barrier';
 import { type Configuration, isMajority, isMember, type VoterKey, voterKey } from './configurations';
 import type { Core } from './core';
-import { getResendMs, isOverdue } from './delays';
+import { getResendMs, isOverdue, measureMajority } from './delays';
 import type { Lsn, Proposal } from './io';
 import { listLearners, sendVotesToLearners } from './learnerVotes';
 import { entryBytes, type MessageOf } from './messages';
 import { findProposalError } from './misuse';
 import type { Promises } from './promises';
-import { BATCH_WAIT_MS, HAND_OVER_TIMEOUT_MS, type Millis, RESEND_MAX_MS, RESEND_MS, STALL_MS } from './timing';
+import { ALPHA, BATCH_SPACING_MS, BATCH_WAIT_MS, HAND_OVER_TIMEOUT_MS, type Millis, RESEND_MAX_MS, RESEND_MS, STALL_MS } from './timing';
 import { type Identity, NO_OP, type Value } from './values';
 
 /** A slot that is proposed but not yet chosen. */
@@ -158,13 +158,16 @@ export class Leader {
 
   /**
    * Reports whether so many slots are in flight that new commands should wait and share a later one. More slots would cost more messages
-   * without being faster, because they would all wait for the same disks. That is no longer true if the votes are slow: a command that
-   * waited for them would then need twice as long.
+   * without being faster, because they would all wait for the same disks. That is no longer true if the votes are slow, or have far to
+   * travel: a command that waited for them would then need twice as long.
    */
   private isPipelineFull(slot: Slot): boolean {
     const { log, config, now } = this.core;
     const count = slot - 1 - Math.max(log.commitIndex, this.promises.lastForcedSlot);
-    return count >= config.batchesInFlight && now - this.lastProposedAt < BATCH_WAIT_MS;
+    if (count < config.batchesInFlight || now - this.lastProposedAt >= BATCH_WAIT_MS) return false;
+    const travelling = Math.floor(measureMajority(this.core, ({ roundTrip }) => roundTrip.baseMs) / BATCH_SPACING_MS);
+    // A burst may fill only half of the window, or the next command would have to wait for a whole round trip.
+    return count >= Math.min(config.batchesInFlight + travelling, ALPHA / 2);
   }
 
   /** Whether every proposed slot is chosen. */

@@ -84,6 +84,8 @@ export const SLOW_LINK_MS: Millis = 80;
 export const SLOW_LINK_MEMORY_MS: Millis = 10_000;
 /** While the pipeline is full, new commands wait at most this long to share a batch. */
 export const BATCH_WAIT_MS: Millis = 50;
+/** The pipeline holds one more batch for each such time in a round trip to a majority. */
+export const BATCH_SPACING_MS: Millis = 5;
 /** A leader abandons a transfer of leadership if the target has not taken over within this time plus twice the usual response time. */
 export const HAND_OVER_TIMEOUT_MS: Millis = 300;
 /** A campaign fails if phase 1 makes no progress for this time plus four times the usual response time. */

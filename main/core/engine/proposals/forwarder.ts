@@ -14,9 +14,6 @@ import type { PendingRequests } from './pendingRequests';
 import { isSameRoute, Retry } from './retry';
 import { getTraits } from './traits';
 
-/** The maximum number of commands in one `forward` message. */
-const FORWARD_COMMANDS_MAX = 16;
-
 interface Outgoing {
   readonly command: Command;
   readonly submitted: Mark;
@@ -261,7 +258,7 @@ function toPages(commands: readonly Command[]): Command[][] {
   for (const command of commands) {
     const { length } = JSON.stringify(command);
     const page = pages.at(-1);
-    const fits = page !== undefined && page.length < FORWARD_COMMANDS_MAX && bytes + length <= PAGE_BYTES;
+    const fits = page !== undefined && bytes + length <= PAGE_BYTES;
     if (fits) page.push(command);
     else pages.push([command]);
     bytes = fits ? bytes + length : length;
