@@ -1,13 +1,13 @@
 import { z } from 'zod';
 import { kioskReportSchema } from '../../../shared/api/kioskReport';
 import { ballotSchema, kioskIdSchema, slotSchema } from '../../../shared/ballot';
-import { commandSchema } from '../../../shared/commands';
 import { KIOSK_ID_MAX, PAGE_BYTES } from '../../../shared/constants';
 import type { KeyState } from '../../../shared/domain/keys';
 import { listIdSchema } from '../../../shared/domain/lists';
 import { hostSchema, portSchema } from '../../../shared/domain/site';
 import { createMessageSchema } from '../../paxos';
 import { APPLIED_ENTRY_BYTES_MAX } from './appliedEntry';
+import { commandSchema } from './commands';
 import { epochListSchema } from './epochs';
 import { SHOP_SCHEMAS } from './values';
 

@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { incarnationSchema, type KioskId, kioskIdSchema } from '../../../shared/ballot';
-import { type Command, commandSchema } from '../../../shared/commands';
+import type { Command } from '../../../shared/commands';
 import { type ChangeCommand, change } from '../../../shared/commands/change';
 import { unseenSchema } from '../../../shared/commands/recover';
 import { COMMANDS_VERSION, MEMBERS_MAX } from '../../../shared/constants';
@@ -11,6 +11,7 @@ import { logTagSchema, requestIdSchema } from '../../../shared/domain/ids';
 import { KNOWN_KEYS_MAX, keyListSchema } from '../../../shared/domain/keys';
 import { eventSchema, firstManagerSchema, hostSchema, portSchema, venueSettingsSchema } from '../../../shared/domain/site';
 import type * as paxos from '../../paxos';
+import { commandSchema } from './commands';
 
 export { MEMBERS_MAX };
 

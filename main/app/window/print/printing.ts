@@ -25,7 +25,7 @@ const FIRST_POLL_MS = 1_000;
 const RESUME_DELAY_MS = 100;
 
 export interface PrintingDeps {
-  readonly kiosk: Pick<RunningKiosk, 'service' | 'site' | 'encodeTicket' | 'canPrintOffline'>;
+  readonly kiosk: Pick<RunningKiosk, 'service' | 'session' | 'site' | 'encodeTicket' | 'canPrintOffline'>;
   /** Where tickets are written if the chosen printer is "PDF to a folder". */
   readonly ticketFolder: string;
   readonly savedQueue: SavedQueue;
@@ -69,7 +69,7 @@ export function setupPrinting(deps: PrintingDeps): PrintQueue {
     isOffline: () => latestView.connection !== 'selling',
     canPrintOffline: (sale) => deps.kiosk.canPrintOffline(sale),
     // Attribute each print claim to the clerk who is signed in now, because that clerk hands the ticket out.
-    execute: (request) => service.handle({ ...request, clerk: service.view().session.clerk?.id }, { kind: 'operator' }),
+    execute: (request) => service.handle({ ...request, clerk: deps.kiosk.session.view().clerk?.id }, { kind: 'operator' }),
     render: (job, subject, sheet) =>
       renderJob(job, subject, createPageDeps(deps), job.printer === null ? renderPdf : findDriver(deps.drivers, job.printer).render, sheet),
     log: deps.log,

@@ -105,8 +105,9 @@ export class Batcher {
     const version = this.findNewVersion(leadership);
     if (version !== null && !isProposing('version')) return { kind: 'version', version };
     const plan = this.planNextChange(leadership);
-    // A change is planned from the applied log, so it must follow that directly. In a later slot, it could survive this leader and take
-    // effect after a cancellation, a theft or a new version that it has not seen. Other commands wait too, or the pipeline might never drain.
+    // A change is planned from the applied log, so it must go into the very next slot. In a later slot, it could outlive this leader, and
+    // take effect after a cancellation, a theft or a new version that the plan did not know. Other commands wait too, or the slots in
+    // flight might never drain.
     if (plan !== null && leadership.isAnyProposed(() => true)) return null;
     if (plan !== null) this.takeChange('kind' in plan ? plan.command : plan);
     if (plan !== null && 'kind' in plan) return plan;

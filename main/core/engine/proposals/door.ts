@@ -1,8 +1,9 @@
-import { type Command, commandSchema } from '../../../../shared/commands';
+import type { Command } from '../../../../shared/commands';
 import { PAGE_BYTES } from '../../../../shared/constants';
 import { findPassedLimit } from '../../../../shared/domain/overLimit';
 import { describeIssue } from '../../../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../../../shared/i18n/messages';
+import { commandSchema } from '../../formats/commands';
 import type { ShopState } from '../../tickets';
 import type { Outcome } from '../effects';
 import { isAutomatic } from './automatic';
