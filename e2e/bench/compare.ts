@@ -12,6 +12,7 @@ import { Page } from './page';
 import { PROCESS_TYPES, type ProcessorTime } from './processes';
 import { compareSamples, measureInterleaved, median, quantile, type Row, sum } from './report';
 import { Site } from './site';
+import { staffSite } from './staff';
 import { logProgress } from './system';
 
 const KIOSK_COUNT = 3;
@@ -204,6 +205,7 @@ async function measurePrintMode(folder: string, { passes, seconds, baseline }: O
       await settings.set({ ...DEFAULT_SETTINGS, printsAtOnce });
     }
     const pages = await Promise.all(site.nodes.map((kiosk) => Page.open(site, kiosk)));
+    await staffSite(site, pages);
     sites.push({ site, pages });
   }
   await Promise.all(sites.map(({ pages }) => sellInTurns(pages, WARM_UP_SALES, serve)));

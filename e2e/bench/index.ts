@@ -6,6 +6,7 @@ import { FAILURE_STATUS, runProgram, UsageError } from '../../main/app/cli/comma
 import { ROOT } from './app';
 import { measureChecks } from './checks';
 import { measureEvening, measureFailover, measureLatency, measureNetwork } from './compare';
+import { measureCounter } from './counter';
 import { measureDeposit } from './deposit';
 import { checkDurability } from './durability';
 import { measureFlapping } from './flapping';
@@ -35,6 +36,7 @@ const BENCHES: Record<string, Record<string, Part>> = {
     latency: measureLatency,
     network: measureNetwork,
     follower: measureFollower,
+    counter: measureCounter,
     outage: measureFailover,
     evening: measureEvening,
   },

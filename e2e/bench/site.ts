@@ -26,7 +26,7 @@ export class Site implements Cluster {
   constructor(
     folder: string,
     readonly nodes: readonly number[],
-    private readonly checkout = ROOT,
+    readonly checkout = ROOT,
   ) {
     this.files = new SiteFiles(folder, path.join(ROOT, 'out/main'));
   }

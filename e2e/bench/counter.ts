@@ -1,0 +1,71 @@
+/** Sales as counters make them: after a pause, so that caches and processors have gone cold, and at a site with clerks and open shifts. */
+import { once } from 'node:events';
+import path from 'node:path';
+import { ROOT } from './app';
+import { measureClients } from './compare';
+import { Etcd } from './etcd';
+import type { Cluster } from './load';
+import type { Options } from './options';
+import { Page } from './page';
+import { Program } from './processes';
+import type { Row } from './report';
+import { Site } from './site';
+import { staffSite } from './staff';
+
+const KIOSK_COUNT = 3;
+const PAUSE_MS = 200;
+
+/** The ways to run the kiosks, and the aim of each relative to etcd. */
+const WAYS = [
+  { name: 'no windows', atMost: 2, start: startWithoutWindows },
+  { name: 'windows open', atMost: 2.5, start: startWithWindows },
+];
+
+/** Measures a sale at a follower on loopback, next to etcd. */
+export async function measureCounter(folder: string, options: Options): Promise<Row[]> {
+  const etcd = await Etcd.create(folder);
+  await Promise.all(etcd.nodes.map((node) => etcd.start(node)));
+  const rows: Row[] = [];
+  for (const { name, atMost, start } of WAYS) {
+    const open = async (checkout: string, label: string) =>
+      start(await Site.createWithGames(path.join(folder, `${label}, ${name}`), KIOSK_COUNT, checkout));
+    const ours = await open(ROOT, 'ours');
+    const baselines = options.baseline === undefined ? [] : [await open(options.baseline, 'baseline')];
+    const makeRows = await measureClients([ours, etcd, ...baselines], options, 1, 'follower', 0, { pauseMs: PAUSE_MS });
+    rows.push(
+      ...makeRows({ what: `a counter's sale, ${name}, p50`, unit: 'ms', atMost }, (pass) => pass.p50),
+      ...makeRows({ what: `a counter's sale, ${name}, processor time`, unit: 'ms/sale' }, (pass) => pass.processorMs),
+    );
+    for (const cluster of [ours, ...baselines]) await cluster.kill();
+  }
+  await etcd.kill();
+  return rows;
+}
+
+async function startWithWindows(site: Site): Promise<Cluster> {
+  await staffSite(site, await Promise.all(site.nodes.map((kiosk) => Page.open(site, kiosk))));
+  return site;
+}
+
+async function startWithoutWindows(site: Site): Promise<Cluster> {
+  const programs = new Map<number, Program>();
+  const start = async (kiosk: number) => {
+    const args = [path.join(site.checkout, 'out/main/cli.js'), 'kiosk', ...site.files.kioskArgs(kiosk), '--headless'];
+    const program = new Program([process.execPath, ...args], { stdio: ['ignore', 'pipe', 'ignore'] });
+    programs.set(kiosk, program);
+    // Its first line says that it is ready.
+    await once(program.child.stdout!, 'data');
+  };
+  await Promise.all(site.nodes.map(start));
+  await staffSite(site);
+  return {
+    nodes: site.nodes,
+    start,
+    program: (kiosk) => programs.get(kiosk)!,
+    waitForLeader: () => site.waitForLeader(),
+    openClient: (kiosk) => site.openClient(kiosk),
+    kill: async () => {
+      for (const program of programs.values()) await program.kill();
+    },
+  };
+}
