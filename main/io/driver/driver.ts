@@ -69,6 +69,11 @@ export class Driver {
     this.tickTimer = this.startTickTimer();
   }
 
+  /** Whether `fail` has been called. */
+  get hasFailed(): boolean {
+    return this.failed;
+  }
+
   /** Whether the engine is in idle mode, in which it ticks more slowly. */
   get isIdle(): boolean {
     return this.tickMs > TICK_MS;
