@@ -1,6 +1,7 @@
 /** Like forms.test.ts, for the forms whose request is not just one command of the state machine. */
 
 import { expect, it, onTestFinished } from 'vitest';
+import { fakeLookUps } from '../../main/core/engine/testing/lookUps';
 import { applyOne, bootstrapSite, event, type PartialCommand } from '../../main/core/tickets/fixtures';
 import { fakeDigests, fakeList } from '../../main/core/tickets/testing/lists';
 import { ReceiptSpooler } from '../../main/io/printing/escpos/spooler';
@@ -139,7 +140,7 @@ const describeListImport = createFormRule(() => {
   const newRequestId = () => `import-${shop.applied}`;
   // The real handler, on a log that applies each command at once.
   const deps = {
-    engine: { shop, requests: new Map() },
+    engine: { shop, ...fakeLookUps(shop) },
     driver: { confirm: () => true },
     links: { listKeys: { findDigester: () => digest } },
     submitter: { submit, newRequestId, checkReady: () => null, buildBaseFields: () => ({}) },

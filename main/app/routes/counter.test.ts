@@ -1,4 +1,5 @@
 /** What a clerk can do at the counter, through the real routes, session, requests and outbox. The log answers at once. */
+
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Request } from '../../../shared/api/requests';
 import type { Response } from '../../../shared/api/responses';
@@ -6,6 +7,7 @@ import type { Command } from '../../../shared/commands';
 import type { Permission } from '../../../shared/constants';
 import { tempPath } from '../../../shared/testing/folder';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
+import { fakeLookUps } from '../../core/engine/testing/lookUps';
 import { applyOne, bootstrapSite, event, PIN } from '../../core/tickets/fixtures';
 import { Actions } from '../../service/outbox/actions';
 import { CardSales } from '../../service/outbox/cardSales';
@@ -39,10 +41,9 @@ async function createCounter() {
     findSale,
     siteTime: 0,
     problem: null,
-    wasServedOffline: () => false,
     ticketSecret: () => null,
-    requests: { get: () => undefined, findJournaled: () => null, findIssuedSlot: () => null, isBeingCancelled: () => false },
-    escrow: { ledger: { findByRequest: () => undefined, unreportedSales: () => [] } },
+    ...fakeLookUps(shop),
+    escrow: { ledger: { unreportedSales: () => [] } },
   };
   const request = vi.fn(async (command: Command) => ({ kind: 'applied', own: true, result: applyOne(shop, command as never) }));
   const driver = { request, saveCommitIndex: async () => true };

@@ -21,6 +21,7 @@ import type { Effect, EngineDeps, Event, LogInput, RequestEvent, StopReason } fr
 import { buildEngineView, type EngineView } from './health/consensus';
 import { ProgressMonitor } from './health/progress';
 import { ShopStatuses } from './health/shopStatuses';
+import { type KnownRequest, lookUp } from './lookUp';
 import { Escrow } from './offline/escrow';
 import { Batcher } from './proposals/batcher';
 import { checkAtDoor } from './proposals/door';
@@ -40,7 +41,6 @@ import { SplitBrainGuard } from './trust/splitBrainGuard';
  */
 export class Engine {
   // Code outside the engine may read the following components, but must change them only through `step`.
-  readonly requests: PendingRequests;
   readonly reads: Reads;
   readonly fences: Fences;
   readonly guard: SplitBrainGuard;
@@ -48,6 +48,7 @@ export class Engine {
   readonly peers: Peers;
   readonly keys: Keys;
   readonly statuses: ShopStatuses;
+  private readonly requests: PendingRequests;
   private readonly deps: EngineDeps;
   private readonly accusations: Accusations;
   private readonly reconciler: Reconciler;
@@ -106,7 +107,10 @@ export class Engine {
       submit: (input) => this.stopped || this.escrow.intercept(input) || this.enqueueInput(input),
       emit: (effect) => this.effects.push(effect),
     };
-    this.requests = new PendingRequests(logDeps, this);
+    this.requests = new PendingRequests(logDeps, {
+      findResult: (command) => (this.escrow.ledger.has(command.requestId) ? null : this.application.findKnownResult(command)),
+      wasServedOffline: (id) => this.escrow.ledger.has(id),
+    });
     this.keys = new Keys(logDeps);
     this.batcher = new Batcher({ ...logDeps, keys: this.keys, mayPropose: (kiosk) => this.peers.believes(kiosk, 'forward') }, (command) =>
       this.forwarder.onProposed(command),
@@ -172,16 +176,19 @@ export class Engine {
     return this.escrow.ledger.findUnreportedSale(ticket.sale)?.secret ?? this.application.ticketSecrets(ticket).at(-1) ?? null;
   }
 
-  /**
-   * Returns a command's result from the log, or null if it has none yet. If the command was served offline, this also returns null, because
-   * the result in the ledger takes precedence.
-   */
-  findResult(command: Command): CommandResult | null {
-    return this.escrow.ledger.findKnownResult(command) === null ? this.application.findKnownResult(command) : null;
+  /** Returns what this kiosk knows of a request id, from its pending requests, its ledger and the log. */
+  lookUp(id: RequestId): KnownRequest {
+    return lookUp(id, this.shop, this.escrow.ledger, this.requests.get(id) ?? null);
   }
 
-  wasServedOffline(id: RequestId): boolean {
-    return this.escrow.ledger.has(id);
+  /** Returns the result that a command gets without being executed, or null. The ledger's comes first, because its client was told that one. */
+  findResult(command: Command): CommandResult | null {
+    return this.escrow.ledger.findKnownResult(command) ?? this.shop.findKnownResult(command);
+  }
+
+  /** Reports whether a `cancel` for this request is in flight from this kiosk. */
+  isBeingCancelled(id: RequestId): boolean {
+    return this.requests.isBeingCancelled(id);
   }
 
   /** The time that the site agrees on, in ms since 1970. */
@@ -294,7 +301,7 @@ export class Engine {
     const refusal = checkAtDoor(command, this.application);
     if (refusal !== null) this.effects.push({ type: 'response', handle, outcome: refusal });
     // A repeated request must still learn what became of it.
-    else if (isBarredSale && this.requests.mayRefuse(command) && !this.wasServedOffline(command.requestId))
+    else if (isBarredSale && this.requests.mayRefuse(command) && !this.escrow.ledger.has(command.requestId))
       this.effects.push({ type: 'response', handle, outcome: { kind: 'faulty' } });
     else this.requests.start(request);
   }

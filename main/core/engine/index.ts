@@ -4,6 +4,7 @@ export type { Effect, Event, Outcome, StopReason } from './effects';
 export { Engine } from './engine';
 export type { EngineView } from './health/consensus';
 export { CUT_OFF_MS } from './health/progress';
+export type { KnownRequest } from './lookUp';
 export { AUTO_ID_PREFIX, type CommandBody } from './proposals/automatic';
 export { checkAtDoor } from './proposals/door';
 export { NO_MAJORITY_MS } from './proposals/pendingRequests';

@@ -1,5 +1,6 @@
 export { type Booking, bookRefund, bookSale, sumTakings } from './bookings';
 export { listChecks, listInvoices, toReferencedSale } from './checks';
+export { type Choices, findChoices } from './choices';
 export { digestCode } from './codeDigests';
 export { findVisit, hasUnknownSecret, identifySoldTicket, listUnreportedAdmissions, type Scan } from './commands/admit';
 export { resolvePayment } from './commands/buy';
@@ -19,6 +20,7 @@ export { findPickedUp } from './pickUps';
 export type { Pool } from './pool';
 export { checkOnSale, type Refused, refuse, unknownEventMessage } from './refusals';
 export { deriveReserveId, listEventNumbers, listReserveNumbers, parseSaleSlot } from './reserves';
+export type { StoredResult } from './resultTable';
 export { isUndo, type Reversal } from './reversals';
 export { SaleMatcher, type SaleReportFields } from './saleRow';
 export {

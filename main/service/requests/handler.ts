@@ -51,7 +51,7 @@ export interface CommandHandler<R extends MutatingRequest = MutatingRequest, C =
   check?(request: R, base: CommandBase, deps: HandlerDeps): Refusal | null;
   /**
    * Turns a request into its command. A request that is refused here, or has no single command, gets its response instead.
-   * @param earlier a repeat must get the same fingerprint. So what the request leaves open comes from here, and only otherwise from the state
+   * @param earlier what an earlier attempt with this id has filled in. Prefer it to the state, because a repeat must get the same fingerprint
    */
   build(request: R, base: CommandBase, deps: HandlerDeps, earlier?: Earlier<R['op']>): C | Response | Promise<C | Response>;
   /** Makes one attempt. By default, it submits the command and responds with the log's result. */

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Request } from '../../../shared/api/requests';
 import type { Command } from '../../../shared/commands';
+import { fakeLookUps } from '../../core/engine/testing/lookUps';
 import { applyOne, bootstrapSite } from '../../core/tickets/fixtures';
 import type { ClerkSession } from '../signIn/session';
 import type { HandlerDeps } from './handler';
@@ -38,7 +39,7 @@ it.each([
     check: async () => null,
     send: (command: Command) => catchUp().then(() => ({ kind: 'applied', result: applyOne(shop, command) })),
   };
-  const engine = { shop, requests: new Map(), isOnline: true };
+  const engine = { shop, ...fakeLookUps(shop), isOnline: true };
   const deps = { engine, submitter, self: { id: 2 }, driver: { confirm: catchUp }, cards: { enter: () => null }, outbox: { on: () => {} } };
   const response = await new Requests(deps as unknown as HandlerDeps, {} as ClerkSession).handle(
     { op: 'shift', action: { kind: 'close', counted: 10 }, id: 'x' },
@@ -50,10 +51,13 @@ it.each([
 it('an undecided `shift close` of another drawer lends its shift only to a request with the same amount', () => {
   const shop = bootstrapSite();
   for (const kiosk of [1, 2]) applyOne(shop, { op: 'shift', kiosk, action: { kind: 'open', float: 0 } });
-  const deps = { engine: { shop }, self: { id: 2 }, cards: {} } as unknown as HandlerDeps;
+  const deps = { engine: { shop, ...fakeLookUps(shop) }, self: { id: 2 }, cards: {} } as unknown as HandlerDeps;
   const base = { requestId: 'x', kiosk: 2, clerk: 'ann', issued: 0, at: 0 };
   const close = (counted: number) =>
-    shift.build({ op: 'shift', action: { kind: 'close', counted } }, base, deps, [{ kind: 'close', shift: 1, counted: 50 }]);
+    shift.build({ op: 'shift', action: { kind: 'close', counted } }, base, deps, {
+      op: 'shift',
+      action: { kind: 'close', shift: 1, counted: 50 },
+    });
   expect([close(50), close(0)]).toMatchObject([{ action: { shift: 1 } }, { action: { shift: 2 } }]);
 });
 
@@ -62,9 +66,10 @@ it.each([
   { op: 'buy', n: 1, guest: 'M\uFFFDller' },
   { op: 'event', action: { kind: 'create', event: { id: 'derby', name: 'M\uFFFDller' } } },
 ])('`$op` with a name from a file that is not UTF-8 is refused', async (request) => {
+  const shop = bootstrapSite();
   const submitter = { buildBaseFields: () => ({ requestId: 'x' }) };
   const deps = {
-    engine: { shop: bootstrapSite(), requests: new Map(), wasServedOffline: () => false },
+    engine: { shop, ...fakeLookUps(shop) },
     submitter,
     outbox: { on: () => {} },
   };

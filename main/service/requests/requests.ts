@@ -4,7 +4,7 @@ import type { Actor } from '../../../shared/api/service';
 import type { Command } from '../../../shared/commands';
 import { OPERATOR } from '../../../shared/domain/clerks';
 import { nameListsLacking } from '../../../shared/domain/listEvents';
-import { NO_MAJORITY_MS } from '../../core/engine';
+import { type KnownRequest, NO_MAJORITY_MS } from '../../core/engine';
 import { createClientRefusal } from '../../io/client/connection';
 import { type Attempt, refusedHere } from '../outbox/attempt';
 import type { CardRole } from '../outbox/cardSales';
@@ -18,7 +18,7 @@ import { refuseGarbledName } from './garbledNames';
 import { addListsAsOf, addMissingGates } from './gate/doubts';
 import type { CommandHandler, HandlerDeps, LocalHandler, SendOptions } from './handler';
 import { addCause } from './noMajority';
-import { findEarlier, isDecided } from './repeats';
+import { findEarlier } from './repeats';
 import { toAttempt } from './submitter';
 import { HANDLERS } from './table';
 import { addEventDetails } from './typed/eventDetails';
@@ -102,12 +102,11 @@ export class Requests {
     const handler: Pick<CommandHandler, 'build'> & typeof DEFAULTS = { ...DEFAULTS, ...HANDLERS[request.op] };
     const build = () => {
       const base = deps.submitter.buildBaseFields(request, approver);
-      const refusal = isDecided(base.requestId, deps.engine)
-        ? null
-        : (refuseGarbledName(request, base) ?? handler.check(request, base, deps));
-      return refusal ?? handler.build(request, base, deps, findEarlier(request.op, base.requestId, deps.engine));
+      const known = deps.engine.lookUp(base.requestId);
+      const refusal = known.state === 'decided' ? null : (refuseGarbledName(request, base) ?? handler.check(request, base, deps));
+      return refusal ?? handler.build(request, base, deps, findEarlier(request.op, known));
     };
-    const wasDecided = request.id !== undefined && isDecided(request.id, deps.engine);
+    const wasDecided = request.id !== undefined && deps.engine.lookUp(request.id).state === 'decided';
     const isTyped = caller !== undefined || (actor.kind === 'clerk' && actor.isConsole === true);
     const command = await (isTyped && request.id !== undefined ? this.buildTyped(request.id, wasDecided, build) : build());
     if ('ok' in command) return measure(command);
@@ -135,15 +134,17 @@ export class Requests {
     const built = await build();
     if (!('ok' in built) || built.ok || !isFinal(built)) return built;
     const isConfirmed = !wasDecided && engine.isOnline && (await driver.confirm(NO_MAJORITY_MS));
-    if (!wasDecided && isDecided(id, engine)) return this.buildTyped(id, true, build);
-    return isConfirmed && engine.requests.get(id) === undefined ? built : { ...built, mayBeRepeat: true };
+    const { state, pending } = engine.lookUp(id);
+    if (!wasDecided && state === 'decided') return this.buildTyped(id, true, build);
+    return isConfirmed && pending === null ? built : { ...built, mayBeRepeat: true };
   }
 
   /** Lets the outbox save a clerk's command and send it until the response is final. Then opens the drawer, if cash changes hands. */
   private async runInOutbox(request: MutatingRequest, actor: Actor, clerk: string): Promise<Response> {
     const { engine, submitter, outbox, cards, feed } = this.deps;
     const { op, id = submitter.newRequestId() } = request;
-    const isRepeat = engine.wasServedOffline(id) || (engine.shop.findSaleByRequest(id) ?? engine.shop.findStoredResult(id)) !== null;
+    const { offline, decision } = engine.lookUp(id);
+    const isRepeat = (offline ?? findMadeSale(decision) ?? decision?.stored ?? null) !== null;
     // The console has no terminal, and a repeated request has had its question.
     const role = cards.findRole(request, isRepeat || (actor.kind === 'clerk' && actor.isConsole) ? 'none' : 'may-ask');
     // Only the first call with this id may open the drawer. The outbox skips the callback for an id that it already has.
@@ -183,9 +184,15 @@ export class Requests {
   /** Returns the command with this request id, unless its outcome is known, or it only repeats a completed sale. */
   findPendingCommand(id: string): Command | null {
     const { engine, outbox } = this.deps;
-    const command = outbox.findPendingCommand(id) ?? engine.requests.findJournaled(id);
-    if (command === null || engine.wasServedOffline(id)) return null;
-    const sale = engine.shop.findSaleByRequest(id);
+    const { pending, offline, decision } = engine.lookUp(id);
+    const command = outbox.findPendingCommand(id) ?? pending?.journaled ?? null;
+    if (command === null || offline !== null) return null;
+    const sale = findMadeSale(decision);
     return sale !== null && sale.slot <= command.issued ? null : command;
   }
+}
+
+/** Returns the sale that a request has made, even if it is undone by now. A request that was cancelled first has made none. */
+function findMadeSale(decision: KnownRequest['decision']) {
+  return decision?.sale && decision.sale.status !== 'never' ? decision.sale : null;
 }

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { fakeLookUps } from '../../core/engine/testing/lookUps';
 import { applyOne, bootstrapSite } from '../../core/tickets/fixtures';
 import type { HandlerDeps } from './handler';
 import { shift } from './staff';
@@ -11,7 +12,7 @@ it('an unpaid card sale keeps this kiosk’s shift open, and no other', () => {
     shift.build(
       { op: 'shift', action: { kind: 'close', counted: 0, shift: number } },
       { requestId: 'a', kiosk: 1, clerk: 'ann', issued: 0, at: 0 },
-      { engine: { shop }, self: { id: 1 }, cards: { hasOpenSale } } as HandlerDeps,
+      { engine: { shop, ...fakeLookUps(shop) }, self: { id: 1 }, cards: { hasOpenSale } } as unknown as HandlerDeps,
     );
   for (const number of [undefined, 1]) {
     expect(close(number, true)).toMatchObject({ ok: false, said: { code: 'card_open' } });

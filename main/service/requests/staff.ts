@@ -9,7 +9,7 @@ import { canonicalJson } from '../../lib/hash';
 import { hashPin } from '../signIn/pins';
 import { resolveChecks } from './checks';
 import { copyFields, type Handler, type HandlerDeps } from './handler';
-import { type Earlier, isDecided } from './repeats';
+import type { Earlier } from './repeats';
 
 /** Adds or changes a clerk. The PIN is hashed first, so that it never enters the log. */
 export const clerk: Handler<'clerk'> = {
@@ -35,9 +35,10 @@ export const clerk: Handler<'clerk'> = {
 
 /** Opens, closes or updates a shift. If the request names no shift, it applies to this kiosk's open shift. */
 export const shift: Handler<'shift'> = {
-  build({ action, isRepeat: wasTried }, base, deps, [earlier]: Earlier<'shift'> = []) {
+  build({ action, isRepeat: wasTried }, base, deps, choices?: Earlier<'shift'>) {
+    const earlier = choices?.action;
     const refuse = refusalFactory('shift', base.requestId);
-    const isDone = isDecided(base.requestId, deps.engine);
+    const isDone = deps.engine.lookUp(base.requestId).state === 'decided';
     // The first attempt may have been made at another kiosk, and its count would close this kiosk's drawer for good.
     if (wasTried && !isDone && earlier === undefined && (action.kind === 'open' || action.shift === undefined))
       return { ...refuse('not_allowed', messageFields('repeat_needs_shift')), mayBeRepeat: true };

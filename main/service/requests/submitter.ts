@@ -42,11 +42,13 @@ export class Submitter {
   /** Returns the fields common to all commands. `approver` is the manager who authorized the request, if any. */
   buildBaseFields(request: Pick<MutatingRequest, 'id' | 'clerk'>, approver?: string): CommandBase {
     const requestId = request.id ?? this.newRequestId();
+    const { pending } = this.deps.engine.lookUp(requestId);
     return {
       requestId,
       kiosk: this.deps.self.id,
       clerk: request.clerk ?? OPERATOR,
-      issued: this.deps.engine.requests.findIssuedSlot(requestId) ?? this.deps.engine.shop.applied,
+      // A retry must carry the slot of an attempt that may still take effect.
+      issued: pending?.isInFlight ? pending.command.issued : this.deps.engine.shop.applied,
       at: this.deps.engine.siteTime,
       ...(approver === undefined ? {} : { approver }),
     };
@@ -96,7 +98,7 @@ export class Submitter {
   private async passBarrier(barrier: SaleBarrier, command: Command, timeoutMs: number): Promise<boolean> {
     const { engine } = this.deps;
     await barrier.wait(timeoutMs);
-    return barrier.isOpen || !engine.requests.mayRefuse(command) || engine.wasServedOffline(command.requestId);
+    return barrier.isOpen || engine.lookUp(command.requestId).pending?.isInFlight || engine.findResult(command) !== null;
   }
 
   /** Says why a request has ended without a result. `phrase` selects the verb in the message, as in "nothing was sold". */

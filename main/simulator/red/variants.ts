@@ -114,7 +114,7 @@ const ENGINE_VARIANTS: readonly RedVariant[] = [
     patches: [
       patch(
         'main/core/engine/proposals/pendingRequests.ts',
-        "request.journal = 'writing';",
+        "request.kept = { command, place: 'writing' };",
         "$& this.deps.enqueueInput({ type: 'write', record: { t: 'pending', command }, isDeferred });",
       ),
     ],

@@ -9,7 +9,8 @@ import { describeIssue } from '../../../../shared/domain/site';
 import { type LedgerRecord, ledgerRecordSchema, type OfflineCommand } from '../../formats/ledger';
 import { formatSaleId, type Ledger, listSubjects, type Refused, refuse } from '../../tickets';
 import type { EngineDeps } from '../effects';
-import type { PendingRequest, PendingRequests } from '../proposals/pendingRequests';
+import type { PendingRequest } from '../proposals/pendingRequest';
+import type { PendingRequests } from '../proposals/pendingRequests';
 import type { Fences } from '../trust/fences';
 import type { SplitBrainGuard } from '../trust/splitBrainGuard';
 import type { LedgerWriter } from './ledgerWriter';
@@ -222,7 +223,7 @@ export class OfflineHandler {
     // that sale when this offline sale is reported.
     const sale: ReserveSale = {
       ...record.sale,
-      ...(request?.isInFlight || request?.sent ? { gaveUp: true } : {}),
+      ...(request?.isInFlight || request?.kept ? { gaveUp: true } : {}),
       ...(doClocksAgree(this.deps.config.clock(), record.sale.at) ? {} : { wrongClock: true }),
     };
     this.finish(command, { ...record, sale });

@@ -5,7 +5,8 @@ import type { RequestId } from '../../../../shared/domain/ids';
 import type { Reserve } from '../../../../shared/domain/reserves';
 import type { Ledger, RecallingCommand } from '../../tickets';
 import type { EngineDeps } from '../effects';
-import type { PendingRequests, Recall } from '../proposals/pendingRequests';
+import type { Recall } from '../proposals/pendingRequest';
+import type { PendingRequests } from '../proposals/pendingRequests';
 
 /** How long a command waits for an unreachable kiosk to return its reserve, before it is retried without that reserve. */
 const RECALL_WAIT_MS = 1_000;
@@ -72,11 +73,11 @@ export class Recalls {
 
   private waitFor(id: RequestId, reserves: readonly string[]): void {
     const request = this.requests.get(id);
-    if (request === undefined || !(request.isProposed || request.isInFlight) || !mayTriggerRecall(request.command)) return;
+    if (request === undefined || request.phase === 'held' || !mayTriggerRecall(request.command)) return;
     const now = this.deps.now();
     // The command will be retried and may take effect, so mark it as in flight. It is not necessarily marked already, because the `lent`
     // result could come from another kiosk's attempt with the same request id.
-    request.isInFlight = true;
+    request.move('let-go');
     request.recall = { command: request.command, startedAt: now, ...request.recall, awaited: { reserves, since: now } };
   }
 

@@ -141,13 +141,13 @@ export class Forwarder {
   /** Makes this kiosk's own commands pending that it has proposed as leader but not committed, as if they had been forwarded. */
   onLeadershipLost(): void {
     // The message that has deposed this kiosk may already have replaced some of its entries.
-    const logged = [...this.requests.all()].flatMap(({ sent, journal }) => (journal === 'none' && sent) || []);
+    const logged = [...this.requests.all()].flatMap(({ kept }) => (kept?.place === 'log' ? kept.command : []));
     const uncommitted = new Set(this.listOwnProposals().flatMap(({ value }) => commandsIn(value)));
     const droppable = new Set(this.listOwnProposals().flatMap((entry) => this.listDroppable(entry)));
     for (const command of new Set([...logged, ...uncommitted])) {
       // A value from a promise could name this kiosk too, so only its own copy of a command may be resent after a restart.
       const own = getTraits(command).resumesAfterRestart ? this.outgoing.get(command.requestId)?.command : command;
-      if (own?.kiosk !== this.deps.config.self.node || this.requests.findJournaled(own.requestId) !== null) continue;
+      if (own?.kiosk !== this.deps.config.self.node || this.requests.get(own.requestId)?.journaled) continue;
       this.requests.journal(own, false);
       // The second record is for `listAbandoned`.
       if (droppable.has(own)) this.deps.enqueueInput({ type: 'write', record: { t: 'pending', command: own }, isDeferred: false });
@@ -211,7 +211,7 @@ export class Forwarder {
       if (this.outgoing.get(command.requestId) !== outgoing || (isBlocked && !isInFlight && !resumesAfterRestart)) return false;
       if (journal !== 'deferred') {
         this.markInFlight(outgoing);
-        if (this.requests.get(command.requestId)?.journal === 'writing') {
+        if (this.requests.get(command.requestId)?.kept?.place === 'writing') {
           this.unsent.push(outgoing);
           return false;
         }

@@ -96,7 +96,7 @@ describe('a request', () => {
     tickAt(4_999, { expectsLeader: false });
     tickAt(5_000, { expectsLeader: false });
     expect(await outcome).toEqual({ kind: 'timeout' });
-    expect(requests.findIssuedSlot('r1')).toBe(7);
+    expect(requests.get('r1')).toMatchObject({ isInFlight: true, command: { issued: 7 } });
     const retry = start(buy('r1'), 1_000);
     tickAt(6_000, { expectsLeader: false });
     expect(await retry).toEqual({ kind: 'timeout' });
@@ -133,7 +133,7 @@ describe('a membership change', () => {
     const outcome = start(addKiosk('c1', 4), 30_000);
     apply(addKiosk('c1', 4), { ok: true, op: 'change', slot: 9 }, 9, { isConfiguration: true });
     expect(await isPending(outcome)).toBe(true);
-    expect(requests.findChosenSlot(addKiosk('c1', 4))).toBe(9);
+    expect(requests.get('c1')?.chosenSlot).toBe(9);
     requests.onMembershipStatus(false, 1);
     expect(await isPending(outcome)).toBe(true);
     requests.onMembershipStatus(true, 1);
@@ -254,7 +254,7 @@ describe('a cancel', () => {
     requests.onSnapshotInstalled();
     expect(await Promise.all(outcomes)).toMatchObject([{ kind: 'applied', own: false }, { kind: 'applied' }]);
     expect(requests.isBeingCancelled('r1')).toBe(false);
-    expect([requests.findIssuedSlot('r2'), requests.findIssuedSlot('r3')]).toEqual([null, 7]);
+    expect([requests.get('r2'), requests.get('r3')]).toMatchObject([undefined, { isInFlight: true, command: { issued: 7 } }]);
   });
 
   it.each(['id_reused', 'expired'] as const)('that is refused as %s says nothing about its buy', async (reason) => {

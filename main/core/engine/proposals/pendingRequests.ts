@@ -1,66 +1,21 @@
 import type { KioskId, Slot } from '../../../../shared/ballot';
 import type { Command } from '../../../../shared/commands';
-import type { ChangeCommand } from '../../../../shared/commands/change';
 import type { CommandResult } from '../../../../shared/commands/results';
 import type { RequestId } from '../../../../shared/domain/ids';
 import type { Millis } from '../../../paxos';
 import type { AppliedEntry } from '../../formats/appliedEntry';
 import type { JournalRecord } from '../../formats/journal';
-import { findCancelTarget, type RecallingCommand } from '../../tickets';
+import { findCancelTarget } from '../../tickets';
 import type { EngineDeps, Outcome, RequestEvent } from '../effects';
 import { isAutomatic } from './automatic';
 import { isSameAttempt } from './batcher';
+import { type Client, type Move, PendingRequest } from './pendingRequest';
 import { getTraits } from './traits';
 
 /** While the log is stalled, a request that has not been sent is refused after this long. The docs promise a response within 1 s. */
 export const NO_MAJORITY_MS = 900;
 /** While the log is stalled, any other request ends after this long, so that the clerk knows within 1.5 s where it stands. */
 const STALLED_REQUEST_MS = 1_300;
-
-/** Everything that this kiosk knows about a request without an outcome. */
-export interface PendingRequest {
-  /** The latest attempt's command. While it is proposed, later attempts with the same id only wait for it. */
-  command: Command;
-  /** Several clients may wait for the same id, or none. */
-  clients: readonly Client[];
-  /** Whether the command is on its way to the log. If the log stalls, it is served offline instead. */
-  isProposed: boolean;
-  /**
-   * Whether the command has been sent to another kiosk or written to the journal or ledger. It may then take effect at any time, so it must
-   * not be reported as refused, even after its clients have stopped waiting.
-   */
-  isInFlight: boolean;
-  /** The command that went out and is not committed yet. */
-  sent: Command | null;
-  /** The state of the journal record that keeps `sent` across a restart. A leader needs none once its log has the command. */
-  journal: 'none' | 'writing' | 'saved';
-  /** Whether it was pending at startup, or a client repeats it. An earlier attempt may have succeeded, so it is never sold offline. */
-  isRepeat: boolean;
-  /** Set once the log has refused the command for now, because its tickets are in reserves; see `Recalls`. */
-  recall: Recall | null;
-}
-
-export interface Recall {
-  /** The command as it was last proposed. */
-  command: RecallingCommand;
-  startedAt: Millis;
-  /** The reserves that the command is waiting for, and when the wait began. Null while a retry is in flight. */
-  awaited: { readonly reserves: readonly string[]; readonly since: Millis } | null;
-}
-
-interface Client {
-  readonly handle: number;
-  readonly command: Command;
-  /** True if no earlier request with this id is waiting or in flight at this kiosk. */
-  readonly isFirstAttempt: boolean;
-  readonly startedAt: Millis;
-  readonly deadlineAt: Millis;
-  /**
-   * Set once the request's membership change is chosen. The request then waits until the change is in force. For a transfer of leadership,
-   * it waits until the kiosk in `leader` has taken over.
-   */
-  chosenChange: { readonly slot: Slot; readonly leader: KioskId | null } | null;
-}
 
 /** What may keep this kiosk's requests from getting a result. `Engine.afterStep` supplies it. */
 interface Obstacles {
@@ -70,7 +25,7 @@ interface Obstacles {
   readonly isElecting: boolean;
 }
 
-/** Looks up the results of commands in the log and the ledger. `Engine` implements this interface. */
+/** Looks up the results of commands in the log and the ledger. */
 export interface ResultLookup {
   /** Returns the applied log's result for the command. Returns null if the log has none, or if the ledger has a result instead. */
   findResult(command: Command): CommandResult | null;
@@ -106,39 +61,21 @@ export class PendingRequests {
     return this.byId.values();
   }
 
-  /** Returns the command with this id if it has gone out and the journal keeps it, and otherwise null. */
-  findJournaled(id: RequestId): Command | null {
-    const request = this.byId.get(id);
-    return request === undefined || request.journal === 'none' ? null : request.sent;
-  }
-
   /** Returns the commands that the journal keeps. They may take effect, also if they are no longer sent. */
   listJournaled(): readonly Command[] {
-    return [...this.byId.keys()].flatMap((id) => this.findJournaled(id) ?? []);
+    return [...this.all()].flatMap(({ journaled }) => journaled ?? []);
   }
 
   /** Returns the clients' commands that are in the journal or wait for reserves, unless they were served offline. */
   listUndecided(): readonly Command[] {
-    const commands = [...this.byId].flatMap(([id, { recall }]) => recall?.command ?? this.findJournaled(id) ?? []);
+    const commands = [...this.all()].flatMap(({ recall, journaled }) => recall?.command ?? journaled ?? []);
     return commands.filter((command) => !isAutomatic(command) && !this.results.wasServedOffline(command.requestId));
-  }
-
-  /** Returns the `issued` slot of an in-flight command, or null if it is not in flight. A retry must carry the same value. */
-  findIssuedSlot(id: RequestId): Slot | null {
-    const request = this.byId.get(id);
-    return request?.isInFlight ? request.command.issued : null;
-  }
-
-  /** Returns the slot in which a membership change was chosen; null if it is not chosen yet. */
-  findChosenSlot({ requestId }: ChangeCommand): Slot | null {
-    for (const { chosenChange } of this.byId.get(requestId)?.clients ?? []) if (chosenChange !== null) return chosenChange.slot;
-    return null;
   }
 
   /** Reports whether a `cancel` command for this request is in flight from this kiosk. */
   isBeingCancelled(id: RequestId): boolean {
-    for (const { command, isInFlight, sent } of this.all())
-      if (isInFlight && (findCancelTarget(command) === id || (sent !== null && findCancelTarget(sent) === id))) return true;
+    for (const { command, isInFlight, kept } of this.all())
+      if (isInFlight && (findCancelTarget(command) === id || (kept !== null && findCancelTarget(kept.command) === id))) return true;
     return false;
   }
 
@@ -149,7 +86,10 @@ export class PendingRequests {
 
   /** Adds a command that was in flight when the previous run ended. */
   restore(command: Command): void {
-    Object.assign(this.open(command), { sent: command, journal: 'saved', isInFlight: true, isRepeat: true });
+    const request = this.open(command);
+    request.kept = { command, place: 'journal' };
+    request.isRepeat = true;
+    request.move('let-go');
   }
 
   /** Responds at once if the log already has the result, and otherwise proposes the command. */
@@ -166,30 +106,32 @@ export class PendingRequests {
     request.clients = [...request.clients, client];
     if (isRepeat) request.isRepeat = true;
     if (!request.isProposed) request.command = command;
-    if (getTraits(command).journal === 'at-once') request.isInFlight = true;
+    if (getTraits(command).journal === 'at-once') request.move('let-go');
     this.deps.submit({ type: 'propose', command });
   }
 
   /** Records that a command is on its way to the log. */
   onProposed(command: Command): void {
-    Object.assign(this.open(command), { command, isProposed: true });
+    const request = this.open(command);
+    request.command = command;
+    request.move('propose');
   }
 
   /** Records that a command is no longer on its way to the log. The request is forgotten unless it is in flight or a client waits. */
   onWithdrawn(id: RequestId): void {
-    this.update(id, { isProposed: false });
+    this.move(id, 'withdraw');
   }
 
   /** Records that a command has left this kiosk, or has entered its journal or ledger. */
   onInFlight(id: RequestId): void {
     const request = this.byId.get(id);
-    if (request !== undefined && (request.isProposed || request.clients.length > 0)) request.isInFlight = true;
+    if (request !== undefined && (request.isProposed || request.clients.length > 0)) request.move('let-go');
   }
 
   /** Records that one of this kiosk's own commands has entered its log while it leads. */
   onLogged(command: Command): void {
     const request = this.open(command);
-    if (request.journal === 'none') request.sent = command;
+    if (request.journaled === null) request.kept = { command, place: 'log' };
   }
 
   /**
@@ -198,22 +140,23 @@ export class PendingRequests {
    */
   journal(command: Command, isDeferred: boolean): void {
     const request = this.open(command);
-    if (request.journal !== 'none') return;
-    request.sent = command;
-    request.journal = 'writing';
+    if (request.journaled !== null) return;
+    request.kept = { command, place: 'writing' };
     this.deps.enqueueInput({ type: 'write', record: { t: 'pending', command }, isDeferred });
   }
 
   onAppended(records: readonly JournalRecord[]): void {
     for (const record of records) {
-      const request = record.t === 'pending' ? this.byId.get(record.command.requestId) : undefined;
-      if (request?.journal === 'writing') request.journal = 'saved';
+      const kept = record.t === 'pending' ? this.byId.get(record.command.requestId)?.kept : null;
+      if (kept?.place === 'writing') kept.place = 'journal';
     }
   }
 
   /** Drops a request from the journal, because it is committed or settled. It stays in flight until its result is applied. */
   onCommitted(id: RequestId): void {
-    this.update(id, { sent: null, journal: 'none' });
+    this.change(id, (request) => {
+      request.kept = null;
+    });
   }
 
   /** Writes the journaled commands again, because the older journal records are about to be deleted. */
@@ -223,8 +166,8 @@ export class PendingRequests {
       else this.deps.enqueueInput({ type: 'write', record: { t: 'pending', command }, isDeferred: false });
     }
     // A request that was given up, and never chosen, expires in the end.
-    for (const [id, { command, clients, sent }] of this.byId)
-      if (clients.length === 0 && sent === null && this.deps.shop().findKnownResult(command) !== null) this.byId.delete(id);
+    for (const [id, { command, clients, kept }] of this.byId)
+      if (clients.length === 0 && kept === null && this.deps.shop().findKnownResult(command) !== null) this.byId.delete(id);
   }
 
   /** Reports whether a command needs no journal record, because it has a result or the kiosk will issue it again by itself. */
@@ -235,7 +178,7 @@ export class PendingRequests {
   /** Responds to a request that was served offline. It is called once the ledger records behind the result are durable. */
   onLedgerResult(command: Command, result: CommandResult): void {
     const id = command.requestId;
-    this.update(id, { isInFlight: false });
+    this.move(id, 'serve');
     for (const client of this.byId.get(id)?.clients ?? []) {
       if (client.command === command)
         this.respond(client, { kind: 'applied', result, slot: null, own: !result.ok || 'unreported' in result, fromLedger: true });
@@ -334,7 +277,7 @@ export class PendingRequests {
     isConfiguration: boolean,
     finalResult?: CommandResult,
   ): void {
-    this.update(id, { isProposed: false, isInFlight: false, recall: null });
+    this.move(id, 'decide');
     for (const client of this.byId.get(id)?.clients ?? []) {
       const { command } = client;
       const isOwn = appliedCommand !== null && client.isFirstAttempt && isSameAttempt(command, appliedCommand);
@@ -382,8 +325,9 @@ export class PendingRequests {
   }
 
   private respond(client: Client, outcome: Outcome): void {
-    const { requestId } = client.command;
-    this.update(requestId, { clients: this.byId.get(requestId)!.clients.filter((other) => other !== client) });
+    this.change(client.command.requestId, (request) => {
+      request.clients = request.clients.filter((other) => other !== client);
+    });
     this.chosenChanges.delete(client);
     this.deps.emit({ type: 'response', handle: client.handle, outcome });
   }
@@ -392,27 +336,22 @@ export class PendingRequests {
   private open(command: Command): PendingRequest {
     let request = this.byId.get(command.requestId);
     if (request === undefined) {
-      request = {
-        command,
-        clients: [],
-        isProposed: false,
-        isInFlight: false,
-        sent: null,
-        journal: 'none',
-        isRepeat: false,
-        recall: null,
-      };
+      request = new PendingRequest(command);
       this.byId.set(command.requestId, request);
     }
     return request;
   }
 
-  /** Changes a record, if there is one, and deletes it once nobody waits for it and it can't take effect any more. */
-  private update(id: RequestId, change: Partial<PendingRequest>): void {
+  private move(id: RequestId, move: Move): void {
+    this.change(id, (request) => request.move(move));
+  }
+
+  /** Changes a record, if there is one, and deletes it if it is over. */
+  private change(id: RequestId, change: (request: PendingRequest) => void): void {
     const request = this.byId.get(id);
     if (request === undefined) return;
-    const { clients, isProposed, isInFlight, sent } = Object.assign(request, change);
-    if (clients.length === 0 && !isProposed && !isInFlight && sent === null) this.byId.delete(id);
+    change(request);
+    if (request.isOver) this.byId.delete(id);
   }
 }
 

@@ -6,6 +6,7 @@ import type { CommandBase } from '../../../../shared/commands';
 import type { AdmitCommand, AdmitRequest } from '../../../../shared/commands/admit';
 import { LIST_DIGEST_LENGTH } from '../../../../shared/domain/lists';
 import { VENUE_SETTINGS } from '../../../../shared/testing/venue';
+import { fakeLookUps } from '../../../core/engine/testing/lookUps';
 import { buy, event } from '../../../core/tickets/fixtures';
 import { fakeList } from '../../../core/tickets/testing/lists';
 import { TestBoxOffice } from '../../../core/tickets/testing/office';
@@ -23,7 +24,7 @@ function openGate(mode: 'online' | 'offline') {
   office.changeEvent({ idChecks: ['child'], reentry: true });
   const deps = () =>
     ({
-      engine: { shop: office.shop, escrow: office, siteTime: 0, requests: { findJournaled: () => null } },
+      engine: { shop: office.shop, escrow: office, siteTime: 0, ...fakeLookUps(office.shop, office.ledger) },
       links: { listKeys: { findDigester: () => digest, ids: office.shop.lists.current.map(({ id }) => id) } },
       files: { keyring: EMPTY_KEYRING },
     }) as unknown as HandlerDeps;

@@ -17,7 +17,7 @@ import { verifyCode } from '../../../io/site/ticketCode';
 import { refusedHere } from '../../outbox/attempt';
 import { getVenueSettings, listGuestLists } from '../../status/status';
 import type { Handler, HandlerDeps } from '../handler';
-import { type Earlier, isDecided } from '../repeats';
+import type { Earlier } from '../repeats';
 import { toAttempt } from '../submitter';
 import { readCode } from './codes';
 import { checkGateReady, excuseWhileLoading } from './doubts';
@@ -52,15 +52,16 @@ export async function buildAdmit(
   request: AdmitRequest,
   base: CommandBase,
   deps: HandlerDeps,
-  earlier: Earlier<'admit'> = [],
+  earlier?: Earlier<'admit'>,
 ): Promise<AdmitCommand | Refusal> {
   const { action = 'in', manager } = request;
   const flags = { ...(manager && { manager }), ...((request.ticket ?? request.name ?? request.manual) && { manual: true as const }) };
   const scan = { op: 'admit', ...base, gate: resolveGate(request, deps), action, ...flags } as const;
-  const group = buildGroupScan(request, scan, deps.engine, (command) => isRetry(command, deps), earlier[1]);
+  const group = buildGroupScan(request, scan, deps.engine, (command) => isRetry(command, deps), earlier?.owner);
   if (group !== null) return group;
   const commands = findListTickets(listReadings(request), request.manual === true, scan, deps).map((ticket) => ({ ...scan, ...ticket }));
-  const first = earlier.length > 0 && isDecided(base.requestId, deps.engine) ? findFirstTicket(request, earlier, commands, deps) : null;
+  const isDecided = earlier !== undefined && deps.engine.lookUp(base.requestId).state === 'decided';
+  const first = isDecided ? findFirstTicket(request, earlier, commands, deps) : null;
   if (first !== null && isRetry({ ...scan, ...first }, deps)) return { ...scan, ...first };
   const listScan = commands.find((command) => isRetry(command, deps)) ?? chooseListScan(commands, deps);
   if (listScan !== undefined) return listScan;
@@ -76,7 +77,7 @@ export async function buildAdmit(
  */
 function findFirstTicket(
   { code, ticket }: AdmitRequest,
-  [, owner = '', event = '', number = 0]: Earlier<'admit'>,
+  { owner, event, number }: Earlier<'admit'>,
   listScans: readonly AdmitCommand[],
   { engine, files }: HandlerDeps,
 ): Pick<AdmitCommand, 'sale' | 'list' | 'event' | 'number' | 'secret'> | null {
@@ -92,9 +93,9 @@ function findFirstTicket(
 
 /** Reports whether an earlier attempt with this request id was for the same ticket. */
 function isRetry(command: AdmitCommand, { engine }: HandlerDeps): boolean {
-  const pending = engine.requests.findJournaled(command.requestId);
-  if (pending !== null) return commandFingerprint(pending) === commandFingerprint(command);
-  const result = engine.escrow.ledger.findKnownResult(command) ?? engine.shop.findKnownResult(command);
+  const journaled = engine.lookUp(command.requestId).pending?.journaled;
+  if (journaled) return commandFingerprint(journaled) === commandFingerprint(command);
+  const result = engine.findResult(command);
   return result !== null && (result.ok || result.reason !== 'id_reused');
 }
 

@@ -7,6 +7,7 @@ import type { PrintCommand } from '../../../../shared/commands/print';
 import { CODE_HEAD_LENGTH, type TicketCode } from '../../../../shared/domain/codes';
 import type { KeyRecord, KeyState } from '../../../../shared/domain/keys';
 import { CATALOGUES } from '../../../../shared/i18n';
+import { fakeLookUps } from '../../../core/engine/testing/lookUps';
 import { digestCode, Ledger, ShopState } from '../../../core/tickets';
 import { batch, buy, fakeEnrolment, recovery } from '../../../core/tickets/fixtures';
 import { RESERVE_ID, TestBoxOffice } from '../../../core/tickets/testing/office';
@@ -100,7 +101,11 @@ function openGate({ before, after }: Pick<Site, 'before' | 'after'>, mode: (type
   const keyring = new Keyring(uid, [...PINS, enrol(4)], { keys, log: null });
   keyring.add(shop.roster.keys);
   const feed = { view: { connection: mode === 'offline' ? 'no_majority' : 'selling' } };
-  const deps = { files: { keyring }, feed, engine: { shop, escrow: { ledger }, siteTime: 0 } } as unknown as HandlerDeps;
+  const deps = {
+    files: { keyring },
+    feed,
+    engine: { shop, escrow: { ledger }, ...fakeLookUps(shop, ledger), siteTime: 0 },
+  } as unknown as HandlerDeps;
   const submit = (command: AdmitCommand) => {
     if (mode !== 'offline') return log.apply(log.applied + 1, batch(command))[0];
     const record = ledger.planCommand(command, 0, []);

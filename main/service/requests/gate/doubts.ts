@@ -28,7 +28,8 @@ export async function checkGateReady(request: AdmitRequest | VerifyRequest, deps
   const getPatienceMs = () => NO_MAJORITY_MS + (engine.isConnecting ? CUT_OFF_MS : 0);
   while (engine.isLogOutdated && performance.now() - startedAt < getPatienceMs()) await setTimeout(TICK_MS);
   // A repeated request must still learn what became of it.
-  if (id !== undefined && (engine.requests.get(id) || engine.wasServedOffline(id) || engine.shop.findStoredResult(id))) return null;
+  const known = id === undefined ? null : engine.lookUp(id);
+  if (known?.pending ?? known?.offline ?? known?.decision?.stored) return null;
   const refuse = refusalFactory(request.op, id);
   if (engine.isLogOutdated) return refuse('loading', messageFields('gate_loading'));
   const { clockJumpMs, siteTime } = engine;

@@ -7,6 +7,7 @@ import { DAY_MS, HOUR_MS } from '../../../../shared/constants';
 import { moreAtNight } from '../../../../shared/testing/depth';
 import { VENUE_SETTINGS } from '../../../../shared/testing/venue';
 import { checkAtDoor } from '../../../core/engine';
+import { fakeLookUps } from '../../../core/engine/testing/lookUps';
 import { type CommandRecord, ledgerRecordSchema } from '../../../core/formats/ledger';
 import { Ledger, ShopState } from '../../../core/tickets';
 import { bootstrap, buy, event } from '../../../core/tickets/fixtures';
@@ -82,7 +83,7 @@ class Gate {
 
   get deps(): HandlerDeps {
     const { shop, ledger } = this;
-    const engine = { shop, escrow: { ledger }, siteTime: this.site.now, requests: { findJournaled: () => null, get: () => undefined } };
+    const engine = { shop, escrow: { ledger }, siteTime: this.site.now, ...fakeLookUps(shop, ledger) };
     return { engine, links: { listKeys: { ids: [] } } } as unknown as HandlerDeps;
   }
 
@@ -108,7 +109,7 @@ class Gate {
     const { id = this.site.newId(), ...request } = parsed.request as AdmitRequest;
     this.site.now += 1;
     const base = { requestId: id, kiosk: this.kiosk, clerk, issued: this.shop.applied, at: this.site.now };
-    return buildAdmit(request, base, this.deps, findEarlier('admit', id, this.deps.engine));
+    return buildAdmit(request, base, this.deps, findEarlier('admit', this.deps.engine.lookUp(id)));
   }
 
   send(command: AdmitCommand, inFlight: readonly AdmitCommand[] = []) {
@@ -364,7 +365,7 @@ it('admits a group that the gate itself has sold offline, and reports it after t
   office.changeEvent({ idChecks: ['child'] });
   office.apply({ kind: 'version', version: 4 });
   const { sale } = office.sellOffline('offline', '1 match + 3 match/child');
-  const engine = { shop: office.shop, escrow: office, siteTime: 0, requests: { findJournaled: () => null } };
+  const engine = { shop: office.shop, escrow: office, siteTime: 0, ...fakeLookUps(office.shop, office.ledger) };
   const base = { requestId: 'group', kiosk: 1, clerk: 'ann', issued: office.shop.applied, at: 0 };
   const command = await buildAdmit({ op: 'admit', ticket: { sale }, gate: 'match' }, base, { engine } as unknown as HandlerDeps);
   const record = office.ledger.planCommand(command as AdmitCommand, 0, []) as CommandRecord;

@@ -63,8 +63,8 @@ export function buildGroupScan(
     return secret === undefined ? null : { ...scan, sale: id, event, number, secret };
   };
   // A repeat may come when another game is on.
-  const isKnown = engine.requests.findJournaled(scan.requestId) ?? engine.shop.findStoredResult(scan.requestId);
-  const repeat = isKnown || engine.escrow.ledger.has(scan.requestId) ? sold.map(build).find((other) => other && isRetry(other)) : null;
+  const { pending, offline, decision } = engine.lookUp(scan.requestId);
+  const repeat = (pending?.journaled ?? offline ?? decision?.stored) ? sold.map(build).find((other) => other && isRetry(other)) : null;
   if (repeat) return repeat;
 
   const refuse = refusalFactory('admit', scan.requestId);

@@ -8,6 +8,7 @@ import { type ListRequest, list as listDefinition } from '../../../../shared/com
 import { DAY_MS, HOUR_MS } from '../../../../shared/constants';
 import { LIST_DIGEST_LENGTH, LIST_ID_LENGTH } from '../../../../shared/domain/lists';
 import { VENUE_SETTINGS } from '../../../../shared/testing/venue';
+import { fakeLookUps } from '../../../core/engine/testing/lookUps';
 import { Ledger } from '../../../core/tickets';
 import { applyOne, bootstrapSite, event } from '../../../core/tickets/fixtures';
 import { EMPTY_KEYRING } from '../../../io/site/keyring';
@@ -32,7 +33,7 @@ function openSite() {
   const findDigester = (id: string) =>
     keys.includes(id) ? (code: string) => hash('sha256', id + code).slice(0, LIST_DIGEST_LENGTH) : null;
   const create = async () => keys[keys.push(String(shop.applied).padStart(LIST_ID_LENGTH, '0')) - 1];
-  const engine = { shop, escrow: { ledger }, siteTime: NOW, requests: { get() {}, findJournaled: () => null } };
+  const engine = { shop, escrow: { ledger }, siteTime: NOW, ...fakeLookUps(shop, ledger) };
   const deps = {
     engine,
     driver: { confirm: () => true },

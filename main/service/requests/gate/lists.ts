@@ -17,7 +17,7 @@ import { checkListPlan, listEventIds, listUsedNumbers } from '../../../core/tick
 import { sha256 } from '../../../lib/hash';
 import { type Attempt, final, tryAgain } from '../../outbox/attempt';
 import type { HandlerDeps, SendOptions } from '../handler';
-import { type Earlier, findEarlier, isDecided } from '../repeats';
+import { type Earlier, findEarlier } from '../repeats';
 import { toAttempt } from '../submitter';
 import { checkErasing, checkListEvents, toAnswerAction } from './listEvents';
 
@@ -42,7 +42,7 @@ export async function buildList(
   { action, timeoutMs }: ListRequest,
   base: CommandBase,
   deps: HandlerDeps,
-  earlier: Earlier<'list'> = [],
+  earlier?: Earlier<'list'>,
 ): Promise<ListCommand | Refusal> {
   const { engine, submitter } = deps;
   const { requestId } = base;
@@ -50,10 +50,9 @@ export async function buildList(
   const notReady = await submitter.checkReady('list', requestId);
   if (notReady !== null) return notReady;
   const { lists } = engine.shop;
-  const [earlierId, , ...earlierSettings] = earlier;
-  const isRepeat = isDecided(requestId, engine);
+  const isRepeat = engine.lookUp(requestId).state === 'decided';
   // The list of a repeated request may have been erased, and its name may be another list's.
-  const earlierList = isRepeat ? lists.all.find(({ id }) => id === earlierId) : undefined;
+  const earlierList = isRepeat ? lists.all.find(({ id }) => id === earlier?.list) : undefined;
   const current = earlierList?.name.toLowerCase() === action.name.toLowerCase() ? earlierList : lists.findByName(action.name);
   if (action.kind === 'import' && !isRepeat) return stageImport(action, base, deps, timeoutMs);
   if (action.kind === 'import' && (current === undefined || (await isOtherFile(action.codes, current, requestId, deps))))
@@ -65,12 +64,12 @@ export async function buildList(
   switch (action.kind) {
     case 'import':
     case 'change': {
-      const change = { kind: 'change', ...resolveSettings(action, current, ...earlierSettings) } as const;
+      const change = { kind: 'change', ...resolveSettings(action, current, earlier?.events, earlier?.takesPlaces) } as const;
       return unlessRefused(change, checkListEvents(change, current, deps));
     }
     case 'admit':
     case 'decline': {
-      const answer = toAnswerAction(action, current, deps, ...earlierSettings);
+      const answer = toAnswerAction(action, current, deps, earlier?.events, earlier?.takesPlaces);
       return unlessRefused(answer, checkListEvents(answer, current, deps));
     }
     case 'erase':
@@ -115,11 +114,11 @@ function resolveSettings(
 
 /** Reports whether a successful import was of other codes. Its fingerprint does not say. Without the list's key, only their number does. */
 async function isOtherFile(codes: readonly string[], list: GuestList, requestId: string, deps: HandlerDeps): Promise<boolean> {
-  const result = deps.engine.shop.findStoredResult(requestId)?.result;
+  const result = deps.engine.lookUp(requestId).decision?.stored?.result;
   if (!result?.ok || result.op !== 'list') return false;
   if (result.count !== codes.length) return true;
   const draft = await makeDraft(codes, list.id, requestId, deps);
-  if (draft === null || isDecided(deriveStepId(requestId, `${draft.id} 0`), deps.engine)) return false;
+  if (draft === null || deps.engine.lookUp(deriveStepId(requestId, `${draft.id} 0`)).state === 'decided') return false;
   // The steps of an import in a stored log may have random ids.
   return (await findListed(list, codes, deps))?.size !== codes.length;
 }
@@ -150,7 +149,7 @@ async function stageImport(request: Import, base: CommandBase, deps: HandlerDeps
   if (!(await driver.confirm())) return refuse('no_majority', messageFields('list_needs_majority'));
   const { lists } = engine.shop;
   const createId = deriveStepId(requestId, `create ${request.name.toLowerCase()}`);
-  const [earlierList] = findEarlier('list', createId, engine);
+  const earlierList = findEarlier('list', engine.lookUp(createId))?.list;
   // If an earlier attempt has just made the list at another kiosk, its key is on the way.
   const lacksKey = () => lists.current.some(({ id }) => id === earlierList && !links.listKeys.ids.includes(id));
   for (const deadline = performance.now() + KEY_WAIT_MS; lacksKey() && performance.now() < deadline;) await setTimeout(KEY_POLL_MS);

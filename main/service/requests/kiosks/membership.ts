@@ -132,7 +132,7 @@ function measureProgress(op: Op, command: ChangeCommand, { driver, engine, histo
     self: self.id,
     firstSlot: history.firstSlot,
     awaitedVoters: engine.keys.listVotersWithoutKey(command.change.kiosk),
-    chosenSlot: engine.requests.findChosenSlot(command),
+    chosenSlot: engine.lookUp(command.requestId).pending?.chosenSlot ?? null,
   });
   return { ok: true, op, requestId: command.requestId, kiosk: command.change.kiosk, ...step };
 }

@@ -3,6 +3,7 @@ import { requestSchema } from '../../../../shared/api/requests';
 import type { Command } from '../../../../shared/commands';
 import { KNOWN_KEYS_MAX, listKiosksIn } from '../../../../shared/domain/keys';
 import type { Outcome } from '../../../core/engine';
+import { fakeLookUps } from '../../../core/engine/testing/lookUps';
 import { batch, fakeEnrolment, fakeKey } from '../../../core/tickets/fixtures';
 import { TestBoxOffice } from '../../../core/tickets/testing/office';
 import { AddressBook } from '../../../io/mesh/addresses';
@@ -43,6 +44,7 @@ function openKiosk() {
     engine: {
       problem: null,
       siteTime: 0,
+      lookUp: (id: string) => fakeLookUps(office.shop).lookUp(id),
       get shop() {
         return office.shop;
       },

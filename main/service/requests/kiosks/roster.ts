@@ -40,7 +40,7 @@ export async function enrolKiosk(joining: JoiningKiosk, { self, files, engine, d
     const id = handedIn === undefined ? null : formatSuccessionId(handedIn);
     const command: EnrolCommand = {
       op: 'enrol',
-      requestId: id !== null && engine.shop.findStoredResult(id) === null ? id : `enrol:${randomUUID()}`,
+      requestId: id !== null && !engine.lookUp(id).decision?.stored ? id : `enrol:${randomUUID()}`,
       kiosk: self.id,
       issued: engine.shop.applied,
       at: engine.siteTime,

@@ -2,6 +2,7 @@ import { expect, it, vi } from 'vitest';
 import type { Command } from '../../../../shared/commands';
 import { COMMANDS_VERSION } from '../../../../shared/constants';
 import type { Outcome } from '../../../core/engine';
+import { fakeLookUps } from '../../../core/engine/testing/lookUps';
 import { ShopState } from '../../../core/tickets';
 import { batch, bootstrap, buy, event } from '../../../core/tickets/fixtures';
 import { toHandIn } from '../../../office/handIn';
@@ -25,8 +26,7 @@ function start(shop: ShopState, setAside: ShopState, incarnation = 'new') {
   const network = { isUp: true };
   const request = async (command: Command): Promise<Outcome> =>
     network.isUp ? ({ kind: 'applied', result: shop.apply(shop.applied + 1, batch(command))[0] } as Outcome) : { kind: 'no_majority' };
-  const requests = { findIssuedSlot: () => null, mayRefuse: () => true };
-  const engine = { shop, config: { self: { incarnation } }, problem: null, siteTime: 0, requests, wasServedOffline: () => false };
+  const engine = { shop, config: { self: { incarnation } }, problem: null, siteTime: 0, ...fakeLookUps(shop) };
   const driver = { request: vi.fn(request), confirm: async () => network.isUp };
   const incidents = { listFoldersToImport: () => ['aside/1'] };
   const feed = { sharedView: { notSellingCause: null } };

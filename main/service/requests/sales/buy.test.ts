@@ -1,6 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import type { BuyCommand } from '../../../../shared/commands/buy';
-import { bootstrapSite, buy as order } from '../../../core/tickets/fixtures';
+import { fakeLookUps } from '../../../core/engine/testing/lookUps';
+import { bootstrapSite, event, buy as order } from '../../../core/tickets/fixtures';
 import { tryAgain } from '../../outbox/attempt';
 import { buy } from './buy';
 
@@ -12,7 +13,7 @@ it.each([
   const command = order('sale', '2 match') as BuyCommand;
   const send = vi.fn(async () => tryAgain(command));
   const deps = {
-    engine: { shop: bootstrapSite(), escrow: { ledger: { findKnownResult: () => null } } },
+    engine: fakeLookUps(bootstrapSite()),
     submitter: { check: async () => null, send },
     driver: { confirm: async () => isUpToDate },
   };

@@ -28,10 +28,9 @@ async function build(request: BuyRequest, base: CommandBase, deps: HandlerDeps):
   const refusal = await deps.submitter.checkReady('buy', requestId);
   if (refusal !== null) return refusal;
   // If this is a retry of a pending request or of a completed sale, look up the items of the earlier attempt.
-  const pending = engine.requests.findJournaled(requestId);
-  const earlier = pending?.op === 'buy' ? pending : null;
-  const offlineSale = engine.escrow.ledger.findByRequest(requestId);
-  const previousItems = offlineSale === undefined ? (earlier?.items ?? engine.shop.findItems(requestId)) : toBuyItems(offlineSale);
+  const { pending, offline, decision } = engine.lookUp(requestId);
+  const earlier = pending?.journaled?.op === 'buy' ? pending.journaled : null;
+  const previousItems = offline?.sale ? toBuyItems(offline.sale) : (earlier?.items ?? (decision && engine.shop.findItems(requestId)));
   // When selling from a hold, an item that names no event defaults to the hold's event.
   const event = request.hold === undefined ? undefined : engine.shop.inventory.findHold(request.hold)?.pool.spec.id;
   const items = event === undefined ? request.items : request.items.map((item) => ({ event, ...item }));
@@ -71,7 +70,7 @@ async function send(command: BuyCommand, deps: HandlerDeps, options: SendOptions
     // have yet, so first confirm with a majority that this kiosk is up to date.
     if (!(await driver.confirm(Math.max(0, deadline - performance.now()))))
       return tryAgain(command, messageFields('sold_and_unsure', requestId));
-    result = findKnownResult(command, deps) ?? result;
+    result = deps.engine.findResult(command) ?? result;
   }
   // The card is asked for only once this kiosk would still know of the sale after a power cut, without a network.
   if (result.ok && cards.find(requestId) !== undefined && !(await driver.saveCommitIndex(DELAY_THRESHOLD_MS))) return tryAgain(command);
@@ -82,7 +81,7 @@ async function resume(command: BuyCommand, deps: HandlerDeps, { isRestored }: Se
   const { submitter, driver } = deps;
   const refusal = await submitter.check(command);
   // The customer may have paid before the restart, so what this kiosk's disk knows must return without a network.
-  const result = isRestored ? findKnownResult(command, deps) : null;
+  const result = isRestored ? deps.engine.findResult(command) : null;
   if (refusal !== null && !result?.ok) return refusedHere(refusal);
   if (result?.ok && usesCard(command.payment)) await driver.saveCommitIndex(DELAY_THRESHOLD_MS);
   if (result !== null) return final(resultToResponse('buy', command.requestId, result));
@@ -97,10 +96,6 @@ function explain(refusal: Refusal, command: BuyCommand, deps: HandlerDeps): Refu
   if (reason === 'no_majority') return { ...refusal, ...deps.engine.escrow.offlineHandler.findRefusal(command), reason };
   const next = reason === 'sold_out' && refusal.remaining === 0 && suggestNextEvent(command, deps);
   return next ? { ...refusal, next } : refusal;
-}
-
-function findKnownResult(command: BuyCommand, { engine }: HandlerDeps) {
-  return engine.escrow.ledger.findKnownResult(command) ?? engine.shop.findKnownResult(command);
 }
 
 /** Returns the same order for the soonest other event that can fill it, if there is one and the order is a plain one. */

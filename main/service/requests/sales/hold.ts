@@ -7,15 +7,10 @@ import type { HandlerDeps } from '../handler';
 import type { Earlier } from '../repeats';
 
 /** Makes or releases a hold. It fills in the event, which for a changed hold is its own, and expands an `until` such as 18:30 to a full date. */
-export function buildHold(
-  { action }: HoldRequest,
-  base: CommandBase,
-  deps: HandlerDeps,
-  [earlier]: Earlier<'hold'> = [],
-): HoldCommand | Refusal {
+export function buildHold({ action }: HoldRequest, base: CommandBase, deps: HandlerDeps, earlier?: Earlier<'hold'>): HoldCommand | Refusal {
   if (action.kind === 'release') return { op: 'hold', ...base, action };
   const replaced = deps.engine.shop.inventory.findHold(action.replaces ?? '');
-  const { n, event = typeof earlier === 'string' ? earlier : replaced?.pool.spec.id, until } = action;
+  const { n, event = earlier?.event ?? replaced?.pool.spec.id, until } = action;
   const resolution = deps.engine.shop.resolveItems([{ n, event }], base.at);
   if (!resolution.ok) return refusalFactory('hold', base.requestId)('bad_request', resolution.refusal);
   const time = until.includes('T') ? until : findNextTimeOfDay(until, base.at, getVenueSettings(deps).timeZone);

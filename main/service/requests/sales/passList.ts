@@ -12,7 +12,6 @@ import { localized, messageFields } from '../../../../shared/i18n/messages';
 import type { Engine } from '../../../core/engine';
 import { sha256 } from '../../../lib/hash';
 import type { HandlerDeps } from '../handler';
-import { isDecided } from '../repeats';
 import { createSaleSecret } from './buy';
 import { catchUp, type Plan, planImport } from './passPlan';
 
@@ -112,5 +111,6 @@ function buildSteps({ preview, refunds }: Plan, { clerk }: PassListRequest, deps
 function findNextId(event: string, guest: PassChange, engine: Engine): string {
   const { logTags, applied } = engine.shop;
   const series = sha256(JSON.stringify([logTags.find(applied), event, toPassKey(guest)])).slice(0, ID_HASH_LENGTH);
-  for (let position = 1; ; position += 1) if (!isDecided(`pass-${series}:${position}`, engine)) return `pass-${series}:${position}`;
+  for (let position = 1; ; position += 1)
+    if (engine.lookUp(`pass-${series}:${position}`).state !== 'decided') return `pass-${series}:${position}`;
 }

@@ -32,8 +32,8 @@ export const cancel: Handler<'cancel'> = {
     // The ledger allows no cancellation of a sale from the reserve before that is reported: it would hit the abandoned first attempt. So
     // wait for the report, unless that has given the sale another request id.
     const isHeldUp = outcome.kind === 'applied' && outcome.fromLedger && !outcome.result.ok && outcome.result.reason === 'not_allowed';
-    const sale = isHeldUp ? engine.escrow.ledger.findByRequest(command.target) : undefined;
-    const mustWait = sale !== undefined && (engine.shop.sales.findReported(sale) ?? sale).requestId === sale.requestId;
+    const sale = isHeldUp ? engine.lookUp(command.target).offline?.sale : null;
+    const mustWait = sale && (engine.shop.sales.findReported(sale) ?? sale).requestId === sale.requestId;
     const isPrinted = outcome.kind === 'applied' && !outcome.result.ok && outcome.result.reason === 'printed';
     const refund = isPrinted ? await refundUnpaid(command, deps) : null;
     return mustWait ? tryAgain(command) : (refund ?? toAttempt(command, outcome));
@@ -71,11 +71,11 @@ export const print: Handler<'print'> = {
   check(request, base, deps) {
     const refusal = checkSale(request, request.receipt ? 'receipt' : 'tickets', base, deps);
     if (refusal !== null) return refusal;
-    const { shop, requests, escrow } = deps.engine;
+    const { shop, escrow } = deps.engine;
     const sale = shop.sale(request.sale);
     // If the same request was also served offline from the reserve, the log will cancel this sale when the offline sale is reported.
     const isReplaced = escrow.ledger.unreportedSales().some(({ requestId }) => requestId === sale?.requestId);
-    const isBeingCancelled = sale !== null && (isReplaced || requests.isBeingCancelled(sale.requestId));
+    const isBeingCancelled = sale !== null && (isReplaced || deps.engine.isBeingCancelled(sale.requestId));
     return isBeingCancelled ? refusalFactory('print', base.requestId)('cancelled', messageFields('being_cancelled', request.sale)) : null;
   },
   build: (request, base, deps) => addCodeDigests(copyFields(request, base), deps.files, deps.engine),

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Command } from '../../../../shared/commands';
 import { DAY_MS, HOUR_MS } from '../../../../shared/constants';
+import { fakeLookUps } from '../../../core/engine/testing/lookUps';
 import { ShopState } from '../../../core/tickets';
 import { applyOne, bootstrap, buy, event, type PartialCommand } from '../../../core/tickets/fixtures';
 import type { HandlerDeps } from '../handler';
@@ -16,7 +17,7 @@ function askCard(version?: number) {
   applyOne(shop, { ...buy('card', '2 match', { clerk: 'ann' }), payment: { kind: 'card' } });
   applyOne(shop, { op: 'print', sale: '2.1', tickets: [TICKET], kiosk: 2 });
   const state = { hasQuestion: true, losesRefund: false };
-  const engine = { shop, siteTime: 0, isTimeInDoubt: false, problem: null, requests: { findIssuedSlot: () => undefined } };
+  const engine = { shop, siteTime: 0, isTimeInDoubt: false, problem: null, ...fakeLookUps(shop) };
   const request = async (command: Command) => {
     const result = applyOne(shop, command);
     return command.op === 'void' && state.losesRefund ? { kind: 'timeout' } : { kind: 'applied', result };

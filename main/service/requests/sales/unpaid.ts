@@ -9,7 +9,6 @@ import { sha256 } from '../../../lib/hash';
 import { type Attempt, final, tryAgain } from '../../outbox/attempt';
 import { getVenueSettings } from '../../status/status';
 import type { HandlerDeps } from '../handler';
-import { isDecided } from '../repeats';
 import { toAttempt } from '../submitter';
 
 /** Returns the `restoresHold` field of an undo or a cancellation, or nothing until the update is finished. */
@@ -34,7 +33,7 @@ export async function refundUnpaid(cancellation: CancelCommand, deps: HandlerDep
   // These need a manager, as any refund does. So does a used ticket, which the log refuses by itself.
   const now = Math.max(engine.siteTime, engine.shop.now);
   const isPast = engine.shop.events().some((event) => sale.items.some((item) => item.event === event.id) && hasTakenPlace(event, now));
-  if (!isDecided(id, engine) && (!isUnchanged || isPast || engine.isTimeInDoubt)) return null;
+  if (engine.lookUp(id).state !== 'decided' && (!isUnchanged || isPast || engine.isTimeInDoubt)) return null;
 
   const { cash, card } = computeTakings(sale.payment, sale.total, getVenueSettings(deps).currency);
   const base = submitter.buildBaseFields({ id, clerk });

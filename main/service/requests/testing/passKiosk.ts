@@ -1,6 +1,7 @@
 import type { Command } from '../../../../shared/commands';
 import type { CategorySpec } from '../../../../shared/domain/site';
 import type { Outcome } from '../../../core/engine';
+import { fakeLookUps } from '../../../core/engine/testing/lookUps';
 import type { ShopState } from '../../../core/tickets';
 import { batch, bootstrapSite, event } from '../../../core/tickets/fixtures';
 import type { HandlerDeps } from '../handler';
@@ -30,7 +31,7 @@ export function createPassKiosk(shop: ShopState, id = 1, network: Network = {}):
       return { kind: 'applied', result, slot: shop.applied, own: !result.duplicate } as Outcome;
     });
   const escrow = { recalls: { isHolderReachable: () => reachesReserves } };
-  const engine = { shop, siteTime: 0, problem: null, requests: { findIssuedSlot: () => null }, escrow };
+  const engine = { shop, siteTime: 0, problem: null, ...fakeLookUps(shop), escrow };
   const parts = { self: { id }, engine, driver: { request, confirm: async () => hasMajority } } as unknown as HandlerDeps;
   return { ...parts, submitter: new Submitter(parts) };
 }

@@ -2,6 +2,7 @@ import { parseLine } from '../../../../shared/api/commandLine';
 import { type Request, requestSchema } from '../../../../shared/api/requests';
 import type { Response } from '../../../../shared/api/responses';
 import type { Command } from '../../../../shared/commands';
+import { fakeLookUps } from '../../../core/engine/testing/lookUps';
 import type { ShopState } from '../../../core/tickets';
 import { batch } from '../../../core/tickets/fixtures';
 import { createSession } from '../../signIn/testing/session';
@@ -18,8 +19,8 @@ export function createTypedKiosk(shop: ShopState, now = 0) {
     findSale: (id: string) => shop.sale(id),
     siteTime: now,
     problem: null,
-    requests: { get: () => undefined, findJournaled: () => null, findIssuedSlot: () => null, isBeingCancelled: () => false },
-    escrow: { ledger: { findByRequest: () => undefined, unreportedSales: () => [] } },
+    ...fakeLookUps(shop),
+    escrow: { ledger: { unreportedSales: () => [] } },
   };
   const request = async (command: Command) => {
     commands.push(command);
