@@ -84,6 +84,11 @@ const RULES: readonly Rule[] = [
   },
   { why: 'the example knows nothing of the shop', files: 'main/example', only: 'main/(example|paxos|io/storage/(files|line))|zod|node:.*' },
   { why: 'the engine uses the interfaces of its two halves', files: 'main/core/engine', never: 'main/(paxos|core/tickets)/.+' },
+  {
+    why: "the engine's parts are private: ask its EngineReader",
+    files: 'main/(?!core/engine/|simulator/).*',
+    never: 'main/core/engine/.+',
+  },
   { why: 'what reaches these folders is already parsed', files: 'main/core/(tickets|engine)', never: 'zod' },
   {
     why: "this folder knows the log's formats, but not how entries are chosen",
@@ -158,6 +163,12 @@ it('every import keeps the rules', () => {
   expect(FILES.flatMap((file) => findViolations(file, read(file)))).toEqual([]);
 });
 
+it('only the driver can step the engine, and all other parts of a kiosk get its EngineReader', () => {
+  const importsEngine = (file: string) => /\bimport [^;]*\bEngine\b[^;]*core\/engine';/.test(read(file));
+  const users = FILES.filter((file) => !TEST_CODE.test(file) && !file.startsWith('main/simulator/') && importsEngine(file));
+  expect(users.sort()).toEqual(['main/app/kiosk/assemble.ts', 'main/io/driver/driver.ts']);
+});
+
 it('only shared/i18n/formatters.ts formats money, numbers and times, so that all of them follow the region', () => {
   const findUsers = (pattern: RegExp) => FILES.filter((file) => !TEST_CODE.test(file) && pattern.test(read(file))).sort();
   // day.ts calculates with time zones, and region.ts asks which zones and regions there are.
@@ -194,6 +205,7 @@ it.each([
   ['main/core/engine/a.ts', './testing/a'],
   ['main/core/tickets/commands/a.ts', '../../../paxos'],
   ['main/io/storage/a.ts', '../../core/engine'],
+  ['main/service/requests/a.ts', '../../core/engine/offline/escrow'],
   ['main/office/operator/a.ts', '../../io/storage/archive'],
   ['main/office/pairing/a.ts', '../../io/driver/links'],
   ['main/office/handIn/a.ts', '../../io/mesh/mesh'],

@@ -32,7 +32,7 @@ export function checkFlapping(site: Site, random: Random, pattern: FlapPattern, 
   const reserveLeft = (id: KioskId) =>
     site
       .kiosk(id)
-      .engine!.escrow.view()
+      .engine!.viewReserve()
       ?.left.find(({ event }) => event === EVENT_ID)?.n ?? 0;
   createEvent(site, ids[0]!, EVENT_ID, 10_000, RESERVE_SIZE);
   const isReady = site.runUntil(() => ids.every((id) => reserveLeft(id) === RESERVE_SIZE), 90_000);

@@ -123,7 +123,7 @@ function checkRecovery(site: Site, healthy: readonly KioskId[], sick: ReadonlyMa
     const sale = site.buy(id);
     site.runUntil(() => sale.result !== null, RESPONSE_MS);
     assertRule(sale.result?.ok === true && !isFromLedger(sale), 'online again', `kiosk ${id} responds ${JSON.stringify(sale.result)}`);
-    const { ledger } = site.kiosk(id).engine!.escrow;
+    const { ledger } = site.kiosk(id).engine!;
     assertRule(ledger.unreportedSales().length + ledger.unreportedCommands().length === 0, 'reported once', `kiosk ${id} has not reported`);
   }
 }

@@ -5,6 +5,7 @@ import type { PrintCommand, PrintResult } from '../../shared/commands/print';
 import type { CommandResult } from '../../shared/commands/results';
 import type { OfflineSalesReport } from '../../shared/commands/settle';
 import type { ReserveSale } from '../../shared/domain/reserves';
+import { exposeParts } from '../core/engine/testing/parts';
 import type { Message } from '../core/formats/messages';
 import { commandsIn } from '../core/formats/values';
 import type { ShopState } from '../core/tickets';
@@ -150,7 +151,7 @@ export class ReserveChecker {
       `requests ${firstRequestId} and ${requestId} both got sale ${sale}`,
     );
     if (firstRequestId !== undefined) return;
-    const { disputedBy } = kiosk.engine!.statuses.divergence;
+    const { disputedBy } = exposeParts(kiosk.engine!).statuses.divergence;
     assertRule(disputedBy.length === 0, 'dispute', `kiosk ${kiosk.id} sells offline while kiosk ${disputedBy[0]} has another state`);
     this.answered.set(sale, { incarnation, requestId, result });
     this.spec.onSold(sale, result.items);

@@ -138,7 +138,7 @@ export function checkReserves(site: Site, random: Random, runningIds: readonly n
   const ids = runningIds.filter((id) => !site.checker.isRevoked(id));
   const liveIncarnations = new Set(ids.map((id) => site.kiosk(id).member.incarnation));
   const { answered, reported, commands } = site.checker.reserves;
-  const isReported = () => ids.every((id) => site.kiosk(id).engine!.escrow.ledger.unreportedCommands().length === 0);
+  const isReported = () => ids.every((id) => site.kiosk(id).engine!.ledger.unreportedCommands().length === 0);
   assertRule(site.runUntil(isReported, LIVENESS_MS), 'reported once', 'a print claim, scan or shift never reaches the log');
   const findUnreportedSale = () =>
     [...answered].find(([sale, { incarnation }]) => liveIncarnations.has(incarnation) && !reported.has(sale))?.[0];

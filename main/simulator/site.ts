@@ -645,9 +645,9 @@ export class Site implements World {
     const [own, peer] = [this.kiosk(self), this.kiosk(other)];
     const status = this.logStatus(other);
     const linked = !areOtherLogs(this.logStatus(self), status) && this.accepts(self, other) && this.accepts(other, self);
-    const { peers } = peer.engine!;
+    const { trust: peers } = peer.engine!;
     const hello = { peer: this.describePeer(other, self), epochs: peers.epochs };
-    const isReplaced = !linked && own.engine!.peers.believes(other, 'refusal') && peers.isReplaced(own.identity);
+    const isReplaced = !linked && own.engine!.trust.believes(other, 'refusal') && peers.isReplaced(own.identity);
     own.input({
       type: 'greeting',
       link: peer.link,
@@ -666,11 +666,11 @@ export class Site implements World {
     const { keyring, engine } = this.kiosk(self);
     const peer = this.kiosk(other);
     const isKnown = keyring.findByLink(peer.link)?.state === 'known';
-    return isKnown && engine!.peers.believes(other, 'hello', peer.engine!.peers.epochs) && !engine!.peers.isReplaced(peer.identity);
+    return isKnown && engine!.trust.believes(other, 'hello', peer.engine!.trust.epochs) && !engine!.trust.isReplaced(peer.identity);
   }
 
   private logStatus(id: KioskId) {
-    return this.kiosk(id).engine!.guard.logStatus;
+    return this.kiosk(id).engine!.logStatus;
   }
 
   /** Returns what kiosk `to` learns about kiosk `other` in the handshake. */

@@ -387,7 +387,7 @@ describe('main', () => {
     expect(matches.sort()).toEqual([
       'app/routes/router.ts: misunderstood',
       'app/routes/router.ts: misunderstood',
-      'core/engine/engine.ts: entry_failed',
+      'core/engine/apply.ts: entry_failed',
       'core/engine/proposals/door.ts: misunderstood',
       'io/printing/cups.ts: spooler_silent',
       'io/printing/drivers.ts: page_not_taken',

@@ -85,9 +85,10 @@ function assembleBase(options: KioskOptions, data: KioskData, listener: DriverLi
     log,
   });
   const history: History = new History(store.archive, { slot, hash }, (error) => driver.fail(error));
-  const engine = new Engine(createEngineConfig(files, self, store, dataFolder), { ...persisted, fences: saved.fences });
+  const machine = new Engine(createEngineConfig(files, self, store, dataFolder), { ...persisted, fences: saved.fences });
   const slowMotion = new SlowMotion(siteFiles.site.demo && !isInstalled() ? siteFolder : null);
-  const driver = new Driver(engine, store, history, listener, slowMotion);
+  const driver = new Driver(machine, store, history, listener, slowMotion);
+  const { engine } = driver;
   const backups = new AutomaticBackups({
     siteFile: sitePath,
     kiosk: self.id,
@@ -172,7 +173,7 @@ function createReports({ files, history, engine, links }: Base): Reports {
   return new Reports({
     shop: () => engine.shop,
     now: () => engine.siteTime,
-    listUnreportedSales: () => engine.escrow.ledger.unreportedSales().flatMap(({ sale }) => engine.findSale(sale) ?? []),
+    listUnreportedSales: () => engine.ledger.unreportedSales().flatMap(({ sale }) => engine.findSale(sale) ?? []),
     history,
     kioskName: (id) => links.addresses.get(id)?.name ?? `Kiosk ${id}`,
     readCode: (text) => readCode(text, files.keyring, engine.shop),

@@ -90,7 +90,7 @@ export function createRunningKiosk(parts: Parts, shutdown: Shutdown) {
 
     /** Reports whether this kiosk can print a sale without the network. */
     canPrintOffline(sale: string): boolean {
-      return engine.escrow.offlineHandler.canPrint(sale);
+      return engine.canPrintOffline(sale);
     },
 
     /** Reports whether a sale belongs to another kiosk, or to an earlier incarnation of this one. This kiosk then prints only copies. */

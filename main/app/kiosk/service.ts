@@ -37,7 +37,7 @@ export function createService(requests: Requests, actions: Actions, deps: Handle
 
     /** Returns the length of the code that begins with `head`, or null if the gate can't tell from the head which code it is. */
     codeLength(head: string): number | null {
-      const code = engine.escrow.ledger.findCode(head);
+      const code = engine.ledger.findCode(head);
       return code && measureCode(code);
     },
 

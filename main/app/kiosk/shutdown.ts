@@ -105,7 +105,7 @@ export class Shutdown {
       while (!driver.hasFailed && isBusy() && performance.now() < deadline) await sleep(STOP_POLL_MS);
     };
     driver.dispatch({ type: 'stopping' });
-    await waitWhile(() => engine.canPropose && !engine.escrow.borrower.hasReturnedReserves, RESERVE_RETURN_TIMEOUT_MS);
+    await waitWhile(() => engine.canPropose && !engine.hasReturnedReserves, RESERVE_RETURN_TIMEOUT_MS);
     driver.dispatch({ type: 'leave' });
     await waitWhile(() => driver.view().role === 'leader' && driver.view().members.length > 1, HAND_OVER_TIMEOUT_MS);
     if (!driver.hasFailed) await driver.saveCommitIndex(LAST_WRITE_TIMEOUT_MS);

@@ -9,7 +9,7 @@ import { appError } from '../../../shared/i18n/messages';
 import { isNonVoter } from '../../../shared/readiness/members';
 import { assessSwitchOff } from '../../../shared/readiness/switchOff';
 import { assessRestart, isTooOld, toAppVersion } from '../../../shared/readiness/updates';
-import { AUTO_ID_PREFIX, type Engine } from '../../core/engine';
+import { AUTO_ID_PREFIX, type EngineReader } from '../../core/engine';
 import { readUpdates } from '../../core/tickets';
 import { APP_VERSION } from '../../lib/version';
 
@@ -18,7 +18,7 @@ export const SILENT_TICKS_MAX = 30;
 
 interface UpdaterDeps {
   readonly self: KioskId;
-  readonly engine: Pick<Engine, 'shop' | 'siteTime'>;
+  readonly engine: Pick<EngineReader, 'shop' | 'siteTime'>;
   readonly requests: Pick<KioskService, 'handle'> & {
     view(): Pick<KioskView, 'kiosks' | 'pending' | 'connection' | 'update' | 'notSellingCause'>;
   };

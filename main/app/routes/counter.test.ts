@@ -43,7 +43,7 @@ async function createCounter() {
     problem: null,
     ticketSecret: () => null,
     ...fakeLookUps(shop),
-    escrow: { ledger: { unreportedSales: () => [] } },
+    ledger: { unreportedSales: () => [] },
   };
   const request = vi.fn(async (command: Command) => ({ kind: 'applied', own: true, result: applyOne(shop, command as never) }));
   const driver = { request, saveCommitIndex: async () => true };

@@ -1,33 +1,30 @@
-import type { SaleView } from '../../../shared/api/service';
 import type { Ballot, KioskId, Slot } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
 import type { CommandResult } from '../../../shared/commands/results';
-import type { TicketCode } from '../../../shared/domain/codes';
 import type { FencesByKind } from '../../../shared/domain/fences';
-import type { RequestId } from '../../../shared/domain/ids';
-import type { ShiftView } from '../../../shared/domain/shifts';
 import { appError, type LocalizedMessage, localized, toEnglish } from '../../../shared/i18n/messages';
 import { invariant } from '../../../shared/invariant';
-import { type Entry, type Envelope, type Input, type Millis, NO_OP, Replica, type RoundTripEstimate, WriteQueue } from '../../paxos';
+import { type Entry, type Envelope, type Input, type Millis, Replica, WriteQueue } from '../../paxos';
 import type { AppliedEntry } from '../formats/appliedEntry';
 import { mayStartEpoch } from '../formats/epochs';
 import type { PersistedState } from '../formats/journal';
 import { isPaxosMessage, type Message } from '../formats/messages';
 import type { Snapshot } from '../formats/snapshot';
 import { commandsIn, type Shop, type Value } from '../formats/values';
-import { ShopState, toShiftView } from '../tickets';
+import { ShopState } from '../tickets';
+import { applyOrExplain } from './apply';
 import type { EngineConfig } from './config';
 import type { Effect, EngineDeps, Event, LogInput, RequestEvent, StopReason } from './effects';
-import { buildEngineView, type EngineView } from './health/consensus';
 import { ProgressMonitor } from './health/progress';
 import { ShopStatuses } from './health/shopStatuses';
-import { type KnownRequest, lookUp } from './lookUp';
 import { Escrow } from './offline/escrow';
 import { Batcher } from './proposals/batcher';
 import { checkAtDoor } from './proposals/door';
 import { Forwarder } from './proposals/forwarder';
 import { PendingRequests } from './proposals/pendingRequests';
 import { Reads } from './proposals/reads';
+import { EngineReader } from './reader';
+import { assessSelling, type Selling } from './selling';
 import { Accusations } from './trust/accusations';
 import { Fences } from './trust/fences';
 import { Keys } from './trust/keys';
@@ -38,33 +35,35 @@ import { SplitBrainGuard } from './trust/splitBrainGuard';
 /**
  * The logic of one kiosk, as a deterministic state machine with no I/O: events go in, and effects come out. For example, a client's request
  * is an event, and the response is an effect. Real kiosks and the simulator run the same engine.
+ *
+ * Only `step` changes it. What may be read between two steps is in `EngineReader`.
  */
-export class Engine {
-  // Code outside the engine may read the following components, but must change them only through `step`.
-  readonly reads: Reads;
-  readonly fences: Fences;
-  readonly guard: SplitBrainGuard;
-  readonly escrow: Escrow;
-  readonly peers: Peers;
-  readonly keys: Keys;
-  readonly statuses: ShopStatuses;
-  private readonly requests: PendingRequests;
-  private readonly deps: EngineDeps;
-  private readonly accusations: Accusations;
+export class Engine extends EngineReader {
+  protected readonly requests: PendingRequests;
+  protected readonly reads: Reads;
+  protected readonly fences: Fences;
+  protected readonly guard: SplitBrainGuard;
+  protected readonly escrow: Escrow;
+  protected readonly peers: Peers;
+  protected readonly keys: Keys;
+  protected readonly statuses: ShopStatuses;
+  protected readonly deps: EngineDeps;
+  protected readonly accusations: Accusations;
   private readonly reconciler: Reconciler;
-  private readonly replica: Replica<Shop>;
-  private readonly writeQueue = new WriteQueue<Shop>();
+  protected readonly replica: Replica<Shop>;
+  protected readonly writeQueue = new WriteQueue<Shop>();
   private readonly forwarder: Forwarder;
   private readonly batcher: Batcher;
-  private readonly progress: ProgressMonitor;
+  protected readonly progress: ProgressMonitor;
   private readonly inputs: LogInput[] = [];
-  private application: ShopState;
+  protected application: ShopState;
+  protected selling: Selling;
   private effects: Effect[] = [];
   private started = false;
   /** Once this is set, the replica and the escrow get no more events. */
-  private stopped = false;
+  protected stopped = false;
   /** The site's time at the last tick at which this kiosk was online and had loaded the log, or 0. */
-  private onlineAt = 0;
+  protected onlineAt = 0;
   /** Once this is set, all requests and reads fail at once. It implies `stopped`. */
   private halted = false;
   private wasStalled = false;
@@ -80,6 +79,7 @@ export class Engine {
     readonly config: EngineConfig,
     persisted: PersistedState & { readonly fences?: FencesByKind },
   ) {
+    super();
     this.application = new ShopState(persisted.snapshot);
     if (this.application.commandsVersion > config.supports) throw appError('too_old', this.application.commandsVersion);
     this.snapshotSlot = persisted.snapshot?.slot ?? 0;
@@ -125,16 +125,7 @@ export class Engine {
     this.guard = new SplitBrainGuard(deps, this.fences, this.peers, this.accusations);
     this.escrow = new Escrow(deps, persisted.ledger ?? [], this.requests, this.guard, this.fences);
     this.reconciler = new Reconciler(deps, this.keys);
-  }
-
-  /** How many `append` effects it takes until everything that has been journaled so far is durable, including the one in flight. */
-  get pendingAppendCount(): number {
-    return this.writeQueue.pendingCount;
-  }
-
-  /** The ticket state machine. Installing a snapshot replaces this object. */
-  get shop(): ShopState {
-    return this.application;
+    this.selling = assessSelling(this.guard, this.progress, this.escrow.offlineHandler);
   }
 
   /**
@@ -156,135 +147,9 @@ export class Engine {
     }
     const { effects } = this;
     this.effects = [];
-    return this.peers.finishStep(effects, this.stopped);
-  }
-
-  /** Returns a sale from this kiosk's ledger or from the log, or null if neither has it. */
-  findSale(id: string): SaleView | null {
-    return this.escrow.ledger.view(id);
-  }
-
-  /** Returns this kiosk's open shift, or null. A shift that was opened offline has the number 0 until it is reported. */
-  findOpenShift(): ShiftView | null {
-    const opening = this.escrow.ledger.unreportedOpening;
-    if (opening?.action.kind !== 'open') return this.application.shifts.findOpen(this.config.self.node);
-    return toShiftView(this.application.shifts.createOpenShift(0, this.application.applied, opening, opening.action.float));
-  }
-
-  /** Returns the secret that a ticket's QR code must contain to be valid, or null if neither the ledger nor the log has the sale. */
-  ticketSecret(ticket: Omit<TicketCode, 'secret'>): number | null {
-    return this.escrow.ledger.findUnreportedSale(ticket.sale)?.secret ?? this.application.ticketSecrets(ticket).at(-1) ?? null;
-  }
-
-  /** Returns what this kiosk knows of a request id, from its pending requests, its ledger and the log. */
-  lookUp(id: RequestId): KnownRequest {
-    return lookUp(id, this.shop, this.escrow.ledger, this.requests.get(id) ?? null);
-  }
-
-  /** Returns the result that a command gets without being executed, or null. The ledger's comes first, because its client was told that one. */
-  findResult(command: Command): CommandResult | null {
-    return this.escrow.ledger.findKnownResult(command) ?? this.shop.findKnownResult(command);
-  }
-
-  /** Reports whether a `cancel` for this request is in flight from this kiosk. */
-  isBeingCancelled(id: RequestId): boolean {
-    return this.requests.isBeingCancelled(id);
-  }
-
-  /** The time that the site agrees on, in ms since 1970. */
-  get siteTime(): number {
-    return this.statuses.clusterTime.now;
-  }
-
-  /** Whether `siteTime` may be wrong; see `ClusterTime.isInDoubt`. */
-  get isTimeInDoubt(): boolean {
-    return this.statuses.clusterTime.isInDoubt;
-  }
-
-  /** Whether this kiosk can reach a leader that accepts commands. This is a cheaper equivalent of `view().canPropose`. */
-  get canPropose(): boolean {
-    return this.replica.canPropose;
-  }
-
-  /** Why this kiosk must not take any command, apart from network problems; null if there is no reason. */
-  get problem(): LocalizedMessage | null {
-    return this.guard.problem;
-  }
-
-  /** Why this kiosk sells nothing, although its log may go on: another log is in sight. It is null if none is. */
-  get otherLog(): LocalizedMessage | null {
-    return this.guard.otherLog;
-  }
-
-  /** Whether this kiosk has no `problem`, reaches a leader, and sees the log make progress. */
-  get isOnline(): boolean {
-    return this.problem === null && this.progress.isOnline;
-  }
-
-  /**
-   * The site's time up to which this kiosk is sure to have the log, in ms since 1970. If it has not been online since it started, that is
-   * the time of its last entry.
-   */
-  get logAsOf(): number {
-    return Math.max(this.onlineAt, this.shop.now);
-  }
-
-  /** Whether a gate must wait for the log instead of deciding by its own copy; see `ProgressMonitor`. */
-  get isLogOutdated(): boolean {
-    return !this.stopped && this.progress.isLogOutdated;
-  }
-
-  /** Whether this kiosk has just started or slept, and still looks for a leader. That takes at most CUT_OFF_MS. */
-  get isConnecting(): boolean {
-    return this.progress.isConnecting;
-  }
-
-  /** How far the machine's clock is ahead of `siteTime` if a clerk has to say which is right, and otherwise null. */
-  get clockJumpMs(): Millis | null {
-    return this.statuses.clusterTime.jumpMs;
-  }
-
-  /** The time until the next tick. The interval is longer while the site is idle. */
-  get tickMs(): Millis {
-    return this.replica.tickMs;
-  }
-
-  estimateRoundTrip(kiosk: KioskId): RoundTripEstimate {
-    return this.replica.peers.estimateRoundTrip(kiosk);
-  }
-
-  /** Reports whether a link seems dead. An accused kiosk answers no ping, and would lose its vote if its link were replaced for that. */
-  isSilent(kiosk: KioskId): boolean {
-    return this.replica.peers.isSilent(kiosk) && !this.accusations.isAccused && !this.statuses.get(kiosk)?.isAccused;
-  }
-
-  /** The parts of the replica that an observer may read. Unlike `view`, they are cheap enough to read after every step. */
-  get paxos(): Pick<Replica<Shop>, 'roleKind' | 'promised' | 'commitIndex' | 'lastNamedSlot' | 'listEntries' | 'configurations' | 'peers'> {
-    return this.replica;
-  }
-
-  view(now: Millis): EngineView {
-    return buildEngineView(this.deps, this.requests.listUndecided(), now);
-  }
-
-  /**
-   * Applies the undecided entries to a copy of the state, because a recovery would commit them. One of them may have stopped the other kiosks.
-   * @throws AppError if an entry can't be applied, or if this kiosk is accused, and may set its data aside in a moment
-   */
-  rehearseRecovery(): void {
-    if (this.accusations.isAccused) throw appError('recover_while_comparing');
-    const entries = this.replica.listEntries(this.application.applied + 1);
-    if (entries.length === 0) return;
-    const copy = new ShopState(this.application.snapshot());
-    for (const { slot, value } of entries) {
-      while (copy.applied < slot - 1) copy.apply(copy.applied + 1, NO_OP);
-      applyOrExplain(copy, slot, value);
-    }
-  }
-
-  /** Returns the votes that this kiosk has seen from a peer. They are sent in the handshake, so that the peer can detect lost votes. */
-  observedVotes(kiosk: KioskId): ReturnType<Replica<Shop>['observedVotes']> {
-    return this.replica.observedVotes(kiosk);
+    const finished = this.peers.finishStep(effects, this.stopped);
+    this.selling = assessSelling(this.guard, this.progress, this.escrow.offlineHandler);
+    return finished;
   }
 
   /** Routes an event to its handler. Once the engine has stopped, only `request`, `read` and `halt` events are still handled. */
@@ -449,8 +314,9 @@ export class Engine {
     if (isTick) {
       guard.tick();
       requests.tick({ hasProblem: guard.problem !== null, isStalled: progress.isStalled, isElecting: replica.isElecting });
-      this.reads.tick(this.isOnline);
-      if (this.isOnline && !this.isLogOutdated) this.onlineAt = this.siteTime;
+      const isOnline = guard.problem === null && progress.isOnline;
+      this.reads.tick(isOnline);
+      if (isOnline && !this.isLogOutdated) this.onlineAt = this.siteTime;
       this.reconciler.tick();
     }
     if (this.inputs.length > 0) this.advance(false);
@@ -594,15 +460,6 @@ export class Engine {
     // Another kiosk's snapshot is installed only once it is saved. Otherwise this kiosk could answer for slots that a crash takes from it.
     this.activeSave = { snapshot, installs: toInstall !== null };
     this.effects.push({ type: 'save-snapshot', snapshot });
-  }
-}
-
-/** Applies an entry. @throws AppError if that fails. It names the slot and the remedies, and its `cause` is the original error */
-function applyOrExplain(shop: ShopState, slot: Slot, value: Value): readonly CommandResult[] {
-  try {
-    return shop.apply(slot, value);
-  } catch (cause) {
-    throw Object.assign(appError('entry_failed', slot, (cause as Error).message), { cause });
   }
 }
 

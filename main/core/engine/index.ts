@@ -8,5 +8,6 @@ export type { KnownRequest } from './lookUp';
 export { AUTO_ID_PREFIX, type CommandBody } from './proposals/automatic';
 export { checkAtDoor } from './proposals/door';
 export { NO_MAJORITY_MS } from './proposals/pendingRequests';
+export type { EngineReader, LedgerReader } from './reader';
 export { RIGHTS, type Standing, type Statement } from './trust/rights';
 export { DISK_STALL_MS } from './trust/splitBrainGuard';

@@ -95,7 +95,7 @@ describe('a replacement', () => {
 
   it('is offered for printing at the kiosk that made it, until a page with the new code is confirmed', () => {
     const { office, replace, paper } = openOffice();
-    const list = () => new UnprintedSales({ shop: office.shop, escrow: office, siteTime: 0 }).list();
+    const list = () => new UnprintedSales({ shop: office.shop, ledger: office.ledger, siteTime: 0 }).list();
     for (const op of ['print', 'confirm'] as const) paper(op, { tickets: [11, 12, 13].map(ticket) });
     expect(list()).toEqual([]);
     const issued = office.shop.applied;

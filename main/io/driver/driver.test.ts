@@ -6,6 +6,7 @@ import type { BuyCommand } from '../../../shared/commands/buy';
 import { COMMANDS_VERSION, PAGE_BYTES } from '../../../shared/constants';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 import { type Effect, Engine, type Event, TICK_MS } from '../../core/engine';
+import { exposeParts } from '../../core/engine/testing/parts';
 import type { AppliedEntry } from '../../core/formats/appliedEntry';
 import { commandsIn } from '../../core/formats/values';
 import { fakeKey } from '../../core/tickets/fixtures';
@@ -142,7 +143,7 @@ it.each([
 
 it('a burst of reads does not cost a step each', async () => {
   const { driver } = await bootstrapDriver();
-  const step = vi.spyOn(driver.engine, 'step');
+  const step = vi.spyOn(driver.engine as Engine, 'step');
   expect(await Promise.all(Array.from({ length: 100 }, () => driver.confirm()))).toEqual(Array(100).fill(true));
   expect(step).toHaveBeenCalledTimes(1);
 });
@@ -164,7 +165,7 @@ it('a fence that cannot be written fails the kiosk', async () => {
   driver.dispatch({ type: 'replaced', by: 2 });
   await driver.flushFences();
   expect(faults).toHaveLength(1);
-  expect([driver.engine.fences.isFenced, driver.engine.fences.reason]).toEqual([true, null]);
+  expect([exposeParts(driver.engine).fences.isFenced, driver.engine.findFenceReason()]).toEqual([true, null]);
 });
 
 /** Creates a driver with a fake engine that returns `effects` at the first tick and nothing afterwards. */

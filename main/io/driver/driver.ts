@@ -4,7 +4,7 @@ import type { Command } from '../../../shared/commands';
 import type { FencesByKind } from '../../../shared/domain/fences';
 import type { RequestId } from '../../../shared/domain/ids';
 import { describeError, type LocalizedMessage } from '../../../shared/i18n/messages';
-import { type Effect, type Engine, type EngineView, type Event, type Outcome, TICK_MS } from '../../core/engine';
+import { type Effect, type Engine, type EngineReader, type EngineView, type Event, type Outcome, TICK_MS } from '../../core/engine';
 import type { Message } from '../../core/formats/messages';
 import { withTimeout } from '../../lib/timeout';
 import type { History } from '../history/history';
@@ -37,6 +37,8 @@ export interface DriverListener {
 
 /** Runs the engine on a real clock, disk and network, and turns its responses into promises. */
 export class Driver {
+  /** The engine as everybody else sees it, without `step`. */
+  readonly engine: EngineReader;
   /** The callbacks of pending requests, keyed by handle. */
   private readonly requests = new Map<number, (outcome: Outcome) => void>();
   /** The callbacks of pending reads, keyed by id. */
@@ -59,13 +61,14 @@ export class Driver {
   private hasCrashed = false;
 
   constructor(
-    readonly engine: Engine,
+    private readonly machine: Engine,
     private readonly store: Pick<Store, 'append' | 'checkpoint' | 'appendToLedger' | 'saveSnapshot'>,
     private readonly history: Pick<History, 'flush' | 'readHash'>,
     private readonly listener: DriverListener,
     private readonly slowMotion?: Pick<SlowMotion, 'now' | 'isOn'>,
   ) {
-    this.tickMs = engine.tickMs;
+    this.engine = machine;
+    this.tickMs = machine.tickMs;
     this.tickTimer = this.startTickTimer();
   }
 
@@ -204,7 +207,7 @@ export class Driver {
     this.isStepping = true;
     try {
       for (let nextEvents = this.queue.shift(); nextEvents !== undefined; nextEvents = this.queue.shift())
-        for (const effect of this.engine.step(this.now(), ...nextEvents)) this.execute(effect);
+        for (const effect of this.machine.step(this.now(), ...nextEvents)) this.execute(effect);
     } catch (error) {
       this.hasCrashed = true;
       this.stop();

@@ -5,7 +5,7 @@ import { PROTOCOL_VERSION } from '../../../shared/constants';
 import type { MeshIncident } from '../../../shared/domain/incidents';
 import type { KioskSpec } from '../../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
-import type { Engine } from '../../core/engine';
+import type { EngineReader } from '../../core/engine';
 import { areOtherLogs, type Hello, INCARNATIONS_MAX, type Message } from '../../core/formats/messages';
 import { commandsIn, type Member, type Value } from '../../core/formats/values';
 import { APP_VERSION } from '../../lib/version';
@@ -36,7 +36,7 @@ export interface LinksDeps {
   readonly siteFolder: string;
   readonly files: SiteFiles;
   readonly history: History;
-  readonly engine: Engine;
+  readonly engine: EngineReader;
   readonly driver: Driver;
   readonly slowMotion: SlowMotion;
   /** Called when a kiosk's report has changed, or this kiosk is told that it runs twice. */
@@ -136,8 +136,8 @@ export class Links {
       buildDynamicHello: (to) => this.buildDynamicHello(to),
       findLinkRefusal: (hello) => this.findLinkRefusal(hello),
       isUnpluggedFrom: (kiosk) => this.isUnpluggedFrom(kiosk),
-      believes: (kiosk, type) => engine.peers.believes(kiosk, type),
-      getLogStatus: () => engine.guard.logStatus,
+      believes: (kiosk, type) => engine.trust.believes(kiosk, type),
+      getLogStatus: () => engine.logStatus,
       // The call is deferred, because the mesh is in the middle of a handshake.
       onGreeting: (link, greeting) => void setImmediate(() => driver.dispatch({ type: 'greeting', link, greeting })),
       onPairing: (socket, peer, onAuthenticated) => this.onPairing(socket, peer, onAuthenticated),
@@ -184,8 +184,8 @@ export class Links {
   get linkError(): LocalizedMessage | null {
     const { engine, self } = this.deps;
     const doubled = this.hasDuplicateId ? localized('runs_twice', self.id) : null;
-    const shutOut = engine.guard.isShutOut ? localized('shut_out') : null;
-    return engine.fences.reason ?? doubled ?? shutOut ?? this.describeUnplugged() ?? this.mesh?.linkError ?? null;
+    const shutOut = engine.isShutOut ? localized('shut_out') : null;
+    return engine.findFenceReason() ?? doubled ?? shutOut ?? this.describeUnplugged() ?? this.mesh?.linkError ?? null;
   }
 
   private describeUnplugged(): LocalizedMessage | null {
@@ -200,7 +200,7 @@ export class Links {
   }
 
   send(to: KioskId, message: Message): void {
-    if (this.deps.engine.peers.mayTell(to, message.t) && this.mesh?.send(to, message)) this.trace.onSent(to, message);
+    if (this.deps.engine.trust.mayTell(to, message.t) && this.mesh?.send(to, message)) this.trace.onSent(to, message);
   }
 
   relink(): void {
@@ -286,7 +286,7 @@ export class Links {
     if (this.hasFailed) return;
     this.trace.onReceived(from.node, message);
     // A forwarded `add` command carries the address of the new kiosk, which the leader needs to dial it.
-    for (const command of message.t === 'forward' ? engine.peers.listProvedCommands(from.node, message) : []) {
+    for (const command of message.t === 'forward' ? engine.trust.listProvedCommands(from.node, message) : []) {
       const address = this.findAddress(command);
       if (address !== null) this.addresses.addUnverified(address);
     }
@@ -302,9 +302,9 @@ export class Links {
 
   /** A kiosk that dials sends its hello before it knows whether the peer may link, so each part is left out unless the peer may be told. */
   private buildDynamicHello(to: KioskId): DynamicHello {
-    const { peers, guard } = this.deps.engine;
+    const { trust: peers, logStatus } = this.deps.engine;
     return {
-      log: guard.logStatus.log,
+      log: logStatus.log,
       ...(peers.mayTell(to, 'epochs') ? peers.epochs : { applied: 0, epochs: [] }),
       remembers: peers.mayTell(to, 'remembered-votes') ? this.deps.engine.observedVotes(to).slice(-INCARNATIONS_MAX) : [],
     };
@@ -313,19 +313,19 @@ export class Links {
   private findLinkRefusal(hello: Hello): LinkRefusal | null {
     const { self, engine } = this.deps;
     const { kiosk } = hello;
-    if (areOtherLogs(hello, engine.guard.logStatus))
+    if (areOtherLogs(hello, engine.logStatus))
       return { reason: 'other-log', message: `since a recovery, kiosks ${kiosk} and ${self.id} have different logs of the site` };
     // The mesh has checked the peer's key, so it is this kiosk's own that is revoked.
-    if (!engine.peers.believes(kiosk, 'hello', hello))
+    if (!engine.trust.believes(kiosk, 'hello', hello))
       return { reason: 'retired', message: `kiosk ${self.id} no longer belongs to the site` };
-    if (!engine.peers.isReplaced(toIdentity(hello))) return this.refuseDuplicate(hello);
+    if (!engine.trust.isReplaced(toIdentity(hello))) return this.refuseDuplicate(hello);
     const message = `the site has gone on with another copy of kiosk ${kiosk}: start over on that machine`;
-    return { reason: 'replaced', message, ...(engine.peers.mayTell(kiosk, 'refusal', hello) && { isReplaced: true }) };
+    return { reason: 'replaced', message, ...(engine.trust.mayTell(kiosk, 'refusal', hello) && { isReplaced: true }) };
   }
 
   private onRefusedBy(kiosk: KioskId, { isReplaced, isDouble }: RefusalNotice): void {
     const { engine, driver, onChange } = this.deps;
-    if (!engine.peers.believes(kiosk, 'refusal')) return;
+    if (!engine.trust.believes(kiosk, 'refusal')) return;
     if (isReplaced) driver.dispatch({ type: 'replaced', by: kiosk });
     if (isDouble) {
       this.hasDuplicateId = true;

@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events';
 import { type Ballot, compareBallots, formatBallot, isSameBallot, type KioskId, type Slot } from '../../../shared/ballot';
 import type { ChosenEvent, LinkEvent, MessageType, RoleEvent, SlotRange, TracedSlot, TraceEvent } from '../../../shared/commands/trace';
 import { ELECTION_EVENTS_MAX, RECENT_EVENTS_MAX, SHOWN_SLOTS } from '../../../shared/commands/traceEvents';
-import type { Engine } from '../../core/engine';
+import type { EngineReader } from '../../core/engine';
 import type { JournalRecord } from '../../core/formats/journal';
 import type { Message } from '../../core/formats/messages';
 import type { Value } from '../../core/formats/values';
@@ -101,7 +101,7 @@ export class Trace extends EventEmitter<{ change: [] }> {
 
   constructor(
     private readonly self: KioskId,
-    private readonly paxos: Engine['paxos'],
+    private readonly paxos: EngineReader['paxos'],
   ) {
     super();
     this.commitIndex = paxos.commitIndex;

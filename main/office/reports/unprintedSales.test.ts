@@ -9,7 +9,7 @@ import { UnprintedSales } from './unprintedSales';
 
 function openSite() {
   const ledger: Ledger = new Ledger(() => engine.shop, []);
-  const engine = { shop: bootstrapSite(event('match', 100_000), event('gala', 10)), escrow: { ledger }, siteTime: 0 };
+  const engine = { shop: bootstrapSite(event('match', 100_000), event('gala', 10)), ledger, siteTime: 0 };
   const index = new UnprintedSales(engine);
   /** Applies a command in a slot of its own, and returns the id that a sale has there. */
   const apply = (fields: object) => {
@@ -48,7 +48,7 @@ describe('unprinted sales', () => {
 
   it.each(['in the log', 'offline'])('leave out tickets that are checked in %s, until that is undone or they admit again', (where) => {
     const { engine, apply, sell, listSales } = openSite();
-    const [sale, { ledger }] = [sell(1), engine.escrow];
+    const [sale, { ledger }] = [sell(1), engine];
     const isListed = () => {
       expect(listUnprintedTickets(ledger.view(sale)!).length > 0).toBe(listSales().includes(sale));
       return listSales().includes(sale);

@@ -2,7 +2,7 @@ import type { SaleRef } from '../../../shared/api/service';
 import type { KioskId } from '../../../shared/ballot';
 import { MAX_LISTED_UNPRINTED_SALES } from '../../../shared/constants';
 import { isOver } from '../../../shared/domain/eventTimes';
-import type { Engine } from '../../core/engine';
+import type { EngineReader } from '../../core/engine';
 import { formatSaleId, needsPrinting, type ShopState } from '../../core/tickets';
 
 /** How many of the latest sales are scanned when the index is built. Older ones are skipped, because unprinted sales are recent. */
@@ -28,7 +28,7 @@ export class UnprintedSales {
   private nextRow = 0;
   private nextReplacement = 0;
 
-  constructor(private readonly engine: Pick<Engine, 'shop' | 'siteTime'> & { readonly escrow: Pick<Engine['escrow'], 'ledger'> }) {}
+  constructor(private readonly engine: Pick<EngineReader, 'shop' | 'siteTime' | 'ledger'>) {}
 
   /** Returns the newest unprinted sales of each kiosk, newest first. The call is cheap, because it reads only indexed and new sales. */
   list(): readonly SaleRef[] {
@@ -51,7 +51,7 @@ export class UnprintedSales {
    * back if one of its tickets is replaced later.
    */
   private findNewest(kiosk: KioskId, rows: number[]) {
-    const { ledger } = this.engine.escrow;
+    const { ledger } = this.engine;
     const sales = [];
     while (rows.length > 0 && sales.length < MAX_LISTED_UNPRINTED_SALES) {
       const sale = this.engine.shop.sales.read(rows.pop()!);
@@ -92,7 +92,7 @@ export class UnprintedSales {
 
   /** Puts back the checked-in sales whose tickets may admit again. */
   private followGates(): void {
-    const [{ scans, inventory }, { ledger }] = [this.engine.shop, this.engine.escrow];
+    const [{ scans, inventory }, { ledger }] = [this.engine.shop, this.engine];
     const entryRules = inventory.pools
       .flatMap(({ spec, revalidation }) => (spec.reentry || revalidation ? [spec.id, spec.reentry, revalidation?.round] : []))
       .join();

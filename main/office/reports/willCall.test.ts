@@ -9,7 +9,7 @@ import { searchWillCall } from './willCall';
 function openSite() {
   const dated = (id: string, day: number) => ({ ...event(id, 9_000), starts: new Date(day * DAY_MS).toISOString() });
   const ledger: Ledger = new Ledger(() => engine.shop, []);
-  const engine = { shop: bootstrapSite(dated('gala', 20), dated('match', 10)), escrow: { ledger }, siteTime: 0 };
+  const engine = { shop: bootstrapSite(dated('gala', 20), dated('match', 10)), ledger, siteTime: 0 };
   const run = (command: PartialCommand) => expect(applyOne(engine.shop, command)).toMatchObject({ ok: true });
   const keep = (pickUp: string | undefined, items = '2 match') => {
     run({ ...buy(`sale-${engine.shop.applied}`, items), secret: 7, pickUp });

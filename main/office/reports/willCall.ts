@@ -2,10 +2,10 @@ import type { WillCallQuery } from '../../../shared/commands/willCall';
 import { isOver, sortByDate } from '../../../shared/domain/eventTimes';
 import { listSpellings, prepareSearch } from '../../../shared/domain/search';
 import type { WillCallPage, WillCallSale } from '../../../shared/domain/willCall';
-import type { Engine } from '../../core/engine';
+import type { EngineReader } from '../../core/engine';
 import { findPickedUp, formatSaleId, type Pool, type Sale, type ShopState } from '../../core/tickets';
 
-export type WillCallDeps = Pick<Engine, 'shop' | 'siteTime'> & { readonly escrow: Pick<Engine['escrow'], 'ledger'> };
+export type WillCallDeps = Pick<EngineReader, 'shop' | 'siteTime' | 'ledger'>;
 
 /** The names of one event's sales that were kept for pick-up, sorted, and the first row of the sales that is still to be read. */
 interface EventNames {
@@ -62,7 +62,7 @@ function listNameSpellings({ pickUp = '', comp }: Sale): string {
 }
 
 /** Returns null if the sale has no valid ticket for this pool, or is listed under another of the `searched` ones. */
-function describeSale(sale: Sale, pool: Pool, searched: readonly Pool[], { escrow: { ledger } }: WillCallDeps): WillCallSale | null {
+function describeSale(sale: Sale, pool: Pool, searched: readonly Pool[], { ledger }: WillCallDeps): WillCallSale | null {
   const ticketPools = sale.items.flatMap((item) => item.tickets.map(() => item.pool));
   const validPools = new Set(ticketPools.filter((_, index) => !sale.returned[index]));
   const candidates = searched.filter((other) => validPools.has(other));

@@ -5,7 +5,7 @@ import type { CommandBase } from '../../../shared/commands';
 import type { ClerkCommand } from '../../../shared/commands/clerk';
 import type { PinHash } from '../../../shared/domain/clerks';
 import { AppError, appError } from '../../../shared/i18n/messages';
-import type { Engine } from '../../core/engine';
+import type { EngineReader } from '../../core/engine';
 import { checkResetCode } from '../../core/tickets';
 import type { Driver } from '../../io/driver/driver';
 import { hashResetCode } from '../../io/site/backupCode';
@@ -14,7 +14,7 @@ import { hashPin } from './pins';
 const RETRY_MS = 500;
 
 interface PinResetDeps {
-  readonly engine: Pick<Engine, 'shop'>;
+  readonly engine: Pick<EngineReader, 'shop'>;
   readonly driver: Pick<Driver, 'confirm'>;
   readonly submitter: { buildBaseFields(request: { clerk: string }): CommandBase; submit(command: ClerkCommand): Promise<Response> };
   readonly log: (line: string) => void;

@@ -13,7 +13,7 @@ import { hasTakenPlace } from '../../../shared/domain/eventTimes';
 import { type ShiftView, toShiftHeader } from '../../../shared/domain/shifts';
 import { hasCash } from '../../../shared/domain/takings';
 import { AppError, appError, type MessageFields, messageFields } from '../../../shared/i18n/messages';
-import type { Engine } from '../../core/engine';
+import type { EngineReader } from '../../core/engine';
 import type { Driver } from '../../io/driver/driver';
 import type { ViewFeed } from '../status/viewFeed';
 import type { PinGuard } from './pinGuard';
@@ -29,7 +29,7 @@ const OVERDRAFT_ATTEMPTS_MAX = 2;
 export interface ClerkSessionDeps {
   readonly kiosk: KioskId;
   readonly isDemo: boolean;
-  readonly engine: Pick<Engine, 'shop' | 'findOpenShift' | 'siteTime' | 'isTimeInDoubt'>;
+  readonly engine: Pick<EngineReader, 'shop' | 'findOpenShift' | 'siteTime' | 'isTimeInDoubt'>;
   readonly driver: Pick<Driver, 'confirm'>;
   readonly pins: Pick<PinGuard, 'check'>;
   readonly pinReset: Pick<PinReset, 'findPendingPin'>;

@@ -7,9 +7,9 @@ import { checkCurrency, Status } from './status';
 it('reports that it does not sell if it reaches the leader but is blocked', () => {
   const announce = vi.fn();
   const ledger = { unreportedSales: () => [], unreportedCommands: () => [] };
-  const blocked = { canPropose: true, isOnline: true, otherLog: localized('other_log_sells', 2) };
+  const blocked = { canPropose: true, isOnline: true, sellingMode: 'barred', otherLog: localized('other_log_sells', 2) };
   const deps = {
-    engine: { ...blocked, shop: new ShopState(), escrow: { ledger }, config: { dataFolder: '.' } },
+    engine: { ...blocked, shop: new ShopState(), ledger, config: { dataFolder: '.' } },
     driver: { now: () => 0, view: () => ({ clockOffMs: 0, diskDelayMs: 0, members: [] }) },
     files: { site: VENUE_SETTINGS },
     history: { firstSlot: 1 },
@@ -35,10 +35,9 @@ it('warns of a missing link once it has been missing for ten seconds without a b
     shop: new ShopState(),
     config: {},
     otherLog: null,
-    escrow: { lostReserve: null },
-    peers: { dissenters: [] },
-    guard: {},
-    fences: { reasonFor: () => null },
+    lostReserve: null,
+    trust: { dissenters: [] },
+    findFenceReason: () => null,
   };
   const deps = {
     self: { id: 1 },

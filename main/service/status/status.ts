@@ -14,7 +14,7 @@ import { formatClockTime } from '../../../shared/i18n/formatters';
 import { describeError, type LocalizedMessage, localized, toEnglish } from '../../../shared/i18n/messages';
 import { REMEDIES } from '../../../shared/readiness/remedies';
 import { listDependentKiosks } from '../../../shared/readiness/switchOff';
-import { DISK_STALL_MS, type Engine } from '../../core/engine';
+import { DISK_STALL_MS, type EngineReader } from '../../core/engine';
 import { isListExpired } from '../../core/tickets';
 import type { Driver } from '../../io/driver/driver';
 import type { Links } from '../../io/driver/links';
@@ -55,7 +55,7 @@ export interface StatusDeps {
   readonly self: KioskSpec;
   readonly files: SiteFiles;
   readonly history: History;
-  readonly engine: Engine;
+  readonly engine: EngineReader;
   readonly driver: Driver;
   readonly links: Links;
   readonly backups: Pick<AutomaticBackups, 'state'>;
@@ -85,7 +85,7 @@ export class Status {
   private readonly faultSeenAt = new Map<string, number>();
   /** The members that other kiosks can reach but this one can't, each with the time when that was first noticed. */
   private unlinkedSince = new Map<KioskId, number>();
-  /** The selling mode after the last engine step. */
+  /** Where a command went after the last engine step: to the log, to the ledger, or nowhere. */
   private mode: 'online' | 'offline' | 'waiting' = 'waiting';
   /** Until this time the screen shows "starting" instead of a lost connection. It is set to 0 as soon as the kiosk can sell. */
   private startingUntil = Number.POSITIVE_INFINITY;
@@ -122,7 +122,7 @@ export class Status {
   onStep(): void {
     const { engine, feed } = this.deps;
     if (engine.canPropose) this.startingUntil = 0;
-    const mode = engine.isOnline ? 'online' : engine.escrow.offlineHandler.isSellingOffline ? 'offline' : 'waiting';
+    const mode = engine.isOnline ? 'online' : engine.sellingMode === 'offline' ? 'offline' : 'waiting';
     if (mode === this.mode) feed.scheduleUpdate();
     else {
       this.announce();
@@ -149,14 +149,14 @@ export class Status {
     const { self, history, engine, driver, links } = this.deps;
     const { clockOffMs, clockDispute, diskDelayMs, members } = driver.view();
     const { reserves, now } = engine.shop;
-    const { ledger } = engine.escrow;
+    const { ledger } = engine;
     const { target, lastGoodAt, error, isOnOwnDisk } = this.deps.backups.state;
     const isDiskStalled = diskDelayMs > DISK_STALL_MS || findStalledWrite(WRITE_STALLED_MS) !== null;
     links.reports.announce({
       version: APP_VERSION,
       awaitsRestart: this.requests.updater.view().installed !== null,
       oldPackage: this.requests.updater.oldPackage,
-      isSelling: engine.isOnline && engine.otherLog === null,
+      isSelling: engine.sellingMode === 'online',
       hasHistory: history.firstSlot <= 1,
       clockOffMs: Math.round(clockOffMs / MINUTE_MS) * MINUTE_MS,
       isClockInDoubt: clockDispute?.wrong.length === 0,
@@ -184,8 +184,8 @@ export class Status {
     this.faultFilter.observe(faults, linked, now);
     this.unlinkedSince = new Map(this.listUnlinkedKiosks().map((id) => [id, this.unlinkedSince.get(id) ?? now]));
     void this.loadRecoveryTime();
-    const { peers, isOnline } = this.deps.engine;
-    this.lastDissenters = [...new Set([...(isOnline ? [] : this.lastDissenters), ...peers.dissenters])].sort((a, b) => a - b);
+    const { trust, isOnline } = this.deps.engine;
+    this.lastDissenters = [...new Set([...(isOnline ? [] : this.lastDissenters), ...trust.dissenters])].sort((a, b) => a - b);
     const [worthWarning, warnings] = [this.listFaults(), this.listWarnings()];
     this.troubles = {
       slowLinks: worthWarning.flatMap(({ kiosk, kind }) => (kind === 'link' ? kiosk : [])),
@@ -223,14 +223,14 @@ export class Status {
       roster: engine.shop.roster,
       reports: links.reports,
       msSinceHeard: (kiosk) => links.msSinceHeard(kiosk),
-      fence: engine.fences.reasonFor('revoked'),
+      fence: engine.findFenceReason('revoked'),
       isReplaced: engine.shop.isReplaced(engine.config.self),
       // A spare of the site file has no log until it first meets the others, and has not lost one.
       isPaired: (files.keyring.log !== null || engine.shop.applied === 0) && !files.site.members.includes(self.id),
-      keys: engine.keys,
+      keys: engine,
       linkError: links.linkError,
-      hearsStrangers: engine.guard.hearsStrangers,
-      dissenters: engine.peers.dissenters,
+      hearsStrangers: engine.hearsStrangers,
+      dissenters: engine.trust.dissenters,
       formerDissenters: this.formerDissenters,
       problem: engine.problem,
       otherLog: this.describeOtherLog(),
@@ -241,9 +241,7 @@ export class Status {
       clockJumpMs: clockJumpMs && Math.round(clockJumpMs / MINUTE_MS) * MINUTE_MS,
       isLogOutdated: engine.isLogOutdated,
       isGateBarred:
-        cluster.role === 'faulty' ||
-        cluster.role === 'removed' ||
-        (!engine.isOnline && (!engine.guard.mayWorkOffline || cluster.applied === 0)),
+        cluster.role === 'faulty' || cluster.role === 'removed' || (!engine.isOnline && (!engine.mayWorkOffline || cluster.applied === 0)),
       events: engine.shop.events(),
       packages: [...engine.shop.packages.values()],
       lists: listGuestLists(this.deps),
@@ -257,7 +255,7 @@ export class Status {
       incidents: this.deps.incidents.view(),
       reserves: listReserves(driver),
       heldBack: listHeldBack(engine.shop),
-      reserve: this.requests.oldLedgers.addToView(engine.escrow.view()),
+      reserve: this.requests.oldLedgers.addToView(engine.viewReserve()),
       backup: this.deps.backups.state,
       isUnplugged: links.unplugged === 'all' || links.unplugged.length > 0,
       isSlowMotion: links.isSlowMotion,
@@ -268,7 +266,7 @@ export class Status {
   /** The kiosks whose logs have differed, while this one has not been online since. After a restart, only a fence tells. */
   private get formerDissenters(): readonly KioskId[] {
     const { engine, files } = this.deps;
-    const fenced = (engine.fences.reasonFor('states_differ')?.values[1] ?? []) as readonly KioskId[];
+    const fenced = (engine.findFenceReason('states_differ')?.values[1] ?? []) as readonly KioskId[];
     const kiosks = this.lastDissenters.length > 0 ? this.lastDissenters : fenced;
     return engine.isOnline ? [] : kiosks.filter((kiosk) => files.keyring.stateOf(kiosk) === 'known');
   }
@@ -352,8 +350,8 @@ export class Status {
 
   private listWarnings(): readonly LocalizedMessage[] {
     const { files, engine, driver } = this.deps;
-    const { lostReserve } = engine.escrow;
-    const { dissenters } = engine.peers;
+    const { lostReserve } = engine;
+    const { dissenters } = engine.trust;
     const { timeZone } = getVenueSettings(this.deps);
     const stalledFile = findStalledWrite(WRITE_STALLED_MS);
     const reserves = listReserves(driver);
@@ -377,7 +375,7 @@ export class Status {
         findLostHoldsWarning(engine.shop),
         isTimeZone(timeZone) ? null : localized('time_zone_unknown', timeZone),
         checkCurrency(files.site, engine.shop.venueSettings),
-        engine.guard.hearsStrangers ? localized('strangers_sell') : null,
+        engine.hearsStrangers ? localized('strangers_sell') : null,
       ]
         .filter((warning) => warning !== null)
         // While two logs are in sight, the one remedy is to keep one of them.

@@ -6,7 +6,7 @@ import { listKiosksIn } from '../../../shared/domain/keys';
 import type { KioskSpec } from '../../../shared/domain/site';
 import { formatNotSelling, type LocalizedMessage, localized, toEnglish } from '../../../shared/i18n/messages';
 import { findRemedy, REMEDIES } from '../../../shared/readiness/remedies';
-import type { Engine, EngineView } from '../../core/engine';
+import type { EngineReader, EngineView } from '../../core/engine';
 import type { Member } from '../../core/formats/values';
 import type { ShopState } from '../../core/tickets';
 import type { KioskReports } from '../../io/driver/kioskReports';
@@ -35,7 +35,7 @@ export interface ViewSources {
   readonly isInJoinGrace: boolean;
   /** Whether this kiosk came to a site that was already running. */
   readonly isPaired: boolean;
-  readonly keys: Pick<Engine['keys'], 'listVotersWithoutKey'>;
+  readonly keys: Pick<EngineReader, 'listVotersWithoutKey'>;
   /** What a peer has said if this kiosk was retired, stolen or replaced. */
   readonly fence: LocalizedMessage | null;
   /** Whether the log has given this kiosk's vote to another incarnation. */

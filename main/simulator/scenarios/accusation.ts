@@ -12,7 +12,7 @@ function accuse(site: Site, accused: number, accuser: number): void {
   const observedVote = { ...kiosk.identity, ballot: { round: 99, priority: 0, ...peer.identity }, slot: 1 };
   site.checker.onDataLoss(kiosk);
   kiosk.input({ type: 'disconnected', node: accuser });
-  kiosk.input({ type: 'connected', peer: { ...peer.member, observedVote }, epochs: peer.engine!.peers.epochs });
+  kiosk.input({ type: 'connected', peer: { ...peer.member, observedVote }, epochs: peer.engine!.trust.epochs });
 }
 
 function expectLostVote(site: Site, accused: number): void {

@@ -3,6 +3,7 @@ import { ZERO_BALLOT } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
 import type { CommandBody } from '../../core/engine';
 import { CUT_OFF_MS } from '../../core/engine/health/progress';
+import { exposeParts } from '../../core/engine/testing/parts';
 import { FREE_EPOCHS } from '../../core/formats/epochs';
 import type { Message } from '../../core/formats/messages';
 import { commandsIn, type Value } from '../../core/formats/values';
@@ -59,8 +60,8 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
     attack.givePages([toBatch(asThief(attack, { op: 'stolen', kiosks: [2, 3, 4] }))]);
     site.heal();
     site.run(5_000);
-    expect(site.kiosk(1).engine!.peers.standing(ABSENT)).toBe('diverged');
-    expect([site.kiosk(3).engine!.fences.isFenced, attack.kiosk.engine!.guard.isShutOut]).toEqual([false, true]);
+    expect(site.kiosk(1).engine!.trust.standing(ABSENT)).toBe('diverged');
+    expect([exposeParts(site.kiosk(3).engine!).fences.isFenced, attack.kiosk.engine!.isShutOut]).toEqual([false, true]);
   });
 
   it('passes no false theft on, even after it has lost its data', () => passOnFalseTheft(key));
@@ -101,7 +102,7 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
       const { site, self } = attack;
       const { ballot } = site.view(1);
       // He keeps it from catching up, by answering its heartbeats and offering a snapshot that he never sends.
-      const situation = { self, members: [1], commitIndex: 1, round: 0, epochs: attack.kiosk.engine!.peers.epochs };
+      const situation = { self, members: [1], commitIndex: 1, round: 0, epochs: attack.kiosk.engine!.trust.epochs };
       const status = { ...listAttacks(situation).pong[0]!.status, claims: false, serves: false };
       site.onSent = (from, to, message) => {
         if (from === ABSENT && to === self.node && message.t === 'ping')
@@ -129,8 +130,8 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
   it('stops nobody with its state or its version while it is behind', () => {
     const { site, kiosk } = open();
     const leader = site.kiosk(site.leader()!);
-    const { peers } = leader.engine!;
-    const { epochs } = kiosk.engine!.peers;
+    const { peers } = exposeParts(leader.engine!);
+    const { epochs } = kiosk.engine!.trust;
     const situation = { self: kiosk.identity, members: [1], commitIndex: 1, round: 0, epochs };
     const pong = listAttacks(situation).pong[0]!;
     const status = { ...pong.status, promised: ZERO_BALLOT, commitIndex: 1 };
@@ -194,7 +195,7 @@ describe.each(['retired', 'stolen'] as const)('a kiosk that has missed the news 
       const shop = new ShopState();
       for (const value of values) shop.apply(shop.applied + 1, value);
       attack.link();
-      const epochs = claimToBeAhead(site.kiosk(1).engine!.peers.epochs);
+      const epochs = claimToBeAhead(site.kiosk(1).engine!.trust.epochs);
       attack.send({ t: 'epochs', ...epochs, savedKeyCount: 0, hasLeader: true, wantsResponse: false });
       if (means === 'pages') attack.givePages(values.slice(kiosk.shop.applied));
       else attack.giveSnapshot(shop);
@@ -228,7 +229,7 @@ it.each([
   const thief = site.kiosk(3).identity;
   const say = (message: Message) => site.runLater(1, () => victim.input({ type: 'message', from: thief, message }));
   const { commitIndex } = site.view(2);
-  const situation = { self: thief, members: [1], commitIndex, round: 50, epochs: victim.engine!.peers.epochs };
+  const situation = { self: thief, members: [1], commitIndex, round: 50, epochs: victim.engine!.trust.epochs };
   const { status } = listAttacks(situation).pong[0]!;
   site.onSent = (from, to, message) => {
     if (from !== 2 || to !== 3) return;
@@ -291,7 +292,7 @@ it('an emptied kiosk goes by its keyring while it replays the log from before a 
   const standings = new Set<string>();
   site.crash(4);
   site.wipe(4, true);
-  site.onApplied = (kiosk) => kiosk === 4 && standings.add(site.kiosk(4).engine!.peers.standing(KEYS.retired));
+  site.onApplied = (kiosk) => kiosk === 4 && standings.add(site.kiosk(4).engine!.trust.standing(KEYS.retired));
   site.start(4);
   sell(site, 4);
   expect([...standings]).toEqual(['revoked']);
@@ -304,7 +305,7 @@ it.each([1, 2].flatMap((at) => [3, 6].map((kiosk) => [at, kiosk] as const)))(
     execute(site, at, { op: 'change', change: { kind: 'retire', kiosk } });
     site.run(50);
     restartOffline(site, at);
-    expect(site.kiosk(at).engine!.peers.standing(kiosk)).toBe('revoked');
+    expect(site.kiosk(at).engine!.trust.standing(kiosk)).toBe('revoked');
   },
 );
 
@@ -317,7 +318,14 @@ it('a member that uses up the epochs leaves a site that can still revoke keys, a
   for (const kiosk of site.kiosks.values()) {
     const { applied } = kiosk.shop;
     for (const { identity: from } of site.kiosks.values())
-      kiosk.engine!.peers.receive(from, { t: 'epochs', applied, epochs, savedKeyCount: 5, hasLeader: true, wantsResponse: false });
+      exposeParts(kiosk.engine!).peers.receive(from, {
+        t: 'epochs',
+        applied,
+        epochs,
+        savedKeyCount: 5,
+        hasLeader: true,
+        wantsResponse: false,
+      });
     kiosk.shop.epochs = epochs;
   }
   const refusal = { ok: false, said: { code: 'too_many_changes' } };
@@ -474,12 +482,12 @@ it('a kiosk refuses a snapshot that has another kiosk without another epoch, eve
   sell(site, 2);
   const { shop, engine } = site.kiosk(2);
   const state = new ShopState(shop.snapshot());
-  expect([state.epochs, engine!.peers.acceptsSnapshot(state, 3)]).toEqual([[], true]);
+  expect([state.epochs, exposeParts(engine!).peers.acceptsSnapshot(state, 3)]).toEqual([[], true]);
   const body = { op: 'enrol', ...fakeEnrolment(99, 'own', 3) } as const;
   state.apply(state.applied + 1, toBatch({ ...body, requestId: FORGED, kiosk: 3, clerk: 'operator', issued: state.applied, at: 0 }));
   expect(state.roster.get(99)).toBeDefined();
   state.epochs = [];
-  expect(engine!.peers.acceptsSnapshot(state, 3)).toBe(false);
+  expect(exposeParts(engine!).peers.acceptsSnapshot(state, 3)).toBe(false);
 });
 
 it('a kiosk that has missed a theft takes no recovery from the thief, because it would then stop the others by reporting another log', () => {

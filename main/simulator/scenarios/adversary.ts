@@ -85,7 +85,7 @@ export class Attack {
     const { kiosk, self } = this;
     const observedVote = claimsVotes ? { ...kiosk.identity, ballot: { round: 99, priority: 0, ...self }, slot: 99_999 } : null;
     const peer = { ...kiosk.member, ...self, observedVote };
-    kiosk.input({ type: 'connected', peer, epochs: claimToBeAhead(kiosk.engine!.peers.epochs) });
+    kiosk.input({ type: 'connected', peer, epochs: claimToBeAhead(kiosk.engine!.trust.epochs) });
   }
 
   send(message: Message): void {
@@ -126,7 +126,7 @@ export class Attack {
         members: MEMBERS,
         commitIndex,
         round: ballot.round,
-        epochs: claimToBeAhead(this.kiosk.engine!.peers.epochs),
+        epochs: claimToBeAhead(this.kiosk.engine!.trust.epochs),
       });
       if (statement in attacks) for (const message of attacks[statement as Message['t']]) this.send(message);
       else if (statement === 'remembered-votes') this.link({ claimsVotes: true });
@@ -155,7 +155,7 @@ export class Attack {
       sell(site, victim);
       return;
     }
-    const isAdvised = () => kiosk.engine!.guard.isShutOut || kiosk.engine!.guard.hearsStrangers;
+    const isAdvised = () => kiosk.engine!.isShutOut || kiosk.engine!.hearsStrangers;
     expect(mustStartOver() || isAdvised(), 'the victim is told to start over').toBe(true);
     this.hasStartedOver = true;
     site.crash(victim);
@@ -281,7 +281,7 @@ export function endAdditionWithoutLeader(op: 'change' | 'cancel' | 'stolen'): vo
   }
   // The kiosk seems to have caught up.
   const { member, identity } = site.kiosk(4);
-  const { epochs } = leader.engine!.peers;
+  const { epochs } = leader.engine!.trust;
   const situation = { self: identity, members: [1], commitIndex: epochs.applied, round: 0, epochs };
   const attack = listAttacks(situation).pong[0]!;
   const pong = { ...attack, shop: { ...attack.shop!, supports: leader.supports } };

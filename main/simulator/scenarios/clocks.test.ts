@@ -168,7 +168,7 @@ it.each([1, -1])('a cut-off gate whose clock jumps by %i weeks dates its scans a
   expect(gate.engine!.clockJumpMs).not.toBeNull();
   gate.input({ type: 'clock-chosen', right: 'machine' });
   scan(3);
-  const [{ at }] = gate.engine!.escrow.ledger.unreportedCommands() as [Command];
+  const [{ at }] = gate.engine!.ledger.unreportedCommands() as [Command];
   expect(Math.abs(at - before - gate.wallClockErrorMs)).toBeLessThan(60_000);
   reconnect(site);
   expect(Math.abs(gate.engine!.siteTime - before)).toBeLessThan(60_000);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { exposeParts } from '../../core/engine/testing/parts';
 import { type Fork, importLongerFork, LENGTHS, meetFork, meetForkFromBehind, settleForkFromBehind, settleForkWithLiar } from './fork';
 import { awaitResult, SEEDS, sell } from './harness';
 
@@ -13,7 +14,7 @@ describe.each(SEEDS)('a forked log, seed %i', (seed) => {
       const { site, running, sales } = meetFork(seed, { ...fork, length });
       for (const id of fork.forked) expect(site.kiosk(id).stopped).toContain('sold twice');
       for (const sale of sales) expect(awaitResult(site, sale)).toMatchObject({ ok: true });
-      for (const id of running) expect(site.kiosk(id).engine!.fences.isFenced).toBe(false);
+      for (const id of running) expect(exposeParts(site.kiosk(id).engine!).fences.isFenced).toBe(false);
     });
 
     it.each([

@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import { Batcher } from '../../core/engine/proposals/batcher';
+import { exposeParts } from '../../core/engine/testing/parts';
 import type { Value } from '../../core/formats/values';
 import { formatSaleId } from '../../core/tickets';
 import { batch, bootstrapSite, buy, event, offlineSale } from '../../core/tickets/fixtures';
@@ -98,8 +99,9 @@ export function settleForkWithLiar(seed: number, fork: Fork & { readonly liar: n
 /** A kiosk that has missed an epoch shows false hashes to the only other running voter, as one might that a thief has deceived. */
 export function meetForkFromBehind(seed: number): void {
   const { site } = meetFork(seed, { voters: 3, forked: [1], off: [3, 4], length: 'shorter', hasEpoch: true });
-  const { problem, fences, peers } = site.kiosk(2).engine!;
-  expect({ problem, isFenced: fences.isFenced, dissenters: peers.dissenters }, 'it only warns').toEqual({
+  const { problem, trust } = site.kiosk(2).engine!;
+  const { fences } = exposeParts(site.kiosk(2).engine!);
+  expect({ problem, isFenced: fences.isFenced, dissenters: trust.dissenters }, 'it only warns').toEqual({
     problem: null,
     isFenced: false,
     dissenters: [1],

@@ -70,7 +70,7 @@ describe.each(SEEDS)('votes and retirements, seed %i', (seed) => {
     site.crash(3);
     execute(site, 1, { op: 'change', change: { kind: 'retire', kiosk: 3 } });
     site.start(3);
-    waitUntil(site, () => site.kiosk(3).engine!.fences.reason?.code === 'own_key_retired');
+    waitUntil(site, () => site.kiosk(3).engine!.findFenceReason()?.code === 'own_key_retired');
     restartOffline(site, 3);
     const sale = site.buy(3);
     site.run(3_000);
@@ -114,10 +114,10 @@ describe.each(SEEDS)('kiosks without a vote, seed %i', (seed) => {
     site.crash(1);
     site.isolate(laptop, true);
     site.run(20_000);
-    expect(site.kiosk(laptop).engine!.guard.hearsStrangers).toBe(false);
+    expect(site.kiosk(laptop).engine!.hearsStrangers).toBe(false);
     site.heal();
-    waitUntil(site, () => site.kiosk(laptop).engine!.guard.hearsStrangers);
-    expect(site.kiosk(laptop).engine!.guard.isShutOut).toBe(false);
+    waitUntil(site, () => site.kiosk(laptop).engine!.hearsStrangers);
+    expect(site.kiosk(laptop).engine!.isShutOut).toBe(false);
   });
 
   slowIt('a tenth kiosk sells, and gets its vote when one is given up', () => {

@@ -21,7 +21,7 @@ export function pairBehindVoter(seed: number, state: 'is off' | 'has a keyring t
   for (const kiosk of newcomers) sell(site, kiosk);
   site.run(5_000);
   expect(listMembers(site)).toEqual([1, 2, 3]);
-  expect(site.kiosk(4).engine!.keys.listVotersWithoutKey(4)).toEqual([3]);
+  expect(site.kiosk(4).engine!.listVotersWithoutKey(4)).toEqual([3]);
   site.start(3);
   waitUntil(site, () => listMembers(site).length === 5 && site.checker.inForce, 30_000);
   for (const kiosk of [1, 2, 3]) site.crash(kiosk);
@@ -74,5 +74,5 @@ export function returnReplacedVoter(seed: number): void {
   site.changeMembership(1, 'add', 3);
   site.run(10_000);
   expect(site.kiosk(1).shop.isMember(member.incarnation), 'the replaced incarnation votes').toBe(false);
-  expect(kiosk.engine!.fences.reason?.code).toBe('own_vote_replaced');
+  expect(kiosk.engine!.findFenceReason()?.code).toBe('own_vote_replaced');
 }

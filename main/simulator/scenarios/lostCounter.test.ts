@@ -3,10 +3,10 @@ import type { Site } from '../site';
 import { awaitResult, restartOffline, SEEDS } from './harness';
 import { loseCounter } from './lostCounter';
 
-const escrow = (site: Site) => site.kiosk(3).engine!.escrow;
+const findLostReserve = (site: Site) => site.kiosk(3).engine!.lostReserve;
 
 function writeOff(site: Site, upTo: number): void {
-  awaitResult(site, site.submit(3, { op: 'write-off', reserve: escrow(site).lostReserve!.id, soldUpTo: [{ event: 'demo', upTo }] }));
+  awaitResult(site, site.submit(3, { op: 'write-off', reserve: findLostReserve(site)!.id, soldUpTo: [{ event: 'demo', upTo }] }));
   site.run(5_000);
 }
 

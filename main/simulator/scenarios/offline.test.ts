@@ -38,7 +38,7 @@ describe.each(SEEDS)('an offline kiosk, seed %i', (seed) => {
     site.isolate(3);
     site.run(CUT_OFF_MS + 1_000);
     sell(site, 3, 1, 'offline');
-    const sale = site.kiosk(3).engine!.escrow.ledger.unreportedSales()[0]!;
+    const sale = site.kiosk(3).engine!.ledger.unreportedSales()[0]!;
     expect(awaitResult(site, site.submit(1, { op: 'import', sale }))).toMatchObject({ ok: true });
     reconnect(site);
     site.isolate(3);

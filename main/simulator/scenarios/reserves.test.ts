@@ -5,7 +5,7 @@ import type { Site, SiteOptions } from '../site';
 import { awaitConvergence, awaitResult, openSite, restartOffline, SEEDS, sell, waitUntil } from './harness';
 
 const reserves = (site: Site, id = 1) => site.kiosk(id).shop.reserves;
-const escrowView = (site: Site, id: number) => site.kiosk(id).engine!.escrow.view()!;
+const escrowView = (site: Site, id: number) => site.kiosk(id).engine!.viewReserve()!;
 
 /** Opens a site with 100 tickets, and waits until each of its three kiosks has a reserve, by default of ten tickets. */
 function openSiteWithReserves(seed: number, options: Partial<SiteOptions> = {}): Site {

@@ -25,7 +25,7 @@ describe.each(SEEDS)('the split-brain guard, seed %i', (seed) => {
     site.start(1);
     const laterSale = site.buy(1);
     site.run(3_000);
-    expect(site.kiosk(1).engine!.fences.reason?.code).toBe('states_differ');
+    expect(site.kiosk(1).engine!.findFenceReason()?.code).toBe('states_differ');
     expect(laterSale).toMatchObject({ result: null, failure: 'no_majority' });
   });
 
@@ -50,7 +50,7 @@ describe.each(SEEDS)('the split-brain guard, seed %i', (seed) => {
     const site = openRecoveredSite(seed, { snapshotEvery: 1_000 });
     const [kiosk] = startOver(site, 1, [2, 3]) as [number];
     const standings = new Set<Standing>();
-    const note = () => standings.add(site.kiosk(kiosk).engine!.peers.standing(3, site.kiosk(1).engine!.peers.epochs));
+    const note = () => standings.add(site.kiosk(kiosk).engine!.trust.standing(3, site.kiosk(1).engine!.trust.epochs));
     emptyAlone(site, kiosk);
     note();
     site.onApplied = (id) => id === kiosk && note();

@@ -85,8 +85,8 @@ export function sellOfflineWithWrongClock(
   site.run(2_000);
   site.heal();
   waitUntil(site, () => site.kiosk(3).shop.sale(sale) !== null);
-  const { shop, escrow } = site.kiosk(3).engine!;
+  const { shop } = site.kiosk(3).engine!;
   const { at } = shop.sale(sale)!;
   expect(at >= cutAt && at <= shop.now, 'the sale is dated within the outage').toBe(true);
-  expect(escrow.view()?.reported?.notes).toEqual([{ kind: 'clock_wrong', sale }]);
+  expect(site.kiosk(3).engine!.viewReserve()?.reported?.notes).toEqual([{ kind: 'clock_wrong', sale }]);
 }

@@ -57,7 +57,7 @@ export class Evening {
     for (const [kiosk, driver] of this.drivers)
       for (const [other, { engine }] of this.drivers)
         if (other !== kiosk)
-          driver.dispatch({ type: 'connected', peer: { ...engine.config.self, observedVote: null }, epochs: engine.peers.epochs });
+          driver.dispatch({ type: 'connected', peer: { ...engine.config.self, observedVote: null }, epochs: engine.trust.epochs });
   }
 
   /** Lets time pass without clerks. */

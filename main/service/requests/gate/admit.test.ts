@@ -24,7 +24,7 @@ function openGate(mode: 'online' | 'offline') {
   office.changeEvent({ idChecks: ['child'], reentry: true });
   const deps = () =>
     ({
-      engine: { shop: office.shop, escrow: office, siteTime: 0, ...fakeLookUps(office.shop, office.ledger) },
+      engine: { shop: office.shop, ledger: office.ledger, siteTime: 0, ...fakeLookUps(office.shop, office.ledger) },
       links: { listKeys: { findDigester: () => digest, ids: office.shop.lists.current.map(({ id }) => id) } },
       files: { keyring: EMPTY_KEYRING },
     }) as unknown as HandlerDeps;

@@ -106,7 +106,7 @@ export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): P
   const listScans = findListTickets(listReadings(request), request.manual === true, scan, deps).map((ticket) => ({ ...scan, ...ticket }));
   const chosen = chooseListScan(listScans, deps);
   if (chosen !== undefined) {
-    const verdict = deps.engine.escrow.ledger.checkScan(chosen);
+    const verdict = deps.engine.ledger.checkScan(chosen);
     if (!verdict.ok) return { ...addRefusalDetails(verdict, chosen, deps), op: 'verify' };
     const { list, listName, event, number } = verdict;
     return { ok: true, op: 'verify', list, listName, event, number, check: null, checked: 'log' };
@@ -124,7 +124,7 @@ export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): P
   // knows all replacements, so in that case the code is refused.
   const isUnconfirmed = shop.sale(sale) !== null && hasUnknownSecret(shop, ticket);
   if (isUnconfirmed && deps.feed.view.connection === 'selling') return refuse('bad_code', messageFields('code_not_of_sale', sale));
-  const verdict = deps.engine.escrow.ledger.checkScan({ ...scan, ...ticket });
+  const verdict = deps.engine.ledger.checkScan({ ...scan, ...ticket });
   if (!verdict.ok && (isKnown || verdict.reason !== 'unknown_sale'))
     return { ...addRefusalDetails(verdict, { ...scan, ...ticket }, deps), op: 'verify' };
   const details =
@@ -143,7 +143,7 @@ export async function listGateTickets(query: GateQuery, deps: HandlerDeps): Prom
   const sales = query.ticket.sale === undefined ? [undefined] : listSaleIds(query.ticket.sale, engine);
   const tickets = (await Promise.all(sales.map((sale) => findByNumber({ ...query.ticket, sale }, gate, engine)))).flat();
   return tickets.map((ticket) => {
-    const verdict = engine.escrow.ledger.checkScan({ ...ticket, action: query.action, clerk: OPERATOR, at, gate });
+    const verdict = engine.ledger.checkScan({ ...ticket, action: query.action, clerk: OPERATOR, at, gate });
     const { secret: _, ...printed } = ticket;
     return {
       ...printed,
@@ -157,7 +157,7 @@ export async function listGateTickets(query: GateQuery, deps: HandlerDeps): Prom
 async function readTicket(request: ScanRequest, deps: HandlerDeps): Promise<CodeCheckResult> {
   if (request.ticket !== undefined) return resolveTicketNumber(request.ticket, resolveGate(request, deps), deps.engine);
   const { files, engine } = deps;
-  const results = listReadings(request).map((reading) => readCode(reading, files.keyring, engine.shop, engine.escrow.ledger));
+  const results = listReadings(request).map((reading) => readCode(reading, files.keyring, engine.shop, engine.ledger));
   // The wrong layout swaps letters, and so breaks the signature.
   const isGarbled = (result: CodeCheckResult) => !result.ok && ['code_unreadable', 'code_forged'].includes(result.why.code);
   return results.find(({ ok }) => ok) ?? results.find((result) => !isGarbled(result)) ?? results[0]!;

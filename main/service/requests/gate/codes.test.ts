@@ -104,7 +104,7 @@ function openGate({ before, after }: Pick<Site, 'before' | 'after'>, mode: (type
   const deps = {
     files: { keyring },
     feed,
-    engine: { shop, escrow: { ledger }, ...fakeLookUps(shop, ledger), siteTime: 0 },
+    engine: { shop, ledger, ...fakeLookUps(shop, ledger), siteTime: 0 },
   } as unknown as HandlerDeps;
   const submit = (command: AdmitCommand) => {
     if (mode !== 'offline') return log.apply(log.applied + 1, batch(command))[0];

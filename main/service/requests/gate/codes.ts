@@ -4,8 +4,8 @@ import { CODE_HEAD_LENGTH, type CodeCheckResult, type SignedTicket, type TicketC
 import type { KeyRecord } from '../../../../shared/domain/keys';
 import { localized } from '../../../../shared/i18n/messages';
 import { invariant } from '../../../../shared/invariant';
-import type { Engine } from '../../../core/engine';
-import { checkSigner, digestCode, type Ledger, type ShopState, toSignerStanding } from '../../../core/tickets';
+import type { EngineReader, LedgerReader } from '../../../core/engine';
+import { checkSigner, digestCode, type ShopState, toSignerStanding } from '../../../core/tickets';
 import type { Keyring } from '../../../io/site/keyring';
 import type { SiteFiles } from '../../../io/site/siteFiles';
 import { signTicketCode, verifyCode } from '../../../io/site/ticketCode';
@@ -15,7 +15,7 @@ import { signTicketCode, verifyCode } from '../../../io/site/ticketCode';
  * ledger of an offline gate.
  * @param ledger if it is given, the head of a code that was claimed for printing counts as that whole code
  */
-export function readCode(text: string, keyring: Keyring, shop: ShopState, ledger?: Ledger): CodeCheckResult {
+export function readCode(text: string, keyring: Keyring, shop: ShopState, ledger?: LedgerReader): CodeCheckResult {
   const result = verifyCode(text, keyring, (head) => ledger?.findCode(head) ?? null);
   if (!result.ok) {
     // Another log may have given the signer's number to a key that is not known here. Without a log, any log may be another.
@@ -40,7 +40,7 @@ export function signCode(
   ticket: Omit<TicketCode, 'secret'>,
   kiosk: KioskId,
   files: SiteFiles,
-  engine: Pick<Engine, 'ticketSecret'>,
+  engine: Pick<EngineReader, 'ticketSecret'>,
 ): string {
   const secret = engine.ticketSecret(ticket);
   invariant(secret !== null, `there is no sale ${ticket.sale} to print a ticket of`);
@@ -48,7 +48,7 @@ export function signCode(
 }
 
 /** Adds to a claim the digests of the codes that its kiosk will print. It adds none for a receipt, or if the sale is unknown here. */
-export function addCodeDigests(claim: PrintCommand, files: SiteFiles, engine: Pick<Engine, 'ticketSecret'>): PrintCommand {
+export function addCodeDigests(claim: PrintCommand, files: SiteFiles, engine: Pick<EngineReader, 'ticketSecret'>): PrintCommand {
   const { sale, kiosk: signer } = claim;
   const digests = claim.tickets.flatMap(({ event, number }) => {
     const ticket = { sale, event, number };

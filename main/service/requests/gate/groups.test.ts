@@ -83,7 +83,7 @@ class Gate {
 
   get deps(): HandlerDeps {
     const { shop, ledger } = this;
-    const engine = { shop, escrow: { ledger }, siteTime: this.site.now, ...fakeLookUps(shop, ledger) };
+    const engine = { shop, ledger, siteTime: this.site.now, ...fakeLookUps(shop, ledger) };
     return { engine, links: { listKeys: { ids: [] } } } as unknown as HandlerDeps;
   }
 
@@ -365,7 +365,7 @@ it('admits a group that the gate itself has sold offline, and reports it after t
   office.changeEvent({ idChecks: ['child'] });
   office.apply({ kind: 'version', version: 4 });
   const { sale } = office.sellOffline('offline', '1 match + 3 match/child');
-  const engine = { shop: office.shop, escrow: office, siteTime: 0, ...fakeLookUps(office.shop, office.ledger) };
+  const engine = { shop: office.shop, ledger: office.ledger, siteTime: 0, ...fakeLookUps(office.shop, office.ledger) };
   const base = { requestId: 'group', kiosk: 1, clerk: 'ann', issued: office.shop.applied, at: 0 };
   const command = await buildAdmit({ op: 'admit', ticket: { sale }, gate: 'match' }, base, { engine } as unknown as HandlerDeps);
   const record = office.ledger.planCommand(command as AdmitCommand, 0, []) as CommandRecord;

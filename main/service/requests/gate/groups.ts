@@ -8,7 +8,7 @@ import { gateAcceptsEvent, isOver } from '../../../../shared/domain/eventTimes';
 import { countIdChecks, GATE_NAMES_MAX, GROUPS_VERSION } from '../../../../shared/domain/groups';
 import type { Admission } from '../../../../shared/domain/sales';
 import { messageFields } from '../../../../shared/i18n/messages';
-import type { Engine } from '../../../core/engine';
+import type { EngineReader } from '../../../core/engine';
 import { findTicketIndex, formatSaleId, listSecrets, type Sale } from '../../../core/tickets';
 import type { Gate } from './listScans';
 import { resolveName, searchNames } from './names';
@@ -27,7 +27,7 @@ interface Member {
 }
 
 /** Returns the events of a sale that a gate admits to. If there is none, it returns the next one, whose refusal says when it is. */
-function listGroupEvents({ items }: Sale, { gate, at }: Gate, { shop }: Engine): string[] {
+function listGroupEvents({ items }: Sale, { gate, at }: Gate, { shop }: EngineReader): string[] {
   const specs = [...new Set(items.map(({ pool }) => pool.spec))];
   const accepted = specs.filter((spec) => gateAcceptsEvent(gate, spec, shop.inventory.schedule, at));
   return (accepted.length > 0 ? accepted : [specs.find((spec) => !isOver(spec, at)) ?? specs.at(-1)!]).map(({ id }) => id);
@@ -42,7 +42,7 @@ function listGroupEvents({ items }: Sale, { gate, at }: Gate, { shop }: Engine):
 export function buildGroupScan(
   request: AdmitRequest,
   scan: BareScan,
-  engine: Engine,
+  engine: EngineReader,
   isRetry: (command: AdmitCommand) => boolean,
   earlierSale: string | undefined,
 ): AdmitCommand | Refusal | null {
@@ -50,7 +50,7 @@ export function buildGroupScan(
   const { ticket, name, count } = request;
   const id = name === undefined ? ticket!.sale! : resolveName(name, scan, engine, earlierSale);
   if (typeof id !== 'string') return id;
-  const sale = engine.escrow.ledger.findSale(id);
+  const sale = engine.ledger.findSale(id);
   if (sale === null || (count === undefined && engine.shop.commandsVersion < GROUPS_VERSION)) return null;
   const sold = [...new Set(sale.items.map(({ pool }) => pool.spec.id))].filter((event) => event === (ticket?.event ?? event));
   if (sold.length === 0) return null;
@@ -78,22 +78,22 @@ export function buildGroupScan(
 }
 
 /** Lists the groups that the gate offers for a typed sale number or name. A sale's only ticket is already listed by its number. */
-export function listGateGroups(query: GroupQuery, scan: Gate, engine: Engine): GateGroup[] {
+export function listGateGroups(query: GroupQuery, scan: Gate, engine: EngineReader): GateGroup[] {
   if (engine.shop.commandsVersion < GROUPS_VERSION) return [];
   const ids =
     'name' in query ? searchNames(query.name, scan, engine, GATE_NAMES_MAX).map(({ sale }) => sale) : listSaleIds(query.sale, engine);
   return ids
-    .flatMap((id) => engine.escrow.ledger.findSale(id) ?? [])
+    .flatMap((id) => engine.ledger.findSale(id) ?? [])
     .flatMap((found) => listGroupEvents(found, scan, engine).map((event) => describeGroup(found, event, scan, engine)))
     .filter(({ size }) => 'name' in query || size > 1);
 }
 
 /** Returns what a gate would do with a sale's tickets for an event, as far as this kiosk knows. */
-function describeGroup(sale: Sale, event: string, { gate, at }: Gate, engine: Engine): GateGroup {
+function describeGroup(sale: Sale, event: string, { gate, at }: Gate, engine: EngineReader): GateGroup {
   const id = formatSaleId(sale);
   const members = withoutRefunded(listMembers(sale, event, engine));
   const verdicts = members.map(({ number, secret }) =>
-    engine.escrow.ledger.checkScan({ gate, at, clerk: OPERATOR, action: 'in', sale: id, event, number, secret }),
+    engine.ledger.checkScan({ gate, at, clerk: OPERATOR, action: 'in', sale: id, event, number, secret }),
   );
   const valid = verdicts.filter((verdict) => verdict.ok);
   const replacements = new Set(members.flatMap(({ replacement }, index) => (verdicts[index]!.ok ? replacement : [])));
@@ -109,12 +109,12 @@ function describeGroup(sale: Sale, event: string, { gate, at }: Gate, engine: En
   };
 }
 
-function listMembers(sale: Sale, event: string, { escrow }: Engine): Member[] {
+function listMembers(sale: Sale, event: string, { ledger }: EngineReader): Member[] {
   const tickets = sale.items.flatMap(({ pool, tickets }) => tickets.map((number) => ({ pool, number })));
   return tickets.flatMap(({ pool, number }, ticketIndex) => {
     if (pool.spec.id !== event) return [];
     const secrets = listSecrets(sale, ticketIndex);
-    const [isRefunded, entry] = [sale.returned[ticketIndex]!, escrow.ledger.findEntry(sale, ticketIndex)];
+    const [isRefunded, entry] = [sale.returned[ticketIndex]!, ledger.findEntry(sale, ticketIndex)];
     return { number, secret: secrets.at(-1)!, replacement: secrets.length - 1, isRefunded, entry };
   });
 }

@@ -17,7 +17,7 @@ export type Gate = Pick<AdmitCommand, 'gate' | 'at'>;
  */
 export function findListTickets(readings: readonly string[], isTyped: boolean, gate: Gate, deps: HandlerDeps): ListTicket[] {
   const { lists, inventory } = deps.engine.shop;
-  const { ledger } = deps.engine.escrow;
+  const { ledger } = deps.engine;
   const bySpelling = findNumbers(readings, isTyped, deps).map((found) =>
     found.flatMap(({ list, number }) =>
       list.events.flatMap(({ event, removed }) => {
@@ -71,7 +71,7 @@ export function chooseListScan<S extends Scan & ListTicket>(scans: readonly S[],
   const candidates = byEvent
     .flatMap((ofEvent) => listDeciding(ofEvent, deps))
     .map((scan, index) => {
-      const verdict = deps.engine.escrow.ledger.checkScan(scan);
+      const verdict = deps.engine.ledger.checkScan(scan);
       const rank = verdict.ok ? (verdict.unmatched ? 1 : 0) : verdict.reason === 'already_used' || verdict.reason === 'too_late' ? 2 : 3;
       // Entries use the tickets up from the first. So an exit or an undo concerns the last known entry, or else the first ticket.
       return { scan, rank, order: scan.action === 'in' || rank === 1 ? index : -index };
@@ -85,8 +85,8 @@ export function chooseListScan<S extends Scan & ListTicket>(scans: readonly S[],
  * of the oldest. A gate that lacks the key of a list that would come first takes none.
  */
 function listDeciding<T extends ListTicket>(tickets: readonly T[], deps: HandlerDeps): readonly T[] {
-  const { shop, escrow } = deps.engine;
-  const used = tickets.filter((ticket) => escrow.ledger.isListCodeUsed(ticket));
+  const { shop, ledger } = deps.engine;
+  const used = tickets.filter((ticket) => ledger.isListCodeUsed(ticket));
   if (used.length > 0) return used;
   const listed = tickets.filter(({ number }) => shop.lists.isListed(number));
   if (listed.length === 0) return tickets;

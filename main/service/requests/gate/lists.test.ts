@@ -33,7 +33,7 @@ function openSite() {
   const findDigester = (id: string) =>
     keys.includes(id) ? (code: string) => hash('sha256', id + code).slice(0, LIST_DIGEST_LENGTH) : null;
   const create = async () => keys[keys.push(String(shop.applied).padStart(LIST_ID_LENGTH, '0')) - 1];
-  const engine = { shop, escrow: { ledger }, siteTime: NOW, ...fakeLookUps(shop, ledger) };
+  const engine = { shop, ledger, siteTime: NOW, ...fakeLookUps(shop, ledger) };
   const deps = {
     engine,
     driver: { confirm: () => true },

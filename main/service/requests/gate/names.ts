@@ -7,7 +7,7 @@ import { listSpellings, normalizeForSearch } from '../../../../shared/domain/sea
 import { WILL_CALL_ROWS_MAX, type WillCallSale } from '../../../../shared/domain/willCall';
 import { messageFields } from '../../../../shared/i18n/messages';
 import { formatId } from '../../../../shared/i18n/ticketText';
-import type { Engine } from '../../../core/engine';
+import type { EngineReader } from '../../../core/engine';
 import { searchWillCall } from '../../../office/reports/willCall';
 import type { Gate } from './listScans';
 
@@ -15,7 +15,7 @@ import type { Gate } from './listScans';
 const LISTED_SALES_MAX = 10;
 
 /** Searches the sales that were kept for a gate's events. Those that are picked up count too, because the rest of a group may come later. */
-export function searchNames(text: string, { gate, at }: Gate, engine: Engine, limit = WILL_CALL_ROWS_MAX): readonly WillCallSale[] {
+export function searchNames(text: string, { gate, at }: Gate, engine: EngineReader, limit = WILL_CALL_ROWS_MAX): readonly WillCallSale[] {
   const { pools, schedule } = engine.shop.inventory;
   const events = pools.flatMap(({ spec }) => (gateAcceptsEvent(gate, spec, schedule, at) ? spec.id : []));
   return searchWillCall({ text, events, limit }, engine).sales;
@@ -29,7 +29,7 @@ export function searchNames(text: string, { gate, at }: Gate, engine: Engine, li
 export function resolveName(
   name: string,
   scan: Gate & Pick<AdmitCommand, 'requestId'>,
-  engine: Engine,
+  engine: EngineReader,
   earlierSale: string | undefined,
 ): string | Refusal {
   const words = splitWords(normalizeForSearch(name));

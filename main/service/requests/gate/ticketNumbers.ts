@@ -5,7 +5,7 @@ import { type GateScope, gateAcceptsEvent } from '../../../../shared/domain/even
 import { joinId, splitId } from '../../../../shared/domain/ids';
 import { localized } from '../../../../shared/i18n/messages';
 import { formatId } from '../../../../shared/i18n/ticketText';
-import type { Engine } from '../../../core/engine';
+import type { EngineReader } from '../../../core/engine';
 import { searchSales } from '../../../office/reports/search';
 
 /** A ticket together with all the fields of its QR code. These include the secret, which must never be sent to a page or a client. */
@@ -19,9 +19,13 @@ const LISTED_TICKETS_MAX = 10;
  * an event is given, only the events that this gate admits are searched. Several tickets may still match, because a refunded number is sold
  * again.
  */
-export async function findByNumber({ sale, event, number }: ManualTicketRef, gate: GateScope, engine: Engine): Promise<FoundTicket[]> {
+export async function findByNumber(
+  { sale, event, number }: ManualTicketRef,
+  gate: GateScope,
+  engine: EngineReader,
+): Promise<FoundTicket[]> {
   const { shop, siteTime: at } = engine;
-  const { ledger } = engine.escrow;
+  const { ledger } = engine;
   const { sales } = await searchSales(
     { text: sale ?? String(number), limit: Number.POSITIVE_INFINITY },
     {
@@ -51,7 +55,7 @@ export async function findByNumber({ sale, event, number }: ManualTicketRef, gat
 }
 
 /** Returns the ids that a typed sale number may mean. The gate's keypad has no letters, so it may lack the tag of its log. */
-export function listSaleIds(typed: string, { shop }: Engine): string[] {
+export function listSaleIds(typed: string, { shop }: EngineReader): string[] {
   const id = splitId(typed);
   const tag = id.tag === undefined ? shop.logTags.find(id.slot) : undefined;
   return tag === undefined ? [typed] : [joinId({ ...id, tag }), typed];
@@ -61,7 +65,7 @@ export function listSaleIds(typed: string, { shop }: Engine): string[] {
  * Looks up a ticket by its printed numbers, and returns the fields of its QR code, so that the gate can treat a typed number like a scan.
  * It returns a refusal unless exactly one ticket matches.
  */
-export async function resolveTicketNumber(numbers: ManualTicketRef, gate: GateScope, engine: Engine): Promise<CodeCheckResult> {
+export async function resolveTicketNumber(numbers: ManualTicketRef, gate: GateScope, engine: EngineReader): Promise<CodeCheckResult> {
   const found = (await findByNumber(numbers, gate, engine)).filter(({ replacement = 0 }) => replacement === (numbers.replacement ?? 0));
   const [ticket] = found;
   if (ticket === undefined) return { ok: false, why: localized('number_unknown') };

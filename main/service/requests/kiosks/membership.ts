@@ -131,7 +131,7 @@ function measureProgress(op: Op, command: ChangeCommand, { driver, engine, histo
     replica: driver.view(),
     self: self.id,
     firstSlot: history.firstSlot,
-    awaitedVoters: engine.keys.listVotersWithoutKey(command.change.kiosk),
+    awaitedVoters: engine.listVotersWithoutKey(command.change.kiosk),
     chosenSlot: engine.lookUp(command.requestId).pending?.chosenSlot ?? null,
   });
   return { ok: true, op, requestId: command.requestId, kiosk: command.change.kiosk, ...step };

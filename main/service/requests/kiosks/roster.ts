@@ -97,7 +97,7 @@ export async function sendStolen(command: StolenCommand, deps: HandlerDeps, { ti
 /** Refuses to write off a kiosk's reserve while that kiosk is reachable, unless it is reported stolen. */
 export function checkWriteOff({ op, reserve: id, soldUpTo }: RequestOf['write-off'], base: CommandBase, deps: HandlerDeps) {
   const reserve = deps.engine.shop.reserves.get(id);
-  if (soldUpTo !== 'stolen' && reserve !== undefined && deps.engine.escrow.recalls.isHolderReachable(reserve))
+  if (soldUpTo !== 'stolen' && reserve !== undefined && deps.engine.isHolderReachable(reserve))
     return refusalFactory(op, base.requestId)('not_allowed', messageFields('holder_runs', reserve.kiosk));
   return null;
 }

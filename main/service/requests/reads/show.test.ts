@@ -32,7 +32,7 @@ it.each([
       packages: new Map(),
       reserves: new ShopState().reserves,
     },
-    reads: { ageSeconds: () => 0 },
+    measureAgeSeconds: () => 0,
   };
   const deps = {
     engine,

@@ -93,7 +93,7 @@ async function resume(command: BuyCommand, deps: HandlerDeps, { isRestored }: Se
 function explain(refusal: Refusal, command: BuyCommand, deps: HandlerDeps): Refusal {
   const { reason } = refusal;
   // Say why the offline reserve couldn't make the sale. Keep the reason, because a client would take the reserve's as final.
-  if (reason === 'no_majority') return { ...refusal, ...deps.engine.escrow.offlineHandler.findRefusal(command), reason };
+  if (reason === 'no_majority') return { ...refusal, ...deps.engine.findOfflineRefusal(command), reason };
   const next = reason === 'sold_out' && refusal.remaining === 0 && suggestNextEvent(command, deps);
   return next ? { ...refusal, next } : refusal;
 }

@@ -9,7 +9,7 @@ import type { PassListRequest, PassListResponse } from '../../../../shared/comma
 import type { VoidCommand } from '../../../../shared/commands/void';
 import { type PassChange, toPassKey } from '../../../../shared/domain/passList';
 import { localized, messageFields } from '../../../../shared/i18n/messages';
-import type { Engine } from '../../../core/engine';
+import type { EngineReader } from '../../../core/engine';
 import { sha256 } from '../../../lib/hash';
 import type { HandlerDeps } from '../handler';
 import { createSaleSecret } from './buy';
@@ -108,7 +108,7 @@ function buildSteps({ preview, refunds }: Plan, { clerk }: PassListRequest, deps
  * imports that have seen the same sales of a guest then use the same id, and the log lets only one of them sell. A log that began with a
  * recovery has its own series, or a hand-in would take two sales for one.
  */
-function findNextId(event: string, guest: PassChange, engine: Engine): string {
+function findNextId(event: string, guest: PassChange, engine: EngineReader): string {
   const { logTags, applied } = engine.shop;
   const series = sha256(JSON.stringify([logTags.find(applied), event, toPassKey(guest)])).slice(0, ID_HASH_LENGTH);
   for (let position = 1; ; position += 1)

@@ -14,7 +14,7 @@ import {
 } from '../../../../shared/domain/passList';
 import { PICK_UP_VERSION } from '../../../../shared/domain/willCall';
 import { messageFields, toMessageFields } from '../../../../shared/i18n/messages';
-import type { Engine } from '../../../core/engine';
+import type { EngineReader } from '../../../core/engine';
 import { checkOnSale, listEventNumbers, type Pool, type ShopState, unknownEventMessage } from '../../../core/tickets';
 import type { HandlerDeps } from '../handler';
 
@@ -39,7 +39,7 @@ export async function catchUp(op: string, { engine, driver }: HandlerDeps): Prom
   return (await driver.confirm()) ? null : refuse('no_majority', messageFields('passes_need_majority'));
 }
 
-export function planImport(request: ListFields, engine: Engine, isTicked: (sale: string, ticket: number) => boolean): Plan | Refusal {
+export function planImport(request: ListFields, engine: EngineReader, isTicked: (sale: string, ticket: number) => boolean): Plan | Refusal {
   const { shop } = engine;
   const { passes } = request;
   const refuse = refusalFactory(request.op);
@@ -101,8 +101,9 @@ function listIssuedPasses(shop: ShopState, event: string): IssuedPass[] {
 }
 
 /** Counts the reserves that a sale can recall. Those of a kiosk that does not answer would stop the import halfway. */
-function countSeats(pool: Pool, { shop, escrow }: Engine): number {
-  const recallable = shop.reserves.open.filter((reserve) => escrow.recalls.isHolderReachable(reserve));
+function countSeats(pool: Pool, engine: EngineReader): number {
+  const { shop } = engine;
+  const recallable = shop.reserves.open.filter((reserve) => engine.isHolderReachable(reserve));
   return recallable.reduce((sum, reserve) => sum + listEventNumbers(reserve, pool.spec.id).length, pool.available);
 }
 

@@ -5,7 +5,7 @@ import type { ReprintRequest, ReprintResponse } from '../../../../shared/command
 import type { PickUpRequest, PickUpResponse } from '../../../../shared/commands/willCall';
 import { isReplacementPrint } from '../../../../shared/domain/sales';
 import { describeError, messageFields, toMessageFields } from '../../../../shared/i18n/messages';
-import type { Engine } from '../../../core/engine';
+import type { EngineReader } from '../../../core/engine';
 import type { PrintOrder } from '../../../io/printing/deps';
 import { findTicketStatus, isSameTicket } from '../../../io/printing/jobs';
 
@@ -20,7 +20,9 @@ export class Reprinter {
   /** The recent responses by request id, so that a repeated request does not print again. */
   private readonly responses = new Map<string, ReprintResponse | PickUpResponse>();
 
-  constructor(private readonly deps: { readonly engine: Pick<Engine, 'findSale' | 'problem'>; readonly log: (line: string) => void }) {}
+  constructor(
+    private readonly deps: { readonly engine: Pick<EngineReader, 'findSale' | 'problem'>; readonly log: (line: string) => void },
+  ) {}
 
   /**
    * Queues the replacement tickets from a `replace` command. A repeated request must not print them twice, so tickets are skipped if they

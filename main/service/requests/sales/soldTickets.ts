@@ -71,10 +71,10 @@ export const print: Handler<'print'> = {
   check(request, base, deps) {
     const refusal = checkSale(request, request.receipt ? 'receipt' : 'tickets', base, deps);
     if (refusal !== null) return refusal;
-    const { shop, escrow } = deps.engine;
+    const { shop, ledger } = deps.engine;
     const sale = shop.sale(request.sale);
     // If the same request was also served offline from the reserve, the log will cancel this sale when the offline sale is reported.
-    const isReplaced = escrow.ledger.unreportedSales().some(({ requestId }) => requestId === sale?.requestId);
+    const isReplaced = ledger.unreportedSales().some(({ requestId }) => requestId === sale?.requestId);
     const isBeingCancelled = sale !== null && (isReplaced || deps.engine.isBeingCancelled(sale.requestId));
     return isBeingCancelled ? refusalFactory('print', base.requestId)('cancelled', messageFields('being_cancelled', request.sale)) : null;
   },

@@ -30,8 +30,7 @@ export function createPassKiosk(shop: ShopState, id = 1, network: Network = {}):
       const result = shop.apply(shop.applied + 1, batch(command))[0]!;
       return { kind: 'applied', result, slot: shop.applied, own: !result.duplicate } as Outcome;
     });
-  const escrow = { recalls: { isHolderReachable: () => reachesReserves } };
-  const engine = { shop, siteTime: 0, problem: null, ...fakeLookUps(shop), escrow };
+  const engine = { shop, siteTime: 0, problem: null, ...fakeLookUps(shop), isHolderReachable: () => reachesReserves };
   const parts = { self: { id }, engine, driver: { request, confirm: async () => hasMajority } } as unknown as HandlerDeps;
   return { ...parts, submitter: new Submitter(parts) };
 }

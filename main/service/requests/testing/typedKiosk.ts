@@ -20,7 +20,7 @@ export function createTypedKiosk(shop: ShopState, now = 0) {
     siteTime: now,
     problem: null,
     ...fakeLookUps(shop),
-    escrow: { ledger: { unreportedSales: () => [] } },
+    ledger: { unreportedSales: () => [] },
   };
   const request = async (command: Command) => {
     commands.push(command);

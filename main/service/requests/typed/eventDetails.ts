@@ -3,10 +3,10 @@ import type { Response } from '../../../../shared/api/responses';
 import type { EventAction, EventDetails } from '../../../../shared/commands/event';
 import { toLocalIso } from '../../../../shared/domain/day';
 import { getSalesEndTime, isOver } from '../../../../shared/domain/eventTimes';
-import type { Engine } from '../../../core/engine';
+import type { EngineReader } from '../../../core/engine';
 
 /** A form shows its times and prices before it is saved. A typed command gets them in its response, so that a mistake shows at once. */
-export function addEventDetails(response: Response, request: Request, engine: Pick<Engine, 'shop' | 'siteTime'>): Response {
+export function addEventDetails(response: Response, request: Request, engine: Pick<EngineReader, 'shop' | 'siteTime'>): Response {
   if (!response.ok || response.op !== 'event' || request.op !== 'event' || !setsTimeOrPrice(request.action)) return response;
   const { shop, siteTime } = engine;
   const event = shop.events().find(({ id }) => id === response.event)!;
