@@ -17,7 +17,7 @@ import { verifyCode } from '../../../io/site/ticketCode';
 import { refusedHere } from '../../outbox/attempt';
 import { getVenueSettings, listGuestLists } from '../../status/status';
 import type { Handler, HandlerDeps } from '../handler';
-import { type Earlier, isDecided } from '../repeats';
+import type { Earlier } from '../repeats';
 import { toAttempt } from '../submitter';
 import { readCode } from './codes';
 import { checkGateReady, excuseWhileLoading } from './doubts';
@@ -52,15 +52,16 @@ export async function buildAdmit(
   request: AdmitRequest,
   base: CommandBase,
   deps: HandlerDeps,
-  earlier: Earlier<'admit'> = [],
+  earlier?: Earlier<'admit'>,
 ): Promise<AdmitCommand | Refusal> {
   const { action = 'in', manager } = request;
   const flags = { ...(manager && { manager }), ...((request.ticket ?? request.name ?? request.manual) && { manual: true as const }) };
   const scan = { op: 'admit', ...base, gate: resolveGate(request, deps), action, ...flags } as const;
-  const group = buildGroupScan(request, scan, deps.engine, (command) => isRetry(command, deps), earlier[1]);
+  const group = buildGroupScan(request, scan, deps.engine, (command) => isRetry(command, deps), earlier?.owner);
   if (group !== null) return group;
   const commands = findListTickets(listReadings(request), request.manual === true, scan, deps).map((ticket) => ({ ...scan, ...ticket }));
-  const first = earlier.length > 0 && isDecided(base.requestId, deps.engine) ? findFirstTicket(request, earlier, commands, deps) : null;
+  const isDecided = earlier !== undefined && deps.engine.lookUp(base.requestId).state === 'decided';
+  const first = isDecided ? findFirstTicket(request, earlier, commands, deps) : null;
   if (first !== null && isRetry({ ...scan, ...first }, deps)) return { ...scan, ...first };
   const listScan = commands.find((command) => isRetry(command, deps)) ?? chooseListScan(commands, deps);
   if (listScan !== undefined) return listScan;
@@ -76,7 +77,7 @@ export async function buildAdmit(
  */
 function findFirstTicket(
   { code, ticket }: AdmitRequest,
-  [, owner = '', event = '', number = 0]: Earlier<'admit'>,
+  { owner, event, number }: Earlier<'admit'>,
   listScans: readonly AdmitCommand[],
   { engine, files }: HandlerDeps,
 ): Pick<AdmitCommand, 'sale' | 'list' | 'event' | 'number' | 'secret'> | null {
@@ -92,9 +93,9 @@ function findFirstTicket(
 
 /** Reports whether an earlier attempt with this request id was for the same ticket. */
 function isRetry(command: AdmitCommand, { engine }: HandlerDeps): boolean {
-  const pending = engine.requests.findJournaled(command.requestId);
-  if (pending !== null) return commandFingerprint(pending) === commandFingerprint(command);
-  const result = engine.escrow.ledger.findKnownResult(command) ?? engine.shop.findKnownResult(command);
+  const journaled = engine.lookUp(command.requestId).pending?.journaled;
+  if (journaled) return commandFingerprint(journaled) === commandFingerprint(command);
+  const result = engine.findResult(command);
   return result !== null && (result.ok || result.reason !== 'id_reused');
 }
 
@@ -105,7 +106,7 @@ export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): P
   const listScans = findListTickets(listReadings(request), request.manual === true, scan, deps).map((ticket) => ({ ...scan, ...ticket }));
   const chosen = chooseListScan(listScans, deps);
   if (chosen !== undefined) {
-    const verdict = deps.engine.escrow.ledger.checkScan(chosen);
+    const verdict = deps.engine.ledger.checkScan(chosen);
     if (!verdict.ok) return { ...addRefusalDetails(verdict, chosen, deps), op: 'verify' };
     const { list, listName, event, number } = verdict;
     return { ok: true, op: 'verify', list, listName, event, number, check: null, checked: 'log' };
@@ -123,7 +124,7 @@ export async function handleVerify(request: VerifyRequest, deps: HandlerDeps): P
   // knows all replacements, so in that case the code is refused.
   const isUnconfirmed = shop.sale(sale) !== null && hasUnknownSecret(shop, ticket);
   if (isUnconfirmed && deps.feed.view.connection === 'selling') return refuse('bad_code', messageFields('code_not_of_sale', sale));
-  const verdict = deps.engine.escrow.ledger.checkScan({ ...scan, ...ticket });
+  const verdict = deps.engine.ledger.checkScan({ ...scan, ...ticket });
   if (!verdict.ok && (isKnown || verdict.reason !== 'unknown_sale'))
     return { ...addRefusalDetails(verdict, { ...scan, ...ticket }, deps), op: 'verify' };
   const details =
@@ -142,7 +143,7 @@ export async function listGateTickets(query: GateQuery, deps: HandlerDeps): Prom
   const sales = query.ticket.sale === undefined ? [undefined] : listSaleIds(query.ticket.sale, engine);
   const tickets = (await Promise.all(sales.map((sale) => findByNumber({ ...query.ticket, sale }, gate, engine)))).flat();
   return tickets.map((ticket) => {
-    const verdict = engine.escrow.ledger.checkScan({ ...ticket, action: query.action, clerk: OPERATOR, at, gate });
+    const verdict = engine.ledger.checkScan({ ...ticket, action: query.action, clerk: OPERATOR, at, gate });
     const { secret: _, ...printed } = ticket;
     return {
       ...printed,
@@ -156,7 +157,7 @@ export async function listGateTickets(query: GateQuery, deps: HandlerDeps): Prom
 async function readTicket(request: ScanRequest, deps: HandlerDeps): Promise<CodeCheckResult> {
   if (request.ticket !== undefined) return resolveTicketNumber(request.ticket, resolveGate(request, deps), deps.engine);
   const { files, engine } = deps;
-  const results = listReadings(request).map((reading) => readCode(reading, files.keyring, engine.shop, engine.escrow.ledger));
+  const results = listReadings(request).map((reading) => readCode(reading, files.keyring, engine.shop, engine.ledger));
   // The wrong layout swaps letters, and so breaks the signature.
   const isGarbled = (result: CodeCheckResult) => !result.ok && ['code_unreadable', 'code_forged'].includes(result.why.code);
   return results.find(({ ok }) => ok) ?? results.find((result) => !isGarbled(result)) ?? results[0]!;

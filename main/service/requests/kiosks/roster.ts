@@ -40,7 +40,7 @@ export async function enrolKiosk(joining: JoiningKiosk, { self, files, engine, d
     const id = handedIn === undefined ? null : formatSuccessionId(handedIn);
     const command: EnrolCommand = {
       op: 'enrol',
-      requestId: id !== null && engine.shop.findStoredResult(id) === null ? id : `enrol:${randomUUID()}`,
+      requestId: id !== null && !engine.lookUp(id).decision?.stored ? id : `enrol:${randomUUID()}`,
       kiosk: self.id,
       issued: engine.shop.applied,
       at: engine.siteTime,
@@ -97,7 +97,7 @@ export async function sendStolen(command: StolenCommand, deps: HandlerDeps, { ti
 /** Refuses to write off a kiosk's reserve while that kiosk is reachable, unless it is reported stolen. */
 export function checkWriteOff({ op, reserve: id, soldUpTo }: RequestOf['write-off'], base: CommandBase, deps: HandlerDeps) {
   const reserve = deps.engine.shop.reserves.get(id);
-  if (soldUpTo !== 'stolen' && reserve !== undefined && deps.engine.escrow.recalls.isHolderReachable(reserve))
+  if (soldUpTo !== 'stolen' && reserve !== undefined && deps.engine.isHolderReachable(reserve))
     return refusalFactory(op, base.requestId)('not_allowed', messageFields('holder_runs', reserve.kiosk));
   return null;
 }
