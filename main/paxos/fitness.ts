@@ -63,7 +63,10 @@ export function compareFitness(a: Fitness, b: Fitness): number {
   );
 }
 
-/** Compares the delays of two nodes, with a time added to each. */
+/**
+ * Returns a positive number if `a` is much slower than `b`, a negative one if `b` is, and otherwise 0. `aMs` and `bMs` are added to each
+ * node's own delay, such as the time that its majority takes.
+ */
 function compareSpeeds(a: Fitness, b: Fitness, aMs: Millis, bMs: Millis): number {
   const isSlower = (node: Fitness, nodeMs: Millis, rival: Fitness, rivalMs: Millis) =>
     nodeMs + (node.delay?.ms ?? 0) > SLOW_MS + SLOWER_FACTOR * (rivalMs + Math.max(rival.delay?.ms ?? 0, rival.wasSlow ? SLOW_DISK_MS : 0));

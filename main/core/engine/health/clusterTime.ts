@@ -68,7 +68,7 @@ export interface ClockDispute {
  * 2. A clock that still shows a confirmed time.
  * 3. The confirmed time itself, if this node hears no majority or no possible clock.
  * 4. The time that most clocks show, preferring one that is not behind the log's time.
- * 5. The time that was chosen last.
+ * 5. This node's own clock, if it is possible, and otherwise the time that was chosen last.
  *
  * Among equals the earlier time wins, because a time that is too late would let deadlines pass. A time that a clerk has chosen (see `jumpMs`)
  * comes before rule 2.
