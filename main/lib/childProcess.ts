@@ -1,4 +1,7 @@
-import { execFile, spawn } from 'node:child_process';
+import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { EventEmitter, on } from 'node:events';
+import type { Socket } from 'node:net';
+import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { withTimeout } from './timeout';
 
@@ -22,6 +25,72 @@ export async function runCommand(program: string, args: readonly string[], limit
     child.stdout?.destroy();
     child.stderr?.destroy();
     child.unref();
+  }
+}
+
+/** How long a program may take to exit once its input has ended. It may be waiting for a thread that is stuck on a disk. */
+const EXIT_LIMIT_MS = 5_000;
+
+/** A program that answers with lines of text. It does not keep this process alive, and its input ends when this process does. */
+export class LineProcess {
+  private readonly child: ChildProcess;
+  private readonly events = new EventEmitter();
+  /** Why no more lines will come. Its `code` is the signal, the exit status, or the reason that the program could not be started. */
+  private ending: Error | null = null;
+
+  constructor(
+    private readonly program: string,
+    args: readonly string[],
+  ) {
+    const onEnd = (error: Error) => {
+      this.ending ??= error;
+      this.events.emit('end');
+    };
+    this.child = spawn(program, args, { windowsHide: true, stdio: ['pipe', 'pipe', 'ignore'] })
+      .on('error', onEnd)
+      .on('close', (status, signal) => onEnd(Object.assign(new Error(`${program} has ended`), { code: signal ?? status })));
+    this.child.unref();
+    // There are no pipes if this process has too many open files.
+    const { stdin, stdout } = this.child;
+    for (const pipe of [stdin, stdout]) (pipe as Socket | undefined)?.on('error', () => undefined).unref();
+    if (stdout) createInterface({ input: stdout }).on('line', (line) => this.events.emit('line', line));
+  }
+
+  get isRunning(): boolean {
+    return this.ending === null && this.child.exitCode === null && this.child.signalCode === null;
+  }
+
+  writeLine(line: string): void {
+    this.child.stdin?.write(`${line}\n`);
+  }
+
+  /**
+   * Resolves with the next line that `isAnswer` accepts. After an error, the program is killed, without waiting for it to exit.
+   * @throws TimeoutError if there is none within `limitMs` milliseconds
+   * @throws Error if the program ends first, or if `signal` aborts the wait
+   */
+  async readLine(isAnswer: (line: string) => boolean, limitMs: number, signal?: AbortSignal): Promise<string> {
+    const read = async () => {
+      if (this.ending === null)
+        for await (const [line] of on(this.events, 'line', { close: ['end'], signal })) if (isAnswer(line)) return line as string;
+      throw this.ending;
+    };
+    return withTimeout(read(), limitMs, this.program).catch((error: unknown) => {
+      this.kill();
+      throw error;
+    });
+  }
+
+  /** Ends the program's input, and kills the program unless it then exits by itself. */
+  end(): void {
+    this.child.stdin?.end();
+    setTimeout(() => this.kill(), EXIT_LIMIT_MS).unref();
+  }
+
+  private kill(): void {
+    if (this.child.pid !== undefined) this.child.kill('SIGKILL');
+    this.child.stdin?.destroy();
+    this.child.stdout?.destroy();
   }
 }
 

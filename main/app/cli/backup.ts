@@ -1,4 +1,3 @@
-import os from 'node:os';
 import path from 'node:path';
 import { type Command, Option } from 'commander';
 import type { KioskId } from '../../../shared/ballot';
@@ -9,9 +8,9 @@ import { type KioskLocation, locateKiosk } from '../../io/site/load';
 import { toolCommand } from '../../io/site/remedies';
 import { formatUncertainLines } from '../../office/operator/audit';
 import { writeBackup } from '../../office/operator/backup';
-import { BACKUP_JOBS, type BackupJobs } from '../../office/operator/backupJobs';
 import { readCodeFile, writeCodeFile } from '../../office/operator/encryptedFile';
 import { CommandError, print, printError, UsageError, unwrap } from './command';
+import { serveJobs } from './jobs';
 import { createDataOption, createSiteOption, KIOSK_ID_HELP, type PathOptions, parseKioskId, parsePath, requireOnlyKiosk } from './options';
 
 interface Options extends PathOptions {
@@ -43,7 +42,7 @@ export function defineSubcommand(command: Command, installedSite?: string): void
     .addOption(new Option('--job <json>').hideHelp())
     .addHelpText('after', '\nExit status: 0 written, 1 not written, 2 wrong arguments.')
     .action((first: string | undefined, file: string | undefined, options: Options) => {
-      if (options.job !== undefined) return runJob(options.job);
+      if (options.job !== undefined) return serveJobs(options.job);
       if (options.newCode !== undefined) {
         if (first !== undefined) throw new UsageError("--new-code can't be combined with anything else");
         return createCode(options.newCode);
@@ -56,16 +55,6 @@ export function defineSubcommand(command: Command, installedSite?: string): void
       if (first === undefined || /^\d+$/.test(first)) throw new UsageError('give the file to write');
       return backUp(requireOnlyKiosk(options.site), parsePath(first), options);
     });
-}
-
-/** Runs one of `BACKUP_JOBS` and prints its result as JSON. A kiosk uses the hidden `--job` option to run such a job in a child process. */
-async function runJob(json: string): Promise<void> {
-  const [name, argument] = JSON.parse(json) as [keyof BackupJobs, never];
-  // Lower the priority of a backup so that it does not slow down sales, but not so far that it starves on a busy machine. The other jobs
-  // keep their priority, because a manager is waiting for them.
-  const { PRIORITY_BELOW_NORMAL } = os.constants.priority;
-  if (name === 'backUp' && os.getPriority() < PRIORITY_BELOW_NORMAL) os.setPriority(PRIORITY_BELOW_NORMAL);
-  print(JSON.stringify(await BACKUP_JOBS[name](argument)));
 }
 
 async function createCode(file: string): Promise<void> {

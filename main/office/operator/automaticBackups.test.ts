@@ -4,13 +4,14 @@ import { AppError, appError, localized } from '../../../shared/i18n/messages';
 import { tempPath } from '../../../shared/testing/folder';
 import { cli } from '../../app/cli/testing/run';
 import { toFailure } from '../../io/site/load';
-import { AutomaticBackups, createJobRunner, type JobRunner, START_DELAY_MS } from './automaticBackups';
+import { AutomaticBackups, START_DELAY_MS } from './automaticBackups';
 import * as backupModule from './backup';
 import { BACKUPS_FOLDER } from './backupFile';
 import { BACKUP_JOBS } from './backupJobs';
 import { selectObsolete } from './backupRecord';
 import { isEmptyMountPoint, listDrives } from './drives';
 import { isEncryptedFile } from './encryptedFile';
+import { createJobRunner, type JobRunner } from './jobRunner';
 import { createSoldSite, saveKeyStates, useCheapKeyDerivation } from './testing/sold';
 
 const MINUTE_MS = 60_000;

@@ -1,16 +1,13 @@
-import path from 'node:path';
 import type { Drive } from '../../../shared/api/backups';
 import type { KioskId } from '../../../shared/ballot';
 import type { BackupState } from '../../../shared/commands/backups';
 import { DAY_MS, MINUTE_MS } from '../../../shared/constants';
-import { AppError, appError, describeError, type LocalizedMessage, type MessageCode, toEnglish } from '../../../shared/i18n/messages';
-import type { Result } from '../../io/site/load';
+import { AppError, describeError, type LocalizedMessage, type MessageCode, toEnglish } from '../../../shared/i18n/messages';
 import { writeDurably } from '../../io/storage/files';
-import { runCommand } from '../../lib/childProcess';
 import { SerialQueue } from '../../lib/serialQueue';
-import { TimeoutError } from '../../lib/timeout';
-import type { BackupJobs } from './backupJobs';
 import { type BackupRecord, backupRecordFile, readBackupRecord } from './backupRecord';
+import { mayHaveDrives } from './drives';
+import type { JobRunner } from './jobRunner';
 
 /** How long a kiosk waits after starting before it makes a backup. This gives it time to catch up with the others. */
 export const START_DELAY_MS = MINUTE_MS / 2;
@@ -30,19 +27,6 @@ const RETRY_MS_BY_CODE: Partial<Record<MessageCode, number>> = { backup_target_m
 const LOOK_INTERVAL_MS = MINUTE_MS;
 /** The maximum number of backups in the `BackupRecord`. Older ones are forgotten, as they are probably on USB sticks no longer in use. */
 const RECORDED_BACKUPS_MAX = 2_000;
-
-type JobValue<Name extends keyof BackupJobs> = Extract<Awaited<ReturnType<BackupJobs[Name]>>, { ok: true }>['value'];
-
-/**
- * Runs one of `BACKUP_JOBS`, and resolves with the value of its result.
- * @throws AppError if the job fails, crashes, is aborted, or takes longer than `timeoutMs`
- */
-export type JobRunner = <Name extends keyof BackupJobs>(
-  name: Name,
-  argument: Parameters<BackupJobs[Name]>[0],
-  timeoutMs: number,
-  signal?: AbortSignal,
-) => Promise<JobValue<Name>>;
 
 export interface AutomaticBackupsDeps {
   readonly siteFile: string;
@@ -116,8 +100,8 @@ export class AutomaticBackups {
   }
 
   /** Lists the mounted drives. @throws AppError if the job crashes or hangs */
-  listDrives(): Promise<readonly Drive[]> {
-    return this.deps.runJob('drives', null, INTERACTIVE_TIMEOUT_MS);
+  async listDrives(): Promise<readonly Drive[]> {
+    return (await mayHaveDrives()) ? this.deps.runJob('drives', null, INTERACTIVE_TIMEOUT_MS) : [];
   }
 
   /** Copies a file to a drive under `name`, and returns the path of the copy. @throws AppError if that fails, or the drive hangs */
@@ -211,30 +195,4 @@ export class AutomaticBackups {
     this.record = record;
     return this.saveQueue.run(() => writeDurably(this.file, JSON.stringify(record)));
   }
-}
-
-/** Returns a `JobRunner` that starts a child process for each job. The argument is the command line that starts this program's CLI. */
-export function createJobRunner([program, ...args]: readonly string[] = getCliCommand()): JobRunner {
-  return async (name, argument, timeoutMs, signal) => {
-    const output = await runCommand(program!, [...args, 'backup', '--job', JSON.stringify([name, argument])], timeoutMs, signal).catch(
-      (error: NodeJS.ErrnoException & { readonly signal?: string }) => {
-        throw error instanceof TimeoutError
-          ? appError('backup_target_silent')
-          : appError('backup_crashed', error.signal ?? `${error.code}`);
-      },
-    );
-    const result = JSON.parse(output.trim().split('\n').at(-1)!) as Result<JobValue<typeof name>>;
-    if (!result.ok) throw new AppError(result.said);
-    return result.value;
-  };
-}
-
-/** Returns the command line that starts this program's CLI. A packaged Electron app can't run as plain Node, so it is passed `--tool`. */
-function getCliCommand(): readonly string[] {
-  const [, script = ''] = process.argv;
-  if (process.versions.electron === undefined) return [process.execPath, script];
-  // In a source checkout, Electron must be given the app's root folder, which is derived from the script's path (out/main/worker.js).
-  // Chromium's sandbox may not work in a checkout, so turn it off. That is safe, because the CLI opens no page.
-  const checkout = /^electron/i.test(path.basename(process.execPath)) ? [path.resolve(script, '../../..'), '--no-sandbox'] : [];
-  return [process.execPath, ...checkout, '--ozone-platform=headless', '--disable-gpu', '--log-level=3', '--tool'];
 }

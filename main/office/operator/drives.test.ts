@@ -8,7 +8,7 @@ import { skipBecause } from '../../../shared/testing/skip';
 import { MARKER_FILE, readOwner } from '../../io/storage/format';
 import { LEDGER_FILE } from '../../io/storage/ledgerFile';
 import { findImports } from '../../service/requests/kiosks/import';
-import { FOLDER_ENTRIES_MAX, listFolder, listMountPoints } from './drives';
+import { FOLDER_ENTRIES_MAX, listFolder, listMountPoints, mayHaveDrives } from './drives';
 import { findBackupsIn } from './findBackups';
 import { findImportFiles } from './findImportFiles';
 
@@ -32,4 +32,19 @@ it('a pipe on a drive is neither opened nor offered', async (context) => {
     findImportFiles('calendar', [media], stick),
   ]);
   expect(found).toEqual([null, [], [], []]);
+});
+
+it.each([
+  ['/media/mia/MY\\040STICK', true],
+  ['/run/media/mia/STICK', true],
+  ['/mnt', true],
+  ['/var/mnt/office', true],
+  ['/home/multimedia', false],
+])('a mount at %s may be a drive: %s', async (mountPoint, expected) => {
+  writeFileSync(tempPath('mounts'), `/dev/sda1 / ext4 rw 0 0\n/dev/sdb1 ${mountPoint} vfat rw 0 0\n`);
+  expect(await mayHaveDrives(tempPath('mounts'))).toBe(expected);
+});
+
+it('a system without a table of mounts may have drives', async () => {
+  expect(await mayHaveDrives(tempPath('missing'))).toBe(true);
 });

@@ -1,11 +1,11 @@
-import { opendir, stat } from 'node:fs/promises';
+import { opendir, readFile, stat } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import type { Drive } from '../../../shared/api/backups';
 import { withTimeout } from '../../lib/timeout';
 
 /** The time limit for one operation on a drive. A network drive can hang forever if its server is down. */
-const DRIVE_TIMEOUT_MS = 3_000;
+export const DRIVE_TIMEOUT_MS = 3_000;
 /** How many entries of a folder are read, and how many in one piece. A drive may have millions. */
 export const FOLDER_ENTRIES_MAX = 10_000;
 const ENTRIES_PER_READ = 256;
@@ -29,6 +29,15 @@ export async function listMountPoints(folders: readonly string[]): Promise<reado
   const children = await Promise.all(folders.map(listChildren));
   const letters = process.platform === 'win32' ? [...'DEFGHIJKLMNOPQRSTUVWXYZ'].map((letter) => `${letter}:\\`) : [];
   return [...new Set([...children.flat(), ...folders, ...letters])];
+}
+
+/**
+ * Returns false if Linux's table of mounts has nothing in a media folder, wherever that folder may be linked to. Reading the table touches
+ * no drive, so a kiosk may do it in its own process.
+ */
+export async function mayHaveDrives(mountTable = '/proc/self/mounts'): Promise<boolean> {
+  const table = await readFile(mountTable, 'utf8').catch(() => null);
+  return table === null || /^\S+ \S*\/(media|mnt)[/ ]/m.test(table);
 }
 
 /** Lists the mounted drives. An empty mount point is left out, because it is a folder on the main disk. */

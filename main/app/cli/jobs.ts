@@ -1,0 +1,35 @@
+import { createReadStream } from 'node:fs';
+import os from 'node:os';
+import { createInterface } from 'node:readline';
+import { BACKUP_JOBS, type BackupJobs } from '../../office/operator/backupJobs';
+import { DRIVE_TIMEOUT_MS } from '../../office/operator/drives';
+import type { JobAnswer } from '../../office/operator/jobRunner';
+import { print } from './command';
+
+/** A slower job may have given up on a drive, and left one of this process's few I/O threads stuck on it. */
+const QUICK_JOB_MS = DRIVE_TIMEOUT_MS / 2;
+
+/**
+ * The hidden `backup --job`, with which a kiosk runs `BACKUP_JOBS` in a child process. The first job is the option's value, and each line of
+ * the input is another.
+ */
+export async function serveJobs(firstJob: string): Promise<void> {
+  if (!(await runJob(firstJob))) return;
+  // On Windows, Electron's `process.stdin` is always empty.
+  const input = process.platform === 'win32' ? createReadStream('', { fd: 0 }) : process.stdin;
+  for await (const job of createInterface({ input })) if (!(await runJob(job))) return;
+}
+
+/** Prints the result of a job as JSON, and returns whether this process can take another. */
+async function runJob(json: string): Promise<boolean> {
+  const [name, argument] = JSON.parse(json) as [keyof BackupJobs, never];
+  // Lower the priority of a backup so that it does not slow down sales, but not so far that it starves on a busy machine. The other jobs
+  // keep their priority, because a manager is waiting for them.
+  const { PRIORITY_BELOW_NORMAL } = os.constants.priority;
+  if (name === 'backUp' && os.getPriority() < PRIORITY_BELOW_NORMAL) os.setPriority(PRIORITY_BELOW_NORMAL);
+  const startedAt = performance.now();
+  const result = await BACKUP_JOBS[name](argument);
+  const takesMore = name !== 'backUp' && performance.now() - startedAt < QUICK_JOB_MS;
+  print(JSON.stringify({ ...result, takesMore } satisfies JobAnswer));
+  return takesMore;
+}
