@@ -1,5 +1,14 @@
 import { describe, expect, it, vi } from 'vitest';
-import { findNextTimeOfDay, fromDateTimeInput, getDayRange, getLastMonth, parseDayRange, toDateInput, toDateTimeInput } from './day';
+import {
+  findNextTimeOfDay,
+  fromDateTimeInput,
+  getDayRange,
+  getLastMonth,
+  parseDayRange,
+  toDateInput,
+  toDateTimeInput,
+  toWallClock,
+} from './day';
 import { isTimeZone } from './region';
 
 const ZONE = 'America/Los_Angeles';
@@ -87,4 +96,16 @@ it.each([
   ['2026-12-31T23:30:00-08:00', '2026-11-01T00:00:00-07:00', '2026-12-01T00:00:00-08:00'],
 ])('the last month at %s is that of the site, also if its clocks have changed', (now, from, to) => {
   expect(getLastMonth(Date.parse(now), 'America/Los_Angeles')).toEqual({ from: Date.parse(from), to: Date.parse(to) });
+});
+
+it.each([
+  ['Europe/Berlin', '2027-03-28T01:00:00Z', 60, 120],
+  ['Australia/Lord_Howe', '2027-04-03T15:00:00Z', 660, 630],
+  ['Africa/Cairo', '2026-04-23T22:00:00Z', 120, 180],
+])('the clocks of %s change at %s, and not a second before', (timeZone, change, minutesBefore, minutesAfter) => {
+  const readOffset = (seconds: number) => {
+    const at = Date.parse(change) + 1_000 * seconds;
+    return (toWallClock(at + 999, timeZone) - at) / 60_000;
+  };
+  expect([-86_400, -1, 0, 86_400].map(readOffset)).toEqual([minutesBefore, minutesBefore, minutesAfter, minutesAfter]);
 });

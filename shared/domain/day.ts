@@ -11,8 +11,27 @@ const WALL_CLOCK_FORMAT = {
   second: 'numeric',
 } as const;
 
+/** Asking for a zone's time takes microseconds, and an export asks for each row. So the offsets of the days until about 2100 are kept. */
+const CACHED_DAYS = 47_500;
+const offsetsByZone = new Map<string, Map<number, number>>();
+
 /** Returns the wall-clock time in a time zone at the moment `at`, expressed as ms since 1970 as if that time were UTC. */
 export function toWallClock(at: number, timeZone: string): number {
+  const day = Math.floor(at / DAY_MS);
+  if (!(day >= 0 && day < CACHED_DAYS)) return lookUpWallClock(at, timeZone);
+  // No zone changes its clocks and changes them back within a day.
+  const offsetMs = findOffsetMs(day, timeZone);
+  return offsetMs === findOffsetMs(day + 1, timeZone) ? Math.floor(at / 1_000) * 1_000 + offsetMs : lookUpWallClock(at, timeZone);
+}
+
+/** Returns a zone's offset at the start of a day, which is counted from 1970 in UTC. */
+function findOffsetMs(day: number, timeZone: string): number {
+  const offsets = offsetsByZone.get(timeZone) ?? new Map<number, number>();
+  if (!offsets.has(day)) offsetsByZone.set(timeZone, offsets.set(day, lookUpWallClock(day * DAY_MS, timeZone) - day * DAY_MS));
+  return offsets.get(day)!;
+}
+
+function lookUpWallClock(at: number, timeZone: string): number {
   const parts = getDateFormat('en-US', { ...WALL_CLOCK_FORMAT, timeZone }).formatToParts(toDate(at));
   const readPart = (type: Intl.DateTimeFormatPartTypes) => Number(parts.find((candidate) => candidate.type === type)?.value);
   return Date.UTC(readPart('year'), readPart('month') - 1, readPart('day'), readPart('hour'), readPart('minute'), readPart('second'));

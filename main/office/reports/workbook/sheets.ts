@@ -90,9 +90,7 @@ function nameSheet(title: string): string {
 /** Returns the function that types a cell. A spreadsheet knows no time zones, so times are those of the site's clocks. */
 function createConverter(site: SiteFormat, { messages }: ReportText): (cell: Cell) => SheetCell {
   const [formats, centsInUnit] = [getSheetFormats(site), getCentsPerCurrencyUnit(site.currency)];
-  /** Time zone lookups are slow, and the journal repeats its days. */
-  const serials = new Map<number, number>();
-  const toSerial = (at: number) => serials.get(at) ?? serials.set(at, toWallClock(at, site.timeZone) / DAY_MS + DAYS_BEFORE_1970).get(at)!;
+  const toSerial = (at: number) => toWallClock(at, site.timeZone) / DAY_MS + DAYS_BEFORE_1970;
   const toDay = (at: number): SheetCell => [Math.floor(toSerial(at)), formats.date];
   const toTime = (at: number): SheetCell => [toSerial(at) + HALF_MS_IN_DAYS, formats.time];
   return (cell) => {
