@@ -66,7 +66,7 @@ export function findTwiceListed<T extends PassNames>(passes: readonly T[]): read
  * @param issued oldest first
  */
 export function planPasses(passes: readonly Pass[], issued: readonly IssuedPass[]): PassPlan {
-  const salesByKey = new Map(groupBy(issued, toPassKey).map((sales) => [toPassKey(sales[0]!), sales]));
+  const salesByKey = Map.groupBy(issued, toPassKey);
   const listed = new Map(passes.map((pass) => [toPassKey(pass), pass]));
   const additions: PassChange[] = [];
   const reductions: Reduction[] = [];

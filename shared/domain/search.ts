@@ -3,9 +3,10 @@ const ASCII_REPLACEMENTS: Readonly<Record<string, string>> = { ß: 'ss', æ: 'ae
 
 /** Drops case, accents, punctuation and invisible characters. */
 export function normalizeForSearch(text: string): string {
-  return [...text.normalize('NFKD').toLowerCase()]
-    .map((letter) => ASCII_REPLACEMENTS[letter] ?? letter)
-    .join('')
+  return text
+    .normalize('NFKD')
+    .toLowerCase()
+    .replace(/\P{ASCII}/gu, (letter) => ASCII_REPLACEMENTS[letter] ?? letter)
     .replace(/[^\p{L}\p{N}\s]/gu, '');
 }
 

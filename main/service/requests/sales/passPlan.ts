@@ -1,5 +1,6 @@
 /** What the import of a pass list would do in one state of the log, or why it is refused. */
 
+import { setImmediate } from 'node:timers/promises';
 import { type Refusal, refusalFactory } from '../../../../shared/api/responses';
 import type { PassListPreview, PassListPreviewRequest } from '../../../../shared/commands/passList';
 import { findGarbledName } from '../../../../shared/domain/garbled';
@@ -35,6 +36,8 @@ export async function previewPassList(request: PassListPreviewRequest, deps: Han
 /** A kiosk that is behind would find a wrong difference. */
 export async function catchUp(op: string, { engine, driver }: HandlerDeps): Promise<Refusal | null> {
   const refuse = refusalFactory(op);
+  // Reading a long list and comparing it each pause the kiosk, so sales get a turn in between.
+  await setImmediate();
   if (engine.problem !== null) return refuse('faulty', toMessageFields(engine.problem));
   return (await driver.confirm()) ? null : refuse('no_majority', messageFields('passes_need_majority'));
 }
