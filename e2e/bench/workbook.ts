@@ -49,10 +49,13 @@ async function withReport<T>(site: Site, measure: (page: Page) => Promise<T>): P
 /** Sells in the window until the workbook is saved, and returns the time of the slowest sale, in ms. */
 async function sellWhileSaving(page: Page): Promise<number> {
   const sell = async () => {
-    const start = performance.now();
-    const response = await page.call('execute', { op: 'buy', id: crypto.randomUUID(), items: [{ event: 'next-0', n: 1 }] });
+    const [id, start] = [crypto.randomUUID(), performance.now()];
+    const response = await page.call('execute', { op: 'buy', id, items: [{ event: 'next-0', n: 1 }] });
     if (!response.ok) throw new Error(`a sale failed: ${JSON.stringify(response)}`);
-    return performance.now() - start;
+    const saleMs = performance.now() - start;
+    // The checkout does so too. Otherwise the page would list every sale in the Messages dialog, and be busy with that.
+    await page.call('acknowledge', id);
+    return saleMs;
   };
   // The first sale after a start is slower anyway.
   await sell();
