@@ -65,14 +65,16 @@ export class LineProcess {
   }
 
   /**
-   * Resolves with the next line that `isAnswer` accepts. After an error, the program is killed, without waiting for it to exit.
+   * Reads lines until `toAnswer` returns something. After an error, the program is killed, without waiting for it to exit.
    * @throws TimeoutError if there is none within `limitMs` milliseconds
    * @throws Error if the program ends first, or if `signal` aborts the wait
    */
-  async readLine(isAnswer: (line: string) => boolean, limitMs: number, signal?: AbortSignal): Promise<string> {
+  async readAnswer<T>(toAnswer: (line: string) => T | undefined, limitMs: number, signal?: AbortSignal): Promise<T> {
     const read = async () => {
-      if (this.ending === null)
-        for await (const [line] of on(this.events, 'line', { close: ['end'], signal })) if (isAnswer(line)) return line as string;
+      for await (const [line] of this.ending === null ? on(this.events, 'line', { close: ['end'], signal }) : []) {
+        const answer = toAnswer(line);
+        if (answer !== undefined) return answer;
+      }
       throw this.ending;
     };
     return withTimeout(read(), limitMs, this.program).catch((error: unknown) => {

@@ -1,3 +1,4 @@
+import { createStore } from 'zustand/vanilla';
 import type { KioskRoutes } from '../../main/app/routes/routes';
 import type { AssistantRoutes } from '../../main/app/window/setup/assistantRoutes';
 import type { FailureRoutes } from '../../main/app/window/setup/failureRoutes';
@@ -21,12 +22,30 @@ export type Result<N extends RouteName> = RouteResult<Routes[N]>;
 /** A route's argument as a parameter list, so that callers can omit it if the route takes none. */
 export type Arguments<N extends RouteName> = undefined extends Argument<N> ? [] : [Argument<N>];
 
+const SLOW_CALL_MS = 1_000;
+/** How many calls have had no reply for `SLOW_CALL_MS`. */
+export const slowCallCount = createStore<number>(() => 0);
+
+async function countIfSlow<T>(reply: Promise<T>): Promise<T> {
+  let isSlow = false;
+  const timer = setTimeout(() => {
+    isSlow = true;
+    slowCallCount.setState((count) => count + 1);
+  }, SLOW_CALL_MS);
+  try {
+    return await reply;
+  } finally {
+    clearTimeout(timer);
+    if (isSlow) slowCallCount.setState((count) => count - 1);
+  }
+}
+
 /**
  * Calls a route of the main process once. Screens normally use `useRoute` to read data and `useAction` to change the log.
  * @throws AppError with the main process's message if the call is refused
  */
 export async function call<N extends RouteName>(route: N, ...[argument]: Arguments<N>): Promise<Result<N>> {
-  const reply = await window.kiosk.call(route, argument);
+  const reply = await countIfSlow(window.kiosk.call(route, argument));
   if (!reply.ok) throw new AppError(reply.error);
   return reply.value as Result<N>;
 }

@@ -4,6 +4,7 @@ import { createRoot } from 'react-dom/client';
 import { findZoneRegion, getMachineTimeZone, guessLanguageRegion } from '../../shared/domain/region';
 import { queryClient } from '../api/queries';
 import { applySettings } from '../api/useSettings';
+import { CallProgress } from '../features/feedback/Progress';
 import { ScreenKeyboard } from '../input/keyboard/ScreenKeyboard';
 import { recognizeTaps } from '../input/touch';
 import { interceptScans } from '../input/useScan';
@@ -27,6 +28,7 @@ createRoot(document.getElementById('root')!).render(
   <StrictMode>
     <QueryClientProvider client={queryClient}>
       <Assistant />
+      <CallProgress />
     </QueryClientProvider>
     <ScreenKeyboard />
   </StrictMode>,

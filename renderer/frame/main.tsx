@@ -3,6 +3,7 @@ import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { getCached, PRELOADED_ROUTES, queryClient, routeQuery, subscribeToKiosk } from '../api/queries';
 import { applySettings } from '../api/useSettings';
+import { CallProgress } from '../features/feedback/Progress';
 import { ScreenKeyboard } from '../input/keyboard/ScreenKeyboard';
 import { recognizeTaps } from '../input/touch';
 import { interceptScans } from '../input/useScan';
@@ -65,6 +66,7 @@ async function start(): Promise<void> {
         <ErrorBoundary>
           <QueryClientProvider client={queryClient}>
             <App />
+            <CallProgress />
           </QueryClientProvider>
           <ScreenKeyboard />
         </ErrorBoundary>

@@ -6,6 +6,7 @@ import type { Approval } from '../../shared/api/session';
 import { routeQuery, useCall, useQuery } from '../api/queries';
 import { ManagerPinGuard } from '../features/actions/ApprovalDialog';
 import { useAction } from '../features/actions/useAction';
+import { BackupProgress } from '../features/feedback/Progress';
 import { EmergencySheetCard } from '../features/site-setup/EmergencySheetCard';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -62,7 +63,11 @@ function BackupStatusDialog({ view, onStep, onClose }: { view: KioskView; onStep
           <span>{texts.lastGood(formatFullDate(new Date(lastGoodAt).toISOString(), view.site.timeZone))}</span>
         </StatusLine>
       )}
-      {isRunning && <StatusLine tone="waits" icon={Hourglass} text={texts.running} />}
+      {isRunning && (
+        <StatusLine tone="waits" icon={Hourglass} text={texts.running}>
+          <BackupProgress />
+        </StatusLine>
+      )}
       {!isRunning && error !== null && (
         <StatusLine tone="bad" icon={OctagonAlert}>
           <ErrorText error={messageError(error)} />

@@ -1,13 +1,15 @@
 import { createReadStream } from 'node:fs';
 import os from 'node:os';
 import { createInterface } from 'node:readline';
+import { getProgress } from '../../lib/progress';
 import { BACKUP_JOBS, type BackupJobs } from '../../office/operator/backupJobs';
 import { DRIVE_TIMEOUT_MS } from '../../office/operator/drives';
-import type { JobAnswer } from '../../office/operator/jobRunner';
+import type { JobLine } from '../../office/operator/jobRunner';
 import { print } from './command';
 
 /** A slower job may have given up on a drive, and left one of this process's few I/O threads stuck on it. */
 const QUICK_JOB_MS = DRIVE_TIMEOUT_MS / 2;
+const PROGRESS_INTERVAL_MS = 500;
 
 /**
  * The hidden `backup --job`, with which a kiosk runs `BACKUP_JOBS` in a child process. The first job is the option's value, and each line of
@@ -28,8 +30,9 @@ async function runJob(json: string): Promise<boolean> {
   const { PRIORITY_BELOW_NORMAL } = os.constants.priority;
   if (name === 'backUp' && os.getPriority() < PRIORITY_BELOW_NORMAL) os.setPriority(PRIORITY_BELOW_NORMAL);
   const startedAt = performance.now();
-  const result = await BACKUP_JOBS[name](argument);
+  const reporter = setInterval(() => print(JSON.stringify({ progress: getProgress() } satisfies JobLine)), PROGRESS_INTERVAL_MS);
+  const result = await BACKUP_JOBS[name](argument).finally(() => clearInterval(reporter));
   const takesMore = name !== 'backUp' && performance.now() - startedAt < QUICK_JOB_MS;
-  print(JSON.stringify({ ...result, takesMore } satisfies JobAnswer));
+  print(JSON.stringify({ ...result, takesMore } satisfies JobLine));
   return takesMore;
 }

@@ -239,13 +239,13 @@ it('a kiosk without a log, at which everybody has all permissions, serves only t
   // A new route must call `requireLog`, unless its handler asks the session, or it neither changes the machine nor reveals a secret.
   const harmless = `view windowMode settings textSizes logCrash checkout saveCheckout signIn checkResetCode resetPin signOut lock execute
     approve console actions acknowledge freshness log trace traceVersion traceTopics membershipChanges loss invitation cancelInvitation
-    checkManager machine startup setStartup
+    checkManager progress machine startup setStartup
     imports importFiles importFile stepUpdate restartForUpdate startOver sale search codeLength gateGroups ticketCategory willCall
     gateTickets refunds report movements refundable attendance isShiftClosed lastCount shifts
     printDropSlip printShiftReport shiftReport exportCsv
     exportWorkbook exportPdf openFile tickets print
     printDecision printQueue openSales openSaleDetails drives chooseBackupTarget emergencySheet drawResetCode
-    printEmergencySheet backUpNow setCable setSlowMotion stoppedKiosks guide setGuide noteSaleAttempt noteShownLog startKiosk`;
+    printEmergencySheet backupProgress backUpNow setCable setSlowMotion stoppedKiosks guide setGuide noteSaleAttempt noteShownLog startKiosk`;
   expect(served).toEqual(harmless.split(/\s+/));
 });
 

@@ -1,4 +1,5 @@
 import type { Drive } from '../../../shared/api/backups';
+import type { Progress } from '../../../shared/api/progress';
 import type { KioskId } from '../../../shared/ballot';
 import type { BackupState } from '../../../shared/commands/backups';
 import { DAY_MS, MINUTE_MS } from '../../../shared/constants';
@@ -62,6 +63,8 @@ export class AutomaticBackups {
   private nextLookAt = 0;
   private activeLook: AbortController | null = null;
   private readonly saveQueue = new SerialQueue();
+  /** How far the running backup has come. It is not in `state`, which is sent to the page at each change. */
+  progress: Progress | null = null;
 
   constructor(private readonly deps: AutomaticBackupsDeps) {
     this.file = backupRecordFile(deps.siteFile, deps.kiosk);
@@ -132,6 +135,7 @@ export class AutomaticBackups {
       const controller = new AbortController();
       const done = this.attempt(target, probesDrive, controller.signal).finally(() => {
         this.activeBackup = null;
+        this.progress = null;
         this.deps.onChange();
       });
       this.activeBackup = { controller, done };
@@ -169,7 +173,9 @@ export class AutomaticBackups {
       const thefts = this.deps.countThefts();
       await this.deps.flush();
       const params = { site, kiosk, data, target, now: Date.now() };
-      const { made, removed, removalError } = await this.deps.runJob('backUp', params, BACKUP_TIMEOUT_MS, signal);
+      const { made, removed, removalError } = await this.deps.runJob('backUp', params, BACKUP_TIMEOUT_MS, signal, (progress) => {
+        this.progress = progress;
+      });
       if (removalError !== undefined) log(`an old backup can't be deleted: ${removalError}`);
       const good = this.record.good.filter(({ file }) => !removed.includes(file));
       if (!made.ok) {

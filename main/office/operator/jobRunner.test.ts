@@ -6,6 +6,7 @@ import { createJobRunner, IDLE_MS } from './jobRunner';
 const SCRIPT = `
 const run = (job) => {
   const target = JSON.parse(job)[1]?.target;
+  console.log(JSON.stringify({ progress: { task: 'verify', fraction: 0.5 } }));
   if (target !== 'hang') console.log('noise\\n' + JSON.stringify({ ok: true, value: process.pid, takesMore: target !== 'last' }));
 };
 run(process.argv.at(-1));
@@ -58,4 +59,10 @@ it('starts a new process for a backup, and after one that takes no more jobs or 
 it('says why a process could not be started', async () => {
   const failure = { said: { code: 'backup_crashed' }, message: expect.stringContaining('ENOENT') };
   await expect(createJobRunner(['no-such-program'])('drives', null, MINUTE_MS)).rejects.toMatchObject(failure);
+});
+
+it('passes on the progress of a job', async () => {
+  const onProgress = vi.fn();
+  await createJobRunner([process.execPath, '-e', SCRIPT, '--'])('probe', { target: 'last' }, MINUTE_MS, undefined, onProgress);
+  expect(onProgress.mock.calls).toEqual([[{ task: 'verify', fraction: 0.5 }]]);
 });

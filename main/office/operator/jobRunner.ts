@@ -1,4 +1,5 @@
 import path from 'node:path';
+import type { Progress } from '../../../shared/api/progress';
 import { MINUTE_MS } from '../../../shared/constants';
 import { AppError, appError } from '../../../shared/i18n/messages';
 import type { Result } from '../../io/site/load';
@@ -20,10 +21,11 @@ export type JobRunner = <Name extends keyof BackupJobs>(
   argument: Parameters<BackupJobs[Name]>[0],
   timeoutMs: number,
   signal?: AbortSignal,
+  onProgress?: (progress: Progress | null) => void,
 ) => Promise<JobValue<Name>>;
 
-/** The line with which a process answers a job. With `takesMore`, it then reads another job from its input. */
-export type JobAnswer<Value = unknown> = Result<Value> & { readonly takesMore?: boolean };
+/** What a process prints about a job. The result comes last. With `takesMore`, the process then reads another job from its input. */
+export type JobLine = { readonly progress: Progress | null } | (Result<unknown> & { readonly takesMore?: boolean });
 
 /**
  * Returns a `JobRunner` that runs jobs in child processes, one at a time in each, so that a job that hangs holds up no other. Electron takes
@@ -37,19 +39,24 @@ export function createJobRunner([program, ...args]: readonly string[] = getCliCo
     idle = null;
     return child?.isRunning ? child : undefined;
   };
-  return async (name, argument, timeoutMs, signal) => {
+  return async (name, argument, timeoutMs, signal, onProgress) => {
     const job = JSON.stringify([name, argument]);
     // A backup lowers its priority for good, and needs much memory, so it has a process of its own.
     const kept = name === 'backUp' ? undefined : takeIdle();
     kept?.writeLine(job);
     const child = kept ?? new LineProcess(program!, [...args, 'backup', '--job', job]);
-    // Electron may print lines of its own.
-    const line = await child.readLine((text) => text.startsWith('{'), timeoutMs, signal).catch(rethrowForUser);
-    const answer = JSON.parse(line) as JobAnswer<JobValue<typeof name>>;
+    const toAnswer = (text: string) => {
+      // Electron may print lines of its own.
+      const line = text.startsWith('{') ? (JSON.parse(text) as JobLine) : undefined;
+      if (line === undefined || 'ok' in line) return line;
+      onProgress?.(line.progress);
+      return undefined;
+    };
+    const answer = await child.readAnswer(toAnswer, timeoutMs, signal).catch(rethrowForUser);
     if (answer.takesMore && idle === null) idle = { child, timer: setTimeout(() => takeIdle()?.end(), IDLE_MS).unref() };
     else child.end();
     if (!answer.ok) throw new AppError(answer.said);
-    return answer.value;
+    return answer.value as JobValue<typeof name>;
   };
 }
 

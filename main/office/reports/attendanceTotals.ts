@@ -4,6 +4,7 @@ import type { KioskId } from '../../../shared/ballot';
 import type { Attendance, GuestKind, ReportedEvent } from '../../../shared/domain/attendance';
 import { isOver } from '../../../shared/domain/eventTimes';
 import { listArrivals, type Pool, type RecordedScan, type ShopState } from '../../core/tickets';
+import { type Advance, withProgress } from '../../lib/progress';
 import { SerialQueue } from '../../lib/serialQueue';
 import { type DayCounts, EventCounts } from './eventCounts';
 
@@ -65,12 +66,13 @@ export class AttendanceTotals {
   }
 
   /** Yields the scans that were made in a period, in pages: event by event, and oldest first. */
-  async *listScans(query: ReportQuery): AsyncIterable<AnonymousScan[]> {
+  async *listScans(query: ReportQuery, advance?: Advance): AsyncIterable<AnonymousScan[]> {
     const events = await this.count(
       (pool, shop) => isSelected(pool, query) && mayHaveScansIn(pool, shop, query),
       (counts) => [counts],
     );
-    for (const counts of events) {
+    for (const [eventIndex, counts] of events.entries()) {
+      advance?.(eventIndex, events.length);
       const scans: AnonymousScan[] = [];
       const { rowIndex, count: end } = counts.shop.scans;
       const findNext = (row: number) => rowIndex.findNext(row, end, { ...query, event: counts.pool.spec.id });
@@ -80,10 +82,7 @@ export class AttendanceTotals {
         if (index % ROWS_PER_YIELD === 0) await setImmediate();
       }
       scans.sort((a, b) => a.at - b.at);
-      for (let start = 0; start < scans.length; start += ROWS_PER_YIELD) {
-        await setImmediate();
-        yield scans.slice(start, start + ROWS_PER_YIELD);
-      }
+      for (let start = 0; start < scans.length; start += ROWS_PER_YIELD) yield scans.slice(start, start + ROWS_PER_YIELD);
     }
   }
 
@@ -96,11 +95,7 @@ export class AttendanceTotals {
         return this.events.get(pool)!;
       });
     return this.queue.run(async () => {
-      let rowCount = 0;
-      for (const counts of listWanted()) {
-        counts.lookForReportedSales();
-        while (counts.countNext()) if (++rowCount % ROWS_PER_YIELD === 0) await setImmediate();
-      }
+      await withProgress('scans', (advance) => countRows(listWanted(), advance));
       // Add what the log has got meanwhile, so that all figures are of the same slot.
       for (; ; await setImmediate()) {
         let rowsLeft = ROWS_PER_YIELD;
@@ -158,6 +153,15 @@ export class AttendanceTotals {
       gates: day.gates.list().map(([kiosk, admitted]) => ({ kiosk, name: this.deps.kioskName(kiosk), admitted })),
       quarters,
     };
+  }
+}
+
+async function countRows(events: readonly EventCounts[], advance: Advance): Promise<void> {
+  let rowCount = 0;
+  for (const [index, counts] of events.entries()) {
+    advance(index, events.length);
+    counts.lookForReportedSales();
+    while (counts.countNext()) if (++rowCount % ROWS_PER_YIELD === 0) await setImmediate();
   }
 }
 

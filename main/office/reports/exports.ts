@@ -10,6 +10,7 @@ import { defineGames } from '../../../shared/reports/games';
 import { defineJournal, type JournaledReport } from '../../../shared/reports/journal';
 import { createReportText } from '../../../shared/reports/text';
 import type { FindRefundShift } from '../../core/tickets';
+import { withProgress } from '../../lib/progress';
 import type { AttendanceTotals } from './attendanceTotals';
 import { REPORT_CHECK_COLUMNS, SALE_CHECK_COLUMNS, SHIFT_CHECK_COLUMNS } from './checkCells';
 import { CsvTable } from './csv';
@@ -120,6 +121,7 @@ const COLUMNS: Readonly<Record<ExportQuery['what'], readonly Column[]>> = {
 };
 
 const SALES_PER_PAGE = 200;
+const ROWS_PER_YIELD = 200;
 /** The maximum number of shifts in one file, which is enough for several seasons. */
 const SHIFTS_MAX = 100_000;
 
@@ -155,41 +157,56 @@ export async function buildExport(
     lacksGate,
     nameOf: (clerk) => (clerk == null ? '' : source.clerkName(clerk)),
   };
-  const add = (rows: readonly Row[]) => table.add(rows.map((row) => COLUMNS[query.what].map((column) => row[column] ?? '')));
-  switch (query.what) {
-    case 'sales': {
-      const findRefundShift = source.createRefundShiftFinder();
-      for (let before: number | null | undefined; before !== null;) {
-        const page: SearchPage = await source.search({ ...query.query, limit: SALES_PER_PAGE, before });
-        add(page.sales.flatMap((sale) => toSaleRows(sale, query.query.event, findRefundShift, context)));
-        before = page.next;
-        // Let other work run between pages.
-        await setImmediate();
+  /** Lets other work run after each few rows. */
+  const add = async <T>(items: readonly T[], toRows: (some: readonly T[]) => readonly Row[]) => {
+    for (let start = 0; start < items.length; start += ROWS_PER_YIELD) {
+      table.add(toRows(items.slice(start, start + ROWS_PER_YIELD)).map((row) => COLUMNS[query.what].map((column) => row[column] ?? '')));
+      await setImmediate();
+    }
+  };
+  const addRows = (rows: readonly Row[]) => add(rows, (some) => some);
+  await withProgress('rows', async (advance) => {
+    switch (query.what) {
+      case 'sales': {
+        const findRefundShift = source.createRefundShiftFinder();
+        let rowCount: number | undefined;
+        for (let before: number | null | undefined; before !== null;) {
+          const page: SearchPage = await source.search({ ...query.query, limit: SALES_PER_PAGE, before });
+          await add(page.sales, (sales) => sales.flatMap((sale) => toSaleRows(sale, query.query.event, findRefundShift, context)));
+          before = page.next;
+          // The search goes from the newest sale to the oldest.
+          rowCount ??= before ?? 0;
+          advance(rowCount - (before ?? 0), rowCount);
+        }
+        return;
       }
-      return table;
-    }
-    case 'report': {
-      const report = await source.report(query.query, true);
-      const row = createRowBuilder(query.query, context);
-      add(toReportRows(report, query.query, row, context));
-      const paid = report.drawers === null ? undefined : await source.movements(query.query);
-      if (report.drawers !== null) {
-        add(toStatementRows(report.drawers, paid!, row, context));
-        add(toDrawerRows(report.drawers, row, context));
+      case 'report': {
+        const report = await source.report(query.query, true);
+        const row = createRowBuilder(query.query, context);
+        await addRows(toReportRows(report, query.query, row, context));
+        const paid = report.drawers === null ? undefined : await source.movements(query.query);
+        if (report.drawers !== null) {
+          await addRows(toStatementRows(report.drawers, paid!, row, context));
+          await addRows(toDrawerRows(report.drawers, row, context));
+        }
+        const text = createReportText(catalogue, venueSettings, query.query, source);
+        const tables = [defineGames(report, text), ...listTables(report, paid, undefined, text), defineJournal(report, text)];
+        for (const shared of tables) await add(shared.rows, (rows) => toTableRows({ ...shared, rows }, row('total'), context));
+        return;
       }
-      const text = createReportText(catalogue, venueSettings, query.query, source);
-      for (const shared of [defineGames(report, text), ...listTables(report, paid, undefined, text), defineJournal(report, text)])
-        add(toTableRows(shared, row('total'), context));
-      return table;
+      case 'scans':
+        for await (const scans of source.attendance.listScans(query.query, advance))
+          await addRows(scans.map((scan) => toScanRow(scan, source.kioskName(scan.kiosk), context)));
+        return;
+      default: {
+        const toRows = query.what === 'shifts' ? toShiftRows : toMovementRows;
+        const shifts = source.shifts(null, SHIFTS_MAX);
+        for (const [index, shift] of shifts.entries()) {
+          await addRows(toRows(await source.shiftReport(shift), context));
+          advance(index, shifts.length);
+        }
+      }
     }
-    case 'scans':
-      for await (const scans of source.attendance.listScans(query.query))
-        add(scans.map((scan) => toScanRow(scan, source.kioskName(scan.kiosk), context)));
-      return table;
-    default: {
-      const toRows = query.what === 'shifts' ? toShiftRows : toMovementRows;
-      for (const shift of source.shifts(null, SHIFTS_MAX)) add(toRows(await source.shiftReport(shift), context));
-      return table;
-    }
-  }
+  });
+  return table;
 }

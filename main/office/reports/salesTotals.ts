@@ -6,6 +6,7 @@ import { getDayRange, toWallClock } from '../../../shared/domain/day';
 import type { VenueSettings } from '../../../shared/domain/site';
 import type { JournaledReport } from '../../../shared/reports/journal';
 import { type Booking, bookRefund, bookSale, type Reversal, type SaleReportFields, type ShopState } from '../../core/tickets';
+import type { Advance } from '../../lib/progress';
 import { toReportedEvent } from './attendanceTotals';
 import { CategoryNames } from './categoryNames';
 import { JournalTotals } from './journalTotals';
@@ -51,9 +52,11 @@ export class SalesTotals {
   async report(
     query: ReportQuery,
     hasJournal = false,
+    advance?: Advance,
   ): Promise<Omit<JournaledReport, 'attendance' | 'drawers' | 'recoveries'> & { readonly money: PeriodMoney }> {
     for (let tally = this.findTally(query); ; await setImmediate()) {
       if (!tally.isOf(this.deps.shop(), this.deps.venueSettings())) tally = this.findTally(query);
+      advance?.(tally.nextSale, this.deps.shop().sales.count);
       if (!tally.countSome()) continue;
       const journal = hasJournal && { journal: tally.journal.list(this.deps.shop()) };
       return { ...tally.toReport(this.deps.kioskName), ...journal, money: tally.takings.list(), comps: await tally.listComps() };
@@ -101,7 +104,8 @@ class Tally {
   /** The index of the query's event. It is -1 if the event is unknown. */
   private readonly onlyEvent: number | undefined;
   private readonly correctionCount: number;
-  private nextSale = 0;
+  /** The sales below this row are counted. */
+  nextSale = 0;
   private nextReversal = 0;
   /** Caches the results of `findHour`, keyed by UTC quarter hour, because time zone lookups are slow. */
   private readonly hourStarts = new Map<number, number>();
@@ -327,8 +331,18 @@ function zeroFigures(): MutableFigures {
   };
 }
 
-const FIGURE_NAMES = Object.keys(zeroFigures()) as readonly (keyof SalesFigures)[];
-
+/** A loop over the names would take a fifth of the time of a report. */
 function addFigures(sum: MutableFigures, figures: SalesFigures): void {
-  for (const name of FIGURE_NAMES) sum[name] += figures[name];
+  sum.sales += figures.sales;
+  sum.tickets += figures.tickets;
+  sum.cents += figures.cents;
+  sum.refundedSales += figures.refundedSales;
+  sum.refundedTickets += figures.refundedTickets;
+  sum.refundedCents += figures.refundedCents;
+  sum.freeTickets += figures.freeTickets;
+  sum.cash += figures.cash;
+  sum.card += figures.card;
+  sum.check += figures.check;
+  sum.invoice += figures.invoice;
+  sum.rounding += figures.rounding;
 }

@@ -2,6 +2,7 @@ import { isNonVoter } from '../../../shared/readiness/members';
 import { assessRestart, listKiosksOff, toAppVersion } from '../../../shared/readiness/updates';
 import { useCall } from '../../api/queries';
 import { DependentShifts } from '../../features/cash/DependentShifts';
+import { BackupProgress } from '../../features/feedback/Progress';
 import { messages } from '../../messages';
 import { BlockedStep, FlowDialog, MajorityWarning, Success, useFlow, Warning } from './FlowDialog';
 
@@ -46,7 +47,12 @@ export function FinishUpdateFlow() {
       <p>{texts.text(view.appVersion)}</p>
       <Warning text={texts.noWayBack} />
       {kiosksOff.length > 0 && <p>{texts.kiosksOff(kiosksOff.join(', '))}</p>}
-      {action.busy && view.backup.isRunning && <p role="status">{texts.backingUp}</p>}
+      {action.busy && view.backup.isRunning && (
+        <>
+          <p role="status">{texts.backingUp}</p>
+          <BackupProgress />
+        </>
+      )}
       <MajorityWarning />
     </FlowDialog>
   );

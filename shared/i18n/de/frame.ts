@@ -40,6 +40,22 @@ export const common: Catalogue['common'] = {
   chooseFile: 'Datei wählen',
   reason: 'Grund',
   wait: 'Einen Moment …',
+  progress: {
+    percent: (percent) => `${percent}\u00a0%`,
+    tasks: {
+      sales: 'Die Verkäufe werden addiert …',
+      scans: 'Die Besucher werden gezählt …',
+      rows: 'Die Zeilen werden geschrieben …',
+      file: 'Die Datei wird gespeichert …',
+      passes: 'Die Gäste werden eingetragen …',
+      backup: 'Die Sicherung wird geschrieben …',
+      verify: 'Die Sicherung wird geprüft …',
+      compare: 'Sie wird mit den anderen Sicherungen verglichen …',
+      restore: 'Der Standort wird wiederhergestellt …',
+      handIn: 'Die Daten für die Übergabe werden gelesen …',
+      enter: 'Was im Protokoll fehlt, wird eingetragen …',
+    },
+  },
   kiosk: (id) => `Kiosk ${id}`,
   tickets: formatTicketCount,
 };

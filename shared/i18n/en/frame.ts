@@ -39,6 +39,22 @@ export const common = {
   chooseFile: 'Choose a file',
   reason: 'Reason',
   wait: 'One moment …',
+  progress: {
+    percent: (percent: number) => `${percent}%`,
+    tasks: {
+      sales: 'Adding up the sales …',
+      scans: 'Counting who came …',
+      rows: 'Writing the rows …',
+      file: 'Saving the file …',
+      passes: 'Entering the guests …',
+      backup: 'Writing the backup …',
+      verify: 'Checking the backup …',
+      compare: 'Comparing it with the other backups …',
+      restore: 'Restoring the site …',
+      handIn: 'Reading the data to hand in …',
+      enter: 'Entering what the log lacks …',
+    },
+  },
   kiosk: (id: number) => `Kiosk ${id}`,
   tickets: formatTicketCount,
 };

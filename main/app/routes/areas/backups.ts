@@ -19,6 +19,7 @@ export function createBackupRoutes({ kiosk, queue, getPrintDeps, drivers }: Rout
     ),
     /** Starts a backup. Its outcome appears in the view. */
     backUpNow: route(['kiosks'], noArgument, () => void kiosk.backups.backUp()),
+    backupProgress: route('clerk', noArgument, () => kiosk.backups.progress),
     emergencySheet: managerRoute(session, ['clerks'], approvalArgumentSchema, () => kiosk.buildEmergencySheet(null)),
     /** Returns a random code. It means nothing until the `reset-code` command has put its hash into the log. */
     drawResetCode: route(['clerks'], noArgument, generateResetCode),

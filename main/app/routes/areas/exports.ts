@@ -6,6 +6,7 @@ import { exportSchema, pdfSubjectSchema, reportQuerySchema } from '../../../../s
 import { chooseSheetSize } from '../../../../shared/domain/paper';
 import { CATALOGUES } from '../../../../shared/i18n';
 import { appError } from '../../../../shared/i18n/messages';
+import { withProgress } from '../../../lib/progress';
 import { writeToFolder } from '../../../office/reports/exportFiles';
 import type { RouteDeps } from '../deps';
 import { route } from '../router';
@@ -20,16 +21,17 @@ export function createExportRoutes({ kiosk, exportFolder, writeWorkbook, queue, 
   /** The newest export. Only the clerk who made it may open it. */
   let lastExport: { readonly file: string; readonly clerk: string } | null = null;
   /** Saves an export, and returns its path. Nobody can get at the folder of a locked kiosk, so it saves only to a USB stick. */
-  const saveExport = async (drivePath: string | null, name: string, contents: string | Uint8Array) => {
-    const clerk = getClerkId(session);
-    const drive = drivePath === null ? undefined : (await kiosk.backups.listDrives()).find(({ path }) => path === drivePath);
-    if (drive === undefined && (drivePath !== null || mode === 'counter')) throw appError('stick_missing');
-    const local = await writeToFolder(exportFolder, name, contents);
-    const file =
-      drive === undefined ? local : await kiosk.backups.copyToDrive(local, drive, name).finally(() => rm(local, { force: true }));
-    lastExport = { file, clerk };
-    return file;
-  };
+  const saveExport = (drivePath: string | null, name: string, contents: string | Uint8Array) =>
+    withProgress('file', async () => {
+      const clerk = getClerkId(session);
+      const drive = drivePath === null ? undefined : (await kiosk.backups.listDrives()).find(({ path }) => path === drivePath);
+      if (drive === undefined && (drivePath !== null || mode === 'counter')) throw appError('stick_missing');
+      const local = await writeToFolder(exportFolder, name, contents);
+      const file =
+        drive === undefined ? local : await kiosk.backups.copyToDrive(local, drive, name).finally(() => rm(local, { force: true }));
+      lastExport = { file, clerk };
+      return file;
+    });
   const findJobByFile = (file: string) => queue.view().jobs.find((job) => job.file === file);
 
   return {
@@ -39,7 +41,7 @@ export function createExportRoutes({ kiosk, exportFolder, writeWorkbook, queue, 
     }),
     /** Saves a report as a workbook, and returns the file's path. */
     exportWorkbook: route(['reports'], z.strictObject({ query: reportQuerySchema, drive: exportDriveSchema }), async ({ query, drive }) => {
-      const bytes = await writeWorkbook(reports.listSheets(query, getPrintDeps().language, service.view()));
+      const bytes = await withProgress('file', () => writeWorkbook(reports.listSheets(query, getPrintDeps().language, service.view())));
       return saveExport(drive, `${reports.nameExport({ what: 'report', query })}.xlsx`, bytes);
     }),
     /** Saves the report that the page has laid out for paper as a PDF, and returns the file's path. `heading` tops each of its pages. */
@@ -48,7 +50,8 @@ export function createExportRoutes({ kiosk, exportFolder, writeWorkbook, queue, 
       z.strictObject({ subject: pdfSubjectSchema, heading: z.string().max(1_000), drive: exportDriveSchema }),
       async ({ subject, heading, drive }) => {
         const { site, language } = getPrintDeps();
-        const pdf = await desktop.printWindowToPdf({ sheet: chooseSheetSize(site), heading, pageOf: CATALOGUES[language].exports.pageOf });
+        const pages = { sheet: chooseSheetSize(site), heading, pageOf: CATALOGUES[language].exports.pageOf };
+        const pdf = await withProgress('file', () => desktop.printWindowToPdf(pages));
         return saveExport(drive, `${reports.nameExport(subject)}.pdf`, pdf);
       },
     ),

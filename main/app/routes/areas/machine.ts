@@ -4,6 +4,7 @@ import { CRASH_CAUSE_LENGTH_MAX } from '../../../../shared/api/crash';
 import type { RouteTable } from '../../../../shared/api/ipc';
 import { pageChoicesSchema } from '../../../../shared/domain/updates';
 import { LANGUAGES } from '../../../../shared/i18n/languages';
+import { getProgress } from '../../../lib/progress';
 import type { RouteDeps } from '../deps';
 import { noArgument, route } from '../router';
 import { approvalArgumentSchema, managerRoute } from './access';
@@ -17,6 +18,8 @@ export function createMachineRoutes({ kiosk, desktop, lifecycle, log }: RouteDep
     logCrash: route('anyone', z.strictObject({ cause: z.string().max(CRASH_CAUSE_LENGTH_MAX) }), ({ cause }) =>
       log(`a screen has crashed (page_crashed): ${cause.replace(/\s*\n\s*/g, '\n    ')}`),
     ),
+    /** What the kiosk is busy with. The page asks while it waits for another call. */
+    progress: route('clerk', noArgument, getProgress),
     machine: route('clerk', noArgument, () => ({ isInstalled: lifecycle.isInstalled, addresses: kiosk.addresses })),
     startup: route(['kiosks'], noArgument, () => lifecycle.getStartup()),
     /** Full screen guards the exit, so this needs the same PIN. */

@@ -17,6 +17,7 @@ import type { KioskFiles } from '../../../io/site/keyFiles';
 import { Keyring } from '../../../io/site/keyring';
 import type { Result } from '../../../io/site/load';
 import { findExpectedSite, loadPackagedTemplate } from '../../../io/site/template';
+import { getProgress, withProgress } from '../../../lib/progress';
 import { findBackups, findBackupsIn } from '../../../office/operator/findBackups';
 import { compareWithOtherBackups } from '../../../office/operator/laterBackup';
 import { type InspectedBackup, inspectBackup, type NewSiteOptions, restoreAsNewSite } from '../../../office/operator/newSite';
@@ -175,6 +176,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
       browsed.push(...(found ?? []));
       return found;
     }),
+    progress: route('anyone', noArgumentSchema, getProgress),
     /** Verifies a backup, compares it with the others, and remembers it for `restoreSite`. */
     inspectBackup: route(
       'anyone',
@@ -183,8 +185,9 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
         inspected = null;
         inspectionCount += 1;
         const inspection = inspectionCount;
-        const backup = unwrap(await inspectBackup(file, code));
-        const { otherWork, ...comparison } = await compareWithOtherBackups(backup, [...browsed, ...(await listBackups())]);
+        const backup = unwrap(await withProgress('verify', () => inspectBackup(file, code)));
+        const others = [...browsed, ...(await listBackups())];
+        const { otherWork, ...comparison } = await withProgress('compare', () => compareWithOtherBackups(backup, others));
         // The user may have gone back and opened another one in the meantime.
         if (inspection === inspectionCount) inspected = { ...backup, otherWork };
         return { ...backup.summary, ...comparison };
@@ -206,7 +209,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
         );
       };
       // The site keeps its reset code. A new one would make a manager of whoever finds an old data folder on this machine.
-      finished = await setUp(choices, restore, { data });
+      finished = await setUp(choices, () => withProgress('restore', restore), { data });
     }),
 
     printInitialEmergencySheet: route('anyone', noArgumentSchema, async () => {

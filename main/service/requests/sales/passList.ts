@@ -11,6 +11,7 @@ import { type PassChange, toPassKey } from '../../../../shared/domain/passList';
 import { localized, messageFields } from '../../../../shared/i18n/messages';
 import type { Engine } from '../../../core/engine';
 import { sha256 } from '../../../lib/hash';
+import { type Advance, withProgress } from '../../../lib/progress';
 import type { HandlerDeps } from '../handler';
 import { isDecided } from '../repeats';
 import { createSaleSecret } from './buy';
@@ -28,7 +29,16 @@ const OVERTAKEN: readonly Refusal['reason'][] = ['id_reused', 'expired', 'cancel
 
 type Step = BuyCommand | VoidCommand;
 
-export async function importPassList(request: PassListRequest, deps: HandlerDeps, approver?: string): Promise<PassListResponse | Refusal> {
+export function importPassList(request: PassListRequest, deps: HandlerDeps, approver?: string): Promise<PassListResponse | Refusal> {
+  return withProgress('passes', (advance) => runImport(request, deps, advance, approver));
+}
+
+async function runImport(
+  request: PassListRequest,
+  deps: HandlerDeps,
+  advance: Advance,
+  approver?: string,
+): Promise<PassListResponse | Refusal> {
   const { engine, submitter } = deps;
   const ticked = new Set(request.refunds?.flatMap(({ sale, tickets }) => tickets.map((ticket) => `${sale} ${ticket}`)));
   const done = { added: 0, refunded: 0 };
@@ -63,7 +73,9 @@ export async function importPassList(request: PassListRequest, deps: HandlerDeps
     if ('ok' in plan) return stop(plan);
     event = plan.preview.event;
     let isOvertaken = false;
-    for (const steps of buildSteps(plan, request, deps, approver)) {
+    const groups = buildSteps(plan, request, deps, approver);
+    for (const [index, steps] of groups.entries()) {
+      advance(index, groups.length);
       const refusals = (await Promise.all(steps.map(send))).filter((refusal) => refusal !== null);
       const failure = refusals.find(({ reason }) => !OVERTAKEN.includes(reason));
       if (failure !== undefined) return stop(failure);

@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest';
+import { getProgress, withProgress } from './progress';
+
+it('reports the innermost task, and none once all have ended or failed', async () => {
+  const work = withProgress('file', async () => {
+    await withProgress('sales', async (advance) => {
+      advance(1, 4);
+      expect(getProgress()).toEqual({ task: 'sales', fraction: 0.25 });
+    });
+    expect(getProgress()).toEqual({ task: 'file', fraction: null });
+    throw new Error('the disk is full');
+  });
+  await expect(work).rejects.toThrow('the disk is full');
+  expect(getProgress()).toBeNull();
+});
