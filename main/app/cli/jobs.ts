@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import os from 'node:os';
 import { createInterface } from 'node:readline';
-import { getProgress } from '../../lib/progress';
+import { getProgress } from '../../lib/tasks';
 import { BACKUP_JOBS, type BackupJobs } from '../../office/operator/backupJobs';
 import { DRIVE_TIMEOUT_MS } from '../../office/operator/drives';
 import type { JobLine } from '../../office/operator/jobRunner';

@@ -7,7 +7,7 @@ import { readKeys } from '../../io/site/keyFiles';
 import { buildKeyring } from '../../io/site/keyring';
 import { type KioskLocation, locateKiosk, type Result, toFailure } from '../../io/site/load';
 import { TEMP_SUFFIX, writeDurably } from '../../io/storage/files';
-import { withProgress } from '../../lib/progress';
+import { runTask } from '../../lib/tasks';
 import { writeToDrive } from '../reports/exportFiles';
 import { auditOne, isVerified } from './audit';
 import { describeTargetError, writeBackup } from './backup';
@@ -140,12 +140,12 @@ async function writeAndVerify(location: KioskLocation, file: string): Promise<Lo
   const siteFolder = path.dirname(location.siteFile);
   const keys = readKeys(siteFolder, location.spec.id);
   if (!keys.ok) return keys.said;
-  const written = await withProgress('backup', () => writeBackup(location, file, keys.value.backupCode));
+  const written = await runTask('backup', () => writeBackup(location, file, keys.value.backupCode));
   if (!written.ok) return written.said;
   const source = await openSource(file, keys.value.backupCode);
   // The site file pins this kiosk's key. The keyring is left out, because a retired kiosk must still back up its unreported sales.
   const anchor = { ...NO_TRUST_ANCHOR, uid: location.site.uid, keys: buildKeyring(location.site).keys };
-  const audit = source.ok ? (await withProgress('verify', () => auditOne(source.value, anchor))).result : null;
+  const audit = source.ok ? (await runTask('verify', () => auditOne(source.value, anchor))).result : null;
   if (audit !== null && isVerified(audit) && audit.totals.hash === written.value.hash) return null;
   await rm(file, { force: true });
   return localized('backup_read_back_wrong');

@@ -15,7 +15,7 @@ import { FENCES_FILE, readFences, writeFences } from '../../io/storage/fenceFile
 import { exists, FOLDER_MODE, makeFolder, move, nullIfMissing, syncFolder, writeDurably } from '../../io/storage/files';
 import { readOwner } from '../../io/storage/format';
 import { FORMER_FOLDER, SETTINGS_FILES } from '../../io/storage/setAside';
-import { withProgress } from '../../lib/progress';
+import { runTask } from '../../lib/tasks';
 import { type HandIn, handInSchema, readHandIn } from '../handIn';
 import { type BackupRecord, backupRecordFile, readBackupRecord } from '../operator/backupRecord';
 import type { HandInScope } from './protocol';
@@ -61,7 +61,7 @@ export async function readOldKiosk(kiosk: KioskId, sitePath: string, data: strin
  */
 export async function readOldData({ kiosk, data, site, keyring }: OldKiosk, scope: HandInScope): Promise<HandIn> {
   const { keys } = site === null ? (keyring ?? EMPTY_KEYRING) : buildKeyring(site, keyring ?? EMPTY_KEYRING);
-  const whole = scope === 'all' ? await withProgress('handIn', () => readHandIn(data, { keys })) : null;
+  const whole = scope === 'all' ? await runTask('handIn', () => readHandIn(data, { keys })) : null;
   if (whole !== null && handInSchema.safeParse(whole).success) return whole;
   // The other keys may come from the false log too.
   const ledgers = await readHandIn(data, { ledgersOnly: true, keys: keys.filter(({ enrolment }) => enrolment.kiosk === kiosk) });

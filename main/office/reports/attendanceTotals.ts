@@ -4,8 +4,8 @@ import type { KioskId } from '../../../shared/ballot';
 import type { Attendance, GuestKind, ReportedEvent } from '../../../shared/domain/attendance';
 import { isOver } from '../../../shared/domain/eventTimes';
 import { listArrivals, type Pool, type RecordedScan, type ShopState } from '../../core/tickets';
-import { type Advance, withProgress } from '../../lib/progress';
 import { SerialQueue } from '../../lib/serialQueue';
+import { type Advance, runTask } from '../../lib/tasks';
 import { type DayCounts, EventCounts } from './eventCounts';
 
 /** How many rows are processed before yielding to the event loop. That takes a few milliseconds at most, so a gate's verdict need not wait. */
@@ -95,7 +95,7 @@ export class AttendanceTotals {
         return this.events.get(pool)!;
       });
     return this.queue.run(async () => {
-      await withProgress('scans', (advance) => countRows(listWanted(), advance));
+      await runTask('scans', (advance) => countRows(listWanted(), advance));
       // Add what the log has got meanwhile, so that all figures are of the same slot.
       for (; ; await setImmediate()) {
         let rowsLeft = ROWS_PER_YIELD;

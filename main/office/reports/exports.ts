@@ -10,7 +10,7 @@ import { defineGames } from '../../../shared/reports/games';
 import { defineJournal, type JournaledReport } from '../../../shared/reports/journal';
 import { createReportText } from '../../../shared/reports/text';
 import type { FindRefundShift } from '../../core/tickets';
-import { withProgress } from '../../lib/progress';
+import { runTask } from '../../lib/tasks';
 import type { AttendanceTotals } from './attendanceTotals';
 import { REPORT_CHECK_COLUMNS, SALE_CHECK_COLUMNS, SHIFT_CHECK_COLUMNS } from './checkCells';
 import { CsvTable } from './csv';
@@ -165,7 +165,7 @@ export async function buildExport(
     }
   };
   const addRows = (rows: readonly Row[]) => add(rows, (some) => some);
-  await withProgress('rows', async (advance) => {
+  await runTask('rows', async (advance) => {
     switch (query.what) {
       case 'sales': {
         const findRefundShift = source.createRefundShiftFinder();

@@ -19,7 +19,7 @@ import { createRefundShiftFinder, type FindRefundShift, formatSaleId, listChecks
 import { type LossFacts, planLoss } from '../../core/tickets/loss';
 import type { History } from '../../io/history/history';
 import { toClientKind } from '../../io/history/logEntryView';
-import { withProgress } from '../../lib/progress';
+import { runTask } from '../../lib/tasks';
 import type { MembershipEntry } from '../../paxos';
 import { type AttendanceDeps, AttendanceTotals } from './attendanceTotals';
 import { CashMovements } from './cashMovements';
@@ -69,7 +69,7 @@ export class Reports {
     for (;;) {
       const shop = this.deps.shop();
       const { closedRevision } = shop.shifts;
-      const { money, ...sales } = await withProgress('sales', (advance) => this.salesTotals.report(query, hasJournal, advance));
+      const { money, ...sales } = await runTask('sales', (advance) => this.salesTotals.report(query, hasJournal, advance));
       if (shop !== this.deps.shop()) continue;
       const drawers = query.event === undefined ? await this.drawers.report(shop, query, sales.totals, money) : null;
       // The log goes on meanwhile. A drawer that has sales which the totals lack would leave them unexplained.

@@ -6,7 +6,7 @@ import { getDayRange, toWallClock } from '../../../shared/domain/day';
 import type { VenueSettings } from '../../../shared/domain/site';
 import type { JournaledReport } from '../../../shared/reports/journal';
 import { type Booking, bookRefund, bookSale, type Reversal, type SaleReportFields, type ShopState } from '../../core/tickets';
-import type { Advance } from '../../lib/progress';
+import type { Advance } from '../../lib/tasks';
 import { toReportedEvent } from './attendanceTotals';
 import { CategoryNames } from './categoryNames';
 import { JournalTotals } from './journalTotals';

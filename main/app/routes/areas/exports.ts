@@ -6,7 +6,7 @@ import { exportSchema, pdfSubjectSchema, reportQuerySchema } from '../../../../s
 import { chooseSheetSize } from '../../../../shared/domain/paper';
 import { CATALOGUES } from '../../../../shared/i18n';
 import { appError } from '../../../../shared/i18n/messages';
-import { withProgress } from '../../../lib/progress';
+import { runTask } from '../../../lib/tasks';
 import { writeToFolder } from '../../../office/reports/exportFiles';
 import type { RouteDeps } from '../deps';
 import { route } from '../router';
@@ -22,7 +22,7 @@ export function createExportRoutes({ kiosk, exportFolder, writeWorkbook, queue, 
   let lastExport: { readonly file: string; readonly clerk: string } | null = null;
   /** Saves an export, and returns its path. Nobody can get at the folder of a locked kiosk, so it saves only to a USB stick. */
   const saveExport = (drivePath: string | null, name: string, contents: string | Uint8Array) =>
-    withProgress('file', async () => {
+    runTask('file', async () => {
       const clerk = getClerkId(session);
       const drive = drivePath === null ? undefined : (await kiosk.backups.listDrives()).find(({ path }) => path === drivePath);
       if (drive === undefined && (drivePath !== null || mode === 'counter')) throw appError('stick_missing');
@@ -41,7 +41,7 @@ export function createExportRoutes({ kiosk, exportFolder, writeWorkbook, queue, 
     }),
     /** Saves a report as a workbook, and returns the file's path. */
     exportWorkbook: route(['reports'], z.strictObject({ query: reportQuerySchema, drive: exportDriveSchema }), async ({ query, drive }) => {
-      const bytes = await withProgress('file', () => writeWorkbook(reports.listSheets(query, getPrintDeps().language, service.view())));
+      const bytes = await runTask('file', () => writeWorkbook(reports.listSheets(query, getPrintDeps().language, service.view())));
       return saveExport(drive, `${reports.nameExport({ what: 'report', query })}.xlsx`, bytes);
     }),
     /** Saves the report that the page has laid out for paper as a PDF, and returns the file's path. `heading` tops each of its pages. */
@@ -51,7 +51,7 @@ export function createExportRoutes({ kiosk, exportFolder, writeWorkbook, queue, 
       async ({ subject, heading, drive }) => {
         const { site, language } = getPrintDeps();
         const pages = { sheet: chooseSheetSize(site), heading, pageOf: CATALOGUES[language].exports.pageOf };
-        const pdf = await withProgress('file', () => desktop.printWindowToPdf(pages));
+        const pdf = await runTask('file', () => desktop.printWindowToPdf(pages));
         return saveExport(drive, `${reports.nameExport(subject)}.pdf`, pdf);
       },
     ),

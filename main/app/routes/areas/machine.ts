@@ -4,7 +4,7 @@ import { CRASH_CAUSE_LENGTH_MAX } from '../../../../shared/api/crash';
 import type { RouteTable } from '../../../../shared/api/ipc';
 import { pageChoicesSchema } from '../../../../shared/domain/updates';
 import { LANGUAGES } from '../../../../shared/i18n/languages';
-import { getProgress } from '../../../lib/progress';
+import { getProgress } from '../../../lib/tasks';
 import type { RouteDeps } from '../deps';
 import { noArgument, route } from '../router';
 import { approvalArgumentSchema, managerRoute } from './access';

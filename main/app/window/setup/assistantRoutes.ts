@@ -17,7 +17,7 @@ import type { KioskFiles } from '../../../io/site/keyFiles';
 import { Keyring } from '../../../io/site/keyring';
 import type { Result } from '../../../io/site/load';
 import { findExpectedSite, loadPackagedTemplate } from '../../../io/site/template';
-import { getProgress, withProgress } from '../../../lib/progress';
+import { getProgress, runTask } from '../../../lib/tasks';
 import { findBackups, findBackupsIn } from '../../../office/operator/findBackups';
 import { compareWithOtherBackups } from '../../../office/operator/laterBackup';
 import { type InspectedBackup, inspectBackup, type NewSiteOptions, restoreAsNewSite } from '../../../office/operator/newSite';
@@ -185,9 +185,9 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
         inspected = null;
         inspectionCount += 1;
         const inspection = inspectionCount;
-        const backup = unwrap(await withProgress('verify', () => inspectBackup(file, code)));
+        const backup = unwrap(await runTask('verify', () => inspectBackup(file, code)));
         const others = [...browsed, ...(await listBackups())];
-        const { otherWork, ...comparison } = await withProgress('compare', () => compareWithOtherBackups(backup, others));
+        const { otherWork, ...comparison } = await runTask('compare', () => compareWithOtherBackups(backup, others));
         // The user may have gone back and opened another one in the meantime.
         if (inspection === inspectionCount) inspected = { ...backup, otherWork };
         return { ...backup.summary, ...comparison };
@@ -209,7 +209,7 @@ export function createAssistantRoutes({ drivers, documentsFolder, chooseFolder, 
         );
       };
       // The site keeps its reset code. A new one would make a manager of whoever finds an old data folder on this machine.
-      finished = await setUp(choices, () => withProgress('restore', restore), { data });
+      finished = await setUp(choices, () => runTask('restore', restore), { data });
     }),
 
     printInitialEmergencySheet: route('anyone', noArgumentSchema, async () => {

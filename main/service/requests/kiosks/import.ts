@@ -7,7 +7,7 @@ import { formatQuestion, type ImportRequest, RESPONSE_SALES_MAX } from '../../..
 import { findUnknownChange, formatUncertain } from '../../../../shared/commands/invite';
 import { messageFields, toEnglish, toMessageFields } from '../../../../shared/i18n/messages';
 import { LEDGER_FILE } from '../../../io/storage/ledgerFile';
-import { withProgress } from '../../../lib/progress';
+import { runTask } from '../../../lib/tasks';
 import { type Answer, enterHandIn, type HandIn, type HandInReport, hasDataOfSite, summarizeHandIn } from '../../../office/handIn';
 import { BACKUP_EXTENSION } from '../../../office/operator/backupFile';
 import { formatDriveName, listMountPoints, mediaFolders, withDriveTimeout } from '../../../office/operator/drives';
@@ -31,7 +31,7 @@ export function acceptHandIn(
   timeoutMs?: number,
 ): Promise<HandInReport | Refusal> {
   const buildBaseFields = () => deps.submitter.buildBaseFields(author, author.approver);
-  return withProgress('enter', () =>
+  return runTask('enter', () =>
     enterHandIn(handIn, answer, deps, buildBaseFields, async (command) =>
       command.op === 'stolen' ? (await sendStolen(command, deps, { timeoutMs })).response : deps.submitter.submit(command, timeoutMs),
     ),
@@ -45,7 +45,7 @@ export async function handleImport(request: ImportRequest, base: CommandBase, de
   const refuse = refusalFactory(op, requestId);
   const code = codeFile === undefined ? ({ ok: true, value: request.code ?? null } as const) : await readCodeFile(codeFile, false);
   if (!code.ok) return refuse('bad_request', toMessageFields(code.said));
-  const handIn = await withProgress('handIn', () => openHandIn(file, code.value, deps.files.keys.backupCode));
+  const handIn = await runTask('handIn', () => openHandIn(file, code.value, deps.files.keys.backupCode));
   if ('code' in handIn) return refuse('bad_request', toMessageFields(handIn));
   if (!hasDataOfSite(handIn, deps)) return refuse('bad_request', messageFields('nothing_to_import', file));
   const { answer, without = [] } = request;

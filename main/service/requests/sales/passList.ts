@@ -11,7 +11,7 @@ import { type PassChange, toPassKey } from '../../../../shared/domain/passList';
 import { localized, messageFields } from '../../../../shared/i18n/messages';
 import type { Engine } from '../../../core/engine';
 import { sha256 } from '../../../lib/hash';
-import { type Advance, withProgress } from '../../../lib/progress';
+import { type Advance, runTask } from '../../../lib/tasks';
 import type { HandlerDeps } from '../handler';
 import { isDecided } from '../repeats';
 import { createSaleSecret } from './buy';
@@ -30,7 +30,7 @@ const OVERTAKEN: readonly Refusal['reason'][] = ['id_reused', 'expired', 'cancel
 type Step = BuyCommand | VoidCommand;
 
 export function importPassList(request: PassListRequest, deps: HandlerDeps, approver?: string): Promise<PassListResponse | Refusal> {
-  return withProgress('passes', (advance) => runImport(request, deps, advance, approver));
+  return runTask('passes', (advance) => runImport(request, deps, advance, approver));
 }
 
 async function runImport(

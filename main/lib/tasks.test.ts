@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { getProgress, withProgress } from './progress';
+import { getProgress, runTask } from './tasks';
 
 it('reports the innermost task, and none once all have ended or failed', async () => {
-  const work = withProgress('file', async () => {
-    await withProgress('sales', async (advance) => {
+  const work = runTask('file', async () => {
+    await runTask('sales', async (advance) => {
       advance(1, 4);
       expect(getProgress()).toEqual({ task: 'sales', fraction: 0.25 });
     });

@@ -7,7 +7,7 @@ export type Advance = (done: number, total: number) => void;
 const running = new Set<Progress>();
 
 /** Runs work that may take seconds, so that the window can show it. Without a call of `advance`, the bar only says that it goes on. */
-export async function withProgress<T>(task: Task, work: (advance: Advance) => Promise<T>): Promise<T> {
+export async function runTask<T>(task: Task, work: (advance: Advance) => Promise<T>): Promise<T> {
   const progress = { task, fraction: null as number | null };
   running.add(progress);
   try {
