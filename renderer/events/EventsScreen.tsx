@@ -48,7 +48,7 @@ export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate
   };
   const events = sortByDate(view.events, now);
   const latestVersion = (event: EventState) => events.find(({ id }) => id === event.id) ?? event;
-  const foundEvents = events.filter(({ name }) => matchesWords(name, query));
+  const foundEvents = query === '' ? events : events.filter(({ name }) => matchesWords(name, query));
   const upcomingEvents = foundEvents.filter((event) => !isOver(event, now));
   // Postponed events come first, because they wait for the manager.
   upcomingEvents.sort((a, b) => Number(b.postponed ?? false) - Number(a.postponed ?? false));

@@ -136,15 +136,19 @@ const Log = memo(({ applied, traced, onPrint, onTrace }: LogScreenProps & Return
   );
 });
 
+function toEventNames({ sold, remaining, inside, lent, categories, ...event }: EventState) {
+  return { ...event, categories: categories.map(({ id, name }) => ({ id, name })) };
+}
+
+/** Each render selects anew, and would otherwise copy and compare the events of all seasons. */
+const eventNames = new WeakMap<EventState, ReturnType<typeof toEventNames>>();
+
 /** Returns what the texts need. It leaves out what sales and admissions change, so that they render no row or filter again. */
 function useSite() {
   const names = useView(({ site, events, session }) => ({
     ...site,
     clerks: session.clerks,
-    events: events.map(({ sold, remaining, inside, lent, categories, ...event }) => ({
-      ...event,
-      categories: categories.map(({ id, name }) => ({ id, name })),
-    })),
+    events: events.map((event) => eventNames.get(event) ?? eventNames.set(event, toEventNames(event)).get(event)!),
   }));
   const language = useLanguage();
   return useMemo(() => ({ ...names, messages: CATALOGUES[language] }), [names, language]);
