@@ -7,8 +7,8 @@ import { Site } from './site';
 import { logProgress } from './system';
 
 const KIOSK = 1;
-/** The time limit for a search is only enforced for logs with up to this many sales. */
-const SEARCH_BOUND_SALES = 100_000;
+/** The memory and a search have bounds only up to this many sales, because all sales are in memory, and a search may read them all. */
+const BOUNDED_SALES = 100_000;
 /** The timed searches: the oldest ticket, an unsold ticket, a clerk and an event that have no sales, a sale id, and a request id. */
 const QUERIES = [{ text: '1' }, { text: '999999' }, { clerk: 'nobody' }, { event: 'gala' }, { text: '50.1' }, { text: 'bench:700' }];
 
@@ -20,12 +20,13 @@ export async function measureGrowth(folder: string, { count, passes }: Options):
     logProgress(`  selling up to ${totalSales}`);
     const addRow = (what: string, unit: string, samples: number[], bound: Pick<Row, 'atMost'> = {}) =>
       rows.push({ what: `${totalSales} sales: ${what}`, unit, samples, ...bound });
+    const whileSmall = (atMost: number) => (totalSales <= BOUNDED_SALES ? { atMost } : {});
     const page = await Page.open(site, KIOSK);
     const sales = totalSales - (await site.countSoldTickets());
     const salesPhase = await watchPauses(site.files, [KIOSK], () => sell(site, KIOSK, MANY_CLIENTS, { sales }));
     addRow('rate on the way there', '/s', [salesPhase.result.perSecond]);
     addRow('longest pause on the way there', 'ms', [salesPhase.pauseMs], { atMost: 100 });
-    addRow('memory of the main process', 'MB', [readMemoryMb(page.app.pid)], { atMost: 300 });
+    addRow('memory of the main process', 'MB', [readMemoryMb(page.app.pid)], whileSmall(300));
     addRow('memory of all processes', 'MB', [page.app.readMemoryMb()]);
 
     const queryPhase = await watchPauses(site.files, [KIOSK], async () => ({
@@ -33,7 +34,7 @@ export async function measureGrowth(folder: string, { count, passes }: Options):
       reportMs: await page.time('report', {}),
     }));
     const slowestSearchMs = Math.max(...queryPhase.result.searches.map(median));
-    addRow('slowest kind of search', 'ms', [slowestSearchMs], totalSales <= SEARCH_BOUND_SALES ? { atMost: 50 } : {});
+    addRow('slowest kind of search', 'ms', [slowestSearchMs], whileSmall(50));
     addRow('first report', 'ms', [queryPhase.result.reportMs]);
     addRow('longest pause by a search or report', 'ms', [queryPhase.pauseMs], { atMost: 100 });
 

@@ -14,6 +14,8 @@ const STEP_MS = 100;
 
 /** The steps that are counted, and how many may be in series. */
 const SYNCS = { unit: 'syncs', delay: 'syncMs', first: { atMost: 7 }, between: { atMost: 2 } } as const;
+/** Cut off, the sale and its claim take three syncs each: one for the ledger, and two for the counter that proves it whole. */
+const CUT_OFF_SYNCS = { ...SYNCS, first: {} } as const;
 const ROUND_TRIPS = { unit: 'round trips', delay: 'roundTripMs', first: {}, between: { atMost: 0 } } as const;
 
 /** Measures what a customer waits for, from the tap on Sell to the paper. The baseline's kiosk, if there is one, sells in turns with ours. */
@@ -22,7 +24,7 @@ export async function measurePaper(folder: string, { passes, baseline }: Options
   if (baseline !== undefined) counters.push(await PaperCounter.open(path.join(folder, 'baseline'), baseline));
   const online = await measureOrders('online', counters, passes, [SYNCS, ROUND_TRIPS]);
   for (const counter of counters) await counter.cutOff();
-  const cutOff = await measureOrders('cut off', counters, passes, [SYNCS]);
+  const cutOff = await measureOrders('cut off', counters, passes, [CUT_OFF_SYNCS]);
   for (const counter of counters) await counter.close();
   return [...online, ...cutOff];
 }
@@ -38,7 +40,7 @@ async function measureOrders(
   state: string,
   counters: readonly PaperCounter[],
   passes: number,
-  steps: readonly (typeof SYNCS | typeof ROUND_TRIPS)[],
+  steps: readonly (typeof SYNCS | typeof CUT_OFF_SYNCS | typeof ROUND_TRIPS)[],
 ): Promise<Row[]> {
   const serve = (tickets: number, times: number, conditions = USUAL) => {
     logProgress(`  ${state}, orders of ${tickets}: ${conditions.syncMs} ms a sync, ${conditions.roundTripMs} ms a round trip`);

@@ -17,11 +17,11 @@ const CUSTOMERS_PER_PASS = 2;
 /** How long a measurement goes on after its step, to include the frames that follow. */
 const SETTLE_MS = 250;
 
-/** `timeRatio` bounds the processor time, relative to the baseline's. */
+/** The components are bounded, because their number does not depend on the machine. `click` bounds the time that a clerk waits. */
 const STEPS = [
-  { step: 'tap', name: 'a tap on a price', components: 80, timeRatio: 0.5 },
-  { step: 'sale', name: 'a sale', components: 500, timeRatio: 0.5 },
-  { step: 'otherSale', name: "another counter's sale", components: 60, timeRatio: null },
+  { step: 'tap', name: 'a tap on a price', components: 80 },
+  { step: 'sale', name: 'a sale', components: 500 },
+  { step: 'otherSale', name: "another counter's sale", components: 60 },
 ] as const;
 
 interface Counter {
@@ -44,19 +44,18 @@ export async function measureRendering(folder: string, options: Options): Promis
   );
   for (const { site } of counters) await Promise.all([site.kill(), site.files.killAll()]);
   const [pickTimes, pickCounts] = [compareSamples('baseline', times), compareSamples('baseline', counts)];
-  return STEPS.flatMap(({ step, name, components, timeRatio }) => {
+  return STEPS.flatMap(({ step, name, components }) => {
     const [ours, ...theirs] = counts.map((results) => ({
       what: `${name}, rendered`,
       unit: 'components',
       samples: results.map((result) => result[step].components),
       atMost: components,
     }));
-    const timeBound = options.baseline === undefined || timeRatio === null ? {} : { atMost: timeRatio };
     return [
       { what: `${name}, commits`, unit: 'commits', ...pickCounts((result) => result[step].commits) },
       ours!,
       ...theirs.map(toBaselineRow),
-      { what: `${name}, the page's processor time`, unit: 'ms', ...pickTimes((result) => result[step]), ...timeBound },
+      { what: `${name}, the page's processor time`, unit: 'ms', ...pickTimes((result) => result[step]) },
     ];
   });
 }

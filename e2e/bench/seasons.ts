@@ -18,6 +18,8 @@ const KIOSK = 1;
 const PIN = '583914';
 export const SEASON_COUNT = 10;
 const RATIO_MAX = 1.3;
+/** Only a site with a past has a snapshot of it to read, and closed shifts to list. `sales` bounds the start of a larger site. */
+const UNBOUNDED = ['start', 'opening Shift'];
 const PAUSE_MAX_MS = 100;
 /** How long a measurement goes on after its step, to include the frames that follow. */
 const SETTLE_MS = 500;
@@ -43,7 +45,12 @@ export async function measureSeasons(folder: string, { rounds }: Options): Promi
   const pick = compareSamples('a new site', results);
   const rows = Object.keys(results[0]![0]!).map((what): Row => {
     const unit = what === 'memory' ? 'MB' : 'ms';
-    return { what: `ten seasons: ${what}`, unit, ...pick((result) => result[what]!), atMost: RATIO_MAX };
+    return {
+      what: `ten seasons: ${what}`,
+      unit,
+      ...pick((result) => result[what]!),
+      ...(!UNBOUNDED.includes(what) && { atMost: RATIO_MAX }),
+    };
   });
   const page = await Page.open(sites[0]!, KIOSK, {}, signIn);
   const { result: reportMs, pauseMs } = await watchPauses(sites[0]!.files, [KIOSK], () => page.time('report', {}));

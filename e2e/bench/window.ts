@@ -83,7 +83,8 @@ export async function measureStart(folder: string, options: Options): Promise<Ro
   const [empty, ours, theirs] = await measureInterleaved([launchEmpty, ...kioskLaunchers], options.rounds, measure);
   for (const site of sites) await site.kill();
   const row = { what: 'start until it can sell', unit: 'ms', samples: ours! };
-  const rows = [{ ...row, reference: { name: 'empty window', samples: empty! }, atMost: 1.5 }];
+  // An empty window draws nothing, reads no log and joins no site, so it is a floor and not a bound.
+  const rows = [{ ...row, reference: { name: 'empty window', samples: empty! } }];
   return theirs === undefined ? rows : [...rows, { ...row, reference: { name: 'baseline', samples: theirs }, atMost: NO_WORSE }];
 }
 

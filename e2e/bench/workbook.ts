@@ -9,8 +9,8 @@ import type { Site } from './site';
 
 const KIOSK = 1;
 const SITES = { 'a new site': 0, 'a season': 1, 'ten seasons': 10 };
-/** For a season. Ten have no bound, and a new site's CSV file takes less time than starting a thread. */
-const RATIO_MAX = 2;
+/** For a season. It is not relative to the CSV file, which needs neither a thread nor compression. */
+const SAVE_MAX_MS = 1_000;
 const DELAY_MAX_MS = 100;
 const SALE_INTERVAL_MS = 20;
 
@@ -25,14 +25,21 @@ export async function measureWorkbook(folder: string, { passes }: Options): Prom
     const results = await measureInterleaved([saveWorkbook, saveCsv], passes, (save) =>
       withReport(site, async (page) => ({ first: await save(page), second: await save(page) })),
     );
-    const [pick, bound] = [compareSamples('its CSV file', results), seasonCount === 1 && { atMost: RATIO_MAX }];
+    const pick = compareSamples('its CSV file', results);
     const { result: saleMs, pauseMs } = await withReport(site, (page) => watchPauses(site.files, [KIOSK], () => sellWhileSaving(page)));
     rows.push(
-      { what: `${name}: workbook`, unit: 'ms', ...pick(({ first }) => first), ...bound },
-      { what: `${name}: workbook again`, unit: 'ms', ...pick(({ second }) => second), ...bound },
+      { what: `${name}: workbook`, unit: 'ms', ...pick(({ first }) => first) },
+      { what: `${name}: workbook again`, unit: 'ms', ...pick(({ second }) => second) },
       { what: `${name}: longest pause by the workbook`, unit: 'ms', samples: [pauseMs], atMost: DELAY_MAX_MS },
       { what: `${name}: slowest sale during the workbook`, unit: 'ms', samples: [saleMs], atMost: DELAY_MAX_MS },
     );
+    if (seasonCount === 1)
+      rows.push({
+        what: `${name}: wait for the first workbook`,
+        unit: 'ms',
+        samples: results[0]!.map(({ first }) => first),
+        atMost: SAVE_MAX_MS,
+      });
   }
   return rows;
 }
