@@ -64,10 +64,18 @@ export class HashChain {
     return this.hashes.get(slot) ?? null;
   }
 
+  /** Takes the hash of the last slot, instead of computing it. */
+  adopt(hash: string): void {
+    const entry = this.pending.at(-1);
+    if (entry === undefined) return;
+    entry.hash = hash;
+    this.computeHashesUpTo(entry);
+  }
+
   private computeHashesUpTo(last: PendingEntry): void {
     for (const entry of this.pending.splice(0, this.pending.indexOf(last) + 1)) {
-      this.newestHash = chainHash(this.newestHash, entry.slot, entry.value, entry.results);
-      entry.hash = this.newestHash;
+      entry.hash ||= chainHash(this.newestHash, entry.slot, entry.value, entry.results);
+      this.newestHash = entry.hash;
       this.hashes.set(entry.slot, entry.hash).delete(entry.slot - HASHES_KEPT);
     }
   }

@@ -9,6 +9,7 @@ import { Holds } from './holds';
 import {
   countNumbers,
   expandRange,
+  expandRanges,
   insertRange,
   intersectRanges,
   isInRange,
@@ -430,7 +431,7 @@ export class Pool {
   }
 
   private takeNext(n: number): number[] {
-    return this.takeRanges(n, this.sellsHighestFirst).flatMap(expandRange);
+    return expandRanges(this.takeRanges(n, this.sellsHighestFirst));
   }
 
   /** Takes the `n` lowest or highest free numbers, and returns them as ascending ranges. */

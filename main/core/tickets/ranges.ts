@@ -1,5 +1,7 @@
 /** Sets of ticket numbers, as ascending ranges that do not overlap. */
 
+import { buildArray } from './buildArray';
+
 export type Range = readonly [first: number, count: number];
 
 /** Adds a range to ascending, non-adjacent ranges. Returns false, and changes nothing, if they already have one of its numbers. */
@@ -41,12 +43,15 @@ export function isInRange(number: number, [first, count]: Range): boolean {
 
 /** Returns a copy of `ranges` with the numbers from `first` to `last` removed. */
 export function subtractRange(ranges: readonly Range[], first: number, last: number): Range[] {
-  return ranges.flatMap(([start, count]): Range[] => {
+  const rest: Range[] = [];
+  for (const [start, count] of ranges) {
     const end = start + count - 1;
     const below: Range = [start, Math.min(end + 1, first) - start];
     const above: Range = [Math.max(start, last + 1), end - Math.max(start - 1, last)];
-    return [below, above].filter((range) => range[1] > 0);
-  });
+    if (below[1] > 0) rest.push(below);
+    if (above[1] > 0) rest.push(above);
+  }
+  return rest;
 }
 
 export function countNumbers(ranges: readonly Range[]): number {
@@ -65,7 +70,11 @@ export function toRanges(numbers: readonly number[]): Range[] {
 }
 
 export function expandRange([first, count]: Range): number[] {
-  return Array.from({ length: count }, (_, index) => first + index);
+  return buildArray(count, (index) => first + index);
+}
+
+export function expandRanges(ranges: readonly Range[]): number[] {
+  return ranges.length === 1 ? expandRange(ranges[0]!) : ranges.flatMap(expandRange);
 }
 
 export function hasNumber(ranges: readonly Range[], number: number): boolean {

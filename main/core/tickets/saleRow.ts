@@ -5,6 +5,7 @@ import type { PaymentDetails } from '../../../shared/domain/payment';
 import type { SaleExtras } from '../../../shared/domain/saleExtras';
 import { hasName } from '../../../shared/domain/sales';
 import { invariant } from '../../../shared/invariant';
+import { buildArray } from './buildArray';
 import type { RowIndex } from './rowIndex';
 import type { Row, RowReader, RowWriter } from './rows';
 
@@ -237,7 +238,7 @@ export function readSaleReportFields({ view, start }: Row): SaleReportFields | n
   const clerk = readText(view, clerkOffset);
   const itemsOffset = findLineItemsOffset(view, clerkOffset);
   let offset = itemsOffset + 1;
-  const lines = Array.from({ length: view.getUint8(itemsOffset) }, () => {
+  const lines = buildArray(view.getUint8(itemsOffset), () => {
     const event = view.getUint16(offset);
     const categoryIndex = view.getUint16(offset + 2);
     const price = view.getUint32(offset + 4);

@@ -15,10 +15,11 @@ import type { CategorySpec } from '../../../shared/domain/site';
 import { computePaymentDetails } from '../../../shared/domain/takings';
 import { invariant } from '../../../shared/invariant';
 import type { Replacement } from '../formats/snapshot';
+import { buildArray } from './buildArray';
 import type { LogTags } from './logTags';
 import { findPickedUp, type HandOver } from './pickUps';
 import type { Pool } from './pool';
-import { expandRange, toRanges } from './ranges';
+import { expandRanges, toRanges } from './ranges';
 import { RequestIndex } from './requestIndex';
 import { isUndo, markUnpaid, type Reversal } from './reversals';
 import { RowIndex } from './rowIndex';
@@ -484,18 +485,18 @@ export class Sales {
     const clerk = reader.text();
     const ticketCount = reader.u16();
     const claimsOffset = reader.offset;
-    const marks = Array.from({ length: ticketCount }, () => reader.u8());
+    const marks = buildArray(ticketCount, () => reader.u8());
     const claims = marks.map((mark) => mark & CLAIMS_MAX);
     const confirmed = marks.map((mark) => (mark & CONFIRMED) !== 0);
     const returned = marks.map((mark) => (mark & RETURNED) !== 0);
     let heldPool: Pool | undefined;
     let extraFlags = indexWithFlags;
-    const items = Array.from({ length: reader.u8() }, (): SaleItem => {
+    const items = buildArray(reader.u8(), (): SaleItem => {
       const pool = this.pools[reader.u16()];
       const categoryIndex = reader.u16();
       invariant(pool?.spec.categories[categoryIndex] !== undefined, `sale ${slot}.${index} is of an event that is not here`);
       const price = reader.u32();
-      const tickets = Array.from({ length: reader.u16() }, () => expandRange([reader.u32(), reader.u16()])).flat();
+      const tickets = expandRanges(buildArray(reader.u16(), () => [reader.u32(), reader.u16()]));
       const lineFlags = reader.u8();
       if (lineFlags & HELD_LINE) heldPool = pool;
       extraFlags |= lineFlags << LINE_FLAGS_SHIFT;

@@ -356,6 +356,11 @@ export class ShopState implements State {
     return this.chain.lazyHash();
   }
 
+  /** Takes the state hash of the last applied slot from a caller who has computed it. The state then lets go of that slot's entry. */
+  adoptHash(hash: string): void {
+    this.chain.adopt(hash);
+  }
+
   /**
    * Applies the entry of the next slot.
    * @returns one result per command

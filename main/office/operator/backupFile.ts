@@ -42,6 +42,8 @@ export const FILE_TIME_PATTERN = /(\d{4}-\d\d-\d\dT\d\d)-(\d\d)-(\d\d)-(\d{3})Z/
  * ticket.
  */
 const SIGNATURE_CONTEXT = 'quorum-kiosk export 1';
+/** How much zlib takes or gives at once. Each piece is a trip to another thread, which takes longer than verifying an entry. */
+const CHUNK_LENGTH = 256 * 1024;
 
 /** The fields by which a backup of any version is recognized. */
 const labelSchema = z.object({ export: z.literal('quorum-kiosk'), format: z.int() });
@@ -111,27 +113,35 @@ export async function writeBackupFile(
   const encodeLine = (value: unknown) => {
     const text = `${JSON.stringify(value)}\n`;
     if (Buffer.byteLength(text) > APPLIED_ENTRY_BYTES_MAX) throw new HistoryError('one of its records is too large to be read back');
-    digest.update(text);
     return text;
   };
-  async function* generateLines(): AsyncGenerator<string> {
-    yield encodeLine({ export: 'quorum-kiosk', format: DATA_FORMAT, ...header });
+  const addToDigest = (text: string) => {
+    const bytes = Buffer.from(text);
+    digest.update(bytes);
+    return bytes;
+  };
+  async function* generateChunks(): AsyncGenerator<Buffer | string> {
+    let text = encodeLine({ export: 'quorum-kiosk', format: DATA_FORMAT, ...header });
     for await (const entry of entries) {
       const finding = verifier.verify(entry);
       if (finding !== null) throw new HistoryError(`slot ${finding.slot}: ${finding.what}`);
-      yield encodeLine(entry);
+      text += encodeLine(entry);
+      if (text.length < CHUNK_LENGTH) continue;
+      yield addToDigest(text);
+      text = '';
     }
     const { slots, hash } = verifier;
     if (slots === 0) throw new HistoryError('the log has no entries yet');
-    for (const sale of verifier.filterUnreported(offline)) yield encodeLine({ offline: sale });
+    for (const sale of verifier.filterUnreported(offline)) text += encodeLine({ offline: sale });
+    yield addToDigest(text);
     const unsignedTrailer = { slots, hash, digest: digest.digest('hex') };
     const signature = key === null ? null : sign(null, buildSignedMessage(header.uid, unsignedTrailer), key).toString('base64');
     yield `${JSON.stringify({ ...unsignedTrailer, signature })}\n`;
   }
   await ignoreFileInGit(file);
-  const gzip = createGzip();
+  const gzip = createGzip({ chunkSize: CHUNK_LENGTH });
   // The rejection can be ignored, because the same error is thrown when `gzip` is read below.
-  void pipeline(Readable.from(generateLines()), gzip).catch(() => undefined);
+  void pipeline(Readable.from(generateChunks()), gzip).catch(() => undefined);
   await writeDurably(file, code === null ? gzip : encrypt(gzip, code)).finally(() => gzip.destroy());
   const { slots, hash, shop } = verifier;
   return { slots, hash, shop, offline: verifier.filterUnreported(offline).length };
@@ -225,7 +235,7 @@ export function isBackupSignedBy(uid: string, { signature, ...unsignedTrailer }:
 
 /** Yields the lines of a gzipped stream. It throws on I/O and zlib errors, and on a line that is too long. */
 async function* readLines(compressed: Readable): AsyncGenerator<string> {
-  const gunzip = createGunzip();
+  const gunzip = createGunzip({ chunkSize: CHUNK_LENGTH });
   // Pipeline errors are thrown by the loop below.
   void pipeline(compressed, gunzip).catch(() => undefined);
   const lines: string[] = [];

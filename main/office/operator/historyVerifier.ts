@@ -1,3 +1,4 @@
+import { z } from 'zod';
 import type { EventTotals } from '../../../shared/api/backups';
 import type { KioskId, Slot } from '../../../shared/ballot';
 import type { CommandResult } from '../../../shared/commands/results';
@@ -17,6 +18,9 @@ import { toLogEntryView } from '../../io/history/logEntryView';
 import { canonicalJson } from '../../lib/hash';
 import { buildEntries, type LedgerPlan } from '../handIn';
 import { type RowCounts, SalesTotals } from '../reports/salesTotals';
+
+/** Compiling the schema takes as long as checking about this many entries without it, so a short history is spared that. */
+const COMPILED_FROM_SLOT = 2_000;
 
 /** The first invalid entry of a history. */
 export interface InvalidEntry {
@@ -68,6 +72,7 @@ export class HistoryVerifier {
   /** The hash of the last entry that is verified. */
   hash = INITIAL_HASH;
   private nextSlot: Slot = 1;
+  private schema = appliedEntrySchema;
   private bootstrap: Bootstrap | null = null;
   /** The rows that count for the totals. An entry with wrong results may have added more. */
   private rowCounts: RowCounts = { sales: 0, reversals: 0 };
@@ -82,7 +87,8 @@ export class HistoryVerifier {
   verify(input: unknown): InvalidEntry | null {
     if (needsNewerProgram((input as { readonly value?: unknown } | null | undefined)?.value))
       return { ...this.createFinding(input, toEnglish(localized('data_newer', 'the rest of the log'))), isNewer: true };
-    const parsed = appliedEntrySchema.safeParse(input);
+    if (this.nextSlot === COMPILED_FROM_SLOT) this.schema = z.compile(appliedEntrySchema);
+    const parsed = this.schema.safeParse(input);
     if (!parsed.success) return this.createFinding(input, 'this is not an entry of a log');
     const entry = parsed.data;
     if (entry.slot !== this.nextSlot) return this.createFinding(input, `slot ${entry.slot} is in the place of slot ${this.nextSlot}`);
@@ -95,9 +101,7 @@ export class HistoryVerifier {
     } catch (error) {
       return this.createFinding(entry, `no correct log has this entry: ${(error as Error).message}`);
     }
-    const mismatchIndex = results.findIndex(
-      (result, index) => canonicalJson(withoutMessage(result)) !== canonicalJson(withoutMessage(expectedResults[index])),
-    );
+    const mismatchIndex = results.findIndex((result, index) => !isSameResult(result, expectedResults[index]));
     if (mismatchIndex !== -1 || results.length !== expectedResults.length)
       return this.createFinding(
         entry,
@@ -105,6 +109,7 @@ export class HistoryVerifier {
       );
     if (value.kind === 'bootstrap') this.bootstrap = value;
     this.hash = entry.hash;
+    this.shop.adoptHash(entry.hash);
     this.nextSlot += 1;
     this.countRows();
     return null;
@@ -190,6 +195,12 @@ export class HistoryVerifier {
   private createFinding(entry: unknown, what: string): InvalidEntry {
     return { slot: this.nextSlot, what, entry: formatEntry(entry, this.venue) };
   }
+}
+
+/** Nearly all results have their keys in the order in which this program writes them, and need no sorting. */
+function isSameResult(recorded: CommandResult, expected: CommandResult | undefined): boolean {
+  if (JSON.stringify(recorded) === JSON.stringify(expected)) return true;
+  return canonicalJson(withoutMessage(recorded)) === canonicalJson(withoutMessage(expected));
 }
 
 /** Formats an entry as one line, or as JSON if it is invalid. */

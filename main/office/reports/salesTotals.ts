@@ -63,7 +63,7 @@ export class SalesTotals {
   /** Returns the totals of a report over all times, for the state as it was when its tables had these sizes. */
   static async sumUpTo(shop: ShopState, end: RowCounts): Promise<SalesFigures> {
     if (shop.venueSettings === null) return zeroFigures();
-    const tally = new Tally(shop, shop.venueSettings, { from: Number.NEGATIVE_INFINITY });
+    const tally = new Tally(shop, shop.venueSettings, { from: Number.NEGATIVE_INFINITY }, true);
     while (!tally.countSome(end)) await setImmediate();
     return tally.totals;
   }
@@ -111,6 +111,8 @@ class Tally {
     private readonly shop: ShopState,
     private readonly venueSettings: VenueSettings,
     private readonly query: ReportQuery,
+    /** Only `totals` will be read, for all events. */
+    private readonly isBrief = false,
   ) {
     this.onlyEvent = query.event === undefined ? undefined : (shop.eventIndex(query.event) ?? -1);
     this.correctionCount = shop.sales.corrections;
@@ -147,6 +149,10 @@ class Tally {
     if (sale.hasComps && sign === 1) this.compRows.push(row);
     if (sale.hasPackages) this.packages.addSale(this.shop.sales.read(row), sign);
     const bookings = bookSale(sale, this.venueSettings.currency);
+    if (this.isBrief) {
+      for (const line of bookings) addFigures(this.totals, toFigures(line, bookings, sign));
+      return;
+    }
     this.add(hour, sale, sign, bookings);
     this.takings.addSale(this.findDay(hour), row, sale, bookings, sign);
     if (cancellation !== undefined) this.takings.addCancellation(this.shop, cancellation);
