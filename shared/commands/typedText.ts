@@ -47,6 +47,7 @@ export function findClosestName(input: string, names: readonly string[]): string
 
 /** Breaks a line that is longer than `LINE_WIDTH` at the spaces that `at` matches. Each further line begins with `indent`. */
 export function breakLine(text: string, at: RegExp, indent: string): string {
+  if (text.length <= LINE_WIDTH) return text;
   const [first = '', ...parts] = text.split(at);
   const lines = [first];
   for (const part of parts) {

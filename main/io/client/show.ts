@@ -36,9 +36,14 @@ export async function startShow(execute: Execute, request: ShowRequest): Promise
   async function* readPages(page: ShowResponse | Refusal): AsyncGenerator<ShowResponse | Refusal> {
     while (page.ok) {
       const { log, nextSlot } = page;
+      // The kiosk reads the next page while the caller prints this one.
+      const next =
+        nextSlot === undefined || nextSlot > end
+          ? null
+          : fetchPage(execute, { ...query, from: nextSlot, last: Math.min(SHOW_PAGE_SIZE, end - nextSlot + 1), confirm: false });
       yield { ...page, log: log.filter(({ slot }) => slot <= end) };
-      if (nextSlot === undefined || nextSlot > end) return;
-      page = await fetchPage(execute, { ...query, from: nextSlot, last: Math.min(SHOW_PAGE_SIZE, end - nextSlot + 1), confirm: false });
+      if (next === null) return;
+      page = await next;
     }
     yield page;
   }

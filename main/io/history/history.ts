@@ -154,7 +154,7 @@ export class History {
   async readEntries(from: Slot, to: Slot): Promise<readonly AppliedEntry[]> {
     const result: AppliedEntry[] = [];
     for (let slot = from; slot <= to;) {
-      const page = await this.archive.read(slot, ARCHIVE_PAGE_BYTES);
+      const page = await this.archive.read(slot, ARCHIVE_PAGE_BYTES, to);
       if (page.length === 0) {
         if (this.firstSlot <= slot) break;
         // The archive has just discarded a damaged file, which leaves a gap in the history. Start again from the first slot after that gap.
@@ -162,7 +162,7 @@ export class History {
         slot = this.firstSlot;
         continue;
       }
-      result.push(...page.filter((entry) => entry.slot <= to));
+      result.push(...page);
       slot = page.at(-1)!.slot + 1;
     }
     const next = (result.at(-1)?.slot ?? from - 1) + 1;

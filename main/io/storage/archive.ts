@@ -153,15 +153,15 @@ export class Archive {
     await syncFolder(this.folder);
   }
 
-  /** Reads about `maxBytes` of consecutive entries, starting at slot `from`. It returns at least one if the archive has that slot. */
-  async read(from: Slot, maxBytes: number): Promise<readonly AppliedEntry[]> {
+  /** Reads about `maxBytes` of consecutive entries in slots [from, to]. It returns at least one if the archive has slot `from`. */
+  async read(from: Slot, maxBytes: number, to = Number.POSITIVE_INFINITY): Promise<readonly AppliedEntry[]> {
     const { openFile } = this;
     if (openFile !== null && from >= openFile.first)
-      return from > openFile.last ? [] : openFile.read(from, openFile.last, maxBytes, 'first');
+      return from > openFile.last ? [] : openFile.read(from, Math.min(to, openFile.last), maxBytes, 'first');
     const file = this.sealedFiles.find(({ first, last }) => first <= from && from <= last);
     if (file === undefined) return [];
     const entries = await this.readSealed(file);
-    return entries === null ? [] : takeUpToBytes(entries.slice(from - file.first), maxBytes);
+    return entries === null ? [] : takeUpToBytes(entries.slice(from - file.first, to - file.first + 1), maxBytes);
   }
 
   /** Like `read`, but returns the entries that end at slot `to`. */
