@@ -25,11 +25,23 @@ export function setPrompt(next: typeof prompt): void {
   prompt?.draw();
 }
 
+/** The line on standard error that stays below whatever is written, if there is one. */
+let status: string | null = null;
+
+/** Replaces that line. Null erases it. Standard error must be a terminal, and have no prompt. */
+export function setStatus(next: string | null): void {
+  if (next !== status) process.stderr.write(`${ERASE_LINE}${escapeControls(next ?? '')}`);
+  status = next;
+}
+
 /** Writes the escaped lines and a final newline. Returns false if the stream is full, as `write` does. */
 export function writeLines(stream: NodeJS.WritableStream, text: string): boolean {
+  const shownStatus = status;
+  setStatus(null);
   prompt?.output.write(ERASE_LINE);
   const hasRoom = stream.write(`${escapeLines(text)}\n`);
   prompt?.draw();
+  setStatus(shownStatus);
   return hasRoom;
 }
 

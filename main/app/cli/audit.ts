@@ -2,6 +2,7 @@ import path from 'node:path';
 import type { Command } from 'commander';
 import { loadSite, locateKiosk } from '../../io/site/load';
 import { findOnlyKiosk } from '../../io/site/localKiosks';
+import { withProgress } from '../../lib/progress';
 import { audit, formatReport, isVerified } from '../../office/operator/audit';
 import { readCodeFile } from '../../office/operator/encryptedFile';
 import { type HistorySource, openSourceWithSiteCode } from '../../office/operator/source';
@@ -49,10 +50,12 @@ async function auditHistories(histories: readonly string[], { site: siteFile, fi
   const site =
     siteFile === undefined ? NO_TRUST_ANCHOR : loadTrustAnchor(path.dirname(siteFile), unwrap(await loadSite(siteFile), USAGE_STATUS));
   const code = codeFile === undefined ? null : unwrap(await readCodeFile(codeFile, false), USAGE_STATUS);
-  const sources: HistorySource[] = [];
-  for (const history of histories)
-    sources.push(unwrap(await openSourceWithSiteCode(parsePath(history), code, site.backupCode), USAGE_STATUS));
-  const results = await audit(sources, { ...site, fingerprint: fingerprint ?? null });
+  const results = await withProgress('checking the history', async () => {
+    const sources: HistorySource[] = [];
+    for (const history of histories)
+      sources.push(unwrap(await openSourceWithSiteCode(parsePath(history), code, site.backupCode), USAGE_STATUS));
+    return audit(sources, { ...site, fingerprint: fingerprint ?? null });
+  });
   for (const result of results) print(json ? JSON.stringify(result) : formatReport(result));
   if (!results.every(isVerified)) process.exitCode = FAILURE_STATUS;
 }

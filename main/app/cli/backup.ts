@@ -7,6 +7,7 @@ import { readEmergencySheet } from '../../io/site/emergencySheet';
 import { readKeys } from '../../io/site/keyFiles';
 import { type KioskLocation, locateKiosk } from '../../io/site/load';
 import { toolCommand } from '../../io/site/remedies';
+import { withProgress } from '../../lib/progress';
 import { formatUncertainLines } from '../../office/operator/audit';
 import { writeBackup } from '../../office/operator/backup';
 import { BACKUP_JOBS, type BackupJobs } from '../../office/operator/backupJobs';
@@ -94,7 +95,8 @@ async function backUp(kiosk: KioskId, file: string, options: Options): Promise<v
   const location = unwrap(await locateKiosk(kiosk, options));
   const { codeFile } = options;
   const code = codeFile === undefined ? readSiteCode(location) : unwrap(await readCodeFile(codeFile, true));
-  const { slots, hash, offline, scans, uncertain, site, notes, unsignedReason } = unwrap(await writeBackup(location, file, code));
+  const written = await withProgress('writing the backup', () => writeBackup(location, file, code));
+  const { slots, hash, offline, scans, uncertain, site, notes, unsignedReason } = unwrap(written);
   print(`wrote ${file}: slots 1 to ${slots}, hash ${hash}, encrypted`);
   if (codeFile === undefined) print(`only the site's backup code opens it: keep that elsewhere too; --show-code prints it`);
   if (offline > 0) print(`it includes ${offline} offline sales that are not in the log yet`);

@@ -1,8 +1,10 @@
 import type { Command } from 'commander';
 import { HELP_TEXT } from '../../../shared/api/commandLine';
 import type { KioskId } from '../../../shared/ballot';
-import { type Line, splitWords } from '../../../shared/commands/words';
+import { splitCommand } from '../../../shared/commands/keywords';
+import { type Line, readOption, splitWords } from '../../../shared/commands/words';
 import type { Client } from '../../io/client/client';
+import { withProgress } from '../../lib/progress';
 import { CommandError, printError, UsageError } from './command';
 import { createDataOption, createSiteOption, KIOSK_ID_HELP, parseKioskId, requireOnlyKiosk } from './options';
 import { type ClientFlags, createClient, runClientPrompt } from './prompt';
@@ -73,6 +75,8 @@ async function runLine(client: Client, line: Line): Promise<boolean> {
     void client.close();
   };
   process.on('SIGINT', stopWaiting);
-  await client.run(1, line, watching.signal).finally(() => process.off('SIGINT', stopWaiting));
+  const run = () => client.run(1, line, watching.signal);
+  const isEndless = splitCommand(line).some((word) => readOption(word)?.name === 'watch');
+  await (isEndless ? run() : withProgress('waiting for the kiosk', run)).finally(() => process.off('SIGINT', stopWaiting));
   return watching.signal.aborted;
 }

@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import type { KioskId } from '../../../shared/ballot';
 import type { Check } from '../../../shared/domain/findings';
 import { defaultSiteFile } from '../../io/site/folders';
+import { withProgress } from '../../lib/progress';
 import { runChecks } from '../../office/operator/doctor/doctor';
 import { FAILURE_STATUS, print } from './command';
 import { createDataOption, createSiteOption, KIOSK_ID_HELP, type PathOptions, parseKioskId, requireOnlyKiosk } from './options';
@@ -21,7 +22,7 @@ export function defineSubcommand(command: Command, installedSite?: string): void
     .addHelpText('after', '\nExit status: 0 good or only warnings, 1 something is bad, 2 wrong arguments.')
     .action(async (id: KioskId | undefined, { site, data, json }: PathOptions & { readonly json?: true }) => {
       const kiosk = id ?? requireOnlyKiosk(site);
-      const checks = await runChecks(kiosk, site ?? defaultSiteFile(kiosk), data ?? null);
+      const checks = await withProgress('checking', () => runChecks(kiosk, site ?? defaultSiteFile(kiosk), data ?? null));
       print(json ? JSON.stringify(checks) : checks.map(formatCheck).join('\n'));
       if (checks.some(({ state }) => state === 'bad')) process.exitCode = FAILURE_STATUS;
     });

@@ -13,6 +13,7 @@ import { loadSite, siteFilePath } from '../../io/site/load';
 import { noteDataFolder } from '../../io/site/localKiosks';
 import { quotePath } from '../../io/site/remedies';
 import { exists } from '../../io/storage/files';
+import { withProgress } from '../../lib/progress';
 import { escapeControls } from '../../lib/terminal';
 import { formatReport, formatSigner, formatUncertainLines } from '../../office/operator/audit';
 import { readCodeFile } from '../../office/operator/encryptedFile';
@@ -73,10 +74,11 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options, in
   const anchor = { ...known, believed: null, fingerprint };
   const folder = path.dirname(siteFile);
   if (siteFile !== siteFilePath(folder)) throw new UsageError(`a new site's file must be named ${siteFilePath(folder)}`);
-  const inspected = unwrap(await inspectBackup(backup, code, anchor));
+  const inspected = unwrap(await withProgress('checking the backup', () => inspectBackup(backup, code, anchor)));
   const { audit, summary } = inspected;
   if (audit.problems.includes(NO_TRUST_ANCHOR_MESSAGE)) throw new CommandError(`${formatReport(audit)}\nnothing was restored`);
-  const { later, uncompared, others = [], otherWork } = await compareWithOtherBackups(inspected, await findBackups());
+  const comparison = await withProgress('reading other backups', async () => compareWithOtherBackups(inspected, await findBackups()));
+  const { later, uncompared, others = [], otherWork } = comparison;
   if (later !== null)
     printError(
       `warning: this backup has ${pluralize(summary.sales, 'sale')}, and ends before ${later.path}, which has ${later.sales}: restore that one, unless you distrust it${summary.fingerprint === null && inspected.offlineWork.stages.flat().length > 0 ? ', and then import this one for its offline work' : ''}`,
@@ -92,7 +94,7 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options, in
   const problem = checkUnseen(audit, unseen, nothingSince) ?? ((await isUnfinished(data)) ? null : await checkEmpty(data));
   if (problem !== null) throw new CommandError(problem);
   const self = { id: kiosk, host: os.hostname(), port: BASE_PORT };
-  const restored = unwrap(await restoreAsNewSite(inspected, { self, unseen, otherWork, data }));
+  const restored = unwrap(await withProgress('restoring', () => restoreAsNewSite(inspected, { self, unseen, otherWork, data })));
   await writeKioskFiles(folder, restored);
   await noteDataFolder(folder, kiosk, data);
   printRestoreResult(data, restored);

@@ -1,6 +1,7 @@
 import type { LogEntryView } from '../../../shared/api/log';
 import type { Refusal, Response, ShowResponse } from '../../../shared/api/responses';
 import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../shared/commands/show';
+import { reportProgress } from '../../lib/progress';
 
 /** The number of entries per page of `show`. Small pages keep the kiosk responsive to sales. */
 const SHOW_PAGE_SIZE = 250;
@@ -36,6 +37,7 @@ export async function startShow(execute: Execute, request: ShowRequest): Promise
   async function* readPages(page: ShowResponse | Refusal): AsyncGenerator<ShowResponse | Refusal> {
     while (page.ok) {
       const { log, nextSlot } = page;
+      reportProgress((nextSlot ?? end + 1) - from, end + 1 - from);
       // The kiosk reads the next page while the caller prints this one.
       const next =
         nextSlot === undefined || nextSlot > end

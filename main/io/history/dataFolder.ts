@@ -11,6 +11,7 @@ import { countCommonEpochs } from '../../core/formats/epochs';
 import type { Snapshot } from '../../core/formats/snapshot';
 import type { UndecidedEntry, Value } from '../../core/formats/values';
 import { ShopState } from '../../core/tickets';
+import { reportProgress } from '../../lib/progress';
 import { type ArchiveEnd, listArchiveStarts, readArchive } from '../storage/archive';
 import { exists, nullIfNoSuchPath } from '../storage/files';
 import { readOwner, requireFolderFormat, requireKnownCommands } from '../storage/format';
@@ -106,6 +107,7 @@ export async function listLedgers(dataFolder: string): Promise<readonly string[]
 export async function* readHistory({ folder, lastArchivedSlot, journaled }: StoredHistory): AsyncGenerator<AppliedEntry, string | null> {
   const archive = readArchive(folder);
   for (let slot = 1; slot <= lastArchivedSlot; slot += 1) {
+    reportProgress(slot, lastArchivedSlot);
     const next = await archive.next();
     if (!next.done) yield next.value;
     else

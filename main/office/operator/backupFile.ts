@@ -21,7 +21,7 @@ import { fileSize, writeDurably } from '../../io/storage/files';
 import { ignoreFileInGit } from '../../io/storage/gitignore';
 import { tryParseJson } from '../../lib/json';
 import { handedInLedgerSchema, type Unlogged } from '../handIn';
-import { DecryptionError, decryptFile, encrypt, isEncryptedFile } from './encryptedFile';
+import { DecryptionError, decryptFile, encrypt, isEncryptedFile, readWithProgress } from './encryptedFile';
 import { HistoryVerifier } from './historyVerifier';
 
 /**
@@ -186,7 +186,7 @@ export async function openBackupFile(file: string, code: string | null): Promise
       `${file} is encrypted: add --code-file FILE with the code that it was made with`,
       localized('backup_code_wrong'),
     );
-  const lines = readLines(isEncrypted && code !== null ? Readable.from(decryptFile(file, code)) : createReadStream(file));
+  const lines = readLines(Readable.from(isEncrypted && code !== null ? decryptFile(file, code) : readWithProgress(file)));
   const digest = createHash('sha256');
   const firstLine = await lines.next().catch((error: NodeJS.ErrnoException) => error);
   if (firstLine instanceof DecryptionError) return createOpenFailure(firstLine.message, localized('backup_code_wrong'));

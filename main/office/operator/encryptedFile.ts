@@ -6,10 +6,11 @@ import { AppError } from '../../../shared/i18n/messages';
 import { deriveKey, generateBackupCode, isFullLengthCode } from '../../io/site/backupCode';
 import { type Result, toFailure } from '../../io/site/load';
 import { toolCommand } from '../../io/site/remedies';
-import { createDurably, exists } from '../../io/storage/files';
+import { createDurably, exists, fileSize } from '../../io/storage/files';
 import { ignoreFileInGit } from '../../io/storage/gitignore';
 import { readTextFile } from '../../io/storage/textFile';
 import { tryParseJson } from '../../lib/json';
+import { reportProgress } from '../../lib/progress';
 
 const CIPHER = 'aes-256-gcm';
 const SALT_BYTES = 16;
@@ -98,7 +99,7 @@ export async function* decryptFile(file: string, code: string): AsyncGenerator<B
   const key = await deriveKey(code, header.salt, header.cost);
   // If the first segment fails to decrypt, the code is probably wrong. If a later segment fails, the file is damaged.
   let failure = `the code does not open ${file}: use the code file that it was made with. If that is the right one, the file was changed`;
-  const ciphertext = createReadStream(file, { start: headerLine.length });
+  const ciphertext = readWithProgress(file, headerLine.length);
   for await (const { segment, nonce } of splitIntoSegments(ciphertext, SEGMENT_BYTES + TAG_BYTES)) {
     if (segment.length < TAG_BYTES) throw new DecryptionError(`${file} is cut short`);
     const decipher = createDecipheriv(CIPHER, key, nonce, { authTagLength: TAG_BYTES });
@@ -110,6 +111,16 @@ export async function* decryptFile(file: string, code: string): AsyncGenerator<B
     }
     failure = `${file} is cut short or was changed`;
     yield plaintext;
+  }
+}
+
+/** Yields the bytes of a file from offset `start`, and reports how much of it is read. @throws a system error if it can't be read */
+export async function* readWithProgress(file: string, start = 0): AsyncGenerator<Buffer> {
+  const size = await fileSize(file);
+  const stream = createReadStream(file, { start });
+  for await (const chunk of stream) {
+    if (size) reportProgress(start + stream.bytesRead, size);
+    yield chunk;
   }
 }
 
