@@ -1,6 +1,7 @@
 import type { LogEntryView } from '../../../shared/api/log';
 import type { Refusal, Response, ShowResponse } from '../../../shared/api/responses';
 import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../shared/commands/show';
+import { reportProgress } from '../../lib/progress';
 
 /** The number of entries per page of `show`. Small pages keep the kiosk responsive to sales. */
 const SHOW_PAGE_SIZE = 250;
@@ -36,9 +37,15 @@ export async function startShow(execute: Execute, request: ShowRequest): Promise
   async function* readPages(page: ShowResponse | Refusal): AsyncGenerator<ShowResponse | Refusal> {
     while (page.ok) {
       const { log, nextSlot } = page;
+      reportProgress((nextSlot ?? end + 1) - from, end + 1 - from);
+      // The kiosk reads the next page while the caller prints this one.
+      const next =
+        nextSlot === undefined || nextSlot > end
+          ? null
+          : fetchPage(execute, { ...query, from: nextSlot, last: Math.min(SHOW_PAGE_SIZE, end - nextSlot + 1), confirm: false });
       yield { ...page, log: log.filter(({ slot }) => slot <= end) };
-      if (nextSlot === undefined || nextSlot > end) return;
-      page = await fetchPage(execute, { ...query, from: nextSlot, last: Math.min(SHOW_PAGE_SIZE, end - nextSlot + 1), confirm: false });
+      if (next === null) return;
+      page = await next;
     }
     yield page;
   }
