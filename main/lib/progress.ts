@@ -1,6 +1,7 @@
 /** The line that tells a user at a terminal that a command is still at work, and how far it has come. */
 
 import { fstatSync } from 'node:fs';
+import { advanceNewestTask } from './tasks';
 import { setStatus } from './terminal';
 
 /** A quicker command shows nothing. */
@@ -10,9 +11,10 @@ const REDRAW_INTERVAL_MS = 250;
 /** The share of the work that is done, from 0 to 1, or null if the work does not say. */
 let done: number | null = null;
 
-/** Says how far the work has come. This is cheap, and has an effect only within `withProgress`. */
+/** Says how far the work has come. This is cheap, and has an effect only within `withProgress` or `runTask`. */
 export function reportProgress(count: number, total: number): void {
   done = count / total;
+  advanceNewestTask(count, total);
 }
 
 /**

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { reportProgress } from './progress';
 import { getProgress, runTask } from './tasks';
 
 it('reports the innermost task, and none once all have ended or failed', async () => {
@@ -8,6 +9,8 @@ it('reports the innermost task, and none once all have ended or failed', async (
       expect(getProgress()).toEqual({ task: 'sales', fraction: 0.25 });
     });
     expect(getProgress()).toEqual({ task: 'file', fraction: null });
+    reportProgress(3, 4);
+    expect(getProgress()).toEqual({ task: 'file', fraction: 0.75 });
     throw new Error('the disk is full');
   });
   await expect(work).rejects.toThrow('the disk is full');

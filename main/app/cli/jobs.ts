@@ -18,7 +18,7 @@ const PROGRESS_INTERVAL_MS = 500;
 export async function serveJobs(firstJob: string): Promise<void> {
   if (!(await runJob(firstJob))) return;
   // On Windows, Electron's `process.stdin` is always empty.
-  const input = process.platform === 'win32' ? createReadStream('', { fd: 0 }) : process.stdin;
+  const input = process.platform === 'win32' && 'electron' in process.versions ? createReadStream('', { fd: 0 }) : process.stdin;
   for await (const job of createInterface({ input })) if (!(await runJob(job))) return;
 }
 

@@ -39,6 +39,7 @@ it.each([
   ['/run/media/mia/STICK', true],
   ['/mnt', true],
   ['/var/mnt/office', true],
+  ['/mnt/containers/one', false],
   ['/home/multimedia', false],
 ])('a mount at %s may be a drive: %s', async (mountPoint, expected) => {
   writeFileSync(tempPath('mounts'), `/dev/sda1 / ext4 rw 0 0\n/dev/sdb1 ${mountPoint} vfat rw 0 0\n`);

@@ -37,7 +37,7 @@ export async function listMountPoints(folders: readonly string[]): Promise<reado
  */
 export async function mayHaveDrives(mountTable = '/proc/self/mounts'): Promise<boolean> {
   const table = await readFile(mountTable, 'utf8').catch(() => null);
-  return table === null || /^\S+ \S*\/(media|mnt)[/ ]/m.test(table);
+  return table === null || /^\S+ \S*\/(media(\/[^/ ]+)?|mnt)(\/[^/ ]+)? /m.test(table);
 }
 
 /** Lists the mounted drives. An empty mount point is left out, because it is a folder on the main disk. */

@@ -48,7 +48,11 @@ function ProgressBar({ task, fraction }: Progress) {
   return (
     <div className="progress">
       <span>{texts.tasks[task]}</span>
-      {fraction !== null && <span className="numeric">{texts.percent(Math.floor(100 * fraction))}</span>}
+      {fraction !== null && (
+        <span className="numeric" aria-hidden="true">
+          {texts.percent(Math.floor(100 * fraction))}
+        </span>
+      )}
       <progress aria-label={texts.tasks[task]} value={fraction ?? undefined} />
     </div>
   );
