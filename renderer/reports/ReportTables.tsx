@@ -1,8 +1,12 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { type Cell, type Column, type Phrase, type ReportTable, sumColumns, toFigure } from '../../shared/reports/table';
 import { NONE, type ReportText } from '../../shared/reports/text';
 import { describeEventDate, formatHour } from '../ui/format';
+import { Pager } from '../ui/Pager';
 import { Noted, Phrases, Sum, Table, type TableProps } from '../ui/Table';
+
+/** The thousands of rows of ten seasons would hold up the page for so long that it counts as hung. */
+const ROWS_PER_PAGE = 100;
 
 interface Props {
   readonly table: ReportTable;
@@ -60,12 +64,12 @@ function renderTotals({ table, text }: Props): ReactNode[] | null {
   );
 }
 
-/** Lays out a table for the screen, where its names and notes share the first column. */
-export function toScreenTable(table: ReportTable, text: ReportText): TableProps {
+/** Lays out one page of a table for the screen, where its names and notes share the first column. The totals are those of all pages. */
+export function toScreenTable(table: ReportTable, text: ReportText, page = 0): TableProps {
   const { title, columns, hint, isWide } = table;
   const listPhrases = (place: 'name' | 'note', row: unknown) =>
     columns.flatMap((column) => (column.place === place && toPhrase(column, row, text)) || []);
-  const rows: ReactNode[][] = table.rows.map((row) => {
+  const rows: ReactNode[][] = table.rows.slice(page * ROWS_PER_PAGE, (page + 1) * ROWS_PER_PAGE).map((row) => {
     const names = listPhrases('name', row);
     return [
       <Noted key="name" notes={[...listPhrases('note', row), ...(table.notes?.(row) ?? [])]}>
@@ -85,7 +89,15 @@ export function toScreenTable(table: ReportTable, text: ReportText): TableProps 
 }
 
 export function ScreenTable({ table, text }: Props) {
-  return <Table {...toScreenTable(table, text)} />;
+  const [chosenPage, setPage] = useState(0);
+  const count = Math.ceil(table.rows.length / ROWS_PER_PAGE);
+  // Another period may have fewer pages.
+  const page = chosenPage < count ? chosenPage : 0;
+  return (
+    <Table {...toScreenTable(table, text, page)}>
+      <Pager page={page} count={count} onPage={setPage} />
+    </Table>
+  );
 }
 
 /** Lays out a table for the PDF, with the columns of its sheet. A row's notes have a line of their own. */

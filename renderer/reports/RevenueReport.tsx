@@ -6,7 +6,7 @@ import { defineGames } from '../../shared/reports/games';
 import { defineRevenueTables } from '../../shared/reports/revenue';
 import { createViewText } from '../../shared/reports/text';
 import { messages } from '../messages';
-import { Facts, Table, Tiles } from '../ui/Table';
+import { Facts, Tiles } from '../ui/Table';
 import { HoursChart } from './HoursChart';
 import { Warnings } from './ReportPaper';
 import { formatCell, ScreenTable, toScreenTable } from './ReportTables';
@@ -25,7 +25,7 @@ export function RevenueReport({ report, query, view, empty }: RevenueProps) {
   const games = defineGames(report, text);
   const { totals, events, categories, clerks, kiosks, days, hours, packages } = defineRevenueTables(report, text);
   // A single row would only repeat the totals, so the screen shows just its name. An hour says nothing without its figures.
-  const breakdowns = [events, categories, clerks, kiosks].map((table) => toScreenTable(table, text));
+  const breakdowns = [events, categories, clerks, kiosks];
   const singles = breakdowns.filter(({ rows }) => rows.length === 1);
   return (
     <>
@@ -34,14 +34,14 @@ export function RevenueReport({ report, query, view, empty }: RevenueProps) {
       <Tiles tiles={totals.rows.map((row) => ({ ...row, value: formatCell(row.value, text) }))} />
       {singles.length > 0 && (
         <div className="card breakdown">
-          <Facts facts={singles.map(({ title, rows }) => [title, rows[0]![0]])} />
+          <Facts facts={singles.map((table) => [table.title, toScreenTable(table, text).rows[0]![0]])} />
         </div>
       )}
       {report.events.length === 0 ? (
         empty
       ) : (
         <div className="tables">
-          {breakdowns.map((table) => !singles.includes(table) && <Table key={table.title} {...table} />)}
+          {breakdowns.map((table) => !singles.includes(table) && <ScreenTable key={table.title} table={table} text={text} />)}
           <ScreenTable table={days.isUnprinted ? hours : days} text={text} />
           <HoursChart hours={report.hours} timeZone={view.site.timeZone} currency={view.site.currency} />
           <ScreenTable table={packages} text={text} />

@@ -10,10 +10,12 @@ export interface TableProps {
   /** Set if the columns need a wide page. On a narrower one, each row has its labelled figures below its name. */
   readonly wide?: true;
   readonly className?: string;
+  /** Stands below the rows, such as a `Pager`. */
+  readonly children?: ReactNode;
 }
 
 /** A table of figures. It is not shown if it has no rows. On screen, a single row is shown as a line of labelled figures. */
-export function Table({ title, columns, rows, hint, wide, className = '' }: TableProps) {
+export function Table({ title, columns, rows, hint, wide, className = '', children }: TableProps) {
   if (rows.length === 0) return null;
   const isPaper = use(IsPaper);
   const note = hint && <p className="note">{hint}</p>;
@@ -21,6 +23,7 @@ export function Table({ title, columns, rows, hint, wide, className = '' }: Tabl
     return (
       <div className={`card breakdown ${className}`} data-table={title}>
         <Facts facts={[title, ...columns].map((label, at) => [label, rows[0]![at]])} />
+        {children}
         {note}
       </div>
     );
@@ -51,6 +54,7 @@ export function Table({ title, columns, rows, hint, wide, className = '' }: Tabl
           ))}
         </tbody>
       </table>
+      {children}
       {note}
     </section>
   );
