@@ -37,7 +37,7 @@ import { fromCancellation, fromCorrection, fromRefund, isLowering, sumShiftReduc
 import { buildStatement, listCardTakings, type PlacedTakings } from './statement';
 
 /** After so many shifts, sales or refunds, other work gets a turn. */
-const ROWS_PER_TURN = 100;
+const ROWS_PER_TURN = 20;
 
 const NO_FIGURES: DrawerFigures = {
   shifts: 0,

@@ -121,7 +121,7 @@ const COLUMNS: Readonly<Record<ExportQuery['what'], readonly Column[]>> = {
 };
 
 const SALES_PER_PAGE = 200;
-const ROWS_PER_YIELD = 200;
+const ROWS_PER_YIELD = 50;
 /** The maximum number of shifts in one file, which is enough for several seasons. */
 const SHIFTS_MAX = 100_000;
 

@@ -15,7 +15,7 @@ import { type PeriodMoney, PeriodTakings } from './periodTakings';
 
 /** How many rows are processed before yielding to the event loop. A batch of this size takes a few milliseconds at most. */
 const ROWS_PER_YIELD = 500;
-const COMPS_PER_YIELD = 100;
+const COMPS_PER_YIELD = 20;
 /** The sums of so many queries are kept, so that going back to a report over all times need not count it again. */
 const QUERIES_KEPT = 10;
 

@@ -14,8 +14,8 @@ import { type Cell, defineTable, type ReportTable, sumColumns } from '../../../.
 import type { ReportText } from '../../../../shared/reports/text';
 import type { SheetCell, SheetPart } from './xlsx';
 
-/** How many rows are laid out before yielding to the event loop. That takes a few milliseconds at most. */
-const ROWS_PER_PART = 200;
+/** How many rows are laid out before yielding to the event loop. A sale needs many turns of the loop, and waits for a part in each. */
+const ROWS_PER_PART = 25;
 const SHEET_NAME_MAX = 31;
 /** A spreadsheet counts the days since 30 December 1899. */
 const DAYS_BEFORE_1970 = 25_569;
