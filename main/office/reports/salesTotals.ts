@@ -6,6 +6,7 @@ import { getDayRange, toWallClock } from '../../../shared/domain/day';
 import type { VenueSettings } from '../../../shared/domain/site';
 import type { JournaledReport } from '../../../shared/reports/journal';
 import { type Booking, bookRefund, bookSale, type Reversal, type SaleReportFields, type ShopState } from '../../core/tickets';
+import type { Advance } from '../../lib/tasks';
 import { toReportedEvent } from './attendanceTotals';
 import { CategoryNames } from './categoryNames';
 import { JournalTotals } from './journalTotals';
@@ -14,7 +15,7 @@ import { type PeriodMoney, PeriodTakings } from './periodTakings';
 
 /** How many rows are processed before yielding to the event loop. A batch of this size takes a few milliseconds at most. */
 const ROWS_PER_YIELD = 500;
-const COMPS_PER_YIELD = 100;
+const COMPS_PER_YIELD = 20;
 /** The sums of so many queries are kept, so that going back to a report over all times need not count it again. */
 const QUERIES_KEPT = 10;
 
@@ -51,9 +52,11 @@ export class SalesTotals {
   async report(
     query: ReportQuery,
     hasJournal = false,
+    advance?: Advance,
   ): Promise<Omit<JournaledReport, 'attendance' | 'drawers' | 'recoveries'> & { readonly money: PeriodMoney }> {
     for (let tally = this.findTally(query); ; await setImmediate()) {
       if (!tally.isOf(this.deps.shop(), this.deps.venueSettings())) tally = this.findTally(query);
+      advance?.(tally.nextSale, this.deps.shop().sales.count);
       if (!tally.countSome()) continue;
       const journal = hasJournal && { journal: tally.journal.list(this.deps.shop()) };
       return { ...tally.toReport(this.deps.kioskName), ...journal, money: tally.takings.list(), comps: await tally.listComps() };
@@ -63,7 +66,7 @@ export class SalesTotals {
   /** Returns the totals of a report over all times, for the state as it was when its tables had these sizes. */
   static async sumUpTo(shop: ShopState, end: RowCounts): Promise<SalesFigures> {
     if (shop.venueSettings === null) return zeroFigures();
-    const tally = new Tally(shop, shop.venueSettings, { from: Number.NEGATIVE_INFINITY });
+    const tally = new Tally(shop, shop.venueSettings, { from: Number.NEGATIVE_INFINITY }, true);
     while (!tally.countSome(end)) await setImmediate();
     return tally.totals;
   }
@@ -101,7 +104,8 @@ class Tally {
   /** The index of the query's event. It is -1 if the event is unknown. */
   private readonly onlyEvent: number | undefined;
   private readonly correctionCount: number;
-  private nextSale = 0;
+  /** The sales below this row are counted. */
+  nextSale = 0;
   private nextReversal = 0;
   /** Caches the results of `findHour`, keyed by UTC quarter hour, because time zone lookups are slow. */
   private readonly hourStarts = new Map<number, number>();
@@ -111,6 +115,8 @@ class Tally {
     private readonly shop: ShopState,
     private readonly venueSettings: VenueSettings,
     private readonly query: ReportQuery,
+    /** Only `totals` will be read, for all events. */
+    private readonly isBrief = false,
   ) {
     this.onlyEvent = query.event === undefined ? undefined : (shop.eventIndex(query.event) ?? -1);
     this.correctionCount = shop.sales.corrections;
@@ -147,6 +153,10 @@ class Tally {
     if (sale.hasComps && sign === 1) this.compRows.push(row);
     if (sale.hasPackages) this.packages.addSale(this.shop.sales.read(row), sign);
     const bookings = bookSale(sale, this.venueSettings.currency);
+    if (this.isBrief) {
+      for (const line of bookings) addFigures(this.totals, toFigures(line, bookings, sign));
+      return;
+    }
     this.add(hour, sale, sign, bookings);
     this.takings.addSale(this.findDay(hour), row, sale, bookings, sign);
     if (cancellation !== undefined) this.takings.addCancellation(this.shop, cancellation);
@@ -327,8 +337,18 @@ function zeroFigures(): MutableFigures {
   };
 }
 
-const FIGURE_NAMES = Object.keys(zeroFigures()) as readonly (keyof SalesFigures)[];
-
+/** A loop over the names would take a fifth of the time of a report. */
 function addFigures(sum: MutableFigures, figures: SalesFigures): void {
-  for (const name of FIGURE_NAMES) sum[name] += figures[name];
+  sum.sales += figures.sales;
+  sum.tickets += figures.tickets;
+  sum.cents += figures.cents;
+  sum.refundedSales += figures.refundedSales;
+  sum.refundedTickets += figures.refundedTickets;
+  sum.refundedCents += figures.refundedCents;
+  sum.freeTickets += figures.freeTickets;
+  sum.cash += figures.cash;
+  sum.card += figures.card;
+  sum.check += figures.check;
+  sum.invoice += figures.invoice;
+  sum.rounding += figures.rounding;
 }

@@ -14,8 +14,8 @@ import { type Cell, defineTable, type ReportTable, sumColumns } from '../../../.
 import type { ReportText } from '../../../../shared/reports/text';
 import type { SheetCell, SheetPart } from './xlsx';
 
-/** How many rows are laid out before yielding to the event loop. That takes a few milliseconds at most. */
-const ROWS_PER_PART = 200;
+/** How many rows are laid out before yielding to the event loop. A sale needs many turns of the loop, and waits for a part in each. */
+const ROWS_PER_PART = 25;
 const SHEET_NAME_MAX = 31;
 /** A spreadsheet counts the days since 30 December 1899. */
 const DAYS_BEFORE_1970 = 25_569;
@@ -90,9 +90,7 @@ function nameSheet(title: string): string {
 /** Returns the function that types a cell. A spreadsheet knows no time zones, so times are those of the site's clocks. */
 function createConverter(site: SiteFormat, { messages }: ReportText): (cell: Cell) => SheetCell {
   const [formats, centsInUnit] = [getSheetFormats(site), getCentsPerCurrencyUnit(site.currency)];
-  /** Time zone lookups are slow, and the journal repeats its days. */
-  const serials = new Map<number, number>();
-  const toSerial = (at: number) => serials.get(at) ?? serials.set(at, toWallClock(at, site.timeZone) / DAY_MS + DAYS_BEFORE_1970).get(at)!;
+  const toSerial = (at: number) => toWallClock(at, site.timeZone) / DAY_MS + DAYS_BEFORE_1970;
   const toDay = (at: number): SheetCell => [Math.floor(toSerial(at)), formats.date];
   const toTime = (at: number): SheetCell => [toSerial(at) + HALF_MS_IN_DAYS, formats.time];
   return (cell) => {
