@@ -15,6 +15,7 @@ import { derivePublicKeys, enrolRoot, formatFingerprint, generateKeys, signEnrol
 import { canonicalJson, sha256 } from '../../lib/hash';
 import { audit, formatReport } from './audit';
 import { writeBackupFile } from './backupFile';
+import { COMPILED_FROM_SLOT, HistoryVerifier } from './historyVerifier';
 import { openSource } from './source';
 import { makeHistory, UID, writeDataFolder } from './testing/sold';
 import { NO_TRUST_ANCHOR, type TrustAnchor } from './trustAnchor';
@@ -276,6 +277,31 @@ describe('a backup file', () => {
     }
     await writeFile(truncatedFile, gzipSync('hello\n'));
     expect(await openSource(truncatedFile)).toMatchObject({ message: expect.stringContaining('is not a backup of a site') });
+  });
+});
+
+describe('a long history', () => {
+  const long = makeHistory(COMPILED_FROM_SLOT + 10);
+
+  it('is written and read back whole, in several chunks', async () => {
+    const file = tempPath('long.export');
+    const written = await writeBackupFile(file, HEADER, Readable.from(long.entries), KEYS.signing);
+    expect(written.shop.snapshot()).toEqual(long.shop.snapshot());
+    const totals = { slots: long.entries.length, hash: long.shop.hash };
+    expect(await auditOne(file, SITE)).toMatchObject({ finding: null, problems: [], signature: 'checked', totals });
+  });
+
+  it('is held to the same schema at its end', () => {
+    const verifier = new HistoryVerifier();
+    for (const entry of long.entries.slice(0, -2)) verifier.verify(entry);
+    const entry = long.entries.at(-2)!;
+    for (const [from, to] of [
+      ['"commands":[{', '"commands":[{"extra":1,'],
+      ['"kiosk":1', '"kiosk":0'],
+      ['"round":1', '"round":1.5'],
+    ] as const)
+      expect(verifier.verify(JSON.parse(JSON.stringify(entry).replace(from, to)))?.what).toBe('this is not an entry of a log');
+    expect(verifier.verify(entry)).toBeNull();
   });
 });
 

@@ -20,7 +20,7 @@ import { buildEntries, type LedgerPlan } from '../handIn';
 import { type RowCounts, SalesTotals } from '../reports/salesTotals';
 
 /** Compiling the schema takes as long as checking about this many entries without it, so a short history is spared that. */
-const COMPILED_FROM_SLOT = 2_000;
+export const COMPILED_FROM_SLOT = 2_000;
 
 /** The first invalid entry of a history. */
 export interface InvalidEntry {

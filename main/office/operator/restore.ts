@@ -110,6 +110,8 @@ export async function writeDataFolder({
       if (batch.length < BATCH_SIZE) continue;
       await store.archive.append(batch);
       batch = [];
+      // The state keeps each entry until it has hashed it.
+      shop.findHash(entry.slot);
     }
     const end = next.value;
     if (end.kind === 'broken') throw new StorageError('damaged', `${end.what}; remove ${data} and try again`);
