@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { clearCodeCache } from './codeCache.mjs';
 import { run } from './command.mjs';
 import { ROOT } from './paths.mjs';
 import { step } from './report.mjs';
@@ -33,15 +34,16 @@ const OUTPUT_FOLDERS = ['main', 'preload', 'renderer'].map((part) => path.join(O
  * Node under Wine gets the same hash and accepts a build that was made on Linux.
  */
 function hashSources() {
-  const hash = createHash('sha256');
-  /** @param {string} file */
-  const visit = (file) => {
+  let list = '';
+  /** Every command waits for this, and `path` would take as long as the disk. @param {string} name */
+  const visit = (name) => {
+    const file = `${ROOT}/${name}`;
     const stats = statSync(file, { bigint: true });
-    if (stats.isDirectory()) for (const name of readdirSync(file).sort()) visit(path.join(file, name));
-    else hash.update(`${path.relative(ROOT, file).replaceAll(path.sep, '/')} ${stats.size} ${stats.mtimeMs}\n`);
+    if (stats.isDirectory()) for (const child of readdirSync(file).sort()) visit(`${name}/${child}`);
+    else list += `${name} ${stats.size} ${stats.mtimeMs}\n`;
   };
-  for (const source of SOURCES) if (existsSync(path.join(ROOT, source))) visit(path.join(ROOT, source));
-  return hash.digest('hex');
+  for (const source of SOURCES) if (existsSync(path.join(ROOT, source))) visit(source);
+  return createHash('sha256').update(list).digest('hex');
 }
 
 export function isBuildFresh() {
@@ -51,6 +53,7 @@ export function isBuildFresh() {
 export async function build() {
   if (isBuildFresh()) return;
   await step('build', async () => {
+    clearCodeCache();
     const sourceHash = hashSources();
     rmSync(STAMP_FILE, { force: true });
     await run(process.execPath, [path.join(ROOT, 'node_modules', 'electron-vite', 'bin', 'electron-vite.js'), 'build'], { cwd: ROOT });

@@ -19,7 +19,7 @@ export function areDependenciesFresh() {
     /** @type {Packages} */
     const listed = readJson(path.join(ROOT, 'node_modules', '.package-lock.json')).packages;
     /** @param {[string, Packages[string]]} entry */
-    const isThere = ([folder, { version }]) => listed[folder]?.version === version && existsSync(path.join(ROOT, folder, 'package.json'));
+    const isThere = ([folder, { version }]) => listed[folder]?.version === version && existsSync(`${ROOT}/${folder}/package.json`);
     // The tools' native code is in optional packages, of which each system gets only its own.
     const required = Object.entries(wanted).filter(([folder, { optional }]) => !optional || folder in listed);
     return required.every(isThere) && required.some(([, { optional }]) => optional);

@@ -1,8 +1,6 @@
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { constants, createWriteStream, readFileSync } from 'node:fs';
-import http from 'node:http';
-import https from 'node:https';
 import { createRequire } from 'node:module';
 import { pipeline } from 'node:stream/promises';
 import { canAccess } from './paths.mjs';
@@ -23,6 +21,9 @@ const BAD_PROXY = `the proxy's address does not have the form http://[USER:PASSW
 export const UNKNOWN_CERTIFICATE = /SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)/;
 /** The variables that decide where a download comes from, and how. */
 const NETWORK_VARIABLES = /proxy$|electron_(mirror|custom)|^NODE_(EXTRA_CA_CERTS|USE_SYSTEM_CA)$/i;
+
+/** An `import` of these would read all their lazy exports, and so load Node's `fetch` at the start of every command. */
+const [http, https] = [process.getBuiltinModule('node:http'), process.getBuiltinModule('node:https')];
 
 /** Loads a package when it is needed, because this file is imported before node_modules exists. */
 const load = createRequire(import.meta.url);
@@ -84,7 +85,7 @@ export function hashNetworkSettings() {
 /**
  * @param {URL} url
  * @param {AbortSignal} [signal] closes the connection to a proxy that never answers
- * @returns {http.Agent & { proxy: { url?: URL }, addRequest(request: http.ClientRequest, options: object): void }}
+ * @returns {import('node:http').Agent & { proxy: { url?: URL }, addRequest(request: import('node:http').ClientRequest, options: object): void }}
  */
 function createAgent(url, signal) {
   const { getAgent, cache } = load('@npmcli/agent');
@@ -116,7 +117,7 @@ export function toDownloadError({ host, proxy }, cause) {
  * @template T
  * @param {URL} url
  * @param {AbortSignal} signal
- * @param {(response: http.IncomingMessage, route: Route) => Promise<T> | T} read
+ * @param {(response: import('node:http').IncomingMessage, route: Route) => Promise<T> | T} read
  * @throws SetupError from `toDownloadError`, also if `read` throws
  */
 export async function request(url, signal, read) {
@@ -180,7 +181,7 @@ export function routeBuilderDownloads() {
   // The library reads these variables when it is loaded. If electron-builder saw them, it would ignore all other settings.
   load('@npmcli/agent');
   for (const name of Object.keys(process.env)) if (/^https?_proxy$/i.test(name)) delete process.env[name];
-  /** @type {(outgoing: http.ClientRequest, options: object) => void} */
+  /** @type {(outgoing: import('node:http').ClientRequest, options: object) => void} */
   const addRequest = (outgoing, options) =>
     createAgent(new URL(`${outgoing.protocol}//${outgoing.getHeader('host')}`)).addRequest(outgoing, options);
   for (const { globalAgent } of [http, https]) Object.assign(globalAgent, { addRequest });

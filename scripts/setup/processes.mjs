@@ -2,6 +2,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { closeSync, existsSync, openSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { enableCodeCache } from './codeCache.mjs';
 import { builtProgramPath, PLAYWRIGHT, ROOT } from './paths.mjs';
 
 /** The signals with which a user or a closed terminal ends a script. */
@@ -77,5 +78,6 @@ export async function runNodeQuietly(args, env = process.env, file = path.join(R
  */
 export async function runHere(name, args) {
   process.argv = [process.execPath, builtProgramPath(name), ...args];
+  enableCodeCache();
   await import(/* @vite-ignore */ pathToFileURL(builtProgramPath(name)).href);
 }
