@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { canonicalJson, sha256 } from './hash';
+import { canonicalJson, isSameJson, sha256 } from './hash';
 
 function reverseKeys(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(reverseKeys);
@@ -29,6 +29,24 @@ describe('canonicalJson', () => {
         expect(canonicalJson(reverseKeys(JSON.parse(JSON.stringify(value))))).toBe(text);
       }),
     );
+  });
+});
+
+describe('isSameJson', () => {
+  it.each([
+    ['{"a":[1,{"b":null}]}', '{"a":[1,{"b":null}]}', true],
+    ['{"a":1,"b":2}', '{"b":2,"a":1}', true],
+    ['{"a":[1,{"b":null}]}', '{"a":[1,{"b":0}]}', false],
+    ['{"a":1}', '{"a":1,"b":2}', false],
+    ['{"a":1}', '{"b":1}', false],
+    ['[1]', '[1,2]', false],
+    ['[1]', '{"0":1}', false],
+    ['{}', 'null', false],
+    ['1', '"1"', false],
+    ['{"__proto__":{}}', '{"a":{}}', false],
+  ])('of %s and %s is %s', (a, b, expected) => {
+    expect(isSameJson(JSON.parse(a), JSON.parse(b))).toBe(expected);
+    expect(isSameJson(JSON.parse(b), JSON.parse(a))).toBe(expected);
   });
 });
 

@@ -15,7 +15,7 @@ import { chainHash, INITIAL_HASH, ShopState } from '../../core/tickets';
 import { withoutMessage } from '../../core/tickets/hashChain';
 import { formatLogEntry } from '../../io/client/showText';
 import { toLogEntryView } from '../../io/history/logEntryView';
-import { canonicalJson } from '../../lib/hash';
+import { canonicalJson, isSameJson } from '../../lib/hash';
 import { buildEntries, type LedgerPlan } from '../handIn';
 import { type RowCounts, SalesTotals } from '../reports/salesTotals';
 
@@ -101,7 +101,7 @@ export class HistoryVerifier {
     } catch (error) {
       return this.createFinding(entry, `no correct log has this entry: ${(error as Error).message}`);
     }
-    const mismatchIndex = results.findIndex((result, index) => !isSameResult(result, expectedResults[index]));
+    const mismatchIndex = results.findIndex((result, index) => !isSameJson(withoutMessage(result), withoutMessage(expectedResults[index])));
     if (mismatchIndex !== -1 || results.length !== expectedResults.length)
       return this.createFinding(
         entry,
@@ -195,12 +195,6 @@ export class HistoryVerifier {
   private createFinding(entry: unknown, what: string): InvalidEntry {
     return { slot: this.nextSlot, what, entry: formatEntry(entry, this.venue) };
   }
-}
-
-/** Nearly all results have their keys in the order in which this program writes them, and need no sorting. */
-function isSameResult(recorded: CommandResult, expected: CommandResult | undefined): boolean {
-  if (JSON.stringify(recorded) === JSON.stringify(expected)) return true;
-  return canonicalJson(withoutMessage(recorded)) === canonicalJson(withoutMessage(expected));
 }
 
 /** Formats an entry as one line, or as JSON if it is invalid. */
