@@ -5,6 +5,7 @@ import path from 'node:path';
 import { FAILURE_STATUS, runProgram, UsageError } from '../../main/app/cli/command';
 import { ROOT } from './app';
 import { measureChecks } from './checks';
+import { measureCommands } from './commands';
 import { measureEvening, measureFailover, measureLatency, measureNetwork } from './compare';
 import { measureDeposit } from './deposit';
 import { checkDurability } from './durability';
@@ -53,6 +54,7 @@ const BENCHES: Record<string, Record<string, Part>> = {
   },
   growth: {
     sales: measureGrowth,
+    commands: measureCommands,
     seasons: measureSeasons,
     passes: measurePassList,
     checks: measureChecks,

@@ -37,6 +37,7 @@ Benches and their parts:
               will-call a name among 2,000 waiting sales, a sale for pick-up and its hand-over, after no and ten seasons
               paper     from a tap to 1, 4 and 20 tickets at a receipt printer, with slow disks and links; needs root
   growth      sales     memory, pauses, restart and search at a tenth of --count sales, and at all of them
+              commands  the commands of a terminal at a new site, after --count sales, and after a season for each 100,000 of them
               seasons   the start, memory, a sale and the opening of each screen after ten seasons, next to a new site
               passes    the import of a pass list in the window and with the client after ten seasons, next to a new site
               checks    a sale by check next to one in cash, at a new site and after ten seasons
@@ -92,7 +93,7 @@ export function defineProgram(benches: readonly string[], run: (options: Options
     )
     .option(
       '--baseline <dir>',
-      "another built checkout to measure in compare, start, click, render, memory, frames, paper and gray; the evening's bound is 1.2 times its time",
+      "another built checkout to measure in compare, start, click, render, memory, frames, paper, commands and gray; the evening's bound is 1.2 times its time",
       parsePath,
     )
     .option('--data <dir>', 'the folder for all data, on the disk to measure', parsePath, os.tmpdir())

@@ -18,11 +18,12 @@ const SALE_INTERVAL_MS = 5_000;
 const SEASON_START = Date.UTC(2026, 8, 1);
 
 /** Writes the data folder of a single kiosk whose log has `slotCount` slots. Every slot after the first has one sale. */
-export function writeSeason(files: Site, kiosk: KioskId, slotCount: number): Promise<void> {
-  return writeLog(files, kiosk, function* ({ inventory }) {
+export function writeSeason(files: Site, kiosk: KioskId, slotCount: number, version?: number): Promise<void> {
+  function* tell({ inventory }: ShopState): Story {
     const { id, categories } = inventory.pools[0]!.spec;
     for (let slot = 2; slot <= slotCount; slot += 1) yield makeSaleBatch(slot, kiosk, id, categories[0]!.id);
-  });
+  }
+  return writeLog(files, kiosk, tell, version);
 }
 
 /** Yields the entries of a log, and gets the results of each. */
@@ -31,8 +32,9 @@ export type Story = Generator<Value, void, readonly CommandResult[]>;
 /**
  * Writes the data folder of a single kiosk, whose log has the entries of a story after its first. This uses the real state machine and
  * store, but skips the fsync for each slot, which would take most of the time.
+ * @param version the version of the commands that the log turns on
  */
-export async function writeLog(files: Site, kiosk: KioskId, tell: (shop: ShopState) => Story): Promise<void> {
+export async function writeLog(files: Site, kiosk: KioskId, tell: (shop: ShopState) => Story, version = COMMANDS_VERSION): Promise<void> {
   const site = await loadSite(files.siteFile);
   if (!site.ok) throw new Error(site.message);
   const { uid, events, kiosks } = site.value;
@@ -47,7 +49,7 @@ export async function writeLog(files: Site, kiosk: KioskId, tell: (shop: ShopSta
       members: [{ node: kiosk, incarnation: store.incarnation, name, host, port, priority }],
       enrolments: [...listPinnedEnrolments(site.value)],
       events,
-      version: COMMANDS_VERSION,
+      version,
     };
     const bootstrapBallot = { round: 0, priority: 0, node: kiosk, incarnation: store.incarnation };
     const ballot = { ...bootstrapBallot, round: 1, priority: self.priority };
