@@ -35,6 +35,7 @@ export default defineConfig({
           workbook: entry('main/app/window/workbookThread.ts'),
           cli: entry('main/app/cli/index.ts'),
           prompt: entry('main/app/cli/prompt.ts'),
+          kioskOptions: entry('main/app/cli/kioskOptions.ts'),
           story: entry('e2e/story/index.ts'),
           simulate: entry('main/simulator/index.ts'),
           counter: entry('main/example/main.ts'),

@@ -1,10 +1,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import path from 'node:path';
-import { parseArgs } from 'node:util';
-import { builtProgramPath, readJson, resolveFromInitCwd } from './setup/paths.mjs';
+import { loadBuilt, readJson, resolveFromInitCwd } from './setup/paths.mjs';
 import { runHere } from './setup/processes.mjs';
 import { exitWithError, log } from './setup/report.mjs';
 import { setup, whyNoWindow } from './setup.mjs';
@@ -25,7 +23,7 @@ async function runWithWindow({ id, siteFile, paths, isJoining }) {
   const tileArgs = path.dirname(siteFile) === demoFolder() ? [`--window-tile=${id}`] : [];
   // Electron can't read a terminal on Windows, so the prompt runs here, and the kiosk's output passes through it.
   /** @type {typeof import('../main/app/cli/prompt')} */
-  const { print, printError, runKioskPrompt } = createRequire(import.meta.url)(builtProgramPath('prompt'));
+  const { print, printError, runKioskPrompt } = loadBuilt('prompt');
   const child = spawn(command, [...tileArgs, ...REPORTER_ARGS, ...electronArgs, ...args], {
     stdio: ['ignore', 'pipe', 'pipe'],
     env: windowEnvironment(null),
@@ -55,37 +53,31 @@ async function runWithWindow({ id, siteFile, paths, isJoining }) {
 
 /** Returns the kiosk that the arguments name. It returns null for `--help` and wrong arguments, which cli.js handles. */
 function findKiosk() {
-  const text = /** @type {const} */ ({ type: 'string' });
-  const flag = /** @type {const} */ ({ type: 'boolean' });
-  const options = { site: text, data: text, metrics: text, join: text, 'code-file': text, name: text };
+  /** @type {typeof import('../main/app/cli/kioskOptions')} */
+  const { CHOICE_FLAGS, isWellFormed, readKioskOptions } = loadBuilt('kioskOptions');
+  const options = readKioskOptions(args);
+  if (!isWellFormed(args) || options.has('foreign') || CHOICE_FLAGS.some((flag) => options.has(flag))) return null;
+  // A kiosk that starts over leaves its number and its site file behind.
+  const [id, site] = options.has('--start-over') ? [] : [options.get('operand'), options.get('--site')];
+  const data = options.get('--data');
+  const paths = { ...(site && { site: resolveFromInitCwd(site) }), ...(data && { data: resolveFromInitCwd(data) }) };
+  const kiosk = { paths, headless: options.has('--headless'), isJoining: options.has('--join') };
+  const joinedFile = path.join(appHomeFolder(), 'joined.json');
   try {
-    const { values, positionals } = parseArgs({
-      args,
-      options: { ...options, headless: flag, 'start-over': flag },
-      allowPositionals: true,
-    });
-    const { site, data, join, headless = false } = values;
-    const paths = { ...(site && { site: resolveFromInitCwd(site) }), ...(data && { data: resolveFromInitCwd(data) }) };
-    // A kiosk that starts over leaves its number and its site file behind.
-    if (values['start-over']) delete paths.site;
-    const [id] = values['start-over'] ? [] : positionals;
-    const isJoining = join !== undefined;
-    const joinedFile = path.join(appHomeFolder(), 'joined.json');
     const joinedId = existsSync(joinedFile) ? String(readJson(joinedFile).kiosk) : null;
     // A kiosk that joins a site has no id and no site file yet, and a site's only kiosk needs no id.
     if (id === undefined)
-      return (join ?? site ?? joinedId) === null ? null : { id: 'joined', siteFile: joinedFile, paths, headless, isJoining, isDemo: false };
-    const isDemo = site === undefined && id !== joinedId && /^\d+$/.test(id);
-    return { id, siteFile: paths.site ?? path.join(demoFolder(), 'site.json'), paths, headless, isJoining, isDemo };
+      return kiosk.isJoining || site || joinedId ? { ...kiosk, id: 'joined', siteFile: joinedFile, isDemo: false } : null;
+    return { ...kiosk, id, siteFile: paths.site ?? path.join(demoFolder(), 'site.json'), isDemo: site === undefined && id !== joinedId };
   } catch {
     return null;
   }
 }
 
 async function main() {
-  const kiosk = program === 'kiosk' ? findKiosk() : null;
   if (program === 'bench' && !args.includes('--help')) await setup(['windows', 'virtual displays', 'faults']);
   else await setup(program === 'nemesis' ? ['faults'] : []);
+  const kiosk = program === 'kiosk' ? findKiosk() : null;
   if (kiosk?.isDemo) {
     await makeDemoSite();
     const note = describeOldDemo(Date.now());

@@ -1,4 +1,5 @@
 import { accessSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import os from 'node:os';
 import path from 'node:path';
 
@@ -8,6 +9,11 @@ export const PLAYWRIGHT = path.join(ROOT, 'node_modules', '@playwright', 'test',
 /** Returns the path of a program that the build has made. @param {string} name `cli`, or a developer's program such as `bench` */
 export function builtProgramPath(name) {
   return path.join(ROOT, 'out', 'main', `${name}.js`);
+}
+
+/** Returns the exports of a bundle that the build has made for the scripts. @param {'prompt' | 'kioskOptions'} name */
+export function loadBuilt(name) {
+  return createRequire(import.meta.url)(builtProgramPath(name));
 }
 
 /** Resolves a path from the folder in which the user typed the command. npm keeps that folder in INIT_CWD. @param {string} file */

@@ -1,4 +1,4 @@
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import type { KioskId } from '../../../shared/ballot';
 import { defaultSiteFile, readJoinedKiosk } from '../../io/site/folders';
 import type { Result } from '../../io/site/load';
@@ -7,6 +7,7 @@ import type { JoinArguments } from '../../office/pairing/unattended';
 import { type MetricsAddress, parseMetricsAddress } from '../../service/status/metricsAddress';
 import type { KioskArguments } from '../kiosk';
 import { createProgram, describeUsageError, printError, UsageError } from './command';
+import { CHOICE_FLAGS, KIOSK_OPTION_NAMES, KIOSK_OPTIONS, KIOSK_USAGE, type KioskOptionName, splitKioskArguments } from './kioskOptions';
 import { createDataOption, createSiteOption, type PathOptions, parseKioskId, parsePath, requireOnlyKiosk } from './options';
 
 /** The arguments of a command line without a kiosk id. Such a command runs this machine's own kiosk, or joins a site as a new kiosk. */
@@ -23,21 +24,20 @@ export interface KioskOptions extends PathOptions {
   readonly startOver?: true;
 }
 
-const USAGE =
-  '[<kiosk_id>] [--site FILE] [--join ADDRESS --code-file FILE [--name NAME] [--start-over]] [--data DIR] [--headless] [--metrics [HOST:]PORT]';
-
 /** Adds the kiosk id argument and the options for running a kiosk. Pass the parsed values to `resolveKioskOptions` to validate them. */
 export function addKioskOptions(command: Command): Command {
-  return command
-    .argument('[kiosk_id]', "the kiosk's number (default: the only one of --site, or the one that has joined with --join)", parseKioskId)
-    .addOption(createSiteOption())
-    .addOption(createDataOption())
-    .option('--join <address>', 'join the site of the kiosk at HOST[:PORT], and run as a new kiosk. Give it at the first start only')
-    .option('--code-file <file>', 'with --join: the file with the code that the command invite has shown there', parsePath)
-    .option('--name <name>', "with --join: the new kiosk's name")
-    .option('--start-over', "with --join: hand in this stopped kiosk's data, set them aside, and go on as a new kiosk")
-    .option('--headless', 'run without a window, on plain Node')
-    .option('--metrics <[host:]port>', 'serve metrics for Prometheus at /metrics; without a host, to this machine only', parseMetrics);
+  for (const name of KIOSK_OPTION_NAMES) if (!CHOICE_FLAGS.includes(name)) command.addOption(createOption(name));
+  const help = "the kiosk's number (default: the only one of --site, or the one that has joined with --join)";
+  return command.argument('[kiosk_id]', help, parseKioskId);
+}
+
+function createOption(name: KioskOptionName): Option {
+  if (name === '--site') return createSiteOption();
+  if (name === '--data') return createDataOption();
+  const { value, help } = KIOSK_OPTIONS[name];
+  const option = new Option(value === undefined ? name : `${name} <${value}>`, help);
+  if (name === '--code-file') return option.argParser(parsePath);
+  return name === '--metrics' ? option.argParser(parseMetrics) : option;
 }
 
 function parseMetrics(text: string): MetricsAddress | 'off' {
@@ -83,9 +83,11 @@ export function parseKioskArguments(
   args: readonly string[],
 ): { readonly ok: true; readonly value: KioskArguments | ArgumentsWithoutId } | { readonly ok: false; readonly message: string } {
   const command = addKioskOptions(createProgram(toolCommand('kiosk')));
-  const isRecognized = (word: string) => !word.startsWith('-') || command.options.some(({ long }) => long === word.split('=')[0]);
+  const words = splitKioskArguments(args).flatMap(({ name, words }) =>
+    name === 'foreign' || CHOICE_FLAGS.some((flag) => flag === name) ? [] : words,
+  );
   try {
-    command.parse(args.filter(isRecognized), { from: 'user' });
+    command.parse(words, { from: 'user' });
     return { ok: true, value: resolveKioskOptions(command.processedArgs[0], command.opts()) };
   } catch (error) {
     return { ok: false, message: withUsage(describeUsageError(error)) };
@@ -94,5 +96,5 @@ export function parseKioskArguments(
 
 /** Appends the usage line of the kiosk command to an error message. */
 export function withUsage(message: string): string {
-  return `${message}; use: ${toolCommand('kiosk')} ${USAGE}`;
+  return `${message}; use: ${toolCommand('kiosk')} ${KIOSK_USAGE}`;
 }

@@ -3,8 +3,7 @@ import type { KioskId } from '../../../shared/ballot';
 import { DATA_FORMAT, isKioskId, NAME_ID_PATTERN } from '../../../shared/constants';
 import { dataFolder, defaultSiteFile, installationFile, installedSiteFile, resolveUserPath, startOverFile } from '../../io/site/folders';
 import { readTextFileSync } from '../../io/storage/textFile';
-
-const OPTIONS_WITH_VALUE = ['--site', '--data', '--metrics', '--join', '--code-file', '--name'];
+import { isWellFormed, readKioskOptions } from '../cli/kioskOptions';
 
 export interface WindowSpec {
   /** The kiosk's data folder. */
@@ -26,10 +25,11 @@ export function formatWindowTitle(kiosk: KioskId, name: string, site: string): s
  * @returns null if anything is missing or invalid. The full startup code then reports the error, or runs the setup assistant.
  */
 export function peekWindowSpec(argv: readonly string[], mayBeInstalled: boolean): WindowSpec | null {
-  const args = peekArguments(argv);
-  if (args === null || args.has('--join')) return null;
+  // Full validation is left to `parseKioskArguments`, which loads the commander library and would delay the window by 10 ms.
+  const args = readKioskOptions(argv);
+  if (!isWellFormed(argv) || args.has('--join')) return null;
   const dataPath = args.get('--data') ?? null;
-  const id = args.get('id');
+  const id = args.get('operand');
   if (id !== undefined) return readWindowSpec(Number(id), args.get('--site') ?? defaultSiteFile(Number(id)), dataPath, false);
   // Give up if `--metrics` is given, because that option changes the saved installation, which only the full startup code can do.
   if (!mayBeInstalled || args.has('--site') || args.has('--metrics')) return null;
@@ -38,28 +38,6 @@ export function peekWindowSpec(argv: readonly string[], mayBeInstalled: boolean)
   if (version !== DATA_FORMAT || existsSync(startOverFile())) return null;
   if (typeof site !== 'string' || !NAME_ID_PATTERN.test(site) || !isKioskId(kiosk)) return null;
   return readWindowSpec(kiosk, installedSiteFile(site), dataPath, kioskMode === true);
-}
-
-/**
- * Parses the command line into a map of option values, with the kiosk id under the key `id`. Returns null if the arguments are malformed.
- * Full validation is left to `parseKioskArguments`, because that function loads the commander library, which would delay the window by 10
- * ms.
- */
-function peekArguments(argv: readonly string[]): ReadonlyMap<string, string> | null {
-  const args = new Map<string, string>();
-  const rest = [...argv];
-  while (rest.length > 0) {
-    const [word = '', inlineValue] = rest.shift()!.split(/=(.*)/s);
-    if (OPTIONS_WITH_VALUE.includes(word)) {
-      const value = inlineValue ?? rest.shift();
-      if (!value || value.startsWith('-')) return null;
-      args.set(word, value);
-    } else if (!word.startsWith('-')) {
-      if (!/^\d+$/.test(word) || args.has('id')) return null;
-      args.set('id', word);
-    }
-  }
-  return args;
 }
 
 function readWindowSpec(kiosk: KioskId, sitePath: string, dataPath: string | null, kioskMode: boolean): WindowSpec | null {

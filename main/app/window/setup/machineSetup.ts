@@ -13,6 +13,7 @@ import { loadSite, type Result, toFailure } from '../../../io/site/load';
 import { findExpectedSite } from '../../../io/site/template';
 import type { JoinArguments } from '../../../office/pairing/unattended';
 import type { ArgumentsWithoutId } from '../../cli/kioskArguments';
+import { readKioskOptions } from '../../cli/kioskOptions';
 import type { KioskArguments } from '../../kiosk';
 import { log } from '../../kiosk/failStop';
 import { exitApp, exitWithError } from '../exit';
@@ -30,7 +31,7 @@ export async function resolveInstalledKiosk(
 ): Promise<{ readonly args: KioskArguments; readonly installation: Installation } | null> {
   let installation = await (join === null ? setUpMachine(baseArguments.dataPath) : joinFromArguments(join, argv));
   if (installation === null) return null;
-  if (argv.some((argument) => /^--metrics\b/.test(argument))) {
+  if (readKioskOptions(argv).has('--metrics')) {
     installation = { ...installation, metrics: baseArguments.metrics };
     await writeInstallation(installation);
   }
@@ -74,10 +75,11 @@ async function setUpMachine(data: string | null): Promise<Installation | null> {
 /** Handles `--join`. The user is at a terminal, so an error goes to stderr and ends the process. */
 async function joinFromArguments(join: JoinArguments, argv: readonly string[]): Promise<Installation | null> {
   const { joinFromInstalledApp } = await import('../../../office/pairing/unattended');
+  const options = readKioskOptions(argv);
   const choices = {
-    kioskMode: argv.includes('--kiosk-mode'),
-    startAtLogin: argv.includes('--start-at-login'),
-    printsAtOnce: argv.includes('--print-at-once'),
+    kioskMode: options.has('--kiosk-mode'),
+    startAtLogin: options.has('--start-at-login'),
+    printsAtOnce: options.has('--print-at-once'),
     language: null,
   };
   const result = await joinFromInstalledApp(join, choices, await findExpectedSite());

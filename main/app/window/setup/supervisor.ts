@@ -3,6 +3,7 @@ import path from 'node:path';
 import { isInstalled } from '../../../io/site/remedies';
 import { writeDurably } from '../../../io/storage/files';
 import { runCommand } from '../../../lib/childProcess';
+import { CHOICE_FLAGS, KIOSK_OPTIONS, type KioskArgument, readKioskOptions, splitKioskArguments } from '../../cli/kioskOptions';
 import { FATAL_STATUS } from '../../kiosk/failStop';
 
 /** The name of the kiosk's systemd user unit. */
@@ -17,18 +18,14 @@ const FATAL_RESTART_DELAY_S = 25;
 /** The timeout for a systemctl call. `FATAL_RESTART_DELAY_S` is added for `systemctl start`, because the unit may sleep that long. */
 const SYSTEMCTL_TIMEOUT_MS = 10_000;
 
-/** The options that set up the machine. Their effect is saved, so they are omitted when the program restarts. */
-const SETUP_OPTIONS = ['--join', '--code-file', '--name'];
-/** The flags that answer a question of the set-up, each with the place where that answer is changed later. */
-const CHOICE_FLAGS = { '--kiosk-mode': 'Kiosks, This machine', '--start-at-login': 'Kiosks, This machine', '--print-at-once': 'Printing' };
-const SETUP_FLAGS = [...Object.keys(CHOICE_FLAGS), '--start-over'];
-
 /** Returns a line for each flag of the set-up that has no effect at this start. */
 export function describeIgnoredFlags(argv: readonly string[]): string[] {
-  if (isInstalled() && argv.some((argument) => /^--join\b/.test(argument)) && !argv.includes('--start-over')) return [];
-  return Object.entries(CHOICE_FLAGS)
-    .filter(([flag]) => argv.includes(flag))
-    .map(([flag, place]) => `${flag} is ignored: it only counts with an installed kiosk's first --join. Change this under ${place}`);
+  const options = readKioskOptions(argv);
+  if (isInstalled() && options.has('--join') && !options.has('--start-over')) return [];
+  return CHOICE_FLAGS.filter((flag) => options.has(flag)).map(
+    (flag) =>
+      `${flag} is ignored: it only counts with an installed kiosk's first --join. Change this under ${KIOSK_OPTIONS[flag].changedUnder}`,
+  );
 }
 
 /** Reports whether this process is run by systemd, which restarts it after a crash. */
@@ -83,22 +80,22 @@ OOMPolicy=continue
 `;
 }
 
-function withoutSetupArguments(argv: readonly string[]): readonly string[] {
-  // An installed app saves its metrics address. A kiosk that runs from a source checkout does not, and needs `--metrics` at every start.
-  // A kiosk that has started over no longer has the number and the site file that it was started with.
-  const startedOver = argv.includes('--start-over');
-  const options = [...SETUP_OPTIONS, ...(isInstalled() ? ['--metrics'] : []), ...(startedOver ? ['--site'] : [])];
-  return argv.filter(
-    (argument, index) =>
-      !SETUP_FLAGS.includes(argument) &&
-      !(startedOver && /^\d+$/.test(argument) && !['--data', '--metrics'].includes(argv[index - 1]!)) &&
-      !options.some((name) => argument === name || argument.startsWith(`${name}=`) || argv[index - 1] === name),
-  );
-}
-
 /** Returns the arguments for restarting this program: the current ones, minus the setup options. */
 export function listRestartArguments(): string[] {
-  return [...withoutSetupArguments(process.argv.slice(1))];
+  const argv = process.argv.slice(1);
+  const hasStartedOver = readKioskOptions(argv).has('--start-over');
+  const isKept = ({ name, value }: KioskArgument): boolean => {
+    if (name === 'foreign') return true;
+    // A kiosk that has started over no longer has the number and the site file that it was started with. The app's folder is an operand too.
+    if (name === 'operand') return !(hasStartedOver && /^\d+$/.test(value));
+    if (name === '--site') return !hasStartedOver;
+    // An installed app saves its metrics address. A kiosk that runs from a source checkout does not, and needs it at every start.
+    if (name === '--metrics') return !isInstalled();
+    return KIOSK_OPTIONS[name].isSetup !== true;
+  };
+  return splitKioskArguments(argv)
+    .filter(isKept)
+    .flatMap(({ words }) => words);
 }
 
 function unitPath(): string {
