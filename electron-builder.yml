@@ -7,6 +7,7 @@ files:
   - out/**
   - "!out/**/*.map"
   - "!out/.sources"
+  - "!out/main/electron-checksums.json"
   # Developer tools, which a kiosk does not need.
   - "!out/main/{nemesis,bench,flooder,simulate,fuzz,story,counter}.js"
   # All code is bundled, with its licences in out/{main,renderer}/licences.md.

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'electron-vite';
@@ -16,9 +17,21 @@ const commonJsMarker: Plugin = {
   },
 };
 
+/** The npm package downloads Electron without the electron package, and checks the download against these sums. */
+const electronChecksums: Plugin = {
+  name: 'electron-checksums',
+  generateBundle() {
+    this.emitFile({
+      type: 'asset',
+      fileName: 'electron-checksums.json',
+      source: readFileSync(entry('node_modules/electron/checksums.json')),
+    });
+  },
+};
+
 export default defineConfig({
   main: {
-    plugins: [commonJsMarker],
+    plugins: [commonJsMarker, electronChecksums],
     build: {
       outDir: 'out/main',
       license,

@@ -2,13 +2,13 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { loadBuilt, readJson, resolveFromInitCwd } from './setup/paths.mjs';
+import { appHomeFolder, loadBuilt, readJson, resolveFromInitCwd } from './setup/paths.mjs';
 import { runHere } from './setup/processes.mjs';
 import { exitWithError, log } from './setup/report.mjs';
 import { setup, whyNoWindow } from './setup.mjs';
-import { appHomeFolder, demoFolder, describeOldDemo, makeDemoSite } from './start/demo.mjs';
+import { demoFolder, describeOldDemo, makeDemoSite } from './start/demo.mjs';
 import { windowEnvironment } from './start/display.mjs';
-import { electronCommand, forwardErrors, REPORTER_ARGS, watchStart } from './start/electron.mjs';
+import { END_OF_SWITCHES, electronCommand, forwardErrors, REPORTER_ARGS, watchStart } from './start/electron.mjs';
 
 /** `npm run <program> -- ...`: installs what is missing, then runs the program. */
 const [program = '', ...args] = process.argv.slice(2);
@@ -24,7 +24,7 @@ async function runWithWindow({ id, siteFile, paths, isJoining }) {
   // Electron can't read a terminal on Windows, so the prompt runs here, and the kiosk's output passes through it.
   /** @type {typeof import('../main/app/cli/prompt')} */
   const { print, printError, runKioskPrompt } = loadBuilt('prompt');
-  const child = spawn(command, [...tileArgs, ...REPORTER_ARGS, ...electronArgs, ...args], {
+  const child = spawn(command, [...tileArgs, ...REPORTER_ARGS, ...electronArgs, END_OF_SWITCHES, ...args], {
     stdio: ['ignore', 'pipe', 'pipe'],
     env: windowEnvironment(null),
   });

@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { formatCommand } from './setup/names.mjs';
 import { parseOptions } from './setup/options.mjs';
 import { isRunning, killProcess, runHere, STOP_SIGNALS, wasKilled } from './setup/processes.mjs';
 import { confirm, exitWithError, log, SetupError } from './setup/report.mjs';
@@ -116,7 +117,7 @@ function describeExit(id, { code, signal }) {
   const description = wasKilled(code, signal)
     ? 'was closed. That killed its process like a power cut, but no sale is lost'
     : `has ${code === 0 ? 'shut down cleanly' : `ended (${signal ?? `status ${code}`})`}`;
-  return `\nKiosk ${id} ${description}. Restart it from another window, or with: npm run kiosk -- ${id}`;
+  return `\nKiosk ${id} ${description}. Restart it from another window, or with: ${formatCommand('kiosk', String(id))}`;
 }
 
 /** @param {Kiosk[]} kiosks */
@@ -173,11 +174,11 @@ Follow the guide in the window of kiosk 2, or try the buttons at the bottom of e
   Unplug         makes a partition: the kiosk is cut off, and sells only from its reserve until you press Plug in
   Crash          kills the kiosk like a power cut, as closing its window does; ${afterCrash}
   Restart        brings the crashed kiosks back, from any window that is left
-  Command line   npm run -s client -- 1 buy 2    or show, status, help
+  Command line   ${formatCommand('client', '1 buy 2')}    or show, status, help
 
 Data: ${demoFolder()}
 Runtime: Electron ${runtimeVersion()}${isFallbackRuntime() ? ' (the fallback: for development and tests, not for production)' : ''}
-Ctrl-C stops them all. Their data is kept. See also npm start -- --help`);
+Ctrl-C stops them all. Their data is kept. See also ${formatCommand('start', '--help')}`);
 }
 
 /** @param {string} site */
@@ -186,7 +187,7 @@ async function assertPortsFree(site, kiosks = DEMO_KIOSKS) {
   if (busyPorts.length === 0) return;
   const portList = busyPorts.map(({ id, host, port }) => `port ${port} on ${host}, of kiosk ${id}`).join('; ');
   throw new SetupError(
-    `In use by another process: ${portList}. If it is a kiosk of this site, stop it: npm run -s client -- ${busyPorts[0]?.id} stop. If it is another program, change the port in ${site}.`,
+    `In use by another process: ${portList}. If it is a kiosk of this site, stop it: ${formatCommand('client', `${busyPorts[0]?.id} stop`)}. If it is another program, change the port in ${site}.`,
   );
 }
 
@@ -270,7 +271,7 @@ async function openWindows(isDev) {
       log('\nStopping the kiosks ...');
       endSlowMotion();
       await stopKiosks(kiosks);
-      log('Stopped. Their data is kept; npm start opens them again.');
+      log(`Stopped. Their data is kept; ${formatCommand('start')} opens them again.`);
       const busyPorts = await findBusyPorts(site, ALL_KIOSKS);
       if (busyPorts.length > 0)
         log(`Still running in other terminals: ${busyPorts.map(({ id }) => `kiosk ${id}`).join(', ')}. Press Ctrl-C there to stop them.`);
@@ -310,7 +311,7 @@ async function openWindows(isDev) {
   // Wait until all kiosks have exited, including any that are added to the list during this loop.
   for (const { exited } of kiosks) await exited;
   if (shutdown !== null) return shutdown;
-  log('\nAll windows are closed. The sales are saved; npm start opens the kiosks again.');
+  log(`\nAll windows are closed. The sales are saved; ${formatCommand('start')} opens the kiosks again.`);
   process.exit(0);
 }
 

@@ -4,11 +4,9 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
 
-/** Searches upwards, because the build puts this module into a folder of its choice. */
+/** Searches upwards, because the build puts this module into a folder of its choice. The story also runs in the npm package. */
 function findCheckout(folder: string): string {
-  return existsSync(path.join(folder, 'package-lock.json')) || folder === path.dirname(folder)
-    ? folder
-    : findCheckout(path.dirname(folder));
+  return existsSync(path.join(folder, 'scripts/main.mjs')) || folder === path.dirname(folder) ? folder : findCheckout(path.dirname(folder));
 }
 
 export const ROOT = findCheckout(import.meta.dirname);

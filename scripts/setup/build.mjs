@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync 
 import path from 'node:path';
 import { run } from './command.mjs';
 import { ROOT } from './paths.mjs';
-import { step } from './report.mjs';
+import { SetupError, step } from './report.mjs';
 
 /** The files and folders that the build reads. The benchmarks and the harness import some of the scripts. */
 export const SOURCES = [
@@ -26,6 +26,7 @@ export const SOURCES = [
 ];
 const OUT = path.join(ROOT, 'out');
 const STAMP_FILE = path.join(OUT, '.sources');
+const BUILDER = path.join(ROOT, 'node_modules', 'electron-vite', 'bin', 'electron-vite.js');
 const OUTPUT_FOLDERS = ['main', 'preload', 'renderer'].map((part) => path.join(OUT, part));
 
 /**
@@ -48,12 +49,24 @@ export function isBuildFresh() {
   return [STAMP_FILE, ...OUTPUT_FOLDERS].every(existsSync) && readFileSync(STAMP_FILE, 'utf8') === hashSources();
 }
 
+export function hasBuildTools() {
+  return existsSync(BUILDER);
+}
+
+/** The npm package has no sources to build from. @throws SetupError */
+export function assertBuilt() {
+  if (!OUTPUT_FOLDERS.every(existsSync))
+    throw new SetupError(
+      'This package was made without its build, as with --ignore-scripts. Run npm pack in a clone, and install that tarball.',
+    );
+}
+
 export async function build() {
   if (isBuildFresh()) return;
   await step('build', async () => {
     const sourceHash = hashSources();
     rmSync(STAMP_FILE, { force: true });
-    await run(process.execPath, [path.join(ROOT, 'node_modules', 'electron-vite', 'bin', 'electron-vite.js'), 'build'], { cwd: ROOT });
+    await run(process.execPath, [BUILDER, 'build'], { cwd: ROOT });
     writeFileSync(STAMP_FILE, sourceHash);
   });
 }

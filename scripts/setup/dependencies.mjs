@@ -35,9 +35,9 @@ export async function installDependencies() {
   const proxy = findProxyHost();
   await step(`dependencies (npm ci${proxy === null ? '' : `, with the proxy ${proxy}`}; half a minute or more)`, async () => {
     if (proxy !== null) await checkProxy(proxy);
-    await run('npm', ['ci', '--include=dev', '--include=optional', '--loglevel=error', '--no-audit', '--no-fund', '--no-update-notifier'], {
-      cwd: ROOT,
-    });
+    // No dependency has a script that may run, and our own `prepare` would only do the next step's work. `npm pack` may pass a dry run on.
+    const options = ['--ignore-scripts', '--no-dry-run', '--include=dev', '--include=optional'];
+    await run('npm', ['ci', ...options, '--loglevel=error', '--no-audit', '--no-fund', '--no-update-notifier'], { cwd: ROOT });
     // npm 10.8 may report success after its connections have failed.
     if (!areDependenciesFresh())
       throw new SetupError('npm ci ended, but packages are missing. Check the network with npm ping, and try again.');

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { constants, createWriteStream, readFileSync } from 'node:fs';
@@ -5,7 +6,8 @@ import http from 'node:http';
 import https from 'node:https';
 import { createRequire } from 'node:module';
 import { pipeline } from 'node:stream/promises';
-import { canAccess } from './paths.mjs';
+import { canAccess, IS_PACKAGE } from './paths.mjs';
+import { resolveCommand } from './processes.mjs';
 import { errorCode, errorMessage, SetupError } from './report.mjs';
 
 /**
@@ -32,6 +34,21 @@ export class DirectDownloadError extends SetupError {}
 
 /** @typedef {{ host: string, proxy?: string | undefined }} Route the hosts that a request goes to and through, with their ports */
 
+/** @type {NodeJS.ProcessEnv | undefined} */
+let npmEnvironment;
+
+/** Returns the variables that npm gives a script. The package's command may have been started without npm, and then asks it. */
+function readNpmEnvironment() {
+  if (!IS_PACKAGE || process.env.npm_execpath !== undefined) return process.env;
+  if (npmEnvironment === undefined) {
+    const options = { input: 'console.log(JSON.stringify(process.env))', timeout: STALL_TIMEOUT_MS };
+    const { stdout } = spawnSync(...resolveCommand('npm', ['exec', '--offline', '--call', 'node']), options);
+    const json = /^\{.*\}$/m.exec(String(stdout))?.[0];
+    npmEnvironment = json === undefined ? process.env : /** @type {NodeJS.ProcessEnv} */ (JSON.parse(json));
+  }
+  return npmEnvironment;
+}
+
 /**
  * Returns a setting of npm. npm passes those of its command line and of every .npmrc to a script, with "" for false, and with blank lines
  * between the items of a list. It leaves a variable as the user has spelt it.
@@ -39,8 +56,8 @@ export class DirectDownloadError extends SetupError {}
  */
 function readSetting(name) {
   const variable = `npm_config_${name}`;
-  const value =
-    process.env[variable] ?? Object.entries(process.env).find(([key]) => key.toLowerCase().replaceAll('-', '_') === variable)?.[1];
+  const env = readNpmEnvironment();
+  const value = env[variable] ?? Object.entries(env).find(([key]) => key.toLowerCase().replaceAll('-', '_') === variable)?.[1];
   return value === 'false' || value === 'null' ? '' : value;
 }
 

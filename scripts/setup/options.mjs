@@ -29,6 +29,6 @@ export function parseOptions(command, help, config) {
  * @returns {never}
  */
 export function exitWithUsage(command, message) {
-  log(`${message}; see ${command} -- --help`);
+  log(`${message}; see ${command} ${command.startsWith('npm ') ? '-- ' : ''}--help`);
   process.exit(2);
 }

@@ -22,8 +22,9 @@ import { pipeline } from 'node:stream/promises';
 import { run } from './command.mjs';
 import { makeUserFolder, move, removeFolder, tryMakeFolder } from './folders.mjs';
 import { withLock } from './lock.mjs';
+import { formatCommand } from './names.mjs';
 import { DirectDownloadError, fetchFile, hashNetworkSettings, STALL_TIMEOUT_MS, toDownloadError } from './network.mjs';
-import { cacheFolder, canAccess, ROOT, readJson } from './paths.mjs';
+import { cacheFolder, canAccess, electronFolder, IS_PACKAGE, packagedElectronVersion, ROOT, readJson } from './paths.mjs';
 import { errorMessage, log, SetupError, step } from './report.mjs';
 
 /**
@@ -44,13 +45,17 @@ const OLDEST_SYSTEMS = { darwin: 'macOS 13', win32: 'Windows 10' };
 const OLDEST_SYSTEM = OLDEST_SYSTEMS[process.platform] ?? 'Debian 12, Ubuntu 22.04';
 const REASON_LENGTH_MAX = 400;
 
-const ELECTRON_FOLDER = path.join(ROOT, 'node_modules', 'electron');
+const ELECTRON_FOLDER = electronFolder();
 const DIST = path.join(ELECTRON_FOLDER, 'dist');
 /** @type {Partial<Record<NodeJS.Platform, string>>} */
 const EXECUTABLES = { darwin: 'Electron.app/Contents/MacOS/Electron', win32: 'electron.exe' };
 const EXECUTABLE = EXECUTABLES[process.platform] ?? 'electron';
-/** Loads the modules that the electron package uses for its installation. */
-const require = createRequire(path.join(ELECTRON_FOLDER, 'install.js'));
+/** The electron package is only a development dependency, so the build has a copy of its checksums. */
+const CHECKSUMS_FILE = IS_PACKAGE
+  ? path.join(ROOT, 'out', 'main', 'electron-checksums.json')
+  : path.join(ELECTRON_FOLDER, 'checksums.json');
+/** Loads a package when it is needed, because this file is imported before node_modules exists. */
+const require = createRequire(import.meta.url);
 
 /** Returns the version of the installed Electron, such as "33.2.1", or null if none is installed. */
 export function runtimeVersion() {
@@ -68,7 +73,7 @@ export function isFallbackRuntime() {
 }
 
 function officialVersion() {
-  return readJson(path.join(ELECTRON_FOLDER, 'package.json')).version;
+  return IS_PACKAGE ? packagedElectronVersion() : readJson(path.join(ELECTRON_FOLDER, 'package.json')).version;
 }
 
 /** Returns the path of the file that records why the last download failed. */
@@ -112,7 +117,7 @@ export async function installRuntime(wantsFallback, stallMs = STALL_TIMEOUT_MS) 
     const message = isAdvised ? `${problem} or ELECTRON_MIRROR` : problem;
     if (process.platform !== 'linux' || process.arch !== 'x64') throw new SetupError(message);
     if (!isCached && !(await wantsFallback(message, isAdvised)))
-      throw new SetupError(isAdvised ? `${message}. To fetch ${FALLBACK_OFFER}: npm run setup -- --fallback` : message);
+      throw new SetupError(isAdvised ? `${message}. To fetch ${FALLBACK_OFFER}: ${formatCommand('setup', '--fallback')}` : message);
   }
   log(`  ${problem}.\n  The set-up tries again in a day, or as soon as you change the proxy or mirror, or delete ${failureFile()}.`);
   if (runtimeVersion() !== null) return;
@@ -123,7 +128,7 @@ export async function installRuntime(wantsFallback, stallMs = STALL_TIMEOUT_MS) 
       await unpackFallback(cache, cachedRuntime);
     }
     // Copy the runtime instead of linking it, because Electron's fuses are changed in place, and other users must be able to read it.
-    await step(`Electron runtime ${FALLBACK.version} into node_modules`, () =>
+    await step(`Electron runtime ${FALLBACK.version} into ${IS_PACKAGE ? ELECTRON_FOLDER : 'node_modules'}`, () =>
       replaceRuntime((folder) => cpSync(cachedRuntime, folder, { recursive: true, verbatimSymlinks: true })),
     );
   });
@@ -197,7 +202,7 @@ async function downloadOfficial(version, folder, stallMs, progress) {
   const zip = await downloadArtifact({
     version,
     artifactName: 'electron',
-    checksums: require('./checksums.json'),
+    checksums: readJson(CHECKSUMS_FILE),
     ...(cacheRoot === undefined ? {} : { cacheRoot }),
     tempDirectory: folder,
     downloader: {

@@ -1,12 +1,12 @@
 import { execFile, spawnSync } from 'node:child_process';
 import { copyFileSync, existsSync, linkSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import net from 'node:net';
-import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { makeUserFolder, move } from '../setup/folders.mjs';
 import { isAlive, withLock } from '../setup/lock.mjs';
-import { builtProgramPath, ROOT, readJson, resolveFromInitCwd } from '../setup/paths.mjs';
+import { formatCommand } from '../setup/names.mjs';
+import { appHomeFolder, builtProgramPath, ROOT, readJson } from '../setup/paths.mjs';
 import { errorCode, log, SetupError } from '../setup/report.mjs';
 import { COMP_PRICE, createSeason, writeSeasonFile } from './season.mjs';
 
@@ -29,15 +29,6 @@ const LONGEST_EVENT_MS = 25 * 60 * 60 * 1_000;
 /** As in shared/constants.ts. */
 const DATA_FORMAT = 18;
 
-/** Returns the folder with the data of this user's sites, as in main/io/site/folders.ts. */
-export function appHomeFolder() {
-  const { QUORUM_HOME, APPDATA, XDG_DATA_HOME } = process.env;
-  if (QUORUM_HOME) return resolveFromInitCwd(QUORUM_HOME);
-  if (process.platform === 'win32') return path.join(APPDATA ?? path.join(os.homedir(), 'AppData', 'Roaming'), 'quorum-kiosk');
-  if (process.platform === 'darwin') return path.join(os.homedir(), 'Library', 'Application Support', 'quorum-kiosk');
-  return path.join(XDG_DATA_HOME || path.join(os.homedir(), '.local', 'share'), 'quorum-kiosk');
-}
-
 export function demoFolder() {
   return path.join(appHomeFolder(), 'demo');
 }
@@ -58,8 +49,10 @@ function makeDemoSiteIn(folder) {
   if (!existed) {
     mkdirSync(folder, { recursive: true });
     const sizeArgs = ['--kiosks', String(ALL_KIOSKS.length), '--members', String(DEMO_KIOSKS.length)];
-    const options = ['--site', 'demo', ...sizeArgs, '--from', writeSeasonFile()];
+    const seasonFile = writeSeasonFile(`${folder}-season.json`);
+    const options = ['--site', 'demo', ...sizeArgs, '--from', seasonFile];
     const { status, stderr, error } = spawnSync(process.execPath, [builtProgramPath('cli'), 'site', 'create', folder, ...options]);
+    rmSync(seasonFile);
     if (status !== 0) throw new SetupError(`the demo site could not be made in ${folder}: ${String(error ?? stderr).trim()}`);
   }
   // The demo's windows offer the pass lists in this folder. A visitor may have edited this one.
@@ -109,7 +102,7 @@ export function isDemoOfOtherVersion() {
  */
 export function describeOldDemo(now) {
   const starts = readJson(path.join(demoFolder(), 'site.json')).events?.[0]?.starts ?? '';
-  const advice = `To begin afresh, stop its kiosks, and run npm start -- --reset or delete ${demoFolder()}`;
+  const advice = `To begin afresh, stop its kiosks, and run ${formatCommand('start', '--reset')} or delete ${demoFolder()}`;
   if (isDemoOfOtherVersion()) return `Another version made the demo site.\n${advice}`;
   if (Date.parse(starts) < now)
     return `The demo's season began on ${starts.slice(0, 10)}. Once a game is over, buy sells the next one, and at last none.\n${advice}`;
@@ -250,7 +243,7 @@ export function lockDemo() {
       const pid = Number(readFileSync(file, 'utf8'));
       if (pid > 0 && pid !== process.pid && isAlive(pid) && isStartScript(pid)) {
         throw new SetupError(
-          `The demo site is running already (npm start, process ${pid}). Use its windows, or end it with Ctrl-C there first. If that process is another program, delete ${file}.`,
+          `The demo site is running already (${formatCommand('start')}, process ${pid}). Use its windows, or end it with Ctrl-C there first. If that process is another program, delete ${file}.`,
         );
       }
       rmSync(file, { force: true });
@@ -258,14 +251,14 @@ export function lockDemo() {
       rmSync(tempFile, { force: true });
     }
   }
-  throw new SetupError(`another npm start has just begun; try again`);
+  throw new SetupError(`another ${formatCommand('start')} has just begun; try again`);
 }
 
-/** Reports whether a process is npm start. A live pid is not enough, because pids are reused. @param {number} pid */
+/** Reports whether a process is npm start or the package's command. A live pid is not enough, because pids are reused. @param {number} pid */
 function isStartScript(pid) {
   if (process.platform !== 'linux') return true;
   try {
-    return readFileSync(`/proc/${pid}/cmdline`, 'utf8').includes('main.mjs\0start');
+    return /main\.mjs\0start|\/quorum-kiosk(\.mjs)?\0/.test(readFileSync(`/proc/${pid}/cmdline`, 'utf8'));
   } catch {
     return false;
   }

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ROOT } from '../setup/paths.mjs';
+import { electronFolder, ROOT } from '../setup/paths.mjs';
 import { log } from '../setup/report.mjs';
 import { sandboxArguments } from './sandbox.mjs';
 
@@ -14,15 +14,20 @@ import { sandboxArguments } from './sandbox.mjs';
 
 /** The arguments that `watchStart` needs. They go before the app's folder. */
 export const REPORTER_ARGS = ['-r', path.join(import.meta.dirname, 'reporter.cjs')];
+/** Goes before a user's arguments. Without it, Electron on Windows exits silently if another argument follows one like `gate1:7402`. */
+export const END_OF_SWITCHES = '--';
 /** A start takes a few seconds. After this many, the script says that it is still waiting. */
 const SLOW_START_S = 30;
 /** Only a kiosk that hangs takes this long. */
 const START_TIMEOUT_S = 120;
 
-/** Returns the executable and the arguments that start the app in this checkout. */
+export function electronExecutable() {
+  return path.join(electronFolder(), 'dist', readFileSync(path.join(electronFolder(), 'path.txt'), 'utf8').trim());
+}
+
+/** Returns the executable and the arguments that start the app in this checkout or package. */
 export function electronCommand(app = ROOT) {
-  const folder = path.join(ROOT, 'node_modules', 'electron');
-  const command = path.join(folder, 'dist', readFileSync(path.join(folder, 'path.txt'), 'utf8').trim());
+  const command = electronExecutable();
   return { command, args: [...sandboxArguments(command), app] };
 }
 

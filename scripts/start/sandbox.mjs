@@ -31,7 +31,7 @@ export function sandboxArguments(electron) {
  * kernel, on AppArmor's profile for this particular executable, and on the SUID helper.
  * @param {string} electron
  */
-function whyNoSandbox(electron) {
+export function whyNoSandbox(electron) {
   if (process.platform !== 'linux') return null;
   if (process.getuid?.() === 0) return 'it does not work for root';
   const { stderr } = spawnSync(electron, ['--ozone-platform=headless', '--version'], {

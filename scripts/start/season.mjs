@@ -33,8 +33,7 @@ export function createSeason(now) {
 }
 
 /** Writes a site file with a season that begins now, and returns its path. */
-export function writeSeasonFile() {
-  const file = path.join(ROOT, 'out', 'season.json');
+export function writeSeasonFile(file = path.join(ROOT, 'out', 'season.json')) {
   const tempFile = `${file}.${process.pid}`;
   // The demo opens on the first event, which uses plain Multi-Paxos. The second event gets reserves, so that it can be sold offline.
   const events = createSeason(Date.now()).map((event, index) => (index === 1 ? { ...event, keep: DEMO_RESERVE_SIZE } : event));

@@ -21,7 +21,7 @@ export const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
 
 const START_ADVICE = 'start a kiosk in a terminal of its own; add_kiosk makes it a member';
 const START_OVER_ADVICE =
-  'stop this kiosk, and start it as before, adding --join ADDRESS --code-file FILE --start-over; for the demo, run npm start -- --reset';
+  'stop this kiosk, and start it as before, adding --join ADDRESS --code-file FILE --start-over; start the demo with --reset instead (in a checkout: npm start -- --reset)';
 /** Somebody who only wants to leave must know that `exit` kills the kiosk. */
 const LEAVE_ADVICE = 'exit kills this kiosk, stop shuts it down cleanly; in a separate client, Ctrl-D leaves it running';
 

@@ -3,6 +3,7 @@ import type { KioskId } from '../../../shared/ballot';
 import { KIOSK_ID_MAX } from '../../../shared/constants';
 import { resolveUserPath } from '../../io/site/folders';
 import { findOnlyKiosk } from '../../io/site/localKiosks';
+import { demoCommand } from '../../io/site/remedies';
 import { UsageError } from './command';
 
 /** The options and value parsers that several commands share. Every parser throws a `UsageError` if its text is invalid. */
@@ -38,7 +39,7 @@ export function parsePath(text: string): string {
 /** Returns the `--site` option. On an installed kiosk it defaults to `installedSite`. */
 export function createSiteOption(
   installedSite?: string,
-  description = "the site's site.json (default: the demo site of npm start)",
+  description = `the site's site.json (default: the demo site of ${demoCommand()})`,
 ): Option {
   const option = new Option('--site <file>', installedSite === undefined ? description : "the site's site.json").argParser(parsePath);
   return installedSite === undefined ? option : option.default(installedSite, 'the site that this machine was set up for');

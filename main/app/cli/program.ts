@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { installedCommands, packageCommand } from '../../io/site/remedies';
 import { createProgram, runProgram } from './command';
 
 export interface Subcommand {
@@ -28,7 +29,7 @@ export async function runCli(
   args: readonly string[],
   installedSite?: string,
 ): Promise<number> {
-  const program = createProgram('quorum-kiosk-tool');
+  const program = createProgram(packageCommand() ?? installedCommands().tool);
   program.description(
     "Runs one of the operator's programs. Each has its own --help. Run it as the user who sells: only that user can read the data.",
   );

@@ -6,7 +6,7 @@ import { AppError, describeError, type LocalizedMessage, localized, toEnglish } 
 import { isFolderOfOtherUser } from '../storage/owner';
 import { readTextFileSync } from '../storage/textFile';
 import { dataFolder, defaultSiteFile, installedSiteFile, readJoinedKiosk } from './folders';
-import { isInstalled, REPEAT_JOINING, replacementRemedy, toolCommand } from './remedies';
+import { demoCommand, isInstalled, REPEAT_JOINING, replacementRemedy, toolCommand } from './remedies';
 
 /** A value, or a `Failure` that says why there is none. */
 export type Result<T> = { readonly ok: true; readonly value: T } | Failure;
@@ -58,7 +58,7 @@ export async function loadSite(file: string): Promise<Result<SiteFile>> {
     const joined = isInstalled() ? null : readJoinedKiosk();
     if (joined !== null && path.resolve(file) === installedSiteFile(joined.site))
       return damagedFileFailure(file, `there is no site file ${file}; ${REPEAT_JOINING}`);
-    const demoHint = isInstalled() ? '' : ', or run `npm start` for the demo site';
+    const demoHint = isInstalled() ? '' : `, or run \`${demoCommand()}\` for the demo site`;
     const createHint = `make one with \`${toolCommand('site')} create <folder> --site ID\`${demoHint}`;
     return damagedFileFailure(file, `there is no site file ${file}; ${replacementRemedy(file, createHint)}`);
   }

@@ -12,7 +12,7 @@ import { Connection } from '../../../io/client/connection';
 import { chooseListenHost, isLoopback, probePort } from '../../../io/mesh/addresses';
 import { checkKey } from '../../../io/mesh/admission';
 import { connectTls, createAgent } from '../../../io/mesh/tls';
-import { isInstalled, toolCommand } from '../../../io/site/remedies';
+import { isInstalled, packageCommand, toolCommand } from '../../../io/site/remedies';
 import type { LoadedSiteFiles } from '../../../io/site/siteFiles';
 import { withTimeout } from '../../../lib/timeout';
 import { badCheck, goodCheck, warningCheck } from './checks';
@@ -40,7 +40,11 @@ export function checkStatus(status: StatusResponse | Refusal | null, kiosk: numb
     return warningCheck(
       'kiosk',
       'it does not run, or was started by another user, so its links, clock, free space, printer and backups are not checked',
-      isInstalled() ? 'start Quorum Kiosk from the menu' : `start it: ${toolCommand('kiosk')} ${kiosk} --site ${siteFile}`,
+      isInstalled()
+        ? packageCommand() === undefined
+          ? 'start Quorum Kiosk from the menu'
+          : `start it: ${toolCommand('kiosk')}`
+        : `start it: ${toolCommand('kiosk')} ${kiosk} --site ${siteFile}`,
     );
   if (!status.ok) return badCheck('kiosk', `it runs, but gives no status (${status.message})`, 'end it, and start it again');
   if (status.notSelling !== null) return badCheck('kiosk', 'it runs, but is not selling with the others', status.notSelling);
