@@ -40,6 +40,7 @@ linux:
   target: [dir, tar.gz, deb, AppImage]
   # Newer versions of Electron open the archive again for each page's preload script, and would misread it after an update.
   asarUnpack: [out/preload/**]
+  extraFiles: [{ from: scripts/dist/resources/quorum-kiosk-tool, to: quorum-kiosk-tool }]
   icon: release/.made/icons
   category: Office
   executableName: quorum-kiosk
@@ -71,6 +72,7 @@ deb:
     - scripts/dist/resources/quorum-kiosk-tool=/usr/bin/quorum-kiosk-tool
 win:
   target: [nsis]
+  extraFiles: [{ from: scripts/dist/resources/quorum-kiosk-tool.cmd, to: quorum-kiosk-tool.cmd }]
   icon: release/.made/icons/icon.ico
   executableName: quorum-kiosk
 nsis:
@@ -81,6 +83,9 @@ nsis:
   deleteAppDataOnUninstall: false
 mac:
   target: [dmg]
+  # A DMG is for the processor of the machine that has built it, and a release has both.
+  artifactName: quorum-kiosk-${version}-${arch}.${ext}
+  extraResources: [{ from: scripts/dist/resources/quorum-kiosk-tool, to: quorum-kiosk-tool }]
   icon: release/.made/icons/icon.icns
   category: public.app-category.business
   # Without these, macOS denies the local network, and the kiosk finds neither the other kiosks nor its printer.

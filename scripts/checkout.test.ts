@@ -22,7 +22,7 @@ describe('a clone on Windows or macOS', () => {
       const bytes = await readFile(tempPath(file));
       if (!bytes.includes(0) && bytes.includes('\r\n')) crlfFiles.push(file);
     }
-    expect(crlfFiles).toEqual(['exec.cmd']);
+    expect(crlfFiles).toEqual(['exec.cmd', 'scripts/dist/resources/quorum-kiosk-tool.cmd']);
   });
 
   // Windows and macOS ignore case in file names, so an import of './Cart' would find cart.ts instead of Cart.tsx.

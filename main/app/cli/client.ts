@@ -40,6 +40,8 @@ export function defineSubcommand(command: Command, installedSite?: string): void
       // The shell has split the words, but the first may be a whole command, as in `client 1 "buy 2"`.
       const line = words.length === 0 ? null : [...splitWords(words[0]!), ...words.slice(1)];
       if (line?.length === 0) throw new UsageError('the command is empty; leave it out for a prompt, or try help');
+      if (line === null && process.platform === 'win32' && process.versions.electron !== undefined)
+        throw new UsageError("give the command as arguments: on Windows, the installed program can't read its input");
       process.exitCode = await runClient(kiosk, line, options).catch((error: Error) => {
         throw new CommandError(error.stack ?? error.message, FATAL_STATUS);
       });

@@ -75,6 +75,8 @@ function setupApp(): void {
 
 async function runCommandLineTool(argv: readonly string[]): Promise<void> {
   app.setPath('userData', path.join(appHomeFolder(), 'tools'));
+  // On macOS, every automatic backup would show an icon.
+  app.dock?.hide();
   // Electron quits on a signal, and would then report success.
   app.on('before-quit', () => exitApp(INTERRUPTED_STATUS));
   const { runTool } = await import('../cli/tool');

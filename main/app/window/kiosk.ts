@@ -21,6 +21,7 @@ import { createBitmapRenderer, encodeBand, warmUpBitmapRenderer } from './print/
 import { HiddenPage } from './print/hiddenPage';
 import { createPdfRenderer, printWindowToPdf } from './print/pdf';
 import { SystemSpooler } from './print/systemSpooler';
+import { startsAtLogin } from './setup/startAtLogin';
 import { clearStartFailure, showStartFailure } from './startFailure';
 import { watchKioskThread } from './threadWatchdog';
 import { type KioskWindow, openWindow, relaunch } from './window';
@@ -103,7 +104,7 @@ export async function startKioskInWorker(
   const functions: MainThread = {
     ...createDesktopFunctions(kioskWindow),
     log,
-    getStartup: async () => startup,
+    getStartup: async () => startup && { ...startup, startAtLogin: await startsAtLogin() },
     async setStartup(next) {
       if (installation === null) throw appError('not_installed');
       const { saveStartup } = await import('./setup/machineSetup');

@@ -610,6 +610,10 @@ export const errors: Catalogue['errors'] = {
     `Kiosk ${kiosk} hat eine andere Liste der Gründer signiert: allen dieselbe Standortdatei geben, die Datenordner aller Gründer leeren und sie neu starten (es ist noch nichts verkauft)`,
 
   not_installed: () => 'dieser Kiosk wurde mit seiner Nummer gestartet und ist nicht installiert; er lässt sich nicht neu einrichten',
+  login_refused: () =>
+    'das System hat den Start beim Anmelden nicht geändert: in den Systemeinstellungen unter Anmeldeobjekte (macOS) oder Autostart (Windows) ändern',
+  login_needs_installer: () =>
+    'auf diesem System kann nur ein Kiosk aus dem Installationsprogramm beim Anmelden starten: damit installieren und erneut versuchen',
   site_exists: (host) => `das Gerät unter ${host} ist schon ein Kiosk oder wird gerade eingerichtet: seinem Standort beitreten`,
   setup_out_of_order: () => 'dieser Schritt ist gerade nicht möglich: einen Moment warten oder das Programm schließen und neu öffnen',
   setup_unwritable: (folder, code) =>

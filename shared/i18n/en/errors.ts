@@ -633,6 +633,9 @@ export const errors = {
 
   // Errors during the first-time setup of a machine.
   not_installed: () => 'this kiosk was started by its number, so it has no first screen to go back to: stop it instead',
+  login_refused: () =>
+    "the system has not changed the start at login: change it in the system's settings, under Login Items (macOS) or Startup (Windows)",
+  login_needs_installer: () => 'on this system, only a kiosk from the installer can start at login: install that, and try again',
   site_exists: (host: string) => `the machine at ${host} is already a kiosk, or is being set up as one: join its site`,
   setup_out_of_order: () => 'this step is not possible now: wait a moment, or close the program and open it again',
   setup_unwritable: (folder: string, code: string) =>

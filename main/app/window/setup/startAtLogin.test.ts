@@ -1,14 +1,15 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { describe, expect, it, type TestContext, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, type TestContext, vi } from 'vitest';
 import { execOutput } from '../../../../e2e/harness/process';
 import { tempPath } from '../../../../shared/testing/folder';
 import { skipBecause } from '../../../../shared/testing/skip';
-import { setStartAtLogin } from './startAtLogin';
+import { setStartAtLogin, startsAtLogin } from './startAtLogin';
 import { buildUnitFile, SYSTEMD_UNIT } from './supervisor';
 
-vi.mock('../electron', () => ({ app: {} }));
+const app = vi.hoisted(() => ({ setLoginItemSettings: vi.fn(), getLoginItemSettings: vi.fn() }));
+vi.mock('../electron', () => ({ app }));
 
 const ANALYZE = '/usr/bin/systemd-analyze';
 const GENERATOR = '/usr/lib/systemd/user-generators/systemd-xdg-autostart-generator';
@@ -61,5 +62,52 @@ describe.each(['Quorum Kiosk', "Ann's", '$HOME', '100%u', 'a "b" `c` d=e;*'])('a
     const program = await install();
     await execOutput(GIO, 'launch', tempPath('config', 'autostart', 'quorum-kiosk.desktop'));
     await expect.poll(() => readFile(`${program}.ran`, 'utf8')).toBe('0\n');
+  });
+
+  it("has an entry that gives the npm package's command to Node", async (context) => {
+    requirePrograms(context, GIO);
+    vi.stubEnv('QUORUM_KIOSK_LAUNCHER', JSON.stringify(['/bin/sh', tempPath(name, 'kiosk')]));
+    const program = await install();
+    vi.stubEnv('APPIMAGE', '/bin/false');
+    await setStartAtLogin(true);
+    await execOutput(GIO, 'launch', tempPath('config', 'autostart', 'quorum-kiosk.desktop'));
+    await expect.poll(() => readFile(`${program}.ran`, 'utf8')).toBe('0\n');
+  });
+});
+
+describe('whether it has taken effect', () => {
+  function pretend(platform: NodeJS.Platform): void {
+    const real = process.platform;
+    Object.defineProperty(process, 'platform', { value: platform });
+    onTestFinished(() => void Object.defineProperty(process, 'platform', { value: real }));
+  }
+
+  it('is read from the autostart entry on Linux', async () => {
+    pretend('linux');
+    vi.stubEnv('XDG_CONFIG_HOME', tempPath('config'));
+    expect(await startsAtLogin()).toBe(false);
+    await mkdir(tempPath('config/autostart'), { recursive: true });
+    await writeFile(tempPath('config/autostart/quorum-kiosk.desktop'), '');
+    expect(await startsAtLogin()).toBe(true);
+  });
+
+  it.each([
+    ['darwin', { openAtLogin: true, status: 'enabled' }, true],
+    ['darwin', { openAtLogin: true, status: 'requires-approval' }, false],
+    ['darwin', { openAtLogin: false, status: 'not-found' }, false],
+    ['win32', { openAtLogin: true, executableWillLaunchAtLogin: true }, true],
+    ['win32', { openAtLogin: true, executableWillLaunchAtLogin: false }, false],
+  ] as const)('is asked of %s, which says %j', async (platform, settings, isOn) => {
+    pretend(platform);
+    app.getLoginItemSettings.mockReturnValue(settings);
+    await setStartAtLogin(isOn);
+    expect(app.setLoginItemSettings).toHaveBeenLastCalledWith({ openAtLogin: isOn });
+    await expect(setStartAtLogin(!isOn)).rejects.toMatchObject({ said: { code: 'login_refused' } });
+  });
+
+  it('is never claimed for the npm package on macOS', async () => {
+    pretend('darwin');
+    vi.stubEnv('QUORUM_KIOSK_LAUNCHER', '["node", "quorum-kiosk.mjs"]');
+    await expect(setStartAtLogin(true)).rejects.toMatchObject({ said: { code: 'login_needs_installer' } });
   });
 });
