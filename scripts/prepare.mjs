@@ -1,9 +1,15 @@
 import { build, hasBuildTools } from './setup/build.mjs';
 import { IS_PACKAGE } from './setup/paths.mjs';
-import { exitWithError } from './setup/report.mjs';
+import { exitWithError, SetupError } from './setup/report.mjs';
 
-/**
- * npm runs this before it packs a checkout or a Git URL, and after `npm install` in a checkout. It only builds. After an installation that
- * has left the tools out, as with NODE_ENV=production, the first program that is started installs them and builds.
- */
-if (!IS_PACKAGE && hasBuildTools()) build().catch(exitWithError);
+/** npm runs this before it packs a checkout or a Git URL, and after `npm install` in a checkout. It only builds. */
+async function main() {
+  if (IS_PACKAGE) return;
+  if (hasBuildTools()) return build();
+  // npm sets this variable in its temporary clone. With --global, it links that clone instead of installing the tools, and then deletes it.
+  if (process.env._PACOTE_NO_PREPARE_ !== undefined)
+    throw new SetupError("npm can't build a Git URL with --global. Run `npm pack URL`, and then `npm install --global` with that tarball.");
+  // In a checkout without the tools, as after NODE_ENV=production, the first program that is started installs them and builds.
+}
+
+main().catch(exitWithError);

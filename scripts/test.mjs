@@ -24,7 +24,7 @@ npm test -- pool.test.ts      a test file, by its name or path, or all tests in 
   unit      every folder, with the simulator
   story     what npm start plays as text: five real kiosks, a crash and a partition
   live      real kiosks without windows, and the red variants of the simulator
-  platforms npm start and npm test as a new user without a display, kiosks under Wine, and actionlint
+  platforms npm start and npm test as a new user without a display, the npm package, kiosks under Wine, and actionlint
   selling   one sale, printed and seen in three real windows; a part of e2e
   e2e       tests with windows, and the packaged app
   long      the long tests with windows, which only the nightly run has
@@ -197,7 +197,7 @@ const WINDOW_NEEDS = ['windows', 'virtual displays', 'faults', 'printing', 'desk
 const NEEDS = {
   unit: ['faults', 'printing'],
   live: ['faults'],
-  platforms: ['Node for Windows'],
+  platforms: ['Node for Windows', 'windows', 'virtual displays', 'faults'],
   selling: (await whyNoDisplay()) === null ? ['windows'] : ['windows', 'virtual displays'],
   e2e: WINDOW_NEEDS,
   long: WINDOW_NEEDS,

@@ -1,31 +1,25 @@
 import { existsSync } from 'node:fs';
-import { cp, mkdir, readdir, symlink } from 'node:fs/promises';
+import { mkdir, readdir, symlink } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { skipAllBecause } from '../../shared/testing/skip';
-import { execOutput, ROOT, TestProcess } from '../harness/process';
-import { TemporaryUser, whyNoUser } from '../packages/user';
+import { TestProcess } from '../harness/process';
+import { TemporaryUser } from '../packages/user';
+import { copySources, REMOVAL_TIMEOUT_MS, readRegistryEnvironment, whyNoStranger } from './stranger';
 
-/** The variables with which this machine reaches its registry. A new user gets no others. */
-const NETWORK_VARIABLES = /^((https?|no)_proxy|NODE_EXTRA_CA_CERTS|npm_config_(registry|cafile))$/i;
-/** The user ends up with about 30,000 files. A disk that discards the blocks of each deleted file can take minutes for them. */
-const REMOVAL_TIMEOUT_MS = 600_000;
-
-skipAllBecause(whyNoUser() ?? (existsSync(path.join(ROOT, '.git')) ? null : 'this folder is not a Git clone'));
+skipAllBecause(whyNoStranger());
 
 it("the README's two commands work from an archive, for a new user without a display or Xvfb", { timeout: 1_200_000 }, async () => {
   const user = await TemporaryUser.create();
   onTestFinished(() => user.remove(), REMOVAL_TIMEOUT_MS);
   const folder = path.join(user.home, 'Quorum Kiosk für Gäste');
-  const files = (await execOutput('git', '-C', ROOT, 'ls-files', '-z', '--cached', '--others', '--exclude-standard')).split('\0');
-  for (const file of files) if (file !== '' && existsSync(path.join(ROOT, file))) await cp(path.join(ROOT, file), path.join(folder, file));
+  await copySources(folder);
   await user.chown(folder);
   const programs = path.join(user.home, 'bin');
   await mkdir(programs);
   for (const name of await readdir('/usr/bin')) if (name !== 'Xvfb') await symlink(`/usr/bin/${name}`, path.join(programs, name));
   const env = {
-    ...Object.fromEntries(Object.entries(process.env).filter(([name]) => NETWORK_VARIABLES.test(name))),
-    npm_config_registry: (await execOutput('npm', 'config', 'get', 'registry')).trim(),
+    ...(await readRegistryEnvironment()),
     PATH: process.execPath.startsWith('/usr/bin/') ? programs : `${path.dirname(process.execPath)}:${programs}`,
     LANG: 'de_DE.UTF-8',
     NODE_ENV: 'production',

@@ -1,0 +1,162 @@
+import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { readFile, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import path from 'node:path';
+import { strToU8, zipSync } from 'fflate';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { devDependencies, version } from '../../package.json';
+import { listen } from '../../scripts/setup/testing/campus';
+import { skipAllBecause } from '../../shared/testing/skip';
+import { Hosts } from '../harness/hosts';
+import { type Command, execOutput, ROOT, TestProcess } from '../harness/process';
+import { TemporaryUser } from '../packages/user';
+import { copySources, REMOVAL_TIMEOUT_MS, readRegistryEnvironment, whyNoStranger } from './stranger';
+
+/** The npm package, as a new user installs it. Most of the time goes to npm, which installs all tools and builds for each Git URL. */
+
+const INSTALL = { timeout: 1_200_000 };
+const STORY = /because there is no display\n.*sold tickets 1-3.*All five kiosks have the same log/s;
+const TARBALL = `quorum-kiosk-${version}.tgz`;
+
+skipAllBecause(whyNoStranger());
+
+let user: TemporaryUser;
+let environment: NodeJS.ProcessEnv;
+const inHome = (...names: string[]) => path.join(user.home, ...names);
+
+interface Place {
+  readonly cwd?: string;
+  readonly env?: NodeJS.ProcessEnv;
+  readonly host?: Command;
+}
+
+function start([program = '', ...args]: Command, { cwd = user.home, env = {}, host = [] }: Place = {}): TestProcess {
+  return new TestProcess([...host, ...user.wrapCommand(program, args)], { cwd, env: { ...environment, ...env } });
+}
+
+/** Runs a command as the user, and returns all its output. */
+async function run(command: Command, place?: Place, expectedStatus = 0): Promise<string> {
+  const { status, stdout, stderr } = await start(command, place).finish();
+  expect(status, stderr + stdout).toBe(expectedStatus);
+  return stderr + stdout;
+}
+
+async function makeEmptyFolder(name: string): Promise<Place> {
+  await run(['mkdir', name]);
+  return { cwd: inHome(name) };
+}
+
+beforeAll(async () => {
+  if (whyNoStranger() !== null) return;
+  user = await TemporaryUser.create();
+  environment = {
+    ...(await readRegistryEnvironment()),
+    PATH: `${path.dirname(process.execPath)}:/usr/bin:/usr/sbin`,
+    npm_config_prefer_offline: 'true',
+    npm_config_audit: 'false',
+  };
+  // The checkout is built, and other tests are using that build.
+  await execOutput('npm', 'pack', ROOT, '--ignore-scripts', '--pack-destination', user.home);
+  await copySources(inHome('clone'));
+  await user.chown(user.home);
+  const commit = 'git init -q && git add -A && git -c user.name=test -c user.email=test@quorum-kiosk.invalid commit -qm Test';
+  await run(['sh', '-c', commit], { cwd: inHome('clone') });
+}, INSTALL.timeout);
+afterAll(() => user?.remove(), REMOVAL_TIMEOUT_MS);
+
+it('the tarball has no tests, sources or tools', async () => {
+  const files = (await execOutput('tar', '-tzf', inHome(TARBALL))).trim().split('\n');
+  expect(files).toContain('package/out/main/licences.md');
+  const unwanted = /^package\/(\.|e2e|main|shared|renderer)|\.(tsx?|map)$|\/(test|testing|dist|nemesis|bench|fuzz|simulate)[./]/;
+  expect(files.filter((file) => unwanted.test(file))).toEqual([]);
+});
+
+it.concurrent.each([
+  ['a Git URL', () => `git+file://${inHome('clone')}`],
+  ['a tarball', () => `../${TARBALL}`],
+])('npx plays the story from %s, and names the same command in its advice', INSTALL, async (name, getSpec) => {
+  const place = await makeEmptyFolder(`npx of ${name}`);
+  expect(await run(['npx', '--yes', getSpec()], place)).toMatch(STORY);
+  expect(await run(['npx', '--yes', getSpec(), 'doctor', '--fast'], place, 2)).toContain(`see npx ${getSpec()} doctor --help`);
+});
+
+it.concurrent('npm install of a Git URL gives the command', INSTALL, async () => {
+  const place = await makeEmptyFolder('project für Gäste');
+  await run(['npm', 'install', `git+file://${inHome('clone')}`], place);
+  expect(await run(['npx', '--no', 'quorum-kiosk'], place)).toMatch(STORY);
+  const help = await run([path.join(place.cwd!, 'node_modules/.bin/quorum-kiosk'), '--help'], place);
+  expect(help).toMatch(/^Usage: npx quorum-kiosk /);
+  // The package's list of the operator's programs is written by hand.
+  const programs = (await execOutput(process.execPath, path.join(ROOT, 'out/main/cli.js'), '--help')).match(/(?<=^ {2})(?!help)[a-z]+/gm)!;
+  for (const program of programs) {
+    const text = await run([path.join(place.cwd!, 'node_modules/.bin/quorum-kiosk'), program, '--help'], place);
+    expect(text).toContain(`Usage: npx quorum-kiosk ${program} `);
+    expect(text).not.toMatch(/npm (run|start)/);
+    expect(help).toContain(program);
+  }
+});
+
+/** Offers an Electron to the package in `folder`, through a proxy in the user's npm settings. It is a script that runs this checkout's. */
+async function offerElectron(folder: string): Promise<NodeJS.ProcessEnv> {
+  await execOutput('cp', '-a', path.join(ROOT, 'node_modules/electron/dist'), inHome('electron'));
+  const script = strToU8(`#!/bin/sh\nexec ${inHome('electron/electron')} "$@"\n`);
+  const zip = zipSync({ electron: [script, { os: 3, attrs: 0o100755 << 16 }], version: strToU8(devDependencies.electron) });
+  const checksumsFile = path.join(folder, 'out/main/electron-checksums.json');
+  const name = `electron-v${devDependencies.electron}-linux-${process.arch}.zip`;
+  expect(JSON.parse(await readFile(checksumsFile, 'utf8'))).toHaveProperty([name]);
+  await writeFile(checksumsFile, JSON.stringify({ [name]: createHash('sha256').update(zip).digest('hex') }));
+  // Only the proxy knows this mirror, and only npm knows the proxy.
+  const proxy = await listen(createServer((_, response) => response.end(zip)));
+  await writeFile(inHome('proxy.npmrc'), `proxy=http://127.0.0.1:${proxy}\n`);
+  return { ELECTRON_MIRROR: 'http://mirror.invalid/', npm_config_userconfig: inHome('proxy.npmrc') };
+}
+
+it(
+  'installed for all users, the tarball fetches Electron, and --join makes the machine a kiosk as with the .deb',
+  INSTALL,
+  async (context) => {
+    await run(['npm', 'install', '--global', '--prefix', inHome('global'), `./${TARBALL}`]);
+    await execOutput('chown', '-R', 'root:root', inHome('global'));
+    const command = inHome('global/bin/quorum-kiosk');
+    await run([command, 'setup'], { env: await offerElectron(inHome('global/lib/node_modules/quorum-kiosk')) });
+    expect(existsSync(inHome(`.cache/quorum-kiosk/runtime-${devDependencies.electron}/dist/electron`))).toBe(true);
+
+    const hosts = await Hosts.open([1, 2]);
+    if (typeof hosts === 'string') throw new Error(hosts);
+    context.onTestFinished(() => hosts.close());
+    const onHost = (id: number, env = {}) => ({ host: hosts.on(id), env: { QUORUM_HOME: inHome(`machine ${id}`), ...env } });
+    const site = ['--site', inHome('site/site.json')];
+    await run([
+      command,
+      'site',
+      'create',
+      'site',
+      '--site',
+      'hall',
+      '--kiosks',
+      '1',
+      '--host',
+      hosts.address(1),
+      '--event',
+      'match=100:1200',
+    ]);
+    await start([command, 'kiosk', ...site, '--headless'], onHost(1)).waitUntilReady();
+    const invite = async () =>
+      JSON.parse((await start([command, 'client', ...site, '--json', 'invite'], onHost(1)).finish()).stdout || '{}').code;
+    await expect.poll(async () => writeFile(inHome('code'), await invite()).then(() => true)).toBe(true);
+
+    const join = [command, '--join', hosts.address(1), '--code-file', inHome('code'), '--start-at-login'];
+    expect(await run(join, onHost(2), 1)).toContain('--start-at-login needs a window. There is none, because there is no display');
+    const desktop = onHost(2, { DISPLAY: await user.startDisplay() });
+    const joined = await start(join, desktop).waitUntilReady();
+    expect(await readFile(inHome('.config/autostart/quorum-kiosk.desktop'), 'utf8')).toMatch(/^Exec=.*node' '.*quorum-kiosk\.mjs'"$/m);
+    const buy = async (id: string) => (await start([command, 'client', 'buy', '1', '--id', id], onHost(2)).finish()).stdout;
+    await expect.poll(() => buy('first')).toContain('ticket 1 ');
+    expect(await joined.end('SIGTERM')).toBe(0);
+    expect(await run([command, 'client', 'status'], onHost(2), 3)).toMatch(/: quorum-kiosk$/m);
+
+    await start([command], desktop).waitUntilReady();
+    await expect.poll(() => buy('second')).toContain('ticket 2 ');
+  },
+);
