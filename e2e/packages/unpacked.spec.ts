@@ -19,6 +19,12 @@ const PROGRAMS: Partial<Record<NodeJS.Platform, string>> = {
 };
 const PROGRAM = PROGRAMS[process.platform]!;
 
+/** Returns the command that runs `quorum-kiosk-tool`, given the one that runs the program. */
+function toToolCommand(command: Command): Command {
+  const tool = path.join(command.at(-1)!, process.platform === 'darwin' ? '../../Resources' : '..', 'quorum-kiosk-tool');
+  return process.platform === 'win32' ? ['cmd.exe', '/d', '/c', tool] : command.with(-1, tool);
+}
+
 /** Returns the command that starts a copy of the program as `user`, who may be unable to read the checkout. */
 async function installFor(user: TemporaryUser): Promise<Command> {
   const folder = path.join(user.home, 'program');
@@ -47,10 +53,13 @@ test('the packaged app sells and prints, and pairs a second kiosk, which is kill
   try {
     await site.createFiles({ kiosks: 1 });
     const command = user === null ? [PROGRAM] : await installFor(user);
-    const start = (machine: string, ...args: readonly string[]) => {
+    const environmentOf = (machine: string) => {
       const home = path.join(site.folder, machine);
-      const env = { ...process.env, QUORUM_HOME: home, XDG_STATE_HOME: home, XDG_CONFIG_HOME: home, LANGUAGE: 'en' };
-      apps.push(new TestProcess([...command, ...args, '--remote-debugging-port=0'], { env }));
+      return { ...process.env, QUORUM_HOME: home, XDG_STATE_HOME: home, XDG_CONFIG_HOME: home, LANGUAGE: 'en' };
+    };
+    const start = (machine: string, ...args: readonly string[]) => {
+      // On Windows, an address with a host name must follow `--`.
+      apps.push(new TestProcess([...command, '--remote-debugging-port=0', '--', ...args], { env: environmentOf(machine) }));
       return connectTo(apps.at(-1)!);
     };
     const first = await start('first', ...site.kioskArgs(1));
@@ -67,6 +76,8 @@ test('the packaged app sells and prints, and pairs a second kiosk, which is kill
     await sell(second, 1);
     await expect(resultPanel(second)).toContainText('Ticket 2');
     await print(second);
+    const tool = await new TestProcess([...toToolCommand(command), 'client', 'status'], { env: environmentOf('second') }).finish();
+    expect(tool).toMatchObject({ status: 0, stdout: expect.stringContaining('kiosk 2 is ') });
 
     await apps.at(-1)!.end('SIGKILL');
     await expect(first.getByTestId('majority-bar')).not.toHaveAttribute('data-connection', 'selling');

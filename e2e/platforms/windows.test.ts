@@ -3,6 +3,8 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { scripts } from '../../package.json';
 import { assignFreePorts } from '../../scripts/ports.mjs';
+import { ROOT } from '../../scripts/setup/paths.mjs';
+import { findTool, WINDOWS_NODE } from '../../scripts/setup/tools.mjs';
 import { skipAllBecause } from '../../shared/testing/skip';
 import { toWindowsPath, type WindowsProcess, Wine, whyNoWine } from './wine';
 
@@ -37,6 +39,21 @@ it('npm start, npm test and npm run dist start in cmd.exe', async () => {
 
 it('the other scripts use no more of the shell than these', () => {
   for (const script of Object.values(scripts)) expect(script).toMatch(/^(exec node|biome|tsc|electron-vite) [\w ./=-]+$/);
+});
+
+it("the installer's quorum-kiosk-tool passes its arguments on after --, and returns the program's exit status", async () => {
+  const folder = path.join(wine.folder, 'Program Files');
+  await cp(path.join(ROOT, 'scripts/dist/resources/quorum-kiosk-tool.cmd'), path.join(folder, 'quorum-kiosk-tool.cmd'));
+  // Node stands in for the app. Only after `--` does it take `--tool` for the name of a script.
+  await cp(findTool(WINDOWS_NODE)!, path.join(folder, 'quorum-kiosk.exe'));
+  await writeFile(path.join(folder, '--tool'), 'console.log(JSON.stringify(process.argv.slice(2))); process.exitCode = 3;');
+  const driver = path.join(folder, 'try.cmd');
+  await writeFile(
+    driver,
+    '@echo off\r\ncd /d "%~dp0"\r\ncall .\\quorum-kiosk-tool client gate1:7402 "a b"\r\necho status %errorlevel%\r\n',
+  );
+  const { output } = await wine.start(['cmd', '/c', toWindowsPath(driver)]).exited;
+  expect(output).toMatch(/\["client","gate1:7402","a b"\]\s+status 3/);
 });
 
 it('kiosks on Windows sell, survive a kill, notice a copied folder, add kiosks and back up', { timeout: 300_000 }, async () => {
