@@ -72,7 +72,7 @@ it('the tarball has no tests, sources or tools', async () => {
   expect(files.filter((file) => unwanted.test(file))).toEqual([]);
 });
 
-it.concurrent.each([
+it.each([
   ['a Git URL', () => `git+file://${inHome('clone')}`],
   ['a tarball', () => `../${TARBALL}`],
 ])('npx plays the story from %s, and names the same command in its advice', INSTALL, async (name, getSpec) => {
@@ -81,7 +81,7 @@ it.concurrent.each([
   expect(await run(['npx', '--yes', getSpec(), 'doctor', '--fast'], place, 2)).toContain(`see npx ${getSpec()} doctor --help`);
 });
 
-it.concurrent('npm install of a Git URL gives the command', INSTALL, async () => {
+it('npm install of a Git URL gives the command', INSTALL, async () => {
   const place = await makeEmptyFolder('project für Gäste');
   await run(['npm', 'install', `git+file://${inHome('clone')}`], place);
   expect(await run(['npx', '--no', 'quorum-kiosk'], place)).toMatch(STORY);
@@ -141,7 +141,7 @@ it(
       '--event',
       'match=100:1200',
     ]);
-    await start([command, 'kiosk', ...site, '--headless'], onHost(1)).waitUntilReady();
+    const first = await start([command, 'kiosk', ...site, '--headless'], onHost(1)).waitUntilReady();
     const invite = async () =>
       JSON.parse((await start([command, 'client', ...site, '--json', 'invite'], onHost(1)).finish()).stdout || '{}').code;
     await expect.poll(async () => writeFile(inHome('code'), await invite()).then(() => true)).toBe(true);
@@ -156,7 +156,8 @@ it(
     expect(await joined.end('SIGTERM')).toBe(0);
     expect(await run([command, 'client', 'status'], onHost(2), 3)).toMatch(/: quorum-kiosk$/m);
 
-    await start([command], desktop).waitUntilReady();
+    const restarted = await start([command], desktop).waitUntilReady();
     await expect.poll(() => buy('second')).toContain('ticket 2 ');
+    for (const kiosk of [restarted, first]) expect(await kiosk.end('SIGTERM')).toBe(0);
   },
 );

@@ -44,13 +44,13 @@ it('the other scripts use no more of the shell than these', () => {
 it("the installer's quorum-kiosk-tool passes its arguments on after --, and returns the program's exit status", async () => {
   const folder = path.join(wine.folder, 'Program Files');
   await cp(path.join(ROOT, 'scripts/dist/resources/quorum-kiosk-tool.cmd'), path.join(folder, 'quorum-kiosk-tool.cmd'));
-  // Node stands in for the app. Only after `--` does it take `--tool` for the name of a script.
+  // Node stands in for the app. Only after `--` does it take `--tool` for the name of a module, which it finds by NODE_PATH.
   await cp(findTool(WINDOWS_NODE)!, path.join(folder, 'quorum-kiosk.exe'));
   await writeFile(path.join(folder, '--tool'), 'console.log(JSON.stringify(process.argv.slice(2))); process.exitCode = 3;');
   const driver = path.join(folder, 'try.cmd');
   await writeFile(
     driver,
-    '@echo off\r\ncd /d "%~dp0"\r\ncall .\\quorum-kiosk-tool client gate1:7402 "a b"\r\necho status %errorlevel%\r\n',
+    '@echo off\r\ncd /d "%~dp0"\r\nset NODE_PATH=%~dp0\r\ncall .\\quorum-kiosk-tool client gate1:7402 "a b"\r\necho status %errorlevel%\r\n',
   );
   const { output } = await wine.start(['cmd', '/c', toWindowsPath(driver)]).exited;
   expect(output).toMatch(/\["client","gate1:7402","a b"\]\s+status 3/);
