@@ -47,13 +47,11 @@ it("the installer's quorum-kiosk-tool passes its arguments on after --, and retu
   // Node stands in for the app. Only after `--` does it take `--tool` for the name of a module, which it finds by NODE_PATH.
   await cp(findTool(WINDOWS_NODE)!, path.join(folder, 'quorum-kiosk.exe'));
   await writeFile(path.join(folder, '--tool'), 'console.log(JSON.stringify(process.argv.slice(2))); process.exitCode = 3;');
+  // The driver uses no `call`, because Wine's turns every failure into status 1.
   const driver = path.join(folder, 'try.cmd');
-  await writeFile(
-    driver,
-    '@echo off\r\ncd /d "%~dp0"\r\nset NODE_PATH=%~dp0\r\ncall .\\quorum-kiosk-tool client gate1:7402 "a b"\r\necho status %errorlevel%\r\n',
-  );
-  const { output } = await wine.start(['cmd', '/c', toWindowsPath(driver)]).exited;
-  expect(output).toMatch(/\["client","gate1:7402","a b"\]\s+status 3/);
+  await writeFile(driver, '@echo off\r\ncd /d "%~dp0"\r\nset NODE_PATH=%~dp0\r\n.\\quorum-kiosk-tool client gate1:7402 "a b"\r\n');
+  const result = await wine.start(['cmd', '/c', toWindowsPath(driver)]).exited;
+  expect(result).toEqual({ status: 3, output: expect.stringContaining('["client","gate1:7402","a b"]') });
 });
 
 it('kiosks on Windows sell, survive a kill, notice a copied folder, add kiosks and back up', { timeout: 300_000 }, async () => {
