@@ -63,7 +63,9 @@ export class GateCheck {
     await waitUntil(this.site, `kiosk ${kiosk} decides ${request.id}`, async () => {
       const response = await this.site.connections.ask(kiosk, request);
       const actual = response.ok ? 'admitted' : response.reason;
-      if (actual !== verdict && !TRANSIENT_REASONS.includes(actual))
+      // A cut-off gate whose clock has jumped asks which time is right. The clerk answers, and scans again.
+      if (actual === 'clock_jumped') await this.site.connections.ask(kiosk, { op: 'clock', right: 'site' });
+      else if (actual !== verdict && !TRANSIENT_REASONS.includes(actual))
         throw new Error(`kiosk ${kiosk}: ${request.id} is ${actual}, not ${verdict}`);
       return actual === verdict;
     });
