@@ -22,7 +22,7 @@ export type Result<N extends RouteName> = RouteResult<Routes[N]>;
 /** A route's argument as a parameter list, so that callers can omit it if the route takes none. */
 export type Arguments<N extends RouteName> = undefined extends Argument<N> ? [] : [Argument<N>];
 
-const SLOW_CALL_MS = 1_000;
+export const SLOW_CALL_MS = 1_000;
 /** How many calls have had no reply for `SLOW_CALL_MS`. */
 export const slowCallCount = createStore<number>(() => 0);
 

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { storedSettingsSchema } from '../../../shared/api/settings';
-import { commandSchema, LOGGED_COMMANDS } from '../../../shared/commands';
+import { LOGGED_COMMANDS } from '../../../shared/commands';
 import { MESSAGE_CODES } from '../../../shared/i18n/messages';
+import { commandSchema } from '../../core/formats/commands';
 import { valueSchema } from '../../core/formats/values';
 import { choiceSchema, jobSchema, receiptPrintersSchema } from '../../io/printing/store';
 import { installationSchema } from '../../io/site/installation';

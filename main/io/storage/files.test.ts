@@ -66,7 +66,7 @@ it('leaves the old file and nothing else after a failure', async () => {
 
 /** The functions that any module may import from `fs`. None of them writes to a file. */
 const READ_ONLY_IMPORTS =
-  /^(type .*|constants|createReadStream|watch|(access|chmod|exists|l?stat|statfs|mkdir|mkdtemp|opendir|read.*|realpath|rm)(Sync)?)$/;
+  /^(type .*|constants|createReadStream|watch|(access|chmod|exists|[fl]?stat|statfs|mkdir|mkdtemp|opendir|read.*|realpath|rm)(Sync)?)$/;
 /** The modules that are allowed further `fs` functions, each with the functions that it may import and the reason. */
 const EXCEPTIONS = {
   'service/status/logFile.ts': ['appendFile', 'appendFileSync'], // appends

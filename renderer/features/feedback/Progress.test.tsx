@@ -1,10 +1,13 @@
 import { act, screen, waitFor } from '@testing-library/react/pure';
 import { expect, it } from 'vitest';
-import { call } from '../../api/call';
+import { call, SLOW_CALL_MS, slowCallCount } from '../../api/call';
 import { kiosk, render } from '../../testing';
 import { CallProgress } from './Progress';
 
 it('shows how far the kiosk has come while a call is slow, and nothing before or after', async () => {
+  // Earlier tests leave calls unanswered for good. Timers fire in order, so after this one all of those calls have been counted.
+  await new Promise((resolve) => setTimeout(resolve, SLOW_CALL_MS));
+  slowCallCount.setState(0);
   const reply = Promise.withResolvers<[]>();
   await render(<CallProgress />, { drives: () => reply.promise, progress: { task: 'sales', fraction: 0.425 } });
   const calling = call('drives');
