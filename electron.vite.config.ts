@@ -17,6 +17,20 @@ const commonJsMarker: Plugin = {
   },
 };
 
+const PROCESS_IMPORT = "import process from 'node:process';";
+
+/**
+ * Lets commander use the global `process`. The bundler's wrapper for the import would read every property, and on Windows, libuv may abort
+ * a program that reads `process.title` while its console has no title, as in a backup's hidden process.
+ */
+const globalProcess: Plugin = {
+  name: 'global-process',
+  transform: {
+    filter: { code: PROCESS_IMPORT },
+    handler: (code) => ({ code: code.replace(PROCESS_IMPORT, ''), map: null }),
+  },
+};
+
 /** The npm package downloads Electron without the electron package, and checks the download against these sums. */
 const electronChecksums: Plugin = {
   name: 'electron-checksums',
@@ -31,11 +45,11 @@ const electronChecksums: Plugin = {
 
 export default defineConfig({
   main: {
-    plugins: [commonJsMarker, electronChecksums],
+    plugins: [commonJsMarker, globalProcess, electronChecksums],
     build: {
       outDir: 'out/main',
       license,
-      // The runtime may be Electron 33 or 45, so target the Node version of the older one.
+      // The runtime may be Electron 33 or 46, so target the Node version of the older one.
       target: 'node20.18',
       sourcemap: true,
       // Bundle the dependencies: resolving and opening hundreds of files would take half of a kiosk's start-up time.
