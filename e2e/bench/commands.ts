@@ -91,7 +91,8 @@ async function time(step: () => Promise<unknown>): Promise<number> {
 
 /** Returns the standard output. @throws Error if the command fails, because a refusal is quicker than the work */
 async function execute(command: Command, cwd: string): Promise<string> {
-  const { status, stdout, stderr } = await new TestProcess(command, { cwd }).finish();
+  // A program resolves relative paths from INIT_CWD, which npm has set to the checkout.
+  const { status, stdout, stderr } = await new TestProcess(command, { cwd, env: { ...process.env, INIT_CWD: cwd } }).finish();
   if (status !== 0) throw new Error(`${command.join(' ')} ended with ${status}: ${stdout.slice(-1_000)}${stderr}`);
   return stdout;
 }
