@@ -34,18 +34,19 @@ export async function startShow(execute: Execute, request: ShowRequest): Promise
   const { applied } = first.state;
   const from = isFromEnd ? Math.max(1, applied - last + 1) : (requestedFrom ?? 1);
   const end = Math.min(applied, last === undefined ? applied : from + last - 1);
+  const fetchFrom = (slot: number) =>
+    fetchPage(execute, { ...query, from: slot, last: Math.min(SHOW_PAGE_SIZE, end - slot + 1), confirm: false });
   async function* readPages(page: ShowResponse | Refusal): AsyncGenerator<ShowResponse | Refusal> {
     while (page.ok) {
       const { log, nextSlot } = page;
       reportProgress((nextSlot ?? end + 1) - from, end + 1 - from);
-      // The kiosk reads the next page while the caller prints this one.
-      const next =
-        nextSlot === undefined || nextSlot > end
-          ? null
-          : fetchPage(execute, { ...query, from: nextSlot, last: Math.min(SHOW_PAGE_SIZE, end - nextSlot + 1), confirm: false });
-      yield { ...page, log: log.filter(({ slot }) => slot <= end) };
-      if (next === null) return;
+      const current = { ...page, log: log.filter(({ slot }) => slot <= end) };
+      if (nextSlot === undefined || nextSlot > end) return yield current;
+      // The kiosk reads the next page while the caller prints this one. If a paused terminal blocks that, the request times out here.
+      const next = fetchFrom(nextSlot);
+      yield current;
       page = await next;
+      if (!page.ok) page = await fetchFrom(nextSlot);
     }
     yield page;
   }
