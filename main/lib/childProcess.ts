@@ -10,10 +10,10 @@ import { withTimeout } from './timeout';
 /**
  * Runs a program without a shell and without input, and resolves with its standard output.
  * @throws TimeoutError if it has not ended after `limitMs` milliseconds; the program is then killed
- * @throws Error if it can't be started, if its exit status is not 0, or if `signal` aborts it
+ * @throws Error if it can't be started, or if its exit status is not 0
  */
-export async function runCommand(program: string, args: readonly string[], limitMs: number, signal?: AbortSignal): Promise<string> {
-  const execution = promisify(execFile)(program, args, { windowsHide: true, signal });
+export async function runCommand(program: string, args: readonly string[], limitMs: number): Promise<string> {
+  const execution = promisify(execFile)(program, args, { windowsHide: true });
   const { child } = execution;
   child.stdin?.destroy();
   try {

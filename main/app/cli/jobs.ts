@@ -16,6 +16,8 @@ const PROGRESS_INTERVAL_MS = 500;
  * the input is another.
  */
 export async function serveJobs(firstJob: string): Promise<void> {
+  // A backup is finished even if its kiosk has died, and no longer reads the progress.
+  process.stdout.on('error', () => undefined);
   if (!(await runJob(firstJob))) return;
   // On Windows, Electron's `process.stdin` is always empty.
   const input = process.platform === 'win32' && 'electron' in process.versions ? createReadStream('', { fd: 0 }) : process.stdin;

@@ -36,7 +36,7 @@ beforeEach(async () => {
 
 const backup = (data = 'data', ...extraArgs: string[]) =>
   cli('backup', '1', tempPath('backup'), '--site', siteFile, '--data', tempPath(data), ...extraArgs);
-/** Returns the backup as releases up to 0.9.0 wrote it by default. */
+/** Returns the backup without encryption, as sites still have them on their drives. */
 const decryptBackup = () => buffer(decryptFile(tempPath('backup'), unwrap(readKeys(tempPath('site'), 1)).backupCode));
 /** Restores as kiosk 7, on a machine that is set up for the site. */
 function restore(source: string, ...extraArgs: string[]) {
