@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { execOutput } from '../../../e2e/harness/process';
@@ -43,7 +43,15 @@ it.each([
   ['/home/multimedia', false],
 ])('a mount at %s may be a drive: %s', async (mountPoint, expected) => {
   writeFileSync(tempPath('mounts'), `/dev/sda1 / ext4 rw 0 0\n/dev/sdb1 ${mountPoint} vfat rw 0 0\n`);
-  expect(await mayHaveDrives(tempPath('mounts'))).toBe(expected);
+  expect(await mayHaveDrives(tempPath('mounts'), [])).toBe(expected);
+});
+
+it('a link in a media folder may lead to a drive, and so may a media folder that is a link', async () => {
+  writeFileSync(tempPath('mounts'), '/dev/sda1 / ext4 rw 0 0\noffice:/share /srv/nas nfs rw 0 0\n');
+  mkdirSync(tempPath('mnt', 'empty'), { recursive: true });
+  expect(await mayHaveDrives(tempPath('mounts'), [tempPath('mnt')])).toBe(false);
+  symlinkSync(tempPath('mnt', 'empty'), tempPath('mnt', 'backup'), 'junction');
+  for (const folder of [tempPath('mnt'), tempPath('mnt', 'backup')]) expect(await mayHaveDrives(tempPath('mounts'), [folder])).toBe(true);
 });
 
 it('a system without a table of mounts may have drives', async () => {

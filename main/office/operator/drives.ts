@@ -1,4 +1,4 @@
-import { opendir, readFile, stat } from 'node:fs/promises';
+import { lstat, opendir, readFile, stat } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import type { Drive } from '../../../shared/api/backups';
@@ -32,12 +32,15 @@ export async function listMountPoints(folders: readonly string[]): Promise<reado
 }
 
 /**
- * Returns false if Linux's table of mounts has nothing in a media folder, wherever that folder may be linked to. Reading the table touches
- * no drive, so a kiosk may do it in its own process.
+ * Returns false if Linux's table of mounts has nothing in a media folder, and no such folder has a link that could lead to a drive. The
+ * folders are then on the main disk, so a kiosk may ask this in its own process.
  */
-export async function mayHaveDrives(mountTable = '/proc/self/mounts'): Promise<boolean> {
+export async function mayHaveDrives(mountTable = '/proc/self/mounts', folders = mediaFolders()): Promise<boolean> {
   const table = await readFile(mountTable, 'utf8').catch(() => null);
-  return table === null || /^\S+ \S*\/(media(\/[^/ ]+)?|mnt)(\/[^/ ]+)? /m.test(table);
+  if (table === null || /^\S+ \S*\/(media(\/[^/ ]+)?|mnt)(\/[^/ ]+)? /m.test(table)) return true;
+  const hasLink = async (paths: readonly string[]) =>
+    (await Promise.all(paths.map((file) => lstat(file).catch(() => null)))).some((stats) => stats?.isSymbolicLink());
+  return (await hasLink(folders)) || hasLink(await listMountPoints(folders));
 }
 
 /** Lists the mounted drives. An empty mount point is left out, because it is a folder on the main disk. */
