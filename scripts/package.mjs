@@ -20,7 +20,8 @@ const args = process.argv.slice(2);
 // Paths are relative to this folder, even if an npm script of another project runs the command.
 process.env.INIT_CWD = process.cwd();
 /** The files are those of main/io/site/folders.ts. */
-const isSetUp = ['installed.json', 'start-over'].some((name) => existsSync(path.join(appHomeFolder(), name)));
+const hasFile = (/** @type {string} */ name) => existsSync(path.join(appHomeFolder(), name));
+const isSetUp = ['installed.json', 'start-over'].some(hasFile);
 
 const DEMO_HELP = `  (none)                  open three kiosks of a demo site, side by side; Ctrl-C stops them and keeps their data
   --headless              play the story as text, on a site of its own; this also happens where no window can open
@@ -38,7 +39,7 @@ ${isSetUp ? KIOSK_HELP : DEMO_HELP}
 
 Subcommands (each has --help):
 
-  kiosk 2                 run one kiosk, with a prompt for buy, show, add_kiosk, change and exit
+  ${isSetUp ? 'kiosk 2 --site FILE' : 'kiosk 2            '}     run one kiosk, with a prompt for buy, show, add_kiosk, change and exit
   client 1 buy 2          send a command to a running kiosk; help lists all commands
   doctor                  find out why a kiosk can't start or be reached
   backup, restore, audit  save what was sold, restore a lost site, check a backup or a data folder
@@ -53,6 +54,13 @@ async function main() {
   if (PROGRAMS.includes(first) && isSetUp) {
     await (await import('./setup.mjs')).setup();
     return runHere('cli', ['--installed', ...args]);
+  }
+  if (first === 'kiosk' && isSetUp && !args.some((word) => /^(--site|--help|-h)(=|$)/.test(word)))
+    exitWithUsage(command, `this machine is a kiosk of a real site, which ${command} alone starts. Any other kiosk needs --site FILE`);
+  // A machine that has joined a site without a window runs its kiosk as a checkout does.
+  if (!isSetUp && hasFile('joined.json') && args.every((word) => word === '--headless')) {
+    process.argv.splice(2, 0, 'kiosk');
+    return import('./run.mjs');
   }
   if (first === 'kiosk' || PROGRAMS.includes(first)) return import('./run.mjs');
   if (first === 'setup') {

@@ -1,14 +1,15 @@
-import { readdir, readFile } from 'node:fs/promises';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { TestProcess } from '../e2e/harness/process';
+import { tempPath } from '../shared/testing/folder';
 import { SOURCES } from './setup/build.mjs';
 import { ROOT, readJson } from './setup/paths.mjs';
 
 /** Runs a built program, and returns its exit status and all its output. */
-async function run(program: string, args: readonly string[]): Promise<{ status: number | string; text: string }> {
+async function run(program: string, args: readonly string[], env = process.env): Promise<{ status: number | string; text: string }> {
   const [file = '', ...subcommand] = program.split(' ');
-  const child = new TestProcess([process.execPath, path.join(ROOT, file), ...subcommand, ...args]);
+  const child = new TestProcess([process.execPath, path.join(ROOT, file), ...subcommand, ...args], { env });
   return { status: await child.ended, text: child.stdout + child.stderr };
 }
 
@@ -97,4 +98,16 @@ it('a window does not load the schemas of commands at its start', async () => {
   for (const name of names) expect(await containsZod(name), name).toBe(false);
   const bundles = (await readdir(path.join(renderer, 'assets'))).filter((name) => name.endsWith('.js'));
   expect((await Promise.all(bundles.map((name) => containsZod(`assets/${name}`)))).filter(Boolean)).toHaveLength(1);
+});
+
+describe("the package's command starts no demo on a machine of a real site", () => {
+  it.each([
+    ['installed.json', ['kiosk', '2', '--headless'], 'this machine is a kiosk of a real site'],
+    ['joined.json', ['--headless'], 'campus'],
+  ])('with %s, at %j', async (file, args, expectedText) => {
+    await writeFile(tempPath(file), '{"site": "campus", "kiosk": 4}');
+    const { text } = await run('scripts/quorum-kiosk.mjs', args, { ...process.env, QUORUM_HOME: tempPath() });
+    expect(text).toContain(expectedText);
+    expect(await readdir(tempPath())).toEqual([file]);
+  });
 });
