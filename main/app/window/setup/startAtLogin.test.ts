@@ -64,6 +64,15 @@ describe.each(['Quorum Kiosk', "Ann's", '$HOME', '100%u', 'a "b" `c` d=e;*'])('a
     await expect.poll(() => readFile(`${program}.ran`, 'utf8')).toBe('0\n');
   });
 
+  it('keeps its entry when somebody tries a copy with npx', async () => {
+    await install();
+    const readEntry = () => readFile(tempPath('config', 'autostart', 'quorum-kiosk.desktop'), 'utf8');
+    const entry = await readEntry();
+    vi.stubEnv('QUORUM_KIOSK_LAUNCHER', JSON.stringify(['node', '/home/mia/.npm/_npx/1f/node_modules/quorum-kiosk/quorum-kiosk.mjs']));
+    await setStartAtLogin(true);
+    expect(await readEntry()).toBe(entry);
+  });
+
   it("has an entry that gives the npm package's command to Node", async (context) => {
     requirePrograms(context, GIO);
     vi.stubEnv('QUORUM_KIOSK_LAUNCHER', JSON.stringify(['/bin/sh', tempPath(name, 'kiosk')]));

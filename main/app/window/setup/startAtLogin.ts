@@ -50,6 +50,8 @@ async function setAutostartEntry(enabled: boolean): Promise<void> {
   const file = autostartFile();
   if (!enabled) return rm(file, { force: true });
   const command = findLauncher() ?? [process.env.APPIMAGE ?? process.execPath];
+  // npx keeps the program in a cache, which no update reaches. Trying that copy must not take the entry from the installed one.
+  if (command.at(-1)!.includes('/_npx/') && (await exists(file))) return;
   const entry = [
     '[Desktop Entry]',
     'Type=Application',
