@@ -13,6 +13,7 @@ import { readArchive } from '../../../io/storage/archive';
 import { SnapshotFolder } from '../../../io/storage/snapshots';
 import { bundleCli } from './bundle';
 import { encodeTicket, readSaleSecret } from './codes';
+import { runNewerWork } from './newerWork';
 import { runOfficeDay } from './officeDay';
 import { BACKUP_FILE, copyFiles, RESPONSES_FILE, type Responses, readResponses, SAMPLE_KIOSK } from './releases';
 
@@ -36,9 +37,11 @@ export async function recordSample(sample: string): Promise<void> {
   const owner = { target: 'owner', name: 'Owner', permissions: [...PERMISSIONS], pin: '7294' };
   await site.askUntilOk(1, { op: 'clerk', action: { kind: 'add', ...owner, first: true }, id: 'owner' });
   await runOfficeDay(site, 1, '1');
+  await runNewerWork(site);
   await site.askUntilOk(1, { op: 'stolen', kiosks: [await site.enrol(1, { noVote: true })], id: 'stolen' });
   const code = await sellAndPrint(site, 'unused');
-  await loseTwoKiosks(site);
+  await loseOneKiosk(site);
+  await loseTheOthers(site);
   const { applied } = await site.status(1);
   const readSnapshotSlot = async () => (await new SnapshotFolder(site.dataFolder(1)).readLatestManifest())?.slot ?? 0;
   await expect.poll(readSnapshotSlot).toBeGreaterThanOrEqual(applied - SNAPSHOT_INTERVAL_SLOTS);
@@ -81,16 +84,15 @@ async function sellAndPrint(site: LiveSite, id: string): Promise<string> {
   return encodeTicket(site, { sale, event, number, secret: await readSaleSecret(site, 1, id) });
 }
 
-/** Kiosk 1 works offline and reports that. Kiosk 2 sells offline and is lost, so its sale is imported. Then kiosk 1 recovers alone. */
-async function loseTwoKiosks(site: LiveSite): Promise<void> {
-  const keep = (n: number) => site.askUntilOk(1, { op: 'event', action: { kind: 'change', event, keep: n }, id: `keep-${n}` });
+/** Kiosk 1 works offline and reports that. Kiosk 2 sells offline and is lost, so its sale is imported. */
+async function loseOneKiosk(site: LiveSite): Promise<void> {
   const listReserves = async () => (await site.status(1)).reserves ?? [];
   const sellOffline = (kiosk: number) =>
     site.askUntilOk<BuyResponse>(kiosk, { op: 'buy', items: [{ n: 2, event }], id: `offline-${kiosk}` });
   const code = await sellAndPrint(site, 'guest');
   await site.askUntilOk(1, { op: 'shift', action: { kind: 'close', counted: 0 }, id: 'close' });
   await site.askUntilOk(1, { op: 'recount', shift: 1, counted: 1_700, reason: 'Mistyped', id: 'recount' });
-  await keep(10);
+  await keepInReserve(site, 1, 10);
   await expect.poll(listReserves).toHaveLength(3);
   await site.waitForConvergence([1, 2, 3]);
 
@@ -110,12 +112,36 @@ async function loseTwoKiosks(site: LiveSite): Promise<void> {
   await site.askUntilOk(1, { op: 'import', file: site.dataFolder(2), id: 'import' });
   const reserve = (await listReserves()).find(({ kiosk }) => kiosk === 2)!.id;
   await site.askUntilOk(1, { op: 'write-off', reserve, soldUpTo: [{ event, upTo: lostSale.tickets.at(-1)! }], id: 'write-off' });
-  await keep(0);
+  await keepInReserve(site, 1, 0);
   await expect.poll(listReserves).toEqual([]);
   await expect.poll(() => site.retire(1, 2)).toMatchObject({ ok: true });
+}
 
+/** Kiosk 1 misses a new event, new reserves and a sale. Then the others are lost, it recovers alone, and takes in the data of one of them. */
+async function loseTheOthers(site: LiveSite): Promise<void> {
+  const newcomer = await site.pair(1);
+  await site.regainVote(1, newcomer);
+  await site.waitForConvergence([1, 3, newcomer]);
   const unseen = (await site.show(1)).state.events.map(({ id }) => ({ event: id, n: id === event ? 2 : 0 }));
-  await site.kill(3);
+  await site.kill(1, 'SIGTERM');
+  const friendly = { id: 'friendly', name: 'Friendly', capacity: 10, categories: [{ id: 'adult', name: 'Adult', price: 500 }] };
+  await site.askUntilOk(3, { op: 'event', action: { kind: 'create', event: friendly }, id: 'friendly' });
+  await keepInReserve(site, 3, 4);
+  await expect.poll(async () => (await site.status(3)).reserves).toHaveLength(2);
+  await site.sellWithRetry(3);
+  await site.waitUntilArchived(3);
+  await site.killKiosks([3, newcomer]);
+
+  await site.start(1);
   await expect.poll(() => site.ask(1, { op: 'recover', site: 'test', unseen })).toEqual(expect.objectContaining({ ok: true }));
+  await site.askUntilOk(1, { op: 'import', file: site.dataFolder(3), answer: 'accept', id: 'hand-in' });
+  const withheld = (await site.show(1)).state.events.find(({ id }) => id === event)!.withheld![0]!.id;
+  await site.askUntilOk(1, { op: 'withhold', action: { kind: 'release', withheld }, id: 'release' });
+  await keepInReserve(site, 1, 0);
+  await expect.poll(async () => (await site.status(1)).reserves?.filter(({ kiosk }) => kiosk === 1) ?? []).toEqual([]);
   await site.sellWithRetry(1);
+}
+
+function keepInReserve(site: LiveSite, kiosk: number, n: number) {
+  return site.askUntilOk(kiosk, { op: 'event', action: { kind: 'change', event, keep: n }, id: `keep-${site.newId()}` });
 }

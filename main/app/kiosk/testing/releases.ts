@@ -25,7 +25,7 @@ export const SAMPLE_KIOSK = 1;
 export const BACKUP_FILE = 'sample.backup';
 export const RESPONSES_FILE = 'responses.json';
 /** The commands whose responses a sample records, beside `show`. */
-const QUERIES = ['refunds', 'shifts', 'lists', 'attendance gala-1'];
+const QUERIES = ['refunds', 'shifts', 'lists', 'attendance gala-1', 'will-call'];
 
 /** What a release said about its sample. Later releases may add fields. */
 export interface Responses {

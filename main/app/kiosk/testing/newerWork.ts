@@ -1,0 +1,38 @@
+import { writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { expect } from 'vitest';
+import type { LiveSite } from '../../../../e2e/harness/liveSite';
+
+/**
+ * Does at kiosk 1 what `runOfficeDay` must leave out, because the last release can't do it. It follows that day, which is called `1`, and
+ * leaves a shift open as the day does.
+ */
+export async function runNewerWork(site: LiveSite): Promise<void> {
+  const run = async (line: string) => {
+    const response = await site.runJsonCommand(1, `${line} --clerk ann-1`);
+    expect(response, `${line}: ${response.message}`).toMatchObject({ ok: true });
+    return response;
+  };
+  const write = async (name: string, text: string) => {
+    await writeFile(path.join(site.folder, name), text);
+    return path.join(site.folder, name);
+  };
+  await run('event create derby --capacity 40 --price adult=12,guest=0 --comp guest --starts 2090-12-12T19:00:00-08:00');
+  await run('buy 2 derby --pay check --reference 1042');
+  await run('buy 1 derby --pay invoice --reference Alumni');
+  await run(`void ${(await run('buy 2 derby --pay cash=4,card')).sale} --payment-failed`);
+  const { hold } = await run('hold 2 derby --until 2090-12-12T18:00:00-08:00 --for Okafor');
+  await run(`cancel ${(await run(`buy 2 derby --hold ${hold}`)).requestId}`);
+
+  const { sale, tickets } = await run('buy 3 derby --pick-up Müller');
+  const handedOver = (tickets as number[]).map((number) => ({ event: 'derby', number }));
+  await site.askUntilOk(1, { op: 'print', sale: sale as string, tickets: handedOver, handOver: true, id: 'hand-over' });
+  await site.askUntilOk(1, { op: 'confirm', sale: sale as string, tickets: handedOver, id: 'handed-over' });
+  await run(`admit --sale ${sale} --count 2 --event derby`);
+  await run(`pass-list import ${await write('passes.csv', 'Guest,Tickets,Player\nRosa Delgado,2,Sam Lee\n')} --event derby`);
+  await run('list decline presale-1 --events derby');
+
+  await run('shift drop 20');
+  await run('shift close 62 --checks 1042');
+  await run('shift open 50');
+}
