@@ -13,7 +13,7 @@ import { ROOT } from './app';
 import type { Options } from './options';
 import { listComingGames, tellSeasons } from './pastSeasons';
 import { compareSamples, measureInterleaved, type Row } from './report';
-import { logProgress } from './system';
+import { logProgress, time } from './system';
 
 const KIOSK = 1;
 /** A season has 15,000 sales in 60,000 slots, and costs about as much as this many bare sales. */
@@ -81,12 +81,6 @@ export async function measureCommands(folder: string, { count, passes, baseline 
     }
   }
   return rows;
-}
-
-async function time(step: () => Promise<unknown>): Promise<number> {
-  const start = performance.now();
-  await step();
-  return performance.now() - start;
 }
 
 /** Returns the standard output. @throws Error if the command fails, because a refusal is quicker than the work */

@@ -5,7 +5,7 @@ import { Page, PRICE_SELECTOR } from './page';
 import { compareSamples, measureInterleaved, type Row } from './report';
 import { createSite, signIn } from './seasons';
 import type { Site } from './site';
-import { waitFor } from './system';
+import { time, waitFor } from './system';
 
 const KIOSK = 1;
 const SEASON_COUNT = 10;
@@ -20,12 +20,6 @@ export async function measureDeposit(folder: string, { passes }: Options): Promi
   const results = await measureInterleaved(sites, passes, measureDay);
   const pick = compareSamples('a new site', results);
   return Object.keys(results[0]![0]!).map((what) => ({ what: `ten seasons: ${what}`, unit: 'ms', ...pick((result) => result[what]!) }));
-}
-
-async function time(step: () => Promise<unknown>): Promise<number> {
-  const start = performance.now();
-  await step();
-  return performance.now() - start;
 }
 
 /** Works the open shift to its end, opens the next one, and returns the time of each step, in ms. */

@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import os from 'node:os';
 import path from 'node:path';
 import { FAILURE_STATUS, runProgram, UsageError } from '../../main/app/cli/command';
+import { measureActions } from './actions';
 import { ROOT } from './app';
 import { measureChecks } from './checks';
 import { measureCommands } from './commands';
@@ -58,6 +59,7 @@ const BENCHES: Record<string, Record<string, Part>> = {
     sales: measureGrowth,
     commands: measureCommands,
     seasons: measureSeasons,
+    actions: measureActions,
     passes: measurePassList,
     checks: measureChecks,
     workbook: measureWorkbook,

@@ -40,6 +40,7 @@ Benches and their parts:
   growth      sales     memory, pauses, restart and search at a tenth of --count sales, and at all of them
               commands  the commands of a terminal at a new site, after --count sales, and after a season for each 100,000 of them
               seasons   the start, memory, a sale and the opening of each screen after ten seasons, next to a new site
+              actions   each screen's slowest actions, and adding and retiring a kiosk, after ten seasons and at a new site
               passes    the import of a pass list in the window and with the client after ten seasons, next to a new site
               checks    a sale by check next to one in cash, at a new site and after ten seasons
               workbook  a report's workbook next to its CSV file, and the sales meanwhile, after no, one and ten seasons

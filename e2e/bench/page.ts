@@ -72,8 +72,8 @@ export class Page {
   }
 
   /** Returns how many ms a call of a route takes, without bringing its result here. */
-  time<N extends RouteName>(route: N, ...[argument]: Arguments<N>): Promise<number> {
-    return this.evaluate(timeCall, route, argument);
+  time<N extends RouteName>(route: N, ...argument: Arguments<N>): Promise<number> {
+    return this.evaluate(timeCall, route, ...argument);
   }
 
   async waitFor(selector: string, pollMs = POLL_MS): Promise<void> {
@@ -134,7 +134,7 @@ function locateButton(selector: string, text: string) {
   return button.contains(document.elementFromPoint(x, y)) ? { x, y } : null;
 }
 
-async function timeCall(route: string, argument: unknown): Promise<number> {
+async function timeCall(route: string, ...[argument]: unknown[]): Promise<number> {
   const start = performance.now();
   const response = await window.kiosk.call(route, argument);
   if (!response.ok) throw new Error(JSON.stringify(response.error));

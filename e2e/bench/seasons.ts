@@ -5,6 +5,7 @@ import { hashPin } from '../../main/service/signIn/pins';
 import { FOLLOW_UP_VIEW_MS, VIEW_INTERVAL_MS } from '../../main/service/status/viewFeed';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import { writeLog } from '../harness/season';
+import { ROOT } from './app';
 import { watchPauses } from './load';
 import type { Options } from './options';
 import { Page, PRICE_SELECTOR } from './page';
@@ -15,7 +16,7 @@ import { logProgress, waitFor } from './system';
 import { prepareSite, probeOptions, readStartMs } from './window';
 
 const KIOSK = 1;
-const PIN = '583914';
+export const PIN = '583914';
 export const SEASON_COUNT = 10;
 const RATIO_MAX = 1.3;
 /** Only a site with a past has a snapshot of it to read, and closed shifts to list. `sales` bounds the start of a larger site. */
@@ -62,9 +63,9 @@ export async function measureSeasons(folder: string, { rounds }: Options): Promi
   ];
 }
 
-export async function createSite(folder: string, seasonCount: number): Promise<Site> {
+export async function createSite(folder: string, seasonCount: number, spares = 0): Promise<Site> {
   logProgress(`  writing ${seasonCount} seasons`);
-  const site = await Site.create(folder, 1);
+  const site = await Site.create(folder, 1, ROOT, spares);
   const [pin, now] = [await hashPin(PIN), Date.now()];
   await site.files.editSite((file) => ({ ...file, events: listComingGames(now).slice(0, 1) }));
   await writeLog(site.files, KIOSK, (shop) => tellSeasons(shop, seasonCount, pin, now));

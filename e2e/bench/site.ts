@@ -31,14 +31,14 @@ export class Site implements Cluster {
     this.files = new SiteFiles(folder, path.join(ROOT, 'out/main'));
   }
 
-  /** Creates the files of a site with this many kiosks. It starts none of them. */
-  static async create(folder: string, kiosks: number, checkout = ROOT): Promise<Site> {
+  /** Creates the files of a site with this many kiosks, and with the keys of `spares` more that are no members. It starts none of them. */
+  static async create(folder: string, kiosks: number, checkout = ROOT, spares = 0): Promise<Site> {
     const nodes = Array.from({ length: kiosks }, (_, index) => index + 1);
     const site = new Site(folder, nodes, checkout);
     const events = EVENTS.map((event) => `${event}=1000000:1200`);
     // Let a baseline checkout create the site with its own program, because it may not understand the files that this version writes.
     const baselineCommand = checkout === ROOT ? undefined : [process.execPath, path.join(checkout, 'scripts/run.mjs'), 'site'];
-    await site.files.createFiles({ name: 'bench', kiosks, members: kiosks, events }, baselineCommand);
+    await site.files.createFiles({ name: 'bench', kiosks: kiosks + spares, members: kiosks, events }, baselineCommand);
     return site;
   }
 

@@ -13,6 +13,13 @@ export async function waitFor<T>(what: string, check: () => T | false | Promise<
   throw new Error(`timed out waiting for ${what}`);
 }
 
+/** Returns how many ms a step takes. */
+export async function time(step: () => Promise<unknown>): Promise<number> {
+  const start = performance.now();
+  await step();
+  return performance.now() - start;
+}
+
 export function run(command: string, ...args: string[]): string {
   return execFileSync(command, args, { encoding: 'utf8', stdio: 'pipe' });
 }
