@@ -14,6 +14,7 @@ import {
 } from '../../../shared/domain/paper';
 import { CATALOGUES } from '../../../shared/i18n';
 import type { Language } from '../../../shared/i18n/languages';
+import { mapAll } from '../../lib/visitAll';
 import type { PrintContext } from './format';
 import { layOutReceipt } from './receipt';
 import { drawSlip, measureSlip, paginateSlip, SLIP_WIDTH, type Slip } from './slip';
@@ -49,33 +50,33 @@ const PADDING_MM = 4;
  * Returns previews of a sale's unrefunded tickets. Each looks as it would if it were printed now, either as an original or as a copy.
  * @param hasOtherOwner true if only another kiosk may print the originals. This kiosk can then print only copies
  */
-export function renderTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwner = false): readonly TicketPreview[] {
-  return sale.items.flatMap((item) =>
-    item.tickets.flatMap((number, ticketIndex) => {
-      if (sale.status === 'live' && item.states[ticketIndex] === 'void') return [];
-      const code = deps.encodeTicket({ event: item.event, number, sale: sale.sale });
-      const claimCount = item.printed[ticketIndex] ?? 0;
-      const isOriginalAtOtherKiosk = hasOtherOwner && claimCount === 0;
-      const copy = isOriginalAtOtherKiosk ? 1 : claimCount;
-      return {
-        event: item.event,
-        number,
-        code,
-        copy,
-        isOriginalAtOtherKiosk,
-        isPrinted: item.confirmed[ticketIndex] ?? false,
-        ...(isUsedUp(item, ticketIndex) && { isUsedUp: true as const }),
-        svg: drawSlip(layOutTicket({ sale, item, number, code, copyNumber: copy }, deps)),
-      };
-    }),
-  );
+export function renderTicketPreviews(sale: SaleView, deps: PageDeps, hasOtherOwner = false): Promise<readonly TicketPreview[]> {
+  const tickets = sale.items
+    .flatMap((item) => item.tickets.map((number, ticketIndex) => ({ item, number, ticketIndex })))
+    .filter(({ item, ticketIndex }) => sale.status !== 'live' || item.states[ticketIndex] !== 'void');
+  return mapAll(tickets, ({ item, number, ticketIndex }) => {
+    const code = deps.encodeTicket({ event: item.event, number, sale: sale.sale });
+    const claimCount = item.printed[ticketIndex] ?? 0;
+    const isOriginalAtOtherKiosk = hasOtherOwner && claimCount === 0;
+    const copy = isOriginalAtOtherKiosk ? 1 : claimCount;
+    return {
+      event: item.event,
+      number,
+      code,
+      copy,
+      isOriginalAtOtherKiosk,
+      isPrinted: item.confirmed[ticketIndex] ?? false,
+      ...(isUsedUp(item, ticketIndex) && { isUsedUp: true as const }),
+      svg: drawSlip(layOutTicket({ sale, item, number, code, copyNumber: copy }, deps)),
+    };
+  });
 }
 
 /**
  * Renders a job as a document. On failure, it rejects with a message for the clerk.
  * @param subject the sale to print or, for a shift report, the slip that is already laid out
  */
-export function renderJob(
+export async function renderJob(
   job: PrintJob,
   subject: SaleView | Slip,
   deps: PageDeps,
@@ -87,7 +88,7 @@ export function renderJob(
       ? [subject]
       : job.kind === 'receipt'
         ? [layOutReceipt(subject, requireCopyNumber(job), deps)]
-        : job.tickets.map((ticket) => layOutClaimedTicket(ticket, subject, deps));
+        : await mapAll(job.tickets, (ticket) => layOutClaimedTicket(ticket, subject, deps));
   return renderSlips(slips, { paper: job.paper, sheet, language: deps.language }, render);
 }
 

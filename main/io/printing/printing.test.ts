@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { PrintJob } from '../../../shared/api/printing';
 import type { SaleView } from '../../../shared/api/service';
 import { type PageSize, SHEET_FORMATS, SHEET_SIZES, toBitmapSize } from '../../../shared/domain/paper';
@@ -64,8 +64,10 @@ const NAMES = [
   '東京大学 対 京都大学 サッカー定期戦 第百回記念大会',
 ];
 
+const PREVIEWS = await renderTicketPreviews(SALE, DEPS);
+
 describe('a ticket', () => {
-  const [first, second, third] = renderTicketPreviews(SALE, DEPS).map((document) => ({ ...document, words: extractText(document.svg) }));
+  const [first, second, third] = PREVIEWS.map((document) => ({ ...document, words: extractText(document.svg) }));
 
   it('is drawn once per number, with its own code, and tells whether it would be a copy and whether it was printed', () => {
     expect([first, second, third].map((ticket) => [ticket!.number, ticket!.code, ticket!.copy, ticket!.isPrinted])).toEqual([
@@ -110,9 +112,9 @@ describe('a ticket', () => {
     expect(readSlip(makeTicket({ sale }))).not.toContain('Rosa');
   });
 
-  it('is marked as a copy or as void', () => {
+  it('is marked as a copy or as void', async () => {
     expect(second!.words).toContain('COPY 2');
-    const [voidTicket] = renderTicketPreviews({ ...SALE, status: 'void' }, DEPS);
+    const [voidTicket] = await renderTicketPreviews({ ...SALE, status: 'void' }, DEPS);
     expect(extractText(voidTicket!.svg)).toContain('VOID');
     expect(extractText(voidTicket!.svg)).not.toContain('ADMIT ONE');
   });
@@ -155,8 +157,8 @@ describe('a ticket', () => {
     expect((await printSlips([ticket], { paper: 'roll80' })).heightMm).toBeLessThanOrEqual(75);
   });
 
-  it('is previewed as a copy at a kiosk that does not own the sale', () => {
-    const [unclaimed, claimed] = renderTicketPreviews(SALE, DEPS, true);
+  it('is previewed as a copy at a kiosk that does not own the sale', async () => {
+    const [unclaimed, claimed] = await renderTicketPreviews(SALE, DEPS, true);
     expect([unclaimed, claimed]).toMatchObject([
       { copy: 1, isOriginalAtOtherKiosk: true },
       { copy: 2, isOriginalAtOtherKiosk: false },
@@ -169,9 +171,9 @@ describe('a ticket', () => {
     ['de', 'US', 'USD', ['KOPIE 2', 'Sa., Nov. 28, 2026', '7:00 PM', '$12.00']],
     ['en', 'GB', 'GBP', ['28 Nov 2026', '19:00', '£12.00']],
     ['en', 'CA', 'CAD', ['Nov 28, 2026', '7:00 p.m.', ' $12.00']],
-  ] as const)('has the words of the language %s, and the formats of the region %s', (language, region, currency, parts) => {
+  ] as const)('has the words of the language %s, and the formats of the region %s', async (language, region, currency, parts) => {
     const site = { ...DEPS.site, region, currency };
-    const words = extractText(renderTicketPreviews(SALE, { ...DEPS, site, language })[1]!.svg).join(' ');
+    const words = extractText((await renderTicketPreviews(SALE, { ...DEPS, site, language }))[1]!.svg).join(' ');
     for (const part of parts) expect(words.replace(/\s/g, ' ')).toContain(part);
   });
 
@@ -213,6 +215,22 @@ describe('a page', () => {
     state: 'rendering',
   };
   const render = (printJob: PrintJob) => capture((printer) => renderJob(printJob, SALE, DEPS, printer));
+
+  // A hundred tickets take longer than the followers wait for their leader's heartbeat.
+  it.each([
+    ['job', (deps: PageDeps) => capture((printer) => renderJob(job, SALE, deps, printer))],
+    ['preview', (deps: PageDeps) => renderTicketPreviews(SALE, deps)],
+  ])('of a %s lets the kiosk work between its tickets', async (_, draw) => {
+    const steps: string[] = [];
+    vi.spyOn(performance, 'now').mockImplementation(() => 10 * steps.length);
+    const encodeTicket = () => {
+      steps.push('ticket');
+      setImmediate(() => steps.push('other work'));
+      return 'code';
+    };
+    await draw({ ...DEPS, encodeTicket });
+    expect(steps.slice(0, 5)).toEqual(['ticket', 'other work', 'ticket', 'other work', 'ticket']);
+  });
 
   it('of a roll has one ticket, marked as original or copy by its claim', async () => {
     const { pages } = await render(job);
@@ -319,9 +337,9 @@ describe('a receipt', () => {
     expect(text).toContain(expected);
   });
 
-  it('gives no time, like the ticket, if that is to be announced', () => {
+  it('gives no time, like the ticket, if that is to be announced', async () => {
     const sale = { ...SALE, items: [{ ...ITEM, starts: '2026-11-28T00:00:00-08:00', allDay: true as const }] };
-    const ticket = extractText(renderTicketPreviews(sale, DEPS)[0]!.svg).join(' ');
+    const ticket = extractText((await renderTicketPreviews(sale, DEPS))[0]!.svg).join(' ');
     expect(ticket).toContain('Sat, Nov 28, 2026 Time TBA');
     expect(readSlip(layOutReceipt(sale, 0, DEPS))).toMatch(/Sat, Nov 28, 2026(?!\W+12:00)/);
   });

@@ -1,4 +1,5 @@
 /** Finds the last slot that a handed-in log has in common with the site's, and what the site has done since. */
+
 import type { Slot } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
 import type { MergeCommand } from '../../../shared/commands/merge';
@@ -6,8 +7,9 @@ import type { CommandResult } from '../../../shared/commands/results';
 import { type Fact, identifyFact } from '../../../shared/domain/facts';
 import type { AppliedEntry } from '../../core/formats/appliedEntry';
 import { ShopState } from '../../core/tickets';
+import { visitAll } from '../../lib/visitAll';
 import { type Facts, indexFacts, listFacts } from './facts';
-import { type HandedInLog, visitAll } from './handIn';
+import type { HandedInLog } from './handIn';
 import { listEffective, shortenHash } from './trail';
 
 const SLOTS_PER_READ = 500;

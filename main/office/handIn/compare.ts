@@ -9,10 +9,11 @@ import { type Fact, type FactOf, factSchema, identifyFact, MERGE_VERSION, type M
 import { isTimeZone } from '../../../shared/domain/region';
 import { findShiftNumber, identifyTicket, listSecrets, type ShopState } from '../../core/tickets';
 import { canonicalJson } from '../../lib/hash';
+import { visitAll } from '../../lib/visitAll';
 import { type Ancestry, findAncestry, readCommonFacts, type SiteHistory, type Source } from './ancestry';
 import { type FactDifference, isTaken, type Verdict } from './differences';
 import { type Facts, indexFacts, listFacts, toVisit } from './facts';
-import { type HandedInLog, type HandedInVisit, visitAll } from './handIn';
+import type { HandedInLog, HandedInVisit } from './handIn';
 
 export interface Comparison {
   readonly differences: readonly FactDifference[];

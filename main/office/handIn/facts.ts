@@ -17,7 +17,8 @@ import {
   type TicketId,
   toTicketSaleId,
 } from '../../core/tickets';
-import { type HandedInVisit, visitAll } from './handIn';
+import { visitAll } from '../../lib/visitAll';
+import type { HandedInVisit } from './handIn';
 
 /** Facts by `identifyFact`. Those whose value is null are left out. */
 export type Facts = Map<string, Fact>;

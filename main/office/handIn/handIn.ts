@@ -1,4 +1,3 @@
-import { setImmediate } from 'node:timers/promises';
 import { z } from 'zod';
 import { type KioskId, kioskIdSchema } from '../../../shared/ballot';
 import { admit } from '../../../shared/commands/admit';
@@ -167,17 +166,3 @@ export type HandIn = z.infer<typeof handInSchema> & {
   /** The kiosk whose ledgers these are, if the receiver knows it. Otherwise each ledger belongs to the kiosk of its first record. */
   readonly kiosk?: KioskId | undefined;
 };
-
-/** A clerk's sale needs several turns of the event loop, and each waits for at most this long. */
-const WORK_PER_TURN_MS = 4;
-
-/** Calls `visit` for each item, and lets the kiosk's other work run in between. */
-export async function visitAll<T>(items: Iterable<T>, visit: (item: T) => unknown): Promise<void> {
-  let since = performance.now();
-  for (const item of items) {
-    visit(item);
-    if (performance.now() - since < WORK_PER_TURN_MS) continue;
-    await setImmediate();
-    since = performance.now();
-  }
-}

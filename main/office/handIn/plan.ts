@@ -1,4 +1,5 @@
 /** Turns a hand-in into the commands that enter it. The question to the manager is made from these commands, and nothing else is entered. */
+
 import type { KioskId } from '../../../shared/ballot';
 import { toScans } from '../../../shared/commands/admit';
 import type { SaleHistory } from '../../../shared/domain/handIn';
@@ -16,9 +17,10 @@ import {
   type ShopState,
   toSoldItems,
 } from '../../core/tickets';
+import { visitAll } from '../../lib/visitAll';
 import type { SiteHistory } from './ancestry';
 import { type Difference, listConflicts, listValidPrices, nameTickets, type SaleWithHistory, type UncertainSale } from './differences';
-import { type HandedInLedger, type HandedInLog, type HandedInSale, type HandIn, visitAll } from './handIn';
+import type { HandedInLedger, HandedInLog, HandedInSale, HandIn } from './handIn';
 import { awaitsEvent, type LedgerPlan, listLostEvents, type PlannedCommand, type PlannedImport, planLedgers } from './ledgers';
 import { toHandedInSale } from './read';
 import { isOfKnownLog, type LateRefund, type LateShift, listLateRefunds, listLateShifts } from './shifts';

@@ -39,6 +39,7 @@ import { impossibleDataError, isNewerData } from '../../io/storage/errors';
 import { readOwner } from '../../io/storage/format';
 import { LEDGER_FILE } from '../../io/storage/ledgerFile';
 import { canonicalJson } from '../../lib/hash';
+import { visitAll } from '../../lib/visitAll';
 import { indexFacts, listFacts, listVisits } from './facts';
 import {
   type HandedInLedger,
@@ -49,7 +50,6 @@ import {
   handedInLedgerSchema,
   handedInLogSchema,
   type OtherScan,
-  visitAll,
 } from './handIn';
 import { isUnreported } from './ledgers';
 import { listEffective, shortenHash, Trail } from './trail';

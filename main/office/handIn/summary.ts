@@ -3,8 +3,8 @@ import { groupBy } from '../../../shared/domain/groupBy';
 import type { SaleHistory } from '../../../shared/domain/handIn';
 import { advanceKey, listKiosksIn, mergeKeys } from '../../../shared/domain/keys';
 import type { ShopState } from '../../core/tickets';
+import { visitAll } from '../../lib/visitAll';
 import { listValidPrices, sum } from './differences';
-import { visitAll } from './handIn';
 import { listLostEvents, type PlannedCommand, type PlannedImport } from './ledgers';
 import type { Plan } from './plan';
 

@@ -6,8 +6,8 @@ import { AUTO_ID_PREFIX } from '../../../core/engine';
 import { findTicketIndex, planWithholding, type ShopState } from '../../../core/tickets';
 import { sha256 } from '../../../lib/hash';
 import { withTimeout } from '../../../lib/timeout';
+import { visitAll } from '../../../lib/visitAll';
 import { type HandIn, readHandIn } from '../../../office/handIn';
-import { visitAll } from '../../../office/handIn/handIn';
 import type { StatusDeps } from '../../status/status';
 import type { SaleBarrier, Submitter } from '../submitter';
 
