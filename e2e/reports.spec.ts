@@ -117,3 +117,20 @@ test('Reports says how much came in cash, who got in for free and how many came,
   await press(page, 'CSV');
   await expect(page.getByTestId('toast')).toContainText('report-2020-12-01-2020-12-31.csv');
 });
+
+test('turning the page of a long table shows the start of the new page, also if that is a short one', async ({ soloSite }) => {
+  const { app, page } = await openKioskWithShift(soloSite);
+  await resize(app, page, 1_024, 600);
+  for (let index = 0; index < 110; index += 1) {
+    const event = { id: `game-${index}`, name: `Game ${index}`, capacity: 5, categories: CATEGORIES };
+    await soloSite.askUntilOk(1, { op: 'event', action: { kind: 'create', event } });
+    await soloSite.askUntilOk(1, { op: 'buy', items: [{ event: event.id, n: 1 }] });
+  }
+  await goToScreen(page, 'Reports');
+  const table = page.locator('[data-table]:has(.pager)').first();
+  for (const button of ['Next page', 'Previous page']) {
+    await press(table, button);
+    await expect(table.locator('thead')).toBeInViewport({ ratio: 0.9 });
+    await expect(table.locator('tbody tr').first()).toBeInViewport({ ratio: 0.9 });
+  }
+});
