@@ -37,7 +37,7 @@ test('the diagram shows a sale and an election, can be paused and scrolled back,
     const { slot: ownSlot } = await buy(cluster, 1);
     await expect(sentence(page)).toContainText(`Slot ${ownSlot} is chosen: kiosk 1 has counted 2 of 3 votes itself`, { timeout: 2_000 });
   }).toPass();
-  await expect(page.locator('.diagram-row[data-type=chosen]').last()).toContainText('buy 1, by the votes of 1 2');
+  await expect(page.locator('.diagram-row[data-type=chosen]').last()).toContainText('buy 1, by the votes of 1 and 2');
   await auditScreen(page, 'a follower that counts the votes');
 
   // A kiosk that hangs keeps its link, so only the heartbeat shows it.

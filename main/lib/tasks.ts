@@ -8,11 +8,11 @@ export type Advance = (done: number, total: number) => void;
 /** Oldest first. */
 const running: { readonly task: Task; readonly advance: Advance; readonly getFraction: () => number | null }[] = [];
 
-/** Runs a task. Until it is advanced, its bar only says that it goes on. */
+/** Runs a task. Until it is advanced, and after its last part, its bar only says that it goes on. */
 export async function runTask<T>(task: Task, work: (advance: Advance) => Promise<T>): Promise<T> {
   let fraction: number | null = null;
   const advance: Advance = (done, total) => {
-    fraction = total > 0 ? Math.min(1, done / total) : null;
+    fraction = done < total ? done / total : null;
   };
   const entry = { task, advance, getFraction: () => fraction };
   running.push(entry);

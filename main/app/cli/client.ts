@@ -78,7 +78,8 @@ async function runLine(client: Client, line: Line): Promise<boolean> {
   };
   process.on('SIGINT', stopWaiting);
   const run = () => client.run(1, line, watching.signal);
-  const isEndless = splitCommand(line).some((word) => readOption(word)?.name === 'watch');
-  await (isEndless ? run() : withProgress('waiting for the kiosk', run)).finally(() => process.off('SIGINT', stopWaiting));
+  const words = splitCommand(line);
+  const isEndless = words.some((word) => readOption(word)?.name === 'watch');
+  await (isEndless ? run() : withProgress(words[0] ?? '', run)).finally(() => process.off('SIGINT', stopWaiting));
   return watching.signal.aborted;
 }

@@ -87,7 +87,7 @@ describe('the trace', () => {
     expect(listLines()).toEqual([
       '1 -> 2  accept       ballot 1.0.1, commit index 1, slot 2: buy 2; votes also to 2',
       '1 -> 2  accepted     ballot 1.0.1, slot 2',
-      '2       chosen       slot 2: buy 2, by the votes of 1 2',
+      '2       chosen       slot 2: buy 2, by the votes of 1 and 2',
     ]);
     expect(trace.listEvents().at(-1)).toMatchObject({ leader: 1, voters: [1, 2], isCounted: true });
   });

@@ -374,7 +374,7 @@ function describe(record: EventRecord) {
         .flatMap(({ slot, value }) => (value.kind === 'configuration' ? { slot, members: value.members.map(({ node }) => node) } : []))
         .at(-1);
       const told = heartbeatOf === null ? '' : `, says kiosk ${heartbeatOf} in a heartbeat`;
-      const source = event.isCounted ? `, by the votes of ${event.voters.join(' ')}` : told;
+      const source = event.isCounted ? `, by the votes of ${event.voters.join(' and ')}` : told;
       return { ...event, ...(change && { change }), text: describeRange(event.slots, entries) + source };
     }
     case 'connected':

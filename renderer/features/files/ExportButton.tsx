@@ -8,6 +8,7 @@ import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { Dialog, DialogActions } from '../../ui/Dialog';
 import { type DisplayError, ErrorLine, toDisplayError } from '../../ui/errors';
+import { formatNumber } from '../../ui/format';
 import { List, ListRow } from '../../ui/List';
 import { withPaper } from '../../ui/paper';
 import { toast } from '../feedback/Toast';
@@ -15,7 +16,7 @@ import { toast } from '../feedback/Toast';
 export function CsvButton({ query, label = messages.exports.csv }: { query: ExportQuery; label?: string }) {
   const save = async (drive: string | null) => {
     const { file, rows } = await call('exportCsv', { query, drive });
-    toast(messages.exports.savedRows(file, rows), { file });
+    toast(messages.exports.savedRows(file, rows, formatNumber(rows)), { file });
   };
   return <ExportButton icon={FileSpreadsheet} label={label} save={save} />;
 }

@@ -196,7 +196,7 @@ export const exports: Catalogue['exports'] = {
   searching: 'USB-Sticks werden gesucht …',
   pageOf: 'von',
   saved: (file) => `Gespeichert als ${file}`,
-  savedRows: (file, rows) => `${rows} ${rows === 1 ? 'Zeile' : 'Zeilen'} gespeichert als ${file}`,
+  savedRows: (file, rows, shown) => `${shown} ${rows === 1 ? 'Zeile' : 'Zeilen'} gespeichert als ${file}`,
 };
 
 export const settings: Catalogue['settings'] = {

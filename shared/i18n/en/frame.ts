@@ -198,7 +198,7 @@ export const exports = {
   /** As in "2 of 5". */
   pageOf: 'of',
   saved: (file: string) => `Saved as ${file}`,
-  savedRows: (file: string, rows: number) => `${rows} ${rows === 1 ? 'row' : 'rows'} saved as ${file}`,
+  savedRows: (file: string, rows: number, shown: string) => `${shown} ${rows === 1 ? 'row' : 'rows'} saved as ${file}`,
 };
 
 export const settings = {
