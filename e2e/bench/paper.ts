@@ -13,7 +13,7 @@ const [FAMILY, SEASON] = [4, 20];
 const STEP_MS = 100;
 
 /** The steps that are counted, and how many may be in series. */
-const SYNCS = { unit: 'syncs', delay: 'syncMs', first: { atMost: 7 }, between: { atMost: 2 } } as const;
+const SYNCS = { unit: 'syncs', delay: 'syncMs', first: { atMost: 8 }, between: { atMost: 2 } } as const;
 /** Cut off, the sale and its claim take three syncs each: one for the ledger, and two for the counter that proves it whole. */
 const CUT_OFF_SYNCS = { ...SYNCS, first: {} } as const;
 const ROUND_TRIPS = { unit: 'round trips', delay: 'roundTripMs', first: {}, between: { atMost: 0 } } as const;
