@@ -169,10 +169,3 @@ export const pdfSubjectSchema = z.discriminatedUnion('what', [
   z.strictObject({ what: z.literal('shift'), shift: z.int().min(0), z: nameIdSchema.nullable() }),
 ]);
 export type PdfSubject = z.infer<typeof pdfSubjectSchema>;
-
-/** Comma-separated values (RFC 4180), with a byte order mark for spreadsheets. */
-export interface CsvFile {
-  readonly name: string;
-  readonly text: string;
-  readonly rows: number;
-}

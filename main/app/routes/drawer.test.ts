@@ -168,7 +168,7 @@ describe('a shift’s report', () => {
       '  12/31/1969, 4:00 PM paid out $50.00 by ann, approved by mia: "safe"',
       '  12/31/1969, 4:00 PM paid in $20.00 by mia: "bank"',
     ]);
-    expect((await reports.exportCsv({ what: 'pay-ins-and-outs' }, 'en')).text.split('\r\n').slice(1, -1)).toEqual([
+    expect((await reports.exportCsv({ what: 'pay-ins-and-outs' }, 'en')).bytes.toString().split('\r\n').slice(1, -1)).toEqual([
       '2,,2,1970-01-01 00:00:11,7.00,coins,bob,,pay-in',
       '1,1,1,1970-01-01 00:00:07,-50.00,safe,ann,mia,pay-out',
       '1,1,1,1970-01-01 00:00:12,20.00,bank,mia,,pay-in',
@@ -185,8 +185,8 @@ describe('a shift’s report', () => {
       '  $100.00 at the start, $36.00 sold in cash, $0.00 refunded in cash, $0.00 paid in, $0.00 paid out, $100.00 dropped in the safe',
       '  12/31/1969, 4:00 PM safe drop of $100.00 by ann, approved by mia',
     ]);
-    expect((await reports.exportCsv({ what: 'pay-ins-and-outs' }, 'en')).text).toContain(',-100.00,,ann,mia,safe drop\r\n');
-    expect((await reports.exportCsv({ what: 'report', query: {} }, 'en')).text).toMatch(/\n,,safe drop,.*,-100\.00,/);
+    expect((await reports.exportCsv({ what: 'pay-ins-and-outs' }, 'en')).bytes.toString()).toContain(',-100.00,,ann,mia,safe drop\r\n');
+    expect((await reports.exportCsv({ what: 'report', query: {} }, 'en')).bytes.toString()).toMatch(/\n,,safe drop,.*,-100\.00,/);
   });
 
   it('lists undos, refunds and recounts in the client', async () => {
@@ -238,7 +238,7 @@ describe('a shift’s report', () => {
       '  12/31/1969, 4:00 PM corrected sale 6-1 from cash to card by bob, approved by mia',
     ]);
     expect(state.shop.sale('6.1')?.corrections).toMatchObject([{ from: 'cash', to: 'card', cents: -3_600 }]);
-    expect((await reports.exportCsv({ what: 'shifts' }, 'en')).text).toContain(',150.00,149.00,-1.00,100.00,ann,\t6-1,-36.00,');
+    expect((await reports.exportCsv({ what: 'shifts' }, 'en')).bytes.toString()).toContain(',150.00,149.00,-1.00,100.00,ann,\t6-1,-36.00,');
     for (const kiosk of [1, 2]) apply({ op: 'shift', kiosk, action: { kind: 'open', float: 0 } });
     expect(state.shop.shifts.list(null, 9).map(({ lastCount }) => lastCount)).toEqual([null, 14_900, null]);
   });
@@ -262,7 +262,7 @@ describe('a shift’s report', () => {
     apply(payOut(200, 'second'));
     state.firstSlot = state.shop.applied;
     expect(await report()).toMatchObject({ movements: [{ reason: 'second' }], hasAllMovements: false });
-    expect((await reports.exportCsv({ what: 'pay-ins-and-outs' }, 'en')).text).toContain(',-1.00,not yet known at this kiosk,');
+    expect((await reports.exportCsv({ what: 'pay-ins-and-outs' }, 'en')).bytes.toString()).toContain(',-1.00,not yet known at this kiosk,');
     state.firstSlot = 1;
     expect(await report()).toMatchObject({ movements: [{ reason: 'first' }, { reason: 'second' }], hasAllMovements: true });
   });

@@ -4,7 +4,7 @@ import { CsvTable } from './csv';
 function toCsv(...rows: Parameters<CsvTable['add']>[0]): string {
   const table = new CsvTable(['a', 'b'], { region: 'US', currency: 'USD', timeZone: 'America/Los_Angeles' });
   table.add(rows);
-  return table.toText();
+  return table.toBytes().toString();
 }
 
 describe('a CSV file', () => {
@@ -38,7 +38,7 @@ describe('a CSV file', () => {
   it('keeps ages from being dates, and ids from being formulas', () => {
     const table = new CsvTable(['a', 'b', 'c'], { region: 'US', currency: 'USD', timeZone: 'UTC' });
     table.add([['6-12', '3/4 seats', { id: '=1+1' }]]);
-    expect(table.toText()).toContain("\r\n\t6-12,\t3/4 seats,'=1+1\r\n");
+    expect(table.toBytes().toString()).toContain("\r\n\t6-12,\t3/4 seats,'=1+1\r\n");
   });
 
   it.each(['007', 'Mar 4', '4. März', 'Sept 2027', '1e+5', '50%', '$5', 'USD 5', '(5)', '1:30', '7 pm', '.5', ' 12', 'TRUE'])(
@@ -48,7 +48,7 @@ describe('a CSV file', () => {
 
   it('knows the months of the region', () => {
     const table = new CsvTable(['4 août'], { region: 'FR', currency: 'EUR', timeZone: 'UTC' });
-    expect(table.toText()).toContain('\t4 août');
+    expect(table.toBytes().toString()).toContain('\t4 août');
   });
 
   it('has no formula within a text that looks like a date', () => {
@@ -62,7 +62,7 @@ describe('a CSV file', () => {
   it('is one for a German spreadsheet: separator, decimal mark, local time, and ids that stay text', () => {
     const table = new CsvTable(['a', 'b', 'c', 'd'], { region: 'DE', currency: 'EUR', timeZone: 'Europe/Berlin' });
     table.add([[{ id: '12.10' }, { at: Date.UTC(2026, 10, 28, 18, 50, 3) }, { cents: 123_405 }, 'one; two']]);
-    expect(table.toText()).toBe('\uFEFFa;b;c;d\r\n\t12.10;2026-11-28 19:50:03;1234,05;"one; two"\r\n');
+    expect(table.toBytes().toString()).toBe('\uFEFFa;b;c;d\r\n\t12.10;2026-11-28 19:50:03;1234,05;"one; two"\r\n');
     expect(table.rowCount).toBe(1);
   });
 });

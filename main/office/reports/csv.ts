@@ -14,7 +14,8 @@ export type CsvCell =
  * spreadsheet would evaluate as a formula is escaped.
  */
 export class CsvTable {
-  private readonly parts: string[] = [BYTE_ORDER_MARK];
+  /** They are encoded as they come, because encoding ten seasons at once would pause the kiosk. */
+  private readonly parts = [Buffer.from(BYTE_ORDER_MARK)];
   /** The number of rows, not counting the header. */
   rowCount = -1;
 
@@ -27,12 +28,13 @@ export class CsvTable {
 
   add(rows: readonly (readonly CsvCell[])[]): this {
     this.rowCount += rows.length;
-    this.parts.push(rows.map((row) => `${row.map((cell) => this.quote(cell)).join(this.separator)}${LINE_END}`).join(''));
+    const lines = rows.map((row) => `${row.map((cell) => this.quote(cell)).join(this.separator)}${LINE_END}`);
+    this.parts.push(Buffer.from(lines.join('')));
     return this;
   }
 
-  toText(): string {
-    return this.parts.join('');
+  toBytes(): Buffer {
+    return Buffer.concat(this.parts);
   }
 
   private get separator(): string {
@@ -88,4 +90,11 @@ function escapeId(id: string): string {
  */
 function escapeFormula(text: string): string {
   return text.replace(/^(?=[\t\r\n])|(^|[;\t\r\n])(?=[=+\-@\uFF1D\uFF0B\uFF0D\uFF20])/g, "$1'");
+}
+
+export interface CsvFile {
+  readonly name: string;
+  readonly bytes: Buffer;
+  /** The number of rows, not counting the header. */
+  readonly rows: number;
 }

@@ -62,8 +62,9 @@ function toNet({ tickets, refundedTickets, freeTickets, cents, refundedCents, ca
   return [tickets - refundedTickets, freeTickets, cents - refundedCents, cash, card, check, invoice];
 }
 
-function parseCsv({ text }: { text: string }): Record<string, string>[] {
-  const [header, ...rows] = text
+function parseCsv({ bytes }: { bytes: Buffer }): Record<string, string>[] {
+  const [header, ...rows] = bytes
+    .toString()
     .slice(1, -2)
     .split('\r\n')
     .map((line) => line.split(/,(?=(?:[^"]*"[^"]*")*[^"]*$)/).map((cell) => cell.trim()));

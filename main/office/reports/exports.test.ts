@@ -16,7 +16,8 @@ type Source = Parameters<typeof buildExport>[3];
 async function exportTable(query: ExportQuery, source: Partial<Source>) {
   const table = await buildExport(query, CATALOGUES.en, VENUE_SETTINGS, source as Source, () => false);
   const [header, ...rows] = table
-    .toText()
+    .toBytes()
+    .toString()
     .trim()
     .split('\r\n')
     .map((line) => line.split(','));

@@ -412,10 +412,10 @@ describe('reports', () => {
     applyOne(shop, { op: 'cancel', at: 7_000, target: 'r3' });
     const reports = createReports(shop);
     expect(reports.lastCount(1)).toBe(11_800);
-    expect((await reports.exportCsv({ what: 'shifts' }, 'en')).text.split('\r\n')[1]).toBe(
+    expect((await reports.exportCsv({ what: 'shifts' }, 'en')).bytes.toString().split('\r\n')[1]).toBe(
       '1,1,1,1970-01-01 00:00:01,ann,1970-01-01 00:00:06,ann,ann,4,2,0,100.00,24.00,24.00,0.00,24.00,0.00,0.00,5.00,119.00,118.00,-1.00,,,,0.00,24.00,0.00,0.00,0.00,0,0.00,1,24.00,,,,,,,0.00,0.00,0.00,,0.00,0.00,0.00,0.00,0.00,0.00,0.00,0.00',
     );
-    expect((await reports.exportCsv({ what: 'sales', query: {} }, 'en')).text.split('\r\n')[1]).toBe(
+    expect((await reports.exportCsv({ what: 'sales', query: {} }, 'en')).bytes.toString().split('\r\n')[1]).toBe(
       `\t4-1,1970-01-01 00:00:03,1,ann,1,refunded,card,Event match,,Adult,12.00,\t3-4,0,0.00,0.00,0.00,2,24.00,,0.00,24.00,0.00,24.00,1,1970-01-01 00:00:04,ann,eve,"'=late, ""rain""",,,,,,match,r4,,,0.00,0.00,,0.00,0.00`,
     );
   });
@@ -423,7 +423,9 @@ describe('reports', () => {
   it('say who edited a payment', async () => {
     const shop = applySales([{ payment: 'card' }]);
     applyOne(shop, { op: 'payment', sale: '2.1', payment: { kind: 'cash' }, clerk: 'bob', approver: 'eve' });
-    expect((await createReports(shop).exportCsv({ what: 'sales', query: {} }, 'en')).text).toMatch(/,sold,cash,.*,card,bob,eve,/);
+    expect((await createReports(shop).exportCsv({ what: 'sales', query: {} }, 'en')).bytes.toString()).toMatch(
+      /,sold,cash,.*,card,bob,eve,/,
+    );
   });
 
   slowIt('contain all sales that match the search, however many pages these are', async () => {
@@ -436,10 +438,11 @@ describe('reports', () => {
     const shop = applySales(Array.from({ length: 250 }, (_, at) => ({ at })));
     const unreported = () => [{ ...shop.sale('2.1')!, requestId: 'offline', at: 999, unreported: true as const }];
     const reports = createReports(shop, { listUnreportedSales: unreported });
-    const { text, rows } = await reports.exportCsv({ what: 'sales', query: {} }, 'en');
+    const { bytes, rows } = await reports.exportCsv({ what: 'sales', query: {} }, 'en');
+    const text = bytes.toString();
     expect(rows).toBe(251);
     expect(text.split('\r\n')[1]).toContain('offline');
-    expect((await reports.exportCsv({ what: 'sales', query: { to: 999 } }, 'en')).text).not.toContain('offline');
+    expect((await reports.exportCsv({ what: 'sales', query: { to: 999 } }, 'en')).bytes.toString()).not.toContain('offline');
   });
 
   it('are CSV tables', async () => {
@@ -449,7 +452,7 @@ describe('reports', () => {
     const reports = createReports(shop, { venueSettings: () => settings });
     const sales = await reports.exportCsv({ what: 'sales', query: {} }, 'en');
     expect(sales).toMatchObject({ name: 'ucsb-sales-until-1970-01-01.csv', rows: 4 });
-    const lines = sales.text.split('\r\n');
+    const lines = sales.bytes.toString().split('\r\n');
     expect(lines[1]).toBe(
       '\t3-1,1970-01-01 00:00:00,1,ann,,refunded,card,Event gala,,Adult,12.00,\t3-4,0,0.00,0.00,0.00,2,24.00,,0.00,24.00,0.00,24.00,,1970-01-01 01:00:00,max,,,,,,,,gala,r3,,,0.00,0.00,,0.00,0.00',
     );
@@ -458,7 +461,8 @@ describe('reports', () => {
     );
     const report = await reports.exportCsv({ what: 'report', query: {} }, 'en');
     // The later columns, and the rows from the statement on, are for other tables, and for checks and invoices.
-    const [, ...rows] = report.text
+    const [, ...rows] = report.bytes
+      .toString()
       .split(',,statement,')[0]!
       .split('\r\n')
       .map((line) => line.split(','));
@@ -484,21 +488,24 @@ describe('reports', () => {
       ',,hour,,,,1970-01-01 01:00:00,-1,-3,0,-29.00,0.00,-29.00,0.00,29.00,3,0.00,0,,,,,,,,,,,0,1',
       '',
     ]);
-    expect(await reports.exportCsv({ what: 'report', query: { event: 'gala' } }, 'en')).toMatchObject({
-      name: 'ucsb-report-gala-until-1970-01-01.csv',
-      text: expect.stringContaining(',,total,Event gala,,,,1,2,0,24.00,'),
-    });
+    const gala = await reports.exportCsv({ what: 'report', query: { event: 'gala' } }, 'en');
+    expect(gala.name).toBe('ucsb-report-gala-until-1970-01-01.csv');
+    expect(gala.bytes.toString()).toContain(',,total,Event gala,,,,1,2,0,24.00,');
     expect(await reports.exportCsv({ what: 'shifts' }, 'en')).toMatchObject({ rows: 0 });
-    expect((await reports.exportCsv({ what: 'sales', query: {} }, 'de')).text).toMatch(/^\uFEFFVerkauf,Zeit,.*,Adult,12\.00,/s);
+    expect((await reports.exportCsv({ what: 'sales', query: {} }, 'de')).bytes.toString()).toMatch(/^\uFEFFVerkauf,Zeit,.*,Adult,12\.00,/s);
     settings.region = 'DE';
-    expect((await reports.exportCsv({ what: 'sales', query: {} }, 'en')).text).toMatch(/^\uFEFFsale;.*;Adult;12,00;/is);
-    const germanLines = (await reports.exportCsv({ what: 'sales', query: {} }, 'de')).text.split('\r\n');
+    expect((await reports.exportCsv({ what: 'sales', query: {} }, 'en')).bytes.toString()).toMatch(/^\uFEFFsale;.*;Adult;12,00;/is);
+    const germanLines = (await reports.exportCsv({ what: 'sales', query: {} }, 'de')).bytes.toString().split('\r\n');
     expect(germanLines[0]).toMatch(/^\uFEFFVerkauf;Zeit;Kiosk;.*;Grund;.*;manuell eingelassen;.*;Anfragekennung;Paket;Storno;.*Scheck/);
     expect(germanLines[1]).toContain(';erstattet;Karte;Event gala;;Adult;12,00;\t3-4;0;0,00;0,00;0,00;2;24,00;;');
     const germanReport = await reports.exportCsv({ what: 'report', query: { from: 0, to: 31 * 24 * HOUR_MS } }, 'de');
     expect(germanReport.name).toBe('ucsb-report-1970-01-01-1970-01-31.csv');
-    expect(germanReport.text).toContain(`\r\n1970-01-01;1970-01-31;Summe;;;;;1;3;0;29,00;0,00;29,00;0,00;29,00;3;58,00;6;;;;;;;;;;;2;1;`);
-    expect((await reports.exportCsv({ what: 'shifts' }, 'de')).text).toMatch(/^\uFEFFSchicht;Z-Bericht;Kiosk;.*;Differenz;.*\r\n$/);
+    expect(germanReport.bytes.toString()).toContain(
+      `\r\n1970-01-01;1970-01-31;Summe;;;;;1;3;0;29,00;0,00;29,00;0,00;29,00;3;58,00;6;;;;;;;;;;;2;1;`,
+    );
+    expect((await reports.exportCsv({ what: 'shifts' }, 'de')).bytes.toString()).toMatch(
+      /^\uFEFFSchicht;Z-Bericht;Kiosk;.*;Differenz;.*\r\n$/,
+    );
   });
 });
 
@@ -513,7 +520,7 @@ it('finds a replaced ticket by its old and its new code, says which one it is, a
     [1, 1],
     [0, undefined],
   ]);
-  const [header, row] = (await createReports(shop).exportCsv({ what: 'sales', query: {} }, 'en')).text.split('\r\n');
+  const [header, row] = (await createReports(shop).exportCsv({ what: 'sales', query: {} }, 'en')).bytes.toString().split('\r\n');
   expect(row!.split(',')[header!.split(',').indexOf('replaced numbers')]).toContain('1');
 });
 

@@ -1,7 +1,7 @@
 import type { PeriodMovements } from '../../../shared/api/drawers';
 import type { LoggedCommand } from '../../../shared/api/log';
 import type { LossPlan, LossQuery } from '../../../shared/api/loss';
-import type { CsvFile, ExportQuery, MembershipChange, PdfSubject, ReportQuery, SearchPage, SearchQuery } from '../../../shared/api/reports';
+import type { ExportQuery, MembershipChange, PdfSubject, ReportQuery, SearchPage, SearchQuery } from '../../../shared/api/reports';
 import type { KioskView } from '../../../shared/api/service';
 import type { KioskId, Slot } from '../../../shared/ballot';
 import { HOUR_MS, SYSTEM_CLERK } from '../../../shared/constants';
@@ -23,6 +23,7 @@ import { runTask } from '../../lib/tasks';
 import type { MembershipEntry } from '../../paxos';
 import { type AttendanceDeps, AttendanceTotals } from './attendanceTotals';
 import { CashMovements } from './cashMovements';
+import type { CsvFile } from './csv';
 import { Drawers, isInPeriod } from './drawers';
 import { buildExport } from './exports';
 import { Recoveries } from './recoveries';
@@ -105,7 +106,7 @@ export class Reports {
     const venueSettings = this.deps.venueSettings();
     const lacksGate = (day: Attendance) => view !== undefined && listMissingGates(view, [day], this.deps.now()).length > 0;
     const table = await buildExport(query, CATALOGUES[language], venueSettings, this, lacksGate);
-    return { name: `${this.nameExport(query)}.csv`, text: table.toText(), rows: table.rowCount };
+    return { name: `${this.nameExport(query)}.csv`, bytes: table.toBytes(), rows: table.rowCount };
   }
 
   /** Lays out a report for its workbook, in a language. `view` says what its figures may lack. */

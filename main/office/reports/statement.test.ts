@@ -189,7 +189,7 @@ it('marks only a shift that was open across a recovery', async () => {
   }
   expect((await site.read()).shifts.map(({ spansRecovery }) => spansRecovery)).toEqual([false, true, false]);
   for (const query of [{ what: 'shifts' }, { what: 'report', query: {} }] as const)
-    expect((await site.reports.exportCsv(query, 'en')).text.match(/across a recovery/g)).toHaveLength(1);
+    expect((await site.reports.exportCsv(query, 'en')).bytes.toString().match(/across a recovery/g)).toHaveLength(1);
 });
 
 slowIt("reads about as few rows for today's statement after many days as after two", async () => {

@@ -16,7 +16,7 @@ function openSite(kind: 'cash' | 'card') {
       return result;
     },
     async sumColumns(...columns: string[]) {
-      const { text } = await reports.exportCsv({ what: 'sales', query: {} }, 'en');
+      const text = (await reports.exportCsv({ what: 'sales', query: {} }, 'en')).bytes.toString();
       const [header, ...rows] = text
         .trim()
         .split(/\r?\n/)

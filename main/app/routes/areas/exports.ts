@@ -21,7 +21,7 @@ export function createExportRoutes({ kiosk, exportFolder, writeWorkbook, queue, 
   /** The newest export. Only the clerk who made it may open it. */
   let lastExport: { readonly file: string; readonly clerk: string } | null = null;
   /** Saves an export, and returns its path. Nobody can get at the folder of a locked kiosk, so it saves only to a USB stick. */
-  const saveExport = (drivePath: string | null, name: string, contents: string | Uint8Array) =>
+  const saveExport = (drivePath: string | null, name: string, contents: Uint8Array) =>
     runTask('file', async () => {
       const clerk = getClerkId(session);
       const drive = drivePath === null ? undefined : (await kiosk.backups.listDrives()).find(({ path }) => path === drivePath);
@@ -36,8 +36,8 @@ export function createExportRoutes({ kiosk, exportFolder, writeWorkbook, queue, 
 
   return {
     exportCsv: route(['reports'], z.strictObject({ query: exportSchema, drive: exportDriveSchema }), async ({ query, drive }) => {
-      const { name, text, rows } = await reports.exportCsv(query, getPrintDeps().language, service.view());
-      return { file: await saveExport(drive, name, text), rows };
+      const { name, bytes, rows } = await reports.exportCsv(query, getPrintDeps().language, service.view());
+      return { file: await saveExport(drive, name, bytes), rows };
     }),
     /** Saves a report as a workbook, and returns the file's path. */
     exportWorkbook: route(['reports'], z.strictObject({ query: reportQuerySchema, drive: exportDriveSchema }), async ({ query, drive }) => {

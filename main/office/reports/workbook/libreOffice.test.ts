@@ -69,7 +69,7 @@ for (const { language, locale, languageId, shown, ...format } of SITES)
     // With "detect special numbers", which converts the most.
     const filter = `--infilter=CSV:${getCsvSeparator(format.region).charCodeAt(0)},34,76,1,,${languageId},false,true`;
     const [head, ...rows] = (
-      await open('table.csv', (await reports.exportCsv({ what: 'report', query: {} }, language)).text, locale, filter)
+      await open('table.csv', (await reports.exportCsv({ what: 'report', query: {} }, language)).bytes.toString(), locale, filter)
     )[0]!;
     const { csv, tables } = CATALOGUES[language];
     const read = (table: string, column: string) =>

@@ -155,7 +155,9 @@ it.each(SEEDS)('Games and Journal agree with what the clerks did, and each sheet
     // A name that is cut short, or translated, could be that of another sheet, which would then swallow its rows.
     expect(Object.keys(await readWorkbook(await writeWorkbook(reports, query, 'de'))).length).toBe(Object.keys(sheets).length);
 
-    const csv = Papa.parse<{ table: string }>((await reports.exportCsv({ what: 'report', query }, 'en')).text, { header: true }).data;
+    const csv = Papa.parse<{ table: string }>((await reports.exportCsv({ what: 'report', query }, 'en')).bytes.toString(), {
+      header: true,
+    }).data;
     for (const [sheet, table] of Object.entries(CSV_TABLES)) {
       const rows = sheets[sheet]?.slice(1).filter(([name]) => name !== 'Total') ?? [];
       expect(rows.length, sheet).toBe(csv.filter((row) => row.table === table).length);

@@ -49,7 +49,7 @@ it('reports and their exports mark a cancelled event, and have the same amount l
   for (const query of [{}, { from: 1e12 }, { event: 'gala' }])
     expect((await reports.report(query)).refundsDue).toMatchObject([{ event: 'gala', tickets: 2, cents: 1_700 }]);
   expect((await reports.report({ event: 'match' })).refundsDue).toEqual([]);
-  const { text } = await reports.exportCsv({ what: 'report', query: {} }, 'en');
+  const text = (await reports.exportCsv({ what: 'report', query: {} }, 'en')).bytes.toString();
   expect(text).toMatch(/,left to refund,Event gala,.*,event cancelled,17\.00/);
   expect(text.match(/,event,Event \w+(?=,.*,event cancelled,)/g)).toEqual([',event,Event gala']);
 });
