@@ -6,8 +6,10 @@ import type { EngineDeps } from '../effects';
 /** Says what is wrong with each member that is dead or half broken, including this kiosk. */
 export function listFaults({ config, replica, statuses, now }: EngineDeps): readonly Fault[] {
   const { peers } = replica;
-  // What a slow peer reports may be out of date.
-  const witnesses = peers.reachableNeighbours().filter(({ roundTrip }) => !roundTrip.isSlow(now()));
+  // What a peer reports may be out of date if its link or its processor is slow.
+  const witnesses = peers
+    .reachableNeighbours()
+    .filter(({ roundTrip, status }) => !roundTrip.isSlow(now()) && !(status && findReportedFault(status, false) === 'processor'));
   const findKind = (kiosk: KioskId): Fault['kind'] | null => {
     // This kiosk may be behind through no fault of its own. If so, the link that holds it up is named instead.
     if (kiosk === config.self.node) return findReportedFault({ ...replica.fitness, behind: false }, false);
