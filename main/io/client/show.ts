@@ -45,8 +45,9 @@ export async function startShow(execute: Execute, request: ShowRequest): Promise
       // The kiosk reads the next page while the caller prints this one. If a paused terminal blocks that, the request times out here.
       const next = fetchFrom(nextSlot);
       yield current;
-      page = await next;
-      if (!page.ok) page = await fetchFrom(nextSlot);
+      const early = await next;
+      const fetched = early.ok ? early : await fetchFrom(nextSlot);
+      page = fetched.ok ? fetched : early;
     }
     yield page;
   }
