@@ -38,7 +38,7 @@ const electronChecksums: Plugin = {
     this.emitFile({
       type: 'asset',
       fileName: 'electron-checksums.json',
-      source: readFileSync(entry('node_modules/electron/checksums.json')),
+      source: readFileSync(new URL(import.meta.resolve('electron/checksums.json'))),
     });
   },
 };
