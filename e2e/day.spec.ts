@@ -472,8 +472,8 @@ test(
       const describe = (kiosk: number, sale: string, event: string, number: number, isCopy: boolean) =>
         `kiosk ${kiosk}: ${sale} ${event}/${number}${isCopy ? ' copy' : ''}`;
       const paper: string[] = [];
-      for (const { sale, eventName, number, copy, kiosk, clerk } of await readPrintedTickets(await cups.printedPages())) {
-        expect([kiosk, clerk]).toEqual([2, CLERKS[2].name]);
+      for (const { sale, eventName, number, copy, kiosk } of await readPrintedTickets(await cups.printedPages())) {
+        expect(kiosk).toBe(2);
         paper.push(describe(2, sale, [MATCH, CONCERT, CUP].find(({ name }) => name === eventName)!.id, number, copy > 0));
       }
       for (const kiosk of [1, 3] as const)

@@ -16,8 +16,6 @@ export interface PrintedTicket {
   readonly number: number;
   readonly sale: string;
   readonly kiosk: number;
-  /** The clerk's name, or '' for the operator. */
-  readonly clerk: string;
   /** 0 for the original, n for COPY n. */
   readonly copy: number;
 }
@@ -40,7 +38,7 @@ export async function readPrintedTickets(files: readonly string[]): Promise<read
 function readPage(file: string, text: string): PrintedTicket {
   const [, copy = '0', eventName = ''] =
     /ADMIT ONE\n(?:REPLACEMENT(?: \d+)?(?: ·)?\s)?(?:COPY (\d+)\n)?(.+?)\n(?:Any day|\w{3}, \w{3} \d)/s.exec(text) ?? [];
-  const [, number, sale, kiosk, clerk = ''] = /^TICKET NO\.\n(\d+)\nSALE\s(\S+)\nKiosk (\d+)(?: · (.+))?$/m.exec(text) ?? [];
+  const [, number, sale, kiosk] = /^TICKET NO\.\n(\d+)\nSALE\s(\S+)\nKiosk (\d+)$/m.exec(text) ?? [];
   if (eventName === '' || sale === undefined) throw new Error(`no ticket is printed in ${file}:\n${text}`);
   return {
     file,
@@ -48,7 +46,6 @@ function readPage(file: string, text: string): PrintedTicket {
     number: Number(number),
     sale: parseId(sale),
     kiosk: Number(kiosk),
-    clerk,
     copy: Number(copy),
   };
 }
