@@ -710,7 +710,8 @@ test('under its unit, a kiosk returns after any quit that nobody has asked for, 
   const reason = whyNoUserSystemd();
   test.skip(reason !== null, reason ?? '');
   const systemd = await UserSystemd.start(path.join(machine.home, 'run'));
-  const display = await startDisplay();
+  // Other tests take the lowest free number. If one took this display's, the kiosk would return on it.
+  const display = await startDisplay({ number: 1_000 + (process.pid % 9_000) });
   const read = (name: string) => systemd.readProperty(SYSTEMD_UNIT, name);
   const readLog = () => readFile(path.join(machine.quorumHome, 'e2e/kiosk-1/logs/kiosk.log'), 'utf8').catch(() => '');
   const waitForStart = async (count: number) => {

@@ -47,12 +47,14 @@ export async function whyNoDisplay({ DISPLAY, WAYLAND_DISPLAY, XDG_RUNTIME_DIR =
  * @param {object} [options]
  * @param {boolean} [options.endsWithLastWindow] exit with the last window, so that the server is not left behind if this process is killed
  * @param {string} [options.size] in pixels, for example `1280x800`
+ * @param {number} [options.number] the display's number; by default the lowest that is free
  * @param {readonly string[]} [options.wrapper] a command prefix for starting the server, for example to run it as another user
  */
-export async function startDisplay({ endsWithLastWindow = false, size = '1920x1080', wrapper = [] } = {}) {
+export async function startDisplay({ endsWithLastWindow = false, size = '1920x1080', number, wrapper = [] } = {}) {
   const [program = '', ...args] = [...wrapper, 'Xvfb', '-displayfd', '3', '-screen', '0', `${size}x24`, '-nolisten', 'tcp'];
   // By default the server resets when its last client leaves, and may then refuse the next one.
   args.push(endsWithLastWindow ? '-terminate' : '-noreset');
+  if (number !== undefined) args.push(`:${number}`);
   const server = spawn(program, args, { stdio: ['ignore', 'ignore', 'ignore', 'pipe'], detached: true });
   const pipe = /** @type {import('node:stream').Readable} */ (server.stdio[3]);
   const timer = setTimeout(() => server.kill('SIGKILL'), START_TIMEOUT_MS);
