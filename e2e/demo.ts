@@ -1,3 +1,4 @@
+import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
@@ -126,7 +127,17 @@ export class Demo extends Cluster {
       const name = `${String(this.picturesTaken).padStart(2, '0')}-step-${this.step}-kiosk-${id}.png`;
       // A new button looks disabled for a moment.
       await this.page(id).locator('[aria-disabled=true]').first().waitFor({ state: 'detached' });
-      await this.page(id).screenshot({ path: path.join(this.pictureFolder, name) });
+      // Playwright's screenshot ignores the zoom of a small window, and would have a blank margin.
+      const picture = await this.kiosk(id).app.evaluate(async ({ BrowserWindow }) =>
+        (
+          await BrowserWindow.getAllWindows()
+            .find((window) => window.isVisible())!
+            .capturePage()
+        )
+          .toPNG()
+          .toString('base64'),
+      );
+      await writeFile(path.join(this.pictureFolder, name), picture, 'base64');
     }
     await this.pause(READING_PAUSE_MS);
   }
