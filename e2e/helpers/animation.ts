@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import type { Page } from '@playwright/test';
-import { PNG } from 'pngjs';
+import { PNG, type PNGWithMetadata } from 'pngjs';
 
 type Palette = number[][];
 /** The part of gifenc that is used here. The package has no types. */
@@ -45,7 +45,7 @@ export class Animation {
   /** Draws the frames in the given page, and writes them as a GIF that loops. */
   async save(file: string, page: Page): Promise<void> {
     if (!this.isRecording) return;
-    const frames: { image: PNG; seconds: number }[] = [];
+    const frames: { image: PNGWithMetadata; seconds: number }[] = [];
     for (const { seconds, ...frame } of this.frames)
       frames.push({ image: PNG.sync.read(Buffer.from(await page.evaluate(drawDesktop, frame), 'base64')), seconds });
     const palette = quantize(new Uint8Array(Buffer.concat(frames.map(({ image }) => image.data))), UNCHANGED);

@@ -440,7 +440,7 @@ export function drawPiece({ rows }: Pick<Piece, 'rows'>): Buffer {
   for (const [y, row] of rows.entries()) {
     for (let x = 0; x < row.length * 8; x++) if (row[x >> 3]! & (0x80 >> (x & 7))) data[y * width + margin + x] = 0;
   }
-  return PNG.sync.write({ width, height, data } as PNG, { colorType: 0, inputColorType: 0, inputHasAlpha: false, filterType: 0 });
+  return PNG.sync.write({ width, height, data }, { colorType: 0, inputColorType: 0, inputHasAlpha: false, filterType: 0 });
 }
 
 /** Returns the texts of the QR codes on a piece. Needs `zbarimg`. */
