@@ -15,14 +15,13 @@ import type { GuestList } from '../../../../shared/domain/lists';
 import { type MessageFields, messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import { checkListPlan, listEventIds, listUsedNumbers } from '../../../core/tickets';
 import { sha256 } from '../../../lib/hash';
+import { mapAll } from '../../../lib/visitAll';
 import { type Attempt, final, tryAgain } from '../../outbox/attempt';
 import type { HandlerDeps, SendOptions } from '../handler';
 import { type Earlier, findEarlier } from '../repeats';
 import { toAttempt } from '../submitter';
 import { checkErasing, checkListEvents, toAnswerAction } from './listEvents';
 
-/** How many codes are hashed before the kiosk attends to other work. That takes a few milliseconds. */
-const CODES_PER_YIELD = 1_000;
 /** An import must be confirmed if it removes more than this share of a list's codes. */
 const LARGE_REMOVAL_SHARE = 0.1;
 /** A file that has none of a list's codes is another game's, unless the list is so short that all of them may have been cancelled. */
@@ -261,8 +260,6 @@ async function findListed({ id }: GuestList, codes: readonly string[], deps: Han
 }
 
 /** Applies a function to each normalized code, without holding up the kiosk's thread. */
-async function mapCodes<T>(codes: readonly string[], transform: (code: string) => T): Promise<T[]> {
-  const results: T[] = [];
-  for (const code of codes) if (results.push(transform(normalizeCode(code))) % CODES_PER_YIELD === 0) await setImmediate();
-  return results;
+function mapCodes<T>(codes: readonly string[], transform: (code: string) => T): Promise<T[]> {
+  return mapAll(codes, (code) => transform(normalizeCode(code)));
 }
