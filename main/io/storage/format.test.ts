@@ -4,7 +4,7 @@ import { DATA_FORMAT } from '../../../shared/constants';
 import { tempPath } from '../../../shared/testing/folder';
 import { bootstrapSite, event } from '../../core/tickets/fixtures';
 import { openSource } from '../../office/operator/source';
-import { MARKER_FILE } from './format';
+import { MARKER_FILE, readOwner } from './format';
 import { readLedger } from './ledgerFile';
 import { encodeLines, scan } from './line';
 import { CONDEMNED_FILE } from './setAside';
@@ -67,4 +67,16 @@ it('data that name no format count as older', async () => {
   await writeFolder(undefined, [MARKER_FILE, LEDGER]);
   await rm(file(JOURNAL));
   for (const read of [open, () => readLedger(file(LEDGER))]) await expect(read()).rejects.toThrow('older version');
+});
+
+it('a flipped bit in the marker file or in the header of the journal does not change whose folder it is', async () => {
+  await writeFolder(DATA_FORMAT, []);
+  for (const name of [MARKER_FILE, JOURNAL]) {
+    const bytes = await readFile(file(name));
+    for (let offset = 0; offset < bytes.indexOf('\n'); offset += 1) {
+      await writeFile(file(name), bytes.with(offset, bytes[offset]! ^ 1));
+      expect(await readOwner(file()), `byte ${offset} of ${name}`).toEqual({ kiosk: 1, uid: 'uid00000' });
+    }
+    await writeFile(file(name), bytes);
+  }
 });

@@ -53,15 +53,14 @@ export async function requireKnownCommands(folder: string): Promise<void> {
 }
 
 /**
- * Returns the site and kiosk that own a data folder, or null if the path is not a data folder. The journal stands in for a damaged marker
- * file, so that data that were set aside for that reason can be restored.
+ * Returns the site and kiosk that own a data folder, or null if the path is not a data folder. The journal's header decides, because it has
+ * a checksum. Without an intact one, the marker file does.
  */
 export async function readOwner(data: string): Promise<Readonly<z.infer<typeof ownerSchema>> | null> {
-  const owner = ownerSchema.safeParse(tryParseJson(await readHead(path.join(data, MARKER_FILE)))).data;
-  if (owner !== undefined) return owner;
   const segment = (await readdir(data).catch(() => [])).find((name) => SEGMENT_NAME.test(name));
   const [line = ''] = segment === undefined ? [] : (await readHead(path.join(data, segment))).split('\n', 1);
-  return z.object({ h: ownerSchema }).safeParse(tryParseJson(decodeLine(line) ?? '')).data?.h ?? null;
+  const header = z.object({ h: ownerSchema }).safeParse(tryParseJson(decodeLine(line) ?? '')).data?.h;
+  return header ?? ownerSchema.safeParse(tryParseJson(await readHead(path.join(data, MARKER_FILE)))).data ?? null;
 }
 
 /** Returns the start of a file, or '' if it can't be read. On a drive, the file may be huge, or a pipe that never ends. */
