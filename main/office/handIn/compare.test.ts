@@ -72,6 +72,18 @@ it('asks about all that it will enter, names clerks and PINs, and lets the manag
   expect([site.shop.events().map(({ open }) => open), site.shop.clerks.get('ann')!.active]).toEqual([[true, false], false]);
 });
 
+it('enters a new manager before it disables the last one, whose permissions have changed too', async () => {
+  const site = openOffice();
+  const other = site.fork();
+  const changeMia = (fields: object) => other.execute({ op: 'clerk', action: { kind: 'change', target: 'mia', ...fields } });
+  other.execute({ op: 'clerk', action: { kind: 'add', target: 'zoe', name: 'Zoe', permissions: ['clerks'], pin: PIN } });
+  changeMia({ permissions: ['clerks'] });
+  changeMia({ active: false });
+  site.apply(recovery([]));
+  await site.enter(await other.handIn());
+  expect([...site.shop.clerks.values()]).toEqual([...other.shop.clerks.values()]);
+});
+
 it('keeps what the site has changed, and still proposes to call off and to disable', async () => {
   const { site, other } = fork();
   for (const category of ['adult', 'child']) setPrice(other, category, 900);

@@ -38,10 +38,12 @@ export class Merges {
   ) {
     const managers = facts.flatMap((fact) => (fact.kind === 'permissions' && fact.value.includes('clerks') ? fact.clerk : []));
     const enabled = facts.flatMap((fact) => (fact.kind === 'disabled' && fact.value === null ? fact.clerk : []));
+    const disabled = facts.flatMap((fact) => (fact.kind === 'disabled' && fact.value !== null ? fact.clerk : []));
+    // The site must keep a manager at every moment, so those who may become one are entered before those who may cease to be one.
+    const first = new Set([...managers, ...enabled].filter((clerk) => !disabled.includes(clerk)));
     const add = (step: Step, fact: Entry) => (this.steps.get(step) ?? this.steps.set(step, []).get(step)!).push(fact);
     for (const fact of facts) {
-      // The site must keep a manager at every moment.
-      add('clerk' in fact && [...managers, ...enabled].includes(fact.clerk) ? 'manager' : this.findStep(fact), fact);
+      add('clerk' in fact && first.has(fact.clerk) ? 'manager' : this.findStep(fact), fact);
       if (fact.kind === 'event') add('event', { kind: 'sales', event: fact.event, value: 'closed' });
       // The sales may raise it, if they have numbers that a lower capacity has left out.
       if (fact.kind === 'capacity' && this.findStep(fact) === 'event') add('capacity', fact);
