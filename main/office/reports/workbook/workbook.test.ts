@@ -74,7 +74,7 @@ it.each([
   ['de', 'Einlagen und Entnahmen anderer…'],
 ] as const)('whatever was typed is text, in %s', async (language, sheet) => {
   const bytes = await writeWorkbook(createOfficeReports(AMERICAN), {}, language);
-  const reasons = (await readWorkbook(bytes))[sheet]!.slice(1, -1).map(([reason]) => String(reason).replace('_x005F_', '_'));
+  const reasons = (await readWorkbook(bytes))[sheet]!.slice(1, -1).map(([reason]) => reason);
   expect(reasons).toEqual(TYPED_TEXTS);
   const xml = Object.values(unzipSync(bytes)).map((file) => strFromU8(file));
   expect(xml.join()).not.toMatch(/<f>|\0|>_x0041_/);

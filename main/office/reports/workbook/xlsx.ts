@@ -48,15 +48,6 @@ function toCell(cell: SheetCell, style: Pick<CellObject, 'fontWeight' | 'align'>
   if (cell === null || cell === '') return null;
   if (typeof cell === 'object') return { value: cell[0], format: cell[1], ...style };
   // With the format for text, a cell such as 007 also stays text when somebody edits it.
-  if (typeof cell === 'string' && /^\P{L}|^\p{L}+\W*\d/u.test(cell)) return { value: protect(cell), format: '@', ...style };
-  const value = typeof cell === 'string' ? protect(cell) : cell;
-  return style === null ? value : { value, ...style };
-}
-
-/**
- * In an xlsx file, `_x0041_` stands for "A", so its underscore needs the same escape. The library looks texts up in a plain object, where
- * "constructor" would find a function and spoil the file. A null character gives such a text another key, and is not written.
- */
-function protect(text: string): string {
-  return text in Object.prototype ? `${text}\0` : text.replace(/_(?=x[\da-f]{4}_)/gi, '_x005F_');
+  if (typeof cell === 'string' && /^\P{L}|^\p{L}+\W*\d/u.test(cell)) return { value: cell, format: '@', ...style };
+  return style === null ? cell : { value: cell, ...style };
 }
