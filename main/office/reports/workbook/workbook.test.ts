@@ -158,9 +158,11 @@ it.each(SEEDS)('Games and Journal agree with what the clerks did, and each sheet
     const csv = Papa.parse<{ table: string }>((await reports.exportCsv({ what: 'report', query }, 'en')).bytes.toString(), {
       header: true,
     }).data;
+    // Only the CSV file lists the prices of an event that has had no guests.
+    const onlyInCsv = sum(attendance, ({ admitted, kinds }) => (admitted === 0 ? kinds.length : 0));
     for (const [sheet, table] of Object.entries(CSV_TABLES)) {
       const rows = sheets[sheet]?.slice(1).filter(([name]) => name !== 'Total') ?? [];
-      expect(rows.length, sheet).toBe(csv.filter((row) => row.table === table).length);
+      expect(rows.length + (sheet === 'By price or list' ? onlyInCsv : 0), sheet).toBe(csv.filter((row) => row.table === table).length);
     }
   }
 });
