@@ -1,5 +1,6 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import { DAY_MS } from '../shared/constants';
 import { buildWorkbook } from '../shared/testing/workbook';
 import { expect, SEASON_ARGS, test } from './harness/cluster';
 import { runInKioskThread } from './harness/kioskThread';
@@ -57,6 +58,8 @@ test('a manager imports a guest list, imports it again, and erases it when remin
   await writeFile(path.join(downloads, 'roster.csv'), [rosterHeader, ...roster, ['Total']].join('\n'));
   await writeFile(path.join(downloads, 'ruined.csv'), 'Barcode #\n7.52327E+20\n');
   const { id: event, capacity } = (await call(page, 'view')).events[0]!;
+  // While a game's doors are open, a list whose guests have come in can't be erased.
+  await executeOk(page, { op: 'event', action: { kind: 'change', event, starts: new Date(Date.now() + DAY_MS).toISOString() } });
   const countLeft = async () => (await call(page, 'view')).events[0]!.remaining;
   await executeOk(page, {
     op: 'list',
