@@ -41,13 +41,13 @@ for (const language of moreAtNight(['en'], ['de']))
     expect((await call(page, 'sale', sale))!.pickedUp).toMatchObject({ by: 'check-in' });
 
     await tapButtons(page, gate.byNumber, gate.names.button);
-    await tapButtons(keyboard(page), ...'elm');
+    await tapButtons(keyboard(page, language), ...'elm');
     await expect(row).toContainText(gate.group.left(20));
     await expect(row.getByRole('button', { name: gate.group.all(20) })).toBeInViewport({ ratio: 1 });
     await page.screenshot({ path: test.info().outputPath('group-by-name.png') });
     await tapButtons(row, gate.group.all(20));
     await expect(page.getByTestId('gate-events')).toContainText(gate.inside('30'));
-    await expect(keyboard(page)).toBeHidden();
+    await expect(keyboard(page, language)).toBeHidden();
     await tapButtons(page, new RegExp(`^${gate.group.undo(20)}`));
     await tapButtons(page.getByRole('dialog'), gate.group.undo(20));
     await expect(verdict).toContainText(gate.group.done.undo(20));

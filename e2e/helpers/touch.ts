@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CDPSession, Locator, Page } from '@playwright/test';
+import { CATALOGUES } from '../../shared/i18n';
 import { expect } from '../harness/cluster';
 
 const sessions = new WeakMap<Page, Promise<CDPSession>>();
@@ -91,8 +92,8 @@ export async function tapButtons(within: Page | Locator, ...names: readonly (str
   for (const name of names) await tap(within.getByRole('button', { name, exact: true }).last());
 }
 
-export function keyboard(page: Page): Locator {
-  return page.getByRole('region', { name: 'On-screen keyboard' });
+export function keyboard(page: Page, language: keyof typeof CATALOGUES = 'en'): Locator {
+  return page.getByRole('region', { name: CATALOGUES[language].keyboard.title });
 }
 
 /** Taps a field, appends `text` with the on-screen keyboard, and hides the keyboard. In a number field, `text` replaces the old value. */
