@@ -24,7 +24,8 @@ async function fork({ voters, outvoted }: Fork): Promise<LiveSite> {
   await site.killKiosks([LIAR, ...second], 'SIGTERM');
   const forget = await startLying(site.dataFolder(LIAR));
   await site.start(LIAR);
-  await expect.poll(() => site.changeMembership(1, 'leader', 1)).toMatchObject({ ok: true });
+  // A leader offers its place once for each request, and kiosk 1 can take it only when its link to the liar is back.
+  await expect.poll(() => site.ask(1, { op: 'change', change: 'leader', kiosk: 1, timeoutMs: 2_000 })).toMatchObject({ ok: true });
   for (let sale = 0; sale < SALES[outvoted].first; sale += 1) await site.sellWithRetry(1);
   for (const kiosk of first) await site.waitUntilArchived(kiosk);
   await waitForEvidence(site);
