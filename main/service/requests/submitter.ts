@@ -17,7 +17,7 @@ const STARTUP_POLL_MS = 100;
 type SubmitterDeps = Pick<StatusDeps, 'self' | 'engine' | 'driver' | 'feed'>;
 type Applied = Extract<Outcome, { kind: 'applied' }>;
 
-/** Work that must be in the log before this kiosk sells. */
+/** Work that must be in the log before this kiosk makes a sale, or imports one. */
 export interface SaleBarrier {
   readonly isOpen: boolean;
   /** Tries to do the work. It resolves in time, whether or not that has opened the barrier. */
@@ -89,7 +89,8 @@ export class Submitter {
 
   /** Hands a command to the engine. Resolves with its result, or with an attempt that says why there is none. */
   async send(command: Command, timeoutMs = DEFAULT_REQUEST_TIMEOUT_MS, isRepeat = false): Promise<Applied | Attempt<Refusal>> {
-    const isBarred = command.op === 'buy' && this.barrier?.isOpen === false && !(await this.passBarrier(this.barrier, command, timeoutMs));
+    const isSale = command.op === 'buy' || command.op === 'import';
+    const isBarred = isSale && this.barrier?.isOpen === false && !(await this.passBarrier(this.barrier, command, timeoutMs));
     const outcome: Outcome = isBarred ? { kind: 'no_majority' } : await this.deps.driver.request(command, timeoutMs, isRepeat);
     return outcome.kind === 'applied' ? outcome : this.explain(outcome, command, findLoggedDefinition(command.op).refusalPhrase);
   }

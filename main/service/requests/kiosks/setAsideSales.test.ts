@@ -1,6 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import type { Command } from '../../../../shared/commands';
 import { COMMANDS_VERSION } from '../../../../shared/constants';
+import { localized } from '../../../../shared/i18n/messages';
 import type { Outcome } from '../../../core/engine';
 import { fakeLookUps } from '../../../core/engine/testing/lookUps';
 import { ShopState } from '../../../core/tickets';
@@ -33,7 +34,7 @@ function start(shop: ShopState, setAside: ShopState, incarnation = 'new') {
   const deps = { self: { id: 1 }, engine, driver, incidents, feed, log: () => {} } as unknown as StatusDeps;
   const barrier = new SetAsideSales({ ...deps, getSubmitter: () => submitter }, () => toHandIn('uid', setAside));
   const submitter: Submitter = new Submitter(deps, barrier);
-  return { network, driver, sell: () => submitter.submit(buy(`sale${shop.applied}`, '1 match')) };
+  return { network, driver, submitter, sell: () => submitter.submit(buy(`sale${shop.applied}`, '1 match')) };
 }
 
 it('withholds what only the outvoted log has sold before the first sale, and enters none of it', async () => {
@@ -46,6 +47,13 @@ it('withholds what only the outvoted log has sold before the first sale, and ent
   expect(await sell()).toMatchObject({ tickets: [14] });
   expect(shop.events()).toMatchObject([{ sold: 8, heldBack: 6 }]);
   expect(listReserveAlarms(shop, [])).toEqual([]);
+});
+
+it('withholds before a sale is imported, because only a sale that arrives later ends the doubt about its numbers', async () => {
+  const { submitter, driver } = start(createLog('a', []), createLog('b', [2]));
+  driver.request.mockResolvedValue({ kind: 'refused', reason: 'bad_request', why: localized('stopped') });
+  await submitter.send({ op: 'import', requestId: 'import' } as Command);
+  expect(driver.request.mock.calls.map(([{ op }]) => op)).toEqual(['withhold', 'import']);
 });
 
 it('a log that has sold everything takes a tenth, also after restarts, and a warning asks a manager about the rest', async () => {

@@ -24,6 +24,7 @@ interface Deps extends Pick<StatusDeps, 'self' | 'engine' | 'log'> {
 /**
  * Withholds the numbers that were sold in the logs that this kiosk has set aside, before it sells. Nobody has looked at those logs, so their
  * sales are not entered, and the log bounds how many numbers go off sale. Every start compares them with the log until they are imported.
+ * An import waits for this too, because numbers that are withheld after their sale has arrived would stay so.
  */
 export class SetAsideSales implements SaleBarrier {
   /** The command version of the log for which all is done. An older one can't withhold, so the work follows when the update is finished. */
