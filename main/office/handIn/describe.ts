@@ -18,6 +18,8 @@ const LEDGER_TEXTS = {
   no_shift: 'sales that were entered earlier without their shift, so its Z report will be over by their cash',
 };
 
+const ORPHAN_TEXTS = { admit: 'scan', void: 'refund', payment: 'payment edit' };
+
 const formatTime = (at: number) => `${toDate(at).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 const formatStamp = ({ kiosk, clerk, at }: Pick<ReserveSale, 'kiosk' | 'clerk' | 'at'>) => `kiosk ${kiosk}, ${clerk}, ${formatTime(at)}`;
 const nameSale = (sale: ReserveSale) => `sale ${formatId(sale.sale)} (${formatStamp(sale)})`;
@@ -59,6 +61,10 @@ function describe(shop: ShopState, difference: Difference): string | string[] {
       const { action, event, number } = difference.scan;
       const who = number === null ? `a guest of ${event}` : `ticket ${event} ${number}`;
       return `${UNCERTAIN_PREFIX}${action === 'out' ? 'exit' : 'undone entry'} of ${who} (${formatStamp(difference.scan)})`;
+    }
+    case 'uncertain_orphan': {
+      const { orphan } = difference;
+      return `${UNCERTAIN_PREFIX}${ORPHAN_TEXTS[orphan.op]} of sale ${formatId(orphan.sale)}, which these data lack (${formatStamp(orphan)})`;
     }
     case 'uncertain_reserve': {
       const { id, event, kiosk, numbers } = difference.reserve;

@@ -4,7 +4,7 @@ import type { Fact, Movement } from '../../../shared/domain/facts';
 import type { SaleHistory } from '../../../shared/domain/handIn';
 import type { ReserveSale, TicketNumbers } from '../../../shared/domain/reserves';
 import { findVisit, type Sale, type ShopState } from '../../core/tickets';
-import type { HandedInLog, HandedInReserve, OtherScan } from './handIn';
+import type { HandedInLog, HandedInReserve, Orphan, OtherScan } from './handIn';
 
 /** What becomes of a fact that the other log has, and the site has not. */
 export type Verdict =
@@ -62,6 +62,7 @@ export type Difference =
   | { readonly kind: 'ledger'; readonly file: string; readonly what: 'forged' | 'guests' | 'unprinted' | 'no_shift'; readonly n: number }
   | ({ readonly kind: 'uncertain_sale' } & UncertainSale)
   | { readonly kind: 'uncertain_scan'; readonly scan: OtherScan }
+  | { readonly kind: 'uncertain_orphan'; readonly orphan: Orphan }
   | { readonly kind: 'uncertain_reserve'; readonly reserve: HandedInReserve };
 
 export type FactDifference = Extract<Difference, { kind: 'fact' }>;

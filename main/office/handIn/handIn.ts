@@ -78,6 +78,14 @@ const otherScanSchema = admissionSchema.pick({ kiosk: true, clerk: true, at: tru
 });
 export type OtherScan = z.infer<typeof otherScanSchema>;
 
+/** A command about a sale that its kiosk knew, but had not yet written to its disk. */
+const orphanSchema = admissionSchema.pick({ kiosk: true, clerk: true, at: true }).extend({
+  requestId: requestIdSchema,
+  op: z.enum(['admit', 'void', 'payment']),
+  sale: saleIdSchema,
+});
+export type Orphan = z.infer<typeof orphanSchema>;
+
 const unreportedAdmissionSchema = admissionSchema.omit({ ticketIndex: true }).extend({ event: nameIdSchema, number: ticketNumberSchema });
 
 export const handedInLogSchema = z.strictObject({
@@ -103,6 +111,7 @@ export const handedInLogSchema = z.strictObject({
       facts: listOf(z.union([factSchema, movementSchema])),
       reserves: listOf(reserveSchema),
       scans: listOf(otherScanSchema),
+      orphans: listOf(orphanSchema),
     })
     .optional(),
   /** Two logs may use one number for different shifts. These fields tell them apart. */

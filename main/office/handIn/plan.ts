@@ -119,6 +119,8 @@ class Planner {
     notEntered.push(...offline.notEntered);
     for (const scan of log?.uncertain?.scans ?? [])
       if (shop.findStoredResult(scan.requestId) === null) notEntered.push({ kind: 'uncertain_scan', scan });
+    for (const orphan of log?.uncertain?.orphans ?? [])
+      if (shop.findStoredResult(orphan.requestId) === null) notEntered.push({ kind: 'uncertain_orphan', orphan });
     warnings.push(...offline.warnings);
     // The refunds of known sales go first, because the other log may have sold their numbers again. Thefts go last, because the log takes
     // no scans from a stolen kiosk.

@@ -49,6 +49,7 @@ import {
   type HandIn,
   handedInLedgerSchema,
   handedInLogSchema,
+  type Orphan,
   type OtherScan,
 } from './handIn';
 import { isUnreported } from './ledgers';
@@ -132,6 +133,7 @@ async function addUncertain(log: HandedInLog, state: ShopState, undecided: Unlog
   const { applied } = state;
   const shop = new ShopState(state.snapshot());
   const scans: OtherScan[] = [];
+  const orphans: Orphan[] = [];
   const trail = new Trail();
   let isWhole = true;
   try {
@@ -140,6 +142,7 @@ async function addUncertain(log: HandedInLog, state: ShopState, undecided: Unlog
       const results = shop.apply(slot, value);
       trail.add({ slot, value, results, hash: '' });
       scans.push(...listEffective({ value, results }).flatMap(([command]) => toOtherScan(command)));
+      orphans.push(...value.commands.flatMap((command, index) => (results[index]?.ok ? [] : toOrphan(command, state))));
     }
   } catch {
     isWhole = false;
@@ -173,6 +176,7 @@ async function addUncertain(log: HandedInLog, state: ShopState, undecided: Unlog
       shape.reserves,
     ),
     scans: await keepPossible(scans, shape.scans),
+    orphans: await keepPossible(orphans, shape.orphans),
   };
   if (Object.values(uncertain).some(({ length }) => length > 0)) log.uncertain = uncertain;
   return isWhole && uncertain.sales.length === sales.length;
@@ -183,6 +187,13 @@ function toOtherScan(command: Command): OtherScan[] {
   if (command.op !== 'admit' || command.action === 'in') return [];
   const { requestId, action, list, event, kiosk, clerk, at } = command;
   return toScans(command).map(({ number }) => ({ requestId, action, event, number: list === undefined ? number : null, kiosk, clerk, at }));
+}
+
+/** A scan, a refund or a payment edit fails in a state that lacks its sale, although it may have succeeded in the site's log. */
+function toOrphan(command: Command, { sales }: ShopState): Orphan[] {
+  if (command.op !== 'admit' && command.op !== 'void' && command.op !== 'payment') return [];
+  const { requestId, op, sale, kiosk, clerk, at } = command;
+  return sale === undefined || sales.findAll(sale).length > 0 ? [] : [{ requestId, op, sale, kiosk, clerk, at }];
 }
 
 /** A log has what it was given, also beyond the bounds. That must not keep the rest from being handed in. */

@@ -38,9 +38,10 @@ export async function findUncertain(uid: string, shop: ShopState, unlogged: Unlo
   const plan = await planHandIn(handIn, { engine: { shop }, files: { site: { uid } } });
   // A scan that was sent, and then served offline, has happened for certain.
   const certain = new Set(unlogged.scans.flatMap(({ command }) => [command.requestId, command.offline]));
-  const differences = plan.notEntered.filter((one) =>
-    one.kind === 'uncertain_scan' ? !certain.has(one.scan.requestId) : one.kind === 'unknown_admission',
-  );
+  const differences = plan.notEntered.filter((one) => {
+    if (one.kind === 'uncertain_scan') return !certain.has(one.scan.requestId);
+    return one.kind === 'uncertain_orphan' ? !certain.has(one.orphan.requestId) : one.kind === 'unknown_admission';
+  });
   const { facts = [], reserves = [] } = log.uncertain ?? {};
   const names = [await indexFacts(facts.filter((fact) => fact.kind !== 'movement')), await indexFacts(listFacts(shop))];
   const lines = [
