@@ -50,11 +50,11 @@ export const PROTOCOL_VERSION = 16;
 export const DATA_FORMAT = 18;
 
 /** The newest command version that this program supports. The site may be using an older one; the log records which. */
-export const COMMANDS_VERSION = 4;
+export const COMMANDS_VERSION = 5;
 /** The oldest release that may run beside this one. Links, the updater and `doctor` ask for at least this. */
-export const OLDEST_RELEASE = '0.9.0';
+export const OLDEST_RELEASE = '0.10.0';
 /** The first release that has each command version, from 1 on. */
-export const FIRST_RELEASES: readonly string[] = ['0.4.0', '0.5.0', '0.8.0', '0.10.0'];
+export const FIRST_RELEASES: readonly string[] = ['0.4.0', '0.5.0', '0.8.0', '0.10.0', '0.11.0'];
 /** The first command version that has `recount`. */
 export const RECOUNT_VERSION = 3;
 

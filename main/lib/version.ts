@@ -1,2 +1,2 @@
 /** The app's version. A test checks that it matches package.json. */
-export const APP_VERSION = '0.10.0';
+export const APP_VERSION = '0.11.0';

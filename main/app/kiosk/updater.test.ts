@@ -178,8 +178,8 @@ it('a turn is overdue once the time has been set back to long before it', () => 
 });
 
 it.each([
-  ['restarts with the previous release until the update is finished', '0.9.0', 3, { restarts: [1], oldPackage: undefined }],
-  ['does not restart with it afterwards, and reports it', '0.9.0', 4, { restarts: [], oldPackage: '0.9.0' }],
+  ['restarts with the previous release until the update is finished', '0.10.0', 4, { restarts: [1], oldPackage: undefined }],
+  ['does not restart with it afterwards, and reports it', '0.10.0', 5, { restarts: [], oldPackage: '0.10.0' }],
   ['does not restart with an older one, although that knows the commands', '0.8.0', 3, { restarts: [], oldPackage: '0.8.0' }],
   ['does not even if the log has the first command version', '0.4.0', 1, { restarts: [], oldPackage: '0.4.0' }],
 ])('a kiosk %s', async (_, release, version, expected) => {

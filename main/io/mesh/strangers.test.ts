@@ -120,10 +120,10 @@ describe('strangers', () => {
 
   it.each([
     ['0.4.0', false],
-    ['0.8.12', false],
+    ['0.9.12', false],
     ['', false],
     [OLDEST_RELEASE, true],
-    ['0.10.0', true],
+    ['0.11.0', true],
     ['1.0.0', true],
   ])('a hello with the version "%s" is admitted: %s', (version, ok) => {
     expect(admit({ hello: makeHello(2) }, makeHello(1, { version }), { ok: true, kiosk: 1 })).toMatchObject({ ok });
