@@ -187,7 +187,7 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', NIGHTLY, 
       await expect(page.getByText('A recovery holds back 7 tickets')).toBeVisible();
       await tapButtons(page, 'Put back on sale');
       await enterManagerPin(page, PIN);
-      await tapInFlow(page, 'None of the rest were sold');
+      await tick(page, 'None were sold');
       await tick(page, 'can never sell again');
       await tapInFlow(page, 'Put back on sale');
       await finishFlow(page, 'Back on sale: 7. Kept off sale: 0.');
@@ -229,7 +229,7 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', NIGHTLY, 
       await expect(card(4)).toContainText('Kiosk 5 replaces it');
       await openFlow(page, 4, 'Replace', PIN);
       await expect(dialog).toContainText(/has joined as kiosk 5.*may still be selling from its reserve/);
-      await confirmRetirement(page, { isOff: true, unseen: { Match: 0 } });
+      await confirmRetirement(page, { isOff: true, isUnsold: true });
       await expect(page.getByText('Kiosk 4 holds')).toBeHidden();
       await expect(card(4)).toContainText('Retired');
       await expect(card(4)).toBeHidden();
@@ -272,7 +272,7 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', NIGHTLY, 
       await expect(button(assistant, 'Back to the kiosk')).toBeVisible();
       await auditScreen(assistant, 'start-over-choices');
       await tapButtons(assistant, /^Start over with a code/);
-      await startOverWith(assistant, await invite(page, PIN, 'Sometimes off'), () => auditScreen(assistant, 'start-over-code'));
+      await startOverWith(assistant, await invite(page, PIN, false), () => auditScreen(assistant, 'start-over-code'));
       await expect(dialog).toContainText('It was kiosk 3. It had nothing to hand in.');
       await finishFlow(page, 'Kiosk 7 (North) sells, and may be switched off at any time');
       await expect(card(7)).toHaveAttribute('data-membership', 'learner');
@@ -309,7 +309,7 @@ test('a manager accepts what a kiosk hands in, and writes off the rest of its re
   await expect(dialog).toContainText('What it has handed in is entered');
   await auditScreen(page, 'handed-in');
   await tapInFlow(page, 'Put back on sale');
-  await expect(dialog).toContainText(/of 3 in doubt.*The sales were handed in.*an old copy/);
+  await expect(dialog).toContainText(/: 3 in doubt.*The sales were handed in.*an old copy/);
   expect((await call(page, 'view')).events).toMatchObject([{ sold: 2 }]);
 });
 
@@ -395,7 +395,7 @@ test('another log in sight stops the sales, and its kiosks can start over althou
 
     const { page: assistant } = await newcomers.open(2, false);
     await tapButtons(assistant, /^Start over with a code/);
-    await startOverWith(assistant, await invite(page, PIN, 'Sometimes off'));
+    await startOverWith(assistant, await invite(page, PIN, false));
     await expect(flowDialog(page)).toContainText('It was kiosk 2.');
     await tapInFlow(page, 'Close');
     await expect(page.getByTestId('kiosk-3')).toContainText('Left behind');
@@ -451,7 +451,7 @@ test(
       expect(await third.restarted).toBe(true);
       const { page: assistant } = await newcomers.open(3, false);
       await tapButtons(assistant, /^Start over with a code/);
-      await startOverWith(assistant, await invite(page, PIN, 'Sometimes off'));
+      await startOverWith(assistant, await invite(page, PIN, false));
       await expect(flowDialog(page)).toContainText(/These refunded seats stay off sale.*1 × match.*raise the total/);
       await auditScreen(page, 'accept-refund');
       await tapInFlow(page, 'Accept');
@@ -459,7 +459,7 @@ test(
 
       await expect(page.getByTestId('reserve_handed_in')).toContainText('Kiosk 3 has handed in its sales');
       await openFlowFromNotice(page, 'Put back on sale', PIN);
-      await expect(flowDialog(page).getByLabel('match:')).toHaveValue('0');
+      await expect(flowDialog(page).getByLabel('None were sold')).toBeChecked();
       await auditScreen(page, 'write-off-handed-in');
       await tick(page, 'can never sell again');
       await tapInFlow(page, 'Put back on sale');

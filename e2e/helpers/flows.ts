@@ -11,7 +11,7 @@ import { tap, tapButtons, typeByTouch } from './touch';
 
 type Pin = string | null;
 
-/** For each event's name, the last ticket number that was sold. */
+/** For each event's name, how many tickets may have been sold unseen. */
 type TicketNumbers = Readonly<Record<string, number>>;
 
 export function flowDialog(page: Page): Locator {
@@ -101,19 +101,19 @@ export async function addKiosk(page: Page, pin: Pin, join: (invitation: Invitati
 }
 
 /** Opens the "Add kiosk" dialog and returns its invitation. The dialog stays open. */
-export async function invite(page: Page, pin: Pin, answer: 'Always on' | 'Sometimes off' = 'Always on'): Promise<Invitation> {
+export async function invite(page: Page, pin: Pin, votes = true): Promise<Invitation> {
   await goToScreen(page, 'Kiosks', tap);
   await tapButtons(page, 'Add kiosk');
   await enterManagerPin(page, pin);
-  await tapInFlow(page, new RegExp(`^${answer}`));
+  await tapInFlow(page, votes ? /^(Always on|With a vote)/ : /^(Sometimes off|Without a vote)/);
   return readInvitation(page);
 }
 
 interface RetireOptions {
   /** True if the kiosk to retire is not running. */
   readonly isOff?: boolean;
-  /** If given, the retired kiosk's reserve is written off, with these as the counts of the tickets that it may have sold. */
-  readonly unseen?: TicketNumbers;
+  /** If true, the retired kiosk's reserve, which has one event, is put back on sale. */
+  readonly isUnsold?: boolean;
 }
 
 export async function retireKiosk(page: Page, kiosk: number, pin: Pin, options: RetireOptions = {}): Promise<void> {
@@ -122,16 +122,16 @@ export async function retireKiosk(page: Page, kiosk: number, pin: Pin, options: 
 }
 
 /** Completes the open "Retire" dialog, which is also the second half of the "Replace" flow. */
-export async function confirmRetirement(page: Page, { isOff = false, unseen }: RetireOptions): Promise<void> {
+export async function confirmRetirement(page: Page, { isOff = false, isUnsold = false }: RetireOptions): Promise<void> {
   if (isOff) await tick(page, 'We have the machine');
   await tapInFlow(page, 'Retire');
-  await (unseen === undefined ? finishFlow(page, 'is retired') : confirmWriteOff(page, unseen));
+  await (isUnsold ? confirmWriteOff(page) : finishFlow(page, 'is retired'));
 }
 
 /** Writes off the reserve of a kiosk that the open dialog has retired. */
-async function confirmWriteOff(page: Page, unseen: TicketNumbers): Promise<void> {
+async function confirmWriteOff(page: Page): Promise<void> {
   await tapInFlow(page, 'Put back on sale');
-  await enterNumbers(page, unseen);
+  await tick(page, 'None were sold');
   await tick(page, 'can never sell again');
   await tapInFlow(page, 'Put back on sale');
   await finishFlow(page, 'Back on sale');

@@ -74,7 +74,7 @@ async function admit(venue: Venue, kiosk: Kiosk, requestId: string, sale: Sale):
   } else if (!response.ok && response.reason === 'timeout') venue.receipts.push(receipt);
 }
 
-async function refund(venue: Venue, kiosk: Kiosk, requestId: string, sale: Sale): Promise<void> {
+export async function refund(venue: Venue, kiosk: Kiosk, requestId: string, sale: Sale): Promise<void> {
   const response = await venue.ask(kiosk, { op: 'void', sale: sale.id, id: requestId });
   const receipt = { kind: 'refund', requestId, sale, marks: null } as const;
   venue.note(`  ${requestId} of ${sale.id} at ${kiosk}: ${response.ok ? 'refunded' : response.message}`);

@@ -7,7 +7,7 @@ import { openSource } from '../../main/office/operator/source';
 import type { ShowResponse } from '../../shared/api/responses';
 import { splitId } from '../../shared/domain/ids';
 import type { Sale } from './receipts';
-import { demand, EVENT, KEEP, type Kiosk, type Log, MACHINES } from './venue';
+import { demand, EVENT, type Kiosk, type Log } from './venue';
 
 /** Returns the state of a kiosk's log, once its folder has that up to `slot`. A walk's kiosks have no window to ask. */
 export function readShop({ data }: Kiosk, slot = 0): Promise<ShopState> {
@@ -19,18 +19,17 @@ export function readShop({ data }: Kiosk, slot = 0): Promise<ShopState> {
 }
 
 /**
- * Takes the proposed answer. Without one, the cash tells how many tickets the site lacks, but not their numbers.
+ * Takes the proposed answer. Without one, the manager judges by the cash, which shows nothing of a sale that was refunded again.
  * @param reserve the one whose button the manager taps
- * @param missing the sales that customers have made, and the log lacks
+ * @param missing the sales that customers have made and not had refunded, and that the log lacks
  * @returns the answer, the requests that the dialog sends for it, and the numbers that must stay off sale
  */
 export function answerQuestion(shop: ShopState, state: ShowResponse['state'], reserve: string, log: Log, missing: readonly Sale[]) {
   const facts = { reserves: state.reserves ?? [], heldBack: state.heldBack ?? [] };
-  const isProposed = planLoss(shop, facts, { reserve, isCorrection: false, unseen: [] }).events.every(({ isHandedIn }) => isHandedIn);
-  const count = missing.flatMap(({ tickets }) => tickets).length;
-  // The manager rounds up, because a lost log may have had more voters than the margin allows for.
-  const n = isProposed || count === 0 ? 0 : count + KEEP * MACHINES.length;
-  const { requests, hasRecovery, events } = planLoss(shop, facts, { reserve, isCorrection: false, unseen: [{ event: EVENT, n }] });
+  const isProposed = planLoss(shop, facts, { reserve, isCorrection: false, noneSold: [] }).events.every(({ isHandedIn }) => isHandedIn);
+  const answer = isProposed || missing.length === 0 ? 'none' : 'some';
+  const noneSold = answer === 'none' ? [EVENT] : [];
+  const { requests, hasRecovery, events } = planLoss(shop, facts, { reserve, isCorrection: false, noneSold });
 
   const isAnswered = (id: string | undefined) => requests.some((request) => request.reserve === id);
   // Nothing is promised about a log that has branched off elsewhere, or about a number for which a recovery's estimate was too low.
@@ -41,5 +40,5 @@ export function answerQuestion(shop: ShopState, state: ShowResponse['state'], re
     return generation >= 0 && isAnswered(holder) && splitId(holder!).tag === shop.logTags.all[generation]!.tag;
   };
   const promised = missing.flatMap((sale) => sale.tickets.flatMap(({ number }) => (isPromised(sale, number) ? number : [])));
-  return { n, isProposed, requests, promised, freed: events[0]?.freed ?? 0 };
+  return { answer, isProposed, requests, promised, freed: events[0]?.freed ?? 0 };
 }

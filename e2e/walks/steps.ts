@@ -1,11 +1,13 @@
 /** All that a manager and fate can do to a site. */
 import type { Random } from '../../main/simulator/random';
 import type { StatusResponse } from '../../shared/commands/status';
-import { serveCustomers } from './customers';
-import { demand, type Kiosk, MACHINES, type Venue, waitFor } from './venue';
+import { refund, sellEverywhere, serveCustomers } from './customers';
+import { demand, EVENT, KEEP, type Kiosk, MACHINES, type Venue, waitFor } from './venue';
 
 /** How long a manager waits for something that need not happen. The walk then goes on without it. */
 const IMPATIENCE_MS = 5_000;
+/** So many rounds of sales take more numbers than a recovery's margin has. */
+const BUSY_ROUNDS = 16;
 
 /** What a step can choose from. */
 interface Scene {
@@ -157,6 +159,37 @@ export async function stealMajority(venue: Venue, random: Random): Promise<void>
   await venue.recover(survivor, 30);
   await demand(`${survivor} leads`, async () => hasLeader(await venue.status(survivor)));
   await venue.startOver(other, survivor, true);
+}
+
+/**
+ * Two of three voters work on alone, and are then lost with their disks. They refund sales, and perhaps borrow far more than the survivor
+ * knows of, so the numbers that they sell last lie beyond any count that the cash can show. The survivor recovers.
+ */
+export async function loseBusyLog(venue: Venue, random: Random, lendsMore: boolean): Promise<void> {
+  venue.note('== lose a log that refunds and lends');
+  const survivor = random.pick(venue.running);
+  await venue.switchOff(survivor, 'SIGTERM');
+  const lost = venue.running;
+  const awaitAll = (what: string, holds: (status: StatusResponse) => boolean) =>
+    demand(what, async () => [...(await venue.survey()).values()].every(holds));
+  await awaitAll('the two sell', ({ notSelling }) => notSelling === null);
+  const refunded = [];
+  for (let round = 1; round <= BUSY_ROUNDS; round += 1) refunded.push(...(await sellEverywhere(venue, random, `refunded-${round}`)));
+  if (lendsMore) {
+    await venue.command(lost[0]!, { op: 'event', action: { kind: 'change', event: EVENT, keep: 5 * KEEP } });
+    await awaitAll('the reserves have grown', ({ reserve }) => (reserve?.left[0]?.n ?? 0) > KEEP);
+  }
+  // The first sales take up the numbers that the reserves have returned.
+  for (const round of lendsMore ? [1, 2, 3, 4, 5, 6] : [1]) await sellEverywhere(venue, random, `kept-${round}`);
+  for (const sale of refunded) await refund(venue, random.pick(lost), `undo-${sale.requestId}`, sale);
+  for (const kiosk of lost) {
+    await venue.giveUp(kiosk);
+    kiosk.end = 'destroyed';
+  }
+  await venue.switchOn(survivor);
+  await demand(`${survivor} offers to recover`, async () => (await venue.status(survivor)).remedy === 'recover');
+  await venue.recover(survivor, 200);
+  await demand(`${survivor} leads`, async () => hasLeader(await venue.status(survivor)));
 }
 
 /** Takes one of the steps that are possible now, and gives the kiosks time to find each other. */

@@ -58,8 +58,8 @@ export class Kiosk {
   process: TestProcess | null = null;
   /** Set once a manager has tried to retire it, or has reported it as stolen. Not every kiosk need have heard of that. */
   revoked: 'retired' | 'stolen' | null = null;
-  /** `gone` means that its machine will never run it again, though its data folder may be left. A thief leaves none. */
-  end: 'gone' | 'with_thief' | 'handed_in' | null = null;
+  /** `gone` means that its machine will never run it again, though its data folder may be left. Theft and destruction leave none. */
+  end: 'gone' | 'with_thief' | 'destroyed' | 'handed_in' | null = null;
 
   constructor(
     readonly id: number,

@@ -11,7 +11,7 @@ import { FORK_PATTERN } from '../harness/lyingDisk';
 import { serveCustomers } from './customers';
 import { forkLog } from './fork';
 import { Manager } from './manager';
-import { openSite, stealMajority, takeStep } from './steps';
+import { loseBusyLog, openSite, stealMajority, takeStep } from './steps';
 import { MACHINES, Venue } from './venue';
 import { Verdict } from './verdict';
 
@@ -23,10 +23,18 @@ const WALK_TIMEOUT_MS = 600_000;
 const FIRST_THEFT_SEED = 31;
 /** From this seed on, a disk lies first: among three voters and five, with the liar on and off. Each next four take two more steps. */
 const FIRST_FORK_SEED = 100;
+/** From this seed on, a log is lost first that has refunded sales, and with an odd seed lent more. Each next two take two more steps. */
+const FIRST_LOSS_SEED = 200;
 /** `.ci/run` takes one walk. Together, 2, 13 and 14 take most kinds of steps, and sell numbers twice. */
 const SEEDS =
   process.env.SEED?.split(',').map(Number) ??
-  byDepth({ quick: [], all: [13], nightly: [...listSeeds(1, 33), ...listSeeds(FIRST_FORK_SEED, 8)] });
+  byDepth({ quick: [], all: [13], nightly: [...listSeeds(1, 33), ...listSeeds(FIRST_FORK_SEED, 8), ...listSeeds(FIRST_LOSS_SEED, 4)] });
+
+function countSteps(seed: number): number {
+  if (seed >= FIRST_LOSS_SEED) return (2 * Math.floor((seed - FIRST_LOSS_SEED) / 2)) % STEP_COUNT;
+  if (seed >= FIRST_FORK_SEED) return (2 * Math.floor((seed - FIRST_FORK_SEED) / 4)) % STEP_COUNT;
+  return seed >= FIRST_THEFT_SEED ? (seed - FIRST_THEFT_SEED) % STEP_COUNT : STEP_COUNT;
+}
 
 slowDescribe('after a random walk, the remedies lead to one site that honours its tickets', () => {
   it.for(SEEDS)('seed %i', { timeout: WALK_TIMEOUT_MS }, async (seed, context) => {
@@ -37,15 +45,16 @@ slowDescribe('after a random walk, the remedies lead to one site that honours it
     const seeds = new Random(seed);
     const newRandom = () => new Random(seeds.int(0, 2 ** 32));
 
-    const hasFork = seed >= FIRST_FORK_SEED;
-    const hasTheft = seed >= FIRST_THEFT_SEED && !hasFork;
-    const laterSteps = hasFork ? 2 * Math.floor((seed - FIRST_FORK_SEED) / 4) : seed - FIRST_THEFT_SEED;
-    const stepCount = hasFork || hasTheft ? laterSteps % STEP_COUNT : STEP_COUNT;
+    const hasLoss = seed >= FIRST_LOSS_SEED;
+    const hasFork = seed >= FIRST_FORK_SEED && !hasLoss;
+    const hasTheft = seed >= FIRST_THEFT_SEED && seed < FIRST_FORK_SEED;
+    const stepCount = countSteps(seed);
     await openSite(venue, hasTheft || (hasFork && seed % 2 === 1) ? 5 : 3);
     await serveCustomers(venue, newRandom(), 0);
     await venue.backUp(venue.running[0]!);
     if (hasTheft) await stealMajority(venue, newRandom());
     if (hasFork) await forkLog(venue, newRandom(), seed % 4 < 2);
+    if (hasLoss) await loseBusyLog(venue, newRandom(), seed % 2 === 1);
     for (let round = 1; round <= stepCount; round += 1) {
       await takeStep(venue, newRandom());
       await serveCustomers(venue, newRandom(), round);

@@ -260,12 +260,14 @@ it('one answer puts back on sale all that a loss has left, and says truly how ma
     loss: LOSS,
     execute: () => (kiosk.calls('execute').length < 2 ? result : { ...result, counts: { freed: 115, heldBack: 70 } }),
   });
-  expect([numbers(), textOf()]).toEqual([['', '', '0'], expect.stringContaining('Seen at a gate, and so sold: 2')]);
-  await fill(/Match: tickets/, '4');
+  const chosen = () => findAll('input[type=radio]:checked').map((field) => field.parentElement!.textContent);
+  expect([chosen(), textOf()]).toEqual([['None were sold'], expect.stringContaining('A gate has admitted 2 of them, so all stay')]);
+  expect(textOf()).not.toContain('To go back on sale');
+  await tap('Some may be: keep all 5 off sale');
   await tap(messages.flows.writeOff.noneOfTheRest);
-  expect([numbers(), textOf()]).toEqual([['4', '0', '0'], expect.stringContaining('To go back on sale: 115. To stay off sale: 80.')]);
-  expect(textOf()).toContain('More stay off sale than you have entered');
-  expect(kiosk.calls('loss').at(-1)).toMatchObject({ isCorrection: false, unseen: [{ event: 'match', n: 4 }, { n: 0 }, { n: 0 }] });
+  expect(chosen()).toEqual(['None were sold', 'Some may be: keep all 5 off sale']);
+  expect(textOf()).toMatch(/To go back on sale: 115. To stay off sale: 80.*raise the event’s total/);
+  expect(kiosk.calls('loss').at(-1)).toMatchObject({ isCorrection: false, noneSold: ['gala'] });
   await save();
   expect(sent()).toEqual([]);
   await tap(/never sell again.*Kiosk 2, Kiosk 3, those/);

@@ -151,7 +151,9 @@ export function SelectField<V extends string>({ value, options, onChange, ...fie
   );
 }
 
-export function SegmentedControl<V extends string>({ label, value, options, onChange }: ChoiceProps<V>) {
+/** Without a `value`, no segment is chosen. */
+export function SegmentedControl<V extends string>(props: Omit<ChoiceProps<V>, 'value'> & { readonly value: V | undefined }) {
+  const { label, value, options, onChange } = props;
   const name = useId();
   return (
     <fieldset className="segmented cluster">

@@ -1,16 +1,17 @@
 import { z } from 'zod';
 import type { KioskId } from '../ballot';
-import { unseenSchema } from '../commands/recover';
 import type { WriteOffRequest } from '../commands/writeOff';
+import { MAX_EVENTS } from '../constants';
 import { reserveIdSchema } from '../domain/ids';
+import { nameIdSchema } from '../domain/site';
 
 export const lossQuerySchema = z.strictObject({
   /** The reserve from whose row or message the manager has come. */
   reserve: reserveIdSchema,
   /** Whether the question is about what an earlier answer has kept off sale, instead of all that still awaits an answer. */
   isCorrection: z.boolean(),
-  /** How many tickets may have been sold that the log lacks. Nothing is freed of an event that is not listed. */
-  unseen: unseenSchema,
+  /** The events of which no ticket was sold that the log lacks. Nothing is freed of any other event. */
+  noneSold: z.array(nameIdSchema).max(MAX_EVENTS),
 });
 export type LossQuery = z.infer<typeof lossQuerySchema>;
 
@@ -19,7 +20,7 @@ export interface EventLoss {
   readonly event: string;
   /** How many tickets are off sale, because they may have been sold. */
   readonly inDoubt: number;
-  /** How many of those a gate has admitted. */
+  /** How many of those a gate has admitted. If it has admitted any, nothing is freed, whatever the answer. */
   readonly admitted: number;
   /** Whether every kiosk that may have sold them has handed in its sales. */
   readonly isHandedIn: boolean;

@@ -58,7 +58,7 @@ const heldBackReserveSchema = z.strictObject({
       reach: rangeSchema,
       /**
        * The free numbers that the recovery took, and how many of them were its margin for unknown reserves. A log has it from command
-       * version 4 on. Without it, a count of unseen sales above 0 keeps all numbers.
+       * version 4 on. It decides nothing, and is stored so that such a log gives the same snapshot in every release.
        */
       origin: z.strictObject({ ranges: z.array(rangeSchema), margin: z.int().min(0) }).optional(),
     }),

@@ -1,4 +1,7 @@
-/** Turns a manager's count of the tickets that may have been sold unseen into the write-offs of all that a loss has left. */
+/**
+ * Turns a manager's answer, "none" or "some" for each event, into the write-offs of all that a loss has left. It takes no count, because a
+ * count says how many seats are taken, but not which numbers: the lost log may have refunded some, or lent some and sold beyond them.
+ */
 import type { EventLoss, LossPlan, LossQuery } from '../../../shared/api/loss';
 import type { WriteOffCommand } from '../../../shared/commands/writeOff';
 import type { HeldBackReserve, HeldBackView, Reserve, ReserveView } from '../../../shared/domain/reserves';
@@ -6,7 +9,7 @@ import { deriveUnreportedKey, listAdmittedUnreported } from './commands/admit';
 import type { State } from './commands/handler';
 import { writeOff } from './commands/reserve';
 import { Inventory, Pool } from './pool';
-import { countNumbers, intersectRanges, takeFirst } from './ranges';
+import { countNumbers } from './ranges';
 import { listEventNumbers, listReserveNumbers, Reserves } from './reserves';
 
 /** What the kiosk knows beyond the log: which reserves are lost, and who has handed in. */
@@ -25,7 +28,7 @@ export function planLoss(shop: State, facts: LossFacts, query: LossQuery): LossP
   const state = copyForTrial(shop);
   const loss = query.isCorrection ? findAnsweredLoss(state, query.reserve) : findOpenLoss(state, facts, query.reserve);
   const events = state.inventory.ids.map((event) => describeEvent(state, facts, loss, event)).filter(({ inDoubt }) => inDoubt > 0);
-  const findAnswer = (event: string) => query.unseen.find((entry) => entry.event === event)?.n ?? Number.POSITIVE_INFINITY;
+  const unsold = new Set(events.flatMap(({ event, admitted }) => (admitted === 0 && query.noneSold.includes(event) ? event : [])));
 
   const requests: LossPlan['requests'][number][] = [];
   const tryOut = (reserve: string, soldUpTo: { event: string; upTo: number }[]) => {
@@ -40,13 +43,13 @@ export function planLoss(shop: State, facts: LossFacts, query: LossQuery): LossP
     const items = listReserveNumbers(reserve);
     tryOut(
       reserve.id,
-      items.map(({ event, tickets }) => ({ event, upTo: tickets.slice(0, findAnswer(event)).at(-1) ?? 0 })),
+      items.map(({ event, tickets }) => ({ event, upTo: unsold.has(event) ? 0 : tickets.at(-1)! })),
     );
   }
   const recoveries = loss.heldBack.filter(({ id, items }) =>
     tryOut(
       id,
-      items.flatMap((item) => (item.ranges.length === 0 ? [] : { event: item.event, upTo: findLastKept(item, findAnswer(item.event)) })),
+      items.flatMap((item) => (item.ranges.length === 0 ? [] : { event: item.event, upTo: unsold.has(item.event) ? 0 : findLastInDoubt(item) })),
     ),
   );
 
@@ -109,14 +112,7 @@ function describeEvent(state: State, facts: LossFacts, { lent, heldBack }: Loss,
   };
 }
 
-/**
- * Returns the last number that the old log can have reached if it has sold `unseen` tickets that this one lacks, or 0 for none. Like the
- * recovery, it counts only the numbers that were free then, and adds the margin: the old log may have lent some, and sold beyond them.
- */
-function findLastKept({ downward, first, ranges, reach, origin }: HeldBackReserve['items'][number], unseen: number): number {
-  if (unseen === 0) return 0;
-  const toKeep = unseen + (origin?.margin ?? 0);
-  const kept = takeFirst(intersectRanges(ranges, origin?.ranges ?? []), toKeep, downward);
-  const [from, count] = countNumbers(kept) < toKeep ? reach : kept.at(-1)!;
+/** Returns the last number that the old log can have reached, in the order in which it sold. */
+function findLastInDoubt({ downward, first, reach: [from, count] }: HeldBackReserve['items'][number]): number {
   return downward ? Math.max(first, from) : from + count - 1;
 }

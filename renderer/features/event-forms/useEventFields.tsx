@@ -9,33 +9,28 @@ import { formatNumber } from '../../ui/format';
 export interface EventField {
   readonly event: string;
   readonly label: string;
-  readonly hint?: string;
-  /** Without it, the input starts empty. */
-  readonly initial?: number | undefined;
+  readonly initial: number;
 }
 
 /**
  * Provides one input per event (`fields`), for a count of tickets, and the values entered (`numbers`). `numbers` is null until all of them
- * are valid. `fillEmpty` enters one count into all that are empty.
+ * are valid.
  */
 export function useEventFields(events: readonly EventField[]) {
   const [texts, setTexts] = useState<ReadonlyMap<string, string>>(new Map());
-  const getText = ({ event, initial }: EventField) => texts.get(event) ?? String(initial ?? '');
+  const getText = ({ event, initial }: EventField) => texts.get(event) ?? String(initial);
   const numbers = events.map((field) => ({ event: field.event, n: Number.parseInt(getText(field), 10) }));
   const fields = events.map((field) => (
     <TextField
       key={field.event}
       label={field.label}
-      hint={field.hint}
       inputMode="numeric"
       value={getText(field)}
       error={Number(getText(field)) > MAX_CAPACITY ? messages.events.numberError(formatNumber(MAX_CAPACITY)) : null}
       onValue={(text) => setTexts(new Map(texts).set(field.event, text.replace(/\D/g, '')))}
     />
   ));
-  const fillEmpty = (n: number) =>
-    setTexts(new Map([...texts, ...events.filter((field) => getText(field) === '').map(({ event }) => [event, String(n)] as const)]));
-  return { fields, fillEmpty, numbers: numbers.every(({ n }) => n <= MAX_CAPACITY) ? numbers : null };
+  return { fields, numbers: numbers.every(({ n }) => n <= MAX_CAPACITY) ? numbers : null };
 }
 
 /** Returns the field that asks how many of an event's `remaining` tickets may have been sold unseen. It starts with the suggestion. */

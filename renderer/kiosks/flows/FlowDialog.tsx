@@ -43,6 +43,8 @@ export function useFlow(): FlowState {
 interface FlowDialogProps {
   /** The step's main button. Without it, the dialog can only be closed. */
   readonly action?: { readonly label: string; readonly run: () => void; readonly disabled?: boolean; readonly danger?: boolean } | null;
+  /** Names the step if its main button's label changes within it. */
+  readonly step?: string;
   /** A second answer to the step's question. It stands beside the main button, so that no long text can push it out of sight. */
   readonly otherAnswer?: ReactNode;
   /** If true, the closing button is labelled "Close" instead of "Cancel", because there is nothing left to cancel. */
@@ -57,13 +59,13 @@ interface FlowDialogProps {
 
 /** Shows one step of a guided flow as a dialog. */
 export function FlowDialog({ action = null, isDone = false, focusClose = false, error = null, ...props }: FlowDialogProps) {
-  const { otherAnswer, dialog, children } = props;
+  const { step = action?.label, otherAnswer, dialog, children } = props;
   const { title, onFlowChange, action: request } = useFlow();
   const { close, cancel } = messages.common;
   // The React key remounts the dialog for each step, so that `useTouchInput` ignores the second tap of a double tap.
   return (
     <>
-      <Dialog key={action?.label} title={title} className="flow" onClose={() => onFlowChange(null)}>
+      <Dialog key={step} title={title} className="flow" onClose={() => onFlowChange(null)}>
         <DialogForm onSubmit={() => !action?.disabled && action?.run()}>{children}</DialogForm>
         <ErrorLine error={error} />
         <DialogActions

@@ -3,31 +3,26 @@ import { type ReactNode, useState } from 'react';
 import { hasAccess } from '../../../shared/api/access';
 import type { EventLoss, LossPlan } from '../../../shared/api/loss';
 import { findName } from '../../../shared/api/orderText';
-import type { KioskView } from '../../../shared/api/service';
 import type { WriteOffResult } from '../../../shared/commands/writeOff';
 import { routeQuery, useQuery, useRoute } from '../../api/queries';
-import { type EventField, useEventFields } from '../../features/event-forms/useEventFields';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
-import { Checkbox } from '../../ui/fields';
+import { Checkbox, SegmentedControl, toOptions } from '../../ui/fields';
 import { formatNumber } from '../../ui/format';
 import { FlowDialog, Success, useFlow } from './FlowDialog';
 import { ImportButtons } from './ImportButtons';
 
-/** A count starts empty unless the sales are handed in, because "none" would put sold tickets on sale again. */
-function toWriteOffForm(losses: readonly EventLoss[], events: KioskView['events']): EventField[] {
-  const { writeOff } = messages.flows;
-  return losses.map(({ event, inDoubt, admitted, isHandedIn }) => ({
-    event,
-    label: writeOff.count(findName(events, event), formatNumber(inDoubt)),
-    hint: [isHandedIn && writeOff.handedIn, admitted > 0 && writeOff.admitted(formatNumber(admitted))].filter(Boolean).join(' '),
-    initial: isHandedIn ? 0 : undefined,
-  }));
+const ANSWERS = ['none', 'some'] as const;
+type Answer = (typeof ANSWERS)[number];
+
+/** "None" is proposed only once the sales are handed in, because it would otherwise put sold tickets on sale again. */
+function findAnswer({ event, admitted, isHandedIn }: EventLoss, given: ReadonlyMap<string, Answer>): Answer | undefined {
+  return admitted > 0 ? 'some' : (given.get(event) ?? (isHandedIn ? 'none' : undefined));
 }
 
 /**
- * Asks how many tickets may have been sold unseen, and puts the rest of all lost reserves and of what recoveries have held back on sale.
- * If a lost kiosk's data are on a drive, the manager can import them first.
+ * Asks for each event whether tickets may have been sold unseen. If none were, it puts that event's part of all lost reserves, and of what
+ * recoveries have held back, on sale. If a lost kiosk's data are on a drive, the manager can import them first.
  * @param id the reserve from which the manager has come
  */
 export function WriteOffFlow({ id }: { id: string }) {
@@ -39,11 +34,15 @@ export function WriteOffFlow({ id }: { id: string }) {
   const [imported, setImported] = useState<ReactNode>(null);
   const [running, setRunning] = useState<LossPlan | null>(null);
   const [outcome, setOutcome] = useState<string | null>(null);
-  const question = useRoute('loss', { reserve: id, isCorrection, unseen: [] });
+  const question = useRoute('loss', { reserve: id, isCorrection, noneSold: [] });
   const loss = running ?? question.data;
-  const { fields, numbers, fillEmpty } = useEventFields(toWriteOffForm(loss?.events ?? [], view.events));
+  const [given, setGiven] = useState<ReadonlyMap<string, Answer>>(new Map());
+  const listEvents = (chosen: Answer | undefined) =>
+    loss?.events.flatMap((row) => (findAnswer(row, given) === chosen ? row.event : [])) ?? [];
+  const give = (events: readonly string[], chosen: Answer) =>
+    setGiven(new Map([...given, ...events.map((event) => [event, chosen] as const)]));
   const answer = useQuery({
-    ...routeQuery('loss', { reserve: id, isCorrection, unseen: numbers ?? [] }),
+    ...routeQuery('loss', { reserve: id, isCorrection, noneSold: listEvents('none') }),
     placeholderData: keepPreviousData,
   });
   const importButtons = hasAccess(view.session, ['kiosks']) ? <ImportButtons onImported={setImported} /> : <p>{writeOff.signInToImport}</p>;
@@ -55,7 +54,8 @@ export function WriteOffFlow({ id }: { id: string }) {
       </FlowDialog>
     );
 
-  const plan = running ?? (numbers === null ? undefined : answer.data);
+  const unanswered = listEvents(undefined);
+  const plan = running ?? (unanswered.length > 0 ? undefined : answer.data);
   const run = async () => {
     setRunning(plan!);
     let freed = 0;
@@ -71,12 +71,12 @@ export function WriteOffFlow({ id }: { id: string }) {
   const promise = writeOff.neverSellsAgain(
     [...others.map(messages.common.kiosk), ...(loss.hasRecovery ? [writeOff.leftBehind] : [])].join(', '),
   );
-  const entered = numbers?.reduce((total, { n }) => total + n, 0) ?? 0;
   const needsPromise = others.length > 0 || loss.hasRecovery;
+  const freesNothing = plan !== undefined && sum(plan, 'freed') === 0;
   const disabled =
     plan === undefined || answer.isPlaceholderData || (needsPromise && confirmed !== promise) || running !== null || action.busy;
   return (
-    <FlowDialog action={{ label: writeOff.open, run, disabled, danger: true }} error={action.error ?? answer.error} dialog={action.dialog}>
+    <FlowDialog step="question" action={{ label: freesNothing ? writeOff.keep : writeOff.open, run, disabled, danger: !freesNothing }} error={action.error ?? answer.error} dialog={action.dialog}>
       {needsPromise && loss.events.some(({ isHandedIn }) => !isHandedIn) && <p className="quiet">{writeOff.enterFirst}</p>}
       {importButtons}
       {imported}
@@ -84,16 +84,37 @@ export function WriteOffFlow({ id }: { id: string }) {
         <Checkbox label={promise} checked={confirmed === promise} onChecked={(isOn) => setConfirmed(isOn ? promise : null)} />
       )}
       <p>{writeOff.question}</p>
-      {fields}
-      {plan === undefined ? (
-        <Button onClick={() => fillEmpty(0)}>{writeOff.noneOfTheRest}</Button>
-      ) : (
+      {loss.events.map((row) => (
+        <EventQuestion key={row.event} loss={row} answer={findAnswer(row, given)} onAnswer={(chosen) => give([row.event], chosen)} />
+      ))}
+      {unanswered.length > 0 && loss.events.length > 1 && <Button onClick={() => give(unanswered, 'none')}>{writeOff.noneOfTheRest}</Button>}
+      {plan !== undefined && (
         <p className="form-total" role="status">
           {describeCounts(writeOff.preview, plan, sum(plan, 'freed'))}
         </p>
       )}
-      {plan !== undefined && sum(plan, 'inDoubt') - sum(plan, 'freed') > entered && <p className="quiet">{writeOff.whyMore}</p>}
+      {listEvents('some').length > 0 && <p className="quiet">{writeOff.raiseTotal}</p>}
+      {isCorrection && listEvents('none').length > 0 && <p className="quiet">{writeOff.lowerTotal}</p>}
     </FlowDialog>
+  );
+}
+
+function EventQuestion({ loss, answer, onAnswer }: { loss: EventLoss; answer: Answer | undefined; onAnswer: (answer: Answer) => void }) {
+  const { writeOff } = messages.flows;
+  const name = findName(useFlow().view.events, loss.event);
+  const label = writeOff.inDoubt(name, formatNumber(loss.inDoubt));
+  if (loss.admitted > 0)
+    return (
+      <p>
+        {label}. {writeOff.admitted(formatNumber(loss.admitted))}
+      </p>
+    );
+  const labels = { none: writeOff.none, some: writeOff.some(formatNumber(loss.inDoubt)) };
+  return (
+    <div>
+      <SegmentedControl label={label} value={answer} options={toOptions(ANSWERS, labels)} onChange={onAnswer} />
+      {loss.isHandedIn && <p className="field-hint">{writeOff.handedIn}</p>}
+    </div>
   );
 }
 

@@ -105,8 +105,8 @@ export function findJoinProgress({ applied, kiosks }: KioskView, id: KioskId): J
 }
 
 /**
- * Reports whether a reserve can be written off. Only a lost reserve can. It can be written off more than once, because the manager may have
- * overestimated the number of the last ticket sold.
+ * Reports whether a reserve can be written off. Only a lost reserve can. It can be written off more than once, because its sales may be
+ * handed in later.
  */
 export function canWriteOff({ warnings }: KioskView, { id, state }: Pick<ReserveView, 'id' | 'state'>): boolean {
   return (

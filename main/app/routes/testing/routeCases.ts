@@ -53,7 +53,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   traceTopics: { roles: 'kiosks', validArgument: undefined },
   markIncidentsSeen: { roles: 'kiosks clerks', validArgument: { marks: [{ at: 2, serial: 7 }] } },
   membershipChanges: { roles: 'kiosks', validArgument: undefined },
-  loss: { roles: 'clerk', validArgument: { reserve: '5.1', isCorrection: false, unseen: [{ event: 'match', n: 3 }] } },
+  loss: { roles: 'clerk', validArgument: { reserve: '5.1', isCorrection: false, noneSold: ['match'] } },
   invitation: { roles: 'kiosks', validArgument: undefined },
   cancelInvitation: { roles: 'anyone', validArgument: undefined },
   checkManager: { roles: 'anyone', validArgument: approval },
