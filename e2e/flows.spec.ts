@@ -117,9 +117,9 @@ test('a manager grows, recovers, repairs and shrinks a site by touch', NIGHTLY, 
       await enterManagerPin(page, '1111');
       await expect(page.getByRole('alert')).toContainText('Wrong PIN');
       await enterManagerPin(page, PIN);
-      await expect(dialog).toContainText('Is the new machine always on?');
+      await expect(dialog).toContainText(/Should the second machine have a vote.*Without a vote.*Proposed.*With a vote/);
       await auditScreen(page, 'always-on');
-      await tapInFlow(page, /^Always on/);
+      await tapInFlow(page, /^With a vote/);
       const invitation = await readInvitation(page);
       await tapInFlow(page, 'Cancel');
       await expect(dialog).toBeHidden();

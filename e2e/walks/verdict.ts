@@ -157,7 +157,9 @@ export class Verdict {
       if (shop.reserves.get(id)?.state === 'written_off') continue;
       const answer = answerQuestion(shop, state, id, log, missing);
       if (answer.requests.length === 0) continue;
-      venue.note(`from ${id}, the manager answers "${answer.answer}"${answer.isProposed ? ', as proposed' : ''}, which frees ${answer.freed}`);
+      venue.note(
+        `from ${id}, the manager answers "${answer.answer}"${answer.isProposed ? ', as proposed' : ''}, which frees ${answer.freed}`,
+      );
       for (const request of answer.requests)
         expect(await this.ask({ ...request, id: this.newId() }), `the write-off of ${request.reserve}`).toMatchObject({ ok: true });
       const freed = await this.sellOut();

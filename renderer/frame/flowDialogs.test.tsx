@@ -96,6 +96,62 @@ it.each<Flow>([{ kind: 'retire', kiosk: 1 }, { kind: 'startOver' }])(
   },
 );
 
+it.each<Flow>([{ kind: 'retire', kiosk: 1 }, { kind: 'startOver' }])(
+  '$kind names an open shift and the last backups first',
+  async (flow) => {
+    const backup = { lastGoodAt: 0, hasFailed: false, isOnOwnDisk: false };
+    const withBackups = (...ids: number[]) =>
+      makeView().kiosks.map((each) => ({ ...each, report: { ...each.report!, backup: ids.includes(each.id) ? backup : null } }));
+    const session = makeSession({ state: 'set_up' });
+    await render(<Host flow={flow} />, { view: makeView({ session, kiosks: withBackups(1), kiosksWithShift: [1] }) });
+    expect(textOf()).toMatch(/A shift is still open at Kiosk 1.*Only Kiosk 1 .* makes backups/);
+    await kiosk.push('view', makeView({ session, kiosks: withBackups(1, 2), kiosksWithShift: [2] }));
+    expect(textOf()).not.toMatch(/A shift is still open|makes backups/);
+  },
+);
+
+const viewWith = (kiosks: Differences[], generation = 1) => {
+  const memberCount = kiosks.filter(({ membership }) => membership === undefined).length;
+  return makeView({ session: makeSession({ state: 'set_up' }), kiosks: createSite(kiosks).kiosks, memberCount, generation });
+};
+const LEARNER = { membership: 'learner' } as const;
+
+it.each([
+  ['one kiosk', [{}], 1, /^Without a vote.*Proposed$/, /^With a vote.*two disks.*either machine is off, the site stops.$/],
+  ['a recovered kiosk', [{}], 2, /^With a vote.*either machine is off.*Proposed$/, /^Without a vote/],
+  ['one voter of two kiosks', [{}, LEARNER], 1, /^Always on.*then give one to Kiosk 2.*With only two/, /^Sometimes off/],
+  ['two voters', [{}, {}], 1, /With 3 voters, the site sells while 1 of them is off/, /^Sometimes off/],
+  ['three voters', [{}, {}, {}], 1, /With 4 voters, the site sells while 1 of them is off/, /^Sometimes off/],
+  ['four voters', [{}, {}, {}, {}], 1, /With 5 voters, the site sells while 2 of them are off/, /^Sometimes off/],
+])('adding a machine to %s says what its vote would cost', async (_, kiosks, generation, first, second) => {
+  await render(<Host flow={{ kind: 'add' }} />, { view: viewWith(kiosks, generation) });
+  expect(texts('.list-row')).toEqual([expect.stringMatching(first), expect.stringMatching(second)]);
+});
+
+it('once a third machine has joined, the second is offered a vote', async () => {
+  const requests: unknown[] = [];
+  await render(<Host flow={{ kind: 'add' }} />, {
+    view: viewWith([{}, LEARNER]),
+    execute: (input) => {
+      requests.push(input);
+      return { ok: true, op: 'invite', code: 'AAAA-BBBB', addresses: [], expiresAt: 0 };
+    },
+    invitation: { state: 'used', kiosk: 3, name: 'North' },
+    cancelInvitation: ignore,
+  });
+  await tap(/^Always on/);
+  await kiosk.push('view', viewWith([{}, LEARNER, {}]));
+  await tap('Give Kiosk 2 (Gate 2) a vote');
+  expect(JSON.stringify(requests.at(-1))).toContain('"op":"add_kiosk","kiosk":2');
+  await kiosk.push('view', viewWith([{}, {}, {}]));
+  expect(textOf()).not.toContain(messages.flows.add.thirdVote);
+});
+
+it('taking one of three votes says what two voters cost', async () => {
+  await render(<Host flow={{ kind: 'menu', kiosk: 2 }} />, { view: viewWith([{}, {}, {}]) });
+  expect(texts('.list-row').at(-1)).toContain(messages.flows.failureRisk.two);
+});
+
 it('a recovery goes on only once the missing kiosk is said to be off', async () => {
   await openFlow({ kind: 'recover' }, { isConnected: false, commitIndex: null });
   expect([entries(), canSubmit()]).toEqual([[false], false]);

@@ -66,7 +66,10 @@ export function KiosksScreen({ view, change, onFlowChange: openFlow, onReady }: 
   const renderGroup = (group: 'voters' | 'nonVoters', kiosks: readonly KioskSummary[]) => [
     nonVoters.length > 0 && kiosks.length > 0 && !view.session.demo && (
       <li key={group} className="list-label">
-        <strong>{groups[group].title(kiosks.length)}</strong> <span className="note">{groups[group].hint}</span>
+        <strong>{groups[group].title(kiosks.length)}</strong>{' '}
+        <span className="note">
+          {groups[group].hint} {group === 'nonVoters' && voters.length === 1 && messages.kiosks.secondVote}
+        </span>
       </li>
     ),
     ...kiosks.map(renderRow),

@@ -58,6 +58,7 @@ export function makeView(fields: Partial<KioskView> = {}): KioskView {
     problem: null,
     warnings: [],
     leftovers: [],
+    kiosksWithShift: [],
     dependentKiosks: [],
     incidents: [],
     reserves: [],

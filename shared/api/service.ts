@@ -151,6 +151,8 @@ export interface KioskView {
   readonly warnings: readonly LocalizedMessage[];
   /** What should have been finished by now. The page gets only what concerns the clerk who is signed in. */
   readonly leftovers: readonly Leftover[];
+  /** The kiosks at which a shift is open. */
+  readonly kiosksWithShift: readonly KioskId[];
   /** The other kiosks with an open shift that would lose their majority if this one stopped. */
   readonly dependentKiosks: readonly KioskId[];
   /** The wrong PINs and the refused links at all kiosks. The page gets them only while a manager is signed in. */

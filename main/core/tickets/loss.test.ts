@@ -151,13 +151,16 @@ describe('an answer about a recovery', () => {
     expect([isHandedIn(RESERVE_ID), isHandedIn(RECOVERY_ID), isHandedIn(RESERVE_ID, RECOVERY_ID)]).toEqual([false, false, true]);
   });
 
-  it.each([RESERVE_ID, RECOVERY_ID])('can be changed to "none" from the row of %s, and is not touched by that about a later loss', (reserve) => {
-    const shop = lose();
-    const correct = (given: Answer) => answer(shop, given, { reserve, isCorrection: true });
-    expect([answer(shop, 'some'), correct('some')]).toEqual([[], []]);
-    expect(answer(recover(shop, 1, 3), 'none')).toEqual(range(80, 100));
-    expect(correct('none')).toEqual(range(1, 60));
-  });
+  it.each([RESERVE_ID, RECOVERY_ID])(
+    'can be changed to "none" from the row of %s, and is not touched by that about a later loss',
+    (reserve) => {
+      const shop = lose();
+      const correct = (given: Answer) => answer(shop, given, { reserve, isCorrection: true });
+      expect([answer(shop, 'some'), correct('some')]).toEqual([[], []]);
+      expect(answer(recover(shop, 1, 3), 'none')).toEqual(range(80, 100));
+      expect(correct('none')).toEqual(range(1, 60));
+    },
+  );
 });
 
 describe('an answer about a lent reserve', () => {

@@ -49,7 +49,9 @@ export function planLoss(shop: State, facts: LossFacts, query: LossQuery): LossP
   const recoveries = loss.heldBack.filter(({ id, items }) =>
     tryOut(
       id,
-      items.flatMap((item) => (item.ranges.length === 0 ? [] : { event: item.event, upTo: unsold.has(item.event) ? 0 : findLastInDoubt(item) })),
+      items.flatMap((item) =>
+        item.ranges.length === 0 ? [] : { event: item.event, upTo: unsold.has(item.event) ? 0 : findLastInDoubt(item) },
+      ),
     ),
   );
 

@@ -251,6 +251,7 @@ export class Status {
       // The log of a kiosk that was removed stands still, so its leftovers may have been dealt with long ago.
       leftovers:
         cluster.role === 'removed' ? [] : listLeftovers(engine.shop, engine.siteTime, (id) => files.keyring.stateOf(id) === 'known'),
+      kiosksWithShift: engine.shop.shifts.openShifts.map(({ kiosk }) => kiosk),
       dependentKiosks: listDependentKiosks(cluster, engine.shop.shifts.openShifts),
       incidents: this.deps.incidents.view(),
       reserves: listReserves(driver),

@@ -12,7 +12,6 @@ import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { useEffect } from '../../ui/effects';
 import { type DisplayError, refusalError } from '../../ui/errors';
-import { List, ListRow } from '../../ui/List';
 import { StatusLine } from '../../ui/layout';
 import { ShiftNotes } from '../../ui/ShiftNotes';
 import { JoinSteps } from '../ChangeStatus';
@@ -22,24 +21,14 @@ import { FinishUpdateButton, useHandInChanges } from './HandInChanges';
 import { describeNews, describeRefundedTwice, describeSales, describeUncertain } from './handInText';
 import { UncertainAdvice } from './ImportButtons';
 import { RetireFlow } from './RetireFlow';
+import { ThirdVoteOffer, VoteQuestion } from './VoteChoice';
 
 const POLL_MS = 500;
 
-/** Asks whether the new machine is always on, because only then should it vote, and invites it. */
+/** Asks whether the new machine gets a vote, and invites it. */
 export function AddFlow() {
   const [votes, setVotes] = useState<boolean | null>(null);
-  const { add } = messages.flows;
-  if (votes !== null) return <Invitation votes={votes} onNewCode={() => setVotes(null)} />;
-  return (
-    <FlowDialog>
-      <p>{add.question}</p>
-      <List>
-        {(['alwaysOn', 'sometimesOff'] as const).map((answer) => (
-          <ListRow key={answer} title={add[answer].title} detail={add[answer].hint} onOpen={() => setVotes(answer === 'alwaysOn')} />
-        ))}
-      </List>
-    </FlowDialog>
-  );
+  return votes === null ? <VoteQuestion onAnswer={setVotes} /> : <Invitation votes={votes} onNewCode={() => setVotes(null)} />;
 }
 
 /**
@@ -265,6 +254,7 @@ function JoiningKiosk({ id, name, old, startedOver, onNewCode }: JoiningKioskPro
         </>
       )}
       {voteWait && <p>{voteWait}</p>}
+      {vote !== 'none' && old === undefined && <ThirdVoteOffer />}
       {startedOver && (
         <p>
           {handIn.wasKiosk(startedOver.kiosk)} {!(distrusted && startedOver.handIn === 'none') && handIn.outcomes[startedOver.handIn]}

@@ -2,9 +2,9 @@
 
 import { CircleCheckBig } from 'lucide-react';
 import { createContext, type ReactNode, useContext, useState } from 'react';
-import type { KioskView } from '../../../shared/api/service';
+import type { KioskSummary, KioskView } from '../../../shared/api/service';
 import type { Approval } from '../../../shared/api/session';
-import { listStranded } from '../../../shared/readiness/members';
+import { isKnown, listStranded } from '../../../shared/readiness/members';
 import type { Action } from '../../features/actions/useAction';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
@@ -118,6 +118,20 @@ export function StrandedWarning({ kiosk }: { kiosk: number }) {
   const stranded = connection === 'selling' ? listStranded(kiosks, kiosk) : [];
   const names = kiosks.filter(({ id }) => stranded.includes(id)).map(describeKiosk);
   return names.length === 0 ? null : <Warning text={messages.flows.retire.switchOnFirst(names.join(', '))} />;
+}
+
+/** Says what `kiosk` would leave undone if it left the site now. Without a majority, nothing can be done about that. */
+export function LeavingWarnings({ kiosk }: { kiosk: KioskSummary }) {
+  const { kiosks, kiosksWithShift, connection } = useFlow().view;
+  if (connection !== 'selling') return null;
+  const { openShift, lastBackups } = messages.flows.retire;
+  const withBackups = kiosks.filter((other) => isKnown(other) && other.report?.backup).map(({ id }) => id);
+  return (
+    <>
+      {kiosksWithShift.includes(kiosk.id) && <Warning text={openShift(describeKiosk(kiosk))} />}
+      {withBackups.length === 1 && withBackups[0] === kiosk.id && <Warning text={lastBackups(describeKiosk(kiosk))} />}
+    </>
+  );
 }
 
 export function findStrangersWarning({ warnings }: KioskView) {

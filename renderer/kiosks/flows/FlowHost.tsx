@@ -11,7 +11,7 @@ import { AddFlow, ReplaceFlow } from './AddFlow';
 import { AddressFlow } from './AddressFlow';
 import { EnterFolderFlow } from './EnterFolderFlow';
 import { FlowContext, FlowDialog, type FlowScreen, useFlow } from './FlowDialog';
-import { describeKiosk, type Flow } from './flow';
+import { describeFailureRisk, describeKiosk, type Flow } from './flow';
 import { RecoverFlow } from './RecoverFlow';
 import { RestoreFlow, StartOverFlow } from './RestartFlows';
 import { RetireFlow } from './RetireFlow';
@@ -104,6 +104,7 @@ function FlowMenu({ kiosk, change }: { kiosk: KioskSummary } & Pick<FlowHostProp
     };
     return <ListRow title={title} detail={blockedReason ?? hint} disabled={blockedReason !== null} onOpen={start} />;
   };
+  const takeVoteHint = [messages.kiosks.takeVoteHint, describeFailureRisk(view.memberCount - 1)].filter(Boolean).join(' ');
   const choices = [
     ['replace', belongs],
     ['retire', belongs || (kiosk.key === 'left_behind' && view.role !== 'removed')],
@@ -126,10 +127,7 @@ function FlowMenu({ kiosk, change }: { kiosk: KioskSummary } & Pick<FlowHostProp
             />
           ))}
         {mayLead && renderChange('leader', messages.kiosks.makeLeader, messages.kiosks.makeLeaderHint)}
-        {belongs &&
-          isMember(kiosk) &&
-          view.memberCount > 1 &&
-          renderChange('remove', messages.kiosks.takeVote, messages.kiosks.takeVoteHint)}
+        {belongs && isMember(kiosk) && view.memberCount > 1 && renderChange('remove', messages.kiosks.takeVote, takeVoteHint)}
       </List>
     </FlowDialog>
   );

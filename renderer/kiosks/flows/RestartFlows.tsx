@@ -5,7 +5,7 @@ import { useCall, useRoute } from '../../api/queries';
 import { DependentShifts } from '../../features/cash/DependentShifts';
 import { messages, useLanguage } from '../../messages';
 import { capitalize } from '../../ui/format';
-import { BlockedStep, FlowDialog, StrandedWarning, StrangersWarning, useFlow, Warning } from './FlowDialog';
+import { BlockedStep, FlowDialog, LeavingWarnings, StrandedWarning, StrangersWarning, useFlow, Warning } from './FlowDialog';
 import { isMajorityDependentOn } from './flow';
 
 /**
@@ -23,6 +23,7 @@ export function StartOverFlow() {
       {cause !== null && <Warning text={`${capitalize(messages.notSelling(cause, view.kiosk.id))}.`} />}
       <StrangersWarning />
       <StrandedWarning kiosk={view.kiosk.id} />
+      {view.remedy !== 'start_over' && <LeavingWarnings kiosk={view.kiosks.find(({ isSelf }) => isSelf)!} />}
       <ol className="flow-list">
         <li>{texts.stop}</li>
         <li>{texts.handIn}</li>

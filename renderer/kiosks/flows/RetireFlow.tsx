@@ -8,7 +8,7 @@ import { Button } from '../../ui/Button';
 import { Checkbox } from '../../ui/fields';
 import { ChangeStatus } from '../ChangeStatus';
 import { useMembershipChange } from '../useMembershipChange';
-import { BlockedStep, FlowDialog, MajorityWarning, StrandedWarning, Success, useFlow, Warning } from './FlowDialog';
+import { BlockedStep, FlowDialog, LeavingWarnings, MajorityWarning, StrandedWarning, Success, useFlow, Warning } from './FlowDialog';
 import { describeFailureRisk, describeKiosk } from './flow';
 
 interface RetireFlowProps {
@@ -66,6 +66,7 @@ export function RetireFlow({ kiosk, intro = null, isStolen = false, isVoteHanded
       {intro !== null && <p>{intro}</p>}
       <p>{kiosk.key === 'left_behind' ? retire.leftBehind(name) : isOnline(kiosk) ? retire.connected(name) : away(name)}</p>
       <StrandedWarning kiosk={kiosk.id} />
+      <LeavingWarnings kiosk={kiosk} />
       {!isOnline(kiosk) && (
         <>
           <Checkbox label={retire.inPossession} checked={isInPossession} onChecked={setIsInPossession} />

@@ -76,7 +76,12 @@ export function WriteOffFlow({ id }: { id: string }) {
   const disabled =
     plan === undefined || answer.isPlaceholderData || (needsPromise && confirmed !== promise) || running !== null || action.busy;
   return (
-    <FlowDialog step="question" action={{ label: freesNothing ? writeOff.keep : writeOff.open, run, disabled, danger: !freesNothing }} error={action.error ?? answer.error} dialog={action.dialog}>
+    <FlowDialog
+      step="question"
+      action={{ label: freesNothing ? writeOff.keep : writeOff.open, run, disabled, danger: !freesNothing }}
+      error={action.error ?? answer.error}
+      dialog={action.dialog}
+    >
       {needsPromise && loss.events.some(({ isHandedIn }) => !isHandedIn) && <p className="quiet">{writeOff.enterFirst}</p>}
       {importButtons}
       {imported}
@@ -87,7 +92,9 @@ export function WriteOffFlow({ id }: { id: string }) {
       {loss.events.map((row) => (
         <EventQuestion key={row.event} loss={row} answer={findAnswer(row, given)} onAnswer={(chosen) => give([row.event], chosen)} />
       ))}
-      {unanswered.length > 0 && loss.events.length > 1 && <Button onClick={() => give(unanswered, 'none')}>{writeOff.noneOfTheRest}</Button>}
+      {unanswered.length > 0 && loss.events.length > 1 && (
+        <Button onClick={() => give(unanswered, 'none')}>{writeOff.noneOfTheRest}</Button>
+      )}
       {plan !== undefined && (
         <p className="form-total" role="status">
           {describeCounts(writeOff.preview, plan, sum(plan, 'freed'))}

@@ -57,8 +57,25 @@ export const flows: Catalogue['flows'] = {
     endsWithLock: 'Für mehr Zeit den Bildschirm antippen.',
     timeLeft: (time) => `Gilt einmal, noch ${time} Min. Lassen Sie diesen Dialog offen.`,
     question: 'Ist der neue Rechner immer eingeschaltet?',
-    alwaysOn: { title: 'Immer eingeschaltet', hint: 'Er erhält eine Stimme und hilft dem Standort so, einen Ausfall zu überstehen.' },
+    alwaysOn: {
+      title: 'Immer eingeschaltet',
+      hint: (voters, mayFail) =>
+        `Er erhält eine Stimme. Mit ${voters} Stimmen verkauft der Standort weiter, wenn ${mayFail} davon ${mayFail === 1 ? 'ausfällt' : 'ausfallen'}.`,
+      third: (kiosks) =>
+        `Er erhält eine Stimme, und danach können Sie ${kiosks} eine geben. Drei Stimmen überstehen einen Ausfall. Bei nur zweien stoppt jeder Ausfall den Verkauf.`,
+    },
     sometimesOff: { title: 'Manchmal aus', hint: 'Er verkauft ohne Stimme und darf jederzeit ausgeschaltet werden, etwa ein Laptop.' },
+    second: {
+      question: 'Soll der zweite Rechner eine Stimme haben? Das lässt sich später ändern, am besten, sobald ein dritter dazukommt.',
+      vote: { title: 'Mit Stimme', hint: 'Jeder Verkauf steht auf zwei Festplatten. Ist aber einer der Rechner aus, ruht der Verkauf.' },
+      noVote: {
+        title: 'Ohne Stimme',
+        hint: 'Er darf jederzeit aus sein, verkauft aber nur, solange dieser Kiosk läuft. Ein Verkauf steht vielleicht nur auf dessen Festplatte.',
+      },
+    },
+    proposed: 'Vorschlag',
+    thirdVote: 'Bei zwei Stimmen stoppt jeder Ausfall den Verkauf. Geben Sie eine dritte einem Rechner, der immer eingeschaltet ist.',
+    giveVote: (kiosk) => `${kiosk} eine Stimme geben`,
     sellsAtOnce: 'Der neue Kiosk verkauft sofort.',
     expired: 'Dieser Code gilt nicht mehr. Lassen Sie sich einen neuen geben.',
     failed:
@@ -99,6 +116,9 @@ export const flows: Catalogue['flows'] = {
       `${kiosk} wurde bei einer Wiederherstellung zurückgelassen. Ist er stillgelegt, merkt dieser Standort nicht mehr, wenn er aus seinem eigenen Protokoll verkauft.`,
     switchOnFirst: (kiosks) =>
       `Schalten Sie zuerst ein: ${kiosks}. Ein Kiosk, der aus war, seit die verbleibenden Kioske mit Stimme dazukamen, kennt keinen davon und müsste neu anfangen.`,
+    openShift: (kiosk) =>
+      `An ${kiosk} ist noch eine Schicht offen. Zählen und schließen Sie sie zuerst unter „Schicht“, solange das Geld zur Hand ist.`,
+    lastBackups: (kiosk) => `Nur ${kiosk} macht Sicherungen. Wählen Sie dafür an einem anderen Kiosk einen Ort.`,
     inPossession: 'Wir haben den Rechner, und er ist ausgeschaltet',
     missing: 'Wir haben ihn nicht: als gestohlen eintragen',
     afterwards: (cost) => `Danach gilt: ${cost}`,

@@ -239,6 +239,7 @@ export const kiosks: Catalogue['kiosks'] = {
   stolen: 'Gestohlen',
   retired: 'Stillgelegt',
   leftBehind: 'Zurückgelassen',
+  secondVote: 'Mit einer zweiten Stimme stoppt jeder Ausfall den Verkauf. Vergeben Sie Stimmen, sobald drei Rechner immer laufen.',
   giveVote: 'Stimme geben',
   giveVoteLabel: (id) => `Stimme geben: Kiosk ${id}`,
   takeVote: 'Stimme nehmen',

@@ -56,11 +56,28 @@ export const flows = {
     endsWithLock: 'Tap the screen for more time.',
     timeLeft: (time: string) => `Works once, for ${time} min. Keep this dialog open.`,
     question: 'Is the new machine always on?',
-    alwaysOn: { title: 'Always on', hint: 'It gets a vote, and so helps the site to survive a failure.' },
+    alwaysOn: {
+      title: 'Always on',
+      hint: (voters: number, mayFail: number) =>
+        `It gets a vote. With ${voters} voters, the site sells while ${mayFail} of them ${mayFail === 1 ? 'is' : 'are'} off.`,
+      third: (kiosks: string) =>
+        `It gets a vote, and you can then give one to ${kiosks}. Three voters survive a failure. With only two, either machine stops the site.`,
+    },
     sometimesOff: {
       title: 'Sometimes off',
       hint: 'It sells without a vote, and may be switched off at any time. Choose this for a laptop.',
     },
+    second: {
+      question: 'Should the second machine have a vote? You can change that later, and should once there is a third.',
+      vote: { title: 'With a vote', hint: 'Every sale is on two disks. But while either machine is off, the site stops.' },
+      noVote: {
+        title: 'Without a vote',
+        hint: 'It may be off at any time, but sells only while this kiosk is on. A sale may be on this kiosk’s disk alone.',
+      },
+    },
+    proposed: 'Proposed',
+    thirdVote: 'With two voters, either machine stops the site. Give a third vote to a machine that is always on.',
+    giveVote: (kiosk: string) => `Give ${kiosk} a vote`,
     sellsAtOnce: 'The new kiosk sells at once.',
     expired: 'This code is no longer valid. Get a new one.',
     failed: 'A machine used the code, but the site could not confirm it. Check that the other kiosks are running, and get a new code.',
@@ -100,6 +117,8 @@ export const flows = {
       `${kiosk} was left behind by a recovery or a restore. Once it is retired, this site no longer notices if it sells from its own log.`,
     switchOnFirst: (kiosks: string) =>
       `First switch on: ${kiosks}. A kiosk that has been off since before the remaining voters were added knows none of them, and would have to start over.`,
+    openShift: (kiosk: string) => `A shift is still open at ${kiosk}. Count and close it under Shift first, while its cash is at hand.`,
+    lastBackups: (kiosk: string) => `Only ${kiosk} makes backups. Choose a place for them at another kiosk.`,
     inPossession: 'We have the machine, and it is switched off',
     missing: 'We don’t have it: mark it as stolen',
     afterwards: (cost: string) => `Afterwards: ${cost}`,

@@ -217,6 +217,7 @@ export const kiosks = {
   stolen: 'Stolen',
   retired: 'Retired',
   leftBehind: 'Left behind',
+  secondVote: 'With a second vote, either machine stops the site. Give votes once three machines are always on.',
   giveVote: 'Give vote',
   giveVoteLabel: (id: number) => `Give vote to kiosk ${id}`,
   takeVote: 'Take vote',
