@@ -651,6 +651,7 @@ export class Site implements World {
     own.input({
       type: 'greeting',
       link: peer.link,
+      address: `machine${other}`,
       greeting: { ...status, yourKey: peer.keyring.findByLink(own.link)?.state ?? 'unknown' },
     });
     if (isReplaced) own.input({ type: 'replaced', by: other });

@@ -141,6 +141,7 @@ it('once a third machine has joined, the second is offered a vote', async () => 
   });
   await tap(/^Always on/);
   await kiosk.push('view', viewWith([{}, LEARNER, {}]));
+  await expect.poll(() => textOf()).toContain(messages.flows.add.thirdVote);
   await tap('Give Kiosk 2 (Gate 2) a vote');
   expect(JSON.stringify(requests.at(-1))).toContain('"op":"add_kiosk","kiosk":2');
   await kiosk.push('view', viewWith([{}, {}, {}]));

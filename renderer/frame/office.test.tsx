@@ -263,9 +263,9 @@ it('one answer puts back on sale all that a loss has left, and says truly how ma
   const chosen = () => findAll('input[type=radio]:checked').map((field) => field.parentElement!.textContent);
   expect([chosen(), textOf()]).toEqual([['None were sold'], expect.stringContaining('A gate has admitted 2 of them, so all stay')]);
   expect(textOf()).not.toContain('To go back on sale');
-  await tap('Some may be: keep all 5 off sale');
+  await tap('Some may be: keep 5 off sale');
   await tap(messages.flows.writeOff.noneOfTheRest);
-  expect(chosen()).toEqual(['None were sold', 'Some may be: keep all 5 off sale']);
+  expect(chosen()).toEqual(['None were sold', 'Some may be: keep 5 off sale']);
   expect(textOf()).toMatch(/To go back on sale: 115. To stay off sale: 80.*raise the event’s total/);
   expect(kiosk.calls('loss').at(-1)).toMatchObject({ isCorrection: false, noneSold: ['gala'] });
   await save();

@@ -21,6 +21,7 @@ import {
   REQUEST_OPTIONS,
   requireOneArgument,
   splitOptions,
+  splitPairs,
 } from './parsing';
 import { findById, quote } from './typedText';
 import { parseDateAndTime } from './typedTimes';
@@ -195,7 +196,7 @@ const DETAIL_OPTIONS = ['capacity', 'price', 'quota', 'check-id', 'reentry', 'ke
 
 function parseEventDetails(kind: 'create' | 'change', id: string, options: Options, site: SiteFormat | null): EventAction {
   const name = options.get('name');
-  const quotas = options.get('quota')?.split(',').map(parseQuota);
+  const quotas = parseOptional(options.get('quota'), splitPairs)?.map(parseQuota);
   const idChecks = parseOptional(options.get('check-id'), (text) => (text === 'none' ? [] : text.split(',').map(parseCategoryId)));
   const reentry = parseOptional(options.get('reentry'), parseReentry);
   const keep = parseIntegerOption(options, 'keep', 0, MAX_RESERVE_PER_EVENT);
@@ -244,8 +245,7 @@ function parseReentry(text: string): boolean {
 }
 
 function parsePrices(text: string, site: MoneyFormat | null): { category: string; price: number }[] {
-  // Split only at commas that are followed by `category=`. Any other comma is a decimal comma, as in adult=12,50.
-  return text.split(/,(?=[^,=]*=)/).map((pair) => {
+  return splitPairs(text).map((pair) => {
     const [category = '', price, ...extra] = pair.split('=');
     if (price === undefined || extra.length > 0)
       throw new ParseError(`--price is CATEGORY=MONEY, for example adult=12,child=5, not ${quote(pair)}`);

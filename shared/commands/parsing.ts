@@ -5,7 +5,7 @@ import { CLERK_LENGTH_MAX, requestIdSchema, saleIdSchema } from '../domain/ids';
 import { formatPlainAmount } from '../domain/money';
 import { centsSchema, MAX_AMOUNT_CENTS, type Payment } from '../domain/payment';
 import { hostSchema, nameIdSchema, portSchema } from '../domain/site';
-import { type MoneyFormat, parseMoney } from '../i18n/formatters';
+import { type MoneyFormat, parseCount, parseMoney } from '../i18n/formatters';
 import { parseId } from '../i18n/ticketText';
 import { MAX_TIMEOUT_MS } from './fields';
 import { parseDigits, quote } from './typedText';
@@ -136,10 +136,13 @@ export function parseIntegerOption(options: Options, option: string, min: number
   return parseOptional(options.get(option), (text) => parseInteger(text, `--${option}`, min, max));
 }
 
-/** Parses an integer in [min, max]. `option` and `unit` are used in the error message. @throws ParseError for any other text */
+/**
+ * Parses an integer in [min, max] as the window's fields do, so 1,200 works too. `option` and `unit` are used in the error message.
+ * @throws ParseError for any other text
+ */
 export function parseInteger(text: string, option: string, min: number, max: number, unit = ''): number {
-  const value = parseDigits(text);
-  if (Number.isNaN(value) || value < min || value > max) {
+  const value = parseCount(text);
+  if (value === null || value < min || value > max) {
     const range = max === Number.MAX_SAFE_INTEGER ? `from ${min} on` : `from ${min} to ${max}${unit}`;
     throw new ParseError(`${option} is a whole number ${range}, not ${quote(text)}`);
   }
@@ -239,9 +242,16 @@ export function formatUnexpectedWord(word: string | undefined): string {
   return word === undefined ? '' : `, not ${quote(word)}`;
 }
 
+/** Splits `a=1,b=2` at the commas before a name. Any other comma belongs to a number, as in adult=12,50 or match=1,200. */
+export function splitPairs(text: string): string[] {
+  return text.split(/,(?=[^,=]*=)/);
+}
+
 /** Returns the items of a list of kiosks or counts, which people write as `4 5`, `4,5` or `4 and 5`. */
 export function splitList(positional: readonly string[]): string[] {
-  const items = positional.flatMap((word) => word.split(',')).filter((word) => word !== '' && word.toLowerCase() !== 'and');
+  const items = positional
+    .flatMap((word) => (word.includes('=') ? splitPairs(word.replace(/,$/, '')) : word.split(',')))
+    .filter((word) => word !== '' && word.toLowerCase() !== 'and');
   return items.length === 0 ? [...positional] : items;
 }
 

@@ -5,6 +5,7 @@ import type { EventState } from '../domain/events';
 import type { PackageSpec } from '../domain/packageSpec';
 import type { HeldBackView, ReserveView } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
+import { formatAge } from '../i18n/age';
 import type { CommandDefinition } from './definition';
 import { countSchema } from './fields';
 import { parseEventId, parseIntegerOption, parseOptional, rejectExtraWords, splitOptions } from './parsing';
@@ -27,13 +28,20 @@ const requestSchema = z.strictObject({
 
 export type ShowRequest = z.infer<typeof requestSchema>;
 
-export interface ShowSummary extends MissingGates {
+/** How old a kiosk's data are while no majority confirms them. */
+export interface DataAge {
+  /** How long ago this kiosk was last known to be up to date. */
+  readonly ageSeconds: number;
+  /** Set if it has not been up to date since it was started. `ageSeconds` then counts from its last entry, and so may be too high. */
+  readonly predatesStart?: true;
+}
+
+/** An unconfirmed response has its `DataAge`. */
+export interface ShowSummary extends MissingGates, Partial<DataAge> {
   readonly ok: true;
   readonly op: 'show';
   /** True if a majority confirmed that the response is up to date. */
   readonly confirmed: boolean;
-  /** If the response is unconfirmed, how long ago this kiosk was last known to be up to date. */
-  readonly ageSeconds?: number;
   readonly state: {
     readonly events: readonly EventState[];
     /** Omitted if there are none. */
@@ -78,13 +86,14 @@ export const show = {
   },
   /** Formats only the first line. `ShowText` in main/io/client adds the rest. */
   formatResponse(response: ShowSummary): string {
-    const { state, confirmed, ageSeconds = 0 } = response;
+    const { state, confirmed, ageSeconds = 0, predatesStart } = response;
     const event = findShownEvent(response);
     const others = state.events.length - 1;
     const othersText = others > 0 ? ` (and ${others} more event${others === 1 ? '' : 's'})` : '';
     const leaderText = state.leader === null ? 'no leader' : `leader ${state.leader}`;
     const stock = event === undefined ? 'no events yet' : `${event.name}: ${formatStock(event)}`;
-    const site = ` | members ${state.members.join(' ') || 'none'}, ${confirmed ? leaderText : `not confirmed, ${ageSeconds} s old`}`;
+    const age = predatesStart ? 'from before this kiosk was started' : `${formatAge(ageSeconds)} old`;
+    const site = ` | members ${state.members.join(' ') || 'none'}, ${confirmed ? leaderText : `not confirmed, ${age}`}`;
     return `${stock}${(stock + othersText + site).length > LINE_WIDTH ? '' : othersText}${site}`;
   },
 } as const satisfies CommandDefinition;

@@ -26,7 +26,8 @@ export function parseTimeOrTimeOfDay(text: string, option: string, site: TimeFor
   return refuse(text, option, `a time, such as "${timeOfDay}", ${formatExamples(site!)}`);
 }
 
-function readDateAndTime(text: string, site: TimeFormat | null): string | null {
+/** Like `parseDateAndTime`, but returns null for a text that is no date and time. */
+export function readDateAndTime(text: string, site: TimeFormat | null): string | null {
   if (newIsoTimeSchema.safeParse(text).success) return text;
   if (site === null) throw new FormatRequiredError();
   const local = parseTypedDate(text, true, site.region);

@@ -139,3 +139,32 @@ it.each([
 ])('a `buy` with the id %s is a repeat: %s', (id, isRepeat) => {
   expect('isRepeat' in parse(`buy 2 --id ${id}`).request).toBe(isRepeat);
 });
+
+it.each([
+  'event create a --capacity N --price adult=12,child=5 --quota adult=N,child=N',
+  'event change a --quota adult=N',
+  'recover campus a=N,b=N c=N',
+  'write-off 12-1 a=N, b=N',
+  'show --from N --last N',
+  'buy 1 --timeout N',
+])('a count is read as in the window: %s', (line) => {
+  for (const typed of ['1,200', '1.200', "1'200"]) expect(parse(line.replaceAll('N', typed))).toEqual(parse(line.replaceAll('N', '1200')));
+  expect(parseLine(line.replaceAll('N', '1,20'), VENUE_SETTINGS)).toMatchObject({ ok: false });
+});
+
+it('a comma between two tickets still separates them', () => {
+  expect(parse('void 12-1 --ticket 1,200').request).toMatchObject({ tickets: [{ number: 1 }, { number: 200 }] });
+});
+
+it.each([
+  [String.raw`/media/My\ Stick/O\'Lee\ \(1\)`, "/media/My Stick/O'Lee (1)"],
+  [String.raw`~/a\ \ b`, '~/a  b'],
+  [String.raw`'/media/My Stick/O'\''Lee'`, "/media/My Stick/O'Lee"],
+  [String.raw`"/media/a\ b"`, String.raw`/media/a\ b`],
+  [String.raw`"C:\My Files\(old)"`, String.raw`C:\My Files\(old)`],
+  ['E:\\', 'E:\\'],
+])('the dragged path %s is read', (typed, file) => {
+  expect(parse(`import ${typed} --code-file ${typed} --accept`).request).toMatchObject({ file, codeFile: file, answer: 'accept' });
+  expect(parse(`import --code-file=${typed} ${typed} `).request).toMatchObject({ file, codeFile: file });
+  expect(parse(`backups ${typed}`).request).toMatchObject({ target: file });
+});

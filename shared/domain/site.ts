@@ -245,6 +245,8 @@ function wordIssue(issue: z.core.$ZodIssue): string {
       return `is missing, or is no ${issue.expected === 'int' ? 'whole number' : issue.expected}`;
     case 'invalid_value':
       return `must be ${issue.values.join(' or ')}`;
+    case 'invalid_format':
+      return issue.format === 'datetime' ? 'must be a date and a time of day, such as 2027-02-06T19:00:00-08:00' : 'is not valid';
     case 'unrecognized_keys':
       return `unknown field ${issue.keys.map((key) => JSON.stringify(key)).join(', ')}`;
     default:

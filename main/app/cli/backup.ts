@@ -1,3 +1,4 @@
+import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import { type Command, Option } from 'commander';
 import type { KioskId } from '../../../shared/ballot';
@@ -9,6 +10,7 @@ import { toolCommand } from '../../io/site/remedies';
 import { withProgress } from '../../lib/progress';
 import { formatUncertainLines } from '../../office/operator/audit';
 import { writeBackup } from '../../office/operator/backup';
+import { nameBackup } from '../../office/operator/backupJobs';
 import { readCodeFile, writeCodeFile } from '../../office/operator/encryptedFile';
 import { CommandError, print, printError, UsageError, unwrap } from './command';
 import { serveJobs } from './jobs';
@@ -32,7 +34,7 @@ export function defineSubcommand(command: Command, installedSite?: string): void
         'so keep a copy of the code away from this machine and from the backups.',
     )
     .argument('[kiosk_id]', KIOSK_ID_HELP)
-    .argument('[file]', 'the backup to write', parsePath)
+    .argument('[file]', 'the backup to write, or a folder to put it in', parsePath)
     .addOption(createSiteOption(installedSite))
     .addOption(createDataOption())
     .addOption(
@@ -80,8 +82,10 @@ function readSiteCode({ siteFile, spec }: KioskLocation): string {
   );
 }
 
-async function backUp(kiosk: KioskId, file: string, options: Options): Promise<void> {
+async function backUp(kiosk: KioskId, target: string, options: Options): Promise<void> {
   const location = unwrap(await locateKiosk(kiosk, options));
+  const isFolder = (await stat(target).catch(() => null))?.isDirectory();
+  const file = isFolder ? path.join(target, nameBackup(location, Date.now())) : target;
   const { codeFile } = options;
   const code = codeFile === undefined ? readSiteCode(location) : unwrap(await readCodeFile(codeFile, true));
   const written = await withProgress('writing the backup', () => writeBackup(location, file, code));

@@ -5,6 +5,7 @@ import type { KioskId } from '../../../shared/ballot';
 import { findById } from '../../../shared/commands/typedText';
 import { MAX_CAPACITY } from '../../../shared/constants';
 import { listPinnedEnrolments } from '../../../shared/domain/site';
+import { parseCount } from '../../../shared/i18n/formatters';
 import { pluralize } from '../../../shared/i18n/pluralize';
 import { BASE_PORT, writeKioskFiles } from '../../io/site/create';
 import { dataFolder } from '../../io/site/folders';
@@ -57,10 +58,11 @@ export function defineSubcommand(command: Command, installedSite?: string): void
 }
 
 function addUnseen(text: string, previous?: ReadonlyMap<string, number>): ReadonlyMap<string, number> {
-  const [, event, number] = /^(.+)=(\d{1,7})$/.exec(text) ?? [];
-  if (event === undefined || Number(number) > MAX_CAPACITY)
+  const [, event, count = ''] = /^(.+)=(.*)$/.exec(text) ?? [];
+  const n = parseCount(count);
+  if (event === undefined || n === null || n > MAX_CAPACITY)
     throw new UsageError(`--unseen is EVENT=N, for example match=25, not "${text}"`);
-  return new Map(previous).set(event, Number(number));
+  return new Map(previous).set(event, n);
 }
 
 async function restoreKiosk(backup: string, kiosk: KioskId, options: Options, installedSite?: string): Promise<void> {

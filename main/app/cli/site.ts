@@ -3,7 +3,7 @@ import { MAX_CAPACITY, MAX_PRICE_CENTS, MEMBERS_MAX } from '../../../shared/cons
 import { KNOWN_KEYS_MAX } from '../../../shared/domain/keys';
 import { isRegion, listKnown } from '../../../shared/domain/region';
 import { describeIssue, type EventSpec, eventSchema, hostSchema, siteIdSchema, siteSchema } from '../../../shared/domain/site';
-import { formatClockTime, formatMoney } from '../../../shared/i18n/formatters';
+import { formatClockTime, formatMoney, parseCount } from '../../../shared/i18n/formatters';
 import { pluralize } from '../../../shared/i18n/pluralize';
 import { formatAddress } from '../../io/mesh/addresses';
 import { checkSite } from '../../io/site/check';
@@ -11,7 +11,7 @@ import { BASE_PORT, createSite, LOCAL_HOST } from '../../io/site/create';
 import { readEmergencySheet } from '../../io/site/emergencySheet';
 import { loadSite, type Result, siteFilePath } from '../../io/site/load';
 import { quotePath, toolCommand } from '../../io/site/remedies';
-import { loadTemplate } from '../../io/site/template';
+import { loadTemplate, withLocalTimes } from '../../io/site/template';
 import { CommandError, print, UsageError, unwrap } from './command';
 import { createIntegerParser, parsePath } from './options';
 
@@ -93,7 +93,7 @@ interface CreateOptions {
 
 async function create(folder: string, options: CreateOptions): Promise<void> {
   const { host, basePort, currency, timeZone, region } = options;
-  const template = options.from === undefined ? null : await unwrapFileResult(loadSite(options.from));
+  const template = options.from === undefined ? null : await unwrapFileResult(loadSite(options.from, withLocalTimes(siteSchema)));
   const site = options.site ?? template?.site;
   if (site === undefined) throw new UsageError('give the site a name: --site ID');
   const kiosks = options.kiosks ?? template?.kiosks.length ?? DEFAULT_KIOSKS;
@@ -169,11 +169,11 @@ function addEvent(text: string, previous: readonly EventSpec[] = []): readonly E
 
 /** Reads ID=CAPACITY[:PRICE_CENTS] as an event with one category. */
 function parseEvent(text: string): EventSpec {
-  const [, id = '', capacity = '', price = '0'] = /^([^=]*)=(\d{1,9})(?::(\d{1,9}))?$/.exec(text) ?? [];
+  const [, id = '', capacity = '', price = '0'] = /^([^=]*)=(\d[\d.,']{0,11})(?::(\d{1,9}))?$/.exec(text) ?? [];
   const event = eventSchema.safeParse({
     id,
     name: id,
-    capacity: Number(capacity),
+    capacity: parseCount(capacity),
     categories: [{ id: 'adult', name: 'Adult', price: Number(price) }],
   });
   if (event.success) return event.data;

@@ -40,11 +40,16 @@ describe('a site that is lost', () => {
 
     // One old machine has no majority, and stops nobody.
     await site.start(2);
+    expect(await site.runJsonCommand(2, 'show')).toMatchObject({ confirmed: false, predatesStart: true });
     await expect.poll(() => site.stderr(restored)).toContain('kiosk 2 was left behind');
     expect(await site.buy(restored, 'on')).toMatchObject({ tickets: [99] });
-    // Two are a majority. They don't know the new keys, so only the restored kiosk stops.
+    // Two are a majority. They don't know the new keys, so only the restored kiosk stops, and they warn.
     await site.start(3);
     await site.expectStatus(restored, { remedy: 'start_over', problem: expect.stringMatching(/kiosk [23] has another log/) });
+    for (const kiosk of [2, 3])
+      await site.expectStatus(kiosk, {
+        warnings: expect.arrayContaining([expect.stringContaining('may have been restored at 127.0.0.1')]),
+      });
     expect(await site.sellWithRetry(2, 'old')).toEqual([9]);
     await site.waitUntilArchived(2);
 

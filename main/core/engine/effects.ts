@@ -67,7 +67,7 @@ export type Event =
   /** A peer has refused a link, because this incarnation's vote has gone to another. */
   | { readonly type: 'replaced'; readonly by: KioskId }
   /** Somebody has completed a TLS handshake with the link key `link`, which may be unknown. */
-  | { readonly type: 'greeting'; readonly link: string; readonly greeting: Greeting }
+  | { readonly type: 'greeting'; readonly link: string; readonly greeting: Greeting; readonly address: string }
   /** Starts a new log at this kiosk; see `forceRecovery`. */
   | Omit<Extract<LogInput, { readonly type: 'recover' }>, 'keys' | 'replacements'>
   /** A clerk has said which time is right; see `ClusterTime.jumpMs`. */

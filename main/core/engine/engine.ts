@@ -40,7 +40,7 @@ import { SplitBrainGuard } from './trust/splitBrainGuard';
  */
 export class Engine extends EngineReader {
   protected readonly requests: PendingRequests;
-  protected readonly reads: Reads;
+  private readonly reads: Reads;
   protected readonly fences: Fences;
   protected readonly guard: SplitBrainGuard;
   protected readonly escrow: Escrow;
@@ -204,7 +204,7 @@ export class Engine extends EngineReader {
         this.accusations.onDisconnected(event.node);
         return;
       case 'greeting':
-        this.guard.onGreeting(event.link, event.greeting);
+        this.guard.onGreeting(event.link, event.greeting, event.address);
         return;
       case 'message': {
         const message = this.peers.receive(event.from, event.message);

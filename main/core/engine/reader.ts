@@ -3,6 +3,8 @@ import type { KioskId } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
 import type { BuyCommand } from '../../../shared/commands/buy';
 import type { CommandResult } from '../../../shared/commands/results';
+import type { DataAge } from '../../../shared/commands/show';
+import { SECOND_MS } from '../../../shared/constants';
 import type { TicketCode } from '../../../shared/domain/codes';
 import type { FenceKind } from '../../../shared/domain/fences';
 import type { RequestId } from '../../../shared/domain/ids';
@@ -22,7 +24,6 @@ import type { ShopStatuses } from './health/shopStatuses';
 import { type KnownRequest, lookUp } from './lookUp';
 import type { Escrow } from './offline/escrow';
 import type { PendingRequests } from './proposals/pendingRequests';
-import type { Reads } from './proposals/reads';
 import type { Selling, SellingMode } from './selling';
 import type { Accusations } from './trust/accusations';
 import type { Fences } from './trust/fences';
@@ -65,7 +66,6 @@ export abstract class EngineReader {
   protected abstract readonly replica: Replica<Shop>;
   protected abstract readonly writeQueue: WriteQueue<Shop>;
   protected abstract readonly requests: PendingRequests;
-  protected abstract readonly reads: Reads;
   protected abstract readonly escrow: Escrow;
   protected abstract readonly statuses: ShopStatuses;
   protected abstract readonly progress: ProgressMonitor;
@@ -192,6 +192,10 @@ export abstract class EngineReader {
     return this.guard.hearsStrangers;
   }
 
+  get restoredAt(): string | null {
+    return this.guard.restoredAt;
+  }
+
   /** Returns the reason for a saved fence of this kind, or without a kind, for the one that the screen should name. It is null if there is none. */
   findFenceReason(kind?: FenceKind): LocalizedMessage | null {
     return kind === undefined ? this.fences.reason : this.fences.reasonFor(kind);
@@ -242,9 +246,10 @@ export abstract class EngineReader {
     return this.statuses.clusterTime.jumpMs;
   }
 
-  /** Returns how long ago this kiosk was last known to be up to date, in whole seconds. */
-  measureAgeSeconds(now: Millis): number {
-    return this.reads.ageSeconds(now);
+  /** How long ago `logAsOf` was. It goes by the site's time, which also passes while the machine is off or asleep. */
+  get dataAge(): DataAge {
+    const ageSeconds = this.shop.applied === 0 ? 0 : Math.max(0, Math.floor((this.siteTime - this.logAsOf) / SECOND_MS));
+    return { ageSeconds, ...(this.onlineAt === 0 && { predatesStart: true }) };
   }
 
   // Paxos, for the driver and its links.

@@ -58,7 +58,7 @@ export class Links {
   private discovery: Discovery | null = null;
   private discoveryTimer: NodeJS.Timeout | undefined;
   private closePromise: Promise<void> | null = null;
-  /** When each disconnected kiosk was last heard from, by the monotonic clock. */
+  /** When each disconnected kiosk was last heard from, by the site's time, which also passes while this machine sleeps. */
   private readonly heardAt = new Map<KioskId, number>();
   /** The hello and the IP address of each linked kiosk. */
   private readonly linkedPeers = new Map<KioskId, { readonly hello: Hello; readonly address: string }>();
@@ -139,7 +139,7 @@ export class Links {
       believes: (kiosk, type) => engine.trust.believes(kiosk, type),
       getLogStatus: () => engine.logStatus,
       // The call is deferred, because the mesh is in the middle of a handshake.
-      onGreeting: (link, greeting) => void setImmediate(() => driver.dispatch({ type: 'greeting', link, greeting })),
+      onGreeting: (link, greeting, address) => void setImmediate(() => driver.dispatch({ type: 'greeting', link, greeting, address })),
       onPairing: (socket, peer, onAuthenticated) => this.onPairing(socket, peer, onAuthenticated),
       onRefusedBy: (kiosk, notice) => this.onRefusedBy(kiosk, notice),
       listen: { port: self.port, host: chooseListenHost(files.site, self) },
@@ -196,7 +196,7 @@ export class Links {
   /** Returns the milliseconds since a disconnected kiosk was last heard from, or null if it has not been heard from since startup. */
   msSinceHeard(kiosk: KioskId): number | null {
     const lastHeardAt = this.heardAt.get(kiosk);
-    return lastHeardAt === undefined ? null : performance.now() - lastHeardAt;
+    return lastHeardAt === undefined ? null : Math.max(0, this.deps.engine.siteTime - lastHeardAt);
   }
 
   send(to: KioskId, message: Message): void {
@@ -382,7 +382,7 @@ export class Links {
   }
 
   private onDisconnected(kiosk: KioskId): void {
-    const now = performance.now();
+    const now = this.deps.engine.siteTime;
     const peer = this.deps.driver.view().peers.find((other) => other.node === kiosk);
     if (peer !== undefined && Number.isFinite(peer.heardMs)) this.heardAt.set(kiosk, now - peer.heardMs);
     this.linkedPeers.delete(kiosk);

@@ -218,7 +218,7 @@ export class Dialer {
     readGreeting(socket, (greeting) => {
       socket.off('close', onClose);
       if (signal.aborted) return;
-      this.callbacks.onGreeting(key, greeting);
+      this.callbacks.onGreeting(key, greeting, address);
       this.onGreeted(connection, checkKey(this.options, key), greeting, address, target);
     });
   }

@@ -190,7 +190,7 @@ export class Listener {
     if (kiosk !== undefined && this.options.isUnpluggedFrom?.(kiosk)) return void tcpSocket.destroy();
     sendGreeting(socket, this.options, key);
     readGreeting(socket, (greeting) => {
-      this.callbacks.onGreeting(key, greeting);
+      this.callbacks.onGreeting(key, greeting, peerAddress(socket));
       serve(greeting);
     });
   }

@@ -41,8 +41,8 @@ export class Mesh {
     findGroup: (address) => this.findGroup(address),
     onLink: (socket, hello, address, key) => this.addLink(socket, hello, address, key),
     onUnlink: (kiosk, socket) => this.unlink(kiosk, socket),
-    onGreeting: (link, greeting) => {
-      if (!this.closed) this.options.onGreeting(link, greeting);
+    onGreeting: (link, greeting, address) => {
+      if (!this.closed) this.options.onGreeting(link, greeting, address);
     },
     onRefused: (message, key) => this.refusals.add(message, key),
     onIncident: (incident) => {

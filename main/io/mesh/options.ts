@@ -56,8 +56,8 @@ export interface MeshOptions {
   /** Reports whether a linked peer's messages of this type are believed. The others are dropped before they are validated. */
   believes(kiosk: KioskId, type: Message['t']): boolean;
   getLogStatus(): LogStatus;
-  /** Called after each TLS handshake for a link, even if the link key is revoked or unknown. */
-  onGreeting(link: string, greeting: Greeting): void;
+  /** Called after each TLS handshake for a link, even if the link key is revoked or unknown. `address` is the peer's IP address. */
+  onGreeting(link: string, greeting: Greeting, address: string): void;
   readonly onPairing: PairingHandler;
   /** Called when a peer refuses a link. Its key is known. */
   onRefusedBy(kiosk: KioskId, notice: RefusalNotice): void;
@@ -94,7 +94,7 @@ export interface LinkCallbacks {
   readonly findGroup: (address: string) => AddressGroup;
   onLink(socket: LinkSocket, hello: Hello, address: string, key: string | null): void;
   onUnlink(kiosk: KioskId, socket: LinkSocket): void;
-  onGreeting(link: string, greeting: Greeting): void;
+  onGreeting(link: string, greeting: Greeting, address: string): void;
   /** Messages with the same `key` are logged once a minute. By default the key is the message. */
   onRefused(message: string, key?: string): void;
   onIncident(incident: MeshIncident): void;

@@ -1,7 +1,8 @@
 import path from 'node:path';
+import type { z } from 'zod';
 import type { KioskId } from '../../../shared/ballot';
 import { findGarbledName } from '../../../shared/domain/garbled';
-import { type KioskSpec, parseSite, type SiteFile } from '../../../shared/domain/site';
+import { type KioskSpec, parseJsonFile, type SiteFile, siteSchema } from '../../../shared/domain/site';
 import { AppError, describeError, type LocalizedMessage, localized, toEnglish } from '../../../shared/i18n/messages';
 import { isFolderOfOtherUser } from '../storage/owner';
 import { readTextFileSync } from '../storage/textFile';
@@ -46,7 +47,7 @@ export function siteFilePath(folder: string): string {
 }
 
 /** Reads and validates a site file. An error message names the file and the location of the problem in it. */
-export async function loadSite(file: string): Promise<Result<SiteFile>> {
+export async function loadSite(file: string, schema: z.ZodType<SiteFile> = siteSchema): Promise<Result<SiteFile>> {
   let text: string;
   try {
     text = readTextFileSync(file);
@@ -62,12 +63,12 @@ export async function loadSite(file: string): Promise<Result<SiteFile>> {
     const createHint = `make one with \`${toolCommand('site')} create <folder> --site ID\`${demoHint}`;
     return damagedFileFailure(file, `there is no site file ${file}; ${replacementRemedy(file, createHint)}`);
   }
-  return parseSiteText(file, text);
+  return parseSiteText(file, text, schema);
 }
 
 /** Parses and validates the text of a site file. `file` is only used in the error. */
-export function parseSiteText(file: string, text: string): Result<SiteFile> {
-  const parsed = parseSite(text);
+export function parseSiteText(file: string, text: string, schema: z.ZodType<SiteFile> = siteSchema): Result<SiteFile> {
+  const parsed = parseJsonFile(schema, text);
   if (parsed.ok) return { ok: true, value: parsed.site };
   const remedy = replacementRemedy(file, '');
   return damagedFileFailure(file, `the site file ${file} is invalid: ${parsed.message}${remedy === '' ? '' : `; ${remedy}`}`);

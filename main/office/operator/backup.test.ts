@@ -48,6 +48,13 @@ const openRestored = () => Store.open({ folder: tempPath('restored'), marksFolde
 describe('a backup', () => {
   const { entries, shop } = makeHistory(LAST_SLOT);
 
+  it('that is given a folder goes into it, under a name of its own', async () => {
+    await writeDataFolder(tempPath('data'), entries);
+    await mkdir(tempPath('backup'));
+    for (const _ of [1, 2]) expect(await backup()).toMatchObject({ status: 0 });
+    expect(await readdir(tempPath('backup'))).toEqual([1, 2].map(() => expect.stringMatching(/^\w+-\d{4}-.*-kiosk-1\.\w+$/)));
+  });
+
   it('of a data folder is complete, encrypted, signed, verified, and readable only by its owner', async () => {
     await writeDataFolder(tempPath('data'), entries, shop);
     expect(await backup()).toMatchObject({

@@ -97,6 +97,11 @@ export interface BackupOutcome {
   readonly removalError?: string | undefined;
 }
 
+/** Returns the name for a kiosk's backup that is made at `now`, in ms since 1970. */
+export function nameBackup({ site, spec }: KioskLocation, now: number): string {
+  return `${site.site}-${new Date(now).toISOString().replace(/[:.]/g, '-')}-kiosk-${spec.id}${BACKUP_EXTENSION}`;
+}
+
 /**
  * Writes a backup, verifies it, and deletes earlier ones that are no longer needed. If the target is full, the oldest backups are deleted
  * to make room, but the newest is always kept.
@@ -106,19 +111,19 @@ async function backUp(params: BackupParams): Promise<Result<BackupOutcome>> {
   const location = await locateKiosk(kiosk, params);
   if (!location.ok) return location;
   const folder = path.join(target, BACKUPS_FOLDER);
-  const [prefix, suffix] = [`${location.value.site.site}-`, `-kiosk-${kiosk}${BACKUP_EXTENSION}`];
-  const file = path.join(folder, prefix + new Date(now).toISOString().replace(/[:.]/g, '-') + suffix);
+  const name = nameBackup(location.value, now);
+  const file = path.join(folder, name);
   const removed: string[] = [];
   const remove = (backup: VerifiedBackup) => rm(backup.file, { force: true }).then(() => removed.push(backup.file));
   try {
     const names = await readdir(folder);
     // Delete the temporary files of interrupted attempts. Match the whole name and not just its prefix, because sites with similar ids,
     // such as `arena` and `arena-north`, may share this folder.
-    const isLeftover = (name: string) => name.replace(FILE_TIME_PATTERN, '') === prefix + suffix + TEMP_SUFFIX;
-    for (const name of names.filter(isLeftover)) await rm(path.join(folder, name));
+    const isLeftover = (other: string) => other.replace(FILE_TIME_PATTERN, '') === name.replace(FILE_TIME_PATTERN, '') + TEMP_SUFFIX;
+    for (const leftover of names.filter(isLeftover)) await rm(path.join(folder, leftover));
     // Ignore recorded backups that are not in this folder. Otherwise a backup on another USB stick could count as the newest, and the only
     // backup on this stick could be deleted.
-    const files = new Set(names.map((name) => path.join(folder, name)));
+    const files = new Set(names.map((other) => path.join(folder, other)));
     const earlier = readBackupRecord(backupRecordFile(params.site, kiosk)).good.filter((backup) => files.has(backup.file));
     let problem = await writeAndVerify(location.value, file);
     while (problem?.code === 'backup_target_full' && earlier.length > 1) {

@@ -7,6 +7,7 @@ import { listPinnedEnrolments } from '../../../shared/domain/site';
 import { tempPath } from '../../../shared/testing/folder';
 import { unwrap } from '../../app/cli/command';
 import { cli, failure } from '../../app/cli/testing/run';
+import { chooseListenHost } from '../../io/mesh/addresses';
 import { writeKioskFiles } from '../../io/site/create';
 import { readKeys } from '../../io/site/keyFiles';
 import { buildKeyring } from '../../io/site/keyring';
@@ -70,6 +71,20 @@ describe('a site whose keys are lost', () => {
       generation: 3,
       keyStates: '1 left_behind, 2 left_behind, 3 left_behind, 4 known',
     });
+  });
+
+  it('stays on loopback, unless one of its kiosks was elsewhere', async () => {
+    const inspected = unwrap(await inspectBackup(sheet.file, sheet.code));
+    const { members } = inspected.metadata;
+    const restore = async (host: string) => {
+      const metadata = { ...inspected.metadata, members: [...members, { ...members[0]!, host }] };
+      const { site } = unwrap(
+        await restoreAsNewSite({ ...inspected, metadata }, { self: SELF, unseen: NOTHING_SINCE, home: tempPath(host) }),
+      );
+      return [site.kiosks[0]!.host, chooseListenHost(site, site.kiosks[0]!)];
+    };
+    expect(await restore('localhost')).toEqual(['127.0.0.1', '127.0.0.1']);
+    expect(await restore('10.0.0.2')).toEqual([SELF.host, undefined]);
   });
 
   it("is restored with keys that can't sign for the old kiosks", async () => {

@@ -9,6 +9,7 @@ import { type KioskSpec, type SiteFile, siteIdSchema } from '../../../shared/dom
 import { computeMargin } from '../../../shared/domain/unseen';
 import { localized } from '../../../shared/i18n/messages';
 import type { ShopState } from '../../core/tickets';
+import { isLoopback } from '../../io/mesh/addresses';
 import { generateBackupCode } from '../../io/site/backupCode';
 import { dataFolder } from '../../io/site/folders';
 import type { KioskFiles } from '../../io/site/keyFiles';
@@ -120,7 +121,7 @@ export async function inspectBackup(
 }
 
 export interface NewSiteOptions {
-  /** The new kiosk. `id` defaults to the next number that the site has never used. `name` defaults to "Kiosk N". */
+  /** The new kiosk. `id` defaults to the next number that the site has never used. `name` defaults to "Kiosk N". A site whose kiosks were all on loopback ignores `host`. */
   readonly self: Pick<KioskSpec, 'host' | 'port'> & Partial<Pick<KioskSpec, 'id' | 'name'>>;
   /** Maps each event id to how many tickets may have been sold after the backup. Of the other events, only what may have happened is held back. */
   readonly unseen: ReadonlyMap<string, number>;
@@ -138,7 +139,7 @@ export interface NewSiteOptions {
  * Existing data is never changed.
  */
 export async function restoreAsNewSite(
-  { summary, path: backup, code, audit, offlineWork, metadata, keys: oldKeys }: InspectedBackup,
+  { summary, path: backup, code, audit, offlineWork, shop, metadata, keys: oldKeys }: InspectedBackup,
   { self, unseen, otherWork = [], home, data }: NewSiteOptions,
 ): Promise<Result<KioskFiles & RestoreResult>> {
   const { site: siteId, uid } = summary;
@@ -157,7 +158,10 @@ export async function restoreAsNewSite(
   const keys = { ...generateKeys(), backupCode: generateBackupCode() };
   const root = enrolRoot(uid, kiosk, keys);
   const { kiosk: _, ...pin } = root;
-  const member = { name: self.name ?? `Kiosk ${kiosk}`, host: self.host, port: self.port, priority: 0 };
+  // Any other host would open the kiosk's port, and that of mDNS, on all addresses.
+  const hosts = [...metadata.members, ...shop.roster.enrolledKiosks].map(({ host }) => host);
+  const host = hosts.every(isLoopback) ? hosts[0]! : self.host;
+  const member = { name: self.name ?? `Kiosk ${kiosk}`, host, port: self.port, priority: 0 };
   const { events } = metadata.bootstrap;
   const site: SiteFile = {
     site: siteId,

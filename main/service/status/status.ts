@@ -349,6 +349,15 @@ export class Status {
     return findClockWarning({ ...driver.view(), self: self.id, siteTime: engine.siteTime, logTime: engine.shop.now, timeZone, region });
   }
 
+  /** Warns that the site may have been restored elsewhere. The restored kiosk doesn't call those that joined after its backup, so they ask. */
+  private findRestoreWarning(): LocalizedMessage | null {
+    const { engine, driver, links } = this.deps;
+    if (engine.otherLog !== null) return null;
+    if (engine.restoredAt !== null) return localized('restored_elsewhere', engine.restoredAt);
+    const witness = driver.view().peers.find(({ node }) => links.reports.get(node)?.warnings?.includes('restored_elsewhere'));
+    return witness === undefined ? null : localized('restore_heard_of', witness.node);
+  }
+
   private listWarnings(): readonly LocalizedMessage[] {
     const { files, engine, driver } = this.deps;
     const { lostReserve } = engine;
@@ -360,6 +369,7 @@ export class Status {
     const awaitsWriteOff = reserves.some(({ kiosk, state }) => kiosk === this.deps.self.id && state === 'lost');
     return (
       [
+        this.findRestoreWarning(),
         dissenters.length === 0 ? null : localized('logs_differ', dissenters),
         // Until the kiosk sells, it may still have to start over instead.
         ...(engine.isOnline ? this.deps.incidents.listFoldersToImport() : []).map((folder) => localized('folder_not_imported', folder)),

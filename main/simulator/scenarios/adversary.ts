@@ -132,7 +132,7 @@ export class Attack {
       else if (statement === 'remembered-votes') this.link({ claimsVotes: true });
       else if (statement === 'greeting') {
         const greeting = { log: 'badbadbadbadbad0', hasLeader: true, yourKey: 'stolen' } as const;
-        this.kiosk.input({ type: 'greeting', link: this.findMachine(this.key).enrolment.link, greeting });
+        this.kiosk.input({ type: 'greeting', link: this.findMachine(this.key).enrolment.link, greeting, address: 'thief' });
       }
     }
   }

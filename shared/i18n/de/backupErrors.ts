@@ -20,6 +20,10 @@ export const backupErrors = {
   backup_crashed: (code) =>
     `das Programm für die Sicherungen ist abgestürzt (${code}): erneut versuchen oder an einem anderen Kiosk sichern`,
   sheet_needs_printer: () => 'dieser Kiosk hat keinen Drucker: auf der Seite „Drucken“ einen wählen oder das Blatt abschreiben',
+  restored_elsewhere: (address) =>
+    `der Standort wurde vielleicht auf ${address} aus einer Sicherung wiederhergestellt; dann könnten dort und hier dieselben Tickets verkauft werden. Das kann jeder behaupten, darum verkauft dieser Kiosk weiter. Ist der Rechner Ihrer, behalten Sie eine Seite, meist die mit mehr Kiosken, und lassen Sie jedes Gerät der anderen neu anfangen`,
+  restore_heard_of: (kiosk) =>
+    `der Standort wurde vielleicht auf einem anderen Rechner aus einer Sicherung wiederhergestellt; dann könnten dort und hier dieselben Tickets verkauft werden. Die Meldung an Kiosk ${kiosk} nennt die Adresse und sagt, was zu tun ist`,
   start_over_running: (kiosk) => `Kiosk ${kiosk} läuft noch: ihn beenden und dann neu anfangen`,
   start_over_no_majority: () =>
     'zu wenige Kioske des Standorts sind verbunden: die anderen starten. Braucht der Standort diesen Kiosk für seine Mehrheit, ihn wieder starten und zuerst stilllegen',

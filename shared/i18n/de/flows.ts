@@ -145,7 +145,7 @@ export const flows: Catalogue['flows'] = {
     differences: (file) => `Was sonst abweicht, steht in ${file}.`,
     inDoubt: (event, n) => `${event}: ${n} fraglich`,
     none: 'Keines verkauft',
-    some: (n) => `Vielleicht: alle ${n} gesperrt lassen`,
+    some: (n) => `Vielleicht: ${n} gesperrt lassen`,
     handedIn: 'Die Verkäufe wurden übergeben. „Keines“ stimmt also, außer ein Rechner lief mit einer alten Kopie oder hat einen Klon.',
     admitted: (n) => `Am Eingang gesehen: ${n}. Deshalb bleiben alle gesperrt, bis diese Verkäufe übergeben sind.`,
     noneOfTheRest: 'Von den übrigen wurde keines verkauft',

@@ -121,7 +121,8 @@ export const state: Catalogue['state'] = {
   dataLost: 'Dieser Kiosk hat seine Daten verloren',
   endOfClause: '[;:] |, (daher|darum|weil|denn) ',
   tellManager: 'Bitte die Schichtleitung informieren.',
-  lastKnown: (seconds) => `Die angezeigten Daten sind ${formatAge(seconds)} alt und nicht bestätigt.`,
+  lastKnown: (seconds) =>
+    `Die angezeigten Daten sind ${seconds === null ? 'von vor dem Start dieses Kiosks' : `${formatAge(seconds)} alt`} und nicht bestätigt.`,
   noScreens: 'Sie haben noch keine Berechtigungen. Bitte die Leitung fragen.',
   noBridge: 'Diese Seite funktioniert nur im Kioskfenster. Bitte Quorum Kiosk starten.',
   crashed: 'Diese Anzeige ist abgestürzt. Der Kiosk selbst läuft weiter, und kein Verkauf ist verloren.',

@@ -76,7 +76,7 @@ export const log: Catalogue['log'] = {
   version: (version) => `Alle Kioske unterstützen Befehle der Version ${version}`,
   change: describeChange,
   confirmed: 'Bestätigt',
-  unconfirmed: (seconds) => `Nicht bestätigt, ${formatAge(seconds)} alt`,
+  unconfirmed: (seconds) => `Nicht bestätigt, ${seconds === null ? 'von vor dem Start' : `${formatAge(seconds)} alt`}`,
   refused: (reason) => `abgelehnt: ${reason}`,
   conflict: (reason) => `Konflikt: ${reason}`,
   reasons: {

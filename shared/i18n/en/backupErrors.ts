@@ -13,6 +13,10 @@ export const backupErrors = {
   backup_read_back_wrong: () => 'the backup was damaged when it was read back: the drive may be failing, so choose another one',
   backup_crashed: (code: string) => `the program that makes backups has crashed (${code}): try again, or make the backups at another kiosk`,
   sheet_needs_printer: () => 'this kiosk has no printer: choose one on the Printing screen, or copy the sheet by hand',
+  restored_elsewhere: (address: string) =>
+    `the site may have been restored at ${address}; the same tickets could then be sold there and here. Anybody can claim that, so this kiosk sells on. If that machine is yours, keep one side, usually the one with more kiosks, and let every machine of the other side start over`,
+  restore_heard_of: (kiosk: number) =>
+    `the site may have been restored on another machine; the same tickets could then be sold there and here. Read the message at kiosk ${kiosk}, which has the address and says what to do`,
   start_over_running: (kiosk: number) => `kiosk ${kiosk} is still running; stop it, then start over`,
   start_over_no_majority: () =>
     'too few kiosks of the site are connected; start the others. If the site needs this kiosk for its majority, start it again and retire it first',

@@ -143,7 +143,7 @@ export const flows = {
     differences: (file: string) => `What else differs is listed in ${file}.`,
     inDoubt: (event: string, n: string) => `${event}: ${n} in doubt`,
     none: 'None were sold',
-    some: (n: string) => `Some may be: keep all ${n} off sale`,
+    some: (n: string) => `Some may be: keep ${n} off sale`,
     handedIn: 'The sales were handed in, so None is right, unless a machine ran from an old copy or has a clone.',
     admitted: (n: string) => `A gate has admitted ${n} of them, so all stay off sale until those sales are handed in.`,
     noneOfTheRest: 'None of the rest were sold',

@@ -121,7 +121,8 @@ export const state = {
   /** A regular expression for where a warning goes on to its consequence, cause or remedy. What comes before is its title. */
   endOfClause: '[;:] |, (so|because) ',
   tellManager: 'Tell a manager.',
-  lastKnown: (seconds: number) => `The data on this screen is ${formatAge(seconds)} old and not confirmed.`,
+  lastKnown: (seconds: number | null) =>
+    `The data on this screen is ${seconds === null ? 'from before this kiosk was started,' : `${formatAge(seconds)} old`} and not confirmed.`,
   noScreens: 'You have no permissions yet. Ask a manager.',
   noBridge: 'This page only works in a kiosk window. Start Quorum Kiosk.',
   crashed: 'This screen has crashed. The kiosk is still running, and no sale is lost.',

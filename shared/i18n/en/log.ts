@@ -75,7 +75,7 @@ export const log = {
   version: (version: number) => `All kiosks support command version ${version}`,
   change: describeChange,
   confirmed: 'Confirmed',
-  unconfirmed: (seconds: number) => `Not confirmed, ${formatAge(seconds)} old`,
+  unconfirmed: (seconds: number | null) => `Not confirmed, ${seconds === null ? 'from before the start' : `${formatAge(seconds)} old`}`,
   refused: (reason: string) => `refused: ${reason}`,
   conflict: (reason: string) => `conflict: ${reason}`,
   reasons: {

@@ -18,7 +18,9 @@ export function createLogRoutes({ kiosk }: RouteDeps) {
     /** Returns whether a majority confirms that this kiosk is up to date and, if not, how old its data is. */
     freshness: route('anyone', noArgument, async () => {
       const response = await service.handle({ op: 'show', last: 1 }, { kind: 'operator' });
-      return response.ok && response.op === 'show' ? { confirmed: response.confirmed, ageSeconds: response.ageSeconds ?? 0 } : null;
+      if (!response.ok || response.op !== 'show') return null;
+      // The age of data from before the start is only a bound, so the page does not get it.
+      return { confirmed: response.confirmed, ageSeconds: response.predatesStart ? null : (response.ageSeconds ?? 0) };
     }),
     log: route(['kiosks'], z.strictObject({ from: slotSchema, limit: z.int().min(1).max(500) }), ({ from, limit }) =>
       service.log(from, limit),

@@ -23,8 +23,6 @@ export class Reads {
   private readonly pendingReads = new Map<RequestId, Read>();
   /** The request for an index that is in flight, and the reads that had begun when it was made. Later reads must not use its index. */
   private query: { readonly id: RequestId; readonly reads: ReadonlyMap<RequestId, Read>; route: Route | null; retry: Retry } | null = null;
-  /** When this kiosk was last known to be up to date. Null until the first tick initializes it. */
-  private upToDateAt: Millis | null = null;
 
   constructor(private readonly deps: EngineDeps) {}
 
@@ -53,7 +51,6 @@ export class Reads {
     if (this.pendingReads.size === 0) return;
     for (const [id, { index }] of this.pendingReads) {
       if (index === null || index > appliedSlot) continue;
-      this.upToDateAt = this.deps.now();
       this.respond(id, true);
     }
   }
@@ -61,7 +58,6 @@ export class Reads {
   /** Ends the reads that have timed out. The timeout is shorter while this kiosk is not online. */
   tick(online: boolean): void {
     const now = this.deps.now();
-    if (online || this.upToDateAt === null) this.upToDateAt = now;
     for (const [id, { startedAt, timeoutMs }] of this.pendingReads) {
       if (now - startedAt >= (online ? timeoutMs : Math.min(timeoutMs, NO_MAJORITY_MS))) this.respond(id, false);
     }
@@ -73,11 +69,6 @@ export class Reads {
   /** Ends all reads as unconfirmed, because the kiosk has halted. */
   fail(): void {
     for (const id of this.pendingReads.keys()) this.respond(id, false);
-  }
-
-  /** Returns how long ago this kiosk was last known to be up to date, in whole seconds. */
-  ageSeconds(now: Millis): number {
-    return Math.max(0, Math.floor((now - (this.upToDateAt ?? now)) / 1_000));
   }
 
   /** Asks for an index for the reads that have none, unless a query is in flight. The query takes the id of its first read. */

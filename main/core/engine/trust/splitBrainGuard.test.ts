@@ -39,8 +39,8 @@ function startGuard(savedFences: FencesByKind = {}, commitIndex = 5) {
     for (const effect of effects) if (effect.type === 'save-fences') fences.onSaved(effect.fences);
     guard.reevaluate();
   };
-  const greet = (kiosk: number, status: LogStatus, yourKey: KeyState = 'known') =>
-    guard.onGreeting(enrol(kiosk).link, { ...status, yourKey });
+  const greet = (kiosk: number, status: LogStatus, yourKey: KeyState | 'unknown' = 'known') =>
+    guard.onGreeting(enrol(kiosk).link, { ...status, yourKey }, `10.0.0.${kiosk}`);
   return { guard, fences, view, keyring, wait, save, greet };
 }
 
@@ -116,8 +116,23 @@ it.each([
   ['a stranger', 5, false],
 ])('%s that reports a leader replaces the advice to check the network only if it is believed', (_, kiosk, isBelieved) => {
   const { guard, wait } = startGuard();
-  guard.onGreeting(enrol(kiosk).link, { log: guard.logStatus.log, hasLeader: true, yourKey: 'unknown' });
+  guard.onGreeting(enrol(kiosk).link, { log: guard.logStatus.log, hasLeader: true, yourKey: 'unknown' }, '10.0.0.9');
   expect([guard.isShutOut, guard.hearsStrangers]).toEqual([isBelieved, !isBelieved]);
   wait(OTHER_LOG_TTL_MS + 1);
   expect([guard.isShutOut, guard.hearsStrangers]).toEqual([false, false]);
+});
+
+it.each([
+  ['an unknown key that has left this kiosk behind', 5, OTHER_LOG, true, 'left_behind', '10.0.0.5'],
+  ['the same without a leader', 5, OTHER_LOG, false, 'left_behind', null],
+  ['the same without a log', 5, null, true, 'left_behind', null],
+  ['a kiosk of another site', 5, OTHER_LOG, true, 'unknown', null],
+  ['a stolen kiosk', 4, OTHER_LOG, true, 'left_behind', null],
+] as const)('whether %s may be a restore is said, and stops nothing', (_, kiosk, log, hasLeader, yourKey, address) => {
+  const { guard, wait, greet, save } = startGuard();
+  greet(kiosk, { log, hasLeader }, yourKey);
+  save();
+  expect([guard.restoredAt, guard.otherLog, guard.maySellOffline]).toEqual([address, null, true]);
+  wait(OTHER_LOG_TTL_MS + 1);
+  expect(guard.restoredAt).toBeNull();
 });

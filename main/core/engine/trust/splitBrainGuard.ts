@@ -38,6 +38,8 @@ export class SplitBrainGuard {
   /** When a known kiosk that refuses this one, and when an unknown or revoked key, has last reported a leader. */
   private refuserLedAt: Millis = Number.NEGATIVE_INFINITY;
   private strangerLedAt: Millis = Number.NEGATIVE_INFINITY;
+  /** When and from where an unknown key has last claimed that its log has left this kiosk behind, and sells. */
+  private restoreClaim: { readonly at: Millis; readonly address: string } | null = null;
   private evaluatedAt: Millis = 0;
   private isLeaving = false;
 
@@ -68,6 +70,15 @@ export class SplitBrainGuard {
     return this.deps.progress.isCutOff && this.deps.now() - this.strangerLedAt <= OTHER_LOG_TTL_MS;
   }
 
+  /**
+   * The address of a machine that claims to have restored the site, or null. A restore makes new keys, so this kiosk can't tell it from a
+   * liar. The claim therefore only adds a warning.
+   */
+  get restoredAt(): string | null {
+    const claim = this.restoreClaim;
+    return claim !== null && this.deps.now() - claim.at <= OTHER_LOG_TTL_MS ? claim.address : null;
+  }
+
   /** The id comes from the keyring, because a kiosk that loads a recovered log passes through the old one. Strangers get only a hash. */
   get logStatus(): LogStatus {
     const { replica, config } = this.deps;
@@ -88,12 +99,14 @@ export class SplitBrainGuard {
     this.isLeaving = true;
   }
 
-  onGreeting(link: string, greeting: Greeting): void {
+  onGreeting(link: string, greeting: Greeting, address: string): void {
     const { config, replica, now } = this.deps;
     const { hasLeader, yourKey } = greeting;
     const key = config.keyring.findByLink(link);
     if (hasLeader && key?.state !== 'known') this.strangerLedAt = now();
     else if (hasLeader && yourKey !== 'known') this.refuserLedAt = now();
+    if (key === undefined && hasLeader && yourKey === 'left_behind' && areOtherLogs(greeting, this.logStatus))
+      this.restoreClaim = { at: now(), address };
     // One kiosk's word does not count against a kiosk that the majority still sells with.
     if (key?.state === 'known' && (yourKey === 'retired' || yourKey === 'stolen') && !replica.canPropose)
       this.fences.raise(

@@ -32,7 +32,7 @@ it.each([
       packages: new Map(),
       reserves: new ShopState().reserves,
     },
-    measureAgeSeconds: () => 0,
+    dataAge: { ageSeconds: 0 },
   };
   const deps = {
     engine,

@@ -64,7 +64,7 @@ export async function handleShow(request: ShowRequest, deps: HandlerDeps, caller
     ok: true,
     op: 'show',
     confirmed,
-    ...(confirmed ? {} : { ageSeconds: engine.measureAgeSeconds(driver.now()) }),
+    ...(confirmed ? {} : engine.dataAge),
     state,
     log,
     firstSlot: history.firstSlot,
