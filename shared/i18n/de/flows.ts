@@ -66,7 +66,7 @@ export const flows: Catalogue['flows'] = {
     },
     sometimesOff: { title: 'Manchmal aus', hint: 'Er verkauft ohne Stimme und darf jederzeit ausgeschaltet werden, etwa ein Laptop.' },
     second: {
-      question: 'Soll der zweite Rechner eine Stimme haben? Das lässt sich später ändern, am besten, sobald ein dritter dazukommt.',
+      question: 'Soll der zweite Rechner eine Stimme haben? Das lässt sich später ändern.',
       vote: { title: 'Mit Stimme', hint: 'Jeder Verkauf steht auf zwei Festplatten. Ist aber einer der Rechner aus, ruht der Verkauf.' },
       noVote: {
         title: 'Ohne Stimme',

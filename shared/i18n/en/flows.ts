@@ -68,7 +68,7 @@ export const flows = {
       hint: 'It sells without a vote, and may be switched off at any time. Choose this for a laptop.',
     },
     second: {
-      question: 'Should the second machine have a vote? You can change that later, and should once there is a third.',
+      question: 'Should the second machine have a vote? You can change that later.',
       vote: { title: 'With a vote', hint: 'Every sale is on two disks. But while either machine is off, the site stops.' },
       noVote: {
         title: 'Without a vote',
