@@ -42,7 +42,14 @@ it('gives a new package a free id and what was entered', () => {
   const edits: Edits = { name: 'Duo', price: '9', scope: 'chosen', events: ['match'], counts: counts({ child: '3' }) };
   expect(toPackageRequest(null, edits, VIEW, NOW)).toEqual({
     op: 'package',
-    action: { kind: 'create', id: 'duo-2', name: 'Duo', price: 900, events: ['match'], tickets: [{ category: 'child', n: 3 }] },
+    action: {
+      kind: 'create',
+      id: 'duo-2',
+      name: 'Duo',
+      price: 900,
+      events: ['match'],
+      tickets: [{ category: 'child', n: 3, name: 'Child' }],
+    },
   });
 });
 

@@ -3,9 +3,11 @@ import type { KioskView } from '../../shared/api/service';
 import { MAX_ITEMS_PER_BUY, MAX_PRICE_CENTS, MAX_TICKETS_PER_BUY, PACKAGE_NAME_LENGTH_MAX } from '../../shared/constants';
 import type { EventState } from '../../shared/domain/events';
 import { sortByDate } from '../../shared/domain/eventTimes';
-import { createNamesakeFinder, findPrice } from '../../shared/domain/packagePrices';
-import type { PackageSpec } from '../../shared/domain/packageSpec';
+import { toNameKey } from '../../shared/domain/names';
+import { createNamesakeFinder, findPrice, PRICE_NAMES_VERSION } from '../../shared/domain/packagePrices';
+import type { PackageLine, PackageSpec } from '../../shared/domain/packageSpec';
 import { countPackageTickets, isStillToCome } from '../../shared/domain/packages';
+import type { CategorySpec } from '../../shared/domain/site';
 import { makeSlug } from '../../shared/domain/slug';
 import { parseCount } from '../../shared/i18n/formatters';
 import { getSiteTime } from '../api/clock';
@@ -46,33 +48,63 @@ export function toPackageForm(saved: PackageSpec | null, currency: string): Pack
   };
 }
 
+type MatchPrice = (event: EventState, line: Omit<PackageLine, 'n'>) => CategorySpec | undefined;
+
+/** Returns the prices that the form has a field for. `id` is the category that a package is saved with. */
+function listFields(saved: readonly PackageLine[], toCome: readonly EventState[], matchPrice: MatchPrice, savesNames: boolean) {
+  const isSameName = (a: string, b = '') => toNameKey(a) === toNameKey(b);
+  const savedNames = saved.map((line) => {
+    const names = toCome.flatMap((event) => matchPrice(event, line)?.name ?? []);
+    return names.find((name) => isSameName(name, line.name)) ?? names[0];
+  });
+  const prices = toCome.flatMap((event) => event.categories.flatMap((price) => (price.comp ? [] : { event, price })));
+  const fields: { id: string; name: string }[] = [];
+  for (const { event, price } of prices) {
+    const hasField = fields.some(({ id, name }) =>
+      savesNames ? isSameName(name, price.name) : id === price.id || matchPrice(event, { category: id }) === price,
+    );
+    if (hasField) continue;
+    const line = saved[savedNames.findIndex((name) => isSameName(price.name, name))];
+    const taken = [...saved.map(({ category }) => category), ...fields.map(({ id }) => id)];
+    // Where an event lacks the name, the id counts. So a new line takes no id that is also another price's.
+    const others = prices.flatMap((other) => (isSameName(other.price.name, price.name) ? [] : other.price.id));
+    const isAmbiguous = savesNames && [...taken, ...others].includes(price.id);
+    fields.push({
+      id: line?.category ?? (isAmbiguous ? makeSlug(price.name, [...taken, ...others], 'price') : price.id),
+      name: price.name,
+    });
+  }
+  return fields;
+}
+
 /** Returns the events and prices that the form offers at `now` (ms since 1970), and what it has of them. An invalid count is NaN. */
-export function readContents(form: PackageForm, view: KioskView, now: number) {
+export function readContents(form: PackageForm, view: KioskView, now: number, saved: readonly PackageLine[] = []) {
   const allEvents = sortByDate(view.events, now);
   const toCome = allEvents.filter((event) => isStillToCome(event, now));
   const listNamesakes = createNamesakeFinder(view.events, view.update.commandsVersion);
-  const matchPrice = (event: EventState, category: string) =>
-    findPrice(event, category, listNamesakes({ tickets: [{ category, n: 1 }] }, event));
-  const counted = [...form.counts.keys()];
-  const prices: { id: string; name: string }[] = [];
-  for (const event of toCome)
-    for (const price of event.categories) {
-      const meansIt = (id: string) => matchPrice(event, id) === price;
-      if (!price.comp && !prices.some(({ id }) => id === price.id || meansIt(id)))
-        prices.push({ id: counted.find(meansIt) ?? price.id, name: price.name });
-    }
+  const matchPrice: MatchPrice = (event, line) => findPrice(event, line, listNamesakes({ tickets: [line] }, event));
+  const savesNames = view.update.commandsVersion >= PRICE_NAMES_VERSION;
+  const fields = listFields(saved, toCome, matchPrice, savesNames);
   // A price that no coming event has stays in the form, so that it can be taken out.
-  for (const id of counted) if (!prices.some((price) => price.id === id)) prices.push({ id, name: id });
+  const gone = [...form.counts.keys()]
+    .filter((id) => !fields.some((field) => field.id === id))
+    .map((id) => ({ id, name: saved.find(({ category }) => category === id)?.name ?? id }));
+  const prices = [...fields, ...gone];
+  const isNamed = ({ id, name }: (typeof prices)[number]) => savesNames && (name !== id || fields.some((field) => field.id === id));
   const tickets = prices
-    .map(({ id }) => ({ category: id, n: parseCount(form.counts.get(id)?.trim() || '0') ?? Number.NaN }))
+    .map(({ id, name }) => ({
+      category: id,
+      n: parseCount(form.counts.get(id)?.trim() || '0') ?? Number.NaN,
+      ...(isNamed({ id, name }) && { name }),
+    }))
     .filter(({ n }) => n !== 0);
   const events = form.scope === 'any' ? undefined : allEvents.map(({ id }) => id).filter((id) => form.events.includes(id));
   const size = countPackageTickets({ tickets, events });
   const pricedEvents = events
     ? allEvents.filter(({ id }) => events.includes(id))
-    : toCome.filter((event) => tickets.every(({ category }) => matchPrice(event, category))).slice(0, 1);
+    : toCome.filter((event) => tickets.every((line) => matchPrice(event, line))).slice(0, 1);
   const singly = pricedEvents
-    .flatMap((event) => tickets.map(({ category, n }) => n * (matchPrice(event, category)?.price ?? 0)))
+    .flatMap((event) => tickets.map((line) => line.n * (matchPrice(event, line)?.price ?? 0)))
     .reduce((sum, cents) => sum + cents, 0);
   return { prices, tickets, events, size, singly };
 }
@@ -82,7 +114,7 @@ type PackageDraft = Draft<'package', Partial<Record<keyof PackageForm, string>>>
 export function toPackageRequest(saved: PackageSpec | null, edits: Partial<PackageForm>, view: KioskView, now: number): PackageDraft {
   const [texts, { currency }] = [messages.packages, view.site];
   const form = { ...toPackageForm(saved, currency), ...edits };
-  const { tickets, events, size } = readContents(form, view, now);
+  const { tickets, events, size } = readContents(form, view, now, saved?.tickets);
   const [name, price] = [form.name.trim(), parseMoney(form.price, currency)];
   if (name === '') return { mistake: { name: texts.inputErrors.name } };
   if (price === null || price > MAX_PRICE_CENTS) return { mistake: { price: describeFormError('price', currency) } };
@@ -107,7 +139,7 @@ export function PackageDialog({ saved, view, onClose }: PackageDialogProps) {
   const texts = messages.packages;
   const { currency } = view.site;
   const { entries, saved: savedForm, edits, edit } = useEdits(toPackageForm(saved, currency));
-  const { prices, size, singly } = readContents(entries, view, getSiteTime());
+  const { prices, size, singly } = readContents(entries, view, getSiteTime(), saved?.tickets);
   const labels: FieldTexts<PackageForm> = {
     name: messages.common.name,
     price: texts.price(currency),

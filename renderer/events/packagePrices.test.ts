@@ -1,12 +1,15 @@
 /** A package finds its prices by name: in its form, under Sell, and in the log. */
 
 import * as fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { ShopState } from '../../main/core/tickets';
 import { bootstrap } from '../../main/core/tickets/fixtures';
 import { createTypedKiosk } from '../../main/service/requests/testing/typedKiosk';
+import { buy } from '../../shared/commands/buy';
+import { ticketPackage } from '../../shared/commands/package';
 import { COMMANDS_VERSION } from '../../shared/constants';
-import { NAMESAKES_VERSION } from '../../shared/domain/packagePrices';
+import { getFactVersion } from '../../shared/domain/facts';
+import { NAMESAKES_VERSION, PRICE_NAMES_VERSION } from '../../shared/domain/packagePrices';
 import type { CategorySpec } from '../../shared/domain/site';
 import { describeContents, withPackages } from '../features/stock/packages';
 import { listShortages, toPrice } from '../sell/cart';
@@ -66,9 +69,9 @@ it('a package that is already sold follows a price that gets its name, and count
   expect(listOffers()[1]!.package!.obstacle).toMatchObject({ kind: 'sold_out' });
 });
 
-it('an id comes before a name, and a complimentary price is no match', async () => {
+it('in a package without names, an id comes before a name, and a complimentary price is no match', async () => {
   const both = [RENAMED[1]![0]!, { id: 'standard', name: 'Late', price: 1 }];
-  const { type, listOffers } = open([RENAMED[0]!, both, [{ id: 'guest', name: 'Adult', price: 0, comp: true }]]);
+  const { type, listOffers } = open([RENAMED[0]!, both, [{ id: 'guest', name: 'Adult', price: 0, comp: true }]], NAMESAKES_VERSION);
   await type('package create duo --price 18 --tickets standard=2');
   expect(await type('buy 1 e1/package:duo')).toMatchObject({ items: [{ category: 'standard' }] });
   expect(await type('buy 1 e2/package:duo')).toMatchObject({ reason: 'unknown_category' });
@@ -85,4 +88,67 @@ it('until the update is finished, only the id counts, in the window as in the lo
   ]);
   expect(listOffers().map(Boolean)).toEqual([true, false]);
   expect(commands.filter((command) => 'namesakes' in command)).toEqual([]);
+});
+
+describe('Adult is renamed to Senior, and a new Adult is added', () => {
+  const ADULT = { id: 'adult', name: 'Étudiant', price: 1_200 };
+  const SENIOR = { ...ADULT, name: 'Senior' };
+  async function rename(commandsVersion: number, name = ADULT.name) {
+    const kiosk = open([[ADULT], [ADULT], [{ ...SENIOR, id: 'senior' }]], commandsVersion);
+    await kiosk.type('package create duo --price 18 --tickets adult=2 --id make');
+    const categories = [SENIOR, { id: 'adult-2', name, price: 1_500, quota: 3 }];
+    await kiosk.send({ op: 'event', action: { kind: 'change', event: 'e0', categories } });
+    return kiosk;
+  }
+
+  it.each([ADULT.name, 'éTUDIANT'])('the package sells the price with its name, also as %s, and after a snapshot', async (name) => {
+    const { shop, getView, listOffers, type } = await rename(COMMANDS_VERSION, name);
+    const offer = listOffers()[0]!;
+    expect(describeContents(offer.package!.spec, shop.events(), offer.package!.namesakes)).toBe(`2 × ${name}`);
+    const line = { ...toPrice('e0', offer), n: 2 };
+    expect(listShortages(line, [line], withPackages(shop.events(), getView(), 0))).toMatchObject([{ price: name, left: 3 }]);
+    expect(await type('buy 1 e0/package:duo')).toMatchObject({ items: [{ category: 'adult-2' }] });
+    expect(await type('buy 1 e1/package:duo')).toMatchObject({ items: [{ category: 'adult' }] });
+    expect(await type('buy 1 e2/package:duo')).toMatchObject({ reason: 'unknown_category' });
+    expect(await type('package create duo --price 18 --tickets adult=2 --id make')).toMatchObject({ ok: true });
+    await type('package change duo --tickets adult=1');
+    const restored = createTypedKiosk(new ShopState(shop.snapshot()));
+    expect(await restored.type('buy 1 e0/package:duo')).toMatchObject({ items: [{ category: 'adult-2' }] });
+  });
+
+  it('two packages with one id and two names are sold together', async () => {
+    const { send, type } = await rename(COMMANDS_VERSION, 'éTUDIANT');
+    await send({
+      op: 'package',
+      action: { kind: 'create', id: 'old', name: 'Old', price: 5, tickets: [{ category: 'adult', n: 1, name: 'SENIOR' }] },
+    });
+    expect(await type('buy 1 e0/package:duo + 1 e0/package:old')).toMatchObject({
+      items: [{ category: 'adult-2' }, { category: 'adult' }],
+    });
+  });
+
+  it('the form shows the count under the name, and saves each field with its own', async () => {
+    const { shop, getView, send, type } = await rename(COMMANDS_VERSION);
+    const saved = shop.packages.get('duo')!;
+    const form = toPackageForm(saved, 'USD');
+    const { prices } = readContents(form, getView(), 0, saved.tickets);
+    expect(prices.map(({ id, name }) => [name, form.counts.get(id)])).toEqual([
+      ['Senior', undefined],
+      [ADULT.name, '2'],
+    ]);
+    await send(toPackageRequest(saved, { counts: new Map([[prices[0]!.id, '1']]) }, getView(), 0));
+    const sold = await Promise.all(['e0', 'e1', 'e2'].map((event) => type(`buy 1 ${event}/package:duo`)));
+    expect(sold).toMatchObject([{ items: [{ category: 'adult' }] }, { ok: false }, { items: [{ category: 'senior' }] }]);
+  });
+
+  it('until the update is finished, no name is saved or taken', async () => {
+    const { shop, type } = await rename(PRICE_NAMES_VERSION - 1);
+    expect(shop.packages.get('duo')!.tickets).toEqual([{ category: 'adult', n: 2 }]);
+    expect(await type('buy 1 e0/package:duo')).toMatchObject({ items: [{ category: 'adult' }] });
+    const tickets = [{ category: 'adult', n: 1, name: 'Senior' }];
+    const namesakes = [{ event: 'e0', category: 'adult', name: 'Senior', instead: 'adult' }];
+    expect(ticketPackage.getMinVersion({ action: { tickets } } as never)).toBe(PRICE_NAMES_VERSION);
+    expect(buy.getMinVersion({ namesakes } as never)).toBe(PRICE_NAMES_VERSION);
+    expect(getFactVersion({ kind: 'package', package: 'duo', value: { name: 'Duo', price: 1, tickets } })).toBe(PRICE_NAMES_VERSION);
+  });
 });

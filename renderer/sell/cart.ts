@@ -1,7 +1,7 @@
 import type { CartLine, PendingSale } from '../../shared/api/checkout';
 import type { BuyRequest } from '../../shared/commands/buy';
 import type { EventState } from '../../shared/domain/events';
-import { findNamesake } from '../../shared/domain/packagePrices';
+import { findPrice } from '../../shared/domain/packagePrices';
 import { countPerEvent, toPackageId } from '../../shared/domain/packages';
 import type { EventWithOffers, Offer } from '../features/stock/packages';
 
@@ -112,9 +112,14 @@ export function listShortages(line: CartLine, cart: Cart, events: readonly Event
   const listTickets = (other: CartLine) => {
     const offer = findCategory(other, events)?.package;
     const tickets = other.package ? (offer?.spec.tickets ?? []) : [{ category: other.category, n: 1 }];
-    return (other.package?.events ?? [other.event]).flatMap((event) =>
-      tickets.map(({ category, n }) => ({ event, category: findNamesake(offer?.namesakes, event, category) ?? category, n: n * other.n })),
-    );
+    return (other.package?.events ?? [other.event]).flatMap((event) => {
+      const priced = offer && events.find(({ id }) => id === event);
+      return tickets.map((part) => ({
+        event,
+        category: (priced && findPrice(priced, part, offer.namesakes))?.id ?? part.category,
+        n: part.n * other.n,
+      }));
+    });
   };
   const [own, all] = [listTickets(line), cart.flatMap(listTickets)];
   return events.flatMap(({ id, name, remaining, categories }) => {

@@ -410,7 +410,7 @@ function describePackageAction(action: PackageAction, texts: Texts, site: SiteCo
   const details = joinParts(
     name !== undefined && texts.name(name),
     price !== undefined && formatMoney(price, site),
-    tickets.length > 0 && openSales.what(tickets.map(({ category, n }) => sell.order(n, category))),
+    tickets.length > 0 && openSales.what(tickets.map(({ category, n, name }) => sell.order(n, name ?? category))),
     events ? events.map((event) => eventName(event, site)).join(', ') : (kind === 'create' || events === null) && packages.forAnyEvent,
   );
   return (kind === 'create' ? texts.packageCreated : texts.packageChanged)(id, details);

@@ -3,7 +3,7 @@ import { CUSTOMER_NAME_LENGTH_MAX, MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from
 import { getPaymentVersion, isReferencedKind } from '../domain/checks';
 import { customerNameSchema } from '../domain/events';
 import { isGeneratedRequestId, saleIdSchema, saleSecretSchema, shiftNumberSchema } from '../domain/ids';
-import { NAMESAKES_VERSION } from '../domain/packagePrices';
+import { getLinesVersion, NAMESAKES_VERSION } from '../domain/packagePrices';
 import { namesakeFields, type SoldPackage } from '../domain/packageSpec';
 import { PACKAGE_PREFIX, toPackageId } from '../domain/packages';
 import { centsSchema, type Payment, type PaymentDetails, paymentSchema } from '../domain/payment';
@@ -142,6 +142,7 @@ export const buy = {
   getMinVersion: ({ namesakes, pickUp, host, payment }: BuyCommand) =>
     Math.max(
       namesakes === undefined ? 1 : NAMESAKES_VERSION,
+      getLinesVersion(namesakes),
       (pickUp ?? host) === undefined ? 1 : PICK_UP_VERSION,
       getPaymentVersion(payment),
     ),

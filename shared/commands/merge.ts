@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { factSchema, MERGE_VERSION } from '../domain/facts';
+import { factSchema, getFactVersion, MERGE_VERSION } from '../domain/facts';
 import { type AppliedResult, defineLogView, type EntryDefinition } from './definition';
 import { commandFields, countSchema } from './fields';
 
@@ -34,7 +34,7 @@ export const merge = {
   op: 'merge',
   refusalPhrase: 'changed',
   commandSchema,
-  getMinVersion: () => MERGE_VERSION,
+  getMinVersion: ({ facts }: MergeCommand) => Math.max(MERGE_VERSION, ...facts.map(getFactVersion)),
   logView: defineLogView({
     command: ({ facts }: MergeCommand) => ({ facts: facts.length }),
     result: ({ skipped }: MergeResult) => ({ skipped: skipped.length }),

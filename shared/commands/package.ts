@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { MAX_PRICE_CENTS, MAX_TICKETS_PER_BUY, PACKAGE_NAME_LENGTH_MAX } from '../constants';
-import { NAMESAKES_VERSION } from '../domain/packagePrices';
+import { getLinesVersion, NAMESAKES_VERSION } from '../domain/packagePrices';
 import { namesakeFields, packageSchema } from '../domain/packageSpec';
 import { explainIssues } from '../domain/site';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
@@ -58,7 +58,12 @@ export const ticketPackage = {
   op: 'package',
   permission: 'events',
   refusalPhrase: 'changed',
-  getMinVersion: ({ namesakes }: PackageCommand) => (namesakes === undefined ? 1 : NAMESAKES_VERSION),
+  getMinVersion: ({ action, namesakes }: PackageCommand) =>
+    Math.max(
+      namesakes === undefined ? 1 : NAMESAKES_VERSION,
+      getLinesVersion(namesakes),
+      getLinesVersion('tickets' in action ? action.tickets : []),
+    ),
   requestSchema,
   commandSchema,
   help: [

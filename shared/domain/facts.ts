@@ -10,6 +10,7 @@ import { holdSchema } from './events';
 import { newClerkSchema, requestIdSchema, saleIdSchema, saleSecretSchema } from './ids';
 import { cardRuleSchema, LIST_DIGEST_LENGTH, listIdSchema, listNameSchema } from './lists';
 import { PAYMENT_KINDS } from './money';
+import { getLinesVersion } from './packagePrices';
 import { packageSchema } from './packageSpec';
 import { centsSchema, MAX_AMOUNT_CENTS, paymentSchema, tickedChecksSchema } from './payment';
 import { pinHashSchema } from './pinHash';
@@ -124,6 +125,11 @@ export const factSchema = z.discriminatedUnion('kind', [
 export type Fact = z.infer<typeof factSchema>;
 export type Movement = z.infer<typeof movementSchema>;
 export type FactOf<Kind extends Fact['kind']> = Extract<Fact, { kind: Kind }>;
+
+/** Returns the command version that the log needs to take a fact. */
+export function getFactVersion(fact: Fact): number {
+  return Math.max(MERGE_VERSION, fact.kind === 'package' ? getLinesVersion(fact.value?.tickets) : 1);
+}
 
 /** Returns a text that is the same for two facts if they are about the same thing. */
 export function identifyFact({ value: _, ...key }: Fact | Movement): string {

@@ -4,6 +4,14 @@ import { categorySchema, nameIdSchema } from './site';
 
 const hasNoRepeats = (ids: readonly string[]) => new Set(ids).size === ids.length;
 
+/** Some of a package's tickets. `name` is what their price was called when they were saved; see `findPrice`. */
+const packageLineSchema = z.strictObject({
+  category: nameIdSchema,
+  n: z.int().min(1).max(MAX_TICKETS_PER_BUY),
+  name: categorySchema.shape.name.optional(),
+});
+export type PackageLine = z.infer<typeof packageLineSchema>;
+
 /** A package: one price for several ordinary tickets. See docs/season.md. */
 export const packageSchema = z.strictObject({
   id: nameIdSchema,
@@ -12,7 +20,7 @@ export const packageSchema = z.strictObject({
   price: categorySchema.shape.price,
   /** The tickets that it has for each of its events. */
   tickets: z
-    .array(z.strictObject({ category: nameIdSchema, n: z.int().min(1).max(MAX_TICKETS_PER_BUY) }))
+    .array(packageLineSchema)
     .min(1)
     .max(MAX_ITEMS_PER_BUY)
     .refine((tickets) => hasNoRepeats(tickets.map(({ category }) => category)), 'name each category once'),
@@ -21,8 +29,8 @@ export const packageSchema = z.strictObject({
 });
 export type PackageSpec = z.infer<typeof packageSchema>;
 
-/** Says that `event` lacks a package's `category`, but has a price of that name, whose id is `instead`. */
-const namesakeSchema = z.strictObject({ event: nameIdSchema, category: nameIdSchema, instead: nameIdSchema });
+/** Says that at `event`, the line of a package with this `category` and `name` means the price whose id is `instead`. */
+const namesakeSchema = packageLineSchema.omit({ n: true }).extend({ event: nameIdSchema, instead: nameIdSchema });
 export type Namesake = z.infer<typeof namesakeSchema>;
 /** The field of the commands that check or sell a package. Each entry stands for a ticket at least, so a sale's limit is enough. */
 export const namesakeFields = { namesakes: z.array(namesakeSchema).min(1).max(MAX_TICKETS_PER_BUY).optional() };

@@ -99,7 +99,7 @@ export class ShowText {
   }
 
   private formatPackage({ id, name, price, tickets, events }: PackageSpec): string {
-    const contents = tickets.map(({ category, n }) => `${n} ${category}`).join(' + ');
+    const contents = tickets.map(({ category, n, name }) => `${n} ${name ?? category}`).join(' + ');
     return `package ${id}: ${name}, ${formatMoney(price, this.format)}, ${contents} for ${events?.join(', ') ?? 'any one event'}`;
   }
 

@@ -5,7 +5,7 @@
 
 import { DROP_VERSION } from '../../../shared/domain/drops';
 import { isSameGame, parseTime } from '../../../shared/domain/eventTimes';
-import { type Fact, type FactOf, factSchema, identifyFact, MERGE_VERSION, type Movement } from '../../../shared/domain/facts';
+import { type Fact, type FactOf, factSchema, getFactVersion, identifyFact, type Movement } from '../../../shared/domain/facts';
 import { isTimeZone } from '../../../shared/domain/region';
 import { findShiftNumber, identifyTicket, listSecrets, type ShopState } from '../../core/tickets';
 import { canonicalJson } from '../../lib/hash';
@@ -51,7 +51,7 @@ export async function compareLogs(log: HandedInLog, shop: ShopState, history: Si
   const restrict = ({ fact, verdict }: FactDifference): Verdict => {
     if (!isTaken(verdict)) return verdict;
     if (!isTrusted) return 'distrusted';
-    const version = fact.kind !== 'movement' ? MERGE_VERSION : fact.value.direction === 'drop' ? DROP_VERSION : 1;
+    const version = fact.kind !== 'movement' ? getFactVersion(fact) : fact.value.direction === 'drop' ? DROP_VERSION : 1;
     return shop.commandsVersion < version ? 'awaits_update' : verdict;
   };
   const differences = comparer.differences.map((difference) => ({ ...difference, verdict: restrict(difference) }));

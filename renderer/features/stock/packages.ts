@@ -1,7 +1,7 @@
 import type { KioskView } from '../../../shared/api/service';
 import type { CategoryState, EventState } from '../../../shared/domain/events';
-import { createNamesakeFinder, findMissingCategory, findPrice } from '../../../shared/domain/packagePrices';
-import type { Namesake, PackageSpec } from '../../../shared/domain/packageSpec';
+import { createNamesakeFinder, findMissingLine, findPrice } from '../../../shared/domain/packagePrices';
+import type { Namesake, PackageLine, PackageSpec } from '../../../shared/domain/packageSpec';
 import { countPerEvent, isStillToCome, PACKAGE_PREFIX } from '../../../shared/domain/packages';
 import { getSiteTime } from '../../api/clock';
 import { messages } from '../../messages';
@@ -51,7 +51,7 @@ export function withPackages(
     const offers = packages.flatMap((spec, index) => {
       const season = seasons[index];
       if (season !== undefined) return season.package!.events.includes(event.id) ? season : [];
-      return findMissingCategory(spec, event, listNamesakes(spec, event)) === undefined ? toOffer(spec, [event]) : [];
+      return findMissingLine(spec, event, listNamesakes(spec, event)) === undefined ? toOffer(spec, [event]) : [];
     });
     return { ...event, categories: [...event.categories, ...offers] };
   });
@@ -61,8 +61,8 @@ function findObstacle(spec: PackageSpec, events: readonly EventState[], namesake
   for (const event of events) {
     const { name, open, postponed, remaining } = event;
     if (!open && !postponed) return { kind: 'closed', event: name };
-    if (findMissingCategory(spec, event, namesakes) !== undefined) return { kind: 'price', event: name };
-    const exceedsQuota = spec.tickets.some(({ category, n }) => n > (findPrice(event, category, namesakes)!.left ?? n));
+    if (findMissingLine(spec, event, namesakes) !== undefined) return { kind: 'price', event: name };
+    const exceedsQuota = spec.tickets.some((line) => line.n > (findPrice(event, line, namesakes)!.left ?? line.n));
     if (exceedsQuota || countPerEvent(spec) > remaining) return { kind: 'sold_out', event: name };
   }
   return null;
@@ -78,8 +78,8 @@ export function describeContents(
   events: readonly EventState[],
   namesakes?: readonly Namesake[],
 ): string {
-  const findName = (category: string) => events.flatMap((event) => findPrice(event, category, namesakes) ?? [])[0]?.name ?? category;
-  const lines = tickets.map(({ category, n }) => messages.sell.order(n, findName(category)));
+  const findName = (line: PackageLine) => events.flatMap((event) => findPrice(event, line, namesakes) ?? [])[0]?.name;
+  const lines = tickets.map((line) => messages.sell.order(line.n, findName(line) ?? line.name ?? line.category));
   return messages.openSales.what(lines);
 }
 

@@ -5,7 +5,7 @@ import type { Hold } from '../../../../shared/domain/events';
 import { groupBy } from '../../../../shared/domain/groupBy';
 import { roundToCoins } from '../../../../shared/domain/money';
 import { findPrice } from '../../../../shared/domain/packagePrices';
-import type { SoldPackage } from '../../../../shared/domain/packageSpec';
+import type { PackageLine, SoldPackage } from '../../../../shared/domain/packageSpec';
 import { splitPrice } from '../../../../shared/domain/packages';
 import type { Payment, PaymentDetails } from '../../../../shared/domain/payment';
 import type { SaleExtras } from '../../../../shared/domain/saleExtras';
@@ -117,8 +117,8 @@ export function resolveOrder(state: State, command: BuyCommand): Order | Refused
     const found = resolvePackage(state, command, order);
     if ('ok' in found) return found;
     const { id, name, price, tickets } = found.spec;
-    const indexOf = (pool: Pool, category: string) => pool.indexOf(findPrice(toPricedEvent(pool), category, command.namesakes)!.id);
-    const singly = found.pools.flatMap((pool) => tickets.map(({ category, n }) => toLine(pool, indexOf(pool, category), n)));
+    const indexOf = (pool: Pool, line: PackageLine) => pool.indexOf(findPrice(toPricedEvent(pool), line, command.namesakes)!.id);
+    const singly = found.pools.flatMap((pool) => tickets.map((line) => toLine(pool, indexOf(pool, line), line.n)));
     if (countTickets(lines) + order.n * countTickets(singly) + countTickets(command.items) > MAX_TICKETS_PER_BUY)
       return refuse('buy', 'not_allowed', 'packages_too_many', MAX_TICKETS_PER_BUY);
     const shares = sharePrice(price, singly);

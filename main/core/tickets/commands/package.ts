@@ -1,7 +1,7 @@
 import type { BuyCommand, PackageOrder } from '../../../../shared/commands/buy';
 import type { PackageCommand } from '../../../../shared/commands/package';
 import { MAX_PACKAGES, MAX_TICKETS_PER_BUY } from '../../../../shared/constants';
-import { findMissingCategory, type PricedEvent } from '../../../../shared/domain/packagePrices';
+import { findMissingLine, type PricedEvent } from '../../../../shared/domain/packagePrices';
 import type { Namesake, PackageSpec } from '../../../../shared/domain/packageSpec';
 import { countPackageTickets, isStillToCome } from '../../../../shared/domain/packages';
 import type { Pool } from '../pool';
@@ -10,7 +10,12 @@ import type { CommandHandler, State } from './handler';
 
 /** Creates, changes or withdraws a package. `buy` sells it. */
 export const ticketPackage: CommandHandler<PackageCommand> = {
-  fingerprint: ({ action }) => [action],
+  // The fingerprint omits the names of the prices, because the kiosk fills them in, and a price may be renamed before a retry.
+  fingerprint: ({ action }) => [
+    action.kind === 'withdraw' || action.tickets === undefined
+      ? action
+      : { ...action, tickets: action.tickets.map(({ name: _, ...line }) => line) },
+  ],
 
   apply(state, { action, namesakes }, slot) {
     const { packages } = state;
@@ -38,7 +43,7 @@ function checkPackage(state: State, spec: PackageSpec, namesakes?: readonly Name
   const size = countPackageTickets(spec);
   if (size > MAX_TICKETS_PER_BUY) return refuse('package', 'not_allowed', 'package_too_large', size, MAX_TICKETS_PER_BUY);
   if (spec.events === undefined)
-    return inventory.pools.some((pool) => findMissingCategory(spec, toPricedEvent(pool), namesakes) === undefined)
+    return inventory.pools.some((pool) => findMissingLine(spec, toPricedEvent(pool), namesakes) === undefined)
       ? null
       : refuse('package', 'unknown_category', 'package_fits_no_event', spec.name);
   const unknownId = spec.events.find((id) => inventory.get(id) === undefined);
@@ -54,9 +59,11 @@ type Checked = { readonly op: 'package' | 'buy'; readonly namesakes?: readonly N
 
 function checkCategories({ inventory }: State, { op, namesakes }: Checked, spec: PackageSpec, pools: readonly Pool[]): Refused | null {
   for (const pool of pools) {
-    const missing = findMissingCategory(spec, toPricedEvent(pool), namesakes);
+    const missing = findMissingLine(spec, toPricedEvent(pool), namesakes);
     if (missing === undefined) continue;
-    const name = inventory.pools.flatMap(({ categories }) => categories).findLast(({ id }) => id === missing)?.name ?? missing;
+    const { category } = missing;
+    const name =
+      missing.name ?? inventory.pools.flatMap(({ categories }) => categories).findLast(({ id }) => id === category)?.name ?? category;
     return refuse(op, 'unknown_category', 'package_price_missing', spec.name, name, pool.spec.name);
   }
   return null;

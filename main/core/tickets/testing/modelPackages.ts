@@ -1,7 +1,7 @@
 import type { PackageOrder } from '../../../../shared/commands/buy';
 import type { PackageAction } from '../../../../shared/commands/package';
 import type { AppliedRefusalReason } from '../../../../shared/commands/results';
-import type { PackageSpec, SoldPackage } from '../../../../shared/domain/packageSpec';
+import type { PackageLine, PackageSpec, SoldPackage } from '../../../../shared/domain/packageSpec';
 import type { ModelEvent } from './modelEvent';
 
 const TICKETS_PER_SALE = 100;
@@ -67,9 +67,10 @@ export class ModelPackages {
   /** Gives each ticket its exact share, rounded down. Each cent that is left then goes to the ticket that is owed the most. */
   private share({ price, tickets: contents }: PackageSpec, events: readonly string[]): ModelLine[] {
     const tickets = events.flatMap((event) =>
-      contents.flatMap(({ category, n }) =>
-        Array.from({ length: n }, () => ({ event, category, worth: this.events.get(event)!.categories.get(category)!.price, price: 0 })),
-      ),
+      contents.flatMap((line) => {
+        const [category, { price: worth }] = this.findPrice(event, line)!;
+        return Array.from({ length: line.n }, () => ({ event, category, line, worth, price: 0 }));
+      }),
     );
     if (tickets.every(({ worth }) => worth === 0)) for (const ticket of tickets) ticket.worth = 1;
     const allWorth = tickets.reduce((sum, { worth }) => sum + worth, 0);
@@ -78,9 +79,9 @@ export class ModelPackages {
     for (let left = tickets.reduce((rest, ticket) => rest - ticket.price, price); left > 0; left -= 1)
       tickets.reduce((best, ticket) => (owed(ticket) > owed(best) ? ticket : best)).price += 1;
     const lines: ModelLine[] = [];
-    for (const { worth: _, ...ticket } of tickets) {
+    for (const [index, { worth: _, line, ...ticket }] of tickets.entries()) {
       const last = lines.at(-1);
-      if (last?.event === ticket.event && last.category === ticket.category && last.price === ticket.price) last.n += 1;
+      if (last?.event === ticket.event && tickets[index - 1]!.line === line && last.price === ticket.price) last.n += 1;
       else lines.push({ ...ticket, n: 1 });
     }
     return lines;
@@ -94,7 +95,12 @@ export class ModelPackages {
   }
 
   private hasPrices(event: string, { tickets }: PackageSpec): boolean {
-    return tickets.every(({ category }) => this.events.get(event)!.categories.has(category));
+    return tickets.every((line) => this.findPrice(event, line) !== undefined);
+  }
+
+  private findPrice(event: string, { category, name }: PackageLine) {
+    const prices = [...this.events.get(event)!.categories];
+    return prices.find(([, price]) => price.name === name) ?? prices.find(([id]) => id === category);
   }
 }
 

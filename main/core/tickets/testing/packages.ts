@@ -1,3 +1,4 @@
+import { PRICE_NAMES_VERSION } from '../../../../shared/domain/packagePrices';
 import type { Random } from '../../../simulator/random';
 import type { CommandBody } from '../../engine';
 import type { ShopState } from '../shopState';
@@ -5,7 +6,7 @@ import type { ShopState } from '../shopState';
 const IDS = ['family', 'season'];
 
 /** Generates a manager's action on a package, or a sale of packages. `pickEvent` may return an event that does not exist. */
-export function drawPackageCommand(random: Random, { packages }: ShopState, pickEvent: () => string): CommandBody {
+export function drawPackageCommand(random: Random, { packages, commandsVersion }: ShopState, pickEvent: () => string): CommandBody {
   const current = [...packages.keys()];
   const pickId = () => random.pick(current.length > 0 && random.chance(0.95) ? current : IDS);
   if (current.length > 0 && random.chance(0.7)) {
@@ -17,7 +18,9 @@ export function drawPackageCommand(random: Random, { packages }: ShopState, pick
     const items = random.chance(0.3) ? [{ event: pickEvent(), category: 'adult', n: 1 }] : [];
     return { op: 'buy', items, packages: orders, ...(random.chance(0.1) && { expectsTickets: random.int(2, 4) }) };
   }
-  const adults = { category: 'adult', n: random.chance(0.05) ? 100 : random.int(1, 2) };
+  // The name may be that of another price, or of none.
+  const saved = commandsVersion >= PRICE_NAMES_VERSION && random.chance(0.4) && { name: random.pick(['Adult', 'Child', 'Senior']) };
+  const adults = { category: 'adult', n: random.chance(0.05) ? 100 : random.int(1, 2), ...saved };
   const tickets = random.chance(0.5) ? [adults] : [{ category: random.chance(0.1) ? 'vip' : 'child', n: random.int(1, 2) }, adults];
   const price = random.pick([0, 1, 1_000, 2_999, 10_001]);
   const events = [...new Set([pickEvent(), pickEvent(), pickEvent()])];

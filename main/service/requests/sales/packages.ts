@@ -1,11 +1,12 @@
-/** Checks a package, and tells the log which prices it means at the events that have them under another id. */
+/** Checks a package, saves the names of its prices, and tells the log which prices it means where the log can't find them. */
 
 import { refusalFactory } from '../../../../shared/api/responses';
 import type { BuyRequest } from '../../../../shared/commands/buy';
 import { MAX_TICKETS_PER_BUY } from '../../../../shared/constants';
-import { findCaseTwin } from '../../../../shared/domain/names';
-import { createNamesakeFinder, findMissingCategory } from '../../../../shared/domain/packagePrices';
-import type { Namesake } from '../../../../shared/domain/packageSpec';
+import { sortByDate } from '../../../../shared/domain/eventTimes';
+import { findCaseTwin, toNameKey } from '../../../../shared/domain/names';
+import { createNamesakeFinder, findMissingLine, findPrice, PRICE_NAMES_VERSION } from '../../../../shared/domain/packagePrices';
+import type { Namesake, PackageLine } from '../../../../shared/domain/packageSpec';
 import { isStillToCome } from '../../../../shared/domain/packages';
 import { type MessageFields, messageFields } from '../../../../shared/i18n/messages';
 import type { ShopState } from '../../../core/tickets';
@@ -27,14 +28,25 @@ export const ticketPackage: Handler<'package'> = {
     const { action } = request;
     if (action.kind === 'withdraw') return command;
     const current = shop.packages.get(action.id);
-    const { tickets = current?.tickets ?? [], events: ids = current?.events } = action;
+    const { events: ids = current?.events } = action;
     const events = shop.events();
     const listNamesakes = createNamesakeFinder(events, shop.commandsVersion);
+    const own = sortByDate(events, base.at).filter(({ id }) => ids?.includes(id) ?? true);
+    /** A line keeps its saved name. A new one gets the name that its id spells, or else the one that it has at the next event. */
+    const addName = (line: PackageLine): PackageLine => {
+      const names = own.flatMap((event) => findPrice(event, line, listNamesakes({ tickets: [line] }, event))?.name ?? []);
+      const saved = current?.tickets.find(({ category }) => category === line.category);
+      const name = line.name ?? saved?.name ?? names.find((other) => toNameKey(other) === toNameKey(line.category)) ?? names[0];
+      return name === undefined ? line : { ...line, name };
+    };
+    const named = shop.commandsVersion < PRICE_NAMES_VERSION ? action.tickets : action.tickets?.map(addName);
+    const tickets = named ?? current?.tickets ?? [];
     // A package for any one event needs only one that fits.
     const fitting = ids
       ? events.filter(({ id }) => ids.includes(id))
-      : events.filter((event) => findMissingCategory({ tickets }, event, listNamesakes({ tickets }, event)) === undefined).slice(0, 1);
-    return { ...command, ...toField(fitting.flatMap((event) => listNamesakes({ tickets }, event))) };
+      : events.filter((event) => findMissingLine({ tickets }, event, listNamesakes({ tickets }, event)) === undefined).slice(0, 1);
+    const namesakes = fitting.flatMap((event) => listNamesakes({ tickets }, event));
+    return { ...command, action: { ...action, ...(named && { tickets: named }) }, ...toField(namesakes) };
   },
 };
 
