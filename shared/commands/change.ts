@@ -92,6 +92,7 @@ export const change = {
     (response.change === 'remove'
       ? `\nit may still sell while it runs; to take it out of the site for good: retire ${response.kiosk}`
       : '') +
+    (response.notLeading ? `\nto hand it over again, type: change leader ${response.kiosk}` : '') +
     (response.stranded === undefined ? '' : `\n${formatStranded(response.stranded)}`),
   logView: defineLogView({
     command: ({ change }: ChangeCommand) => ({

@@ -59,6 +59,11 @@ it('every repeated request gets its first response', async () => {
     for (const kiosk of [1, 2]) expectSame(await ask(kiosk, request), first, `at kiosk ${kiosk}`);
     return response as Success<Op>;
   }
+  /** Gives the id of the last request to one that differs only in what its fingerprint leaves out. */
+  async function expectRefusedAsOther(line: string): Promise<void> {
+    const request = { ...toRequest(line), id: firsts.at(-1)!.request.id! };
+    expect(await ask(2, request), line).toMatchObject({ reason: 'id_reused' });
+  }
   async function repeatAll(kiosk: number, when: string): Promise<void> {
     for (const first of firsts) expectSame(await ask(kiosk, first.request, true), first, when);
   }
@@ -74,11 +79,13 @@ it('every repeated request gets its first response', async () => {
   const writeOff = toRequest(`write-off ${reserve.id} match=0`);
   await expect.poll(() => site.ask(1, writeOff)).toMatchObject({ ok: true });
   firsts.push({ request: writeOff, response: await ask(1, writeOff) });
+  await expectRefusedAsOther(`write-off ${reserve.id} match=${reserve.items[0]!.tickets[0]}`);
   await run(`import ${site.dataFolder(3)}`);
   for (const kind of ['confirm', 'release']) await run(`withhold ${kind} 1-1`, 'not_allowed');
 
   await run('clerk add ann --pin 4711 --may all --name Ann');
   await run('clerk change ann --pin 4712');
+  await expectRefusedAsOther('clerk change ann --pin 4713');
   await run({ op: 'reset-code', code: '7QK2M-0DX9T-ZB41H-RW6NE' });
   await run('site --name Hall');
   expect(await run('event create gala --capacity 50 --price adult=30 --reentry yes')).toMatchObject({ details: { isFree: false } });
@@ -135,6 +142,7 @@ it('every repeated request gets its first response', async () => {
   await importList('Guests', ['100200300', '100200301'], ['gala']);
   await run('admit 100200300 --event gala');
   await run('list card Guests --number 100200300 --swipe ;6397100200300012=2806?');
+  await expectRefusedAsOther('list forget-cards Guests');
   await run('list forget-cards Guests');
   await run('list change Guests --places yes');
   await importList('Guests', ['100200300', '100200302', '100200303']);

@@ -18,6 +18,7 @@ import { refuseGarbledName } from './garbledNames';
 import { addListsAsOf, addMissingGates } from './gate/doubts';
 import type { CommandHandler, HandlerDeps, LocalHandler, SendOptions } from './handler';
 import { addCause } from './noMajority';
+import { RepeatedContent } from './repeatedContent';
 import { findEarlier } from './repeats';
 import { toAttempt } from './submitter';
 import { HANDLERS } from './table';
@@ -41,11 +42,13 @@ export class Requests {
   readonly shutDrawerSales = new Set<string>();
   /** Tells the demo's guide that a sale was refused for lack of a majority. */
   onNoMajority = () => {};
+  private readonly repeatedContent: RepeatedContent;
 
   constructor(
     private readonly deps: HandlerDeps,
     private readonly session: ClerkSession,
   ) {
+    this.repeatedContent = new RepeatedContent(deps);
     // Nobody knows whether the drawer has opened for an action from before the restart.
     deps.outbox.on('finish', (action) => {
       if (action.signIn === undefined && !deps.cards.hasQuestion(action)) this.openOrOfferDrawer(action.command!, action.response!, false);
@@ -122,7 +125,10 @@ export class Requests {
       const attempt = await handler.send(command, deps, options);
       // An attempt that this kiosk did not know of may have come first, with other defaults. Now it knows them.
       const again = !wasDecided && !attempt.response.ok && attempt.response.reason === 'id_reused' ? await build() : null;
-      const { kind, response } = again === null || 'ok' in again ? attempt : await handler.send(again, deps, options);
+      const last = again === null || 'ok' in again ? attempt : await handler.send(again, deps, options);
+      // The window makes up a new id for each action, so only a typed request can meet another one on its way.
+      const mayBeRepeat = wasDecided || (isTyped && request.id !== undefined);
+      const { kind, response } = mayBeRepeat ? await this.repeatedContent.check(request, command, last) : last;
       return { kind, response: measure(explain(response)) };
     };
     return { command, send, explain };

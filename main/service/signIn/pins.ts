@@ -13,7 +13,7 @@ export async function hashPin(pin: string): Promise<PinHash> {
   return { cost: LOG2_COST, salt: salt.toString('hex'), key: key.toString('hex'), ...(isTrivialPin(pin) ? { isTrivial: true } : {}) };
 }
 
-/** Only `PinGuard` may call this, because nothing else limits guessing. */
+/** Whoever calls this must limit guessing, as `PinGuard` does. */
 export async function verifyPin(pin: string, { cost, salt, key }: PinHash): Promise<boolean> {
   return timingSafeEqual(await deriveKey(pin, Buffer.from(salt, 'hex'), cost), Buffer.from(key, 'hex'));
 }

@@ -1,5 +1,5 @@
-import { type ProgressResponse, type Refusal, refusalFactory } from '../../../../shared/api/responses';
-import type { Slot } from '../../../../shared/ballot';
+import { type ProgressResponse, type Refusal, type Response, refusalFactory } from '../../../../shared/api/responses';
+import { isSameBallot, type Slot } from '../../../../shared/ballot';
 import type { CommandBase } from '../../../../shared/commands';
 import { type ChangeCommand, type ChangeResponse, type MembershipChangeSpec, takesVote } from '../../../../shared/commands/change';
 import { CHANGE_TIMEOUT_MS } from '../../../../shared/commands/fields';
@@ -90,11 +90,11 @@ async function submit(op: Op, command: ChangeCommand, deps: HandlerDeps, options
   };
   const progressTimer = setInterval(reportProgress, PROGRESS_INTERVAL_MS);
   reportProgress();
-  // The leadership is handed over only once, and may have moved on since. So a repeat must not wait long for its kiosk to lead.
-  const isRepeat = change.kind === 'leader' && deps.engine.shop.findKnownResult(command)?.ok === true;
-  const outcome = await deps.driver.request(command, isRepeat ? HANDOVER_WAIT_MS : (options.timeoutMs ?? CHANGE_TIMEOUT_MS));
+  // The leadership may have moved on since the first attempt. So a repeat must not wait long for its kiosk to lead.
+  const first = change.kind === 'leader' ? deps.engine.shop.findKnownResult(command) : null;
+  const outcome = await deps.driver.request(command, first?.ok ? HANDOVER_WAIT_MS : (options.timeoutMs ?? CHANGE_TIMEOUT_MS));
   clearInterval(progressTimer);
-  if (isRepeat) return final(await confirm(op, command, null, deps));
+  if (first?.ok) return repeatHandOver(command, first.slot, deps, options);
   if (outcome.kind === 'no_majority') return refusedHere(refuse('no_majority', explainNoMajority(deps)));
   if (outcome.kind === 'timeout' && change.kind === 'add') {
     const address = change.host === undefined ? null : `${change.host}:${change.port}`;
@@ -106,6 +106,21 @@ async function submit(op: Op, command: ChangeCommand, deps: HandlerDeps, options
   if (!outcome.result.ok) return final(refuse(outcome.result.reason, outcome.result));
   const response = await confirm(op, command, outcome.slot, deps);
   return final(response.ok && stranded.length > 0 ? { ...response, stranded } : response);
+}
+
+/**
+ * Answers a repeated `change leader` that the log has in `slot`. If the ballot of that slot still leads, the hand-over has never happened,
+ * so it is asked for again. That needs a new command, because the log executes each only once.
+ */
+async function repeatHandOver(command: ChangeCommand, slot: Slot, deps: HandlerDeps, options: SendOptions): Promise<Attempt> {
+  const [entry] = await deps.history.readEntries(slot, slot);
+  const { leader, ballot } = deps.driver.view();
+  const hasFailed = leader !== command.change.kiosk && entry !== undefined && isSameBallot(entry.ballot, ballot);
+  if (!hasFailed) return final(await confirm('change', command, null, deps));
+  const { requestId } = command;
+  const again = { ...command, requestId: deps.submitter.newRequestId() };
+  const { kind, response } = await submit('change', again, deps, { timeoutMs: options.timeoutMs });
+  return kind === 'try-again' ? tryAgain(command) : { kind, response: { ...response, requestId } as Response };
 }
 
 async function confirm(

@@ -41,3 +41,9 @@ it('does not call the first print of a new code a copy', async () => {
   const { reprintFirst } = await replaceBoth();
   expect(reprint.formatResponse((await reprintFirst()) as ReprintResponse)).toContain('to the printer, replacements');
 });
+
+it('refuses a repeat that asks for other tickets', async () => {
+  const { reprinter, reprintFirst } = await replaceBoth();
+  expect([await reprintFirst(), await reprintFirst()]).toMatchObject([{ ok: true }, { ok: true }]);
+  expect(await reprinter.reprint({ op: 'reprint', sale: SALE }, 'again')).toMatchObject({ reason: 'id_reused' });
+});

@@ -11,14 +11,16 @@ import { findTicketStatus, isSameTicket } from '../../../io/printing/jobs';
 
 const CACHED_RESPONSES_MAX = 1_000;
 
+import { canonicalJson } from '../../../lib/hash';
+
 type PrintingRequest = ReprintRequest | PickUpRequest;
 
 /** Adds reprints, pick-ups and replacements to the window's print queue. It claims each ticket in the log, so that copies are counted. */
 export class Reprinter {
   /** Adds tickets to the print queue, or rejects with an AppError. It is null if the kiosk runs without a window. */
   enqueue: ((order: Pick<PrintOrder, 'sale' | 'tickets' | 'skipQueued' | 'handOver'>) => Promise<unknown>) | null = null;
-  /** The recent responses by request id, so that a repeated request does not print again. */
-  private readonly responses = new Map<string, ReprintResponse | PickUpResponse>();
+  /** The recent responses by request id, with what was asked for, so that a repeated request does not print again. */
+  private readonly responses = new Map<string, { readonly content: string; readonly response: ReprintResponse | PickUpResponse }>();
 
   constructor(
     private readonly deps: { readonly engine: Pick<EngineReader, 'findSale' | 'problem'>; readonly log: (line: string) => void },
@@ -47,14 +49,16 @@ export class Reprinter {
   }
 
   /** Runs a request that prints, unless it has succeeded before. It is no command, so the log can't answer a repeat. */
-  async runOnce({ op, sale }: PrintingRequest, requestId: string, run: () => Promise<Response>): Promise<Response> {
+  async runOnce(request: PrintingRequest, requestId: string, run: () => Promise<Response>): Promise<Response> {
+    const { op, sale } = request;
+    const content = canonicalJson([op, sale, ('tickets' in request && request.tickets) || null]);
     const previous = this.responses.get(requestId);
     if (previous !== undefined)
-      return previous.op === op && previous.sale === sale
-        ? previous
+      return previous.content === content
+        ? previous.response
         : refusalFactory(op, requestId)('id_reused', messageFields('id_reused', requestId));
     const response = await run();
-    if (response.ok && (response.op === 'reprint' || response.op === 'pick-up')) this.responses.set(requestId, response);
+    if (response.ok && (response.op === 'reprint' || response.op === 'pick-up')) this.responses.set(requestId, { content, response });
     if (this.responses.size > CACHED_RESPONSES_MAX) this.responses.delete(this.responses.keys().next().value!);
     return response;
   }

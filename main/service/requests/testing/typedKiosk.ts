@@ -3,6 +3,7 @@ import { type Request, requestSchema } from '../../../../shared/api/requests';
 import type { Response } from '../../../../shared/api/responses';
 import type { Command } from '../../../../shared/commands';
 import { fakeLookUps } from '../../../core/engine/testing/lookUps';
+import type { AppliedEntry } from '../../../core/formats/appliedEntry';
 import type { ShopState } from '../../../core/tickets';
 import { batch } from '../../../core/tickets/fixtures';
 import { createSession } from '../../signIn/testing/session';
@@ -14,6 +15,7 @@ import { Submitter } from '../submitter';
 /** The real parser and requests of kiosk 1, for its operator. The log is `shop`, and answers at once. `now` is in ms since 1970. */
 export function createTypedKiosk(shop: ShopState, now = 0) {
   const commands: Command[] = [];
+  const entries = new Map<number, Pick<AppliedEntry, 'value'>>();
   const engine = {
     shop,
     findSale: (id: string) => shop.sale(id),
@@ -24,12 +26,14 @@ export function createTypedKiosk(shop: ShopState, now = 0) {
   };
   const request = async (command: Command) => {
     commands.push(command);
+    entries.set(shop.applied + 1, { value: batch(command) });
     return { kind: 'applied', own: true, result: shop.apply(shop.applied + 1, batch(command))[0] };
   };
   const parts = {
     self: { id: 1 },
     engine,
     driver: { request },
+    history: { readEntries: async (slot: number) => [entries.get(slot) ?? []].flat() },
     files: { site: { site: 'campus' } },
     links: { listKeys: { ids: [] } },
     outbox: { on() {} },
