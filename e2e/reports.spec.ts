@@ -2,7 +2,6 @@ import { expect, test } from './harness/cluster';
 import { executeOk } from './helpers/api';
 import { eventTile, goToScreen, openKioskWithShift, press, resize, saveExportsHere, selectSale, signIn, signOut } from './helpers/clerk';
 import { auditScreen } from './helpers/looks';
-import { openMoreSettings } from './helpers/manage';
 
 const GAME = "Men's Soccer vs. California State University, Fullerton";
 const CATEGORIES = [
@@ -30,7 +29,6 @@ test('Reports says how much came in cash, who got in for free and how many came,
   await test.step('a comp needs a name and a manager', async () => {
     await goToScreen(page, 'Events');
     await press(page, `Edit ${GAME}`);
-    await openMoreSettings(page);
     await dialog.getByLabel('Comp: price 5').check();
     await auditScreen(page, 'comp-price');
     await press(dialog, 'Save');

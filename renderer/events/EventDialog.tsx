@@ -1,11 +1,15 @@
 import { Play } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
+import { listPossibleTwins } from '../../shared/calendar/twins';
+import type { EventAction } from '../../shared/commands/event';
 import { DAY_MS } from '../../shared/constants';
 import { fromDateTimeInput } from '../../shared/domain/day';
 import type { EventState } from '../../shared/domain/events';
+import { isSameGame, mayBeSameGame } from '../../shared/domain/eventTimes';
 import { formatTypedDate } from '../../shared/i18n/formatters';
 import { getSiteTime } from '../api/clock';
+import { routeQuery, useQuery } from '../api/queries';
 import { type Draft, FormDialog, useForm } from '../features/actions/FormDialog';
 import {
   createFormLike,
@@ -15,7 +19,6 @@ import {
   endsSales,
   type FormMistake,
   leavesTicketsUsed,
-  listQuotas,
   moveFormTimes,
   type TIME_FIELDS,
   toEventAction,
@@ -31,6 +34,7 @@ import { formatFullDate, formatTimeZone } from '../ui/format';
 import { useOnChange } from '../ui/Kept';
 import type { NewEvents } from './ListsDialog';
 import { listPricedEvents, type PriceChange } from './PricesDialog';
+import { askAboutLowQuotas, askAboutPaidComps, askAboutTwins, useQuestions } from './questions';
 import { createNewEventForm, TicketFields } from './TicketFields';
 
 /** The default start time when "Start time to be announced" is turned off. */
@@ -71,7 +75,23 @@ export function toEventRequest(event: EventState | null, entries: EventForm, vie
   const result = toEventAction(entries, event, view.events, view.site);
   if (!result.ok) return { mistake: result };
   if (isNewDate && entries.starts === toEventForm(event, view.site).starts) return { mistake: { error: 'same_date' } };
-  return result.action === null ? 'unchanged' : { op: 'event', action: result.action };
+  if (result.action === null) return 'unchanged';
+  // The form sends such a request only after the manager has said that this is another game.
+  const doubleheader = findTwins(result.action, event, view).twins.length > 0;
+  return { op: 'event', action: result.action, ...(doubleheader && { doubleheader }) };
+}
+
+/** Returns the game as an action leaves it, and the other events that it may be. Those that it was as much like before are left out. */
+function findTwins(action: EventAction, event: EventState | null, { events, site }: KioskView) {
+  const list = (game: Parameters<typeof listPossibleTwins>[0]) => listPossibleTwins(game, events, site, getSiteTime());
+  if (action.kind === 'create') return { game: action.event, twins: list(action.event) };
+  const saved = event!;
+  if (action.kind !== 'change' || (action.name === undefined && action.starts === undefined)) return { game: saved, twins: [] };
+  const { starts, allDay } = action.starts === undefined ? saved : action;
+  const game = { id: saved.id, name: action.name ?? saved.name, starts: starts ?? undefined, allDay };
+  const getLikeness = (a: typeof game | EventState, b: EventState) => (isSameGame(a, b) ? 2 : Number(mayBeSameGame(a, b, site.timeZone)));
+  const before = list(saved).filter((twin) => getLikeness(saved, twin) >= getLikeness(game, twin));
+  return { game, twins: list(game).filter((twin) => !before.includes(twin)) };
 }
 
 function toPriceChange(event: EventState, entries: EventForm, view: KioskView): PriceChange {
@@ -84,8 +104,12 @@ function toPriceChange(event: EventState, entries: EventForm, view: KioskView): 
 }
 
 /** Edits an event. All changes are saved as one log entry. */
-export function EventDialog({ event, model, isNewDate, view, onAsk, onNewPrices, onCreated, onClose }: EventDialogProps) {
+export function EventDialog({ event: opened, model, isNewDate, view, onAsk, onNewPrices, onCreated, onClose }: EventDialogProps) {
   const { timeZone, currency } = view.site;
+  /** The event that a new game has turned out to be. The form then edits that one. */
+  const [twinId, setTwinId] = useState<string | null>(null);
+  const event = opened ?? view.events.find(({ id }) => id === twinId) ?? null;
+  const { data: soldByPrice = {} } = useQuery({ ...routeQuery('soldByPrice', event?.id ?? ''), enabled: !isNewDate && !!event?.sold });
   /** The fields that the manager has edited. All other fields keep showing the latest values from the log. */
   const [edits, setEdits] = useState<Partial<EventForm>>({});
   const [newForm] = useState(() => (model ? createFormLike(model, view.site, getSiteTime()) : createNewEventForm(view.events, view.site)));
@@ -98,6 +122,27 @@ export function EventDialog({ event, model, isNewDate, view, onAsk, onNewPrices,
   const formatStart = (start: string) => formatFullDate(start, timeZone, entries.allDay || undefined);
   /** Why one of the times is unlikely. Saving again keeps it. */
   const [warning, setWarning] = useState<{ field: TimeField; text: string } | null>(null);
+  const questions = useQuestions(() => form.submit());
+  const editTwin = (twin: EventState) => {
+    // A date without a time says nothing new about a game that has a time on that day.
+    const isNews = day !== '' && !(entries.allDay && toEventForm(twin, view.site).starts.startsWith(day));
+    setEdits(isNews ? { starts: entries.starts, allDay: entries.allDay === true } : {});
+    setTwinId(twin.id);
+    questions.close();
+  };
+  const listQuestions = () => {
+    const result = toEventAction(entries, event, view.events, view.site);
+    if (!result.ok || result.action === null) return [];
+    const { action } = result;
+    const prices = action.kind === 'create' ? action.event.categories : action.kind === 'change' ? (action.categories ?? []) : [];
+    const { game, twins } = findTwins(action, event, view);
+    const mayBeOther = !twins.some((twin) => isSameGame(twin, game) && (event?.uid === undefined || twin.uid === undefined));
+    return [
+      askAboutTwins(twins, timeZone, { onSame: event === null ? editTwin : undefined, mayBeOther }),
+      askAboutPaidComps(prices, event?.categories ?? [], currency),
+      askAboutLowQuotas(prices, event?.categories ?? [], soldByPrice),
+    ];
+  };
   const form = useForm({
     toRequest: () => toEventRequest(event, entries, view, isNewDate),
     overwrite: {
@@ -106,10 +151,10 @@ export function EventDialog({ event, model, isNewDate, view, onAsk, onNewPrices,
       edits: { ...edits, ...(isMoved && { postponed: false }) },
       labels: { ...describeEventFields(currency), postponed: texts.phases.postponed },
     },
-    warn() {
+    warn(): boolean {
       const start = getNewStart();
       const isFarAway = start !== null && Date.parse(start) > getSiteTime() + FAR_AWAY_MS;
-      if (warning !== null || !(isFarAway || endsSales(entries, event, timeZone, getSiteTime()))) return false;
+      if (warning !== null || !(isFarAway || endsSales(entries, event, timeZone, getSiteTime()))) return questions.ask(listQuestions());
       const field = isFarAway ? 'starts' : ((['starts', 'salesEnd', 'ends'] as const).find((time) => edits[time]) ?? 'starts');
       setWarning({ field, text: `${isFarAway ? texts.farAway(formatStart(start)) : texts.timePassed} ${texts.saveAgain}` });
       return true;
@@ -192,14 +237,19 @@ export function EventDialog({ event, model, isNewDate, view, onAsk, onNewPrices,
     ...(entries.salesEnd ? [describeTime('salesEnd')] : []),
   ];
   const title = event === null ? texts.create : (isNewDate ? texts.newDateLabel : messages.common.editLabel)(event.name);
-  const quotas = listQuotas(entries.categories);
   const resume = isNewDate && event?.postponed && (
     <Button icon={Play} onClick={() => onAsk('open', event)}>
       {texts.resume}
     </Button>
   );
   return (
-    <FormDialog form={form} className="event-dialog" formClassName="event-form" title={title} betweenButtons={resume}>
+    <FormDialog
+      form={{ ...form, dialog: questions.dialog || form.dialog }}
+      className="event-dialog"
+      formClassName="event-form"
+      title={title}
+      betweenButtons={resume}
+    >
       {isNewDate ? (
         <>
           {startField}
@@ -207,7 +257,6 @@ export function EventDialog({ event, model, isNewDate, view, onAsk, onNewPrices,
         </>
       ) : (
         <TicketFields
-          notice={event === null && listQuotas(newForm.categories) !== '' && quotas !== '' && texts.quotasCopied(quotas)}
           form={entries}
           currency={currency}
           event={event}

@@ -15,8 +15,8 @@ it('a row shows its quotas, and only the copy of that event gets them, in plain 
   await fill('Name', 'Gala');
   await tap('Save');
   await tap(/^Semi/, 'New event like this one: Semi');
-  expect(texts('.dialog-warning').join()).toContain('It gets these quotas: Kid 20');
-  await tap('Save');
+  expect(texts('.dialog-warning').join()).toContain('Copied too: Quota: Kid 20');
+  await tap('Save', 'Another game');
   const prices = kiosk
     .calls('execute')
     .map((request) => request.op === 'event' && request.action.kind === 'create' && request.action.event.categories);

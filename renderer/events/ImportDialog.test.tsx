@@ -129,3 +129,13 @@ it('gives new games no quota of the next one', async () => {
   await tap('Continue', 'Import');
   expect(sent()).toEqual([{ kind: 'create', event: expect.objectContaining({ categories: [{ id: 'kid', name: 'Kid', price: 500 }] }) }]);
 });
+
+it('asks before the new games get a comp that costs money', async () => {
+  await render(dialog([10, 20], [{ ...toEvent(10), categories: [{ id: 'guest', name: 'Guest', price: 0, comp: true }] }]), ANSWERS);
+  await tap('Continue');
+  await fill('Amount of price 1', '10');
+  await tap('Import');
+  expect(sent()).toEqual([]);
+  await tap('Save as a comp');
+  expect(sent()).toMatchObject([create(20)]);
+});

@@ -36,6 +36,7 @@ import { List, ListRow } from '../ui/List';
 import { EmptyState, ScrollRegion, StatusLine } from '../ui/layout';
 import { AllButton, bindTicks } from '../ui/ticks';
 import { GameRow, movesUsedTickets } from './GameRow';
+import { askAboutPaidComps, useQuestions } from './questions';
 import { createNewEventForm, TicketFields } from './TicketFields';
 
 /** An event that the import has changed, and what the manager may have to be asked about it. */
@@ -141,12 +142,15 @@ export function ImportSteps({ calendar, fileName, view, onImported, onClose }: I
       setMoves(new Map(movedId === undefined ? others : [...others, [game.entry.uid, movedId]]));
   };
 
-  const startImport = async () => {
+  const questions = useQuestions(() => void startImport());
+  const startImport = async (): Promise<void> => {
     const ordered = orderForImport(chosen);
     const requests = toImportRequests(ordered, form, view);
     if ('mistake' in requests) return setMistake(requests.mistake);
     const noRoom = checkEventLimit(chosen, events);
     if (noRoom !== null) return setError(messageError(noRoom));
+    const prices = requests.flatMap(({ action }) => (action.kind === 'create' ? [action.event.categories] : []))[0] ?? [];
+    if (questions.ask([askAboutPaidComps(prices, [], site.currency)])) return;
     let imported: readonly Game[] = [];
     for (const [position, game] of ordered.entries()) {
       setProgress({ games: ordered, position, imported });
@@ -204,7 +208,7 @@ export function ImportSteps({ calendar, fileName, view, onImported, onClose }: I
     const soldCount = chosen.reduce((sum, game) => sum + (game.status === 'moved' ? game.event.sold : 0), 0);
     const unansweredCount = listed.filter((game) => game.similar.length > 0 && !isChosen(game)).length;
     const submit = () => overwrite.submit(Object.fromEntries(rescheduled.map(({ id, entry }) => [id, entry])));
-    const step = { submit, onClose, disabled: chosen.length === 0, error, dialog: overwrite.dialog };
+    const step = { submit, onClose, disabled: chosen.length === 0, error, dialog: overwrite.dialog || questions.dialog };
     const back = <Button onClick={() => setIsConfirming(false)}>{messages.common.back}</Button>;
     const edit = (patch: Partial<EventForm>) => {
       setForm({ ...form, ...patch });

@@ -75,3 +75,8 @@ it('asks before it overwrites an amount that a colleague has entered meanwhile',
   await tap('Overwrite');
   expect(sent()).toEqual([change('b')]);
 });
+
+it('gives the amount of an ordinary price to no comp of that name', async () => {
+  await raise([game('b', adult(500)), game('c', { ...adult(0), comp: true })]);
+  expect(texts('dialog .row-text strong')).toEqual(['Game b']);
+});

@@ -26,8 +26,10 @@ export function listPricedEvents(change: PriceChange, events: readonly EventStat
   const now = getSiteTime();
   const others = events.filter((event) => event.id !== change.event && isStillToCome(event, now));
   return sortByDate(others, now).flatMap((event) => {
-    // Only the name counts, because a price that was renamed keeps its id, even if it now means something else.
-    const findNew = (own: CategorySpec) => change.prices.find(({ name }) => toNameKey(name) === toNameKey(own.name));
+    // Only the name counts, because a price that was renamed keeps its id, even if it now means something else. A comp
+    // gets no amount from an ordinary price, because the list does not show that it is one.
+    const findNew = (own: CategorySpec) =>
+      change.prices.find(({ name, comp }) => toNameKey(name) === toNameKey(own.name) && !comp === !own.comp);
     const present = event.categories.filter(findNew);
     const wanted = present.map((own) => ({ ...own, price: findNew(own)!.price }));
     const changed = wanted.filter(({ price }, index) => price !== present[index]!.price);

@@ -1,10 +1,11 @@
 import { Plus, X } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { EventState } from '../../shared/domain/events';
 import { sortByDate } from '../../shared/domain/eventTimes';
 import { countHeld } from '../../shared/domain/holds';
 import { countListPlaces } from '../../shared/domain/listEvents';
 import type { VenueSettings } from '../../shared/domain/site';
+import { formatTypedDate } from '../../shared/i18n/formatters';
 import { getSiteTime } from '../api/clock';
 import {
   CATEGORIES_MAX,
@@ -14,16 +15,33 @@ import {
   type EventForm,
   type FormError,
   type FormMistake,
+  listQuotas,
   toEventForm,
 } from '../features/event-forms/eventForm';
-import { messages } from '../messages';
+import { messages, region } from '../messages';
 import { Button, IconButton } from '../ui/Button';
 import { Checkbox, FieldGroup, TextField } from '../ui/fields';
+import { joinFacts } from '../ui/format';
 import { Fold } from '../ui/layout';
 
 /** Returns the form for a new event, prefilled with the capacity and prices of the next upcoming event. */
 export function createNewEventForm(events: readonly EventState[], site: VenueSettings): EventForm {
   return createFormFromTemplate(toEventForm(sortByDate(events, getSiteTime())[0] ?? null, site));
+}
+
+/** Names the settings that a new event has `first` got from another one and still has, because their fields are folded away. */
+function describeCopied(first: EventForm, form: EventForm): string {
+  const texts = messages.events;
+  const quotas = listQuotas(first.categories) && listQuotas(form.categories);
+  const settings = joinFacts(
+    quotas && texts.quotas(quotas),
+    first.reentry && form.reentry && texts.reentry,
+    first.keep !== '' && Number(form.keep) > 0 && messages.reserve.kept(Number(form.keep)),
+    ...(['ends', 'salesEnd'] as const).map(
+      (time) => first[time] && form[time] && `${texts.times[time]}: ${formatTypedDate(form[time], region)}`,
+    ),
+  );
+  return settings && texts.copied(settings);
 }
 
 interface TicketFieldsProps {
@@ -34,15 +52,13 @@ interface TicketFieldsProps {
   readonly mistake: FormMistake | null;
   /** The fields before the capacity. */
   readonly children?: ReactNode;
-  /** A setting that is folded away, but must not be overlooked. */
-  readonly notice?: string | false;
   /** More fields to fold away, and what they are set to. */
   readonly more?: { readonly fields: ReactNode; readonly summary: readonly string[] };
   readonly onChange: (patch: Partial<EventForm>) => void;
 }
 
-/** The fields for an event's tickets: how many there are, what they cost, and, folded away, how they are sold and admitted. */
-export function TicketFields({ form, currency, event, mistake, children, notice, more, onChange }: TicketFieldsProps) {
+/** The fields for an event's tickets: how many there are, their prices with every tick, and, folded away, how they are sold and admitted. */
+export function TicketFields({ form, currency, event, mistake, children, more, onChange }: TicketFieldsProps) {
   const texts = messages.events;
   const sold = event?.sold ?? 0;
   const [held, listed, heldBack] = [countHeld(event ?? {}), countListPlaces(event ?? {}), event?.heldBack ?? 0];
@@ -54,17 +70,14 @@ export function TicketFields({ form, currency, event, mistake, children, notice,
   };
   const describe = (errors: readonly FormError[], category?: number) =>
     mistake && errors.includes(mistake.error) && mistake.category === category ? describeFormError(mistake.error, currency) : null;
-  const namePrices = (rule: string, applies: (category: CategoryForm) => boolean | undefined) => {
-    const names = form.categories.filter(applies).map(({ name }) => name);
-    return names.length > 0 && `${rule}: ${names.join(', ')}`;
-  };
+  const quotas = listQuotas(form.categories);
+  const [first] = useState(form);
+  const notice = !event && describeCopied(first, form);
   const summary = [
     ...(more?.summary ?? []),
     form.reentry ? texts.reentry : texts.noReentry,
     Number(form.keep) > 0 ? messages.reserve.kept(Number(form.keep)) : texts.noReserve,
-    namePrices(texts.quota, ({ quota }) => quota.trim() !== '') || texts.quotaHint,
-    namePrices(texts.checkId, ({ checkId }) => checkId),
-    namePrices(texts.comp, ({ comp }) => comp),
+    quotas === '' ? texts.quotaHint : texts.quotas(quotas),
   ];
   return (
     <>
@@ -104,6 +117,18 @@ export function TicketFields({ form, currency, event, mistake, children, notice,
               error={describe(['price'], category.key)}
               onValue={(price) => setCategory(category.key, { price })}
             />
+            <Checkbox
+              label={texts.checkId}
+              aria-label={texts.categoryCheckId(index + 1)}
+              checked={category.checkId === true}
+              onChecked={(checkId) => setCategory(category.key, { checkId })}
+            />
+            <Checkbox
+              label={texts.comp}
+              aria-label={texts.categoryComp(index + 1)}
+              checked={category.comp === true}
+              onChecked={(comp) => setCategory(category.key, { comp })}
+            />
             <IconButton
               icon={X}
               kind="quiet"
@@ -121,7 +146,7 @@ export function TicketFields({ form, currency, event, mistake, children, notice,
           </div>
         )}
       </FieldGroup>
-      <Fold title={texts.more} summary={summary.filter(Boolean).join(' · ')}>
+      <Fold title={texts.more} summary={summary.join(' · ')}>
         {more?.fields}
         <div className="form-pair">
           <TextField
@@ -146,18 +171,6 @@ export function TicketFields({ form, currency, event, mistake, children, notice,
                 value={category.quota}
                 error={describe(['quota'], category.key)}
                 onValue={(quota) => setCategory(category.key, { quota })}
-              />
-              <Checkbox
-                label={texts.checkId}
-                aria-label={texts.categoryCheckId(index + 1)}
-                checked={category.checkId === true}
-                onChecked={(checkId) => setCategory(category.key, { checkId })}
-              />
-              <Checkbox
-                label={texts.comp}
-                aria-label={texts.categoryComp(index + 1)}
-                checked={category.comp === true}
-                onChecked={(comp) => setCategory(category.key, { comp })}
               />
             </div>
           ))}

@@ -157,7 +157,7 @@ function toIdName({ opponent }: Matchup): string {
 }
 
 /** Returns the events that have an entry's name, start or opponent: first those with its name, and then the closest in time. */
-function listSimilar(
+export function listSimilar(
   entry: CalendarEntry,
   matchup: Matchup,
   events: readonly EventState[],

@@ -76,7 +76,13 @@ const buildActionSchema = (event: typeof eventSchema) =>
 export const eventActionSchema = buildActionSchema(newEventSchema);
 
 const opSchema = z.literal('event');
-const requestSchema = z.strictObject({ op: opSchema, action: eventActionSchema, ...requestFields });
+const requestSchema = z.strictObject({
+  op: opSchema,
+  action: eventActionSchema,
+  /** Says that this is another game than the one that has its name and day, although one of them has no time. */
+  doubleheader: z.literal(true).optional(),
+  ...requestFields,
+});
 const commandSchema = z.strictObject({
   op: opSchema,
   action: buildActionSchema(eventSchema),
@@ -94,18 +100,22 @@ export type EventRequest = z.infer<typeof requestSchema>;
 export type EventCommand = z.infer<typeof commandSchema>;
 export interface EventResult extends AppliedResult<'event'>, ListsLacking {
   readonly event: string;
-  /** Only the response to a typed command that sets a time or a price has them. */
+  /** Only the response to a typed command that sets a time, a price or a quota has them. */
   readonly details?: EventDetails;
 }
 
 /** An event's times and prices as they are now. The times have the offset of the site's time zone. */
 export interface EventDetails extends Omit<EventTimes, 'postponed'> {
-  readonly prices: readonly { readonly category: string; readonly name: string; readonly price: number }[];
+  readonly prices: readonly { readonly category: string; readonly name: string; readonly price: number; readonly comp?: true }[];
   readonly isFree: boolean;
   readonly isOver: boolean;
   readonly haveSalesEnded: boolean;
   /** Set if the start was changed, and guests have been checked in. */
   readonly hasUsedTickets?: true;
+  /** The prices that have sold more than their quota. Omitted if there are none. */
+  readonly overQuota?: readonly { readonly category: string; readonly name: string; readonly quota: number; readonly sold: number }[];
+  /** The other events that a new one may be. Omitted if there are none. */
+  readonly similar?: readonly { readonly event: string; readonly name: string }[];
 }
 
 export interface ListsLacking {
@@ -128,8 +138,9 @@ export const event = {
   help: [
     {
       usage:
-        'event create <id> --capacity N [--price CATEGORY=MONEY,...] [--quota CATEGORY=N,...] [--check-id CATEGORY,...] [--comp CATEGORY] [--starts TIME] [--ends TIME] [--sales-end TIME] [--reentry yes|no] [--keep N] [--name TEXT]',
-      description: "a new event; --comp: the price whose tickets are comps, such as a pass list's",
+        'event create <id> --capacity N [--price CATEGORY=MONEY,...] [--quota CATEGORY=N,...] [--check-id CATEGORY,...] [--comp CATEGORY] [--starts TIME] [--ends TIME] [--sales-end TIME] [--reentry yes|no] [--keep N] [--name TEXT] [--doubleheader]',
+      description:
+        "a new event; --comp: the price whose tickets are comps, such as a pass list's; --doubleheader: a second game of that name and day, without a time",
     },
     { usage: 'event open|close <id>', description: 'sell it, or stop selling it' },
     { usage: 'event postpone <id>', description: 'no sales and no entry until it gets a new start, or is opened' },
@@ -137,7 +148,7 @@ export const event = {
     { usage: 'event cancel <id>', description: 'it does not take place: its tickets let nobody in; see refunds' },
     {
       usage:
-        'event change <id> [--capacity N] [--price CATEGORY=MONEY,...] [--quota CATEGORY=N,...] [--check-id CATEGORY,...|none] [--starts TIME|none] [--ends TIME|none] [--sales-end TIME|none] [--reentry yes|no] [--keep N] [--name TEXT]',
+        'event change <id> [--capacity N] [--price CATEGORY=MONEY,...] [--quota CATEGORY=N,...] [--check-id CATEGORY,...|none] [--starts TIME|none] [--ends TIME|none] [--sales-end TIME|none] [--reentry yes|no] [--keep N] [--name TEXT] [--doubleheader]',
       description: 'never below what is sold; --keep: tickets that each kiosk can sell while the network is down',
     },
     {
@@ -156,12 +167,13 @@ export const event = {
       );
     const { positional, options } = hasDetails
       ? splitOptions(words, [...REQUEST_OPTIONS, ...DETAIL_OPTIONS, ...(kind === 'create' ? ['comp'] : [])], {
+          flags: ['doubleheader'],
           texts: { name: NAME_LENGTH_MAX },
         })
       : splitOptions(words, REQUEST_OPTIONS);
     const id = parseEventId(requireOneArgument(positional, `say which event: event ${kind} <id>`));
     const action = hasDetails ? parseEventDetails(kind, id, options, site) : { kind, event: id };
-    return { op: 'event', action, ...parseRequestOptions(options) };
+    return { op: 'event', action, doubleheader: options.has('doubleheader') || undefined, ...parseRequestOptions(options) };
   },
   formatResponse: (response: ResponseTo<EventResult>, site) =>
     [`event ${response.event}: done`, ...formatDetails(response, site), ...formatListsLacking(response)].join('\n'),
@@ -176,7 +188,7 @@ export const event = {
 
 function formatDetails({ event: id, details }: Pick<EventResult, 'event' | 'details'>, site: SiteFormat): string[] {
   if (details === undefined) return [];
-  const { starts, ends, salesEnd, allDay, prices, isFree, isOver, haveSalesEnded, hasUsedTickets } = details;
+  const { starts, ends, salesEnd, allDay, prices, isFree, isOver, haveSalesEnded, hasUsedTickets, overQuota = [], similar = [] } = details;
   const formatTime = (time: string) => `${formatDateTime(time, 'dateAndTime', site)} (${nameTimeZone(site.timeZone, 'en')})`;
   const start = starts && (allDay ? `${formatDateTime(starts, 'date', site)}, time to be announced` : formatTime(starts));
   const advise = (what: string, option: string) => `${what}; if that is wrong, type: event change ${id} ${option}`;
@@ -184,7 +196,15 @@ function formatDetails({ event: id, details }: Pick<EventResult, 'event' | 'deta
     `start: ${start ?? 'none'}`,
     ends && `end: ${formatTime(ends)}`,
     salesEnd && `end of sales: ${formatTime(salesEnd)}`,
-    `prices: ${prices.map(({ name, price }) => `${name} ${formatMoney(price, site)}`).join(', ')}`,
+    `prices: ${prices.map(({ name, price, comp }) => `${name} ${formatMoney(price, site)}${comp ? ' (comp)' : ''}`).join(', ')}`,
+    prices.every(({ comp }) => comp) && 'it has ONLY COMPS, so nothing is sold without a guest’s name and a manager’s approval',
+    ...prices.map(
+      ({ category, name, price, comp }) => comp === true && price > 0 && advise(`the comp ${name} COSTS MONEY`, `--price ${category}=0`),
+    ),
+    ...overQuota.map(({ category, name, quota, sold }) =>
+      advise(`the quota of ${quota} for ${name} is BELOW the ${sold} sold, so no more are sold`, `--quota ${category}=N`),
+    ),
+    ...similar.map(({ event, name }) => `it may be the SAME GAME as ${name} (${event}); if it is, type: event cancel ${id}`),
     isFree && advise('it is FREE', `--price ${prices[0]!.category}=MONEY`),
     isOver && advise('it is OVER already', starts === undefined ? '--ends TIME' : '--starts TIME'),
     !isOver && haveSalesEnded && advise('its sales have ENDED already', '--sales-end TIME'),

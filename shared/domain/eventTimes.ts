@@ -1,5 +1,5 @@
 import { DAY_MS, HOUR_MS } from '../constants';
-import type { DayRange } from './day';
+import { type DayRange, toDateInput } from './day';
 import { toLooseNameKey } from './names';
 
 // The page loads this file at start-up, so it must not import schemas.
@@ -165,7 +165,14 @@ export function isOnDay(event: EventTimes, { from, to }: DayRange, now: number):
 
 type Game = Pick<EventTimes, 'starts' | 'allDay'> & { readonly name: string };
 
-/** Games without a time are never the same, because they may be a doubleheader. */
+/** Reports whether two games have one name and one day, or both no day, and no times to tell them apart. */
+export function mayBeSameGame(a: Game, b: Game, timeZone: string): boolean {
+  const hasTime = ({ starts, allDay }: Game) => starts !== undefined && !allDay;
+  const getDay = ({ starts }: Game) => starts && toDateInput(Date.parse(starts), timeZone);
+  return !(hasTime(a) && hasTime(b)) && toLooseNameKey(a.name) === toLooseNameKey(b.name) && getDay(a) === getDay(b);
+}
+
+/** Reports whether two games have one name and one start. Games without a time are never the same, because they may be a doubleheader. */
 export function isSameGame(a: Game, b: Game): boolean {
   const getStart = ({ starts, allDay }: Game) => (starts === undefined || allDay ? Number.NaN : Date.parse(starts));
   return getStart(a) === getStart(b) && toLooseNameKey(a.name) === toLooseNameKey(b.name);

@@ -164,6 +164,18 @@ it.each<[object, boolean]>([
   expect(listFaults([BACKED_UP], { events })).toEqual(isGood ? [] : ['today, warning: Not on sale: Cup']);
 });
 
+it.each([
+  [[{ comp: true }], 5, 'Every price is a comp, so the public can’t buy tickets'],
+  [[{ comp: true }, { quota: 2, left: 0 }], 5, 'Seats are left, but the quota of every price for the public is used up'],
+  [[{ comp: true }, { quota: 2, left: 1 }], 5, null],
+  [[{ quota: 2, left: 0 }], 0, null],
+] as const)('today’s prices are %j, with %i seats left', (prices, remaining, fault) => {
+  const categories = prices.map((price, index) => ({ id: `p${index}`, name: `Price ${index}`, price: 0, ...price }));
+  const starts = new Date(NOW + HOUR_MS).toISOString();
+  const events = [{ id: 'cup', name: 'Cup', starts, capacity: 7, sold: 7 - remaining, remaining, open: true, categories }];
+  expect(listFaults([BACKED_UP], { events })).toEqual(fault === null ? [] : [`today, warning: ${fault}: Cup`]);
+});
+
 it.each([{ isLogOutdated: true }, { clockJumpMs: HOUR_MS }])('is not ready while its gate waits: %j', (facts) => {
   expect(listFaults([BACKED_UP], facts)).toEqual(['gate, bad: This kiosk checks no tickets now']);
 });

@@ -45,7 +45,7 @@ export function listTroubles(site: SiteFacts, now: number, shown: readonly strin
   ];
 }
 
-/** Checks that today's events are on sale. Once an event has started or is sold out, its sales may be stopped. */
+/** Checks that today's events are on sale, at a price that anybody can buy. Once an event has started or is sold out, its sales may be stopped. */
 export function checkToday({ events, site }: SiteFacts, now: number, { ready: { today: texts } }: ReadinessTexts): Finding {
   const day = getDayRange(now, site.timeZone, 0);
   const today = events.filter(
@@ -55,5 +55,11 @@ export function checkToday({ events, site }: SiteFacts, now: number, { ready: { 
   const onSale = today.filter((event) => event.open && event.categories.length > 0 && now < getSalesEndTime(event)!);
   const stopped = today.filter((event) => !onSale.includes(event) && event.remaining > 0 && getEventPhase(event, now) !== 'started');
   if (stopped.length > 0) return warningFinding(texts.stopped(formatNames(stopped)), texts.stoppedRemedy);
+  const unsellable = onSale.filter(
+    ({ remaining, categories }) => remaining > 0 && categories.every(({ comp, left }) => comp || left === 0),
+  );
+  const onlyComps = unsellable.filter(({ categories }) => categories.every(({ comp }) => comp));
+  if (onlyComps.length > 0) return warningFinding(texts.onlyComps(formatNames(onlyComps)), texts.onlyCompsRemedy);
+  if (unsellable.length > 0) return warningFinding(texts.quotasUsed(formatNames(unsellable)), texts.quotasUsedRemedy);
   return today.length === 0 ? notApplicableFinding(texts.none) : goodFinding(formatNames(today));
 }

@@ -35,6 +35,12 @@ export function createService(requests: Requests, actions: Actions, deps: Handle
     gateGroups: (query: GroupQuery): readonly GateGroup[] => findGateGroups(query, deps),
     gateTickets: (query: GateQuery): Promise<readonly GateTicket[]> => listGateTickets(query, deps),
 
+    /** Returns how many tickets each price of an event has sold, by the price's id. */
+    soldByPrice(event: string): Record<string, number> {
+      const pool = engine.shop.inventory.get(event);
+      return Object.fromEntries(pool?.spec.categories.map(({ id }, index) => [id, pool.countSold(index)]) ?? []);
+    },
+
     /** Returns the length of the code that begins with `head`, or null if the gate can't tell from the head which code it is. */
     codeLength(head: string): number | null {
       const code = engine.ledger.findCode(head);

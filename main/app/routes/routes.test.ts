@@ -241,7 +241,7 @@ it('a kiosk without a log, at which everybody has all permissions, serves only t
     approve console actions acknowledge freshness log trace traceVersion traceTopics membershipChanges loss invitation cancelInvitation
     checkManager progress machine startup setStartup
     imports importFiles importFile stepUpdate restartForUpdate startOver sale search codeLength gateGroups ticketCategory willCall
-    gateTickets refunds report movements refundable attendance isShiftClosed lastCount shifts
+    gateTickets refunds report movements soldByPrice refundable attendance isShiftClosed lastCount shifts
     printDropSlip printShiftReport shiftReport exportCsv
     exportWorkbook exportPdf openFile tickets print
     printDecision printQueue openSales openSaleDetails drives chooseBackupTarget emergencySheet drawResetCode

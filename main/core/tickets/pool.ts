@@ -183,14 +183,19 @@ export class Pool {
     return this.spec.categories.findIndex((category) => category.id === id && !category.removed);
   }
 
+  /** Counts the tickets that a category's quota is measured against. */
+  countSold(categoryIndex: number): number {
+    return this.soldByCategory[categoryIndex] ?? 0;
+  }
+
   /** Returns how many more tickets the quota of a category allows, or null if it has no quota. */
   remainingQuota(categoryIndex: number): number | null {
     const { quota } = this.spec.categories[categoryIndex]!;
-    return quota === undefined ? null : Math.max(0, quota - (this.soldByCategory[categoryIndex] ?? 0));
+    return quota === undefined ? null : Math.max(0, quota - this.countSold(categoryIndex));
   }
 
   exceedsQuota(categoryIndex: number): boolean {
-    return (this.soldByCategory[categoryIndex] ?? 0) > (this.spec.categories[categoryIndex]!.quota ?? Number.POSITIVE_INFINITY);
+    return this.countSold(categoryIndex) > (this.spec.categories[categoryIndex]!.quota ?? Number.POSITIVE_INFINITY);
   }
 
   private get highestNumber(): number {

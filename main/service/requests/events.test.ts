@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
+import { event as eventDefinition } from '../../../shared/commands/event';
 import { applyOne, bootstrapSite, event } from '../../core/tickets/fixtures';
 import { createTypedKiosk } from './testing/typedKiosk';
 
@@ -7,6 +8,7 @@ const GAME = { ...event('first', 10), name: 'Harbor v Ridge', starts: STARTS };
 const OK = { ok: true };
 const refusedAs = (code: string) => ({ ok: false, said: { code } });
 const TWICE = { ok: false, said: { code: 'game_exists', values: ['Harbor v Ridge', 'first'] } };
+const UNTIMED = { ok: false, said: { code: 'game_may_exist', values: ['Harbor v Ridge', 'first'] } };
 
 function open(first: object = {}, second?: object) {
   const shop = bootstrapSite({ ...GAME, ...first }, ...(second ? [{ ...GAME, id: 'second', ...second }] : []));
@@ -31,8 +33,14 @@ describe('one game is one event', () => {
     [{ uid: 'a' }, { uid: 'b' }, OK],
     [{}, { starts: '2090-02-06T21:00:00-08:00' }, OK],
     [{}, { name: 'Harbor v Ridge II' }, OK],
-    [{ starts: undefined }, { starts: undefined }, OK],
-    [{ allDay: true }, { allDay: true }, OK],
+    [{ starts: undefined }, { starts: undefined }, UNTIMED],
+    [{ allDay: true }, { allDay: true, name: 'harbor v. ridge' }, UNTIMED],
+    [{ allDay: true }, {}, UNTIMED],
+    [{ uid: 'a' }, { allDay: true }, UNTIMED],
+    [{ allDay: true }, { allDay: true, uid: 'b' }, OK],
+    [{ allDay: true }, { allDay: true, starts: '2090-02-13T19:00:00-08:00' }, OK],
+    [{ starts: undefined }, {}, { ...OK, details: { similar: [{ event: 'first' }] } }],
+    [{}, { name: 'Harbor Men’s Soccer vs Ridge' }, { ...OK, details: { similar: [{ event: 'first' }] } }],
   ])('beside %j, a new one with %j', async (first, second, outcome) => {
     expect(await open(first).create(second)).toMatchObject(outcome);
   });
@@ -51,10 +59,19 @@ describe('one game is one event', () => {
     [{ name: 'Other' }, { name: 'harbor v ridge' }, TWICE],
     [{ starts: undefined }, { starts: STARTS }, TWICE],
     [{ allDay: true }, { starts: STARTS }, TWICE],
-    [{ starts: undefined }, { starts: STARTS, allDay: true }, OK],
+    [{ starts: undefined }, { starts: STARTS, allDay: true }, UNTIMED],
+    [{ allDay: true }, { name: 'Harbor V Ridge' }, OK],
     [{}, { capacity: 5, name: 'Harbor V Ridge', starts: STARTS }, OK],
   ])('an event with %j is changed by %j', async (second, change, outcome) => {
     expect(await open({}, second).change(change)).toMatchObject(outcome);
+  });
+
+  it('a doubleheader without times is entered with its option, which stays out of the log', async () => {
+    const { type } = open({ starts: undefined });
+    const line = 'event create second --capacity 5 --price adult=1 --name Harbor v Ridge';
+    expect(await type(line)).toMatchObject(UNTIMED);
+    expect(await type(`${line} --doubleheader`)).toMatchObject(OK);
+    expect(await type('event change second --capacity 6')).toMatchObject(OK);
   });
 
   it('a repeated request still gets its result', async () => {
@@ -110,6 +127,16 @@ it('a new start says that used tickets stay used', async () => {
   expect(applyOne(shop, { op: 'admit', action: 'in', sale: '2.1', event: 'first', number: 1, gate: 'first', secret: 0 })).toMatchObject(OK);
   expect(await type(`event change first --starts ${STARTS}`)).toMatchObject({ details: { hasUsedTickets: true } });
   expect(await type('event change first --price adult=1')).not.toHaveProperty('details.hasUsedTickets');
+});
+
+it('the response names a quota below what is sold, a comp that costs money, and an event with only comps', async () => {
+  const { shop, type } = open();
+  const say = async (line: string) => eventDefinition.formatResponse((await type(line)) as never, shop.venueSettings!);
+  await type('buy 3 first/adult');
+  expect(await say('event change first --quota adult=3')).not.toContain('BELOW');
+  expect(await say('event change first --quota adult=2')).toMatch(/quota of 2 for \w+ is BELOW the 3 sold/);
+  expect(await say('event create gala --capacity 5 --price guest=10 --comp guest')).toMatch(/ONLY COMPS.*\nthe comp Guest COSTS MONEY/);
+  expect(await say('event create ball --capacity 5 --price adult=5,guest=0 --comp guest')).not.toMatch(/COMPS|COSTS/);
 });
 
 it.each([3, 4])('asks for the holds and lists to be realigned only in a log of version 4: %i', async (version) => {

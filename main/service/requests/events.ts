@@ -1,30 +1,39 @@
 /** The rules for events that the log does not have, because old logs must replay as they did. */
 
 import { refusalFactory } from '../../../shared/api/responses';
-import type { EventAction } from '../../../shared/commands/event';
-import { isSameGame } from '../../../shared/domain/eventTimes';
+import type { EventRequest } from '../../../shared/commands/event';
+import { isSameGame, mayBeSameGame } from '../../../shared/domain/eventTimes';
 import { findCaseTwin, findTwiceNamed } from '../../../shared/domain/names';
 import type { EventSpec } from '../../../shared/domain/site';
 import { type MessageFields, messageFields } from '../../../shared/i18n/messages';
 import type { Pool } from '../../core/tickets';
+import { getVenueSettings } from '../status/status';
 import { buildEventCommand } from './eventCommand';
 import type { Handler } from './handler';
 
 export const event: Handler<'event'> = {
-  check({ action }, { requestId }, { engine }) {
-    const mistake = findMistake(action, engine.shop.inventory.pools);
+  check(request, { requestId }, deps) {
+    const mistake = findMistake(request, deps.engine.shop.inventory.pools, getVenueSettings(deps).timeZone);
     return mistake && refusalFactory('event', requestId)('not_allowed', mistake);
   },
   build: buildEventCommand,
 };
 
-function findMistake(action: EventAction, pools: readonly Pool[]): MessageFields | null {
+function findMistake({ action, doubleheader }: EventRequest, pools: readonly Pool[], timeZone: string): MessageFields | null {
+  // A calendar's import has asked the manager already.
+  const checkUntimed = (game: Game, isKnown = (_: Game) => false) => {
+    if (doubleheader || game.uid !== undefined) return null;
+    const twin = pools.find(({ spec, isCancelled }) => !isCancelled && mayBeSameGame(game, spec, timeZone) && !isKnown(spec));
+    return twin === undefined ? null : messageFields('game_may_exist', twin.spec.name, twin.spec.id);
+  };
   if (action.kind === 'create') {
     const twin = findCaseTwin(
       action.event.id,
       pools.map(({ spec }) => spec.id),
     );
-    return twin === undefined ? (checkNames(action.event) ?? checkUnique(action.event, pools)) : messageFields('event_exists', twin);
+    return twin === undefined
+      ? (checkNames(action.event) ?? checkUnique(action.event, pools) ?? checkUntimed(action.event))
+      : messageFields('event_exists', twin);
   }
   if (action.kind !== 'change') return null;
   const pool = pools.find(({ spec }) => spec.id === action.event);
@@ -38,7 +47,9 @@ function findMistake(action: EventAction, pools: readonly Pool[]): MessageFields
   const { starts, allDay } = action.starts === undefined ? spec : action;
   const after = { id: spec.id, name, uid, starts: starts ?? undefined, allDay };
   // Two games that are alike already can still be edited.
-  return checkNames(action) ?? (isSameGame(after, spec) ? null : checkUnique(after, pools));
+  if (isSameGame(after, spec)) return checkNames(action);
+  const wasAlike = (other: Game) => other === spec || isSameGame(spec, other) || mayBeSameGame(spec, other, timeZone);
+  return checkNames(action) ?? checkUnique(after, pools) ?? checkUntimed(after, wasAlike);
 }
 
 function checkNames({ name, categories = [] }: { [Key in 'name' | 'categories']?: EventSpec[Key] | undefined }): MessageFields | null {

@@ -373,6 +373,8 @@ export const errors: Catalogue['errors'] = {
   event_exists: (event) => `die Veranstaltung ${event} gibt es schon; einen anderen Namen wählen oder diese ändern`,
   game_exists: (name, event) =>
     `${name} gibt es mit diesem Beginn schon (${event}); diese Veranstaltung ändern oder Namen oder Beginn anders wählen`,
+  game_may_exist: (name, event) =>
+    `${name} gibt es schon (${event}), und keine Uhrzeit unterscheidet die beiden; jene Veranstaltung ändern oder für ein zweites Spiel noch einmal speichern`,
   cancelled_for_good: (name) =>
     `${name} ist endgültig abgesagt und bekommt keinen neuen Termin; wird doch gespielt, eine neue Veranstaltung anlegen`,
   name_blank: () => 'ein Name ist leer; der Veranstaltung und jedem ihrer Preise einen geben',

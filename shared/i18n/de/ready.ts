@@ -72,6 +72,10 @@ export const ready: Catalogue['ready'] = {
     none: 'Keine weitere Veranstaltung hat das heutige Datum',
     stopped: (events) => `Nicht im Verkauf: ${events}`,
     stoppedRemedy: 'Prüfen Sie unter „Programm“, ob der Verkauf geöffnet ist und wann er endet.',
+    onlyComps: (events) => `Es gibt nur Ehrenkarten, also nichts im freien Verkauf: ${events}`,
+    onlyCompsRemedy: 'Fügen Sie unter „Programm“ einen Preis hinzu, oder entfernen Sie das Häkchen bei „Gast“.',
+    quotasUsed: (events) => `Plätze sind frei, aber alle Kontingente für den freien Verkauf sind aufgebraucht: ${events}`,
+    quotasUsedRemedy: 'Erhöhen Sie unter „Programm“ ein Kontingent; es steht bei „Weitere Einstellungen“.',
   },
   troubles: {
     more: (warning, n) => `${warning} (und ${n} mehr)`,

@@ -393,6 +393,8 @@ export const errors = {
   event_exists: (event: string) => `event ${event} already exists; use another id, or change that one`,
   game_exists: (name: string, event: string) =>
     `${name} is already there with this start (${event}); change that event, or give this one another name or start`,
+  game_may_exist: (name: string, event: string) =>
+    `${name} is already there (${event}), and no start time tells the two apart; change that event, or add --doubleheader for a second game`,
   cancelled_for_good: (name: string) =>
     `${name} is cancelled for good, and gets no new date; if it is played after all, create a new event`,
   name_blank: () => 'a name is blank; give the event and each of its prices one',

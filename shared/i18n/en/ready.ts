@@ -69,6 +69,10 @@ export const ready = {
     none: 'No further event has today’s date',
     stopped: (events: string) => `Not on sale: ${events}`,
     stoppedRemedy: 'Under Events, check that its sales are open, and when they end.',
+    onlyComps: (events: string) => `Every price is a comp, so the public can’t buy tickets: ${events}`,
+    onlyCompsRemedy: 'Under Events, edit it: add a price, or untick Comp.',
+    quotasUsed: (events: string) => `Seats are left, but the quota of every price for the public is used up: ${events}`,
+    quotasUsedRemedy: 'Under Events, edit it, and raise a quota under More settings.',
   },
   troubles: {
     more: (warning: string, n: number) => `${warning} (and ${n} more)`,

@@ -61,6 +61,8 @@ export const errors: MessageFormatters = {
   unknown_yet: (id) => `outcome unknown: the request may still complete; repeat it, at any connected kiosk, with the id ${id}`,
   sold_and_unsure: (id) =>
     `it was sold, but without a majority it is unknown whether it was undone since; repeat the request with the id ${id}`,
+  game_may_exist: (name, event) =>
+    `${name} is already there (${event}), and no start time tells the two apart; change that event, or save again for a second game`,
   no_open_shift: () => 'no shift is open at this kiosk; open one under Shift',
   recover_asks: () => 'nothing was changed, because an event lacks the count of tickets that may have been sold; enter one for each event',
   nothing_to_recover: () => 'a majority is connected, so nothing has to be recovered; retire the kiosks that are gone',

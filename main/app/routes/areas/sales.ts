@@ -33,6 +33,7 @@ export function createSalesRoutes({ kiosk }: RouteDeps) {
     refunds: route(SALES_ACCESS, noArgument, () => service.handle({ op: 'refunds' }, { kind: 'operator' })),
     report: route(['reports'], reportQuerySchema, (query) => reports.report(query)),
     movements: route(['reports'], reportQuerySchema, (query) => reports.movements(query)),
+    soldByPrice: route(['events'], nameIdSchema, (event) => service.soldByPrice(event)),
     /** What would have to be refunded if an event were called off now, in cents. */
     refundable: route(['events'], nameIdSchema, async (event) => {
       const { totals } = await reports.report({ event });

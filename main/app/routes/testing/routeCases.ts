@@ -77,6 +77,7 @@ export const KIOSK_CASES: { readonly [N in keyof KioskRoutes]: RouteCase<RouteAr
   refunds: { roles: SALES_ROLES, validArgument: undefined },
   report: { roles: 'reports', validArgument: { event: 'match', from: 0, to: 1 }, optional: ['event', 'from', 'to'] },
   movements: { roles: 'reports', validArgument: { event: 'match', from: 0, to: 1 }, optional: ['event', 'from', 'to'] },
+  soldByPrice: { roles: 'events', validArgument: 'match' },
   refundable: { roles: 'events', validArgument: 'match' },
   attendance: { roles: 'admit', validArgument: 'match' },
   isShiftClosed: { roles: SALES_ROLES, validArgument: 3 },
