@@ -68,7 +68,7 @@ const asked = () => texts('.question-fact p');
 
 it('shows the ticks of a copied price in its row, and asks before it saves a comp that costs money', async () => {
   await openNew({ categories: [ADULT!, { id: 'guest', name: 'Guest', price: 0, comp: true, checkId: true }] });
-  expect(findAll<HTMLInputElement>('.price-row [type=checkbox]').map(({ checked }) => checked)).toEqual([false, false, true, true]);
+  expect(findAll('.price-row [type=checkbox]').map((tick) => tick.matches(':checked'))).toEqual([false, false, true, true]);
   await fill('Name', 'Gala');
   await fill('Name of price 2', 'Senior');
   await fill('Amount of price 2', '10');

@@ -127,7 +127,7 @@ export class Requests {
       const again = !wasDecided && !attempt.response.ok && attempt.response.reason === 'id_reused' ? await build() : null;
       const last = again === null || 'ok' in again ? attempt : await handler.send(again, deps, options);
       // The window makes up a new id for each action, so only a typed request can meet another one on its way.
-      const mayBeRepeat = wasDecided || (isTyped && request.id !== undefined);
+      const mayBeRepeat = wasDecided || (request.id !== undefined && (isTyped || actor.kind === 'operator'));
       const { kind, response } = mayBeRepeat ? await this.repeatedContent.check(request, command, last) : last;
       return { kind, response: measure(explain(response)) };
     };
