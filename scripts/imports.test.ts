@@ -106,7 +106,7 @@ const RULES: readonly Rule[] = [
   {
     why: 'shared holds contracts: no I/O, and nothing of main',
     files: 'shared',
-    only: 'shared|zod|ical\\.js|papaparse|read-excel-file|fflate|@exodus/bytes|entities',
+    only: 'shared|zod|ical\\.js|papaparse|saxen|numfmt|fflate|@exodus/bytes|entities',
   },
   {
     why: 'the domain and the commands need only the texts and the constants',

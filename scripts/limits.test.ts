@@ -37,7 +37,7 @@ it('the table of limits has the figures of the program', () => {
     what,
     ...figures!.match(/\d[\d,]*(?:\.\d+)?/g)!.map((figure) => Number(figure.replaceAll(',', ''))),
   ]);
-  const ofTables = (name: string) => readConstant('shared/guestFiles/tables.ts', name);
+  const ofWorkbook = (name: string) => readConstant('shared/guestFiles/workbook.ts', name);
   expect(rows).toEqual([
     ['kiosks', KNOWN_KEYS_MAX],
     ['kiosks with a vote', constants.MEMBERS_MAX],
@@ -74,12 +74,12 @@ it('the table of limits has the figures of the program', () => {
     [
       'a guest list',
       IMPORT_FILES.guests.megabytes,
-      ofTables('CSV_ROWS_MAX'),
-      ofTables('COLUMNS_MAX'),
+      readConstant('shared/guestFiles/tables.ts', 'CSV_ROWS_MAX'),
+      readConstant('shared/guestFiles/sheet.ts', 'COLUMNS_MAX'),
       readConstant('renderer/features/files/guestFiles.ts', 'READ_TIMEOUT_MS') / constants.SECOND_MS,
     ],
     ['a pass list', IMPORT_FILES.passes.megabytes],
-    ['a workbook, unpacked', ofTables('UNPACKED_BYTES_MAX') / KB / KB, ofTables('CELLS_MAX')],
+    ['a workbook, unpacked', ofWorkbook('UNPACKED_BYTES_MAX') / KB / KB, ofWorkbook('CELLS_MAX')],
     ['a site file, a template, or a file with a code', TEXT_FILE_MEGABYTES],
     ['the events in a site file or a template', SITE_FILE_EVENTS_MAX, constants.PAGE_BYTES / KB],
     ['files that an import offers', readConstant('main/office/operator/findImportFiles.ts', 'FILES_MAX')],

@@ -76,7 +76,7 @@ it('shows the difference first, says that the names stay, and refunds only what 
   await open(LIST, IMPORTED);
   expect(textOf()).toContain('2 guests · 3 tickets');
   await tap('Continue');
-  for (const text of ['Rosa Guest of Mateo 2 tickets', 'Sam 1 instead of 2', 'Kim not in this file · picked up', 'stay in the log'])
+  for (const text of ['Rosa Guest of Mateo 2 tickets', 'Sam 1 instead of 2', 'Kim no longer listed · picked up', 'stay in the log'])
     expect(textOf()).toContain(text);
   expect(isDisabled(/^Lee/)).toBe(true);
   const list = { event: 'match', category: 'guest', passes: PASSES };
@@ -117,6 +117,29 @@ it('asks for the columns that the header does not tell', async () => {
   await fill('Column of counts', '1');
   await tap('Continue');
   expect(kiosk.calls('execute')).toMatchObject([{ passes: [PASSES[1]] }]);
+});
+
+it('asks about a status and a game, and says whom that leaves out', async () => {
+  await open('Guest,Status,Game\nSam,Confirmed,Match\nPia,Declined,Match\nKim,Confirmed,Cup', IMPORTED);
+  await tap('Continue');
+  for (const text of ['Who gets comps?', 'unless you tick them: Declined', 'unless you tick them: Cup']) expect(textOf()).toContain(text);
+  await tap('Continue');
+  expect(kiosk.calls('execute')).toMatchObject([{ passes: [PASSES[1]] }]);
+  expect(textOf()).toContain('Left out: Game is Cup (1) · Left out: Status is Declined (1)');
+});
+
+it('offers the count plus the guest', async () => {
+  await open('Name,Companions\nNora,2\nOmar,0', IMPORTED);
+  expect(textOf()).toContain('2 guests · 4 tickets');
+  await tap(/^Plus the guest/);
+  expect(textOf()).toContain('2 guests · 2 tickets');
+});
+
+it('asks whether the first of some names is a header', async () => {
+  await open('Nora\nOmar', IMPORTED);
+  expect(isDisabled('Continue')).toBe(true);
+  await fill('Header', '');
+  expect(textOf()).toContain('2 guests · 2 tickets');
 });
 
 it.each([

@@ -1,19 +1,21 @@
 import { useMutation } from '@tanstack/react-query';
 import { ListPlus } from 'lucide-react';
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import type { RequiredApproval } from '../../shared/api/session';
-import type { PassListPreview, PassListPreviewRequest, PassListRequest } from '../../shared/commands/passList';
+import type { PassListPreview, PassListRequest } from '../../shared/commands/passList';
 import { countAdded, countSaleTickets, type Reduction } from '../../shared/domain/passList';
 import { PICK_UP_VERSION } from '../../shared/domain/willCall';
-import { rethrowForPasses } from '../../shared/guestFiles/passes';
-import type { Sheet } from '../../shared/guestFiles/tables';
+import { type Answers, getAdmitting } from '../../shared/guestFiles/filters';
+import { type PassSelection, rethrowForPasses, selectPasses } from '../../shared/guestFiles/passes';
+import type { Sheet } from '../../shared/guestFiles/sheet';
 import { send } from '../api/call';
 import { ApprovalDialog } from '../features/actions/ApprovalDialog';
 import { toast } from '../features/feedback/Toast';
 import { FileChooser } from '../features/files/FileChooser';
+import { FilterFields } from '../features/files/FilterFields';
 import { readInWorker } from '../features/files/guestFiles';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -23,7 +25,7 @@ import { HidesLabels } from '../ui/fields';
 import { describeEventDate, formatNumber, joinFacts } from '../ui/format';
 import { StatusLine } from '../ui/layout';
 import { PassListChanges } from './PassListChanges';
-import { usePassListFields } from './PassListFields';
+import { attempt, usePassListFields } from './PassListFields';
 
 interface PassListProps {
   readonly view: KioskView;
@@ -51,8 +53,8 @@ interface Source {
 }
 
 /**
- * Imports a pass list: choose a file, its game and its columns, and confirm the difference. Each step is a separate dialog, so that a
- * double tap can't press the next step's button.
+ * Imports a pass list: choose a file, its game, its columns and the values that get comps, and confirm the difference. Each step is a
+ * separate dialog, so that a double tap can't press the next step's button.
  */
 function PassListDialog({ view, onClose }: PassListProps) {
   const [source, setSource] = useState<Source | null>(null);
@@ -70,36 +72,86 @@ function PassListDialog({ view, onClose }: PassListProps) {
 }
 
 function ImportSteps({ view, source, onBack, onClose }: PassListProps & { readonly source: Source; readonly onBack: () => void }) {
-  const { fields, request, error, summary } = usePassListFields(view, source.sheets, () => check.reset());
-  const check = useMutation({ mutationFn: (asked: PassListPreviewRequest) => send(asked) });
-  if (check.data?.ok)
-    return <ConfirmStep view={view} passes={check.variables.passes} preview={check.data} onBack={check.reset} onClose={onClose} />;
-  const shownError = error ?? (check.data && refusalError(check.data));
+  const texts = messages.passList;
+  const [answers, setAnswers] = useState<Answers>(new Map());
+  const [isFiltering, setFiltering] = useState(false);
+  /** Whether the manager has tried to leave the filters. They then say what is missing. */
+  const [isSubmitted, setSubmitted] = useState(false);
+  const changeAnswers = (next: Answers) => {
+    setAnswers(next);
+    setSubmitted(false);
+    check.reset();
+  };
+  // Another game or another column asks other questions.
+  const { fields, target, read } = usePassListFields(view, source.sheets, () => changeAnswers(new Map()));
+  const selected = useMemo(() => {
+    const { value, error } = read;
+    return value === null ? { value, error } : attempt(() => selectPasses(value.rows, value.filters, answers));
+  }, [read, answers]);
+  const check = useMutation({ mutationFn: ({ passes }: PassSelection) => send({ op: 'pass-list-preview', ...target, passes }) });
+  if (check.data?.ok) {
+    const sheetsLeftOut = source.sheets.filter((sheet) => sheet !== read.value?.rows.table.sheet);
+    const shown = { selection: check.variables, sheetsLeftOut, preview: check.data };
+    return <ConfirmStep view={view} {...shown} onBack={check.reset} onClose={onClose} />;
+  }
+  const filters = read.value?.filters ?? [];
+  const unanswered = filters.find((filter) => getAdmitting(filter, answers).size === 0);
+  const showPreview = () => {
+    setSubmitted(true);
+    if (unanswered === undefined && selected.value !== null) check.mutate(selected.value);
+  };
+  const passes = selected.value?.passes ?? [];
+  const tickets = passes.reduce((sum, { n }) => sum + n, 0);
+  const error = selected.error ?? (check.data && refusalError(check.data));
+  const outcome = error ? (
+    <ErrorLine error={error} />
+  ) : (
+    <p role="status">{joinFacts(texts.guests(passes.length, formatNumber(passes.length)), messages.common.tickets(tickets))}</p>
+  );
+  if (isFiltering)
+    return (
+      <Dialog key="filters" hasEntries className="list-dialog" title={texts.filterTitle} onClose={onClose}>
+        <FilterFields
+          filters={filters}
+          answers={answers}
+          unanswered={isSubmitted ? unanswered : undefined}
+          onChange={changeAnswers}
+          onSubmit={showPreview}
+        />
+        {unanswered === undefined && outcome}
+        <DialogActions confirm={messages.common.continue} disabled={check.isPending}>
+          <Button onClick={() => setFiltering(false)}>{messages.common.back}</Button>
+        </DialogActions>
+      </Dialog>
+    );
+  const hasFilters = filters.length > 0;
   return (
-    <Dialog hasEntries className="list-dialog" title={messages.calendar.fileTitle(source.fileName)} onClose={onClose}>
-      <DialogForm onSubmit={() => request !== null && check.mutate(request)}>{fields}</DialogForm>
-      {shownError ? <ErrorLine error={shownError} /> : summary !== null && <p role="status">{summary}</p>}
-      <DialogActions confirm={messages.common.continue} disabled={request === null || check.isPending}>
+    <Dialog key="columns" hasEntries className="list-dialog" title={messages.calendar.fileTitle(source.fileName)} onClose={onClose}>
+      <DialogForm onSubmit={hasFilters ? () => setFiltering(true) : showPreview}>{fields}</DialogForm>
+      {!hasFilters && outcome}
+      <DialogActions confirm={messages.common.continue} disabled={(!hasFilters && selected.value === null) || check.isPending}>
         <Button onClick={onBack}>{messages.common.back}</Button>
       </DialogActions>
     </Dialog>
   );
 }
 
-interface ConfirmProps extends PassListProps, Pick<PassListRequest, 'passes'> {
+interface ConfirmProps extends PassListProps {
+  readonly selection: PassSelection;
+  readonly sheetsLeftOut: readonly Sheet[];
   readonly preview: PassListPreview;
   readonly onBack: () => void;
 }
 
 /** An import has no id and is in no outbox, so its dialog stays for the outcome. To send it again is harmless. */
-function ConfirmStep({ view, passes, preview, onBack, onClose }: ConfirmProps) {
+function ConfirmStep({ view, selection, sheetsLeftOut, preview, onBack, onClose }: ConfirmProps) {
   const texts = messages.passList;
   const [ticked, setTicked] = useState<readonly Reduction[]>([]);
   const [needs, setNeeds] = useState<RequiredApproval | null>(null);
   const [error, setError] = useState<DisplayError | null>(null);
   const { event, category, eventName, categoryName, additions } = preview;
   const refunds = ticked.flatMap(({ surplus }) => surplus);
-  const request: PassListRequest = { op: 'pass-list', event, category, passes, refunds };
+  const request: PassListRequest = { op: 'pass-list', event, category, passes: selection.passes, refunds };
   const onEnd = (response: Response | null) => {
     setNeeds(null);
     if (response?.ok === false) setError(refusalError(response));
@@ -122,7 +174,13 @@ function ConfirmStep({ view, passes, preview, onBack, onClose }: ConfirmProps) {
   const isEmpty = additions.length + preview.reductions.length === 0;
   return (
     <Dialog hasEntries={!isEmpty} className="list-dialog" title={texts.titleFor(eventName)} onClose={isPending ? null : onClose}>
-      <PassListChanges facts={joinFacts(date, categoryName)} plan={preview} ticked={ticked} onTicked={isPending ? () => {} : setTicked} />
+      <PassListChanges
+        facts={joinFacts(date, categoryName)}
+        plan={preview}
+        leftOut={{ ...selection, sheetsLeftOut }}
+        ticked={ticked}
+        onTicked={isPending ? () => {} : setTicked}
+      />
       {error === null && added > 0 && !isPending && <p className="hint">{texts.namesAreKept}</p>}
       <ErrorLine error={error} />
       {isPending ? (

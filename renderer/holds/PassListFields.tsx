@@ -1,42 +1,71 @@
 import { useMemo, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import type { PassListPreviewRequest } from '../../shared/commands/passList';
 import { isPassPrice } from '../../shared/domain/passList';
-import { PASS_COLUMNS, type PassTable, proposePassSheet, readPasses, toPassTable } from '../../shared/guestFiles/passes';
-import type { Sheet } from '../../shared/guestFiles/tables';
+import { toTable } from '../../shared/guestFiles/layout';
+import {
+  chooseColumns,
+  ONE_EACH,
+  PASS_COLUMNS,
+  type PassColumn,
+  proposePassHeader,
+  proposePassSheet,
+  toPassTable,
+} from '../../shared/guestFiles/passColumns';
+import { listPassFilters, readPassRows } from '../../shared/guestFiles/passes';
+import { listVisibleSheets, type Sheet } from '../../shared/guestFiles/sheet';
+import { appError } from '../../shared/i18n/messages';
 import { getSiteTime } from '../api/clock';
+import { formatColumnName, formatSheetName, HeaderField } from '../features/files/TableParts';
 import { findDefaultEvent } from '../features/stock/stock';
 import { listEventOptions } from '../input/filters';
 import { messages } from '../messages';
 import { toDisplayError } from '../ui/errors';
-import { SelectField } from '../ui/fields';
-import { formatNumber, joinFacts } from '../ui/format';
+import { Checkbox, SelectField } from '../ui/fields';
+import { joinFacts } from '../ui/format';
 
-/** The choices of a pass list's import: its game, its price, its sheet and its columns. `request` is null while the file is not understood. */
+function proposeTable(sheet: Sheet, { header, isSure } = proposePassHeader(sheet)) {
+  return { ...toPassTable(toTable(sheet, header)), hasSureHeader: isSure };
+}
+
+/** The first choices of a pass list's import: its game, its price, its sheet, its header and its columns. */
 export function usePassListFields(view: KioskView, sheets: readonly Sheet[], onChange: () => void) {
   const texts = messages.passList;
   const [eventId, setEventId] = useState(() => findDefaultEvent(view.events, getSiteTime())?.id);
   const [priceId, setPriceId] = useState<string>();
-  const [table, setTable] = useState(() => toPassTable(proposePassSheet(sheets) ?? sheets[0]!));
-  const { passes, error } = useMemo(() => read(table), [table]);
+  const [passTable, setPassTable] = useState(() => proposeTable(proposePassSheet(sheets) ?? listVisibleSheets(sheets)[0]!));
+  const { table, columns, plusGuest, hasSureHeader } = passTable;
   // The chosen event stays in the list even if it closes, so that the choice never changes unnoticed.
   const events = view.events.filter(({ id, open }) => open || id === eventId);
   const event = events.find(({ id }) => id === eventId) ?? events[0];
   const prices = event?.categories.filter(isPassPrice) ?? [];
   const category = (prices.find(({ id }) => id === priceId) ?? prices[0])?.id;
+  const { id: gameId = '', name: gameName = '' } = event ?? {};
+  const read = useMemo(
+    () =>
+      attempt(() => {
+        if (!passTable.hasSureHeader) throw appError('guests_choose_header');
+        const rows = readPassRows(passTable);
+        return { rows, filters: listPassFilters(rows, [gameId, gameName]) };
+      }),
+    [passTable, gameId, gameName],
+  );
   const change =
-    (set: (value: string) => void) =>
-    (value: string): void => {
+    <T,>(set: (value: T) => void) =>
+    (value: T): void => {
       set(value);
       onChange();
     };
-  const columnOptions = table.names.map((name, position) => ({
-    value: String(position),
-    label: table.header === null ? joinFacts(name, table.rows[0]?.cells[position]) : name,
-  }));
+  const listColumnOptions = (column: PassColumn) => [
+    { value: '', label: column === 'host' ? texts.noColumn : texts.chooseColumn },
+    ...(column === 'count' ? [{ value: String(ONE_EACH), label: texts.oneEach }] : []),
+    ...table.names.map((_, position) => ({
+      value: String(position),
+      label: joinFacts(formatColumnName(table, position), table.header === null && table.rows[0]?.cells[position]),
+    })),
+  ];
   const fields = (
     <>
-      <div className={prices.length > 1 || sheets.length > 1 ? 'pass-fields' : undefined}>
+      <div className="pass-fields">
         <SelectField
           label={messages.sales.event}
           value={event?.id ?? ''}
@@ -55,36 +84,46 @@ export function usePassListFields(view: KioskView, sheets: readonly Sheet[], onC
           <SelectField
             label={texts.sheet}
             value={String(sheets.indexOf(table.sheet))}
-            options={sheets.map(({ name }, position) => ({ value: String(position), label: name }))}
-            onChange={change((position) => setTable(toPassTable(sheets[Number(position)]!)))}
+            options={sheets.map((sheet, position) => ({ value: String(position), label: formatSheetName(sheet) }))}
+            onChange={change((position) => setPassTable(proposeTable(sheets[Number(position)]!)))}
           />
         )}
+        <HeaderField
+          sheet={table.sheet}
+          header={hasSureHeader ? table.header : undefined}
+          onChange={change((header) => setPassTable(proposeTable(table.sheet, { header, isSure: true })))}
+        />
       </div>
       <div className="pass-fields">
         {PASS_COLUMNS.map((column) => (
           <SelectField
             key={column}
             label={texts.columns[column]}
-            value={String(table.columns[column] ?? '')}
-            options={[{ value: '', label: column === 'host' ? texts.noColumn : texts.chooseColumn }, ...columnOptions]}
+            value={String(columns[column] ?? '')}
+            options={listColumnOptions(column)}
             onChange={change((value) =>
-              setTable({ ...table, columns: { ...table.columns, [column]: value === '' ? null : Number(value) } }),
+              setPassTable({ ...passTable, ...chooseColumns(passTable, { [column]: value === '' ? null : Number(value) }) }),
             )}
           />
         ))}
       </div>
+      {columns.count !== null && columns.count !== ONE_EACH && (
+        <Checkbox
+          label={texts.plusGuest}
+          checked={plusGuest}
+          onChecked={change((checked) => setPassTable({ ...passTable, plusGuest: checked }))}
+        />
+      )}
     </>
   );
-  const request: PassListPreviewRequest | null = passes && { op: 'pass-list-preview', event: event?.id, category, passes };
-  const tickets = passes?.reduce((sum, { n }) => sum + n, 0) ?? 0;
-  const summary = passes && joinFacts(texts.guests(passes.length, formatNumber(passes.length)), messages.common.tickets(tickets));
-  return { fields, request, error, summary };
+  return { fields, target: { event: event?.id, category }, read };
 }
 
-function read(table: PassTable) {
+/** Returns what a step of reading gives, or why the file is not understood. */
+export function attempt<T>(read: () => T) {
   try {
-    return { passes: readPasses(table), error: null };
+    return { value: read(), error: null };
   } catch (failure) {
-    return { passes: null, error: toDisplayError(failure) };
+    return { value: null, error: toDisplayError(failure) };
   }
 }

@@ -1,19 +1,20 @@
 import { ScanLine } from 'lucide-react';
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
 import type { ListPreview } from '../../shared/commands/list';
 import { listSpellings, normalizeCode } from '../../shared/domain/listCodes';
 import type { CardRule } from '../../shared/domain/lists';
 import { type Answers, createRowCheck, DISAGREEMENTS_SHOWN, type Filter, type Selection } from '../../shared/guestFiles/filters';
 import type { Guests } from '../../shared/guestFiles/layout';
-import type { Sheet } from '../../shared/guestFiles/tables';
+import type { Sheet } from '../../shared/guestFiles/sheet';
 import { localized } from '../../shared/i18n/messages';
+import { formatValue, shorten } from '../features/files/cells';
+import { formatSheetName, Omissions } from '../features/files/TableParts';
 import { listEventOptions } from '../input/filters';
 import { type ScannedCode, useCardScan } from '../input/useScan';
 import { messages } from '../messages';
 import { capitalize, formatNumber } from '../ui/format';
 import { ScrollRegion, StatusLine } from '../ui/layout';
-import { formatValue, shorten } from './cells';
 
 const SAMPLE_COUNT = 3;
 
@@ -25,7 +26,8 @@ interface DifferenceProps {
 }
 
 /** Shows what an import would change, a few of its codes, and what is left out. */
-export function Difference({ preview, selection: { codes, leftOut, refused, disagreements }, sheetsLeftOut, view }: DifferenceProps) {
+export function Difference({ preview, selection, sheetsLeftOut, view }: DifferenceProps) {
+  const { codes, leftOut, omissions, refused, disagreements } = selection;
   const texts = messages.lists;
   const { name, isNew, removed, removedUsed, takesPlaces, overlaps } = preview;
   const events = view.events.filter(({ id }) => preview.events.includes(id));
@@ -35,7 +37,9 @@ export function Difference({ preview, selection: { codes, leftOut, refused, disa
     ...(['overruled', 'repeated', 'blank', 'odd', 'aboveHeader'] as const)
       .filter((why) => leftOut[why] > 0)
       .map((why) => [texts.figures[why], leftOut[why]] as const),
-    ...sheetsLeftOut.map((sheet) => [texts.leftOutSheet(sheet.name), sheet.rows.filter((row) => row.some(Boolean)).length] as const),
+    ...sheetsLeftOut.map(
+      (sheet) => [texts.leftOutSheet(formatSheetName(sheet)), sheet.rows.filter((row) => row.some(Boolean)).length] as const,
+    ),
   ];
   return (
     <ScrollRegion className="scroll stack-wide" aria-label={texts.difference}>
@@ -43,6 +47,7 @@ export function Difference({ preview, selection: { codes, leftOut, refused, disa
       {overlaps.map((other) => (
         <p key={other.name}>{texts.overlap(other.name, formatNumber(other.count))}</p>
       ))}
+      <Omissions omissions={omissions} />
       {disagreements.length > 0 && (
         <div>
           <p className="dialog-warning">{texts.disagreeing(formatNumber(disagreements.length))}</p>
@@ -109,5 +114,17 @@ export function TrialScan({ guests, filters, answers, cards }: TrialScanProps) {
     <StatusLine tone={outcome === null ? undefined : outcome === texts.admits ? 'good' : 'waits'} icon={ScanLine}>
       <span>{outcome ?? texts.invitation}</span>
     </StatusLine>
+  );
+}
+
+export function AdmittingCount({ guests, filters, answers }: Omit<TrialScanProps, 'cards'>) {
+  const count = useMemo(() => {
+    const findObjection = createRowCheck(guests, filters, answers);
+    return guests.withCode.filter((guest) => findObjection(guest) === undefined).length;
+  }, [guests, filters, answers]);
+  return (
+    <p role="status" className="semibold numeric">
+      {messages.lists.admitting(formatNumber(count), formatNumber(guests.withCode.length))}
+    </p>
   );
 }

@@ -6,12 +6,13 @@ import { LIST_NAME_LENGTH_MAX } from '../../shared/constants';
 import type { ListView } from '../../shared/domain/lists';
 import { type Answers, type Filter, getAdmitting, listFilters, type Selection, selectCodes } from '../../shared/guestFiles/filters';
 import { type Guests, proposeSheet, type Table } from '../../shared/guestFiles/layout';
-import type { Sheet } from '../../shared/guestFiles/tables';
+import type { Sheet } from '../../shared/guestFiles/sheet';
 import { send } from '../api/call';
 import { useEdits, useOverwriteCheck } from '../features/actions/edits';
 import { useAction } from '../features/actions/useAction';
 import { toast } from '../features/feedback/Toast';
 import { FileChooser } from '../features/files/FileChooser';
+import { FilterFields } from '../features/files/FilterFields';
 import { readInWorker } from '../features/files/guestFiles';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
@@ -20,8 +21,7 @@ import { ErrorLine, inputError, refusalError, toDisplayError } from '../ui/error
 import { NameField } from '../ui/fields';
 import { formatNumber, formatTimestamp, joinFacts } from '../ui/format';
 import { StatusLine } from '../ui/layout';
-import { AdmittingCount, FilterFields } from './FilterFields';
-import { Difference, TrialScan } from './ImportSummary';
+import { AdmittingCount, Difference, TrialScan } from './ImportSummary';
 import { describeListFields, getSettings, ListFields } from './ListFields';
 import { loadLastChoices, recallAnswers, recallTables, saveLastChoices, toLastChoices } from './lastChoices';
 import { proposeTable, TableStep } from './TableStep';
@@ -81,8 +81,8 @@ export function toListImportForm(list: ListView | null, fileName: string, isFrom
 }
 
 /** Returns what both the preview and the import send. */
-export function toListImportFields(form: ReturnType<typeof toListImportForm>, guests: Guests, { codes }: Selection) {
-  return { name: form.name.trim(), ...form.settings, codes, isPresale: guests.shop !== null };
+export function toListImportFields(form: ReturnType<typeof toListImportForm>, guests: Guests, { codes, unformatted }: Selection) {
+  return { name: form.name.trim(), ...form.settings, codes, ...(unformatted && { unformatted }), isPresale: guests.shop !== null };
 }
 
 function ImportSteps({ list: opened, view, source: { fileName, sheets }, onClose }: ImportProps & { readonly source: Source }) {

@@ -1,32 +1,22 @@
 import { Check } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { lacksBarcodes } from '../../shared/guestFiles/known';
-import {
-  formatPlace,
-  type Guests,
-  listEnds,
-  listTopRows,
-  proposeHeader,
-  readGuests,
-  type Table,
-  toTable,
-} from '../../shared/guestFiles/layout';
-import type { Sheet } from '../../shared/guestFiles/tables';
+import { formatPlace, type Guests, listEnds, proposeHeader, readGuests, type Table, toTable } from '../../shared/guestFiles/layout';
+import { listVisibleSheets, type Sheet } from '../../shared/guestFiles/sheet';
 import { localized } from '../../shared/i18n/messages';
+import { shorten } from '../features/files/cells';
+import { formatColumnName, formatSheetName, HeaderField } from '../features/files/TableParts';
 import { messages } from '../messages';
 import { ToggleButton } from '../ui/Button';
 import { DialogActions, DialogForm } from '../ui/Dialog';
 import { useLayoutEffect } from '../ui/effects';
 import { ErrorLine, messageError, toDisplayError } from '../ui/errors';
-import { Checkbox, FieldGroup, SelectField } from '../ui/fields';
+import { Checkbox, FieldGroup } from '../ui/fields';
 import { formatNumber } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';
 import { AllButton, bindTickedRows, bindTicks } from '../ui/ticks';
-import { shorten } from './cells';
 
 const SHOWN_ROWS = 5;
-/** How many cells tell the rows apart that may be the header. */
-const NAMED_CELLS = 4;
 /** How many rows a warning names. */
 const NAMED_ROWS = 2;
 /** How many words that may be codes have a tick of their own. */
@@ -86,9 +76,9 @@ export function TableStep({ sheets, tables, onChange, codeWords, onCodeWords, on
         {sheets.length > 1 && (
           <FieldGroup className="list-values" label={texts.sheets}>
             {sheets.map((sheet) => (
-              <Checkbox key={sheet.name} label={sheet.name} {...ticks([sheet])} />
+              <Checkbox key={sheet.name} label={formatSheetName(sheet)} {...ticks([sheet])} />
             ))}
-            {sheets.length > 2 && <AllButton ticks={ticks} rows={sheets} />}
+            {sheets.length > 2 && <AllButton ticks={ticks} rows={listVisibleSheets(sheets)} />}
           </FieldGroup>
         )}
         {tables.map((table) => (
@@ -152,7 +142,6 @@ const NO_BARCODES = messageError(localized('guests_no_barcodes'));
 function SheetTable({ table, isNamed, onChange }: { table: Table; isNamed: boolean; onChange: (table: Table) => void }) {
   const texts = messages.lists;
   const { sheet, header, names, rows, shop, column } = table;
-  const topRows = useMemo(() => listTopRows(sheet), [sheet]);
   const [chosenHeader, setChosenHeader] = useState<HTMLElement | null>(null);
   // A shop's column of codes may be far to the right.
   useLayoutEffect(() => {
@@ -168,18 +157,11 @@ function SheetTable({ table, isNamed, onChange }: { table: Table; isNamed: boole
         <p className="hint">{facts.filter(Boolean).join(' · ')}</p>
         <strong>{column === null ? texts.tapColumn : texts.codesIn(shorten(names[column] ?? ''))}</strong>
       </div>
-      <SelectField
-        label={texts.header}
-        value={String(header ?? '')}
-        options={[
-          { value: '', label: texts.noHeader },
-          ...topRows.map(({ number, cells }) => ({
-            value: String(number),
-            label: texts.row(number, cells.filter(Boolean).slice(0, NAMED_CELLS).map(shorten).join(', ')),
-          })),
-        ]}
-        onChange={(value) => {
-          const next = toTable(sheet, value === '' ? null : Number(value));
+      <HeaderField
+        sheet={sheet}
+        header={header}
+        onChange={(row) => {
+          const next = toTable(sheet, row);
           onChange({ ...next, column: next.column ?? (column !== null && column < next.names.length ? column : null) });
         }}
       />
@@ -192,7 +174,7 @@ function SheetTable({ table, isNamed, onChange }: { table: Table; isNamed: boole
                 <th key={name} ref={position === column ? setChosenHeader : undefined} scope="col">
                   <ToggleButton className="choice-row" pressed={position === column} onClick={() => choose(position)}>
                     {position === column && <Check aria-hidden="true" />}
-                    {shorten(name)}
+                    {formatColumnName(table, position)}
                   </ToggleButton>
                 </th>
               ))}

@@ -2,7 +2,7 @@
 
 import { type Answers, type Filter, getAdmitting, getAllValues } from '../../shared/guestFiles/filters';
 import { listTopRows, type Table, toTable } from '../../shared/guestFiles/layout';
-import type { Sheet } from '../../shared/guestFiles/tables';
+import { listVisibleSheets, type Sheet } from '../../shared/guestFiles/sheet';
 
 const KEY_PREFIX = 'list-choices-';
 
@@ -40,9 +40,9 @@ export function toLastChoices(tables: readonly Table[], filters: readonly Filter
   ]);
 }
 
-/** Returns the sheets that have the column that was chosen last time, each with that column. */
+/** Returns the visible sheets that have the column that was chosen last time, each with that column. */
 export function recallTables(last: LastChoices, sheets: readonly Sheet[]): Table[] {
-  return (last.size === 0 ? [] : sheets).flatMap((sheet) => {
+  return (last.size === 0 ? [] : listVisibleSheets(sheets)).flatMap((sheet) => {
     const top = listTopRows(sheet);
     const firstRows = { ...sheet, rows: sheet.rows.slice(0, top.at(-1)!.number) };
     for (const header of [...top.map(({ number }) => number), null]) {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { CODE_LENGTH_MAX, LIST_CODES_MAX } from '../constants';
-import { LIST_CODE_PATTERN } from '../domain/listCodes';
+import { ALIAS_VERSION, LIST_CODE_PATTERN } from '../domain/listCodes';
 import { DECLINE_VERSION, listEventIds } from '../domain/listEvents';
 import { cardRulesSchema, LIST_DIGEST_LENGTH, type ListView, listEventsSchema, listIdSchema, listNameSchema } from '../domain/lists';
 import { pluralize } from '../i18n/pluralize';
@@ -28,6 +28,8 @@ const settingsFields = { name: listNameSchema, events: listEventsSchema.optional
 const importFields = {
   ...settingsFields,
   codes: z.array(listCodeSchema).min(1).max(LIST_CODES_MAX),
+  /** The same codes without their number formats, in the same order. One that the list has had in that form stays the same code. */
+  unformatted: z.array(listCodeSchema).max(LIST_CODES_MAX).optional(),
   /** Set if the file is a ticket shop's export. Its codes then can't belong to another game's list too. */
   isPresale: z.boolean().optional(),
   /** Makes a new list although it has nearly all codes of another one for the same event, as all students have those of the band. */
@@ -49,6 +51,10 @@ const requestSchema = z.strictObject({
   ...requestFields,
 });
 const draftIdSchema = z.string().min(1).max(64);
+const digestsSchema = z
+  .string()
+  .max(DIGESTS_PER_COMMAND * LIST_DIGEST_LENGTH)
+  .regex(new RegExp(`^(?:[\\w-]{${LIST_DIGEST_LENGTH}})+$`));
 const commandSchema = z.strictObject({
   op: opSchema,
   list: listIdSchema,
@@ -61,10 +67,9 @@ const commandSchema = z.strictObject({
       kind: z.literal('stage'),
       draft: draftIdSchema,
       isFirst: z.boolean(),
-      digests: z
-        .string()
-        .max(DIGESTS_PER_COMMAND * LIST_DIGEST_LENGTH)
-        .regex(new RegExp(`^(?:[\\w-]{${LIST_DIGEST_LENGTH}})+$`)),
+      digests: digestsSchema,
+      /** For each digest, the one that a scan of its code has. From now on, both stand for that code. */
+      aliases: digestsSchema.optional(),
     }),
     /** Changes the settings and, if `draft` is complete, replaces the codes with it, all at once. */
     z.strictObject({
@@ -140,7 +145,10 @@ export const list = {
   op: 'list',
   permission: 'events',
   refusalPhrase: 'changed',
-  getMinVersion: ({ action }: ListCommand) => (action.kind === 'decline' ? DECLINE_VERSION : 1),
+  getMinVersion({ action }: ListCommand) {
+    if (action.kind === 'stage' && action.aliases !== undefined) return ALIAS_VERSION;
+    return action.kind === 'decline' ? DECLINE_VERSION : 1;
+  },
   requestSchema,
   commandSchema,
   help: [

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { MAX_TICKETS_PER_BUY } from '../constants';
 import { saleIdSchema } from '../domain/ids';
 import { countAdded, countSaleTickets, PASSES_MAX, type PassChange, type PassPlan, passSchema } from '../domain/passList';
+import type { PassNames } from '../domain/passNames';
 import { ticketNumberSchema } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
 import { pluralize } from '../i18n/pluralize';
@@ -62,8 +63,16 @@ export const passList = {
     },
     { usage: 'pass-list import ... [--refund all|"GUEST;GUEST"]', description: 'also refund what these guests have beyond the list' },
     {
-      usage: 'pass-list import ... [--sheet NAME] [--guest COLUMN] [--count COLUMN] [--host COLUMN]',
+      usage: 'pass-list import ... [--sheet NAME] [--header ROW|none] [--guest COLUMN] [--host COLUMN]',
       description: "where to read, if the file's header does not tell",
+    },
+    {
+      usage: 'pass-list import ... [--count COLUMN|none] [--plus-guest yes|no]',
+      description: 'none: one ticket each; yes: the counts are of companions, and the guest gets a ticket too',
+    },
+    {
+      usage: 'pass-list import ... [--admit "COLUMN=VALUE,...;..."] [--ignore COLUMN,...]',
+      description: 'which values of a column get comps, such as a status or a game; in which columns all do',
     },
   ],
   parse([kind]): PassListRequest {
@@ -80,7 +89,7 @@ export const passListPreview = {
   op: 'pass-list-preview',
   permission: 'events',
   requestSchema: previewRequestSchema,
-  formatResponse: ({ eventName, categoryName, additions, reductions, unchanged }: PassListPreview) =>
+  formatResponse: ({ eventName, categoryName, additions, reductions, unchanged, respellings = [] }: PassListPreview) =>
     [
       `${eventName}, ${categoryName}:`,
       ...additions.map((change) => formatChange(change.has === 0 ? 'new' : 'more', change)),
@@ -89,10 +98,15 @@ export const passListPreview = {
         const notes = `${change.isPickedUp ? '; picked up' : ''}${usedCount > 0 ? `; ${usedCount} used, and not refunded` : ''}`;
         return formatChange(change.isMissing ? 'missing' : 'fewer', change) + notes;
       }),
+      ...respellings.map((names) => `  same     ${formatNames(names)}: has comps as ${formatNames(names.issuedAs)}`),
       `${pluralize(countAdded(additions), 'ticket')} to add for ${pluralize(additions.length, 'guest')}; ${unchanged} unchanged`,
     ].join('\n'),
 } as const satisfies CommandDefinition;
 
-function formatChange(kind: string, { guest, host, n, has }: PassChange): string {
-  return `  ${kind.padEnd(8)} ${guest}${host === undefined ? '' : `, guest of ${host}`}: ${has === 0 ? n : `${n} instead of ${has}`}`;
+function formatChange(kind: string, { n, has, ...names }: PassChange): string {
+  return `  ${kind.padEnd(8)} ${formatNames(names)}: ${has === 0 ? n : `${n} instead of ${has}`}`;
+}
+
+function formatNames({ guest, host }: PassNames): string {
+  return host === undefined ? guest : `${guest}, guest of ${host}`;
 }

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { MAX_TICKETS_PER_BUY } from '../constants';
 import { customerNameSchema } from './events';
 import { groupBy } from './groupBy';
-import { toLooseNameKey } from './names';
+import { createRowFinder, type PassNames, toPassKey } from './passNames';
 
 export const PASSES_MAX = 2_000;
 
@@ -15,7 +15,6 @@ export const passSchema = z.strictObject({
   n: z.int().min(0).max(MAX_TICKETS_PER_BUY),
 });
 export type Pass = Readonly<z.infer<typeof passSchema>>;
-type PassNames = Omit<Pass, 'n'>;
 
 /** Some tickets of a sale, all for the game of the pass list. */
 export interface SaleTickets {
@@ -44,21 +43,18 @@ export interface Reduction extends PassChange {
   readonly isPickedUp: boolean;
 }
 
+/** A guest of the list whose comps have the name in another order, or with or without a host. New comps get the names of these. */
+export interface Respelling extends PassNames {
+  readonly issuedAs: PassNames;
+}
+
 export interface PassPlan {
   readonly additions: readonly PassChange[];
   readonly reductions: readonly Reduction[];
   /** How many guests of the list have just what it says. */
   readonly unchanged: number;
-}
-
-/** Returns the same key for a guest whose name was typed again with other case, accents, spaces or punctuation. */
-export function toPassKey({ guest, host = '' }: PassNames): string {
-  return `${toLooseNameKey(guest)}/${toLooseNameKey(host)}`;
-}
-
-/** Returns the first two things that are for the same guest and host. */
-export function findTwiceListed<T extends PassNames>(passes: readonly T[]): readonly T[] | undefined {
-  return groupBy(passes, toPassKey).find((same) => same.length > 1);
+  /** Missing if there is none. */
+  readonly respellings?: readonly Respelling[];
 }
 
 /**
@@ -66,21 +62,30 @@ export function findTwiceListed<T extends PassNames>(passes: readonly T[]): read
  * @param issued oldest first
  */
 export function planPasses(passes: readonly Pass[], issued: readonly IssuedPass[]): PassPlan {
-  const salesByKey = Map.groupBy(issued, toPassKey);
+  const issuedGuests = groupBy(issued, toPassKey).map(([first]) => first!);
+  const findRow = createRowFinder(passes, issuedGuests);
+  const salesByKey = Map.groupBy(issued, (sale) => toPassKey(findRow(sale) ?? sale));
   const listed = new Map(passes.map((pass) => [toPassKey(pass), pass]));
   const additions: PassChange[] = [];
   const reductions: Reduction[] = [];
+  const respellings: Respelling[] = [];
   let unchanged = 0;
   for (const key of new Set([...listed.keys(), ...salesByKey.keys()])) {
     const sales = salesByKey.get(key) ?? [];
-    const { guest, host } = listed.get(key) ?? sales[0]!;
-    const change = { guest, ...(host !== undefined && { host }), n: listed.get(key)?.n ?? 0, has: countSaleTickets(sales) };
+    const names = pickNames(listed.get(key) ?? sales[0]!);
+    const change = { ...names, n: listed.get(key)?.n ?? 0, has: countSaleTickets(sales) };
+    const respelled = sales.find((sale) => toPassKey(sale) !== key);
+    if (respelled !== undefined) respellings.push({ ...names, issuedAs: pickNames(respelled) });
     if (change.n > change.has) additions.push(change);
     else if (change.n < change.has)
       reductions.push({ ...change, isMissing: !listed.has(key), ...takeSurplus(sales, change.has - change.n) });
     else unchanged += 1;
   }
-  return { additions, reductions, unchanged };
+  return { additions, reductions, unchanged, ...(respellings.length > 0 && { respellings }) };
+}
+
+function pickNames({ guest, host }: PassNames): PassNames {
+  return { guest, ...(host !== undefined && { host }) };
 }
 
 /** Takes the newest unused tickets. Two kiosks that lower a count at once then refund the same ones, and not twice as many. */

@@ -4,7 +4,7 @@ import { LIST_CODES_MAX } from '../constants';
 import type { EventState } from '../domain/events';
 import { isGarbled } from '../domain/garbled';
 import { groupBy } from '../domain/groupBy';
-import { foldCode, removeNumberSign } from '../domain/listCodes';
+import { foldCode, LIST_CODE_PATTERN, removeNumberSign } from '../domain/listCodes';
 import type { TimeFormat } from '../i18n/formatters';
 import { AppError, appError, type LocalizedMessage } from '../i18n/messages';
 import { createDateReader, findEventDate } from './dates';
@@ -19,8 +19,11 @@ import {
   isProductHeader,
   type Meaning,
   mayBeStatusHeader,
+  type Shop,
 } from './known';
-import { formatPlace, type Guest, type Guests } from './layout';
+import { formatPlace, type Guest, type Guests, type Table, type TableRow } from './layout';
+import { listOmissions, type Omission } from './omissions';
+import { isHiddenColumn, readUnformatted } from './sheet';
 
 /** So many values are always few. */
 const FEW_VALUES = 12;
@@ -53,7 +56,7 @@ export interface Filter {
   /** Why no date is proposed. */
   readonly problem?: LocalizedMessage;
   /** Returns a row's value, or undefined if its sheet lacks the column. */
-  readonly read: (guest: Guest) => string | undefined;
+  readonly read: (row: TableRow) => string | undefined;
 }
 
 /** The values that admit, by the name of their filter. */
@@ -69,8 +72,8 @@ export type LeftOut = Record<
 >;
 
 /** Why a row does not admit: a value of its own, or of another row with its code. */
-interface Objection {
-  readonly row: Guest;
+interface Objection<R extends TableRow = Guest> {
+  readonly row: R;
   readonly filter: Filter;
   readonly value: string;
 }
@@ -87,11 +90,20 @@ interface Disagreement {
 /** How many disagreements are listed for people. */
 export const DISAGREEMENTS_SHOWN = 100;
 
+/** A value that leaves rows out. A row counts only for the first filter that does so. */
+export interface RefusedValue {
+  readonly column: string;
+  readonly value: string;
+  readonly count: number;
+}
+
 export interface Selection {
   readonly codes: string[];
+  /** The codes without their number formats, in the same order. Missing if no format has changed a code. */
+  readonly unformatted?: string[];
   readonly leftOut: LeftOut;
-  /** The values that leave rows out. A row counts only for the first filter that does so. */
-  readonly refused: readonly { readonly column: string; readonly value: string; readonly count: number }[];
+  readonly omissions: readonly Omission[];
+  readonly refused: readonly RefusedValue[];
   readonly disagreements: readonly Disagreement[];
 }
 
@@ -111,55 +123,84 @@ export function findDateColumn({ shop, tables }: Guests): string | undefined {
  */
 export function listFilters(guests: Guests, events: Events, site: TimeFormat): Filter[] {
   const { shop, tables, withCode } = guests;
-  const names = [...new Set(tables.flatMap(({ names, column }) => names.filter((_, other) => other !== column)))];
+  const readGames = (name: string, values: readonly string[]): GameColumn | undefined => {
+    if (name !== findDateColumn(guests)) return undefined;
+    const readDate = createDateReader(name, values, site.region);
+    const dates = [...new Set(values.flatMap((value) => readDate(value) ?? []))];
+    const chosen = dates.length === 0 ? undefined : findEventDate(dates, events, site);
+    const isDate = (value: string) => readDate(value) !== null;
+    if (chosen instanceof AppError) return { getMeaning: () => undefined, isDate, problem: chosen.said };
+    return { getMeaning: (value) => (!isDate(value) ? undefined : readDate(value) === chosen ? 'admits' : 'otherDates'), isDate };
+  };
+  return listColumnFilters({ shop, tables, rows: withCode, isTaken: (table, position) => position === table.column, readGames });
+}
+
+/** What is known of a column that says which game a row is for. */
+interface GameColumn extends Pick<Filter, 'isDate' | 'problem'> {
+  readonly getMeaning: (value: string) => FilterValue['meaning'];
+}
+
+/** The rows of a guest list or of a pass list. */
+interface FilterSource {
+  readonly shop: Shop | null;
+  readonly tables: readonly Table[];
+  readonly rows: readonly TableRow[];
+  /** Reports whether a column has what is imported, such as the codes. */
+  readonly isTaken: (table: Table, position: number) => boolean;
+  /** Returns undefined for a column that names no games. */
+  readonly readGames: (name: string, values: readonly string[]) => GameColumn | undefined;
+}
+
+/** Returns a filter for each column that may decide which rows count. A hidden column has one only if something says that it matters. */
+export function listColumnFilters({ shop, tables, rows, isTaken, readGames }: FilterSource): Filter[] {
+  const names = [...new Set(tables.flatMap((table) => table.names.filter((_, position) => !isTaken(table, position))))];
   // In a shop's export, the other columns don't matter. But if its status or its product was not found, any column of words may be that.
   const isShop = shop !== null && names.some((name) => isProductHeader(name) || findStatusReader(name) !== null);
   const isWhollyKnown = names.some(isProductHeader) && names.some((name) => findStatusReader(name) !== null);
   const isHarmless = (name: string, values: readonly string[]) =>
     isShop && (isHarmlessHeader(name) || !(isFlag(values) || (!isWhollyKnown && values.some((value) => WORDS.test(value)))));
   const filters = names.flatMap((name): Filter | [] => {
-    const positions = new Map(tables.map((table) => [table, table.names.indexOf(name)]));
-    const readCell = ({ table, cells }: Guest) => {
-      const position = positions.get(table)!;
-      return position === -1 || position === table.column ? undefined : (cells[position] ?? '');
+    const positions = new Map(
+      tables.flatMap((table) => {
+        const position = table.names.indexOf(name);
+        return position === -1 || isTaken(table, position) ? [] : [[table, position] as const];
+      }),
+    );
+    const readCell = ({ table, cells }: TableRow) => {
+      const position = positions.get(table);
+      return position === undefined ? undefined : (cells[position] ?? '');
     };
-    const cells = countValues(withCode, readCell);
+    const cells = countValues(rows, readCell);
     if (cells.every(({ value }) => value === '')) return [];
     const create = (kind: Filter['kind'], getMeaning: (value: string) => FilterValue['meaning'], read = readCell): Filter => ({
       name,
       kind,
       read,
-      values: (read === readCell ? cells : countValues(withCode, read)).map((cell) => ({ ...cell, meaning: getMeaning(cell.value) })),
+      values: (read === readCell ? cells : countValues(rows, read)).map((cell) => ({ ...cell, meaning: getMeaning(cell.value) })),
     });
 
-    if (name === findDateColumn(guests)) {
-      const readDate = createDateReader(
-        name,
-        cells.map(({ value }) => value),
-        site.region,
-      );
-      const dates = [...new Set(cells.flatMap(({ value }) => readDate(value) ?? []))];
-      const chosen = dates.length === 0 ? undefined : findEventDate(dates, events, site);
-      const isDate = (value: string) => readDate(value) !== null;
-      if (chosen instanceof AppError) return { ...create('date', () => undefined), isDate, problem: chosen.said };
-      return { ...create('date', (value) => (!isDate(value) ? undefined : readDate(value) === chosen ? 'admits' : 'otherDates')), isDate };
+    const values = cells.map(({ value }) => value);
+    const games = readGames(name, values);
+    if (games !== undefined) {
+      const { getMeaning, ...rest } = games;
+      return { ...create('date', getMeaning), ...rest };
     }
     const readStatus = findStatusReader(name);
     const isStatus = readStatus !== null || mayBeStatusHeader(name) || cells.some(({ value }) => findBadWord(value));
     const isProduct = shop !== null && isProductHeader(name);
     const blankCount = cells.find(({ value }) => value === '')?.count ?? 0;
-    const values = cells.map(({ value }) => value);
     const isHinted = hintsAtStatus(name, values);
     const isFew =
       cells.length <= FEW_VALUES ||
-      (cells.length <= VALUES_MAX && (isStatus || isHinted || isProduct || 2 * cells.length <= withCode.length - blankCount));
-    const readRoughly = (guest: Guest) => {
-      const cell = readCell(guest);
+      (cells.length <= VALUES_MAX && (isStatus || isHinted || isProduct || 2 * cells.length <= rows.length - blankCount));
+    const readRoughly = (row: TableRow) => {
+      const cell = readCell(row);
       return !cell || readStatus?.(cell) ? cell : (isStatus && findBadWord(cell)) || ANY_TEXT;
     };
     const read = isFew ? readCell : readRoughly;
     if (isStatus) return create('status', (value) => readStatus?.(value), read);
     if (isProduct) return create('product', () => (cells.length === 1 ? 'admits' : undefined), read);
+    if (!isHinted && [...positions].every(([{ sheet }, position]) => isHiddenColumn(sheet, position))) return [];
     const meaning = isHarmless(name, values) ? 'admits' : undefined;
     return isFew || isHinted || blankCount > 0 ? { ...create('other', () => meaning, read), isFolded: isUnlikeStatus(name, cells) } : [];
   });
@@ -177,10 +218,10 @@ function isUnlikeStatus(name: string, cells: readonly { value: string; count: nu
   return isPersonalHeader(name) || cells.length === 1 || (areDifferent && !mayBeWords);
 }
 
-function countValues(guests: readonly Guest[], read: Filter['read']): { value: string; count: number }[] {
+function countValues(rows: readonly TableRow[], read: Filter['read']): { value: string; count: number }[] {
   const counts = new Map<string, number>();
-  for (const guest of guests) {
-    const value = read(guest);
+  for (const row of rows) {
+    const value = read(row);
     if (value !== undefined) counts.set(value, (counts.get(value) ?? 0) + 1);
   }
   return [...counts].map(([value, count]) => ({ value, count })).sort((a, b) => b.count - a.count);
@@ -206,20 +247,25 @@ function toLooseKey({ code }: Guest): string {
   return foldCode(removeNumberSign(visible.replace(/^['‘’]+/, '')).toLowerCase());
 }
 
-/** Returns a function that says why a row does not admit, or undefined if it does. The rows of one code admit only if they all agree. */
-export function createRowCheck(
-  { withCode, odd }: Guests,
-  filters: readonly Filter[],
-  answers: Answers,
-): (row: Guest) => Objection | undefined {
+/** Returns a function that finds the first value of a row that does not admit. */
+export function createValueCheck(filters: readonly Filter[], answers: Answers) {
   const checks = filters.map((filter) => ({ filter, admitting: getAdmitting(filter, answers) }));
-  const findOwn = (row: Guest): Objection | undefined => {
+  return <R extends TableRow>(row: R): Objection<R> | undefined => {
     for (const { filter, admitting } of checks) {
       const value = filter.read(row);
       if (value !== undefined && !admitting.has(value)) return { row, filter, value };
     }
     return undefined;
   };
+}
+
+/** Returns a function that says why a row does not admit, or undefined if it does. The rows of one code admit only if they all agree. */
+export function createRowCheck(
+  { withCode, odd }: Guests,
+  filters: readonly Filter[],
+  answers: Answers,
+): (row: Guest) => Objection | undefined {
+  const findOwn = createValueCheck(filters, answers);
   // An invisible character can make a row odd. It may still cancel its code.
   const alike = groupBy([...withCode, ...odd], toLooseKey).filter((rows) => rows.length > 1);
   const ofOtherRows = new Map(
@@ -233,7 +279,7 @@ export function createRowCheck(
 }
 
 /** @throws AppError if a garbled value is ticked. It may stand for several values, of which only one was meant. */
-function checkTicked(filter: Filter, answers: Answers): void {
+export function checkTicked(filter: Filter, answers: Answers): void {
   const admitting = getAdmitting(filter, answers);
   const ticked = [...getAllValues(filter)].filter((value) => admitting.has(value));
   // Such a column decides nothing, as one of names.
@@ -252,13 +298,13 @@ export function selectCodes(guests: Guests, filters: readonly Filter[], answers:
   const counts = { cancelled: 0, unpaid: 0, otherDates: 0, other: 0, repeated: 0, overruled: 0 };
   const leftOut: LeftOut = { ...counts, blank: blankCount, odd: odd.length, aboveHeader };
   const findObjection = createRowCheck(guests, filters, answers);
-  const codes = new Map<string, string>();
+  const codes = new Map<string, Guest>();
   const disagreements = new Map<string, Disagreement>();
-  const refusedRows = new Map(filters.map((filter) => [filter, [] as Guest[]]));
+  const objections: Objection[] = [];
   for (const guest of withCode) {
     const { code } = guest;
     const objection = findObjection(guest);
-    if (objection?.row === guest) refusedRows.get(objection.filter)!.push(guest);
+    if (objection?.row === guest) objections.push(objection);
     else if (objection !== undefined) {
       const { row, filter, value } = objection;
       leftOut.overruled += 1;
@@ -270,17 +316,41 @@ export function selectCodes(guests: Guests, filters: readonly Filter[], answers:
         value,
       });
     } else if (codes.has(foldCode(code))) leftOut.repeated += 1;
-    else codes.set(foldCode(code), code);
+    else codes.set(foldCode(code), guest);
   }
   if (codes.size === 0) throw appError('guests_none_valid');
   if (codes.size > LIST_CODES_MAX) throw appError('guests_too_many', LIST_CODES_MAX);
 
-  const refused = [...refusedRows].flatMap(([filter, rows]) =>
-    countValues(rows, filter.read).map(({ value, count }) => {
-      const { meaning = 'other' } = filter.values.find((other) => other.value === value)!;
-      leftOut[meaning === 'admits' ? 'other' : meaning] += count;
-      return { column: filter.name, value, count };
-    }),
-  );
-  return { codes: [...codes.values()], leftOut, refused, disagreements: [...disagreements.values()] };
+  const refused = countRefused(filters, objections);
+  for (const { column, value, count } of refused) {
+    const { meaning = 'other' } = filters.find(({ name }) => name === column)!.values.find((other) => other.value === value)!;
+    leftOut[meaning === 'admits' ? 'other' : meaning] += count;
+  }
+  const asked = filters.map(({ name }) => name);
+  const omissions = listOmissions(tables.map((table) => ({ table, column: table.column!, used: [table.names[table.column!]!, ...asked] })));
+  const admitted = [...codes.values()];
+  const unformatted = admitted.map(readUnformattedCode);
+  return {
+    codes: admitted.map(({ code }) => code),
+    ...(unformatted.some((code, index) => code !== admitted[index]!.code) && { unformatted }),
+    leftOut,
+    omissions,
+    refused,
+    disagreements: [...disagreements.values()],
+  };
+}
+
+/** Returns the code that a row would have without its number format, or its own if that would be the same code, or none. */
+function readUnformattedCode(guest: Guest): string {
+  const { table, code } = guest;
+  const plain = readUnformatted(table.sheet, guest, table.column!);
+  return plain !== guest.cells[table.column!] && LIST_CODE_PATTERN.test(plain) && foldCode(plain) !== foldCode(code) ? plain : code;
+}
+
+/** Counts the rows that each value leaves out, in the order of the filters. */
+export function countRefused(filters: readonly Filter[], objections: readonly Objection<TableRow>[]): RefusedValue[] {
+  return filters.flatMap((filter) => {
+    const rows = objections.filter((objection) => objection.filter === filter).map(({ row }) => row);
+    return countValues(rows, filter.read).map((counted) => ({ column: filter.name, ...counted }));
+  });
 }

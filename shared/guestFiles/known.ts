@@ -94,6 +94,13 @@ export function findDateHeader(shop: Shop, headers: readonly string[]): string |
   return headers.find(isStartHeader) ?? (shop === 'pretix' ? headers.find(isPretixDateHeader) : undefined);
 }
 
+/** In a pass list, these columns say which game a row is for. */
+export function isGameHeader(header: string): boolean {
+  return /\b(?:games?|match|event|opponent|fixture|week|spiel|spieltag|gegner|veranstaltung|termin)\b|^(?:date|day|datum|tag|vs\.?)$/i.test(
+    header,
+  );
+}
+
 type Meanings = Partial<Record<Meaning, (value: string) => boolean>>;
 
 const isYes = oneOf('yes, ja, oui, sí, sì, si, true');
@@ -152,7 +159,7 @@ export function isFlag(values: readonly string[]): boolean {
 }
 
 const BAD_WORD = new RegExp(
-  `(?<!\\p{L})(?:${listWords(`${CANCELLED}, ${UNPAID}, chargeback`).join('|').replaceAll(' ', '[ _-]')})(?!\\p{L})`,
+  `(?<!\\p{L})(?:${listWords(`${CANCELLED}, ${UNPAID}, chargeback, declined, abgesagt`).join('|').replaceAll(' ', '[ _-]')})(?!\\p{L})`,
   'iu',
 );
 

@@ -1,11 +1,11 @@
-// The first choices of an import: the sheets, the header of each, and its column of codes.
+// The first choices of an import: the sheets, the header of each, and for a guest list its column of codes.
 
 import { isGarbled } from '../domain/garbled';
 import { groupBy } from '../domain/groupBy';
 import { foldCode, LIST_CODE_PATTERN, normalizeCode, removeNumberSign } from '../domain/listCodes';
 import { appError } from '../i18n/messages';
 import { findShop, type Shop } from './known';
-import type { Sheet } from './tables';
+import { isHiddenColumn, isStruck, listVisibleSheets, type Row, readUnformatted, type Sheet } from './sheet';
 
 /** The header is among this many first rows that are not empty. */
 const TOP_ROWS = 30;
@@ -17,12 +17,6 @@ const RUINED_PATTERN = /^(?:\d+(?:[.,]\d+)?E\+\d+|\d{5,}[.,]0|\d{1,3}(?:[.,]\d{3
 const EXACT_DIGITS = 15;
 /** So many zeros are no coincidence. */
 const RUINED_ZEROS_MIN = 4;
-
-export interface Row {
-  /** As a spreadsheet shows it, counting from 1. */
-  readonly number: number;
-  readonly cells: readonly string[];
-}
 
 /** A sheet, divided at its header. */
 export interface Table {
@@ -38,8 +32,11 @@ export interface Table {
   readonly column: number | null;
 }
 
-export interface Guest extends Row {
+export interface TableRow extends Row {
   readonly table: Table;
+}
+
+export interface Guest extends TableRow {
   readonly code: string;
 }
 
@@ -73,14 +70,26 @@ function findShopHeader(rows: readonly Row[]): Row | undefined {
   return rows.find((_, index) => findShop(rows.slice(index)) !== null);
 }
 
-/** Returns the only sheet, or the only one that a shop is known by: pretix has orders and fees beside its tickets. Otherwise null. */
-export function proposeSheet(sheets: readonly Sheet[]): Sheet | null {
-  const candidates = sheets.length === 1 ? sheets : sheets.filter((sheet) => findShopHeader(listTopRows(sheet)));
+/**
+ * Returns the only visible sheet, or the only one that is known. Otherwise null.
+ * @param isKnown by default, whether a shop is known by the sheet: pretix has orders and fees beside its tickets
+ */
+export function proposeSheet(
+  sheets: readonly Sheet[],
+  isKnown = (sheet: Sheet) => findShopHeader(listTopRows(sheet)) !== undefined,
+): Sheet | null {
+  const visible = listVisibleSheets(sheets);
+  const candidates = visible.length === 1 ? visible : visible.filter(isKnown);
   return candidates.length === 1 ? candidates[0]! : null;
 }
 
-/** Returns the number of the row that looks like the header, or null. Unless it `isSure`, a person must see it before it counts. */
-export function proposeHeader(sheet: Sheet): { readonly header: number | null; readonly isSure: boolean } {
+/** The number of the row that looks like the header, or null. Unless it `isSure`, a person must see it before it counts. */
+export interface HeaderProposal {
+  readonly header: number | null;
+  readonly isSure: boolean;
+}
+
+export function proposeHeader(sheet: Sheet): HeaderProposal {
   const rows = listTopRows(sheet);
   const ofShop = findShopHeader(rows);
   if (ofShop !== undefined) return { header: ofShop.number, isSure: true };
@@ -98,7 +107,7 @@ export function proposeHeader(sheet: Sheet): { readonly header: number | null; r
   return { header: rows[top - 1]?.number ?? null, isSure: top === 0 && likeOthers.length === withDigits.length };
 }
 
-/** Divides a sheet at this row. The column of codes is proposed only for a shop's export, or if there is no other. */
+/** Divides a sheet at this row. The column of codes is proposed only for a shop's export, or if no other is visible. */
 export function toTable(sheet: Sheet, header: number | null): Table {
   const headers = header === null ? [] : (sheet.rows[header - 1] ?? []).map(toOneLine);
   const rows = listRows(sheet).filter(({ number }) => number > (header ?? 0));
@@ -106,9 +115,11 @@ export function toTable(sheet: Sheet, header: number | null): Table {
   for (const { cells } of rows) for (const [column, cell] of cells.entries()) if (cell !== '') filled.add(column);
   const width = Math.max(headers.findLastIndex(Boolean), ...filled) + 1;
   const plainNames = Array.from({ length: width }, (_, column) => headers[column] || toLetters(column));
-  const names = plainNames.map((name, column) => (plainNames.indexOf(name) === column ? name : `${name} (${toLetters(column)})`));
+  const visible = [...plainNames.keys()].filter((column) => !isHiddenColumn(sheet, column));
+  const findNamed = (name: string) => visible.find((column) => plainNames[column] === name) ?? plainNames.indexOf(name);
+  const names = plainNames.map((name, column) => (findNamed(name) === column ? name : `${name} (${toLetters(column)})`));
   const known = findShop([{ cells: headers }, ...rows.slice(0, TOP_ROWS)]);
-  return { sheet, header, names, rows, shop: known?.shop ?? null, column: known?.column ?? (width === 1 ? 0 : null) };
+  return { sheet, header, names, rows, shop: known?.shop ?? null, column: known?.column ?? (visible.length === 1 ? visible[0]! : null) };
 }
 
 /**
@@ -118,8 +129,9 @@ export function toTable(sheet: Sheet, header: number | null): Table {
  */
 export function readGuests(tables: readonly Table[], isCode = (_word: string) => false): Guests {
   const parts = tables.map((table) => {
-    const guests = table.rows
-      .map(({ number, cells }) => ({ number, cells, table, code: removeNumberSign(cells[table.column!] ?? '') }))
+    const rows = listCountingRows(table, table.column!);
+    const guests = rows
+      .map((row) => ({ number: row.number, cells: row.cells, table, code: readCode(table, row) }))
       .filter(({ code }) => code !== '');
     const garbled = guests.find(({ code }) => isGarbled(code));
     if (garbled !== undefined) throw appError('guests_code_not_utf8', formatPlace(garbled));
@@ -130,7 +142,7 @@ export function readGuests(tables: readonly Table[], isCode = (_word: string) =>
     const withCode = guests.filter(hasCode);
     if (withCode.length === 0) throw appError('guests_empty_column', table.names[table.column!] ?? '');
     const words = guests.filter(({ code }) => mayBeCode(code) && isWord(code));
-    return { withCode, words, odd: guests.filter((guest) => !hasCode(guest)), blankCount: table.rows.length - guests.length };
+    return { withCode, words, odd: guests.filter((guest) => !hasCode(guest)), blankCount: rows.length - guests.length };
   });
   const withCode = parts.flatMap((part) => part.withCode);
   return {
@@ -144,13 +156,26 @@ export function readGuests(tables: readonly Table[], isCode = (_word: string) =>
   };
 }
 
+/** A format that adds spaces, as in `0000 0000`, is for the eye, and no scanner types it. */
+function readCode({ sheet, column }: Table, row: Row): string {
+  const cell = row.cells[column!] ?? '';
+  return removeNumberSign(LIST_CODE_PATTERN.test(cell) ? cell : readUnformatted(sheet, row, column!));
+}
+
+/** Returns the rows whose code or guest, which is in this column, is not struck through. @throws AppError if the sender sees no such row */
+export function listCountingRows({ sheet, rows }: Table, column: number): Row[] {
+  const counting = rows.filter((row) => !isStruck(sheet, row, column));
+  if (counting.length === 0 && (rows.length > 0 || sheet.looks?.hiddenRows.length)) throw appError('guests_all_hidden');
+  return counting;
+}
+
 /** Returns the rows to show of many: the first ones, and the last ones, where a total would be. */
 export function listEnds(rows: readonly Guest[], countMax: number): readonly Guest[] {
   return rows.filter((_, index) => index < countMax / 2 || index >= rows.length - countMax / 2);
 }
 
 /** Returns a row's number and, in a workbook, its sheet. */
-export function formatPlace({ number, table: { sheet } }: Guest): number | string {
+export function formatPlace({ number, table: { sheet } }: Pick<TableRow, 'number' | 'table'>): number | string {
   return sheet.name === '' ? number : `${number} (${sheet.name})`;
 }
 

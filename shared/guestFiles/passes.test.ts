@@ -1,12 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { PASSES_MAX } from '../domain/passList';
 import { buildWorkbook, numberCell } from '../testing/workbook';
-import { proposePassSheet, readPasses, rethrowForPasses, toPassTable } from './passes';
+import { toTable } from './layout';
+import { proposePassHeader, proposePassSheet, toPassTable } from './passColumns';
+import { readPassRows, rethrowForPasses, selectPasses } from './passes';
 import { readSheets } from './tables';
 
 async function read(file: string | Uint8Array) {
   const sheets = await readSheets(typeof file === 'string' ? new TextEncoder().encode(file) : file).catch(rethrowForPasses);
-  return readPasses(toPassTable(proposePassSheet(sheets)!));
+  const sheet = proposePassSheet(sheets)!;
+  return selectPasses(readPassRows(toPassTable(toTable(sheet, proposePassHeader(sheet).header))), [], new Map()).passes;
 }
 
 const ROSA = { guest: 'Rosa Díaz', host: 'Mateo', n: 2 };
@@ -24,6 +27,9 @@ describe('a pass list', () => {
     ['with "Name" beside "Vorname"', 'Name;Vorname;Karten;Gast von\nDíaz;Rosa;2;Mateo\nLee;Sam;1;\n'],
     ['with a total in other words', 'Guest,Tickets,Host\nRosa Díaz,2,Mateo\nSam Lee,1,\nTotal comps,3,\n'],
     ['whose header is on each page', 'Guest,Tickets,Host\nRosa Díaz,2,Mateo\nGuest,Tickets,Host\nSam Lee,1,\n'],
+    ['with companions', 'Name,Companions,Player\nRosa Díaz,1,Mateo\nSam Lee,0,\n'],
+    ['with "+1"', 'Name,+1,Player\nRosa Díaz,+1,Mateo\nSam Lee,,\n'],
+    ['with German companions, and their total', 'Gast;Begleitpersonen;Spieler\nRosa Díaz;1;Mateo\nSam Lee;-;\nSumme;1;\n'],
   ])('is read %s', async (_, file) => {
     expect(await read(file)).toEqual([ROSA, SAM]);
   });
@@ -35,6 +41,16 @@ describe('a pass list', () => {
       ['=Sum Brothers', numberCell('0')],
     ];
     expect(await read(buildWorkbook([['Hand this in by Friday']], guests))).toEqual([ROSA, { guest: '=Sum Brothers', n: 0 }]);
+  });
+
+  it.each([
+    'Guest\nRosa Díaz\nSam Lee\n',
+    'Derby guests\n\nName\nRosa Díaz\nName\nSam Lee\nTotal: 2\n',
+    'Guests\nRosa Díaz\nSam Lee\n',
+    'First name,Last name\nRosa,Díaz\nSam,Lee\n',
+    'Player,Guest\n,Rosa Díaz\nBen,\n,Sam Lee\n',
+  ])('gives one ticket each if it has only names: %j', async (file) => {
+    expect(await read(file)).toEqual([{ guest: ROSA.guest, n: 1 }, SAM]);
   });
 
   it('keeps a guest whose name only sounds like a total', async () => {
@@ -51,7 +67,10 @@ describe('a pass list', () => {
     ['Guest,Tickets\n', 'passes_empty', []],
     ['%PDF-1.7', 'guests_not_a_table', []],
     ['Barcode,Status\nA-1000001,Paid\n', 'passes_choose_columns', ['Barcode, Status']],
-    ['Rosa\nSam\n', 'passes_choose_columns', ['Rosa']],
+    ['Guest\nDíaz, Rosa\nLee, Sam\n', 'passes_choose_columns', ['Guest, B']],
+    ['Guest,Extras\nRosa,1\nSam,\nKim,\n', 'passes_choose_columns', ['Guest, Extras']],
+    ...['Rosa +2', 'Rosa (3)', '2x Rosa', 'Rosa x2', '7'].map((name) => [`Guest\nSam\n${name}`, 'passes_count_in_name', [3, name]]),
+    ['Guest,Tickets\nSam Lee,1\n"Lee, Sam",1', 'passes_twice', [2, 3, 'Sam Lee']],
     ['Mateo,Rosa,2\nBen,Sam,1\n', 'passes_choose_columns', ['A, B, C']],
     ['Rosa,two,Mateo\nSam,1,Ben\nKim,1,Ben\n', 'passes_choose_columns', ['Rosa, two, Mateo']],
     ['Number,Player,Guest\n7,Mateo,Rosa\n', 'passes_choose_columns', ['Number, Player, Guest']],

@@ -1,134 +1,136 @@
-// Reads the guests of a pass list from a sheet. A row that is not understood refuses the whole file, so that nobody is left out unseen.
+// Reads the guests of a pass list from its table. A row that is not understood refuses the whole file, so that nobody is left out unseen.
 
 import { CUSTOMER_NAME_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../constants';
 import { isGarbled } from '../domain/garbled';
 import { toLooseNameKey } from '../domain/names';
-import { findTwiceListed, PASSES_MAX, type Pass } from '../domain/passList';
+import { PASSES_MAX, type Pass } from '../domain/passList';
+import { findTwiceListed } from '../domain/passNames';
 import { AppError, appError } from '../i18n/messages';
-import { listTopRows, type Row, type Table, toOneLine, toTable } from './layout';
-import type { Sheet } from './tables';
+import { type Answers, checkTicked, countRefused, createValueCheck, type Filter, listColumnFilters, type RefusedValue } from './filters';
+import { isGameHeader } from './known';
+import { listCountingRows, type TableRow, toOneLine } from './layout';
+import { listOmissions, type Omission } from './omissions';
+import { ONE_EACH, type PassTable, readCount } from './passColumns';
+import { isStruck, type Row } from './sheet';
 
-export const PASS_COLUMNS = ['guest', 'count', 'host'] as const;
-export type PassColumn = (typeof PASS_COLUMNS)[number];
-
-/** The headers of each column, the most telling first. "Number" and "#" are not among them: a team's list has those of the shirts. */
-const HEADERS: Readonly<Record<PassColumn | 'first' | 'last', readonly string[]>> = {
-  guest: toKeys('guest, guest name, guest’s name, name of guest, guests, Gast, Gastname, Name des Gastes, Gäste, name, full name'),
-  count: toKeys(
-    'tickets, count, quantity, qty, comps, passes, seats, number of tickets, no. of tickets, # of tickets, ticket count, Anzahl, Karten, ' +
-      'Freikarten, Ehrenkarten, Anzahl Karten, Anzahl Tickets, Menge, number of guests, # of guests, guests, Gäste',
-  ),
-  host: toKeys(
-    'host, guest of, player, player name, player’s name, athlete, student-athlete, requested by, Gastgeber, Gast von, Spieler, Spielerin, ' +
-      'Spieler/in, coach, Trainer',
-  ),
-  first: toKeys('guest first name, first name, Vorname'),
-  last: toKeys('guest last name, last name, surname, Nachname'),
-};
-const ALL_HEADERS = new Set(Object.values(HEADERS).flat());
-const TOTAL_KEYS = toKeys('total, totals, sum, grand total, total tickets, Summe, Gesamt, insgesamt, Gesamtsumme');
+const TOTAL_KEYS = 'total, totals, sum, grand total, total tickets, Summe, Gesamt, insgesamt, Gesamtsumme'.split(', ').map(toLooseNameKey);
 const TOTAL_PATTERN = /\btotal\b|summe\b|gesamt/i;
-/** A spreadsheet may show a count with decimal places. Three of them could be a group of thousands. */
-const COUNT_PATTERN = /^(\d+)(?:[.,]00?)?$/;
+/** `Nora +2`, `Nora plus guest`, `Nora (3)`, `3x Nora`, `Nora x3`, or a number alone. */
+const COUNT_IN_NAME_PATTERN = /\+|\bplus\b|\(\d+\)|\b\d+ ?[x×] | [x×] ?\d+$|^\d+$/i;
 const SHOWN_LENGTH = 30;
 
-/** A sheet with the positions of its columns, counting from 0. Those that are null are missing, or must be asked for. */
-export interface PassTable extends Pick<Table, 'sheet' | 'header' | 'names' | 'rows'> {
-  readonly columns: Readonly<Record<PassColumn, number | null>>;
+interface PassRow extends TableRow {
+  readonly guest: string;
+  readonly host: string;
+  /** NaN if the row has no count that we can read. */
+  readonly n: number;
 }
 
-function toKeys(names: string): string[] {
-  return names.split(', ').map(toLooseNameKey);
+/** A table whose columns are chosen, with its rows of guests. */
+export interface PassRows extends PassTable {
+  readonly rows: readonly PassRow[];
+  /** The column that says whether a row is struck through. */
+  readonly nameColumn: number;
 }
 
-/** Returns the only sheet, or the only one whose header is known. Otherwise null. */
-export function proposePassSheet(sheets: readonly Sheet[]): Sheet | null {
-  const isKnown = ({ header, columns }: PassTable) => header !== null && columns.guest !== null && columns.count !== null;
-  const candidates = sheets.length === 1 ? sheets : sheets.filter((sheet) => isKnown(toPassTable(sheet)));
-  return candidates.length === 1 ? candidates[0]! : null;
+export interface PassSelection {
+  readonly passes: Pass[];
+  readonly refused: readonly RefusedValue[];
+  readonly omissions: readonly Omission[];
 }
 
-/** Divides a sheet at its header, and proposes the columns. */
-export function toPassTable(sheet: Sheet): PassTable {
-  const { header, names, rows, wholeName } = joinNames(toTable(sheet, findHeader(listTopRows(sheet))));
-  const isNumeric = (column: number) => 2 * rows.filter(({ cells }) => COUNT_PATTERN.test(cells[column] ?? '')).length > rows.length;
-  if (header === null) {
-    // Without a header, only the order of the manual tells a guest from a host.
-    const [guest = null, count = null, host = null, ...others] = [...names.keys()].filter((at) => rows.some(({ cells }) => cells[at]));
-    const isInOrder = count !== null && isNumeric(count) && !isNumeric(guest!) && others.length === 0;
-    return { sheet, header, names, rows, columns: isInOrder ? { guest, count, host } : { guest: null, count: null, host: null } };
+/** Returns the rows of guests, without a total or a repeated header. @throws AppError if there is none, or a column must be chosen */
+export function readPassRows(passTable: PassTable): PassRows {
+  const { table, columns, joined, plusGuest } = passTable;
+  const { sheet, header, names } = table;
+  const { guest: guestColumn, count: countColumn } = columns;
+  const chosen = Object.values(columns).filter((column) => column !== null);
+  if (guestColumn === null || countColumn === null || new Set(chosen).size < chosen.length)
+    throw appError('passes_choose_columns', names.map(shorten).join(', '));
+  const nameColumn = guestColumn === joined?.whole ? joined.last : guestColumn;
+  const headerColumn = countColumn === ONE_EACH ? nameColumn : countColumn;
+  const headerCell = sheet.rows[(header ?? 0) - 1]?.[headerColumn];
+  const addUp = (some: readonly Row[]) => some.reduce((sum, row) => sum + (readCount(sheet, row, countColumn) || 0), 0);
+  // A spreadsheet's sum includes the rows that are hidden or struck through.
+  const unseen = addUp([...(sheet.looks?.hiddenRows ?? []), ...table.rows.filter((row) => isStruck(sheet, row, nameColumn))]);
+  const rows: PassRow[] = [];
+  let total = 0;
+  for (const row of listCountingRows(table, nameColumn)) {
+    const { cells } = row;
+    const [guest = '', count = '', host = ''] = [guestColumn, countColumn, columns.host].map((at) =>
+      toOneLine(cells[at ?? -1] ?? '').trim(),
+    );
+    const counted = readCount(sheet, row, countColumn);
+    // A player who has asked for no tickets may still have a row.
+    if (guest === '' && (count === '' || counted === 0)) continue;
+    if (headerCell && cells[headerColumn] === headerCell && Number.isNaN(counted)) continue;
+    const isNamedTotal = guest === '' ? cells.some(isTotalLabel) : host === '' && isTotalLabel(guest);
+    // "Total comps" is no guest, but "Total Fitness" may be one, so any other wording counts only if the row adds up those above it.
+    const mayBeTotal = TOTAL_PATTERN.test(guest) || (guest === '' && host === '' && row === table.rows.at(-1));
+    const addsUp = countColumn === ONE_EACH ? /\d/.test(guest) : counted === total || counted === total + unseen;
+    if (isNamedTotal || (mayBeTotal && addsUp)) continue;
+    const n = countColumn === ONE_EACH ? 1 : plusGuest ? (/^[-–]?$/.test(count) ? 0 : counted) + 1 : counted;
+    rows.push({ ...row, table, guest, host, n });
+    total += counted || 0;
   }
-  // "Guests" may have their names or their number.
-  const textNames = names.map((name, column) => (isNumeric(column) ? '' : name));
-  const named = findColumn(textNames, 'guest');
-  // A column that says "guest" comes first, because the first and last names may be the player's.
-  const guest = named === null || /^name$/i.test(names[named]!) ? (wholeName ?? named) : named;
-  const count = findColumn(
-    names.map((name, column) => (column === guest ? '' : name)),
-    'count',
-  );
-  return { sheet, header, names, rows, columns: { guest, count, host: findColumn(textNames, 'host') } };
-}
-
-function findColumn(names: readonly string[], column: keyof typeof HEADERS): number | null {
-  const keys = names.map(toLooseNameKey);
-  return HEADERS[column].map((key) => keys.indexOf(key)).find((position) => position !== -1) ?? null;
+  if (rows.length === 0) throw appError('passes_empty');
+  return { ...passTable, rows, nameColumn };
 }
 
 /**
- * Returns the first row with two known headers, or else the first row of several cells if none of them is a number. That may be a guest
- * without a count, but no column is proposed for it, so somebody sees it.
+ * Returns a filter for each column that may decide who gets comps. There is none for a column that is unlike a status, such as one of
+ * addresses, because the preview shows each guest by name.
+ * @param game the names of the event, if it is known. Only a value that is one of them is proposed in a column of games
  */
-function findHeader(top: readonly Row[]): number | null {
-  const isKnown = ({ cells }: Row) => cells.filter((cell) => ALL_HEADERS.has(toLooseNameKey(cell))).length > 1;
-  const first = top.find(({ cells }) => cells.filter(Boolean).length > 1) ?? top[0];
-  return (top.find(isKnown) ?? (first?.cells.some((cell) => /^\d/.test(cell)) ? undefined : first))?.number ?? null;
+export function listPassFilters({ table, columns, joined, rows }: PassRows, game: readonly string[] = []): Filter[] {
+  const taken = [...Object.values(columns), ...Object.values(joined ?? {})];
+  const keys = game.map(toLooseNameKey);
+  const getMeaning = (value: string) => (keys.includes(toLooseNameKey(value)) ? ('admits' as const) : undefined);
+  return listColumnFilters({
+    shop: null,
+    tables: [table],
+    rows,
+    isTaken: (_, position) => taken.includes(position),
+    readGames: (name) => (isGameHeader(name) ? { getMeaning } : undefined),
+  }).filter(({ isFolded }) => !isFolded);
 }
 
-/** Adds a last column with the whole name, if the table has first and last names. Beside "Vorname", "Name" is only the last name. */
-function joinNames(table: Table): Table & { readonly wholeName?: number } {
-  const { names, rows } = table;
-  const [first, last] = [findColumn(names, 'first'), findColumn(names, 'last') ?? names.findIndex((name) => /^name$/i.test(name))];
-  if (first === null || last === -1) return table;
-  const join = (cells: Row['cells'], separator: string) => [
-    ...names.map((_, column) => cells[column] ?? ''),
-    [cells[first], cells[last]].filter(Boolean).join(separator),
-  ];
-  const joinedRows = rows.map(({ number, cells }) => ({ number, cells: join(cells, ' ') }));
-  return { ...table, names: join(names, ' + '), rows: joinedRows, wholeName: names.length };
+/** Returns the guests whose values admit, and what is left out. @throws AppError with the first of their rows that is wrong */
+export function selectPasses(passRows: PassRows, filters: readonly Filter[], answers: Answers): PassSelection {
+  const { table, columns, joined, rows, nameColumn } = passRows;
+  for (const filter of filters) checkTicked(filter, answers);
+  const findObjection = createValueCheck(filters, answers);
+  const objections = rows.flatMap((row) => findObjection(row) ?? []);
+  const admitted = rows.filter((row) => findObjection(row) === undefined);
+  if (admitted.length === 0) throw appError('passes_none_valid');
+  if (admitted.length > PASSES_MAX) throw appError('passes_too_many', PASSES_MAX);
+  for (const row of admitted) checkRow(row, columns.count!);
+  // A guest may have a row for each game. But one who has both confirmed and declined this game must not get comps unseen.
+  const cancelling = objections.flatMap(({ row, filter }) => (filter.kind === 'status' ? row : []));
+  const isAdmitted = new Set(admitted);
+  const [first, second] = findTwiceListed([...admitted, ...cancelling], (row) => isAdmitted.has(row))?.toSorted(byNumber) ?? [];
+  if (first !== undefined) throw appError('passes_twice', first.number, second!.number, first.guest);
+  const used = [...Object.values(columns), ...Object.values(joined ?? {})].flatMap((column) => table.names[column ?? -1] ?? []);
+  return {
+    passes: admitted.map(({ guest, host, n }) => ({ guest, ...(toLooseNameKey(host) !== '' && { host }), n })),
+    refused: countRefused(filters, objections),
+    omissions: listOmissions([{ table, column: nameColumn, used: [...used, ...filters.map(({ name }) => name)] }]),
+  };
 }
 
-/** Returns the guests of a table, without a total or a repeated header. @throws AppError with the first row that is wrong */
-export function readPasses({ sheet, header, names, rows, columns }: PassTable): Pass[] {
-  const chosen = Object.values(columns).filter((column) => column !== null);
-  if (columns.guest === null || columns.count === null || new Set(chosen).size < chosen.length)
-    throw appError('passes_choose_columns', names.map(shorten).join(', '));
-  const headerCells = sheet.rows[(header ?? 0) - 1] ?? [];
-  const passes: (Pass & { readonly row: number })[] = [];
-  let total = 0;
-  for (const { number: row, cells } of rows) {
-    const [guest = '', count = '', host = ''] = PASS_COLUMNS.map((column) => toOneLine(cells[columns[column] ?? -1] ?? '').trim());
-    // A player who has asked for no tickets may still have a row.
-    if ((guest === '' && /^0?$/.test(count)) || (count !== '' && count === headerCells[columns.count])) continue;
-    const n = Number(COUNT_PATTERN.exec(count)?.[1]);
-    const isNamedTotal = guest === '' ? cells.some(isTotalLabel) : host === '' && isTotalLabel(guest);
-    // "Total comps" is no guest, but "Total Fitness" may be one, so any other wording counts only if the row adds up those above it.
-    const mayBeTotal = TOTAL_PATTERN.test(guest) || (guest === '' && host === '' && row === rows.at(-1)!.number);
-    if (isNamedTotal || (mayBeTotal && n === total)) continue;
-    if (toLooseNameKey(guest) === '') throw appError('passes_no_guest', row);
-    for (const name of [guest, host]) {
-      if (isGarbled(name)) throw appError('passes_not_utf8', row);
-      if (name.length > CUSTOMER_NAME_LENGTH_MAX) throw appError('passes_long_name', row, CUSTOMER_NAME_LENGTH_MAX);
-    }
-    if (!(n <= MAX_TICKETS_PER_BUY)) throw appError('passes_bad_count', row, shorten(guest), shorten(count), MAX_TICKETS_PER_BUY);
-    if (passes.push({ row, guest, ...(toLooseNameKey(host) !== '' && { host }), n }) > PASSES_MAX)
-      throw appError('passes_too_many', PASSES_MAX);
-    total += n;
+function byNumber(a: Row, b: Row): number {
+  return a.number - b.number;
+}
+
+function checkRow({ number, cells, guest, host, n }: PassRow, countColumn: number): void {
+  if (toLooseNameKey(guest) === '') throw appError('passes_no_guest', number);
+  for (const name of [guest, host]) {
+    if (isGarbled(name)) throw appError('passes_not_utf8', number);
+    if (name.length > CUSTOMER_NAME_LENGTH_MAX) throw appError('passes_long_name', number, CUSTOMER_NAME_LENGTH_MAX);
   }
-  if (passes.length === 0) throw appError('passes_empty');
-  const [first, second] = findTwiceListed(passes) ?? [];
-  if (first !== undefined) throw appError('passes_twice', first.row, second!.row, first.guest);
-  return passes.map(({ row: _, ...pass }) => pass);
+  if (countColumn === ONE_EACH && COUNT_IN_NAME_PATTERN.test(guest)) throw appError('passes_count_in_name', number, guest);
+  if (!(n <= MAX_TICKETS_PER_BUY))
+    throw appError('passes_bad_count', number, shorten(guest), shorten(toOneLine(cells[countColumn] ?? '')), MAX_TICKETS_PER_BUY);
 }
 
 function isTotalLabel(cell: string): boolean {

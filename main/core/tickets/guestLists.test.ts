@@ -3,6 +3,7 @@ import { DIGESTS_PER_COMMAND } from '../../../shared/commands/list';
 import { DAY_MS } from '../../../shared/constants';
 import { applyOne, bootstrapSite, buy, event } from './fixtures';
 import { isListExpired } from './guestLists';
+import { ShopState } from './shopState';
 import { fakeDigests, fakeList } from './testing/lists';
 import { RESERVE_ID, TestBoxOffice } from './testing/office';
 
@@ -135,4 +136,18 @@ it('a list for twenty games takes about the room of one', () => {
     return shop.snapshot().parts.reduce((sum, { bytes }) => sum + bytes.length, 0);
   };
   expect(measure(20) / measure(1)).toBeLessThan(1.05);
+});
+
+it('an alias stands for its code from the moment it is staged, also after a snapshot, and takes no place', () => {
+  importCodes([1, 2]);
+  scan(1);
+  run({ kind: 'stage', draft: 'one', isFirst: true, digests: fakeDigests([1, 2, 3]), aliases: fakeDigests([11, 12, 3]) });
+  expect(commit(3)).toMatchObject({ added: 1, removed: 0 });
+  expect([11, 12, 2, 3].map((code) => scan(code)?.ok)).toEqual([false, true, false, true]);
+  expect(importCodes([11, 12, 3])).toMatchObject({ added: 0, removed: 0 });
+  expect(office.matchEvent).toMatchObject({ lists: [{ count: 3, places: 3 }] });
+  for (const { lists } of [office.shop, new ShopState(office.shop.snapshot())]) {
+    expect([lists.findNumber(LIST.list, fakeDigests([12])), lists.hasAlias(2), lists.hasNumber(LIST.list, 3)]).toEqual([2, true, false]);
+    expect(lists.listNumbers(LIST.list)).toEqual([1, 2, 5]);
+  }
 });

@@ -6,21 +6,28 @@ import type { Inventory } from './pool';
 import { RequestIndex } from './requestIndex';
 import { RowReader, type Rows, RowWriter } from './rows';
 
-/** A row has the list's position (2 bytes), the flags (1) and the digest, which follows the byte with its length. */
+/**
+ * A row has the list's position (2 bytes), the flags (1) and the digest, which follows the byte with its length. The row of an alias ends
+ * with the number of its code (4).
+ */
 const FLAGS_OFFSET = 2;
 const DIGEST_OFFSET = 4;
 const FLAG_LISTED = 1;
 const FLAG_STAGED = 2;
+const FLAG_ALIAS = 4;
 
 /**
  * The guest lists, and a table of the digests of their codes. A code's *number* is its row plus one, and stands for it in scans. It keeps
  * that number when it is removed or comes back. A list has one row for each code, however many events it has.
+ * An *alias* is a second digest for a code: that of `S0041234`, after the list had it without its number format, as `41234`.
  */
 export class GuestLists {
   private readonly lists: GuestList[];
   private readonly index = new RequestIndex();
   /** For each list, the numbers of all codes that it has ever had. */
   private readonly numbers: number[][];
+  /** The numbers of the codes that have an alias. */
+  private readonly aliased = new Set<number>();
 
   constructor(
     lists: readonly GuestList[],
@@ -32,7 +39,8 @@ export class GuestLists {
       const { view, start } = rows.read(row);
       const position = view.getUint16(start);
       if (lists[position]!.erased) continue;
-      this.numbers[position]!.push(row + 1);
+      if (this.isAlias(row)) this.aliased.add(this.toNumber(row));
+      else this.numbers[position]!.push(row + 1);
       this.index.addBytes(view, start + DIGEST_OFFSET, LIST_DIGEST_LENGTH, row);
     }
   }
@@ -63,18 +71,30 @@ export class GuestLists {
     this.lists[position === -1 ? this.lists.length : position] = list;
   }
 
-  /** Returns the number of the code with this digest, or null if the list has never had it. The list must not be erased. */
+  /** Returns the number of the code with this digest or alias, or null if the list has never had it. The list must not be erased. */
   findNumber(id: string, digest: string): number | null {
     const row = this.index.find(digest, (candidate) => {
       const reader = new RowReader(this.rows.read(candidate));
       return this.lists[reader.u16()]!.id === id && reader.skip(1).matchesAscii(digest);
     });
-    return row === null ? null : row + 1;
+    return row === null ? null : this.toNumber(row);
   }
 
   /** Like `findNumber`, but gives a new code a number. That does not put it on the list. */
   ensureNumber(id: string, digest: string): number {
     return this.findNumber(id, digest) ?? this.addCode(this.findPosition(id), digest);
+  }
+
+  /** Lets `alias` stand for the code with this digest, unless the list knows it already. */
+  addAlias(id: string, digest: string, alias: string): void {
+    const number = this.ensureNumber(id, digest);
+    if (this.findNumber(id, alias) !== null) return;
+    this.index.add(alias, new RowWriter().u16(this.findPosition(id)).u8(FLAG_ALIAS).ascii(alias).u32(number).addTo(this.rows));
+    this.aliased.add(number);
+  }
+
+  hasAlias(number: number): boolean {
+    return this.aliased.has(number);
   }
 
   readDigest(number: number): string {
@@ -83,7 +103,7 @@ export class GuestLists {
 
   /** Reports whether a number stands for a code that this list has, or has had. */
   hasNumber(id: string, number: number): boolean {
-    return number <= this.rows.count && this.lists[new RowReader(this.rows.read(number - 1)).u16()]!.id === id;
+    return number <= this.rows.count && !this.isAlias(number - 1) && this.lists[new RowReader(this.rows.read(number - 1)).u16()]!.id === id;
   }
 
   /** Returns the numbers of all codes that a list has ever had. The list must not be erased. */
@@ -134,6 +154,14 @@ export class GuestLists {
     this.index.add(digest, row);
     this.numbers[position]!.push(row + 1);
     return row + 1;
+  }
+
+  private isAlias(row: number): boolean {
+    return (this.readFlags(row + 1) & FLAG_ALIAS) !== 0;
+  }
+
+  private toNumber(row: number): number {
+    return this.isAlias(row) ? new RowReader(this.rows.read(row)).skip(DIGEST_OFFSET + LIST_DIGEST_LENGTH).u32() : row + 1;
   }
 
   private findPosition(id: string): number {

@@ -1,14 +1,23 @@
-// The options of `list import` that stand for the window's choices. Where the window would ask, they must be given.
+// The options of `list import` and `pass-list import` that stand for the window's choices. Where the window would ask, they must be given.
 
 import { type Options, ParseError } from '../../../shared/commands/parsing';
 import { quote } from '../../../shared/commands/typedText';
 import { garble, isGarbled } from '../../../shared/domain/garbled';
-import { ANY_TEXT, type Answers, type Filter, getAdmitting, getAllValues, isOpen } from '../../../shared/guestFiles/filters';
+import {
+  ANY_TEXT,
+  type Answers,
+  type Filter,
+  getAdmitting,
+  getAllValues,
+  isOpen,
+  type RefusedValue,
+} from '../../../shared/guestFiles/filters';
 import { lacksBarcodes } from '../../../shared/guestFiles/known';
 import {
   formatPlace,
   type Guest,
   type Guests,
+  type HeaderProposal,
   listEnds,
   listTopRows,
   proposeHeader,
@@ -19,7 +28,8 @@ import {
   toOneLine,
   toTable,
 } from '../../../shared/guestFiles/layout';
-import type { Sheet } from '../../../shared/guestFiles/tables';
+import type { Omission } from '../../../shared/guestFiles/omissions';
+import { listVisibleSheets, type Sheet } from '../../../shared/guestFiles/sheet';
 import { AppError, type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import { pluralize } from '../../../shared/i18n/pluralize';
 
@@ -31,6 +41,12 @@ export const CHOICE_FLAGS = [SKIP_FLAG, ONCE_FLAG];
 const SHOWN_MAX = 3;
 /** How many words a question shows that may be codes. */
 const SHOWN_WORDS_MAX = 40;
+
+const OMISSION_TEXTS: Readonly<Record<Omission['kind'], (count: number) => string>> = {
+  hiddenRows: (count) => pluralize(count, 'hidden or filtered row'),
+  struckRows: (count) => pluralize(count, 'row that is struck through', 'rows that are struck through'),
+  hiddenColumns: (count) => pluralize(count, 'hidden column'),
+};
 
 /** A refusal that an option answers. `lines` show what there is to choose from, and the option. */
 export class Question extends AppError {
@@ -69,12 +85,13 @@ export function requireTyped(typed: string, texts: readonly string[], option: st
 /** Reads the sheets and the column of codes that the options name. @throws Question, AppError or ParseError */
 export function chooseGuests(sheets: readonly Sheet[], options: Options): Guests {
   const names = sheets.map(({ name }) => name);
+  const visible = listVisibleSheets(sheets);
   const typed = options.get('sheets')?.split(',');
   const chosen = typed?.map((name) => sheets[requireTyped(name, names, '--sheets')]!) ?? [proposeSheet(sheets) ?? []].flat();
   if (chosen.length === 0)
     throw new Question(localized('guests_choose_sheets'), [
-      ...sheets.map((sheet) => `  ${toTyped(sheet.name)}: ${formatCells(listTopRows(sheet)[0]!.cells)}`),
-      `add, without those that don't admit: --sheets "${names.map(toTyped).join(',')}"`,
+      ...visible.map(formatSheet),
+      `add, without those that don't admit: --sheets "${visible.map(({ name }) => toTyped(name)).join(',')}"`,
     ]);
   const getOption = (option: string, index: number) => {
     const parts = options.get(option)?.split(',');
@@ -116,9 +133,13 @@ function askAboutOdd({ odd, words: allWords }: Guests): Question {
   ]);
 }
 
-function chooseTable(sheet: Sheet, typedHeader: string | undefined, typedColumn: string | undefined): Table {
+function formatSheet(sheet: Sheet): string {
+  return `  ${toTyped(sheet.name)}: ${formatCells(listTopRows(sheet)[0]!.cells)}`;
+}
+
+/** Divides a sheet at the row that `--header` or a typed column names, or else at the proposed one. `question` is set if that is a guess. */
+export function chooseHeader(sheet: Sheet, proposal: HeaderProposal, typedHeader: string | undefined, typedColumn: string | undefined) {
   const top = listTopRows(sheet);
-  const proposal = proposeHeader(sheet);
   const given = typedHeader === 'none' ? null : top.find(({ number }) => String(number) === typedHeader)?.number;
   // A header that is typed tells its row. A letter tells nothing, and may well be in some cell.
   const mayBeLetter = /^[A-Z]$/.test(typedColumn ?? '');
@@ -127,35 +148,66 @@ function chooseTable(sheet: Sheet, typedHeader: string | undefined, typedColumn:
   );
   const named = (naming.find(({ number }) => number === proposal.header) ?? naming[0])?.number;
   const table = toTable(sheet, given === undefined ? (named ?? proposal.header) : given);
+  if (given !== undefined || (typedHeader === undefined && (named !== undefined || proposal.isSure))) return { table };
+  const question = new Question(localized('guests_choose_header'), [
+    ...formatTitle(sheet),
+    ...top
+      .filter(({ number }, index) => index < SHOWN_MAX || number <= (proposal.header ?? 0))
+      .map(({ number, cells }) => `  --header ${number}  ${formatCells(cells)}`),
+    'add the option of that row, or --header none',
+  ]);
+  return { table, question };
+}
+
+/** Returns the position of the column with this header, or else with this letter. */
+export function findColumn({ names }: Table, typed: string): number | undefined {
+  const byLetter = names.findIndex((_, column) => toLetters(column) === typed.toUpperCase());
+  return [findTyped(typed, names), byLetter].find((column) => column !== -1);
+}
+
+function chooseTable(sheet: Sheet, typedHeader: string | undefined, typedColumn: string | undefined): Table {
+  const { table, question } = chooseHeader(sheet, proposeHeader(sheet), typedHeader, typedColumn);
   const { names, rows } = table;
-  const findColumn = (typed: string) =>
-    [findTyped(typed, names), names.findIndex((_, column) => toLetters(column) === typed.toUpperCase())].find((column) => column !== -1);
-  const column = typedColumn === undefined ? table.column : (findColumn(typedColumn) ?? null);
-  const title = sheet.name === '' ? [] : [`in the sheet ${toTyped(sheet.name)}:`];
+  const column = typedColumn === undefined ? table.column : (findColumn(table, typedColumn) ?? null);
   if (column === null)
     throw new Question(
       lacksBarcodes(names) ? localized('guests_no_barcodes') : localized('guests_choose_column', names.map(toTyped).join(', ')),
       [
-        ...title,
+        ...formatTitle(sheet),
         ...names.map(
           (name, at) => `  --column "${toTyped(name)}"  ${formatCells(rows.slice(0, SHOWN_MAX).map(({ cells }) => cells[at] ?? ''))}`,
         ),
         'add the option of the column that the scanner reads; if the header is in another row, add --header ROW',
       ],
     );
-  if (given === undefined && (typedHeader !== undefined || (named === undefined && !proposal.isSure)))
-    throw new Question(localized('guests_choose_header'), [
-      ...title,
-      ...top
-        .filter(({ number }, index) => index < SHOWN_MAX || number <= (proposal.header ?? 0))
-        .map(({ number, cells }) => `  --header ${number}  ${formatCells(cells)}`),
-      'add the option of that row, or --header none',
-    ]);
+  if (question !== undefined) throw question;
   return { ...table, column };
+}
+
+function formatTitle({ name }: Sheet): string[] {
+  return name === '' ? [] : [`in the sheet ${toTyped(name)}:`];
 }
 
 function formatCells(cells: readonly string[]): string {
   return cells.filter(Boolean).map(quote).join(' ');
+}
+
+/** What both imports report of the parts of a file that don't count. */
+export interface LeftOutReport {
+  readonly sheetsLeftOut: readonly string[];
+  readonly omissions: readonly Omission[];
+  readonly refused: readonly RefusedValue[];
+}
+
+export function formatLeftOut({ sheetsLeftOut, omissions, refused }: LeftOutReport): string[] {
+  return [
+    ...sheetsLeftOut.map((sheet) => `the sheet ${toTyped(sheet)} is left out`),
+    ...omissions.map(({ kind, count, named }) => {
+      const names = named.map(({ row, name }) => (row === undefined ? quote(name) : `row ${row} ${quote(name)}`));
+      return `left out: ${OMISSION_TEXTS[kind](count)}: ${names.join(', ')}${count > named.length ? `, and ${count - named.length} more` : ''}`;
+    }),
+    ...refused.map(({ column, value, count }) => `${toTyped(column)}=${toTyped(value)} does not admit: ${count}`),
+  ];
 }
 
 /** Returns the answers that `--admit` and `--ignore` give. @throws Question if a filter is still open, or ParseError */

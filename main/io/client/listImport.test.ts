@@ -12,7 +12,7 @@ import { readSheets } from '../../../shared/guestFiles/tables';
 import { messageFields } from '../../../shared/i18n/messages';
 import { byDepth } from '../../../shared/testing/depth';
 import { tempPath } from '../../../shared/testing/folder';
-import { buildWorkbook, dateCell, numberCell } from '../../../shared/testing/workbook';
+import { buildShownWorkbook, buildWorkbook, dateCell, formattedCell, numberCell, struckCell } from '../../../shared/testing/workbook';
 import { toTyped } from './listChoices';
 import { formatListImport, importList } from './listImport';
 
@@ -29,12 +29,13 @@ const csv = (...lines: string[]) => Buffer.from(lines.join('\r\n'));
 async function run(bytes: Uint8Array, options = '', events = [DERBY], region = 'US', file = tempPath('guests')) {
   writeFileSync(file, bytes);
   let codes: readonly string[] = [];
+  let unformatted: readonly string[] | undefined;
   const response = await importList(`${file} --name Guests --events ${events.map(({ id }) => id).join()} ${options}`, async (request) => {
-    if (request.op === 'list' && request.action.kind === 'import') codes = request.action.codes;
+    if (request.op === 'list' && request.action.kind === 'import') ({ codes, unformatted } = request.action);
     const fields = { timeZone: TIME_ZONE, region, state: { events }, lists: [], events: [], overlaps: [], removedUsed: 0 };
     return { ok: true, op: request.op, ...fields } as unknown as Response;
   });
-  return { ...response.file, codes, said: response.ok ? undefined : response.said, text: formatListImport(response) };
+  return { ...response.file, codes, unformatted, said: response.ok ? undefined : response.said, text: formatListImport(response) };
 }
 async function read(...args: Parameters<typeof run>) {
   const result = await run(...args);
@@ -532,4 +533,40 @@ it('names the ways on from a newer export of another list, and passes `--keep-bo
   });
   expect(sent.at(-1)).toMatchObject({ op: 'list-preview', isPresale: true, keepsBoth: true });
   expect(formatListImport(response)).toContain('--name Early birds imports it again');
+});
+
+describe('a workbook as its sender sees it', () => {
+  it.each(['1', 'true'] as const)('lacks what is hidden="%s" or struck through, and names that', async (yes) => {
+    const rows = [
+      ['Old', 'Code'],
+      ['AB10001', 'QX70011'],
+      ['AB10002', 'QX70022'],
+      ['AB10003', struckCell('QX70033')],
+    ];
+    const bytes = buildShownWorkbook({ yes, hiddenRows: [3], hiddenColumns: [1], hiddenSheets: [2] }, rows, rows);
+    const { codes, text } = await read(bytes);
+    expect(codes).toEqual(['QX70011']);
+    for (const name of ['sheet S2', 'row 3 (S1) "QX70022"', 'row 4 (S1) "QX70033"', 'hidden column: "Old"']) expect(text).toContain(name);
+    expect((await read(bytes, '--sheets S2 --column Old --ignore Code')).codes).toEqual(['AB10001', 'AB10003']);
+  });
+
+  it('keeps a hidden status, and says if no row is left', async () => {
+    const rows = [
+      ['Code', 'Status'],
+      ['QX70011', 'paid'],
+      ['QX70022', 'refunded'],
+    ];
+    expect((await read(buildShownWorkbook({ hiddenColumns: [2] }, rows))).codes).toEqual(['QX70011']);
+    expect(await readError(buildShownWorkbook({ hiddenRows: [2] }, [['Secret'], [A]]))).toEqual(['guests_all_hidden']);
+  });
+
+  it('has its codes with their format, tells the kiosk what they were without it, and is still refused if they are ruined', async () => {
+    const looks = { formats: ['"S"0000000', '0000 0000'] };
+    const rows = [['Perm'], [formattedCell(41_234)], [formattedCell(12)], [formattedCell(51_234, 1)]];
+    expect(await read(buildShownWorkbook(looks, rows))).toMatchObject({
+      codes: ['S0041234', 'S0000012', '51234'],
+      unformatted: ['41234', 'S0000012', '51234'],
+    });
+    expect(await readError(buildShownWorkbook(looks, [...rows, [formattedCell(1.234_56e17)]]))).toEqual(['guests_ruined', '5 (S1)']);
+  });
 });

@@ -24,7 +24,7 @@ import { resolveUserPath } from '../site/folders';
 import { readImportFile } from '../storage/importFile';
 import { addEarlierAttempt, formatResponse } from './format';
 import { type Execute, type ImportArguments, parseImportArguments, toImportRefusal } from './importArguments';
-import { CHOICE_FLAGS, CHOICE_OPTIONS, chooseGuests, chooseValues, Question, toTyped } from './listChoices';
+import { CHOICE_FLAGS, CHOICE_OPTIONS, chooseGuests, chooseValues, formatLeftOut, Question, toTyped } from './listChoices';
 
 const FLAGS = [...CHOICE_FLAGS, 'dry-run', 'yes', 'keep-both'];
 const OPTIONS = ['name', ...LIST_SETTINGS_OPTIONS, ...CHOICE_OPTIONS, ...FLAGS, ...REQUEST_OPTIONS];
@@ -45,7 +45,7 @@ interface ListImportReport {
   readonly op: 'list';
   readonly dryRun: boolean;
   /** This and `preview` are missing from a repeat that the list, as it is now, would refuse. */
-  readonly file?: Omit<Selection, 'codes'> & {
+  readonly file?: Omit<Selection, 'codes' | 'unformatted'> & {
     readonly shop: Shop | null;
     /** The name of the column of codes, in the first sheet that is read. */
     readonly column: string;
@@ -89,9 +89,10 @@ async function runImport({ file: path, options }: ImportArguments, execute: Exec
   const events = findDateColumn(guests) === undefined ? [] : await fetchEvents(name, settings.events, execute);
   if ('ok' in events) return toRefusal(events);
   const filters = listFilters(guests, events, site);
-  const { codes, ...selection } = selectCodes(guests, filters, chooseValues(filters, options));
+  const { codes, unformatted, ...selection } = selectCodes(guests, filters, chooseValues(filters, options));
   const { shop, tables } = guests;
-  const fields = { name, ...settings, codes, isPresale: shop !== null, ...(options.has('keep-both') && { keepsBoth: true }) };
+  const allCodes = { codes, ...(unformatted && { unformatted }) };
+  const fields = { name, ...settings, ...allCodes, isPresale: shop !== null, ...(options.has('keep-both') && { keepsBoth: true }) };
   const preview = await execute({ op: 'list-preview', ...fields });
   const dryRun = options.has('dry-run');
   const send = () => execute({ op: 'list', action: { kind: 'import', ...fields, confirmed: options.has('yes') }, ...requestOptions });
@@ -142,8 +143,7 @@ export function formatListImport(response: ListImportResponse): string {
   return [
     `read the column ${file.column}${file.shop === null ? '' : ` of an export of ${file.shop}`}`,
     `its first codes: ${file.sample.join(' ')}`,
-    ...file.sheetsLeftOut.map((sheet) => `the sheet ${toTyped(sheet)} is left out`),
-    ...file.refused.map(({ column, value, count }) => `${toTyped(column)}=${toTyped(value)} does not admit: ${count}`),
+    ...formatLeftOut(file),
     ...(file.contradicted === 0
       ? []
       : [

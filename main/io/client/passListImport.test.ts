@@ -5,7 +5,7 @@ import type { Request } from '../../../shared/api/requests';
 import type { Response } from '../../../shared/api/responses';
 import { getMaxBytes } from '../../../shared/domain/importFiles';
 import { tempPath } from '../../../shared/testing/folder';
-import { buildWorkbook } from '../../../shared/testing/workbook';
+import { buildShownWorkbook, buildWorkbook, formattedCell, struckCell } from '../../../shared/testing/workbook';
 import { formatPassListImport, importPasses } from './passListImport';
 
 const DEMO_FILE = path.resolve(import.meta.dirname, '../../../scripts/start/pass-list.csv');
@@ -35,8 +35,12 @@ async function run(contents: string | Uint8Array | null, options = '', outcome =
   const file = contents === null ? DEMO_FILE : tempPath('list');
   if (contents !== null) await writeFile(file, contents);
   const sent: Request[] = [];
-  const response = await importPasses(`"${file}" ${options}`, async (request) => (sent.push(request) === 1 ? PREVIEW : outcome));
-  return { response, sent, text: formatPassListImport(response) };
+  const response = await importPasses(`"${file}" ${options}`, async (request) => {
+    sent.push(request);
+    return request.op === 'pass-list-preview' ? PREVIEW : outcome;
+  });
+  const passes = sent.flatMap((request) => (request.op === 'pass-list' ? request.passes.map(({ guest, n }) => `${guest} ${n}`) : []));
+  return { response, sent, passes, text: formatPassListImport(response) };
 }
 
 it('says what it has read and what that changes, and refunds nothing unasked', async () => {
@@ -62,6 +66,7 @@ it('says what it has read and what that changes, and refunds nothing unasked', a
 it.each([
   ['all', SURPLUS],
   ['"lee, kim"', [SURPLUS[1]]],
+  ['"Kim Lee"', [SURPLUS[1]]],
   ['"Sam; Lee, Kim"', SURPLUS],
 ])('--refund %s', async (names, refunds) => {
   expect((await run(LIST, `--refund ${names}`)).sent.at(-1)).toMatchObject({ op: 'pass-list', refunds });
@@ -89,6 +94,48 @@ it('reads the sheet and the columns that its options name', async () => {
 });
 
 it.each([
+  ['Guest,Tickets,Status\nNora,2,Confirmed\nOmar,,Cancelled\nPia,2,Declined', '--admit "Status=Confirmed"', 'Status=Declined'],
+  ['Game,Guest,Tickets\nMatch,Nora,2\nCup final,Pia,2\nCup final,Nora,3', '--admit "Game=Match"', 'Game=Cup final'],
+  ['Gast;Karten;Zusage\nNora;2;ja\nPia;2;nein', '--admit "COLUMN=VALUE"', 'Zusage=nein', '--admit Zusage=ja'],
+  ['Guest,Tickets,Date\nNora,2,10/3\nPia,2,10/9', '--admit "Date=VALUE"', 'Date=10/9', '--admit Date=10/3'],
+])('asks which values get comps, and names the others: %j', async (file, advice, refused, answer = advice) => {
+  const asked = await run(file);
+  expect(asked).toMatchObject({ response: { said: { code: 'guests_choose_values' } }, passes: [], text: expect.stringContaining(advice) });
+  expect(await run(file, answer)).toMatchObject({ passes: ['Nora 2'], text: expect.stringContaining(`${refused} does not admit`) });
+});
+
+it("asks about another game's list, but not about this game's, or about addresses", async () => {
+  expect((await run('Opponent,Guest,Tickets\nUCLA,Nora,2')).text).toContain('Opponent: UCLA (1)');
+  expect((await run('Game,Guest,Tickets,Email\nmatch,Nora,2,n@example.org\nmatch,Pia,1,p@example.org')).passes).toHaveLength(2);
+});
+
+it('offers the count plus the guest, and asks whether a first name is a header', async () => {
+  const companions = 'Name,Companions\nNora,2\nOmar,0';
+  expect(await run(companions)).toMatchObject({ passes: ['Nora 3', 'Omar 1'], text: expect.stringContaining('--plus-guest no') });
+  expect((await run(companions, '--plus-guest no')).passes).toEqual(['Nora 2', 'Omar 0']);
+  expect(await run('Name,Guests\nNora,2')).toMatchObject({ passes: ['Nora 2'], text: expect.stringContaining('--plus-guest yes') });
+  expect((await run('Name,Guests\nNora,2', '--plus-guest yes')).passes).toEqual(['Nora 3']);
+  expect((await run('#,Guest\n7,Nora', '--count none')).passes).toEqual(['Nora 1']);
+  expect(await run('Nora\nOmar')).toMatchObject({ passes: [], text: expect.stringContaining('or --header none') });
+  expect((await run('Nora\nOmar', '--header none')).passes).toEqual(['Nora 1', 'Omar 1']);
+});
+
+it('reads a workbook as its sender sees it, and names the rest', async () => {
+  const looks = { hiddenRows: [3], hiddenColumns: [2], hiddenSheets: [1], formats: ['0" tickets"'] };
+  const header = ['Guest', 'Tickets', 'Tickets'];
+  const rows = [header, ['Nora', '9', formattedCell(2)], ['Club', '9', '12'], [struckCell('Pia'), '9', '1'], ['Total comps', '', '15']];
+  const { passes, text } = await run(buildShownWorkbook(looks, [header, ['Old', '1', '1']], rows));
+  expect(passes).toEqual(['Nora 2']);
+  expect(text.split('\n').slice(1, 5)).toEqual([
+    'the sheet S1 is left out',
+    'left out: 1 hidden or filtered row: row 3 (S2) "Club"',
+    'left out: 1 row that is struck through: row 4 (S2) "Pia"',
+    'left out: 1 hidden column: "Tickets (B)"',
+  ]);
+});
+
+it.each([
+  ['a guest who has confirmed and cancelled', 'Guest,Status\nSam,cancelled\nSam,confirmed', '', /rows 2 and 3 both have Sam/],
   ['a wrong row', `${LIST}Kim,two,`, '', /row 4, Kim has “two” tickets/],
   ['an oversized file', new Uint8Array(getMaxBytes('passes') + 1), '', /larger than 2 MB/],
   ['a mistyped name to refund', LIST, '--refund Sma', /Sma.* has no tickets to refund/],

@@ -1,4 +1,5 @@
-import type { readSheets, Sheet } from '../../../shared/guestFiles/tables';
+import type { Sheet } from '../../../shared/guestFiles/sheet';
+import type { readSheets } from '../../../shared/guestFiles/tables';
 import { localized } from '../../../shared/i18n/messages';
 import { runInWorker } from './workers';
 

@@ -34,6 +34,8 @@ export const fileErrors = {
   guests_value_not_utf8: (value, column) =>
     `ein Buchstabe von ${value} in der Spalte ${column} ist nicht lesbar; die Datei erneut exportieren und als UTF-8 speichern`,
   guests_no_codes: () => 'diese Datei ist leer; die Tickets mit ihren Barcodes oder eine Liste von Matrikelnummern exportieren',
+  guests_all_hidden: () =>
+    'jede Zeile dieser Datei ist ausgeblendet, weggefiltert oder durchgestrichen; die gültigen Zeilen einblenden und erneut speichern',
   guests_no_barcodes: () =>
     'das sieht aus wie ein Export von Eventbrite ohne Barcodes; die Spalte „Barcode #“ in den Bericht aufnehmen und erneut exportieren',
   guests_choose_column: (columns) => `es ist unklar, welche Spalte die Codes enthält; eine von diesen wählen: ${columns}`,
@@ -58,10 +60,13 @@ export const fileErrors = {
   passes_empty: () => 'diese Datei hat keine Gäste; jedem eine Zeile geben, mit Namen und Anzahl der Tickets',
   passes_choose_sheet: (sheets) => `diese Arbeitsmappe hat mehrere Blätter; das mit den Gästen wählen: ${sheets}`,
   passes_choose_columns: (columns) =>
-    `die Liste braucht eine Spalte mit den Gästen und eine andere mit der Anzahl ihrer Tickets; zur Wahl stehen: ${columns}`,
+    `es ist unklar, welche Spalte die Gäste enthält und welche gegebenenfalls die Anzahl ihrer Tickets; zur Wahl stehen: ${columns}`,
   passes_no_guest: (row) => `der Name des Gastes fehlt in Zeile ${row}; ihn ergänzen oder die Zeile löschen`,
   passes_bad_count: (row, guest, count, max) =>
     `in Zeile ${row} steht bei ${guest} ${count === '' ? 'keine Anzahl' : `die Anzahl „${count}“`}; eine ganze Zahl von 0 bis ${max} eintragen`,
+  passes_count_in_name: (row, guest) =>
+    `in Zeile ${row} scheint „${guest}“ eine Personenzahl zu enthalten; die Anzahl der Tickets in eine eigene Spalte schreiben`,
+  passes_none_valid: () => 'keine Zeile bleibt übrig; prüfen, welche Werte Ehrenkarten erhalten und ob es die richtige Datei ist',
   passes_long_name: (row, max) => `ein Name in Zeile ${row} hat mehr als ${max} Zeichen; ihn kürzen`,
   passes_not_utf8: (row) => `ein Name in Zeile ${row} hat einen unlesbaren Buchstaben; die Datei als xlsx oder als CSV in UTF-8 speichern`,
   passes_twice: (first, second, guest) =>

@@ -33,6 +33,7 @@ export const fileErrors = {
   guests_value_not_utf8: (value: string, column: string) =>
     `a letter of ${value} in the column ${column} can't be read; export the file again, and save it as UTF-8`,
   guests_no_codes: () => 'this file is empty; export the tickets with their barcodes, or a list of student numbers',
+  guests_all_hidden: () => 'every row in this file is hidden, filtered out or struck through; show the rows that count, and save it again',
   guests_no_barcodes: () =>
     'this looks like an export of Eventbrite without barcodes; add the column “Barcode #” to the report, and export it again',
   guests_choose_column: (columns: string) => `it is not clear which column has the codes; choose one of these: ${columns}`,
@@ -55,10 +56,13 @@ export const fileErrors = {
   passes_empty: () => 'this file has no guests; give each a row, with a name and a number of tickets',
   passes_choose_sheet: (sheets: string) => `this workbook has several sheets; choose the one with the guests: ${sheets}`,
   passes_choose_columns: (columns: string) =>
-    `a pass list needs one column of guests, and another with their numbers of tickets; choose them from: ${columns}`,
+    `it is not clear which column has the guests, and which their numbers of tickets, if any; choose them from: ${columns}`,
   passes_no_guest: (row: number) => `the guest's name is missing in row ${row}; add it, or delete the row`,
   passes_bad_count: (row: number, guest: string, count: string, max: number) =>
     `in row ${row}, ${guest} has ${count === '' ? 'no number of tickets' : `“${count}” tickets`}; enter a whole number from 0 to ${max}`,
+  passes_count_in_name: (row: number, guest: string) =>
+    `in row ${row}, “${guest}” seems to include a number of people; put the numbers of tickets into a column of their own`,
+  passes_none_valid: () => 'no row is left; check the values that get comps, and that it is the right file',
   passes_long_name: (row: number, max: number) => `a name in row ${row} has more than ${max} characters; shorten it`,
   passes_not_utf8: (row: number) => `a name in row ${row} has a letter that can't be read; save the file as xlsx, or as CSV in UTF-8`,
   passes_twice: (first: number, second: number, guest: string) =>

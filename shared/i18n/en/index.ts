@@ -11,6 +11,7 @@ export * from './kiosks';
 export * from './lists';
 export * from './log';
 export * from './packages';
+export * from './passList';
 export * from './printing';
 export * from './protocol';
 export * from './ready';

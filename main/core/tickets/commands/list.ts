@@ -54,9 +54,11 @@ export const list: CommandHandler<ListCommand> = {
         return succeed({ ...current, declined: [...new Set([...(current.declined ?? []), ...action.events])] });
       case 'stage': {
         const count = action.isFirst ? 0 : draft?.id === action.draft ? draft.count : null;
-        const digests = action.digests.match(new RegExp(`.{${LIST_DIGEST_LENGTH}}`, 'g'))!;
+        const split = (joined = '') => joined.match(new RegExp(`.{${LIST_DIGEST_LENGTH}}`, 'g')) ?? [];
+        const digests = split(action.digests);
         if (count === null || count + digests.length > LIST_CODES_MAX) return interrupted;
         if (action.isFirst) lists.discardDraft(id);
+        for (const [index, alias] of split(action.aliases).slice(0, digests.length).entries()) lists.addAlias(id, digests[index]!, alias);
         return succeed({ ...current, draft: { id: action.draft, count: count + lists.stage(id, digests) } });
       }
       case 'erase': {

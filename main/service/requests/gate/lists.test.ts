@@ -1,11 +1,12 @@
 import { hash } from 'node:crypto';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { parseLine } from '../../../../shared/api/commandLine';
 import type { Response } from '../../../../shared/api/responses';
 import type { Command } from '../../../../shared/commands';
 import type { AdmitRequest } from '../../../../shared/commands/admit';
 import { type ListRequest, list as listDefinition } from '../../../../shared/commands/list';
 import { DAY_MS, HOUR_MS } from '../../../../shared/constants';
+import { ALIAS_VERSION } from '../../../../shared/domain/listCodes';
 import { LIST_DIGEST_LENGTH, LIST_ID_LENGTH } from '../../../../shared/domain/lists';
 import { VENUE_SETTINGS } from '../../../../shared/testing/venue';
 import { fakeLookUps } from '../../../core/engine/testing/lookUps';
@@ -199,4 +200,44 @@ it.each([
   changeEvent({ kind: 'create', event: game('friendly', 0) });
   const refusal = { reason: 'wrong_event', said: { code: 'list_lacks_event', values: ['Students', 'Event friendly'] } };
   expect([await scan(ANN), await handleVerify({ op: 'verify', code: ANN }, deps)]).toMatchObject([refusal, refusal]);
+});
+
+describe('a code that a list has had without its number format', () => {
+  const PLAIN = ['41234', '41235', '41236', '41237', '41238'];
+  const SHOWN = PLAIN.map((code) => `S00${code}`);
+  const OPTIONS = { unformatted: PLAIN, confirmed: false };
+
+  it.each([false, true])('stays used, in either spelling and through later files (cut off: %s)', async (isCutOff) => {
+    const { importList, scan } = openSite();
+    await importList('Students', PLAIN);
+    await scan('41234', {}, isCutOff);
+    for (const [codes, fields] of [[SHOWN, OPTIONS], [SHOWN, OPTIONS], [SHOWN], [PLAIN]] as const) {
+      expect(await importList('Students', codes, fields)).toMatchObject({ ok: true, added: 0, removed: 0 });
+      expect(await scan('S0041234', {}, isCutOff)).toMatchObject({ reason: 'already_used' });
+    }
+    expect([await scan('S0041235', {}, isCutOff), await scan('41235', {}, isCutOff)]).toMatchObject([{ ok: true }, { ok: false }]);
+  });
+
+  it('is only one of two codes that have its number, and may not be in a file twice', async () => {
+    const { importList, scan } = openSite();
+    await importList('Students', PLAIN);
+    await scan('41234');
+    expect(await importList('Students', [...SHOWN, 'T0041234'], { unformatted: [...PLAIN, '41234'] })).toMatchObject({ added: 1 });
+    expect(await scan('T0041234')).toMatchObject({ ok: true });
+    expect(await importList('Students', [...SHOWN, '41234'])).toMatchObject({ said: { code: 'list_duplicates' } });
+  });
+
+  it('tells that a new list is a newer file', async () => {
+    const { importList } = openSite();
+    await importList('Students', PLAIN);
+    expect(await importList('Again', SHOWN, OPTIONS)).toMatchObject({ said: { code: 'list_newer_export' } });
+  });
+
+  it('stays as it is until the update is finished', async () => {
+    const { shop, importList, scan } = openSite();
+    vi.spyOn(shop, 'commandsVersion', 'get').mockReturnValue(ALIAS_VERSION - 1);
+    await importList('Students', PLAIN);
+    expect(await importList('Students', SHOWN, OPTIONS)).toMatchObject({ ok: true, added: 0, removed: 0 });
+    expect([await scan('S0041234'), await scan('41234')]).toMatchObject([{ ok: false }, { ok: true }]);
+  });
 });

@@ -10,16 +10,17 @@ import {
   type ListRequest,
 } from '../../../../shared/commands/list';
 import { DEMO_REQUEST_PREFIX, LIST_CARD_RULES_MAX } from '../../../../shared/constants';
-import { foldCode, learnCardRules, listCases, normalizeCode, readsBankCards } from '../../../../shared/domain/listCodes';
+import { foldCode, learnCardRules, readsBankCards } from '../../../../shared/domain/listCodes';
 import type { GuestList } from '../../../../shared/domain/lists';
 import { type MessageFields, messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import { checkListPlan, listEventIds, listUsedNumbers } from '../../../core/tickets';
 import { sha256 } from '../../../lib/hash';
-import { mapAll } from '../../../lib/visitAll';
+import { visitAll } from '../../../lib/visitAll';
 import { type Attempt, final, tryAgain } from '../../outbox/attempt';
 import type { HandlerDeps, SendOptions } from '../handler';
 import { type Earlier, findEarlier } from '../repeats';
 import { toAttempt } from '../submitter';
+import { digestCodes, type FileCodes, findCodeNumbers, toStageFields } from './listDigests';
 import { checkErasing, checkListEvents, toAnswerAction } from './listEvents';
 
 /** An import must be confirmed if it removes more than this share of a list's codes. */
@@ -54,7 +55,7 @@ export async function buildList(
   const earlierList = isRepeat ? lists.all.find(({ id }) => id === earlier?.list) : undefined;
   const current = earlierList?.name.toLowerCase() === action.name.toLowerCase() ? earlierList : lists.findByName(action.name);
   if (action.kind === 'import' && !isRepeat) return stageImport(action, base, deps, timeoutMs);
-  if (action.kind === 'import' && (current === undefined || (await isOtherFile(action.codes, current, requestId, deps))))
+  if (action.kind === 'import' && (current === undefined || (await isOtherFile(action, current, requestId, deps))))
     return refuse('id_reused', messageFields('id_reused', requestId));
   if (current === undefined) return refuse('unknown_list', messageFields('unknown_list', action.name));
   const fields = { op: 'list', ...base, list: current.id, name: current.name } as const;
@@ -82,7 +83,7 @@ export async function buildList(
       // This only fetches the first result, and the rules are no part of the fingerprint.
       if (isRepeat) return { ...fields, action: { kind: 'cards', rules: [...learned] } };
       // Only a number that the list has shows that the rule reads the right digits.
-      const listed = await findListed(current, [action.number], deps);
+      const listed = await findListed(current, { codes: [action.number] }, deps);
       if (listed === null) return refuse('cannot_check', messageFields('list_key_missing', current.name));
       if (listed.size === 0) return refuse('not_allowed', messageFields('card_not_listed', current.name));
       const rules = [...current.cards, ...learned.filter((rule) => !current.cards.some((other) => isDeepStrictEqual(rule, other)))];
@@ -112,14 +113,14 @@ function resolveSettings(
 }
 
 /** Reports whether a successful import was of other codes. Its fingerprint does not say. Without the list's key, only their number does. */
-async function isOtherFile(codes: readonly string[], list: GuestList, requestId: string, deps: HandlerDeps): Promise<boolean> {
+async function isOtherFile(file: FileCodes, list: GuestList, requestId: string, deps: HandlerDeps): Promise<boolean> {
   const result = deps.engine.lookUp(requestId).decision?.stored?.result;
   if (!result?.ok || result.op !== 'list') return false;
-  if (result.count !== codes.length) return true;
-  const draft = await makeDraft(codes, list.id, requestId, deps);
+  if (result.count !== file.codes.length) return true;
+  const draft = await makeDraft(file, list.id, requestId, deps);
   if (draft === null || deps.engine.lookUp(deriveStepId(requestId, `${draft.id} 0`)).state === 'decided') return false;
   // The steps of an import in a stored log may have random ids.
-  return (await findListed(list, codes, deps))?.size !== codes.length;
+  return (await findListed(list, file, deps))?.size !== file.codes.length;
 }
 
 /** Every attempt of an import gives its steps the same ids. So each takes effect once, and no attempt interrupts another. */
@@ -130,13 +131,13 @@ function deriveStepId(requestId: string, step: string): string {
 }
 
 /** Returns the digests of the codes, and an id that depends on them and on the request. Returns null if this kiosk lacks the list's key. */
-async function makeDraft(codes: readonly string[], list: string, requestId: string, deps: HandlerDeps) {
-  const digest = findStableDigester(list, deps);
-  if (digest === null) return null;
+async function makeDraft(file: FileCodes, list: string, requestId: string, deps: HandlerDeps) {
+  const digests = await digestCodes(list, file, deps);
+  if (digests === null) return null;
   // The order of the file might tell who is behind a digest.
-  const digests = (await mapCodes(codes, digest)).sort();
+  digests.sort((a, b) => (a.digest < b.digest ? -1 : 1));
   await setImmediate();
-  return { id: deriveStepId(requestId, digests.join('')), digests };
+  return { id: deriveStepId(requestId, toStageFields(digests).digests), digests };
 }
 
 /** Makes the list if it is new, and sends the digests as a draft. Returns the command that puts the draft into effect. */
@@ -173,11 +174,11 @@ async function stageImport(request: Import, base: CommandBase, deps: HandlerDeps
   // An attempt at another kiosk has made the list first.
   if (notCreated?.reason === 'id_reused' && lists.findByName(name) !== undefined) return stageImport(request, base, deps, timeoutMs);
   if (notCreated !== null) return notCreated;
-  const draft = await makeDraft(request.codes, list, requestId, deps);
+  const draft = await makeDraft(request, list, requestId, deps);
   if (draft === null) return refuse('cannot_check', messageFields('list_key_missing', name));
   for (let start = 0; start < count; start += DIGESTS_PER_COMMAND) {
-    const digests = draft.digests.slice(start, start + DIGESTS_PER_COMMAND).join('');
-    const action = { kind: 'stage', draft: draft.id, isFirst: start === 0, digests } as const;
+    const digests = toStageFields(draft.digests.slice(start, start + DIGESTS_PER_COMMAND));
+    const action = { kind: 'stage', draft: draft.id, isFirst: start === 0, ...digests } as const;
     const refusal = await submitStep(deriveStepId(requestId, `${draft.id} ${start}`), action);
     if (refusal !== null) return refusal;
   }
@@ -197,28 +198,34 @@ export async function previewImport(request: Import, deps: HandlerDeps): Promise
   const unfit = checkListEvents({ kind: 'change', events }, current, deps);
   if (unfit !== null) return refuse('not_allowed', unfit);
   const distinctCodes = new Set<string>();
-  await mapCodes(codes, (code) => distinctCodes.add(foldCode(code)));
-  const duplicateCount = codes.length - distinctCodes.size;
+  await visitAll(codes, (code) => distinctCodes.add(foldCode(code)));
+  const numbers = current === undefined ? [] : await findCodeNumbers(current.id, request, deps);
+  // A file may have a code both with and without its number format.
+  const duplicateCount = codes.length - distinctCodes.size || (numbers?.length ?? 0) - new Set(numbers).size;
   if (duplicateCount > 0) return refuse('bad_request', messageFields('list_duplicates', duplicateCount));
-  const kept = current === undefined ? new Set<number>() : await findListed(current, codes, deps);
+  const kept = numbers && new Set(numbers.filter((number) => lists.isListed(number)));
   if (kept === null) return refuse('cannot_check', messageFields('list_key_missing', name));
   const oldCount = current?.count ?? 0;
   if (kept.size === 0 && oldCount > SHORT_LIST_COUNT) return refuse('bad_request', messageFields('list_unrelated', name));
 
   const overlaps: { name: string; count: number }[] = [];
+  /** Like `overlaps`, but with the codes that a list has without their number format. */
+  const alike: typeof overlaps = [];
   const sample = codes.filter((_, index) => index % Math.ceil(codes.length / SAMPLE_COUNT) === 0);
   // The same students may well be on the lists of two terms.
   const isForOneGame = request.isPresale || (takesPlaces && !sample.every((code) => /^\d+$/.test(code)));
   for (const other of lists.current.filter(({ id }) => id !== current?.id)) {
     if (listEventIds(other).some((event) => events.includes(event))) {
-      const count = (await findListed(other, codes, deps))?.size ?? 0;
+      const count = (await findListed(other, { codes }, deps))?.size ?? 0;
+      const former = request.unformatted === undefined ? count : ((await findListed(other, request, deps))?.size ?? 0);
+      if (former > 0) alike.push({ name: other.name, count: former });
       if (count > 0) overlaps.push({ name: other.name, count });
-    } else if (oldCount === 0 && isForOneGame && ((await findListed(other, sample, deps))?.size ?? 0) > sample.length / 2)
+    } else if (oldCount === 0 && isForOneGame && ((await findListed(other, { codes: sample }, deps))?.size ?? 0) > sample.length / 2)
       return refuse('bad_request', messageFields('list_of_other_game', other.name));
   }
 
   // A small list, such as the staff's, may be in the file too. The older export is the one with the most codes.
-  const older = overlaps
+  const older = alike
     .toSorted((a, b) => b.count - a.count)
     .find((other) => other.count >= NEWER_EXPORT_SHARE * (lists.findByName(other.name)?.count ?? Number.POSITIVE_INFINITY));
   if (oldCount === 0 && older !== undefined && !request.keepsBoth)
@@ -239,27 +246,8 @@ export async function previewImport(request: Import, deps: HandlerDeps): Promise
   return { ok: true, op: 'list-preview', name, isNew: current === undefined, events, takesPlaces, count, ...changes, overlaps };
 }
 
-/** Like `ListKeys.findDigester`, but a code that the list has had in another case keeps its digest, so that it stays used. */
-function findStableDigester(list: string, { engine, links }: HandlerDeps): ((code: string) => string) | null {
-  const digest = links.listKeys.findDigester(list);
-  if (digest === null) return null;
-  return (code) => {
-    const cases = listCases(code);
-    const known = cases.length === 1 ? undefined : cases.map(digest).find((other) => engine.shop.lists.findNumber(list, other) !== null);
-    return known ?? digest(code);
-  };
-}
-
 /** Returns the numbers of those codes that are on a list, or null if this kiosk lacks the list's key. */
-async function findListed({ id }: GuestList, codes: readonly string[], deps: HandlerDeps): Promise<Set<number> | null> {
-  const digest = findStableDigester(id, deps);
-  if (digest === null) return null;
-  const { lists } = deps.engine.shop;
-  const numbers = await mapCodes(codes, (code) => lists.findNumber(id, digest(code)));
-  return new Set(numbers.filter((number): number is number => number !== null && lists.isListed(number)));
-}
-
-/** Applies a function to each normalized code, without holding up the kiosk's thread. */
-function mapCodes<T>(codes: readonly string[], transform: (code: string) => T): Promise<T[]> {
-  return mapAll(codes, (code) => transform(normalizeCode(code)));
+async function findListed({ id }: GuestList, file: FileCodes, deps: HandlerDeps): Promise<Set<number> | null> {
+  const numbers = await findCodeNumbers(id, file, deps);
+  return numbers && new Set(numbers.filter((number) => deps.engine.shop.lists.isListed(number)));
 }

@@ -55,6 +55,53 @@ describe('a pass list', () => {
     expect(new Set([0, 1].map((row) => shop.sales.read(row).secret)).size).toBe(2);
   });
 
+  const parse = (text: string, n = 2): Pass[] =>
+    text.split('; ').map((names) => {
+      const [guest = '', host] = names.split('/');
+      return { guest, ...(host && { host }), n };
+    });
+
+  it.each([
+    ['Nora Quill', 'Quill, Nora'],
+    ['Quill, Nora/Quill, Theo', 'Nora Quill/Theo Quill'],
+    ['Nora Quill', 'QUILL Nora'],
+    ['Ana De La Roca', 'Delaroca, Ana'],
+    ['Al Venn Jr.', 'Venn, Al, Jr.'],
+    ['Nora Quill/Theo', 'Quill, Nora'],
+    ['Nora Quill', 'Nora Quill/Theo'],
+    ['Ann Lee/Theo; Ann Lee/Ivo', 'Lee, Ann/Ivo; Lee, Ann/Theo'],
+  ])('takes %s for %s, says so, and adds further comps under the first names', async (first, second) => {
+    const shop = createPassSite();
+    await run(shop, parse(first));
+    const { length } = parse(first);
+    expect(await preview(shop, parse(second))).toMatchObject({ additions: [], reductions: [], respellings: { length } });
+    expect(await run(shop, parse(second, 3))).toMatchObject({ added: length });
+    expect(countByGuest(shop)).toEqual(Object.fromEntries(parse(first).map(({ guest, host = '' }) => [`${guest}/${host}`, 3])));
+    expect(await run(shop, parse(first, 3))).toMatchObject({ added: 0 });
+  });
+
+  it.each([
+    ['Ann Lee/Theo', 'Ann Lee/Ivo', 1, 1],
+    ['Ann Lee/Theo; Ann Lee/Ivo', 'Ann Lee', 1, 2],
+    ['Ann Lee', 'Ann Lee/Theo; Ann Lee/Ivo', 2, 1],
+    ['Ann Lee/Theo', 'Ann Lee/Theo; Ann Lee', 1, 0],
+    ['Lee Martin', 'Lee Martin; Martin Lee', 1, 0],
+    ['Lee Martin; Martin Lee', 'Lee Martin', 0, 1],
+  ])('tells two guests of one name apart: %s, and then %s', async (first, second, added, missing) => {
+    const shop = createPassSite();
+    await run(shop, parse(first));
+    const plan = await preview(shop, parse(second));
+    expect(plan).toMatchObject({ additions: Array(added).fill({ has: 0 }), reductions: Array(missing).fill({ isMissing: true }) });
+    expect(plan).not.toHaveProperty('respellings');
+  });
+
+  it('offers to refund a second set that a guest has under another spelling', async () => {
+    const shop = createPassSite();
+    for (const guest of ['Nora Quill', 'Quill, Nora'])
+      applyOne(shop, { ...buy(guest, '2 match'), items: [{ event: 'match', category: COMP_PRICE.id, n: 2 }], guest, pickUp: guest });
+    expect(await preview(shop, parse('Nora Quill', 3))).toMatchObject({ additions: [], reductions: [{ n: 3, has: 4, isMissing: false }] });
+  });
+
   it('adds only what is new, by game, guest and host', async () => {
     const shop = createPassSite();
     await run(shop, [ROSA, SAM]);

@@ -7,7 +7,7 @@ import { type Refusal, refusalFactory } from '../../../../shared/api/responses';
 import type { BuyCommand } from '../../../../shared/commands/buy';
 import type { PassListRequest, PassListResponse } from '../../../../shared/commands/passList';
 import type { VoidCommand } from '../../../../shared/commands/void';
-import { type PassChange, toPassKey } from '../../../../shared/domain/passList';
+import { type PassNames, toPassKey } from '../../../../shared/domain/passNames';
 import { localized, messageFields } from '../../../../shared/i18n/messages';
 import type { EngineReader } from '../../../core/engine';
 import { sha256 } from '../../../lib/hash';
@@ -102,11 +102,12 @@ function buildSteps({ preview, refunds }: Plan, { clerk }: PassListRequest, deps
       tickets: tickets.map((number) => ({ event, number })),
     }),
   );
+  const issuedAs = new Map(preview.respellings?.map((respelling) => [toPassKey(respelling), respelling.issuedAs]));
   const buys = preview.additions.map((change): Step => {
-    const { guest, host, n, has } = change;
-    const items = [{ event, category, n: n - has }];
+    const { guest, host } = issuedAs.get(toPassKey(change)) ?? change;
+    const items = [{ event, category, n: change.n - change.has }];
     const names = { guest, pickUp: guest, ...(host !== undefined && { host }) };
-    return { op: 'buy', ...toBase(findNextId(event, change, deps.engine)), items, ...names, expects: 0, secret: createSaleSecret() };
+    return { op: 'buy', ...toBase(findNextId(event, names, deps.engine)), items, ...names, expects: 0, secret: createSaleSecret() };
   });
   return [voids, buys].flatMap((steps) =>
     Array.from({ length: Math.ceil(steps.length / COMMANDS_AT_ONCE) }, (_, at) =>
@@ -120,7 +121,7 @@ function buildSteps({ preview, refunds }: Plan, { clerk }: PassListRequest, deps
  * imports that have seen the same sales of a guest then use the same id, and the log lets only one of them sell. A log that began with a
  * recovery has its own series, or a hand-in would take two sales for one.
  */
-function findNextId(event: string, guest: PassChange, engine: EngineReader): string {
+function findNextId(event: string, guest: PassNames, engine: EngineReader): string {
   const { logTags, applied } = engine.shop;
   const series = sha256(JSON.stringify([logTags.find(applied), event, toPassKey(guest)])).slice(0, ID_HASH_LENGTH);
   for (let position = 1; ; position += 1)

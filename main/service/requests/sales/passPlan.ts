@@ -7,12 +7,12 @@ import { findGarbledName } from '../../../../shared/domain/garbled';
 import {
   countAdded,
   countSaleTickets,
-  findTwiceListed,
   type IssuedPass,
   isPassPrice,
   planPasses,
   type SaleTickets,
 } from '../../../../shared/domain/passList';
+import { findTwiceListed } from '../../../../shared/domain/passNames';
 import { PICK_UP_VERSION } from '../../../../shared/domain/willCall';
 import { messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import type { EngineReader } from '../../../core/engine';

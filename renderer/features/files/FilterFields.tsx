@@ -1,15 +1,14 @@
-import { useMemo, useRef, useState } from 'react';
+import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { type Answers, createRowCheck, type Filter, getAdmitting, getAllValues } from '../../shared/guestFiles/filters';
-import type { Guests } from '../../shared/guestFiles/layout';
-import { messages } from '../messages';
-import { DialogForm } from '../ui/Dialog';
-import { ErrorText, messageError } from '../ui/errors';
-import { Checkbox, FieldGroup } from '../ui/fields';
-import { formatNumber } from '../ui/format';
-import { List, ListRow } from '../ui/List';
-import { Fold } from '../ui/layout';
-import { AllButton, bindTickedRows } from '../ui/ticks';
+import { type Answers, type Filter, getAdmitting, getAllValues } from '../../../shared/guestFiles/filters';
+import { messages } from '../../messages';
+import { DialogForm } from '../../ui/Dialog';
+import { ErrorText, messageError } from '../../ui/errors';
+import { Checkbox, FieldGroup } from '../../ui/fields';
+import { formatNumber } from '../../ui/format';
+import { List, ListRow } from '../../ui/List';
+import { Fold } from '../../ui/layout';
+import { AllButton, bindTickedRows } from '../../ui/ticks';
 import { formatValue, shorten } from './cells';
 
 /** A column with more values gets a line of its own. */
@@ -116,17 +115,5 @@ export function FilterFields({ filters, answers, unanswered, onChange, onSubmit 
         </FieldGroup>
       )}
     </>
-  );
-}
-
-export function AdmittingCount({ guests, filters, answers }: Pick<FilterFieldsProps, 'filters' | 'answers'> & { guests: Guests }) {
-  const count = useMemo(() => {
-    const findObjection = createRowCheck(guests, filters, answers);
-    return guests.withCode.filter((guest) => findObjection(guest) === undefined).length;
-  }, [guests, filters, answers]);
-  return (
-    <p role="status" className="semibold numeric">
-      {messages.lists.admitting(formatNumber(count), formatNumber(guests.withCode.length))}
-    </p>
   );
 }

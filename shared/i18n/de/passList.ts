@@ -1,0 +1,43 @@
+import type { Catalogue } from '../catalogue';
+
+export const passList: Catalogue['passList'] = {
+  title: 'Ehrenkartenliste',
+  titleFor: (event) => `Ehrenkarten für ${event}`,
+  intro: 'Eine CSV- oder xlsx-Datei mit einer Zeile je Gast wählen: Name und, wenn gewünscht, Anzahl der Tickets und wessen Gast es ist.',
+  price: 'Preis',
+  sheet: 'Blatt',
+  columns: { guest: 'Spalte der Gäste', count: 'Spalte der Anzahl', host: 'Spalte der Gastgeber' },
+  chooseColumn: 'Bitte wählen',
+  noColumn: 'Keine',
+  oneEach: 'Keine: je ein Ticket',
+  plusGuest: 'Plus der Gast: Gezählt sind die Begleitpersonen',
+  filterTitle: 'Wer erhält Ehrenkarten?',
+  guests: (n, shown) => `${shown} ${n === 1 ? 'Gast' : 'Gäste'}`,
+  host: 'Gast von',
+  guestOf: (host) => `Gast von ${host}`,
+  unchanged: (guests) => `${guests} unverändert`,
+  additions: 'Neu',
+  reductions: 'Weniger oder entfallen',
+  reductionsHint: 'Erstattet wird nur, was Sie ankreuzen.',
+  respellings: 'Gilt als derselbe Gast',
+  issuedAs: (names) => `hat Ehrenkarten als ${names}`,
+  insteadOf: (n, has) => `${n} statt ${has}`,
+  missing: 'nicht mehr auf der Liste',
+  pickedUp: 'abgeholt',
+  used: (n) => `${n} benutzt, ohne Erstattung`,
+  nothingNew: 'Nichts Neues',
+  nothingNewHint: 'Alle Gäste in dieser Datei haben ihre Tickets.',
+  namesAreKept: 'Diese Namen bleiben für immer im Protokoll. Die Ehrenkarten liegen zur Abholung bereit.',
+  add: (n, shown) => `${shown} ${n === 1 ? 'Ehrenkarte' : 'Ehrenkarten'} anlegen`,
+  refund: (shown) => `${shown} erstatten`,
+  nothingTicked: 'Erstatten',
+  importing: 'Die Liste wird importiert …',
+  imported: (added, refunded) => `Die Liste ist importiert. Ehrenkarten angelegt: ${added}, erstattet: ${refunded}.`,
+};
+
+export const omissions: Catalogue['omissions'] = {
+  hiddenRows: (n, shown) => `Ausgelassen: ${shown} ausgeblendete oder weggefilterte ${n === 1 ? 'Zeile' : 'Zeilen'}`,
+  struckRows: (n, shown) => `Ausgelassen: ${shown} durchgestrichene ${n === 1 ? 'Zeile' : 'Zeilen'}`,
+  hiddenColumns: (n, shown) => `Ausgelassen: ${shown} ausgeblendete ${n === 1 ? 'Spalte' : 'Spalten'}`,
+  hidden: (name) => `${name} (ausgeblendet)`,
+};
