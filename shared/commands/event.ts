@@ -123,8 +123,12 @@ export interface ListsLacking {
   readonly notOnLists?: readonly string[] | undefined;
 }
 
-export function formatListsLacking({ notOnLists = [] }: ListsLacking): string[] {
-  return notOnLists.map((name) => `the gate will refuse the guests of the list ${name}; answer with: list admit, or list decline`);
+/** @param event the new event, if there is only one */
+export function formatListsLacking({ notOnLists = [] }: ListsLacking, event?: string): string[] {
+  return notOnLists.map((name) => {
+    const words = `${name.includes('"') ? `'${name}'` : `"${name}"`} ${event === undefined ? '--all-coming' : `--events ${event}`}`;
+    return `the gate will refuse the guests of the list ${name}; answer with: list admit ${words}, or list decline ${words}`;
+  });
 }
 
 export const event = {
@@ -176,7 +180,7 @@ export const event = {
     return { op: 'event', action, doubleheader: options.has('doubleheader') || undefined, ...parseRequestOptions(options) };
   },
   formatResponse: (response: ResponseTo<EventResult>, site) =>
-    [`event ${response.event}: done`, ...formatDetails(response, site), ...formatListsLacking(response)].join('\n'),
+    [`event ${response.event}: done`, ...formatDetails(response, site), ...formatListsLacking(response, response.event)].join('\n'),
   logView: defineLogView({
     command: ({ op, action }: EventCommand) => ({
       event: action.kind === 'create' ? action.event.id : action.event,

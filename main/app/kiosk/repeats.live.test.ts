@@ -79,7 +79,6 @@ it('every repeated request gets its first response', async () => {
   const writeOff = toRequest(`write-off ${reserve.id} match=0`);
   await expect.poll(() => site.ask(1, writeOff)).toMatchObject({ ok: true });
   firsts.push({ request: writeOff, response: await ask(1, writeOff) });
-  await expectRefusedAsOther(`write-off ${reserve.id} match=${reserve.items[0]!.tickets[0]}`);
   await run(`import ${site.dataFolder(3)}`);
   for (const kind of ['confirm', 'release']) await run(`withhold ${kind} 1-1`, 'not_allowed');
 

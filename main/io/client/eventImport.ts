@@ -31,6 +31,7 @@ import { type Execute, type ImportArguments, parseImportArguments, toImportRefus
 const TEMPLATE_OPTIONS = ['capacity', 'price', 'quota', 'check-id', 'reentry', 'keep'];
 const FLAGS = ['moves', 'all', 'dry-run'];
 const OPTIONS = ['match', 'place', ...TEMPLATE_OPTIONS, ...FLAGS, 'timeout', 'clerk'];
+const UNKNOWN_MESSAGE = 'outcome unknown: one more game may be imported; import the file again, at any kiosk, which adds nothing twice';
 
 /** A calendar entry and the outcome of its import. */
 interface GameReport extends CalendarEntry {
@@ -103,6 +104,9 @@ async function runImport({ file, options }: ImportArguments, execute: Execute): 
   let lacking: ListsLacking = {};
   for (const game of orderForImport(chosen)) {
     const response = await execute({ op: 'event', action: toImportAction(game, template), ...requestOptions });
+    // The request's own advice is to repeat it with its id, which an import of several games does not take.
+    if (!response.ok && response.reason === 'timeout')
+      return { ok: false, reason: 'timeout', message: UNKNOWN_MESSAGE, ...report, ...lacking };
     if (!response.ok && !isAlreadyImported(response)) return { ...response, ...report, ...lacking };
     if ('notOnLists' in response) lacking = { notOnLists: response.notOnLists };
     Object.assign(reports.get(game)!, response.ok ? { outcome: 'imported' } : { outcome: 'skipped', status: 'unchanged' });

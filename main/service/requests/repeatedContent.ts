@@ -81,8 +81,6 @@ export class RepeatedContent {
         return matchFields(request, ['guest', 'pickUp', 'hold']);
       case 'void':
         return matchFields(request, ['reason']);
-      case 'write-off':
-        return matchFields(request, ['soldUpTo']);
       default:
         return null;
     }

@@ -131,7 +131,7 @@ const NOT_ALLOWED: Readonly<Record<ChangeKind, (kiosk: number) => string>> = {
   remove: (kiosk) => `kiosk ${kiosk} is the last member and can't be removed; add another one first`,
   retire: (kiosk) => `kiosk ${kiosk} is the last member and can't be retired; add another one first`,
   leader: (kiosk) => `kiosk ${kiosk} can't lead now, because it is unreachable or far behind; try again later`,
-  address: (kiosk) => `kiosk ${kiosk} can't have this address; see its current one with status`,
+  address: (kiosk) => `kiosk ${kiosk} can't have this address; check its host and its port`,
 };
 
 /** The stages that a joining kiosk goes through before it is a member. */
@@ -210,15 +210,15 @@ export const errors = {
   holder_runs: (kiosk: number) =>
     `kiosk ${kiosk} is running and can still sell from this reserve; to get the tickets back, set the number to keep to 0`,
   reserve_lost: (reserve: string, kiosk: number) =>
-    `kiosk ${kiosk} has lost its data, so its reserve is out of sale; if it is running again, it reports its old sales by itself, otherwise import its ledger.db if you have it; once it can never sell again with its old data: write-off ${formatId(reserve)}`,
+    `kiosk ${kiosk} has lost its data, so its reserve is out of sale; if it is running again, it reports its old sales by itself, otherwise import its ledger.db if you have it; once it can never sell again with its old data: write-off ${formatId(reserve)} EVENT=N`,
   reserve_without_vote: (reserve: string, kiosk: number) =>
-    `kiosk ${kiosk} has no vote but holds a reserve; start it, or if it is lost: write-off ${formatId(reserve)}`,
+    `kiosk ${kiosk} has no vote but holds a reserve; start it, or if lost: write-off ${formatId(reserve)} EVENT=N`,
   reserve_left: (reserve: string, kiosk: number) =>
-    `kiosk ${kiosk} is no longer part of this site, so its reserve is out of sale; if its sales are missing, let it start over or import its data. Then: write-off ${formatId(reserve)}`,
+    `kiosk ${kiosk} is no longer part of this site, so its reserve is out of sale; if its sales are missing, let it start over or import its data. Then: write-off ${formatId(reserve)} EVENT=N`,
   reserve_handed_in: (reserve: string, kiosk: number) =>
-    `kiosk ${kiosk} has handed in its sales, but the rest of its reserve is out of sale; unless its data were an old copy, give 0 for each event: write-off ${formatId(reserve)}`,
+    `kiosk ${kiosk} has handed in its sales, but the rest of its reserve is out of sale; unless its data were an old copy, give 0 for each event: write-off ${formatId(reserve)} EVENT=N`,
   own_reserve_lost: (reserve: string) =>
-    `this kiosk can't be sure what it has sold from its reserve, so the rest of it is out of sale; find the highest number that was sold, and enter at this kiosk: write-off ${formatId(reserve)}`,
+    `this kiosk can't be sure what it has sold from its reserve, so the rest of it is out of sale; find the highest number that was sold, and enter at this kiosk: write-off ${formatId(reserve)} EVENT=N`,
   reserve_quotas: (events: string) =>
     `kiosks keep no reserve of ${events}, because every price has a quota and an offline kiosk can't count it; remove a quota to sell offline`,
   reserve_full: (max: number, events: string) =>
@@ -383,7 +383,7 @@ export const errors = {
   clerk_name_taken: (name: string, clerk: string) =>
     `the clerk ${clerk} signs in as ${name} already; add an initial to the name, for example`,
   clerk_exists: (clerk: string) => `clerk ${clerk} already exists; use another id, or change that one`,
-  unknown_clerk: (clerk: string) => `there is no clerk ${clerk}; add it with: clerk add ${clerk}`,
+  unknown_clerk: (clerk: string) => `there is no clerk ${clerk}; add it with: clerk add ${clerk} --pin PIN`,
   trivial_pin: () =>
     'this PIN is too easy to guess for a manager; choose digits without a pattern, ideally six or more: no repeats, runs, keypad lines or years',
   trivial_old_pin: (clerk: string) => `the PIN of ${clerk} is too easy to guess for a manager; set a new PIN together with the permission`,
@@ -437,7 +437,7 @@ export const errors = {
   never_made: (sale: string) =>
     `sale ${formatId(sale)} does not exist, although the code is signed: don't admit anybody, and tell the manager`,
   unknown_here: (sale: string) => `there is no sale ${formatId(sale)} here; look it up by a ticket's number`,
-  no_window: (sale: string) => `this kiosk has no window and can't print; use reprint ${formatId(sale)} at another kiosk`,
+  no_window: (sale: string) => `this kiosk has no window and can't print sale ${formatId(sale)}; repeat this at a kiosk that has one`,
   other_site: (ownSite: string, site: string) => `this is a kiosk of site ${ownSite}, not of ${site}; use that name`,
   no_log: () => 'this kiosk has no log yet, so there is nothing to recover; connect it with another kiosk',
   recover_removed: () =>

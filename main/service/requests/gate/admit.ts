@@ -199,7 +199,7 @@ export function addRefusalDetails(
   const lacking = seasonList === undefined ? [] : nameGamesLacking(seasonList, scan, deps);
   if (lacking.length > 0) {
     const fields = messageFields('list_lacks_event', seasonList!.name, lacking.join(', '));
-    return { ...refusal, ...fields, reason: 'wrong_event', message: `${fields.message}, with: list admit` };
+    return { ...refusal, ...fields, reason: 'wrong_event', message: `${fields.message}, with: list admit <name> --events EVENT` };
   }
   const site = getVenueSettings(deps);
   const formatTime = (at: number) => formatClockTime(at, site);
