@@ -9,7 +9,7 @@ import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { ListRow } from '../ui/List';
-import { findRefusalTitle } from './Verdict';
+import { findRefusalTitle, formatGuest } from './Verdict';
 
 interface GroupRowProps {
   readonly group: GateGroup;
@@ -20,7 +20,7 @@ interface GroupRowProps {
 
 /** The tickets that a sale has for one event, with the buttons that admit all of them or a part. */
 export function GroupRow({ group, view, onAdmit }: GroupRowProps) {
-  const { sale, event, name, size, valid, idChecks, replacements, refusal } = group;
+  const { sale, event, name, host, size, valid, idChecks, replacements, refusal } = group;
   const [isCounting, setCounting] = useState(false);
   const texts = messages.gate.group;
   const [replacement = 0] = replacements;
@@ -34,7 +34,7 @@ export function GroupRow({ group, view, onAdmit }: GroupRowProps) {
       {valid > 1 && <Button onClick={ignoreDoubleTap(() => setCounting(true))}>{texts.part}</Button>}
       {isCounting && (
         <CountDialog
-          title={texts.howMany(title)}
+          title={texts.howMany(name === undefined ? title : formatGuest({ name, ...(host !== undefined && { host }) })!)}
           max={valid}
           hint={texts.countHint(valid)}
           confirm={messages.gate.modes.in}
@@ -50,6 +50,7 @@ export function GroupRow({ group, view, onAdmit }: GroupRowProps) {
       title={`${title} · ${messages.common.tickets(size)}`}
       detail={
         <span className="flex-column">
+          {host !== undefined && <b>{messages.pickUp.guestOf(host)}</b>}
           {findName(view.events, event)}
           {name !== undefined && ` · ${messages.result.sale(sale)}`}
           {refusal !== null && <b className="text-bad">{findRefusalTitle(refusal) ?? messages.gate.refused}</b>}

@@ -9,7 +9,7 @@ import { formatTime } from '../ui/format';
 import { List, ListRow } from '../ui/List';
 import { Section } from '../ui/layout';
 import type { Scan } from './useScanHistory';
-import { findIdPrompt, findTicket, formatGroup, formatTicket, formatVerdictTitle, getVerdictLook } from './Verdict';
+import { findGuest, findIdPrompt, findTicket, formatGroup, formatGuest, formatTicket, formatVerdictTitle, getVerdictLook } from './Verdict';
 
 const ROW_TONES: Readonly<Record<string, 'waits' | 'bad'>> = { warn: 'waits', bad: 'bad' };
 
@@ -31,7 +31,13 @@ export function RecentScans({ scans, view }: { scans: readonly Scan[]; view: Kio
               className="gate-row"
               tone={ROW_TONES[getVerdictLook(response).colour]}
               title={messages.gate.markManual(formatVerdictTitle(response), isManualRefusal)}
-              detail={[formatGroup(response) ?? formatTicket(findTicket(response) ?? ticket.ticket), idPrompt].filter(Boolean).join(' · ')}
+              detail={[
+                formatGuest(findGuest(response)),
+                formatGroup(response) ?? formatTicket(findTicket(response) ?? ticket.ticket),
+                idPrompt,
+              ]
+                .filter(Boolean)
+                .join(' · ')}
               value={<span className="quiet">{formatTime(at, view.site.timeZone)}</span>}
             />
           );

@@ -4,7 +4,7 @@ import { findName } from '../../shared/api/orderText';
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
 import type { EventState } from '../../shared/domain/events';
-import type { GroupOutcome } from '../../shared/domain/groups';
+import type { GroupOutcome, NamedGuest } from '../../shared/domain/groups';
 import { isSeasonList } from '../../shared/domain/listEvents';
 import { describeAdmission, describeIdCheck, formatNumbers } from '../../shared/i18n/checkInText';
 import { getSiteTime } from '../api/clock';
@@ -116,6 +116,15 @@ export function formatGroup(response: Response): string | undefined {
   return group && formatNumbers(group.numbers, messages);
 }
 
+/** Names the guest of a sale that is kept for pick-up, with whose guest they are. */
+export function formatGuest(guest: NamedGuest | undefined): string | undefined {
+  return guest && joinFacts(guest.name, guest.host !== undefined && messages.pickUp.guestOf(guest.host));
+}
+
+export function findGuest(response: Response): NamedGuest | undefined {
+  return !response.ok ? response.ticket?.guest : response.op === 'admit' ? response.guest : undefined;
+}
+
 /** Names a ticket by its number, and a code of a guest list by its list, because the number of such a code means nothing to people. */
 export function formatTicket(ticket?: {
   readonly number?: number | undefined;
@@ -165,10 +174,13 @@ export function ResponseVerdict({ response, view, events, isEntry, isRepeat, cat
   const ticket = findTicket(response);
   const isDenied = isEntry && !response.ok && findRefusalTitle(response.reason) !== null && findUncheckedTitle(response) === null;
   const group = findGroup(response);
+  const guest = formatGuest(findGuest(response));
+  const guestLine = guest !== undefined && <p className="semibold">{guest}</p>;
   if (group !== undefined)
     return (
       <Verdict tone={getVerdictTone(response)} title={title} look={getVerdictLook(response)}>
         {idPrompt !== null && <p className="verdict-ticket">{idPrompt}</p>}
+        {guestLine}
         <p className="semibold">{joinFacts(formatGroup(response), Boolean(group.left) && messages.gate.group.left(group.left!))}</p>
         <AdmissionDetails response={response} view={view} />
       </Verdict>
@@ -183,6 +195,7 @@ export function ResponseVerdict({ response, view, events, isEntry, isRepeat, cat
           {idPrompt === null ? category !== undefined && ` · ${category}` : ` · ${title}`}
         </p>
       )}
+      {guestLine}
       {response.ok ? <AdmissionDetails response={response} view={view} /> : <RefusalDetails {...{ response, view, events }} />}
       {!response.ok && response.listsAsOf !== undefined && (
         <p className="verdict-detail verdict-as-of semibold">

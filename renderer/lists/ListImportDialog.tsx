@@ -155,7 +155,8 @@ function ImportSteps({ list: opened, view, source: { fileName, sheets }, onClose
     const mistake = checkName();
     if (mistake !== null) return setError(inputError(() => mistake));
     const fields = toListImportFields({ name, settings }, guests, selection);
-    const response = await run({ op: 'list', action: { kind: 'import', ...fields, keepsBoth, confirmed: preview.isLargeRemoval } });
+    const confirmed = preview.isLargeRemoval || preview.replaces !== undefined;
+    const response = await run({ op: 'list', action: { kind: 'import', ...fields, keepsBoth, confirmed } });
     if (!response?.ok) return;
     saveLastChoices(response.list, toLastChoices(tables, filters, answers));
     onClose();
@@ -275,6 +276,12 @@ function ImportSteps({ list: opened, view, source: { fileName, sheets }, onClose
   return renderStep(
     texts.confirmTitle(preview.name),
     <>
+      {preview.replaces !== undefined && (
+        <p className="dialog-warning">
+          {texts.replaces(preview.name, texts.codes(preview.replaces.count, formatNumber(preview.replaces.count)))}{' '}
+          {texts.admitAgain(preview.replaces.used, formatNumber(preview.replaces.used))}
+        </p>
+      )}
       <Difference preview={preview} selection={selection} sheetsLeftOut={sheetsLeftOut} view={view} />
       {busy && <StatusLine>{texts.importing}</StatusLine>}
       {!busy && error === null && <TrialScan guests={guests} filters={filters} answers={answers} cards={list?.cards ?? []} />}

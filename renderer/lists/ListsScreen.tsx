@@ -104,7 +104,7 @@ function GuestListRow({ list, view, onOpen }: { list: ListView; view: KioskView;
         {events.length > NAMED_EVENTS_MAX && <li>{texts.moreEvents(events.length - NAMED_EVENTS_MAX)}</li>}
       </ul>
       <div className="cluster">
-        <Button icon={FileUp} aria-label={texts.importAgainLabel(name)} disabled={!hasKey} onClick={() => onOpen('import')}>
+        <Button icon={FileUp} aria-label={texts.importAgainLabel(name)} onClick={() => onOpen('import')}>
           {texts.importAgain}
         </Button>
         <Button icon={CreditCard} aria-label={texts.teachLabel(name)} onClick={() => onOpen('card')}>

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { AppliedRefusalReason } from '../commands/results';
 import { CUSTOMER_NAME_LENGTH_MAX } from '../constants';
-import type { IdCheck } from '../domain/groups';
+import type { IdCheck, NamedGuest } from '../domain/groups';
 import { saleIdSchema } from '../domain/ids';
 import { nameIdSchema } from '../domain/site';
 
@@ -12,12 +12,10 @@ export const groupQuerySchema = z.union([
 ]);
 export type GroupQuery = z.infer<typeof groupQuerySchema>;
 
-/** The tickets that a sale has for one event, as the gate lists them. */
-export interface GateGroup {
+/** The tickets that a sale has for one event, as the gate lists them. It has a name if the sale is kept for pick-up. */
+export interface GateGroup extends Partial<NamedGuest> {
   readonly sale: string;
   readonly event: string;
-  /** The name under which the sale is kept for pick-up, if it is. */
-  readonly name?: string;
   /** How many tickets it has, without refunded ones. */
   readonly size: number;
   /** How many of them the gate would admit, as far as this kiosk knows. */

@@ -4,8 +4,9 @@ import { CODE_LENGTH_MAX, CUSTOMER_NAME_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '
 import { formatMissingGates, type MissingGates } from '../domain/attendance';
 import { customerNameSchema } from '../domain/events';
 import type { GateScope } from '../domain/eventTimes';
-import { formatIdChecks, GROUPS_VERSION, type GroupOutcome } from '../domain/groups';
+import { BY_COUNT_VERSION, formatIdChecks, GROUPS_VERSION, type GroupOutcome, type NamedGuest } from '../domain/groups';
 import { saleIdSchema, saleSecretSchema } from '../domain/ids';
+import { OLDEST_LIST_VERSION } from '../domain/listEvents';
 import { listIdSchema } from '../domain/lists';
 import { ticketNumberSchema } from '../domain/reserves';
 import { nameIdSchema } from '../domain/site';
@@ -94,6 +95,8 @@ const groupSchema = z
     spares: groupTicketsSchema,
     /** The count of the request. Without it, a check-in admits all that are valid. */
     count: groupSizeSchema.optional(),
+    /** Marks the entries of a check-in as counted: each moves to an unused ticket when the holder of its own arrives. */
+    byCount: z.literal(true).optional(),
   })
   .refine(({ tickets, spares }) => {
     const numbers = [...tickets, ...spares].map(({ number }) => number);
@@ -108,6 +111,11 @@ const commandShape = z.strictObject({
   /** The ticket's sale. A code of a guest list has `list` instead. */
   sale: saleIdSchema.optional(),
   list: listIdSchema.optional(),
+  /**
+   * The gate's word that this used code is on another list for the event too, and so stays valid if it has left `list`. It names no list:
+   * a log that links two lists would still tell who came after one of them is erased.
+   */
+  onOtherList: z.literal(true).optional(),
   event: nameIdSchema,
   /** The ticket's number, or the number that the log has given to the code's digest. */
   number: z.int().min(1),
@@ -144,6 +152,8 @@ export interface ScannedTicketRef {
   readonly listName?: string | undefined;
   readonly event: string;
   readonly number: number;
+  /** Set if a sale that is kept for pick-up was named without a code. The kiosk adds it to the log's result. */
+  readonly guest?: NamedGuest | undefined;
 }
 export interface AdmitResult extends AppliedResult<'admit'>, ScannedTicketRef {
   readonly action: GateAction;
@@ -176,7 +186,8 @@ export const admit = {
   refusalPhrase: 'let_in',
   requestSchema,
   commandSchema,
-  getMinVersion: ({ group }: AdmitCommand) => (group === undefined ? 1 : GROUPS_VERSION),
+  getMinVersion: ({ group, onOtherList }: AdmitCommand) =>
+    Math.max(group === undefined ? 1 : group.byCount ? BY_COUNT_VERSION : GROUPS_VERSION, onOtherList ? OLDEST_LIST_VERSION : 1),
   help: [
     {
       usage: 'admit <code> [--event ID]',
@@ -209,9 +220,9 @@ export const admit = {
     return { ...request, ...parseRequestOptions(options) };
   },
   formatResponse(response: ResponseTo<AdmitResult> & MissingGates, _, nameEvent) {
-    const { action, inside, unreported, offline, manual, unmatched, group } = response;
+    const { action, inside, unreported, offline, manual, unmatched, group, guest } = response;
     const left = group?.left ? `; ${group.left} still to come` : '';
-    const notes = `${unreported ? ', not yet reported' : ''}${unmatched ? '; no entry is known' : ''}${left}`;
+    const notes = `${guest ? `, ${formatGuest(guest)}` : ''}${unreported ? ', not yet reported' : ''}${unmatched ? '; no entry is known' : ''}${left}`;
     const check = group?.idChecks.length ? formatIdChecks(group.idChecks, ' x ') : response.check;
     return `${ACTION_TEXTS[action]}${group ? ` ${group.numbers.length}` : ''}${manual ? ' (manual)' : ''}${action === 'in' ? formatIdCheck(check) : ''}: ${formatScannedTicket(response, nameEvent, group?.numbers)}${notes}; ${offline ? 'decided offline' : `${inside} inside`}${formatMissingGates(response, '; ')}`;
   },
@@ -277,6 +288,10 @@ function parseManualTicketRef(options: Options): ManualTicketRef {
     sale: parseOptional(options.get('sale'), parseSaleId),
     replacement: parseIntegerOption(options, 'replacement', 0, REPLACEMENT_NUMBER_MAX),
   };
+}
+
+export function formatGuest({ name, host }: NamedGuest): string {
+  return host === undefined ? name : `${name}, guest of ${host}`;
 }
 
 export function formatScannedTicket(

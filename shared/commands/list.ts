@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { CODE_LENGTH_MAX, LIST_CODES_MAX } from '../constants';
 import { ALIAS_VERSION, LIST_CODE_PATTERN } from '../domain/listCodes';
-import { DECLINE_VERSION, listEventIds } from '../domain/listEvents';
+import { DECLINE_VERSION, listEventIds, REPLACE_LIST_VERSION } from '../domain/listEvents';
 import { cardRulesSchema, LIST_DIGEST_LENGTH, type ListView, listEventsSchema, listIdSchema, listNameSchema } from '../domain/lists';
 import { pluralize } from '../i18n/pluralize';
 import { type AppliedResult, type CommandDefinition, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
@@ -39,7 +39,7 @@ const previewRequestSchema = z.strictObject({ op: z.literal('list-preview'), ...
 const requestSchema = z.strictObject({
   op: opSchema,
   action: z.discriminatedUnion('kind', [
-    /** A large removal is refused unless it is `confirmed`. */
+    /** A large removal is refused unless it is `confirmed`, and so is a replacement after which used codes admit again. */
     z.strictObject({ kind: z.literal('import'), ...importFields, confirmed: z.boolean().optional() }),
     z.strictObject({ kind: z.literal('change'), ...settingsFields }),
     /** Says that a list is, or is not, for more events. Without `events`, that is said of each coming game that has no answer yet. */
@@ -60,8 +60,8 @@ const commandSchema = z.strictObject({
   list: listIdSchema,
   name: listNameSchema,
   action: z.discriminatedUnion('kind', [
-    /** Makes a list without codes. */
-    z.strictObject({ kind: z.literal('create'), events: listEventsSchema, takesPlaces: z.boolean() }),
+    /** Makes a list without codes. The list that it `replaces` is erased, and leaves it its places, its cards and its declined events. */
+    z.strictObject({ kind: z.literal('create'), events: listEventsSchema, takesPlaces: z.boolean(), replaces: listIdSchema.optional() }),
     /** Adds digests, joined into one string, to a draft, which has no effect yet. The first part gives up any other draft of the list. */
     z.strictObject({
       kind: z.literal('stage'),
@@ -108,8 +108,13 @@ export interface ListPreview {
   readonly ok: true;
   readonly op: 'list-preview';
   readonly name: string;
-  /** False if a list has this name already, and would be replaced. */
+  /** False if a list has this name already, and its codes would be replaced. */
   readonly isNew: boolean;
+  /**
+   * Set if the new list would replace one with its name whose key is lost. Nobody can tell which codes that one had, so its `used` codes
+   * admit again, and `removed` is only by how many the list shrinks.
+   */
+  readonly replaces?: { readonly count: number; readonly used: number };
   readonly events: readonly string[];
   readonly takesPlaces: boolean;
   readonly count: number;
@@ -147,6 +152,7 @@ export const list = {
   refusalPhrase: 'changed',
   getMinVersion({ action }: ListCommand) {
     if (action.kind === 'stage' && action.aliases !== undefined) return ALIAS_VERSION;
+    if (action.kind === 'create' && action.replaces !== undefined) return REPLACE_LIST_VERSION;
     return action.kind === 'decline' ? DECLINE_VERSION : 1;
   },
   requestSchema,
@@ -158,7 +164,7 @@ export const list = {
     },
     {
       usage: 'list import ... [--dry-run] [--yes] [--keep-both]',
-      description: '--yes: even if that removes many; --keep-both: even if it has the codes of another list',
+      description: '--yes: even if that removes many, or used ones admit again; --keep-both: even if it has the codes of another list',
     },
     {
       usage: 'list import ... [--sheets NAME,...] [--header ROW|none] [--skip-no-code]',
@@ -231,11 +237,16 @@ export const listPreview = {
   op: 'list-preview',
   permission: 'events',
   requestSchema: previewRequestSchema,
-  formatResponse: ({ name, isNew, count, added, removed, removedUsed, overlaps }: ListPreview) =>
+  formatResponse: ({ name, isNew, replaces, count, added, removed, removedUsed, overlaps }: ListPreview) =>
     [
       isNew
         ? `new list ${name}: ${pluralize(count, 'code')}`
         : `list ${name}: ${pluralize(count, 'code')}, ${added} to add, ${removed} to remove`,
+      ...(replaces === undefined
+        ? []
+        : [
+            `it replaces the list of ${pluralize(replaces.count, 'code')} whose key is lost; ${pluralize(replaces.used, 'used code')} will admit again`,
+          ]),
       ...(removedUsed === 0 ? [] : [`${removedUsed} of the removed codes were used, and stay counted`]),
       ...overlaps.map((other) => `${other.count} of these codes are also on ${other.name}; each admits once to an event`),
     ].join('\n'),

@@ -3,8 +3,18 @@
 /** The command version from which one `admit` can stand for several tickets. */
 export const GROUPS_VERSION = 4;
 
+/** The command version from which the entries of a group move to other tickets; see `countedEntries.ts`. */
+export const BY_COUNT_VERSION = 5;
+
 /** The most sales that the gate lists for a name. */
 export const GATE_NAMES_MAX = 12;
+
+/** The guest for whom a sale is kept for pick-up. */
+export interface NamedGuest {
+  readonly name: string;
+  /** Whose guest they are, if the sale has comps that say so. */
+  readonly host?: string;
+}
 
 /** How many of a group's tickets have a price that needs an ID. */
 export interface IdCheck {

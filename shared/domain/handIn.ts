@@ -36,6 +36,8 @@ export const saleHistorySchema = z.strictObject({
         ticketIndex: ticketIndexSchema,
         manual: z.literal(true).optional(),
         leftAt: z.int().min(0).optional(),
+        /** Set for a counted entry, which may still move to another ticket. */
+        byCount: z.literal(true).optional(),
       }),
     )
     .max(MAX_TICKETS_PER_BUY),

@@ -55,14 +55,16 @@ export const guestListSchema = z.strictObject({
   cards: cardRulesSchema.readonly(),
   /** Set once the list is erased. Every kiosk then deletes its key. */
   erased: z.literal(true).optional(),
+  /** Set if it was erased because its key was lost, and a new list has taken over its name, events and places. */
+  replaced: z.literal(true).optional(),
   /** The import that is under way, or was broken off, and how many codes it has sent. */
   draft: z.strictObject({ id: z.string().max(64), count: z.int().min(0) }).optional(),
 });
 export type GuestList = Readonly<z.infer<typeof guestListSchema>>;
 
 /** A list that is not erased, as one kiosk shows it. */
-export interface ListView extends Omit<GuestList, 'draft' | 'erased'> {
-  /** False if this kiosk lacks the list's key. It then can't check the list's codes, or import it again. */
+export interface ListView extends Omit<GuestList, 'draft' | 'erased' | 'replaced'> {
+  /** False if this kiosk lacks the list's key. It then can't check the list's codes. */
   readonly hasKey: boolean;
   /** True from 30 days after the list's last event, when it should be erased. */
   readonly isExpired: boolean;

@@ -219,7 +219,8 @@ function checkReport({ site, kiosk }: KioskFacts, { ready: { report: texts, link
 }
 
 /** Returns the check that reports the same as a warning with this code, or null if there is none. */
-export function findTwinCheck(code: string): 'clock' | 'links' | null {
+export function findTwinCheck(code: string): 'clock' | 'links' | 'lists' | null {
+  if (code === 'list_keys_missing') return 'lists';
   return code.startsWith('clock') ? 'clock' : code === 'link_missing' ? 'links' : null;
 }
 

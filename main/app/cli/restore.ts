@@ -119,11 +119,18 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options, in
   print(`next: start kiosk ${kiosk} with --site ${quotePath(siteFile)}; then let the other machines start over, or join it`);
 }
 
-function printRestoreResult(data: string, { slot, generation, offline, offlineScans, notes, signer, heldBack }: RestoreResult): void {
+function printRestoreResult(
+  data: string,
+  { slot, generation, offline, offlineScans, notes, signer, heldBack, listsWithoutKey }: RestoreResult,
+): void {
   print(`restored ${data}: everything that was sold up to slot ${slot - 1}. Generation ${generation} of the site begins with slot ${slot}`);
   if (signer !== null) print(formatSigner(signer));
   if (offline > 0) print(`${offline} offline sales were entered into the log`);
   if (offlineScans > 0) print(`${pluralize(offlineScans, 'offline scan')} entered into the log`);
   for (const note of notes) print(`note: ${escapeControls(note)}`);
   for (const { event, n } of heldBack) print(`${n} of ${event} are held back from sale`);
+  for (const name of listsWithoutKey)
+    print(
+      `the guest list ${escapeControls(name)} admits nobody, because no backup has its key; once the kiosk runs, import its file again under that name`,
+    );
 }

@@ -46,6 +46,7 @@ export type LedgerReader = Readonly<
     | 'findCode'
     | 'isListCodeUsed'
     | 'checkScan'
+    | 'checkTicket'
   >
 >;
 

@@ -1,12 +1,12 @@
 import { z } from 'zod';
-import type { KioskId } from '../../../shared/ballot';
+import { type KioskId, kioskIdSchema } from '../../../shared/ballot';
 import { admit } from '../../../shared/commands/admit';
 import { confirm } from '../../../shared/commands/confirm';
 import { print } from '../../../shared/commands/print';
 import type { CommandResult } from '../../../shared/commands/results';
 import { shift } from '../../../shared/commands/shift';
-import { requestIdSchema, reserveIdSchema } from '../../../shared/domain/ids';
-import { reserveSaleSchema } from '../../../shared/domain/reserves';
+import { clerkSchema, requestIdSchema, reserveIdSchema } from '../../../shared/domain/ids';
+import { reserveSaleSchema, ticketNumberSchema } from '../../../shared/domain/reserves';
 
 /** The commands, apart from `buy`, that a kiosk can execute offline. A `shift` command qualifies only if it opens a shift. */
 const offlineCommandSchema = z.discriminatedUnion('op', [
@@ -17,7 +17,25 @@ const offlineCommandSchema = z.discriminatedUnion('op', [
 ]);
 export type OfflineCommand = z.infer<typeof offlineCommandSchema>;
 
-const commandRecordSchema = z.strictObject({ t: z.literal('command'), command: offlineCommandSchema, result: z.custom<CommandResult>() });
+/** A counted entry that a scan has moved from one ticket number to another. It is not reported: the log moves entries by its own state. */
+const moveSchema = z.strictObject({
+  from: ticketNumberSchema,
+  to: ticketNumberSchema,
+  entry: z.strictObject({
+    slot: z.int().min(0),
+    at: z.int().min(0),
+    kiosk: kioskIdSchema,
+    clerk: clerkSchema,
+    manual: z.literal(true).optional(),
+  }),
+});
+
+const commandRecordSchema = z.strictObject({
+  t: z.literal('command'),
+  command: offlineCommandSchema,
+  result: z.custom<CommandResult>(),
+  move: moveSchema.optional(),
+});
 export type CommandRecord = z.infer<typeof commandRecordSchema>;
 export const scanRecordSchema = commandRecordSchema.extend({ command: admit.commandSchema });
 export type ScanRecord = z.infer<typeof scanRecordSchema>;

@@ -17,10 +17,11 @@ import { invariant } from '../../../shared/invariant';
 import { sha256 } from '../../lib/hash';
 import { type CommandRecord, type LedgerRecord, type OfflineCommand, readCopies } from '../formats/ledger';
 import { deriveDigestKey, digestCode, toDigestKey } from './codeDigests';
-import { checkOfflineScan, findIdCheckCategory, identifySoldTicket, type Scan, withOwnScans } from './commands/admit';
+import { checkOfflineScan, findIdCheckCategory, identifySoldTicket, type OwnScan, type Scan, withOwnScans } from './commands/admit';
 import { checkOfflineGroup } from './commands/admitGroup';
 import { resolveBuyPayment, resolveOrder } from './commands/buy';
 import { confirm, type PrintState, print } from './commands/print';
+import { findMove, listMembers, toRemoval } from './countedEntries';
 import { type Refused, refuse, refuseCancelled, refuseReusedId, refuseUnknownSale } from './refusals';
 import { deriveReserveId, formatOfflineSaleId, listEventNumbers, parseSaleSlot } from './reserves';
 import {
@@ -34,10 +35,11 @@ import {
   toSaleView,
   toSoldItems,
 } from './sales';
-import { findLastEntry, hasEntry, identifyTicket } from './scans';
+import { findLastEntry, hasEntry, identifyTicket, NO_KNOWN_SLOT, type RecordedScan, toAdmission } from './scans';
 import { commandFingerprint, type ShopState } from './shopState';
 
 type SaleRecord = Extract<LedgerRecord, { t: 'sale' }>;
+type ScanVerdict = ReturnType<typeof checkOfflineScan>;
 type PaperCommand = Extract<OfflineCommand, { op: 'print' | 'confirm' }>;
 
 /**
@@ -68,7 +70,10 @@ export class Ledger {
   private completeFrom = 0;
   /** The ids of the offline sales that have not been seen in the log yet, oldest first. */
   private readonly salesToReport = new Set<string>();
-  /** The offline commands that have not been seen in the log yet, oldest first, by `deriveSubject`. A group is under each of its tickets. */
+  /**
+   * The offline commands that have not been seen in the log yet, oldest first, by `deriveSubject`. A group is under each of its tickets,
+   * and a scan that has moved a counted entry has a note under both tickets; see `listMoveNotes`.
+   */
   private readonly commandsToReport = new Map<string, OfflineCommand[]>();
 
   /** Replays the records. `shop` returns this kiosk's replicated state, which may be older than the ledger after a restart. */
@@ -146,7 +151,7 @@ export class Ledger {
 
   /** Returns the offline commands that are not yet in the log. Those of one subject are listed oldest first, and a group once a guest. */
   unreportedCommands(): readonly OfflineCommand[] {
-    return [...this.commandsToReport.keys()].flatMap((subject) => this.listUnreported(subject));
+    return [...this.commandsToReport.keys()].flatMap((subject) => this.listUnreported(subject)).filter((command) => !('moved' in command));
   }
 
   /**
@@ -163,7 +168,10 @@ export class Ledger {
       if (oldest === undefined || (oldest.op !== 'shift' && this.findUnreportedSale(oldest.sale ?? '') !== null)) continue;
       if (oldest.op === 'admit' && isGroupCommand(oldest)) {
         if (oldest.number === oldest.group.tickets[0]!.number && toScans(oldest).every(isNext)) groups.push(oldest);
-      } else if (reports.push(oldest) === limit) break;
+      } else if ('moved' in oldest) {
+        const { command, move } = this.commands.get(oldest.offline!)!;
+        if (deriveSubject(command) === subject && listMoveNotes(command as AdmitCommand, move!).every(isNext)) reports.push(command);
+      } else if (reports.push(oldest) >= limit) break;
     }
     return [...reports, ...groups].slice(0, limit);
   }
@@ -290,18 +298,52 @@ export class Ledger {
       ...parts.filter((other) => deriveSubject(other) === subject),
       ...this.listUnreported(subject),
     ];
-    const { command, result } =
-      asked.op === 'admit' && isGroupCommand(asked)
-        ? checkOfflineGroup(this.shop(), asked, (scan) => this.checkScan(scan, listEarlier(deriveSubject(scan))))
-        : { command: asked, result: this.execute(asked, listEarlier(deriveSubject(asked))) };
-    return result.ok ? { t: 'command', command, result: { ...result, slot: this.shop().applied, offline: true } } : result;
+    const { result, ...fields } =
+      asked.op !== 'admit'
+        ? { command: asked, result: this.execute(asked, listEarlier(deriveSubject(asked))) }
+        : isGroupCommand(asked)
+          ? checkOfflineGroup(this.shop(), asked, (scan) => this.checkTicket(scan, listEarlier(deriveSubject(scan))))
+          : { command: asked, ...this.planScan(asked, listEarlier) };
+    return result.ok ? { t: 'command', ...fields, result: { ...result, slot: this.shop().applied, offline: true } } : result;
+  }
+
+  /** Decides whether the gate accepts the scan of one guest, by the applied log and the unreported scans. It records nothing. */
+  checkScan(scan: Scan): ScanVerdict {
+    return this.planScan(scan, (subject) => this.listUnreported(subject)).result;
+  }
+
+  /** Returns the verdict on the scan of one guest, and the counted entry that it moves. */
+  private planScan(
+    scan: Scan,
+    listEarlier: (subject: string) => readonly OfflineCommand[],
+  ): { result: ScanVerdict } & Pick<CommandRecord, 'move'> {
+    const listOwn = (number: number) => listEarlier(deriveSubject({ op: 'admit', ...scan, number })) as OwnScan[];
+    const earlierScans = listOwn(scan.number);
+    const result = this.checkTicket(scan, earlierScans);
+    const isCandidate =
+      scan.sale !== undefined && (result.ok ? result.unmatched : result.reason === 'already_used' && result.first?.manual);
+    const sale = isCandidate ? this.findSale(scan.sale!) : null;
+    if (sale === null) return { result };
+    const shop = this.shop();
+    const pool = shop.inventory.get(scan.event)!;
+    const members = listMembers(shop, sale, pool).map((member) => {
+      const own = listOwn(member.id.number).filter((other) => other.sale === scan.sale);
+      return { ...member, scans: withOwnScans(member.scans, own) };
+    });
+    // The scan comes after all that this gate knows, so its kiosk does not matter.
+    const stamp = { slot: shop.applied, at: scan.at, kiosk: 0, clerk: scan.clerk };
+    const found = findMove(members, scan.number, { ...stamp, action: scan.action, knownSlot: null, isValid: true }, pool);
+    if (found === null) return { result };
+    const move = { from: found.from.id.number, to: found.to.id.number, entry: toAdmission(found.entry) };
+    const notes = listMoveNotes({ ...scan, ...stamp, op: 'admit', requestId: '', issued: shop.applied }, move);
+    return { result: this.checkTicket(scan, [...earlierScans, ...notes.filter(({ number }) => number === scan.number)]), move };
   }
 
   /**
-   * Decides whether the gate accepts a scan, without recording it. The decision is based on the applied log and on `earlierScans`, which
-   * defaults to the unreported scans of the same ticket.
+   * Decides a scan by its own ticket alone, as for a member of a group. The decision is based on the applied log and on `earlierScans`,
+   * which defaults to the unreported scans of the same ticket.
    */
-  checkScan(scan: Scan, earlierScans = this.listUnreported(deriveSubject({ op: 'admit', ...scan }))): ReturnType<typeof checkOfflineScan> {
+  checkTicket(scan: Scan, earlierScans = this.listUnreported(deriveSubject({ op: 'admit', ...scan }))): ScanVerdict {
     const result = checkOfflineScan(this.shop(), scan, earlierScans as AdmitCommand[]);
     if (!result.ok || !result.unreported) return result;
     // The log does not know the category of an unreported ticket, but the kiosk that sold it does.
@@ -381,11 +423,9 @@ export class Ledger {
   }
 
   /** Computes the result of a command. `earlierCommands` lists the unreported commands for the same drawer, ticket or sale. */
-  private execute(command: OfflineCommand, earlierCommands: readonly OfflineCommand[]): CommandResult {
+  private execute(command: Exclude<OfflineCommand, AdmitCommand>, earlierCommands: readonly OfflineCommand[]): CommandResult {
     const shop = this.shop();
     switch (command.op) {
-      case 'admit':
-        return this.checkScan(command, earlierCommands);
       case 'shift': {
         const { action, kiosk } = command;
         invariant(action.kind === 'open', `a drawer's ${action.kind} is executed offline`);
@@ -412,9 +452,10 @@ export class Ledger {
   }
 
   private addCommand(record: CommandRecord): void {
-    const { command } = record;
+    const { command, move } = record;
     this.commands.set(command.offline!, record);
-    for (const part of splitBySubject(command)) {
+    const notes = command.op === 'admit' && move !== undefined ? listMoveNotes(command, move) : [];
+    for (const part of [...notes, ...splitBySubject(command)]) {
       const subject = deriveSubject(part);
       this.commandsToReport.set(subject, [...(this.commandsToReport.get(subject) ?? []), part]);
     }
@@ -508,6 +549,16 @@ export function listSubjects(command: OfflineCommand): string[] {
 
 function splitBySubject(command: OfflineCommand): OfflineCommand[] {
   return command.op === 'admit' ? toScans(command) : [command];
+}
+
+/** Returns what a move means for each of its two tickets. The notes have the scan's id, so they go when the scan is reported. */
+function listMoveNotes({ secret: _, ...scan }: AdmitCommand, { from, to, entry }: NonNullable<CommandRecord['move']>): OwnScan[] {
+  const { manual, ...stamp } = entry;
+  const moved: RecordedScan = { ...stamp, ...(manual && { manual }), action: 'in', byCount: true, knownSlot: NO_KNOWN_SLOT, isValid: true };
+  return [
+    { ...scan, number: from, moved: toRemoval({ ...scan, slot: scan.issued }) },
+    { ...scan, number: to, moved },
+  ];
 }
 
 /** Returns what has to be reported in place of a command that the log has refused. */

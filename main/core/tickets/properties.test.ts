@@ -97,7 +97,12 @@ function drawCommand(random: Random, shop: ShopState, earlierCommands: readonly 
         .at(-1),
     }));
   const count = earlierCommands.length % 3 || undefined;
-  const group = { tickets: members.slice(0, count), spares: members.slice(count ?? members.length), count };
+  const group = {
+    tickets: members.slice(0, count),
+    spares: members.slice(count ?? members.length),
+    count,
+    byCount: earlierCommands.length % 5 > 0 || undefined,
+  };
   const admitGroup = members.length > 1 && admit.action !== 'out' ? { ...admit, manual: true, group } : admit;
   const category = pick('adult', 'child', 'child', 'vip');
   const eventChange = pick(

@@ -27,12 +27,18 @@ export interface RecordedScan extends Admission {
   readonly knownSlot: Slot | null;
   /** False if a cut-off gate has accepted a ticket that the log refuses, such as a refunded one. That scan only counts the person. */
   readonly isValid: boolean;
+  /** Marks a counted entry, or the undo that moves one away; see `countedEntries.ts`. */
+  readonly byCount?: true;
 }
+
+/** The `knownSlot` of a counted entry that was made with another ticket, or in another log. It knew none of its ticket's scans. */
+export const NO_KNOWN_SLOT = 0;
 
 const ACTIONS: readonly GateAction[] = ['in', 'out', 'undo'];
 const FLAG_MANUAL = 1;
 const FLAG_VALID = 2;
 const FLAG_REPORTED = 4;
+const FLAG_BY_COUNT = 8;
 /** How many bytes lie between a row's key and its time: the action (1), the flags (1) and the slot (8). */
 const TIME_OFFSET = 10;
 
@@ -59,9 +65,10 @@ export class Scans {
     return this.rows.count;
   }
 
-  add(ticket: TicketId, { action, slot, at, kiosk, clerk, manual, knownSlot, isValid }: RecordedScan): void {
+  add(ticket: TicketId, { action, slot, at, kiosk, clerk, manual, knownSlot, isValid, byCount }: RecordedScan): void {
     const key = encodeTicketId(ticket);
-    const flags = (manual ? FLAG_MANUAL : 0) | (isValid ? FLAG_VALID : 0) | (knownSlot === null ? 0 : FLAG_REPORTED);
+    const flags =
+      (manual ? FLAG_MANUAL : 0) | (isValid ? FLAG_VALID : 0) | (knownSlot === null ? 0 : FLAG_REPORTED) | (byCount ? FLAG_BY_COUNT : 0);
     const writer = new RowWriter().ascii(key).u8(ACTIONS.indexOf(action)).u8(flags).u53(slot).u53(at).u8(kiosk).text(clerk);
     if (knownSlot !== null) writer.u53(knownSlot);
     const row = writer.addTo(this.rows);
@@ -106,6 +113,7 @@ function readScan(reader: RowReader): RecordedScan {
     ...(flags & FLAG_MANUAL && { manual: true as const }),
     knownSlot,
     isValid: (flags & FLAG_VALID) !== 0,
+    ...(flags & FLAG_BY_COUNT && { byCount: true as const }),
   };
 }
 
@@ -134,7 +142,7 @@ export function identifyTicket(pool: Pool, { sale, list, number }: Pick<TicketId
 export function orderScans(scans: readonly RecordedScan[]): RecordedScan[] {
   const ordered: RecordedScan[] = [];
   for (const scan of scans) {
-    const undone = scan.action === 'undo' ? findUndoneEntry(ordered, scan) : null;
+    const undone = scan.action !== 'undo' ? null : scan.byCount ? findCountedEntry(ordered) : findUndoneEntry(ordered, scan);
     if (undone !== null) ordered.splice(ordered.indexOf(undone), 1);
     else if (scan.action !== 'undo') ordered.splice(findPosition(ordered, scan), 0, scan);
   }
@@ -148,6 +156,8 @@ export function orderValidScans(scans: readonly RecordedScan[]): RecordedScan[] 
 
 /** Returns where a new scan belongs: after all that its gate knew of. Clocks decide only among the scans that it did not know. */
 function findPosition(ordered: readonly RecordedScan[], scan: RecordedScan): number {
+  // A counted entry that has moved here is the first, because it goes only to a ticket that has no entry, or begins with an exit.
+  if (scan.byCount && scan.knownSlot === NO_KNOWN_SLOT) return 0;
   let position = ordered.findLastIndex((other) => isKnownTo(scan, other)) + 1;
   while (position < ordered.length && ordered[position]!.at <= scan.at) position += 1;
   return position;
@@ -159,6 +169,11 @@ export function findUndoneEntry(ordered: readonly RecordedScan[], undo: Recorded
   const isOwn = ({ kiosk }: RecordedScan) => undo.knownSlot !== null && kiosk === undo.kiosk;
   const last = ordered.findLast((other) => isKnownTo(undo, other) && (other.isValid || isOwn(other)));
   return last?.action === 'in' ? last : null;
+}
+
+/** Returns the last counted entry that uses a ticket up, given its ordered scans. */
+export function findCountedEntry(ordered: readonly RecordedScan[]): RecordedScan | null {
+  return ordered.findLast(({ byCount, isValid }) => byCount && isValid) ?? null;
 }
 
 function isKnownTo({ knownSlot, kiosk }: RecordedScan, other: RecordedScan): boolean {

@@ -139,7 +139,9 @@ export function formatListImport(response: ListImportResponse): string {
     const count = file.leftOut[reason as keyof LeftOut];
     return count === 0 ? [] : `${count} ${text}`;
   });
-  const needsYes = response.ok ? dryRun && preview.isLargeRemoval : response.said?.code === 'list_large_removal';
+  const admitsAgain = Boolean(preview.replaces?.used);
+  const isUnconfirmed = !response.ok && ['list_large_removal', 'list_admits_again'].includes(response.said?.code ?? '');
+  const needsYes = response.ok ? dryRun && (preview.isLargeRemoval || admitsAgain) : isUnconfirmed;
   return [
     `read the column ${file.column}${file.shop === null ? '' : ` of an export of ${file.shop}`}`,
     `its first codes: ${file.sample.join(' ')}`,
@@ -159,6 +161,6 @@ export function formatListImport(response: ListImportResponse): string {
     listPreview.formatResponse(preview),
     `it admits to ${preview.events.join(', ')}, and ${preview.takesPlaces ? 'takes places' : 'is only counted'}`,
     outcome,
-    ...(needsYes ? ['--yes confirms the removal'] : []),
+    ...(needsYes ? [`--yes confirms the ${admitsAgain ? 'replacement' : 'removal'}`] : []),
   ].join('\n');
 }

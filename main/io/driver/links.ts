@@ -3,6 +3,7 @@ import type { Command } from '../../../shared/commands';
 import type { Unplugged } from '../../../shared/commands/cable';
 import { PROTOCOL_VERSION } from '../../../shared/constants';
 import type { MeshIncident } from '../../../shared/domain/incidents';
+import { listKiosksIn } from '../../../shared/domain/keys';
 import type { KioskSpec } from '../../../shared/domain/site';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import type { EngineReader } from '../../core/engine';
@@ -87,6 +88,10 @@ export class Links {
       lists: () => deps.engine.shop.lists,
       isRetired: () => deps.engine.shop.roster.findRevocationSlot(self.id) !== null,
       listHolders: (list) => [...this.linkedPeers.keys()].filter((kiosk) => this.reports.get(kiosk)?.lists.includes(list)),
+      doOthersLack: (list) =>
+        listKiosksIn(deps.engine.shop.roster.keys, 'known').every(
+          (kiosk) => kiosk === self.id || this.reports.get(kiosk)?.lists.includes(list) === false,
+        ),
       send: (to, message) => this.send(to, message),
       onChange: deps.onListsChange,
       log,

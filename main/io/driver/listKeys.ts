@@ -17,6 +17,8 @@ export interface ListKeysDeps {
   readonly isRetired: () => boolean;
   /** Returns the linked kiosks that have reported that they have a list's key. */
   readonly listHolders: (list: string) => readonly KioskId[];
+  /** Reports whether every other kiosk of the site has reported that it lacks a list's key. */
+  readonly doOthersLack: (list: string) => boolean;
   readonly send: (to: KioskId, message: Message) => void;
   readonly onChange: () => void;
   readonly log: (line: string) => void;
@@ -40,6 +42,16 @@ export class ListKeys {
   /** The ids of the lists whose codes this kiosk can check. */
   get ids(): string[] {
     return this.deps.lists().current.flatMap(({ id }) => (this.keys.has(id) ? id : []));
+  }
+
+  /** Reports whether this kiosk lacks a list's key, and no linked kiosk is about to send it. */
+  isOutOfReach(list: string): boolean {
+    return !this.keys.has(list) && this.deps.listHolders(list).length === 0;
+  }
+
+  /** Reports whether no kiosk has a list's key, as after a restore. No gate can admit anybody through such a list. */
+  isLost(list: string): boolean {
+    return !this.keys.has(list) && this.deps.doOthersLack(list);
   }
 
   /** Returns the function that makes the digests of a list's normalized codes, or null if this kiosk lacks the key. */

@@ -111,6 +111,8 @@ export const STATE_PARTS = {
     declined: ['declined'],
     cards: ['cards'],
     erased: ['erased'],
+    // Here it is only erased, and the list that has replaced it is named for a new import.
+    replaced: 'shown',
     count: ['code'],
     importedAt: 'derived',
     draft: 'never',

@@ -31,6 +31,8 @@ export interface RestoreResult extends Pick<AuditResult, 'offline' | 'offlineSca
   readonly slot: number;
   /** How many tickets of each event the restore has held back. That includes a margin for the reserves that the backup does not know. */
   readonly heldBack: readonly { readonly event: string; readonly n: number }[];
+  /** The names of the guest lists. No backup has their keys, so each must be imported again. */
+  readonly listsWithoutKey: readonly string[];
 }
 
 /** Returns null if the folder is missing or contains only `IGNORED_FILES`, and otherwise an error message. */
@@ -159,7 +161,8 @@ export async function writeDataFolder({
     const keyring = { keys: shop.roster.keys, log: markLog(shop) };
     const { offline, offlineScans, uncertain, totals, notes, signer } = audit;
     const uncertainFile = uncertain && (await writeList('restore', formatUncertainLines(uncertain, totals), data));
-    return { keyring, generation, slot, heldBack, offline, offlineScans, uncertainFile, notes, signer };
+    const listsWithoutKey = shop.lists.current.map(({ name }) => name);
+    return { keyring, generation, slot, heldBack, listsWithoutKey, offline, offlineScans, uncertainFile, notes, signer };
   } finally {
     await store.close();
   }

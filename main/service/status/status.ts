@@ -384,6 +384,7 @@ export class Status {
         this.requests.outbox.warning,
         this.findClockWarning(),
         findLostHoldsWarning(engine.shop),
+        findListKeysWarning(this.deps),
         isTimeZone(timeZone) ? null : localized('time_zone_unknown', timeZone),
         checkCurrency(files.site, engine.shop.venueSettings),
         engine.hearsStrangers ? localized('strangers_sell') : null,
@@ -408,6 +409,14 @@ export function listGuestLists({ engine, links }: Pick<StatusDeps, 'engine' | 'l
     hasKey: ids.includes(list.id),
     isExpired: isListExpired(list, inventory, engine.siteTime),
   }));
+}
+
+/** Returns a warning that names the lists in use whose keys this kiosk lacks, unless a linked kiosk is about to send them. */
+function findListKeysWarning(deps: Pick<StatusDeps, 'engine' | 'links'>): LocalizedMessage | null {
+  // A log that is out of date may have lists that were erased since.
+  if (deps.engine.isLogOutdated) return null;
+  const lists = listGuestLists(deps).filter(({ id, count, isExpired }) => count > 0 && !isExpired && deps.links.listKeys.isOutOfReach(id));
+  return lists.length === 0 ? null : localized('list_keys_missing', lists.map(({ name }) => name).join(', '));
 }
 
 export function describeFault({ kiosk, kind }: Fault): LocalizedMessage {

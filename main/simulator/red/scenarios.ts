@@ -31,6 +31,7 @@ export {
 export { sellDuringDispute } from '../scenarios/dispute';
 export { submitInvalidCommand } from '../scenarios/door';
 export { importLongerFork, meetFork, meetForkFromBehind, settleForkFromBehind, settleForkWithLiar } from '../scenarios/fork';
+export { admitByCount, admitThroughOtherList } from '../scenarios/gate';
 export { addKioskWithoutKeys, pairBehindVoter, retireNeededVoter, returnReplacedVoter, takeNeededVote } from '../scenarios/keys';
 export * as learning from '../scenarios/learning';
 export { scanWhileLoading } from '../scenarios/loading';

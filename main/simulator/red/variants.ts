@@ -2,6 +2,7 @@
 import type { Statement } from '../../core/engine';
 import type { Key, Target } from '../scenarios/adversary';
 import { ACCUSATION_VARIANTS } from './accusations';
+import { GATE_VARIANTS } from './gate';
 import { LEARNING_VARIANTS } from './learning';
 import { MERGE_VARIANTS } from './merges';
 import { patch, type Scenarios } from './patch';
@@ -202,7 +203,7 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'admits two people with one ticket',
-    patches: [patch(ADMIT, '(entry && refuseUsed(pool, entry))', 'null')],
+    patches: [patch(ADMIT, '(entry && refuseUsed(pool, toAdmission(entry)))', 'null')],
     scenario: (scenarios) => scenarios.scanAtTwoGates(),
     caughtBy: USED_TWICE,
   },
@@ -249,7 +250,7 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'admits a ticket again that another log has admitted',
-    patches: [patch(HAND_IN, 'of history.admissions', 'of []')],
+    patches: [patch(HAND_IN, 'handedIn of history.admissions', 'handedIn of []')],
     scenario: (scenarios) => scenarios.handInRefunds(),
     caughtBy: /should be refused as already_used/,
   },
@@ -646,6 +647,7 @@ export const RED_VARIANTS: readonly RedVariant[] = [
   ...FORK_VARIANTS,
   ...WITHHELD_VARIANTS,
   ...PICK_UP_VARIANTS,
+  ...GATE_VARIANTS,
   ...ACCUSATION_VARIANTS,
   ...MERGE_VARIANTS,
 ];

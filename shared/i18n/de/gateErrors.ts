@@ -17,7 +17,13 @@ export const gateErrors = {
   list_not_here: (list) =>
     `diesem Kiosk fehlt der Schlüssel der Liste ${list}; den Gast zu einem anderen Eingang schicken und die Leitung verständigen`,
   list_key_missing: (list) =>
-    `diesem Kiosk fehlt der Schlüssel der Liste ${list}; an einem Kiosk importieren, der ihn hat, oder, wenn keiner ihn hat, die Liste löschen und die Datei als neue Liste importieren`,
+    `diesem Kiosk fehlt der Schlüssel der Liste ${list}; die anderen Kioske einschalten, die ihn von selbst senden; hat ihn keiner, die Liste neu importieren`,
+  list_keys_missing: (lists) =>
+    `diesem Kiosk fehlt der Schlüssel von ${lists}, daher kann er diese Codes nicht prüfen; einen Kiosk einschalten, der ihn hat, oder nach einer Wiederherstellung jede Liste unter Veranstaltungen, Gästelisten neu importieren`,
+  list_awaits_update: (list) =>
+    `kein Kiosk hat den Schlüssel der Liste ${list}, und vor dem Abschluss des Updates lässt sie sich nicht ersetzen; das Update abschließen und sie neu importieren`,
+  list_admits_again: (list, used) =>
+    `der Schlüssel von ${list} ist verloren, daher ersetzt eine neue Liste sie, und ${pluralize(used, 'benutzter Code gilt', 'benutzte Codes gelten')} wieder; das bestätigen`,
   list_key_not_deleted: (code) => `die Liste ist gelöscht, aber ihr Schlüssel liegt noch auf diesem Kiosk (${code}); die Festplatte prüfen`,
   unknown_list: (list) => `es gibt keine Gästeliste ${list}; den Namen prüfen oder ihre Datei importieren`,
   list_exists: (list) => `es gibt schon eine Gästeliste ${list}; die Datei erneut importieren, um ihre Codes zu ersetzen`,
@@ -42,6 +48,8 @@ export const gateErrors = {
     `das wären mehr als ${max} Veranstaltungen für eine Liste; weniger wählen oder vergangene von der Liste nehmen`,
   list_in_use: (list, event, other) =>
     `Gäste von ${list} sind zu ${event} gekommen, und ihre Codes könnten über ${other} noch einmal gelten; die Liste nach der Veranstaltung löschen`,
+  list_at_missing_gate: (list, kiosk, other) =>
+    `Kiosk ${kiosk} ist nicht erreichbar und lässt vielleicht noch über ${list} ein, daher könnte ein Code über ${other} noch einmal gelten; die Liste löschen, wenn dieser Kiosk zurück ist, oder nach der Veranstaltung`,
   list_large_removal: (list, removed) =>
     `das würde ${pluralize(removed, 'Code')} von ${list} entfernen; prüfen, ob die Datei vollständig ist, und bestätigen`,
   list_places_short: (event, needed, remaining) =>

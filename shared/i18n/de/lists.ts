@@ -97,6 +97,12 @@ export const lists: Catalogue['lists'] = {
     leftOut: (names) => `Für ${names} fehlt die Antwort. „Bereit für heute Abend?“ fragt am Tag selbst noch einmal.`,
   },
   removedUsed: (count) => `Entfernt, aber schon benutzt: ${count}. Diese bleiben gezählt.`,
+  replaces: (list, codes) =>
+    `Der Schlüssel von ${list} ist verloren. Eine neue Liste ersetzt sie (${codes}) und übernimmt Namen, Veranstaltungen und Plätze.`,
+  admitAgain: (n, count) =>
+    n === 0
+      ? 'Keiner ihrer Codes wurde bei diesen Veranstaltungen benutzt.'
+      : `${count} ${n === 1 ? 'benutzter Code gilt' : 'benutzte Codes gelten'} wieder.`,
   confirm: 'Importieren',
   confirmRemoval: (count) => `${count} entfernen und importieren`,
   imported: (name, codes) => `${name} wurde importiert: ${codes}.`,
@@ -109,7 +115,7 @@ export const lists: Catalogue['lists'] = {
   teachLabel: (name) => `Karte anlernen: ${name}`,
   noCodes: 'Diese Liste hat keine Codes, weil ihr Import abgebrochen wurde. Wählen Sie „Neu importieren“, oder löschen Sie sie.',
   noKey:
-    'Diesem Kiosk fehlt der Schlüssel der Liste, daher kann er ihre Codes nicht prüfen. Er erhält ihn, sobald er mit einem Kiosk verbunden ist, der ihn hat. Hat ihn keiner, etwa nach einer Wiederherstellung, löschen Sie die Liste und importieren Sie die Datei als neue.',
+    'Diesem Kiosk fehlt der Schlüssel der Liste, daher kann er ihre Codes nicht prüfen. Er erhält ihn, sobald er mit einem Kiosk verbunden ist, der ihn hat. Hat ihn keiner, etwa nach einer Wiederherstellung, tippen Sie auf „Neu importieren“.',
   expired: (name) => `Die Gästeliste ${name} ist veraltet`,
   expiredText: 'Ihre letzte Veranstaltung ist über 30 Tage her. Löschen Sie sie, damit niemand herausfinden kann, wer da war.',
   erase: 'Löschen',

@@ -14,7 +14,13 @@ export const gateErrors = {
   code_removed: (list: string) => `this code is no longer on the list ${list}; it may have been cancelled or refunded`,
   list_not_here: (list: string) => `this kiosk lacks the key of the list ${list}; send the guest to another gate, and tell a manager`,
   list_key_missing: (list: string) =>
-    `this kiosk lacks the key of the list ${list}; import it at a kiosk that has the key, or, if none has, erase the list and import the file as a new one`,
+    `this kiosk lacks the key of the list ${list}; switch on the other kiosks, which send it by themselves; if none has it, import the list again`,
+  list_keys_missing: (lists: string) =>
+    `this kiosk lacks the key of ${lists}, and can't check those codes; switch on a kiosk that has it or, after a restore, import each list again under Events, Guest lists`,
+  list_awaits_update: (list: string) =>
+    `no kiosk has the key of the list ${list}, and it can't be replaced before the update is finished; finish the update, and import it again`,
+  list_admits_again: (list: string, used: number) =>
+    `the key of ${list} is lost, so a new list replaces it, and ${pluralize(used, 'used code')} will admit again; confirm that`,
   list_key_not_deleted: (code: string) => `the list is erased, but its key is still on this kiosk's disk (${code}); check the disk`,
   unknown_list: (list: string) => `there is no guest list ${list}; check its name, or import its file`,
   list_exists: (list: string) => `there is a guest list ${list} already; import the file again to replace its codes`,
@@ -36,6 +42,8 @@ export const gateErrors = {
   list_too_many_events: (max: number) => `that makes more than ${max} events for one list; choose fewer, or take past ones off the list`,
   list_in_use: (list: string, event: string, other: string) =>
     `guests of ${list} have come in to ${event}, and their codes could admit again through ${other}; erase the list after the event`,
+  list_at_missing_gate: (list: string, kiosk: number, other: string) =>
+    `kiosk ${kiosk} is out of reach and may still admit through ${list}, so a code could admit again through ${other}; erase the list when that kiosk is back, or after the event`,
   list_large_removal: (list: string, removed: number) =>
     `this would remove ${pluralize(removed, 'code')} from ${list}; check that the file is complete, and confirm it`,
   list_places_short: (event: string, needed: number, remaining: number) =>

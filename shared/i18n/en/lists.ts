@@ -95,6 +95,10 @@ export const lists = {
     leftOut: (names: string) => `Not answered for ${names}. Ready for tonight? asks again on the day.`,
   },
   removedUsed: (count: string) => `Removed, but already used: ${count}. These stay counted.`,
+  replaces: (list: string, codes: string) =>
+    `The key of ${list} is lost. A new list replaces it and its ${codes}, and takes over its name, events and places.`,
+  admitAgain: (n: number, count: string) =>
+    n === 0 ? 'None of its codes was used at these events.' : `${count} used ${n === 1 ? 'code' : 'codes'} will admit again.`,
   confirm: 'Import',
   confirmRemoval: (count: string) => `Remove ${count} and import`,
   imported: (name: string, codes: string) => `${name} was imported: ${codes}.`,
@@ -107,7 +111,7 @@ export const lists = {
   teachLabel: (name: string) => `Teach a card: ${name}`,
   noCodes: 'This list has no codes, because its import was broken off. Choose Import again, or erase it.',
   noKey:
-    'This kiosk lacks the list’s key, so it can’t check its codes. It gets the key once it is linked with a kiosk that has it. If none has, as after a restore, erase the list and import the file as a new one.',
+    'This kiosk lacks the list’s key, so it can’t check its codes. It gets the key once it is linked with a kiosk that has it. If none has, as after a restore, tap “Import again”.',
   expired: (name: string) => `The guest list ${name} is out of date`,
   expiredText: 'Its last event was over 30 days ago. Erase it, so that nobody can find out who came.',
   erase: 'Erase',

@@ -41,10 +41,12 @@ import { addListPlace } from './list';
 
 export type Scan = Pick<
   AdmitCommand,
-  'action' | 'sale' | 'list' | 'event' | 'number' | 'secret' | 'signer' | 'gate' | 'at' | 'clerk' | 'manager' | 'manual'
+  'action' | 'sale' | 'list' | 'onOtherList' | 'event' | 'number' | 'secret' | 'signer' | 'gate' | 'at' | 'clerk' | 'manager' | 'manual'
 >;
 /** What one sale id has stood for, by the secret that came with it. It saves a group from reading its sale for each ticket. */
 export type ReadSales = Map<number, Sale | null>;
+/** A gate's own scan that the log lacks. One with a `moved` record only stands for what the scan has done to a counted entry. */
+export type OwnScan = AdmitCommand & { readonly moved?: RecordedScan };
 type SaleScan = Scan & { readonly sale: string };
 
 /** A ticket of a sale, or a code of a guest list. From here on, the same rules hold for both. */
@@ -77,13 +79,21 @@ export const admitOne: CommandHandler<AdmitCommand> = {
     ...(manual ? ['manual'] : []),
   ],
 
-  apply(state, command, slot) {
-    const ticket = lookUpScan(state, command);
-    if (command.offline !== undefined) return applyReport(state, command, ticket, slot);
-    if (!ticket.ok) return ticket;
-    return checkScan(state, ticket, command) ?? acceptScan(state, ticket, command, toRecordedScan(command, slot, null));
-  },
+  apply: (state, command, slot) => applyScan(state, command, lookUpScan(state, command), slot),
 };
+
+export function applyScan(state: State, command: AdmitCommand, ticket: FoundTicket | Refused, slot: Slot): AdmitResult | Refused {
+  if (command.offline !== undefined) return applyReport(state, command, ticket, slot);
+  if (!ticket.ok) return ticket;
+  return checkScan(state, ticket, command) ?? acceptScan(state, ticket, command, toRecordedScan(command, slot, null));
+}
+
+/** Reports whether a scan counts for its ticket now, unless the ticket's other scans stand in the way. */
+export function isInForce(state: State, ticket: FoundTicket, command: AdmitCommand): boolean {
+  const isReport = command.offline !== undefined;
+  if (isReport && precedesRevalidation(ticket.pool, command)) return false;
+  return command.action !== 'in' || checkMayEnter(state, ticket, command, isReport) === null;
+}
 
 export function lookUpScan(state: State, scan: Scan, readSales?: ReadSales): FoundTicket | Refused {
   return isOfSale(scan) ? (checkScanSigner(state, scan) ?? findTicket(state, scan, readSales)) : findListCode(state, scan);
@@ -119,7 +129,9 @@ function applyReport(state: State, command: AdmitCommand, ticket: FoundTicket | 
     if (!isIn(before, pair)) raiseAlarm(state, command, ...(pair[0] === scan ? pair : ([pair[1], pair[0]] as const)));
   // A used code keeps its place. So it takes one back if it was removed, or its list was erased, before its gate had reported.
   if (command.list !== undefined && ticket.ok && action === 'in' && !hasEntry(scans)) {
-    const isErasedEarly = state.lists.get(command.list)!.erased && !pool.isCancelled && !isOver(pool.spec, state.now);
+    const { erased, replaced } = state.lists.get(command.list)!;
+    // The list that has replaced it holds the place.
+    const isErasedEarly = erased && !replaced && !pool.isCancelled && !isOver(pool.spec, state.now);
     if (ticket.reversalRefusal !== null || isErasedEarly) addListPlace(state, pool, command.list);
   }
   if (!ticket.ok || refusal !== null) {
@@ -149,8 +161,10 @@ export function recordScan(state: State, pool: Pool, ticket: TicketId, scan: Rec
   pool.hasScans = true;
 }
 
-export function toRecordedScan({ action, at, kiosk, clerk, manual }: AdmitCommand, slot: Slot, knownSlot: Slot | null): RecordedScan {
-  return { action, slot, at, kiosk, clerk, ...(manual && { manual }), knownSlot, isValid: true };
+export function toRecordedScan(command: AdmitCommand, slot: Slot, knownSlot: Slot | null): RecordedScan {
+  const { action, at, kiosk, clerk, manual, group } = command;
+  const byCount = action === 'in' && group?.byCount;
+  return { action, slot, at, kiosk, clerk, ...(manual && { manual }), knownSlot, isValid: true, ...(byCount && { byCount }) };
 }
 
 function identifyScan(pool: Pool, { sale, list, number, secret = 0 }: Scan): TicketId {
@@ -163,11 +177,20 @@ export function identifySoldTicket(sale: Sale, ticketIndex: number): { readonly 
   return { pool, id: identifyTicket(pool, { sale: toTicketSaleId(formatSaleId(sale), sale.secret), number: tickets[0]! }) };
 }
 
-/** Returns the last entry of a sold ticket, or null if it is unused. `leftAt`, in ms since 1970, is set if its holder has left since. */
-export function findVisit(state: State, sale: Sale, ticketIndex: number): (Admission & { readonly leftAt?: number }) | null {
+/** The last entry with a ticket. */
+export interface Visit extends Admission {
+  /** When its holder has left since, in ms since 1970. */
+  readonly leftAt?: number;
+  /** Set for a counted entry that can still move. `slot` is then the one in which it has come to this ticket. */
+  readonly byCount?: true;
+}
+
+/** Returns the last entry of a sold ticket, or null if it is unused. */
+export function findVisit(state: State, sale: Sale, ticketIndex: number): Visit | null {
   const admission = state.admissions.find({ sale: sale.row, ticketIndex });
-  const last = admission && orderValidScans(state.scans.list(identifySoldTicket(sale, ticketIndex).id)).at(-1);
-  return admission && { ...admission, ...(last?.action === 'out' && { leftAt: last.at }) };
+  if (admission === null) return null;
+  const last = orderValidScans(state.scans.list(identifySoldTicket(sale, ticketIndex).id)).at(-1);
+  return { ...admission, ...(last?.action === 'out' && { leftAt: last.at }), ...(last?.byCount && { byCount: true, slot: last.slot }) };
 }
 
 /**
@@ -197,16 +220,18 @@ function precedesRevalidation({ revalidation }: Pool, { issued, at }: AdmitComma
  * Decides whether an offline gate accepts a scan, without changing the state. The caller must have verified the code's signature.
  * @param earlierScans the scans of this event and ticket number that are not in the applied log yet, oldest first
  */
-export function checkOfflineScan(state: State, scan: Scan, earlierScans: readonly AdmitCommand[]): AdmitResult | Refused {
-  const [found, ownScans] = isOfSale(scan) ? findTicketOffline(state, scan, earlierScans) : [findListCode(state, scan), earlierScans];
+export function checkOfflineScan(state: State, scan: Scan, earlierScans: readonly OwnScan[]): AdmitResult | Refused {
+  const [found, ownScans] = isOfSale(scan)
+    ? findTicketOffline(state, scan, earlierScans)
+    : [findListCode(state, scan, earlierScans), earlierScans];
   if (!found.ok) return found;
   const ticket = { ...found, scans: withOwnScans(found.scans, ownScans) };
   return checkScan(state, ticket, scan) ?? toAdmitResult(ticket, scan, state.applied);
 }
 
 /** Appends a gate's unreported scans of a ticket to those that the log has. */
-export function withOwnScans(logged: readonly RecordedScan[], ownScans: readonly AdmitCommand[]): RecordedScan[] {
-  return [...logged, ...ownScans.map((own) => toRecordedScan(own, own.issued, own.issued))];
+export function withOwnScans(logged: readonly RecordedScan[], ownScans: readonly OwnScan[]): RecordedScan[] {
+  return [...logged, ...ownScans.map((own) => own.moved ?? toRecordedScan(own, own.issued, own.issued))];
 }
 
 /**
@@ -215,11 +240,7 @@ export function withOwnScans(logged: readonly RecordedScan[], ownScans: readonly
  * The gate's log may be out of date, so two kinds of unknown ticket are admitted: a ticket that was sold after the last applied slot, and a
  * code with an unknown secret, which may be a replacement that was issued during the outage.
  */
-function findTicketOffline(
-  state: State,
-  scan: SaleScan,
-  earlierScans: readonly AdmitCommand[],
-): [FoundTicket | Refused, readonly AdmitCommand[]] {
+function findTicketOffline(state: State, scan: SaleScan, earlierScans: readonly OwnScan[]): [FoundTicket | Refused, readonly OwnScan[]] {
   const { sale, event, number, signer } = scan;
   const isNewer = parseSaleSlot(sale) > state.applied && !state.logTags.isLost(sale) && state.inventory.get(event) !== undefined;
   const secrets = state.ticketSecrets(scan);
@@ -270,10 +291,14 @@ export function hasUnknownSecret(state: State, { sale, event, number, secret }: 
 export function checkScan(state: State, ticket: FoundTicket, scan: Scan): Refused | null {
   const { action, clerk, at, manager } = scan;
   const { pool, reversalRefusal, scans } = ticket;
-  const last = orderValidScans(scans).at(-1);
+  const valid = orderValidScans(scans);
+  const last = valid.at(-1);
   if (action === 'in') {
-    const entry = last?.action === 'out' && pool.spec.reentry === true ? null : findLastEntry(scans);
-    return checkMayEnter(state, ticket, scan, false) ?? (entry && refuseUsed(pool, entry));
+    // A cut-off gate may have admitted this guest through a list that the code had left. The log has taken that entry for invalid.
+    const visits = scan.onOtherList ? orderScans(scans) : valid;
+    const mayReturn = visits.at(-1)?.action === 'out' && pool.spec.reentry === true;
+    const entry = (mayReturn ? null : visits.findLast((other) => other.action === 'in')) ?? null;
+    return checkMayEnter(state, ticket, scan, false) ?? (entry && refuseUsed(pool, toAdmission(entry)));
   }
   // An exit needs no entry, because a cut-off gate may have made that one.
   if (action === 'out') return pool.spec.reentry === true ? null : refuse('admit', 'not_allowed', 'no_reentry', pool.spec.name);
@@ -328,21 +353,25 @@ function withdrawAlarm({ reserves: { alarms } }: State, ticket: AdmitCommand, en
 }
 
 /** Looks up a code of a guest list. The gate has found its number by its digest, which the log can't check. */
-function findListCode(state: State, scan: Scan): FoundTicket | Refused {
+function findListCode(state: State, scan: Scan, ownScans: readonly OwnScan[] = []): FoundTicket | Refused {
   const { event, number } = scan;
   const list = state.lists.get(scan.list!);
   const isOfList = list?.events.some((other) => other.event === event) && state.lists.hasNumber(list.id, number);
   if (list === undefined || !isOfList) return refuse('admit', 'bad_code', 'code_not_listed');
   const pool = state.inventory.get(event)!;
+  const scans = state.scans.list(identifyScan(pool, scan));
+  // Once its entry is undone, the other gates take the other list, and this one must not admit too.
+  const isKeptByOther = scan.onOtherList === true && hasEntry(withOwnScans(scans, ownScans));
+  const isOnList = isKeptByOther || (state.lists.isListed(number) && listEventIds(list).includes(event));
   // The guests whom a cut-off gate has admitted before it heard of the erasing still count for the list.
-  const isListed = state.lists.isListed(number) && listEventIds(list).includes(event) && (!list.erased || 'offline' in scan);
+  const isListed = isOnList && (!list.erased || 'offline' in scan);
   return {
     ok: true,
     pool,
     key: null,
     reversalRefusal: isListed ? null : refuse('admit', 'unlisted', 'code_removed', list.name),
     resultFields: { check: null, listName: list.name },
-    scans: state.scans.list(identifyScan(pool, scan)),
+    scans,
     otherEntry: null,
   };
 }

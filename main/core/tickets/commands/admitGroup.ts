@@ -2,14 +2,16 @@
  * Admits several tickets of a sale with one command. Each goes through the rules of a single scan, and is recorded as one.
  *
  * A count stands for guests, and not for certain tickets. Two gates that each admit a part both choose the first free ones, so whichever
- * comes second gets the group's spare tickets in their place. That also holds for the report of a cut-off gate.
+ * comes second gets the group's spare tickets in their place. That also holds for the report of a cut-off gate. And a guest who
+ * comes alone may find a counted entry on their ticket, which then moves; see `countedEntries.ts`.
  */
 import type { Slot } from '../../../../shared/ballot';
 import { type AdmitCommand, type AdmitResult, type GroupCommand, isGroupCommand, toScans } from '../../../../shared/commands/admit';
 import { countIdChecks } from '../../../../shared/domain/groups';
+import { applyMove, findMove, listMembers, matchExits, mayMove } from '../countedEntries';
 import { type Refused, refuse } from '../refusals';
 import { findLastEntry, findUndoneEntry, orderScans, orderValidScans } from '../scans';
-import { acceptScan, admitOne, checkScan, lookUpScan, type ReadSales, toRecordedScan } from './admit';
+import { acceptScan, admitOne, applyScan, checkScan, isInForce, lookUpScan, type ReadSales, toRecordedScan } from './admit';
 import type { CommandHandler, State } from './handler';
 
 type Verdict = AdmitResult | Refused;
@@ -22,10 +24,21 @@ export const admit: CommandHandler<AdmitCommand> = {
       : admitOne.fingerprint(command),
 
   apply(state, command, slot, index) {
-    if (!isGroupCommand(command)) return admitOne.apply(state, command, slot, index);
+    if (!isGroupCommand(command)) return applySingle(state, command, slot);
     return command.offline === undefined ? applyGroup(state, command, slot) : applyGroupReport(state, command, slot, index);
   },
 };
+
+function applySingle(state: State, command: AdmitCommand, slot: Slot): Verdict {
+  const ticket = lookUpScan(state, command);
+  if (!ticket.ok || ticket.key === null || ticket.resultFields.unreported) return applyScan(state, command, ticket, slot);
+  const { pool, key, scans } = ticket;
+  const scan = toRecordedScan(command, slot, command.offline === undefined ? null : command.issued);
+  const isCandidate = mayMove(scans, scan, pool) && isInForce(state, ticket, command);
+  const move = isCandidate ? findMove(listMembers(state, state.sales.read(key.sale), pool), command.number, scan, pool) : null;
+  if (move !== null) applyMove(state, pool, move, scan);
+  return applyScan(state, command, move === null ? ticket : lookUpScan(state, command), slot);
+}
 
 function applyGroup(state: State, command: GroupCommand, slot: Slot): Verdict {
   const readSales: ReadSales = new Map();
@@ -96,10 +109,13 @@ function applyGroupReport(state: State, command: GroupCommand, slot: Slot, index
     const entry = findUndone(scan);
     return entry?.manual === true && entry.kiosk === kiosk && entry.slot > issued;
   };
-  const fits = (scan: AdmitCommand) => (action === 'in' ? isFree(scan, true) : findUndone(scan) !== null);
+  // A counted entry prefers an unused ticket to that of a guest who has stepped out, and who may have come in after the count.
+  const fits = (scan: AdmitCommand) => (action === 'in' ? isFree(scan, !group.byCount) : findUndone(scan) !== null);
   const spares = toScans(command, group.spares).filter((scan) => (action === 'in' ? isFree(scan, false) : wasGiven(scan)));
   const scans = toScans(command).map((scan) => (fits(scan) ? scan : (spares.pop() ?? scan)));
   const verdicts = scans.map((scan) => admitOne.apply(state, scan, slot, index) as Verdict);
+  const sale = group.byCount && verdicts.some(({ ok }) => ok) ? state.sales.find(command.sale) : null;
+  if (sale !== null) matchExits(state, sale, state.inventory.get(command.event)!, { ...command, slot });
   return verdicts.find(({ ok }) => !ok) ?? toGroupResult(verdicts as AdmitResult[], action === 'in' ? spares.length : undefined);
 }
 

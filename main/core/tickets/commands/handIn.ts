@@ -1,8 +1,10 @@
 import type { Slot } from '../../../../shared/ballot';
 import type { SaleHistory } from '../../../../shared/domain/handIn';
 import type { ReconciliationNote } from '../../../../shared/domain/reserves';
+import { applyMove, findMove, listMembers } from '../countedEntries';
 import { type HandOver, isClaimedHere } from '../pickUps';
 import { formatSaleId, type Sale, selectTickets } from '../sales';
+import { orderValidScans, type RecordedScan } from '../scans';
 import { toRefund, toTransaction } from '../shifts';
 import { identifySoldTicket, recordScan } from './admit';
 import type { State } from './handler';
@@ -67,19 +69,24 @@ export function recordHistory(
   const sale = sales.read(row);
   sales.markHandedIn(sale);
   if (history.handOver !== undefined && sale.handOver?.first === null) recordHandOver(state, sale, history.handOver);
+  for (const counted of history.admissions.filter(({ byCount }) => byCount)) followMove(state, sale, counted, history, slot);
   for (const handedIn of history.admissions) {
     if (!isNewAdmission(state, sale, handedIn)) continue;
-    const conflict = findConflict(state, sale, handedIn);
-    const { ticketIndex, leftAt, manual, ...stamp } = handedIn;
+    const { ticketIndex, leftAt, manual, byCount, ...stamp } = handedIn;
     const admission = { ...stamp, slot, ...(manual && { manual }) };
+    const { pool, id } = identifySoldTicket(sale, ticketIndex);
+    const entry: RecordedScan = { ...admission, action: 'in', knownSlot: 0, isValid: true };
+    const mayDisplace = !byCount && state.scans.list(id).some((scan) => scan.byCount);
+    const move = mayDisplace ? findMove(listMembers(state, sale, pool), id.number, entry, pool) : null;
+    if (move !== null) applyMove(state, pool, move, entry);
+    const conflict = findConflict(state, sale, handedIn);
     if (conflict === null) admissions.set({ sale: row, ticketIndex }, admission);
     else {
       notes.push(conflict);
       reserves.alarms.push({ note: conflict, at: state.now });
     }
-    const { pool, id } = identifySoldTicket(sale, ticketIndex);
-    const scan = { ...admission, knownSlot: 0, isValid: conflict === null };
-    recordScan(state, pool, id, { ...scan, action: 'in' });
+    const scan = { ...entry, isValid: conflict === null };
+    recordScan(state, pool, id, { ...scan, ...(byCount && { byCount }) });
     if (leftAt !== undefined) recordScan(state, pool, id, { ...scan, action: 'out', at: leftAt });
   }
   for (const handedIn of history.reversals) {
@@ -88,6 +95,24 @@ export function recordHistory(
     if (reversal !== undefined) recordReversal(state, current, reversal, unnumbered, slot);
   }
   return notes;
+}
+
+/**
+ * Moves a counted entry that both logs have to the ticket where the other log has it. Here it is still on a ticket whose holder has
+ * arrived there. Otherwise that guest would count twice.
+ */
+function followMove(state: State, sale: Sale, counted: HandedInAdmission, { admissions }: SaleHistory, slot: Slot): void {
+  if (!isNewAdmission(state, sale, counted) || isUsed(state, sale, counted.ticketIndex)) return;
+  const { pool } = identifySoldTicket(sale, counted.ticketIndex);
+  const members = listMembers(state, sale, pool);
+  const to = members.find(({ key }) => key.ticketIndex === counted.ticketIndex);
+  for (const from of members) {
+    const entry = orderValidScans(from.scans).at(-1);
+    const arrival = admissions.find(({ ticketIndex, byCount }) => ticketIndex === from.key.ticketIndex && !byCount);
+    if (to === undefined || arrival === undefined || !entry?.byCount || entry.kiosk !== counted.kiosk || entry.at !== counted.at) continue;
+    applyMove(state, pool, { from, to, entry }, { ...arrival, slot });
+    return;
+  }
 }
 
 /** The other log has printed the originals, so each ticket gets a claim, and any print here is a copy. */

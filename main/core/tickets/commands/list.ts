@@ -26,6 +26,7 @@ export const list: CommandHandler<ListCommand> = {
     action.kind,
     ...('events' in action ? [action.events] : []),
     ...('takesPlaces' in action ? [action.takesPlaces] : []),
+    ...('replaces' in action && action.replaces !== undefined ? [action.replaces] : []),
   ],
 
   apply(state, command, slot) {
@@ -39,10 +40,13 @@ export const list: CommandHandler<ListCommand> = {
     if (refusal !== null) return refusal;
     const current = lists.get(id);
     if (action.kind === 'create') {
-      if ((current ?? lists.findByName(name)) !== undefined) return refuse('list', 'not_allowed', 'list_exists', name);
+      const namesake = lists.findByName(name);
+      if (action.replaces !== undefined && namesake === undefined) return refuse('list', 'unknown_list', 'unknown_list', name);
+      if (current !== undefined || namesake?.id !== action.replaces) return refuse('list', 'not_allowed', 'list_exists', name);
       if (lists.all.length >= MAX_LISTS) return refuse('list', 'not_allowed', 'lists_full', MAX_LISTS);
       const events = action.events.map((event) => ({ event, count: 0, places: 0 }));
-      return succeed({ id, name, events, takesPlaces: action.takesPlaces, count: 0, cards: [] });
+      const created = { id, name, events, takesPlaces: action.takesPlaces, count: 0, cards: [] };
+      return succeed(namesake === undefined ? created : takeOver(state, namesake, created));
     }
     if (current === undefined || current.erased) return refuse('list', 'unknown_list', 'unknown_list', name);
     const { draft, ...withoutDraft } = current;
@@ -88,13 +92,42 @@ export const list: CommandHandler<ListCommand> = {
 };
 
 /**
+ * Erases a list whose key is lost, and returns its successor. That holds the places of the old codes until its own are imported, so no
+ * place is taken twice, and none is on sale in between. The old list keeps those of the used codes that had left it.
+ */
+function takeOver(state: State, old: GuestList, created: GuestList): GuestList {
+  const { draft: _, ...rest } = old;
+  const inherited = (event: string) => countInheritedPlaces(old, event);
+  const kept = planEvents(state, old, { events: [], takesPlaces: old.takesPlaces, count: 0, isListed: () => false });
+  const events = old.events.map((entry, index) =>
+    listEventIds(created).includes(entry.event)
+      ? { ...entry, count: 0, places: entry.places - inherited(entry.event) }
+      : { ...entry, places: kept[index]!.places },
+  );
+  takePlaces(state, old, events);
+  state.lists.set({ ...rest, events, cards: [], erased: true, replaced: true });
+  const ownEvents = created.events.map((entry) => ({ ...entry, places: inherited(entry.event) }));
+  takePlaces(state, created, ownEvents);
+  return { ...created, events: ownEvents, cards: old.cards, ...(old.declined && { declined: old.declined }) };
+}
+
+function countInheritedPlaces({ events }: GuestList, event: string): number {
+  const { count = 0, places = 0 } = events.find((other) => other.event === event) ?? {};
+  return Math.min(count, places);
+}
+
+/**
  * Returns why the log would refuse to change a list in this way, or null. It changes nothing.
  * @param current is undefined for a new list
+ * @param replaced the list that a new one replaces
  */
-export function checkListPlan(state: State, current: GuestList | undefined, plan: ListPlan): Refused | null {
-  return (
-    checkEvents(state, plan.events) ?? checkPlaces(state, { op: 'list' }, listDemands(state, current, planEvents(state, current, plan)))
+export function checkListPlan(state: State, current: GuestList | undefined, plan: ListPlan, replaced?: GuestList): Refused | null {
+  const refusal = checkEvents(state, plan.events);
+  if (refusal !== null) return refusal;
+  const demands = listDemands(state, current, planEvents(state, current, plan)).map((demand) =>
+    replaced === undefined ? demand : { ...demand, n: demand.n - countInheritedPlaces(replaced, demand.pool.spec.id) },
   );
+  return checkPlaces(state, { op: 'list' }, demands);
 }
 
 /**

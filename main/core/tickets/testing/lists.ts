@@ -25,9 +25,24 @@ export function drawListCommand(random: Random, { lists }: ShopState, eventIds: 
   if (current.count > 0 && random.chance(0.6)) {
     const event = random.chance(0.9) ? random.pick(current.events).event : random.pick(eventIds);
     const number = random.pick(lists.listNumbers(current.id).slice(0, 3));
-    return { op: 'admit', action: random.pick(['in', 'in', 'out', 'undo']), list: current.id, event, number, gate: event };
+    return {
+      op: 'admit',
+      action: random.pick(['in', 'in', 'out', 'undo']),
+      list: current.id,
+      event,
+      number,
+      gate: event,
+      ...(number % 2 === 0 && { onOtherList: true }),
+    };
   }
-  if (random.chance(0.2)) return toCommand(random.chance(0.2) ? { kind: 'erase' } : { kind: 'change', ...settings });
+  if (random.chance(0.2)) {
+    if (random.chance(0.2)) return toCommand({ kind: 'erase' });
+    if (events.length > 1 || current.count === 0) return toCommand({ kind: 'change', ...settings });
+    return {
+      ...fakeList((lists.all.length % 16).toString(16), current.name),
+      action: { kind: 'create', ...settings, replaces: current.id },
+    };
+  }
   const { draft } = current;
   if (draft !== undefined && random.chance(0.7))
     return toCommand({ kind: 'change', ...settings, draft: { ...draft, count: draft.count + (random.chance(0.1) ? 1 : 0) } });

@@ -16,7 +16,7 @@ import { assertRule } from '../../../simulator/violation';
 import { commandsIn, type Value } from '../../formats/values';
 import { deriveReserveId } from '../reserves';
 import { ModelEvent } from './modelEvent';
-import { admitGroup } from './modelGroups';
+import { admitGroup, moveCountedEntry } from './modelGroups';
 import { ModelPackages, matchPackages } from './modelPackages';
 import { type ModelScan, ModelVisits } from './modelVisits';
 import { checkWithhold } from './modelWithheld';
@@ -87,6 +87,7 @@ interface ModelList {
   /** The number of each digest that it has ever been sent. */
   readonly numbers: Map<string, number>;
   listed: ReadonlySet<number>;
+  isReplaced?: true;
   draft: { readonly id: string; readonly numbers: Set<number> } | null;
   isErased: boolean;
 }
@@ -603,7 +604,9 @@ export class Model {
     if (command.list !== undefined) {
       const list = this.lists.get(command.list);
       if (!list?.allEvents.has(event) || ![...list.numbers.values()].includes(number)) return refuse('bad_code');
-      const isListed = list.listed.has(number) && list.events.includes(event) && !(list.isErased && command.offline === undefined);
+      const isKept = command.onOtherList && this.findVisits(command.list, command).hasEntry;
+      const isListed =
+        (isKept || (list.listed.has(number) && list.events.includes(event))) && !(list.isErased && command.offline === undefined);
       return { revoked: isListed ? null : refuse('unlisted'), fields: { list: command.list, listName: list.name, check: null } };
     }
     const sale = this.sales.get(command.sale!);
@@ -624,7 +627,17 @@ export class Model {
     const { action, event, number, gate, kiosk, clerk, manager, manual, issued } = command;
     const isReport = command.offline !== undefined;
     const at = !isReport || command.at > this.now + 60_000 ? this.now : command.at;
-    const scan: ModelScan = { action, kiosk, clerk, at, slot: this.position.slot, knew: isReport ? issued : null, manual, isValid: true };
+    const scan: ModelScan = {
+      action,
+      kiosk,
+      clerk,
+      at,
+      slot: this.position.slot,
+      knew: isReport ? issued : null,
+      manual,
+      isValid: true,
+      byCount: action === 'in' ? command.group?.byCount : undefined,
+    };
     const found = this.findScanned(command);
     const ticket = `${command.sale ?? command.list} ${event} ${number}`;
     const name = (other: ModelScan) => `${other.kiosk} ${other.at}`;
@@ -648,8 +661,10 @@ export class Model {
       (isPostponed && !isReport ? refuse('postponed') : null) ??
       (typeof gate === 'string' && gate !== event ? refuse('wrong_event') : null);
     const refusal = 'ok' in found ? found : action === 'in' ? entryRefusal(found.revoked) : null;
+    if (refusal === null && command.sale !== undefined && command.group === undefined) this.moveCountedEntry(command.sale, command, scan);
     const last = visits.valid.at(-1);
-    const rival = action !== 'in' || refusal !== null ? undefined : visits.findRival(scan, reentry);
+    const findRival = () => (command.onOtherList && !isReport ? visits.findAnyRival(reentry) : visits.findRival(scan, reentry));
+    const rival = action !== 'in' || refusal !== null ? undefined : findRival();
     const first = rival?.manual && { first: { slot: rival.slot, at: rival.at, kiosk: rival.kiosk, clerk: rival.clerk, manual: true } };
     const used = rival && { ...refuse('already_used'), ...first };
     const revoked = 'ok' in found ? null : found.revoked;
@@ -662,7 +677,7 @@ export class Model {
     if (isTrial) return this.succeed({});
     const unmatched = (action === 'out' && visits.inside === 0) || undefined;
     const list = 'ok' in found ? undefined : this.lists.get(command.list ?? '');
-    const lacksPlace = revoked !== null || (list?.isErased && status !== 'cancelled');
+    const lacksPlace = revoked !== null || (list?.isErased && !list.isReplaced && status !== 'cancelled');
     if (isReport && action === 'in' && list?.takesPlaces && lacksPlace && !visits.hasEntry) {
       const { listPlaces } = this.event(command);
       listPlaces.set(command.list!, (listPlaces.get(command.list!) ?? 0) + 1);
@@ -687,10 +702,30 @@ export class Model {
     return this.succeed({ action, event, number, manual, inside, unmatched, ...found.fields });
   }
 
+  private moveCountedEntry(id: string, ticket: Pick<Ticket, 'event' | 'number'>, scan: ModelScan): void {
+    const members = (this.sales.get(id)?.tickets ?? []).filter(({ event, returned }) => event === ticket.event && !returned);
+    if (!members.some(({ number }) => number === ticket.number)) return;
+    const visits = members.map((member) => this.findVisits(id, member));
+    moveCountedEntry(this.findVisits(id, ticket), visits, scan, this.event(ticket).reentry);
+  }
+
   private findVisits(origin: string, { event, number }: Pick<Ticket, 'event' | 'number'>): ModelVisits {
     const key = `${origin} ${event} ${number}`;
     if (!this.visits.has(key)) this.visits.set(key, new ModelVisits(event));
     return this.visits.get(key)!;
+  }
+
+  /** The places of the codes pass to the new list at its events. At the others they are freed, as by erasing. */
+  private replaceList(oldId: string, id: string): void {
+    const [old, { events }] = [this.lists.get(oldId)!, this.lists.get(id)!];
+    for (const event of old.allEvents) {
+      const { listPlaces, status } = this.event({ event });
+      const [places, count] = [listPlaces.get(oldId) ?? 0, this.listCounts.get(`${oldId} ${event}`) ?? 0];
+      const used = [...old.numbers.values()].filter((number) => this.findVisits(oldId, { event, number }).hasEntry);
+      if (events.includes(event)) listPlaces.set(id, Math.min(places, count)).set(oldId, Math.max(0, places - count));
+      else if (status !== 'cancelled' || count === 0) listPlaces.set(oldId, old.takesPlaces ? used.length : 0);
+    }
+    Object.assign(old, { isErased: true, isReplaced: true });
   }
 
   /** Events have no dates here, so only a cancelled one keeps its figures when its list changes. */
@@ -698,11 +733,13 @@ export class Model {
     if ('events' in action && action.events.some((event) => !this.events.has(event))) return refuse('unknown_event');
     const list = this.lists.get(id);
     if (action.kind === 'create') {
-      if (list !== undefined || [...this.lists.values()].some((other) => !other.isErased && other.name === name))
-        return refuse('not_allowed');
+      const [oldId, old] = [...this.lists].find(([, other]) => !other.isErased && other.name === name) ?? [];
+      if (action.replaces !== undefined && old === undefined) return refuse('unknown_list');
+      if (list !== undefined || oldId !== action.replaces) return refuse('not_allowed');
       const { events, takesPlaces } = action;
       const codes = { numbers: new Map(), listed: new Set<number>(), draft: null };
       this.lists.set(id, { name, events, allEvents: new Set(events), takesPlaces, ...codes, isErased: false });
+      if (oldId !== undefined) this.replaceList(oldId, id);
       return this.succeed({ count: 0 });
     }
     if (list === undefined || list.isErased) return refuse('unknown_list');
@@ -885,9 +922,11 @@ export class Model {
       const ticket = sale.tickets[ticketIndex]!;
       const visits = this.findVisits(sale.id, ticket);
       if (visits.hasScan(scan) || (visits.isUsed && this.event(ticket).reentry)) continue;
+      if (!scan.byCount)
+        this.moveCountedEntry(sale.id, ticket, { ...scan, action: 'in', slot: this.position.slot, knew: 0, isValid: true });
       const fields = { ...scan, slot: this.position.slot, knew: 0, isValid: !ticket.returned && !visits.isUsed };
-      visits.add({ ...fields, action: 'in' });
-      if (leftAt !== undefined) visits.add({ ...fields, action: 'out', at: leftAt });
+      visits[scan.byCount ? 'addFirst' : 'add']({ ...fields, action: 'in' });
+      if (leftAt !== undefined) visits.add({ ...fields, action: 'out', at: leftAt, byCount: undefined });
     }
     for (const { ticketIndexes, status, shift } of reversals) {
       const cash = () => this.cashPart(sale.payment, totalPrice(sale.tickets.filter(({ returned }) => !returned)));

@@ -1,4 +1,5 @@
 import type { AdmitCommand } from '../../../../shared/commands/admit';
+import type { ModelScan, ModelVisits } from './modelVisits';
 
 type Outcome = ({ readonly ok: true } | { readonly ok: false; readonly reason: string }) & Readonly<Record<string, unknown>>;
 
@@ -7,8 +8,8 @@ type Outcome = ({ readonly ok: true } | { readonly ok: false; readonly reason: s
  * whose merging `main/service/requests/gate/groups.test.ts` checks by counting the guests.
  * @param scan applies one scan. A trial changes nothing
  */
-export function admitGroup<O extends Outcome>({ group, ...fields }: AdmitCommand, scan: (single: AdmitCommand, isTrial: boolean) => O) {
-  const { tickets, spares, count } = group!;
+export function admitGroup<O extends Outcome>(fields: AdmitCommand, scan: (single: AdmitCommand, isTrial: boolean) => O) {
+  const { tickets, spares, count } = fields.group!;
   const isEntry = fields.action === 'in';
   const singles = [...tickets, ...(isEntry ? spares : [])].map(({ number, secret }) => ({ ...fields, number, secret }));
   const trials = singles.map((single) => scan(single, true));
@@ -22,4 +23,20 @@ export function admitGroup<O extends Outcome>({ group, ...fields }: AdmitCommand
   const idChecks = names.map((category) => ({ category, n: results.filter(({ check }) => check === category).length }));
   const left = isEntry ? valid.length - results.length : undefined;
   return { ...results.at(-1)!, number: numbers[0], check: names.join(', ') || null, group: { numbers, idChecks, left } };
+}
+
+/**
+ * Moves a counted entry out of the way of a guest who arrives, or to the ticket of one who leaves without an entry.
+ * @param members the visits of the sale's valid tickets for the event, `own` among them
+ */
+export function moveCountedEntry(own: ModelVisits, members: readonly ModelVisits[], scan: ModelScan, mayReturn: boolean): void {
+  const isExit = scan.action === 'out' && mayReturn && own.wouldBeFirst(scan);
+  const from = isExit ? members.findLast(({ valid }) => valid.at(-1)?.byCount) : own;
+  const unused = members.filter(({ isUsed }) => !isUsed);
+  const to = isExit ? own : (unused.find(({ valid }) => valid.length > 0) ?? unused.at(-1));
+  const entry = isExit ? from?.lastEntry : scan.action === 'in' ? own.findDisplaced(scan, mayReturn) : undefined;
+  if (entry === undefined || to === undefined) return;
+  from!.remove(entry);
+  const exit = isExit ? scan : to.valid[0];
+  to.addFirst({ ...entry, slot: scan.slot, knew: 0, at: exit === undefined ? entry.at : Math.max(0, Math.min(entry.at, exit.at - 1)) });
 }

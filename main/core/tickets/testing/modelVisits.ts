@@ -11,6 +11,8 @@ export interface ModelScan {
   readonly manual?: true | undefined;
   /** False if an offline gate has accepted a ticket that was not valid. */
   readonly isValid: boolean;
+  /** Set for an entry of a group, which may move to another ticket. */
+  readonly byCount?: true | undefined;
 }
 
 /** The entries and exits with one ticket in the reference model (`model.ts`). */
@@ -30,6 +32,21 @@ export class ModelVisits {
 
   get lastEntry(): ModelScan | undefined {
     return this.valid.findLast(({ action }) => action === 'in');
+  }
+
+  /** The entry that keeps a guest out, if the gate says that the code is on another list. An invalid one does so too. */
+  findAnyRival(mayReturn: boolean): ModelScan | undefined {
+    const last = this.timeline.findLast(({ action }) => mayReturn || action === 'in');
+    return last?.action === 'in' ? last : undefined;
+  }
+
+  /** Returns the counted entry that is all that stands in the way of a new one. */
+  findDisplaced(scan: ModelScan, mayReturn: boolean): ModelScan | undefined {
+    const counted = this.valid.findLast(({ byCount }) => byCount);
+    if (counted === undefined || this.findRival(scan, mayReturn) === undefined) return undefined;
+    const without = new ModelVisits(this.event);
+    without.timeline.push(...this.timeline.filter((other) => other !== counted));
+    return without.findRival(scan, mayReturn) === undefined ? counted : undefined;
   }
 
   get hasEntry(): boolean {
@@ -73,6 +90,17 @@ export class ModelVisits {
   add(scan: ModelScan): void {
     this.timeline.splice(findPosition(this.timeline, scan), 0, scan);
     this.logged.push(scan);
+  }
+
+  /** Puts a counted entry from another ticket before all others. */
+  addFirst(entry: ModelScan): void {
+    this.timeline.unshift(entry);
+    this.logged.push(entry);
+  }
+
+  /** Reports whether a new scan would come before all valid ones. */
+  wouldBeFirst(scan: ModelScan): boolean {
+    return !this.timeline.slice(0, findPosition(this.timeline, scan)).some(({ isValid }) => isValid);
   }
 
   remove(entry: ModelScan): void {

@@ -14,7 +14,7 @@ import { type LocalizedMessage, type MessageFields, messageFields, toMessageFiel
 import { formatId } from '../../../../shared/i18n/ticketText';
 import { commandFingerprint, deriveReserveId, findHeldBackReserve, hasUnknownSecret, parseSaleSlot } from '../../../core/tickets';
 import { verifyCode } from '../../../io/site/ticketCode';
-import { refusedHere } from '../../outbox/attempt';
+import { final, refusedHere } from '../../outbox/attempt';
 import { getVenueSettings, listGuestLists } from '../../status/status';
 import type { Handler, HandlerDeps } from '../handler';
 import type { Earlier } from '../repeats';
@@ -23,6 +23,7 @@ import { readCode } from './codes';
 import { checkGateReady, excuseWhileLoading } from './doubts';
 import { buildGroupScan, listGateGroups } from './groups';
 import { chooseListScan, findListTickets, findUncheckableList, type Gate, nameGamesLacking } from './listScans';
+import { nameGuest } from './names';
 import { findByNumber, listSaleIds, resolveTicketNumber } from './ticketNumbers';
 
 type ScanRequest = AdmitRequest | VerifyRequest;
@@ -37,7 +38,9 @@ export const admit: Handler<'admit'> = {
   },
   async send(command, deps, { timeoutMs }) {
     const attempt = toAttempt(command, await deps.submitter.send(command, timeoutMs));
-    const wait = attempt.response.ok ? null : excuseWhileLoading(attempt.response, deps);
+    const { response } = attempt;
+    if (response.ok) return final({ ...response, ...nameGuest(command, deps.engine) });
+    const wait = excuseWhileLoading(response, deps);
     return wait === null ? attempt : refusedHere(wait);
   },
   explain: (refusal, command, deps) => addRefusalDetails(excuseWhileLoading(refusal, deps) ?? refusal, command, deps),
@@ -186,13 +189,16 @@ function resolveGate({ gate }: { readonly gate?: string | undefined }, deps: Han
  */
 export function addRefusalDetails(
   plainRefusal: Refusal,
-  scan: ScannedTicketRef & Gate & Pick<AdmitCommand, 'group'>,
+  scan: ScannedTicketRef & Gate & Pick<AdmitCommand, 'group' | 'manual'>,
   deps: HandlerDeps,
 ): Refusal {
   const { sale, list, event, number } = scan;
   const { shop } = deps.engine;
   const listName = list && shop.lists.get(list)?.name;
-  const refusal = { ...plainRefusal, ticket: { ...(list === undefined ? { sale } : { list, listName }), event, number } };
+  const refusal = {
+    ...plainRefusal,
+    ticket: { ...(list === undefined ? { sale } : { list, listName }), event, number, ...nameGuest(scan, deps.engine) },
+  };
   // A card is scanned for whatever the gate lets in. That another game of its list is called off, or on another day, explains nothing.
   const isOfOtherEvent = list !== undefined && ['wrong_event', 'cancelled', 'postponed'].includes(refusal.reason);
   const seasonList = isOfOtherEvent ? listGuestLists(deps).find((other) => other.id === list && isSeasonList(other)) : undefined;

@@ -1,134 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { parseLine } from '../../../../shared/api/commandLine';
-import type { Response } from '../../../../shared/api/responses';
-import { commandSchema } from '../../../../shared/commands';
-import type { AdmitCommand, AdmitRequest } from '../../../../shared/commands/admit';
+import type { AdmitCommand } from '../../../../shared/commands/admit';
 import { DAY_MS, HOUR_MS } from '../../../../shared/constants';
 import { moreAtNight } from '../../../../shared/testing/depth';
 import { VENUE_SETTINGS } from '../../../../shared/testing/venue';
 import { checkAtDoor } from '../../../core/engine';
 import { fakeLookUps } from '../../../core/engine/testing/lookUps';
-import { type CommandRecord, ledgerRecordSchema } from '../../../core/formats/ledger';
-import { Ledger, ShopState } from '../../../core/tickets';
-import { bootstrap, buy, event } from '../../../core/tickets/fixtures';
+import type { CommandRecord } from '../../../core/formats/ledger';
+import { event } from '../../../core/tickets/fixtures';
 import { TestBoxOffice } from '../../../core/tickets/testing/office';
 import { formatResponse } from '../../../io/client/format';
 import { planLedgers } from '../../../office/handIn';
 import { searchWillCall } from '../../../office/reports/willCall';
 import { Random } from '../../../simulator/random';
 import type { HandlerDeps } from '../handler';
-import { findEarlier } from '../repeats';
-import { addRefusalDetails, buildAdmit, findGateGroups } from './admit';
-
-const SECRET = 7;
-
-/** A site whose `match` has no date, and whose children must show an ID. */
-class Site {
-  readonly shop = new ShopState();
-  now = 0;
-  private requestCount = 0;
-
-  constructor(version = 4) {
-    this.shop.apply(1, { ...bootstrap(event('match', 500)), version });
-    this.changeEvent({ idChecks: ['child'] });
-  }
-
-  get inside(): number {
-    return this.shop.inventory.get('match')!.insideCount;
-  }
-
-  get alarms(): string[] {
-    return this.shop.reserves.alarms.map(({ note }) => note.kind);
-  }
-
-  newId(): string {
-    this.requestCount += 1;
-    return `r${this.requestCount}`;
-  }
-
-  execute(fields: object) {
-    const command = commandSchema.parse({ requestId: this.newId(), kiosk: 1, clerk: 'ann', issued: 0, at: 0, ...fields });
-    return this.shop.apply(this.shop.applied + 1, { kind: 'batch', at: this.now, commands: [command] })[0]!;
-  }
-
-  changeEvent(settings: object) {
-    this.execute({ op: 'event', action: { kind: 'change', event: 'match', ...settings } });
-  }
-
-  sell(items: string, fields: object = {}): string {
-    return (this.execute({ ...buy(this.newId(), items), secret: SECRET, ...fields }) as { sale: string }).sale;
-  }
-
-  listUsed(sale: string): number[] {
-    return this.shop.sale(sale)!.items.flatMap(({ tickets, states }) => tickets.filter((_, index) => states[index] === 'used'));
-  }
-}
-
-/** A gate with the real parser, handler and ledger. While it is cut off, it knows only the log up to then. */
-class Gate {
-  readonly records: CommandRecord[] = [];
-  ledger = new Ledger(() => this.shop, []);
-  private lastKnown: ShopState | null = null;
-
-  constructor(
-    private readonly site: Site,
-    private readonly kiosk: number,
-    /** Cuts the gate off at its first request, so that it knows the sales of the test. */
-    private cutsOffFirst = false,
-  ) {}
-
-  get shop(): ShopState {
-    return this.lastKnown ?? this.site.shop;
-  }
-
-  get deps(): HandlerDeps {
-    const { shop, ledger } = this;
-    const engine = { shop, ledger, siteTime: this.site.now, ...fakeLookUps(shop, ledger) };
-    return { engine, links: { listKeys: { ids: [] } } } as unknown as HandlerDeps;
-  }
-
-  cutOff(): void {
-    this.cutsOffFirst = false;
-    this.lastKnown ??= new ShopState(this.site.shop.snapshot());
-  }
-
-  /** Restarts from the ledger, reconnects, and reports everything. */
-  reconnect(): void {
-    this.lastKnown = null;
-    const records = this.records.map((record) => ledgerRecordSchema.parse(JSON.parse(JSON.stringify(record))));
-    this.ledger = new Ledger(() => this.shop, records);
-    for (let next = this.ledger.listReportableCommands(25); next.length > 0; next = this.ledger.listReportableCommands(25))
-      for (const report of next) this.site.execute(report);
-    expect(this.ledger.unreportedCommands()).toEqual([]);
-  }
-
-  async build(line: string, clerk = 'ann') {
-    if (this.cutsOffFirst) this.cutOff();
-    const parsed = parseLine(`admit ${line}`, VENUE_SETTINGS)!;
-    if (!parsed.ok) throw new Error(parsed.message);
-    const { id = this.site.newId(), ...request } = parsed.request as AdmitRequest;
-    this.site.now += 1;
-    const base = { requestId: id, kiosk: this.kiosk, clerk, issued: this.shop.applied, at: this.site.now };
-    return buildAdmit(request, base, this.deps, findEarlier('admit', this.deps.engine.lookUp(id)));
-  }
-
-  send(command: AdmitCommand, inFlight: readonly AdmitCommand[] = []) {
-    const known = this.ledger.findKnownResult(command);
-    if (known !== null || this.lastKnown === null) return known ?? this.site.execute(command);
-    const record = this.ledger.planCommand(command, this.site.now, inFlight);
-    if ('ok' in record) return record;
-    this.records.push(record);
-    this.ledger.add(record);
-    return record.result;
-  }
-
-  async admit(line: string, clerk?: string): Promise<Response> {
-    const command = await this.build(line, clerk);
-    if ('ok' in command) return command;
-    const response = this.send(command) as Response;
-    return response.ok ? response : addRefusalDetails(response, command, this.deps);
-  }
-}
+import { Gate, Site } from '../testing/gates';
+import { buildAdmit, findGateGroups } from './admit';
 
 const range = (first: number, last: number) => Array.from({ length: last - first + 1 }, (_, index) => first + index);
 const took = (numbers: readonly number[], left?: number) => ({ ok: true, group: { numbers, ...(left !== undefined && { left }) } });
@@ -201,6 +88,69 @@ describe.each([
     expect(await gate.admit(`--sale ${sale}`)).toMatchObject(took([1], 0));
     gate.reconnect();
     expect([site.inside, site.alarms]).toEqual([30, []]);
+  });
+
+  it('lets the holder of a counted ticket in, once, while the sale has an unused one', async () => {
+    const { site, gate, sale } = open();
+    await gate.admit(`--sale ${sale} --count 28`);
+    expect(gate.ledger.checkScan((await gate.build('--ticket 3')) as AdmitCommand)).toMatchObject({ ok: true });
+    expect(findGateGroups({ sale }, gate.deps)).toMatchObject([{ valid: 2 }]);
+    const verdicts = [];
+    for (const number of [3, 3, 30, 29, 4]) verdicts.push((await gate.admit(`--ticket ${number}`)).ok);
+    expect(verdicts).toEqual([true, false, true, false, false]);
+    expect(gate.ledger.unreportedCommands()).toHaveLength(isCutOff ? 30 : 0);
+    gate.reconnect();
+    expect([site.inside, site.listUsed(sale), site.alarms]).toEqual([30, range(1, 30), []]);
+  });
+
+  it('moves no entry to a refunded ticket, to another event or to another sale', async () => {
+    const { site, gate } = open();
+    site.execute({ op: 'event', action: { kind: 'create', event: event('gala', 5) } });
+    const sale = site.sell('3 match + 2 gala');
+    site.execute({ op: 'void', sale, tickets: tickets(33) });
+    await gate.admit(`--sale ${sale} --event match --count 2`);
+    expect(await gate.admit('--ticket match/31')).toMatchObject({ reason: 'already_used' });
+  });
+
+  it('undoes the holder’s entry, and then the whole count, wherever it has moved', async () => {
+    const { site, gate, sale } = open();
+    for (const line of [`--sale ${sale} --count 4`, '--ticket 3', '--ticket 30']) await gate.admit(line);
+    for (const number of [30, 3]) expect(await gate.admit(`--sale ${sale} --undo`)).toMatchObject(took([number]));
+    expect(await gate.admit(`--sale ${sale} --undo`)).toMatchObject(took([1, 2, 4, 29]));
+    gate.reconnect();
+    expect([site.inside, site.listUsed(sale), site.alarms]).toEqual([0, [], []]);
+  });
+
+  it('uses up no further ticket for a counted guest who steps out with any ticket of the sale', async () => {
+    const { site, gate, sale } = open();
+    site.changeEvent({ reentry: true });
+    await gate.admit(`--sale ${sale} --count 10`);
+    expect(await gate.admit('--ticket 25 --out')).not.toHaveProperty('unmatched');
+    await gate.admit('--ticket 25');
+    expect(await gate.admit(`--sale ${sale} --count 20`)).toMatchObject({ ok: true });
+    gate.reconnect();
+    expect([site.inside, site.alarms]).toEqual([30, []]);
+  });
+
+  it('moves no entry that was made before the update was finished', async () => {
+    const site = new Site(4);
+    const [gate, sale] = [new Gate(site, 1, isCutOff), site.sell('30 match')];
+    await gate.admit(`--sale ${sale} --count 10`);
+    expect(await gate.admit('--ticket 3')).toMatchObject({ reason: 'already_used' });
+    gate.reconnect();
+    site.shop.apply(site.shop.applied + 1, { kind: 'version', version: 5 });
+    expect(await gate.admit('--ticket 3')).toMatchObject({ reason: 'already_used' });
+  });
+
+  it('tells namesakes apart by their hosts, and names the guest in the verdict', async () => {
+    const site = new Site();
+    const gate = new Gate(site, 1, isCutOff);
+    site.changeEvent({ categories: [{ id: 'guest', name: 'Guest', price: 0, comp: true }] });
+    const [sale] = ['Kim', 'Sam'].map((host) => site.sell('2 match/guest', { pickUp: 'Ann Lee', reason: 'Pass', host }));
+    expect(findGateGroups({ name: 'ann' }, gate.deps).map(({ host }) => host)).toEqual(['Kim', 'Sam']);
+    expect(await gate.admit('--name Ann Lee')).toMatchObject({ message: expect.stringContaining('(Ann Lee, guest of Sam, 2/2)') });
+    expect(formatResponse(await gate.admit(`--sale ${sale}`), VENUE_SETTINGS)).toContain('Ann Lee, guest of Kim');
+    expect(await gate.admit('--ticket 1')).toMatchObject({ ok: false, ticket: { guest: { name: 'Ann Lee', host: 'Kim' } } });
   });
 
   it('admits a package only to the game that is on, and answers a repeat on another day as at first', async () => {
@@ -298,6 +248,18 @@ describe('two gates', () => {
     await other.admit(`--sale ${sale} --count 19`);
     gate.reconnect();
     expect([site.inside, site.alarms]).toEqual([30, []]);
+  });
+
+  it.each([
+    [29, []],
+    [30, ['admitted_twice']],
+  ])('that admit %i by count and, cut off, the holder of ticket 3 raise the alarms %j', async (count, alarms) => {
+    const { site, sale, gate, other } = open();
+    gate.cutOff();
+    await other.admit(`--sale ${sale} --count ${count}`);
+    expect(await gate.admit('--ticket 3')).toMatchObject({ ok: true });
+    gate.reconnect();
+    expect([site.inside, site.listUsed(sale), site.alarms]).toEqual([count + 1, range(1, 30), alarms]);
   });
 
   it('merge if the cut-off one is lost, and its ledger is handed in', async () => {

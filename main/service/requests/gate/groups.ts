@@ -5,13 +5,13 @@ import { type Refusal, refusalFactory } from '../../../../shared/api/responses';
 import { type AdmitCommand, type AdmitRequest, isForGroup } from '../../../../shared/commands/admit';
 import { OPERATOR } from '../../../../shared/domain/clerks';
 import { gateAcceptsEvent, isOver } from '../../../../shared/domain/eventTimes';
-import { countIdChecks, GATE_NAMES_MAX, GROUPS_VERSION } from '../../../../shared/domain/groups';
+import { BY_COUNT_VERSION, countIdChecks, GATE_NAMES_MAX, GROUPS_VERSION } from '../../../../shared/domain/groups';
 import type { Admission } from '../../../../shared/domain/sales';
 import { messageFields } from '../../../../shared/i18n/messages';
 import type { EngineReader } from '../../../core/engine';
 import { findTicketIndex, formatSaleId, listSecrets, type Sale } from '../../../core/tickets';
 import type { Gate } from './listScans';
-import { resolveName, searchNames } from './names';
+import { findGuest, resolveName, searchNames } from './names';
 import { listSaleIds } from './ticketNumbers';
 
 type BareScan = Omit<AdmitCommand, 'event' | 'number'>;
@@ -57,7 +57,7 @@ export function buildGroupScan(
   const paper = name === undefined ? (ticket!.replacement ?? 0) : null;
   const build = (event: string): AdmitCommand | null => {
     const members = listMembers(sale, event, engine);
-    if (members.length > 1 || count !== undefined) return toCommand({ ...scan, sale: id, event }, withoutRefunded(members), count);
+    if (members.length > 1 || count !== undefined) return toCommand({ ...scan, sale: id, event }, withoutRefunded(members), count, engine);
     const { number } = members[0]!;
     const secret = listSecrets(sale, findTicketIndex(sale, event, number)).at(paper ?? -1);
     return secret === undefined ? null : { ...scan, sale: id, event, number, secret };
@@ -93,14 +93,14 @@ function describeGroup(sale: Sale, event: string, { gate, at }: Gate, engine: En
   const id = formatSaleId(sale);
   const members = withoutRefunded(listMembers(sale, event, engine));
   const verdicts = members.map(({ number, secret }) =>
-    engine.ledger.checkScan({ gate, at, clerk: OPERATOR, action: 'in', sale: id, event, number, secret }),
+    engine.ledger.checkTicket({ gate, at, clerk: OPERATOR, action: 'in', sale: id, event, number, secret }),
   );
   const valid = verdicts.filter((verdict) => verdict.ok);
   const replacements = new Set(members.flatMap(({ replacement }, index) => (verdicts[index]!.ok ? replacement : [])));
   return {
     sale: id,
     event,
-    ...(sale.pickUp !== undefined && { name: sale.pickUp }),
+    ...findGuest(sale),
     size: members.length,
     valid: valid.length,
     idChecks: countIdChecks(valid),
@@ -124,12 +124,23 @@ function withoutRefunded(members: readonly Member[]): readonly Member[] {
   return members.every(({ isRefunded }) => isRefunded) ? members : members.filter(({ isRefunded }) => !isRefunded);
 }
 
-function toCommand(scan: Omit<AdmitCommand, 'number'>, members: readonly Member[], count: number | undefined): AdmitCommand {
+function toCommand(
+  scan: Omit<AdmitCommand, 'number'>,
+  members: readonly Member[],
+  count: number | undefined,
+  { shop }: EngineReader,
+): AdmitCommand {
   const ordered = scan.action === 'in' ? orderForEntry(members) : members;
   const chosen = (scan.action === 'in' ? ordered : listLastAdmitted(members, scan.kiosk)).slice(0, count);
   const toTickets = (some: readonly Member[]) => some.map(({ number, secret }) => ({ number, secret }));
   const spares = ordered.filter((member) => !chosen.includes(member));
-  const group = { tickets: toTickets(chosen), spares: toTickets(spares), ...(count !== undefined && { count }) };
+  const byCount = scan.action === 'in' && shop.commandsVersion >= BY_COUNT_VERSION;
+  const group = {
+    tickets: toTickets(chosen),
+    spares: toTickets(spares),
+    ...(count !== undefined && { count }),
+    ...(byCount && { byCount }),
+  };
   return { ...scan, ...group.tickets[0]!, group };
 }
 

@@ -6,6 +6,7 @@ import { hasOpenDoors } from '../../../../shared/domain/eventTimes';
 import { isAnswered, isPast, listComingGames, listEventIds } from '../../../../shared/domain/listEvents';
 import type { GuestList } from '../../../../shared/domain/lists';
 import { type MessageFields, messageFields } from '../../../../shared/i18n/messages';
+import { listMissingGates } from '../../../../shared/readiness/missingGates';
 import { listUsedNumbers } from '../../../core/tickets';
 import type { HandlerDeps } from '../handler';
 
@@ -49,13 +50,20 @@ export function checkListEvents(
   return null;
 }
 
-/** Returns why a list must not be erased yet, or null. Without its key no gate can tell that a code of another list is used already. */
-export function checkErasing(list: GuestList, { engine: { shop, siteTime }, links }: HandlerDeps): MessageFields | null {
+/**
+ * Returns why a list must not be erased yet, or null. Without its key no gate can tell that a code of another list is used already. And a
+ * gate that is cut off would go on taking this list, while the others take a newer one.
+ */
+export function checkErasing(list: GuestList, { engine: { shop, siteTime }, links, feed }: HandlerDeps): MessageFields | null {
   if (!links.listKeys.ids.includes(list.id)) return null;
   for (const event of shop.events().filter((other) => hasOpenDoors(other, siteTime))) {
     const other = shop.lists.current.find((candidate) => candidate.id !== list.id && listEventIds(candidate).includes(event.id));
     if (other !== undefined && listUsedNumbers(shop, list.id, event.id, shop.lists.listNumbers(list.id)).length > 0)
       return messageFields('list_in_use', list.name, event.name, other.name);
+    const newer = shop.lists.current.findLast((candidate) => listEventIds(candidate).includes(event.id));
+    if (newer === undefined || newer.id === list.id || !listEventIds(list).includes(event.id)) continue;
+    const [missing] = listMissingGates(feed.sharedView, [{ event: event.id }], siteTime);
+    if (missing !== undefined) return messageFields('list_at_missing_gate', list.name, missing.id, newer.name);
   }
   return null;
 }

@@ -1,12 +1,13 @@
 import type { AdmitCommand } from '../../../../shared/commands/admit';
 import { gateAcceptsEvent, sortByDate } from '../../../../shared/domain/eventTimes';
 import { listCases, listSpellings, normalizeCode } from '../../../../shared/domain/listCodes';
+import { OLDEST_LIST_VERSION } from '../../../../shared/domain/listEvents';
 import type { GuestList } from '../../../../shared/domain/lists';
 import { listEventIds, type Scan } from '../../../core/tickets';
 import type { HandlerDeps } from '../handler';
 
 /** A code of a guest list, at one of the list's events. */
-export type ListTicket = Pick<AdmitCommand, 'event' | 'number'> & { readonly list: string };
+export type ListTicket = Pick<AdmitCommand, 'event' | 'number' | 'onOtherList'> & { readonly list: string };
 export type Gate = Pick<AdmitCommand, 'gate' | 'at'>;
 
 /**
@@ -34,7 +35,18 @@ export function findListTickets(readings: readonly string[], isTyped: boolean, g
   const dated = matches.map((ticket) => ({ ...inventory.get(ticket.event)!.spec, ticket }));
   const tickets = sortByDate(dated, gate.at).map(({ ticket }) => ticket);
   const accepted = tickets.filter(({ event }) => isAccepted(event, gate, deps));
-  return accepted.length > 0 || findUncheckableList(gate, deps) !== undefined ? accepted : tickets.slice(0, 1);
+  if (accepted.length === 0) return findUncheckableList(gate, deps) === undefined ? tickets.slice(0, 1) : [];
+  return accepted.map((ticket) => (needsOtherList(ticket, accepted, deps) ? { ...ticket, onOtherList: true } : ticket));
+}
+
+/** Reports whether a used code has left its list, but is on another one. A gate that is cut off can't know, and so assumes that it has. */
+function needsOtherList(ticket: ListTicket, tickets: readonly ListTicket[], { engine }: HandlerDeps): boolean {
+  const { lists, commandsVersion } = engine.shop;
+  if (commandsVersion < OLDEST_LIST_VERSION || tickets.length === 1) return false;
+  const isOnList = ({ list, event, number }: ListTicket) => lists.isListed(number) && listEventIds(lists.get(list)!).includes(event);
+  if (engine.isOnline && isOnList(ticket)) return false;
+  const isOnOther = tickets.some((other) => other.event === ticket.event && other.list !== ticket.list && isOnList(other));
+  return isOnOther && engine.ledger.isListCodeUsed(ticket);
 }
 
 /** Returns for each of a scan's `listSpellings` the lists that have or had it, each with the code's number. */
@@ -81,8 +93,8 @@ export function chooseListScan<S extends Scan & ListTicket>(scans: readonly S[],
 
 /**
  * A code admits once to an event, whichever lists have it. Of its tickets for one event, this returns those that are used. If none is,
- * every gate must take the same one, because the log can't tell that two lists have one code: that of a list that takes places, and then
- * of the oldest. A gate that lacks the key of a list that would come first takes none.
+ * every gate must take the same one, because the log can't tell that two lists have one code: that of the oldest list, which a gate that
+ * is cut off is likeliest to know. A gate that lacks the key of a list that would come first takes none, unless all gates lack it.
  */
 function listDeciding<T extends ListTicket>(tickets: readonly T[], deps: HandlerDeps): readonly T[] {
   const { shop, ledger } = deps.engine;
@@ -90,11 +102,14 @@ function listDeciding<T extends ListTicket>(tickets: readonly T[], deps: Handler
   if (used.length > 0) return used;
   const listed = tickets.filter(({ number }) => shop.lists.isListed(number));
   if (listed.length === 0) return tickets;
-  const first = shop.lists.current
-    .toSorted((a, b) => Number(b.takesPlaces) - Number(a.takesPlaces))
-    .find(
-      (list) => listed.some((ticket) => ticket.list === list.id) || (lacksKey(list, deps) && listEventIds(list).includes(listed[0]!.event)),
-    );
+  const { current } = shop.lists;
+  // Until the update is finished, some gates may run a release that prefers a list that takes places.
+  const isByAge = shop.commandsVersion >= OLDEST_LIST_VERSION;
+  const mayHaveCode = (list: GuestList) =>
+    lacksKey(list, deps) && listEventIds(list).includes(listed[0]!.event) && !(isByAge && deps.links.listKeys.isLost(list.id));
+  const first = (isByAge ? current : current.toSorted((a, b) => Number(b.takesPlaces) - Number(a.takesPlaces))).find(
+    (list) => listed.some((ticket) => ticket.list === list.id) || mayHaveCode(list),
+  );
   return listed.filter(({ list }) => list === first!.id);
 }
 

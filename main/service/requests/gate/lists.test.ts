@@ -4,19 +4,19 @@ import { parseLine } from '../../../../shared/api/commandLine';
 import type { Response } from '../../../../shared/api/responses';
 import type { Command } from '../../../../shared/commands';
 import type { AdmitRequest } from '../../../../shared/commands/admit';
-import { type ListRequest, list as listDefinition } from '../../../../shared/commands/list';
-import { DAY_MS, HOUR_MS } from '../../../../shared/constants';
+import { type ListCommand, type ListRequest, list as listDefinition } from '../../../../shared/commands/list';
+import { COMMANDS_VERSION, DAY_MS, HOUR_MS } from '../../../../shared/constants';
 import { ALIAS_VERSION } from '../../../../shared/domain/listCodes';
 import { LIST_DIGEST_LENGTH, LIST_ID_LENGTH } from '../../../../shared/domain/lists';
 import { VENUE_SETTINGS } from '../../../../shared/testing/venue';
 import { fakeLookUps } from '../../../core/engine/testing/lookUps';
-import { Ledger } from '../../../core/tickets';
-import { applyOne, bootstrapSite, event } from '../../../core/tickets/fixtures';
+import { Ledger, listUsedNumbers, ShopState } from '../../../core/tickets';
+import { applyOne, bootstrap, event } from '../../../core/tickets/fixtures';
 import { EMPTY_KEYRING } from '../../../io/site/keyring';
 import { Random } from '../../../simulator/random';
 import type { HandlerDeps } from '../handler';
 import { addRefusalDetails, buildAdmit, handleVerify } from './admit';
-import { buildList } from './lists';
+import { buildList, previewImport } from './lists';
 
 const NOW = Date.parse('2027-10-09T20:00:00Z');
 const GAMES = { past: -7, tonight: 0, next: 7, final: 14 };
@@ -25,10 +25,13 @@ const ANN = CODES[0]!;
 const swipe = (number: string) => `;6397${number}012=2806?`;
 
 /** Runs the real handlers on a log that applies each command at once. Each list has a key of its own. */
-function openSite() {
+function openSite(version = COMMANDS_VERSION) {
   const game = (id: string, days: number) => ({ ...event(id, 100), starts: new Date(NOW + days * DAY_MS).toISOString(), reentry: true });
-  const shop = bootstrapSite(...Object.entries(GAMES).map(([id, days]) => game(id, days)));
+  const shop = new ShopState();
+  shop.apply(1, { ...bootstrap(...Object.entries(GAMES).map(([id, days]) => game(id, days))), version });
   const keys: string[] = [];
+  /** The keys that no kiosk has. */
+  const lostKeys: string[] = [];
   const ledger = new Ledger(() => shop, []);
   const submit = (command: Command) => applyOne(shop, command) as Response;
   const findDigester = (id: string) =>
@@ -38,7 +41,7 @@ function openSite() {
   const deps = {
     engine,
     driver: { confirm: () => true },
-    links: { listKeys: { findDigester, create, ids: keys } },
+    links: { listKeys: { findDigester, create, ids: keys, isLost: (id: string) => lostKeys.includes(id) } },
     submitter: { submit, checkReady: () => null, buildBaseFields: () => ({}) },
     files: { keyring: EMPTY_KEYRING },
   } as unknown as HandlerDeps;
@@ -64,7 +67,8 @@ function openSite() {
     return outcome.result as Response;
   };
   const changeEvent = (action: object) => applyOne(shop, { op: 'event', action } as Command);
-  return { shop, keys, engine, deps, game, submit, change, type, importList, build, scan, changeEvent };
+  const loseKeys = () => lostKeys.push(...keys.splice(0));
+  return { shop, keys, loseKeys, engine, deps, game, submit, change, type, importList, build, scan, changeEvent };
 }
 
 describe('a code on several lists', () => {
@@ -89,22 +93,42 @@ describe('a code on several lists', () => {
     }
   });
 
-  it('goes to a list that takes places, and then to the oldest, so that the log decides between two gates', async () => {
-    const { importList, build, submit } = openSite();
+  it.each([
+    [5, 'Counted'],
+    [4, 'Old'],
+  ])('goes to the same list at every gate, so that the log decides between them (version %i: %s)', async (version, listName) => {
+    const { importList, build, submit } = openSite(version);
     for (const name of ['Counted', 'Old', 'New']) await importList(name, [ANN], { keepsBoth: true, takesPlaces: name !== 'Counted' });
     const commands = [await build(ANN), await build(ANN)] as Command[];
-    expect(commands.map(submit)).toMatchObject([{ ok: true, listName: 'Old' }, { reason: 'already_used' }]);
+    expect(commands.map(submit)).toMatchObject([{ ok: true, listName }, { reason: 'already_used' }]);
   });
 
   it.each([
     ['its code', { codes: [CODES[1]] }],
     ['the event', { events: ['next'] }],
-  ])('stays used, and may leave, after the first list has lost %s', async (_, loss) => {
-    const { importList, scan } = openSite();
+  ])('stays used, and may leave and return, after the first list has lost %s', async (_, loss) => {
+    const { importList, scan, build, submit, shop } = openSite();
     for (const name of ['A', 'B']) await importList(name, CODES.slice(0, 2), { keepsBoth: true });
     await scan(ANN);
     expect(await importList('A', CODES.slice(0, 2), loss)).toMatchObject({ ok: true });
-    expect([await scan(ANN), await scan(ANN, { action: 'out' })]).toMatchObject([{ ok: false }, { listName: 'A', inside: 0 }]);
+    expect([await scan(ANN), await scan(ANN, { action: 'out' })]).toMatchObject([
+      { reason: 'already_used', first: { kiosk: 1 } },
+      { listName: 'A', inside: 0 },
+    ]);
+    const command = (await build(ANN)) as Command;
+    expect(JSON.stringify(command)).not.toContain(shop.lists.all[1]!.id);
+    expect(submit(command)).toMatchObject({ ok: true, listName: 'A', inside: 1 });
+    await scan(ANN, { action: 'out' });
+    await importList('B', [CODES[1]!]);
+    expect(await scan(ANN)).toMatchObject({ ok: false });
+  });
+
+  it('is no longer on the list that it has left, until the update is finished', async () => {
+    const { importList, scan } = openSite(4);
+    for (const name of ['A', 'B']) await importList(name, CODES.slice(0, 2), { keepsBoth: true });
+    await scan(ANN);
+    await importList('A', [CODES[1]!]);
+    expect(await scan(ANN)).toMatchObject({ reason: 'unlisted' });
   });
 
   it('keeps a used list from being erased during the event', async () => {
@@ -159,6 +183,75 @@ describe('an import', () => {
     await importList('Told', ['A-1000003'], { isPresale: true, takesPlaces: false });
     await importList('Told', ['A-1000003'], { isPresale: true });
     expect(shop.lists.all.map(({ takesPlaces }) => takesPlaces)).toEqual([true, false, false]);
+  });
+});
+
+describe('a list whose key is lost', () => {
+  /** Presale has 20 places at two games. Two of its guests have come in tonight, and one of them has left the list since. */
+  async function restore(version?: number) {
+    const site = openSite(version);
+    const { importList, scan, change, loseKeys, shop } = site;
+    await importList('Presale', [...CODES, '777000111'], { events: ['tonight', 'next'], takesPlaces: true });
+    await change({ kind: 'card', name: 'Presale', number: ANN, readings: [swipe(ANN)] });
+    await change({ kind: 'decline', name: 'Presale', events: ['final'] });
+    for (const code of [ANN, '777000111']) await scan(code);
+    await importList('Presale', CODES, { events: undefined });
+    loseKeys();
+    const again = (fields: object = {}) => importList('presale', CODES, { events: undefined, ...fields });
+    return { ...site, again, listPlaces: () => ['tonight', 'next'].map((id) => shop.inventory.get(id)!.listPlaces) };
+  }
+
+  it('is replaced with all its settings once that is confirmed, and takes no place twice, also at a full event', async () => {
+    const { again, deps, shop, scan, listPlaces, changeEvent } = await restore();
+    expect(changeEvent({ kind: 'change', event: 'tonight', capacity: 21 })).toMatchObject({ ok: true });
+    expect(await previewImport({ name: 'Presale', codes: CODES }, deps)).toMatchObject({ replaces: { count: 20, used: 2 } });
+    expect(await again({ confirmed: false })).toMatchObject({ said: { code: 'list_admits_again', values: ['Presale', 2] } });
+    expect(await again({ codes: [...CODES, '777000222'] })).toMatchObject({ reason: 'not_enough' });
+    expect(shop.lists.all).toHaveLength(1);
+    expect(await again()).toMatchObject({ ok: true, name: 'Presale', count: 20 });
+    expect(listPlaces()).toEqual([21, 20]);
+    expect(shop.lists.current).toMatchObject([
+      { events: [{ event: 'tonight' }, { event: 'next' }], declined: ['final'], takesPlaces: true },
+    ]);
+    expect([await scan(swipe(ANN)), await scan(ANN)]).toMatchObject([{ ok: true }, { reason: 'already_used' }]);
+    expect(new ShopState(shop.snapshot()).events()).toEqual(shop.events());
+  });
+
+  it('keeps its places while the import is broken off, and for the late report of an old gate', async () => {
+    const { again, deps, submit, listPlaces, shop } = await restore();
+    const timeout = { ok: false, reason: 'timeout' };
+    Object.assign(deps.submitter, { submit: (command: ListCommand) => (command.action.kind === 'stage' ? timeout : submit(command)) });
+    expect([await again(), listPlaces()]).toMatchObject([{ reason: 'no_majority' }, [21, 20]]);
+    Object.assign(deps.submitter, { submit });
+    expect(await again()).toMatchObject({ ok: true });
+    const list = shop.lists.all[0]!.id;
+    const unused = shop.lists.listNumbers(list).find((number) => listUsedNumbers(shop, list, 'tonight', [number]).length === 0);
+    const report = { op: 'admit', action: 'in', list, event: 'tonight', gate: 'tonight', number: unused, offline: 'late' };
+    expect([submit(report as Command), listPlaces()]).toMatchObject([{ ok: true }, [21, 20]]);
+  });
+
+  it('leaves a past game as it was', async () => {
+    const { again, shop, engine } = await restore();
+    engine.siteTime += DAY_MS;
+    shop.apply(shop.applied + 1, { kind: 'batch', at: engine.siteTime, commands: [] });
+    const findTonight = () => shop.events().find(({ id }) => id === 'tonight');
+    const before = findTonight();
+    expect(await again({ events: ['tonight', 'next'], confirmed: false })).toMatchObject({ ok: true });
+    expect(findTonight()).toEqual(before);
+  });
+
+  it('keeps no guest of a newer list out', async () => {
+    const { importList, scan } = await restore();
+    await importList('Students', ['555000111']);
+    expect(await scan('555000111')).toMatchObject({ ok: true });
+  });
+
+  it('is not replaced before the update is finished, or while another kiosk may have the key', async () => {
+    expect(await (await restore(4)).again()).toMatchObject({ said: { code: 'list_awaits_update' } });
+    const { importList, keys } = openSite();
+    await importList('Presale', CODES);
+    keys.pop();
+    expect(await importList('Presale', CODES)).toMatchObject({ said: { code: 'list_key_missing' } });
   });
 });
 

@@ -11,6 +11,7 @@ import {
 } from '../../../../shared/commands/list';
 import { DEMO_REQUEST_PREFIX, LIST_CARD_RULES_MAX } from '../../../../shared/constants';
 import { foldCode, learnCardRules, readsBankCards } from '../../../../shared/domain/listCodes';
+import { isPast, REPLACE_LIST_VERSION } from '../../../../shared/domain/listEvents';
 import type { GuestList } from '../../../../shared/domain/lists';
 import { type MessageFields, messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import { checkListPlan, listEventIds, listUsedNumbers } from '../../../core/tickets';
@@ -155,11 +156,14 @@ async function stageImport(request: Import, base: CommandBase, deps: HandlerDeps
   for (const deadline = performance.now() + KEY_WAIT_MS; lacksKey() && performance.now() < deadline;) await setTimeout(KEY_POLL_MS);
   const preview = await previewImport(request, deps);
   if (!preview.ok) return refuse(preview.reason, toMessageFields(preview.said!));
-  const { name, count, removed, takesPlaces } = preview;
+  const { name, count, removed, takesPlaces, replaces } = preview;
+  if (replaces !== undefined && replaces.used > 0 && request.confirmed !== true)
+    return refuse('not_allowed', messageFields('list_admits_again', name, replaces.used));
   if (preview.isLargeRemoval && request.confirmed !== true)
     return refuse('not_allowed', messageFields('list_large_removal', name, removed));
   const events = [...preview.events];
-  const existing = lists.findByName(name);
+  const namesake = lists.findByName(name);
+  const [existing, replaced] = replaces === undefined ? [namesake, undefined] : [undefined, namesake];
   const list = existing?.id ?? earlierList ?? (await links.listKeys.create().catch((error: NodeJS.ErrnoException) => error));
   if (typeof list !== 'string') return refuse('faulty', messageFields('action_unsaved', list.code ?? list.name));
   const submitStep = async (id: string, action: ListCommand['action']): Promise<Refusal | null> => {
@@ -170,9 +174,10 @@ async function stageImport(request: Import, base: CommandBase, deps: HandlerDeps
     const isLost = response.reason === 'timeout' || response.reason === 'no_majority';
     return isLost ? refuse('no_majority', messageFields('list_needs_majority')) : { ...response, requestId };
   };
-  const notCreated = existing === undefined ? await submitStep(createId, { kind: 'create', events, takesPlaces }) : null;
+  const creation = { kind: 'create', events, takesPlaces, ...(replaced && { replaces: replaced.id }) } as const;
+  const notCreated = existing === undefined ? await submitStep(createId, creation) : null;
   // An attempt at another kiosk has made the list first.
-  if (notCreated?.reason === 'id_reused' && lists.findByName(name) !== undefined) return stageImport(request, base, deps, timeoutMs);
+  if (notCreated?.reason === 'id_reused' && lists.findByName(name)?.id !== replaced?.id) return stageImport(request, base, deps, timeoutMs);
   if (notCreated !== null) return notCreated;
   const draft = await makeDraft(request, list, requestId, deps);
   if (draft === null) return refuse('cannot_check', messageFields('list_key_missing', name));
@@ -191,9 +196,13 @@ export async function previewImport(request: Import, deps: HandlerDeps): Promise
   const { codes } = request;
   const { shop } = deps.engine;
   const { lists } = shop;
-  const current = lists.findByName(request.name);
-  const name = current?.name ?? request.name;
-  const { events, takesPlaces } = resolveSettings(request, current);
+  const namesake = lists.findByName(request.name);
+  const name = namesake?.name ?? request.name;
+  const isLost = namesake !== undefined && deps.links.listKeys.isLost(namesake.id);
+  if (isLost && shop.commandsVersion < REPLACE_LIST_VERSION) return refuse('cannot_check', messageFields('list_awaits_update', name));
+  const [current, replaced] = isLost ? [undefined, namesake] : [namesake, undefined];
+  const { takesPlaces, events: wanted } = resolveSettings(request, namesake);
+  const events = replaced === undefined ? wanted : withoutPastEvents(wanted, replaced, deps);
   if (events.length === 0) return refuse('bad_request', messageFields('list_needs_events', name));
   const unfit = checkListEvents({ kind: 'change', events }, current, deps);
   if (unfit !== null) return refuse('not_allowed', unfit);
@@ -205,8 +214,8 @@ export async function previewImport(request: Import, deps: HandlerDeps): Promise
   if (duplicateCount > 0) return refuse('bad_request', messageFields('list_duplicates', duplicateCount));
   const kept = numbers && new Set(numbers.filter((number) => lists.isListed(number)));
   if (kept === null) return refuse('cannot_check', messageFields('list_key_missing', name));
-  const oldCount = current?.count ?? 0;
-  if (kept.size === 0 && oldCount > SHORT_LIST_COUNT) return refuse('bad_request', messageFields('list_unrelated', name));
+  const oldCount = namesake?.count ?? 0;
+  if (!isLost && kept.size === 0 && oldCount > SHORT_LIST_COUNT) return refuse('bad_request', messageFields('list_unrelated', name));
 
   const overlaps: { name: string; count: number }[] = [];
   /** Like `overlaps`, but with the codes that a list has without their number format. */
@@ -214,7 +223,7 @@ export async function previewImport(request: Import, deps: HandlerDeps): Promise
   const sample = codes.filter((_, index) => index % Math.ceil(codes.length / SAMPLE_COUNT) === 0);
   // The same students may well be on the lists of two terms.
   const isForOneGame = request.isPresale || (takesPlaces && !sample.every((code) => /^\d+$/.test(code)));
-  for (const other of lists.current.filter(({ id }) => id !== current?.id)) {
+  for (const other of lists.current.filter(({ id }) => id !== namesake?.id)) {
     if (listEventIds(other).some((event) => events.includes(event))) {
       const count = (await findListed(other, { codes }, deps))?.size ?? 0;
       const former = request.unformatted === undefined ? count : ((await findListed(other, request, deps))?.size ?? 0);
@@ -232,18 +241,43 @@ export async function previewImport(request: Import, deps: HandlerDeps): Promise
     return refuse('not_allowed', messageFields('list_newer_export', older.name));
 
   const count = codes.length;
-  const refusal = checkListPlan(shop, current, { events, takesPlaces, count, isListed: (number) => kept.has(number) });
+  const refusal = checkListPlan(shop, current, { events, takesPlaces, count, isListed: (number) => kept.has(number) }, replaced);
   if (refusal !== null) return refuse(refusal.reason, toMessageFields(refusal.said));
   const removedNumbers =
     current === undefined ? [] : lists.listNumbers(current.id).filter((number) => lists.isListed(number) && !kept.has(number));
+  const removedUsed = current === undefined ? 0 : await countUsed(current, listEventIds(current), removedNumbers, deps);
+  const removed = isLost ? Math.max(0, oldCount - count) : removedNumbers.length;
+  const replaces = replaced && { count: oldCount, used: await countUsed(replaced, events, lists.listNumbers(replaced.id), deps) };
+  const changes = {
+    added: count - kept.size,
+    removed,
+    removedUsed,
+    isLargeRemoval: removed > LARGE_REMOVAL_SHARE * oldCount,
+    ...(replaces && { replaces }),
+  };
+  return { ok: true, op: 'list-preview', name, isNew: current === undefined, events, takesPlaces, count, ...changes, overlaps };
+}
+
+/** A replaced list keeps its past events, whose reports must not change. If it has no others, they stay, so that the refusal names one. */
+function withoutPastEvents(events: readonly string[], replaced: GuestList, { engine }: HandlerDeps): readonly string[] {
+  const past = engine.shop.events().filter((event) => isPast(event, engine.siteTime) && listEventIds(replaced).includes(event.id));
+  const coming = events.filter((event) => !past.some(({ id }) => id === event));
+  return coming.length > 0 ? coming : events;
+}
+
+/** Counts those of a list's code numbers that were used at one of these events. */
+async function countUsed(
+  { id }: GuestList,
+  events: readonly string[],
+  numbers: readonly number[],
+  { engine }: HandlerDeps,
+): Promise<number> {
   const used = new Set<number>();
-  for (const event of current === undefined ? [] : listEventIds(current)) {
-    for (const number of listUsedNumbers(shop, current!.id, event, removedNumbers)) used.add(number);
+  for (const event of events) {
+    for (const number of listUsedNumbers(engine.shop, id, event, numbers)) used.add(number);
     await setImmediate();
   }
-  const removed = removedNumbers.length;
-  const changes = { added: count - kept.size, removed, removedUsed: used.size, isLargeRemoval: removed > LARGE_REMOVAL_SHARE * oldCount };
-  return { ok: true, op: 'list-preview', name, isNew: current === undefined, events, takesPlaces, count, ...changes, overlaps };
+  return used.size;
 }
 
 /** Returns the numbers of those codes that are on a list, or null if this kiosk lacks the list's key. */

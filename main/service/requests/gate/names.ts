@@ -1,13 +1,15 @@
 /** Admits by the name under which a sale is kept for pick-up. It needs no network, and no paper. */
 
 import { type Refusal, refusalFactory } from '../../../../shared/api/responses';
-import type { AdmitCommand } from '../../../../shared/commands/admit';
+import { type AdmitCommand, formatGuest } from '../../../../shared/commands/admit';
 import { gateAcceptsEvent } from '../../../../shared/domain/eventTimes';
+import type { NamedGuest } from '../../../../shared/domain/groups';
 import { listSpellings, normalizeForSearch } from '../../../../shared/domain/search';
 import { WILL_CALL_ROWS_MAX, type WillCallSale } from '../../../../shared/domain/willCall';
 import { messageFields } from '../../../../shared/i18n/messages';
 import { formatId } from '../../../../shared/i18n/ticketText';
 import type { EngineReader } from '../../../core/engine';
+import type { Sale } from '../../../core/tickets';
 import { searchWillCall } from '../../../office/reports/willCall';
 import type { Gate } from './listScans';
 
@@ -47,8 +49,20 @@ export function resolveName(
   if (similar.length === 0) return refuse('unknown_sale', messageFields('pick_up_unknown', name));
   const choices = (found.length > 0 ? found : similar)
     .slice(0, LISTED_SALES_MAX)
-    .map(({ sale, name: other, tickets, used }) => `--sale ${formatId(sale)} (${other}, ${tickets - used}/${tickets})`);
+    .map(({ sale, tickets, used, ...guest }) => `--sale ${formatId(sale)} (${formatGuest(guest)}, ${tickets - used}/${tickets})`);
   return refuse('unknown_sale', messageFields('pick_up_ambiguous', name, choices.join(', ')));
+}
+
+/** Returns for whom a sale is kept for pick-up, or undefined if it is not. */
+export function findGuest({ pickUp: name, comp }: Sale): NamedGuest | undefined {
+  return name === undefined ? undefined : { name, ...(comp?.host !== undefined && { host: comp.host }) };
+}
+
+/** Returns the field that names the guest in a verdict. A scanned code gets none, because a steward who may only scan sees no names. */
+export function nameGuest({ sale, manual }: Pick<AdmitCommand, 'sale' | 'manual'>, { ledger }: EngineReader): { guest?: NamedGuest } {
+  const found = manual && sale !== undefined ? ledger.findSale(sale) : null;
+  const guest = found && findGuest(found);
+  return guest ? { guest } : {};
 }
 
 function splitWords(text: string): string[] {
