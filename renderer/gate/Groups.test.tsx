@@ -35,6 +35,16 @@ it('admits all of a sale with one tap', async () => {
   expect(sent()).toEqual([{ op: 'admit', action: 'in', ticket: TICKET }]);
 });
 
+it('says whose guest each namesake is, and names the guest in the verdict', async () => {
+  const namesakes = ['Kim', 'Sam'].map((host, index) => ({ ...CLASS, sale: `4.${index + 1}`, valid: 30 - index, name: 'Ann Lee', host }));
+  await open(namesakes);
+  kiosk.answer({ execute: { ...PART, guest: { name: 'Ann Lee', host: 'Sam' } } });
+  await tap('By number', ...'4-1');
+  expect(texts('.row-text')).toEqual(['Kim', 'Sam'].map((host) => expect.stringContaining(`Guest of ${host}`)));
+  await tap('Check in all 29');
+  expect(texts('.verdict')).toEqual([expect.stringContaining('Ann Lee · Guest of Sam')]);
+});
+
 it('admits a count, says how many and who needs an ID, and undoes them together', async () => {
   await open([CLASS]);
   await tap('By number', ...'4-1', /^Only some/, '3', '1');

@@ -36,6 +36,13 @@ it('imports only the codes whose status is ticked', async () => {
   expect(kiosk.calls('execute')).toMatchObject([fields, { action: { kind: 'import', ...fields, confirmed: false } }]);
 });
 
+it('says how many used codes will admit again before it replaces a list whose key is lost', async () => {
+  await preview(({ op }) => (op === 'list-preview' ? { ...PREVIEW, replaces: { count: 3, used: 2 } } : makeRefusal(op, 'faulty')));
+  expect(textOf()).toContain('2 used codes will admit again.');
+  await tap(messages.lists.confirm);
+  expect(kiosk.calls('execute').at(-1)).toMatchObject({ action: { confirmed: true } });
+});
+
 it('offers no way out of a running import, which might fail unseen', async () => {
   let end = (_response: Response) => {};
   await preview(({ op }) =>

@@ -138,12 +138,13 @@ function EditDialog({ list, view, onClose }: ListDialogProps) {
   );
 }
 
-function EraseDialog({ list: { name, takesPlaces, isExpired }, onClose }: ListDialogProps) {
+function EraseDialog({ list: { name, takesPlaces, hasKey, isExpired }, onClose }: ListDialogProps) {
   const texts = messages.lists;
   const request = { op: 'list', action: { kind: 'erase', name } } as const;
   const { submit, busy, error, dialog } = useForm({ toRequest: () => request, onSaved: () => toast(texts.erased(name)), onClose });
   return (
     <Dialog className="list-dialog" title={texts.eraseTitle(name)} onClose={onClose}>
+      {!hasKey && !isExpired && <p className="dialog-warning">{texts.eraseWithoutKey}</p>}
       <p>{texts.eraseText}</p>
       {takesPlaces && !isExpired && <p>{texts.erasePlaces}</p>}
       <p className="hint">{texts.eraseLimits}</p>

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { KioskId } from '../ballot';
 import { getPaymentVersion } from '../domain/checks';
+import { BY_COUNT_VERSION } from '../domain/groups';
 import { HANDED_IN_KEYS_MAX, saleHistorySchema } from '../domain/handIn';
 import { keyRecordSchema } from '../domain/keys';
 import { reserveSaleSchema } from '../domain/reserves';
@@ -122,6 +123,7 @@ export const importLedger = {
   getMinVersion: ({ history, sale }: ImportCommand) =>
     Math.max(
       history?.reversals.some(({ unpaid }) => unpaid) ? REVERSALS_VERSION : 1,
+      history?.admissions.some(({ byCount }) => byCount) ? BY_COUNT_VERSION : 1,
       getPaymentVersion(sale.payment),
       (sale.pickUp ?? history?.handOver) === undefined ? 1 : PICK_UP_VERSION,
     ),

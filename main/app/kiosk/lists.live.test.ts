@@ -170,7 +170,7 @@ it('a cut-off gate says how old its lists are, the others say that it is missing
   await expect.poll(() => THREE_KIOSKS.map((kiosk) => readListKeys(site.siteFolder, kiosk).length)).toEqual([1, 0, 1]);
 });
 
-it('an import shows its difference, refuses a wrong file, and after a restore the file becomes a new list', async () => {
+it('an import shows its difference, refuses a wrong file, and after a restore a new list replaces the old one', async () => {
   const { site, change, admit, waitForKeys } = await openSite();
   const name = 'Presale';
   const presale = { name, events: ['match'], takesPlaces: true };
@@ -226,8 +226,11 @@ it('an import shows its difference, refuses a wrong file, and after a restore th
   // A match on another game's list must not hide that tonight's can't be checked.
   expect(await change(restored, { kind: 'import', name: 'Gala', events: ['gala'], codes: [next[0]!] })).toMatchObject({ ok: true });
   expect(await admit(restored, next[0]!)).toMatchObject({ reason: 'cannot_check' });
-  expect(await change(restored, { kind: 'import', name, codes: next })).toMatchObject({ reason: 'cannot_check' });
-  for (const erased of [name, 'Gala']) await change(restored, { kind: 'erase', name: erased });
-  expect(await change(restored, { kind: 'import', ...presale, codes: next })).toMatchObject({ added: 16 });
+  expect((await site.status(restored)).warnings).toContainEqual(expect.stringContaining('lacks the key of Presale, Passes'));
+  const again = { kind: 'import', name, codes: next } as const;
+  expect(await change(restored, again)).toMatchObject({ said: { code: 'list_admits_again', values: [name, 2] } });
+  for (const _ of [1, 2]) expect(await change(restored, { ...again, confirmed: true }, 'again')).toMatchObject({ added: 16 });
+  expect(await site.firstEvent(restored)).toMatchObject({ lists: [{ places: 1 }, { name: 'Passes' }, { name, count: 16, places: 16 }] });
+  expect((await site.status(restored)).warnings).toContainEqual(expect.stringContaining('lacks the key of Passes,'));
   expect(await admit(restored, 'A-1234567')).toMatchObject({ ok: true });
 });

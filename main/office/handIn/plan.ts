@@ -2,6 +2,7 @@
 
 import type { KioskId } from '../../../shared/ballot';
 import { toScans } from '../../../shared/commands/admit';
+import { BY_COUNT_VERSION } from '../../../shared/domain/groups';
 import type { SaleHistory } from '../../../shared/domain/handIn';
 import { findKey, type KeyRecord } from '../../../shared/domain/keys';
 import type { ReserveSale } from '../../../shared/domain/reserves';
@@ -155,7 +156,11 @@ class Planner {
     if (own !== null && this.waitingSales.has(sale.sale)) return;
     const reversals = wholeHistory.reversals.filter(({ unpaid }) => !unpaid || shop.commandsVersion >= REVERSALS_VERSION);
     if (reversals.length < wholeHistory.reversals.length) this.notEntered.push({ kind: 'unpaid_awaits_update', sale });
-    const history = { ...wholeHistory, reversals };
+    // Until the update is finished, a counted entry is entered like a scan.
+    const admissions = wholeHistory.admissions.map(({ byCount, ...admission }) =>
+      byCount && shop.commandsVersion >= BY_COUNT_VERSION ? { ...admission, byCount } : admission,
+    );
+    const history = { ...wholeHistory, reversals, admissions };
     const news = own === null ? history : findNewHistory(shop, own, withLateCancellation(shop, own, history));
     const command: PlannedImport = {
       op: 'import',

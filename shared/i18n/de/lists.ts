@@ -121,6 +121,8 @@ export const lists: Catalogue['lists'] = {
   erase: 'Löschen',
   eraseLabel: (name) => `${name} löschen`,
   eraseTitle: (name) => `${name} endgültig löschen?`,
+  eraseWithoutKey:
+    'Soll die Liste wieder gelten, behalten Sie sie und tippen Sie auf „Neu importieren“. Eine neue Liste würde die benutzten Plätze doppelt belegen.',
   eraseText:
     'Mit ihren Codes kommt niemand mehr hinein. Jeder Kiosk löscht den Schlüssel der Liste, sodass niemand herausfinden kann, wer da war. Ein ausgeschalteter Kiosk holt das nach. Die Zahlen bleiben in den Berichten.',
   erasePlaces: 'Bei kommenden Veranstaltungen gehen die Plätze unbenutzter Codes wieder in den Verkauf.',

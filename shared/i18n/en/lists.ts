@@ -117,6 +117,7 @@ export const lists = {
   erase: 'Erase',
   eraseLabel: (name: string) => `Erase ${name}`,
   eraseTitle: (name: string) => `Erase ${name} for good?`,
+  eraseWithoutKey: 'To make this list admit again, keep it and tap “Import again”. A new list would take the used places twice.',
   eraseText:
     'Its codes will admit nobody. Every kiosk deletes the list’s key, so nobody can find out who came. A kiosk that is off does so when it is back. The counts stay in the reports.',
   erasePlaces: 'At upcoming events, the places of unused codes go back on sale.',

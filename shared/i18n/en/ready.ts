@@ -201,7 +201,7 @@ export const ready = {
     has: (names: string) => `Has the key of ${names}`,
     lacks: (names: string) => `Can’t check ${names}`,
     lacksRemedy:
-      'Connect it to a kiosk that can; it then gets the key by itself. If none can, as after a restore, erase the list and import the file as a new one.',
+      'Connect it to a kiosk that can; it then gets the key by itself. If none can, as after a restore, tap the list under Events, Guest lists, and then Import again.',
     empty: (names: string) => `No codes, because the import was broken off: ${names}`,
     emptyRemedy: 'Import the file again under Events, Guest lists.',
     expired: (names: string) => `The last event was over 30 days ago: ${names}`,

@@ -146,7 +146,7 @@ describe.each([
     const site = new Site();
     const gate = new Gate(site, 1, isCutOff);
     site.changeEvent({ categories: [{ id: 'guest', name: 'Guest', price: 0, comp: true }] });
-    const [sale] = ['Kim', 'Sam'].map((host) => site.sell('2 match/guest', { pickUp: 'Ann Lee', reason: 'Pass', host }));
+    const [sale] = ['Kim', 'Sam'].map((host) => site.sell('2 match/guest', { pickUp: 'Ann Lee', guest: 'Ann Lee', host }));
     expect(findGateGroups({ name: 'ann' }, gate.deps).map(({ host }) => host)).toEqual(['Kim', 'Sam']);
     expect(await gate.admit('--name Ann Lee')).toMatchObject({ message: expect.stringContaining('(Ann Lee, guest of Sam, 2/2)') });
     expect(formatResponse(await gate.admit(`--sale ${sale}`), VENUE_SETTINGS)).toContain('Ann Lee, guest of Kim');
