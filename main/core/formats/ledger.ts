@@ -5,6 +5,7 @@ import { confirm } from '../../../shared/commands/confirm';
 import { print } from '../../../shared/commands/print';
 import type { CommandResult } from '../../../shared/commands/results';
 import { shift } from '../../../shared/commands/shift';
+import { LATEST_TIME } from '../../../shared/constants';
 import { clerkSchema, requestIdSchema, reserveIdSchema } from '../../../shared/domain/ids';
 import { reserveSaleSchema, ticketNumberSchema } from '../../../shared/domain/reserves';
 
@@ -22,8 +23,8 @@ const moveSchema = z.strictObject({
   from: ticketNumberSchema,
   to: ticketNumberSchema,
   entry: z.strictObject({
-    slot: z.int().min(0),
-    at: z.int().min(0),
+    slot: z.int().min(0).max(LATEST_TIME),
+    at: z.int().min(0).max(LATEST_TIME),
     kiosk: kioskIdSchema,
     clerk: clerkSchema,
     manual: z.literal(true).optional(),

@@ -412,10 +412,13 @@ export function listGuestLists({ engine, links }: Pick<StatusDeps, 'engine' | 'l
 }
 
 /** Returns a warning that names the lists in use whose keys this kiosk lacks, unless a linked kiosk is about to send them. */
-function findListKeysWarning(deps: Pick<StatusDeps, 'engine' | 'links'>): LocalizedMessage | null {
+function findListKeysWarning({ engine, links }: Pick<StatusDeps, 'engine' | 'links'>): LocalizedMessage | null {
   // A log that is out of date may have lists that were erased since.
-  if (deps.engine.isLogOutdated) return null;
-  const lists = listGuestLists(deps).filter(({ id, count, isExpired }) => count > 0 && !isExpired && deps.links.listKeys.isOutOfReach(id));
+  if (engine.isLogOutdated) return null;
+  const { shop, siteTime } = engine;
+  const lists = shop.lists.current.filter(
+    (list) => list.count > 0 && links.listKeys.isOutOfReach(list.id) && !isListExpired(list, shop.inventory, siteTime),
+  );
   return lists.length === 0 ? null : localized('list_keys_missing', lists.map(({ name }) => name).join(', '));
 }
 

@@ -99,10 +99,10 @@ export const lists: Catalogue['lists'] = {
   removedUsed: (count) => `Entfernt, aber schon benutzt: ${count}. Diese bleiben gezählt.`,
   replaces: (list, codes) =>
     `Der Schlüssel von ${list} ist verloren. Eine neue Liste ersetzt sie (${codes}) und übernimmt Namen, Veranstaltungen und Plätze.`,
-  admitAgain: (n, count) =>
+  admitAgain: (n, shown) =>
     n === 0
       ? 'Keiner ihrer Codes wurde bei diesen Veranstaltungen benutzt.'
-      : `${count} ${n === 1 ? 'benutzter Code gilt' : 'benutzte Codes gelten'} wieder.`,
+      : `${shown} ${n === 1 ? 'benutzter Code gilt' : 'benutzte Codes gelten'} wieder.`,
   confirm: 'Importieren',
   confirmRemoval: (count) => `${count} entfernen und importieren`,
   imported: (name, codes) => `${name} wurde importiert: ${codes}.`,

@@ -97,8 +97,8 @@ export const lists = {
   removedUsed: (count: string) => `Removed, but already used: ${count}. These stay counted.`,
   replaces: (list: string, codes: string) =>
     `The key of ${list} is lost. A new list replaces it and its ${codes}, and takes over its name, events and places.`,
-  admitAgain: (n: number, count: string) =>
-    n === 0 ? 'None of its codes was used at these events.' : `${count} used ${n === 1 ? 'code' : 'codes'} will admit again.`,
+  admitAgain: (n: number, shown: string) =>
+    n === 0 ? 'None of its codes was used at these events.' : `${shown} used ${n === 1 ? 'code' : 'codes'} will admit again.`,
   confirm: 'Import',
   confirmRemoval: (count: string) => `Remove ${count} and import`,
   imported: (name: string, codes: string) => `${name} was imported: ${codes}.`,
