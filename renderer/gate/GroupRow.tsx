@@ -25,7 +25,7 @@ export function GroupRow({ group, view, onAdmit }: GroupRowProps) {
   const texts = messages.gate.group;
   const [replacement = 0] = replacements;
   const ticket = { sale, event, ...(replacement > 0 && { replacement }) };
-  const title = name ?? messages.result.sale(sale);
+  const title = formatGuest(name === undefined ? undefined : { name, host }) ?? messages.result.sale(sale);
   const buttons = onAdmit && refusal === null && (
     <div className="gate-group-buttons cluster">
       <Button kind="primary" onClick={ignoreDoubleTap(() => onAdmit({ ticket }))}>
@@ -34,7 +34,7 @@ export function GroupRow({ group, view, onAdmit }: GroupRowProps) {
       {valid > 1 && <Button onClick={ignoreDoubleTap(() => setCounting(true))}>{texts.part}</Button>}
       {isCounting && (
         <CountDialog
-          title={texts.howMany(name === undefined ? title : formatGuest({ name, ...(host !== undefined && { host }) })!)}
+          title={texts.howMany(title)}
           max={valid}
           hint={texts.countHint(valid)}
           confirm={messages.gate.modes.in}
@@ -50,7 +50,6 @@ export function GroupRow({ group, view, onAdmit }: GroupRowProps) {
       title={`${title} · ${messages.common.tickets(size)}`}
       detail={
         <span className="flex-column">
-          {host !== undefined && <b>{messages.pickUp.guestOf(host)}</b>}
           {findName(view.events, event)}
           {name !== undefined && ` · ${messages.result.sale(sale)}`}
           {refusal !== null && <b className="text-bad">{findRefusalTitle(refusal) ?? messages.gate.refused}</b>}

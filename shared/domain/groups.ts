@@ -13,7 +13,7 @@ export const GATE_NAMES_MAX = 12;
 export interface NamedGuest {
   readonly name: string;
   /** Whose guest they are, if the sale has comps that say so. */
-  readonly host?: string;
+  readonly host?: string | undefined;
 }
 
 /** How many of a group's tickets have a price that needs an ID. */

@@ -2,7 +2,13 @@ import type { GateGroup, GroupQuery } from '../../../../shared/api/gateGroups';
 import { type Refusal, type RefusalReason, refusalFactory } from '../../../../shared/api/responses';
 import type { GateTicket } from '../../../../shared/api/service';
 import type { CommandBase } from '../../../../shared/commands';
-import type { AdmitCommand, AdmitRequest, GateQuery, ScannedTicketRef } from '../../../../shared/commands/admit';
+import {
+  type AdmitCommand,
+  type AdmitRequest,
+  formatGuest,
+  type GateQuery,
+  type ScannedTicketRef,
+} from '../../../../shared/commands/admit';
 import type { VerifyRequest, VerifyResponse } from '../../../../shared/commands/verify';
 import { OPERATOR } from '../../../../shared/domain/clerks';
 import type { CodeCheckResult } from '../../../../shared/domain/codes';
@@ -212,12 +218,13 @@ export function addRefusalDetails(
   switch (refusal.reason) {
     case 'already_used': {
       const { kiosk, at, manual } = refusal.first!;
+      const named = refusal.ticket.guest === undefined ? '' : ` (${formatGuest(refusal.ticket.guest)})`;
       if (scan.group !== undefined)
         return {
           ...refusal,
-          message: `no ticket of sale ${formatId(sale)} is left for ${event}; ticket ${number} was used at kiosk ${kiosk} on ${formatTime(at)}`,
+          message: `no ticket of sale ${formatId(sale)}${named} is left for ${event}; ticket ${number} was used at kiosk ${kiosk} on ${formatTime(at)}`,
         };
-      const subject = list === undefined ? `ticket ${number} of ${event}` : `this code of ${listName} for ${event}`;
+      const subject = list === undefined ? `ticket ${number} of ${event}${named}` : `this code of ${listName} for ${event}`;
       const message = `${subject} was used before${manual ? ' (manual)' : ''}, at kiosk ${kiosk} on ${formatTime(at)}; let nobody else in with it`;
       return { ...refusal, message };
     }
