@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { matchesSearch } from '../../shared/domain/search';
+import { searchByName } from '../../shared/domain/search';
 import { siteIdSchema } from '../../shared/domain/site';
 import { listTimeZones } from '../features/site-setup/timeZones';
 import { guessCurrency, makeSiteId } from './siteDefaults';
@@ -28,7 +28,7 @@ it.each([
 });
 
 it('finds a time zone by its city, and offers the machine’s own even if it is not listed', () => {
-  const matches = listTimeZones('UTC').filter(({ label }) => matchesSearch(label, 'são p'));
+  const matches = searchByName(listTimeZones('UTC'), 'são p', ({ label }) => label);
   expect(matches.map(({ value }) => value)).toEqual(['America/Sao_Paulo']);
   expect(listTimeZones('UTC')[0]).toEqual({ value: 'UTC', label: 'UTC' });
 });

@@ -5,6 +5,7 @@ import type { KioskView } from '../../shared/api/service';
 import { DEFAULT_PERMISSIONS, PERMISSIONS, type Permission } from '../../shared/constants';
 import { addDependent, addNeeded, findNameHolder } from '../../shared/domain/clerkRules';
 import type { ClerkView } from '../../shared/domain/clerks';
+import { searchList } from '../../shared/domain/search';
 import { makeSlug } from '../../shared/domain/slug';
 import { isTrivialPin } from '../../shared/domain/trivialPin';
 import { useEdits } from '../features/actions/edits';
@@ -27,7 +28,10 @@ export function ClerksScreen({ view }: { view: KioskView }) {
   const [editedClerk, setEditedClerk] = useState<{ readonly id?: string } | null>(null);
   const { clerks } = view.session;
   const [search, setSearch] = useState('');
-  const matches = sortClerks(searchClerks(clerks, search));
+  const named = searchClerks(clerks, search);
+  const matches = sortClerks(
+    named.length > 0 ? named : searchList(clerks, search, (clerk) => ({ names: [clerk.name], texts: [describeRights(clerk)] })),
+  );
   const former = matches.filter(({ active }) => !active);
   const renderRow = (clerk: ClerkView) => (
     <ListRow

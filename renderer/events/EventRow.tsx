@@ -26,21 +26,16 @@ interface EventRowProps {
   readonly onReopen: () => void;
 }
 
-/** An event with its date, state and stock. Its prices, and what else can be done with it, open with the row. */
-export function EventRow({ event, now, view, onEdit, onCopy, onAsk, onReopen }: EventRowProps) {
-  const { timeZone, currency } = view.site;
-  const { name, postponed, cancelled } = event;
+function describeEvent(event: EventState, now: number, { site: { timeZone, currency } }: KioskView) {
   const texts = messages.events;
-  const phase = getEventPhase(event, now);
   const prices = event.categories.map(
     ({ name, price, comp }) =>
       `${name}\u00a0${price === 0 ? (comp ? texts.comp : messages.sell.free) : formatMoney(price, currency, true)}`,
   );
-  const missingGates = event.inside === undefined ? [] : listMissingGates(view, [{ event: event.id }], getSiteTime());
   const start = formatEventStart(event, timeZone);
   const quotas = listQuotas(event.categories);
   const facts = [
-    postponed ? texts.oldDate(start) : start,
+    event.postponed ? texts.oldDate(start) : start,
     texts.sold(formatNumber(event.sold)),
     quotas !== '' && texts.quotas(quotas),
     event.holds !== undefined && messages.holds.count(formatNumber(countHeld(event))),
@@ -48,8 +43,24 @@ export function EventRow({ event, now, view, onEdit, onCopy, onAsk, onReopen }: 
     countListPlaces(event) > 0 && messages.lists.places(formatNumber(countListPlaces(event))),
     event.inside !== undefined && messages.gate.inside(formatNumber(event.inside)),
   ];
+  return { prices, facts, status: describeStatus(getStockLevel(event), getEventPhase(event, now)) };
+}
+
+/** Returns what an event's row shows, for the search. */
+export function listEventTexts(event: EventState, now: number, view: KioskView): readonly (string | false)[] {
+  const { prices, facts, status } = describeEvent(event, now, view);
+  return [event.name, ...facts, status.text, ...prices];
+}
+
+/** An event with its date, state and stock. Its prices, and what else can be done with it, open with the row. */
+export function EventRow({ event, now, view, onEdit, onCopy, onAsk, onReopen }: EventRowProps) {
+  const { timeZone } = view.site;
+  const { name, postponed, cancelled } = event;
+  const texts = messages.events;
+  const phase = getEventPhase(event, now);
+  const { prices, facts, status } = describeEvent(event, now, view);
+  const missingGates = event.inside === undefined ? [] : listMissingGates(view, [{ event: event.id }], getSiteTime());
   const remaining = formatNumber(event.remaining);
-  const status = describeStatus(getStockLevel(event), phase);
   const edit = { 'aria-label': messages.common.editLabel(name), onClick: () => onEdit(false) };
   const needsDate = postponed && !cancelled;
   return (

@@ -1,12 +1,12 @@
 import { CalendarArrowDown, CalendarPlus, ListChecks, Package } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import { matchesWords } from '../../shared/calendar/games';
 import type { EventAction } from '../../shared/commands/event';
 import { MINUTE_MS } from '../../shared/constants';
 import type { EventState } from '../../shared/domain/events';
 import { isOver, sortByDate } from '../../shared/domain/eventTimes';
 import { isSeasonList } from '../../shared/domain/listEvents';
+import { searchList } from '../../shared/domain/search';
 import { useNow } from '../api/clock';
 import { routeQuery, useQuery, useView } from '../api/queries';
 import { useAction } from '../features/actions/useAction';
@@ -21,7 +21,7 @@ import { List } from '../ui/List';
 import { FoldedList } from '../ui/LongList';
 import { EmptyState, Page } from '../ui/layout';
 import { type ConfirmedAction, EventDialog } from './EventDialog';
-import { EventRow } from './EventRow';
+import { EventRow, listEventTexts } from './EventRow';
 import { ImportDialog, type Imported } from './ImportDialog';
 import { ListsDialog, type NewEvents } from './ListsDialog';
 import { type PriceChange, PricesDialog } from './PricesDialog';
@@ -48,7 +48,12 @@ export function EventsScreen({ view, onNavigate }: { view: KioskView; onNavigate
   };
   const events = sortByDate(view.events, now);
   const latestVersion = (event: EventState) => events.find(({ id }) => id === event.id) ?? event;
-  const foundEvents = query === '' ? events : events.filter(({ name }) => matchesWords(name, query));
+  const foundEvents = searchList(
+    events,
+    query,
+    ({ name }) => ({ texts: [name] }),
+    (event) => ({ texts: listEventTexts(event, now, view) }),
+  );
   const upcomingEvents = foundEvents.filter((event) => !isOver(event, now));
   // Postponed events come first, because they wait for the manager.
   upcomingEvents.sort((a, b) => Number(b.postponed ?? false) - Number(a.postponed ?? false));

@@ -1,13 +1,14 @@
 import { keepPreviousData } from '@tanstack/react-query';
 import { BookmarkPlus, X } from 'lucide-react';
 import { useState } from 'react';
+import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
 import { CUSTOMER_NAME_LENGTH_MAX } from '../../shared/constants';
 import type { EventState, Hold } from '../../shared/domain/events';
 import { sortByDate } from '../../shared/domain/eventTimes';
 import { countHeld } from '../../shared/domain/holds';
-import { matchesSearch } from '../../shared/domain/search';
-import { WILL_CALL_ROWS_MAX } from '../../shared/domain/willCall';
+import { prepareSearch, spellRow } from '../../shared/domain/search';
+import { toHoldRow, WILL_CALL_ROWS_MAX } from '../../shared/domain/willCall';
 import { useNow } from '../api/clock';
 import { routeQuery, useQuery } from '../api/queries';
 import { useAction } from '../features/actions/useAction';
@@ -43,7 +44,7 @@ export function WillCallScreen({ view, onSell, onPrint }: WillCallScreenProps) {
   const [{ search, limit }, setQuery] = useState({ search: '', limit: FIRST_SALES });
   const setSearch = (text: string) => setQuery({ search: text, limit: FIRST_SALES });
   const found = useQuery({ ...routeQuery('willCall', { text: search, limit }), placeholderData: keepPreviousData });
-  const { sales = [], hasMore = false } = found.data ?? {};
+  const { sales = [], hasMore = false, isBroad } = found.data ?? {};
   const [released, setReleased] = useState<readonly HoldListItem[]>([]);
   /** The id of the hold that the clerk last acted on. If the action fails, the error is shown in that hold's row. */
   const [latestId, setLatestId] = useState<string | null>(null);
@@ -71,7 +72,8 @@ export function WillCallScreen({ view, onSell, onPrint }: WillCallScreenProps) {
     )
     .filter(({ hold }) => !released.some((other) => other.hold.id === hold.id))
     .concat(released);
-  const rows = allRows.filter(({ hold }) => matchesSearch(hold.for, search));
+  const { matches } = prepareSearch(search);
+  const rows = allRows.filter(({ hold, event }) => matches(spellRow(toHoldRow(hold, isBroad && findName(view.events, event)))));
   const isEmpty = rows.length + sales.length === 0;
   // An empty list is shown as such only once it is known.
   const emptiness =

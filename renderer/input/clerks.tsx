@@ -1,7 +1,7 @@
 // What all lists of clerks share: their order, their search, and where former clerks go.
 
 import type { ClerkView } from '../../shared/domain/clerks';
-import { matchesSearch, matchesWordStarts } from '../../shared/domain/search';
+import { searchByName } from '../../shared/domain/search';
 import { messages } from '../messages';
 import { type ChoiceProps, SelectField } from '../ui/fields';
 import { SearchableSelect } from '../ui/SearchableSelect';
@@ -16,11 +16,8 @@ export function sortClerks(clerks: readonly ClerkView[], first: readonly string[
   return clerks.toSorted((a, b) => rank(a) - rank(b) || a.name.localeCompare(b.name));
 }
 
-/** Returns the clerks with a name that begins as typed, so that one letter already helps. If there are none, any part of a name counts. */
 export function searchClerks(clerks: readonly ClerkView[], search: string): readonly ClerkView[] {
-  if (search === '') return clerks;
-  const found = clerks.filter(({ name }) => matchesWordStarts(name, search));
-  return found.length > 0 ? found : clerks.filter(({ name }) => matchesSearch(name, search));
+  return searchByName(clerks, search, ({ name }) => name);
 }
 
 interface ClerkSelectProps extends Omit<ChoiceProps<string>, 'options'> {

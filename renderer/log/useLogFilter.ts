@@ -1,18 +1,25 @@
 import { hashKey, skipToken } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
-import { describeLoggedCommand, describeOutcome, listNewSales, listSupersededSales, type SiteContext } from '../../shared/api/commandText';
+import {
+  describeLoggedCommand,
+  describeOutcome,
+  listHandedIn,
+  listNewSales,
+  listSupersededSales,
+  type SiteContext,
+} from '../../shared/api/commandText';
+import type { HandedInChange } from '../../shared/api/handedIn';
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import { findName } from '../../shared/api/orderText';
 import { SEARCH_SALES_MAX } from '../../shared/api/reports';
 import type { Slot } from '../../shared/ballot';
 import { SYSTEM_CLERK } from '../../shared/constants';
-import { dropNumberLabel, matchesWordStarts } from '../../shared/domain/search';
-import { formatId, LOG_TAG_PATTERN } from '../../shared/i18n/ticketText';
+import { prepareSearch, type Search, spellRow } from '../../shared/domain/search';
 import { call } from '../api/call';
 import { routeQuery, useQuery } from '../api/queries';
-import { parseTypedAmount } from '../input/amount';
 import { messages } from '../messages';
-import { formatMoney, formatTime } from '../ui/format';
+import { formatTime, formatTimestamp } from '../ui/format';
+import { describeEntry } from './entryText';
 
 export const LOG_KINDS = ['refused', 'sales', 'refunds', 'gate', 'printing', 'shifts', 'setup', 'kiosks'] as const;
 type LogKind = (typeof LOG_KINDS)[number];
@@ -48,15 +55,24 @@ const KIND_BY_OP: Readonly<Record<LoggedCommand['op'], LogKind>> = {
   'write-off': 'kiosks',
 };
 
-function listKinds(command: LoggedCommand): readonly (LogKind | false)[] {
-  const { op, result } = command;
+/** A handed-in change is under the filters of the command that made it in the lost log. */
+function listKinds(command: LoggedCommand, site: SiteContext): readonly (LogKind | false)[] {
   return [
-    KIND_BY_OP[op],
-    !result.ok && result.reason !== 'lent' && 'refused',
+    ...[command, ...listHandedIn(command, site)].flatMap(listKindsOfChange),
+    isRefused(command) && 'refused',
     listNewSales(command).length > 0 && 'sales',
-    (listSupersededSales(command).length > 0 || (op === 'event' && command.action.action.kind === 'cancel')) && 'refunds',
-    op === 'payment' && 'shifts',
+    listSupersededSales(command).length > 0 && 'refunds',
   ];
+}
+
+function listKindsOfChange(change: HandedInChange): readonly (LogKind | false)[] {
+  const isCallOff = change.op === 'event' && 'action' in change && change.action.action.kind === 'cancel';
+  return [KIND_BY_OP[change.op], isCallOff && 'refunds', change.op === 'payment' && 'shifts'];
+}
+
+/** Reports whether a command, or one of the changes that it has handed in, was refused for good. */
+export function isRefused({ op, result }: LoggedCommand): boolean {
+  return result.ok ? op === 'merge' && result.skipped > 0 : result.reason !== 'lent';
 }
 
 /** Returns the filter value for a kind of entry. It can't collide with an event filter, because event ids never contain a colon. */
@@ -79,7 +95,7 @@ export function useFilterOf(scope: string | null, text: string): LogFilter | nul
   const { data: guestSales } = useQuery({
     ...routeQuery('search', { text: search, limit: SEARCH_SALES_MAX }),
     enabled: /^\D{3,}$/.test(search),
-    select: ({ sales }) => sales.map(({ sale }) => sale),
+    select: ({ sales, isBroad }) => (isBroad ? [] : sales.map(({ sale }) => sale)),
   });
   return useMemo(
     () => (scope === null && search === '' ? null : { scope, search, guestSales: guestSales ?? [] }),
@@ -87,62 +103,62 @@ export function useFilterOf(scope: string | null, text: string): LogFilter | nul
   );
 }
 
-function listNumbers(text: string): readonly string[] {
-  return text.match(new RegExp(`\\d+(?:[-.,:]\\d+)*(?:[-.]${LOG_TAG_PATTERN}\\b)?`, 'g')) ?? [];
+/** A filter is tried on thousands of rows, so its search is prepared once for each kiosk. */
+const searches = new WeakMap<LogFilter, Map<number, Search>>();
+
+/** The kiosk matches only as "kiosk 2", or a search for ticket 2 would find all of its rows. So those words are left out for its rows. */
+function findSearch(filter: LogFilter, kiosk: number, site: SiteContext): Search {
+  const byKiosk = searches.get(filter) ?? searches.set(filter, new Map()).get(filter)!;
+  const prepare = () => prepareSearch(filter.search.replace(new RegExp(`${messages.common.kiosk(kiosk)}\\b`, 'i'), ''), site);
+  return byKiosk.get(kiosk) ?? byKiosk.set(kiosk, prepare()).get(kiosk)!;
 }
 
-/** Returns the ways in which a row may write a typed number: "$45" is "45.00", and the command line's sale "35.1" is "35-1". */
-function spellNumber(word: string, currency: string): readonly string[] {
-  const [number = ''] = listNumbers(word);
-  const cents = /\p{Sc}/u.test(word) ? parseTypedAmount(number, currency) : null;
-  return cents === null ? [number, formatId(number)] : listNumbers(formatMoney(cents, currency));
-}
-
-/** Reports whether a command's row has every word of `search`. A number must match whole, and also finds a ticket within a range. */
-function hasWords(command: LoggedCommand, search: string, site: SiteContext): boolean {
-  const { result, kiosk, at, clerk, approver = '' } = command;
+/** Returns what a command's row shows, and each ticket within its ranges. */
+function listTexts(command: LoggedCommand, site: SiteContext): string[] {
+  const { result, at, clerk, approver = '' } = command;
   const items = 'sales' in result ? result.sales.flatMap((sale) => sale.items) : 'items' in result ? result.items : [];
-  const text = [
+  return [
     describeLoggedCommand(command, site),
     describeOutcome(command, site),
     formatTime(at, site.timeZone),
     ...[clerk, approver, ...('sellers' in command ? command.sellers : [])]
       .filter((id) => id !== SYSTEM_CLERK)
       .map((id) => findName(site.clerks, id)),
-    ...items.flatMap(({ tickets }) => tickets),
-  ].join(' ');
-  const numbers = listNumbers(text);
-  // The kiosk matches only as "kiosk 2", or a search for ticket 2 would find all of its rows.
-  const words = search.replace(new RegExp(`${messages.common.kiosk(kiosk)}\\b`, 'i'), '').split(/\s+/);
-  const isNumber = (word: string) => /^[#\p{Sc}]?\d/u.test(word);
-  return (
-    words.filter(isNumber).every((word) => spellNumber(word, site.currency).some((number) => numbers.includes(number))) &&
-    matchesWordStarts(text, words.filter((word) => !isNumber(word)).join(' '))
-  );
+    items.flatMap(({ tickets }) => tickets).join(' '),
+    result.duplicate ? messages.log.duplicate : '',
+  ];
 }
 
-function isInScope(command: LoggedCommand, scope: string): boolean {
+function isInScope(command: LoggedCommand, scope: string, site: SiteContext): boolean {
   return (
-    listKinds(command).some((kind) => kind !== false && toKindFilter(kind) === scope) ||
+    listKinds(command, site).some((kind) => kind !== false && toKindFilter(kind) === scope) ||
     listEventReferences(command).some(({ event }) => event === scope)
   );
 }
 
-export function commandMatchesFilter(command: LoggedCommand, { scope, search, guestSales }: LogFilter, site: SiteContext): boolean {
-  if (scope !== null && !isInScope(command, scope)) return false;
-  const sales = 'sale' in command ? [command.sale] : listNewSales(command);
-  return (
-    search === '' ||
-    sales.some((sale) => guestSales.includes(sale)) ||
-    hasWords(command, search, site) ||
-    (dropNumberLabel(search) !== search && hasWords(command, dropNumberLabel(search), site))
-  );
+/** @param label what the row says in the command's place, if anything */
+export function commandMatchesFilter(command: LoggedCommand, filter: LogFilter, site: SiteContext, label = ''): boolean {
+  const { scope, search, guestSales } = filter;
+  if (scope !== null && !isInScope(command, scope, site)) return false;
+  if (search === '' || search === command.requestId) return true;
+  const sales = [command, ...listHandedIn(command, site)].map((change) => 'sale' in change && change.sale);
+  if ([...sales, ...listNewSales(command)].some((sale) => sale && guestSales.includes(sale))) return true;
+  const { words, matches } = findSearch(filter, command.kiosk, site);
+  if (matches(spellRow({ texts: [label, ...listTexts(command, site)] }))) return true;
+  // The date counts only as a whole, or ticket 9 and the clerk Jan would find all rows of January 9.
+  const mayBeDate = words.some(({ isNumber }) => isNumber) && (words.length > 1 || /\d[.:]\d/.test(search));
+  return mayBeDate && matches(spellRow({ texts: [formatTimestamp(command.at, site.timeZone), formatTime(command.at, site.timeZone)] }));
 }
 
-export function matchesFilter({ kind, events = [], commands }: LogEntryView, filter: LogFilter, site: SiteContext): boolean {
-  const isEntryInScope =
-    filter.scope === toKindFilter('kiosks') ? kind !== 'batch' && kind !== 'no-op' : events.some(({ id }) => id === filter.scope);
-  return (isEntryInScope && filter.search === '') || commands.some((command) => commandMatchesFilter(command, filter, site));
+export function matchesFilter(entry: LogEntryView, filter: LogFilter, site: SiteContext): boolean {
+  const { kind, events = [], commands } = entry;
+  const label = describeEntry(entry) ?? '';
+  if (commands.length > 0) return commands.some((command) => commandMatchesFilter(command, filter, site, label));
+  const { scope, search } = filter;
+  const isEntryInScope = scope === toKindFilter('kiosks') ? kind !== 'batch' && kind !== 'no-op' : events.some(({ id }) => id === scope);
+  if (search === '') return isEntryInScope;
+  // No kiosk has the number 0.
+  return (scope === null || isEntryInScope) && findSearch(filter, 0, site).matches(spellRow({ texts: [label] }));
 }
 
 /** The progress of a search through the committed log for the entries that match a filter. */
@@ -201,7 +217,11 @@ function listEventReferences(command: LoggedCommand): readonly { readonly event:
   const { op, result } = command;
   if (op === 'buy') return result.ok ? result.items : command.items;
   if (op === 'admit' || op === 'event') return [command];
-  if (op === 'hold' && command.action.action.kind === 'make') return [command.action.action];
+  if (op === 'hold') return result.ok ? [result] : command.action.action.kind === 'make' ? [command.action.action] : [];
+  if (op === 'merge') return command.changes?.filter((fact) => 'event' in fact) ?? [];
+  if (op === 'import' && command.handedIn !== undefined) return command.handedIn.items;
+  if (op === 'write-off' && command.soldUpTo !== undefined) return command.soldUpTo;
+  if ('numbers' in result) return result.numbers ?? [];
   if ('items' in result) return result.items;
   if ('lent' in result) return result.lent;
   if ('heldBack' in result) return [...result.freed, ...result.heldBack];

@@ -255,7 +255,12 @@ function SaleRow({ sale, view, selected, onChoose }: { sale: SaleView; view: Kio
     <ListRow
       className={`sale-row row-${status}`}
       title={formatSaleTitle(sale, findSaleName(sale))}
-      detail={[formatShortDateTime(sale.at, view.site.timeZone, getSiteTime()), messages.result.sale(sale.sale), ...contents].join(' · ')}
+      detail={[
+        formatShortDateTime(sale.at, view.site.timeZone, getSiteTime()),
+        messages.result.sale(sale.sale),
+        ...contents,
+        ...(sale.payment.reference === undefined ? [] : [sale.payment.reference]),
+      ].join(' · ')}
       value={
         <>
           {status === 'live' ? total : <s>{total}</s>}

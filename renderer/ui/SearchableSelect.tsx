@@ -1,6 +1,6 @@
 import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
-import { matchesSearch } from '../../shared/domain/search';
+import { searchByName } from '../../shared/domain/search';
 import { messages } from '../messages';
 import { ToggleButton } from './Button';
 import { Dialog, DialogActions } from './Dialog';
@@ -16,7 +16,7 @@ interface SearchableSelectProps extends ChoiceProps<string> {
 export function SearchableSelect({ label, value, options, folded, onChange }: SearchableSelectProps) {
   const [search, setSearch] = useState<string | null>(null);
   const all = [...options, ...(folded?.options ?? [])];
-  const matches = search ? all.filter((option) => matchesSearch(option.label, search)) : options;
+  const matches = search ? searchByName(all, search, (option) => option.label) : options;
   const chosen = all.find((option) => option.value === value)?.label;
   const choose = (next: string) => {
     onChange(next);

@@ -16,7 +16,8 @@ import { formatDateTime, formatLongDate, formatMoney, type MoneyFormat, nameCode
 import { describeReconciliationNote } from '../i18n/reserveText';
 import { formatLineAmount } from '../i18n/shiftText';
 import { formatId, formatPrintKinds, formatTicketRanges, formatZNumber } from '../i18n/ticketText';
-import { describeDoubt } from '../i18n/withheldText';
+import { describeDoubt, formatRanges } from '../i18n/withheldText';
+import { type HandedInChange, listMergedChanges, listSaleChanges } from './handedIn';
 import type { CommandView, LoggedCommand, ResultView } from './log';
 import {
   type EventNames,
@@ -138,7 +139,8 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   },
   hold: {
     formatCommand: ({ action }, texts, site) => describeHoldAction(action.action, texts, site),
-    formatResult: ({ hold }, texts) => texts.held(hold),
+    formatResult: ({ hold, event, n }, texts, site, { action }) =>
+      action.action.kind === 'release' ? texts.freed(`${site.messages.common.tickets(n)} (${eventName(event, site)})`) : texts.held(hold),
   },
   change: { formatCommand: ({ change }, _texts, { messages }) => messages.log.change(change) },
   enrol: { formatCommand: ({ enrolled, name, address }, texts) => texts.enrol(enrolled, name, address) },
@@ -153,25 +155,62 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   },
   settle: { formatCommand: ({ reserve }, texts) => texts.settle(reserve), formatResult: describeOfflineSalesReport },
   import: {
-    formatCommand: (_command, texts) => texts.import,
-    formatResult: (result, texts, site) =>
-      result.sales.length + result.notes.length === 0 ? texts.knownSale : describeOfflineSalesReport(result, texts, site),
+    formatCommand: (command, texts, site) =>
+      command.handedIn === undefined ? texts.import : describeChanges(listHandedIn(command, site), site),
+    formatResult(result, texts, site, { handedIn }) {
+      const [sale] = result.sales;
+      if (handedIn === undefined && result.sales.length + result.notes.length === 0) return texts.knownSale;
+      if (handedIn === undefined) return describeOfflineSalesReport(result, texts, site);
+      const sold =
+        sale && `${texts.sale(sale.sale)}, ${describePayment({ ...sale, ...handedIn }, site)}, ${formatItemNumbers(sale.items, texts)}`;
+      return joinParts(sold ?? false, describeNotes(result, site)) || texts.done;
+    },
   },
   withhold: {
     formatCommand: ({ change, doubt }, _texts, { messages: { withheld } }) =>
       doubt ? withheld.log.take(describeDoubt(doubt, withheld)) : withheld.log[change === 'release' ? change : 'confirm'],
-    formatResult: ({ withheld: id, changed, rest }, _texts, { messages: { withheld } }, { change }) =>
-      change === 'release'
-        ? withheld.log.freed(formatId(id), changed)
-        : joinParts(withheld.log.taken(formatId(id), changed), rest > 0 && withheld.log.waiting(rest)),
+    formatResult({ withheld: id, changed, rest, numbers = [] }, _texts, site, { change }) {
+      const { log } = site.messages.withheld;
+      const listed = numbers.map(({ event, ranges }) => `${eventName(event, site)} ${formatRanges(ranges)}`).join(', ');
+      const done = log[change === 'release' ? 'freed' : 'taken'](formatId(id), changed) + (listed === '' ? '' : ` (${listed})`);
+      return joinParts(done, rest > 0 && log[change === 'release' ? 'notFreed' : 'waiting'](rest));
+    },
   },
-  merge: { formatCommand: ({ facts }, texts) => (facts === 0 ? texts.mergeComplete : texts.merge(facts)) },
+  merge: {
+    formatCommand: (command, texts, site) =>
+      command.changes === undefined ? texts.mergeComplete : describeChanges(listHandedIn(command, site), site),
+    formatResult({ skippedPositions }, texts, site, command) {
+      if (skippedPositions === undefined) return texts.done;
+      const { changes = [] } = command;
+      const skipped = changes.filter(({ position }) => skippedPositions.includes(position));
+      return texts.notEntered(skipped.length === changes.length ? '' : joinChanges(listMergedChanges(command, site, skipped), site));
+    },
+  },
   'write-off': {
-    formatCommand: ({ reserve, change }, texts) => (change === 'stolen' ? texts.writeOffStolen(reserve) : texts.writeOff(reserve)),
-    formatResult: ({ freed, heldBack, counts }, texts, site) =>
-      counts ? texts.writeOffCounts(counts.freed, counts.heldBack) : describeUnsoldNumbers(freed, heldBack, texts, site) || texts.done,
+    formatCommand({ reserve, soldUpTo }, texts, site) {
+      if (soldUpTo === undefined) return texts.writeOffStolen(reserve);
+      return `${texts.writeOff(reserve)} (${soldUpTo.map(({ event, upTo }) => texts.lastSold(eventName(event, site), upTo)).join(', ')})`;
+    },
+    formatResult: describeWriteOff,
   },
 };
+
+/** Lists the changes that a command has entered from a lost log, apart from a new sale. */
+export function listHandedIn(command: CommandView, site: SiteContext): readonly HandedInChange[] {
+  if (command.op === 'merge') return listMergedChanges(command, site);
+  if (command.op !== 'import' || command.handedIn === undefined) return [];
+  const { sale } = command.handedIn;
+  const changes = listSaleChanges(command.handedIn, site);
+  return changes.length > 0 ? changes : [{ op: 'print', sale, text: site.messages.commands.printedThere(sale) }];
+}
+
+function joinChanges(changes: readonly HandedInChange[], site: SiteContext): string {
+  return joinParts(...new Set(changes.map((change) => ('text' in change ? change.text : describeCommand(change as CommandView, site)))));
+}
+
+function describeChanges(changes: readonly HandedInChange[], site: SiteContext): string {
+  return site.messages.commands.handedIn(joinChanges(changes, site));
+}
 
 function describeRestored(restored: RestoredHold | undefined, { messages }: SiteContext): string | false {
   return restored !== undefined && messages.voiding.log.restored(restored.n, restored.hold);
@@ -179,7 +218,12 @@ function describeRestored(restored: RestoredHold | undefined, { messages }: Site
 
 export function describeCommand<O extends Op>(command: CommandView<O>, site: SiteContext): string {
   const text = COMMAND_TEXTS[command.op].formatCommand(command, site.messages.commands, site);
-  return command.offline === undefined ? text : `${text} (${site.messages.reserve.offline})`;
+  if (command.offline === undefined) return text;
+  // No cash moves offline. A hand-in only sends its movements in the same way.
+  const view = command as CommandView;
+  return view.op === 'shift' && 'cents' in view.action.action
+    ? site.messages.commands.handedIn(text)
+    : `${text} (${site.messages.reserve.offline})`;
 }
 
 export function describeResult<O extends Op>(command: CommandView<O>, result: ResultView<O>, site: SiteContext): string {
@@ -200,9 +244,10 @@ export function listSupersededSales({ result }: LoggedCommand): readonly string[
 
 /** Like `describeCommand`, but describes the sales that were made, also those in a report of offline sales. */
 export function describeLoggedCommand(command: LoggedCommand, site: SiteContext): string {
-  if (command.op === 'buy' && command.result.ok) {
-    const kept = command.pickUp !== undefined && site.messages.pickUp.for(command.pickUp);
-    return joinParts(site.messages.commands.buy(describeSale(command.result, command.guest, site)), kept);
+  if (command.op === 'buy' && command.result.ok) return describePurchase(command.result, command, site);
+  if (command.op === 'import' && command.handedIn !== undefined && command.result.ok && command.result.sales[0]) {
+    const text = describePurchase({ ...command.handedIn, items: command.result.sales[0].items }, command.handedIn, site);
+    return describeChanges([{ op: 'buy', text }, ...listSaleChanges(command.handedIn, site)], site);
   }
   const sales = listNewSales(command);
   if (sales.length === 0) return describeCommand(command, site);
@@ -215,6 +260,11 @@ export function describeLoggedCommand(command: LoggedCommand, site: SiteContext)
         site,
       ),
   );
+}
+
+function describePurchase(sale: Parameters<typeof describeSale>[0], names: { guest?: string; pickUp?: string }, site: SiteContext): string {
+  const kept = names.pickUp !== undefined && site.messages.pickUp.for(names.pickUp);
+  return joinParts(site.messages.commands.buy(describeSale(sale, names.guest, site)), kept);
 }
 
 /** Describes the result of a logged command, or why it was refused. */
@@ -313,17 +363,35 @@ function formatReserve(items: readonly TicketNumbers[], site: SiteContext): stri
   return items.map(({ event, tickets }) => `${eventName(event, site)} ${formatTicketRanges(tickets)}`).join(', ');
 }
 
-/** Describes a reserve's unsold ticket numbers: which were freed and which were held back. */
-function describeUnsoldNumbers(
-  freed: readonly TicketNumbers[],
-  heldBack: readonly TicketNumbers[],
+/**
+ * The result lists all numbers that this entry has not freed. Those above the last one sold are no longer kept for this reserve: the
+ * write-off of a recovery or a release frees them, unless a gate has admitted one.
+ */
+function describeWriteOff(
+  { freed, heldBack, counts }: ResultView<'write-off'>,
   texts: Texts,
   site: SiteContext,
+  { soldUpTo }: CommandView<'write-off'>,
 ): string {
-  return joinParts(
-    freed.length > 0 && texts.freed(formatReserve(freed, site)),
-    heldBack.length > 0 && texts.heldBack(formatReserve(heldBack, site)),
-  );
+  const count = (n: number) => n > 0 && site.messages.common.tickets(n);
+  const list = (items: readonly TicketNumbers[]) =>
+    formatReserve(
+      items.filter(({ tickets }) => tickets.length > 0),
+      site,
+    );
+  const pick = (isSold: boolean) =>
+    heldBack.map(({ event, tickets }) => {
+      const last = soldUpTo?.find((item) => item.event === event)?.upTo ?? Number.POSITIVE_INFINITY;
+      return { event, tickets: tickets.filter((number) => number <= last === isSold) };
+    });
+  const [back, waiting, kept] = counts
+    ? [count(counts.freed), '', count(counts.heldBack)]
+    : [list(freed), list(pick(false)), list(pick(true))];
+  return joinParts(back && texts.backOnSale(back), waiting && texts.backUnlessHeld(waiting), kept && texts.heldBack(kept)) || texts.done;
+}
+
+function describeNotes({ notes }: OfflineSalesReport, site: SiteContext): string {
+  return joinParts(...notes.map((note) => site.messages.formatMessage(describeReconciliationNote(note, site))));
 }
 
 function describeOfflineSalesReport(
@@ -338,8 +406,8 @@ function describeOfflineSalesReport(
   const numbers = sold.length === 1 ? formatItemNumbers(sold, texts) : formatReserve(sold, site);
   return joinParts(
     sales.length === 0 ? reported : `${reported}, ${numbers}, ${formatMoney(total, site)}`,
-    notes.map((note) => site.messages.formatMessage(describeReconciliationNote(note, site))).join('; '),
-    describeUnsoldNumbers(freed, [], texts, site),
+    describeNotes({ sales, notes }, site),
+    freed.length > 0 && texts.freed(formatReserve(freed, site)),
   );
 }
 

@@ -50,6 +50,8 @@ export interface SearchPage {
   readonly scanned?: ScannedTicket;
   /** Set if no sale is found, but the search text names a ticket whose sale may be missing from the log. */
   readonly missing?: MissingSale;
+  /** Set if no sale has the text as its name or number, so that these are found by their event, price, total, payment or time. */
+  readonly isBroad?: true;
   /** The cursor for the next page, or null if this is the last page. */
   readonly next: number | null;
 }

@@ -72,6 +72,8 @@ export interface Refusal extends RefusalDetails {
   readonly silentKiosks?: readonly KioskId[];
   /** For `no_majority`: what is wrong with this kiosk itself. It may be unplugged or retired, for example. */
   readonly cause?: string;
+  /** For an `import` that has stopped: how many new sales its data have, and how many of them are in the log. */
+  readonly imported?: { readonly entered: number; readonly sales: number };
   /** For an `import` of damaged data, whose intact part is entered: what may have happened. */
   readonly uncertain?: UncertainReport;
   /** For such an `import`: what has become of the shifts of its offline work, and the entries to repeat. */

@@ -2,11 +2,12 @@ import type { EventAction } from '../commands/event';
 import { DAY_MS, MAX_EVENTS } from '../constants';
 import type { EventState } from '../domain/events';
 import { isOver } from '../domain/eventTimes';
+import { matchesSearch } from '../domain/search';
 import type { EventSpec, VenueSettings } from '../domain/site';
 import { makeSlug } from '../domain/slug';
 import { type LocalizedMessage, localized } from '../i18n/messages';
 import type { CalendarEntry } from './entry';
-import { findMostFrequent, guessMatchups, type Matchup, matchesWords, mayBeSameTeam, toWords } from './games';
+import { findMostFrequent, guessMatchups, type Matchup, mayBeSameTeam, toWords } from './games';
 import {
   getDay,
   getEntryUid,
@@ -207,7 +208,7 @@ export function countStrandedTickets(event: EventState, now: number): number {
 }
 
 export function matchesFilter({ entry }: Game, { text, place }: GameFilter): boolean {
-  return matchesWords(entry.name, text) && matchesWords(entry.place, place);
+  return matchesSearch({ texts: [entry.name] }, text) && matchesSearch({ texts: [entry.place] }, place);
 }
 
 /** Reports whether importing a game would change anything. */

@@ -115,6 +115,6 @@ export const hold = {
     `hold ${formatId(id)}: ${quantity} for ${nameEvent(event)} until ${time}, ${remaining} left for others`,
   logView: defineLogView({
     command: ({ op, action }: HoldCommand) => ({ action: { op, action } }),
-    result: ({ hold }: HoldResult) => ({ hold }),
+    result: ({ hold, event, n }: HoldResult) => ({ hold, event, n }),
   }),
 } as const satisfies LoggedDefinition;

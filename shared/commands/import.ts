@@ -13,13 +13,14 @@ import { pluralize } from '../i18n/pluralize';
 import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from './definition';
 import { commandFields, requestFields } from './fields';
 import {
+  choiceSchema,
   formatChanges,
   formatLeftBehind,
   formatRefundedTwice,
   formatUncertain,
   type HandInChange,
   type HandInSummary,
-  leftOutSchema,
+  parseChoice,
   type UncertainReport,
 } from './invite';
 import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from './parsing';
@@ -36,7 +37,7 @@ const requestSchema = z.strictObject({
   codeFile: pathSchema.optional(),
   /** The answer to `asking`. Without one, only sales, refunds, scans and prints are entered. */
   answer: z.enum(['accept', 'decline']).optional(),
-  without: leftOutSchema.optional(),
+  ...choiceSchema.shape,
   ...requestFields,
 });
 /** Each command imports one sale. */
@@ -86,6 +87,21 @@ export const RESPONSE_SALES_MAX = 10_000;
 /** Its text lists no more sales than this one by one. */
 const LISTED_SALES_MAX = 25;
 
+/** Returns the line that repeats an import, in a form that both a shell and the prompt read. */
+export function formatImportLine({ file, codeFile, answer, without, with: taken, clerk, id }: ImportRequest): string {
+  const enclose = (text: string) => (/^[\w./:-]+$/.test(text) ? text : /["$`]/.test(text) ? `'${text}'` : `"${text}"`);
+  const option = (name: string, value: string | undefined) => (value ? [`--${name}`, value] : []);
+  return [
+    `import ${enclose(file)}`,
+    ...option('code-file', codeFile && enclose(codeFile)),
+    ...(answer === undefined ? [] : [`--${answer}`]),
+    ...option('without', without?.join()),
+    ...option('with', taken?.join()),
+    ...option('clerk', clerk && enclose(clerk)),
+    ...option('id', id),
+  ].join(' ');
+}
+
 export function formatQuestion(asking: HandInOutcome['asking']): string[] {
   const question = 'repeat this command with --accept to enter them, or with --decline; accept only if these data never left your hands';
   return asking === undefined
@@ -133,24 +149,36 @@ export const importLedger = {
       description: "enter the sales that the site lacks from a lost kiosk's data folder, a backup or a ledger.db",
     },
     {
-      usage: 'import <full path> --accept [--without ID,...]',
+      usage: 'import <full path> --accept [--without ID,...] [--with ID,...]',
       description: 'also enter the changes that it has asked about, such as events and clerks',
     },
     { usage: 'import <full path> --decline', description: 'leave those changes out' },
   ],
   parse(words): ImportRequest {
-    const { positionalText: file, options } = splitOptions(words, [...REQUEST_OPTIONS, 'code-file', 'without'], {
+    const { positionalText: file, options } = splitOptions(words, [...REQUEST_OPTIONS, 'code-file', 'without', 'with'], {
       flags: ['accept', 'decline'],
     });
     if (file === '') throw new ParseError('say what to import: import <full path of a data folder, a backup or a ledger.db>');
     const [answer, other] = (['accept', 'decline'] as const).filter((flag) => options.has(flag));
     if (other !== undefined) throw new ParseError('give either --accept or --decline');
-    const without = options.get('without')?.split(',');
-    return { op: 'import', file, codeFile: options.get('code-file'), answer, without, ...parseRequestOptions(options) };
+    return { op: 'import', file, codeFile: options.get('code-file'), answer, ...parseChoice(options), ...parseRequestOptions(options) };
   },
   formatResponse,
   logView: defineLogView({
-    command: ({ sale }: ImportCommand) => ({ sellers: [sale.clerk] }),
+    command: ({ sale, history }: ImportCommand) => ({
+      sellers: [...new Set([sale, ...(history?.reversals ?? []), ...(history?.admissions ?? [])].map(({ clerk }) => clerk))],
+      ...(history && {
+        handedIn: {
+          sale: sale.sale,
+          items: sale.items.map(({ event, price, tickets }) => ({ event, price, tickets })),
+          payment: sale.payment,
+          ...(sale.packages && { packages: sale.packages }),
+          ...(sale.comp && { guest: sale.comp.guest }),
+          ...(sale.pickUp !== undefined && { pickUp: sale.pickUp }),
+          history,
+        },
+      }),
+    }),
     result: ({ sales, notes }: ImportResult) => ({ sales, notes }),
   }),
 } as const satisfies LoggedDefinition;

@@ -8,7 +8,7 @@ import { formatId } from '../i18n/ticketText';
 import { formatStranded } from './change';
 import type { CommandDefinition } from './definition';
 import { requestFields } from './fields';
-import { rejectExtraWords, splitOptions } from './parsing';
+import { type Options, rejectExtraWords, splitOptions } from './parsing';
 
 /** The name of a joining kiosk. It is written to log files, so it must not contain control characters. */
 export const joinerNameSchema = z
@@ -18,8 +18,15 @@ export const joinerNameSchema = z
   .max(KIOSK_NAME_LENGTH_MAX)
   .regex(/^\P{Cc}*$/u, 'must be on one line');
 
-/** The ids of the proposed changes that a manager leaves out of a hand-in. */
-export const leftOutSchema = z.array(z.string().regex(/^[0-9a-f]{6}$/, 'must be the id of a proposed change')).max(10_000);
+const changeIdsSchema = z.array(z.string().regex(/^[0-9a-f]{6}$/, 'must be the id of a proposed change')).max(10_000);
+
+/** With an acceptance of a hand-in: the ids of the ticked changes to leave out, and of the unticked ones to enter. */
+export const choiceSchema = z.strictObject({ without: changeIdsSchema.optional(), with: changeIdsSchema.optional() });
+export type HandInChoice = z.infer<typeof choiceSchema>;
+
+export function parseChoice(options: Options): HandInChoice {
+  return { without: options.get('without')?.split(','), with: options.get('with')?.split(',') };
+}
 
 const INVITATION_ACTIONS = ['show', 'accept', 'decline'] as const;
 
@@ -33,8 +40,7 @@ const requestSchema = z.strictObject({
   cancel: z.literal(true).optional(),
   /** Instead of creating an invitation, shows the current one, or answers its question about a hand-in. */
   action: z.enum(INVITATION_ACTIONS).optional(),
-  /** With `accept`. */
-  without: leftOutSchema.optional(),
+  ...choiceSchema.shape,
   clerk: requestFields.clerk,
 });
 export type InviteRequest = z.infer<typeof requestSchema>;
@@ -82,6 +88,8 @@ export type HandInSummary = z.infer<typeof handInSummarySchema>;
 export interface HandInChange {
   readonly note: LocalizedMessage;
   readonly id?: string;
+  /** Why it is left out unless the manager takes it. */
+  readonly unticked?: LocalizedMessage;
 }
 
 /** What the manager is asked. Only the summary is sent to the machine. */
@@ -148,7 +156,7 @@ export const invite = {
     { usage: 'invite --no-vote [--name NAME]', description: 'the same for a machine that is not always on; it sells, but does not vote' },
     { usage: 'invite cancel', description: 'make that code invalid' },
     { usage: 'invite show', description: 'what became of that code, and what a machine that starts over hands in' },
-    { usage: 'invite accept [--without ID,...]', description: 'enter what it hands in, apart from these proposed changes' },
+    { usage: 'invite accept [--without ID,...] [--with ID,...]', description: 'enter what it hands in, without or with these changes' },
     { usage: 'invite decline', description: 'let it start over without them' },
   ],
   parse(words): InviteRequest {
@@ -156,9 +164,9 @@ export const invite = {
     const action = INVITATION_ACTIONS.find((other) => other === words.join());
     if (action !== undefined) return { op: 'invite', action };
     if (words[0] === 'accept') {
-      const { positional, options } = splitOptions(words.slice(1), ['without']);
-      rejectExtraWords(positional, 'use invite accept [--without ID,...]');
-      return { op: 'invite', action: 'accept', without: options.get('without')?.split(',') };
+      const { positional, options } = splitOptions(words.slice(1), ['without', 'with']);
+      rejectExtraWords(positional, 'use invite accept [--without ID,...] [--with ID,...]');
+      return { op: 'invite', action: 'accept', ...parseChoice(options) };
     }
     const { positional, options } = splitOptions(words, [], { flags: ['no-vote'], texts: { name: KIOSK_NAME_LENGTH_MAX } });
     rejectExtraWords(positional, 'use invite [--no-vote] [--name NAME], or invite cancel, show, accept or decline');
@@ -200,12 +208,15 @@ export function formatOffSale({ event, n }: HandInSummary['offSale'][number]): s
 }
 
 /** Returns an id that names none of the proposed changes. Ignoring it would enter what the manager wants to leave out. */
-export function findUnknownChange({ changes = [] }: Pick<HandInQuestion, 'changes'>, without: readonly string[]): string | undefined {
-  return without.find((id) => !changes.some((change) => change.id === id));
+export function findUnknownChange({ changes = [] }: Pick<HandInQuestion, 'changes'>, choice: HandInChoice): string | undefined {
+  return [...(choice.without ?? []), ...(choice.with ?? [])].find((id) => !changes.some((change) => change.id === id));
 }
 
 export function formatChanges(changes: readonly HandInChange[]): string[] {
-  return changes.map(({ note, id }) => `  ${toEnglish(note)}${id === undefined ? '' : ` (--without ${id} leaves this out)`}`);
+  return changes.map(({ note, id, unticked }) => {
+    if (unticked !== undefined) return `  ${toEnglish(note)}; left out, because ${toEnglish(unticked)} (--with ${id} enters it too)`;
+    return `  ${toEnglish(note)}${id === undefined ? '' : ` (--without ${id} leaves this out)`}`;
+  });
 }
 
 function formatInvitation(view: InvitationView, site: MoneyFormat): string {

@@ -1,5 +1,10 @@
 import { z } from 'zod';
-import { factSchema, getFactVersion, MERGE_VERSION } from '../domain/facts';
+import { CHECKS_PER_SHIFT_MAX } from '../domain/checks';
+import { type Fact, factSchema, getFactVersion, MERGE_VERSION } from '../domain/facts';
+import { saleIdSchema, shiftNumberSchema } from '../domain/ids';
+import { listNameSchema } from '../domain/lists';
+import { centsSchema } from '../domain/payment';
+import { toPublicFacts } from '../domain/publicFacts';
 import { type AppliedResult, defineLogView, type EntryDefinition } from './definition';
 import { commandFields, countSchema } from './fields';
 
@@ -9,6 +14,25 @@ export const FACTS_PER_MERGE_MAX = 400;
 /** How much of a state hash a hand-in carries for each slot, in hexadecimal digits. */
 export const SHORT_HASH_LENGTH = 16;
 export const shortHashSchema = z.string().regex(new RegExp(`^[0-9a-f]{${SHORT_HASH_LENGTH}}$`));
+
+/** The command version from which a `merge` can have these details. */
+export const MERGE_DETAILS_VERSION = 5;
+
+const detailsSchema = z.strictObject({
+  /** For the log's text: the name of the facts' list, the number of their shift, and whether their clerk or package is new. */
+  listName: listNameSchema.optional(),
+  shift: shiftNumberSchema.optional(),
+  isNew: z.literal(true).optional(),
+  /**
+   * The checks that the other log counted at the closing or recount, and withdrew afterwards. A hand-in enters the withdrawals first, so
+   * the drawer here no longer lists them.
+   */
+  withdrawnChecks: z
+    .array(z.strictObject({ sale: saleIdSchema, cents: centsSchema }))
+    .max(CHECKS_PER_SHIFT_MAX)
+    .optional(),
+});
+export type MergeDetails = z.infer<typeof detailsSchema>;
 
 const commandSchema = z.strictObject({
   op: z.literal('merge'),
@@ -20,6 +44,7 @@ const commandSchema = z.strictObject({
   from: z.strictObject({ log: shortHashSchema, slot: countSchema }).nullable(),
   /** If there are none, the command says that the hand-in is complete. */
   facts: z.array(factSchema).max(FACTS_PER_MERGE_MAX),
+  ...detailsSchema.shape,
 });
 
 export type MergeCommand = z.infer<typeof commandSchema>;
@@ -29,14 +54,30 @@ export interface MergeResult extends AppliedResult<'merge'> {
   readonly skipped: readonly number[];
 }
 
+/** Returns who has made these changes in the lost log, as far as the facts say. */
+function listClerks(facts: readonly Fact[]): string[] {
+  return [...new Set(facts.flatMap(({ value }) => (typeof value === 'object' && value !== null && 'clerk' in value ? value.clerk : [])))];
+}
+
 /** Enters facts from a hand-in. Only the kiosk that takes the hand-in issues it. */
 export const merge = {
   op: 'merge',
   refusalPhrase: 'changed',
   commandSchema,
-  getMinVersion: ({ facts }: MergeCommand) => Math.max(MERGE_VERSION, ...facts.map(getFactVersion)),
+  getMinVersion: ({ facts, listName, shift, isNew, withdrawnChecks }: MergeCommand) =>
+    Math.max(
+      (listName ?? shift ?? isNew ?? withdrawnChecks) === undefined ? MERGE_VERSION : MERGE_DETAILS_VERSION,
+      ...facts.map(getFactVersion),
+    ),
   logView: defineLogView({
-    command: ({ facts }: MergeCommand) => ({ facts: facts.length }),
-    result: ({ skipped }: MergeResult) => ({ skipped: skipped.length }),
+    command: ({ facts, listName, shift, isNew }: MergeCommand) => ({
+      facts: facts.length,
+      ...(facts.length > 0 && { changes: toPublicFacts(facts) }),
+      ...(listName !== undefined && { listName }),
+      ...(shift !== undefined && { shift }),
+      ...(isNew && { isNew }),
+      sellers: listClerks(facts),
+    }),
+    result: ({ skipped }: MergeResult) => ({ skipped: skipped.length, ...(skipped.length > 0 && { skippedPositions: skipped }) }),
   }),
 } as const satisfies EntryDefinition;

@@ -21,7 +21,7 @@ import {
 } from './parsing';
 
 export const willCallQuerySchema = z.strictObject({
-  /** Words of the name or of the host's, in any order. Without any, every sale is listed. */
+  /** Words of the name or of the host's, in any order, or the sale's number. Without any, every sale is listed. */
   text: z.string().max(CUSTOMER_NAME_LENGTH_MAX),
   /** The events to search, in this order. By default, these are all that are not over, the next one first. */
   events: z.array(nameIdSchema).max(WILL_CALL_ROWS_MAX).optional(),
@@ -48,7 +48,12 @@ export const willCall = {
   op: 'will-call',
   permission: 'sell',
   requestSchema: listSchema,
-  help: [{ usage: 'will-call [NAME] [--event EVENT]', description: 'the sales kept for pick-up, and the holds; NAME may be a part' }],
+  help: [
+    {
+      usage: 'will-call [NAME] [--event EVENT]',
+      description: 'the sales kept for pick-up, and the holds; NAME may be a part, or a number',
+    },
+  ],
   parse(words): WillCallRequest {
     const { positionalText, options } = splitOptions(words, ['event']);
     const name = positionalText.trim();

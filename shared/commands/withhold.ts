@@ -84,7 +84,12 @@ export const withhold = {
   },
   logView: defineLogView({
     command: ({ action }: WithholdCommand) => ({ change: action.kind, ...(action.kind === 'take' && { doubt: action.doubt }) }),
-    result: ({ withheld, numbers, rest }: WithholdResult) => ({ withheld, changed: countInRanges(numbers), rest }),
+    result: ({ withheld, numbers, rest }: WithholdResult) => ({
+      withheld,
+      changed: countInRanges(numbers),
+      rest,
+      ...(numbers.length > 0 && { numbers }),
+    }),
   }),
 } as const satisfies LoggedDefinition;
 

@@ -68,6 +68,7 @@ export const writeOff = {
     command: ({ reserve, soldUpTo }: WriteOffCommand) => ({
       reserve,
       change: soldUpTo === 'stolen' ? soldUpTo : soldUpTo.map(({ event, upTo }) => `${event}=${upTo}`).join(' '),
+      ...(soldUpTo !== 'stolen' && { soldUpTo }),
     }),
     result: ({ freed, heldBack, counts }: WriteOffResult) => ({ freed, heldBack, ...(counts && { counts }) }),
   }),

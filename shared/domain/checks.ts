@@ -49,9 +49,12 @@ export interface CheckCount {
 }
 
 /** Counts a drawer's checks. Returns undefined if it has none. */
-export function countChecks(checks: readonly ReferencedSale[], ticked: readonly string[] = []): CheckCount | undefined {
+export function countChecks(
+  checks: readonly Pick<ReferencedSale, 'sale' | 'cents'>[],
+  ticked: readonly string[] = [],
+): CheckCount | undefined {
   if (checks.length === 0) return undefined;
-  const sum = (some: readonly ReferencedSale[]) => some.reduce((total, { cents }) => total + cents, 0);
+  const sum = (some: typeof checks) => some.reduce((total, { cents }) => total + cents, 0);
   const found = checks.filter(({ sale }) => ticked.includes(sale));
   return { found: found.map(({ sale }) => sale), foundCents: sum(found), missingCents: sum(checks) - sum(found) };
 }

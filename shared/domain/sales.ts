@@ -1,6 +1,5 @@
 import type { KioskId, Slot } from '../ballot';
 import type { SaleExtras } from './saleExtras';
-import { matchesSearch } from './search';
 
 /** The command version from which a hold can be restored, and a refund can say that the payment failed. */
 export const REVERSALS_VERSION = 4;
@@ -28,11 +27,6 @@ export interface SoldItem extends ItemTickets {
 
 /** Says whom the complimentary tickets of a sale were given to. */
 export type Comp = Readonly<NonNullable<SaleExtras['comp']>>;
-
-/** Whether the name of a sale's pick-up, hold or comps has the words of `search`. */
-export function hasName({ comp, heldFor, pickUp }: SaleExtras, search: string): boolean {
-  return [comp?.guest, heldFor, pickUp].some((name) => name !== undefined && matchesSearch(name, search));
-}
 
 /** Returns the name by which a sale is known, if it has one. */
 export function findSaleName({ pickUp, heldFor, comp }: SaleExtras): string | undefined {

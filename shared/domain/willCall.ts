@@ -1,4 +1,7 @@
 import type { KioskId } from '../ballot';
+import { formatId } from '../i18n/ticketText';
+import type { Hold } from './events';
+import type { SearchRow } from './search';
 
 /** The command version from which a sale can be kept for pick-up. */
 export const PICK_UP_VERSION = 4;
@@ -20,6 +23,11 @@ export function awaitsPickUp(sale: { readonly pickUp?: string | undefined; reado
 /** Reports whether a sale was picked up in another way than from this kiosk's printer. */
 export function isPickedUpElsewhere({ pickedUp }: { readonly pickedUp?: PickedUp }, kiosk: KioskId): boolean {
   return pickedUp !== undefined && (pickedUp.by !== 'print' || pickedUp.kiosk !== kiosk);
+}
+
+/** Returns what a search finds a hold by. @param event the name of its event, if that counts */
+export function toHoldRow(hold: Pick<Hold, 'id' | 'for'>, event?: string): SearchRow {
+  return { names: [hold.for], texts: [formatId(hold.id), event] };
 }
 
 /** The most sales that one search of will-call lists. */
@@ -48,4 +56,6 @@ export interface WillCallPage {
   readonly sales: readonly WillCallSale[];
   /** Whether more sales match than the query's `limit`. */
   readonly hasMore: boolean;
+  /** Set if no sale or hold has the text as its name or number, so that the names of the events count too. */
+  readonly isBroad?: true;
 }

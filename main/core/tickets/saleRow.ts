@@ -1,13 +1,13 @@
 import type { SaleStatus } from '../../../shared/api/service';
 import type { KioskId } from '../../../shared/ballot';
+import { isReferencedKind } from '../../../shared/domain/checks';
 import { PAYMENT_KINDS, type PaymentKind } from '../../../shared/domain/money';
 import type { PaymentDetails } from '../../../shared/domain/payment';
 import type { SaleExtras } from '../../../shared/domain/saleExtras';
-import { hasName } from '../../../shared/domain/sales';
 import { invariant } from '../../../shared/invariant';
 import { buildArray } from './buildArray';
 import type { RowIndex } from './rowIndex';
-import type { Row, RowReader, RowWriter } from './rows';
+import { type Row, RowReader, type RowWriter } from './rows';
 
 /** The status of a row. `never` marks a request that was cancelled before it made a sale. */
 export type RowStatus = SaleStatus | 'never';
@@ -35,6 +35,9 @@ export function unpackReceiptClaims(byte: number): number {
  * The optional fields come last; see `EXTRAS`.
  */
 export const ROW_OFFSETS = { index: 8, kiosk: 10, status: 11, at: 12, payment: 24, shift: 29, id: 37 } as const;
+
+/** A flag in a row's index field. It marks an offline sale, whose id is stored at the end of the row. */
+export const OFFLINE_FLAG = 0x8000;
 
 /** The index field has no bit left, so the flags from this bit on are kept in the flags of the row's first line, whose lowest two are taken. */
 export const LINE_FLAGS_SHIFT = 16;
@@ -103,9 +106,22 @@ export interface SaleCriteria {
   readonly event?: number | undefined;
   /** A ticket number that the sale must include. If `event` is given, the ticket must be for that event. */
   readonly ticket?: number | undefined;
-  /** Words of the name of the sale's pick-up, hold or comps. */
-  readonly name?: string | undefined;
+  /** One for each searched word. A sale with a check's number or a payer passes them all, because its row lacks that text. */
+  readonly clues?: readonly SaleClue[] | undefined;
 }
+
+/** Where a word of a search may be. A row that has none of these need not be decoded. */
+export interface SaleClue {
+  readonly ticket?: number;
+  readonly total?: number;
+  readonly events?: ReadonlySet<number>;
+  readonly payments?: readonly PaymentKind[];
+  readonly statuses?: readonly RowStatus[];
+  isInTime?(at: number): boolean;
+  isInExtras(extras: SaleExtras): boolean;
+}
+
+const HAS_REFERENCE = PAYMENT_KINDS.map(isReferencedKind);
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
@@ -127,10 +143,9 @@ export class SaleMatcher {
   }
 
   matches({ view, start }: Row): boolean {
-    const { status: wantedStatus, kiosk, shift, from, to, event, ticket, name } = this.criteria;
+    const { status: wantedStatus, kiosk, shift, from, to, event, ticket, clues } = this.criteria;
     const status = unpackStatus(view.getUint8(start + ROW_OFFSETS.status));
     if (status === 'never' || (wantedStatus !== undefined && status !== wantedStatus)) return false;
-    if (name !== undefined && (readFlags(view, start) & (EXTRAS.comp.flag | EXTRAS.heldFor.flag | EXTRAS.pickUp.flag)) === 0) return false;
     if (kiosk !== undefined && view.getUint8(start + ROW_OFFSETS.kiosk) !== kiosk) return false;
     if (this.payment !== -1 && view.getUint8(start + ROW_OFFSETS.payment) !== this.payment) return false;
     if (shift !== undefined && view.getUint32(start + ROW_OFFSETS.shift) !== shift) return false;
@@ -138,16 +153,47 @@ export class SaleMatcher {
       const time = view.getFloat64(start + ROW_OFFSETS.at);
       if (time < (from ?? 0) || time >= (to ?? Number.POSITIVE_INFINITY)) return false;
     }
+    if (clues !== undefined && !HAS_REFERENCE[view.getUint8(start + ROW_OFFSETS.payment)])
+      for (let index = 0; index < clues.length; index += 1) if (!hasClue(view, start, clues[index]!)) return false;
     if (this.clerk === null && event === undefined && ticket === undefined) return true;
     const clerkOffset = start + ROW_OFFSETS.id + 1 + view.getUint8(start + ROW_OFFSETS.id);
     if (this.clerk !== null && !equalsText(view, clerkOffset, this.clerk)) return false;
     return (event === undefined && ticket === undefined) || hasTicket(view, findLineItemsOffset(view, clerkOffset), event, ticket);
   }
+}
 
-  /** Checks the name of a sale whose row `matches`. Few sales have a name, so these can be decoded first. */
-  matchesName(sale: SaleExtras): boolean {
-    return this.criteria.name === undefined || hasName(sale, this.criteria.name);
+/** It reads the lines only once, because it runs for each of a million rows. */
+function hasClue(view: DataView, start: number, clue: SaleClue): boolean {
+  const { ticket = 0, total, events, payments, statuses } = clue;
+  const itemsOffset = findLineItemsOffset(view, start + ROW_OFFSETS.id + 1 + view.getUint8(start + ROW_OFFSETS.id));
+  let flags = view.getUint16(start + ROW_OFFSETS.index);
+  let offset = itemsOffset + 1;
+  let cents = 0;
+  for (let line = view.getUint8(itemsOffset); line > 0; line -= 1) {
+    if (events?.has(view.getUint16(offset))) return true;
+    const price = view.getUint32(offset + 4);
+    offset += LINE_ITEM_BYTES;
+    for (let range = view.getUint16(offset - 2); range > 0; range -= 1, offset += RANGE_BYTES) {
+      const first = view.getUint32(offset);
+      const count = view.getUint16(offset + 4);
+      if (ticket >= first && ticket < first + count) return true;
+      cents += price * count;
+    }
+    flags |= view.getUint8(offset) << LINE_FLAGS_SHIFT;
+    offset += NAME_HEAD_BYTES + view.getUint16(offset + 1);
   }
+  if (total !== undefined && cents === total) return true;
+  if (payments?.includes(PAYMENT_KINDS[view.getUint8(start + ROW_OFFSETS.payment)]!)) return true;
+  if (statuses?.includes(unpackStatus(view.getUint8(start + ROW_OFFSETS.status)))) return true;
+  if (clue.isInTime?.(view.getFloat64(start + ROW_OFFSETS.at))) return true;
+  return (flags & EXTRA_FLAGS) !== 0 && isInExtras({ view, start: offset }, flags, clue);
+}
+
+/** @param rest what follows a row's lines */
+function isInExtras(rest: Row, flags: number, clue: SaleClue): boolean {
+  const reader = new RowReader(rest);
+  if (flags & OFFLINE_FLAG) reader.ascii();
+  return clue.isInExtras(readExtras(reader, flags));
 }
 
 function readText(view: DataView, offset: number): string {

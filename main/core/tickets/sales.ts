@@ -30,6 +30,7 @@ import {
   indexSaleRow,
   isPickUpRow,
   LINE_FLAGS_SHIFT,
+  OFFLINE_FLAG,
   PICK_UP_FLAG,
   packStatus,
   RECEIPT_CLAIMS_MAX,
@@ -52,8 +53,6 @@ const CLAIMS_MAX = 63;
 const RETURNED = 64;
 /** A flag in a ticket's claims byte. It marks a ticket that is known to be printed. */
 const CONFIRMED = 128;
-/** A flag in a row's index field. It marks an offline sale, whose id is stored at the end of the row. */
-const OFFLINE_FLAG = 0x8000;
 /** A flag in a row's index field. It marks a sale that is owned by the kiosk that made it; see `NewSale.own`. */
 const OWNED_FLAG = 0x4000;
 /** A flag in a row's index field; see `Sale.isHandedIn`. */
@@ -362,6 +361,7 @@ export class Sales {
 
   /**
    * Finds matching sales in the rows below `before`, newest first. It reads at most `rowsMax` rows.
+   * @param isWanted judges the sales that match, once they are decoded
    * @returns the sales, and the value of `before` for the next call, which is null if all rows have been read
    */
   search(
@@ -369,6 +369,7 @@ export class Sales {
     before: number,
     limit: number,
     rowsMax: number,
+    isWanted: (sale: Sale) => boolean = () => true,
   ): { readonly sales: readonly Sale[]; readonly next: number | null } {
     const sales: Sale[] = [];
     let row = Math.min(before, this.rows.count);
@@ -377,12 +378,12 @@ export class Sales {
       row -= 1;
       if (!matcher.matches(this.rows.read(row))) continue;
       const sale = this.read(row);
-      if (matcher.matchesName(sale)) sales.push(sale);
+      if (isWanted(sale)) sales.push(sale);
     }
     return { sales, next: row > this.rows.first ? row : null };
   }
 
-  /** Yields the rows that match, newest first. It decodes none, and so ignores a name in the criteria. */
+  /** Yields the rows that match, newest first. It decodes none. */
   *listMatchingRows(matcher: SaleMatcher): Generator<number> {
     for (let row = this.rows.count - 1; row >= this.rows.first; row -= 1) if (matcher.matches(this.rows.read(row))) yield row;
   }

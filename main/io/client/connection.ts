@@ -4,6 +4,7 @@ import { isMutating, type Request } from '../../../shared/api/requests';
 import type { ProgressResponse, Response } from '../../../shared/api/responses';
 import type { NameEvent } from '../../../shared/commands/definition';
 import { CHANGE_TIMEOUT_MS, DEFAULT_REQUEST_TIMEOUT_MS } from '../../../shared/commands/fields';
+import { formatImportLine } from '../../../shared/commands/import';
 import { NO_SITE, type SiteFormat } from '../../../shared/i18n/formatters';
 import { tryParseJson } from '../../lib/json';
 import { withTimeout } from '../../lib/timeout';
@@ -141,7 +142,10 @@ function responseOnClose(request: Request, cause: string): Response {
 /** Returns a substitute for a response that never arrived. If the request changes the state, its outcome is unknown. */
 function createFallbackResponse(request: Request, cause: string): Response {
   if (!isMutating(request)) return createClientRefusal(request, 'unreachable', cause);
-  const advice = `repeat it, at any kiosk that has a majority, with --id ${request.id ?? 'ID'}`;
+  const advice =
+    request.op === 'import'
+      ? `a part may be in already, and nothing counts twice if you repeat it at this kiosk: ${formatImportLine(request)}`
+      : `repeat it, at any kiosk that has a majority, with --id ${request.id ?? 'ID'}`;
   return createClientRefusal(request, 'timeout', `${cause}: outcome unknown, the request may still complete; ${advice}`);
 }
 

@@ -1,4 +1,4 @@
-import { describeCommand, describeOutcome, type SiteContext } from '../../../shared/api/commandText';
+import { describeCommand, describeLoggedCommand, describeOutcome, type SiteContext } from '../../../shared/api/commandText';
 import { isHousekeeping, isStep } from '../../../shared/api/housekeeping';
 import type { LogEntryView, LoggedCommand } from '../../../shared/api/log';
 import { groupByEvent } from '../../../shared/api/orderText';
@@ -189,7 +189,8 @@ function describeEntry(entry: LogEntryView, site: Site, brevity: Brevity): reado
       if (entry.commands.length === 0) return [['', messages.log.time]];
       return entry.commands.map((command) => {
         const context = { ...site, clerks: [], messages };
-        const [text = describeCommand(command, context), success] = describeAsTyped(command, entry, brevity);
+        const describe = command.op === 'import' ? describeLoggedCommand : describeCommand;
+        const [text = describe(command, context), success] = describeAsTyped(command, entry, brevity);
         const notes = `${command.result.duplicate ? ', a repeat without effect' : ''}${brevity === null ? ` [${command.requestId}]` : ''}`;
         return [String(command.kiosk), `${text} -> ${(command.result.ok && success) || describeOutcome(command, context)}${notes}`];
       });

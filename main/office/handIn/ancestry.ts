@@ -10,6 +10,7 @@ import { ShopState } from '../../core/tickets';
 import { visitAll } from '../../lib/visitAll';
 import { type Facts, indexFacts, listFacts } from './facts';
 import type { HandedInLog } from './handIn';
+import { OwnEntries } from './repeats';
 import { listEffective, shortenHash } from './trail';
 
 const SLOTS_PER_READ = 500;
@@ -41,6 +42,7 @@ export interface Ancestry {
   readonly entered: ReadonlyMap<string, readonly { readonly fact: Fact; readonly from: Source | null }[]>;
   /** The request ids of the pay-ins and pay-outs since. */
   readonly movements: ReadonlySet<string>;
+  readonly ownEntries: OwnEntries;
   /** The shifts in which the site's own clerks have worked since. */
   readonly usedShifts: ReadonlySet<number>;
   /** The events whose capacity no manager has changed since, but a late sale has raised. */
@@ -69,12 +71,14 @@ export async function findAncestry(log: HandedInLog, shop: ShopState, history: S
   const source = { log: firstOwn, slot: log.slot };
   const entered = new Map<string, { fact: Fact; from: Source | null }[]>();
   const [movements, usedShifts, stretched, resized] = [new Set<string>(), new Set<number>(), new Set<string>(), new Set<string>()];
+  const ownEntries = new OwnEntries();
   let completedSlot = 0;
   let isUnchanged = true;
   const isWhole = await visitEntries(history, commonSlot + 1, applied, (entry) => {
     if (entry.value.kind === 'batch' && entry.value.setsTimeBack) isUnchanged = false;
     for (const [command, result] of listEffective(entry)) {
       isUnchanged &&= keepsFacts(command, result);
+      ownEntries.add(command, result);
       if (command.op === 'merge' && result.op === 'merge') {
         const { from, facts } = command;
         if (facts.length === 0 && from?.log === source.log) completedSlot = Math.max(completedSlot, from.slot);
@@ -89,7 +93,7 @@ export async function findAncestry(log: HandedInLog, shop: ShopState, history: S
     }
   });
   const stretchedEvents = new Set([...stretched].filter((event) => !resized.has(event)));
-  return isWhole ? { commonSlot, source, completedSlot, entered, movements, usedShifts, stretchedEvents, isUnchanged } : null;
+  return isWhole ? { commonSlot, source, completedSlot, entered, movements, ownEntries, usedShifts, stretchedEvents, isUnchanged } : null;
 }
 
 /** The question and the entering both need them. */

@@ -5,7 +5,7 @@ import { type LocalizedMessage, toEnglish } from '../../../shared/i18n/messages'
 import { checkSigner } from '../../core/tickets';
 import { bootstrap, event, PIN, recovery } from '../../core/tickets/fixtures';
 import { countNews, type HandIn, type HandInReport, summarizeHandIn, toHandIn } from '.';
-import { NOTES_MAX } from './describeFacts';
+import { NOTES_MAX } from './differences';
 import { NOTHING_UNLOGGED } from './read';
 import { TestLog, UID } from './testing/log';
 import { importCodes, LIST, openOffice } from './testing/office';
@@ -160,6 +160,47 @@ it('a new round there does not make a ticket valid again that was used here sinc
   expect([site.admit(sale, 1), site.admit(sale, 2)]).toMatchObject([{ ok: true }, { reason: 'already_used' }]);
 });
 
+it('unticks a hold that was made again, also once that is collected', async () => {
+  const { site, other } = fork();
+  const hold = (log: TestLog, name: string) =>
+    log.execute({ op: 'hold', action: { kind: 'make', event: 'match', n: 4, for: name, until: '2040-01-01T00:00:00Z' } });
+  for (const name of ['De La Roca', 'Lee']) hold(other, name);
+  site.sell(4, { hold: (hold(site, 'delaroca') as { hold: string }).hold });
+  const handIn = await other.handIn();
+  expect((await summarizeHandIn(handIn, site)).changes).toMatchObject([{ unticked: { code: 'lost_hold_again' } }, {}]);
+  await site.enter(handIn);
+  expect(site.shop.events().find(({ id }) => id === 'match')!.holds).toMatchObject([{ for: 'Lee' }]);
+});
+
+it('names a sale that was made again for the same name or check, until one of the two is refunded', async () => {
+  const { site, other } = fork();
+  const terms = [{ pickUp: 'Ann Lee' }, { payment: { kind: 'check', reference: '1042' } }];
+  for (const fields of [...terms, { pickUp: 'Bo' }, {}]) other.sell(1, fields);
+  const [again] = [...terms, {}].map((fields) => site.sell(1, fields));
+  site.sell(2, { pickUp: 'Bo' });
+  const handIn = await other.handIn();
+  const pair = (name: string) => expect.stringMatching(`^${name}: sale .* there, and sale .* here$`);
+  expect((await accept(site, handIn)).shown).toEqual(['lost_sold_again', pair('Ann Lee'), pair('1042')]);
+  site.execute({ op: 'void', sale: again!, manager: true, unpaid: true });
+  expect((await accept(site, handIn)).shown).toEqual(['lost_sold_again', pair('1042')]);
+});
+
+it.each([
+  [true, []],
+  [false, ['lost_refused', 'Event gala: 1 code valid again']],
+])('a new round needs no entry for a ticket whose holder has left, if re-entry is %s', async (reentry, shown) => {
+  const site = openOffice();
+  const sale = site.sell(1, { items: [{ event: 'gala', category: 'adult', n: 1 }] })!;
+  const ticket = { sale, event: 'gala', number: 1 };
+  for (const action of ['in', 'out'] as const)
+    site.execute({ op: 'admit', action, ...ticket, secret: site.shop.ticketSecrets(ticket).at(-1), gate: 'gala' });
+  site.execute({ op: 'event', action: { kind: 'change', event: 'gala', reentry } });
+  const other = site.fork();
+  site.apply(recovery());
+  manage(other, 'revalidate', 'gala');
+  expect(await accept(site, await other.handIn())).toEqual({ changes: [], shown });
+});
+
 describe('an event that only the lost log has', () => {
   const CUP = { ...event('cup', 10), starts: '2027-02-01T12:00:00Z' };
   async function sellCup() {
@@ -192,14 +233,60 @@ describe('a drawer', () => {
 
   it('adds up the pay-outs of both logs, each once', async () => {
     const { site, other } = fork();
-    for (const log of [other, site]) move(log, 'out', 1_500);
-    // The recovery has committed this one.
-    move(other, 'out', 200);
+    move(other, 'out', 1_500);
+    move(site, 'out', 1_400);
+    // The recovery has committed this one, so it repeats no other.
+    move(other, 'out', 1_500);
     site.apply(other.entries.at(-1)!.value);
     expect((await accept(site, await other.handIn())).changes).toEqual([PAID_OUT]);
     move(other, 'in', 100);
     await accept(site, await other.handIn());
-    expect(site.shop.shifts.view(1)!.totals).toMatchObject({ cashIn: 100, cashOut: 4_200 });
+    expect(site.shop.shifts.view(1)!.totals).toMatchObject({ cashIn: 100, cashOut: 5_400 });
+  });
+
+  it.each(['in', 'out', 'drop'] as const)('unticks a movement (%s) that was entered again, once for each, and says why', async (kind) => {
+    const { site, other } = fork();
+    const enter = (log: TestLog, reason: string, shift = 1) =>
+      log.execute({ op: 'shift', kiosk: shift, action: { kind, shift, cents: 1_500, ...(kind !== 'drop' && { reason }) } } as never);
+    for (const reason of ['Tape', 'Ice']) enter(other, reason);
+    enter(site, 'ice');
+    enter(site, 'Tape', 2);
+    move(site, kind === 'in' ? 'out' : 'in', 1_500);
+    const read = () => site.shop.shifts.view(1)!.expected;
+    const [handIn, before, step] = [await other.handIn(), read(), kind === 'in' ? 1_500 : -1_500];
+    const { changes = [] } = await summarizeHandIn(handIn, site);
+    expect(changes.map(({ unticked }) => unticked?.code)).toEqual(['lost_cash_again', undefined]);
+    if (kind !== 'drop') expect(toEnglish(changes[0]!.note)).toContain('(Ice)');
+    for (const _ of ['first', 'repeated']) {
+      expect(await site.enter(handIn)).toMatchObject({ shiftNotes: [{ code: 'lost_repeated' }, changes[0]!.note] });
+      expect(read()).toBe(before + step);
+    }
+    await site.enter(handIn, undefined, { with: [changes[0]!.id!] });
+    expect(read()).toBe(before + 2 * step);
+  });
+
+  it('does not send the treasurer a pay-out that was entered again before the closing', async () => {
+    const { site, other } = fork();
+    for (const log of [other, site]) move(log, 'out', 1_500);
+    close(site);
+    expect(await accept(site, await other.handIn())).toEqual({ changes: [], shown: ['lost_repeated', PAID_OUT] });
+  });
+
+  it.each([
+    ['missing', false],
+    ['there', true],
+  ])('counts a check that was %s at the closing, although its sale was cancelled later', async (_, isFound) => {
+    const { site, other } = fork();
+    const sale = other.sell(1, { shift: 1, requestId: 'check', payment: { kind: 'check', reference: '77' } })!;
+    other.execute({ op: 'shift', action: { kind: 'close', shift: 1, counted: 7_000, checks: isFound ? [sale] : [] } });
+    other.execute({ op: 'recount', shift: 1, counted: 7_100, reason: 'Miscounted', checks: isFound ? [] : [sale] });
+    other.execute({ op: 'cancel', target: 'check', at: other.shop.now + 1 });
+    await accept(site, await other.handIn());
+    const read = ({ shop }: TestLog) => {
+      const { difference, checks, recounts } = shop.shifts.view(1)!.closed!;
+      return { difference, checks, recounted: recounts![0]!.checks };
+    };
+    expect(read(site)).toEqual(read(other));
   });
 
   it.each<[string, (site: TestLog, other: TestLog, sale: string) => unknown, unknown[]]>([

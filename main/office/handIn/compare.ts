@@ -7,6 +7,7 @@ import { DROP_VERSION } from '../../../shared/domain/drops';
 import { isSameGame, parseTime } from '../../../shared/domain/eventTimes';
 import { type Fact, type FactOf, factSchema, getFactVersion, identifyFact, type Movement } from '../../../shared/domain/facts';
 import { isTimeZone } from '../../../shared/domain/region';
+import type { LocalizedMessage } from '../../../shared/i18n/messages';
 import { findShiftNumber, identifyTicket, listSecrets, type ShopState } from '../../core/tickets';
 import { canonicalJson } from '../../lib/hash';
 import { visitAll } from '../../lib/visitAll';
@@ -14,6 +15,7 @@ import { type Ancestry, findAncestry, readCommonFacts, type SiteHistory, type So
 import { type FactDifference, isTaken, type Verdict } from './differences';
 import { type Facts, indexFacts, listFacts, toVisit } from './facts';
 import type { HandedInLog, HandedInVisit } from './handIn';
+import { describeRepeatedSales, findRepeated } from './repeats';
 
 export interface Comparison {
   readonly differences: readonly FactDifference[];
@@ -25,9 +27,11 @@ export interface Comparison {
   readonly completedSlot: number;
   /** The facts that give things their names: the other log's, and then the site's. */
   readonly facts: readonly Facts[];
+  /** Names the sales that the site seems to have made again. */
+  readonly saleNotes: readonly LocalizedMessage[];
 }
 
-export const NO_DIFFERENCES: Comparison = { differences: [], source: null, commonSlot: 0, completedSlot: 0, facts: [] };
+export const NO_DIFFERENCES: Comparison = { differences: [], source: null, commonSlot: 0, completedSlot: 0, facts: [], saleNotes: [] };
 
 /** Whatever else the site has done with the thing, these are proposed, and the manager can leave out each. */
 const PROPOSED_KINDS: ReadonlySet<Fact['kind']> = new Set(['cancelled', 'erased', 'disabled']);
@@ -55,7 +59,8 @@ export async function compareLogs(log: HandedInLog, shop: ShopState, history: Si
     return shop.commandsVersion < version ? 'awaits_update' : verdict;
   };
   const differences = comparer.differences.map((difference) => ({ ...difference, verdict: restrict(difference) }));
-  return { differences, source, commonSlot, completedSlot, facts: [theirs, ours] };
+  const saleNotes = known === null ? [] : describeRepeatedSales(known.ownEntries, log, commonSlot, shop);
+  return { differences, source, commonSlot, completedSlot, facts: [theirs, ours], saleNotes };
 }
 
 function needsCommonFacts({ kind }: Fact): boolean {
@@ -65,7 +70,7 @@ function needsCommonFacts({ kind }: Fact): boolean {
 type Common = Ancestry & { readonly facts: Facts };
 
 class Comparer {
-  readonly differences: FactDifference[] = [];
+  differences: FactDifference[] = [];
   /** The handed-in sales that the site has or will get, by their ids and secrets. */
   private handedInSales: Map<string, number | null> | undefined;
 
@@ -101,6 +106,15 @@ class Comparer {
     await visitAll(this.log.visits, (visit) => this.add(visit.fact, this.judgeVisit(visit, common)));
     for (const { slot, fact } of this.log.movements)
       if (common !== null && slot > common.commonSlot && !common.movements.has(fact.requestId)) this.add(fact, this.judgeInShift(fact));
+    if (common !== null) this.markRepeated(common);
+  }
+
+  private markRepeated({ ownEntries, facts, entered }: Common): void {
+    const isKnown = (fact: Fact) => [this.ours, facts, entered].some((known) => known.has(identifyFact(fact)));
+    const repeated = findRepeated(this.differences, ownEntries, this.log, this.shop, isKnown);
+    this.differences = this.differences.map((one) =>
+      repeated.has(one) ? { ...one, verdict: one.verdict === 'entered' ? 'doubled' : 'repeated' } : one,
+    );
   }
 
   addUncertain(): void {
@@ -243,15 +257,25 @@ class Comparer {
     const number = fact.kind === 'guest' ? lists.findNumber(fact.list, fact.digest) : fact.number;
     const own = pool === undefined || number === null ? [] : scans.list(identifyTicket(pool, { ...fact, number }));
     const visit = toVisit(own);
-    if (visit?.at === value?.at && visit?.leftAt === value?.leftAt) return null;
+    // A second exit of somebody who is outside changes nothing, so its time does not count.
+    const hasLeft = visit?.leftAt !== undefined;
+    if (visit?.at === value?.at && hasLeft === (value?.leftAt !== undefined)) return null;
+    // No scan takes back an entry after its exit. Such a code is as good as unused, as long as guests may return.
+    if (value === null && hasLeft && this.willAllowReentry(event)) return null;
     const sold = fact.kind === 'visit' ? sales.findTicket(fact.sale, event, fact.number) : null;
     const isOutdated = value !== null && value.at !== visit?.at && own.some(({ at }) => at === value.at);
     if (sold?.sale.returned[sold.ticketIndex] || isOutdated || (value !== null && value.at < (pool?.revalidation?.at ?? 0))) return null;
     // The first entry of a sold ticket comes with its sale, and so does the alarm about a second one.
     const hasSale = fact.kind === 'visit' && (sold !== null || this.hasSale(fact.sale));
     if (visit === null) return hasSale ? null : 'entered';
-    if (own.every(({ at }) => scannedAt.includes(at))) return common === null ? 'unrelated' : 'entered';
+    if (own.every(({ at }) => scannedAt.includes(at)))
+      return common === null ? 'unrelated' : value === null && hasLeft ? 'refused' : 'entered';
     return hasSale || value === null || value.at === visit.at ? null : 'kept';
+  }
+
+  private willAllowReentry(event: string): boolean {
+    const change = this.differences.find(({ fact, verdict }) => fact.kind === 'reentry' && fact.event === event && isTaken(verdict));
+    return (change === undefined ? this.shop.inventory.get(event)?.spec.reentry : change.fact.value) === true;
   }
 
   /** Reports whether the site has this list, and it is, was or will be for this event. */

@@ -7,11 +7,8 @@ import { type LocalizedMessage, localized } from '../../../shared/i18n/messages'
 import { findShiftNumber, type ShopState } from '../../core/tickets';
 import { sha256 } from '../../lib/hash';
 import { find } from './compare';
-import { type FactDifference, isTaken, type Verdict } from './differences';
+import { type FactDifference, isTaken, limitNotes, NOTES_MAX, type Verdict } from './differences';
 import type { Facts } from './facts';
-
-/** A dialog shows this many lines below each heading. The file of differences has the rest. */
-export const NOTES_MAX = 12;
 
 /** What a manager is told above the facts that are not entered. */
 const HEADINGS = {
@@ -23,11 +20,12 @@ const HEADINGS = {
   refused: 'lost_refused',
   unrelated: 'lost_unrelated',
   distrusted: 'lost_distrusted',
+  repeated: 'lost_repeated',
   declined: 'lost_declined',
   uncertain: 'lost_uncertain',
-} as const satisfies Record<Exclude<Verdict, 'entered' | 'proposed'>, string>;
+} as const satisfies Record<Exclude<Verdict, 'entered' | 'proposed' | 'doubled'>, string>;
 
-/** Returns the name by which a manager leaves out a proposed fact. It is the same each time that the data are read. */
+/** Returns the name by which a manager leaves out a proposed fact, or takes a doubled one. It is the same each time that the data are read. */
 export function identifyChange(fact: Fact | Movement): string {
   return sha256(identifyFact(fact)).slice(0, 6);
 }
@@ -39,13 +37,16 @@ export class FactWords {
     private readonly facts: readonly Facts[],
   ) {}
 
-  /** Lists all that will be entered. What the manager can leave out comes first, and then the clerks. */
+  /** Lists all that may be entered. What the manager can tick or untick comes first, and then the clerks. */
   listChanges(differences: readonly FactDifference[]): HandInChange[] {
     const taken = differences.filter(({ verdict }) => isTaken(verdict));
     const entered = taken.flatMap(({ fact, verdict }) => (verdict === 'entered' ? fact : []));
     const ordered = [...entered.filter((fact) => 'clerk' in fact), ...entered.filter((fact) => !('clerk' in fact))];
+    const toChoice = (fact: Fact | Movement) => ({ note: this.describe(fact, 1), id: identifyChange(fact) });
+    const explain = ({ kind }: Fact | Movement) => localized(kind === 'hold' ? 'lost_hold_again' : 'lost_cash_again');
     return [
-      ...taken.flatMap(({ fact, verdict }) => (verdict === 'proposed' ? { note: this.describe(fact, 1), id: identifyChange(fact) } : [])),
+      ...taken.flatMap(({ fact, verdict }) => (verdict === 'doubled' ? { ...toChoice(fact), unticked: explain(fact) } : [])),
+      ...taken.flatMap(({ fact, verdict }) => (verdict === 'proposed' ? toChoice(fact) : [])),
       ...this.describeAll(ordered).map((note) => ({ note })),
     ];
   }
@@ -54,8 +55,7 @@ export class FactWords {
   listNotes(differences: readonly FactDifference[], limit = NOTES_MAX): LocalizedMessage[] {
     return Object.entries(HEADINGS).flatMap(([heading, code]) => {
       const notes = this.describeAll(differences.flatMap(({ fact, verdict }) => (verdict === heading ? fact : [])));
-      const rest = notes.splice(Math.min(limit, notes.length)).length;
-      return notes.length === 0 ? [] : [localized(code), ...notes, ...(rest === 0 ? [] : [localized('lost_more', rest)])];
+      return limitNotes(localized(code), notes, limit);
     });
   }
 

@@ -3,6 +3,7 @@ import type { KioskId } from '../../../shared/ballot';
 import type { Fact, Movement } from '../../../shared/domain/facts';
 import type { SaleHistory } from '../../../shared/domain/handIn';
 import type { ReserveSale, TicketNumbers } from '../../../shared/domain/reserves';
+import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import { findVisit, type Sale, type ShopState } from '../../core/tickets';
 import type { HandedInLog, HandedInReserve, Orphan, OtherScan } from './handIn';
 
@@ -11,6 +12,10 @@ export type Verdict =
   | 'entered'
   /** It is entered unless the manager leaves it out. */
   | 'proposed'
+  /** Somebody has entered the like since. It is left out unless the manager takes it. */
+  | 'doubled'
+  /** Somebody has entered the like since, so it is left out. */
+  | 'repeated'
   /** The manager has left it out. */
   | 'declined'
   /** The site has changed the same thing. */
@@ -29,8 +34,18 @@ export type Verdict =
   /** It is from an entry that may never have been chosen. */
   | 'uncertain';
 
+/** Reports whether the manager is asked about a fact. Once the answer is applied, these are the facts that are entered. */
 export function isTaken(verdict: Verdict): boolean {
-  return verdict === 'entered' || verdict === 'proposed';
+  return verdict === 'entered' || verdict === 'proposed' || verdict === 'doubled';
+}
+
+/** A dialog shows this many lines below each heading. */
+export const NOTES_MAX = 12;
+
+/** Returns a heading with its first notes, and how many more there are. Without notes, it returns nothing. */
+export function limitNotes(heading: LocalizedMessage, notes: readonly LocalizedMessage[], limit = NOTES_MAX): LocalizedMessage[] {
+  const rest = notes.length > limit ? [localized('lost_more', notes.length - limit)] : [];
+  return notes.length === 0 ? [] : [heading, ...notes.slice(0, limit), ...rest];
 }
 
 export interface SaleWithHistory {

@@ -1,7 +1,7 @@
 import type { Refusal, Response } from '../../../shared/api/responses';
 import type { CommandBase } from '../../../shared/commands';
 import type { HandInOutcome } from '../../../shared/commands/import';
-import { formatOffSale, formatUncertain } from '../../../shared/commands/invite';
+import { formatOffSale, formatUncertain, type HandInChoice } from '../../../shared/commands/invite';
 import type { OfflineSalesReport } from '../../../shared/commands/settle';
 import { MERGE_VERSION } from '../../../shared/domain/facts';
 import { WITHHOLD_VERSION } from '../../../shared/domain/withheld';
@@ -25,19 +25,22 @@ import { traceNumbers } from './uncertain';
 export type HandInReport = { readonly ok: true } & OfflineSalesReport & HandInOutcome & Pick<HandInSummary, 'warnings' | 'lost'>;
 
 /**
- * A manager's answer to the changes of a hand-in: the ids of the proposed ones to leave out, or `declined` for all. If they are `unanswered`,
- * the report asks for them. The sales are entered in any case.
+ * A manager's answer to the changes of a hand-in: which to enter, or `declined` for none. If they are `unanswered`, the report asks for
+ * them. The sales are entered in any case.
  */
-export type Answer = { readonly without: readonly string[] } | 'declined' | 'unanswered';
+export type Answer = HandInChoice | 'declined' | 'unanswered';
+
+/** The refusal at which a hand-in has stopped, and how many of its new sales the log has got by then. */
+export type HandInStop = Refusal & { readonly imported: { readonly entered: number; readonly sales: number } };
 
 /** Says what `enterHandIn` would enter, and what it would only show. It changes nothing. */
 export async function summarizeHandIn(whole: HandIn, receiver: Receiver): Promise<HandInSummary> {
-  const { handIn, differences, facts, commonSlot } = await compare(whole, receiver);
+  const { handIn, differences, facts, commonSlot, saleNotes } = await compare(whole, receiver);
   const plan = await planHandIn(handIn, receiver);
   const { shop } = receiver.engine;
   const newEvents = differences.flatMap(({ fact, verdict }) => (fact.kind === 'event' && isTaken(verdict) ? fact.event : []));
   const words = new FactWords(shop, facts);
-  const [changes, shiftNotes] = [words.listChanges(differences), words.listNotes(differences)];
+  const [changes, shiftNotes] = [words.listChanges(differences), [...saleNotes, ...words.listNotes(differences)]];
   const log = findOwnLog(handIn, receiver);
   const hasDoubts = mayWithhold(handIn, receiver) && (await planDoubts(shop, plan, log, commonSlot)).length > 0;
   const reserveNotes = describeMissingReserves(await findMissingReserves(shop, log), mayWithhold(handIn, receiver));
@@ -63,49 +66,54 @@ export async function enterHandIn(
   receiver: Receiver,
   buildBaseFields: () => CommandBase,
   submit: (command: EnteredCommand) => Promise<Response>,
-): Promise<HandInReport | Refusal> {
+): Promise<HandInReport | HandInStop> {
   const { engine, self } = receiver;
-  const { handIn, source, commonSlot, completedSlot, facts, ...comparison } = await compare(whole, receiver);
+  const { handIn, source, commonSlot, completedSlot, facts, saleNotes, ...comparison } = await compare(whole, receiver);
   const answered = comparison.differences.map((difference) => applyAnswer(difference, answer));
   const taken = answered.flatMap(({ fact, verdict }) => (isTaken(verdict) ? fact : []));
   const [entered, waiting] = answer === 'unanswered' ? [[], taken] : [taken, []];
   const sender = { engine, buildBaseFields, importedBy: self.id, submit };
-  const merges = new Merges(entered, source, sender);
+  const log = findOwnLog(handIn, receiver);
+  const merges = new Merges(entered, source, log, sender);
   const early = await merges.enterBeforeSales();
-  if (early !== undefined) return early;
+  if (early !== undefined) return { ...early, imported: { entered: 0, sales: (await summarizeHandIn(whole, receiver)).sales } };
 
   // What the other log did with these sales depends on changes that nobody has accepted yet.
   const waitingSales = waiting.flatMap((fact) => (fact.kind === 'payment' || fact.kind === 'visit' ? fact.sale : []));
   const plan = await planHandIn(handIn, receiver, new Set(waitingSales));
-  const { refunded, used, lost, leftBehind, uncertain, refundedTwice, warnings, offSale } = await summarize(plan, engine.shop);
+  const { sales, refunded, used, lost, leftBehind, uncertain, refundedTwice, warnings, offSale } = await summarize(plan, engine.shop);
+  // The state counts, and not the responses, because a sale may have reached the log after its time limit.
+  const stop = async (refusal: Refusal): Promise<HandInStop> => ({
+    ...refusal,
+    imported: { entered: sales - (await summarize(plan, engine.shop)).sales, sales },
+  });
   const submitWithKeys = (command: EnteredCommand) => {
     const keys = plan.keys.filter(({ enrolment }) => engine.shop.roster.findByKey(enrolment) === undefined);
     return submit(command.op === 'import' && keys.length > 0 ? { ...command, keys } : command);
   };
   // A ledger's work comes after that of its log. It may open a shift that follows one which the log has closed.
   const ofLog = await submitStages(plan.stages.slice(0, LOG_STAGES), sender, submitWithKeys);
-  if (ofLog.refusal !== undefined) return ofLog.refusal;
-  const log = findOwnLog(handIn, receiver);
+  if (ofLog.refusal !== undefined) return stop(ofLog.refusal);
   const withholds = mayWithhold(handIn, receiver);
   // This comes before a new event opens.
   for (const action of withholds ? await planDoubts(engine.shop, plan, log, commonSlot) : []) {
     const response = await submit({ op: 'withhold', ...buildBaseFields(), action });
-    if (!response.ok) return response;
+    if (!response.ok) return stop(response);
   }
   const late = await merges.enterAfterSales();
-  if (late !== undefined) return late;
+  if (late !== undefined) return stop(late);
   const ofLedgers = await submitStages(plan.stages.slice(LOG_STAGES), sender, submitWithKeys);
   const isComplete = waiting.length === 0 && answer !== 'declined' && lost.sales === 0 && isTrusted(handIn, receiver);
   const isLonger = source !== null && source.slot > completedSlot && engine.shop.commandsVersion >= MERGE_VERSION;
   const refusal = ofLedgers.refusal ?? (isComplete && isLonger ? await merges.complete() : undefined);
-  if (refusal !== undefined) return refusal;
+  if (refusal !== undefined) return stop(refusal);
 
   const { shop } = engine;
   const differences = answered.map((one): FactDifference => (merges.skipped.has(one.fact) ? { ...one, verdict: 'refused' } : one));
   const words = new FactWords(shop, facts);
   const numbers = traceNumbers(shop, plan.uncertain);
   const inNoReport = [...describeMoneyWithoutShift(shop, plan.shifts), ...describeRefundsAfterClosing(shop, plan.refundsAfterClosing)];
-  const shiftNotes = [...inNoReport, ...describeOpenShifts(shop, plan.shifts), ...words.listNotes(differences)];
+  const shiftNotes = [...inNoReport, ...describeOpenShifts(shop, plan.shifts), ...saleNotes, ...words.listNotes(differences)];
   const reserveNotes = describeMissingReserves(await findMissingReserves(shop, log), withholds);
   const changes = differences.filter(({ verdict }) => isTaken(verdict)).length;
   const lines = [
@@ -114,9 +122,9 @@ export async function enterHandIn(
     ...(numbers.length === 0 ? [] : formatUncertain({ ...uncertain, numbers }, shop.venueSettings!).split('\n')),
     ...offSale.map(formatOffSale),
     ...describeDifferences(shop, plan.notEntered),
-    ...words
-      .listNotes(differences, Number.POSITIVE_INFINITY)
-      .map((note) => (note.values.length === 0 ? `${toEnglish(note)}:` : `  ${toEnglish(note)}`)),
+    ...[...saleNotes, ...words.listNotes(differences, Number.POSITIVE_INFINITY)].map((note) =>
+      note.values.length === 0 ? `${toEnglish(note)}:` : `  ${toEnglish(note)}`,
+    ),
   ];
   return {
     ok: true,
@@ -169,8 +177,10 @@ function mayWithhold(handIn: HandIn, receiver: Receiver): boolean {
 function applyAnswer(difference: FactDifference, answer: Answer): FactDifference {
   const { fact, verdict } = difference;
   if (answer === 'unanswered' || !isTaken(verdict)) return difference;
-  const isDeclined = answer === 'declined' || (verdict === 'proposed' && answer.without.includes(identifyChange(fact)));
-  return isDeclined ? { ...difference, verdict: 'declined' } : difference;
+  if (answer === 'declined') return { ...difference, verdict: 'declined' };
+  const isIn = (ids: readonly string[] = []) => ids.includes(identifyChange(fact));
+  if (verdict === 'doubled') return { ...difference, verdict: isIn(answer.with) && !isIn(answer.without) ? 'entered' : 'repeated' };
+  return verdict === 'proposed' && isIn(answer.without) ? { ...difference, verdict: 'declined' } : difference;
 }
 
 function awaitsUpdate(differences: readonly FactDifference[], { notEntered }: Awaited<ReturnType<typeof planHandIn>>): boolean {

@@ -14,7 +14,9 @@ import { KIOSK_OPS, observe, openOffice, work } from './testing/office';
 
 /** To repeat one log, set `QK_FIRST_SEED` to its seed and `QK_SEEDS` to 1. */
 const SEED_COUNT = Number(process.env.QK_SEEDS ?? byDepth({ quick: 2, all: 20, nightly: 1_000 }));
-const SEEDS = Array.from({ length: SEED_COUNT }, (_, index) => Number(process.env.QK_FIRST_SEED ?? 1) + index);
+/** These have a new round after an exit, a check that is cancelled after its closing, and a second exit. */
+const RARE_SEEDS = process.env.QK_SEEDS === undefined ? [5153, 5180, 5202] : [];
+const SEEDS = [...Array.from({ length: SEED_COUNT }, (_, index) => Number(process.env.QK_FIRST_SEED ?? 1) + index), ...RARE_SEEDS];
 
 /** Returns a recovered site, and two logs that it has lost. `long` goes on where `short` ends. */
 function loseLogs(seed: number) {

@@ -1,5 +1,5 @@
 export { describeDifferences, writeList } from './describe';
-export { type Answer, enterHandIn, type HandInReport, hasDataOfSite, summarizeHandIn } from './enter';
+export { type Answer, enterHandIn, type HandInReport, type HandInStop, hasDataOfSite, summarizeHandIn } from './enter';
 export { type HandedInLedger, type HandIn, handedInLedgerSchema, handInSchema } from './handIn';
 export { isOfSite, type LedgerPlan, listImportedSales, planLedgers } from './ledgers';
 export { OldLedgers } from './oldLedgers';

@@ -1,12 +1,15 @@
 /** Enters the facts that a comparison has found. Each command stands by itself, so a hand-in that was broken off can be repeated. */
 import type { Refusal, Response } from '../../../shared/api/responses';
 import type { CommandBase } from '../../../shared/commands';
-import { FACTS_PER_MERGE_MAX } from '../../../shared/commands/merge';
-import type { Fact, Movement } from '../../../shared/domain/facts';
+import { FACTS_PER_MERGE_MAX, MERGE_DETAILS_VERSION, type MergeDetails } from '../../../shared/commands/merge';
+import { CHECKS_PER_SHIFT_MAX } from '../../../shared/domain/checks';
+import type { Fact, FactOf, Movement } from '../../../shared/domain/facts';
 import { groupBy } from '../../../shared/domain/groupBy';
 import { findShiftNumber, type ShopState } from '../../core/tickets';
 import { sha256 } from '../../lib/hash';
 import type { Source } from './ancestry';
+import { listValidPrices, sum } from './differences';
+import type { HandedInLog } from './handIn';
 import type { EnteredCommand } from './stages';
 
 type Entry = Fact | Movement;
@@ -34,6 +37,7 @@ export class Merges {
   constructor(
     facts: readonly Entry[],
     private readonly from: Source | null,
+    private readonly log: HandedInLog | null,
     private readonly sender: Sender,
   ) {
     const managers = facts.flatMap((fact) => (fact.kind === 'permissions' && fact.value.includes('clerks') ? fact.clerk : []));
@@ -114,12 +118,40 @@ export class Merges {
 
   private async merge(facts: Fact[]): Promise<Refusal | undefined> {
     const { engine, buildBaseFields, submit } = this.sender;
-    const command = { op: 'merge', ...buildBaseFields(), from: this.from, facts } as const;
+    const details = engine.shop.commandsVersion >= MERGE_DETAILS_VERSION && this.findDetails(facts);
+    const command = { op: 'merge', ...buildBaseFields(), from: this.from, facts, ...details } as const;
     const response = await submit(command);
     const result = engine.shop.findKnownResult(command);
     if (!result?.ok || result.op !== 'merge') return response as Refusal;
     for (const index of result.skipped) this.skipped.add(facts[index]!);
     return undefined;
+  }
+
+  /** Takes facts about one subject. */
+  private findDetails([fact]: readonly Fact[]): MergeDetails {
+    const { shop } = this.sender.engine;
+    if (fact === undefined) return {};
+    if ('list' in fact) return { listName: shop.lists.get(fact.list)?.name };
+    if ('clerk' in fact) return shop.clerks.has(fact.clerk) ? {} : { isNew: true };
+    if (fact.kind === 'package') return shop.packages.has(fact.package) ? {} : { isNew: true };
+    if (!('openedAt' in fact)) return {};
+    const withdrawnChecks = fact.kind === 'closing' || fact.kind === 'recount' ? this.listWithdrawnChecks(fact) : [];
+    return { shift: findShiftNumber(shop, fact), ...(withdrawnChecks.length > 0 && { withdrawnChecks }) };
+  }
+
+  /** Lists the checks that belonged in a drawer when the other log closed it, and whose sales were cancelled or unpaid afterwards. */
+  private listWithdrawnChecks({ kiosk, openedAt }: FactOf<'closing' | 'recount'>) {
+    const { shifts = [], facts = [], sales = [] } = this.log ?? {};
+    const isOfShift = (other: { kiosk: number; openedAt: number }) => other.kiosk === kiosk && other.openedAt === openedAt;
+    const shift = shifts.find(isOfShift)?.shift;
+    const closing = facts.find((other): other is FactOf<'closing'> => other.kind === 'closing' && isOfShift(other));
+    if (closing === undefined) return [];
+    const checks = sales.flatMap(({ sale, history: { reversals } }) => {
+      if (sale.shift !== shift || sale.payment.kind !== 'check' || sale.at > closing.value.at) return [];
+      const isWithdrawn = reversals.some(({ status, unpaid, at }) => (status === 'cancelled' || unpaid) && at > closing.value.at);
+      return isWithdrawn ? { sale: sale.sale, cents: sum(listValidPrices({ sale })) } : [];
+    });
+    return checks.slice(0, CHECKS_PER_SHIFT_MAX);
   }
 
   /** It is sent like a report of offline work, whose result the log keeps for good, and which the shift's report lists. */
@@ -145,5 +177,6 @@ export class Merges {
 function findSubject(fact: Entry): string {
   if (fact.kind === 'movement') return fact.requestId;
   if (fact.kind === 'package') return fact.package;
+  if ('openedAt' in fact) return `${fact.kiosk} ${fact.openedAt}`;
   return 'clerk' in fact ? fact.clerk : 'list' in fact ? fact.list : 'event' in fact ? fact.event : '';
 }

@@ -1,5 +1,6 @@
 import type { TLSSocket } from 'node:tls';
 import {
+  type HandInChoice,
   type HandInQuestion,
   handInSummarySchema,
   type InvitationView,
@@ -35,7 +36,7 @@ export const INVITATION_TTL_MS = 10 * 60_000;
 export type RefusalReason = JoinRefusal['refusal'];
 
 /** A manager accepts a hand-in without these proposed changes, or declines it. */
-export type HandInAnswer = { readonly without: readonly string[] } | false;
+export type HandInAnswer = HandInChoice | false;
 
 /** The kiosk that a joiner was before it started over. If it has a `key`, it has proved that it owns the signing key. */
 export interface FormerKiosk extends NonNullable<JoinRequest['old']> {

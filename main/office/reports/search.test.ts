@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import type { SearchQuery } from '../../../shared/api/reports';
 import { localized } from '../../../shared/i18n/messages';
 import { batch, bootstrapSite, buy, event, offlineSale, recovery } from '../../core/tickets/fixtures';
 import { TestBoxOffice } from '../../core/tickets/testing/office';
@@ -33,6 +34,57 @@ it('finds a ticket or a sale by what the screen calls it', async () => {
   for (const text of ['No. 2', 'no.2', 'No 2', 'Nr. 2', '#2', 'Ticket 2', 'ticket no. 2', 'Sale 3-1', 'Verkauf 3-1'])
     expect(await search(text), text).toEqual(['second']);
   expect(await search('no2')).toEqual(['no2']);
+});
+
+describe('words of a row', () => {
+  const shop = bootstrapSite({ ...event('match', 2_000), name: 'UCSB vs Davis' }, { ...event('gala', 10), name: 'Gala Night' });
+  const commands = [
+    { ...buy('pick-up', '2 match'), pickUp: 'De La Roca' },
+    { ...buy('by-check', '1 match'), payment: { kind: 'check', reference: 'No. 1042' } },
+    { ...buy('billed', '1 gala'), payment: { kind: 'invoice', reference: 'Taʻufo Club, PO 9-7' } },
+    { ...buy('troop', '1 gala'), pickUp: 'Troop 4417 Davis' },
+    { ...buy('by-card', '3 gala'), payment: { kind: 'card' } },
+  ] as const;
+  for (const [index, command] of commands.entries()) shop.apply(index + 2, batch(command));
+  const deps = { shop: () => shop, readCode: () => ({ ok: false, why: localized('code_unreadable') }) as const };
+  const search = async (query: Partial<SearchQuery>, isExact?: true) =>
+    (await searchSales({ limit: 9, ...query }, { ...deps, ...(isExact && { isExact }) })).sales.map(({ requestId }) => requestId);
+
+  it.each([
+    ['delaroca', ['pick-up']],
+    ['Dela Roca', ['pick-up']],
+    ['roca 2-1', ['pick-up']],
+    ['1042', ['by-check']],
+    ['104', []],
+    ['4417', ['troop']],
+    ['taufo', ['billed']],
+    ['9-7', ['billed']],
+    ['No. 3-5', ['by-card']],
+    ['davis', ['troop']],
+    ['ucsb', ['by-check', 'pick-up']],
+    ['ucsb roca', ['pick-up']],
+    ['gala 2', ['troop']],
+    ['3 × Adult', ['by-card', 'by-check']],
+    ['card', ['by-card']],
+    ['Karte', ['by-card']],
+    ['$36', ['by-card']],
+    ['24.00', ['pick-up']],
+    ['dec 31 4:00 pm gala card', ['by-card']],
+    ['adult nobody', []],
+    ['??', []],
+  ])('%s', async (text, expected) => {
+    expect(await search({ text })).toEqual(expected);
+  });
+
+  it('does not go on with the game of that name on a later page', async () => {
+    expect(await search({ text: 'davis', before: 3 })).toEqual([]);
+    expect(await search({ text: 'ucsb', before: 1 })).toEqual(['pick-up']);
+  });
+
+  it('count for nothing at the gate', async () => {
+    for (const text of ['1042', '9.7', '3.5', '24.00']) expect(await search({ text }, true), text).toEqual([]);
+    expect(await search({ text: '5' }, true)).toEqual(['by-card']);
+  });
 });
 
 it('says why a genuine ticket has no sale', async () => {

@@ -31,6 +31,18 @@ it('lists by game and name, also what is sold after a search, and finds a name a
   expect([3, 4].map((limit) => search({ limit }).hasMore)).toEqual([true, false]);
 });
 
+it('finds a sale by its number, and by its event only if nobody has that name', () => {
+  const { run, keep, search, listNames } = openSite();
+  const sale = keep('De La Roca');
+  keep('Taʻufo', '1 gala');
+  for (const text of ['delaroca', 'Dela Roca', sale, `Sale ${sale.replace('.', '-')}`, 'roca match'])
+    expect(listNames({ text }), text).toEqual(['match De La Roca']);
+  for (const text of ['taufo', 'gala']) expect(listNames({ text })).toEqual(['gala Taʻufo']);
+  expect(listNames({ text: 'gala', events: ['gala'] })).toEqual([]);
+  run({ op: 'hold', action: { kind: 'make', event: 'match', n: 1, for: 'Galagher', until: '1970-01-02T00:00:00Z' } });
+  expect(search({ text: 'gala' })).toEqual({ sales: [], hasMore: false });
+});
+
 it('leaves out refunded tickets and past games, and lists a sale for several games once', () => {
   const { engine, run, keep, search, listNames } = openSite();
   const [kim, lee] = [keep('Kim'), keep('Lee', '2 match + 1 gala')];

@@ -1,7 +1,8 @@
 import type { WillCallQuery } from '../../../shared/commands/willCall';
 import { isOver, sortByDate } from '../../../shared/domain/eventTimes';
-import { listSpellings, prepareSearch } from '../../../shared/domain/search';
-import type { WillCallPage, WillCallSale } from '../../../shared/domain/willCall';
+import { normalizeForSearch, prepareSearch, type Spellings, spellRow } from '../../../shared/domain/search';
+import { toHoldRow, type WillCallPage, type WillCallSale } from '../../../shared/domain/willCall';
+import { formatId } from '../../../shared/i18n/ticketText';
 import type { EngineReader } from '../../core/engine';
 import { findPickedUp, formatSaleId, type Pool, type Sale, type ShopState } from '../../core/tickets';
 
@@ -9,7 +10,7 @@ export type WillCallDeps = Pick<EngineReader, 'shop' | 'siteTime' | 'ledger'>;
 
 /** The names of one event's sales that were kept for pick-up, sorted, and the first row of the sales that is still to be read. */
 interface EventNames {
-  readonly entries: { readonly row: number; readonly spellings: string }[];
+  readonly entries: { readonly row: number; readonly sortKey: string; readonly spellings: Spellings }[];
   nextRow: number;
 }
 
@@ -17,22 +18,35 @@ interface EventNames {
 const namesByState = new WeakMap<ShopState, Map<Pool, EventNames>>();
 
 /**
- * Finds the sales that were kept for pick-up under a name, whether they wait or not. It needs no network: it goes by the applied log and
- * this kiosk's unreported check-ins.
+ * Finds the sales that were kept for pick-up by their name, host or number, whether they wait or not. It needs no network: it goes by the
+ * applied log and this kiosk's unreported check-ins.
  */
 export function searchWillCall({ text, events, limit }: WillCallQuery, deps: WillCallDeps): WillCallPage {
   const { shop, siteTime } = deps;
   const pools = events?.flatMap((id) => shop.inventory.get(id) ?? []) ?? listComingPools(shop, siteTime);
-  const matches = prepareSearch(text);
-  const sales: WillCallSale[] = [];
-  for (const pool of new Set(pools))
-    for (const { row, spellings } of listNames(shop, pool)) {
-      const found = matches(spellings) ? describeSale(shop.sales.read(row), pool, pools, deps) : null;
-      if (found === null) continue;
-      if (sales.length === limit) return { sales, hasMore: true };
-      sales.push(found);
+  const { words, matches } = prepareSearch(text);
+  const search = (listWords: (pool: Pool) => typeof words): WillCallPage => {
+    const sales: WillCallSale[] = [];
+    for (const pool of new Set(pools)) {
+      const wanted = listWords(pool);
+      for (const { row, spellings } of listNames(shop, pool)) {
+        const found = wanted.every((word) => word.isIn(spellings)) ? describeSale(shop.sales.read(row), pool, pools, deps) : null;
+        if (found === null) continue;
+        if (sales.length === limit) return { sales, hasMore: true };
+        sales.push(found);
+      }
     }
-  return { sales, hasMore: false };
+    return { sales, hasMore: false };
+  };
+  const page = search(() => words);
+  const hasHold = ({ holds }: Pool) => holds.all.some((hold) => matches(spellRow(toHoldRow(hold))));
+  // Whoever has chosen the events, as a gate has, looks for a person.
+  if (page.sales.length > 0 || events !== undefined || pools.some(hasHold)) return page;
+  const listOtherWords = ({ spec }: Pool) => {
+    const event = spellRow({ texts: [spec.name] });
+    return words.filter((word) => !word.isIn(event));
+  };
+  return pools.some((pool) => listOtherWords(pool).length < words.length) ? { ...search(listOtherWords), isBroad: true } : page;
 }
 
 /** A cancelled event stays until it would have ended, because its guests may still come to the window. */
@@ -51,14 +65,19 @@ function listNames(shop: ShopState, pool: Pool): EventNames['entries'] {
   const [countBefore, filter] = [entries.length, { event: shop.inventory.pools.indexOf(pool) }];
   const findNext = (row: number) => sales.rowIndex.findNext(row, sales.count, filter);
   for (let row = findNext(names.nextRow); row < sales.count; row = findNext(row + 1))
-    if (sales.isPickUp(row)) entries.push({ row, spellings: listNameSpellings(sales.read(row)) });
+    if (sales.isPickUp(row)) entries.push(toEntry(sales.read(row)));
   names.nextRow = sales.count;
-  if (entries.length > countBefore) entries.sort((a, b) => (a.spellings < b.spellings ? -1 : Number(a.spellings > b.spellings)));
+  if (entries.length > countBefore) entries.sort((a, b) => (a.sortKey < b.sortKey ? -1 : Number(a.sortKey > b.sortKey)));
   return entries;
 }
 
-function listNameSpellings({ pickUp = '', comp }: Sale): string {
-  return `${listSpellings(pickUp)} ${listSpellings(comp?.host ?? '')}`;
+function toEntry(sale: Sale): EventNames['entries'][number] {
+  const names = [sale.pickUp, sale.comp?.host];
+  return {
+    row: sale.row,
+    sortKey: names.map((name = '') => normalizeForSearch(name)).join('\n'),
+    spellings: spellRow({ names, texts: [formatId(formatSaleId(sale))] }),
+  };
 }
 
 /** Returns null if the sale has no valid ticket for this pool, or is listed under another of the `searched` ones. */

@@ -178,7 +178,7 @@ function StartingOver({ invitation: { kiosk, name, asking } }: { invitation: Ext
   const hasNews = news !== '' || asking.changes !== undefined;
   const answer = async (action: 'accept' | 'decline') => {
     setAnswered(true);
-    const response = await send({ op: 'invite', action, ...(action === 'accept' && { without: changes.without }) }, approval);
+    const response = await send({ op: 'invite', action, ...(action === 'accept' && changes.choice) }, approval);
     setError(response.ok ? null : refusalError(response));
     setAnswered(response.ok);
   };

@@ -6,28 +6,35 @@ import { Checkbox } from '../../ui/fields';
 import { capitalize } from '../../ui/format';
 import { useFlow } from './FlowDialog';
 
-/** Returns the list of what a hand-in will enter besides sales, and the ids of the changes that the manager has unticked. */
+/** Returns the list of what a hand-in will enter besides sales, and what the manager has unticked and ticked. */
 export function useHandInChanges(changes: readonly HandInChange[] = []) {
-  const [without, setWithout] = useState<readonly string[]>([]);
+  const [ticks, setTicks] = useState<ReadonlyMap<string, boolean>>(new Map());
+  const listIds = (isTicked: boolean) => changes.flatMap(({ id }) => (id !== undefined && ticks.get(id) === isTicked ? id : []));
   const say = (code: 'lost_changes' | 'lost_untick') => capitalize(messages.formatMessage({ code, values: [] }));
   const list = changes.length > 0 && (
     <div className="stack" data-testid="hand-in-changes">
       <p>{`${say('lost_changes')}${changes.some(({ id }) => id !== undefined) ? `. ${say('lost_untick')}` : ''}:`}</p>
-      {changes.map(({ note, id }, index) => {
+      {changes.map(({ note, id, unticked }, index) => {
         const text = capitalize(messages.formatMessage(note));
-        const setTicked = (isTicked: boolean) => setWithout(isTicked ? without.filter((other) => other !== id) : [...without, id!]);
+        const why = unticked && messages.formatMessage({ code: 'lost_unticked', values: [messages.formatMessage(unticked)] });
         return id === undefined ? (
           // biome-ignore lint/suspicious/noArrayIndexKey: two notes can be equal
           <p key={index} className="dialog-item">
             {text}
           </p>
         ) : (
-          <Checkbox key={id} label={text} checked={!without.includes(id)} onChecked={setTicked} />
+          <Checkbox
+            key={id}
+            label={why ? `${text}. ${capitalize(why)}.` : text}
+            checked={ticks.get(id) ?? unticked === undefined}
+            onChecked={(isTicked) => setTicks(new Map(ticks).set(id, isTicked))}
+          />
         );
       })}
     </div>
   );
-  return { list, without: [...without] };
+  const taken = listIds(true);
+  return { list, choice: { without: listIds(false), ...(taken.length > 0 && { with: taken }) } };
 }
 
 /** Some changes of a hand-in wait for this. */

@@ -14,7 +14,7 @@ import { Success, useFlow, Warning } from './FlowDialog';
 import { FinishUpdateButton, useHandInChanges } from './HandInChanges';
 import { describeRefundedTwice, describeUncertain } from './handInText';
 
-type ImportAnswer = Pick<ImportRequest, 'answer' | 'without'>;
+type ImportAnswer = Pick<ImportRequest, 'answer' | 'without' | 'with'>;
 
 function needsCode(response: Response | null): boolean {
   return response?.ok === false && response.said?.code === 'import_needs_code';
@@ -32,14 +32,14 @@ export function UncertainAdvice({ uncertain }: { uncertain: UncertainReport | un
 
 /** Asks whether to enter what imported data have besides sales. */
 function ImportQuestion({ asking, onAnswer }: { asking: readonly HandInChange[]; onAnswer: (answer: ImportAnswer) => void }) {
-  const { list, without } = useHandInChanges(asking);
+  const { list, choice } = useHandInChanges(asking);
   const { busy } = useFlow().action;
   const { accept, decline } = messages.flows.handIn;
   return (
     <>
       {list}
       <div className="cluster">
-        <Button disabled={busy} onClick={() => onAnswer({ answer: 'accept', without })}>
+        <Button disabled={busy} onClick={() => onAnswer({ answer: 'accept', ...choice })}>
           {accept}
         </Button>
         <Button disabled={busy} onClick={() => onAnswer({ answer: 'decline' })}>

@@ -16,6 +16,15 @@ export const handInErrors = {
     `${id} ist keine der vorgeschlagenen Änderungen; die Frage noch einmal lesen, und nur Kennungen auslassen, die sie nennt`,
   lost_changes: () => 'wenn Sie annehmen, werden auch diese Änderungen übernommen',
   lost_untick: () => 'entfernen Sie den Haken bei dem, was nicht gelten soll',
+  lost_unticked: (why) => `ohne Haken, weil ${why}`,
+  lost_cash_again: () => 'derselbe Betrag seither in dieser Schicht eingetragen wurde und sonst doppelt zählt',
+  lost_hold_again: () => 'hier seither für diesen Namen reserviert wurde und das sonst doppelt zählt',
+  lost_repeated: () => 'Folgendes wurde ausgelassen, weil jemand hier seither das Gleiche eingetragen hat',
+  lost_sold_again: () =>
+    'die folgenden Verkäufe gleichen sich, und beide zählen. Wurde einer nur von Hand nachgetragen, erstatten Sie den, dessen Tickets der Kunde nicht hat, als fehlgeschlagene Zahlung',
+  lost_sale_pair: (sale, own, name) => `${name}: Verkauf ${formatId(sale)} dort, und Verkauf ${formatId(own)} hier`,
+  import_stopped: (entered, sales) =>
+    `die Kioske haben nicht rechtzeitig bestätigt, der Import ist also unvollständig; ${sales === 0 ? 'er hat keine neuen Verkäufe' : `übernommene Verkäufe: ${entered} von ${sales}`}. Nichts zählt doppelt, wenn Sie ihn an diesem Kiosk wiederholen`,
   lost_awaits_update: () =>
     'Folgendes wird erst übernommen, wenn das Update abgeschlossen ist. Schließen Sie es ab, und importieren Sie diese Daten dann noch einmal',
   lost_twin: () =>

@@ -39,5 +39,6 @@ export const withheld: Catalogue['withheld'] = {
     taken: (id, n) => `${n} gesperrt als ${id}`,
     waiting: (n) => `${n} nicht bestätigt`,
     freed: (id, n) => `${n} von ${id} wieder im Verkauf`,
+    notFreed: (n) => `${n} nicht, wegen eines Verkaufs, eines Vorrats oder eines anderen Zweifels`,
   },
 };

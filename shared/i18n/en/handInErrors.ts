@@ -8,11 +8,23 @@ const listParts = (...parts: readonly (string | false | 0)[]) => parts.filter(Bo
 const namePermissions = (ids: string) =>
   Object.entries(clerks.permissions).flatMap(([id, name]) => (String(ids).split(' ').includes(id) ? name : []));
 
+const countEntered = (entered: number, sales: number) =>
+  sales === 0 ? 'it has no new sales' : `${entered} of ${pluralize(sales, 'sale')} ${entered === 1 ? 'is' : 'are'} in`;
+
 export const handInErrors = {
   unknown_change: (id: string) =>
     `${id} is none of the proposed changes; read the question again, and accept it without the ids that it names`,
   lost_changes: () => 'if you accept, these changes are entered too',
   lost_untick: () => 'untick what you want to leave out',
+  lost_unticked: (why: string) => `unticked, because ${why}`,
+  lost_cash_again: () => 'the same amount was entered in this shift since, so it would count twice',
+  lost_hold_again: () => 'a hold for this name was made here since, so it would count twice',
+  lost_repeated: () => 'the following was left out, because somebody has entered the like here since',
+  lost_sold_again: () =>
+    'the following sales look alike, and both count. If one was only entered again by hand, refund the one whose tickets the customer does not hold, because its payment failed',
+  lost_sale_pair: (sale: string, own: string, name: string) => `${name}: sale ${formatId(sale)} there, and sale ${formatId(own)} here`,
+  import_stopped: (entered: number, sales: number) =>
+    `the kiosks did not confirm in time, so the import is not complete; ${countEntered(entered, sales)}. Nothing counts twice if you repeat it at this kiosk`,
   lost_awaits_update: () => 'the following is not entered until the update is finished. Finish it, and then import these data again',
   lost_twin: () =>
     'the following stays closed, because this site has created the same game again. Its sales count, so lower the total of the other event by as many',

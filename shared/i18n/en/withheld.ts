@@ -38,5 +38,6 @@ export const withheld = {
     taken: (id: string, n: number) => `${n} withheld as ${id}`,
     waiting: (n: number) => `${n} not confirmed`,
     freed: (id: string, n: number) => `${n} of ${id} back on sale`,
+    notFreed: (n: number) => `${n} not, because of a sale, a reserve or another doubt`,
   },
 };

@@ -13,7 +13,7 @@ import { mergeListFact, mergeReplacement, mergeVisit, recountLists } from './mer
  * places enter even if they overbook. A fact that can't be taken is skipped, and the rest still count.
  */
 export const merge: CommandHandler<MergeCommand> = {
-  fingerprint: ({ from, facts }) => [from, facts],
+  fingerprint: ({ from, facts, withdrawnChecks }) => [from, facts, ...(withdrawnChecks === undefined ? [] : [withdrawnChecks])],
 
   apply(state, command, slot) {
     const skipped = command.facts.flatMap((fact, index) => (mergeFact(state, fact, command, slot) ? [] : index));

@@ -1,13 +1,13 @@
 /** The part of `merge` about drawers. A closed shift's Z report never changes. */
 import type { Slot } from '../../../../shared/ballot';
 import type { MergeCommand } from '../../../../shared/commands/merge';
+import { countChecks } from '../../../../shared/domain/checks';
 import type { FactOf } from '../../../../shared/domain/facts';
-import { toCheckChange } from '../checks';
+import { listChecks, toCheckChange } from '../checks';
 import { computeTotal, formatSaleId } from '../sales';
 import { toTransaction } from '../shifts';
 import { resolvePayment } from './buy';
 import type { State } from './handler';
-import { recount, shift as shiftHandler } from './shift';
 
 /** Returns the number that this log has for the shift that a kiosk has opened at that time. */
 export function findShiftNumber({ shifts }: State, { kiosk, openedAt }: Pick<FactOf<'shift'>, 'kiosk' | 'openedAt'>): number | undefined {
@@ -17,7 +17,7 @@ export function findShiftNumber({ shifts }: State, { kiosk, openedAt }: Pick<Fac
 export function mergeDrawerFact(
   state: State,
   fact: FactOf<'shift' | 'float' | 'closing' | 'recount' | 'payment'>,
-  { requestId, kiosk, issued }: MergeCommand,
+  { requestId, kiosk, issued, withdrawnChecks = [] }: MergeCommand,
   slot: Slot,
 ): boolean {
   if (fact.kind === 'payment') return mergePayment(state, fact);
@@ -25,15 +25,16 @@ export function mergeDrawerFact(
   if (shift === undefined || fact.kind === 'shift') return false;
   const { at, clerk } = fact.value;
   const base = { requestId, kiosk, issued, at, clerk, approver: (fact.kind !== 'closing' && fact.value.approver) || undefined };
-  if (fact.kind === 'recount') {
-    const { counted, reason, checks } = fact.value;
-    return recount.apply(state, { op: 'recount', ...base, shift, counted, reason, checks }, slot, 1).ok;
-  }
-  const action =
-    fact.kind === 'float'
-      ? ({ kind: 'float', shift, float: fact.value.float } as const)
-      : ({ kind: 'close', shift, counted: fact.value.counted, checks: fact.value.checks } as const);
-  return shiftHandler.apply(state, { op: 'shift', ...base, action }, slot, 1).ok;
+  const { shifts, logTags } = state;
+  if (fact.kind === 'float')
+    return shifts.apply(slot, { op: 'shift', ...base, action: { kind: 'float', shift, float: fact.value.float } }, logTags.find(slot)).ok;
+  const { counted, checks } = fact.value;
+  const listed = listChecks(state, shifts.view(shift)!);
+  const withdrawn = withdrawnChecks.filter(({ sale }) => !listed.some((check) => check.sale === sale));
+  const count = countChecks([...listed, ...withdrawn], checks);
+  if (fact.kind === 'recount')
+    return shifts.recount(slot, { op: 'recount', ...base, shift, counted, reason: fact.value.reason }, checks && count).ok;
+  return shifts.apply(slot, { op: 'shift', ...base, action: { kind: 'close', shift, counted } }, logTags.find(slot), count).ok;
 }
 
 /** A sale that was handed in has its edited payment already, and lacks only the record of the edit. */

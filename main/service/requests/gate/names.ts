@@ -4,7 +4,7 @@ import { type Refusal, refusalFactory } from '../../../../shared/api/responses';
 import { type AdmitCommand, formatGuest } from '../../../../shared/commands/admit';
 import { gateAcceptsEvent } from '../../../../shared/domain/eventTimes';
 import type { NamedGuest } from '../../../../shared/domain/groups';
-import { listSpellings, normalizeForSearch } from '../../../../shared/domain/search';
+import { hasWholeWords } from '../../../../shared/domain/search';
 import { WILL_CALL_ROWS_MAX, type WillCallSale } from '../../../../shared/domain/willCall';
 import { messageFields } from '../../../../shared/i18n/messages';
 import { formatId } from '../../../../shared/i18n/ticketText';
@@ -34,15 +34,11 @@ export function resolveName(
   engine: EngineReader,
   earlierSale: string | undefined,
 ): string | Refusal {
-  const words = splitWords(normalizeForSearch(name));
-  const hasWords = (other = '') => {
-    const spellings = splitWords(listSpellings(other));
-    return words.length > 0 && words.every((word) => spellings.includes(word));
-  };
+  const hasWords = (other = '') => hasWholeWords(other, name);
   if (earlierSale !== undefined && hasWords(engine.shop.sales.find(earlierSale)?.pickUp)) return earlierSale;
   const similar = searchNames(name, scan, engine);
   const matching = similar.filter((sale) => hasWords(sale.name));
-  const whole = matching.filter((sale) => splitWords(normalizeForSearch(sale.name)).length === words.length);
+  const whole = matching.filter((sale) => hasWholeWords(name, sale.name));
   const found = whole.length > 0 ? whole : matching;
   if (found.length === 1) return found[0]!.sale;
   const refuse = refusalFactory('admit', scan.requestId);
@@ -63,8 +59,4 @@ export function nameGuest({ sale, manual }: Pick<AdmitCommand, 'sale' | 'manual'
   const found = manual && sale !== undefined ? ledger.findSale(sale) : null;
   const guest = found && findGuest(found);
   return guest ? { guest } : {};
-}
-
-function splitWords(text: string): string[] {
-  return text.split(/\s+/).filter((word) => word !== '');
 }

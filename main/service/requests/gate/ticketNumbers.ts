@@ -36,6 +36,7 @@ export async function findByNumber(
           .filter((other) => sale === undefined || other.sale === sale)
           .flatMap((other) => ledger.view(other.sale) ?? []),
       readCode: () => ({ ok: false, why: localized('code_unreadable') }),
+      isExact: true,
     },
   );
   const { schedule } = shop.inventory;

@@ -2,10 +2,14 @@ import { mkdir, truncate, utimes, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { Readable } from 'node:stream';
 import { expect, it } from 'vitest';
+import type { Refusal } from '../../../../shared/api/responses';
+import type { Command } from '../../../../shared/commands';
 import { type ImportRequest, importLedger } from '../../../../shared/commands/import';
+import { splitWords } from '../../../../shared/commands/words';
 import { DATA_FORMAT } from '../../../../shared/constants';
 import { tempPath } from '../../../../shared/testing/folder';
-import { type PartialCommand, recovery } from '../../../core/tickets/fixtures';
+import { recovery } from '../../../core/tickets/fixtures';
+import { formatResponse } from '../../../io/client/format';
 import { LEDGER_FILE, readLedger } from '../../../io/storage/ledgerFile';
 import { encodeLines } from '../../../io/storage/line';
 import { TestLog } from '../../../office/handIn/testing/log';
@@ -17,8 +21,12 @@ import { findImports, handleImport } from './import';
 
 const SITE_CODE = 'THE-CODE-OF-THE-SITE';
 
-function runImport(site: TestLog, request: Omit<ImportRequest, 'op'>) {
-  const submitter = { buildBaseFields: () => site.buildBaseFields(), submit: async (command: PartialCommand) => site.execute(command) };
+function runImport(
+  site: TestLog,
+  request: Omit<ImportRequest, 'op'>,
+  submit: (command: Command) => Promise<object> = async (command) => site.execute(command),
+) {
+  const submitter = { buildBaseFields: () => site.buildBaseFields(), submit };
   const incidents = { onImported: async () => {} };
   const deps = { ...site, submitter, incidents, files: { ...site.files, keys: { backupCode: SITE_CODE } } } as unknown as HandlerDeps;
   const base = { requestId: 'import', kiosk: 2, clerk: 'ann', issued: 0, at: 0 };
@@ -94,6 +102,40 @@ it("imports a whole backup of this site, with the site's code or its own", async
   expect(await runImport(new TestLog(), { file: await write(null, 'elsewhere') })).toMatchObject({ said: { code: 'nothing_to_import' } });
   await truncate(await write(null), 600);
   expect(await runImport(new TestLog(), { file })).toMatchObject({ said: { code: 'backup_not_verified' } });
+});
+
+it.each(['timeout', 'no_majority'] as const)('says after %s how far it has got, and the line that enters the rest', async (reason) => {
+  const [site, other, file] = [new TestLog(), new TestLog(), tempPath('old disk')];
+  site.apply(recovery());
+  other.execute({ op: 'event', action: { kind: 'change', event: 'match', capacity: 200 } });
+  for (let sale = 0; sale < 150; sale += 1) other.sell(1);
+  await writeDataFolder(file, other.entries);
+  const submit = async (command: Command) =>
+    site.shop.sales.count < 100 ? site.execute(command) : { ok: false, reason, requestId: 'step', message: 'repeat it with --id step' };
+  const response = (await runImport(site, { file, answer: 'accept', timeoutMs: 1 }, submit)) as Refusal;
+  expect(response).toMatchObject({ reason, requestId: 'import', imported: { entered: 100, sales: 150 } });
+  const text = formatResponse(response, site.shop.venueSettings!);
+  expect(text).toContain('100 of 150 sales are in');
+  expect(text).not.toMatch(/step|any .*kiosk/);
+  const [, line] = /at this kiosk:\s+import (.*)$/.exec(text)!;
+  expect(line).toBe(`"${file}" --accept --id import`);
+  expect(await runImport(site, importLedger.parse(splitWords(line!)))).toMatchObject({ ok: true, sales: { length: 50 } });
+});
+
+it('leaves out a pay-out that was entered again, unless it is asked for', async () => {
+  const [site, file] = [new TestLog(), tempPath('source')];
+  site.execute({ op: 'shift', action: { kind: 'open', float: 10_000 } });
+  const other = site.fork();
+  site.apply(recovery());
+  for (const log of [other, site]) log.execute({ op: 'shift', action: { kind: 'out', shift: 1, cents: 1_500, reason: 'Ice' } });
+  await writeDataFolder(file, other.entries);
+  const question = importLedger.formatResponse((await runImport(site, { file })) as never, site.shop.venueSettings!);
+  const [, option] = /\(Ice\); left out, because the same amount .* \((--with \w+) /.exec(question)!;
+  const expectAfter = async (words: string) => {
+    await runImport(site, importLedger.parse([file, ...words.split(' ')]));
+    return site.shop.shifts.view(1)!.expected;
+  };
+  expect([await expectAfter('--accept'), await expectAfter(`--accept ${option}`)]).toEqual([8_500, 7_000]);
 });
 
 it('enters the sales at once, and asks before it enters more', async () => {

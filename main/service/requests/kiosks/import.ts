@@ -3,12 +3,20 @@ import path from 'node:path';
 import type { FoundBackup } from '../../../../shared/api/backups';
 import { type Refusal, type Response, refusalFactory } from '../../../../shared/api/responses';
 import type { CommandBase } from '../../../../shared/commands';
-import { formatQuestion, type ImportRequest, RESPONSE_SALES_MAX } from '../../../../shared/commands/import';
+import { formatImportLine, formatQuestion, type ImportRequest, RESPONSE_SALES_MAX } from '../../../../shared/commands/import';
 import { findUnknownChange, formatUncertain } from '../../../../shared/commands/invite';
 import { messageFields, toEnglish, toMessageFields } from '../../../../shared/i18n/messages';
 import { LEDGER_FILE } from '../../../io/storage/ledgerFile';
 import { runTask } from '../../../lib/tasks';
-import { type Answer, enterHandIn, type HandIn, type HandInReport, hasDataOfSite, summarizeHandIn } from '../../../office/handIn';
+import {
+  type Answer,
+  enterHandIn,
+  type HandIn,
+  type HandInReport,
+  type HandInStop,
+  hasDataOfSite,
+  summarizeHandIn,
+} from '../../../office/handIn';
 import { BACKUP_EXTENSION } from '../../../office/operator/backupFile';
 import { formatDriveName, listMountPoints, mediaFolders, withDriveTimeout } from '../../../office/operator/drives';
 import { readCodeFile } from '../../../office/operator/encryptedFile';
@@ -29,7 +37,7 @@ export function acceptHandIn(
   author: Author,
   deps: HandlerDeps,
   timeoutMs?: number,
-): Promise<HandInReport | Refusal> {
+): Promise<HandInReport | HandInStop> {
   const buildBaseFields = () => deps.submitter.buildBaseFields(author, author.approver);
   return runTask('enter', () =>
     enterHandIn(handIn, answer, deps, buildBaseFields, async (command) =>
@@ -48,18 +56,19 @@ export async function handleImport(request: ImportRequest, base: CommandBase, de
   const handIn = await runTask('handIn', () => openHandIn(file, code.value, deps.files.keys.backupCode));
   if ('code' in handIn) return refuse('bad_request', toMessageFields(handIn));
   if (!hasDataOfSite(handIn, deps)) return refuse('bad_request', messageFields('nothing_to_import', file));
-  const { answer, without = [] } = request;
-  if (without.length > 0 && answer !== 'accept') return refuse('bad_request', messageFields('unknown_change', without[0]!));
-  const unknown = without.length === 0 ? undefined : findUnknownChange(await summarizeHandIn(handIn, deps), without);
+  const { answer } = request;
+  const choice = { without: request.without, with: request.with };
+  const [named] = [...(choice.without ?? []), ...(choice.with ?? [])];
+  const unknown = named !== undefined && answer === 'accept' ? findUnknownChange(await summarizeHandIn(handIn, deps), choice) : named;
   if (unknown !== undefined) return refuse('bad_request', messageFields('unknown_change', unknown));
   const report = await acceptHandIn(
     handIn,
-    answer === undefined ? 'unanswered' : answer === 'accept' ? { without } : 'declined',
+    answer === undefined ? 'unanswered' : answer === 'accept' ? choice : 'declined',
     base,
     deps,
     timeoutMs,
   );
-  if (!report.ok) return { ...report, op, requestId };
+  if (!report.ok) return explainStop(report, { ...request, id: requestId });
   const { warnings, lost: _, ...outcome } = report;
   if (warnings[0] === undefined) {
     if (outcome.asking === undefined && !outcome.awaitsUpdate) await deps.incidents.onImported(file);
@@ -81,6 +90,15 @@ export async function handleImport(request: ImportRequest, base: CommandBase, de
     ...(reserveNotes && { reserveNotes }),
     ...(asking && { asking }),
   };
+}
+
+/** The refusal is that of one step, whose id and advice mean nothing to the user: the data are on this machine, and a part may be in. */
+function explainStop({ imported, ...refusal }: HandInStop, request: ImportRequest & { readonly id: string }): Refusal {
+  const refuse = refusalFactory(request.op, request.id);
+  if (refusal.reason !== 'timeout' && refusal.reason !== 'no_majority')
+    return { ...refusal, op: request.op, requestId: request.id, imported };
+  const { message, said } = messageFields('import_stopped', imported.entered, imported.sales);
+  return { ...refuse(refusal.reason, { message: `${message}: ${formatImportLine(request)}`, said }), imported };
 }
 
 /** The notes about tickets that were sold twice stay, because the response counts them. */

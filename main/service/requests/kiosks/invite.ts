@@ -39,11 +39,11 @@ export async function handleInvite(request: InviteRequest, deps: HandlerDeps, ap
     return { ok: true, op: 'invite', cancelled: true };
   }
   if (request.action !== undefined) {
-    const { without = [] } = request;
+    const choice = { without: request.without ?? [], with: request.with };
     const view = inviter.view();
-    const unknown = view.state === 'starting_over' && view.asking !== null ? findUnknownChange(view.asking, without) : undefined;
+    const unknown = view.state === 'starting_over' && view.asking !== null ? findUnknownChange(view.asking, choice) : undefined;
     if (unknown !== undefined) return refuse('bad_request', messageFields('unknown_change', unknown));
-    if (request.action !== 'show' && !inviter.answer(request.action === 'accept' && { without }))
+    if (request.action !== 'show' && !inviter.answer(request.action === 'accept' && choice))
       return refuse('not_allowed', messageFields('nothing_handed_in'));
     return { ok: true, op: 'invite', invitation: inviter.view() };
   }

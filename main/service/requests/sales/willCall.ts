@@ -3,8 +3,8 @@ import { type Response, refusalFactory } from '../../../../shared/api/responses'
 import { listUnprintedTickets } from '../../../../shared/api/unprinted';
 import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../../../shared/commands/fields';
 import type { PickUpRequest } from '../../../../shared/commands/willCall';
-import { matchesSearch } from '../../../../shared/domain/search';
-import { awaitsPickUp, isPickedUpElsewhere, WILL_CALL_ROWS_MAX } from '../../../../shared/domain/willCall';
+import { prepareSearch, spellRow } from '../../../../shared/domain/search';
+import { awaitsPickUp, isPickedUpElsewhere, toHoldRow, WILL_CALL_ROWS_MAX } from '../../../../shared/domain/willCall';
 import { describeError, messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import { unknownEventMessage } from '../../../core/tickets';
 import { listComingPools, searchWillCall } from '../../../office/reports/willCall';
@@ -19,14 +19,15 @@ export const willCall: Handler<'will-call'> = {
     const pool = event === undefined ? null : inventory.get(event);
     if (pool === undefined) return { ok: false, op, reason: 'unknown_event', ...unknownEventMessage(event!, inventory.ids) };
     const pools = pool === null ? listComingPools(engine.shop, engine.siteTime) : [pool];
+    const page = searchWillCall({ text, events: event === undefined ? undefined : [event], limit: WILL_CALL_ROWS_MAX }, engine);
+    const { matches } = prepareSearch(text);
     const holds = pools.flatMap(({ spec, holds: { all } }) =>
       all
-        .filter((hold) => matchesSearch(hold.for, text))
+        .filter((hold) => matches(spellRow(toHoldRow(hold, page.isBroad && spec.name))))
         .sort((a, b) => a.for.localeCompare(b.for, 'en'))
         .map((hold) => ({ ...hold, event: spec.id })),
     );
-    const events = pools.map(({ spec }) => spec.id);
-    return { ok: true, op, ...searchWillCall({ text, events, limit: WILL_CALL_ROWS_MAX }, engine), holds };
+    return { ok: true, op, ...page, holds };
   },
 };
 
