@@ -189,7 +189,8 @@ export const COMMAND_TEXTS: { readonly [O in Op]: CommandText<O> } = {
   'write-off': {
     formatCommand({ reserve, soldUpTo }, texts, site) {
       if (soldUpTo === undefined) return texts.writeOffStolen(reserve);
-      return `${texts.writeOff(reserve)} (${soldUpTo.map(({ event, upTo }) => texts.lastSold(eventName(event, site), upTo)).join(', ')})`;
+      const purpose = soldUpTo.some(({ upTo }) => upTo === 0) ? texts.writeOff : texts.writeOffSold;
+      return `${purpose(reserve)} (${soldUpTo.map(({ event, upTo }) => texts.lastSold(eventName(event, site), upTo)).join(', ')})`;
     },
     formatResult: describeWriteOff,
   },

@@ -190,8 +190,9 @@ export const commands: Catalogue['commands'] = {
   lockedOut: 'ausgesperrt',
   writtenOff: (reserve) => `Vorrat ${formatId(reserve)} gesperrt`,
   writeOff: (reserve) => `Unverkaufte Tickets aus Vorrat ${formatId(reserve)} freigeben`,
+  writeOffSold: (reserve) => `Abschreiben, was aus Vorrat ${formatId(reserve)} verkauft sein kann`,
   writeOffStolen: (reserve) => `Vorrat ${formatId(reserve)} als gestohlen sperren`,
-  lastSold: (event, number) => `${event}: ${number === 0 ? 'keine verkauft' : `verkauft bis Ticket ${number}`}`,
+  lastSold: (event, number) => `${event}: ${number === 0 ? 'keine verkauft' : `vielleicht verkauft bis Ticket ${number}`}`,
   backOnSale: (numbers) => `${numbers} wieder im Verkauf`,
   backUnlessHeld: (numbers) =>
     `${numbers} wieder im Verkauf, sobald weder eine Wiederherstellung noch ein Zweifel oder ein Einlass sie zurückhält`,
