@@ -7,6 +7,7 @@ import type { KioskView, SaleStatus, SaleView } from '../../shared/api/service';
 import { getPaymentVersion } from '../../shared/domain/checks';
 import { PAYMENT_KINDS } from '../../shared/domain/money';
 import { findSaleName } from '../../shared/domain/sales';
+import { namePayment } from '../../shared/i18n/checkText';
 import { formatId } from '../../shared/i18n/ticketText';
 import { getSiteTime } from '../api/clock';
 import { useSaleView } from '../api/queries';
@@ -259,7 +260,7 @@ function SaleRow({ sale, view, selected, onChoose }: { sale: SaleView; view: Kio
         formatShortDateTime(sale.at, view.site.timeZone, getSiteTime()),
         messages.result.sale(sale.sale),
         ...contents,
-        ...(sale.payment.reference === undefined ? [] : [sale.payment.reference]),
+        ...(sale.payment.reference === undefined ? [] : [namePayment(sale.payment, messages)]),
       ].join(' · ')}
       value={
         <>

@@ -1,6 +1,7 @@
 /** What the text of a search is compared with in a sale, and which rows need not be decoded for it. */
 import type { SaleView } from '../../../shared/api/service';
 import { MINUTE_MS } from '../../../shared/constants';
+import { isReferencedKind } from '../../../shared/domain/checks';
 import { PAYMENT_KINDS } from '../../../shared/domain/money';
 import type { SaleExtras } from '../../../shared/domain/saleExtras';
 import { prepareSearch, type SearchWord, type Spellings, spellRow } from '../../../shared/domain/search';
@@ -138,7 +139,7 @@ function memoize<Key>(spell: (key: Key) => Spellings): (key: Key) => Spellings {
 }
 
 function namePayment(kind: ShownSale['payment']['kind']): string[] {
-  return LANGUAGES.map(({ payment }) => payment.kinds[kind]);
+  return LANGUAGES.map(({ payment, checks }) => `${payment.kinds[kind]} ${isReferencedKind(kind) ? checks.named[kind]('') : ''}`);
 }
 
 function nameStatus(status: ShownSale['status']): string[] {

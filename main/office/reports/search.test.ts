@@ -55,6 +55,8 @@ describe('words of a row', () => {
     ['Dela Roca', ['pick-up']],
     ['roca 2-1', ['pick-up']],
     ['1042', ['by-check']],
+    ['Check 1042', ['by-check']],
+    ['Invoice to Taufo', ['billed']],
     ['104', []],
     ['4417', ['troop']],
     ['taufo', ['billed']],

@@ -23,4 +23,10 @@ export const MERGE_VARIANTS: readonly RedVariant[] = [
     scenario: (scenarios) => scenarios.mergeFacts(),
     caughtBy: /from the other end/,
   },
+  {
+    name: 'forgets a missing check whose sale was cancelled after the closing',
+    patches: [patch('main/core/tickets/commands/mergeDrawers.ts', '[...listed, ...withdrawn]', 'listed')],
+    scenario: (scenarios) => scenarios.mergeFacts(),
+    caughtBy: /must count the checks/,
+  },
 ];

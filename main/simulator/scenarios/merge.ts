@@ -24,4 +24,10 @@ export function mergeFacts(): void {
   );
   applyOne(shop, buy('second', '1 cup'));
   assertRule(shop.inventory.get('cup')!.isFree(1), 'hand-in', 'a new event must sell from the other end');
+
+  applyOne(shop, { op: 'shift', action: { kind: 'open', float: 0 } });
+  const { kiosk, openedAt } = shop.shifts.view(1)!;
+  const closing = { kind: 'closing', kiosk, openedAt, value: { at: 0, clerk: 'ann', counted: 0 } } as const;
+  applyOne(shop, { op: 'merge', from: null, facts: [closing], withdrawnChecks: [{ sale: '9.1', cents: 500 }] });
+  assertRule(shop.shifts.view(1)!.expected === 500, 'hand-in', 'a closing must count the checks that it had');
 }
