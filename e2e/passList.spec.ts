@@ -1,11 +1,11 @@
-import { buildWorkbook, numberCell } from '../shared/testing/workbook';
+import { buildShownWorkbook, numberCell } from '../shared/testing/workbook';
 import { expect, test } from './harness/cluster';
 import { executeOk, saveSettings } from './helpers/api';
 import { goToScreen, openSoloKiosk, press, resize, setUpManager, signIn, signOut } from './helpers/clerk';
 import { auditScreen } from './helpers/looks';
 
-const HEADER = ['Player', 'Guest', 'Tickets'];
-const toRow = (host: string, guest: string, n: number) => [host, guest, numberCell(String(n))];
+const HEADER = ['Player', 'Guest', 'Tickets', 'Status'];
+const toRow = (host: string, guest: string, n: number, status = 'Confirmed') => [host, guest, numberCell(String(n)), status];
 
 test("a pass list from a workbook waits at will-call after one manager's PIN, and its next version refunds what is ticked", async ({
   soloSite,
@@ -22,7 +22,7 @@ test("a pass list from a workbook waits at will-call after one manager's PIN, an
   const dialog = page.getByRole('dialog').last();
   const choose = async (button: string, ...rows: ReturnType<typeof toRow>[]) => {
     await press(page, button);
-    const buffer = Buffer.from(buildWorkbook([HEADER, ...rows]));
+    const buffer = Buffer.from(buildShownWorkbook({ hiddenRows: [2] }, [HEADER, toRow('', 'Cedar Youth Club', 12), ...rows]));
     await dialog.locator('input[type=file]').setInputFiles({ name: 'Team.xlsx', mimeType: 'application/octet-stream', buffer });
     await dialog.getByRole('combobox').first().selectOption('derby');
   };
@@ -34,9 +34,12 @@ test("a pass list from a workbook waits at will-call after one manager's PIN, an
   };
 
   const rosa = toRow('Mateo Delgado', 'Rosa Villanueva-Ortega', 2);
-  await choose('Pass list', rosa, toRow('', 'Sam Lee', 3), toRow('Lukas Weiß', 'Jürgen Weiß', 1));
+  await choose('Pass list', rosa, toRow('', 'Sam Lee', 3), toRow('Lukas Weiß', 'Jürgen Weiß', 1), toRow('', 'Pia Stroud', 2, 'Declined'));
   await auditScreen(page, 'pass-list-columns');
   await press(dialog, 'Continue');
+  await auditScreen(page, 'pass-list-values');
+  await press(dialog, 'Continue');
+  await expect(dialog).toContainText('Row 2 (S1): Cedar Youth Club');
   await auditScreen(page, 'pass-list-new');
   await press(dialog, 'Add 6 comps');
   await approve();
@@ -45,8 +48,10 @@ test("a pass list from a workbook waits at will-call after one manager's PIN, an
   await saveSettings(page, { language: 'de' });
   await page.reload();
   await goToScreen(page, 'Will-call');
-  await choose('Ehrenkartenliste', rosa, toRow('', 'Sam Lee', 1), toRow('Lukas Weiß', 'Grete Weiß', 4));
+  await choose('Ehrenkartenliste', rosa, toRow('', 'Lee, Sam', 1), toRow('Lukas Weiß', 'Grete Weiß', 4));
   await auditScreen(page, 'pass-list-columns-de');
+  await press(dialog, 'Weiter');
+  await auditScreen(page, 'pass-list-values-de');
   await press(dialog, 'Weiter', /^Jürgen Weiß/);
   await auditScreen(page, 'pass-list-again-de');
   await press(dialog, '4 Ehrenkarten anlegen · 1 erstatten');

@@ -168,7 +168,7 @@ export function listColumnFilters({ shop, tables, rows, isTaken, readGames }: Fi
     );
     const readCell = ({ table, cells }: TableRow) => {
       const position = positions.get(table);
-      return position === undefined ? undefined : (cells[position] ?? '');
+      return position === undefined ? undefined : (cells[position] ?? '').normalize();
     };
     const cells = countValues(rows, readCell);
     if (cells.every(({ value }) => value === '')) return [];

@@ -115,7 +115,7 @@ export function toTable(sheet: Sheet, header: number | null): Table {
   for (const { cells } of rows) for (const [column, cell] of cells.entries()) if (cell !== '') filled.add(column);
   const width = Math.max(headers.findLastIndex(Boolean), ...filled) + 1;
   const plainNames = Array.from({ length: width }, (_, column) => headers[column] || toLetters(column));
-  const visible = [...plainNames.keys()].filter((column) => !isHiddenColumn(sheet, column));
+  const visible = [...plainNames.keys()].filter((column) => (headers[column] || filled.has(column)) && !isHiddenColumn(sheet, column));
   const findNamed = (name: string) => visible.find((column) => plainNames[column] === name) ?? plainNames.indexOf(name);
   const names = plainNames.map((name, column) => (findNamed(name) === column ? name : `${name} (${toLetters(column)})`));
   const known = findShop([{ cells: headers }, ...rows.slice(0, TOP_ROWS)]);

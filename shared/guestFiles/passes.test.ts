@@ -53,6 +53,11 @@ describe('a pass list', () => {
     expect(await read(file)).toEqual([{ guest: ROSA.guest, n: 1 }, SAM]);
   });
 
+  it('keeps the commas of names that a German spreadsheet has not quoted', async () => {
+    expect(await read('Gast\r\nDíaz, Rosa\r\nSam Lee\r\n')).toEqual([{ guest: 'Díaz, Rosa', n: 1 }, SAM]);
+    expect(await read('Guest, Player\nRosa, Mateo\n')).toEqual([{ guest: 'Rosa', host: 'Mateo', n: 1 }]);
+  });
+
   it('keeps a guest whose name only sounds like a total', async () => {
     expect(await read('Rosa,2,Mateo\nSum,1,Ben\nTotal Fitness,8,')).toHaveLength(3);
   });
@@ -67,7 +72,7 @@ describe('a pass list', () => {
     ['Guest,Tickets\n', 'passes_empty', []],
     ['%PDF-1.7', 'guests_not_a_table', []],
     ['Barcode,Status\nA-1000001,Paid\n', 'passes_choose_columns', ['Barcode, Status']],
-    ['Guest\nDíaz, Rosa\nLee, Sam\n', 'passes_choose_columns', ['Guest, B']],
+    ['Guest\nDíaz,Rosa\nLee,Sam\n', 'passes_choose_columns', ['Guest, B']],
     ['Guest,Extras\nRosa,1\nSam,\nKim,\n', 'passes_choose_columns', ['Guest, Extras']],
     ...['Rosa +2', 'Rosa (3)', '2x Rosa', 'Rosa x2', '7'].map((name) => [`Guest\nSam\n${name}`, 'passes_count_in_name', [3, name]]),
     ['Guest,Tickets\nSam Lee,1\n"Lee, Sam",1', 'passes_twice', [2, 3, 'Sam Lee']],

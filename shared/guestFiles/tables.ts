@@ -49,6 +49,9 @@ function findDelimiter(text: string): string {
     if (delimiter === '|' && split.every((row) => /\d{4}/.test(row.join()))) return { delimiter, fit: 0 };
     // A comma before a space may be part of a name.
     const weigh = (row: string[]) => (row.slice(1).every((cell) => cell.startsWith(' ')) ? 0.5 : 1);
+    // A spreadsheet whose delimiter is the semicolon writes `Quill, Nora` without quotes, below a header that has no comma.
+    const isName = (row: string[]) => weigh(row) < 1 && !/\d/.test(row.join());
+    if (delimiter === ',' && data.find((row) => row.some(Boolean))?.length === 1 && split.every(isName)) return { delimiter, fit: 0 };
     const fits = split.map(({ length }) => split.reduce((sum, row) => sum + (row.length === length ? weigh(row) : 0), 0));
     return { delimiter, fit: Math.max(0, ...fits) };
   }).sort((a, b) => b.fit - a.fit);

@@ -570,3 +570,9 @@ describe('a workbook as its sender sees it', () => {
     expect(await readError(buildShownWorkbook(looks, [...rows, [formattedCell(1.234_56e17)]]))).toEqual(['guests_ruined', '5 (S1)']);
   });
 });
+
+it('finds the only column beside empty ones, and takes two encodings of a letter for one value', async () => {
+  expect((await read(csv(',Code', ',QX70011', ',QX70022'))).codes).toEqual(['QX70011', 'QX70022']);
+  const file = csv('Code,Status', 'QX70011,gültig', `QX70022,${'gültig'.normalize('NFD')}`);
+  expect((await read(file, '--column Code')).codes).toEqual(['QX70011', 'QX70022']);
+});
