@@ -47,6 +47,7 @@ export function Difference({ preview, selection, sheetsLeftOut, view }: Differen
       {overlaps.map((other) => (
         <p key={other.name}>{texts.overlap(other.name, formatNumber(other.count))}</p>
       ))}
+      {preview.keepsUnformatted && <p className="dialog-warning">{messages.omissions.keepsUnformatted}</p>}
       <Omissions omissions={omissions} />
       {disagreements.length > 0 && (
         <div>

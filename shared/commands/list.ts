@@ -124,6 +124,8 @@ export interface ListPreview {
   readonly removedUsed: number;
   /** True if the import must be confirmed, because it removes many codes. */
   readonly isLargeRemoval: boolean;
+  /** Set if the file has number formats, but the list's codes keep their form, because the update is not finished. */
+  readonly keepsUnformatted?: true;
   /** The other lists for one of these events that have `count` of these codes. Such a code still admits once. */
   readonly overlaps: readonly { readonly name: string; readonly count: number }[];
 }
@@ -237,7 +239,7 @@ export const listPreview = {
   op: 'list-preview',
   permission: 'events',
   requestSchema: previewRequestSchema,
-  formatResponse: ({ name, isNew, replaces, count, added, removed, removedUsed, overlaps }: ListPreview) =>
+  formatResponse: ({ name, isNew, replaces, count, added, removed, removedUsed, overlaps, keepsUnformatted }: ListPreview) =>
     [
       isNew
         ? `new list ${name}: ${pluralize(count, 'code')}`
@@ -248,6 +250,9 @@ export const listPreview = {
             `it replaces the list of ${pluralize(replaces.count, 'code')} whose key is lost; ${pluralize(replaces.used, 'used code')} will admit again`,
           ]),
       ...(removedUsed === 0 ? [] : [`${removedUsed} of the removed codes were used, and stay counted`]),
+      ...(keepsUnformatted
+        ? ['a code that the list has without its number format stays so; import it again once the update is finished']
+        : []),
       ...overlaps.map((other) => `${other.count} of these codes are also on ${other.name}; each admits once to an event`),
     ].join('\n'),
 } as const satisfies CommandDefinition;

@@ -39,5 +39,7 @@ export const omissions: Catalogue['omissions'] = {
   hiddenRows: (n, shown) => `Ausgelassen: ${shown} ausgeblendete oder weggefilterte ${n === 1 ? 'Zeile' : 'Zeilen'}`,
   struckRows: (n, shown) => `Ausgelassen: ${shown} durchgestrichene ${n === 1 ? 'Zeile' : 'Zeilen'}`,
   hiddenColumns: (n, shown) => `Ausgelassen: ${shown} ausgeblendete ${n === 1 ? 'Spalte' : 'Spalten'}`,
+  keepsUnformatted:
+    'Ein Code, den die Liste ohne sein Zahlenformat hat, bleibt so. Die Datei nach dem Abschluss des Updates erneut importieren.',
   hidden: (name) => `${name} (ausgeblendet)`,
 };

@@ -40,5 +40,6 @@ export const omissions = {
   hiddenRows: (n: number, shown: string) => `Left out: ${shown} hidden or filtered ${n === 1 ? 'row' : 'rows'}`,
   struckRows: (n: number, shown: string) => `Left out: ${shown} ${n === 1 ? 'row that is' : 'rows that are'} struck through`,
   hiddenColumns: (n: number, shown: string) => `Left out: ${shown} hidden ${n === 1 ? 'column' : 'columns'}`,
+  keepsUnformatted: 'A code that the list has without its number format stays so. Import the file again after Finish the update.',
   hidden: (name: string) => `${name} (hidden)`,
 };

@@ -327,10 +327,11 @@ describe('a code that a list has had without its number format', () => {
   });
 
   it('stays as it is until the update is finished', async () => {
-    const { shop, importList, scan } = openSite();
+    const { shop, deps, importList, scan } = openSite();
     vi.spyOn(shop, 'commandsVersion', 'get').mockReturnValue(ALIAS_VERSION - 1);
     await importList('Students', PLAIN);
     expect(await importList('Students', SHOWN, OPTIONS)).toMatchObject({ ok: true, added: 0, removed: 0 });
+    expect(await previewImport({ name: 'Students', codes: SHOWN, ...OPTIONS }, deps)).toMatchObject({ keepsUnformatted: true });
     expect([await scan('S0041234'), await scan('41234')]).toMatchObject([{ ok: false }, { ok: true }]);
   });
 });

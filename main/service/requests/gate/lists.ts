@@ -10,7 +10,7 @@ import {
   type ListRequest,
 } from '../../../../shared/commands/list';
 import { DEMO_REQUEST_PREFIX, LIST_CARD_RULES_MAX } from '../../../../shared/constants';
-import { foldCode, learnCardRules, readsBankCards } from '../../../../shared/domain/listCodes';
+import { ALIAS_VERSION, foldCode, learnCardRules, readsBankCards } from '../../../../shared/domain/listCodes';
 import { isPast, REPLACE_LIST_VERSION } from '../../../../shared/domain/listEvents';
 import type { GuestList } from '../../../../shared/domain/lists';
 import { type MessageFields, messageFields, toMessageFields } from '../../../../shared/i18n/messages';
@@ -255,7 +255,9 @@ export async function previewImport(request: Import, deps: HandlerDeps): Promise
     isLargeRemoval: removed > LARGE_REMOVAL_SHARE * oldCount,
     ...(replaces && { replaces }),
   };
-  return { ok: true, op: 'list-preview', name, isNew: current === undefined, events, takesPlaces, count, ...changes, overlaps };
+  const keepsUnformatted = current !== undefined && request.unformatted !== undefined && shop.commandsVersion < ALIAS_VERSION;
+  const notes = { overlaps, ...(keepsUnformatted && { keepsUnformatted }) };
+  return { ok: true, op: 'list-preview', name, isNew: current === undefined, events, takesPlaces, count, ...changes, ...notes };
 }
 
 /** A replaced list keeps its past events, whose reports must not change. If it has no others, they stay, so that the refusal names one. */
