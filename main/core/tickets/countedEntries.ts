@@ -74,7 +74,8 @@ export function matchExits(state: State, sale: Sale, pool: Pool, stamp: AuditSta
 
 function findMoveToExit(members: readonly Member[], to: Member, exit: RecordedScan): Move | null {
   const findLast = ({ scans }: Member) => orderValidScans(scans).at(-1);
-  const from = members.findLast((member) => findLast(member)?.byCount);
+  // The ticket's own comes first. With two counted entries on it, the report of its holder's scan could not displace the earlier one.
+  const from = [...members, to].findLast((member) => findLast(member)?.byCount);
   return from === undefined ? null : { from, to, entry: toMoved(findLast(from)!, exit) };
 }
 

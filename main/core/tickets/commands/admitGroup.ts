@@ -99,6 +99,10 @@ function applyGroupReport(state: State, command: GroupCommand, slot: Slot, index
   const isFree = (scan: AdmitCommand, mayReturn: boolean) => {
     const ticket = lookUpScan(state, scan);
     if (!ticket.ok || ticket.reversalRefusal !== null || ticket.otherEntry !== null) return false;
+    // A guest of this count may have left and returned at other gates before this report.
+    const entry = toRecordedScan(scan, slot, issued);
+    const [first, second] = entry.byCount ? orderValidScans([...ticket.scans, entry]) : [];
+    if (first === entry && second?.action === 'out') return true;
     return (
       findLastEntry(ticket.scans) === null ||
       (mayReturn && ticket.pool.spec.reentry === true && orderValidScans(ticket.scans).at(-1)?.action === 'out')

@@ -31,7 +31,7 @@ export function admitGroup<O extends Outcome>(fields: AdmitCommand, scan: (singl
  */
 export function moveCountedEntry(own: ModelVisits, members: readonly ModelVisits[], scan: ModelScan, mayReturn: boolean): void {
   const isExit = scan.action === 'out' && mayReturn && own.wouldBeFirst(scan);
-  const from = isExit ? members.findLast(({ valid }) => valid.at(-1)?.byCount) : own;
+  const from = isExit ? [...members, own].findLast(({ valid }) => valid.at(-1)?.byCount) : own;
   const unused = members.filter(({ isUsed }) => !isUsed);
   const to = isExit ? own : (unused.find(({ valid }) => valid.length > 0) ?? unused.at(-1));
   const entry = isExit ? from?.lastEntry : scan.action === 'in' ? own.findDisplaced(scan, mayReturn) : undefined;

@@ -262,6 +262,16 @@ describe('two gates', () => {
     expect([site.inside, site.listUsed(sale), site.alarms]).toEqual([count + 1, range(1, 30), alarms]);
   });
 
+  it('raise no alarm if a guest of the cut-off one’s count has left and returned at the other', async () => {
+    const { site, sale, gate, other } = open();
+    site.changeEvent({ reentry: true });
+    gate.cutOff();
+    await gate.admit(`--sale ${sale} --count 30`);
+    for (const line of ['--ticket 9 --out', '--ticket 9']) await other.admit(line);
+    gate.reconnect();
+    expect([site.inside, site.alarms]).toEqual([30, []]);
+  });
+
   it('merge if the cut-off one is lost, and its ledger is handed in', async () => {
     const { site, sale, gate, other } = open();
     gate.cutOff();

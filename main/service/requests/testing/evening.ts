@@ -7,7 +7,7 @@ import { HOUR_MS } from '../../../../shared/constants';
 import { invariant } from '../../../../shared/invariant';
 import { Gate, Site } from './gates';
 
-const CODES = Array.from({ length: 6 }, (_, index) => String(912_340_000 + index));
+const CODES = Array.from({ length: 4 }, (_, index) => String(912_340_000 + index));
 const LIST_NAMES = ['Students', 'Presale', 'Band'];
 const STEP_COUNT = 60;
 
@@ -71,6 +71,13 @@ class Evening {
     }
   }
 
+  /** The doors may open with a gate that has missed the second list. */
+  async open(): Promise<void> {
+    await this.importList(LIST_NAMES[0]!);
+    if (this.dice.chance(0.6)) this.cutOff(this.gates[1]!);
+    await this.importList(LIST_NAMES[1]!);
+  }
+
   async step(): Promise<void> {
     const { dice } = this;
     const [gate, party] = [dice.pick(this.gates), dice.pick(dice.chance(0.5) ? this.parties : this.parties.slice(CODES.length))];
@@ -81,7 +88,7 @@ class Evening {
     else if (roll <= 29) await this.erase(dice.pick(LIST_NAMES));
     else if (roll <= 30) await this.loseKey(dice.pick(LIST_NAMES));
     else if (roll <= 40) await this.admitPart(party, gate);
-    else if (roll <= 50) await this.intrude(dice.pick(party.guests), gate);
+    else if (roll <= 52) await this.intrude(gate);
     else await this.move(dice.pick(party.guests), gate);
   }
 
@@ -99,7 +106,7 @@ class Evening {
     }
   }
 
-  async importList(name: string): Promise<void> {
+  private async importList(name: string): Promise<void> {
     const codes = CODES.filter(() => this.dice.chance(0.6));
     if (codes.length === 0) return;
     const fields = { name, codes, events: ['match'], takesPlaces: this.dice.chance(0.5), keepsBoth: true, confirmed: true };
@@ -197,8 +204,11 @@ class Evening {
   }
 
   /** Somebody tries a copy of the ticket of a guest who is inside. A ticket that nobody has scanned can't tell its copy from its holder. */
-  private async intrude(guest: Guest, gate: Gate): Promise<void> {
-    if (guest.state !== 'inside' || !guest.isScanned) return;
+  private async intrude(gate: Gate): Promise<void> {
+    const parties = this.parties.filter(({ sale }) => sale === undefined || this.dice.chance(0.2));
+    const inside = parties.flatMap(({ guests }) => guests).filter(({ state, isScanned }) => state === 'inside' && isScanned);
+    if (inside.length === 0) return;
+    const guest = this.dice.pick(inside);
     if (await this.scan(guest, gate, '')) guest.party.hasIntruder = true;
     else this.outcomes.add('intruder refused');
   }
@@ -223,7 +233,7 @@ function findOldest(lists: ReadonlyMap<string, readonly string[]>, code: string)
 export async function runEvening(dice: Dice): Promise<ReadonlySet<string>> {
   const evening = new Evening(dice);
   try {
-    await evening.importList(LIST_NAMES[0]!);
+    await evening.open();
     for (let step = 0; step < STEP_COUNT; step += 1) await evening.step();
     await evening.finish();
   } catch (cause) {
