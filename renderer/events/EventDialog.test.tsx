@@ -134,3 +134,15 @@ it('names above the prices what a new event has copied into More settings', asyn
   await openNew({ reentry: true, keep: 10 });
   expect(texts('.dialog-warning')).toEqual([messages.events.copied(`Allow re-entry · ${messages.reserve.kept(10)}`)]);
 });
+
+it('says what an edit of the prices does to a package, before it is saved', async () => {
+  const packages = [{ id: 'duo', name: 'Duo', price: 1, tickets: [{ category: 'adult', n: 2, name: 'Adult' }] }];
+  await render(<EventDialog {...IGNORED} event={makeEvent()} view={makeView({ events: [makeEvent()], packages })} />);
+  await fill('Name of price 1', 'Senior');
+  expect(texts('.dialog-warning')).toEqual(['The package Duo will have Senior in place of Adult here.']);
+  await fill('Name of price 2', 'adult');
+  expect(texts('.dialog-warning')).toEqual([]);
+  await tap('Remove price 1');
+  await tick('Comp: price 1');
+  expect(texts('.dialog-warning')).toEqual(['Without the price Adult, the package Duo can’t be sold for this event.']);
+});

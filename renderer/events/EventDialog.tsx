@@ -25,6 +25,7 @@ import {
   toEventForm,
 } from '../features/event-forms/eventForm';
 import { toast } from '../features/feedback/Toast';
+import { describePackageChanges } from '../features/stock/packages';
 import { DateField } from '../input/DateField';
 import { messages, region } from '../messages';
 import { Button } from '../ui/Button';
@@ -130,11 +131,13 @@ export function EventDialog({ event: opened, model, isNewDate, view, onAsk, onNe
     setTwinId(twin.id);
     questions.close();
   };
+  const result = toEventAction(entries, event, view.events, view.site);
+  const action = result.ok ? result.action : null;
+  /** The prices that would be saved. It is empty while they are unchanged, or the form has a mistake. */
+  const prices = action?.kind === 'create' ? action.event.categories : action?.kind === 'change' ? (action.categories ?? []) : [];
+  const packageChanges = event !== null && prices.length > 0 ? describePackageChanges(event, prices, view) : [];
   const listQuestions = () => {
-    const result = toEventAction(entries, event, view.events, view.site);
-    if (!result.ok || result.action === null) return [];
-    const { action } = result;
-    const prices = action.kind === 'create' ? action.event.categories : action.kind === 'change' ? (action.categories ?? []) : [];
+    if (action === null) return [];
     const { game, twins } = findTwins(action, event, view);
     const mayBeOther = !twins.some((twin) => isSameGame(twin, game) && (event?.uid === undefined || twin.uid === undefined));
     return [
@@ -248,6 +251,14 @@ export function EventDialog({ event: opened, model, isNewDate, view, onAsk, onNe
       className="event-dialog"
       formClassName="event-form"
       title={title}
+      aboveButtons={
+        packageChanges.length > 0 && (
+          <p className="dialog-warning">
+            {packageChanges[0]}
+            {packageChanges.length > 1 && ` ${messages.packages.moreChanges(packageChanges.length - 1)}`}
+          </p>
+        )
+      }
       betweenButtons={resume}
     >
       {isNewDate ? (

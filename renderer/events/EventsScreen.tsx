@@ -174,6 +174,7 @@ type ConfirmDialogProps = { prompt: ConfirmPrompt } & Record<'onConfirm' | 'onPo
 
 function ConfirmDialog({ prompt: { kind, event }, onConfirm, onPostpone, onClose }: ConfirmDialogProps) {
   const currency = useView(({ site }) => site.currency);
+  const seasons = useView(({ packages }) => packages).filter(({ events }) => events?.includes(event.id));
   const { data: cents } = useQuery({ ...routeQuery('refundable', event.id), enabled: kind === 'cancel' });
   const texts = messages.events;
   const { name, sold, inside = 0 } = event;
@@ -191,6 +192,7 @@ function ConfirmDialog({ prompt: { kind, event }, onConfirm, onPostpone, onClose
       <p>{text}</p>
       {kind === 'cancel' && <p className="semibold">{texts.toRefund(cents === undefined ? '…' : formatMoney(cents, currency))}</p>}
       {kind === 'postpone' && event.holds && <p>{texts.holdsFollow}</p>}
+      {kind === 'close' && seasons.length > 0 && <p>{messages.packages.stopped(seasons.map((spec) => spec.name).join(', '))}</p>}
       <DialogActions close={close} confirm={confirm} danger={isStop} onConfirm={onConfirm}>
         {isStop && !event.postponed && <Button onClick={onPostpone}>{texts.postponeInstead}</Button>}
       </DialogActions>

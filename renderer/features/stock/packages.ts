@@ -1,8 +1,10 @@
 import type { KioskView } from '../../../shared/api/service';
 import type { CategoryState, EventState } from '../../../shared/domain/events';
+import { toNameKey } from '../../../shared/domain/names';
 import { createNamesakeFinder, findMissingLine, findPrice } from '../../../shared/domain/packagePrices';
 import type { Namesake, PackageLine, PackageSpec } from '../../../shared/domain/packageSpec';
 import { countPerEvent, isStillToCome, PACKAGE_PREFIX } from '../../../shared/domain/packages';
+import type { CategorySpec } from '../../../shared/domain/site';
 import { getSiteTime } from '../../api/clock';
 import { messages } from '../../messages';
 
@@ -81,6 +83,28 @@ export function describeContents(
   const findName = (line: PackageLine) => events.flatMap((event) => findPrice(event, line, namesakes) ?? [])[0]?.name;
   const lines = tickets.map((line) => messages.sell.order(line.n, findName(line) ?? line.name ?? line.category));
   return messages.openSales.what(lines);
+}
+
+/** Says what becomes of the packages that are sold for an event, if it gets these prices. */
+export function describePackageChanges(
+  event: EventState,
+  categories: readonly CategorySpec[],
+  { events, packages, update }: Pick<KioskView, 'events' | 'packages' | 'update'>,
+): string[] {
+  const listPrices = (version: EventState) => {
+    const siteEvents = events.map((other) => (other.id === event.id ? version : other));
+    const listNamesakes = createNamesakeFinder(siteEvents, update.commandsVersion);
+    return (spec: PackageSpec) => spec.tickets.map((line) => findPrice(version, line, listNamesakes(spec, version))?.name);
+  };
+  const [listOld, listNew] = [listPrices(event), listPrices({ ...event, categories })];
+  return packages.flatMap((spec) => {
+    const [before, after] = [listOld(spec), listNew(spec)];
+    if (spec.events?.includes(event.id) === false || before.includes(undefined)) return [];
+    if (after.includes(undefined)) return messages.packages.losesPrice(spec.name, before[after.indexOf(undefined)]!);
+    return before.flatMap((name, index) =>
+      toNameKey(name!) === toNameKey(after[index]!) ? [] : messages.packages.changesPrice(spec.name, name!, after[index]!),
+    );
+  });
 }
 
 /** Says that a package has lost some of its events, or returns null if it has them all. */

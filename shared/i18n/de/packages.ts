@@ -35,6 +35,10 @@ export const packages: Catalogue['packages'] = {
   severalEvents: 'Mehrere Veranstaltungen',
   late: (left, all) => `Nur noch ${left} von ${all} Terminen, zum vollen Preis`,
   notOffered: 'Bei keiner Veranstaltung im Verkauf',
+  stopped: (names) => `So lange lassen sich auch diese Pakete nicht verkaufen: ${names}.`,
+  losesPrice: (name, price) => `Ohne den Preis ${price} lässt sich das Paket ${name} für diese Veranstaltung nicht verkaufen.`,
+  changesPrice: (name, before, after) => `Das Paket ${name} enthält hier dann ${after} statt ${before}.`,
+  moreChanges: (n) => `Weitere Änderungen an Paketen: ${n}.`,
   obstacles: {
     sold_out: (event) => `Zu wenige Tickets übrig: ${event}`,
     closed: (event) => `Nicht im Verkauf: ${event}`,

@@ -37,6 +37,10 @@ export const packages = {
   late: (left: number, all: number) => `Only ${left} of ${all} events ${left === 1 ? 'is' : 'are'} left, at the full price`,
   notOffered: 'No event on sale has this package',
   /** Why a package can't be sold whole. */
+  stopped: (names: string) => `Until then, these packages can’t be sold either: ${names}.`,
+  losesPrice: (name: string, price: string) => `Without the price ${price}, the package ${name} can’t be sold for this event.`,
+  changesPrice: (name: string, before: string, after: string) => `The package ${name} will have ${after} in place of ${before} here.`,
+  moreChanges: (n: number) => `Further changes to packages: ${n}.`,
   obstacles: {
     sold_out: (event: string) => `Not enough tickets left: ${event}`,
     closed: (event: string) => `Not on sale: ${event}`,
