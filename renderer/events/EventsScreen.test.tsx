@@ -44,3 +44,11 @@ it.each([
   await tap('Cancel', /^Semi/, messages.events.cancelEvent, messages.events.cancelEvent);
   expect(texts('[data-testid=toast]', document.body)).toEqual([toast]);
 });
+
+it('says before sales are stopped which season packages stop with them', async () => {
+  const packages = [{ id: 'all', name: 'Season', price: 1, tickets: [{ category: 'adult', n: 1 }], events: ['match'] }];
+  const view = makeView({ events: [makeEvent({ name: 'Semi' })], packages });
+  await render(<EventsScreen view={view} onNavigate={() => {}} />, { view });
+  await tap(/^Semi/, 'Stop sales for Semi');
+  expect(texts('dialog p')).toContain(messages.packages.stopped('Season'));
+});

@@ -3,12 +3,14 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ShopState } from '../../main/core/tickets';
-import { bootstrap } from '../../main/core/tickets/fixtures';
+import { applyOne, bootstrap } from '../../main/core/tickets/fixtures';
+import { listFacts } from '../../main/office/handIn/facts';
 import { createTypedKiosk } from '../../main/service/requests/testing/typedKiosk';
 import { buy } from '../../shared/commands/buy';
+import { merge } from '../../shared/commands/merge';
 import { ticketPackage } from '../../shared/commands/package';
 import { COMMANDS_VERSION } from '../../shared/constants';
-import { getFactVersion } from '../../shared/domain/facts';
+import { factSchema, getFactVersion } from '../../shared/domain/facts';
 import { NAMESAKES_VERSION, PRICE_NAMES_VERSION } from '../../shared/domain/packagePrices';
 import type { CategorySpec } from '../../shared/domain/site';
 import { describeContents, withPackages } from '../features/stock/packages';
@@ -114,6 +116,15 @@ describe('Adult is renamed to Senior, and a new Adult is added', () => {
     await type('package change duo --tickets adult=1');
     const restored = createTypedKiosk(new ShopState(shop.snapshot()));
     expect(await restored.type('buy 1 e0/package:duo')).toMatchObject({ items: [{ category: 'adult-2' }] });
+  });
+
+  it('a hand-in passes the names on, and needs their version', async () => {
+    const { shop } = await rename(COMMANDS_VERSION);
+    const facts = [...listFacts(shop)].flatMap((fact) => (fact.kind === 'package' ? factSchema.parse(fact) : []));
+    const site = open([[ADULT]]).shop;
+    expect(applyOne(site, { op: 'merge', from: null, facts })).toMatchObject({ skipped: [] });
+    expect(site.packages.get('duo')!.tickets).toEqual([{ category: 'adult', n: 2, name: ADULT.name }]);
+    expect(merge.getMinVersion({ facts } as never)).toBe(PRICE_NAMES_VERSION);
   });
 
   it('two packages with one id and two names are sold together', async () => {

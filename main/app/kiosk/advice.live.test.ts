@@ -363,10 +363,13 @@ it('a lost reserve, and a lost majority', async () => {
   // Kiosk 1 is off while the others sell and change an event, and then they are lost.
   await site.start(3);
   await ok('event create spare --capacity 5 --price adult=5');
+  await ok('shift open 50');
   await site.kill(1);
   await site.sellWithRetry(2);
   await ok('event create gala --capacity 5 --price adult=5', 2);
   await ok('event cancel spare', 2);
+  const payOut = 'shift out 15 --reason Ice --shift 1';
+  await ok(payOut, 2);
   await site.killKiosks([2, 3]);
   await site.start(1);
   const silent = await waitFor('change remove 3', /use: recover/);
@@ -377,8 +380,10 @@ it('a lost reserve, and a lost majority', async () => {
   for (const output of [await type('withhold release 1-9'), say('withheld_lacks', '1-9', 'match')])
     await ok(take(output, /(status) lists/));
   const handIn = take(fill('Or enter there', site.dataFolder(2)), /there: (.*)/);
+  await ok(payOut);
   const question = await ok(handIn);
-  await ok(`${handIn} ${take(question, /--accept/)} ${take(question, /--without \w+/)}`);
+  await ok(`${handIn} ${take(question, /--accept/)} ${take(question, /--without \w+/)} ${take(question, /--with \w+/)}`);
+  expect(await ok('shifts')).toContain('$30.00');
   const { events } = (await site.show(1)).state;
   expect(events.flatMap((event) => (event.cancelled ? [] : event.id))).toEqual(['match', 'spare', 'gala']);
   await ok(take(fill('tickets sold twice', 1), /see (status)/));
