@@ -220,9 +220,14 @@ describe('an event that only the lost log has', () => {
     expect(buy()).toMatchObject({ items: [{ tickets: [10] }], remaining: 6 });
   });
 
-  it('stays closed if the site has created the same game again', async () => {
+  it.each([
+    ['as it was', {}],
+    ['without a time', { allDay: true }],
+    ['without a date', { starts: undefined }],
+    ['under another name', { name: 'The final' }],
+  ] as const)('stays closed if the site has created the same game again, %s', async (_, fields) => {
     const { site, handIn } = await sellCup();
-    site.execute({ op: 'event', action: { kind: 'create', event: { ...CUP, id: 'cup2' } } });
+    site.execute({ op: 'event', action: { kind: 'create', event: { ...CUP, ...fields, id: 'cup2' } } });
     expect((await accept(site, handIn)).shown).toEqual(['lost_twin', 'Event cup: sales are open']);
     expect(site.shop.events().at(-1)).toMatchObject({ id: 'cup', sold: 3, open: false });
   });

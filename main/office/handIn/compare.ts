@@ -3,8 +3,9 @@
  * changed is entered. What both have changed stays, and is shown.
  */
 
+import { listPossibleTwins } from '../../../shared/calendar/twins';
 import { DROP_VERSION } from '../../../shared/domain/drops';
-import { isSameGame, parseTime } from '../../../shared/domain/eventTimes';
+import { parseTime } from '../../../shared/domain/eventTimes';
 import { type Fact, type FactOf, factSchema, getFactVersion, identifyFact, type Movement } from '../../../shared/domain/facts';
 import { isTimeZone } from '../../../shared/domain/region';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
@@ -191,16 +192,14 @@ class Comparer {
 
   /** The site may have created the same game again under another id. Two pools would sell its seats twice. */
   private judgeOpening(event: string): Verdict | null {
-    const { theirs } = this;
+    const { theirs, shop } = this;
     if (find(theirs, { kind: 'cancelled', event })) return null;
-    const game = { name: find(theirs, { kind: 'name', event }) ?? '', ...find(theirs, { kind: 'times', event }) };
+    const game = { id: event, name: find(theirs, { kind: 'name', event }) ?? '', ...find(theirs, { kind: 'times', event }) };
     const uid = find(theirs, { kind: 'uid', event });
-    const hasTwin = this.shop.inventory.pools.some(
-      ({ spec, isCancelled }) =>
-        !isCancelled &&
-        find(theirs, { kind: 'event', event: spec.id }) === undefined &&
-        (isSameGame(game, spec) || (uid !== undefined && uid === spec.uid)),
-    );
+    const own = shop.events().filter(({ id, cancelled }) => !cancelled && find(theirs, { kind: 'event', event: id }) === undefined);
+    const hasTwin =
+      (uid !== undefined && own.some((other) => other.uid === uid)) ||
+      listPossibleTwins(game, own, shop.venueSettings!, shop.now).length > 0;
     return hasTwin ? 'twin' : 'entered';
   }
 

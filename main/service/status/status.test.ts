@@ -35,6 +35,7 @@ it('warns of a missing link once it has been missing for ten seconds without a b
     shop: new ShopState(),
     config: {},
     otherLog: null,
+    restoredAt: null,
     lostReserve: null,
     trust: { dissenters: [] },
     findFenceReason: () => null,

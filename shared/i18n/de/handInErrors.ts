@@ -28,7 +28,7 @@ export const handInErrors = {
   lost_awaits_update: () =>
     'Folgendes wird erst übernommen, wenn das Update abgeschlossen ist. Schließen Sie es ab, und importieren Sie diese Daten dann noch einmal',
   lost_twin: () =>
-    'Folgendes bleibt geschlossen, weil dieser Standort dasselbe Spiel neu angelegt hat. Die Verkäufe zählen; senken Sie also die Gesamtzahl der anderen Veranstaltung um ebenso viele',
+    'das Folgende bleibt geschlossen, weil dieser Standort dasselbe Spiel wohl noch einmal angelegt hat. Seine Verkäufe zählen, darum die Zahl der Tickets der anderen Veranstaltung um so viele senken. Ist es ein anderes Spiel, seinen Verkauf wieder öffnen',
   lost_no_list: () =>
     'diesem Standort fehlen die folgenden Gästelisten. Importieren Sie sie neu; wer damit schon eingelassen wurde, kommt noch einmal hinein',
   lost_kept: () => 'Folgendes hat auch dieser Standort geändert, und es bleibt dabei. In den übergebenen Daten steht',

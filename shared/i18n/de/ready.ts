@@ -211,7 +211,7 @@ export const ready: Catalogue['ready'] = {
     has: (names) => `Hat den Schlüssel von ${names}`,
     lacks: (names) => `Kann ${names} nicht prüfen`,
     lacksRemedy:
-      'Verbinden Sie ihn mit einem Kiosk, der es kann; er erhält den Schlüssel dann von selbst. Kann es keiner, etwa nach einer Wiederherstellung, tippen Sie unter Veranstaltungen, Gästelisten auf die Liste und dann auf Neu importieren.',
+      'Verbinden Sie ihn mit einem Kiosk, der es kann; er erhält den Schlüssel dann von selbst. Kann es keiner, etwa nach einer Wiederherstellung, tippen Sie unter Programm, Gästelisten auf die Liste und dann auf Neu importieren.',
     empty: (names) => `Keine Codes, weil der Import abgebrochen wurde: ${names}`,
     emptyRemedy: 'Importieren Sie die Datei erneut, unter „Veranstaltungen“, „Gästelisten“.',
     expired: (names) => `Die letzte Veranstaltung ist über 30 Tage her: ${names}`,

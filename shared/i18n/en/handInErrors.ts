@@ -27,7 +27,7 @@ export const handInErrors = {
     `the kiosks did not confirm in time, so the import is not complete; ${countEntered(entered, sales)}. Nothing counts twice if you repeat it at this kiosk`,
   lost_awaits_update: () => 'the following is not entered until the update is finished. Finish it, and then import these data again',
   lost_twin: () =>
-    'the following stays closed, because this site has created the same game again. Its sales count, so lower the total of the other event by as many',
+    'the following stays closed, because this site seems to have created the same game again. Its sales count, so lower the total of the other event by as many. If it is another game, reopen its sales',
   lost_no_list: () => 'this site lacks the following guest lists. Import them again; guests who have entered with them can enter once more',
   lost_kept: () => 'this site has changed the following too, and keeps its own. The handed-in data say this',
   lost_refused: () =>
