@@ -137,7 +137,6 @@ it('once a third machine has joined, the second is offered a vote', async () => 
       return { ok: true, op: 'invite', code: 'AAAA-BBBB', addresses: [], expiresAt: 0 };
     },
     invitation: { state: 'used', kiosk: 3, name: 'North' },
-    cancelInvitation: ignore,
   });
   await tap(/^Always on/);
   await kiosk.push('view', viewWith([{}, LEARNER, {}]));

@@ -142,7 +142,7 @@ const describeListImport = createFormRule(() => {
   const deps = {
     engine: { shop, ...fakeLookUps(shop) },
     driver: { confirm: () => true },
-    links: { listKeys: { findDigester: () => digest } },
+    links: { listKeys: { findDigester: () => digest, isLost: () => false } },
     submitter: { submit, newRequestId, checkReady: () => null, buildBaseFields: () => ({}) },
   } as unknown as HandlerDeps;
   const apply = async (fields: ReturnType<typeof toListImportFields>) => {

@@ -175,7 +175,6 @@ it.each([
   const { unmount } = await render(<Host show={() => <AddFlow />} lockMinutes={lockMinutes} />, {
     execute: { ok: true, op: 'invite', ...invitation },
     invitation: { state: 'open', ...invitation },
-    cancelInvitation: () => {},
   });
   await tap(new RegExp(messages.flows.add.alwaysOn.title));
   await act(() => vi.advanceTimersByTimeAsync(120_000));
@@ -226,7 +225,6 @@ it.each(['starting_over', 'used'] as const)('a hand-in names missing reserves an
   const { unmount } = await render(<Host show={() => <AddFlow />} />, {
     execute: { ok: true, op: 'invite', code: 'AAAA-BBBB', addresses: [], expiresAt: 0 },
     invitation: { state, kiosk: 3, name: 'Gate', asking, startedOver: { kiosk: 3, handIn: 'accepted', shiftNotes, reserveNotes } },
-    cancelInvitation: () => {},
   });
   await tap(new RegExp(messages.flows.add.alwaysOn.title));
   expect(textOf()).toMatch(/Note it for the treasurer.*Shift 1, kiosk 3: paid out \$15.00/);
@@ -243,7 +241,6 @@ it('the question of a hand-in lists its changes, and sends those that the manage
       return { ok: true, op: 'invite', code: 'AAAA-BBBB', addresses: [], expiresAt: 0 };
     },
     invitation: { state: 'starting_over', kiosk: 3, name: 'Gate', asking: { ...EMPTY_SUMMARY, changes } },
-    cancelInvitation: () => {},
   });
   await tap(new RegExp(messages.flows.add.alwaysOn.title));
   expect(textOf()).toMatch(/Untick what you want to leave out:.*Derby is called off.*Ann has a new PIN/);

@@ -19,6 +19,8 @@ const DEFAULT_ANSWERS: Answers = {
   openSales: { version: 0, unprinted: [], remoteSales: [] },
   actions: NO_ACTIONS,
   acknowledge: NO_ACTIONS,
+  // A dialog calls this as it closes, after its test. Left pending, it would hold up the invitations of all later tests.
+  cancelInvitation: () => {},
 };
 
 let answers = DEFAULT_ANSWERS;

@@ -9,7 +9,7 @@ export interface FileCodes {
   readonly unformatted?: readonly string[] | undefined;
 }
 
-interface CodeDigest {
+export interface CodeDigest {
   readonly digest: string;
   /** The digest that a scan of the code has. It differs if the list has had the code without its number format. */
   readonly alias: string;
@@ -44,9 +44,8 @@ export async function digestCodes(list: string, file: FileCodes, { engine, links
   });
 }
 
-/** Returns the numbers of those codes of a file that a list has or has had, or null if this kiosk lacks the list's key. */
-export async function findCodeNumbers(list: string, file: FileCodes, deps: HandlerDeps): Promise<number[] | null> {
-  const digests = await digestCodes(list, file, deps);
+/** Returns the numbers of those `digestCodes` that a list has or has had, or null if there are no digests. */
+export async function findCodeNumbers(list: string, digests: readonly CodeDigest[] | null, deps: HandlerDeps): Promise<number[] | null> {
   if (digests === null) return null;
   const numbers = await mapAll(digests, ({ digest }) => deps.engine.shop.lists.findNumber(list, digest));
   return numbers.filter((number) => number !== null);

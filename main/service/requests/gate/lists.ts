@@ -21,7 +21,7 @@ import { type Attempt, final, tryAgain } from '../../outbox/attempt';
 import type { HandlerDeps, SendOptions } from '../handler';
 import { type Earlier, findEarlier } from '../repeats';
 import { toAttempt } from '../submitter';
-import { digestCodes, type FileCodes, findCodeNumbers, toStageFields } from './listDigests';
+import { type CodeDigest, digestCodes, type FileCodes, findCodeNumbers, toStageFields } from './listDigests';
 import { checkErasing, checkListEvents, toAnswerAction } from './listEvents';
 
 /** An import must be confirmed if it removes more than this share of a list's codes. */
@@ -118,7 +118,7 @@ async function isOtherFile(file: FileCodes, list: GuestList, requestId: string, 
   const result = deps.engine.lookUp(requestId).decision?.stored?.result;
   if (!result?.ok || result.op !== 'list') return false;
   if (result.count !== file.codes.length) return true;
-  const draft = await makeDraft(file, list.id, requestId, deps);
+  const draft = await makeDraft(await digestCodes(list.id, file, deps), requestId);
   if (draft === null || deps.engine.lookUp(deriveStepId(requestId, `${draft.id} 0`)).state === 'decided') return false;
   // The steps of an import in a stored log may have random ids.
   return (await findListed(list, file, deps))?.size !== file.codes.length;
@@ -131,9 +131,8 @@ function deriveStepId(requestId: string, step: string): string {
   return `${prefix}list-${sha256(`${requestId} ${step}`).slice(0, STEP_HASH_LENGTH)}`;
 }
 
-/** Returns the digests of the codes, and an id that depends on them and on the request. Returns null if this kiosk lacks the list's key. */
-async function makeDraft(file: FileCodes, list: string, requestId: string, deps: HandlerDeps) {
-  const digests = await digestCodes(list, file, deps);
+/** Sorts the digests of the codes, and adds an id that depends on them and on the request. Without digests, it returns null. */
+async function makeDraft(digests: CodeDigest[] | null, requestId: string) {
   if (digests === null) return null;
   // The order of the file might tell who is behind a digest.
   digests.sort((a, b) => (a.digest < b.digest ? -1 : 1));
@@ -154,7 +153,8 @@ async function stageImport(request: Import, base: CommandBase, deps: HandlerDeps
   // If an earlier attempt has just made the list at another kiosk, its key is on the way.
   const lacksKey = () => lists.current.some(({ id }) => id === earlierList && !links.listKeys.ids.includes(id));
   for (const deadline = performance.now() + KEY_WAIT_MS; lacksKey() && performance.now() < deadline;) await setTimeout(KEY_POLL_MS);
-  const preview = await previewImport(request, deps);
+  const known = await digestForNamesake(request, deps);
+  const preview = await previewImport(request, deps, known);
   if (!preview.ok) return refuse(preview.reason, toMessageFields(preview.said!));
   const { name, count, removed, takesPlaces, replaces } = preview;
   if (replaces !== undefined && replaces.used > 0 && request.confirmed !== true)
@@ -179,7 +179,7 @@ async function stageImport(request: Import, base: CommandBase, deps: HandlerDeps
   // An attempt at another kiosk has made the list first.
   if (notCreated?.reason === 'id_reused' && lists.findByName(name)?.id !== replaced?.id) return stageImport(request, base, deps, timeoutMs);
   if (notCreated !== null) return notCreated;
-  const draft = await makeDraft(request, list, requestId, deps);
+  const draft = await makeDraft(known?.list === list ? known.digests : await digestCodes(list, request, deps), requestId);
   if (draft === null) return refuse('cannot_check', messageFields('list_key_missing', name));
   for (let start = 0; start < count; start += DIGESTS_PER_COMMAND) {
     const digests = toStageFields(draft.digests.slice(start, start + DIGESTS_PER_COMMAND));
@@ -190,8 +190,19 @@ async function stageImport(request: Import, base: CommandBase, deps: HandlerDeps
   return { op: 'list', ...base, list, name, action: { kind: 'change', events, takesPlaces, draft: { id: draft.id, count } } };
 }
 
+interface ListDigests {
+  readonly list: string;
+  readonly digests: CodeDigest[] | null;
+}
+
+/** Returns a file's digests for the list with its name, if there is one. They take long, so an import's preview and draft share them. */
+async function digestForNamesake(request: Import, deps: HandlerDeps): Promise<ListDigests | undefined> {
+  const list = deps.engine.shop.lists.findByName(request.name)?.id;
+  return list === undefined ? undefined : { list, digests: await digestCodes(list, request, deps) };
+}
+
 /** Returns what an import would change, or why it is refused. */
-export async function previewImport(request: Import, deps: HandlerDeps): Promise<ListPreview | Refusal> {
+export async function previewImport(request: Import, deps: HandlerDeps, known?: ListDigests): Promise<ListPreview | Refusal> {
   const refuse = refusalFactory('list-preview');
   const { codes } = request;
   const { shop } = deps.engine;
@@ -208,7 +219,8 @@ export async function previewImport(request: Import, deps: HandlerDeps): Promise
   if (unfit !== null) return refuse('not_allowed', unfit);
   const distinctCodes = new Set<string>();
   await visitAll(codes, (code) => distinctCodes.add(foldCode(code)));
-  const numbers = current === undefined ? [] : await findCodeNumbers(current.id, request, deps);
+  const digest = async ({ id }: GuestList) => (known?.list === id ? known.digests : digestCodes(id, request, deps));
+  const numbers = current === undefined ? [] : await findCodeNumbers(current.id, await digest(current), deps);
   // A file may have a code both with and without its number format.
   const duplicateCount = codes.length - distinctCodes.size || (numbers?.length ?? 0) - new Set(numbers).size;
   if (duplicateCount > 0) return refuse('bad_request', messageFields('list_duplicates', duplicateCount));
@@ -284,6 +296,6 @@ async function countUsed(
 
 /** Returns the numbers of those codes that are on a list, or null if this kiosk lacks the list's key. */
 async function findListed({ id }: GuestList, file: FileCodes, deps: HandlerDeps): Promise<Set<number> | null> {
-  const numbers = await findCodeNumbers(id, file, deps);
+  const numbers = await findCodeNumbers(id, await digestCodes(id, file, deps), deps);
   return numbers && new Set(numbers.filter((number) => deps.engine.shop.lists.isListed(number)));
 }
