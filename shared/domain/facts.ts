@@ -7,7 +7,9 @@ import { kioskIdSchema } from '../ballot';
 import { LATEST_TIME, LIST_CARD_RULES_MAX, LIST_EVENTS_MAX, MAX_CAPACITY, MAX_TICKETS_PER_BUY, REASON_LENGTH_MAX } from '../constants';
 import { clerkIdSchema, clerkNameSchema, permissionsSchema } from './clerks';
 import { holdSchema } from './events';
+import { BY_COUNT_VERSION } from './groups';
 import { newClerkSchema, requestIdSchema, saleIdSchema, saleSecretSchema } from './ids';
+import { ALIAS_VERSION } from './listCodes';
 import { cardRuleSchema, LIST_DIGEST_LENGTH, listIdSchema, listNameSchema } from './lists';
 import { PAYMENT_KINDS } from './money';
 import { getLinesVersion } from './packagePrices';
@@ -34,9 +36,15 @@ const cardRule = cardRuleSchema.extend({
   field: position,
   part: z.strictObject({ start: position, end: position.min(1), length: position.min(1) }).optional(),
 });
-/** The last entry with a code, or null if it is unused. `leftAt` is set if its holder has checked out. */
+/** The last entry with a code, or null if it is unused. `leftAt` is set if its holder has checked out, `byCount` if it may move. */
 const visit = z
-  .strictObject({ ...stamp, kiosk: kioskIdSchema, manual: z.literal(true).optional(), leftAt: timeSchema.optional() })
+  .strictObject({
+    ...stamp,
+    kiosk: kioskIdSchema,
+    manual: z.literal(true).optional(),
+    leftAt: timeSchema.optional(),
+    byCount: z.literal(true).optional(),
+  })
   .nullable();
 
 const event = { event: nameIdSchema };
@@ -96,7 +104,8 @@ export const factSchema = z.discriminatedUnion('kind', [
   fact('cards', list, z.array(cardRule).max(LIST_CARD_RULES_MAX)),
   fact('declined', { ...list, ...event }, flag),
   fact('erased', list, flag),
-  fact('code', { ...list, digest: codeDigestSchema }, flag),
+  /** With `alias`, it says only that this second digest stands for the code, and not whether the code is on the list. */
+  fact('code', { ...list, digest: codeDigestSchema, alias: codeDigestSchema.optional() }, flag),
   ...visitFactSchema.options,
 
   fact('shift', shift, z.strictObject({ float: centsSchema, cashIn: timeSchema, cashOut: timeSchema, drops: timeSchema.optional() })),
@@ -128,6 +137,8 @@ export type FactOf<Kind extends Fact['kind']> = Extract<Fact, { kind: Kind }>;
 
 /** Returns the command version that the log needs to take a fact. */
 export function getFactVersion(fact: Fact): number {
+  if (fact.kind === 'code' && fact.alias !== undefined) return ALIAS_VERSION;
+  if ((fact.kind === 'visit' || fact.kind === 'guest') && fact.value?.byCount) return BY_COUNT_VERSION;
   return Math.max(MERGE_VERSION, fact.kind === 'package' ? getLinesVersion(fact.value?.tickets) : 1);
 }
 

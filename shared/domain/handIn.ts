@@ -36,8 +36,8 @@ export const saleHistorySchema = z.strictObject({
         ticketIndex: ticketIndexSchema,
         manual: z.literal(true).optional(),
         leftAt: z.int().min(0).optional(),
-        /** Set for a counted entry, which may still move to another ticket. */
-        byCount: z.literal(true).optional(),
+        /** Set for a counted entry, which may still move to another ticket. It says how many entries its check-in has in that log. */
+        byCount: z.int().min(1).max(MAX_TICKETS_PER_BUY).optional(),
       }),
     )
     .max(MAX_TICKETS_PER_BUY),

@@ -13,7 +13,16 @@ import { identifySoldTicket, recordScan } from './commands/admit';
 import type { State } from './commands/handler';
 import type { Pool } from './pool';
 import type { Sale } from './sales';
-import { findCountedEntry, findLastEntry, listConflicts, NO_KNOWN_SLOT, orderValidScans, type RecordedScan, type TicketId } from './scans';
+import {
+  findCountedEntry,
+  findLastEntry,
+  listConflicts,
+  NO_KNOWN_SLOT,
+  orderScans,
+  orderValidScans,
+  type RecordedScan,
+  type TicketId,
+} from './scans';
 
 /** A ticket that a counted entry may move from or to. */
 export interface Member {
@@ -31,14 +40,25 @@ export interface Move {
 
 /** Lists a sale's tickets for an event, without those that are refunded or whose number may admit somebody else. */
 export function listMembers({ scans, admissions }: State, sale: Sale, pool: Pool): Member[] {
-  const pools = sale.items.flatMap((item) => item.tickets.map(() => item.pool));
-  return pools.flatMap((other, ticketIndex) => {
-    if (other !== pool || sale.returned[ticketIndex]) return [];
+  return listIndexes(sale, pool).flatMap((ticketIndex) => {
+    if (sale.returned[ticketIndex]) return [];
     const { id } = identifySoldTicket(sale, ticketIndex);
     const member = { id, key: { sale: sale.row, ticketIndex }, scans: scans.list(id) };
     const isUsedByOther = findLastEntry(member.scans) === null && admissions.find(member.key) !== null;
     return isUsedByOther || pool.isSoldTwice(id.number) ? [] : member;
   });
+}
+
+/** Counts the entries that one check-in has left on a sale's tickets for an event, wherever they have moved to. */
+export function countEntries({ scans }: State, sale: Sale, pool: Pool, { kiosk, at }: Pick<AuditStamp, 'kiosk' | 'at'>): number {
+  const all = listIndexes(sale, pool).flatMap((ticketIndex) => orderScans(scans.list(identifySoldTicket(sale, ticketIndex).id)));
+  return all.filter((scan) => scan.action === 'in' && scan.kiosk === kiosk && scan.at === at).length;
+}
+
+/** Returns the indexes of a sale's tickets for an event. */
+export function listIndexes(sale: Sale, pool: Pool): number[] {
+  const pools = sale.items.flatMap((item) => item.tickets.map(() => item.pool));
+  return pools.flatMap((other, ticketIndex) => (other === pool ? ticketIndex : []));
 }
 
 /** Reports whether a scan may move an entry, given its ticket's scans. It saves nearly every scan from reading the other tickets. */

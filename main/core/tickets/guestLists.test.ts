@@ -147,7 +147,11 @@ it('an alias stands for its code from the moment it is staged, also after a snap
   expect(importCodes([11, 12, 3])).toMatchObject({ added: 0, removed: 0 });
   expect(office.matchEvent).toMatchObject({ lists: [{ count: 3, places: 3 }] });
   for (const { lists } of [office.shop, new ShopState(office.shop.snapshot())]) {
-    expect([lists.findNumber(LIST.list, fakeDigests([12])), lists.hasAlias(2), lists.hasNumber(LIST.list, 3)]).toEqual([2, true, false]);
+    expect([lists.findNumber(LIST.list, fakeDigests([12])), lists.findAlias(2), lists.hasNumber(LIST.list, 3)]).toEqual([
+      2,
+      fakeDigests([12]),
+      false,
+    ]);
     expect(lists.listNumbers(LIST.list)).toEqual([1, 2, 5]);
   }
 });

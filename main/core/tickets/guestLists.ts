@@ -26,8 +26,8 @@ export class GuestLists {
   private readonly index = new RequestIndex();
   /** For each list, the numbers of all codes that it has ever had. */
   private readonly numbers: number[][];
-  /** The numbers of the codes that have an alias. */
-  private readonly aliased = new Set<number>();
+  /** The row of each alias, by its code's number. */
+  private readonly aliases = new Map<number, number>();
 
   constructor(
     lists: readonly GuestList[],
@@ -39,7 +39,7 @@ export class GuestLists {
       const { view, start } = rows.read(row);
       const position = view.getUint16(start);
       if (lists[position]!.erased) continue;
-      if (this.isAlias(row)) this.aliased.add(this.toNumber(row));
+      if (this.isAlias(row)) this.aliases.set(this.toNumber(row), row);
       else this.numbers[position]!.push(row + 1);
       this.index.addBytes(view, start + DIGEST_OFFSET, LIST_DIGEST_LENGTH, row);
     }
@@ -89,12 +89,14 @@ export class GuestLists {
   addAlias(id: string, digest: string, alias: string): void {
     const number = this.ensureNumber(id, digest);
     if (this.findNumber(id, alias) !== null) return;
-    this.index.add(alias, new RowWriter().u16(this.findPosition(id)).u8(FLAG_ALIAS).ascii(alias).u32(number).addTo(this.rows));
-    this.aliased.add(number);
+    const row = new RowWriter().u16(this.findPosition(id)).u8(FLAG_ALIAS).ascii(alias).u32(number).addTo(this.rows);
+    this.index.add(alias, row);
+    this.aliases.set(number, row);
   }
 
-  hasAlias(number: number): boolean {
-    return this.aliased.has(number);
+  findAlias(number: number): string | null {
+    const row = this.aliases.get(number);
+    return row === undefined ? null : this.readDigest(row + 1);
   }
 
   readDigest(number: number): string {

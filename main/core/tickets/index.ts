@@ -13,6 +13,7 @@ export { findCancelTarget } from './commands/reversal';
 export { checkTheftReport, REVOCATION_MESSAGES } from './commands/roster';
 export { readUpdates } from './commands/update';
 export { findSellable, planWithholding } from './commands/withhold';
+export { countEntries, listIndexes } from './countedEntries';
 export { isListExpired, listEventIds } from './guestLists';
 export { chainHash, INITIAL_HASH } from './hashChain';
 export { findOpenedShift, Ledger, listFollowUps, listSubjects, withoutFirstPrints } from './ledger';

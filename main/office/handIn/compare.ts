@@ -9,7 +9,15 @@ import { parseTime } from '../../../shared/domain/eventTimes';
 import { type Fact, type FactOf, factSchema, getFactVersion, identifyFact, type Movement } from '../../../shared/domain/facts';
 import { isTimeZone } from '../../../shared/domain/region';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
-import { findShiftNumber, identifyTicket, listSecrets, type ShopState } from '../../core/tickets';
+import {
+  findShiftNumber,
+  identifySoldTicket,
+  identifyTicket,
+  listIndexes,
+  listSecrets,
+  type Sale,
+  type ShopState,
+} from '../../core/tickets';
 import { canonicalJson } from '../../lib/hash';
 import { visitAll } from '../../lib/visitAll';
 import { type Ancestry, findAncestry, readCommonFacts, type SiteHistory, type Source } from './ancestry';
@@ -159,7 +167,11 @@ class Comparer {
     // Without both histories, only the sums show that a pay-in or pay-out is missing.
     const hasMovements = common !== null && this.log.hashes.length >= this.log.slot;
     if (fact.kind === 'shift') return findShiftNumber(shop, fact) === undefined ? 'final' : hasMovements ? null : 'unrelated';
-    if (fact.kind === 'list' && shop.lists.get(fact.list) === undefined) return shop.lists.findByName(fact.value.name) ? null : 'no_list';
+    if (fact.kind === 'list' && shop.lists.get(fact.list) === undefined) {
+      // A namesake that the other log has erased is the list that this one has replaced.
+      const namesake = shop.lists.findByName(fact.value.name);
+      return namesake === undefined || find(this.theirs, { kind: 'erased', list: namesake.id }) ? 'no_list' : null;
+    }
     if (common === null) return fact.value === null ? null : 'unrelated';
     const key = identifyFact(fact);
     const isOpening = fact.kind === 'sales' && fact.value !== 'closed';
@@ -262,6 +274,13 @@ class Comparer {
     // No scan takes back an entry after its exit. Such a code is as good as unused, as long as guests may return.
     if (value === null && hasLeft && this.willAllowReentry(event)) return null;
     const sold = fact.kind === 'visit' ? sales.findTicket(fact.sale, event, fact.number) : null;
+    // Counted entries move between tickets, so the other log must have known every scan of the sale. Otherwise they come with the sale.
+    if (sold !== null && own.some(({ byCount }) => byCount) && !sold.sale.returned[sold.ticketIndex])
+      return common !== null && this.knewAllScans(fact as FactOf<'visit'>, sold.sale)
+        ? value === null && hasLeft
+          ? 'refused'
+          : 'entered'
+        : null;
     const isOutdated = value !== null && value.at !== visit?.at && own.some(({ at }) => at === value.at);
     if (sold?.sale.returned[sold.ticketIndex] || isOutdated || (value !== null && value.at < (pool?.revalidation?.at ?? 0))) return null;
     // The first entry of a sold ticket comes with its sale, and so does the alarm about a second one.
@@ -270,6 +289,27 @@ class Comparer {
     if (own.every(({ at }) => scannedAt.includes(at)))
       return common === null ? 'unrelated' : value === null && hasLeft ? 'refused' : 'entered';
     return hasSale || value === null || value.at === visit.at ? null : 'kept';
+  }
+
+  /** Reports whether the other log has every scan that the site has of a sale's tickets for an event. */
+  private knewAllScans({ sale: id, event }: FactOf<'visit'>, sale: Sale): boolean {
+    const { inventory, scans } = this.shop;
+    const known = this.listScanTimes().get(id);
+    return listIndexes(sale, inventory.get(event)!).every((index) =>
+      scans.list(identifySoldTicket(sale, index).id).every(({ at }) => known?.has(at)),
+    );
+  }
+
+  private scanTimes: Map<string, Set<number>> | undefined;
+
+  /** Returns the times of the other log's scans, by sale. */
+  private listScanTimes(): Map<string, Set<number>> {
+    if (this.scanTimes !== undefined) return this.scanTimes;
+    const { sales, visits } = this.log;
+    this.scanTimes = new Map(sales.map(({ sale, history }) => [sale.sale, new Set(history.admissions.map(({ at }) => at))]));
+    for (const { fact, scannedAt } of visits)
+      for (const at of fact.kind === 'visit' ? scannedAt : []) this.scanTimes.get((fact as FactOf<'visit'>).sale)?.add(at);
+    return this.scanTimes;
   }
 
   private willAllowReentry(event: string): boolean {

@@ -49,8 +49,11 @@ export function* listFacts(shop: ShopState): Generator<Fact> {
     if (erased) continue;
     yield { kind: 'cards', list, value: [...cards] };
     for (const event of declined) yield { kind: 'declined', list, event, value: true };
-    for (const number of lists.listNumbers(list))
+    for (const number of lists.listNumbers(list)) {
       if (lists.isListed(number)) yield { kind: 'code', list, digest: lists.readDigest(number), value: true };
+      const alias = lists.findAlias(number);
+      if (alias !== null) yield { kind: 'code', list, digest: lists.readDigest(number), alias, value: true };
+    }
   }
   yield* listDrawerFacts(shop);
   for (const { row, ticketIndex, secret: newSecret, at, kiosk, clerk } of sales.replacements)
@@ -144,5 +147,5 @@ export function toVisit(scans: readonly RecordedScan[]): HandedInVisit['fact']['
   const [entry, last] = [findLastEntry(scans), orderValidScans(scans).at(-1)];
   if (entry === null) return null;
   const { slot: _, ...stamp } = entry;
-  return { ...stamp, ...(last?.action === 'out' && { leftAt: last.at }) };
+  return { ...stamp, ...(last?.action === 'out' && { leftAt: last.at }), ...(last?.byCount && { byCount: true }) };
 }

@@ -14,10 +14,12 @@ import { formatId } from '../../../shared/i18n/ticketText';
 import type { ScanRecord } from '../../core/formats/ledger';
 import type { UndecidedEntry } from '../../core/formats/values';
 import {
+  countEntries,
   createRefundShiftFinder,
   type FindRefundShift,
   findVisit,
   formatSaleId,
+  identifySoldTicket,
   Ledger,
   listReserveNumbers,
   listUnreportedAdmissions,
@@ -333,8 +335,9 @@ export function toHandedInSale(
   const admissions = [...sale.claims.keys()].flatMap((ticketIndex) => {
     const visit = findVisit(shop, sale, ticketIndex);
     if (visit === null || visit.slot <= afterSlot) return [];
-    const { slot: _, ...admission } = visit;
-    return { ...admission, ticketIndex };
+    const { slot: _, byCount, ...admission } = visit;
+    const count = byCount && countEntries(shop, sale, identifySoldTicket(sale, ticketIndex).pool, visit);
+    return { ...admission, ticketIndex, ...(count && { byCount: count }) };
   });
   return {
     sale: {

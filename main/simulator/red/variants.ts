@@ -250,7 +250,7 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'admits a ticket again that another log has admitted',
-    patches: [patch(HAND_IN, 'handedIn of history.admissions', 'handedIn of []')],
+    patches: [patch(HAND_IN, 'asked of history.admissions', 'asked of []')],
     scenario: (scenarios) => scenarios.handInRefunds(),
     caughtBy: /should be refused as already_used/,
   },

@@ -1,10 +1,10 @@
 import type { Slot } from '../../../../shared/ballot';
 import type { SaleHistory } from '../../../../shared/domain/handIn';
 import type { ReconciliationNote } from '../../../../shared/domain/reserves';
-import { applyMove, findMove, listMembers } from '../countedEntries';
+import { applyMove, countEntries, findMove, listMembers, toRemoval } from '../countedEntries';
 import { type HandOver, isClaimedHere } from '../pickUps';
 import { formatSaleId, type Sale, selectTickets } from '../sales';
-import { orderValidScans, type RecordedScan } from '../scans';
+import { findLastEntry, orderValidScans, type RecordedScan } from '../scans';
 import { toRefund, toTransaction } from '../shifts';
 import { identifySoldTicket, recordScan } from './admit';
 import type { State } from './handler';
@@ -29,12 +29,15 @@ export function findNewHistory(state: State, sale: Sale, { reversals, admissions
   };
 }
 
-function isNewAdmission(state: State, sale: Sale, { ticketIndex, kiosk, at }: HandedInAdmission): boolean {
+function isNewAdmission(state: State, sale: Sale, { ticketIndex, kiosk, at, byCount }: HandedInAdmission): boolean {
   if (ticketIndex >= sale.returned.length) return false;
   const { pool, id } = identifySoldTicket(sale, ticketIndex);
   // An admission that both logs had may have been undone here since.
-  if (state.scans.list(id).some((scan) => scan.kiosk === kiosk && scan.at === at)) return false;
-  return at >= (pool.revalidation?.at ?? 0) && !(pool.spec.reentry === true && isUsed(state, sale, ticketIndex));
+  const scans = state.scans.list(id);
+  if (scans.some((scan) => scan.kiosk === kiosk && scan.at === at) || at < (pool.revalidation?.at ?? 0)) return false;
+  // The two logs may have moved the entries of one check-in to different tickets, so only their number tells.
+  if (byCount !== undefined) return countEntries(state, sale, pool, { kiosk, at }) < byCount;
+  return !(pool.spec.reentry === true && isUsed(state, sale, ticketIndex) && !orderValidScans(scans).at(-1)?.byCount);
 }
 
 /** Returns the alarm for an admission with a ticket that is used or refunded here, or null if the ticket is valid. */
@@ -69,9 +72,10 @@ export function recordHistory(
   const sale = sales.read(row);
   sales.markHandedIn(sale);
   if (history.handOver !== undefined && sale.handOver?.first === null) recordHandOver(state, sale, history.handOver);
-  for (const counted of history.admissions.filter(({ byCount }) => byCount)) followMove(state, sale, counted, history, slot);
-  for (const handedIn of history.admissions) {
-    if (!isNewAdmission(state, sale, handedIn)) continue;
+  // The counted entries come first, so that one which a scan displaces goes to a ticket that none of them needs.
+  for (const asked of history.admissions.toSorted((a, b) => (b.byCount ?? 0) - (a.byCount ?? 0))) {
+    if (!isNewAdmission(state, sale, asked)) continue;
+    const handedIn = asked.byCount === undefined ? asked : moveIfTaken(state, sale, asked, history, slot);
     const { ticketIndex, leftAt, manual, byCount, ...stamp } = handedIn;
     const admission = { ...stamp, slot, ...(manual && { manual }) };
     const { pool, id } = identifySoldTicket(sale, ticketIndex);
@@ -86,7 +90,7 @@ export function recordHistory(
       reserves.alarms.push({ note: conflict, at: state.now });
     }
     const scan = { ...entry, isValid: conflict === null };
-    recordScan(state, pool, id, { ...scan, ...(byCount && { byCount }) });
+    recordScan(state, pool, id, { ...scan, ...(byCount && { byCount: true }) });
     if (leftAt !== undefined) recordScan(state, pool, id, { ...scan, action: 'out', at: leftAt });
   }
   for (const handedIn of history.reversals) {
@@ -97,22 +101,18 @@ export function recordHistory(
   return notes;
 }
 
-/**
- * Moves a counted entry that both logs have to the ticket where the other log has it. Here it is still on a ticket whose holder has
- * arrived there. Otherwise that guest would count twice.
- */
-function followMove(state: State, sale: Sale, counted: HandedInAdmission, { admissions }: SaleHistory, slot: Slot): void {
-  if (!isNewAdmission(state, sale, counted) || isUsed(state, sale, counted.ticketIndex)) return;
-  const { pool } = identifySoldTicket(sale, counted.ticketIndex);
-  const members = listMembers(state, sale, pool);
-  const to = members.find(({ key }) => key.ticketIndex === counted.ticketIndex);
-  for (const from of members) {
-    const entry = orderValidScans(from.scans).at(-1);
-    const arrival = admissions.find(({ ticketIndex, byCount }) => ticketIndex === from.key.ticketIndex && !byCount);
-    if (to === undefined || arrival === undefined || !entry?.byCount || entry.kiosk !== counted.kiosk || entry.at !== counted.at) continue;
-    applyMove(state, pool, { from, to, entry }, { ...arrival, slot });
-    return;
-  }
+/** Returns a counted entry with another ticket, if its own is used or refunded here, and one is unused in both logs. */
+function moveIfTaken(state: State, sale: Sale, counted: HandedInAdmission, { admissions }: SaleHistory, slot: Slot): HandedInAdmission {
+  if (findConflict(state, sale, counted) === null) return counted;
+  const { pool, id } = identifySoldTicket(sale, counted.ticketIndex);
+  const spare = listMembers(state, sale, pool).findLast(
+    ({ key, scans }) => findLastEntry(scans) === null && !admissions.some(({ ticketIndex }) => ticketIndex === key.ticketIndex),
+  );
+  if (spare === undefined) return counted;
+  // Its own ticket records that it has come and gone, as after any move. So a repeated hand-in knows it, wherever it is by then.
+  const removal = toRemoval({ ...counted, slot });
+  for (const scan of [{ ...removal, action: 'in' } as const, removal]) recordScan(state, pool, id, scan);
+  return { ...counted, ticketIndex: spare.key.ticketIndex };
 }
 
 /** The other log has printed the originals, so each ticket gets a claim, and any print here is a copy. */

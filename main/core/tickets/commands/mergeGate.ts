@@ -41,6 +41,10 @@ export function mergeListFact(
         list.apply(state, { ...base, op: 'list', list: current.id, name: current.name, action: { kind: 'erase' } }, slot, 1).ok
       );
     case 'code': {
+      if (fact.alias !== undefined) {
+        if (fact.value !== null) lists.addAlias(current.id, fact.digest, fact.alias);
+        return fact.value !== null;
+      }
       const number = lists.ensureNumber(current.id, fact.digest);
       const added = Number(fact.value !== null) - Number(lists.isListed(number));
       lists.setListed(number, fact.value !== null);
@@ -72,12 +76,16 @@ export function mergeVisit(state: State, fact: FactOf<'visit' | 'guest'>, slot: 
   if (sold?.sale.returned[sold.ticketIndex]) return false;
   const id = identifyTicket(pool, fact.kind === 'visit' ? fact : { list: fact.list, number: lists.ensureNumber(fact.list, fact.digest) });
   const findLast = () => orderValidScans(state.scans.list(id)).at(-1);
-  const add = (action: GateAction, { at, kiosk, clerk, manual }: NonNullable<typeof fact.value>) =>
-    recordScan(state, pool, id, { action, slot, at, kiosk, clerk, ...(manual && { manual }), knownSlot: null, isValid: true });
+  const add = (action: GateAction, { at, kiosk, clerk, manual, byCount }: NonNullable<typeof fact.value>) => {
+    const flags = { ...(manual && { manual }), ...(byCount && action === 'in' && { byCount }) };
+    recordScan(state, pool, id, { action, slot, at, kiosk, clerk, ...flags, knownSlot: null, isValid: true });
+  };
   const { value } = fact;
   const last = findLast();
   if (value === null || findLastEntry(state.scans.list(id))?.at !== value.at) {
-    if (last?.action === 'in') add(value !== null && pool.spec.reentry === true ? 'out' : 'undo', value ?? last);
+    // A counted entry may have moved to another ticket there. It then comes with the sale.
+    const hasLeft = value !== null && pool.spec.reentry === true && !last?.byCount;
+    if (last?.action === 'in') add(hasLeft ? 'out' : 'undo', value ?? last);
     if (value !== null) add('in', value);
   }
   if (value?.leftAt !== undefined && findLast()?.action === 'in') add('out', { ...value, at: value.leftAt });

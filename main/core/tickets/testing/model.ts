@@ -918,7 +918,8 @@ export class Model {
     const sale = this.sales.get(submitted.sale);
     assertRule(sale !== undefined || history === undefined, 'handed in', `sale ${submitted.sale} does not enter the log`);
     if (sale === undefined) return;
-    for (const { ticketIndex, leftAt, ...scan } of admissions) {
+    for (const { ticketIndex, leftAt, byCount, ...stamp } of admissions) {
+      const scan = { ...stamp, byCount: byCount === undefined ? undefined : (true as const) };
       const ticket = sale.tickets[ticketIndex]!;
       const visits = this.findVisits(sale.id, ticket);
       if (visits.hasScan(scan) || (visits.isUsed && this.event(ticket).reentry)) continue;

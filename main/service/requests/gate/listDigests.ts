@@ -32,7 +32,7 @@ export async function digestCodes(list: string, file: FileCodes, { engine, links
   const findFormer = (plain: string) => {
     const number = taken.has(foldCode(plain)) ? null : lists.findNumber(list, toStableDigest(plain));
     taken.add(foldCode(plain));
-    return number === null || lists.hasAlias(number) ? null : number;
+    return number === null || lists.findAlias(number) !== null ? null : number;
   };
   return mapAll(file.codes.keys(), (index) => {
     const own = toStableDigest(file.codes[index]!);

@@ -154,7 +154,7 @@ async function stageImport(request: Import, base: CommandBase, deps: HandlerDeps
   const lacksKey = () => lists.current.some(({ id }) => id === earlierList && !links.listKeys.ids.includes(id));
   for (const deadline = performance.now() + KEY_WAIT_MS; lacksKey() && performance.now() < deadline;) await setTimeout(KEY_POLL_MS);
   const known = await digestForNamesake(request, deps);
-  const preview = await previewImport(request, deps, known);
+  const preview = await planImport(request, known, deps);
   if (!preview.ok) return refuse(preview.reason, toMessageFields(preview.said!));
   const { name, count, removed, takesPlaces, replaces } = preview;
   if (replaces !== undefined && replaces.used > 0 && request.confirmed !== true)
@@ -202,7 +202,11 @@ async function digestForNamesake(request: Import, deps: HandlerDeps): Promise<Li
 }
 
 /** Returns what an import would change, or why it is refused. */
-export async function previewImport(request: Import, deps: HandlerDeps, known?: ListDigests): Promise<ListPreview | Refusal> {
+export async function previewImport(request: Import, deps: HandlerDeps): Promise<ListPreview | Refusal> {
+  return planImport(request, await digestForNamesake(request, deps), deps);
+}
+
+async function planImport(request: Import, known: ListDigests | undefined, deps: HandlerDeps): Promise<ListPreview | Refusal> {
   const refuse = refusalFactory('list-preview');
   const { codes } = request;
   const { shop } = deps.engine;
