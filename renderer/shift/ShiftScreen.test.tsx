@@ -40,6 +40,16 @@ function open(shift: ShiftReport | BlindShiftReport | null = makeShift(), others
   );
 }
 
+it('pays out of a shift that is still open at another kiosk, and stays on it', async () => {
+  await open(makeShift(), [makeShift({ shift: 2, kiosk: 9 })]);
+  await tap(/^Shift 2 · Kiosk 9/, 'Pay out');
+  expect(textOf()).toContain('Kiosk 9, shift 2');
+  await fill('Reason', 'Ice');
+  await tap(...'15', /^Pay out \$15/);
+  expect(sent()).toEqual([{ kind: 'out', cents: 1_500, reason: 'Ice', shift: 2 }]);
+  expect(textOf(document.body)).toMatch(/close shift 2/i);
+});
+
 describe('a safe drop', () => {
   it('needs no reason, and prints its slip', async () => {
     await open();

@@ -14,7 +14,7 @@ import { ErrorLine } from '../ui/errors';
 import { List, ListRow } from '../ui/List';
 import { EmptyState, Page } from '../ui/layout';
 import { CountDialog } from './CountDialog';
-import { ShiftList, ShiftPicker, ShiftSummary } from './ShiftList';
+import { formatKiosk, ShiftList, ShiftPicker, ShiftSummary } from './ShiftList';
 import { ShiftReport } from './ShiftReport';
 
 const SHIFTS_PER_PAGE = 50;
@@ -23,6 +23,7 @@ export function ShiftScreen({ view }: { view: KioskView }) {
   const { session } = view;
   const noSale = useNoSale();
   const [drawerStep, setDrawerStep] = useState<DrawerOperation | null>(null);
+  const [otherDrawer, setOtherDrawer] = useState<{ step: 'in' | 'out'; shift: number; kiosk: string } | null>(null);
   const [count, setCount] = useState<'close' | 'takeOver' | null>(null);
   const isCounting = count !== null;
   /** The number of the shift that was selected in the list, or was just closed on this screen. If null, the kiosk's open shift is shown. */
@@ -116,6 +117,19 @@ export function ShiftScreen({ view }: { view: KioskView }) {
               )}
             </List>
           )}
+          {report?.closed === null && !isOwnShift && session.clerk?.permissions.includes('clerks') && (
+            <div className="options">
+              {(['in', 'out'] as const).map((step) => (
+                <Button
+                  key={step}
+                  icon={step === 'in' ? ArrowDownToLine : ArrowUpFromLine}
+                  onClick={() => setOtherDrawer({ step, shift: report.shift, kiosk: formatKiosk({ shift: report, view }) })}
+                >
+                  {messages.shift[step]}
+                </Button>
+              ))}
+            </div>
+          )}
           {shownNumber === null && (
             <EmptyState
               title={messages.shift.none}
@@ -144,6 +158,15 @@ export function ShiftScreen({ view }: { view: KioskView }) {
             setSelectedShiftNumber(null);
           }}
           onClose={() => setDrawerStep(null)}
+        />
+      )}
+      {otherDrawer !== null && (
+        <DrawerDialog
+          step={otherDrawer.step}
+          other={otherDrawer}
+          view={view}
+          onDone={() => setOtherDrawer(null)}
+          onClose={() => setOtherDrawer(null)}
         />
       )}
       {isCounting && report !== null && (

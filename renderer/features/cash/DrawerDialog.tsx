@@ -23,30 +23,33 @@ export type DrawerOperation = 'open' | 'float' | 'in' | 'out' | 'drop';
 interface DrawerDialogProps {
   readonly step: DrawerOperation;
   readonly view: KioskView;
+  /** Another kiosk's shift to pay into or out of, with that kiosk's name. */
+  readonly other?: { readonly shift: number; readonly kiosk: string } | undefined;
   readonly onDone: () => void;
   readonly onClose: () => void;
 }
 
-/** `cents` is null while no valid amount is typed. `shift` is the shift whose starting cash is corrected. */
+/** `cents` is null while no valid amount is typed. Without `shift`, the request is for this kiosk's open shift. */
 export function toDrawerRequest(kind: DrawerOperation, cents: number | null, reason: string, shift?: number): Draft<'shift'> {
   if (cents === null) return 'incomplete';
   if (kind === 'open' || kind === 'float') return { op: 'shift', action: { kind, float: cents, ...(shift && { shift }) } };
   if (kind === 'drop') return cents > 0 ? { op: 'shift', action: { kind, cents } } : 'incomplete';
-  return cents > 0 && reason.trim() !== '' ? { op: 'shift', action: { kind, cents, reason: reason.trim() } } : 'incomplete';
+  if (cents === 0 || reason.trim() === '') return 'incomplete';
+  return { op: 'shift', action: { kind, cents, reason: reason.trim(), ...(shift && { shift }) } };
 }
 
 /** Asks for the starting cash (the float) of a shift, or for an amount of cash to add to or remove from the drawer. */
-export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps) {
+export function DrawerDialog({ step, view, other, onDone, onClose }: DrawerDialogProps) {
   const [cents, setCents] = useState<number | null>(step === 'float' ? null : 0);
   const [reason, setReason] = useState('');
   const needsReason = step === 'in' || step === 'out';
   const isCashMovement = needsReason || step === 'drop';
   const lastCount = useRoute('lastCount').data ?? null;
   const money = (amount: number) => formatMoney(amount, view.site.currency);
-  const { shift } = view.session;
+  const shift = other ?? view.session.shift;
   // The shift may be closed, and another one opened, while this form waits behind the lock.
-  const [correctedShift] = useState(step === 'float' ? shift?.shift : undefined);
-  const report = useQuery({ ...routeQuery('shiftReport', correctedShift ?? 0), enabled: step === 'float' }).data;
+  const [namedShift] = useState(step === 'float' || other ? shift?.shift : undefined);
+  const report = useQuery({ ...routeQuery('shiftReport', namedShift ?? 0), enabled: step === 'float' }).data;
   const float = useQuery({ ...routeQuery('shiftReport', shift?.shift ?? 0), enabled: step === 'in' && shift !== null }).data?.float;
   const [isAsking, setAsking] = useState(false);
   const confirmedCents = useRef<number>(null);
@@ -54,7 +57,7 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
   const floatNote = cents ? compareWithLastCount({ float: cents, lastCount }, messages, money) : null;
   const maxPlausibleCents = getMaxPlausibleCents(view.site.currency, isCashMovement ? 0 : (lastCount ?? 0));
   const form = useForm({
-    toRequest: () => toDrawerRequest(step, cents, reason, correctedShift),
+    toRequest: () => toDrawerRequest(step, cents, reason, namedShift),
     overwrite: {
       saved: step === 'float' && report ? { float: report.float } : null,
       edits: { float: cents ?? 0 },
@@ -86,7 +89,11 @@ export function DrawerDialog({ step, view, onDone, onClose }: DrawerDialogProps)
   );
   const intro = (
     <>
-      <p>{step !== 'open' && shift ? messages.shift.owner(view.kiosk.name, correctedShift ?? shift.shift) : messages.shift.floatHint}</p>
+      <p>
+        {step !== 'open' && shift
+          ? messages.shift.owner(other?.kiosk ?? view.kiosk.name, namedShift ?? shift.shift)
+          : messages.shift.floatHint}
+      </p>
       {step === 'float' && report && <p className="semibold">{messages.shift.floatNow(money(report.float))}</p>}
       {!isCashMovement && lastCount !== null && <p role="status">{floatNote ?? messages.shift.lastCount(money(lastCount))}</p>}
     </>
