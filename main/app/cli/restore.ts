@@ -112,7 +112,7 @@ async function restoreKiosk(backup: string, kiosk: KioskId, options: Options, in
   if (restored.uncertainFile !== null) print(`this list is also in ${restored.uncertainFile}`);
   if (audit.uncertain?.unseen.length)
     print(
-      'the numbers of these sales are held back, and the free ones before them. When you put those back on sale, count these sales as sold, unless you have replaced them or paid them back',
+      'the numbers of these sales are held back, and the free ones before them. Under "Put back on sale", answer "Some may be" for their events, unless you have replaced these sales or paid them back',
     );
   const newFingerprint = formatFingerprint(summary.uid, listPinnedEnrolments(restored.site)[0]!);
   print(`write these down, for the backups from now on: fingerprint ${newFingerprint}, backup code ${restored.keys.backupCode}`);

@@ -131,6 +131,15 @@ describe('an answer about a recovery', () => {
     expect(answer(shop, 'none')).toEqual([]);
   });
 
+  it('is possible again once that ticket is handed in as refunded, and frees the numbers above it', () => {
+    const shop = lose();
+    const sale = offlineSale('9.1', [11]);
+    applyOne(shop, { op: 'admit', action: 'in', sale: '9.1', event: 'match', number: 11, secret: sale.secret, gate: 'match' });
+    const stamp = { at: sale.at, kiosk: 1, clerk: sale.clerk, shift: null, approver: null, reason: null };
+    applyOne(shop, { op: 'import', sale, history: { reversals: [{ ...stamp, status: 'void', ticketIndexes: [0] }], admissions: [] } });
+    expect(answer(shop, 'none')).toEqual(range(12, 60));
+  });
+
   it('does not promise the numbers that are withheld', () => {
     const shop = lose();
     const items = [{ event: 'match', ranges: [[10, 2] as const] }];

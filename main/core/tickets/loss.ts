@@ -11,6 +11,7 @@ import { writeOff } from './commands/reserve';
 import { Inventory, Pool } from './pool';
 import { countNumbers } from './ranges';
 import { listEventNumbers, listReserveNumbers, Reserves } from './reserves';
+import type { TicketId } from './scans';
 
 /** What the kiosk knows beyond the log: which reserves are lost, and who has handed in. */
 export interface LossFacts {
@@ -109,9 +110,21 @@ function describeEvent(state: State, facts: LossFacts, { lent, heldBack }: Loss,
   return {
     event,
     inDoubt: heldBack.reduce((sum, reserve) => sum + countHeldBack(reserve), lentNumbers.length),
-    admitted: new Set(listAdmittedUnreported(state, event).filter(isInDoubt)).size,
+    admitted: countUnexplained(state, event, new Set(listAdmittedUnreported(state, event).filter(isInDoubt))),
     isHandedIn: sources.every(({ id }) => [...facts.reserves, ...facts.heldBack].some((view) => view.id === id && view.isHandedIn)),
   };
+}
+
+/** Counts the admitted numbers that prove a missing sale. One whose sale was handed in as refunded stays in doubt, but proves none. */
+function countUnexplained({ scans, sales }: State, event: string, admitted: ReadonlySet<number>): number {
+  if (admitted.size === 0) return 0;
+  const tickets = Array.from(scans.rowIndex.listRows({ event }), (row) => scans.read(row).ticket);
+  const byNumber = Map.groupBy(
+    tickets.filter(({ sale, number }) => sale !== undefined && admitted.has(number)),
+    ({ number }) => number,
+  );
+  const isKnown = ({ sale, number }: TicketId) => sales.findTicket(sale!, event, number) !== null;
+  return [...admitted].filter((number) => !byNumber.get(number)?.every(isKnown)).length;
 }
 
 /** Returns the last number that the old log can have reached, in the order in which it sold. */

@@ -148,7 +148,7 @@ export const flows: Catalogue['flows'] = {
     some: (n) => `Vielleicht: ${n} gesperrt lassen`,
     handedIn: 'Die Verkäufe wurden übergeben. „Keines“ stimmt also, außer ein Rechner lief mit einer alten Kopie oder hat einen Klon.',
     admitted: (n) => `Am Eingang gesehen: ${n}. Deshalb bleiben alle gesperrt, bis diese Verkäufe übergeben sind.`,
-    noneOfTheRest: 'Von den übrigen wurde keines verkauft',
+    noneOfTheRest: '„Keines“ für alle offenen Fragen',
     preview: (freed, kept) => `Freizugeben: ${freed}. Weiter gesperrt: ${kept}.`,
     raiseTotal:
       'Niemand weiß, welche Nummern verkauft wurden. Deshalb bleiben alle gesperrt, bis die alten Daten übergeben sind. Um Plätze zu verkaufen, die sicher frei sind, erhöhen Sie die Gesamtzahl unter „Programm“.',

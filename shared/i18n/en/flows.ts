@@ -146,7 +146,7 @@ export const flows = {
     some: (n: string) => `Some may be: keep ${n} off sale`,
     handedIn: 'The sales were handed in, so None is right, unless a machine ran from an old copy or has a clone.',
     admitted: (n: string) => `A gate has admitted ${n} of them, so all stay off sale until those sales are handed in.`,
-    noneOfTheRest: 'None of the rest were sold',
+    noneOfTheRest: 'None for each unanswered event',
     preview: (freed: string, kept: string) => `To go back on sale: ${freed}. To stay off sale: ${kept}.`,
     raiseTotal:
       'Nobody knows which numbers were sold, so all stay off sale until the old data are handed in. To sell the seats that you know to be empty, raise the event’s total under Events.',
