@@ -14,7 +14,7 @@ export function toPassKey({ guest, host = '' }: PassNames): string {
 }
 
 /** Returns the same key for "Ana De La Roca" and "Delaroca, Ana". */
-function toFirstLastKey(name: string): string {
+export function toFirstLastKey(name: string): string {
   return toLooseNameKey(name.replace(/^([^,]*),([^,]*)/, '$2 $1'));
 }
 
@@ -34,9 +34,10 @@ function toWordsKey(name: string): string {
     .join(' ');
 }
 
-/** Returns the forms of a name. Two names are the same if they share one. */
+/** Returns the forms of a name. Two names are the same if they share one, as "Müller" does with "Muller" and with "Mueller". */
 function listForms(name: string): string[] {
-  return [...new Set([toLooseNameKey(name), toFirstLastKey(name), toWordsKey(name)])];
+  const spellings = new Set([name, name.normalize('NFD').replaceAll('\u0308', 'e').normalize()]);
+  return [...new Set([...spellings].flatMap((spelled) => [toLooseNameKey(spelled), toFirstLastKey(spelled), toWordsKey(spelled)]))];
 }
 
 function isSameHost({ host: a = '' }: PassNames, { host: b = '' }: PassNames): boolean {

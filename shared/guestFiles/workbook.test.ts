@@ -30,6 +30,13 @@ describe('a cell of a workbook', () => {
     expect(date.slice(0, 19)).toBe(`${day}T19:00:00`);
   });
 
+  it('is read without the words of a cell that are struck through', async () => {
+    const run = (text: string, font: string) => `<r><rPr>${font}</rPr><t>${text}</t></r>`;
+    const cells = [run('2', '<strike/>') + run(' 4', '<strike val="false"/>'), run('Ann', '<strike val="true"/>'), '<t>Bo</t>'];
+    const row = cells.map((cell) => `<c t="inlineStr"><is>${cell}</is></c>`).join('');
+    expect(await readRows(buildWorkbook(`<row>${row}</row>`))).toEqual([['4', '', 'Bo']]);
+  });
+
   it('is read however its program has written it', async () => {
     const cells = [
       '<x:c t="inlineStr"><x:is><x:r><x:t>A &amp; </x:t></x:r><x:r><x:t>&#x20BB7;_x0041_</x:t></x:r><x:rPh><x:t>no</x:t></x:rPh></x:is></x:c>',

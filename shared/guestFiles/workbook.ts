@@ -86,22 +86,22 @@ function unpack(bytes: Uint8Array): (path: string, ifMissing?: string) => string
 
 /**
  * Calls `open` and `close` with the name of each element, without its prefix. `close` also gets the values (`v`) and texts (`t`) since
- * the last cell or shared string began, without the phonetic spellings of Japanese.
+ * the last cell or shared string began, without the phonetic spellings of Japanese, and without the runs that are struck through.
  */
 function scan(xml: string, open: (name: string, getAttributes: () => Attributes) => void, close = (_name: string, _text: string) => {}) {
-  let [text, isInText, isPhonetic] = ['', false, false];
+  let [text, isInText, isSkipped] = ['', false, false];
   const toName = (tag: string) => tag.slice(tag.indexOf(':') + 1);
   const parser = new Parser();
   parser.on('openTag', (tag, getAttributes) => {
     const name = toName(tag);
     if (name === 'c' || name === 'si' || name === 'is') text = '';
-    if (name === 'rPh') isPhonetic = true;
-    isInText = (name === 'v' || name === 't') && !isPhonetic;
+    if (name === 'rPh' || (name === 'strike' && isTrue(getAttributes().val ?? '1'))) isSkipped = true;
+    isInText = (name === 'v' || name === 't') && !isSkipped;
     open(name, getAttributes);
   });
   parser.on('closeTag', (tag) => {
     const name = toName(tag);
-    if (name === 'rPh') isPhonetic = false;
+    if (name === 'rPh' || name === 'r') isSkipped = false;
     isInText = false;
     close(name, text);
   });

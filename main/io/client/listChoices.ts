@@ -12,7 +12,7 @@ import {
   isOpen,
   type RefusedValue,
 } from '../../../shared/guestFiles/filters';
-import { lacksBarcodes } from '../../../shared/guestFiles/known';
+import { hintsAtStatus, lacksBarcodes } from '../../../shared/guestFiles/known';
 import {
   formatPlace,
   type Guest,
@@ -230,7 +230,8 @@ export function chooseValues(filters: readonly Filter[], options: Options): Answ
   const open = filters.filter((filter) => isOpen(filter, answers));
   if (open.length === 0) return answers;
 
-  const [asked, others] = [open.filter(({ kind }) => kind !== 'other'), open.filter(({ kind }) => kind === 'other')];
+  const mayMatter = (filter: Filter) => filter.kind !== 'other' || hintsAtStatus(filter.name, [...getAllValues(filter)]);
+  const [asked, others] = [open.filter(mayMatter), open.filter((filter) => !mayMatter(filter))];
   const extend = (option: string, parts: readonly string[], separator: string) =>
     `--${option} "${[options.get(option) ?? [], parts].flat().join(separator)}"`;
   // The proposal has only values that we know to be good, so copying it admits nobody by mistake.

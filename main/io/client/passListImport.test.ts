@@ -96,7 +96,7 @@ it('reads the sheet and the columns that its options name', async () => {
 it.each([
   ['Guest,Tickets,Status\nNora,2,Confirmed\nOmar,,Cancelled\nPia,2,Declined', '--admit "Status=Confirmed"', 'Status=Declined'],
   ['Game,Guest,Tickets\nMatch,Nora,2\nCup final,Pia,2\nCup final,Nora,3', '--admit "Game=Match"', 'Game=Cup final'],
-  ['Gast;Karten;Zusage\nNora;2;ja\nPia;2;nein', '--admit "COLUMN=VALUE"', 'Zusage=nein', '--admit Zusage=ja'],
+  ['Gast;Karten;Zusage\nNora;2;ja\nPia;2;nein', '--admit "Zusage=VALUE"', 'Zusage=nein', '--admit Zusage=ja'],
   ['Guest,Tickets,Date\nNora,2,10/3\nPia,2,10/9', '--admit "Date=VALUE"', 'Date=10/9', '--admit Date=10/3'],
 ])('asks which values get comps, and names the others: %j', async (file, advice, refused, answer = advice) => {
   const asked = await run(file);

@@ -176,7 +176,7 @@ it('names a sale that was made again for the same name or check, until one of th
   const { site, other } = fork();
   const terms = [{ pickUp: 'Ann Lee' }, { payment: { kind: 'check', reference: '1042' } }];
   for (const fields of [...terms, { pickUp: 'Bo' }, {}]) other.sell(1, fields);
-  const [again] = [...terms, {}].map((fields) => site.sell(1, fields));
+  const [again] = [{ pickUp: 'Lee, Ann' }, terms[1], {}].map((fields) => site.sell(1, fields));
   site.sell(2, { pickUp: 'Bo' });
   const handIn = await other.handIn();
   const pair = (name: string) => expect.stringMatching(`^${name}: sale .* there, and sale .* here$`);

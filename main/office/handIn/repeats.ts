@@ -6,6 +6,7 @@ import type { Command } from '../../../shared/commands';
 import type { CommandResult } from '../../../shared/commands/results';
 import type { Fact, Movement } from '../../../shared/domain/facts';
 import { toLooseNameKey } from '../../../shared/domain/names';
+import { toFirstLastKey } from '../../../shared/domain/passNames';
 import type { TicketNumbers } from '../../../shared/domain/reserves';
 import type { SaleExtras } from '../../../shared/domain/saleExtras';
 import { findSaleName } from '../../../shared/domain/sales';
@@ -41,7 +42,7 @@ function toMovementTerms(shift: number | undefined, kind: string, { cents, reaso
 }
 
 function toHoldTerms(event: string, hold: { readonly for: string; readonly n: number }): Terms {
-  return { key: `hold ${event} ${toLooseNameKey(hold.for)}`, detail: String(hold.n) };
+  return { key: `hold ${event} ${toFirstLastKey(hold.for)}`, detail: String(hold.n) };
 }
 
 /**
@@ -104,5 +105,5 @@ function listSaleKeys(sale: SaleTerms): string[] {
   const names = [findSaleName(sale), sale.payment.reference].filter((name) => name !== undefined);
   if (names.length === 0) return [];
   const events = sale.items.flatMap(({ event, tickets }) => tickets.map(() => event)).sort();
-  return names.map((name) => `${toLooseNameKey(name)} ${events}`);
+  return names.map((name) => `${toFirstLastKey(name)} ${events}`);
 }

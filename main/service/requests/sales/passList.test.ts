@@ -65,6 +65,7 @@ describe('a pass list', () => {
     ['Nora Quill', 'Quill, Nora'],
     ['Quill, Nora/Quill, Theo', 'Nora Quill/Theo Quill'],
     ['Nora Quill', 'QUILL Nora'],
+    ['Jörg Müller', 'Mueller, Joerg'],
     ['Ana De La Roca', 'Delaroca, Ana'],
     ['Al Venn Jr.', 'Venn, Al, Jr.'],
     ['Nora Quill/Theo', 'Quill, Nora'],

@@ -8,10 +8,9 @@ import { describeError, messageFields, toMessageFields } from '../../../../share
 import type { EngineReader } from '../../../core/engine';
 import type { PrintOrder } from '../../../io/printing/deps';
 import { findTicketStatus, isSameTicket } from '../../../io/printing/jobs';
+import { canonicalJson } from '../../../lib/hash';
 
 const CACHED_RESPONSES_MAX = 1_000;
-
-import { canonicalJson } from '../../../lib/hash';
 
 type PrintingRequest = ReprintRequest | PickUpRequest;
 
