@@ -20,6 +20,7 @@ export const gateErrors = {
     `diesem Kiosk fehlt der Schlüssel der Liste ${list}; die anderen Kioske einschalten, die ihn von selbst senden; hat ihn keiner, die Liste neu importieren`,
   list_keys_missing: (lists) =>
     `diesem Kiosk fehlt der Schlüssel von ${lists}, daher kann er diese Codes nicht prüfen; einen Kiosk einschalten, der ihn hat, oder nach einer Wiederherstellung jede Liste unter Programm, Gästelisten neu importieren`,
+  list_awaits_codes: (list) => `der Import der Liste ${list} wurde abgebrochen; sie zuerst neu importieren`,
   list_awaits_update: (list) =>
     `kein Kiosk hat den Schlüssel der Liste ${list}, und vor dem Abschluss des Updates lässt sie sich nicht ersetzen; das Update abschließen und sie neu importieren`,
   list_admits_again: (list, used) =>

@@ -17,6 +17,7 @@ export const gateErrors = {
     `this kiosk lacks the key of the list ${list}; switch on the other kiosks, which send it by themselves; if none has it, import the list again`,
   list_keys_missing: (lists: string) =>
     `this kiosk lacks the key of ${lists}, and can't check those codes; switch on a kiosk that has it or, after a restore, import each list again under Events, Guest lists`,
+  list_awaits_codes: (list: string) => `the import of the list ${list} was broken off; import it again first`,
   list_awaits_update: (list: string) =>
     `no kiosk has the key of the list ${list}, and it can't be replaced before the update is finished; finish the update, and import it again`,
   list_admits_again: (list: string, used: number) =>

@@ -50,6 +50,11 @@ export function checkListEvents(
   return null;
 }
 
+/** Refuses to change a list that has the places of the one it replaces, but no codes yet. The change would put them on sale. */
+export function checkImported({ name, importedAt, events }: GuestList): MessageFields | null {
+  return importedAt === undefined && events.some(({ places }) => places > 0) ? messageFields('list_awaits_codes', name) : null;
+}
+
 /**
  * Returns why a list must not be erased yet, or null. Without its key no gate can tell that a code of another list is used already. And a
  * gate that is cut off would go on taking this list, while the others take a newer one.

@@ -218,11 +218,13 @@ describe('a list whose key is lost', () => {
   });
 
   it('keeps its places while the import is broken off, and for the late report of an old gate', async () => {
-    const { again, deps, submit, listPlaces, shop } = await restore();
+    const { again, deps, submit, listPlaces, shop, change } = await restore();
     const timeout = { ok: false, reason: 'timeout' };
     Object.assign(deps.submitter, { submit: (command: ListCommand) => (command.action.kind === 'stage' ? timeout : submit(command)) });
     expect([await again(), listPlaces()]).toMatchObject([{ reason: 'no_majority' }, [21, 20]]);
     Object.assign(deps.submitter, { submit });
+    for (const kind of ['change', 'admit'] as const)
+      expect(await change({ kind, name: 'Presale', events: ['next'] })).toMatchObject({ said: { code: 'list_awaits_codes' } });
     expect(await again()).toMatchObject({ ok: true });
     const list = shop.lists.all[0]!.id;
     const unused = shop.lists.listNumbers(list).find((number) => listUsedNumbers(shop, list, 'tonight', [number]).length === 0);

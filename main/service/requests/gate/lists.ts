@@ -22,7 +22,7 @@ import type { HandlerDeps, SendOptions } from '../handler';
 import { type Earlier, findEarlier } from '../repeats';
 import { toAttempt } from '../submitter';
 import { type CodeDigest, digestCodes, type FileCodes, findCodeNumbers, toStageFields } from './listDigests';
-import { checkErasing, checkListEvents, toAnswerAction } from './listEvents';
+import { checkErasing, checkImported, checkListEvents, toAnswerAction } from './listEvents';
 
 /** An import must be confirmed if it removes more than this share of a list's codes. */
 const LARGE_REMOVAL_SHARE = 0.1;
@@ -66,12 +66,12 @@ export async function buildList(
     case 'import':
     case 'change': {
       const change = { kind: 'change', ...resolveSettings(action, current, earlier?.events, earlier?.takesPlaces) } as const;
-      return unlessRefused(change, checkListEvents(change, current, deps));
+      return unlessRefused(change, checkImported(current) ?? checkListEvents(change, current, deps));
     }
     case 'admit':
     case 'decline': {
       const answer = toAnswerAction(action, current, deps, earlier?.events, earlier?.takesPlaces);
-      return unlessRefused(answer, checkListEvents(answer, current, deps));
+      return unlessRefused(answer, checkImported(current) ?? checkListEvents(answer, current, deps));
     }
     case 'erase':
       return unlessRefused({ kind: 'erase' }, checkErasing(current, deps));
