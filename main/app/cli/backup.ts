@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import { type Command, Option } from 'commander';
@@ -34,7 +35,7 @@ export function defineSubcommand(command: Command, installedSite?: string): void
         'so keep a copy of the code away from this machine and from the backups.',
     )
     .argument('[kiosk_id]', KIOSK_ID_HELP)
-    .argument('[file]', 'the backup to write, or a folder to put it in', parsePath)
+    .argument('[file]', 'the backup to write, or a folder to put it in', parseTarget)
     .addOption(createSiteOption(installedSite))
     .addOption(createDataOption())
     .addOption(
@@ -56,8 +57,15 @@ export function defineSubcommand(command: Command, installedSite?: string): void
       }
       if (first !== undefined && file !== undefined) return backUp(parseKioskId(first), file, options);
       if (first === undefined || /^\d+$/.test(first)) throw new UsageError('give the file to write');
-      return backUp(requireOnlyKiosk(options.site), parsePath(first), options);
+      return backUp(requireOnlyKiosk(options.site), parseTarget(first), options);
     });
+}
+
+/** A name that ends in a slash is a folder. If that is missing, as on a drive that is not plugged in, no file may take its name. */
+function parseTarget(text: string): string {
+  const target = parsePath(text);
+  if (/[\\/]$/.test(text) && !existsSync(target)) throw new UsageError(`there is no folder ${target}`);
+  return target;
 }
 
 async function createCode(file: string): Promise<void> {

@@ -46,6 +46,14 @@ describe("the operator's programs of an installed kiosk", () => {
       expect(await run(name, '--help'), name).toMatchObject({ status: 0, text: expect.stringContaining(`npm run ${name} --`) });
   });
 
+  it('write no backup under the name of a folder that is missing', async () => {
+    for (const kiosk of [[], ['1']])
+      expect(await run('backup', ...kiosk, `${tempPath('usb')}/`)).toMatchObject({
+        status: 2,
+        text: expect.stringMatching(/no folder .*usb/),
+      });
+  });
+
   it('say so if they must do without the installed site', async () => {
     await writeFile(installationFile(tempPath()), 'damaged');
     expect(await run('site', 'check', tempPath('arena'))).toMatchObject({ status: 0, text: expect.stringContaining('kiosk is ignored') });
