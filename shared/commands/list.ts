@@ -62,7 +62,7 @@ const commandSchema = z.strictObject({
   action: z.discriminatedUnion('kind', [
     /** Makes a list without codes. The list that it `replaces` is erased, and leaves it its places, its cards and its declined events. */
     z.strictObject({ kind: z.literal('create'), events: listEventsSchema, takesPlaces: z.boolean(), replaces: listIdSchema.optional() }),
-    /** Adds digests, joined into one string, to a draft, which has no effect yet. The first part gives up any other draft of the list. */
+    /** Adds digests, joined into one string, to a draft. Only its aliases count at once. The first part gives up any other draft. */
     z.strictObject({
       kind: z.literal('stage'),
       draft: draftIdSchema,

@@ -24,7 +24,7 @@ export const handInErrors = {
     'die folgenden Verkäufe gleichen sich, und beide zählen. Wurde einer nur von Hand nachgetragen, erstatten Sie den, dessen Tickets der Kunde nicht hat, als fehlgeschlagene Zahlung',
   lost_sale_pair: (sale, own, name) => `${name}: Verkauf ${formatId(sale)} dort, und Verkauf ${formatId(own)} hier`,
   import_stopped: (entered, sales) =>
-    `die Kioske haben nicht rechtzeitig bestätigt, der Import ist also unvollständig; ${sales === 0 ? 'er hat keine neuen Verkäufe' : `übernommene Verkäufe: ${entered} von ${sales}`}. Nichts zählt doppelt, wenn Sie ihn an diesem Kiosk wiederholen`,
+    `die Kioske haben nicht rechtzeitig bestätigt, der Import ist also unvollständig; ${sales === 0 ? 'er hat keine neuen Verkäufe' : `übernommene Verkäufe: mindestens ${entered} von ${sales}`}. Nichts zählt doppelt, wenn Sie ihn an diesem Kiosk wiederholen`,
   lost_awaits_update: () =>
     'Folgendes wird erst übernommen, wenn das Update abgeschlossen ist. Schließen Sie es ab, und importieren Sie diese Daten dann noch einmal',
   lost_twin: () =>

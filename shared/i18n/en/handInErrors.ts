@@ -9,7 +9,9 @@ const namePermissions = (ids: string) =>
   Object.entries(clerks.permissions).flatMap(([id, name]) => (String(ids).split(' ').includes(id) ? name : []));
 
 const countEntered = (entered: number, sales: number) =>
-  sales === 0 ? 'it has no new sales' : `${entered} of ${pluralize(sales, 'sale')} ${entered === 1 || sales === 1 ? 'is' : 'are'} in`;
+  sales === 0
+    ? 'it has no new sales'
+    : `at least ${entered} of ${pluralize(sales, 'sale')} ${entered === 1 || sales === 1 ? 'is' : 'are'} in`;
 
 export const handInErrors = {
   unknown_change: (id: string) =>
