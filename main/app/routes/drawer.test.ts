@@ -107,7 +107,13 @@ describe('the cash drawer', () => {
     const { apply } = await createKiosk();
     const opens = (kind: 'cash' | 'card', isOwnSale: boolean) => {
       const request = { op: 'payment', sale: '6.1', payment: { kind } } as const;
-      return needsCashDrawer(request, apply(request), 'USD', () => isOwnSale);
+      return needsCashDrawer(
+        request,
+        apply(request),
+        'USD',
+        () => isOwnSale,
+        () => true,
+      );
     };
     expect([opens('card', true), opens('cash', true), opens('card', false), opens('cash', false)]).toEqual([false, true, false, false]);
   });

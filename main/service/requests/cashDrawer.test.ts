@@ -23,9 +23,9 @@ const correct = (payment: Payment, sale = OWN_SALE): Exchange => [
   { op: 'payment', sale, payment },
   { ...DONE, op: 'payment', sale, payment: paid(payment.kind) },
 ];
-const shift = (action: Extract<Request, { op: 'shift' }>['action']): Exchange => [
+const shift = (action: Extract<Request, { op: 'shift' }>['action'], number = 1): Exchange => [
   { op: 'shift', action },
-  { ...DONE, op: 'shift', expected: 0 },
+  { ...DONE, op: 'shift', shift: number, expected: 0 },
 ];
 const refused = ([request]: Exchange): Exchange => [request, { ok: false, op: request.op, reason: 'not_permitted', message: '' }];
 
@@ -46,9 +46,18 @@ it.each([
   ['opens', 'a new shift', shift({ kind: 'open', float: 100 })],
   ['opens', 'a pay-in', shift({ kind: 'in', cents: 100, reason: 'Change' })],
   ['opens', 'a pay-out', shift({ kind: 'out', cents: 100, reason: 'Safe' })],
+  ['stays shut', 'a pay-out of another kiosk’s shift', shift({ kind: 'out', shift: 2, cents: 100, reason: 'Ice' }, 2)],
   ['stays shut', 'a refused pay-out', refused(shift({ kind: 'out', cents: 100, reason: 'Safe' }))],
   ['stays shut', 'a correction of the starting cash', shift({ kind: 'float', float: 100 })],
   ['stays shut', 'the close of a shift', shift({ kind: 'close', counted: 100 })],
 ])('the drawer %s for %s', (outcome, _name, [request, response]) => {
-  expect(needsCashDrawer(request, response, 'USD', (sale) => sale === OWN_SALE)).toBe(outcome === 'opens');
+  expect(
+    needsCashDrawer(
+      request,
+      response,
+      'USD',
+      (sale) => sale === OWN_SALE,
+      (number) => number === 1,
+    ),
+  ).toBe(outcome === 'opens');
 });

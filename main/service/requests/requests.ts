@@ -173,7 +173,9 @@ export class Requests {
 
   private openOrOfferDrawer(request: Request | Command, response: Response, isClerkThere: boolean): void {
     const isOwnSale = (sale: string) => this.deps.engine.findSale(sale)?.kiosk === this.deps.self.id;
-    if (!needsCashDrawer(request, response, getVenueSettings(this.deps).currency, isOwnSale)) return;
+    // A shift that was opened offline has the number 0.
+    const isOwnShift = (shift: number) => shift === 0 || this.deps.engine.shop.shifts.view(shift)?.kiosk === this.deps.self.id;
+    if (!needsCashDrawer(request, response, getVenueSettings(this.deps).currency, isOwnSale, isOwnShift)) return;
     if (isClerkThere) this.openDrawer();
     else if (response.ok && response.op === 'buy') this.shutDrawerSales.add(response.sale);
   }
