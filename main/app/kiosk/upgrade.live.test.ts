@@ -180,11 +180,11 @@ describe('the last release', () => {
       // Now kiosk 1 has the next program, and the others have the old one.
       await makeLeader(1);
       await runOfficeDay(site, 2, 'next-leads');
-      // The old follower gets an Accept that names it and the leader's vote, and waits for the Commit as ever.
-      await expect.poll(() => traceSale(2)).toEqual({ voters: [1], isCounted: false });
+      // A follower counts the leader's vote and learns by itself, whichever of the two is the old one.
+      await expect.poll(() => traceSale(2)).toEqual({ voters: [1], isCounted: true });
       await makeLeader(3);
       await runOfficeDay(site, 1, 'old-leads');
-      expect(await traceSale(1)).toEqual({ voters: [], isCounted: false });
+      await expect.poll(() => traceSale(1)).toEqual({ voters: [3], isCounted: true });
       expect(await site.ask(1, paymentWithNote)).toMatchObject({ ok: false, message: expect.stringContaining('update the others first') });
       expect(await finish()).toMatchObject({ ok: false, said: { code: 'not_updated' } });
     }
