@@ -317,3 +317,38 @@ describe('a print claim that kiosk 1 refuses without the log, because it is canc
     expect(findCodes(build({ fate: 'lost' }).send(buy('r2', 1)).send(cancel('c1', 'r1')).send(print('p1')).build())).toEqual([]);
   });
 });
+
+describe('a hand-over that kiosk 1 has asked for under an id of its own', () => {
+  const call = { op: 'change', requestId: 'h1', change: 'leader 3' } as const;
+  const REFUSED = { ok: false, reason: 'not_allowed' } as const;
+
+  function check(repeatAt: number | null, results: readonly object[], outcome: object = { kind: 'unknown' }) {
+    const builder = new HistoryBuilder().send({ ...call, outcome: 'done' } as CommandCall, { fate: 'response-lost' });
+    if (repeatAt !== null) Object.assign(builder.send(call, { kiosk: repeatAt, fate: 'lost' }).history.at(-1)!, { outcome });
+    const evidence = builder.build();
+    for (const { entries } of evidence.dumps) {
+      const commands = entries.at(-1)!.commands as object[];
+      commands.push(...results.map((result, index) => ({ ...commands[0], requestId: `k1-60ea111dceb7:${index}`, result })));
+    }
+    return findCodes(evidence);
+  }
+
+  it('is explained by a repeat at that kiosk, which may get its refusal', () => {
+    expect([check(1, [{ ok: true }]), check(1, [REFUSED], { kind: 'refused', reason: 'not_allowed' })]).toEqual([[], []]);
+  });
+
+  it('is a phantom without a repeat of its own at that kiosk', () => {
+    const ok = { ok: true };
+    for (const codes of [
+      check(null, [ok]),
+      check(2, [ok]),
+      check(1, [ok, ok]),
+      check(1, [ok], { kind: 'not-sent', reason: 'no_majority' }),
+    ])
+      expect(codes).toEqual(['phantom']);
+  });
+
+  it('explains no other refusal', () => {
+    expect(check(1, [{ ok: true }], { kind: 'refused', reason: 'not_allowed' })).toEqual(['phantom', 'wrong-response']);
+  });
+});

@@ -2,6 +2,7 @@ import type { RequestId } from '../../shared/domain/ids';
 import type { EventSpec } from '../../shared/domain/site';
 import { computeStats } from './figures';
 import { Findings } from './findings';
+import { findHandOverRepeats } from './handOvers';
 import {
   type Attempt,
   type CommandAttempt,
@@ -50,16 +51,21 @@ export function checkHistory({ history, dumps, events }: Evidence, minimums: Min
   const entries = compareDumps(dumps, findings);
   if (entries.length > MAX_SLOTS) findings.add('malformed', `the log has ${entries.length} slots, so requests may have expired`);
   checkMembership(entries, findings);
+  const repeats = findHandOverRepeats(entries, attemptsById);
   const replay = new Replay(
     events,
     entries,
-    (logged) => findSentCommand(logged, attemptsById.get(logged.offline ?? logged.requestId) ?? [], findings),
+    (logged) =>
+      repeats.has(logged.requestId) ? null : findSentCommand(logged, attemptsById.get(logged.offline ?? logged.requestId) ?? [], findings),
     findings,
   );
 
   const writes = listWrites(attemptsById, replay);
+  // Such a refusal is the result of the further hand-over, and not of the client's own command.
+  const refusedRepeats = [...repeats.values()].filter(({ outcome }) => outcome.kind === 'refused');
+  const answeredById = new Map([...attemptsById].map(([id, all]) => [id, all.filter((attempt) => !refusedRepeats.includes(attempt))]));
   const reads = [
-    ...checkResponses(attemptsById, replay, findings),
+    ...checkResponses(answeredById, replay, findings),
     ...checkShows(listAttempts(history, 'show'), entries, replay, findings),
   ];
   for (const { first, second } of findOutOfOrderWrites(writes)) {
