@@ -10,7 +10,7 @@ const LIVE = '**/*.live.test.ts';
 /** The test that the simulator finds deliberately injected bugs. It is CPU-bound, so it runs alongside the mostly idle live tests. */
 const RED = 'main/simulator/red.test.ts';
 /** Live tests that load the machine, with busy processes or fifteen kiosks. Only the nightly run has them, one at a time after the others. */
-const HEAVY = 'main/app/kiosk/{busy,noVote}.live.test.ts';
+const HEAVY = 'e2e/system/{busy,noVote}.live.test.ts';
 /** Tests that need a new user, Wine or actionlint. */
 const PLATFORMS = 'e2e/platforms/*.test.ts';
 /** The real page against a real kiosk. The page can start only once in a process. */
@@ -23,8 +23,8 @@ const SLOW_FILES = [
   'e2e/**',
   'main/core/tickets/extremeLogs.test.ts',
   'main/io/client/{client,endpoint,listImport,watch}.test.ts',
-  'main/office/handIn/{enter,plan}.test.ts',
-  'main/{io/history,office/operator,office/pairing,app/window/setup}/**',
+  'main/maintenance/handIn/{enter,plan}.test.ts',
+  'main/{io/history,maintenance/operator,maintenance/pairing,app/window/setup}/**',
   'main/io/mesh/{floods,servers,strangers,trust}.test.ts',
   'main/io/printing/{cups,queue,testing/*,escpos/{faults,link,profiles,spooler}}.test.ts',
   'main/service/{requests/gate/codes,signIn/pinGuard,signIn/pinReset}.test.ts',
@@ -37,7 +37,7 @@ const SLOW_FILES = [
   'shared/api/optionOrder.test.ts',
 ];
 /** All its tests are nightly ones, and a file without a test fails. */
-const NIGHTLY_FILE = 'main/office/reports/workbook/libreOffice.test.ts';
+const NIGHTLY_FILE = 'main/reports/exports/workbook/libreOffice.test.ts';
 const LEFT_OUT = process.env.QK_DEPTH === 'nightly' ? [] : [NIGHTLY_FILE, ...(process.env.QK_DEPTH === 'quick' ? SLOW_FILES : [])];
 /** At night, a generated test tries up to 30 times as many cases. */
 const TIMEOUT_FACTOR = process.env.QK_DEPTH === 'nightly' ? 10 : 1;
@@ -50,7 +50,7 @@ const ISOLATED = [
   'main/lib/*.test.ts',
   '{main/{io/driver,io/storage,app/kiosk,app/window},preload,scripts}/**/*.test.ts',
   STORIES,
-  'main/office/operator/powerCuts.test.ts',
+  'main/maintenance/operator/powerCuts.test.ts',
   'main/io/printing/escpos/link.test.ts',
   'main/simulator/random.test.ts',
 ];

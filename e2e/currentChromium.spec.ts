@@ -8,7 +8,7 @@ import { type DocumentRenderer, type PageDeps, renderJob } from '../main/io/prin
 import { makeJob, makeSale } from '../main/io/printing/testing/job';
 import { drawPiece, readCodes } from '../main/io/printing/testing/receiptPrinter';
 import type { PrintJob } from '../shared/api/printing';
-import { MM_PER_INCH, type PageSize, type SheetFormat, toBitmapSize } from '../shared/domain/paper';
+import { MM_PER_INCH, type PageSize, type SheetFormat, toBitmapSize } from '../shared/domain/sales/paper';
 import { expect, test } from './harness/cluster';
 import { execOutput } from './harness/process';
 import { execute } from './helpers/api';

@@ -10,7 +10,7 @@ import { TEST_CODE } from '../main/io/printing/singlePages';
 import { cupsSkipReason, TestCupsServer } from '../main/io/printing/testing/cups';
 import { type Installation, readInstallation, writeInstallation } from '../main/io/site/installation';
 import { Store } from '../main/io/storage';
-import { BACKUP_EXTENSION } from '../main/office/operator/backupFile';
+import { BACKUP_EXTENSION } from '../main/maintenance/operator/backupFile';
 import { ballot } from '../main/paxos/fixtures';
 import { findFreePorts } from '../scripts/ports.mjs';
 import { startDisplay } from '../scripts/start/display.mjs';

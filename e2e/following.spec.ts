@@ -1,4 +1,4 @@
-import type { BuyResponse } from '../shared/commands/buy';
+import type { BuyResponse } from '../shared/commands/sales/buy.format';
 import { formatId } from '../shared/i18n/ticketText';
 import { expect, test } from './harness/cluster';
 import { writeSeason } from './harness/season';

@@ -1,4 +1,4 @@
-import type { BuyResponse } from '../shared/commands/buy';
+import type { BuyResponse } from '../shared/commands/sales/buy.format';
 import { CATALOGUES } from '../shared/i18n';
 import { formatId } from '../shared/i18n/ticketText';
 import { moreAtNight } from '../shared/testing/depth';

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import type { BuyResponse } from '../shared/commands/buy';
+import type { BuyResponse } from '../shared/commands/sales/buy.format';
 import { LIST_NAME_LENGTH_MAX, MINUTE_MS } from '../shared/constants';
 import type { MoneyFormat } from '../shared/i18n/formatters';
 import { LANGUAGES } from '../shared/i18n/languages';

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
-import type { BuyResponse } from '../shared/commands/buy';
-import type { TraceResponse } from '../shared/commands/trace';
+import type { BuyResponse } from '../shared/commands/sales/buy.format';
+import type { TraceResponse } from '../shared/commands/site/trace';
 import { type Cluster, expect, NIGHTLY, test } from './harness/cluster';
 import { call, saveSettings } from './helpers/api';
 import { button, goToScreen, press, resize, runInConsole } from './helpers/clerk';

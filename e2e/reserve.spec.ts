@@ -1,5 +1,5 @@
 import { encodeTicket, readSaleSecret } from '../main/app/kiosk/testing/codes';
-import type { BuyResponse } from '../shared/commands/buy';
+import type { BuyResponse } from '../shared/commands/sales/buy.format';
 import { formatId } from '../shared/i18n/ticketText';
 import { Cable } from './harness/cable';
 import { test as base, expect } from './harness/cluster';

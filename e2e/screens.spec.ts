@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { CALL_CHANNEL } from '../shared/api/ipc';
-import type { BuyResponse } from '../shared/commands/buy';
+import type { BuyResponse } from '../shared/commands/sales/buy.format';
 import { DEPTH } from '../shared/testing/depth';
 import { type Cluster, expect, SEASON_ARGS, test } from './harness/cluster';
 import { writeSeason } from './harness/season';

@@ -1,7 +1,7 @@
 // One table that sells and admits, at a game that was added the same day.
 
 import type { Locator, Page } from '@playwright/test';
-import type { BuyResponse } from '../shared/commands/buy';
+import type { BuyResponse } from '../shared/commands/sales/buy.format';
 import { DAY_MS, MINUTE_MS } from '../shared/constants';
 import { expect, test } from './harness/cluster';
 import { call, execute, executeOk } from './helpers/api';

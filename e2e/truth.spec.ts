@@ -3,8 +3,8 @@ import path from 'node:path';
 import type { Page } from '@playwright/test';
 import { ALPHA } from '../main/paxos';
 import type { ShowResponse } from '../shared/api/responses';
-import type { BuyResponse } from '../shared/commands/buy';
-import type { ChangeResponse } from '../shared/commands/change';
+import type { BuyResponse } from '../shared/commands/sales/buy.format';
+import type { ChangeResponse } from '../shared/commands/site/change.format';
 import { type Cluster, expect, onlyInElectron, test } from './harness/cluster';
 import { call, execute } from './helpers/api';
 import {

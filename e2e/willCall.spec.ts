@@ -1,6 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import path from 'node:path';
-import type { BuyResponse } from '../shared/commands/buy';
+import type { BuyResponse } from '../shared/commands/sales/buy.format';
 import { expect, test } from './harness/cluster';
 import { call, saveSettings } from './helpers/api';
 import { goToScreen, press, putInCart, resultPanel } from './helpers/clerk';

@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react';
-import { DEFAULT_REGION } from '../shared/domain/region';
+import { DEFAULT_REGION } from '../shared/domain/site/region';
 import { CATALOGUES } from '../shared/i18n';
 import type { Catalogue } from '../shared/i18n/catalogue';
 import type { Language } from '../shared/i18n/languages';

@@ -15,7 +15,7 @@ const listFoldersOf = (wing: string) => ROWS.filter((name) => name.startsWith(`$
 
 /** The folders of each part, lowest first. A wing that lists no folders counts as one. */
 const MAIN = ROWS.filter((name) => listFoldersOf(name).length === 0);
-const SHARED = ['domain', 'commands', 'api', 'reports'];
+const SHARED = ['domain', 'commands', 'terminal', 'api', 'reports'];
 const RENDERER = ['ui', 'api', 'input', 'features'];
 
 /** `biome.json` also denies these wings the globals for clocks, timers and the process, and `Math.random`. */
@@ -65,8 +65,8 @@ const RULES: readonly Rule[] = [
   },
   ...keepOrder('main', WINGS),
   ...WINGS.flatMap((wing) => keepOrder('main', listFoldersOf(wing))),
-  { why: 'the office also works where no kiosk is running', files: 'main/office', never: 'main/io/driver' },
-  { why: 'a hand-in is read from files alone', files: 'main/office/handIn', never: 'main/io/(client|mesh|history/(?!dataFolder).*)' },
+  { why: 'reports and maintenance also work where no kiosk is running', files: 'main/(reports|maintenance)', never: 'main/io/driver' },
+  { why: 'a hand-in is read from files alone', files: 'main/maintenance/handIn', never: 'main/io/(client|mesh|history/(?!dataFolder).*)' },
   { why: 'the simulator runs on plain Node', files: 'main/simulator', never: 'main/app/window' },
   { why: 'main knows nothing of the page or the tools', files: 'main', never: 'renderer|preload|e2e|scripts' },
   { why: 'only main/app/window uses Electron: the same kiosk runs headless', files: 'main/(?!app/window/).*', never: 'electron' },
@@ -172,7 +172,7 @@ it('only the driver can step the engine, and all other parts of a kiosk get its 
 it('only shared/i18n/formatters.ts formats money, numbers and times, so that all of them follow the region', () => {
   const findUsers = (pattern: RegExp) => FILES.filter((file) => !TEST_CODE.test(file) && pattern.test(read(file))).sort();
   // day.ts calculates with time zones, and region.ts asks which zones and regions there are.
-  const allowed = ['shared/domain/day.ts', 'shared/domain/region.ts', 'shared/i18n/formatters.ts'];
+  const allowed = ['shared/domain/day.ts', 'shared/domain/site/region.ts', 'shared/i18n/formatters.ts'];
   const intl = /\bIntl[.[]\w|\bget(Date|Number)Format\b|\.toLocale\w*String\b|\.to(Date|Time|UTC)String\b/;
   expect(findUsers(intl).filter((file) => !file.startsWith('e2e/'))).toEqual(allowed);
   // These inputs follow the machine's settings.
@@ -203,12 +203,12 @@ it.each([
   ['main/core/engine/a.ts', '../../paxos/acceptor'],
   ['main/core/engine/a.ts', 'zod'],
   ['main/core/engine/a.ts', './testing/a'],
-  ['main/core/tickets/commands/a.ts', '../../../paxos'],
+  ['main/core/tickets/gate/a.ts', '../../../paxos'],
   ['main/io/storage/a.ts', '../../core/engine'],
   ['main/service/requests/a.ts', '../../core/engine/offline/escrow'],
-  ['main/office/operator/a.ts', '../../io/storage/archive'],
-  ['main/office/pairing/a.ts', '../../io/driver/links'],
-  ['main/office/handIn/a.ts', '../../io/mesh/mesh'],
+  ['main/maintenance/operator/a.ts', '../../io/storage/archive'],
+  ['main/maintenance/pairing/a.ts', '../../io/driver/links'],
+  ['main/maintenance/handIn/a.ts', '../../io/mesh/mesh'],
   ['main/simulator/a.ts', '../app/window/pages'],
   ['shared/a.ts', 'node:fs'],
   ['shared/domain/a.ts', '../commands'],

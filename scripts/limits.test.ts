@@ -1,20 +1,20 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { MAX_HOLDS } from '../main/core/tickets/holds';
+import { MAX_HOLDS } from '../main/core/tickets/events/holds';
 import { TEXT_FILE_MEGABYTES } from '../main/io/storage/textFile';
 import { CALENDAR_TIMEOUT_MS } from '../shared/calendar/entry';
-import { MAX_TIMEOUT_MS } from '../shared/commands/fields';
-import { SHOW_ENTRIES_MAX } from '../shared/commands/show';
+import { MAX_TIMEOUT_MS } from '../shared/commands/fields.format';
+import { SHOW_ENTRIES_MAX } from '../shared/commands/site/show';
 import * as constants from '../shared/constants';
-import { CHECKS_PER_SHIFT_MAX, REFERENCE_LENGTH_MAX } from '../shared/domain/checks';
-import { clerkNameSchema, MAX_CLERKS, pinSchema } from '../shared/domain/clerks';
+import { clerkNameSchema, MAX_CLERKS, pinSchema } from '../shared/domain/clerks/clerks';
+import { LIST_CODE_PATTERN } from '../shared/domain/gate/listCodes';
 import { IMPORT_FILES } from '../shared/domain/importFiles';
-import { KNOWN_KEYS_MAX } from '../shared/domain/keys';
-import { LIST_CODE_PATTERN } from '../shared/domain/listCodes';
-import { PASSES_MAX } from '../shared/domain/passList';
-import { MAX_AMOUNT_CENTS } from '../shared/domain/payment';
-import { categorySchema, MAX_CATEGORIES, PLACE_LENGTH_MAX, SITE_FILE_EVENTS_MAX } from '../shared/domain/site';
+import { CHECKS_PER_SHIFT_MAX, REFERENCE_LENGTH_MAX } from '../shared/domain/money/bankChecks';
+import { MAX_AMOUNT_CENTS } from '../shared/domain/money/payment';
+import { PASSES_MAX } from '../shared/domain/sales/passList';
+import { KNOWN_KEYS_MAX } from '../shared/domain/site/keys';
+import { categorySchema, MAX_CATEGORIES, PLACE_LENGTH_MAX, SITE_FILE_EVENTS_MAX } from '../shared/domain/site/site';
 import { ROOT } from './setup/paths.mjs';
 
 const KB = 1024;
@@ -49,7 +49,7 @@ it('the table of limits has the figures of the program', () => {
     ["tickets in a kiosk's reserve", constants.MAX_RESERVE_TOTAL],
     ['tickets', constants.MAX_CAPACITY],
     ['prices on sale', MAX_CATEGORIES],
-    ['prices, with removed ones', readConstant('main/core/tickets/commands/event.ts', 'MAX_CATEGORIES')],
+    ['prices, with removed ones', readConstant('main/core/tickets/events/commands/event.ts', 'MAX_CATEGORIES')],
     ['holds', MAX_HOLDS],
     ['tickets that a kiosk keeps in reserve', constants.MAX_RESERVE_PER_EVENT],
     ['tickets in one', constants.MAX_TICKETS_PER_BUY],
@@ -82,7 +82,7 @@ it('the table of limits has the figures of the program', () => {
     ['a workbook, unpacked', ofWorkbook('UNPACKED_BYTES_MAX') / KB / KB, ofWorkbook('CELLS_MAX')],
     ['a site file, a template, or a file with a code', TEXT_FILE_MEGABYTES],
     ['the events in a site file or a template', SITE_FILE_EVENTS_MAX, constants.PAGE_BYTES / KB],
-    ['files that an import offers', readConstant('main/office/operator/findImportFiles.ts', 'FILES_MAX')],
+    ['files that an import offers', readConstant('main/maintenance/operator/findImportFiles.ts', 'FILES_MAX')],
     ["a report's PDF", readConstant('renderer/reports/ReportPaper.tsx', 'PDF_ROWS_MAX')],
     ['the name of an event', constants.EVENT_NAME_LENGTH_MAX],
     ['the name of a site', PLACE_LENGTH_MAX],
@@ -97,7 +97,7 @@ it('the table of limits has the figures of the program', () => {
     ['a PIN', ...findLengths((text) => pinSchema.safeParse(text).success)],
     ['a scanned code', constants.CODE_LENGTH_MAX],
     ['entries that `show --last` lists', SHOW_ENTRIES_MAX],
-    ['sales that `will-call` or its screen lists', readConstant('shared/domain/willCall.ts', 'WILL_CALL_ROWS_MAX')],
+    ['sales that `will-call` or its screen lists', readConstant('shared/domain/sales/willCall.ts', 'WILL_CALL_ROWS_MAX')],
     ['`--timeout`', MAX_TIMEOUT_MS],
   ]);
 });

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { BuyResponse } from '../../shared/commands/buy';
+import type { BuyResponse } from '../../shared/commands/sales/buy.format';
 import type { Options } from './options';
 import { Page } from './page';
 import { measureInterleaved, type Row } from './report';

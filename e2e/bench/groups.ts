@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { AdmitRequest } from '../../shared/commands/admit';
-import type { BuyResponse } from '../../shared/commands/buy';
+import type { AdmitRequest } from '../../shared/commands/gate/admit.format';
+import type { BuyResponse } from '../../shared/commands/sales/buy.format';
 import { MAX_CAPACITY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { formatId } from '../../shared/i18n/ticketText';
 import { ADMITTED_SELECTOR, recordVerdicts } from './gate';

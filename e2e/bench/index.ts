@@ -5,7 +5,7 @@ import path from 'node:path';
 import { FAILURE_STATUS, runProgram, UsageError } from '../../main/app/cli/command';
 import { measureActions } from './actions';
 import { ROOT } from './app';
-import { measureChecks } from './checks';
+import { measureChecks } from './bankChecks';
 import { measureCommands } from './commands';
 import { measureEvening, measureFailover, measureLatency, measureNetwork } from './compare';
 import { measureCounter } from './counter';

@@ -6,7 +6,7 @@ import { SettingsFile } from '../../main/app/routes/settings';
 import { ReceiptPrinter } from '../../main/io/printing/testing/receiptPrinter';
 import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import { MAX_RESERVE_PER_EVENT } from '../../shared/constants';
-import { DOTS_PER_MM } from '../../shared/domain/paper';
+import { DOTS_PER_MM } from '../../shared/domain/sales/paper';
 import { SlowDisk } from '../harness/slowDisk';
 import { SlowNetwork } from '../harness/slowNetwork';
 import { assertDelayed, sell } from './load';

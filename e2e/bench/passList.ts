@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { importPasses } from '../../main/io/client/passListImport';
-import { PASSES_MAX } from '../../shared/domain/passList';
+import { PASSES_MAX } from '../../shared/domain/sales/passList';
 import { watchPauses } from './load';
 import type { Options } from './options';
 import { Page } from './page';

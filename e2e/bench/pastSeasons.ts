@@ -1,9 +1,9 @@
 import type { ShopState } from '../../main/core/tickets';
 import type { Command } from '../../shared/commands';
-import type { CommandResult } from '../../shared/commands/results';
+import type { CommandResult } from '../../shared/commands/results.format';
 import { DAY_MS, HOUR_MS, MINUTE_MS, PERMISSIONS } from '../../shared/constants';
-import type { PinHash } from '../../shared/domain/clerks';
-import type { EventSpec } from '../../shared/domain/site';
+import type { PinHash } from '../../shared/domain/clerks/clerks';
+import type { EventSpec } from '../../shared/domain/site/site';
 import type { Story } from '../harness/season';
 import { PRICES } from './site';
 

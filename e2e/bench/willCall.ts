@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { BuyResponse } from '../../shared/commands/buy';
+import type { BuyResponse } from '../../shared/commands/sales/buy.format';
 import type { Options } from './options';
 import { Page } from './page';
 import { compareSamples, measureInterleaved, type Row } from './report';

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import type { BuyResponse } from '../../shared/commands/buy';
+import type { BuyResponse } from '../../shared/commands/sales/buy.format';
 import { byDepth } from '../../shared/testing/depth';
 import { expect, test } from '../harness/cluster';
 import { call } from '../helpers/api';

@@ -3,9 +3,9 @@ import type { Random } from '../../main/simulator/random';
 import { ACTION_STATES, type ActionView, type Amounts, findCashTaken, isAsked } from '../../shared/api/actions';
 import { parseLine } from '../../shared/api/commandLine';
 import type { Response } from '../../shared/api/responses';
-import type { BuyRequest, BuyResponse } from '../../shared/commands/buy';
-import type { HoldResult } from '../../shared/commands/hold';
-import { computeTakings } from '../../shared/domain/takings';
+import type { HoldResult } from '../../shared/commands/events/hold.format';
+import type { BuyRequest, BuyResponse } from '../../shared/commands/sales/buy.format';
+import { computeTakings } from '../../shared/domain/money/takings';
 import { LiveSite } from '../harness/liveSite';
 import { Counter } from './counter';
 

@@ -3,7 +3,7 @@ import net from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import tls from 'node:tls';
 import { tlsOptions } from '../../main/io/mesh/tls';
-import type { Stranger } from '../../main/office/pairing/testing/stranger';
+import type { Stranger } from '../../main/maintenance/pairing/testing/stranger';
 import type { Random } from '../../main/simulator/random';
 import { encodeFrame, OPCODES } from './frames';
 import { KioskLink, type LinkOptions } from './link';

@@ -6,9 +6,9 @@ import { highWaterMarkFolder } from '../../main/io/site/folders';
 import { loadSite } from '../../main/io/site/load';
 import { Store } from '../../main/io/storage';
 import type { KioskId } from '../../shared/ballot';
-import type { CommandResult } from '../../shared/commands/results';
+import type { CommandResult } from '../../shared/commands/results.format';
 import { COMMANDS_VERSION } from '../../shared/constants';
-import { listPinnedEnrolments, pickVenueSettings } from '../../shared/domain/site';
+import { listPinnedEnrolments, pickVenueSettings } from '../../shared/domain/site/site';
 import type { Site } from './site';
 
 /** Entries per write to the archive, as in a busy kiosk. */

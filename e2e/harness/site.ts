@@ -11,8 +11,8 @@ import { assignFreePorts } from '../../scripts/ports.mjs';
 import { isMutating, type Request } from '../../shared/api/requests';
 import type { Response, ShowResponse } from '../../shared/api/responses';
 import type { OkResponse } from '../../shared/commands';
-import type { StatusResponse } from '../../shared/commands/status';
-import type { SiteFile } from '../../shared/domain/site';
+import type { StatusResponse } from '../../shared/commands/site/status';
+import type { SiteFile } from '../../shared/domain/site/site';
 import type { Placement } from './hosts';
 import { BUILD_FOLDER, type Command, type ProgramRun, programCommand, programEnvironment, TestProcess } from './process';
 

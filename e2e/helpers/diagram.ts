@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import type { TraceResponse } from '../../shared/commands/trace';
+import type { TraceResponse } from '../../shared/commands/site/trace';
 import { expect } from '../harness/cluster';
 
 /** Returns the arrows of the Protocol screen from top to bottom, as in "1 -> 2 accept ballot ...". Their ends are read from the picture. */

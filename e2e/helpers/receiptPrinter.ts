@@ -4,8 +4,8 @@ import { TEST_CODE } from '../../main/io/printing/singlePages';
 import { drawPiece, findRoll, type Piece, type ReceiptPrinter, readCodes } from '../../main/io/printing/testing/receiptPrinter';
 import { Keyring } from '../../main/io/site/keyring';
 import { verifyCode } from '../../main/io/site/ticketCode';
-import { BITMAP_WIDTH_MAX } from '../../shared/domain/paper';
-import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site';
+import { BITMAP_WIDTH_MAX } from '../../shared/domain/sales/paper';
+import { listPinnedEnrolments, type SiteFile } from '../../shared/domain/site/site';
 import { goToScreen } from './clerk';
 import { tap, tapButtons, typeByTouch } from './touch';
 

@@ -7,8 +7,8 @@ import {
   MAX_PRICE_CENTS,
   MINUTE_MS,
 } from '../../shared/constants';
-import { clerkNameSchema } from '../../shared/domain/clerks';
-import { type CategorySpec, categorySchema, type EventSpec, MAX_CATEGORIES } from '../../shared/domain/site';
+import { clerkNameSchema } from '../../shared/domain/clerks/clerks';
+import { type CategorySpec, categorySchema, type EventSpec, MAX_CATEGORIES } from '../../shared/domain/site/site';
 
 /** The names and prices that the screens of a site have to show. */
 export interface Venue {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { toLoggedCommand } from '../../shared/api/log';
-import type { CommandResult } from '../../shared/commands/results';
+import type { CommandResult } from '../../shared/commands/results.format';
 import { checkHistory, type Evidence } from './checker';
 import type { ViolationCode } from './findings';
 import { type Attempt, type CommandCall, isAttempt, isCommand, listAttempts } from './history';

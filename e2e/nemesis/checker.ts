@@ -1,5 +1,5 @@
 import type { RequestId } from '../../shared/domain/ids';
-import type { EventSpec } from '../../shared/domain/site';
+import type { EventSpec } from '../../shared/domain/site/site';
 import { computeStats } from './figures';
 import { Findings } from './findings';
 import { findHandOverRepeats } from './handOvers';

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { listTickets } from '../../main/core/tickets/testing/model';
 import type { Random } from '../../main/simulator/random';
 import type { KioskId } from '../../shared/ballot';
-import type { BuyItem, BuyResponse } from '../../shared/commands/buy';
+import type { BuyItem, BuyResponse } from '../../shared/commands/sales/buy.format';
 import { type Attempt, type CommandCall, isSettled } from './history';
 import type { TestSite } from './scenario';
 

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { KioskId } from '../../shared/ballot';
-import type { StatusResponse } from '../../shared/commands/status';
+import type { StatusResponse } from '../../shared/commands/site/status';
 import { LARGE_EVENT, makeItem } from './clients';
 import type { LogDump, LogEntryView } from './logs';
 import { now } from './requester';

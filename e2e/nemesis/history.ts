@@ -1,12 +1,12 @@
 import type { LocalRefusalReason, RefusalReason, Response } from '../../shared/api/responses';
 import type { KioskId, Slot } from '../../shared/ballot';
-import type { BuyItem, BuyResponse } from '../../shared/commands/buy';
-import type { CancelResponse } from '../../shared/commands/cancel';
-import type { ChangeResponse } from '../../shared/commands/change';
-import type { PrintResponse } from '../../shared/commands/print';
-import type { AppliedRefusalReason } from '../../shared/commands/results';
-import type { VoidResponse } from '../../shared/commands/void';
-import type { EventState } from '../../shared/domain/events';
+import type { AppliedRefusalReason } from '../../shared/commands/results.format';
+import type { BuyItem, BuyResponse } from '../../shared/commands/sales/buy.format';
+import type { CancelResponse } from '../../shared/commands/sales/cancel.format';
+import type { PrintResponse } from '../../shared/commands/sales/print.format';
+import type { VoidResponse } from '../../shared/commands/sales/void.format';
+import type { ChangeResponse } from '../../shared/commands/site/change.format';
+import type { EventState } from '../../shared/domain/events/events';
 import type { RequestId } from '../../shared/domain/ids';
 import type { LogEntryView } from './logs';
 

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Random } from '../../main/simulator/random';
 import type { KioskId } from '../../shared/ballot';
-import type { StatusResponse } from '../../shared/commands/status';
+import type { StatusResponse } from '../../shared/commands/site/status';
 import type { Connections } from '../harness/connections';
 import { isSettled } from './history';
 import type { Requester } from './requester';

@@ -1,6 +1,6 @@
 import { type ExpectedResult, fingerprint, listTickets, matches, type Position } from '../../main/core/tickets/testing/model';
 import type { RequestId } from '../../shared/domain/ids';
-import type { SoldItem } from '../../shared/domain/sales';
+import type { SoldItem } from '../../shared/domain/sales/sales';
 import type { Findings } from './findings';
 import { type Attempt, type CommandAttempt, isSettled, type PrintAttempt, type ShowAttempt, wasDecidedOffline } from './history';
 import { fingerprintEntry, type LogEntryView } from './logs';

@@ -4,7 +4,7 @@ import { CommandError, print } from '../../main/app/cli/command';
 import { Client } from '../../main/io/client/client';
 import { isKioskRunning } from '../../main/io/client/connection';
 import type { ShowResponse } from '../../shared/api/responses';
-import type { StatusResponse } from '../../shared/commands/status';
+import type { StatusResponse } from '../../shared/commands/site/status';
 import { Site } from '../harness/site';
 
 export const KIOSKS = [1, 2, 3, 4, 5];

@@ -1,7 +1,7 @@
 /** A disk that lies, and a manager who knows of that only what the kiosks say. */
 import { expect } from 'vitest';
 import type { Random } from '../../main/simulator/random';
-import type { StatusResponse } from '../../shared/commands/status';
+import type { StatusResponse } from '../../shared/commands/site/status';
 import { FORK_PATTERN, startLying } from '../harness/lyingDisk';
 import { listSales, sellEverywhere } from './customers';
 import { listRecorded, type Sale } from './receipts';

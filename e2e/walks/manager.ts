@@ -1,5 +1,5 @@
 import type { Random } from '../../main/simulator/random';
-import type { StatusResponse } from '../../shared/commands/status';
+import type { StatusResponse } from '../../shared/commands/site/status';
 import { errors } from '../../shared/i18n/en/errors';
 import { hasLeader } from './steps';
 import { type Kiosk, type Log, type Venue, waitFor } from './venue';

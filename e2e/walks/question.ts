@@ -1,9 +1,9 @@
 /** The one question after a loss, as a manager answers it who has taken no notes. */
 import { unwrap } from '../../main/app/cli/command';
 import { deriveReserveId, type ShopState } from '../../main/core/tickets';
-import { planLoss } from '../../main/core/tickets/loss';
-import { HistoryVerifier } from '../../main/office/operator/historyVerifier';
-import { openSource } from '../../main/office/operator/source';
+import { planLoss } from '../../main/core/tickets/reserves/loss';
+import { HistoryVerifier } from '../../main/maintenance/operator/historyVerifier';
+import { openSource } from '../../main/maintenance/operator/source';
 import type { ShowResponse } from '../../shared/api/responses';
 import { splitId } from '../../shared/domain/ids';
 import type { Sale } from './receipts';

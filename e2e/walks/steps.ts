@@ -1,6 +1,6 @@
 /** All that a manager and fate can do to a site. */
 import type { Random } from '../../main/simulator/random';
-import type { StatusResponse } from '../../shared/commands/status';
+import type { StatusResponse } from '../../shared/commands/site/status';
 import { refund, sellEverywhere, serveCustomers } from './customers';
 import { demand, EVENT, KEEP, type Kiosk, MACHINES, type Venue, waitFor } from './venue';
 

@@ -1,11 +1,11 @@
 /** Checks the end of a walk against what customers were told. */
 import { expect } from 'vitest';
-import type { AuditResult } from '../../main/office/operator/audit';
-import { SalesTotals } from '../../main/office/reports/salesTotals';
+import type { AuditResult } from '../../main/maintenance/operator/audit';
+import { SalesTotals } from '../../main/reports/sales/salesTotals';
 import type { Request } from '../../shared/api/requests';
 import { isFinal, type Response, type ShowResponse } from '../../shared/api/responses';
-import type { BuyResponse } from '../../shared/commands/buy';
-import { SHOW_ENTRIES_MAX } from '../../shared/commands/show';
+import type { BuyResponse } from '../../shared/commands/sales/buy.format';
+import { SHOW_ENTRIES_MAX } from '../../shared/commands/site/show';
 import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
 import { programCommand, programEnvironment, TestProcess } from '../harness/process';
 import { listSales } from './customers';

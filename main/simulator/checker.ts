@@ -1,7 +1,7 @@
 import type { Slot } from '../../shared/ballot';
 import { type Ballot, compareBallots, formatBallot, ZERO_BALLOT } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
-import type { CommandResult } from '../../shared/commands/results';
+import type { CommandResult } from '../../shared/commands/results.format';
 import type { Outcome } from '../core/engine';
 import type { AppliedEntry } from '../core/formats/appliedEntry';
 import type { JournalRecord } from '../core/formats/journal';

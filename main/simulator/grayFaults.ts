@@ -1,5 +1,5 @@
 import type { KioskId } from '../../shared/ballot';
-import type { FaultKind } from '../../shared/domain/faults';
+import type { FaultKind } from '../../shared/domain/site/faults';
 import type { Line } from './lines';
 import type { Site } from './site';
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { type Ballot, compareBallots, type KioskId, type Slot, ZERO_BALLOT } from '../../shared/ballot';
-import type { FencesByKind } from '../../shared/domain/fences';
+import type { FencesByKind } from '../../shared/domain/site/fences';
 import { toEnglish } from '../../shared/i18n/messages';
 import { type Effect, Engine, type EngineConfig, type Event, type Outcome, type StopReason } from '../core/engine';
 import type { AppliedEntry } from '../core/formats/appliedEntry';

@@ -1,6 +1,6 @@
 import type { CommandBody } from '../core/engine';
-import { deriveSecret } from '../core/tickets/commands/replace';
 import { PIN } from '../core/tickets/fixtures';
+import { deriveSecret } from '../core/tickets/sales/commands/replace';
 import { drawListCommand } from '../core/tickets/testing/lists';
 import { EPOCH_MS } from './kiosk';
 import type { Random } from './random';

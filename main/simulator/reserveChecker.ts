@@ -1,10 +1,10 @@
 import type { Command } from '../../shared/commands';
-import type { BuyResult } from '../../shared/commands/buy';
-import type { LendCommand, LendResult } from '../../shared/commands/lend';
-import type { PrintCommand, PrintResult } from '../../shared/commands/print';
-import type { CommandResult } from '../../shared/commands/results';
-import type { OfflineSalesReport } from '../../shared/commands/settle';
-import type { ReserveSale } from '../../shared/domain/reserves';
+import type { LendCommand, LendResult } from '../../shared/commands/reserves/lend.format';
+import type { OfflineSalesReport } from '../../shared/commands/reserves/settle.format';
+import type { CommandResult } from '../../shared/commands/results.format';
+import type { BuyResult } from '../../shared/commands/sales/buy.format';
+import type { PrintCommand, PrintResult } from '../../shared/commands/sales/print.format';
+import type { ReserveSale } from '../../shared/domain/reserves/reserves';
 import { exposeParts } from '../core/engine/testing/parts';
 import type { Message } from '../core/formats/messages';
 import { commandsIn } from '../core/formats/values';

@@ -1,5 +1,5 @@
 import type { KioskId } from '../../shared/ballot';
-import { listKiosksIn } from '../../shared/domain/keys';
+import { listKiosksIn } from '../../shared/domain/site/keys';
 import { MEMBERS_MAX } from '../core/formats/values';
 import type { Faults } from './faults';
 import { checkIdle } from './idle';

@@ -1,8 +1,8 @@
 import type { KioskId } from '../../shared/ballot';
 import type { Command } from '../../shared/commands';
-import type { MembershipChangeSpec } from '../../shared/commands/change';
-import type { CommandResult } from '../../shared/commands/results';
-import type { VoidCommand } from '../../shared/commands/void';
+import type { CommandResult } from '../../shared/commands/results.format';
+import type { VoidCommand } from '../../shared/commands/sales/void.format';
+import type { MembershipChangeSpec } from '../../shared/commands/site/change.format';
 import { COMMANDS_VERSION, KIOSK_ID_MAX, PAGE_BYTES } from '../../shared/constants';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { type CommandBody, type Outcome, TICK_MS } from '../core/engine';

@@ -1,5 +1,5 @@
-import type { WithholdAction } from '../../shared/commands/withhold';
-import type { Doubt } from '../../shared/domain/withheld';
+import type { WithholdAction } from '../../shared/commands/reserves/withhold.format';
+import type { Doubt } from '../../shared/domain/reserves/withheld';
 import type { Random } from './random';
 import type { Site } from './site';
 

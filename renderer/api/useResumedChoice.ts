@@ -1,4 +1,4 @@
-import type { PageChoices } from '../../shared/domain/updates';
+import type { PageChoices } from '../../shared/domain/site/updates';
 import { useEffect } from '../ui/effects';
 import { useView } from './queries';
 

@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import type { NewSite, SiteTemplate } from '../../shared/api/assistant';
 import { KIOSK_NAME_LENGTH_MAX, MAX_PRICE_CENTS } from '../../shared/constants';
-import { OPERATOR } from '../../shared/domain/clerks';
+import { OPERATOR } from '../../shared/domain/clerks/clerks';
 import { toDateInput } from '../../shared/domain/day';
-import { getMachineTimeZone, guessRegion } from '../../shared/domain/region';
-import type { EventSpec } from '../../shared/domain/site';
+import { getMachineTimeZone, guessRegion } from '../../shared/domain/site/region';
+import type { EventSpec } from '../../shared/domain/site/site';
 import { makeSlug } from '../../shared/domain/slug';
 import { describeError } from '../../shared/i18n/messages';
 import { routeQuery, useCall, useQuery } from '../api/queries';

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { MachineChoices, SiteTemplate } from '../../shared/api/assistant';
 import type { PrinterView } from '../../shared/api/printing';
 import { isReceiptPrinter, type ReceiptPrinterSettings } from '../../shared/api/receiptPrinter';
-import { chooseSheetSize } from '../../shared/domain/paper';
+import { chooseSheetSize } from '../../shared/domain/sales/paper';
 import type { Language } from '../../shared/i18n/languages';
 import { useCall, useDeviceRoute } from '../api/queries';
 import { useEntries } from '../features/actions/edits';

@@ -1,8 +1,8 @@
 import { FolderOpen, HardDrive, Usb } from 'lucide-react';
 import { useState } from 'react';
 import type { BackupComparison, BackupSummary, FoundBackup } from '../../shared/api/backups';
-import type { Unseen } from '../../shared/commands/recover';
-import { getMachineTimeZone } from '../../shared/domain/region';
+import type { Unseen } from '../../shared/commands/site/recover';
+import { getMachineTimeZone } from '../../shared/domain/site/region';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { useCall, useDeviceRoute } from '../api/queries';
 import { HeldBackTotal, toUnseenField, useEventFields } from '../features/event-forms/useEventFields';

@@ -1,7 +1,7 @@
 import { QueryClientProvider } from '@tanstack/react-query';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { findZoneRegion, getMachineTimeZone, guessLanguageRegion } from '../../shared/domain/region';
+import { findZoneRegion, getMachineTimeZone, guessLanguageRegion } from '../../shared/domain/site/region';
 import { queryClient } from '../api/queries';
 import { applySettings } from '../api/useSettings';
 import { CallProgress } from '../features/feedback/Progress';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { searchByName } from '../../shared/domain/search';
-import { siteIdSchema } from '../../shared/domain/site';
+import { searchByName } from '../../shared/domain/sales/search';
+import { siteIdSchema } from '../../shared/domain/site/site';
 import { listTimeZones } from '../features/site-setup/timeZones';
 import { guessCurrency, makeSiteId } from './siteDefaults';
 

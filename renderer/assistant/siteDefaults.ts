@@ -1,4 +1,4 @@
-import { findZoneRegion, guessLanguageRegion } from '../../shared/domain/region';
+import { findZoneRegion, guessLanguageRegion } from '../../shared/domain/site/region';
 import { makeSlug } from '../../shared/domain/slug';
 import { nameCode } from '../../shared/i18n/formatters';
 import type { Option } from '../ui/fields';

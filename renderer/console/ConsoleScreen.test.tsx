@@ -3,7 +3,7 @@ import { parseLine } from '../../shared/api/commandLine';
 import type { ConsoleOutput } from '../../shared/api/ipc';
 import { refusalFactory } from '../../shared/api/responses';
 import type { Approval, RequiredApproval } from '../../shared/api/session';
-import type { ClerkView } from '../../shared/domain/clerks';
+import type { ClerkView } from '../../shared/domain/clerks/clerks';
 import { messageFields } from '../../shared/i18n/messages';
 import { VENUE_SETTINGS } from '../../shared/testing/venue';
 import { messages } from '../messages';

@@ -1,4 +1,4 @@
-import { findClosestName } from '../../shared/commands/typedText';
+import { findClosestName } from '../../shared/terminal/typedText';
 
 const MASK = '••••';
 /** Whatever follows `--pin`, and any other number that is long enough to be a PIN. */

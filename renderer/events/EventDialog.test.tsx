@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { EventState } from '../../shared/domain/events';
+import type { EventState } from '../../shared/domain/events/events';
 import { messages } from '../messages';
 import { APPLIED, fill, findAll, kiosk, makeEvent, makeView, render, tap, texts } from '../testing';
 import { EventDialog } from './EventDialog';

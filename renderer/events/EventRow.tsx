@@ -1,9 +1,9 @@
 import { CalendarClock, CalendarDays, CalendarX, CircleSlash, Copy, Pencil, Play, TicketCheck } from 'lucide-react';
 import type { KioskView } from '../../shared/api/service';
-import type { EventState } from '../../shared/domain/events';
-import { type EventPhase, getEventPhase } from '../../shared/domain/eventTimes';
-import { countHeld } from '../../shared/domain/holds';
-import { countListPlaces } from '../../shared/domain/listEvents';
+import type { EventState } from '../../shared/domain/events/events';
+import { type EventPhase, getEventPhase } from '../../shared/domain/events/eventTimes';
+import { countHeld } from '../../shared/domain/events/holds';
+import { countListPlaces } from '../../shared/domain/gate/listEvents';
 import { listMissingGates } from '../../shared/readiness/missingGates';
 import { getSiteTime } from '../api/clock';
 import { listQuotas } from '../features/event-forms/eventForm';

@@ -1,12 +1,12 @@
 import { CalendarArrowDown, CalendarPlus, ListChecks, Package } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import type { EventAction } from '../../shared/commands/event';
+import type { EventAction } from '../../shared/commands/events/event.format';
 import { MINUTE_MS } from '../../shared/constants';
-import type { EventState } from '../../shared/domain/events';
-import { isOver, sortByDate } from '../../shared/domain/eventTimes';
-import { isSeasonList } from '../../shared/domain/listEvents';
-import { searchList } from '../../shared/domain/search';
+import type { EventState } from '../../shared/domain/events/events';
+import { isOver, sortByDate } from '../../shared/domain/events/eventTimes';
+import { isSeasonList } from '../../shared/domain/gate/listEvents';
+import { searchList } from '../../shared/domain/sales/search';
 import { useNow } from '../api/clock';
 import { routeQuery, useQuery, useView } from '../api/queries';
 import { useAction } from '../features/actions/useAction';

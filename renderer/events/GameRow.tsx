@@ -1,6 +1,6 @@
 import { canImport, countStrandedTickets, type Game, isLaterHere, isListedElsewhere } from '../../shared/calendar/plan';
 import { toDateTimeInput } from '../../shared/domain/day';
-import type { EventState } from '../../shared/domain/events';
+import type { EventState } from '../../shared/domain/events/events';
 import { getSiteTime } from '../api/clock';
 import { useView } from '../api/queries';
 import { leavesTicketsUsed } from '../features/event-forms/eventForm';

@@ -16,7 +16,7 @@ import {
   toImportAction,
 } from '../../shared/calendar/plan';
 import type { readCalendar } from '../../shared/calendar/read';
-import type { EventTimes } from '../../shared/domain/eventTimes';
+import type { EventTimes } from '../../shared/domain/events/eventTimes';
 import { localized } from '../../shared/i18n/messages';
 import { getSiteTime } from '../api/clock';
 import { useEntries, useOverwriteCheck } from '../features/actions/edits';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import { DECLINE_VERSION, isSeasonList, listEventIds } from '../../shared/domain/listEvents';
-import type { ListView } from '../../shared/domain/lists';
+import { DECLINE_VERSION, isSeasonList, listEventIds } from '../../shared/domain/gate/listEvents';
+import type { ListView } from '../../shared/domain/gate/lists';
 import { FormDialog } from '../features/actions/FormDialog';
 import { useAction } from '../features/actions/useAction';
 import { toast } from '../features/feedback/Toast';

@@ -1,7 +1,7 @@
 import { ArrowLeft, PackagePlus, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import type { PackageSpec } from '../../shared/domain/packageSpec';
+import type { PackageSpec } from '../../shared/domain/events/packageSpec';
 import { useView } from '../api/queries';
 import { useForm } from '../features/actions/FormDialog';
 import { toast } from '../features/feedback/Toast';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { EventState } from '../../shared/domain/events';
+import type { EventState } from '../../shared/domain/events/events';
 import { APPLIED, fill, isDisabled, kiosk, makeEvent, makeRefusal, makeView, render, tap, texts } from '../testing';
 import { EventsScreen } from './EventsScreen';
 

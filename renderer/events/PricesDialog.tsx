@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import type { EventState } from '../../shared/domain/events';
-import { sortByDate } from '../../shared/domain/eventTimes';
+import type { EventState } from '../../shared/domain/events/events';
+import { sortByDate } from '../../shared/domain/events/eventTimes';
+import { isStillToCome } from '../../shared/domain/events/packages';
 import { toNameKey } from '../../shared/domain/names';
-import { isStillToCome } from '../../shared/domain/packages';
-import type { CategorySpec } from '../../shared/domain/site';
+import type { CategorySpec } from '../../shared/domain/site/site';
 import { getSiteTime } from '../api/clock';
 import { useOverwriteCheck } from '../features/actions/edits';
 import { FormDialog } from '../features/actions/FormDialog';

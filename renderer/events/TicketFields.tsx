@@ -1,10 +1,10 @@
 import { Plus, X } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import type { EventState } from '../../shared/domain/events';
-import { sortByDate } from '../../shared/domain/eventTimes';
-import { countHeld } from '../../shared/domain/holds';
-import { countListPlaces } from '../../shared/domain/listEvents';
-import type { VenueSettings } from '../../shared/domain/site';
+import type { EventState } from '../../shared/domain/events/events';
+import { sortByDate } from '../../shared/domain/events/eventTimes';
+import { countHeld } from '../../shared/domain/events/holds';
+import { countListPlaces } from '../../shared/domain/gate/listEvents';
+import type { VenueSettings } from '../../shared/domain/site/site';
 import { formatTypedDate } from '../../shared/i18n/formatters';
 import { getSiteTime } from '../api/clock';
 import {

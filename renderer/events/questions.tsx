@@ -1,8 +1,8 @@
 // What the forms for events ask before they save something that is allowed, but seldom meant.
 
 import { type ReactNode, useRef, useState } from 'react';
-import type { EventState } from '../../shared/domain/events';
-import type { CategorySpec } from '../../shared/domain/site';
+import type { EventState } from '../../shared/domain/events/events';
+import type { CategorySpec } from '../../shared/domain/site/site';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';
 import { Dialog, DialogActions } from '../ui/Dialog';

@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest';
 import type { ActionState, ActionView } from '../../shared/api/actions';
 import type { CommandView } from '../../shared/api/log';
 import type { Response } from '../../shared/api/responses';
-import type { EventAction } from '../../shared/commands/event';
+import type { EventAction } from '../../shared/commands/events/event.format';
 import {
   ANN,
   APPLIED,

@@ -6,10 +6,10 @@ import { describeCommand, describeCount, describeOrder, describeSale } from '../
 import { findName, formatSale } from '../../shared/api/orderText';
 import { isInProgress } from '../../shared/api/printing';
 import type { KioskView, SaleView } from '../../shared/api/service';
-import type { EventAction } from '../../shared/commands/event';
-import type { VoidResponse } from '../../shared/commands/void';
-import { nameListsLacking } from '../../shared/domain/listEvents';
-import { computeRefund, usesCard } from '../../shared/domain/takings';
+import type { EventAction } from '../../shared/commands/events/event.format';
+import type { VoidResponse } from '../../shared/commands/sales/void.format';
+import { nameListsLacking } from '../../shared/domain/gate/listEvents';
+import { computeRefund, usesCard } from '../../shared/domain/money/takings';
 import { describeAdmission, describeIdCheck } from '../../shared/i18n/checkInText';
 import { getSiteTime } from '../api/clock';
 import { routeQuery, usePrintQueue, useQuery, useSaleView, useView } from '../api/queries';

@@ -3,7 +3,7 @@
 import { useMemo } from 'react';
 import { createStore } from 'zustand/vanilla';
 import { activeClerk, hasAccess, PRINT_ACCESS } from '../../shared/api/access';
-import type { TraceTopic } from '../../shared/commands/trace';
+import type { TraceTopic } from '../../shared/commands/site/trace';
 import { localized } from '../../shared/i18n/messages';
 import { getCached, onResult, useView, windowMode } from '../api/queries';
 import { getFirstDemoScreen } from '../features/cluster/demoScreens';

@@ -7,7 +7,7 @@ import { DEFAULT_SETTINGS } from '../../shared/api/defaults';
 import type { PrinterView, PrintJob } from '../../shared/api/printing';
 import type { Response } from '../../shared/api/responses';
 import type { KioskView } from '../../shared/api/service';
-import type { ClerkView } from '../../shared/domain/clerks';
+import type { ClerkView } from '../../shared/domain/clerks/clerks';
 import { appError } from '../../shared/i18n/messages';
 import { messages, setLanguage } from '../messages';
 import { LASER } from '../printing/testing/fixtures';

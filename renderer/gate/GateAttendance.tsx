@@ -1,7 +1,7 @@
 import { ChartColumn } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import type { EventState } from '../../shared/domain/events';
+import type { EventState } from '../../shared/domain/events/events';
 import { listMissingGates } from '../../shared/readiness/missingGates';
 import { getSiteTime } from '../api/clock';
 import { useRoute } from '../api/queries';

@@ -1,7 +1,7 @@
 import type { KioskView } from '../../shared/api/service';
 import { getDayRange } from '../../shared/domain/day';
-import type { EventState } from '../../shared/domain/events';
-import { gateAcceptsEvent, isOnDay, sortByDate } from '../../shared/domain/eventTimes';
+import type { EventState } from '../../shared/domain/events/events';
+import { gateAcceptsEvent, isOnDay, sortByDate } from '../../shared/domain/events/eventTimes';
 import { useNow } from '../api/clock';
 import { messages } from '../messages';
 import { describeEventDate } from '../ui/format';

@@ -1,5 +1,5 @@
 import type { KioskView } from '../../shared/api/service';
-import type { ClockRequest } from '../../shared/commands/clock';
+import type { ClockRequest } from '../../shared/commands/site/clock';
 import { send } from '../api/call';
 import { useNow } from '../api/clock';
 import { ignoreDoubleTap } from '../input/touch';

@@ -1,10 +1,10 @@
 import { hasAccess } from '../../shared/api/access';
 import { findName } from '../../shared/api/orderText';
 import type { GateTicket, KioskView } from '../../shared/api/service';
-import type { AdmitRequest, ManualTicketRef } from '../../shared/commands/admit';
+import type { AdmitRequest, ManualTicketRef } from '../../shared/commands/gate/admit.format';
 import { CUSTOMER_NAME_LENGTH_MAX } from '../../shared/constants';
-import { GATE_NAMES_MAX, GROUPS_VERSION } from '../../shared/domain/groups';
-import { LIST_CODE_PATTERN } from '../../shared/domain/listCodes';
+import { GATE_NAMES_MAX, GROUPS_VERSION } from '../../shared/domain/gate/groups';
+import { LIST_CODE_PATTERN } from '../../shared/domain/gate/listCodes';
 import { LOG_TAG_PATTERN } from '../../shared/i18n/ticketText';
 import { routeQuery, useQuery } from '../api/queries';
 import { isOffline } from '../features/stock/offline';

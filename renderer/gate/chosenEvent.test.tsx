@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import type { KioskView } from '../../shared/api/service';
 import { HOUR_MS } from '../../shared/constants';
-import type { EventState } from '../../shared/domain/events';
+import type { EventState } from '../../shared/domain/events/events';
 import { currentSettings } from '../api/useSettings';
 import { kiosk, makeEvent, makeView, render, tap } from '../testing';
 import { findChosenEvent, useChosenEvent } from './chosenEvent';

@@ -1,8 +1,8 @@
 import type { KioskView } from '../../shared/api/service';
 import type { Settings } from '../../shared/api/settings';
 import { toDateInput } from '../../shared/domain/day';
-import type { EventState } from '../../shared/domain/events';
-import { getGateChoiceEnd } from '../../shared/domain/eventTimes';
+import type { EventState } from '../../shared/domain/events/events';
+import { getGateChoiceEnd } from '../../shared/domain/events/eventTimes';
 import { getSiteTime, useNow } from '../api/clock';
 import { useSettings } from '../api/useSettings';
 import { useEffect } from '../ui/effects';

@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react';
 import type { Response } from '../../shared/api/responses';
-import { CODE_HEAD_LENGTH } from '../../shared/domain/codes';
+import { CODE_HEAD_LENGTH } from '../../shared/domain/gate/codes';
 import { useOnReturn } from '../ui/Kept';
 import type { GateMode, TicketInput } from './ManualEntry';
 

@@ -1,6 +1,6 @@
 import { Pencil } from 'lucide-react';
-import type { Hold } from '../../shared/domain/events';
-import { parseTime } from '../../shared/domain/eventTimes';
+import type { Hold } from '../../shared/domain/events/events';
+import { parseTime } from '../../shared/domain/events/eventTimes';
 import { ignoreDoubleTap } from '../input/touch';
 import { messages } from '../messages';
 import { Button } from '../ui/Button';

@@ -1,5 +1,5 @@
-import { countSaleTickets, type PassChange, type PassPlan, type Reduction, type Respelling } from '../../shared/domain/passList';
-import { type PassNames, toPassKey } from '../../shared/domain/passNames';
+import { countSaleTickets, type PassChange, type PassPlan, type Reduction, type Respelling } from '../../shared/domain/sales/passList';
+import { type PassNames, toPassKey } from '../../shared/domain/sales/passNames';
 import type { PassSelection } from '../../shared/guestFiles/passes';
 import type { Sheet } from '../../shared/guestFiles/sheet';
 import { formatValue, shorten } from '../features/files/cells';

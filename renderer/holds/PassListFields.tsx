@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import { isPassPrice } from '../../shared/domain/passList';
+import { isPassPrice } from '../../shared/domain/sales/passList';
 import { toTable } from '../../shared/guestFiles/layout';
 import {
   chooseColumns,

@@ -1,6 +1,6 @@
 import { hasAccess } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
-import type { WillCallSale } from '../../shared/domain/willCall';
+import type { WillCallSale } from '../../shared/domain/sales/willCall';
 import { describePickUp } from '../features/sold-tickets/pickUpText';
 import { isOffline } from '../features/stock/offline';
 import { ignoreDoubleTap } from '../input/touch';

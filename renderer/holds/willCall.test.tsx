@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import type { KioskView } from '../../shared/api/service';
-import type { WillCallSale } from '../../shared/domain/willCall';
+import type { WillCallSale } from '../../shared/domain/sales/willCall';
 import { OFFLINE } from '../sell/testing/fixtures';
 import { type Answers, fill, isDisabled, kiosk, makeEvent, makeView, render, tap, textOf, texts } from '../testing';
 import { WillCallScreen } from './WillCallScreen';

@@ -1,6 +1,6 @@
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
-import type { IncidentView } from '../../shared/domain/incidents';
+import type { IncidentView } from '../../shared/domain/site/incidents';
 import { describeIncident, findFolderToImport } from '../../shared/i18n/incidentText';
 import { isMember, isNonVoter, isOnline } from '../../shared/readiness/members';
 import { useCall, useWholeView } from '../api/queries';

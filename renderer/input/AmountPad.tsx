@@ -1,5 +1,5 @@
 import { type AriaAttributes, type KeyboardEvent, type ReactNode, useRef, useState } from 'react';
-import { getCentsPerCurrencyUnit } from '../../shared/domain/money';
+import { getCentsPerCurrencyUnit } from '../../shared/domain/money/money';
 import { messages } from '../messages';
 import { useEffect } from '../ui/effects';
 import { Field } from '../ui/fields';

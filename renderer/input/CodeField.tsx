@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import { formatGroupedCode } from '../../shared/domain/codes';
+import { formatGroupedCode } from '../../shared/domain/gate/codes';
 import { type FieldProps, TextField } from '../ui/fields';
 
 interface CodeFieldProps extends Omit<FieldProps, 'className'> {

@@ -1,7 +1,7 @@
 // What all lists of clerks share: their order, their search, and where former clerks go.
 
-import type { ClerkView } from '../../shared/domain/clerks';
-import { searchByName } from '../../shared/domain/search';
+import type { ClerkView } from '../../shared/domain/clerks/clerks';
+import { searchByName } from '../../shared/domain/sales/search';
 import { messages } from '../messages';
 import { type ChoiceProps, SelectField } from '../ui/fields';
 import { SearchableSelect } from '../ui/SearchableSelect';

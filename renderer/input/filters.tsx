@@ -1,7 +1,7 @@
 import { DAY_MS } from '../../shared/constants';
 import { type DayRange, getDayRange, getLastMonth, parseDayRange, toDateInput } from '../../shared/domain/day';
-import type { EventState } from '../../shared/domain/events';
-import { type EventTimes, isOver, sortByDate } from '../../shared/domain/eventTimes';
+import type { EventState } from '../../shared/domain/events/events';
+import { type EventTimes, isOver, sortByDate } from '../../shared/domain/events/eventTimes';
 import { getSiteTime } from '../api/clock';
 import { messages } from '../messages';
 import { type ChoiceProps, type Option, SelectField } from '../ui/fields';

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { listPossibleCodes, normalizeCode } from '../../shared/domain/listCodes';
+import { listPossibleCodes, normalizeCode } from '../../shared/domain/gate/listCodes';
 import { DEPTH } from '../../shared/testing/depth';
 import { LAYOUT_NAMES, listScannerKeys, type ScannerKey, type ScannerSetup } from '../../shared/testing/scanner';
 import { matches, type ScannedText } from './layouts';

@@ -1,5 +1,5 @@
 import { CODE_LENGTH_MAX } from '../../shared/constants';
-import { CODE_HEAD_LENGTH } from '../../shared/domain/codes';
+import { CODE_HEAD_LENGTH } from '../../shared/domain/gate/codes';
 import { matches, type ScannedText, sliceText } from './layouts';
 import { BARCODE_LENGTH, listTicketCodes, type RawScan, TICKET_PATTERN } from './scanner';
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { CODE_HEAD_LENGTH } from '../../shared/domain/codes';
+import { CODE_HEAD_LENGTH } from '../../shared/domain/gate/codes';
 import type { ExpectedInput } from './pace';
 import { listTicketCodes, type RawScan, ScanReader } from './scanner';
 import { ScanQueue } from './scanQueue';

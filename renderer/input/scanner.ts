@@ -1,6 +1,6 @@
 import { MAX_TICKETS_PER_BUY } from '../../shared/constants';
-import { CODE_HEAD_LENGTH, CODE_PREFIX } from '../../shared/domain/codes';
-import { LIST_CODE_LENGTH_MIN, READER_SENTINELS } from '../../shared/domain/listCodes';
+import { CODE_HEAD_LENGTH, CODE_PREFIX } from '../../shared/domain/gate/codes';
+import { LIST_CODE_LENGTH_MIN, READER_SENTINELS } from '../../shared/domain/gate/listCodes';
 import { decodeKeys, hasControl, isCharacter, type Key, matches, type ScannedText, sliceText } from './layouts';
 import { type ExpectedInput, findCodePauseMs, SLOW_PAUSE_MS } from './pace';
 

@@ -1,7 +1,7 @@
 import { CircleAlert, CircleCheckBig, Hourglass, Undo2 } from 'lucide-react';
 import type { ProgressResponse } from '../../shared/api/responses';
 import type { PendingRequestView } from '../../shared/api/service';
-import { takesVote } from '../../shared/commands/change';
+import { takesVote } from '../../shared/commands/site/change.format';
 import { useNow } from '../api/clock';
 import { windowMode } from '../api/queries';
 import { ignoreDoubleTap } from '../input/touch';

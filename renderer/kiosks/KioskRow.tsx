@@ -2,7 +2,7 @@ import { Crown, Hand, Hourglass, Link2, Link2Off, type LucideIcon, OctagonAlert,
 import { needsAttention, type PrinterSummary } from '../../shared/api/printing';
 import type { KioskSummary, KioskView } from '../../shared/api/service';
 import { MEMBERS_MAX, SECOND_MS } from '../../shared/constants';
-import { isFailure } from '../../shared/domain/faults';
+import { isFailure } from '../../shared/domain/site/faults';
 import { isKnown, isLinkSlow, isMember, isNonVoter, isOnline } from '../../shared/readiness/members';
 import { assessSwitchOff } from '../../shared/readiness/switchOff';
 import { notify } from '../api/call';

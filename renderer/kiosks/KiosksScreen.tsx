@@ -2,7 +2,7 @@ import { ClipboardCheck, DatabaseBackup, Plus } from 'lucide-react';
 import { findName } from '../../shared/api/orderText';
 import type { MembershipChange } from '../../shared/api/reports';
 import type { KioskSummary, KioskView } from '../../shared/api/service';
-import type { ReserveView } from '../../shared/domain/reserves';
+import type { ReserveView } from '../../shared/domain/reserves/reserves';
 import { nameCode } from '../../shared/i18n/formatters';
 import { formatSpan } from '../../shared/i18n/reserveText';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';

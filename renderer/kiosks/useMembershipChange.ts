@@ -4,7 +4,7 @@ import type { ProgressResponse, Refusal, Response } from '../../shared/api/respo
 import type { KioskView } from '../../shared/api/service';
 import type { Approval } from '../../shared/api/session';
 import type { KioskId } from '../../shared/ballot';
-import type { MembershipChangeSpec } from '../../shared/commands/change';
+import type { MembershipChangeSpec } from '../../shared/commands/site/change.format';
 import { newRequestId, useAction } from '../features/actions/useAction';
 import { toast } from '../features/feedback/Toast';
 import { messages } from '../messages';

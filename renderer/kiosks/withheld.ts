@@ -1,6 +1,6 @@
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
-import type { EventRanges } from '../../shared/domain/withheld';
+import type { EventRanges } from '../../shared/domain/reserves/withheld';
 import { describeDoubt, formatRanges, type WithheldGroup } from '../../shared/i18n/withheldText';
 import { messages } from '../messages';
 

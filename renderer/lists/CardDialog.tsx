@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import { LIST_CODE_PATTERN, learnCardRules } from '../../shared/domain/listCodes';
-import type { ListView } from '../../shared/domain/lists';
+import { LIST_CODE_PATTERN, learnCardRules } from '../../shared/domain/gate/listCodes';
+import type { ListView } from '../../shared/domain/gate/lists';
 import { localized } from '../../shared/i18n/messages';
 import { send } from '../api/call';
 import { FormDialog } from '../features/actions/FormDialog';

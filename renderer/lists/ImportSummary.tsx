@@ -1,9 +1,9 @@
 import { ScanLine } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import type { ListPreview } from '../../shared/commands/list';
-import { listSpellings, normalizeCode } from '../../shared/domain/listCodes';
-import type { CardRule } from '../../shared/domain/lists';
+import type { ListPreview } from '../../shared/commands/gate/list.format';
+import { listSpellings, normalizeCode } from '../../shared/domain/gate/listCodes';
+import type { CardRule } from '../../shared/domain/gate/lists';
 import { type Answers, createRowCheck, DISAGREEMENTS_SHOWN, type Filter, type Selection } from '../../shared/guestFiles/filters';
 import type { Guests } from '../../shared/guestFiles/layout';
 import type { Sheet } from '../../shared/guestFiles/sheet';

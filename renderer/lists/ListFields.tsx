@@ -1,6 +1,6 @@
 import type { KioskView } from '../../shared/api/service';
-import { listEventIds } from '../../shared/domain/listEvents';
-import type { ListView } from '../../shared/domain/lists';
+import { listEventIds } from '../../shared/domain/gate/listEvents';
+import type { ListView } from '../../shared/domain/gate/lists';
 import type { FieldTexts } from '../features/actions/edits';
 import { EventChecklist, labelEvents } from '../features/event-forms/EventChecklist';
 import { messages } from '../messages';

@@ -1,9 +1,9 @@
 import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import type { ListPreview } from '../../shared/commands/list';
+import type { ListPreview } from '../../shared/commands/gate/list.format';
 import { LIST_NAME_LENGTH_MAX } from '../../shared/constants';
-import type { ListView } from '../../shared/domain/lists';
+import type { ListView } from '../../shared/domain/gate/lists';
 import { type Answers, type Filter, getAdmitting, listFilters, type Selection, selectCodes } from '../../shared/guestFiles/filters';
 import { type Guests, proposeSheet, type Table } from '../../shared/guestFiles/layout';
 import type { Sheet } from '../../shared/guestFiles/sheet';

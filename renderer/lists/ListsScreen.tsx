@@ -1,7 +1,7 @@
 import { ArrowLeft, CreditCard, FileUp, ListPlus, Pencil, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import type { ListView } from '../../shared/domain/lists';
+import type { ListView } from '../../shared/domain/gate/lists';
 import { useEdits } from '../features/actions/edits';
 import { type Draft, FormDialog, useForm } from '../features/actions/FormDialog';
 import { toast } from '../features/feedback/Toast';

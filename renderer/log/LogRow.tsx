@@ -12,7 +12,7 @@ import {
 import type { LogEntryView, LoggedCommand } from '../../shared/api/log';
 import { findName, formatSoldItems } from '../../shared/api/orderText';
 import { findBallotLeader } from '../../shared/ballot';
-import type { TraceTopic } from '../../shared/commands/trace';
+import type { TraceTopic } from '../../shared/commands/site/trace';
 import { SYSTEM_CLERK } from '../../shared/constants';
 import type { Result } from '../api/call';
 import { useSaleView } from '../api/queries';

@@ -3,8 +3,8 @@ import { ArrowDownToLine, ArrowUpToLine, ChevronRight, CircleAlert, CircleCheck 
 import { type CSSProperties, type FormEvent, useCallback, useDeferredValue, useMemo, useRef, useState } from 'react';
 import type { LogEntryView } from '../../shared/api/log';
 import type { Slot } from '../../shared/ballot';
-import type { TraceTopic } from '../../shared/commands/trace';
-import type { EventState } from '../../shared/domain/events';
+import type { TraceTopic } from '../../shared/commands/site/trace';
+import type { EventState } from '../../shared/domain/events/events';
 import { CATALOGUES } from '../../shared/i18n';
 import { isMember } from '../../shared/readiness/members';
 import { getSiteTime } from '../api/clock';

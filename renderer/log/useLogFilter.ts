@@ -14,7 +14,7 @@ import { findName } from '../../shared/api/orderText';
 import { SEARCH_SALES_MAX } from '../../shared/api/reports';
 import type { Slot } from '../../shared/ballot';
 import { SYSTEM_CLERK } from '../../shared/constants';
-import { prepareSearch, type Search, spellRow } from '../../shared/domain/search';
+import { prepareSearch, type Search, spellRow } from '../../shared/domain/sales/search';
 import { call } from '../api/call';
 import { routeQuery, useQuery } from '../api/queries';
 import { messages } from '../messages';

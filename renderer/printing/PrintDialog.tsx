@@ -13,8 +13,8 @@ import {
   type PrintQueueView,
 } from '../../shared/api/printing';
 import type { SaleView } from '../../shared/api/service';
-import { isReplacementPrint } from '../../shared/domain/sales';
-import { awaitsPickUp, isPickedUpElsewhere } from '../../shared/domain/willCall';
+import { isReplacementPrint } from '../../shared/domain/sales/sales';
+import { awaitsPickUp, isPickedUpElsewhere } from '../../shared/domain/sales/willCall';
 import { localized } from '../../shared/i18n/messages';
 import { call } from '../api/call';
 import { useQuery, useRoute, useView } from '../api/queries';

@@ -1,8 +1,8 @@
 import { Crown } from 'lucide-react';
 import type { CSSProperties, ReactNode, Ref } from 'react';
 import type { KioskId } from '../../shared/ballot';
-import type { TraceEventName, TraceTopic } from '../../shared/commands/trace';
-import { nameTraceEvent } from '../../shared/commands/traceEvents';
+import type { TraceEventName, TraceTopic } from '../../shared/commands/site/trace';
+import { nameTraceEvent } from '../../shared/commands/site/traceEvents';
 import { messages } from '../messages';
 import { formatTimestamp } from '../ui/format';
 import { ScrollRegion } from '../ui/layout';

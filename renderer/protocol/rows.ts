@@ -1,6 +1,6 @@
 import type { KioskId, Slot } from '../../shared/ballot';
-import type { TraceEvent, TraceTopic } from '../../shared/commands/trace';
-import { nameTraceEvent } from '../../shared/commands/traceEvents';
+import type { TraceEvent, TraceTopic } from '../../shared/commands/site/trace';
+import { nameTraceEvent } from '../../shared/commands/site/traceEvents';
 
 /** After a pause of this length, the diagram shows the time. */
 const PAUSE_MS = 5_000;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { TraceEvent, TraceResponse } from '../../shared/commands/trace';
+import type { TraceEvent, TraceResponse } from '../../shared/commands/site/trace';
 import { findHousekeeping, findLeader, listEventsWith, listLanes, listUnlinkedKiosks, toRows } from './rows';
 import { describeNewest } from './sentence';
 import { addToTrace } from './useTrace';

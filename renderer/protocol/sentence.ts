@@ -1,5 +1,5 @@
 import type { KioskId, Slot } from '../../shared/ballot';
-import type { ChosenEvent, MessageEvent, MessageType, TraceEvent } from '../../shared/commands/trace';
+import type { ChosenEvent, MessageEvent, MessageType, TraceEvent } from '../../shared/commands/site/trace';
 import { messages } from '../messages';
 import { isAbout } from './rows';
 

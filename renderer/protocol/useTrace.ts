@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react';
-import type { TraceEvent, TraceResponse } from '../../shared/commands/trace';
-import { ELECTION_EVENTS_MAX, RECENT_EVENTS_MAX } from '../../shared/commands/traceEvents';
+import type { TraceEvent, TraceResponse } from '../../shared/commands/site/trace';
+import { ELECTION_EVENTS_MAX, RECENT_EVENTS_MAX } from '../../shared/commands/site/traceEvents';
 import { call } from '../api/call';
 import { useRoute } from '../api/queries';
 import { useEffect } from '../ui/effects';

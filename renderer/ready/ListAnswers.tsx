@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import { findListsLacking, isAnswered, listComingGames } from '../../shared/domain/listEvents';
-import type { ListView } from '../../shared/domain/lists';
+import { findListsLacking, isAnswered, listComingGames } from '../../shared/domain/gate/listEvents';
+import type { ListView } from '../../shared/domain/gate/lists';
 import { getSiteTime } from '../api/clock';
 import type { Action } from '../features/actions/useAction';
 import { labelEvents } from '../features/event-forms/EventChecklist';

@@ -2,7 +2,7 @@ import { ArrowLeft, CircleCheck, Hand, Minus, OctagonAlert, Power, TriangleAlert
 import type { ReactNode } from 'react';
 import { hasAccess, PRINT_ACCESS } from '../../shared/api/access';
 import type { KioskView } from '../../shared/api/service';
-import type { Check } from '../../shared/domain/findings';
+import type { Check } from '../../shared/domain/site/findings';
 import { assessReadiness, type KioskReadiness } from '../../shared/readiness/readiness';
 import { useNow } from '../api/clock';
 import { useAction } from '../features/actions/useAction';

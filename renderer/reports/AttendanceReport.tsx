@@ -1,5 +1,5 @@
 import type { ReportQuery } from '../../shared/api/reports';
-import type { Attendance } from '../../shared/domain/attendance';
+import type { Attendance } from '../../shared/domain/gate/attendance';
 import { defineAttendance, isDetailed } from '../../shared/reports/attendance';
 import type { ReportText } from '../../shared/reports/text';
 import { AttendanceTables } from '../features/attendance/AttendanceTables';

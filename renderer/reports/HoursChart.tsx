@@ -1,6 +1,6 @@
 import { useMemo, useRef } from 'react';
 import uPlot from 'uplot';
-import { toKnownTimeZone } from '../../shared/domain/region';
+import { toKnownTimeZone } from '../../shared/domain/site/region';
 import { toDate } from '../../shared/i18n/formatters';
 import 'uplot/dist/uPlot.min.css';
 import type { SalesReport } from '../../shared/api/reports';

@@ -3,8 +3,8 @@ import { type DrawersReport as Drawers, type PeriodMovements, sumReductions } fr
 import type { SalesReport } from '../../shared/api/reports';
 import type { KioskView } from '../../shared/api/service';
 import { DAY_MS } from '../../shared/constants';
-import type { Attendance } from '../../shared/domain/attendance';
 import { getLastMonth } from '../../shared/domain/day';
+import type { Attendance } from '../../shared/domain/gate/attendance';
 import { createViewText } from '../../shared/reports/text';
 import { makeAttendance, makeFigures, makeSalesReport } from '../../shared/testing/salesReport';
 import { Toast } from '../features/feedback/Toast';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { KioskView, SaleView } from '../../shared/api/service';
-import { CHECKS_VERSION, isReferencedKind } from '../../shared/domain/checks';
-import type { Payment } from '../../shared/domain/payment';
+import { CHECKS_VERSION, isReferencedKind } from '../../shared/domain/money/bankChecks';
+import type { Payment } from '../../shared/domain/money/payment';
 import { namePayment } from '../../shared/i18n/checkText';
 import { type Draft, FormDialog, useForm } from '../features/actions/FormDialog';
 import { OnlineDialog } from '../features/actions/OnlineDialog';

@@ -2,7 +2,7 @@ import { CalendarX } from 'lucide-react';
 import { useState } from 'react';
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
-import type { DueRefund, RefundsResponse } from '../../shared/commands/refunds';
+import type { DueRefund, RefundsResponse } from '../../shared/commands/sales/refunds';
 import { formatTicketRanges } from '../../shared/i18n/ticketText';
 import { routeQuery, useQuery, useSaleView } from '../api/queries';
 import { VoidDialog } from '../features/sold-tickets/VoidDialog';

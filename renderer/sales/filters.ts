@@ -1,5 +1,5 @@
 import type { SaleStatus } from '../../shared/api/service';
-import type { PaymentKind } from '../../shared/domain/money';
+import type { PaymentKind } from '../../shared/domain/money/money';
 import { ALL, type Period, resolvePeriod } from '../input/filters';
 import type { SearchFilter } from './useSearch';
 

@@ -2,7 +2,7 @@ import { Bookmark, X } from 'lucide-react';
 import { useRef, useState } from 'react';
 import type { CartLine } from '../../shared/api/checkout';
 import { findLineNames, formatOrderLine, spansSeveralEvents } from '../../shared/api/orderText';
-import { PICK_UP_VERSION } from '../../shared/domain/willCall';
+import { PICK_UP_VERSION } from '../../shared/domain/sales/willCall';
 import { isOffline } from '../features/stock/offline';
 import { describeContents, describeLateness, describeObstacle } from '../features/stock/packages';
 import { canBeSold } from '../features/stock/stock';

@@ -2,7 +2,7 @@ import { act, fireEvent } from '@testing-library/react/pure';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Response } from '../../shared/api/responses';
 import type { TicketState } from '../../shared/api/service';
-import type { AdmitRequest } from '../../shared/commands/admit';
+import type { AdmitRequest } from '../../shared/commands/gate/admit.format';
 import { Toast } from '../features/feedback/Toast';
 import { ANN, BEN, control, fill, isDisabled, kiosk, makeEvent, makeSale, makeSaleItem, render, tap, texts } from '../testing';
 import { CheckIn } from './CheckIn';

@@ -1,7 +1,7 @@
 import { useRef } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import type { SaleView } from '../../shared/api/service';
-import { hasOpenDoors } from '../../shared/domain/eventTimes';
+import { hasOpenDoors } from '../../shared/domain/events/eventTimes';
 import { describeRefused, formatNumbers } from '../../shared/i18n/checkInText';
 import { useSaleView } from '../api/queries';
 import { PinDialog } from '../features/actions/ApprovalDialog';

@@ -1,6 +1,6 @@
 import { TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
-import { roundToCoins } from '../../shared/domain/money';
+import { roundToCoins } from '../../shared/domain/money/money';
 import { useWholeView } from '../api/queries';
 import { newRequestId } from '../features/actions/useAction';
 import { DrawerDialog } from '../features/cash/DrawerDialog';

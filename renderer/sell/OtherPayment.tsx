@@ -1,5 +1,5 @@
 import { Signature } from 'lucide-react';
-import { CHECKS_VERSION } from '../../shared/domain/checks';
+import { CHECKS_VERSION } from '../../shared/domain/money/bankChecks';
 import { ReferenceDialog, useReference } from '../features/cash/ReferenceDialog';
 import { isOffline } from '../features/stock/offline';
 import { messages } from '../messages';

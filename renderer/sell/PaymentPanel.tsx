@@ -1,6 +1,6 @@
 import { Banknote, CreditCard, Keyboard } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { roundToCoins } from '../../shared/domain/money';
+import { roundToCoins } from '../../shared/domain/money/money';
 import { findLargestBanknote } from '../features/cash/denominations';
 import { AmountPad } from '../input/AmountPad';
 import { ignoreDoubleTap, ignoreSlidButtons } from '../input/touch';

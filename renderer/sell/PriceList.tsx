@@ -1,6 +1,6 @@
 import { Layers } from 'lucide-react';
 import type { CSSProperties } from 'react';
-import { countPerEvent } from '../../shared/domain/packages';
+import { countPerEvent } from '../../shared/domain/events/packages';
 import type { Offer } from '../features/stock/packages';
 import { canBeSold } from '../features/stock/stock';
 import { messages } from '../messages';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { Amounts } from '../../shared/api/actions';
-import { REVERSALS_VERSION } from '../../shared/domain/sales';
-import { computeRefund, toPaidBack } from '../../shared/domain/takings';
+import { computeRefund, toPaidBack } from '../../shared/domain/money/takings';
+import { REVERSALS_VERSION } from '../../shared/domain/sales/sales';
 import { useSaleView, useView, useWholeView } from '../api/queries';
 import { OnlineDialog } from '../features/actions/OnlineDialog';
 import { newRequestId, useAction } from '../features/actions/useAction';

@@ -1,7 +1,7 @@
 import type { Refusal, Response } from '../../shared/api/responses';
 import type { SaleView } from '../../shared/api/service';
 import type { Approval } from '../../shared/api/session';
-import { findReplacements } from '../../shared/domain/sales';
+import { findReplacements } from '../../shared/domain/sales/sales';
 import type { RefusedTicket } from '../../shared/i18n/checkInText';
 import { send } from '../api/call';
 import { acknowledge, newRequestId, setWatch } from '../features/actions/useAction';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { EventState } from '../../shared/domain/events';
+import type { EventState } from '../../shared/domain/events/events';
 import { withPackages } from '../features/stock/packages';
 import { makeView } from '../testing/fixtures';
 import {

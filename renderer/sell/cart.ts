@@ -1,8 +1,8 @@
 import type { CartLine, PendingSale } from '../../shared/api/checkout';
-import type { BuyRequest } from '../../shared/commands/buy';
-import type { EventState } from '../../shared/domain/events';
-import { findPrice } from '../../shared/domain/packagePrices';
-import { countPerEvent, toPackageId } from '../../shared/domain/packages';
+import type { BuyRequest } from '../../shared/commands/sales/buy.format';
+import type { EventState } from '../../shared/domain/events/events';
+import { findPrice } from '../../shared/domain/events/packagePrices';
+import { countPerEvent, toPackageId } from '../../shared/domain/events/packages';
 import type { EventWithOffers, Offer } from '../features/stock/packages';
 
 /** The cart: one line per category or package, in the order they were added. */

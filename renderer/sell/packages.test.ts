@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { EventState } from '../../shared/domain/events';
-import type { PackageSpec } from '../../shared/domain/packageSpec';
+import type { EventState } from '../../shared/domain/events/events';
+import type { PackageSpec } from '../../shared/domain/events/packageSpec';
 import { describeLateness, describeObstacle, withPackages } from '../features/stock/packages';
 import { makeView } from '../testing/fixtures';
 import { type Cart, countTickets, findCategory, findUnderstockedEvent, toBuyFields, toPrice, withCurrentPrices } from './cart';

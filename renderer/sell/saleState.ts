@@ -3,7 +3,7 @@ import type { Refusal } from '../../shared/api/responses';
 import type { KioskSummary, SaleView } from '../../shared/api/service';
 import { listUnprintedTickets } from '../../shared/api/unprinted';
 import type { KioskId } from '../../shared/ballot';
-import type { BuyResponse } from '../../shared/commands/buy';
+import type { BuyResponse } from '../../shared/commands/sales/buy.format';
 import { getReplicationState } from '../features/cluster/AgreementDots';
 import { listValidItems } from '../features/sold-tickets/TicketChoice';
 

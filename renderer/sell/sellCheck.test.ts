@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { KioskView } from '../../shared/api/service';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
-import type { ClerkView } from '../../shared/domain/clerks';
-import type { EventState } from '../../shared/domain/events';
-import type { ShiftView } from '../../shared/domain/shifts';
+import type { ClerkView } from '../../shared/domain/clerks/clerks';
+import type { EventState } from '../../shared/domain/events/events';
+import type { ShiftView } from '../../shared/domain/money/shifts';
 import { getEventsWithLocalStock } from '../features/stock/offline';
 import { makeSession, makeView } from '../testing/fixtures';
 import { createCheckout } from './checkout/reducer';

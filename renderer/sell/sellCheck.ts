@@ -1,7 +1,7 @@
 import type { ConnectionState, KioskView } from '../../shared/api/service';
 import { MAX_ITEMS_PER_BUY, MAX_TICKETS_PER_BUY } from '../../shared/constants';
-import type { EventState } from '../../shared/domain/events';
-import { roundToCoins } from '../../shared/domain/money';
+import type { EventState } from '../../shared/domain/events/events';
+import { roundToCoins } from '../../shared/domain/money/money';
 import { isStoppedByFork } from '../../shared/readiness/remedies';
 import { countUnreachableTickets, isOffline, lacksReserve } from '../features/stock/offline';
 import { canBeSold, getStockLevel } from '../features/stock/stock';

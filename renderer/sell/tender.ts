@@ -1,6 +1,6 @@
 import type { CheckoutState } from '../../shared/api/checkout';
-import { getCentsPerCurrencyUnit } from '../../shared/domain/money';
-import type { Payment, PaymentDetails } from '../../shared/domain/payment';
+import { getCentsPerCurrencyUnit } from '../../shared/domain/money/money';
+import type { Payment, PaymentDetails } from '../../shared/domain/money/payment';
 import { findDenominations } from '../features/cash/denominations';
 
 /** The selected payment. For cash, `given: null` means the exact amount. For a card, `cash` is the part that is paid in cash. */

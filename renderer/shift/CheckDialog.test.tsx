@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { DrawerCheck } from '../../shared/domain/checks';
-import { toBlindReport } from '../../shared/domain/shifts';
+import type { DrawerCheck } from '../../shared/domain/money/bankChecks';
+import { toBlindReport } from '../../shared/domain/money/shifts';
 import { APPLIED, kiosk, makeShift, makeView, render, tap, textOf } from '../testing';
 import { CountDialog } from './CountDialog';
 import { RecountDialog } from './RecountDialog';

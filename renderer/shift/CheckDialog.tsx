@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { DrawerCheck } from '../../shared/domain/checks';
+import type { DrawerCheck } from '../../shared/domain/money/bankChecks';
 import { FormDialog } from '../features/actions/FormDialog';
 import { messages } from '../messages';
 import { Checkbox, FieldGroup } from '../ui/fields';

@@ -1,7 +1,7 @@
 import { type FormEvent, useState } from 'react';
 import { describeCount } from '../../shared/api/commandText';
 import type { KioskView } from '../../shared/api/service';
-import type { BlindShiftReport, ShiftReport } from '../../shared/domain/shifts';
+import type { BlindShiftReport, ShiftReport } from '../../shared/domain/money/shifts';
 import { notify } from '../api/call';
 import { OnlineDialog } from '../features/actions/OnlineDialog';
 import { useAction } from '../features/actions/useAction';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { KioskView } from '../../shared/api/service';
-import { type ClosedShift, getLatestCount, type ShiftReport } from '../../shared/domain/shifts';
+import { type ClosedShift, getLatestCount, type ShiftReport } from '../../shared/domain/money/shifts';
 import { formatLineAmount } from '../../shared/i18n/shiftText';
 import { type Draft, FormDialog, useForm } from '../features/actions/FormDialog';
 import { getMaxPlausibleCents, ReasonField } from '../features/cash/DrawerDialog';

@@ -2,7 +2,7 @@ import type { ComponentProps } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
-import { type Closing, getLatestCount, type ShiftHeader, type ShiftView, sumSinceClosing } from '../../shared/domain/shifts';
+import { type Closing, getLatestCount, type ShiftHeader, type ShiftView, sumSinceClosing } from '../../shared/domain/money/shifts';
 import { formatZNumber } from '../../shared/i18n/ticketText';
 import { CsvButton } from '../features/files/ExportButton';
 import { Picker } from '../input/filters';

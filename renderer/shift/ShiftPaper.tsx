@@ -1,6 +1,6 @@
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
-import type { BlindShiftReport, ShiftReport } from '../../shared/domain/shifts';
+import type { BlindShiftReport, ShiftReport } from '../../shared/domain/money/shifts';
 import {
   compareWithLastCount,
   type EntryList,

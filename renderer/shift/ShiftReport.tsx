@@ -7,7 +7,7 @@ import { findName } from '../../shared/api/orderText';
 import { isInProgress } from '../../shared/api/printing';
 import type { KioskView } from '../../shared/api/service';
 import { RECOUNT_VERSION } from '../../shared/constants';
-import type { BlindShiftReport, ShiftReport as Report } from '../../shared/domain/shifts';
+import type { BlindShiftReport, ShiftReport as Report } from '../../shared/domain/money/shifts';
 import {
   compareWithLastCount,
   type EntryList,

@@ -1,7 +1,7 @@
 import { act, waitFor } from '@testing-library/react/pure';
 import { describe, expect, it, vi } from 'vitest';
 import type { KioskView, SaleView } from '../../shared/api/service';
-import { type BlindShiftReport, type ShiftReport, toBlindReport } from '../../shared/domain/shifts';
+import { type BlindShiftReport, type ShiftReport, toBlindReport } from '../../shared/domain/money/shifts';
 import { DrawerDialog } from '../features/cash/DrawerDialog';
 import { Toast } from '../features/feedback/Toast';
 import {

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { hasAccess } from '../../shared/api/access';
 import { findName } from '../../shared/api/orderText';
 import type { KioskView } from '../../shared/api/service';
-import { DROP_VERSION } from '../../shared/domain/drops';
+import { DROP_VERSION } from '../../shared/domain/money/drops';
 import { routeQuery, useQuery, useRoute } from '../api/queries';
 import { DrawerDialog, type DrawerOperation } from '../features/cash/DrawerDialog';
 import { useNoSale } from '../features/cash/useNoSale';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { hasManagerPermission } from '../../shared/api/access';
-import type { ClerkView } from '../../shared/domain/clerks';
-import { isTrivialPin } from '../../shared/domain/trivialPin';
+import type { ClerkView } from '../../shared/domain/clerks/clerks';
+import { isTrivialPin } from '../../shared/domain/clerks/trivialPin';
 import { type Draft, FormDialog, useForm } from '../features/actions/FormDialog';
 import { isPinConfirmed, type RepeatedPin, RepeatedPinFields } from '../input/RepeatedPinFields';
 import { messages } from '../messages';

@@ -2,7 +2,7 @@ import { CircleCheckBig } from 'lucide-react';
 import { managesClerks } from '../../shared/api/access';
 import { findName } from '../../shared/api/orderText';
 import type { SessionView } from '../../shared/api/session';
-import { isTrivialPin } from '../../shared/domain/trivialPin';
+import { isTrivialPin } from '../../shared/domain/clerks/trivialPin';
 import { useCall } from '../api/queries';
 import { useEntries } from '../features/actions/edits';
 import { FormDialog } from '../features/actions/FormDialog';

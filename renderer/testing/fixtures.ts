@@ -3,9 +3,9 @@ import type { Refusal, Response } from '../../shared/api/responses';
 import type { KioskView, SaleView } from '../../shared/api/service';
 import type { SessionView } from '../../shared/api/session';
 import { COMMANDS_VERSION, PERMISSIONS } from '../../shared/constants';
-import type { ClerkView } from '../../shared/domain/clerks';
-import type { EventState } from '../../shared/domain/events';
-import type { ShiftReport } from '../../shared/domain/shifts';
+import type { ClerkView } from '../../shared/domain/clerks/clerks';
+import type { EventState } from '../../shared/domain/events/events';
+import type { ShiftReport } from '../../shared/domain/money/shifts';
 import { createSite } from '../../shared/readiness/fixtures';
 
 /** What the main process tells the page, on a day without faults. Each function takes the fields that differ. None needs a DOM. */

@@ -1,6 +1,6 @@
 import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
-import { searchByName } from '../../shared/domain/search';
+import { searchByName } from '../../shared/domain/sales/search';
 import { messages } from '../messages';
 import { ToggleButton } from './Button';
 import { Dialog, DialogActions } from './Dialog';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { categorySchema, describeIssue } from '../../shared/domain/site';
+import { categorySchema, describeIssue } from '../../shared/domain/site/site';
 import { appError, messageFields } from '../../shared/i18n/messages';
 import { messages } from '../messages';
 import { refusalError, toDisplayError } from './errors';

@@ -1,7 +1,7 @@
 // The formats of `shared/i18n/formatters.ts`, for the site's region and the window's language.
 
 import { HOUR_MS } from '../../shared/constants';
-import type { EventTimes } from '../../shared/domain/eventTimes';
+import type { EventTimes } from '../../shared/domain/events/eventTimes';
 import * as formatters from '../../shared/i18n/formatters';
 import { keepWhole } from '../../shared/i18n/formatters';
 import { messages, region } from '../messages';

@@ -270,7 +270,7 @@ function isStartScript(pid) {
  * @param {readonly number[]} kiosks
  */
 export async function findBusyPorts(siteFile, kiosks) {
-  /** @type {import('../../shared/domain/site').SiteFile} */
+  /** @type {import('../../shared/domain/site/site').SiteFile} */
   const site = readJson(siteFile);
   const busyAddresses = [];
   for (const { id, host, port } of site.kiosks)

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { move } from '../setup/folders.mjs';
 import { ROOT, readJson } from '../setup/paths.mjs';
 
-/** @typedef {import('../../shared/domain/site').EventSpec & { starts: string }} DatedEvent */
+/** @typedef {import('../../shared/domain/site/site').EventSpec & { starts: string }} DatedEvent */
 
 const EXAMPLE_FILE = path.join(ROOT, 'docs', 'examples', 'ucsb-soccer', 'site.json');
 const DEMO_RESERVE_SIZE = 10;

@@ -1,5 +1,5 @@
 import type { Permission } from '../constants';
-import type { ClerkView } from '../domain/clerks';
+import type { ClerkView } from '../domain/clerks/clerks';
 import type { SessionView } from './session';
 
 /**

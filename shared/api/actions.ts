@@ -1,5 +1,5 @@
-import type { PaymentKind } from '../domain/money';
-import type { PaymentDetails } from '../domain/payment';
+import type { PaymentKind } from '../domain/money/money';
+import type { PaymentDetails } from '../domain/money/payment';
 import type { CommandView } from './log';
 import type { ProgressResponse, Refusal, Response } from './responses';
 import type { KioskView, SaleView } from './service';

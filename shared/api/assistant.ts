@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { KIOSK_NAME_LENGTH_MAX } from '../constants';
-import { clerkIdSchema, clerkNameSchema, pinSchema } from '../domain/clerks';
-import { PAPER_TYPES } from '../domain/paper';
-import { listFirstEvents, newEventSchema, newVenueSettingsSchema, siteIdSchema } from '../domain/site';
-import { isTrivialPin } from '../domain/trivialPin';
+import { clerkIdSchema, clerkNameSchema, pinSchema } from '../domain/clerks/clerks';
+import { isTrivialPin } from '../domain/clerks/trivialPin';
+import { PAPER_TYPES } from '../domain/sales/paper';
+import { listFirstEvents, newEventSchema, newVenueSettingsSchema, siteIdSchema } from '../domain/site/site';
 import type { Language } from '../i18n/languages';
 import type { EmergencySheet } from './backups';
 import { settingsSchema } from './settings';

@@ -1,5 +1,5 @@
 import type { KioskId } from '../ballot';
-import type { UnsoldStock } from '../domain/unseen';
+import type { UnsoldStock } from '../domain/reserves/unseen';
 import type { LocalizedMessage } from '../i18n/messages';
 
 /**

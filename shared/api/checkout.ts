@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import { MAX_ITEMS_PER_BUY, MAX_LINE_QUANTITY, MAX_TICKETS_PER_BUY } from '../constants';
-import { customerNameSchema } from '../domain/events';
+import { customerNameSchema } from '../domain/events/events';
+import { toPackageId } from '../domain/events/packages';
 import { requestIdSchema, saleIdSchema } from '../domain/ids';
-import { toPackageId } from '../domain/packages';
-import { centsSchema, paymentSchema, referencedPaymentSchema } from '../domain/payment';
-import { nameIdSchema } from '../domain/site';
+import { centsSchema, paymentSchema, referencedPaymentSchema } from '../domain/money/payment';
+import { nameIdSchema } from '../domain/site/site';
 
 const cartLineSchema = z.strictObject({
   event: nameIdSchema,

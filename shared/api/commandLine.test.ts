@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { changesState } from '../commands/index';
-import { SYNONYMS } from '../commands/suggestions';
-import { LINE_WIDTH } from '../commands/typedText';
+import { SYNONYMS } from '../terminal/suggestions';
+import { LINE_WIDTH } from '../terminal/typedText';
 import { DEPTH } from '../testing/depth';
 import { VENUE_SETTINGS } from '../testing/venue';
 import { COMMAND_NAMES, COMMAND_OPTIONS, HELP_TEXT, parseLine, respondToHelp } from './commandLine';

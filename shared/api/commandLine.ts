@@ -1,12 +1,12 @@
 import { changesState } from '../commands/index';
-import { COMMAND_NAMES, PARSEABLE_COMMANDS, splitCommand } from '../commands/keywords';
-import { ParseError, REQUEST_OPTIONS, UnknownOptionError } from '../commands/parsing';
-import { suggestCommand } from '../commands/suggestions';
-import { breakLine, findClosestName, quote } from '../commands/typedText';
-import { type Line, readOption, unquote } from '../commands/words';
 import { requestIdSchema } from '../domain/ids';
-import { explainIssues } from '../domain/site';
+import { explainIssues } from '../domain/site/site';
 import type { SiteFormat } from '../i18n/formatters';
+import { COMMAND_NAMES, PARSEABLE_COMMANDS, splitCommand } from '../terminal/keywords';
+import { ParseError, REQUEST_OPTIONS, UnknownOptionError } from '../terminal/parsing';
+import { suggestCommand } from '../terminal/suggestions';
+import { breakLine, findClosestName, quote } from '../terminal/typedText';
+import { type Line, readOption, unquote } from '../terminal/words';
 import { type Request, requestSchema } from './requests';
 import type { Response } from './responses';
 

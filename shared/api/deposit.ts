@@ -1,5 +1,5 @@
 // Takes the deposit from a period's drawers. The page loads this file, so it has no schemas.
-import type { Deposit, DepositSums } from '../domain/deposit';
+import type { Deposit, DepositSums } from '../domain/money/deposit';
 import { formatZNumber } from '../i18n/ticketText';
 import type { DrawerFigures, DrawersReport } from './drawers';
 

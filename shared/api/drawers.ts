@@ -1,9 +1,9 @@
 // The statement and the drawers of a period. Amounts are in cents, and times in ms since 1970. The page loads this file, so it has no schemas.
 import type { KioskId } from '../ballot';
 import type { Command } from '../commands';
-import type { ShiftAction } from '../commands/shift';
-import type { DrawerCheck, OwedRefund, ReferencedKind, ReferencedSale } from '../domain/checks';
-import type { CashMovement, Closing, ShiftHeader } from '../domain/shifts';
+import type { ShiftAction } from '../commands/money/shift.format';
+import type { DrawerCheck, OwedRefund, ReferencedKind, ReferencedSale } from '../domain/money/bankChecks';
+import type { CashMovement, Closing, ShiftHeader } from '../domain/money/shifts';
 
 /** What lowers a drawer's expected cash, apart from a pay-out or a safe drop. Each can cover a theft, because the drawer still balances. */
 export const REDUCTION_KINDS = ['undo', 'refund', 'cancellation', 'edit', 'float'] as const;

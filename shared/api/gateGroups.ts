@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import type { AppliedRefusalReason } from '../commands/results';
+import type { AppliedRefusalReason } from '../commands/results.format';
 import { CUSTOMER_NAME_LENGTH_MAX } from '../constants';
-import type { IdCheck, NamedGuest } from '../domain/groups';
+import type { IdCheck, NamedGuest } from '../domain/gate/groups';
 import { saleIdSchema } from '../domain/ids';
-import { nameIdSchema } from '../domain/site';
+import { nameIdSchema } from '../domain/site/site';
 
 /** Looks for the groups of a `sale`, or for the sales that are kept for pick-up under a `name`. */
 export const groupQuerySchema = z.union([

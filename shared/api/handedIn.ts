@@ -1,6 +1,6 @@
 /** Words what a hand-in has entered like the commands that made those changes in the lost log. */
-import type { EventAction } from '../commands/event';
-import type { PublicFact } from '../domain/publicFacts';
+import type { EventAction } from '../commands/events/event.format';
+import type { PublicFact } from '../domain/handIn/publicFacts';
 import type { Catalogue } from '../i18n/catalogue';
 import { formatMoney, type MoneyFormat } from '../i18n/formatters';
 import { formatTicketRanges } from '../i18n/ticketText';

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { kioskIdSchema } from '../ballot';
 import { EVENT_NAME_LENGTH_MAX, KIOSK_ID_MAX, MAX_LISTS } from '../constants';
-import { FAILURES } from '../domain/faults';
-import { incidentReportSchema } from '../domain/incidents';
-import { listIdSchema } from '../domain/lists';
+import { listIdSchema } from '../domain/gate/lists';
+import { FAILURES } from '../domain/site/faults';
+import { incidentReportSchema } from '../domain/site/incidents';
 import { PRINTER_ADDRESSES_MAX, PRINTER_LABEL_LENGTH_MAX, PRINTER_STATES } from './printing';
 
 /** A time in ms since 1970, in the range of a `Date`. */

@@ -1,8 +1,8 @@
 import type { KioskId, Slot } from '../ballot';
 import type { Command } from '../commands';
 import { type AnyLoggedCommandDefinition, findLoggedDefinition } from '../commands';
-import type { AppliedRefusalReason, CommandResult } from '../commands/results';
-import type { Admission } from '../domain/sales';
+import type { AppliedRefusalReason, CommandResult } from '../commands/results.format';
+import type { Admission } from '../domain/sales/sales';
 
 type Op = Command['op'];
 

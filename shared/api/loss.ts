@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import type { KioskId } from '../ballot';
-import type { WriteOffRequest } from '../commands/writeOff';
+import type { WriteOffRequest } from '../commands/reserves/writeOff.format';
 import { MAX_EVENTS } from '../constants';
 import { reserveIdSchema } from '../domain/ids';
-import { nameIdSchema } from '../domain/site';
+import { nameIdSchema } from '../domain/site/site';
 
 export const lossQuerySchema = z.strictObject({
   /** The reserve from whose row or message the manager has come. */

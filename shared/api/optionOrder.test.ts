@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { CommandDefinition } from '../commands/definition';
 import { COMMANDS, changesState } from '../commands/index';
-import { splitWords, unquote } from '../commands/words';
+import { splitWords, unquote } from '../terminal/words';
 import { VENUE_SETTINGS } from '../testing/venue';
 import { COMMAND_NAMES, parseLine } from './commandLine';
 

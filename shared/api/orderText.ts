@@ -1,6 +1,6 @@
-import type { EventState } from '../domain/events';
+import type { EventState } from '../domain/events/events';
 import { groupBy } from '../domain/groupBy';
-import type { SaleExtras } from '../domain/saleExtras';
+import type { SaleExtras } from '../domain/sales/saleExtras';
 import type { Catalogue } from '../i18n/catalogue';
 import { formatTicketRanges } from '../i18n/ticketText';
 import type { CartLine } from './checkout';

@@ -1,4 +1,4 @@
-import type { Paper, SheetFormat } from '../domain/paper';
+import type { Paper, SheetFormat } from '../domain/sales/paper';
 import { type AppError, appError, type LocalizedMessage } from '../i18n/messages';
 import { isUsbAddress, type ReceiptPrinterSettings, type UsbPrinter } from './receiptPrinter';
 

@@ -1,6 +1,6 @@
 // This file defines no Zod schemas, so that the renderer can import it without loading Zod.
 
-import type { RollPaper } from '../domain/paper';
+import type { RollPaper } from '../domain/sales/paper';
 
 const DEFAULT_PORT = 9100;
 const USB_DEVICE = /^\/dev\/usb\/lp\d{1,3}$/;

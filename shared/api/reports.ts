@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import { type KioskId, kioskIdSchema, type Slot } from '../ballot';
-import type { Attendance, ReportedEvent } from '../domain/attendance';
-import { PAYMENT_KINDS } from '../domain/money';
-import type { Comp } from '../domain/sales';
-import { nameIdSchema } from '../domain/site';
-import type { Takings } from '../domain/takings';
+import type { Attendance, ReportedEvent } from '../domain/gate/attendance';
+import { PAYMENT_KINDS } from '../domain/money/money';
+import type { Takings } from '../domain/money/takings';
+import type { Comp } from '../domain/sales/sales';
+import { nameIdSchema } from '../domain/site/site';
 import type { DrawersReport } from './drawers';
 import type { SaleView } from './service';
 

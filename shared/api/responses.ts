@@ -1,11 +1,11 @@
 import type { KioskId } from '../ballot';
 import type { OkResponse } from '../commands';
-import type { ScannedTicketRef } from '../commands/admit';
-import type { HandInChange, UncertainReport } from '../commands/invite';
-import type { AppliedRefusalReason, RefusalDetails } from '../commands/results';
-import type { ShowSummary } from '../commands/show';
+import type { ScannedTicketRef } from '../commands/gate/admit.format';
+import type { AppliedRefusalReason, RefusalDetails } from '../commands/results.format';
+import type { HandInChange, UncertainReport } from '../commands/site/invite';
+import type { ShowSummary } from '../commands/site/show';
 import type { RequestId } from '../domain/ids';
-import type { AuditStamp } from '../domain/sales';
+import type { AuditStamp } from '../domain/sales/sales';
 import type { LocalizedMessage, MessageFields } from '../i18n/messages';
 import type { LogEntryView } from './log';
 import type { RequiredApproval } from './session';

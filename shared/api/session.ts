@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { Permission } from '../constants';
-import { type ClerkView, clerkIdSchema, pinSchema } from '../domain/clerks';
-import type { ShiftHeader } from '../domain/shifts';
+import { type ClerkView, clerkIdSchema, pinSchema } from '../domain/clerks/clerks';
+import type { ShiftHeader } from '../domain/money/shifts';
 import type { LocalizedMessage } from '../i18n/messages';
 
 /** Who is signed in at a kiosk's window, and what the sign-in screen needs. */

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { MAX_TEXT_SIZE } from '../constants';
-import { nameIdSchema } from '../domain/site';
+import { nameIdSchema } from '../domain/site/site';
 import { LANGUAGES } from '../i18n/languages';
 
 const MAX_LOCK_MINUTES = 120;

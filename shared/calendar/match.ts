@@ -13,8 +13,8 @@
 
 import { DAY_MS, UID_LENGTH_MAX } from '../constants';
 import { toDateInput } from '../domain/day';
-import type { EventState } from '../domain/events';
-import { isOver } from '../domain/eventTimes';
+import type { EventState } from '../domain/events/events';
+import { isOver } from '../domain/events/eventTimes';
 import { groupBy } from '../domain/groupBy';
 import { type CalendarEntry, formatGeneratedUidPrefix, parseGeneratedUid } from './entry';
 import { type Matchup, matchesWords, toWords } from './games';

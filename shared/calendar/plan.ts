@@ -1,9 +1,9 @@
-import type { EventAction } from '../commands/event';
+import type { EventAction } from '../commands/events/event.format';
 import { DAY_MS, MAX_EVENTS } from '../constants';
-import type { EventState } from '../domain/events';
-import { isOver } from '../domain/eventTimes';
-import { matchesSearch } from '../domain/search';
-import type { EventSpec, VenueSettings } from '../domain/site';
+import type { EventState } from '../domain/events/events';
+import { isOver } from '../domain/events/eventTimes';
+import { matchesSearch } from '../domain/sales/search';
+import type { EventSpec, VenueSettings } from '../domain/site/site';
 import { makeSlug } from '../domain/slug';
 import { type LocalizedMessage, localized } from '../i18n/messages';
 import type { CalendarEntry } from './entry';

@@ -1,4 +1,4 @@
-import { isTimeZone } from '../domain/region';
+import { isTimeZone } from '../domain/site/region';
 
 /**
  * Maps common Windows time zone names, without the suffix "Standard Time", to IANA names. Outlook includes the definitions of these zones

@@ -1,8 +1,8 @@
 import { toLocalIso } from '../domain/day';
-import type { EventState } from '../domain/events';
-import { isOver } from '../domain/eventTimes';
+import type { EventState } from '../domain/events/events';
+import { isOver } from '../domain/events/eventTimes';
 import { toLooseNameKey } from '../domain/names';
-import type { VenueSettings } from '../domain/site';
+import type { VenueSettings } from '../domain/site/site';
 import { guessMatchups } from './games';
 import { getDay } from './match';
 import { listSimilar } from './plan';

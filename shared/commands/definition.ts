@@ -47,7 +47,7 @@ export interface CommandDefinition {
 /** Returns the name of the event with this id, or the id if the name is not known. */
 export type NameEvent = (id: string) => string;
 
-/** A command that is written to the log. `main/core/tickets/commands` applies it. */
+/** A command that is written to the log. Its subject in `main/core/tickets` applies it. */
 export interface LoggedDefinition extends CommandDefinition, EntryDefinition {}
 
 /** Defines how a command is stored in the log and displayed. Commands that only kiosks issue, such as `lend`, need nothing else. */

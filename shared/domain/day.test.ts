@@ -9,7 +9,7 @@ import {
   toDateTimeInput,
   toWallClock,
 } from './day';
-import { isTimeZone } from './region';
+import { isTimeZone } from './site/region';
 
 const ZONE = 'America/Los_Angeles';
 const epochMs = (iso: string) => Date.parse(iso);

@@ -1,4 +1,4 @@
-import { normalizeForSearch } from './search';
+import { normalizeForSearch } from './sales/search';
 
 /** Returns the same key for names that a person reads as one: they differ at most in case, spacing or Unicode form. */
 export function toNameKey(name: string): string {

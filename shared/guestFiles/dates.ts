@@ -1,7 +1,7 @@
 // Reads the dates of a series, which a shop writes in the format of its user's language.
 
 import { toDateTimeInput } from '../domain/day';
-import type { EventState } from '../domain/events';
+import type { EventState } from '../domain/events/events';
 import { formatTypedDate, type TimeFormat } from '../i18n/formatters';
 import { type AppError, appError } from '../i18n/messages';
 

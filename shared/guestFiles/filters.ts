@@ -1,10 +1,10 @@
 // The second choice of an import: which values of the other columns admit. A row admits only if each of its values does.
 
 import { LIST_CODES_MAX } from '../constants';
-import type { EventState } from '../domain/events';
+import type { EventState } from '../domain/events/events';
 import { isGarbled } from '../domain/garbled';
+import { foldCode, LIST_CODE_PATTERN, removeNumberSign } from '../domain/gate/listCodes';
 import { groupBy } from '../domain/groupBy';
-import { foldCode, LIST_CODE_PATTERN, removeNumberSign } from '../domain/listCodes';
 import type { TimeFormat } from '../i18n/formatters';
 import { AppError, appError, type LocalizedMessage } from '../i18n/messages';
 import { createDateReader, findEventDate } from './dates';

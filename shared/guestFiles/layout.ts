@@ -1,8 +1,8 @@
 // The first choices of an import: the sheets, the header of each, and for a guest list its column of codes.
 
 import { isGarbled } from '../domain/garbled';
+import { foldCode, LIST_CODE_PATTERN, normalizeCode, removeNumberSign } from '../domain/gate/listCodes';
 import { groupBy } from '../domain/groupBy';
-import { foldCode, LIST_CODE_PATTERN, normalizeCode, removeNumberSign } from '../domain/listCodes';
 import { appError } from '../i18n/messages';
 import { findShop, type Shop } from './known';
 import { isHiddenColumn, isStruck, listVisibleSheets, type Row, readUnformatted, type Sheet } from './sheet';

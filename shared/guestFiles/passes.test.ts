@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { PASSES_MAX } from '../domain/passList';
+import { PASSES_MAX } from '../domain/sales/passList';
 import { buildWorkbook, numberCell } from '../testing/workbook';
 import { toTable } from './layout';
 import { proposePassHeader, proposePassSheet, toPassTable } from './passColumns';

@@ -3,8 +3,8 @@
 import { CUSTOMER_NAME_LENGTH_MAX, MAX_TICKETS_PER_BUY } from '../constants';
 import { isGarbled } from '../domain/garbled';
 import { toLooseNameKey } from '../domain/names';
-import { PASSES_MAX, type Pass } from '../domain/passList';
-import { findTwiceListed } from '../domain/passNames';
+import { PASSES_MAX, type Pass } from '../domain/sales/passList';
+import { findTwiceListed } from '../domain/sales/passNames';
 import { AppError, appError } from '../i18n/messages';
 import { type Answers, checkTicked, countRefused, createValueCheck, type Filter, listColumnFilters, type RefusedValue } from './filters';
 import { isGameHeader } from './known';

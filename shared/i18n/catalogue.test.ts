@@ -341,14 +341,16 @@ describe('main', () => {
   /** The folders whose errors can reach the window. Errors on the command line or at start-up are for the operator, and stay in English. */
   const folders = [
     'main/core/tickets',
-    'main/core/tickets/commands',
+    'main/core/tickets/(events|sales|money|gate|reserves|site|handIn|collections)',
+    'main/core/tickets/(events|sales|money|gate|clerks|reserves|site)/commands',
     'main/io/history',
     'main/io/driver',
     'main/io/printing',
-    'main/office/reports',
+    'main/reports',
+    'main/reports/(events|sales|money|gate|site|exports)',
     'main/service/status',
     'main/service/requests',
-    'main/service/requests/(gate|kiosks|reads|sales)',
+    'main/service/requests/(events|sales|money|gate|clerks|site|handIn)',
     'main/app/kiosk',
     'main/app/routes',
     'main/app/window',
@@ -395,12 +397,12 @@ describe('main', () => {
       'io/storage/errors.ts: data_impossible',
       // Errors that only prevent a start are for the operator, and are written in English where they occur.
       'io/storage/errors.ts: unexpected',
-      'office/operator/backup.ts: backup_failed',
-      'office/operator/newSite.ts: backup_not_verified',
-      'office/operator/newSite.ts: restore_failed',
-      'office/operator/newSite.ts: restore_failed',
-      'office/operator/openHandIn.ts: backup_not_verified',
-      'office/operator/openHandIn.ts: backup_not_verified',
+      'maintenance/operator/backup.ts: backup_failed',
+      'maintenance/operator/newSite.ts: backup_not_verified',
+      'maintenance/operator/newSite.ts: restore_failed',
+      'maintenance/operator/newSite.ts: restore_failed',
+      'maintenance/operator/openHandIn.ts: backup_not_verified',
+      'maintenance/operator/openHandIn.ts: backup_not_verified',
     ]);
   });
 

@@ -1,7 +1,7 @@
 import type { Refusal } from '../api/responses';
-import type { AdmitResult } from '../commands/admit';
+import type { AdmitResult } from '../commands/gate/admit.format';
+import { formatIdChecks } from '../domain/gate/groups';
 import { groupBy } from '../domain/groupBy';
-import { formatIdChecks } from '../domain/groups';
 import type { Catalogue } from './catalogue';
 import { formatTicketRanges } from './ticketText';
 

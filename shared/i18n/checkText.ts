@@ -1,8 +1,8 @@
 // Names payments, and lists a shift's checks and invoices. This file must not import schemas, because the page loads it.
 
-import { isReferencedKind, type ReferencedSale } from '../domain/checks';
-import type { PaymentDetails } from '../domain/payment';
-import { type BlindShiftReport, getLatestChecks, type ShiftRefund, type ShiftReport } from '../domain/shifts';
+import { isReferencedKind, type ReferencedSale } from '../domain/money/bankChecks';
+import type { PaymentDetails } from '../domain/money/payment';
+import { type BlindShiftReport, getLatestChecks, type ShiftRefund, type ShiftReport } from '../domain/money/shifts';
 import type { Catalogue } from './catalogue';
 
 /** Returns "Card" or "Check 1042", for example. */

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { toDateTimeInput } from '../domain/day';
-import { REGIONS } from '../domain/region';
+import { REGIONS } from '../domain/site/region';
 import { sample } from '../testing/depth';
 import {
   DATE_STYLES,

@@ -4,8 +4,8 @@
 // Intl is never asked for a pair such as de-GB. It lacks most pairs, and would silently answer for the language's home country.
 
 import { LATEST_TIME } from '../constants';
-import { formatPlainAmount, getCentsPerCurrencyUnit, getDecimalPlaces, NO_CURRENCY } from '../domain/money';
-import { DEFAULT_REGION, toKnownTimeZone } from '../domain/region';
+import { formatPlainAmount, getCentsPerCurrencyUnit, getDecimalPlaces, NO_CURRENCY } from '../domain/money/money';
+import { DEFAULT_REGION, toKnownTimeZone } from '../domain/site/region';
 import { LANGUAGES } from './languages';
 
 /** The settings of a site that decide how amounts are written. `region` is a country code, such as `CA`. */

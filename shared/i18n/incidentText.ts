@@ -1,4 +1,4 @@
-import type { IncidentView } from '../domain/incidents';
+import type { IncidentView } from '../domain/site/incidents';
 import type { Catalogue } from './catalogue';
 
 /** Returns the folder that an incident's kiosk has set aside, if it can still import that. */

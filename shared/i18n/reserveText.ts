@@ -1,6 +1,6 @@
 // This file imports no schemas, because the page loads it at start-up.
 
-import type { HeldBackView, ReconciliationNote, ReserveView, TicketNumbers } from '../domain/reserves';
+import type { HeldBackView, ReconciliationNote, ReserveView, TicketNumbers } from '../domain/reserves/reserves';
 import { formatClockTime, formatDateTime, NO_SITE, type TimeFormat } from './formatters';
 import { type LocalizedMessage, localized } from './messages';
 import { formatId, formatTicketRanges } from './ticketText';

@@ -2,7 +2,7 @@
 
 import { type ActionView, findSaleAction } from '../api/actions';
 import type { KioskView, SaleView } from '../api/service';
-import { REFERENCED_KINDS } from '../domain/checks';
+import { REFERENCED_KINDS } from '../domain/money/bankChecks';
 import {
   type BlindShiftReport,
   type CashMovement,
@@ -14,8 +14,8 @@ import {
   type ShiftView,
   sumSinceClosing,
   type TotalsByPaymentKind,
-} from '../domain/shifts';
-import { computeTakings } from '../domain/takings';
+} from '../domain/money/shifts';
+import { computeTakings } from '../domain/money/takings';
 import { mayBeSellingOffline } from '../readiness/members';
 import type { Catalogue } from './catalogue';
 import { listCheckEntries, nameRefundPayment } from './checkText';

@@ -1,8 +1,8 @@
 // This file imports no schemas, because the page loads it.
 
-import type { EventState } from '../domain/events';
+import type { EventState } from '../domain/events/events';
 import { groupBy } from '../domain/groupBy';
-import type { Doubt, EventRanges, NumberRanges, WithheldView } from '../domain/withheld';
+import type { Doubt, EventRanges, NumberRanges, WithheldView } from '../domain/reserves/withheld';
 import type { Catalogue } from './catalogue';
 import { withheld as english } from './en/withheld';
 import { formatClockTime, type TimeFormat } from './formatters';

@@ -1,7 +1,7 @@
 import type { KioskReport } from '../api/kioskReport';
 import type { KioskSummary } from '../api/service';
 import { GOOD_REPORT } from '../testing/kioskReport';
-import type { SiteFacts } from './checks';
+import type { SiteFacts } from './readyChecks';
 
 /** How a kiosk differs from a member without faults. */
 export type Differences = Partial<Omit<KioskSummary, 'report'>> & { readonly report?: Partial<KioskReport> | null };

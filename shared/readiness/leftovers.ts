@@ -1,6 +1,6 @@
 import { type Access, hasAccess } from '../api/access';
 import type { KioskView } from '../api/service';
-import type { Leftover } from '../domain/leftovers';
+import type { Leftover } from '../domain/site/leftovers';
 import type { Catalogue } from '../i18n/catalogue';
 
 /** Who is told of each kind: those who can finish it or answer for it, and those who may see "Ready for tonight?". */

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { LIST_EVENTS_MAX, MAX_EVENTS, MAX_LISTS } from '../constants';
-import type { EventState } from '../domain/events';
-import type { ListView } from '../domain/lists';
+import type { EventState } from '../domain/events/events';
+import type { ListView } from '../domain/gate/lists';
 import { CATALOGUES } from '../i18n';
-import type { SiteFacts } from './checks';
 import { createSite } from './fixtures';
 import { assessReadiness } from './readiness';
+import type { SiteFacts } from './readyChecks';
 
 const createEvents = (length: number) =>
   Array.from({ length }, (_, n) => ({ id: `e${n}`, name: 'Game', categories: [] }) as unknown as EventState);

@@ -1,8 +1,8 @@
 import { LIST_EVENTS_MAX, MAX_EVENTS, MAX_LISTS } from '../constants';
-import type { Check } from '../domain/findings';
-import { listEventIds } from '../domain/listEvents';
+import { listEventIds } from '../domain/gate/listEvents';
+import type { Check } from '../domain/site/findings';
 import { formatNumber } from '../i18n/formatters';
-import { type ReadinessTexts, type SiteFacts, warningFinding } from './checks';
+import { type ReadinessTexts, type SiteFacts, warningFinding } from './readyChecks';
 
 /** From this share of a limit on, there is still time to act before the site refuses something on a game night. */
 const WARNING_SHARE = 0.9;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { DAY_MS, HOUR_MS } from '../constants';
-import type { EventState } from '../domain/events';
-import type { ListView } from '../domain/lists';
+import type { EventState } from '../domain/events/events';
+import type { ListView } from '../domain/gate/lists';
 import * as texts from '../i18n/en';
 import { checkTodaysLists } from './lists';
 

@@ -1,10 +1,10 @@
 import type { KioskView } from '../api/service';
 import { getDayRange } from '../domain/day';
-import { isOnDay, isOver, sortByDate } from '../domain/eventTimes';
-import type { Check } from '../domain/findings';
-import { findListsLacking, listEventIds } from '../domain/listEvents';
+import { isOnDay, isOver, sortByDate } from '../domain/events/eventTimes';
+import { findListsLacking, listEventIds } from '../domain/gate/listEvents';
+import type { Check } from '../domain/site/findings';
 import type { Catalogue } from '../i18n/catalogue';
-import { formatNames } from './checks';
+import { formatNames } from './readyChecks';
 
 /**
  * Returns a check for each of today's games, which names the guest lists that admit to it. It warns of each season's list that

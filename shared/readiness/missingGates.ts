@@ -2,7 +2,7 @@ import type { KioskSummary, KioskView } from '../api/service';
 import type { KioskId } from '../ballot';
 import { DAY_MS } from '../constants';
 import { getDayRange } from '../domain/day';
-import { isOnDay, isOver } from '../domain/eventTimes';
+import { isOnDay, isOver } from '../domain/events/eventTimes';
 import { isKnown, isMember, isOnline } from './members';
 
 /** A count of an event's guests, and the gates that are known to have admitted some. */

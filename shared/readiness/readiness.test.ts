@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { CATALOGUES } from '../i18n';
-import type { SiteFacts } from './checks';
 import { AWAY, createSite, type Differences } from './fixtures';
 import { assessReadiness } from './readiness';
+import type { SiteFacts } from './readyChecks';
 
 const HOUR_MS = 3_600_000;
 const NOW = Date.UTC(2026, 5, 1);

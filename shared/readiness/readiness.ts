@@ -1,6 +1,10 @@
 import type { KioskSummary } from '../api/service';
-import type { Check, Finding } from '../domain/findings';
-import type { Leftover } from '../domain/leftovers';
+import type { Check, Finding } from '../domain/site/findings';
+import type { Leftover } from '../domain/site/leftovers';
+import { describeLeftover } from './leftovers';
+import { checkLimits } from './limits';
+import { checkTodaysLists } from './lists';
+import { isMember, isNonVoter, isOnline } from './members';
 import {
   type CheckName,
   checkCanSell,
@@ -12,11 +16,7 @@ import {
   notApplicableFinding,
   type ReadinessTexts,
   type SiteFacts,
-} from './checks';
-import { describeLeftover } from './leftovers';
-import { checkLimits } from './limits';
-import { checkTodaysLists } from './lists';
-import { isMember, isNonVoter, isOnline } from './members';
+} from './readyChecks';
 import { assessSwitchOff, type SwitchOffVerdict } from './switchOff';
 import { checkToday, listTroubles, type TroubleName } from './troubles';
 

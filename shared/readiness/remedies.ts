@@ -1,5 +1,5 @@
 import type { KioskView } from '../api/service';
-import type { Remedy } from '../domain/remedy';
+import type { Remedy } from '../domain/site/remedy';
 import type { MessageCode, NotSelling } from '../i18n/messages';
 
 /**

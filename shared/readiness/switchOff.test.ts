@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { SiteFacts } from './checks';
 import { AWAY, createSite, type Differences } from './fixtures';
 import { isMember, isOnline } from './members';
+import type { SiteFacts } from './readyChecks';
 import { assessSwitchOff, listDependentKiosks } from './switchOff';
 
 /**

@@ -1,7 +1,7 @@
 import type { KioskSummary, KioskView } from '../api/service';
 import type { KioskId } from '../ballot';
-import { type SiteFacts, SKEW_CRITICAL_MS } from './checks';
 import { findVoteObstacle, isCaughtUp, isKnown, isLinkSlow, isMember, isOnline } from './members';
+import { type SiteFacts, SKEW_CRITICAL_MS } from './readyChecks';
 
 /** A disk with less free space than this may fill up while another kiosk is off. */
 const DISK_NEARLY_FULL_MB = 20;

@@ -1,9 +1,9 @@
 // The checks that keep "Ready for tonight?" and `doctor` from an all-clear while `status` or the gate reports trouble.
 
 import { getDayRange } from '../domain/day';
-import { getEventPhase, getSalesEndTime, isOnDay, isOver } from '../domain/eventTimes';
-import type { Check, Finding } from '../domain/findings';
+import { getEventPhase, getSalesEndTime, isOnDay, isOver } from '../domain/events/eventTimes';
 import { groupBy } from '../domain/groupBy';
+import type { Check, Finding } from '../domain/site/findings';
 import {
   badFinding,
   findTwinCheck,
@@ -14,7 +14,7 @@ import {
   type ReadinessTexts,
   type SiteFacts,
   warningFinding,
-} from './checks';
+} from './readyChecks';
 
 export type TroubleName = 'warnings' | 'incidents' | 'heldBack' | 'votes' | 'gate';
 

@@ -1,5 +1,5 @@
-import type { Attendance, GuestKind } from '../domain/attendance';
-import { sortByDate } from '../domain/eventTimes';
+import { sortByDate } from '../domain/events/eventTimes';
+import type { Attendance, GuestKind } from '../domain/gate/attendance';
 import type { Catalogue } from '../i18n/catalogue';
 import { type Column, defineTable, type ReportTable } from './table';
 import { countColumn, type ReportText } from './text';

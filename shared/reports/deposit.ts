@@ -1,7 +1,7 @@
 // The tables of the safe drops and of the deposit.
 
 import type { PeriodMovements } from '../api/drawers';
-import type { Deposit } from '../domain/deposit';
+import type { Deposit } from '../domain/money/deposit';
 import { formatId } from '../i18n/ticketText';
 import { defineTable } from './table';
 import { amountColumn, clerkColumn, kioskColumn, type ReportText, shiftColumn, stampColumns } from './text';

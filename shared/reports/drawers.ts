@@ -1,10 +1,10 @@
 import { toDeposit } from '../api/deposit';
 import { type DrawerFigures, type DrawersReport, type PeriodMovements, REDUCTION_KINDS, type ReductionSums } from '../api/drawers';
-import { REFERENCED_KINDS } from '../domain/checks';
 import { groupBy } from '../domain/groupBy';
-import { sumSinceClosing } from '../domain/shifts';
+import { REFERENCED_KINDS } from '../domain/money/bankChecks';
+import { sumSinceClosing } from '../domain/money/shifts';
 import { formatId, formatZNumber } from '../i18n/ticketText';
-import { defineOwed, defineReferenced } from './checks';
+import { defineOwed, defineReferenced } from './bankChecks';
 import { defineDepositByShift, defineDepositChecks, defineDrops, listDrops } from './deposit';
 import { type Column, defineTable, type Phrase, type ReportTable } from './table';
 import { amountColumn, clerkColumn, countColumn, kioskColumn, type ReportText, shiftColumn, stampColumns } from './text';

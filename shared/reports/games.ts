@@ -1,6 +1,6 @@
 import type { SalesReport } from '../api/reports';
-import type { ReportedEvent } from '../domain/attendance';
-import { sortByDate } from '../domain/eventTimes';
+import { sortByDate } from '../domain/events/eventTimes';
+import type { ReportedEvent } from '../domain/gate/attendance';
 import { type Column, defineTable } from './table';
 import { amountColumn, countColumn, type ReportText } from './text';
 

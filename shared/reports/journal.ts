@@ -1,6 +1,6 @@
 import type { SalesReport } from '../api/reports';
-import type { ReportedEvent } from '../domain/attendance';
-import type { TenderKind } from '../domain/takings';
+import type { ReportedEvent } from '../domain/gate/attendance';
+import type { TenderKind } from '../domain/money/takings';
 import { defineTable } from './table';
 import { amountColumn, type ReportText } from './text';
 

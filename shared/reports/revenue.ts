@@ -1,6 +1,6 @@
 import type { PackageFigures, SalesFigures, SalesReport } from '../api/reports';
-import { REFERENCED_KINDS } from '../domain/checks';
-import { sortByDate } from '../domain/eventTimes';
+import { sortByDate } from '../domain/events/eventTimes';
+import { REFERENCED_KINDS } from '../domain/money/bankChecks';
 import { eventColumns } from './games';
 import { type Cell, type Column, defineTable, type Phrase } from './table';
 import { amountColumn, countColumn, type ReportText } from './text';

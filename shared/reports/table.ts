@@ -1,4 +1,4 @@
-import type { EventTimes } from '../domain/eventTimes';
+import type { EventTimes } from '../domain/events/eventTimes';
 import type { Catalogue } from '../i18n/catalogue';
 
 /** A value that each output writes in its own way. A string is always text, whatever it looks like. Times are in ms since 1970. */
@@ -50,7 +50,7 @@ export interface ReportTable<Row = unknown> {
   readonly isWide?: true;
   /** Set if only the files for a spreadsheet have it. */
   readonly isUnprinted?: boolean;
-  /** Its name in the CSV file. Without one, `main/office/reports/exports.ts` has the same rows under the columns that they always had. */
+  /** Its name in the CSV file. Without one, `main/reports/exports/exports.ts` has the same rows under the columns that they always had. */
   readonly csv?: string;
 }
 

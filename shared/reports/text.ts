@@ -2,7 +2,7 @@ import { findName } from '../api/orderText';
 import type { ReportQuery } from '../api/reports';
 import type { KioskView } from '../api/service';
 import { toDateInput } from '../domain/day';
-import type { CashMovement } from '../domain/shifts';
+import type { CashMovement } from '../domain/money/shifts';
 import type { Catalogue } from '../i18n/catalogue';
 import { type DateStyle, formatDateTime, formatMoney, formatNumber, keepWhole, type SiteFormat } from '../i18n/formatters';
 import type { Column } from './table';

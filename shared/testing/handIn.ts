@@ -1,4 +1,4 @@
-import type { HandInSummary } from '../commands/invite';
+import type { HandInSummary } from '../commands/site/invite';
 
 /** The summary of a hand-in that has nothing new. */
 export const EMPTY_SUMMARY: HandInSummary = {

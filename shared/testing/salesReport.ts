@@ -1,6 +1,6 @@
 import type { SalesFigures, SalesReport } from '../api/reports';
 import { HOUR_MS, QUARTER_HOUR_MS } from '../constants';
-import type { Attendance } from '../domain/attendance';
+import type { Attendance } from '../domain/gate/attendance';
 
 /** Returns figures that all differ, each multiplied by `n`. After refunds, they come to `n` times 6 sales, 17 tickets and 161.00. */
 export function makeFigures(n: number): SalesFigures {

@@ -1,7 +1,7 @@
 import { type Model, type ModelSale, matches } from '../../../main/core/tickets/testing/model';
 import type { KioskId } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
-import type { EventSpec } from '../../../shared/domain/site';
+import type { EventSpec } from '../../../shared/domain/site/site';
 import { Findings } from '../findings';
 import { type BuyAttempt, type HistoryLine, listAttempts } from '../history';
 import { compareDumps, type LogDump, type LoggedCommand } from '../logs';

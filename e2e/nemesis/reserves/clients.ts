@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { BuyResponse } from '../../../shared/commands/buy';
+import type { BuyResponse } from '../../../shared/commands/sales/buy.format';
 import { type Client, makeItem, makePrintCall, type RetryChances, TRIES_MAX } from '../clients';
 import { type BuyAttempt, type CommandCall, isSettled } from '../history';
 

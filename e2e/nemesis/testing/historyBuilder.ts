@@ -5,7 +5,7 @@ import { toLogEntryView } from '../../../main/io/history/logEntryView';
 import { ALPHA } from '../../../main/paxos';
 import type { Response } from '../../../shared/api/responses';
 import { ZERO_BALLOT } from '../../../shared/ballot';
-import type { CommandResult } from '../../../shared/commands/results';
+import type { CommandResult } from '../../../shared/commands/results.format';
 import type { Evidence } from '../checker';
 import { type CommandCall, type HistoryLine, type ShownState, toAttempt } from '../history';
 import type { LogEntryView } from '../logs';

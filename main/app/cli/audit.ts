@@ -3,10 +3,10 @@ import type { Command } from 'commander';
 import { loadSite, locateKiosk } from '../../io/site/load';
 import { findOnlyKiosk } from '../../io/site/localKiosks';
 import { withProgress } from '../../lib/progress';
-import { audit, formatReport, isVerified } from '../../office/operator/audit';
-import { readCodeFile } from '../../office/operator/encryptedFile';
-import { type HistorySource, openSourceWithSiteCode } from '../../office/operator/source';
-import { loadTrustAnchor, NO_TRUST_ANCHOR } from '../../office/operator/trustAnchor';
+import { audit, formatReport, isVerified } from '../../maintenance/operator/audit';
+import { readCodeFile } from '../../maintenance/operator/encryptedFile';
+import { type HistorySource, openSourceWithSiteCode } from '../../maintenance/operator/source';
+import { loadTrustAnchor, NO_TRUST_ANCHOR } from '../../maintenance/operator/trustAnchor';
 import { FAILURE_STATUS, print, USAGE_STATUS, UsageError, unwrap } from './command';
 import { createFingerprintOption, createSiteOption, parsePath } from './options';
 

@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
 import { HELP_TEXT } from '../../../shared/api/commandLine';
 import type { KioskId } from '../../../shared/ballot';
-import { splitCommand } from '../../../shared/commands/keywords';
-import { type Line, readOption, splitWords } from '../../../shared/commands/words';
+import { splitCommand } from '../../../shared/terminal/keywords';
+import { type Line, readOption, splitWords } from '../../../shared/terminal/words';
 import type { Client } from '../../io/client/client';
 import { withProgress } from '../../lib/progress';
 import { CommandError, printError, UsageError } from './command';

@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
 import type { KioskId } from '../../../shared/ballot';
-import type { Check } from '../../../shared/domain/findings';
+import type { Check } from '../../../shared/domain/site/findings';
 import { defaultSiteFile } from '../../io/site/folders';
 import { withProgress } from '../../lib/progress';
-import { runChecks } from '../../office/operator/doctor/doctor';
+import { runChecks } from '../../maintenance/operator/doctor/doctor';
 import { FAILURE_STATUS, print } from './command';
 import { createDataOption, createSiteOption, KIOSK_ID_HELP, type PathOptions, parseKioskId, requireOnlyKiosk } from './options';
 

@@ -2,9 +2,9 @@ import { createReadStream } from 'node:fs';
 import os from 'node:os';
 import { createInterface } from 'node:readline';
 import { getProgress } from '../../lib/tasks';
-import { BACKUP_JOBS, type BackupJobs } from '../../office/operator/backupJobs';
-import { DRIVE_TIMEOUT_MS } from '../../office/operator/drives';
-import type { JobLine } from '../../office/operator/jobRunner';
+import { BACKUP_JOBS, type BackupJobs } from '../../maintenance/operator/backupJobs';
+import { DRIVE_TIMEOUT_MS } from '../../maintenance/operator/drives';
+import type { JobLine } from '../../maintenance/operator/jobRunner';
 import { print } from './command';
 
 /** A slower job may have given up on a drive, and left one of this process's few I/O threads stuck on it. */

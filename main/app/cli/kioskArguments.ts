@@ -3,7 +3,7 @@ import type { KioskId } from '../../../shared/ballot';
 import { defaultSiteFile, readJoinedKiosk } from '../../io/site/folders';
 import type { Result } from '../../io/site/load';
 import { quotePath, toolCommand } from '../../io/site/remedies';
-import type { JoinArguments } from '../../office/pairing/unattended';
+import type { JoinArguments } from '../../maintenance/pairing/unattended';
 import { type MetricsAddress, parseMetricsAddress } from '../../service/status/metricsAddress';
 import type { KioskArguments } from '../kiosk';
 import { createProgram, describeUsageError, printError, UsageError } from './command';
@@ -68,7 +68,7 @@ export function resolveKioskOptions(kiosk: KioskId | undefined, options: KioskOp
  * the site as a new kiosk. Otherwise the kiosk from an earlier `--join` is used, and the result is null if there is none.
  */
 export async function findJoinedKiosk({ base, join }: ArgumentsWithoutId): Promise<Result<KioskArguments> | null> {
-  const result = join === null ? null : await (await import('../../office/pairing/unattended')).joinFromCheckout(join);
+  const result = join === null ? null : await (await import('../../maintenance/pairing/unattended')).joinFromCheckout(join);
   if (result?.ok === false) return result;
   if (result !== null && join?.startOver !== undefined) {
     const command = `${toolCommand('kiosk')} ${result.value}${base.dataPath === null ? '' : ` --data ${quotePath(base.dataPath)}`}`;

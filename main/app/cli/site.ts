@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
 import { MAX_CAPACITY, MAX_PRICE_CENTS, MEMBERS_MAX } from '../../../shared/constants';
-import { KNOWN_KEYS_MAX } from '../../../shared/domain/keys';
-import { isRegion, listKnown } from '../../../shared/domain/region';
-import { describeIssue, type EventSpec, eventSchema, hostSchema, siteIdSchema, siteSchema } from '../../../shared/domain/site';
+import { KNOWN_KEYS_MAX } from '../../../shared/domain/site/keys';
+import { isRegion, listKnown } from '../../../shared/domain/site/region';
+import { describeIssue, type EventSpec, eventSchema, hostSchema, siteIdSchema, siteSchema } from '../../../shared/domain/site/site';
 import { formatClockTime, formatMoney, parseCount } from '../../../shared/i18n/formatters';
 import { pluralize } from '../../../shared/i18n/pluralize';
 import { formatAddress } from '../../io/mesh/addresses';

@@ -4,7 +4,7 @@ import { DATA_FORMAT } from '../../../shared/constants';
 import { tempPath } from '../../../shared/testing/folder';
 import { dataFolder, installationFile, joinedKioskFile } from '../../io/site/folders';
 import { writeInstallation } from '../../io/site/installation';
-import { createTestSite, makeHistory, writeDataFolder } from '../../office/operator/testing/sold';
+import { createTestSite, makeHistory, writeDataFolder } from '../../maintenance/operator/testing/sold';
 import { findToolArguments } from '../window/commandLine';
 import { parseKioskArguments } from './kioskArguments';
 import { capture, cli } from './testing/run';

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import type { Command } from 'commander';
-import type { KeyRecord } from '../../../shared/domain/keys';
+import type { KeyRecord } from '../../../shared/domain/site/keys';
 import { messageFields } from '../../../shared/i18n/messages';
 import { demoSiteFile } from '../../io/site/folders';
 import { buildKeyring } from '../../io/site/keyring';

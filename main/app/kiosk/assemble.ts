@@ -3,7 +3,7 @@
  * which it must not call from its constructor.
  */
 import path from 'node:path';
-import { listKiosksIn } from '../../../shared/domain/keys';
+import { listKiosksIn } from '../../../shared/domain/site/keys';
 import { Engine } from '../../core/engine';
 import { Driver, type DriverListener } from '../../io/driver/driver';
 import { Links } from '../../io/driver/links';
@@ -12,20 +12,20 @@ import { History } from '../../io/history/history';
 import { isInstalled } from '../../io/site/remedies';
 import { type LoadedSiteFiles, SiteFiles } from '../../io/site/siteFiles';
 import type { Store } from '../../io/storage';
-import { OldLedgers } from '../../office/handIn/oldLedgers';
-import { AutomaticBackups } from '../../office/operator/automaticBackups';
-import { createJobRunner } from '../../office/operator/jobRunner';
-import { Reports } from '../../office/reports/reports';
-import { UnprintedSales } from '../../office/reports/unprintedSales';
+import { OldLedgers } from '../../maintenance/handIn/oldLedgers';
+import { AutomaticBackups } from '../../maintenance/operator/automaticBackups';
+import { createJobRunner } from '../../maintenance/operator/jobRunner';
+import { Reports } from '../../reports/reports';
+import { UnprintedSales } from '../../reports/sales/unprintedSales';
 import { Actions } from '../../service/outbox/actions';
 import { CardSales } from '../../service/outbox/cardSales';
 import { Outbox } from '../../service/outbox/outbox';
 import { Questions } from '../../service/outbox/questions';
 import { readCode } from '../../service/requests/gate/codes';
-import { createInviter } from '../../service/requests/kiosks/invite';
-import { SetAsideSales } from '../../service/requests/kiosks/setAsideSales';
+import { SetAsideSales } from '../../service/requests/handIn/setAsideSales';
 import { Requests } from '../../service/requests/requests';
 import { Reprinter } from '../../service/requests/sales/reprint';
+import { createInviter } from '../../service/requests/site/invite';
 import { Submitter } from '../../service/requests/submitter';
 import { PinGuard } from '../../service/signIn/pinGuard';
 import { PinReset } from '../../service/signIn/pinReset';

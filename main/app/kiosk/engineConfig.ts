@@ -1,6 +1,6 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import { COMMANDS_VERSION, PAGE_BYTES } from '../../../shared/constants';
-import { type KioskSpec, listPinnedEnrolments, pickVenueSettings } from '../../../shared/domain/site';
+import { type KioskSpec, listPinnedEnrolments, pickVenueSettings } from '../../../shared/domain/site/site';
 import type { EngineConfig } from '../../core/engine';
 import type { SiteFiles } from '../../io/site/siteFiles';
 import type { Store } from '../../io/storage';

@@ -1,10 +1,10 @@
-import type { TicketCode } from '../../../shared/domain/codes';
-import type { SeenMark } from '../../../shared/domain/incidents';
+import type { TicketCode } from '../../../shared/domain/gate/codes';
+import type { SeenMark } from '../../../shared/domain/site/incidents';
 import { appError } from '../../../shared/i18n/messages';
 import { hashResetCode } from '../../io/site/backupCode';
 import { buildEmergencySheet } from '../../io/site/emergencySheet';
 import { signCode } from '../../service/requests/gate/codes';
-import { listAddresses } from '../../service/requests/kiosks/invite';
+import { listAddresses } from '../../service/requests/site/invite';
 import { getVenueSettings } from '../../service/status/status';
 import type { Parts } from './assemble';
 import type { Shutdown } from './shutdown';

@@ -1,14 +1,14 @@
 import type { GateGroup, GroupQuery } from '../../../shared/api/gateGroups';
 import type { GateTicket, LogPageView, SaleView } from '../../../shared/api/service';
-import type { GateQuery } from '../../../shared/commands/admit';
-import type { WillCallQuery } from '../../../shared/commands/willCall';
+import type { GateQuery } from '../../../shared/commands/gate/admit.format';
+import type { WillCallQuery } from '../../../shared/commands/sales/willCall';
 import { measureCode } from '../../io/site/ticketCode';
-import { searchWillCall } from '../../office/reports/willCall';
+import { searchWillCall } from '../../reports/sales/willCall';
 import type { Actions } from '../../service/outbox/actions';
 import { findGateGroups, listGateTickets } from '../../service/requests/gate/admit';
 import type { HandlerDeps } from '../../service/requests/handler';
-import { handleTrace } from '../../service/requests/reads/status';
 import type { Requests } from '../../service/requests/requests';
+import { handleTrace } from '../../service/requests/site/status';
 import { getVenueSettings } from '../../service/status/status';
 
 /** Returns the `KioskService` for the command line, together with what only the window asks for. */

@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import type { KioskService, KioskView } from '../../../shared/api/service';
 import type { KioskId, Slot } from '../../../shared/ballot';
-import type { UpdateRequest } from '../../../shared/commands/update';
+import type { UpdateRequest } from '../../../shared/commands/site/update.format';
 import { COMMANDS_VERSION, SYSTEM_CLERK } from '../../../shared/constants';
-import { isOverdue, type PageChoices, type UpdateView } from '../../../shared/domain/updates';
-import { findNeededRelease, isOlderVersion } from '../../../shared/domain/versions';
+import { isOverdue, type PageChoices, type UpdateView } from '../../../shared/domain/site/updates';
+import { findNeededRelease, isOlderVersion } from '../../../shared/domain/site/versions';
 import { appError } from '../../../shared/i18n/messages';
 import { isNonVoter } from '../../../shared/readiness/members';
 import { assessSwitchOff } from '../../../shared/readiness/switchOff';

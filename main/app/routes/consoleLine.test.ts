@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { LogEntryView } from '../../../shared/api/log';
 import type { Request } from '../../../shared/api/requests';
 import type { Response, ShowResponse } from '../../../shared/api/responses';
-import { SHOW_ENTRIES_MAX } from '../../../shared/commands/show';
+import { SHOW_ENTRIES_MAX } from '../../../shared/commands/site/show';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 import { runConsoleLine } from './consoleLine';
 

@@ -3,7 +3,7 @@ import type { ConsoleOutput } from '../../../shared/api/ipc';
 import { getRequestId, type Request } from '../../../shared/api/requests';
 import type { Response, ShowResponse } from '../../../shared/api/responses';
 import type { KioskService } from '../../../shared/api/service';
-import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../shared/commands/show';
+import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../shared/commands/site/show';
 import { localized, toEnglish } from '../../../shared/i18n/messages';
 import { addEarlierAttempt, formatResponse } from '../../io/client/format';
 import { collectShowResponse } from '../../io/client/show';

@@ -1,9 +1,9 @@
 import type { Startup } from '../../../shared/api/assistant';
 import type { WindowMode } from '../../../shared/api/ipc';
-import type { ReportPages } from '../../../shared/domain/paper';
+import type { ReportPages } from '../../../shared/domain/sales/paper';
 import type { Language } from '../../../shared/i18n/languages';
 import type { Drivers, PageDeps, PrintQueue } from '../../io/printing';
-import type { WriteWorkbook } from '../../office/reports/workbook/thread';
+import type { WriteWorkbook } from '../../reports/exports/workbook/thread';
 import type { RunningKiosk } from '../kiosk';
 import type { Guide } from './guide';
 import type { OpenSales } from './openSales';

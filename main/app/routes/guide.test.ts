@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { KioskView } from '../../../shared/api/service';
-import type { TraceEvent } from '../../../shared/commands/trace';
+import type { TraceEvent } from '../../../shared/commands/site/trace';
 import { tempPath } from '../../../shared/testing/folder';
 import { Guide } from './guide';
 

@@ -3,7 +3,7 @@ import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import { GUIDE_STEPS, type GuideStep, type GuideView } from '../../../shared/api/guide';
 import type { KioskView } from '../../../shared/api/service';
-import type { TraceEvent } from '../../../shared/commands/trace';
+import type { TraceEvent } from '../../../shared/commands/site/trace';
 import { createDurably } from '../../io/storage/files';
 
 /** The story ends when the site has this many members. */

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { siteTemplateSchema } from '../../../shared/api/assistant';
 import { parseLine } from '../../../shared/api/commandLine';
 import { requestSchema } from '../../../shared/api/requests';
-import { explainIssues, parseJsonFile } from '../../../shared/domain/site';
+import { explainIssues, parseJsonFile } from '../../../shared/domain/site/site';
 import { CATALOGUES } from '../../../shared/i18n';
 import { toEnglish } from '../../../shared/i18n/messages';
 import { createRouter, route } from './router';

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { hasAccess } from '../../../shared/api/access';
 import type { IpcReply, Route, RouteTable } from '../../../shared/api/ipc';
 import { findPassedLimit } from '../../../shared/domain/overLimit';
-import { describeIssue } from '../../../shared/domain/site';
+import { describeIssue } from '../../../shared/domain/site/site';
 import { describeError, localized } from '../../../shared/i18n/messages';
 
 /** The schema of a route that takes no argument. */

@@ -9,7 +9,7 @@ import { localized } from '../../../shared/i18n/messages';
 import type { Slip } from '../../io/printing';
 import { makeReport } from '../../io/printing/testing/job';
 import { readSlip } from '../../io/printing/testing/slip';
-import { Inviter } from '../../office/pairing/inviter';
+import { Inviter } from '../../maintenance/pairing/inviter';
 import { electron, electronState, resetElectronState } from '../window/testing/electron';
 import { createStartupRoutes } from './areas/startup';
 import type { RouteDeps } from './deps';

@@ -1,7 +1,7 @@
 import type { Worker } from 'node:worker_threads';
 import { createBirpc } from 'birpc';
 import type { WindowMode } from '../../../shared/api/ipc';
-import type { ReportPages } from '../../../shared/domain/paper';
+import type { ReportPages } from '../../../shared/domain/sales/paper';
 import { matchLanguage } from '../../../shared/i18n/languages';
 import { appError } from '../../../shared/i18n/messages';
 import type { Spooler } from '../../io/printing';

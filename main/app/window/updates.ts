@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
-import { pageChoicesSchema, TURN_MS } from '../../../shared/domain/updates';
+import { pageChoicesSchema, TURN_MS } from '../../../shared/domain/site/updates';
 import type { PrintQueue } from '../../io/printing';
 import { openStateFile } from '../../io/storage/stateFile';
 import type { RunningKiosk } from '../kiosk';

@@ -1,8 +1,8 @@
 // The entry point of the thread that writes workbooks.
 import os from 'node:os';
 import { parentPort } from 'node:worker_threads';
-import { serveWorkbooks } from '../../office/reports/workbook/thread';
-import { writeXlsx } from '../../office/reports/workbook/xlsx';
+import { serveWorkbooks } from '../../reports/exports/workbook/thread';
+import { writeXlsx } from '../../reports/exports/workbook/xlsx';
 
 // Sales come first. Only on Linux does a priority apply to one thread, and not to the whole kiosk.
 const { PRIORITY_BELOW_NORMAL } = os.constants.priority;

@@ -5,7 +5,7 @@ import { DEFAULT_SETTINGS } from '../../../shared/api/defaults';
 import type { IpcReply, RouteUpdate, WindowMode } from '../../../shared/api/ipc';
 import { toPrinterSummary } from '../../../shared/api/printing';
 import { isReceiptPrinter } from '../../../shared/api/receiptPrinter';
-import { OPERATOR } from '../../../shared/domain/clerks';
+import { OPERATOR } from '../../../shared/domain/clerks/clerks';
 import { CATALOGUES } from '../../../shared/i18n';
 import type { Catalogue } from '../../../shared/i18n/catalogue';
 import type { Language } from '../../../shared/i18n/languages';
@@ -14,7 +14,7 @@ import { type DocumentRenderer, type Drivers, type PrintQueue, ReceiptSpooler, t
 import { getPrintFolder, PrintQueueStore, type SavedQueue } from '../../io/printing/store';
 import type { Installation } from '../../io/site/installation';
 import type { Result } from '../../io/site/load';
-import { createWorkbookWriter } from '../../office/reports/workbook/thread';
+import { createWorkbookWriter } from '../../reports/exports/workbook/thread';
 import { VIEW_INTERVAL_MS } from '../../service/status/viewFeed';
 import { type KioskArguments, type RunningKiosk, startKiosk } from '../kiosk';
 import { armShutdownWatchdog, type Ending } from '../kiosk/failStop';

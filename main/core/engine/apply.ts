@@ -1,5 +1,5 @@
 import type { Slot } from '../../../shared/ballot';
-import type { CommandResult } from '../../../shared/commands/results';
+import type { CommandResult } from '../../../shared/commands/results.format';
 import { appError } from '../../../shared/i18n/messages';
 import type { Value } from '../formats/values';
 import type { ShopState } from '../tickets';

@@ -1,7 +1,7 @@
 import type { KioskId } from '../../../shared/ballot';
-import type { Enrolment } from '../../../shared/domain/enrolment';
-import type { KeyRecord, KeyState } from '../../../shared/domain/keys';
-import type { EventSpec, FirstManager, VenueSettings } from '../../../shared/domain/site';
+import type { Enrolment } from '../../../shared/domain/site/enrolment';
+import type { KeyRecord, KeyState } from '../../../shared/domain/site/keys';
+import type { EventSpec, FirstManager, VenueSettings } from '../../../shared/domain/site/site';
 import type { Millis, Replica, ReplicaConfig } from '../../paxos';
 import type { LogMark } from '../formats/epochs';
 import type { Shop } from '../formats/values';

@@ -1,9 +1,9 @@
 import type { KioskId, Slot } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
-import type { ClockRequest } from '../../../shared/commands/clock';
-import type { CommandResult } from '../../../shared/commands/results';
-import type { FencesByKind } from '../../../shared/domain/fences';
+import type { CommandResult } from '../../../shared/commands/results.format';
+import type { ClockRequest } from '../../../shared/commands/site/clock';
 import type { RequestId } from '../../../shared/domain/ids';
+import type { FencesByKind } from '../../../shared/domain/site/fences';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
 import type { Identity, Input, Millis, Peer } from '../../paxos';
 import type { AppliedEntry } from '../formats/appliedEntry';

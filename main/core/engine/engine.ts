@@ -1,7 +1,7 @@
 import type { Ballot, KioskId, Slot } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
-import type { CommandResult } from '../../../shared/commands/results';
-import type { FencesByKind } from '../../../shared/domain/fences';
+import type { CommandResult } from '../../../shared/commands/results.format';
+import type { FencesByKind } from '../../../shared/domain/site/fences';
 import { appError, type LocalizedMessage, localized, toEnglish } from '../../../shared/i18n/messages';
 import { invariant } from '../../../shared/invariant';
 import { type Entry, type Envelope, type Input, type Millis, Replica, WriteQueue } from '../../paxos';

@@ -1,5 +1,5 @@
 import type { RequestId } from '../../../shared/domain/ids';
-import type { ReserveSale } from '../../../shared/domain/reserves';
+import type { ReserveSale } from '../../../shared/domain/reserves/reserves';
 import type { Ledger, Sale, ShopState, StoredResult } from '../tickets';
 import type { PendingRequest } from './proposals/pendingRequest';
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { type Ballot, ballotSchema, type Slot } from '../../../shared/ballot';
-import type { CommandResult } from '../../../shared/commands/results';
+import type { CommandResult } from '../../../shared/commands/results.format';
 import { type Value, valueSchema } from './values';
 
 /**

@@ -1,13 +1,13 @@
 import { z } from 'zod';
 import { type KioskId, kioskIdSchema } from '../../../shared/ballot';
-import { admit } from '../../../shared/commands/admit';
-import { confirm } from '../../../shared/commands/confirm';
-import { print } from '../../../shared/commands/print';
-import type { CommandResult } from '../../../shared/commands/results';
-import { shift } from '../../../shared/commands/shift';
+import { admit } from '../../../shared/commands/gate/admit.format';
+import { shift } from '../../../shared/commands/money/shift.format';
+import type { CommandResult } from '../../../shared/commands/results.format';
+import { confirm } from '../../../shared/commands/sales/confirm.format';
+import { print } from '../../../shared/commands/sales/print.format';
 import { LATEST_TIME } from '../../../shared/constants';
 import { clerkSchema, requestIdSchema, reserveIdSchema } from '../../../shared/domain/ids';
-import { reserveSaleSchema, ticketNumberSchema } from '../../../shared/domain/reserves';
+import { reserveSaleSchema, ticketNumberSchema } from '../../../shared/domain/reserves/reserves';
 
 /** The commands, apart from `buy`, that a kiosk can execute offline. A `shift` command qualifies only if it opens a shift. */
 const offlineCommandSchema = z.discriminatedUnion('op', [

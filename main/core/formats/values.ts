@@ -3,13 +3,13 @@
 import { z } from 'zod';
 import { incarnationSchema, type KioskId, kioskIdSchema } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
-import { type ChangeCommand, change } from '../../../shared/commands/change';
-import { unseenSchema } from '../../../shared/commands/recover';
+import { type ChangeCommand, change } from '../../../shared/commands/site/change.format';
+import { unseenSchema } from '../../../shared/commands/site/recover';
 import { COMMANDS_VERSION, MEMBERS_MAX } from '../../../shared/constants';
-import { enrolmentSchema } from '../../../shared/domain/enrolment';
 import { logTagSchema, requestIdSchema } from '../../../shared/domain/ids';
-import { KNOWN_KEYS_MAX, keyListSchema } from '../../../shared/domain/keys';
-import { eventSchema, firstManagerSchema, hostSchema, portSchema, venueSettingsSchema } from '../../../shared/domain/site';
+import { enrolmentSchema } from '../../../shared/domain/site/enrolment';
+import { KNOWN_KEYS_MAX, keyListSchema } from '../../../shared/domain/site/keys';
+import { eventSchema, firstManagerSchema, hostSchema, portSchema, venueSettingsSchema } from '../../../shared/domain/site/site';
 import type * as paxos from '../../paxos';
 import { commandSchema } from './commands';
 

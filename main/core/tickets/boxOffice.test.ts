@@ -1,15 +1,15 @@
 /** Tests for what the reference model (see properties.test.ts) does not cover: reports, views, dates and secrets. */
 import { describe, expect, it } from 'vitest';
-import type { BuyCommand } from '../../../shared/commands/buy';
-import type { ClerkAction } from '../../../shared/commands/clerk';
-import type { EventAction } from '../../../shared/commands/event';
-import type { CommandResult } from '../../../shared/commands/results';
-import type { ShiftAction } from '../../../shared/commands/shift';
+import type { ClerkAction } from '../../../shared/commands/clerks/clerk.format';
+import type { EventAction } from '../../../shared/commands/events/event.format';
+import type { ShiftAction } from '../../../shared/commands/money/shift.format';
+import type { CommandResult } from '../../../shared/commands/results.format';
+import type { BuyCommand } from '../../../shared/commands/sales/buy.format';
 import type { DayRange } from '../../../shared/domain/day';
-import type { GateScope } from '../../../shared/domain/eventTimes';
-import type { Payment } from '../../../shared/domain/payment';
-import type { Scan } from './commands/admit';
+import type { GateScope } from '../../../shared/domain/events/eventTimes';
+import type { Payment } from '../../../shared/domain/money/payment';
 import { applyOne, batch, bootstrap, bootstrapSite, buy, event, PIN } from './fixtures';
+import type { Scan } from './gate/commands/admit';
 import { ShopState } from './index';
 import { Ledger } from './ledger';
 

@@ -1,10 +1,10 @@
 import type { Command } from '../../../shared/commands';
-import type { BuyCommand } from '../../../shared/commands/buy';
-import type { ChangeCommand } from '../../../shared/commands/change';
+import type { BuyCommand } from '../../../shared/commands/sales/buy.format';
+import type { ChangeCommand } from '../../../shared/commands/site/change.format';
 import { COMMANDS_VERSION } from '../../../shared/constants';
-import type { KeyRecord, KeyState } from '../../../shared/domain/keys';
-import type { ReserveSale } from '../../../shared/domain/reserves';
-import type { EventSpec } from '../../../shared/domain/site';
+import type { ReserveSale } from '../../../shared/domain/reserves/reserves';
+import type { KeyRecord, KeyState } from '../../../shared/domain/site/keys';
+import type { EventSpec } from '../../../shared/domain/site/site';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 import type { Bootstrap, Recovery, Value } from '../formats/values';
 import { ShopState } from './shopState';

@@ -1,5 +1,5 @@
 import type { Slot } from '../../../shared/ballot';
-import type { CommandResult } from '../../../shared/commands/results';
+import type { CommandResult } from '../../../shared/commands/results.format';
 import { canonicalJson, sha256 } from '../../lib/hash';
 import type { Value } from '../formats/values';
 

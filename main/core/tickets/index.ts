@@ -1,29 +1,47 @@
-export { type Booking, bookRefund, bookSale, sumTakings } from './bookings';
-export { listChecks, listInvoices, toReferencedSale } from './checks';
-export { type Choices, findChoices } from './choices';
-export { digestCode } from './codeDigests';
-export { findVisit, hasUnknownSecret, identifySoldTicket, listUnreportedAdmissions, type Scan } from './commands/admit';
-export { resolvePayment } from './commands/buy';
-export { checkResetCode } from './commands/clerk';
-export { findNewHistory } from './commands/handIn';
-export { checkListPlan, listUsedNumbers } from './commands/list';
-export { findShiftNumber } from './commands/mergeDrawers';
-export type { RecallingCommand } from './commands/recall';
-export { findCancelTarget } from './commands/reversal';
-export { checkTheftReport, REVOCATION_MESSAGES } from './commands/roster';
-export { readUpdates } from './commands/update';
-export { findSellable, planWithholding } from './commands/withhold';
-export { countEntries, listIndexes } from './countedEntries';
-export { isListExpired, listEventIds } from './guestLists';
+export { checkResetCode } from './clerks/commands/clerk';
+export { type Choices, findChoices } from './events/choices';
+export type { Pool } from './events/pool';
+export { digestCode } from './gate/codeDigests';
+export { findVisit, hasUnknownSecret, identifySoldTicket, listUnreportedAdmissions, type Scan } from './gate/commands/admit';
+export { checkListPlan, listUsedNumbers } from './gate/commands/list';
+export { countEntries, listIndexes } from './gate/countedEntries';
+export { isListExpired, listEventIds } from './gate/guestLists';
+export {
+  encodeTicketId,
+  findLastEntry,
+  identifyTicket,
+  listArrivals,
+  orderValidScans,
+  type RecordedScan,
+  type TicketId,
+} from './gate/scans';
 export { chainHash, INITIAL_HASH } from './hashChain';
 export { findOpenedShift, Ledger, listFollowUps, listSubjects, withoutFirstPrints } from './ledger';
-export { findPickedUp } from './pickUps';
-export type { Pool } from './pool';
+export { listChecks, listInvoices, toReferencedSale } from './money/bankChecks';
+export { type Booking, bookRefund, bookSale, sumTakings } from './money/bookings';
+export { findShiftNumber } from './money/commands/merge';
+export {
+  createRefundShiftFinder,
+  type FindRefundShift,
+  listCancellations,
+  listPaidRefunds,
+  listUnpaidSinceClosing,
+  spansRecovery,
+  toCancellation,
+  toShiftRefund,
+} from './money/shiftRefunds';
+export { toRefund, toShiftView, toTransaction } from './money/shifts';
 export { checkOnSale, type Refused, refuse, unknownEventMessage } from './refusals';
-export { deriveReserveId, listEventNumbers, listReserveNumbers, parseSaleSlot } from './reserves';
+export type { RecallingCommand } from './reserves/commands/recall';
+export { findSellable, planWithholding } from './reserves/commands/withhold';
+export { deriveReserveId, listEventNumbers, listReserveNumbers, parseSaleSlot } from './reserves/reserves';
 export type { StoredResult } from './resultTable';
-export { isUndo, type Reversal } from './reversals';
-export { SaleMatcher, type SaleReportFields } from './saleRow';
+export { resolvePayment } from './sales/commands/buy';
+export { findNewHistory } from './sales/commands/handIn';
+export { findCancelTarget } from './sales/commands/reversal';
+export { findPickedUp } from './sales/pickUps';
+export { isUndo, type Reversal } from './sales/reversals';
+export { SaleMatcher, type SaleReportFields } from './sales/saleRow';
 export {
   findTicketIndex,
   formatSaleId,
@@ -34,18 +52,8 @@ export {
   toReserveItem,
   toSoldItems,
   toTicketSaleId,
-} from './sales';
-export { encodeTicketId, findLastEntry, identifyTicket, listArrivals, orderValidScans, type RecordedScan, type TicketId } from './scans';
-export {
-  createRefundShiftFinder,
-  type FindRefundShift,
-  listCancellations,
-  listPaidRefunds,
-  listUnpaidSinceClosing,
-  spansRecovery,
-  toCancellation,
-  toShiftRefund,
-} from './shiftRefunds';
-export { toRefund, toShiftView, toTransaction } from './shifts';
+} from './sales/sales';
 export { commandFingerprint, EXPIRY_SLOTS, RESULTS_KEPT_SLOTS, ShopState } from './shopState';
-export { checkSigner, findHeldBackReserve, findSignerStanding, toSignerStanding } from './signers';
+export { checkTheftReport, REVOCATION_MESSAGES } from './site/commands/roster';
+export { readUpdates } from './site/commands/update';
+export { checkSigner, findHeldBackReserve, findSignerStanding, toSignerStanding } from './site/signers';

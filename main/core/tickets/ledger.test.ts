@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { commandSchema } from '../../../shared/commands';
-import { CODE_DIGEST_LENGTH } from '../../../shared/commands/print';
+import { CODE_DIGEST_LENGTH } from '../../../shared/commands/sales/print.format';
 import type { LedgerRecord, OfflineCommand } from '../formats/ledger';
 import { buy } from './fixtures';
 import { Ledger } from './ledger';

@@ -1,29 +1,30 @@
 import type { SaleView } from '../../../shared/api/service';
 import type { KioskId } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
-import { type AdmitCommand, isGroupCommand, toScans } from '../../../shared/commands/admit';
-import type { BuyCommand, BuyResult } from '../../../shared/commands/buy';
-import type { CommandResult } from '../../../shared/commands/results';
-import type { ShiftCommand } from '../../../shared/commands/shift';
+import { type AdmitCommand, isGroupCommand, toScans } from '../../../shared/commands/gate/admit.format';
+import type { ShiftCommand } from '../../../shared/commands/money/shift.format';
+import type { CommandResult } from '../../../shared/commands/results.format';
+import type { BuyCommand, BuyResult } from '../../../shared/commands/sales/buy.format';
 import { MAX_RESERVE_TOTAL } from '../../../shared/constants';
-import { isReferencedKind } from '../../../shared/domain/checks';
-import { usesDrawer } from '../../../shared/domain/clerks';
-import type { SignedTicket } from '../../../shared/domain/codes';
+import { usesDrawer } from '../../../shared/domain/clerks/clerks';
+import type { SignedTicket } from '../../../shared/domain/gate/codes';
 import type { RequestId } from '../../../shared/domain/ids';
-import type { Reserve, ReserveSale, SalePrintState } from '../../../shared/domain/reserves';
-import { pickExtras } from '../../../shared/domain/saleExtras';
-import type { Admission } from '../../../shared/domain/sales';
+import { isReferencedKind } from '../../../shared/domain/money/bankChecks';
+import type { Reserve, ReserveSale, SalePrintState } from '../../../shared/domain/reserves/reserves';
+import { pickExtras } from '../../../shared/domain/sales/saleExtras';
+import type { Admission } from '../../../shared/domain/sales/sales';
 import { invariant } from '../../../shared/invariant';
 import { sha256 } from '../../lib/hash';
 import { type CommandRecord, type LedgerRecord, type OfflineCommand, readCopies } from '../formats/ledger';
-import { deriveDigestKey, digestCode, toDigestKey } from './codeDigests';
-import { checkOfflineScan, findIdCheckCategory, identifySoldTicket, type OwnScan, type Scan, withOwnScans } from './commands/admit';
-import { checkOfflineGroup } from './commands/admitGroup';
-import { resolveBuyPayment, resolveOrder } from './commands/buy';
-import { confirm, type PrintState, print } from './commands/print';
-import { findMove, listMembers, toRemoval } from './countedEntries';
+import { deriveDigestKey, digestCode, toDigestKey } from './gate/codeDigests';
+import { checkOfflineScan, findIdCheckCategory, identifySoldTicket, type OwnScan, type Scan, withOwnScans } from './gate/commands/admit';
+import { checkOfflineGroup } from './gate/commands/admitGroup';
+import { findMove, listMembers, toRemoval } from './gate/countedEntries';
+import { findLastEntry, hasEntry, identifyTicket, NO_KNOWN_SLOT, type RecordedScan, toAdmission } from './gate/scans';
 import { type Refused, refuse, refuseCancelled, refuseReusedId, refuseUnknownSale } from './refusals';
-import { deriveReserveId, formatOfflineSaleId, listEventNumbers, parseSaleSlot } from './reserves';
+import { deriveReserveId, formatOfflineSaleId, listEventNumbers, parseSaleSlot } from './reserves/reserves';
+import { resolveBuyPayment, resolveOrder } from './sales/commands/buy';
+import { confirm, type PrintState, print } from './sales/commands/print';
 import {
   findTicketIndex,
   formatSaleId,
@@ -34,8 +35,7 @@ import {
   toReserveItem,
   toSaleView,
   toSoldItems,
-} from './sales';
-import { findLastEntry, hasEntry, identifyTicket, NO_KNOWN_SLOT, type RecordedScan, toAdmission } from './scans';
+} from './sales/sales';
 import { commandFingerprint, type ShopState } from './shopState';
 
 type SaleRecord = Extract<LedgerRecord, { t: 'sale' }>;

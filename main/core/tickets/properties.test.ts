@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { type Command, commandSchema } from '../../../shared/commands';
-import type { CommandResult } from '../../../shared/commands/results';
+import type { CommandResult } from '../../../shared/commands/results.format';
 import { byDepth } from '../../../shared/testing/depth';
 import { slowIt } from '../../../shared/testing/slow';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';

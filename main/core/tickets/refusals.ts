@@ -1,9 +1,9 @@
 import type { Command } from '../../../shared/commands';
 import { findLoggedDefinition } from '../../../shared/commands';
-import type { AppliedRefusalReason, CommandResult } from '../../../shared/commands/results';
+import type { AppliedRefusalReason, CommandResult } from '../../../shared/commands/results.format';
 import { type MessageCode, type MessageFields, type MessageValues, messageFields } from '../../../shared/i18n/messages';
-import type { Pool } from './pool';
-import { formatSaleId, type Sale } from './sales';
+import type { Pool } from './events/pool';
+import { formatSaleId, type Sale } from './sales/sales';
 
 export type Refused = Extract<CommandResult, { ok: false }>;
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { LIST_CODES_MAX, MAX_EVENTS, MAX_LISTS } from '../../../shared/constants';
-import { MAX_CLERKS } from '../../../shared/domain/clerks';
+import { MAX_CLERKS } from '../../../shared/domain/clerks/clerks';
 import { FREE_EPOCHS } from '../formats/epochs';
 import { valueSchema } from '../formats/values';
 import { ShopState } from './index';

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { type Command, commandSchema } from '../../../shared/commands';
-import { type EventCommand, event as eventDefinition } from '../../../shared/commands/event';
-import type { CommandResult } from '../../../shared/commands/results';
+import { type EventCommand, event as eventDefinition } from '../../../shared/commands/events/event.format';
+import type { CommandResult } from '../../../shared/commands/results.format';
 import { COMMANDS_VERSION } from '../../../shared/constants';
 import { InvariantError } from '../../../shared/invariant';
 import { ALPHA, NO_OP } from '../../paxos';

@@ -2,18 +2,18 @@ import type { SaleView } from '../../../shared/api/service';
 import type { KioskId, Slot } from '../../../shared/ballot';
 import { isClearlyAfter } from '../../../shared/clocks';
 import { type Command, findLoggedDefinition } from '../../../shared/commands';
-import type { BuyItem } from '../../../shared/commands/buy';
-import type { CommandResult } from '../../../shared/commands/results';
+import type { CommandResult } from '../../../shared/commands/results.format';
+import type { BuyItem } from '../../../shared/commands/sales/buy.format';
 import { PERMISSIONS } from '../../../shared/constants';
-import type { Clerk } from '../../../shared/domain/clerks';
-import type { TicketCode } from '../../../shared/domain/codes';
-import type { EventList, EventState } from '../../../shared/domain/events';
+import type { Clerk } from '../../../shared/domain/clerks/clerks';
+import type { EventList, EventState } from '../../../shared/domain/events/events';
+import type { PackageSpec } from '../../../shared/domain/events/packageSpec';
+import { groupByPackage } from '../../../shared/domain/events/packages';
+import type { TicketCode } from '../../../shared/domain/gate/codes';
 import type { RequestId } from '../../../shared/domain/ids';
-import { listKiosksIn, toKnownKey } from '../../../shared/domain/keys';
-import type { PackageSpec } from '../../../shared/domain/packageSpec';
-import { groupByPackage } from '../../../shared/domain/packages';
-import type { VenueSettings } from '../../../shared/domain/site';
-import type { Updates } from '../../../shared/domain/updates';
+import { listKiosksIn, toKnownKey } from '../../../shared/domain/site/keys';
+import type { VenueSettings } from '../../../shared/domain/site/site';
+import type { Updates } from '../../../shared/domain/site/updates';
 import type { MessageFields } from '../../../shared/i18n/messages';
 import { invariant } from '../../../shared/invariant';
 import { canonicalJson, sha256 } from '../../lib/hash';
@@ -35,32 +35,25 @@ import {
   type Recovery,
   type Value,
 } from '../formats/values';
-import { Admissions } from './admissions';
-import { CodeDigests } from './codeDigests';
-import { admit } from './commands/admitGroup';
-import { buy } from './commands/buy';
-import { applyNewMembers, change } from './commands/change';
-import { clerk, resetCode } from './commands/clerk';
-import { event } from './commands/event';
-import type { CommandHandler, State } from './commands/handler';
-import { hold } from './commands/hold';
-import { list } from './commands/list';
-import { merge } from './commands/merge';
-import { ticketPackage } from './commands/package';
-import { payment } from './commands/payment';
-import { confirm, print } from './commands/print';
-import { replace } from './commands/replace';
-import { importSale, lend, settle, writeOff } from './commands/reserve';
-import { cancel, voidSale } from './commands/reversal';
-import { enrol, stolen, withholdStolenReserves } from './commands/roster';
-import { recount, shift } from './commands/shift';
-import { site } from './commands/site';
-import { update } from './commands/update';
-import { withhold } from './commands/withhold';
-import { GuestLists } from './guestLists';
+import { clerk, resetCode } from './clerks/commands/clerk';
+import { Rows } from './collections/rows';
+import { event } from './events/commands/event';
+import { hold } from './events/commands/hold';
+import { ticketPackage } from './events/commands/package';
+import { Inventory, Pool } from './events/pool';
+import { Admissions } from './gate/admissions';
+import { CodeDigests } from './gate/codeDigests';
+import { admit } from './gate/commands/admitGroup';
+import { list } from './gate/commands/list';
+import { GuestLists } from './gate/guestLists';
+import { Scans } from './gate/scans';
+import { merge } from './handIn/merge';
+import type { CommandHandler, State } from './handler';
 import { HashChain, INITIAL_HASH } from './hashChain';
-import { LogTags } from './logTags';
-import { Inventory, Pool } from './pool';
+import { payment } from './money/commands/payment';
+import { recount, shift } from './money/commands/shift';
+import { toBookedRefund } from './money/shiftRefunds';
+import { Shifts, toTransaction } from './money/shifts';
 import {
   refuse,
   refuseCancelled,
@@ -70,15 +63,32 @@ import {
   unknownCategoryMessage,
   unknownEventMessage,
 } from './refusals';
-import { Reserves } from './reserves';
+import { importSale, lend, settle, writeOff } from './reserves/commands/reserve';
+import { withhold } from './reserves/commands/withhold';
+import { Reserves } from './reserves/reserves';
 import { canStore, hasFingerprint, ResultTable, type StoredResult } from './resultTable';
-import { Reversals } from './reversals';
-import { Roster } from './roster';
-import { Rows } from './rows';
-import { findTicketIndex, formatSaleId, hasSameItems, listSecrets, type Sale, Sales, toBuyResult, toSaleView, toSoldItems } from './sales';
-import { Scans } from './scans';
-import { toBookedRefund } from './shiftRefunds';
-import { Shifts, toTransaction } from './shifts';
+import { buy } from './sales/commands/buy';
+import { confirm, print } from './sales/commands/print';
+import { replace } from './sales/commands/replace';
+import { cancel, voidSale } from './sales/commands/reversal';
+import { Reversals } from './sales/reversals';
+import {
+  findTicketIndex,
+  formatSaleId,
+  hasSameItems,
+  listSecrets,
+  type Sale,
+  Sales,
+  toBuyResult,
+  toSaleView,
+  toSoldItems,
+} from './sales/sales';
+import { applyNewMembers, change } from './site/commands/change';
+import { enrol, stolen, withholdStolenReserves } from './site/commands/roster';
+import { site } from './site/commands/site';
+import { update } from './site/commands/update';
+import { LogTags } from './site/logTags';
+import { Roster } from './site/roster';
 import { mapTables, packHeader, type SnapshotHeader, TABLE_KINDS, type TableKind, unpackHeader } from './snapshotHeader';
 
 /** How long the result of a command is kept, in slots. The results of sales and membership changes are kept permanently. */

@@ -1,5 +1,5 @@
 import { DATA_FORMAT } from '../../../shared/constants';
-import { describeIssue, type VenueSettings } from '../../../shared/domain/site';
+import { describeIssue, type VenueSettings } from '../../../shared/domain/site/site';
 import { appError } from '../../../shared/i18n/messages';
 import { InvariantError, invariant } from '../../../shared/invariant';
 import {

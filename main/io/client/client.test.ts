@@ -7,7 +7,7 @@ import { programCommand, TestProcess } from '../../../e2e/harness/process';
 import { HELP_TEXT } from '../../../shared/api/commandLine';
 import { type Request, requestSchema } from '../../../shared/api/requests';
 import type { Response, ShowResponse } from '../../../shared/api/responses';
-import type { ShowRequest } from '../../../shared/commands/show';
+import type { ShowRequest } from '../../../shared/commands/site/show';
 import { tempPath } from '../../../shared/testing/folder';
 import { skipBecause } from '../../../shared/testing/skip';
 import { slowIt } from '../../../shared/testing/slow';

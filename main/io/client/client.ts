@@ -6,12 +6,12 @@ import { getRequestId, isMutating, type Request } from '../../../shared/api/requ
 import { getExitStatus, type Refusal, type Response } from '../../../shared/api/responses';
 import type { KioskId } from '../../../shared/ballot';
 import { changesState } from '../../../shared/commands';
-import { splitCommand } from '../../../shared/commands/keywords';
-import { FormatRequiredError, TIME_OPTIONS } from '../../../shared/commands/parsing';
-import type { ShowRequest } from '../../../shared/commands/show';
-import { formatTraceEvents, type TraceRequest } from '../../../shared/commands/trace';
-import { type Line, readOption } from '../../../shared/commands/words';
+import type { ShowRequest } from '../../../shared/commands/site/show';
+import { formatTraceEvents, type TraceRequest } from '../../../shared/commands/site/trace';
 import { NO_SITE, type SiteFormat } from '../../../shared/i18n/formatters';
+import { splitCommand } from '../../../shared/terminal/keywords';
+import { FormatRequiredError, TIME_OPTIONS } from '../../../shared/terminal/parsing';
+import { type Line, readOption } from '../../../shared/terminal/words';
 import { SerialQueue } from '../../lib/serialQueue';
 import { writeLines } from '../../lib/terminal';
 import { type Result, toFailure } from '../site/load';

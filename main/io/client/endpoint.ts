@@ -4,7 +4,7 @@ import net from 'node:net';
 import type { Response } from '../../../shared/api/responses';
 import type { KioskService } from '../../../shared/api/service';
 import { requestIdSchema } from '../../../shared/domain/ids';
-import { explainIssues } from '../../../shared/domain/site';
+import { explainIssues } from '../../../shared/domain/site/site';
 import { tryParseJson } from '../../lib/json';
 import { prepareEndpoint } from './address';
 import { type EndpointReply, type EndpointRequest, endpointRequestSchema, LineReader, REQUEST_LINE_MAX_BYTES } from './protocol';

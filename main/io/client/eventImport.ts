@@ -16,12 +16,12 @@ import {
   toImportAction,
 } from '../../../shared/calendar/plan';
 import { readCalendar } from '../../../shared/calendar/read';
-import { formatListsLacking, type ListsLacking } from '../../../shared/commands/event';
-import { ParseError, parseRequestOptions } from '../../../shared/commands/parsing';
-import type { Line } from '../../../shared/commands/words';
-import type { EventState } from '../../../shared/domain/events';
+import { formatListsLacking, type ListsLacking } from '../../../shared/commands/events/event.format';
+import type { EventState } from '../../../shared/domain/events/events';
 import { formatClockTime, formatNumericDate, type SiteFormat } from '../../../shared/i18n/formatters';
 import { appError, toMessageFields } from '../../../shared/i18n/messages';
+import { ParseError, parseRequestOptions } from '../../../shared/terminal/parsing';
+import type { Line } from '../../../shared/terminal/words';
 import { resolveUserPath } from '../site/folders';
 import { readImportFile } from '../storage/importFile';
 import { formatResponse } from './format';

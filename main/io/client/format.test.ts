@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { HELP_TEXT } from '../../../shared/api/commandLine';
 import type { Response } from '../../../shared/api/responses';
-import type { BuyResponse } from '../../../shared/commands/buy';
-import type { ChangeResponse } from '../../../shared/commands/change';
-import { idToDisplayName } from '../../../shared/commands/parsing';
+import type { BuyResponse } from '../../../shared/commands/sales/buy.format';
+import type { ChangeResponse } from '../../../shared/commands/site/change.format';
 import { formatTicketRanges } from '../../../shared/i18n/ticketText';
+import { idToDisplayName } from '../../../shared/terminal/parsing';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 import { formatResponse } from './format';
 import { STATUS, soldResponse } from './testing/service';

@@ -1,8 +1,8 @@
 import { isFinal, type ProgressResponse, type Refusal, type Response } from '../../../shared/api/responses';
 import { findDefinition } from '../../../shared/commands';
 import type { NameEvent } from '../../../shared/commands/definition';
-import { breakLine } from '../../../shared/commands/typedText';
 import type { SiteFormat } from '../../../shared/i18n/formatters';
+import { breakLine } from '../../../shared/terminal/typedText';
 
 /** Formats a response as text without a final newline. For all of `show`, use `ShowText`. */
 export function formatResponse(response: Response, site: SiteFormat, nameEvent: NameEvent = (id) => id): string {

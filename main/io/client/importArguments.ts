@@ -1,8 +1,8 @@
 import type { Request } from '../../../shared/api/requests';
 import type { Refusal, Response } from '../../../shared/api/responses';
-import { ParseError, splitOptions, UnknownOptionError } from '../../../shared/commands/parsing';
-import { type Line, splitWords } from '../../../shared/commands/words';
 import { AppError, toMessageFields } from '../../../shared/i18n/messages';
+import { ParseError, splitOptions, UnknownOptionError } from '../../../shared/terminal/parsing';
+import { type Line, splitWords } from '../../../shared/terminal/words';
 
 // What `event import`, `list import` and `pass-list import` share. The client reads their files, and sends the kiosk ordinary requests.
 

@@ -1,4 +1,4 @@
-import { splitCommand } from '../../../shared/commands/keywords';
+import { splitCommand } from '../../../shared/terminal/keywords';
 import { SerialQueue } from '../../lib/serialQueue';
 
 /** The commands that somebody at a terminal types because an earlier one is taking too long. */

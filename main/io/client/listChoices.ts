@@ -1,7 +1,5 @@
 // The options of `list import` and `pass-list import` that stand for the window's choices. Where the window would ask, they must be given.
 
-import { type Options, ParseError } from '../../../shared/commands/parsing';
-import { quote } from '../../../shared/commands/typedText';
 import { garble, isGarbled } from '../../../shared/domain/garbled';
 import {
   ANY_TEXT,
@@ -32,6 +30,8 @@ import type { Omission } from '../../../shared/guestFiles/omissions';
 import { listVisibleSheets, type Sheet } from '../../../shared/guestFiles/sheet';
 import { AppError, type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import { pluralize } from '../../../shared/i18n/pluralize';
+import { type Options, ParseError } from '../../../shared/terminal/parsing';
+import { quote } from '../../../shared/terminal/typedText';
 
 export const CHOICE_OPTIONS = ['sheets', 'header', 'column', 'as-codes', 'admit', 'ignore'];
 const SKIP_FLAG = 'skip-no-code';

@@ -1,12 +1,9 @@
 import type { Refusal, Response } from '../../../shared/api/responses';
-import { LIST_SETTINGS_OPTIONS, type ListPreview, listPreview, parseListSettings } from '../../../shared/commands/list';
-import { ParseError, parseRequestOptions, REQUEST_OPTIONS } from '../../../shared/commands/parsing';
-import { findById } from '../../../shared/commands/typedText';
-import type { Line } from '../../../shared/commands/words';
+import { LIST_SETTINGS_OPTIONS, type ListPreview, listPreview, parseListSettings } from '../../../shared/commands/gate/list.format';
 import { LIST_NAME_LENGTH_MAX } from '../../../shared/constants';
-import type { EventState } from '../../../shared/domain/events';
-import { listEventIds } from '../../../shared/domain/listEvents';
-import { listNameSchema } from '../../../shared/domain/lists';
+import type { EventState } from '../../../shared/domain/events/events';
+import { listEventIds } from '../../../shared/domain/gate/listEvents';
+import { listNameSchema } from '../../../shared/domain/gate/lists';
 import {
   DISAGREEMENTS_SHOWN,
   findDateColumn,
@@ -20,6 +17,9 @@ import { readSheets } from '../../../shared/guestFiles/tables';
 import { NO_SITE } from '../../../shared/i18n/formatters';
 import { appError } from '../../../shared/i18n/messages';
 import { pluralize } from '../../../shared/i18n/pluralize';
+import { ParseError, parseRequestOptions, REQUEST_OPTIONS } from '../../../shared/terminal/parsing';
+import { findById } from '../../../shared/terminal/typedText';
+import type { Line } from '../../../shared/terminal/words';
 import { resolveUserPath } from '../site/folders';
 import { readImportFile } from '../storage/importFile';
 import { addEarlierAttempt, formatResponse } from './format';

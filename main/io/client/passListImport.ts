@@ -1,11 +1,8 @@
 import type { Refusal } from '../../../shared/api/responses';
-import { ParseError, parseCategoryId, parseEventId, parseOptional, parseRequestOptions } from '../../../shared/commands/parsing';
-import { type PassListPreview, type PassListResponse, passList, passListPreview } from '../../../shared/commands/passList';
-import { quote } from '../../../shared/commands/typedText';
-import type { Line } from '../../../shared/commands/words';
+import { type PassListPreview, type PassListResponse, passList, passListPreview } from '../../../shared/commands/sales/passList';
 import { toLooseNameKey } from '../../../shared/domain/names';
-import type { Reduction } from '../../../shared/domain/passList';
-import { isSameName } from '../../../shared/domain/passNames';
+import type { Reduction } from '../../../shared/domain/sales/passList';
+import { isSameName } from '../../../shared/domain/sales/passNames';
 import {
   chooseColumns,
   mayLackGuest,
@@ -22,6 +19,9 @@ import { listVisibleSheets, type Sheet } from '../../../shared/guestFiles/sheet'
 import { readSheets } from '../../../shared/guestFiles/tables';
 import { NO_SITE } from '../../../shared/i18n/formatters';
 import { appError } from '../../../shared/i18n/messages';
+import { ParseError, parseCategoryId, parseEventId, parseOptional, parseRequestOptions } from '../../../shared/terminal/parsing';
+import { quote } from '../../../shared/terminal/typedText';
+import type { Line } from '../../../shared/terminal/words';
 import { resolveUserPath } from '../site/folders';
 import { readImportFile } from '../storage/importFile';
 import { formatResponse } from './format';

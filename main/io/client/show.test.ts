@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Response } from '../../../shared/api/responses';
-import type { ShowRequest } from '../../../shared/commands/show';
+import type { ShowRequest } from '../../../shared/commands/site/show';
 import { collectShowResponse } from './show';
 
 const APPLIED = 600;

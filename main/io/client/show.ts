@@ -1,6 +1,6 @@
 import type { LogEntryView } from '../../../shared/api/log';
 import type { Refusal, Response, ShowResponse } from '../../../shared/api/responses';
-import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../shared/commands/show';
+import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../shared/commands/site/show';
 import { reportProgress } from '../../lib/progress';
 
 /** The number of entries per page of `show`. Small pages keep the kiosk responsive to sales. */

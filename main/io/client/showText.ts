@@ -4,18 +4,18 @@ import type { LogEntryView, LoggedCommand } from '../../../shared/api/log';
 import { groupByEvent } from '../../../shared/api/orderText';
 import type { ShowResponse } from '../../../shared/api/responses';
 import { findBallotLeader, type Slot } from '../../../shared/ballot';
-import { findShownEvent, formatStock, type ShowRequest, show } from '../../../shared/commands/show';
-import { breakLine, quote } from '../../../shared/commands/typedText';
-import { formatMissingGates } from '../../../shared/domain/attendance';
-import type { EventState } from '../../../shared/domain/events';
-import type { PackageSpec } from '../../../shared/domain/packageSpec';
-import { PACKAGE_PREFIX } from '../../../shared/domain/packages';
+import { findShownEvent, formatStock, type ShowRequest, show } from '../../../shared/commands/site/show';
+import type { EventState } from '../../../shared/domain/events/events';
+import type { PackageSpec } from '../../../shared/domain/events/packageSpec';
+import { PACKAGE_PREFIX } from '../../../shared/domain/events/packages';
+import { formatMissingGates } from '../../../shared/domain/gate/attendance';
 import * as messages from '../../../shared/i18n/en';
 import { formatClockTime, formatMoney, type SiteFormat, type TimeFormat } from '../../../shared/i18n/formatters';
 import { pluralize } from '../../../shared/i18n/pluralize';
 import { formatHeldBack, formatReserve } from '../../../shared/i18n/reserveText';
 import { formatId, formatTickets } from '../../../shared/i18n/ticketText';
 import { formatWithheld, groupWithheld } from '../../../shared/i18n/withheldText';
+import { breakLine, quote } from '../../../shared/terminal/typedText';
 import { breakLines } from './format';
 
 /** Consecutive slots of one ballot that share a row. */

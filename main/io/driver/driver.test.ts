@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { EventEmitter, once } from 'node:events';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ZERO_BALLOT } from '../../../shared/ballot';
-import type { BuyCommand } from '../../../shared/commands/buy';
+import type { BuyCommand } from '../../../shared/commands/sales/buy.format';
 import { COMMANDS_VERSION, PAGE_BYTES } from '../../../shared/constants';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 import { type Effect, Engine, type Event, TICK_MS } from '../../core/engine';

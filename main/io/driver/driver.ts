@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import type { KioskId } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
-import type { FencesByKind } from '../../../shared/domain/fences';
 import type { RequestId } from '../../../shared/domain/ids';
+import type { FencesByKind } from '../../../shared/domain/site/fences';
 import { describeError, type LocalizedMessage } from '../../../shared/i18n/messages';
 import { type Effect, type Engine, type EngineReader, type EngineView, type Event, type Outcome, TICK_MS } from '../../core/engine';
 import type { Message } from '../../core/formats/messages';

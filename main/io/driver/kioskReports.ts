@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { KioskReport } from '../../../shared/api/kioskReport';
 import type { KioskId } from '../../../shared/ballot';
-import type { IncidentReport } from '../../../shared/domain/incidents';
+import type { IncidentReport } from '../../../shared/domain/site/incidents';
 import type { Message } from '../../core/formats/messages';
 
 export interface KioskReportsDeps {

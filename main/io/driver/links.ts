@@ -1,10 +1,10 @@
 import type { KioskId } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
-import type { Unplugged } from '../../../shared/commands/cable';
+import type { Unplugged } from '../../../shared/commands/site/cable';
 import { PROTOCOL_VERSION } from '../../../shared/constants';
-import type { MeshIncident } from '../../../shared/domain/incidents';
-import { listKiosksIn } from '../../../shared/domain/keys';
-import type { KioskSpec } from '../../../shared/domain/site';
+import type { MeshIncident } from '../../../shared/domain/site/incidents';
+import { listKiosksIn } from '../../../shared/domain/site/keys';
+import type { KioskSpec } from '../../../shared/domain/site/site';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import type { EngineReader } from '../../core/engine';
 import { areOtherLogs, type Hello, INCARNATIONS_MAX, type Message } from '../../core/formats/messages';

@@ -1,6 +1,6 @@
 import { createHmac, randomBytes } from 'node:crypto';
 import type { KioskId } from '../../../shared/ballot';
-import { LIST_DIGEST_LENGTH, LIST_ID_LENGTH } from '../../../shared/domain/lists';
+import { LIST_DIGEST_LENGTH, LIST_ID_LENGTH } from '../../../shared/domain/gate/lists';
 import type { Message } from '../../core/formats/messages';
 import type { ShopState } from '../../core/tickets';
 import { sha256 } from '../../lib/hash';

@@ -5,7 +5,7 @@
 import { isAutomatic, isStep } from '../../../shared/api/housekeeping';
 import type { Ballot, Slot } from '../../../shared/ballot';
 import type { Command } from '../../../shared/commands';
-import type { SlotRange } from '../../../shared/commands/trace';
+import type { SlotRange } from '../../../shared/commands/site/trace';
 import type { Message } from '../../core/formats/messages';
 import type { Value } from '../../core/formats/values';
 import { ALPHA, type App, describeMessage, describeSlots, describeValue, type Message as PaxosMessage } from '../../paxos';

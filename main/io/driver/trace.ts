@@ -1,7 +1,15 @@
 import { EventEmitter } from 'node:events';
 import { type Ballot, compareBallots, formatBallot, isSameBallot, type KioskId, type Slot } from '../../../shared/ballot';
-import type { ChosenEvent, LinkEvent, MessageType, RoleEvent, SlotRange, TracedSlot, TraceEvent } from '../../../shared/commands/trace';
-import { ELECTION_EVENTS_MAX, RECENT_EVENTS_MAX, SHOWN_SLOTS } from '../../../shared/commands/traceEvents';
+import type {
+  ChosenEvent,
+  LinkEvent,
+  MessageType,
+  RoleEvent,
+  SlotRange,
+  TracedSlot,
+  TraceEvent,
+} from '../../../shared/commands/site/trace';
+import { ELECTION_EVENTS_MAX, RECENT_EVENTS_MAX, SHOWN_SLOTS } from '../../../shared/commands/site/traceEvents';
 import type { EngineReader } from '../../core/engine';
 import type { JournalRecord } from '../../core/formats/journal';
 import type { Message } from '../../core/formats/messages';

@@ -1,6 +1,6 @@
 import { type LogEntryView, toLoggedCommand } from '../../../shared/api/log';
 import { formatBallot } from '../../../shared/ballot';
-import { listKiosksIn } from '../../../shared/domain/keys';
+import { listKiosksIn } from '../../../shared/domain/site/keys';
 import type { AppliedEntry } from '../../core/formats/appliedEntry';
 import { ALPHA } from '../../paxos';
 

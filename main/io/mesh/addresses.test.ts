@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
-import type { KeyState } from '../../../shared/domain/keys';
-import type { SiteFile } from '../../../shared/domain/site';
+import type { KeyState } from '../../../shared/domain/site/keys';
+import type { SiteFile } from '../../../shared/domain/site/site';
 import { helloSchema } from '../../core/formats/messages';
 import { fakeKey } from '../../core/tickets/fixtures';
 import { Keyring } from '../site/keyring';

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import net from 'node:net';
 import os from 'node:os';
 import type { KioskId } from '../../../shared/ballot';
-import type { KioskSpec, SiteFile } from '../../../shared/domain/site';
+import type { KioskSpec, SiteFile } from '../../../shared/domain/site/site';
 import { Budget } from '../../lib/budget';
 import type { Keyring } from '../site/keyring';
 import type { Address, PeerAddress } from './options';

@@ -1,8 +1,8 @@
 import type { KioskId } from '../../../shared/ballot';
 import { OLDEST_RELEASE, PROTOCOL_VERSION } from '../../../shared/constants';
-import type { LinkReason } from '../../../shared/domain/incidents';
-import type { Revocation } from '../../../shared/domain/keys';
-import { isOlderVersion } from '../../../shared/domain/versions';
+import type { LinkReason } from '../../../shared/domain/site/incidents';
+import type { Revocation } from '../../../shared/domain/site/keys';
+import { isOlderVersion } from '../../../shared/domain/site/versions';
 import { type Hello, helloSchema } from '../../core/formats/messages';
 import type { LinkRefusal, MeshOptions } from './options';
 import { createQuickCheck } from './quickCheck';

@@ -2,7 +2,7 @@ import dgram from 'node:dgram';
 import { EventEmitter } from 'node:events';
 import os from 'node:os';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import type { KioskSpec } from '../../../shared/domain/site';
+import type { KioskSpec } from '../../../shared/domain/site/site';
 import { Discovery } from './discovery';
 import { encodeAnnouncement, encodeInstance, encodeQuery, isQuery, QUERY, readAnnouncement } from './mdnsPackets';
 

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MessageChannel } from 'node:worker_threads';
 import type { KioskId } from '../../../shared/ballot';
-import type { KioskSpec } from '../../../shared/domain/site';
+import type { KioskSpec } from '../../../shared/domain/site/site';
 import { Budget } from '../../lib/budget';
 import { isLoopback, listLocalIpAddresses } from './addresses';
 import {

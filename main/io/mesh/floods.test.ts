@@ -3,7 +3,7 @@ import net from 'node:net';
 import tls from 'node:tls';
 import { describe, expect, it, vi } from 'vitest';
 import { type ConnectionFlood, connectFlood, createTlsFloods, forgeCostlyKeys, PLAIN_FLOODS } from '../../../e2e/harness/floods';
-import type { SiteFile } from '../../../shared/domain/site';
+import type { SiteFile } from '../../../shared/domain/site/site';
 import { Keyring } from '../site/keyring';
 import { AddressBook } from './addresses';
 import { SharedByDialers } from './dialer';

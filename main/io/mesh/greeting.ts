@@ -1,5 +1,5 @@
 import type { TLSSocket } from 'node:tls';
-import { KEY_STATES } from '../../../shared/domain/keys';
+import { KEY_STATES } from '../../../shared/domain/site/keys';
 import { type Greeting, LOG_ID_LENGTH } from '../../core/formats/messages';
 import type { MeshOptions } from './options';
 

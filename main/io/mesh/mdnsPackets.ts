@@ -1,6 +1,6 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import { type KioskId, kioskIdSchema } from '../../../shared/ballot';
-import { portSchema } from '../../../shared/domain/site';
+import { portSchema } from '../../../shared/domain/site/site';
 
 /**
  * The packets of multicast DNS (RFC 6762 and 6763) that kiosks send. They have a fixed layout, so a packet is recognized by comparing a

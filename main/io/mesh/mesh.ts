@@ -1,5 +1,5 @@
 import type { KioskId } from '../../../shared/ballot';
-import { describeIssue } from '../../../shared/domain/site';
+import { describeIssue } from '../../../shared/domain/site/site';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
 import { invariant } from '../../../shared/invariant';
 import { type Hello, type Message, messageSchema } from '../../core/formats/messages';

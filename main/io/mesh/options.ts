@@ -1,7 +1,7 @@
 import type { TLSSocket } from 'node:tls';
 import { z } from 'zod';
 import type { KioskId } from '../../../shared/ballot';
-import type { LinkReason, MeshIncident } from '../../../shared/domain/incidents';
+import type { LinkReason, MeshIncident } from '../../../shared/domain/site/incidents';
 import type { EpochList } from '../../core/formats/epochs';
 import type { Greeting, Hello, LogStatus, Message } from '../../core/formats/messages';
 import type { Keyring } from '../site/keyring';

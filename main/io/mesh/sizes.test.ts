@@ -6,13 +6,13 @@ import { z } from 'zod';
 import { kioskReportSchema } from '../../../shared/api/kioskReport';
 import { type PrintQueueView, toPrinterSummary } from '../../../shared/api/printing';
 import { MAX_RESERVE_TOTAL, MAX_TICKETS_PER_BUY, PAGE_BYTES } from '../../../shared/constants';
-import { reserveSaleSchema } from '../../../shared/domain/reserves';
+import { reserveSaleSchema } from '../../../shared/domain/reserves/reserves';
 import { GOOD_REPORT } from '../../../shared/testing/kioskReport';
 import { APPLIED_ENTRY_BYTES_MAX } from '../../core/formats/appliedEntry';
 import { helloSchema, messageSchema } from '../../core/formats/messages';
 import { ShopState } from '../../core/tickets';
 import { batch, bootstrap, buy } from '../../core/tickets/fixtures';
-import { EARLIER_EPOCHS_MAX, joinRequestSchema, MESSAGE_BYTES_MAX as PAIRING_BYTES_MAX } from '../../office/pairing/protocol';
+import { EARLIER_EPOCHS_MAX, joinRequestSchema, MESSAGE_BYTES_MAX as PAIRING_BYTES_MAX } from '../../maintenance/pairing/protocol';
 import { isTooLarge } from './mesh';
 import { MESSAGE_BYTES_MAX } from './settings';
 

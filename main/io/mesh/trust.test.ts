@@ -5,7 +5,7 @@ import net from 'node:net';
 import tls from 'node:tls';
 import { io, Manager } from 'socket.io-client';
 import { describe, expect, it, vi } from 'vitest';
-import { KEY_STATES } from '../../../shared/domain/keys';
+import { KEY_STATES } from '../../../shared/domain/site/keys';
 import { slowIt } from '../../../shared/testing/slow';
 import 'reflect-metadata';
 import * as x509 from '@peculiar/x509';

@@ -1,6 +1,6 @@
 import { isClaimed, type PrintJob, type PrintReason } from '../../../shared/api/printing';
 import { isFinal, type RefusalReason, type Response } from '../../../shared/api/responses';
-import { isPickedUpElsewhere } from '../../../shared/domain/willCall';
+import { isPickedUpElsewhere } from '../../../shared/domain/sales/willCall';
 import { SerialQueue } from '../../lib/serialQueue';
 import { mustWaitForNetwork, type QueueDeps } from './deps';
 import { type Jobs, toTicketRef } from './jobs';

@@ -1,6 +1,6 @@
 import type { Group, Response } from '@sealsystems/ipp';
 import type { PrinterState, PrinterView } from '../../../shared/api/printing';
-import { MM_PER_INCH, type PageSize, SHEET_FORMATS, SHEET_SIZES, type SheetFormat } from '../../../shared/domain/paper';
+import { MM_PER_INCH, type PageSize, SHEET_FORMATS, SHEET_SIZES, type SheetFormat } from '../../../shared/domain/sales/paper';
 import { localized } from '../../../shared/i18n/messages';
 import { isSuccessful, NoResponseError, sendRequest, toGroups } from './ipp';
 import type { SpooledState, Spooler, Submission, SubmitResult } from './spooler';

@@ -1,9 +1,9 @@
 import { NO_SALE, type PrintJob } from '../../../shared/api/printing';
 import type { Response } from '../../../shared/api/responses';
 import type { SaleView } from '../../../shared/api/service';
-import type { ConfirmRequest } from '../../../shared/commands/confirm';
-import type { PrintRequest } from '../../../shared/commands/print';
-import type { Paper, SheetFormat } from '../../../shared/domain/paper';
+import type { ConfirmRequest } from '../../../shared/commands/sales/confirm.format';
+import type { PrintRequest } from '../../../shared/commands/sales/print.format';
+import type { Paper, SheetFormat } from '../../../shared/domain/sales/paper';
 import type { TicketRef } from './jobs';
 import type { Slip } from './slip';
 import type { Printout, Spooler } from './spooler';

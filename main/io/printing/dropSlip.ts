@@ -1,4 +1,4 @@
-import type { CashMovement, ShiftHeader } from '../../../shared/domain/shifts';
+import type { CashMovement, ShiftHeader } from '../../../shared/domain/money/shifts';
 import { CATALOGUES } from '../../../shared/i18n';
 import { formatMoney } from '../../../shared/i18n/formatters';
 import { findClerkName, formatDateAndTime, type PrintContext } from './format';

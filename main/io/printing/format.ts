@@ -1,5 +1,5 @@
-import { OPERATOR } from '../../../shared/domain/clerks';
-import type { VenueSettings } from '../../../shared/domain/site';
+import { OPERATOR } from '../../../shared/domain/clerks/clerks';
+import type { VenueSettings } from '../../../shared/domain/site/site';
 import { CATALOGUES } from '../../../shared/i18n';
 import type { Catalogue } from '../../../shared/i18n/catalogue';
 import { formatDateTime, formatMoney, type Moment } from '../../../shared/i18n/formatters';

@@ -1,4 +1,4 @@
-import { awaitsPickUp, isPickedUpElsewhere } from '../../../shared/domain/willCall';
+import { awaitsPickUp, isPickedUpElsewhere } from '../../../shared/domain/sales/willCall';
 import { appError } from '../../../shared/i18n/messages';
 import { mustWaitForNetwork, type QueueDeps } from './deps';
 

@@ -1,6 +1,6 @@
 import { isAwaitingDecision, isInProgress, isUnsent, type PrintJob, type PrintState } from '../../../shared/api/printing';
 import type { SaleView } from '../../../shared/api/service';
-import { findReplacements } from '../../../shared/domain/sales';
+import { findReplacements } from '../../../shared/domain/sales/sales';
 import { SerialQueue } from '../../lib/serialQueue';
 import type { PrintQueueStore } from './store';
 

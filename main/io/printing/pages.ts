@@ -11,7 +11,7 @@ import {
   type RollPaper,
   SHEET_SIZES,
   type SheetFormat,
-} from '../../../shared/domain/paper';
+} from '../../../shared/domain/sales/paper';
 import { CATALOGUES } from '../../../shared/i18n';
 import type { Language } from '../../../shared/i18n/languages';
 import { mapAll } from '../../lib/visitAll';

@@ -9,7 +9,7 @@ import {
   type PrintReason,
 } from '../../../shared/api/printing';
 import { isReceiptPrinter } from '../../../shared/api/receiptPrinter';
-import type { SheetFormat } from '../../../shared/domain/paper';
+import type { SheetFormat } from '../../../shared/domain/sales/paper';
 import type { QueueDeps } from './deps';
 import type { Jobs } from './jobs';
 import type { Spooler } from './spooler';

@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { PrintJob } from '../../../shared/api/printing';
 import type { SaleView } from '../../../shared/api/service';
-import { type PageSize, SHEET_FORMATS, SHEET_SIZES, toBitmapSize } from '../../../shared/domain/paper';
-import { REGIONS } from '../../../shared/domain/region';
+import { type PageSize, SHEET_FORMATS, SHEET_SIZES, toBitmapSize } from '../../../shared/domain/sales/paper';
+import { REGIONS } from '../../../shared/domain/site/region';
 import { LANGUAGES } from '../../../shared/i18n/languages';
 import { sample } from '../../../shared/testing/depth';
 import { formatPrice } from './format';

@@ -3,7 +3,7 @@ import { cp, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/prom
 import path from 'node:path';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { PrinterState, PrintJob } from '../../../shared/api/printing';
-import type { Paper } from '../../../shared/domain/paper';
+import type { Paper } from '../../../shared/domain/sales/paper';
 import { tempPath } from '../../../shared/testing/folder';
 import { expectMode } from '../../../shared/testing/platform';
 import { skipAllBecause } from '../../../shared/testing/skip';

@@ -13,7 +13,7 @@ import {
   type PrintQueueView,
 } from '../../../shared/api/printing';
 import { isReceiptPrinter } from '../../../shared/api/receiptPrinter';
-import type { Paper } from '../../../shared/domain/paper';
+import type { Paper } from '../../../shared/domain/sales/paper';
 import { appError } from '../../../shared/i18n/messages';
 import { Claims } from './claims';
 import { CONFIRM_RETRY_MS, Confirmations } from './confirmations';

@@ -1,6 +1,14 @@
 import type { SaleView } from '../../../shared/api/service';
-import { groupByPackage } from '../../../shared/domain/packages';
-import { addTakings, computeRefund, computeTakings, NO_TAKINGS, sumPrice, type Takings, toPaidBack } from '../../../shared/domain/takings';
+import { groupByPackage } from '../../../shared/domain/events/packages';
+import {
+  addTakings,
+  computeRefund,
+  computeTakings,
+  NO_TAKINGS,
+  sumPrice,
+  type Takings,
+  toPaidBack,
+} from '../../../shared/domain/money/takings';
 import { CATALOGUES } from '../../../shared/i18n';
 import { namePayment } from '../../../shared/i18n/checkText';
 import { formatMoney } from '../../../shared/i18n/formatters';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { KioskView, SaleView } from '../../../shared/api/service';
-import { type BlindShiftReport, type ShiftReport, toBlindReport } from '../../../shared/domain/shifts';
+import { type BlindShiftReport, type ShiftReport, toBlindReport } from '../../../shared/domain/money/shifts';
 import { LANGUAGES } from '../../../shared/i18n/languages';
 import type { PrintContext } from './format';
 import { layOutShiftReport } from './shiftReport';

@@ -1,6 +1,6 @@
 import type { ActionView } from '../../../shared/api/actions';
 import type { KioskView, SaleView } from '../../../shared/api/service';
-import type { BlindShiftReport, ShiftReport } from '../../../shared/domain/shifts';
+import type { BlindShiftReport, ShiftReport } from '../../../shared/domain/money/shifts';
 import { CATALOGUES } from '../../../shared/i18n';
 import { formatMoney } from '../../../shared/i18n/formatters';
 import {

@@ -1,5 +1,5 @@
 import type { PrinterView } from '../../../shared/api/printing';
-import type { PageSize } from '../../../shared/domain/paper';
+import type { PageSize } from '../../../shared/domain/sales/paper';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
 
 export type SpooledState =

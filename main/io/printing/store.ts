@@ -10,8 +10,8 @@ import {
   USB_IDENTITY_LENGTH_MAX,
 } from '../../../shared/api/receiptPrinter';
 import { saleIdSchema } from '../../../shared/domain/ids';
-import { PAPER_TYPES } from '../../../shared/domain/paper';
-import { nameIdSchema } from '../../../shared/domain/site';
+import { PAPER_TYPES } from '../../../shared/domain/sales/paper';
+import { nameIdSchema } from '../../../shared/domain/site/site';
 import { appError, MESSAGE_CODES } from '../../../shared/i18n/messages';
 import { Collection } from '../storage/collection';
 

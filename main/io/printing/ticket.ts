@@ -1,6 +1,6 @@
 import type { SaleView } from '../../../shared/api/service';
-import { findPackageName } from '../../../shared/domain/packages';
-import { findReplacements, isReplacementPrint } from '../../../shared/domain/sales';
+import { findPackageName } from '../../../shared/domain/events/packages';
+import { findReplacements, isReplacementPrint } from '../../../shared/domain/sales/sales';
 import { CATALOGUES } from '../../../shared/i18n';
 import { formatId } from '../../../shared/i18n/ticketText';
 import { formatDate, formatKiosk, formatPrice, formatTime, type PrintContext } from './format';

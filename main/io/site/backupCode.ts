@@ -1,6 +1,6 @@
 import { randomBytes, scrypt } from 'node:crypto';
 import { promisify } from 'node:util';
-import { formatGroupedCode } from '../../../shared/domain/codes';
+import { formatGroupedCode } from '../../../shared/domain/gate/codes';
 import { sha256 } from '../../lib/hash';
 import { toBase32 } from './base32';
 

@@ -1,5 +1,5 @@
 import { stat } from 'node:fs/promises';
-import { listPinnedEnrolments } from '../../../shared/domain/site';
+import { listPinnedEnrolments } from '../../../shared/domain/site/site';
 import { exists, isAccessibleToOthers } from '../storage/files';
 import { keysFile, keysFolder, loadKeys } from './keyFiles';
 import { verifyEnrolment } from './keys';

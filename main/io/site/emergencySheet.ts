@@ -1,6 +1,6 @@
 import type { EmergencySheet } from '../../../shared/api/backups';
 import type { KioskId } from '../../../shared/ballot';
-import type { SiteFile } from '../../../shared/domain/site';
+import type { SiteFile } from '../../../shared/domain/site/site';
 import { formatNumericDate } from '../../../shared/i18n/formatters';
 import { loadKeys } from './keyFiles';
 import type { Keyring } from './keyring';

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { settingsSchema } from '../../../shared/api/settings';
 import { type KioskId, kioskIdSchema } from '../../../shared/ballot';
 import { DATA_FORMAT } from '../../../shared/constants';
-import { portSchema, siteIdSchema } from '../../../shared/domain/site';
+import { portSchema, siteIdSchema } from '../../../shared/domain/site/site';
 import { localized } from '../../../shared/i18n/messages';
 import { tryParseJson } from '../../lib/json';
 import { checkFormat } from '../storage/errors';

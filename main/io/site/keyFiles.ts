@@ -4,7 +4,7 @@ import { readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
 import type { KioskId } from '../../../shared/ballot';
-import { listPinnedEnrolments, type SiteFile } from '../../../shared/domain/site';
+import { listPinnedEnrolments, type SiteFile } from '../../../shared/domain/site/site';
 import { tryParseJson } from '../../lib/json';
 import { exists, FOLDER_MODE, makeFolder, TEMP_SUFFIX, writeDurably } from '../storage/files';
 import { ignoreInGit } from '../storage/gitignore';

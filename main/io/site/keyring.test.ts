@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { KIOSK_ID_MAX } from '../../../shared/constants';
-import { KEY_STATES, type KeyRecord, listKiosksIn, mergeKeys } from '../../../shared/domain/keys';
+import { KEY_STATES, type KeyRecord, listKiosksIn, mergeKeys } from '../../../shared/domain/site/keys';
 import { EPOCHS_MAX, markLog } from '../../core/formats/epochs';
 import { fakeKey } from '../../core/tickets/fixtures';
 import { chooseKioskNumber, EMPTY_KEYRING, Keyring, savedKeyringSchema } from './keyring';

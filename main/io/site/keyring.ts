@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import type { KioskId } from '../../../shared/ballot';
 import { KIOSK_ID_MAX } from '../../../shared/constants';
-import type { Enrolment } from '../../../shared/domain/enrolment';
-import { findKey, type KeyRecord, type KeyState, keyListSchema, mergeKeys, toKnownKey } from '../../../shared/domain/keys';
-import { listPinnedEnrolments, type SiteFile } from '../../../shared/domain/site';
+import type { Enrolment } from '../../../shared/domain/site/enrolment';
+import { findKey, type KeyRecord, type KeyState, keyListSchema, mergeKeys, toKnownKey } from '../../../shared/domain/site/keys';
+import { listPinnedEnrolments, type SiteFile } from '../../../shared/domain/site/site';
 import { type LogMark, logMarkSchema } from '../../core/formats/epochs';
 import { verifyEnrolment } from './keys';
 

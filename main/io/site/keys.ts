@@ -1,8 +1,8 @@
 import { createHash, createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject, sign, verify } from 'node:crypto';
 import type { KioskId } from '../../../shared/ballot';
-import { formatGroupedCode } from '../../../shared/domain/codes';
-import type { Enrolment } from '../../../shared/domain/enrolment';
-import { listPinnedEnrolments, type SiteFile } from '../../../shared/domain/site';
+import { formatGroupedCode } from '../../../shared/domain/gate/codes';
+import type { Enrolment } from '../../../shared/domain/site/enrolment';
+import { listPinnedEnrolments, type SiteFile } from '../../../shared/domain/site/site';
 import { toBase32 } from './base32';
 
 /** The signing key also signs tickets and backups. This prefix provides domain separation between those uses. */

@@ -2,7 +2,7 @@ import path from 'node:path';
 import type { z } from 'zod';
 import type { KioskId } from '../../../shared/ballot';
 import { findGarbledName } from '../../../shared/domain/garbled';
-import { type KioskSpec, parseJsonFile, type SiteFile, siteSchema } from '../../../shared/domain/site';
+import { type KioskSpec, parseJsonFile, type SiteFile, siteSchema } from '../../../shared/domain/site/site';
 import { AppError, describeError, type LocalizedMessage, localized, toEnglish } from '../../../shared/i18n/messages';
 import { isFolderOfOtherUser } from '../storage/owner';
 import { readTextFileSync } from '../storage/textFile';

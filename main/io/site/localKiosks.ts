@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { KioskId } from '../../../shared/ballot';
-import { type KeyRecord, mergeKeys } from '../../../shared/domain/keys';
+import { type KeyRecord, mergeKeys } from '../../../shared/domain/site/keys';
 import { writeDurably } from '../storage/files';
 import { demoSiteFile, installationFile, installedSiteFile, readJoinedKiosk, readNamedKiosk } from './folders';
 import { keysFolder, readKeyring } from './keyFiles';

@@ -1,7 +1,7 @@
 import { chmod, cp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { listPinnedEnrolments, parseSite, type SiteFile } from '../../../shared/domain/site';
+import { listPinnedEnrolments, parseSite, type SiteFile } from '../../../shared/domain/site/site';
 import { tempPath } from '../../../shared/testing/folder';
 import { expectMode, skipOnWindows } from '../../../shared/testing/platform';
 import { unwrap } from '../../app/cli/command';

@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { KioskId } from '../../../shared/ballot';
-import type { KioskSpec, SiteFile } from '../../../shared/domain/site';
+import type { KioskSpec, SiteFile } from '../../../shared/domain/site/site';
 import { exists } from '../storage/files';
 import { MARKER_FILE } from '../storage/format';
 import { readTextFile } from '../storage/textFile';

@@ -1,10 +1,10 @@
 import path from 'node:path';
 import { z } from 'zod';
 import { type SiteTemplate, siteTemplateSchema } from '../../../shared/api/assistant';
-import { readDateAndTime } from '../../../shared/commands/typedTimes';
-import { guessRegion } from '../../../shared/domain/region';
-import { parseJsonFile } from '../../../shared/domain/site';
+import { guessRegion } from '../../../shared/domain/site/region';
+import { parseJsonFile } from '../../../shared/domain/site/site';
 import { AppError } from '../../../shared/i18n/messages';
+import { readDateAndTime } from '../../../shared/terminal/typedTimes';
 import { exists } from '../storage/files';
 import { readTextFile } from '../storage/textFile';
 import { checkNames, type Result, siteFilePath, toFailure } from './load';

@@ -5,7 +5,7 @@ import path from 'node:path';
 import * as fc from 'fast-check';
 import { encode } from 'uqr';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { CODE_HEAD_LENGTH, type TicketCode } from '../../../shared/domain/codes';
+import { CODE_HEAD_LENGTH, type TicketCode } from '../../../shared/domain/gate/codes';
 import { unwrap } from '../../app/cli/command';
 import { cli } from '../../app/cli/testing/run';
 import { fromBase32, toBase32 } from './base32';

@@ -1,9 +1,9 @@
 import { createHash, type KeyObject, sign } from 'node:crypto';
 import type { KioskId } from '../../../shared/ballot';
-import { CODE_HEAD_LENGTH, CODE_PREFIX, type SignedTicket, type TicketCode } from '../../../shared/domain/codes';
+import { CODE_HEAD_LENGTH, CODE_PREFIX, type SignedTicket, type TicketCode } from '../../../shared/domain/gate/codes';
 import { joinId, saleIdSchema, saleSecretSchema, splitId } from '../../../shared/domain/ids';
-import type { KeyRecord } from '../../../shared/domain/keys';
-import { nameIdSchema } from '../../../shared/domain/site';
+import type { KeyRecord } from '../../../shared/domain/site/keys';
+import { nameIdSchema } from '../../../shared/domain/site/site';
 import { type MessageFields, messageFields } from '../../../shared/i18n/messages';
 import { fromBase32, toBase32 } from './base32';
 import type { Keyring } from './keyring';

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import { DATA_FORMAT } from '../../../shared/constants';
-import { describeIssue } from '../../../shared/domain/site';
+import { describeIssue } from '../../../shared/domain/site/site';
 import { AppError, type FileOperation, type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 
 export type StorageFault = 'locked' | 'foreign' | 'damaged' | 'format' | 'io';

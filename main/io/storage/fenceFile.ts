@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
-import { FENCE_KINDS, type FencesByKind, fenceSchema } from '../../../shared/domain/fences';
+import { FENCE_KINDS, type FencesByKind, fenceSchema } from '../../../shared/domain/site/fences';
 import { localized } from '../../../shared/i18n/messages';
 import { tryParseJson } from '../../lib/json';
 import { hasUnknownParts, ioError } from './errors';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { DATA_FORMAT } from '../../../shared/constants';
 import { tempPath } from '../../../shared/testing/folder';
 import { bootstrapSite, event } from '../../core/tickets/fixtures';
-import { openSource } from '../../office/operator/source';
+import { openSource } from '../../maintenance/operator/source';
 import { MARKER_FILE, readOwner } from './format';
 import { readLedger } from './ledgerFile';
 import { encodeLines, scan } from './line';

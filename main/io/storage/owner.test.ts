@@ -5,10 +5,10 @@ import { tempPath } from '../../../shared/testing/folder';
 import { skipOnWindows } from '../../../shared/testing/platform';
 import { unwrap } from '../../app/cli/command';
 import { startKiosk } from '../../app/kiosk';
-import { checkDataFolder, checkKeys } from '../../office/operator/doctor/checks';
-import { inspectBackup, restoreAsNewSite } from '../../office/operator/newSite';
-import { createSoldSite, UID } from '../../office/operator/testing/sold';
-import { startCheckoutKioskOver } from '../../office/pairing/startOver';
+import { checkDataFolder, checkKeys } from '../../maintenance/operator/doctor/localChecks';
+import { inspectBackup, restoreAsNewSite } from '../../maintenance/operator/newSite';
+import { createSoldSite, UID } from '../../maintenance/operator/testing/sold';
+import { startCheckoutKioskOver } from '../../maintenance/pairing/startOver';
 import { readSiteFiles } from '../site/siteFiles';
 
 const data = () => tempPath('site/kiosk-1');

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { ACTION_STATES } from '../../../shared/api/actions';
 import type { Response } from '../../../shared/api/responses';
-import { OPERATOR } from '../../../shared/domain/clerks';
-import type { Payment } from '../../../shared/domain/payment';
-import { computePaymentDetails } from '../../../shared/domain/takings';
+import { OPERATOR } from '../../../shared/domain/clerks/clerks';
+import type { Payment } from '../../../shared/domain/money/payment';
+import { computePaymentDetails } from '../../../shared/domain/money/takings';
 import { assessCardSale, type CardFacts, type SaleFacts, type Step } from './cardRules';
 
 const TOTAL = 3_000;

@@ -2,10 +2,10 @@
 import { ACTION_STATES, type ActionState, type Amounts, type CardAnswer, type CardView } from '../../../shared/api/actions';
 import type { Refusal, Response } from '../../../shared/api/responses';
 import type { SaleView } from '../../../shared/api/service';
-import { usesDrawer } from '../../../shared/domain/clerks';
-import { roundToCoins } from '../../../shared/domain/money';
-import type { Payment, PaymentDetails } from '../../../shared/domain/payment';
-import { computePaymentDetails, computeRefund, computeTakings } from '../../../shared/domain/takings';
+import { usesDrawer } from '../../../shared/domain/clerks/clerks';
+import { roundToCoins } from '../../../shared/domain/money/money';
+import type { Payment, PaymentDetails } from '../../../shared/domain/money/payment';
+import { computePaymentDetails, computeRefund, computeTakings } from '../../../shared/domain/money/takings';
 
 /** A command in the outbox: the `buy`, a `cancel` of it, or a `payment` that changes it to cash. */
 export interface Step {

@@ -3,7 +3,7 @@ import type { MutatingRequest } from '../../../shared/api/requests';
 import type { Refusal } from '../../../shared/api/responses';
 import type { SaleRef } from '../../../shared/api/service';
 import type { Command } from '../../../shared/commands';
-import { usesCard } from '../../../shared/domain/takings';
+import { usesCard } from '../../../shared/domain/money/takings';
 import type { SiteFormat } from '../../../shared/i18n/formatters';
 import { appError, type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import { resolvePayment } from '../../core/tickets';

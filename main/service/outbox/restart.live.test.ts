@@ -2,7 +2,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { Counter } from '../../../e2e/cards/counter';
 import { LiveSite } from '../../../e2e/harness/liveSite';
 import type { PageRequest } from '../../../shared/api/requests';
-import type { BuyResponse } from '../../../shared/commands/buy';
+import type { BuyResponse } from '../../../shared/commands/sales/buy.format';
 
 it('after a restart without a majority, the log on the disk answers every action that it has', async () => {
   const site = await LiveSite.create({ kiosks: 2, events: ['match=20:1200', 'fair=20:0'] });

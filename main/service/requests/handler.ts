@@ -2,9 +2,9 @@ import type { MutatingRequest, Operation, Request } from '../../../shared/api/re
 import type { ProgressListener, Refusal, Response } from '../../../shared/api/responses';
 import type { Caller } from '../../../shared/api/service';
 import type { Command, CommandBase } from '../../../shared/commands';
-import type { AutomaticBackups } from '../../office/operator/automaticBackups';
-import type { Inviter } from '../../office/pairing/inviter';
-import type { Reports } from '../../office/reports/reports';
+import type { AutomaticBackups } from '../../maintenance/operator/automaticBackups';
+import type { Inviter } from '../../maintenance/pairing/inviter';
+import type { Reports } from '../../reports/reports';
 import type { Attempt } from '../outbox/attempt';
 import type { CardSales } from '../outbox/cardSales';
 import type { Outbox } from '../outbox/outbox';

@@ -1,7 +1,7 @@
 import type { Refusal } from '../../../shared/api/responses';
 import type { KioskView, NotSelling } from '../../../shared/api/service';
 import type { KioskId } from '../../../shared/ballot';
-import type { Unplugged } from '../../../shared/commands/cable';
+import type { Unplugged } from '../../../shared/commands/site/cable';
 import { isMember, isOnline } from '../../../shared/readiness/members';
 
 /** For each reason not to sell: whether it can help to start the members that don't answer. If not, their silence is only an effect. */

@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { MutatingRequest } from '../../../shared/api/requests';
 import { type Response, refusalFactory } from '../../../shared/api/responses';
 import type { Command } from '../../../shared/commands';
-import type { PinHash } from '../../../shared/domain/clerks';
+import type { PinHash } from '../../../shared/domain/clerks/clerks';
 import { findNextTimeOfDay } from '../../../shared/domain/day';
 import { messageFields } from '../../../shared/i18n/messages';
 import { SerialQueue } from '../../lib/serialQueue';

@@ -4,9 +4,9 @@ import type { Command } from '../../../shared/commands';
 import { fakeLookUps } from '../../core/engine/testing/lookUps';
 import { applyOne, bootstrapSite } from '../../core/tickets/fixtures';
 import type { ClerkSession } from '../signIn/session';
+import { shift } from './clerks/clerk';
 import type { HandlerDeps } from './handler';
 import { Requests } from './requests';
-import { shift } from './staff';
 
 it.each(['attendance', 'deposit', 'import', 'list', 'list-preview', 'refunds', 'shifts', 'show', 'trace'])(
   '`%s` is dropped if its client leaves before its turn',

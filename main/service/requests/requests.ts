@@ -2,8 +2,8 @@ import { isMutating, type MutatingRequest, type Request } from '../../../shared/
 import { isFinal, type ProgressListener, type Response } from '../../../shared/api/responses';
 import type { Actor } from '../../../shared/api/service';
 import type { Command } from '../../../shared/commands';
-import { OPERATOR } from '../../../shared/domain/clerks';
-import { nameListsLacking } from '../../../shared/domain/listEvents';
+import { OPERATOR } from '../../../shared/domain/clerks/clerks';
+import { nameListsLacking } from '../../../shared/domain/gate/listEvents';
 import { type KnownRequest, NO_MAJORITY_MS } from '../../core/engine';
 import { createClientRefusal } from '../../io/client/connection';
 import { type Attempt, refusedHere } from '../outbox/attempt';
@@ -13,17 +13,17 @@ import { type ClerkSession, setsPinOf } from '../signIn/session';
 import { MetricsCollector } from '../status/metricsCollector';
 import { getVenueSettings, listGuestLists } from '../status/status';
 import { FOLLOW_UP_VIEW_MS } from '../status/viewFeed';
-import { DRAWER_DEADLINE_MS, needsCashDrawer } from './cashDrawer';
+import { addEventDetails } from './events/eventDetails';
 import { refuseGarbledName } from './garbledNames';
 import { addListsAsOf, addMissingGates } from './gate/doubts';
 import type { CommandHandler, HandlerDeps, LocalHandler, SendOptions } from './handler';
+import { DRAWER_DEADLINE_MS, needsCashDrawer } from './money/cashDrawer';
 import { addCause } from './noMajority';
 import { RepeatedContent } from './repeatedContent';
 import { findEarlier } from './repeats';
+import { resolveTyped } from './resolveTyped';
 import { toAttempt } from './submitter';
 import { HANDLERS } from './table';
-import { addEventDetails } from './typed/eventDetails';
-import { resolveTyped } from './typed/resolve';
 
 type Built = Command | Response;
 

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import type { Command } from '../../../shared/commands';
-import type { VoidRequest } from '../../../shared/commands/void';
+import type { VoidRequest } from '../../../shared/commands/sales/void.format';
 import { PERMISSIONS } from '../../../shared/constants';
 import { ShopState } from '../../core/tickets';
 import { applyOne, bootstrap, event, setTime } from '../../core/tickets/fixtures';

@@ -6,7 +6,7 @@ import { isMutating, type Request } from '../../../shared/api/requests';
 import type { Approval } from '../../../shared/api/session';
 import { COMMANDS, type Command } from '../../../shared/commands';
 import { PERMISSIONS, type Permission } from '../../../shared/constants';
-import { OPERATOR } from '../../../shared/domain/clerks';
+import { OPERATOR } from '../../../shared/domain/clerks/clerks';
 import { VENUE_SETTINGS } from '../../../shared/testing/venue';
 import { ShopState } from '../../core/tickets';
 import { applyOne, bootstrapSite, buy, event, PIN } from '../../core/tickets/fixtures';

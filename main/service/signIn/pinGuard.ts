@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { z } from 'zod';
-import type { Clerk } from '../../../shared/domain/clerks';
+import type { Clerk } from '../../../shared/domain/clerks/clerks';
 import { openStateFile, type StateFile } from '../../io/storage/stateFile';
 import { SerialQueue } from '../../lib/serialQueue';
 import { verifyPin } from './pins';

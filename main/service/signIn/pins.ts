@@ -1,6 +1,6 @@
 import { randomBytes, scrypt, timingSafeEqual } from 'node:crypto';
-import type { PinHash } from '../../../shared/domain/clerks';
-import { isTrivialPin } from '../../../shared/domain/trivialPin';
+import type { PinHash } from '../../../shared/domain/clerks/clerks';
+import { isTrivialPin } from '../../../shared/domain/clerks/trivialPin';
 
 /** The base-2 logarithm of scrypt's cost parameter N. At this cost, one hash takes about 50 ms and 16 MB. */
 const LOG2_COST = 14;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Fault } from '../../../shared/domain/faults';
+import type { Fault } from '../../../shared/domain/site/faults';
 import { toEnglish } from '../../../shared/i18n/messages';
 import { FaultFilter, START_GRACE_MS } from './faults';
 import { describeFault } from './status';

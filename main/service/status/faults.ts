@@ -1,5 +1,5 @@
 import type { KioskId } from '../../../shared/ballot';
-import type { Fault, FaultKind } from '../../../shared/domain/faults';
+import type { Fault, FaultKind } from '../../../shared/domain/site/faults';
 
 /** How long a start excuses slowness. The start itself takes a few seconds, and a slow link is remembered for ten more. */
 export const START_GRACE_MS = 20_000;

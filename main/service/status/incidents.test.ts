@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type IncidentReport, incidentReportSchema, LINK_REASONS, MESSAGE_REASONS } from '../../../shared/domain/incidents';
+import { type IncidentReport, incidentReportSchema, LINK_REASONS, MESSAGE_REASONS } from '../../../shared/domain/site/incidents';
 import { incidents as texts } from '../../../shared/i18n/en/incidents';
 import { describeIncident } from '../../../shared/i18n/incidentText';
 import { tempPath } from '../../../shared/testing/folder';

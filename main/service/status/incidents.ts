@@ -13,7 +13,7 @@ import {
   type MeshIncident,
   type SeenMark,
   SOURCES_MAX,
-} from '../../../shared/domain/incidents';
+} from '../../../shared/domain/site/incidents';
 import { openStateFile, type StateFile } from '../../io/storage/stateFile';
 
 /** Incidents on the network are saved at most this often, so that a flood can't keep the disk busy. */

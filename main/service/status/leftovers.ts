@@ -1,8 +1,8 @@
 import type { KioskId } from '../../../shared/ballot';
 import { DAY_MS, HOUR_MS } from '../../../shared/constants';
 import { getDayRange } from '../../../shared/domain/day';
-import { isOver } from '../../../shared/domain/eventTimes';
-import type { Leftover } from '../../../shared/domain/leftovers';
+import { isOver } from '../../../shared/domain/events/eventTimes';
+import type { Leftover } from '../../../shared/domain/site/leftovers';
 import type { ShopState } from '../../core/tickets';
 
 /** What began on an earlier day is not left over until it is this old, because an evening may run past midnight. */

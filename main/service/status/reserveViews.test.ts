@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { KeyRecord } from '../../../shared/domain/keys';
+import type { KeyRecord } from '../../../shared/domain/site/keys';
 import {
   applyOne,
   bootstrapSite,

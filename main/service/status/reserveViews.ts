@@ -1,8 +1,8 @@
 import type { SaleView } from '../../../shared/api/service';
 import type { KioskId, Slot } from '../../../shared/ballot';
 import { MAX_RESERVE_TOTAL } from '../../../shared/constants';
-import { isOver } from '../../../shared/domain/eventTimes';
-import type { HeldBackView, ReconciliationNote, Reserve, ReserveView } from '../../../shared/domain/reserves';
+import { isOver } from '../../../shared/domain/events/eventTimes';
+import type { HeldBackView, ReconciliationNote, Reserve, ReserveView } from '../../../shared/domain/reserves/reserves';
 import { type LocalizedMessage, localized } from '../../../shared/i18n/messages';
 import { describeReconciliationNote } from '../../../shared/i18n/reserveText';
 import { countInRanges, groupWithheld } from '../../../shared/i18n/withheldText';

@@ -5,9 +5,9 @@ import { setImmediate } from 'node:timers/promises';
 import type { KioskReport } from '../../../shared/api/kioskReport';
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../shared/constants';
 import { toWallClock } from '../../../shared/domain/day';
-import type { EventState } from '../../../shared/domain/events';
-import { type EventTimes, isOver } from '../../../shared/domain/eventTimes';
-import { getStandardName } from '../../../shared/domain/region';
+import type { EventState } from '../../../shared/domain/events/events';
+import { type EventTimes, isOver } from '../../../shared/domain/events/eventTimes';
+import { getStandardName } from '../../../shared/domain/site/region';
 import { runCommand } from '../../lib/childProcess';
 
 /** How often the events are looked at. The system is asked only if they have changed, or if its answer is `ASK_AGAIN_MS` old. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { ZERO_BALLOT } from '../../../shared/ballot';
-import { FAILURES, type Fault } from '../../../shared/domain/faults';
-import { type KeyRecord, toKnownKey } from '../../../shared/domain/keys';
-import type { SiteFile } from '../../../shared/domain/site';
+import { FAILURES, type Fault } from '../../../shared/domain/site/faults';
+import { type KeyRecord, toKnownKey } from '../../../shared/domain/site/keys';
+import type { SiteFile } from '../../../shared/domain/site/site';
 import { localized } from '../../../shared/i18n/messages';
 import { GOOD_REPORT } from '../../../shared/testing/kioskReport';
 import type { EngineView } from '../../core/engine';

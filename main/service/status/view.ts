@@ -1,9 +1,9 @@
 import type { ConnectionState, KioskSummary, KioskView, NotSelling } from '../../../shared/api/service';
 import { formatBallot, type KioskId } from '../../../shared/ballot';
 import { MINUTE_MS, SECOND_MS } from '../../../shared/constants';
-import type { Fault } from '../../../shared/domain/faults';
-import { listKiosksIn } from '../../../shared/domain/keys';
-import type { KioskSpec } from '../../../shared/domain/site';
+import type { Fault } from '../../../shared/domain/site/faults';
+import { listKiosksIn } from '../../../shared/domain/site/keys';
+import type { KioskSpec } from '../../../shared/domain/site/site';
 import { formatNotSelling, type LocalizedMessage, localized, toEnglish } from '../../../shared/i18n/messages';
 import { findRemedy, REMEDIES } from '../../../shared/readiness/remedies';
 import type { EngineReader, EngineView } from '../../core/engine';

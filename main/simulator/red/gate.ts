@@ -2,7 +2,7 @@
 import { patch } from './patch';
 import type { RedVariant } from './variant';
 
-const ADMIT = 'main/core/tickets/commands/admit.ts';
+const ADMIT = 'main/core/tickets/gate/commands/admit.ts';
 
 export const GATE_VARIANTS: readonly RedVariant[] = [
   {
@@ -19,7 +19,7 @@ export const GATE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'takes the places of a replaced list twice',
-    patches: [patch('main/core/tickets/commands/list.ts', 'entry.places - inherited(entry.event)', 'entry.places')],
+    patches: [patch('main/core/tickets/gate/commands/list.ts', 'entry.places - inherited(entry.event)', 'entry.places')],
     scenario: (scenarios) => scenarios.admitThroughOtherList(),
     caughtBy: /buy should/,
   },

@@ -2,7 +2,7 @@
 import { patch } from './patch';
 import type { RedVariant } from './variant';
 
-const PRINT = 'main/core/tickets/commands/print.ts';
+const PRINT = 'main/core/tickets/sales/commands/print.ts';
 
 export const PICK_UP_VARIANTS: readonly RedVariant[] = [
   {

@@ -19,16 +19,16 @@ const WRITE_QUEUE = 'main/paxos/writeQueue.ts';
 /** The simulated kiosk. It stands in for the product's storage, which the simulator does not run. */
 const DISK = 'main/simulator/kiosk.ts';
 const LEDGER = 'main/core/formats/ledger.ts';
-const ADMISSIONS = 'main/core/tickets/admissions.ts';
-const ADMIT = 'main/core/tickets/commands/admit.ts';
-const SCANS = 'main/core/tickets/scans.ts';
-const LISTS = 'main/core/tickets/commands/list.ts';
-const HAND_IN = 'main/core/tickets/commands/handIn.ts';
-const HOLDS = 'main/core/tickets/holds.ts';
-const POOL = 'main/core/tickets/pool.ts';
-const RESERVES = 'main/core/tickets/reserves.ts';
-const ROSTER = 'main/core/tickets/roster.ts';
-const SALES = 'main/core/tickets/sales.ts';
+const ADMISSIONS = 'main/core/tickets/gate/admissions.ts';
+const ADMIT = 'main/core/tickets/gate/commands/admit.ts';
+const SCANS = 'main/core/tickets/gate/scans.ts';
+const LISTS = 'main/core/tickets/gate/commands/list.ts';
+const HAND_IN = 'main/core/tickets/sales/commands/handIn.ts';
+const HOLDS = 'main/core/tickets/events/holds.ts';
+const POOL = 'main/core/tickets/events/pool.ts';
+const RESERVES = 'main/core/tickets/reserves/reserves.ts';
+const ROSTER = 'main/core/tickets/site/roster.ts';
+const SALES = 'main/core/tickets/sales/sales.ts';
 const SHOP_STATE = 'main/core/tickets/shopState.ts';
 
 const USED_TWICE = /should be refused as already_used|got .*"reason":"not_inside"|cancel should be refused as printed|"used":\[\{/;
@@ -209,7 +209,7 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'sells in a closed shift',
-    patches: [patch('main/core/tickets/shifts.ts', 'return this.open.has(shift)', 'return true')],
+    patches: [patch('main/core/tickets/money/shifts.ts', 'return this.open.has(shift)', 'return true')],
     faults: { otherRequestChance: 1 },
     caughtBy: /should be refused as no_shift/,
   },
@@ -227,12 +227,12 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'lets a request that cancels itself take effect twice',
-    patches: [patch('main/core/tickets/commands/reversal.ts', 'target === requestId', 'false')],
+    patches: [patch('main/core/tickets/sales/commands/reversal.ts', 'target === requestId', 'false')],
     caughtBy: /takes effect a second time/,
   },
   {
     name: 'sells a package without the events that are sold out',
-    patches: [patch('main/core/tickets/commands/buy.ts', 'found.pools', '$&.filter((pool) => pool.remaining > 0)')],
+    patches: [patch('main/core/tickets/sales/commands/buy.ts', 'found.pools', '$&.filter((pool) => pool.remaining > 0)')],
     scenario: ({ sellSeasonTickets }) => sellSeasonTickets(),
     caughtBy: /buy should be refused as sold_out/,
   },
@@ -273,7 +273,7 @@ const TICKET_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'forgets a theft',
-    patches: [patch('main/core/tickets/commands/roster.ts', "state.roster.revoke(kiosk, 'stolen', slot)", '')],
+    patches: [patch('main/core/tickets/site/commands/roster.ts', "state.roster.revoke(kiosk, 'stolen', slot)", '')],
     scenario: (scenarios) => scenarios.enrolAtStolenKiosk(),
     caughtBy: /stolen: |should be refused as not_allowed/,
   },
@@ -368,7 +368,7 @@ const RESERVE_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'gives one number to two machines',
-    patches: [patch('main/core/tickets/commands/roster.ts', "roster.stateOf(kiosk) !== 'unknown' || ", '')],
+    patches: [patch('main/core/tickets/site/commands/roster.ts', "roster.stateOf(kiosk) !== 'unknown' || ", '')],
     scenario: (scenarios) => scenarios.enrolTwoMachines(),
     caughtBy: /enrol should be refused/,
   },
@@ -566,7 +566,7 @@ const KEY_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'revokes a key while its vote is needed',
-    patches: [patch('main/core/tickets/commands/change.ts', 'roster.beginRetirement(kiosk)', "roster.revoke(kiosk, 'retired', slot)")],
+    patches: [patch('main/core/tickets/site/commands/change.ts', 'roster.beginRetirement(kiosk)', "roster.revoke(kiosk, 'retired', slot)")],
     scenario: ({ retireNeededVoter }) => retireNeededVoter(1),
     caughtBy: /has no answer/,
   },

@@ -2,7 +2,7 @@
 import { patch } from './patch';
 import type { RedVariant } from './variant';
 
-const POOL = 'main/core/tickets/pool.ts';
+const POOL = 'main/core/tickets/events/pool.ts';
 
 export const WITHHELD_VARIANTS: readonly RedVariant[] = [
   {
@@ -25,7 +25,7 @@ export const WITHHELD_VARIANTS: readonly RedVariant[] = [
   },
   {
     name: 'gives each outvoted log a tenth of its own',
-    patches: [patch('main/core/tickets/withheld.ts', "doubt.kind === 'outvoted' && !isConfirmed", 'false')],
+    patches: [patch('main/core/tickets/reserves/withheld.ts', "doubt.kind === 'outvoted' && !isConfirmed", 'false')],
     scenario: (scenarios) => scenarios.withholdForgedNumbers(),
     caughtBy: /withheld: .* more than a tenth/,
   },
@@ -33,7 +33,7 @@ export const WITHHELD_VARIANTS: readonly RedVariant[] = [
     name: 'admits a ticket because its number is withheld',
     patches: [
       patch(
-        'main/core/tickets/commands/admit.ts',
+        'main/core/tickets/gate/commands/admit.ts',
         'if (sale === null) return findUnreportedTicket(state, scan);',
         'if (state.inventory.get(event)?.withheld.has(number)) return toUnreportedTicket(state, scan); $&',
       ),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { SAMPLES } from '../../../e2e/fuzz/messages';
 import { COMMANDS_VERSION } from '../../../shared/constants';
-import { TURN_MS } from '../../../shared/domain/updates';
+import { TURN_MS } from '../../../shared/domain/site/updates';
 import { slowIt } from '../../../shared/testing/slow';
 import { ALL_SEEDS, addKiosks, awaitConvergence, awaitResult, leaderFirst, openSite, SEEDS, waitUntil } from './harness';
 

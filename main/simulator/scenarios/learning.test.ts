@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { tempPath } from '../../../shared/testing/folder';
-import { readHandIn } from '../../office/handIn';
-import { openStore } from '../../office/operator/testing/sold';
+import { readHandIn } from '../../maintenance/handIn';
+import { openStore } from '../../maintenance/operator/testing/sold';
 import type { ClientRequest, Site } from '../site';
 import { awaitResult, leaderFirst, SEEDS } from './harness';
 import * as learning from './learning';

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { GateAction } from '../../../shared/commands/admit';
+import type { GateAction } from '../../../shared/commands/gate/admit.format';
 import type { ClientRequest, SiteOptions } from '../site';
 import { awaitConvergence, awaitResult, execute, openSite, sell, waitUntil } from './harness';
 

@@ -1,4 +1,4 @@
-import type { Fact } from '../../../shared/domain/facts';
+import type { Fact } from '../../../shared/domain/handIn/facts';
 import { checkSigner } from '../../core/tickets';
 import { applyOne, bootstrapSite, buy, event, fakeKey, recovery } from '../../core/tickets/fixtures';
 import { assertRule } from '../violation';

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { GateAction } from '../../../shared/commands/admit';
+import type { GateAction } from '../../../shared/commands/gate/admit.format';
 import { CUT_OFF_MS } from '../../core/engine';
 import type { Site, SiteOptions } from '../site';
 import { ALL_SEEDS, awaitResult, openSite, restartOffline, sell } from './harness';

@@ -1,6 +1,6 @@
 /** Numbers in doubt. The checker and the reference model watch each step. */
 import { expect } from 'vitest';
-import type { Doubt } from '../../../shared/domain/withheld';
+import type { Doubt } from '../../../shared/domain/reserves/withheld';
 import { checkIdle } from '../idle';
 import type { Site } from '../site';
 import { awaitConvergence, awaitResult, execute, openSite, sell, waitUntil } from './harness';

@@ -1,12 +1,12 @@
 import type { Command } from '../../../shared/commands';
-import type { CommandResult } from '../../../shared/commands/results';
-import type { SettleCommand } from '../../../shared/commands/settle';
-import type { WithholdCommand, WithholdResult } from '../../../shared/commands/withhold';
-import type { TicketNumbers } from '../../../shared/domain/reserves';
-import type { EventRanges } from '../../../shared/domain/withheld';
+import type { SettleCommand } from '../../../shared/commands/reserves/settle.format';
+import type { WithholdCommand, WithholdResult } from '../../../shared/commands/reserves/withhold.format';
+import type { CommandResult } from '../../../shared/commands/results.format';
+import type { TicketNumbers } from '../../../shared/domain/reserves/reserves';
+import type { EventRanges } from '../../../shared/domain/reserves/withheld';
 import type { LedgerRecord } from '../../core/formats/ledger';
 import { deriveReserveId } from '../../core/tickets';
-import { expandRange } from '../../core/tickets/ranges';
+import { expandRange } from '../../core/tickets/collections/ranges';
 import { listTickets } from '../../core/tickets/testing/model';
 import { assertRule, Violation } from '../violation';
 import { INITIAL_STATE, isIn, loanOf, RESERVES, type ReserveId, type State, type Step } from './reserves';

@@ -1,6 +1,6 @@
 import { MINUTE_MS } from '../../../shared/constants';
-import type { Attendance } from '../../../shared/domain/attendance';
 import { toWallClock } from '../../../shared/domain/day';
+import type { Attendance } from '../../../shared/domain/gate/attendance';
 import { nameGuestKind, summarizeKinds as summarize } from '../../../shared/reports/attendance';
 import { messages } from '../../messages';
 import { formatHour, formatNumber } from '../../ui/format';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { toBlindReport } from '../../../shared/domain/shifts';
+import { toBlindReport } from '../../../shared/domain/money/shifts';
 import { kiosk, makeRefusal, makeSession, makeShift, makeView, render, tap, texts } from '../../testing';
 import { DrawerDialog } from './DrawerDialog';
 

@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react';
-import type { Refund as BookedRefund } from '../../../shared/domain/takings';
+import type { Refund as BookedRefund } from '../../../shared/domain/money/takings';
 import { messages } from '../../messages';
 import { formatMoney } from '../../ui/format';
 import { toast } from '../feedback/Toast';

@@ -1,5 +1,5 @@
 import { type ComponentProps, useState } from 'react';
-import { isReferencedKind, REFERENCE_LENGTH_MAX, REFERENCED_KINDS, type ReferencedKind } from '../../../shared/domain/checks';
+import { isReferencedKind, REFERENCE_LENGTH_MAX, REFERENCED_KINDS, type ReferencedKind } from '../../../shared/domain/money/bankChecks';
 import { messages } from '../../messages';
 import { SegmentedControl, TextField, toOptions } from '../../ui/fields';
 import { FormDialog } from '../actions/FormDialog';

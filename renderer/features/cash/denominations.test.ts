@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { roundToCoins } from '../../../shared/domain/money';
+import { roundToCoins } from '../../../shared/domain/money/money';
 import { DENOMINATIONS, findDenominations } from './denominations';
 
 it('gives notes and coins in the smallest unit of the currency', () => {

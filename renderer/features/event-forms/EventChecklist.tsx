@@ -1,5 +1,5 @@
 import type { KioskView } from '../../../shared/api/service';
-import { isOver } from '../../../shared/domain/eventTimes';
+import { isOver } from '../../../shared/domain/events/eventTimes';
 import { getSiteTime } from '../../api/clock';
 import { listEventOptions } from '../../input/filters';
 import { messages } from '../../messages';

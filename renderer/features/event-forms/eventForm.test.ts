@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { eventActionSchema } from '../../../shared/commands/event';
+import { eventActionSchema } from '../../../shared/commands/events/event.format';
 import { MAX_CAPACITY, MAX_PRICE_CENTS, MAX_RESERVE_PER_EVENT } from '../../../shared/constants';
-import type { EventState } from '../../../shared/domain/events';
+import type { EventState } from '../../../shared/domain/events/events';
 import { messages, setRegion } from '../../messages';
 import {
   CATEGORIES_MAX,

@@ -1,10 +1,10 @@
-import type { EventAction } from '../../../shared/commands/event';
+import type { EventAction } from '../../../shared/commands/events/event.format';
 import { DAY_MS, MAX_CAPACITY, MAX_PRICE_CENTS, MAX_RESERVE_PER_EVENT } from '../../../shared/constants';
 import { fromDateTimeInput, toDateTimeInput } from '../../../shared/domain/day';
-import type { EventState } from '../../../shared/domain/events';
-import { type EventTimes, getSalesEndTime, moveTimes } from '../../../shared/domain/eventTimes';
+import type { EventState } from '../../../shared/domain/events/events';
+import { type EventTimes, getSalesEndTime, moveTimes } from '../../../shared/domain/events/eventTimes';
 import { toNameKey } from '../../../shared/domain/names';
-import type { CategorySpec, SiteFile } from '../../../shared/domain/site';
+import type { CategorySpec, SiteFile } from '../../../shared/domain/site/site';
 import { makeSlug } from '../../../shared/domain/slug';
 import { formatTypedDate, parseCount } from '../../../shared/i18n/formatters';
 import { messages, region } from '../../messages';

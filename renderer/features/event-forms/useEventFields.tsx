@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import type { Unseen } from '../../../shared/commands/recover';
+import type { Unseen } from '../../../shared/commands/site/recover';
 import { MAX_CAPACITY } from '../../../shared/constants';
-import { countHeldBack, suggestUnseenCount, type UnsoldStock } from '../../../shared/domain/unseen';
+import { countHeldBack, suggestUnseenCount, type UnsoldStock } from '../../../shared/domain/reserves/unseen';
 import { messages } from '../../messages';
 import { TextField } from '../../ui/fields';
 import { formatNumber } from '../../ui/format';

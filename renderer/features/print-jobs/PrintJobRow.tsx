@@ -13,7 +13,7 @@ import {
 import { isReceiptPrinter } from '../../../shared/api/receiptPrinter';
 import type { KioskView } from '../../../shared/api/service';
 import { groupBy } from '../../../shared/domain/groupBy';
-import { isReplacementPrint } from '../../../shared/domain/sales';
+import { isReplacementPrint } from '../../../shared/domain/sales/sales';
 import { formatReportTitle } from '../../../shared/i18n/shiftText';
 import { formatTicketRanges } from '../../../shared/i18n/ticketText';
 import { call } from '../../api/call';

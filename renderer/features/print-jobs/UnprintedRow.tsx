@@ -1,7 +1,7 @@
 import { Ticket } from 'lucide-react';
 import { findName } from '../../../shared/api/orderText';
 import type { KioskView } from '../../../shared/api/service';
-import { findSaleName } from '../../../shared/domain/sales';
+import { findSaleName } from '../../../shared/domain/sales/sales';
 import { getSiteTime } from '../../api/clock';
 import { useRoute } from '../../api/queries';
 import { messages } from '../../messages';

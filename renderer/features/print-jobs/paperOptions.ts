@@ -1,4 +1,4 @@
-import { chooseSheetSize, PAPER_TYPES, type Paper, type SheetFormat } from '../../../shared/domain/paper';
+import { chooseSheetSize, PAPER_TYPES, type Paper, type SheetFormat } from '../../../shared/domain/sales/paper';
 import { messages, region } from '../../messages';
 
 /** Returns the paper types as options for a select field. `sheet` decides whether the full-page option is labelled A4 or US Letter. */

@@ -1,4 +1,4 @@
-import { isTrivialPin } from '../../../shared/domain/trivialPin';
+import { isTrivialPin } from '../../../shared/domain/clerks/trivialPin';
 import { isPinConfirmed, type RepeatedPin, RepeatedPinFields } from '../../input/RepeatedPinFields';
 import { messages } from '../../messages';
 import { NameField } from '../../ui/fields';

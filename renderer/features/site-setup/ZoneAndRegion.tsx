@@ -1,4 +1,4 @@
-import { findZoneRegion, REGIONS } from '../../../shared/domain/region';
+import { findZoneRegion, REGIONS } from '../../../shared/domain/site/region';
 import { formatDateTime, formatMoney, nameCode, type SiteFormat, type TimeFormat } from '../../../shared/i18n/formatters';
 import { messages } from '../../messages';
 import { SearchableSelect } from '../../ui/SearchableSelect';

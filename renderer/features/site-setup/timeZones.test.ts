@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { EventState } from '../../../shared/domain/events';
+import type { EventState } from '../../../shared/domain/events/events';
 import { keepLocalTimes } from './timeZones';
 
 const NOW = Date.parse('2027-01-10T00:00:00Z');

@@ -1,8 +1,8 @@
-import type { EventAction } from '../../../shared/commands/event';
+import type { EventAction } from '../../../shared/commands/events/event.format';
 import { fromDateTimeInput, toDateTimeInput } from '../../../shared/domain/day';
-import type { EventState } from '../../../shared/domain/events';
-import { isOver } from '../../../shared/domain/eventTimes';
-import { listKnown } from '../../../shared/domain/region';
+import type { EventState } from '../../../shared/domain/events/events';
+import { isOver } from '../../../shared/domain/events/eventTimes';
+import { listKnown } from '../../../shared/domain/site/region';
 import type { Option } from '../../ui/fields';
 import { TIME_FIELDS } from '../event-forms/eventForm';
 

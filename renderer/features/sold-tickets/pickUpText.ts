@@ -1,5 +1,5 @@
 import type { KioskView } from '../../../shared/api/service';
-import type { PickedUp } from '../../../shared/domain/willCall';
+import type { PickedUp } from '../../../shared/domain/sales/willCall';
 import { getSiteTime } from '../../api/clock';
 import { messages } from '../../messages';
 import { formatShortDateTime } from '../../ui/format';

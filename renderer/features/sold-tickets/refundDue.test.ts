@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ActionView } from '../../../shared/api/actions';
-import type { PaymentKind } from '../../../shared/domain/money';
-import { computePaymentDetails, computeRefund, toPaidBack } from '../../../shared/domain/takings';
+import type { PaymentKind } from '../../../shared/domain/money/money';
+import { computePaymentDetails, computeRefund, toPaidBack } from '../../../shared/domain/money/takings';
 import { findRefundDue } from './refundDue';
 
 const UNPAID = { state: 'not_cancelled', command: { op: 'buy' }, response: { ok: true, op: 'buy', sale: '8.1' } } as ActionView;

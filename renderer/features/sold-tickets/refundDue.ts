@@ -1,6 +1,6 @@
 import { ACTION_STATES, type ActionView, findCashTaken } from '../../../shared/api/actions';
 import type { KioskView, SaleView } from '../../../shared/api/service';
-import { sumPrice, type Takings, usesCard } from '../../../shared/domain/takings';
+import { sumPrice, type Takings, usesCard } from '../../../shared/domain/money/takings';
 import { messages } from '../../messages';
 import { formatMoney } from '../../ui/format';
 import type { Refund } from '../cash/LargeAmount';

@@ -1,6 +1,6 @@
 import { formatSoldCategories, groupByEvent, listPackageCounts } from '../../../shared/api/orderText';
 import type { SaleView } from '../../../shared/api/service';
-import { groupByPackage } from '../../../shared/domain/packages';
+import { groupByPackage } from '../../../shared/domain/events/packages';
 import { formatTicketRanges } from '../../../shared/i18n/ticketText';
 import { messages } from '../../messages';
 

@@ -1,4 +1,4 @@
-import type { ReconciliationNote } from '../../../shared/domain/reserves';
+import type { ReconciliationNote } from '../../../shared/domain/reserves/reserves';
 
 /** What each kind of note about offline sales asks of a clerk, the most important first. One that asks `nothing` is only in the log. */
 const NEEDS = {

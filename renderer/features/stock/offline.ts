@@ -1,6 +1,6 @@
 import type { KioskView } from '../../../shared/api/service';
-import { isOnSale, listCurrentEvents } from '../../../shared/domain/currentEvents';
-import type { EventState } from '../../../shared/domain/events';
+import { isOnSale, listCurrentEvents } from '../../../shared/domain/events/currentEvents';
+import type { EventState } from '../../../shared/domain/events/events';
 import { mayBeSellingOffline } from '../../../shared/readiness/members';
 import { getSiteTime } from '../../api/clock';
 

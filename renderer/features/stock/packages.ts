@@ -1,10 +1,10 @@
 import type { KioskView } from '../../../shared/api/service';
-import type { CategoryState, EventState } from '../../../shared/domain/events';
+import type { CategoryState, EventState } from '../../../shared/domain/events/events';
+import { createNamesakeFinder, findMissingLine, findPrice } from '../../../shared/domain/events/packagePrices';
+import type { Namesake, PackageLine, PackageSpec } from '../../../shared/domain/events/packageSpec';
+import { countPerEvent, isStillToCome, PACKAGE_PREFIX } from '../../../shared/domain/events/packages';
 import { toNameKey } from '../../../shared/domain/names';
-import { createNamesakeFinder, findMissingLine, findPrice } from '../../../shared/domain/packagePrices';
-import type { Namesake, PackageLine, PackageSpec } from '../../../shared/domain/packageSpec';
-import { countPerEvent, isStillToCome, PACKAGE_PREFIX } from '../../../shared/domain/packages';
-import type { CategorySpec } from '../../../shared/domain/site';
+import type { CategorySpec } from '../../../shared/domain/site/site';
 import { getSiteTime } from '../../api/clock';
 import { messages } from '../../messages';
 

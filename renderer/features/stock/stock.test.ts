@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { EventState } from '../../../shared/domain/events';
+import type { EventState } from '../../../shared/domain/events/events';
 import { canBeSold, getStockLevel, listEventsOnSale } from './stock';
 
 function event(id: string, starts?: string): EventState {

@@ -1,7 +1,7 @@
-import type { EventState } from '../../../shared/domain/events';
-import { isOver, sortByDate } from '../../../shared/domain/eventTimes';
+import type { EventState } from '../../../shared/domain/events/events';
+import { isOver, sortByDate } from '../../../shared/domain/events/eventTimes';
 
-export { type CalendarEvent, findDefaultEvent, isOnSale } from '../../../shared/domain/currentEvents';
+export { type CalendarEvent, findDefaultEvent, isOnSale } from '../../../shared/domain/events/currentEvents';
 
 /** An event's stock counts as low if it is under `LOW_STOCK_COUNT` tickets, or under `LOW_STOCK_RATIO` of the event's capacity. */
 const LOW_STOCK_COUNT = 10;

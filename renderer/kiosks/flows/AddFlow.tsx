@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { findName } from '../../../shared/api/orderText';
 import type { KioskSummary } from '../../../shared/api/service';
-import type { InvitationView, OpenInvitation, StartedOver } from '../../../shared/commands/invite';
+import type { InvitationView, OpenInvitation, StartedOver } from '../../../shared/commands/site/invite';
 import { MEMBERS_MAX, SECOND_MS } from '../../../shared/constants';
 import { isKnown, isMember, isOnline } from '../../../shared/readiness/members';
 import { call, send } from '../../api/call';

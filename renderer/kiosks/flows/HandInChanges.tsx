@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { HandInChange } from '../../../shared/commands/invite';
+import type { HandInChange } from '../../../shared/commands/site/invite';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';
 import { Checkbox } from '../../ui/fields';

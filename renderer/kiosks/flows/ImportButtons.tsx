@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import type { FoundBackup } from '../../../shared/api/backups';
 import type { Response } from '../../../shared/api/responses';
-import type { ImportRequest } from '../../../shared/commands/import';
-import type { HandInChange, UncertainReport } from '../../../shared/commands/invite';
+import type { ImportRequest } from '../../../shared/commands/handIn/import.format';
+import type { HandInChange, UncertainReport } from '../../../shared/commands/site/invite';
 import { useDeviceRoute } from '../../api/queries';
 import { CodeField } from '../../input/CodeField';
 import { messages } from '../../messages';

@@ -1,9 +1,9 @@
 import { useMutation } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { KioskView } from '../../../shared/api/service';
-import type { RecoverRequest, Unseen } from '../../../shared/commands/recover';
-import { countUnsold } from '../../../shared/domain/holds';
-import { computeMargin, type UnsoldStock } from '../../../shared/domain/unseen';
+import type { RecoverRequest, Unseen } from '../../../shared/commands/site/recover';
+import { countUnsold } from '../../../shared/domain/events/holds';
+import { computeMargin, type UnsoldStock } from '../../../shared/domain/reserves/unseen';
 import { isMember, isOnline } from '../../../shared/readiness/members';
 import { send } from '../../api/call';
 import { HeldBackTotal, toUnseenField, useEventFields } from '../../features/event-forms/useEventFields';

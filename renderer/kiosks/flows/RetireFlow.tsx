@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { KioskSummary } from '../../../shared/api/service';
-import type { TicketNumbers } from '../../../shared/domain/reserves';
+import type { TicketNumbers } from '../../../shared/domain/reserves/reserves';
 import { isMember, isOnline } from '../../../shared/readiness/members';
 import { LeftOpenShifts } from '../../features/cash/LeftOpenShifts';
 import { messages } from '../../messages';

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { expect, it, vi } from 'vitest';
-import type { IncidentView } from '../../../shared/domain/incidents';
-import type { WithheldView } from '../../../shared/domain/withheld';
+import type { WithheldView } from '../../../shared/domain/reserves/withheld';
+import type { IncidentView } from '../../../shared/domain/site/incidents';
 import { useWholeView } from '../../api/queries';
 import { useAction } from '../../features/actions/useAction';
 import { IncidentsDialog } from '../../incidents/IncidentsDialog';

@@ -3,7 +3,7 @@ import { type ReactNode, useState } from 'react';
 import { hasAccess } from '../../../shared/api/access';
 import type { EventLoss, LossPlan } from '../../../shared/api/loss';
 import { findName } from '../../../shared/api/orderText';
-import type { WriteOffResult } from '../../../shared/commands/writeOff';
+import type { WriteOffResult } from '../../../shared/commands/reserves/writeOff.format';
 import { routeQuery, useQuery, useRoute } from '../../api/queries';
 import { messages } from '../../messages';
 import { Button } from '../../ui/Button';

@@ -1,7 +1,7 @@
 import type { KioskSummary, KioskView } from '../../../shared/api/service';
 import type { KioskId } from '../../../shared/ballot';
-import type { Remedy } from '../../../shared/domain/remedy';
-import type { ReserveView } from '../../../shared/domain/reserves';
+import type { ReserveView } from '../../../shared/domain/reserves/reserves';
+import type { Remedy } from '../../../shared/domain/site/remedy';
 import type { LocalizedMessage } from '../../../shared/i18n/messages';
 import { findVoteObstacle, isKnown, isOnline } from '../../../shared/readiness/members';
 import { REMEDIES } from '../../../shared/readiness/remedies';

@@ -1,4 +1,4 @@
-import type { HandInSummary, UncertainReport } from '../../../shared/commands/invite';
+import type { HandInSummary, UncertainReport } from '../../../shared/commands/site/invite';
 import { messages } from '../../messages';
 import { formatMoney } from '../../ui/format';
 

@@ -4,7 +4,7 @@ import { findCashTaken, isAsked } from '../../../shared/api/actions';
 import type { PendingSale } from '../../../shared/api/checkout';
 import type { Response } from '../../../shared/api/responses';
 import type { SaleView } from '../../../shared/api/service';
-import { usesCard } from '../../../shared/domain/takings';
+import { usesCard } from '../../../shared/domain/money/takings';
 import { invariant } from '../../../shared/invariant';
 import { isOffline } from '../../features/stock/offline';
 import { findCategory, markTyped, totalPrice } from '../cart';

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Order } from '../../../shared/api/checkout';
-import type { ClerkView } from '../../../shared/domain/clerks';
+import type { ClerkView } from '../../../shared/domain/clerks/clerks';
 import { byDepth } from '../../../shared/testing/depth';
 import { slowIt } from '../../../shared/testing/slow';
 import { ANN, BEN } from '../../testing/fixtures';

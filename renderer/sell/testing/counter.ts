@@ -3,8 +3,8 @@ import { type CheckoutState, checkoutStateSchema, type Order } from '../../../sh
 import { EMPTY_CHECKOUT } from '../../../shared/api/defaults';
 import type { Response } from '../../../shared/api/responses';
 import type { KioskView } from '../../../shared/api/service';
-import type { ClerkView } from '../../../shared/domain/clerks';
-import { usesCard } from '../../../shared/domain/takings';
+import type { ClerkView } from '../../../shared/domain/clerks/clerks';
+import { usesCard } from '../../../shared/domain/money/takings';
 import { ANN } from '../../testing/fixtures';
 import type { CheckoutEvent, Effect } from '../checkout/events';
 import { createCheckout, step } from '../checkout/reducer';

@@ -2,8 +2,8 @@ import type { ActionState, ActionView } from '../../../shared/api/actions';
 import type { Order } from '../../../shared/api/checkout';
 import type { Refusal, Response } from '../../../shared/api/responses';
 import type { KioskView } from '../../../shared/api/service';
-import type { BuyResponse } from '../../../shared/commands/buy';
-import type { ClerkView } from '../../../shared/domain/clerks';
+import type { BuyResponse } from '../../../shared/commands/sales/buy.format';
+import type { ClerkView } from '../../../shared/domain/clerks/clerks';
 import { ANN, makeEvent, makeSession, makeView } from '../../testing/fixtures';
 
 export const HOLD = { id: '3.1', event: 'match', n: 4, for: 'Smith', until: '2099-01-01T00:00:00Z' };

@@ -1,6 +1,6 @@
 // The messages that a kiosk sends to people: refusals, errors and warnings.
 
-import type { FaultKind } from '../../domain/faults';
+import type { FaultKind } from '../../domain/site/faults';
 import { formatAge } from '../age';
 import type { Catalogue } from '../catalogue';
 import { formatWait } from '../formatters';

@@ -1,7 +1,7 @@
 // The English texts of refusals, errors and warnings. Use the functions in `../messages.ts` to create a message. The message types must be
 // declared here because they are recursive: a message's code is a key of `errors`, and some entries of `errors` take a message.
 
-import type { Fault, FaultKind } from '../../domain/faults';
+import type { Fault, FaultKind } from '../../domain/site/faults';
 import { formatAge } from '../age';
 import { formatWait } from '../formatters';
 import { pluralize } from '../pluralize';

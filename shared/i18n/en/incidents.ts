@@ -1,7 +1,7 @@
 // Texts for the managers' list of wrong PINs and of refused links.
 
 import { OLDEST_RELEASE } from '../../constants';
-import type { LinkReason, MessageReason } from '../../domain/incidents';
+import type { LinkReason, MessageReason } from '../../domain/site/incidents';
 
 export const incidents = {
   title: 'Incidents',

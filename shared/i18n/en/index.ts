@@ -1,5 +1,5 @@
+export * from './bankChecks';
 export * from './cards';
-export * from './checks';
 export * from './clerks';
 export * from './deposit';
 export * from './events';

@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Site } from '../../../../e2e/harness/site';
-import type { TicketCode } from '../../../../shared/domain/codes';
+import type { TicketCode } from '../../../../shared/domain/gate/codes';
 import { readKeys } from '../../../io/site/keyFiles';
 import { signTicketCode } from '../../../io/site/ticketCode';
 

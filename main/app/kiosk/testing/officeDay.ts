@@ -5,10 +5,10 @@ import { parseLine } from '../../../../shared/api/commandLine';
 import type { Request } from '../../../../shared/api/requests';
 import type { OkResponse } from '../../../../shared/commands';
 import { changesState } from '../../../../shared/commands';
-import type { BuyResponse } from '../../../../shared/commands/buy';
 import type { ResponseTo } from '../../../../shared/commands/definition';
-import type { HoldResult } from '../../../../shared/commands/hold';
-import type { ShiftsResponse } from '../../../../shared/commands/shifts';
+import type { HoldResult } from '../../../../shared/commands/events/hold.format';
+import type { ShiftsResponse } from '../../../../shared/commands/money/shifts';
+import type { BuyResponse } from '../../../../shared/commands/sales/buy.format';
 import { VENUE_SETTINGS } from '../../../../shared/testing/venue';
 import { encodeTicket, readSaleSecret } from './codes';
 

@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import { LiveSite } from '../../../../e2e/harness/liveSite';
 import { BUILD_FOLDER } from '../../../../e2e/harness/process';
 import { LOGGED_COMMANDS } from '../../../../shared/commands';
-import type { BuyResponse } from '../../../../shared/commands/buy';
+import type { BuyResponse } from '../../../../shared/commands/sales/buy.format';
 import { PERMISSIONS } from '../../../../shared/constants';
 import type { AppliedEntry } from '../../../core/formats/appliedEntry';
 import { commandsIn } from '../../../core/formats/values';

@@ -1,7 +1,7 @@
 import type { RouteTable } from '../../../../shared/api/ipc';
-import { backupTargetSchema } from '../../../../shared/commands/backups';
-import { resetCodeSchema } from '../../../../shared/commands/resetCode';
-import { chooseSheetSize } from '../../../../shared/domain/paper';
+import { resetCodeSchema } from '../../../../shared/commands/clerks/resetCode.format';
+import { backupTargetSchema } from '../../../../shared/commands/site/backups';
+import { chooseSheetSize } from '../../../../shared/domain/sales/paper';
 import { appError } from '../../../../shared/i18n/messages';
 import { layOutEmergencySheet, printPage } from '../../../io/printing';
 import { generateResetCode } from '../../../io/site/backupCode';

@@ -6,8 +6,8 @@ import { appError } from '../../../../shared/i18n/messages';
 import { dataFolder } from '../../../io/site/folders';
 import { readImportFile } from '../../../io/storage/importFile';
 import { withTimeout } from '../../../lib/timeout';
-import { findImportFiles } from '../../../office/operator/findImportFiles';
-import { findImports } from '../../../service/requests/kiosks/import';
+import { findImportFiles } from '../../../maintenance/operator/findImportFiles';
+import { findImports } from '../../../service/requests/handIn/import';
 import type { RouteDeps } from '../deps';
 import { noArgument, route } from '../router';
 

@@ -3,7 +3,7 @@ import { MANAGER_PERMISSIONS } from '../../../../shared/api/access';
 import type { RouteTable } from '../../../../shared/api/ipc';
 import { lossQuerySchema } from '../../../../shared/api/loss';
 import { slotSchema } from '../../../../shared/ballot';
-import { seenMarksSchema } from '../../../../shared/domain/incidents';
+import { seenMarksSchema } from '../../../../shared/domain/site/incidents';
 import type { RouteDeps } from '../deps';
 import { noArgument, route } from '../router';
 import { getClerkId, requireLog } from './access';

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { startupSchema } from '../../../../shared/api/assistant';
 import { CRASH_CAUSE_LENGTH_MAX } from '../../../../shared/api/crash';
 import type { RouteTable } from '../../../../shared/api/ipc';
-import { pageChoicesSchema } from '../../../../shared/domain/updates';
+import { pageChoicesSchema } from '../../../../shared/domain/site/updates';
 import { LANGUAGES } from '../../../../shared/i18n/languages';
 import { getProgress } from '../../../lib/tasks';
 import type { RouteDeps } from '../deps';

@@ -3,11 +3,11 @@ import { SALES_ACCESS } from '../../../../shared/api/access';
 import { groupQuerySchema } from '../../../../shared/api/gateGroups';
 import type { RouteTable } from '../../../../shared/api/ipc';
 import { reportQuerySchema, searchQuerySchema } from '../../../../shared/api/reports';
-import { gateQuerySchema } from '../../../../shared/commands/admit';
-import { willCallQuerySchema } from '../../../../shared/commands/willCall';
-import { CODE_HEAD_LENGTH } from '../../../../shared/domain/codes';
+import { gateQuerySchema } from '../../../../shared/commands/gate/admit.format';
+import { willCallQuerySchema } from '../../../../shared/commands/sales/willCall';
+import { CODE_HEAD_LENGTH } from '../../../../shared/domain/gate/codes';
 import { saleIdSchema } from '../../../../shared/domain/ids';
-import { nameIdSchema } from '../../../../shared/domain/site';
+import { nameIdSchema } from '../../../../shared/domain/site/site';
 import type { RouteDeps } from '../deps';
 import { noArgument, route } from '../router';
 

@@ -3,7 +3,7 @@ import { SALES_ACCESS } from '../../../../shared/api/access';
 import { listUnsettledSales } from '../../../../shared/api/actions';
 import type { RouteTable } from '../../../../shared/api/ipc';
 import { requestIdSchema, saleIdSchema } from '../../../../shared/domain/ids';
-import { type ShiftView, toBlindReport } from '../../../../shared/domain/shifts';
+import { type ShiftView, toBlindReport } from '../../../../shared/domain/money/shifts';
 import { appError } from '../../../../shared/i18n/messages';
 import { formatZNumber } from '../../../../shared/i18n/ticketText';
 import { layOutDropSlip, layOutShiftReport } from '../../../io/printing';

@@ -5,7 +5,7 @@ import { EMPTY_CHECKOUT } from '../../../../shared/api/defaults';
 import type { RouteTable, WindowMode } from '../../../../shared/api/ipc';
 import type { KioskView } from '../../../../shared/api/service';
 import { type Settings, settingsSchema } from '../../../../shared/api/settings';
-import type { Hold } from '../../../../shared/domain/events';
+import type { Hold } from '../../../../shared/domain/events/events';
 import { selectLeftovers } from '../../../../shared/readiness/leftovers';
 import type { RunningKiosk } from '../../kiosk';
 import { noArgument, route } from '../router';

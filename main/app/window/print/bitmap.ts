@@ -1,5 +1,5 @@
 import type { WebContents } from 'electron';
-import { BITMAP_WIDTH_MAX, toBitmapSize } from '../../../../shared/domain/paper';
+import { BITMAP_WIDTH_MAX, toBitmapSize } from '../../../../shared/domain/sales/paper';
 import type { DocumentRenderer } from '../../../io/printing';
 import { attachDevTools } from './devTools';
 import type { HiddenPage } from './hiddenPage';

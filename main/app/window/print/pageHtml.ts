@@ -1,4 +1,4 @@
-import type { PageSize } from '../../../../shared/domain/paper';
+import type { PageSize } from '../../../../shared/domain/sales/paper';
 
 /** Joins SVG pages into HTML, and adds the CSS that prints each of them on its own sheet of the given size. */
 export function buildPagesHtml(pages: readonly string[], { widthMm, heightMm }: PageSize): string {

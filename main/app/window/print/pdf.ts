@@ -1,5 +1,5 @@
 import type { BrowserWindow, WebContents } from 'electron';
-import { MM_PER_INCH, type ReportPages } from '../../../../shared/domain/paper';
+import { MM_PER_INCH, type ReportPages } from '../../../../shared/domain/sales/paper';
 import { appError } from '../../../../shared/i18n/messages';
 import type { DocumentRenderer } from '../../../io/printing';
 import { withTimeout } from '../../../lib/timeout';

@@ -1,6 +1,6 @@
 import type { PrinterInfo, WebContentsPrintOptions } from 'electron';
 import type { PrinterView } from '../../../../shared/api/printing';
-import type { PageSize } from '../../../../shared/domain/paper';
+import type { PageSize } from '../../../../shared/domain/sales/paper';
 import { AppError, localized } from '../../../../shared/i18n/messages';
 import type { SpooledState, Spooler, Submission, SubmitResult } from '../../../io/printing';
 import { runCommand } from '../../../lib/childProcess';

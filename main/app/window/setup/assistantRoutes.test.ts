@@ -2,7 +2,7 @@ import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { pickVenueSettings } from '../../../../shared/domain/site';
+import { pickVenueSettings } from '../../../../shared/domain/site/site';
 import { tempPath } from '../../../../shared/testing/folder';
 import { bootstrapSchema } from '../../../core/formats/values';
 import { ShopState } from '../../../core/tickets';

@@ -11,7 +11,7 @@ import {
 } from '../../../io/site/installation';
 import { loadSite, type Result, toFailure } from '../../../io/site/load';
 import { findExpectedSite } from '../../../io/site/template';
-import type { JoinArguments } from '../../../office/pairing/unattended';
+import type { JoinArguments } from '../../../maintenance/pairing/unattended';
 import type { ArgumentsWithoutId } from '../../cli/kioskArguments';
 import { readKioskOptions } from '../../cli/kioskOptions';
 import type { KioskArguments } from '../../kiosk';
@@ -74,7 +74,7 @@ async function setUpMachine(data: string | null): Promise<Installation | null> {
 
 /** Handles `--join`. The user is at a terminal, so an error goes to stderr and ends the process. */
 async function joinFromArguments(join: JoinArguments, argv: readonly string[]): Promise<Installation | null> {
-  const { joinFromInstalledApp } = await import('../../../office/pairing/unattended');
+  const { joinFromInstalledApp } = await import('../../../maintenance/pairing/unattended');
   const options = readKioskOptions(argv);
   const choices = {
     kioskMode: options.has('--kiosk-mode'),
@@ -93,7 +93,7 @@ async function joinFromArguments(join: JoinArguments, argv: readonly string[]): 
  * invitation has expired. The caller then shows the setup assistant.
  */
 async function joinUnattended(): Promise<Installation | null> {
-  const { joinFromUnattendedFile } = await import('../../../office/pairing/unattended');
+  const { joinFromUnattendedFile } = await import('../../../maintenance/pairing/unattended');
   const result = await joinFromUnattendedFile(await findExpectedSite());
   if (result.ok) return result.value;
   log(`the unattended setup has failed: ${result.message}`);

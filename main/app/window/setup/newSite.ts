@@ -1,12 +1,12 @@
 import type { NewSite } from '../../../../shared/api/assistant';
-import { type KioskSpec, siteSchema } from '../../../../shared/domain/site';
+import { type KioskSpec, siteSchema } from '../../../../shared/domain/site/site';
 import { listLocalIpAddresses } from '../../../io/mesh/addresses';
 import { generateBackupCode, hashResetCode } from '../../../io/site/backupCode';
 import { generateUid, pinKeys } from '../../../io/site/create';
 import type { KioskFiles } from '../../../io/site/keyFiles';
 import { EMPTY_KEYRING } from '../../../io/site/keyring';
 import { enrolRoot, generateKeys } from '../../../io/site/keys';
-import { findFreePorts } from '../../../office/pairing/joiner';
+import { findFreePorts } from '../../../maintenance/pairing/joiner';
 import { hashPin } from '../../../service/signIn/pins';
 
 const FIRST_KIOSK = 1;

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../../shared/ballot';
 import { doClocksAgree, isClearlyAfter, isPossibleTime } from '../../../../shared/clocks';
-import type { ClockRequest } from '../../../../shared/commands/clock';
+import type { ClockRequest } from '../../../../shared/commands/site/clock';
 import { HOUR_MS } from '../../../../shared/constants';
 import { type Identity, isMember, type Millis, ROUND_TRIP_MAX_MS } from '../../../paxos';
 import type { ShopStatus } from '../../formats/messages';

@@ -3,8 +3,8 @@
 import type { BootstrapWait } from '../../../../shared/api/service';
 import type { KioskId, Slot } from '../../../../shared/ballot';
 import type { Command } from '../../../../shared/commands';
-import type { Role } from '../../../../shared/commands/status';
-import type { Fault } from '../../../../shared/domain/faults';
+import type { Role } from '../../../../shared/commands/site/status';
+import type { Fault } from '../../../../shared/domain/site/faults';
 import { type LocalizedMessage, localized } from '../../../../shared/i18n/messages';
 import { canonicalJson } from '../../../lib/hash';
 import type { BootstrapStatus, Identity, Millis, ReplicaView } from '../../../paxos';

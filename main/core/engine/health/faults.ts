@@ -1,5 +1,5 @@
 import type { KioskId } from '../../../../shared/ballot';
-import type { Fault } from '../../../../shared/domain/faults';
+import type { Fault } from '../../../../shared/domain/site/faults';
 import { type Fitness, SLOW_MS } from '../../../paxos';
 import type { EngineDeps } from '../effects';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Command } from '../../../../shared/commands';
-import { MAX_SALES_PER_SETTLE } from '../../../../shared/domain/reserves';
+import { MAX_SALES_PER_SETTLE } from '../../../../shared/domain/reserves/reserves';
 import { RESERVE_ID } from '../../tickets/testing/office';
 import { buyCommand, EscrowRig } from '../testing/rig';
 

@@ -1,6 +1,6 @@
 import type { Command } from '../../../../shared/commands';
-import type { CommandResult } from '../../../../shared/commands/results';
-import { type LocalReserveView, MAX_SALES_PER_SETTLE, type Reserve } from '../../../../shared/domain/reserves';
+import type { CommandResult } from '../../../../shared/commands/results.format';
+import { type LocalReserveView, MAX_SALES_PER_SETTLE, type Reserve } from '../../../../shared/domain/reserves/reserves';
 import { deriveReserveId, type Ledger } from '../../tickets';
 import type { EngineDeps } from '../effects';
 import { type CommandBody, createAutomaticCommand } from '../proposals/automatic';

@@ -1,7 +1,7 @@
 import type { Slot } from '../../../../shared/ballot';
 import type { Command } from '../../../../shared/commands';
-import type { CommandResult } from '../../../../shared/commands/results';
-import type { LocalReserveView, Reserve } from '../../../../shared/domain/reserves';
+import type { CommandResult } from '../../../../shared/commands/results.format';
+import type { LocalReserveView, Reserve } from '../../../../shared/domain/reserves/reserves';
 import type { LedgerRecord } from '../../formats/ledger';
 import { Ledger } from '../../tickets';
 import type { EngineDeps, Event } from '../effects';

@@ -1,7 +1,7 @@
 import { doClocksAgree } from '../../../../shared/clocks';
 import type { Command } from '../../../../shared/commands';
-import type { CommandResult } from '../../../../shared/commands/results';
-import type { ReserveSale } from '../../../../shared/domain/reserves';
+import type { CommandResult } from '../../../../shared/commands/results.format';
+import type { ReserveSale } from '../../../../shared/domain/reserves/reserves';
 import type { Millis } from '../../../paxos';
 import type { LedgerRecord } from '../../formats/ledger';
 import type { Ledger } from '../../tickets';

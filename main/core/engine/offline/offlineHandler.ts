@@ -1,11 +1,11 @@
 import { doClocksAgree } from '../../../../shared/clocks';
 import type { Command } from '../../../../shared/commands';
-import type { BuyCommand } from '../../../../shared/commands/buy';
-import type { CancelCommand } from '../../../../shared/commands/cancel';
-import type { PrintCommand } from '../../../../shared/commands/print';
+import type { BuyCommand } from '../../../../shared/commands/sales/buy.format';
+import type { CancelCommand } from '../../../../shared/commands/sales/cancel.format';
+import type { PrintCommand } from '../../../../shared/commands/sales/print.format';
 import type { RequestId } from '../../../../shared/domain/ids';
-import type { LocalReserveView, Reserve, ReserveSale } from '../../../../shared/domain/reserves';
-import { describeIssue } from '../../../../shared/domain/site';
+import type { LocalReserveView, Reserve, ReserveSale } from '../../../../shared/domain/reserves/reserves';
+import { describeIssue } from '../../../../shared/domain/site/site';
 import { type LedgerRecord, ledgerRecordSchema, type OfflineCommand } from '../../formats/ledger';
 import { formatSaleId, type Ledger, listSubjects, type Refused, refuse } from '../../tickets';
 import type { EngineDeps } from '../effects';

@@ -1,8 +1,8 @@
 import type { Command } from '../../../../shared/commands';
-import { takesVote } from '../../../../shared/commands/change';
-import type { CommandResult } from '../../../../shared/commands/results';
+import type { CommandResult } from '../../../../shared/commands/results.format';
+import { takesVote } from '../../../../shared/commands/site/change.format';
 import type { RequestId } from '../../../../shared/domain/ids';
-import type { Reserve } from '../../../../shared/domain/reserves';
+import type { Reserve } from '../../../../shared/domain/reserves/reserves';
 import type { Ledger, RecallingCommand } from '../../tickets';
 import type { EngineDeps } from '../effects';
 import type { Recall } from '../proposals/pendingRequest';

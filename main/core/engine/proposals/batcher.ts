@@ -1,9 +1,9 @@
 import type { KioskId, Slot } from '../../../../shared/ballot';
 import { isClearlyAfter } from '../../../../shared/clocks';
 import type { Command } from '../../../../shared/commands';
-import type { ChangeCommand } from '../../../../shared/commands/change';
+import type { ChangeCommand } from '../../../../shared/commands/site/change.format';
 import type { RequestId } from '../../../../shared/domain/ids';
-import { isOverdue } from '../../../../shared/domain/updates';
+import { isOverdue } from '../../../../shared/domain/site/updates';
 import { isSameIdentity, type Leadership, type Proposal } from '../../../paxos';
 import { commandsIn, type Shop, type Value } from '../../formats/values';
 import { type ChangeDeps, type Plan, planChange } from './changes';

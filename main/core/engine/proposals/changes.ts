@@ -1,5 +1,5 @@
 import type { KioskId } from '../../../../shared/ballot';
-import type { ChangeCommand } from '../../../../shared/commands/change';
+import type { ChangeCommand } from '../../../../shared/commands/site/change.format';
 import { isSameIdentity, type Leadership } from '../../../paxos';
 import { isOutOfEpochs } from '../../formats/epochs';
 import { type ConfigurationEntry, MEMBERS_MAX, type Member, type Shop } from '../../formats/values';

@@ -1,7 +1,7 @@
 import type { Command } from '../../../../shared/commands';
 import { PAGE_BYTES } from '../../../../shared/constants';
 import { findPassedLimit } from '../../../../shared/domain/overLimit';
-import { describeIssue } from '../../../../shared/domain/site';
+import { describeIssue } from '../../../../shared/domain/site/site';
 import { type LocalizedMessage, localized } from '../../../../shared/i18n/messages';
 import { commandSchema } from '../../formats/commands';
 import type { ShopState } from '../../tickets';

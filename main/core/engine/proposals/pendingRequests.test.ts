@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../../shared/commands';
-import type { BuyCommand } from '../../../../shared/commands/buy';
-import type { ChangeCommand } from '../../../../shared/commands/change';
-import type { CommandResult } from '../../../../shared/commands/results';
+import type { CommandResult } from '../../../../shared/commands/results.format';
+import type { BuyCommand } from '../../../../shared/commands/sales/buy.format';
+import type { ChangeCommand } from '../../../../shared/commands/site/change.format';
 import { messageFields } from '../../../../shared/i18n/messages';
 import { makeRequests } from '../testing/clients';
 

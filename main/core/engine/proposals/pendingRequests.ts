@@ -1,6 +1,6 @@
 import type { KioskId, Slot } from '../../../../shared/ballot';
 import type { Command } from '../../../../shared/commands';
-import type { CommandResult } from '../../../../shared/commands/results';
+import type { CommandResult } from '../../../../shared/commands/results.format';
 import type { RequestId } from '../../../../shared/domain/ids';
 import type { Millis } from '../../../paxos';
 import type { AppliedEntry } from '../../formats/appliedEntry';

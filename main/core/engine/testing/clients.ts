@@ -1,5 +1,5 @@
 import type { Command } from '../../../../shared/commands';
-import type { CommandResult } from '../../../../shared/commands/results';
+import type { CommandResult } from '../../../../shared/commands/results.format';
 import { ShopState } from '../../tickets';
 import type { Outcome } from '../effects';
 import { PendingRequests } from '../proposals/pendingRequests';

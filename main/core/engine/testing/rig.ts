@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { type Command, commandSchema } from '../../../../shared/commands';
-import type { CommandResult } from '../../../../shared/commands/results';
+import type { CommandResult } from '../../../../shared/commands/results.format';
 import type { LedgerRecord } from '../../formats/ledger';
 import { batch, buy } from '../../tickets/fixtures';
 import { TestBoxOffice } from '../../tickets/testing/office';

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
-import type { FencesByKind } from '../../../../shared/domain/fences';
+import type { FencesByKind } from '../../../../shared/domain/site/fences';
 import { localized } from '../../../../shared/i18n/messages';
 import { tempPath } from '../../../../shared/testing/folder';
 import { readFences, writeFences } from '../../../io/storage';

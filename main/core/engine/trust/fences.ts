@@ -1,5 +1,5 @@
 import type { KioskId } from '../../../../shared/ballot';
-import type { Fence, FenceKind, FencesByKind } from '../../../../shared/domain/fences';
+import type { Fence, FenceKind, FencesByKind } from '../../../../shared/domain/site/fences';
 import type { LocalizedMessage } from '../../../../shared/i18n/messages';
 import type { Millis } from '../../../paxos';
 import type { EngineDeps } from '../effects';

@@ -1,5 +1,5 @@
 import type { KioskId } from '../../../../shared/ballot';
-import type { KeyRecord } from '../../../../shared/domain/keys';
+import type { KeyRecord } from '../../../../shared/domain/site/keys';
 import { isMember } from '../../../paxos';
 import { compareEpochs, countCommonEpochs, markLog } from '../../formats/epochs';
 import type { EngineDeps } from '../effects';

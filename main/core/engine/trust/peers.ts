@@ -1,7 +1,7 @@
 import { type Ballot, compareBallots, type KioskId, type Slot, ZERO_BALLOT } from '../../../../shared/ballot';
 import type { Command } from '../../../../shared/commands';
 import { KIOSK_ID_MAX } from '../../../../shared/constants';
-import { listKiosksIn } from '../../../../shared/domain/keys';
+import { listKiosksIn } from '../../../../shared/domain/site/keys';
 import { canonicalJson } from '../../../lib/hash';
 import { ALPHA, getFirstGovernedSlot, type Identity, isMember, type Millis, type Peer, type PeerStatus } from '../../../paxos';
 import { compareEpochs, countCommonEpochs, type EpochList, type Relation } from '../../formats/epochs';

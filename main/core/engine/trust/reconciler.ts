@@ -1,5 +1,5 @@
 import type { Command } from '../../../../shared/commands';
-import { listKiosksIn } from '../../../../shared/domain/keys';
+import { listKiosksIn } from '../../../../shared/domain/site/keys';
 import type { Millis } from '../../../paxos';
 import { MEMBERS_MAX } from '../../formats/values';
 import { checkTheftReport } from '../../tickets';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { FencesByKind } from '../../../../shared/domain/fences';
-import type { KeyState } from '../../../../shared/domain/keys';
+import type { FencesByKind } from '../../../../shared/domain/site/fences';
+import type { KeyState } from '../../../../shared/domain/site/keys';
 import { localized } from '../../../../shared/i18n/messages';
 import { Keyring } from '../../../io/site/keyring';
 import type { LogStatus } from '../../formats/messages';

@@ -1,6 +1,6 @@
 import type { KioskId } from '../../../../shared/ballot';
-import type { FenceKind } from '../../../../shared/domain/fences';
-import type { KeyState } from '../../../../shared/domain/keys';
+import type { FenceKind } from '../../../../shared/domain/site/fences';
+import type { KeyState } from '../../../../shared/domain/site/keys';
 import { formatClockTime } from '../../../../shared/i18n/formatters';
 import { type LocalizedMessage, localized, toEnglish } from '../../../../shared/i18n/messages';
 import { sha256 } from '../../../lib/hash';

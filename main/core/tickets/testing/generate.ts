@@ -6,14 +6,14 @@
 import * as fc from 'fast-check';
 import { z } from 'zod';
 import { type Command, LOGGED_COMMANDS } from '../../../../shared/commands';
-import type { CommandResult } from '../../../../shared/commands/results';
+import type { CommandResult } from '../../../../shared/commands/results.format';
 import { HOUR_MS, KIOSK_ID_MAX, MAX_EVENTS } from '../../../../shared/constants';
 import type { Random } from '../../../simulator/random';
 import type { Value } from '../../formats/values';
+import { measureText } from '../collections/rows';
 import { bootstrap, event, fakeEnrolment, fakeKey } from '../fixtures';
-import { formatOfflineSaleId } from '../reserves';
-import { measureText } from '../rows';
-import { formatSaleId, listSecrets } from '../sales';
+import { formatOfflineSaleId } from '../reserves/reserves';
+import { formatSaleId, listSecrets } from '../sales/sales';
 import type { ShopState } from '../shopState';
 
 const START = Date.UTC(2027, 0, 1);

@@ -1,5 +1,5 @@
-import type { ListCommand } from '../../../../shared/commands/list';
-import { LIST_DIGEST_LENGTH, LIST_ID_LENGTH } from '../../../../shared/domain/lists';
+import type { ListCommand } from '../../../../shared/commands/gate/list.format';
+import { LIST_DIGEST_LENGTH, LIST_ID_LENGTH } from '../../../../shared/domain/gate/lists';
 import type { Random } from '../../../simulator/random';
 import type { CommandBody } from '../../engine';
 import type { ShopState } from '../shopState';

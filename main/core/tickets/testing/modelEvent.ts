@@ -1,6 +1,6 @@
-import type { EventAction } from '../../../../shared/commands/event';
-import type { AppliedRefusalReason } from '../../../../shared/commands/results';
-import type { EventSpec } from '../../../../shared/domain/site';
+import type { EventAction } from '../../../../shared/commands/events/event.format';
+import type { AppliedRefusalReason } from '../../../../shared/commands/results.format';
+import type { EventSpec } from '../../../../shared/domain/site/site';
 
 interface ModelCategory {
   readonly name: string;

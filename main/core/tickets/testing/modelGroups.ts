@@ -1,4 +1,4 @@
-import type { AdmitCommand } from '../../../../shared/commands/admit';
+import type { AdmitCommand } from '../../../../shared/commands/gate/admit.format';
 import type { ModelScan, ModelVisits } from './modelVisits';
 
 type Outcome = ({ readonly ok: true } | { readonly ok: false; readonly reason: string }) & Readonly<Record<string, unknown>>;

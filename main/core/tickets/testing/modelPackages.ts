@@ -1,7 +1,7 @@
-import type { PackageOrder } from '../../../../shared/commands/buy';
-import type { PackageAction } from '../../../../shared/commands/package';
-import type { AppliedRefusalReason } from '../../../../shared/commands/results';
-import type { PackageLine, PackageSpec, SoldPackage } from '../../../../shared/domain/packageSpec';
+import type { PackageAction } from '../../../../shared/commands/events/package.format';
+import type { AppliedRefusalReason } from '../../../../shared/commands/results.format';
+import type { PackageOrder } from '../../../../shared/commands/sales/buy.format';
+import type { PackageLine, PackageSpec, SoldPackage } from '../../../../shared/domain/events/packageSpec';
 import type { ModelEvent } from './modelEvent';
 
 const TICKETS_PER_SALE = 100;

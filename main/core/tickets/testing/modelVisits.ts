@@ -1,4 +1,4 @@
-import type { GateAction } from '../../../../shared/commands/admit';
+import type { GateAction } from '../../../../shared/commands/gate/admit.format';
 
 export interface ModelScan {
   readonly action: GateAction;

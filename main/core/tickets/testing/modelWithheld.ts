@@ -1,10 +1,11 @@
 /** The part of the reference model (`model.ts`) for numbers in doubt. Which numbers fit into a bound is taken from the real result. */
-import type { CommandResult } from '../../../../shared/commands/results';
-import type { WithholdAction } from '../../../../shared/commands/withhold';
-import type { EventRanges } from '../../../../shared/domain/withheld';
+
+import type { WithholdAction } from '../../../../shared/commands/reserves/withhold.format';
+import type { CommandResult } from '../../../../shared/commands/results.format';
+import type { EventRanges } from '../../../../shared/domain/reserves/withheld';
 import { canonicalJson } from '../../../lib/hash';
 import { assertRule } from '../../../simulator/violation';
-import { expandRange } from '../ranges';
+import { expandRange } from '../collections/ranges';
 import type { ModelEvent } from './modelEvent';
 
 type Reserves = ReadonlyMap<string, { readonly kiosk: number; readonly open: boolean }>;

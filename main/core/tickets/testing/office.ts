@@ -1,7 +1,7 @@
 import { commandSchema } from '../../../../shared/commands';
-import type { BuyCommand } from '../../../../shared/commands/buy';
-import type { MembershipChangeSpec } from '../../../../shared/commands/change';
-import type { ReserveSale } from '../../../../shared/domain/reserves';
+import type { BuyCommand } from '../../../../shared/commands/sales/buy.format';
+import type { MembershipChangeSpec } from '../../../../shared/commands/site/change.format';
+import type { ReserveSale } from '../../../../shared/domain/reserves/reserves';
 import { ALPHA, NO_OP } from '../../../paxos';
 import { ballot, member } from '../../../paxos/fixtures';
 import type { AppliedEntry } from '../../formats/appliedEntry';

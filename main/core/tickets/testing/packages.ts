@@ -1,4 +1,4 @@
-import { PRICE_NAMES_VERSION } from '../../../../shared/domain/packagePrices';
+import { PRICE_NAMES_VERSION } from '../../../../shared/domain/events/packagePrices';
 import type { Random } from '../../../simulator/random';
 import type { CommandBody } from '../../engine';
 import type { ShopState } from '../shopState';

@@ -5,8 +5,8 @@ import path from 'node:path';
 import { canonicalJson, sha256 } from '../../../lib/hash';
 import { readHeaderText, type Snapshot } from '../../formats/snapshot';
 import type { valueSchema } from '../../formats/values';
+import { RowReader, Rows } from '../collections/rows';
 import { withoutMessage } from '../hashChain';
-import { RowReader, Rows } from '../rows';
 import type { ShopState } from '../shopState';
 
 export const LOGS_FOLDER = path.join(import.meta.dirname, 'logs');

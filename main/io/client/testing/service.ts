@@ -3,9 +3,9 @@ import type { LogEntryView } from '../../../../shared/api/log';
 import type { Request } from '../../../../shared/api/requests';
 import type { ProgressResponse, Response, ShowResponse } from '../../../../shared/api/responses';
 import type { Actor, Caller, KioskService } from '../../../../shared/api/service';
-import { idToDisplayName } from '../../../../shared/commands/parsing';
-import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../../shared/commands/show';
-import type { StatusResponse } from '../../../../shared/commands/status';
+import { SHOW_ENTRIES_MAX, type ShowRequest } from '../../../../shared/commands/site/show';
+import type { StatusResponse } from '../../../../shared/commands/site/status';
+import { idToDisplayName } from '../../../../shared/terminal/parsing';
 import { makeBuyResult } from '../../../../shared/testing/sale';
 import { VENUE_SETTINGS } from '../../../../shared/testing/venue';
 

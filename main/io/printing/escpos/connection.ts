@@ -3,7 +3,7 @@ import { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { isPrinterUsable, type PrinterState } from '../../../../shared/api/printing';
 import type { AckKind, ReceiptPrinterSettings } from '../../../../shared/api/receiptPrinter';
-import { DOTS_PER_MM, ROLL_WIDTHS_MM } from '../../../../shared/domain/paper';
+import { DOTS_PER_MM, ROLL_WIDTHS_MM } from '../../../../shared/domain/sales/paper';
 import * as escpos from './protocol';
 
 /**

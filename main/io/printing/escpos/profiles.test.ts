@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { initWasm, Resvg } from '@resvg/resvg-wasm';
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { toBitmapSize } from '../../../../shared/domain/paper';
+import { toBitmapSize } from '../../../../shared/domain/sales/paper';
 import { skipAllBecause } from '../../../../shared/testing/skip';
 import { type DocumentRenderer, renderOnRoll } from '../pages';
 import { layOutTestPage, TEST_CODE } from '../singlePages';

@@ -1,6 +1,6 @@
 /** The ESC/POS commands other than images, and the printer's responses. Both follow Epson's command reference. */
 
-import { BITMAP_WIDTH_MAX } from '../../../../shared/domain/paper';
+import { BITMAP_WIDTH_MAX } from '../../../../shared/domain/sales/paper';
 
 /** A page is sent in bands of at most this many rows, because many printers can't take a taller image. */
 const BAND_ROWS = 200;

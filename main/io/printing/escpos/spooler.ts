@@ -13,7 +13,7 @@ import {
   type UsbPrinter,
 } from '../../../../shared/api/receiptPrinter';
 import type { KioskView } from '../../../../shared/api/service';
-import { type RollPaper, toBitmapSize } from '../../../../shared/domain/paper';
+import { type RollPaper, toBitmapSize } from '../../../../shared/domain/sales/paper';
 import { appError, localized } from '../../../../shared/i18n/messages';
 import { SerialQueue } from '../../../lib/serialQueue';
 import type { Printout, SpooledState, Spooler, Submission, SubmitResult } from '../spooler';

@@ -1,7 +1,7 @@
 import type { Response } from '../../../../shared/api/responses';
 import type { SaleView } from '../../../../shared/api/service';
-import type { ConfirmRequest } from '../../../../shared/commands/confirm';
-import type { PrintRequest } from '../../../../shared/commands/print';
+import type { ConfirmRequest } from '../../../../shared/commands/sales/confirm.format';
+import type { PrintRequest } from '../../../../shared/commands/sales/print.format';
 import { makeSale } from './job';
 
 /** A fake of the replicated log. It holds one sale and applies claims and confirmations to it. */

@@ -1,6 +1,6 @@
 import type { PrintJob } from '../../../../shared/api/printing';
 import type { SaleView } from '../../../../shared/api/service';
-import type { ShiftReport } from '../../../../shared/domain/shifts';
+import type { ShiftReport } from '../../../../shared/domain/money/shifts';
 
 export const makeJob = (number: number): PrintJob => ({
   id: `qk-1-a-${number}`,

@@ -13,8 +13,8 @@ import {
 } from '../../../../shared/api/printing';
 import { isReceiptPrinter, type ReceiptPrinterSettings } from '../../../../shared/api/receiptPrinter';
 import type { Response } from '../../../../shared/api/responses';
-import type { RollPaper } from '../../../../shared/domain/paper';
-import { isReplacementPrint } from '../../../../shared/domain/sales';
+import type { RollPaper } from '../../../../shared/domain/sales/paper';
+import { isReplacementPrint } from '../../../../shared/domain/sales/sales';
 import { AppError } from '../../../../shared/i18n/messages';
 import { applyOne, bootstrapSite, buy, event } from '../../../core/tickets/fixtures';
 import type { QueueDeps } from '../deps';

@@ -2,7 +2,7 @@ import type { Duplex } from 'node:stream';
 import { expect, onTestFinished, vi } from 'vitest';
 import type { PrinterState, PrintJob } from '../../../../shared/api/printing';
 import type { AckKind, ReceiptPrinterSettings } from '../../../../shared/api/receiptPrinter';
-import { type Paper, ROLL_WIDTHS_MM, type RollPaper, toBitmapSize } from '../../../../shared/domain/paper';
+import { type Paper, ROLL_WIDTHS_MM, type RollPaper, toBitmapSize } from '../../../../shared/domain/sales/paper';
 import { tempPath } from '../../../../shared/testing/folder';
 import { encodeBand } from '../escpos/band';
 import { openLink } from '../escpos/link';

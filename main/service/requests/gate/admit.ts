@@ -8,13 +8,13 @@ import {
   formatGuest,
   type GateQuery,
   type ScannedTicketRef,
-} from '../../../../shared/commands/admit';
-import type { VerifyRequest, VerifyResponse } from '../../../../shared/commands/verify';
-import { OPERATOR } from '../../../../shared/domain/clerks';
-import type { CodeCheckResult } from '../../../../shared/domain/codes';
+} from '../../../../shared/commands/gate/admit.format';
+import type { VerifyRequest, VerifyResponse } from '../../../../shared/commands/gate/verify';
+import { OPERATOR } from '../../../../shared/domain/clerks/clerks';
 import { getDayRange } from '../../../../shared/domain/day';
-import type { GateScope } from '../../../../shared/domain/eventTimes';
-import { isSeasonList } from '../../../../shared/domain/listEvents';
+import type { GateScope } from '../../../../shared/domain/events/eventTimes';
+import type { CodeCheckResult } from '../../../../shared/domain/gate/codes';
+import { isSeasonList } from '../../../../shared/domain/gate/listEvents';
 import { formatClockTime, formatNumericDate } from '../../../../shared/i18n/formatters';
 import { type LocalizedMessage, type MessageFields, messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import { formatId } from '../../../../shared/i18n/ticketText';

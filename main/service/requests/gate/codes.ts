@@ -1,7 +1,7 @@
 import type { KioskId } from '../../../../shared/ballot';
-import type { PrintCommand } from '../../../../shared/commands/print';
-import { CODE_HEAD_LENGTH, type CodeCheckResult, type SignedTicket, type TicketCode } from '../../../../shared/domain/codes';
-import type { KeyRecord } from '../../../../shared/domain/keys';
+import type { PrintCommand } from '../../../../shared/commands/sales/print.format';
+import { CODE_HEAD_LENGTH, type CodeCheckResult, type SignedTicket, type TicketCode } from '../../../../shared/domain/gate/codes';
+import type { KeyRecord } from '../../../../shared/domain/site/keys';
 import { localized } from '../../../../shared/i18n/messages';
 import { invariant } from '../../../../shared/invariant';
 import type { EngineReader, LedgerReader } from '../../../core/engine';

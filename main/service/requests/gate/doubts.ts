@@ -2,9 +2,9 @@
 
 import { setTimeout } from 'node:timers/promises';
 import { type Refusal, type Response, refusalFactory } from '../../../../shared/api/responses';
-import type { AdmitRequest } from '../../../../shared/commands/admit';
-import type { ClockRequest, ClockResponse } from '../../../../shared/commands/clock';
-import type { VerifyRequest } from '../../../../shared/commands/verify';
+import type { AdmitRequest } from '../../../../shared/commands/gate/admit.format';
+import type { VerifyRequest } from '../../../../shared/commands/gate/verify';
+import type { ClockRequest, ClockResponse } from '../../../../shared/commands/site/clock';
 import { toDateTimeInput } from '../../../../shared/domain/day';
 import { formatClockTime } from '../../../../shared/i18n/formatters';
 import { messageFields } from '../../../../shared/i18n/messages';

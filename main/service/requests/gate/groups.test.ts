@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseLine } from '../../../../shared/api/commandLine';
-import type { AdmitCommand } from '../../../../shared/commands/admit';
+import type { AdmitCommand } from '../../../../shared/commands/gate/admit.format';
 import { DAY_MS, HOUR_MS } from '../../../../shared/constants';
 import { moreAtNight } from '../../../../shared/testing/depth';
 import { VENUE_SETTINGS } from '../../../../shared/testing/venue';
@@ -10,8 +10,8 @@ import type { CommandRecord } from '../../../core/formats/ledger';
 import { event } from '../../../core/tickets/fixtures';
 import { TestBoxOffice } from '../../../core/tickets/testing/office';
 import { formatResponse } from '../../../io/client/format';
-import { planLedgers } from '../../../office/handIn';
-import { searchWillCall } from '../../../office/reports/willCall';
+import { planLedgers } from '../../../maintenance/handIn';
+import { searchWillCall } from '../../../reports/sales/willCall';
 import { Random } from '../../../simulator/random';
 import type { HandlerDeps } from '../handler';
 import { Gate, Site } from '../testing/gates';

@@ -2,11 +2,11 @@
 
 import type { GateGroup, GroupQuery } from '../../../../shared/api/gateGroups';
 import { type Refusal, refusalFactory } from '../../../../shared/api/responses';
-import { type AdmitCommand, type AdmitRequest, isForGroup } from '../../../../shared/commands/admit';
-import { OPERATOR } from '../../../../shared/domain/clerks';
-import { gateAcceptsEvent, isOver } from '../../../../shared/domain/eventTimes';
-import { BY_COUNT_VERSION, countIdChecks, GATE_NAMES_MAX, GROUPS_VERSION } from '../../../../shared/domain/groups';
-import type { Admission } from '../../../../shared/domain/sales';
+import { type AdmitCommand, type AdmitRequest, isForGroup } from '../../../../shared/commands/gate/admit.format';
+import { OPERATOR } from '../../../../shared/domain/clerks/clerks';
+import { gateAcceptsEvent, isOver } from '../../../../shared/domain/events/eventTimes';
+import { BY_COUNT_VERSION, countIdChecks, GATE_NAMES_MAX, GROUPS_VERSION } from '../../../../shared/domain/gate/groups';
+import type { Admission } from '../../../../shared/domain/sales/sales';
 import { messageFields } from '../../../../shared/i18n/messages';
 import type { EngineReader } from '../../../core/engine';
 import { findTicketIndex, formatSaleId, listSecrets, type Sale } from '../../../core/tickets';

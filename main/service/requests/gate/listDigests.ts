@@ -1,6 +1,6 @@
 // The digests by which the log knows the codes of an import. A code that a list has had in another spelling stays that code, and so stays used.
 
-import { ALIAS_VERSION, foldCode, listCases, normalizeCode } from '../../../../shared/domain/listCodes';
+import { ALIAS_VERSION, foldCode, listCases, normalizeCode } from '../../../../shared/domain/gate/listCodes';
 import { mapAll } from '../../../lib/visitAll';
 import type { HandlerDeps } from '../handler';
 

@@ -1,10 +1,10 @@
 /** Which events a guest list may get, and a manager's answers about them. */
 
-import type { ListCommand, ListRequest } from '../../../../shared/commands/list';
+import type { ListCommand, ListRequest } from '../../../../shared/commands/gate/list.format';
 import { LIST_EVENTS_MAX } from '../../../../shared/constants';
-import { hasOpenDoors } from '../../../../shared/domain/eventTimes';
-import { isAnswered, isPast, listComingGames, listEventIds } from '../../../../shared/domain/listEvents';
-import type { GuestList } from '../../../../shared/domain/lists';
+import { hasOpenDoors } from '../../../../shared/domain/events/eventTimes';
+import { isAnswered, isPast, listComingGames, listEventIds } from '../../../../shared/domain/gate/listEvents';
+import type { GuestList } from '../../../../shared/domain/gate/lists';
 import { type MessageFields, messageFields } from '../../../../shared/i18n/messages';
 import { listMissingGates } from '../../../../shared/readiness/missingGates';
 import { listUsedNumbers } from '../../../core/tickets';

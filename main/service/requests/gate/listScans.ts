@@ -1,8 +1,8 @@
-import type { AdmitCommand } from '../../../../shared/commands/admit';
-import { gateAcceptsEvent, sortByDate } from '../../../../shared/domain/eventTimes';
-import { listCases, listSpellings, normalizeCode } from '../../../../shared/domain/listCodes';
-import { OLDEST_LIST_VERSION } from '../../../../shared/domain/listEvents';
-import type { GuestList } from '../../../../shared/domain/lists';
+import type { AdmitCommand } from '../../../../shared/commands/gate/admit.format';
+import { gateAcceptsEvent, sortByDate } from '../../../../shared/domain/events/eventTimes';
+import { listCases, listSpellings, normalizeCode } from '../../../../shared/domain/gate/listCodes';
+import { OLDEST_LIST_VERSION } from '../../../../shared/domain/gate/listEvents';
+import type { GuestList } from '../../../../shared/domain/gate/lists';
 import { listEventIds, type Scan } from '../../../core/tickets';
 import type { HandlerDeps } from '../handler';
 

@@ -8,11 +8,11 @@ import {
   type ListPreview,
   type ListPreviewRequest,
   type ListRequest,
-} from '../../../../shared/commands/list';
+} from '../../../../shared/commands/gate/list.format';
 import { DEMO_REQUEST_PREFIX, LIST_CARD_RULES_MAX } from '../../../../shared/constants';
-import { ALIAS_VERSION, foldCode, learnCardRules, readsBankCards } from '../../../../shared/domain/listCodes';
-import { isPast, REPLACE_LIST_VERSION } from '../../../../shared/domain/listEvents';
-import type { GuestList } from '../../../../shared/domain/lists';
+import { ALIAS_VERSION, foldCode, learnCardRules, readsBankCards } from '../../../../shared/domain/gate/listCodes';
+import { isPast, REPLACE_LIST_VERSION } from '../../../../shared/domain/gate/listEvents';
+import type { GuestList } from '../../../../shared/domain/gate/lists';
 import { type MessageFields, messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import { checkListPlan, listEventIds, listUsedNumbers } from '../../../core/tickets';
 import { sha256 } from '../../../lib/hash';

@@ -1,16 +1,16 @@
 /** Admits by the name under which a sale is kept for pick-up. It needs no network, and no paper. */
 
 import { type Refusal, refusalFactory } from '../../../../shared/api/responses';
-import { type AdmitCommand, formatGuest } from '../../../../shared/commands/admit';
-import { gateAcceptsEvent } from '../../../../shared/domain/eventTimes';
-import type { NamedGuest } from '../../../../shared/domain/groups';
-import { hasWholeWords } from '../../../../shared/domain/search';
-import { WILL_CALL_ROWS_MAX, type WillCallSale } from '../../../../shared/domain/willCall';
+import { type AdmitCommand, formatGuest } from '../../../../shared/commands/gate/admit.format';
+import { gateAcceptsEvent } from '../../../../shared/domain/events/eventTimes';
+import type { NamedGuest } from '../../../../shared/domain/gate/groups';
+import { hasWholeWords } from '../../../../shared/domain/sales/search';
+import { WILL_CALL_ROWS_MAX, type WillCallSale } from '../../../../shared/domain/sales/willCall';
 import { messageFields } from '../../../../shared/i18n/messages';
 import { formatId } from '../../../../shared/i18n/ticketText';
 import type { EngineReader } from '../../../core/engine';
 import type { Sale } from '../../../core/tickets';
-import { searchWillCall } from '../../../office/reports/willCall';
+import { searchWillCall } from '../../../reports/sales/willCall';
 import type { Gate } from './listScans';
 
 /** The maximum number of sales that a refusal lists. */

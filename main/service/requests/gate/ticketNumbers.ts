@@ -1,12 +1,12 @@
 import type { GateTicket } from '../../../../shared/api/service';
-import type { ManualTicketRef } from '../../../../shared/commands/admit';
-import type { CodeCheckResult, TicketCode } from '../../../../shared/domain/codes';
-import { type GateScope, gateAcceptsEvent } from '../../../../shared/domain/eventTimes';
+import type { ManualTicketRef } from '../../../../shared/commands/gate/admit.format';
+import { type GateScope, gateAcceptsEvent } from '../../../../shared/domain/events/eventTimes';
+import type { CodeCheckResult, TicketCode } from '../../../../shared/domain/gate/codes';
 import { joinId, splitId } from '../../../../shared/domain/ids';
 import { localized } from '../../../../shared/i18n/messages';
 import { formatId } from '../../../../shared/i18n/ticketText';
 import type { EngineReader } from '../../../core/engine';
-import { searchSales } from '../../../office/reports/search';
+import { searchSales } from '../../../reports/sales/search';
 
 /** A ticket together with all the fields of its QR code. These include the secret, which must never be sent to a page or a client. */
 type FoundTicket = Omit<GateTicket, 'refusal'> & TicketCode;

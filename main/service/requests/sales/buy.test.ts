@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import type { BuyCommand } from '../../../../shared/commands/buy';
+import type { BuyCommand } from '../../../../shared/commands/sales/buy.format';
 import { PendingRequest } from '../../../core/engine/proposals/pendingRequest';
 import { fakeLookUps } from '../../../core/engine/testing/lookUps';
 import { bootstrapSite, event, buy as order } from '../../../core/tickets/fixtures';

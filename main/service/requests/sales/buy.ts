@@ -2,16 +2,16 @@ import { randomInt } from 'node:crypto';
 import { DELAY_THRESHOLD_MS } from '../../../../shared/api/actions';
 import { type Refusal, refusalFactory } from '../../../../shared/api/responses';
 import type { CommandBase } from '../../../../shared/commands';
-import type { BuyCommand, BuyRequest } from '../../../../shared/commands/buy';
-import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../../../shared/commands/fields';
-import { isReferencedKind } from '../../../../shared/domain/checks';
-import { toBuyItems } from '../../../../shared/domain/reserves';
-import { usesCard } from '../../../../shared/domain/takings';
+import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../../../shared/commands/fields.format';
+import type { BuyCommand, BuyRequest } from '../../../../shared/commands/sales/buy.format';
+import { isReferencedKind } from '../../../../shared/domain/money/bankChecks';
+import { usesCard } from '../../../../shared/domain/money/takings';
+import { toBuyItems } from '../../../../shared/domain/reserves/reserves';
 import { messageFields } from '../../../../shared/i18n/messages';
 import { type Attempt, final, refusedHere, tryAgain } from '../../outbox/attempt';
+import { buildNamesakesField } from '../events/packages';
 import type { Handler, HandlerDeps, SendOptions } from '../handler';
 import { resultToResponse } from '../submitter';
-import { buildNamesakesField } from './packages';
 
 /** The exclusive upper bound of a sale's secret, a random 32-bit number that goes into the code of each of its tickets. */
 const SECRET_LIMIT = 2 ** 32;

@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import type { PassListPreview, PassListRequest } from '../../../../shared/commands/passList';
-import type { Pass } from '../../../../shared/domain/passList';
+import type { PassListPreview, PassListRequest } from '../../../../shared/commands/sales/passList';
+import type { Pass } from '../../../../shared/domain/sales/passList';
 import { byDepth } from '../../../../shared/testing/depth';
 import type { Outcome } from '../../../core/engine';
 import { ShopState } from '../../../core/tickets';

@@ -4,10 +4,10 @@
  */
 
 import { type Refusal, refusalFactory } from '../../../../shared/api/responses';
-import type { BuyCommand } from '../../../../shared/commands/buy';
-import type { PassListRequest, PassListResponse } from '../../../../shared/commands/passList';
-import type { VoidCommand } from '../../../../shared/commands/void';
-import { type PassNames, toPassKey } from '../../../../shared/domain/passNames';
+import type { BuyCommand } from '../../../../shared/commands/sales/buy.format';
+import type { PassListRequest, PassListResponse } from '../../../../shared/commands/sales/passList';
+import type { VoidCommand } from '../../../../shared/commands/sales/void.format';
+import { type PassNames, toPassKey } from '../../../../shared/domain/sales/passNames';
 import { localized, messageFields } from '../../../../shared/i18n/messages';
 import type { EngineReader } from '../../../core/engine';
 import { sha256 } from '../../../lib/hash';

@@ -2,7 +2,7 @@
 
 import { setImmediate } from 'node:timers/promises';
 import { type Refusal, refusalFactory } from '../../../../shared/api/responses';
-import type { PassListPreview, PassListPreviewRequest } from '../../../../shared/commands/passList';
+import type { PassListPreview, PassListPreviewRequest } from '../../../../shared/commands/sales/passList';
 import { findGarbledName } from '../../../../shared/domain/garbled';
 import {
   countAdded,
@@ -11,9 +11,9 @@ import {
   isPassPrice,
   planPasses,
   type SaleTickets,
-} from '../../../../shared/domain/passList';
-import { findTwiceListed } from '../../../../shared/domain/passNames';
-import { PICK_UP_VERSION } from '../../../../shared/domain/willCall';
+} from '../../../../shared/domain/sales/passList';
+import { findTwiceListed } from '../../../../shared/domain/sales/passNames';
+import { PICK_UP_VERSION } from '../../../../shared/domain/sales/willCall';
 import { messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import type { EngineReader } from '../../../core/engine';
 import { checkOnSale, listEventNumbers, type Pool, type ShopState, unknownEventMessage } from '../../../core/tickets';

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
-import { type ReplaceResponse, replace } from '../../../../shared/commands/replace';
-import { type ReprintResponse, reprint } from '../../../../shared/commands/reprint';
+import { type ReplaceResponse, replace } from '../../../../shared/commands/sales/replace.format';
+import { type ReprintResponse, reprint } from '../../../../shared/commands/sales/reprint';
 import { buy } from '../../../core/tickets/fixtures';
 import { TestBoxOffice } from '../../../core/tickets/testing/office';
 import type { QueueDeps } from '../../../io/printing/deps';

@@ -1,9 +1,9 @@
 import { type Refusal, type Response, refusalFactory } from '../../../../shared/api/responses';
 import type { SaleView } from '../../../../shared/api/service';
-import type { ReplaceResponse } from '../../../../shared/commands/replace';
-import type { ReprintRequest, ReprintResponse } from '../../../../shared/commands/reprint';
-import type { PickUpRequest, PickUpResponse } from '../../../../shared/commands/willCall';
-import { isReplacementPrint } from '../../../../shared/domain/sales';
+import type { ReplaceResponse } from '../../../../shared/commands/sales/replace.format';
+import type { ReprintRequest, ReprintResponse } from '../../../../shared/commands/sales/reprint';
+import type { PickUpRequest, PickUpResponse } from '../../../../shared/commands/sales/willCall';
+import { isReplacementPrint } from '../../../../shared/domain/sales/sales';
 import { describeError, messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import type { EngineReader } from '../../../core/engine';
 import type { PrintOrder } from '../../../io/printing/deps';

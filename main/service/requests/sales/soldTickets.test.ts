@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { VoidRequest } from '../../../../shared/commands/void';
+import type { VoidRequest } from '../../../../shared/commands/sales/void.format';
 import { batch, bootstrapSite, buy, event, offlineSale } from '../../../core/tickets/fixtures';
 import type { HandlerDeps } from '../handler';
 import { voidSale } from './soldTickets';

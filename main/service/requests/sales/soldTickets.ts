@@ -3,14 +3,14 @@
 import { randomBytes } from 'node:crypto';
 import { type Refusal, refusalFactory } from '../../../../shared/api/responses';
 import type { CommandBase } from '../../../../shared/commands';
-import type { ReplaceCommand } from '../../../../shared/commands/replace';
+import type { ReplaceCommand } from '../../../../shared/commands/sales/replace.format';
 import { messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import { formatSaleId } from '../../../core/tickets';
 import { refusedHere, tryAgain } from '../../outbox/attempt';
 import type { SaleUse } from '../../outbox/cardSales';
+import { explainCorrection } from '../clerks/clerk';
 import { addCodeDigests } from '../gate/codes';
 import { copyFields, type Handler, type HandlerDeps, type RequestOf } from '../handler';
-import { explainCorrection } from '../staff';
 import { toAttempt } from '../submitter';
 import { buildRestoringField, refundUnpaid } from './unpaid';
 

@@ -1,10 +1,10 @@
 /** What a cancellation does beyond the log's `cancel`: it restores a hold, and takes back a card sale that another kiosk has printed. */
 
-import type { CancelCommand } from '../../../../shared/commands/cancel';
-import type { VoidCommand } from '../../../../shared/commands/void';
-import { hasTakenPlace } from '../../../../shared/domain/eventTimes';
-import { REVERSALS_VERSION } from '../../../../shared/domain/sales';
-import { computeTakings } from '../../../../shared/domain/takings';
+import type { CancelCommand } from '../../../../shared/commands/sales/cancel.format';
+import type { VoidCommand } from '../../../../shared/commands/sales/void.format';
+import { hasTakenPlace } from '../../../../shared/domain/events/eventTimes';
+import { computeTakings } from '../../../../shared/domain/money/takings';
+import { REVERSALS_VERSION } from '../../../../shared/domain/sales/sales';
 import { sha256 } from '../../../lib/hash';
 import { type Attempt, final, tryAgain } from '../../outbox/attempt';
 import { getVenueSettings } from '../../status/status';

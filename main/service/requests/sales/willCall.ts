@@ -1,13 +1,13 @@
 import { setTimeout } from 'node:timers/promises';
 import { type Response, refusalFactory } from '../../../../shared/api/responses';
 import { listUnprintedTickets } from '../../../../shared/api/unprinted';
-import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../../../shared/commands/fields';
-import type { PickUpRequest } from '../../../../shared/commands/willCall';
-import { prepareSearch, spellRow } from '../../../../shared/domain/search';
-import { awaitsPickUp, isPickedUpElsewhere, toHoldRow, WILL_CALL_ROWS_MAX } from '../../../../shared/domain/willCall';
+import { DEFAULT_REQUEST_TIMEOUT_MS } from '../../../../shared/commands/fields.format';
+import type { PickUpRequest } from '../../../../shared/commands/sales/willCall';
+import { prepareSearch, spellRow } from '../../../../shared/domain/sales/search';
+import { awaitsPickUp, isPickedUpElsewhere, toHoldRow, WILL_CALL_ROWS_MAX } from '../../../../shared/domain/sales/willCall';
 import { describeError, messageFields, toMessageFields } from '../../../../shared/i18n/messages';
 import { unknownEventMessage } from '../../../core/tickets';
-import { listComingPools, searchWillCall } from '../../../office/reports/willCall';
+import { listComingPools, searchWillCall } from '../../../reports/sales/willCall';
 import type { Handler, HandlerDeps } from '../handler';
 
 const CLAIM_POLL_MS = 20;

@@ -1,5 +1,5 @@
 import type { Command } from '../../../../shared/commands';
-import type { CategorySpec } from '../../../../shared/domain/site';
+import type { CategorySpec } from '../../../../shared/domain/site/site';
 import type { Outcome } from '../../../core/engine';
 import { fakeLookUps } from '../../../core/engine/testing/lookUps';
 import type { ShopState } from '../../../core/tickets';

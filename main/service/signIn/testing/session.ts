@@ -1,6 +1,6 @@
 import { scryptSync } from 'node:crypto';
-import type { PinHash } from '../../../../shared/domain/clerks';
-import { isTrivialPin } from '../../../../shared/domain/trivialPin';
+import type { PinHash } from '../../../../shared/domain/clerks/clerks';
+import { isTrivialPin } from '../../../../shared/domain/clerks/trivialPin';
 import type { ShopState } from '../../../core/tickets';
 import { PinGuard } from '../pinGuard';
 import { ClerkSession, type ClerkSessionDeps } from '../session';

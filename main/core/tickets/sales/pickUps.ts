@@ -1,0 +1,34 @@
+import type { Admission } from '../../../../shared/domain/sales/sales';
+import type { PickedUp } from '../../../../shared/domain/sales/willCall';
+
+export type HandOver = Omit<PickedUp, 'by'>;
+
+/** The fields of a sale that say whether it has reached its guest. */
+interface PickUpFields {
+  readonly offlineId?: string | undefined;
+  readonly own?: boolean | undefined;
+  readonly claims: readonly number[];
+  readonly handOver?: { readonly first: HandOver | null } | undefined;
+}
+
+/** Returns a ticket's last entry, given its index in the sale. */
+type FindEntry = (ticketIndex: number) => Admission | null | undefined;
+
+/**
+ * Returns the first claim or check-in of a sale that is kept for pick-up. It is null while the sale waits, and for any other sale. So a
+ * sale waits again if its claims are released or its check-ins are undone.
+ */
+export function findPickedUp({ handOver, claims }: PickUpFields, findEntry: FindEntry): PickedUp | null {
+  if (handOver === undefined) return null;
+  let first: PickedUp | null = handOver.first && { by: 'print', ...handOver.first };
+  for (const ticketIndex of claims.keys()) {
+    const entry = findEntry(ticketIndex);
+    if (entry && (first === null || entry.at < first.at)) first = { by: 'check-in', kiosk: entry.kiosk, at: entry.at };
+  }
+  return first;
+}
+
+/** Reports whether a ticket was claimed for a printer. A handed-in sale starts with one claim, so that this log prints no original of it. */
+export function isClaimedHere({ offlineId, own, claims }: PickUpFields, ticketIndex: number): boolean {
+  return claims[ticketIndex]! > (offlineId !== undefined && !own ? 1 : 0);
+}

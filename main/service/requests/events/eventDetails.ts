@@ -1,0 +1,45 @@
+import type { Request } from '../../../../shared/api/requests';
+import type { Response } from '../../../../shared/api/responses';
+import { listPossibleTwins } from '../../../../shared/calendar/twins';
+import type { EventAction, EventDetails } from '../../../../shared/commands/events/event.format';
+import { toLocalIso } from '../../../../shared/domain/day';
+import { getSalesEndTime, isOver } from '../../../../shared/domain/events/eventTimes';
+import type { EngineReader } from '../../../core/engine';
+
+/** A form shows its times and prices before it is saved. A typed command gets them in its response, so that a mistake shows at once. */
+export function addEventDetails(response: Response, request: Request, engine: Pick<EngineReader, 'shop' | 'siteTime'>): Response {
+  if (!response.ok || response.op !== 'event' || request.op !== 'event' || !setsDetails(request.action)) return response;
+  const { shop, siteTime } = engine;
+  const event = shop.events().find(({ id }) => id === response.event)!;
+  const { starts, ends, salesEnd, allDay, categories } = event;
+  const times = Object.entries({ starts, ends, salesEnd }).flatMap(([name, time]) =>
+    time === undefined ? [] : [[name, toLocalIso(Date.parse(time), shop.venueSettings!.timeZone)] as const],
+  );
+  const pool = shop.inventory.get(event.id)!;
+  const overQuota = categories.flatMap(({ id, name, quota }) => {
+    const sold = pool.countSold(pool.indexOf(id));
+    return quota !== undefined && sold > quota ? { category: id, name, quota, sold } : [];
+  });
+  // The manager has told the games of a doubleheader apart, and a calendar's import asks by itself.
+  const mayBeTwin = request.action.kind === 'create' && !request.doubleheader && event.uid === undefined && !event.cancelled;
+  const similar = mayBeTwin ? listPossibleTwins(event, shop.events(), shop.venueSettings!, siteTime) : [];
+  const details: EventDetails = {
+    ...Object.fromEntries(times),
+    ...(allDay && { allDay }),
+    prices: categories.map(({ id, name, price, comp }) => ({ category: id, name, price, ...(comp && { comp }) })),
+    isFree: categories.every(({ price }) => price === 0),
+    isOver: isOver(event, siteTime),
+    haveSalesEnded: !event.reopened && !event.postponed && siteTime >= (getSalesEndTime(event) ?? Number.POSITIVE_INFINITY),
+    ...('starts' in request.action && request.action.starts && event.inside !== undefined && { hasUsedTickets: true }),
+    ...(overQuota.length > 0 && { overQuota }),
+    ...(similar.length > 0 && { similar: similar.map(({ id, name }) => ({ event: id, name })) }),
+  };
+  return { ...response, details };
+}
+
+function setsDetails(action: EventAction): boolean {
+  if (action.kind !== 'change') return action.kind === 'create';
+  return [action.starts, action.ends, action.salesEnd, action.prices, action.categories, action.quotas].some(
+    (value) => value !== undefined,
+  );
+}

@@ -1,0 +1,52 @@
+import { z } from 'zod';
+import { hasTicketForm } from '../../domain/gate/codes';
+import { nameIdSchema } from '../../domain/site/site';
+import { splitOptions } from '../../terminal/parsing';
+import type { CommandDefinition } from '../definition';
+import {
+  formatIdCheck,
+  formatScannedTicket,
+  GATE_OPTIONS,
+  hasCodeOrTicket,
+  parseGateArguments,
+  type ScannedTicketRef,
+  ticketFields,
+} from './admit.format';
+
+const requestSchema = z
+  .strictObject({ op: z.literal('verify'), ...ticketFields, gate: nameIdSchema.optional() })
+  .refine(hasCodeOrTicket, 'give either a code or a ticket');
+
+export type VerifyRequest = z.infer<typeof requestSchema>;
+export interface VerifyResponse extends ScannedTicketRef {
+  readonly ok: true;
+  readonly op: 'verify';
+  /** The ticket's category if gate staff should check the holder's ID, or null if no check is needed. */
+  readonly check: string | null;
+  /**
+   * What the ticket was checked against: normally `log`. If the sale or replacement has not reached this kiosk's log yet, only the code's
+   * signature can be verified, and the value is `signature`.
+   */
+  readonly checked: 'signature' | 'log';
+  /** Set if the ticket was sold offline and its sale is not in the log yet. */
+  readonly unreported?: true;
+}
+
+/** Checks a ticket without admitting anybody. It works without a network. */
+export const verify = {
+  op: 'verify',
+  // Any clerk may check a ticket that is in their hand. A code of a guest list can be guessed, and tells when its holder came.
+  permission: ({ ticket, code, otherLayout }: VerifyRequest) =>
+    ticket !== undefined ? 'manual' : otherLayout === undefined && hasTicketForm(code ?? '') ? 'clerk' : 'admit',
+  requestSchema,
+  help: [
+    { usage: 'verify <code> [--event ID]', description: 'would it be let in? needs no network' },
+    { usage: 'verify [--ticket [EVENT/]N] [--sale SALE] [--replacement N]', description: 'the same without the code' },
+  ],
+  parse(words): VerifyRequest {
+    const { positional, options } = splitOptions(words, GATE_OPTIONS);
+    return { op: 'verify', ...parseGateArguments(positional, options, 'verify') };
+  },
+  formatResponse: ({ check, checked, unreported, ...ticket }: VerifyResponse, _, nameEvent) =>
+    `good${formatIdCheck(check)}: ${formatScannedTicket(ticket, nameEvent)}${unreported ? ', not yet reported' : ''}${checked === 'log' ? '' : '; this kiosk has no record of this code yet'}`,
+} as const satisfies CommandDefinition;

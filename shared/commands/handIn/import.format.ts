@@ -1,0 +1,184 @@
+import { z } from 'zod';
+import type { KioskId } from '../../ballot';
+import { BY_COUNT_VERSION } from '../../domain/gate/groups';
+import { HANDED_IN_KEYS_MAX, saleHistorySchema } from '../../domain/handIn/handIn';
+import { getPaymentVersion } from '../../domain/money/bankChecks';
+import { reserveSaleSchema } from '../../domain/reserves/reserves';
+import { REVERSALS_VERSION } from '../../domain/sales/sales';
+import { PICK_UP_VERSION } from '../../domain/sales/willCall';
+import { keyRecordSchema } from '../../domain/site/keys';
+import type { MoneyFormat } from '../../i18n/formatters';
+import { type LocalizedMessage, toEnglish } from '../../i18n/messages';
+import { pluralize } from '../../i18n/pluralize';
+import { ParseError, parseRequestOptions, REQUEST_OPTIONS, splitOptions } from '../../terminal/parsing';
+import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
+import { commandFields, requestFields } from '../fields.format';
+import { formatSalesReport, type OfflineSalesReport } from '../reserves/settle.format';
+import {
+  choiceSchema,
+  formatChanges,
+  formatLeftBehind,
+  formatRefundedTwice,
+  formatUncertain,
+  type HandInChange,
+  type HandInSummary,
+  parseChoice,
+  type UncertainReport,
+} from '../site/invite';
+
+const opSchema = z.literal('import');
+const pathSchema = z.string().min(1).max(1_000);
+const requestSchema = z.strictObject({
+  op: opSchema,
+  /** The absolute path of a data folder, a backup or a ledger, on the machine of the kiosk that handles the request. */
+  file: pathSchema,
+  /** The code of an encrypted backup, or the absolute path of a file that holds it. The site's own code need not be given. */
+  code: z.string().min(1).max(1_000).optional(),
+  codeFile: pathSchema.optional(),
+  /** The answer to `asking`. Without one, only sales, refunds, scans and prints are entered. */
+  answer: z.enum(['accept', 'decline']).optional(),
+  ...choiceSchema.shape,
+  ...requestFields,
+});
+/** Each command imports one sale. */
+const commandSchema = z.strictObject({
+  op: opSchema,
+  ...commandFields,
+  sale: reserveSaleSchema,
+  /** Set if the sale comes from another log. This log may have the sale already, and lack only its history. */
+  history: saleHistorySchema.optional(),
+  /** The keys of that log's kiosks that are unknown here. */
+  keys: z.array(keyRecordSchema).max(HANDED_IN_KEYS_MAX).optional(),
+});
+
+export type ImportRequest = z.infer<typeof requestSchema>;
+export type ImportCommand = z.infer<typeof commandSchema>;
+export interface ImportResult extends AppliedResult<'import'>, OfflineSalesReport {}
+
+/** What entering a hand-in has done, apart from adding sales. */
+export interface HandInOutcome {
+  /** How many tickets the log did not know as refunded, and as used. */
+  readonly refunded: number;
+  readonly used: number;
+  /** How many new sales are not in `sales`; see `RESPONSE_SALES_MAX`. It is absent if there are none. */
+  readonly unlisted?: number;
+  /** The other changes, such as events and clerks, if they wait for a manager's answer. */
+  readonly asking?: readonly HandInChange[];
+  /** How many of those were entered. It is absent if there are none. */
+  readonly changes?: number;
+  /** Set if some can be entered only after the update is finished. */
+  readonly awaitsUpdate?: true;
+  /** The kiosks that the site did not know, and now has as left behind. It is absent if there are none. */
+  readonly leftBehind?: readonly KioskId[];
+  /** What may have happened, and was not entered. It is absent if there is nothing. */
+  readonly uncertain?: UncertainReport;
+  /** The tickets that were refunded both there and here. It is absent if there are none. */
+  readonly refundedTwice?: HandInSummary['refundedTwice'];
+  /** Names the money that is in no shift, the old shifts that are open now, and the changes that are not entered. It is absent if there are none. */
+  readonly shiftNotes?: readonly LocalizedMessage[];
+  /** Names the reserves that the data have and the site lacks, and what to enter at a write-off. It is absent if there are none. */
+  readonly reserveNotes?: readonly LocalizedMessage[];
+  /** The path of the file that lists what else differs, or null if nothing does. */
+  readonly differences: string | null;
+}
+
+/** A response has at most so many sales and notes, because sending a season's would pause the kiosk's sales. */
+export const RESPONSE_SALES_MAX = 10_000;
+/** Its text lists no more sales than this one by one. */
+const LISTED_SALES_MAX = 25;
+
+/** Returns the line that repeats an import, in a form that both a shell and the prompt read. */
+export function formatImportLine({ file, codeFile, answer, without, with: taken, clerk, id }: ImportRequest): string {
+  const enclose = (text: string) => (/^[\w./:-]+$/.test(text) ? text : /["$`]/.test(text) ? `'${text}'` : `"${text}"`);
+  const option = (name: string, value: string | undefined) => (value ? [`--${name}`, value] : []);
+  return [
+    `import ${enclose(file)}`,
+    ...option('code-file', codeFile && enclose(codeFile)),
+    ...(answer === undefined ? [] : [`--${answer}`]),
+    ...option('without', without?.join()),
+    ...option('with', taken?.join()),
+    ...option('clerk', clerk && enclose(clerk)),
+    ...option('id', id),
+  ].join(' ');
+}
+
+export function formatQuestion(asking: HandInOutcome['asking']): string[] {
+  const question = 'repeat this command with --accept to enter them, or with --decline; accept only if these data never left your hands';
+  return asking === undefined
+    ? []
+    : ['these data also have the following changes, which are not entered yet:', ...formatChanges(asking), question];
+}
+
+function formatResponse(response: ResponseTo<ImportResult> & Partial<HandInOutcome>, site: MoneyFormat): string {
+  const { sales, notes, refunded = 0, used = 0, leftBehind = [], uncertain, refundedTwice, shiftNotes = [], differences } = response;
+  const doubled = notes.filter(({ kind }) => kind === 'sold_twice').length;
+  const summary = `${pluralize(sales.length + (response.unlisted ?? 0), 'sale')}${doubled === 0 ? '' : `; tickets sold twice: ${doubled} (see status)`}`;
+  return [
+    `imported: ${Math.max(sales.length, notes.length) > LISTED_SALES_MAX ? summary : formatSalesReport({ sales, notes })}`,
+    ...(refunded + used === 0 ? [] : [`tickets refunded there: ${refunded}; used there: ${used}`]),
+    ...(response.changes ? [`other changes entered: ${response.changes}`] : []),
+    ...[...(response.reserveNotes ?? []), ...shiftNotes].map(toEnglish),
+    ...leftBehind.map(formatLeftBehind),
+    ...(uncertain ? [formatUncertain(uncertain, site)] : []),
+    ...(refundedTwice ? [formatRefundedTwice(refundedTwice, site)] : []),
+    ...(differences ? [`what else differs is listed in ${differences}`] : []),
+    ...formatQuestion(response.asking),
+  ].join('\n');
+}
+
+/**
+ * Enters the sales, refunds and admissions that the log lacks from a lost kiosk's data folder, a backup or a ledger. It frees no numbers,
+ * because the data may lack the latest sales.
+ */
+export const importLedger = {
+  op: 'import',
+  permission: 'kiosks',
+  refusalPhrase: 'changed',
+  requestSchema,
+  commandSchema,
+  getMinVersion: ({ history, sale }: ImportCommand) =>
+    Math.max(
+      history?.reversals.some(({ unpaid }) => unpaid) ? REVERSALS_VERSION : 1,
+      history?.admissions.some(({ byCount }) => byCount) ? BY_COUNT_VERSION : 1,
+      getPaymentVersion(sale.payment),
+      (sale.pickUp ?? history?.handOver) === undefined ? 1 : PICK_UP_VERSION,
+    ),
+  help: [
+    {
+      usage: 'import <full path> [--code-file FILE]',
+      description: "enter the sales that the site lacks from a lost kiosk's data folder, a backup or a ledger.db",
+    },
+    {
+      usage: 'import <full path> --accept [--without ID,...] [--with ID,...]',
+      description: 'also enter the changes that it has asked about, such as events and clerks',
+    },
+    { usage: 'import <full path> --decline', description: 'leave those changes out' },
+  ],
+  parse(words): ImportRequest {
+    const { positionalText: file, options } = splitOptions(words, [...REQUEST_OPTIONS, 'code-file', 'without', 'with'], {
+      flags: ['accept', 'decline'],
+    });
+    if (file === '') throw new ParseError('say what to import: import <full path of a data folder, a backup or a ledger.db>');
+    const [answer, other] = (['accept', 'decline'] as const).filter((flag) => options.has(flag));
+    if (other !== undefined) throw new ParseError('give either --accept or --decline');
+    return { op: 'import', file, codeFile: options.get('code-file'), answer, ...parseChoice(options), ...parseRequestOptions(options) };
+  },
+  formatResponse,
+  logView: defineLogView({
+    command: ({ sale, history }: ImportCommand) => ({
+      sellers: [...new Set([sale, ...(history?.reversals ?? []), ...(history?.admissions ?? [])].map(({ clerk }) => clerk))],
+      ...(history && {
+        handedIn: {
+          sale: sale.sale,
+          items: sale.items.map(({ event, price, tickets }) => ({ event, price, tickets })),
+          payment: sale.payment,
+          ...(sale.packages && { packages: sale.packages }),
+          ...(sale.comp && { guest: sale.comp.guest }),
+          ...(sale.pickUp !== undefined && { pickUp: sale.pickUp }),
+          history,
+        },
+      }),
+    }),
+    result: ({ sales, notes }: ImportResult) => ({ sales, notes }),
+  }),
+} as const satisfies LoggedDefinition;

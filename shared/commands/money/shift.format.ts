@@ -1,0 +1,173 @@
+import { z } from 'zod';
+import { REASON_LENGTH_MAX } from '../../constants';
+import { isGeneratedRequestId, SHIFT_NUMBER_MAX, shiftNumberSchema } from '../../domain/ids';
+import { CHECKS_PER_SHIFT_MAX, CHECKS_VERSION } from '../../domain/money/bankChecks';
+import { DROP_VERSION } from '../../domain/money/drops';
+import { centsSchema, namedChecksSchema, tickedChecksSchema } from '../../domain/money/payment';
+import type { DrawerCount } from '../../domain/money/shifts';
+import { formatMoney, type MoneyFormat } from '../../i18n/formatters';
+import { formatZNumber } from '../../i18n/ticketText';
+import {
+  formatUnexpectedWord,
+  type Options,
+  ParseError,
+  parseAmount,
+  parseIntegerOption,
+  parseRequestOptions,
+  REQUEST_OPTIONS,
+  requireOneArgument,
+  splitOptions,
+} from '../../terminal/parsing';
+import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
+import { commandFields, offlineFields, requestFields } from '../fields.format';
+
+const buildActionSchema = <Shift extends z.ZodType>(shift: Shift, checks: typeof tickedChecksSchema) =>
+  z.discriminatedUnion('kind', [
+    /** `float` is the cash in the drawer at the start. */
+    z.strictObject({ kind: z.literal('open'), float: centsSchema }),
+    /** Corrects the starting cash. */
+    z.strictObject({ kind: z.literal('float'), shift, float: centsSchema }),
+    /** `checks` are those that are in the drawer. Any other check of the shift is missing. */
+    z.strictObject({ kind: z.literal('close'), shift, counted: centsSchema, checks: checks.optional() }),
+    /** Cash put into the drawer or taken out, for example change from the bank. */
+    z.strictObject({
+      kind: z.enum(['in', 'out']),
+      shift,
+      cents: centsSchema.min(1),
+      reason: z.string().trim().min(1).max(REASON_LENGTH_MAX),
+    }),
+    /** Cash taken from the drawer to the safe. Unlike a pay-out, it is still to be deposited. */
+    z.strictObject({ kind: z.literal('drop'), shift, cents: centsSchema.min(1) }),
+  ]);
+
+const opSchema = z.literal('shift');
+/** If the request has no shift number, it applies to this kiosk's open shift. */
+const requestSchema = z.strictObject({
+  op: opSchema,
+  action: buildActionSchema(shiftNumberSchema.optional(), namedChecksSchema),
+  /** Set if an attempt with this id was made before, perhaps at another kiosk and so for another drawer. */
+  isRepeat: z.literal(true).optional(),
+  ...requestFields,
+});
+const commandSchema = z.strictObject({
+  op: opSchema,
+  ...commandFields,
+  ...offlineFields,
+  action: buildActionSchema(shiftNumberSchema, tickedChecksSchema),
+});
+
+export type ShiftRequest = z.infer<typeof requestSchema>;
+export type ShiftCommand = z.infer<typeof commandSchema>;
+export type ShiftAction = ShiftCommand['action'];
+export interface ShiftResult extends AppliedResult<'shift'> {
+  /** The shift's number. A shift that was opened offline has the number 0 until it has been reported to the log. */
+  readonly shift: number;
+  /** Cash that should be in the drawer now. */
+  readonly expected: number;
+  /** The cash count, if the shift was closed. */
+  readonly closed?: DrawerCount;
+}
+/** To keep the cash count blind, `expected` is omitted while the shift is open, unless the clerk has the `reports` permission. */
+export type ShiftResponse = Omit<ResponseTo<ShiftResult>, 'expected'> & { readonly expected?: number };
+
+export const shift = {
+  op: 'shift',
+  permission: ({ action }: ShiftRequest, { id, shift: own }) => {
+    if (action.kind !== 'open' && action.shift !== undefined && action.shift !== own?.shift) return 'clerks';
+    // These take cash from the drawer just as a refund does.
+    if (action.kind === 'out' || action.kind === 'drop') return 'void';
+    // Lowering the starting cash would hide a shortage, and raising a colleague's would blame one on them.
+    return action.kind === 'float' && own !== null && (action.float < own.float || own.clerk !== id) ? 'clerks' : 'sell';
+  },
+  refusalPhrase: 'changed',
+  getMinVersion: ({ action }: ShiftCommand) =>
+    action.kind === 'drop' ? DROP_VERSION : action.kind === 'close' && action.checks !== undefined ? CHECKS_VERSION : 1,
+  requestSchema,
+  commandSchema,
+  help: [
+    { usage: 'shift open <money>', description: "this kiosk's drawer has so much cash in it" },
+    { usage: 'shift float <money> [--shift N]', description: 'correct the cash that the shift was opened with' },
+    { usage: 'shift close <money> [--shift N]', description: 'the cash was counted: the Z report' },
+    { usage: 'shift close <money> --checks NUMBER,...|none', description: 'also tick off the checks that are there; any other is short' },
+    { usage: 'shift in|out <money> [--shift N] --reason TEXT', description: 'cash put into the drawer, or taken out' },
+    { usage: 'shift drop <money> [--shift N]', description: 'cash taken to the safe, for the deposit' },
+  ],
+  parse([kind, ...words], site): ShiftRequest {
+    switch (kind) {
+      case 'open': {
+        const { positional, options } = splitOptions(words, REQUEST_OPTIONS);
+        const float = parseCash(positional, 'say how much cash is in the drawer: shift open <money>', site);
+        return { op: 'shift', action: { kind, float }, ...parseCommonOptions(options) };
+      }
+      case 'float': {
+        const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'shift']);
+        const float = parseCash(positional, 'say how much cash was in the drawer at the start: shift float <money>', site);
+        return { op: 'shift', action: { kind, shift: parseShiftNumber(options), float }, ...parseCommonOptions(options) };
+      }
+      case 'close': {
+        const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'shift', 'checks']);
+        const counted = parseCash(positional, 'say how much cash was counted: shift close <money>', site);
+        return {
+          op: 'shift',
+          action: { kind, shift: parseShiftNumber(options), counted, ...parseChecks(options) },
+          ...parseCommonOptions(options),
+        };
+      }
+      case 'in':
+      case 'out': {
+        const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'shift'], { texts: { reason: REASON_LENGTH_MAX } });
+        const reason = options.get('reason');
+        const cents = parseCash(positional, `say how much: shift ${kind} <money> --reason TEXT`, site);
+        if (cents === 0) throw new ParseError('the amount must not be 0');
+        if (reason === undefined) throw new ParseError('say why: --reason TEXT');
+        return { op: 'shift', action: { kind, shift: parseShiftNumber(options), cents, reason }, ...parseCommonOptions(options) };
+      }
+      case 'drop': {
+        const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'shift']);
+        const cents = parseCash(positional, 'say how much goes to the safe: shift drop <money>', site);
+        if (cents === 0) throw new ParseError('the amount must not be 0');
+        return { op: 'shift', action: { kind, shift: parseShiftNumber(options), cents }, ...parseCommonOptions(options) };
+      }
+      default:
+        throw new ParseError(`say what to do with the drawer: shift open|float|close|in|out|drop <money>${formatUnexpectedWord(kind)}`);
+    }
+  },
+  formatResponse({ shift: number, expected, closed }: ShiftResponse, site) {
+    const openText = expected === undefined ? 'done' : `${formatMoney(expected, site)} in the drawer`;
+    return `shift ${number || 'opened offline'}: ${closed === undefined ? openText : `closed, ${formatDrawerCount(closed, site)}`}`;
+  },
+  logView: defineLogView({
+    command: ({ op, action }: ShiftCommand) => ({ action: { op, action } }),
+    result: ({ shift, closed }: ShiftResult) => ({ shift, ...(closed && { closed }) }),
+  }),
+} as const satisfies LoggedDefinition;
+
+function parseCommonOptions(options: Options) {
+  return { ...parseRequestOptions(options), ...(isGeneratedRequestId(options.get('id') ?? '') && { isRepeat: true as const }) };
+}
+
+export function parseCash(positional: readonly string[], usage: string, site: MoneyFormat | null): number {
+  return parseAmount(requireOneArgument(positional, usage), 'that', site);
+}
+
+export function parseShiftNumber(options: Options): number | undefined {
+  return parseIntegerOption(options, 'shift', 1, SHIFT_NUMBER_MAX);
+}
+
+/** Parses `--checks 1042,1043` or `--checks none`. A check may also be named by its sale. */
+export function parseChecks(options: Options): { checks?: string[] } {
+  const text = options.get('checks');
+  if (text === undefined) return {};
+  const checks = text.toLowerCase() === 'none' ? [] : text.split(',');
+  if (!namedChecksSchema.safeParse(checks).success)
+    throw new ParseError(`--checks is none, or at most ${CHECKS_PER_SHIFT_MAX} numbers of checks, for example 1042,1043`);
+  return { checks };
+}
+
+export function formatDrawerCount(count: DrawerCount, site: MoneyFormat): string {
+  const { expected, counted, difference, checks } = count;
+  const [expectedText, countedText, differenceText] = [expected, counted, difference].map((cents) => formatMoney(cents, site));
+  const missingText = checks?.missingCents ? ` (${formatMoney(checks.missingCents, site)} of it for missing checks)` : '';
+  const checksText = checks?.foundCents ? `; ${formatMoney(checks.foundCents, site)} in checks` : '';
+  return `Z report ${formatZNumber(count)}: ${expectedText} expected${missingText}, ${countedText} counted, difference ${differenceText}${checksText}`;
+}

@@ -1,0 +1,139 @@
+import { z } from 'zod';
+import { REASON_LENGTH_MAX } from '../../constants';
+import { saleIdSchema, shiftNumberSchema } from '../../domain/ids';
+import { centsSchema } from '../../domain/money/payment';
+import type { Refund } from '../../domain/money/takings';
+import { type ItemTickets, REVERSALS_VERSION, type RestoredHold, withTicketNumbers } from '../../domain/sales/sales';
+import { formatMoney, type MoneyFormat } from '../../i18n/formatters';
+import { formatId, formatTickets } from '../../i18n/ticketText';
+import {
+  ParseError,
+  parseRequestOptions,
+  parseSaleId,
+  parseTicketOption,
+  REQUEST_OPTIONS,
+  rejectExtraWords,
+  splitOptions,
+} from '../../terminal/parsing';
+import { type AppliedResult, defineLogView, type LoggedDefinition, type ResponseTo } from '../definition';
+import { commandFields, loggedTicketsSchema, requestedTicketsSchema, requestFields } from '../fields.format';
+import { formatRestored, restoringFields } from './cancel.format';
+
+const fields = {
+  op: z.literal('void'),
+  sale: saleIdSchema,
+  reason: z.string().max(REASON_LENGTH_MAX).optional(),
+  /** Set if a manager has approved the request, which allows used tickets to be refunded. */
+  manager: z.literal(true).optional(),
+  /** Set if a clerk is undoing their own sale within a minute of making it, which needs no manager's approval. */
+  undo: z.literal(true).optional(),
+  /** Set if the payment failed. Nothing is paid back, and the refund is booked to the sale's own shift, even if that is closed. */
+  unpaid: z.literal(true).optional(),
+  /** The refund amount shown to the clerk, in cents. If the actual amount differs, nothing is refunded. */
+  expects: z.strictObject({ cash: centsSchema, card: centsSchema }).optional(),
+};
+const requestSchema = z.strictObject({
+  ...fields,
+  ...requestFields,
+  /** The tickets to refund; by default, all valid ones. */
+  tickets: requestedTicketsSchema.optional(),
+});
+const commandSchema = z.strictObject({
+  ...fields,
+  ...commandFields,
+  ...restoringFields,
+  tickets: loggedTicketsSchema.optional(),
+  /** The shift whose drawer pays the refund. */
+  shift: shiftNumberSchema.optional(),
+});
+
+export type VoidRequest = z.infer<typeof requestSchema>;
+export type VoidCommand = z.infer<typeof commandSchema>;
+export interface VoidResult extends AppliedResult<'void'> {
+  readonly sale: string;
+  readonly items: readonly ItemTickets[];
+  /** The refunded tickets that had already been used at the gate. Unlike the other refunded tickets, these do not return to the pool. */
+  readonly used: readonly ItemTickets[];
+  /** The original price of the refunded tickets, in cents. */
+  readonly total: number;
+  /** What the customer gets back. */
+  readonly refund: Refund;
+  /** Set if the payment failed, so that `refund` is nothing. */
+  readonly unpaid?: true;
+  readonly restored?: RestoredHold;
+}
+export interface VoidResponse extends ResponseTo<VoidResult> {
+  readonly tickets: readonly number[];
+}
+
+/** Refunds a sale or some of its tickets, printed or not. */
+export const voidSale = {
+  op: 'void',
+  permission: ({ manager, undo, sale, tickets }: VoidRequest, { hasPastTicket }) => {
+    if (manager === true) return 'clerks';
+    if (undo === true) return 'sell';
+    // Nobody would miss the unused tickets of a past game, so a clerk could turn them into cash.
+    return hasPastTicket(sale, tickets) ? 'clerks' : 'void';
+  },
+  refusalPhrase: 'undone',
+  getMinVersion: ({ unpaid, restoresHold }: VoidCommand) => (unpaid || restoresHold ? REVERSALS_VERSION : 1),
+  requestSchema,
+  commandSchema,
+  help: [
+    {
+      usage: 'void <sale> [--ticket [EVENT/]N,...] [--manager] [--reason TEXT]',
+      description: 'refund a sale, such as 12-1, or some of its tickets; --manager: also used ones',
+    },
+    { usage: 'void <sale> --payment-failed', description: 'its own shift expects less; only the cash part of a card sale goes back' },
+  ],
+  parse(words): VoidRequest {
+    const { positional, options } = splitOptions(words, [...REQUEST_OPTIONS, 'ticket'], {
+      flags: ['manager', 'payment-failed'],
+      texts: { reason: REASON_LENGTH_MAX },
+    });
+    const [sale, ...extra] = positional;
+    if (sale === undefined) throw new ParseError('say which sale: void <sale>, for example void 12-1');
+    rejectExtraWords(extra, 'void takes one sale');
+    const [manager, reason] = [options.has('manager') || undefined, options.get('reason')];
+    const unpaid = options.has('payment-failed') || undefined;
+    return {
+      op: 'void',
+      sale: parseSaleId(sale),
+      tickets: parseTicketOption(options),
+      manager,
+      reason,
+      unpaid,
+      ...parseRequestOptions(options),
+    };
+  },
+  formatResponse: ({ sale, tickets, used, refund, unpaid, restored }: VoidResponse, site) =>
+    `sale ${formatId(sale)}: ${unpaid ? 'payment failed; ' : ''}refunded ${formatRefund(refund, site)} for ${formatTickets(tickets)}${formatUsedTickets(used)}${formatRestored(restored)}`,
+  logView: defineLogView({
+    command: ({ sale, tickets, reason, undo, unpaid }: VoidCommand) => ({
+      sale,
+      ...(tickets && { n: tickets.length }),
+      ...(reason !== undefined && { reason }),
+      ...(undo && { undo }),
+      ...(unpaid && { unpaid }),
+    }),
+    result: ({ sale, items, total, refund, restored }: VoidResult) => ({
+      sale,
+      ...withTicketNumbers(items),
+      total,
+      refund,
+      ...(restored && { restored }),
+    }),
+  }),
+} as const satisfies LoggedDefinition;
+
+function formatRefund({ cash, card, check, owed }: Refund, site: MoneyFormat): string {
+  if (check !== undefined) return `the check of ${formatMoney(check, site)} (hand it back)`;
+  if (owed !== undefined) return `${formatMoney(owed, site)} (owed by the business office)`;
+  const parts = [cash > 0 ? formatMoney(cash, site) : '', card > 0 ? `${formatMoney(card, site)} by card` : ''];
+  return parts.filter((part) => part !== '').join(' and ') || 'nothing';
+}
+
+function formatUsedTickets(used: readonly ItemTickets[]): string {
+  const numbers = used.flatMap(({ tickets }) => tickets);
+  return numbers.length === 0 ? '' : `; ${numbers.length} of them were used, and their places stay taken`;
+}
